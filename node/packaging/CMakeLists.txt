@@ -8,8 +8,10 @@ install(CODE "set(configured \"${CMAKE_INSTALL_PREFIX}\")" COMPONENT node)
 install(SCRIPT service_user.cmake COMPONENT node)
 
 # The manual page and the completion come from the program's own table of commands.
+# No pipe: gzip would make an empty page of a program that failed, and the build would go on.
 add_custom_command(OUTPUT ${made}/fedcat.1.gz DEPENDS fedcat
-                   COMMAND fedcat manual | gzip -9nc > ${made}/fedcat.1.gz VERBATIM)
+                   COMMAND fedcat manual > ${made}/fedcat.1
+                   COMMAND gzip -9nf ${made}/fedcat.1 VERBATIM)
 add_custom_command(OUTPUT ${made}/fedcat.bash DEPENDS fedcat
                    COMMAND fedcat completion > ${made}/fedcat.bash VERBATIM)
 foreach(page fedcat.yaml.5 fedcat-sim.1)
