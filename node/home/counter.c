@@ -92,19 +92,10 @@ static enum fc_err parse_contents(struct fc_unpack *in, struct fc_counter_state 
     return FC_OK;
 }
 
-enum fc_err fc_counter_parse(struct fc_span bytes, const struct fc_key *key,
-                             struct fc_counter_state *state, struct fc_content **contents)
+/* What lies between length and hash. */
+static enum fc_err parse_body(struct fc_span body, const struct fc_key *key,
+                              struct fc_counter_state *state, struct fc_content **contents)
 {
-    *state = (struct fc_counter_state){0};
-    *contents = NULL;
-    if (bytes.len < 36 || fc_get_be32(bytes.data) > bytes.len - 36) {
-        return FC_E_FORMAT;
-    }
-    struct fc_span body = fc_span(bytes.data + 4, fc_get_be32(bytes.data));
-    struct fc_hash sum = checksum(body);
-    if (memcmp(sum.b, body.data + body.len, sizeof sum.b) != 0) {
-        return FC_E_FORMAT;
-    }
     struct fc_unpack in;
     struct fc_key owner;
     fc_unpack_init(&in, body);
@@ -127,6 +118,27 @@ enum fc_err fc_counter_parse(struct fc_span bytes, const struct fc_key *key,
         err = FC_E_FORMAT;
     }
     return err;
+}
+
+static struct fc_span body_of(struct fc_span bytes)
+{
+    return fc_span(bytes.data + 4, fc_get_be32(bytes.data));
+}
+
+enum fc_err fc_counter_parse(struct fc_span bytes, const struct fc_key *key,
+                             struct fc_counter_state *state, struct fc_content **contents)
+{
+    *state = (struct fc_counter_state){0};
+    *contents = NULL;
+    if (bytes.len < 36 || fc_get_be32(bytes.data) > bytes.len - 36) {
+        return FC_E_FORMAT;
+    }
+    struct fc_span body = body_of(bytes);
+    struct fc_hash sum = checksum(body);
+    if (memcmp(sum.b, body.data + body.len, sizeof sum.b) != 0) {
+        return FC_E_FORMAT;
+    }
+    return parse_body(body, key, state, contents);
 }
 
 static char *counter_path(const char *key_path, unsigned which)
@@ -211,16 +223,36 @@ static enum fc_err read_written(int fd, struct fc_buf *out)
     return err == FC_OK ? read_at(fd, 4, rest, out) : err;
 }
 
-/* Takes the one of the two whose serial is higher. */
+/* The serial that a file claims in its first bytes, unchecked. */
+static uint64_t claimed_serial(int fd)
+{
+    uint8_t head[64];
+    struct fc_key owner;
+    struct fc_unpack in;
+    if (fd < 0 || pread(fd, head, sizeof head, 0) != (ssize_t)sizeof head) {
+        return UINT64_MAX; /* to be read in any case, and what is wrong to be said then */
+    }
+    fc_unpack_init(&in, fc_span(head + 4, sizeof head - 4));
+    fc_unpack_array(&in, FIELDS, FIELDS);
+    fc_unpack_uint(&in, UINT64_MAX);
+    fc_unpack_fixed(&in, owner.b, sizeof owner.b);
+    uint64_t serial = fc_unpack_uint(&in, UINT64_MAX);
+    return in.err == FC_OK ? serial : UINT64_MAX;
+}
+
+/* Takes the one of the two that is whole and whose serial is higher. Each may have megabytes: the
+ * other is not read where it does not even claim to be later. */
 static enum fc_err load(struct fc_counter *counter)
 {
+    const uint64_t claimed[2] = {claimed_serial(counter->fd[0]), claimed_serial(counter->fd[1])};
     bool found = false;
     enum fc_err err = FC_OK;
-    for (unsigned i = 0; i < 2 && err == FC_OK; i++) {
+    for (unsigned turn = 0; turn < 2 && err == FC_OK; turn++) {
+        unsigned i = turn ^ (claimed[1] > claimed[0]);
         struct fc_buf bytes = {0};
         struct fc_content *contents = NULL;
         struct fc_counter_state state;
-        if (counter->fd[i] < 0) {
+        if (counter->fd[i] < 0 || (found && claimed[i] < counter->state.serial)) {
             continue;
         }
         err = read_written(counter->fd[i], &bytes);
@@ -358,9 +390,9 @@ enum fc_err fc_counter_advance(struct fc_counter *counter, struct fc_span head_r
     write_state(&counter->key, &next, &bytes);
     err = count > FC_OPS_MAX || bytes.len > FILE_BYTES_MAX ? FC_E_BOUND : fc_buf_check(&bytes);
     /* Reading back what will be written proves that it can be read after a crash. */
-    struct fc_counter_state check;
+    struct fc_counter_state check = {0};
     if (err == FC_OK) {
-        err = fc_counter_parse(fc_buf_span(&bytes), &counter->key, &check, &parsed);
+        err = parse_body(body_of(fc_buf_span(&bytes)), &counter->key, &check, &parsed);
     }
     if (err == FC_OK) {
         err = write_synced(counter, which, fc_buf_span(&bytes));

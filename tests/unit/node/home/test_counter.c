@@ -243,6 +243,26 @@ static void what_a_longer_one_left_is_not_read(void **state)
     fc_buf_finish(&large);
 }
 
+/* Whichever of the two files it is in. */
+static void the_delta_before_the_last_is_not_read(void **state)
+{
+    enum { LARGE = 1000000 };
+    struct fixture *f = *state;
+    struct fc_buf record = {0}, large = {0};
+    memset(fc_buf_extend(&large, LARGE), 'x', LARGE);
+    for (unsigned i = 1; i <= 4; i++) {
+        fc_buf_clear(&record);
+        next_head(f, &record);
+        assert_int_equal(advance_with(f, &record, fc_buf_span(&large)), FC_OK);
+        uint64_t before = bytes_read();
+        reopen(f);
+        assert_in_range(bytes_read() - before, LARGE, LARGE + LARGE / 10);
+        assert_int_equal(fc_counter_state(f->counter)->version, fc_version_make(1, i));
+    }
+    fc_buf_finish(&record);
+    fc_buf_finish(&large);
+}
+
 static void a_key_without_its_counter_cannot_sign(void **state)
 {
     struct fixture *f = *state;
@@ -304,6 +324,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(others_are_refused, setup, teardown),
         cmocka_unit_test_setup_teardown(a_torn_write_is_survived, setup, teardown),
         cmocka_unit_test_setup_teardown(what_a_longer_one_left_is_not_read, setup, teardown),
+        cmocka_unit_test_setup_teardown(the_delta_before_the_last_is_not_read, setup, teardown),
         cmocka_unit_test_setup_teardown(a_key_without_its_counter_cannot_sign, setup, teardown),
         cmocka_unit_test_setup_teardown(a_write_that_fails_changes_nothing, setup, teardown),
     };
