@@ -141,6 +141,15 @@ uint32_t fc_docs_chunk(const struct fc_docs *docs, uint32_t from)
 
 /* -- values ------------------------------------------------------------------------------------ */
 
+/* The instruction for it is not in every processor of the kind, and the compiler's stand-in is a
+ * call for each word. */
+static uint32_t bits_set(uint64_t word)
+{
+    word -= word >> 1 & 0x5555555555555555u;
+    word = (word & 0x3333333333333333u) + (word >> 2 & 0x3333333333333333u);
+    return (uint32_t)(((word + (word >> 4)) & 0x0f0f0f0f0f0f0f0fu) * 0x0101010101010101u >> 56);
+}
+
 static uint16_t get16(const uint8_t *from)
 {
     return (uint16_t)(from[0] | from[1] << 8);
@@ -197,49 +206,47 @@ static size_t bits_runs(const uint8_t *bytes, struct run *runs, size_t max)
     return found;
 }
 
-/* The numbers of a set of one chunk, or its bits when they are many; returns their bytes. `whole`
- * has room for Roaring's format, and they begin after its head. The library (0.2) never ends to
- * make a list of a run that has a chunk's last number in it. */
-static size_t write_body(roaring_bitmap_t *set, size_t count, uint8_t *whole)
+enum { RUNS_MAX = 256 };
+
+/* Numbers or bits, or their runs where those are shorter. */
+static enum fc_err pack_body(enum form form, const uint8_t *body, size_t len, struct fc_buf *out)
 {
-    uint32_t numbers[LIST_MAX];
-    if (count > LIST_MAX) {
-        (void)roaring_bitmap_remove_run_compression(set);
-        return roaring_bitmap_portable_serialize(set, (char *)whole) - HEAD_BYTES;
+    struct run runs[RUNS_MAX];
+    size_t count = form == FORM_LIST ? list_runs(body, len / 2, runs, RUNS_MAX)
+                                     : bits_runs(body, runs, RUNS_MAX);
+    if (count > RUNS_MAX || 4 * count >= len) {
+        fc_buf_append(out, &(uint8_t){(uint8_t)form}, 1);
+        fc_buf_append(out, body, len);
+        return fc_buf_check(out);
     }
-    roaring_bitmap_to_uint32_array(set, numbers);
+    fc_buf_append(out, &(uint8_t){FORM_RUNS}, 1);
     for (size_t i = 0; i < count; i++) {
-        whole[HEAD_BYTES + 2 * i] = (uint8_t)numbers[i];
-        whole[HEAD_BYTES + 2 * i + 1] = (uint8_t)(numbers[i] >> 8);
+        append16(out, runs[i].first);
+        append16(out, runs[i].last);
     }
-    return 2 * count;
+    return fc_buf_check(out);
+}
+
+/* Nothing where no bit is set. */
+static enum fc_err pack_words(const uint64_t words[WORDS], struct fc_buf *out)
+{
+    uint16_t list[LIST_MAX];
+    size_t count = 0;
+    for (uint32_t i = 0; i < WORDS; i++)
+        for (uint64_t word = words[i]; word; word &= word - 1) {
+            if (count == LIST_MAX)
+                return pack_body(FORM_BITS, (const uint8_t *)words, FC_DOCS_CHUNK / 8, out);
+            list[count++] = htole16((uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(word)));
+        }
+    return count > 0 ? pack_body(FORM_LIST, (const uint8_t *)list, 2 * count, out) : FC_OK;
 }
 
 enum fc_err fc_docs_pack(const struct fc_docs *docs, uint32_t chunk, struct fc_buf *out)
 {
-    enum { RUNS_MAX = 256 };
-    uint8_t whole[HEAD_BYTES + FC_DOCS_CHUNK / 8];
-    struct run runs[RUNS_MAX];
-    roaring_bitmap_t *set = bitmap(docs);
-    size_t count = roaring_bitmap_get_cardinality(set);
-    assert(count > 0 && roaring_bitmap_minimum(set) >> FC_DOCS_CHUNK_BITS == chunk &&
-           roaring_bitmap_maximum(set) >> FC_DOCS_CHUNK_BITS == chunk);
-    size_t len = write_body(set, count, whole);
-    const uint8_t *body = whole + HEAD_BYTES;
-    bool list = count <= LIST_MAX;
-    size_t run_count =
-        list ? list_runs(body, count, runs, RUNS_MAX) : bits_runs(body, runs, RUNS_MAX);
-    if (run_count <= RUNS_MAX && 4 * run_count < len) {
-        fc_buf_append(out, &(uint8_t){FORM_RUNS}, 1);
-        for (size_t i = 0; i < run_count; i++) {
-            append16(out, runs[i].first);
-            append16(out, runs[i].last);
-        }
-        return fc_buf_check(out);
-    }
-    fc_buf_append(out, &(uint8_t){list ? FORM_LIST : FORM_BITS}, 1);
-    fc_buf_append(out, body, len);
-    return fc_buf_check(out);
+    struct fc_docs_bits bits;
+    fc_docs_open(docs, chunk, &bits);
+    assert(bits.count > 0 && bits.count == fc_docs_count(docs));
+    return pack_words(bits.words, out);
 }
 
 enum fc_err fc_docs_pack_list(const uint16_t *list, size_t count, struct fc_buf *out)
@@ -255,27 +262,15 @@ enum fc_err fc_docs_pack_list(const uint16_t *list, size_t count, struct fc_buf 
         }
         return FC_OK;
     }
-    struct fc_docs *docs = fc_docs_create();
-    if (!docs)
-        return FC_E_NOMEM;
-    for (size_t i = 0, end; i < count; i = end) {
-        for (end = i + 1; end < count && list[end] == list[end - 1] + 1;)
-            end++;
-        roaring_bitmap_add_range_closed(bitmap(docs), list[i], list[end - 1]);
-    }
-    enum fc_err err = fc_docs_pack(docs, 0, out);
-    fc_docs_destroy(docs);
-    return err;
+    uint64_t words[WORDS] = {0};
+    for (size_t i = 0; i < count; i++)
+        words[list[i] / 64] |= 1ull << list[i] % 64;
+    return pack_words(words, out);
 }
 
 enum fc_err fc_docs_pack_bits(const struct fc_docs_bits *bits, struct fc_buf *out)
 {
-    struct fc_docs *docs = fc_docs_create();
-    enum fc_err err = docs ? fc_docs_take(docs, 0, bits) : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = fc_docs_pack(docs, 0, out);
-    fc_docs_destroy(docs);
-    return err;
+    return pack_words(bits->words, out);
 }
 
 /* A step has no way out in its middle, so that compilers compare several at once. */
@@ -310,7 +305,7 @@ static bool sound(struct fc_span value, uint32_t *count)
         for (size_t i = 0; len == FC_DOCS_CHUNK / 8 && i < WORDS; i++) {
             uint64_t word;
             memcpy(&word, body + i * sizeof word, sizeof word);
-            *count += (uint32_t)__builtin_popcountll(word);
+            *count += bits_set(word);
         }
         return *count > LIST_MAX;
     }
@@ -391,8 +386,35 @@ static bool extend(struct fc_span value, const uint32_t *in, size_t in_count, st
         fc_buf_append(out, &(uint8_t){FORM_LIST}, 1);
     else
         fc_buf_append(out, value.data, value.len);
-    for (size_t i = 0; i < in_count; i++)
-        append16(out, in[i]);
+    uint8_t *to = fc_buf_extend(out, 2 * in_count);
+    for (size_t i = 0; to && i < in_count; i++) {
+        *to++ = (uint8_t)in[i];
+        *to++ = (uint8_t)(in[i] >> 8);
+    }
+    return true;
+}
+
+/* A list that only loses numbers, given in their order, is copied without them. */
+static bool shorten(struct fc_span value, const uint32_t *out, size_t out_count,
+                    struct fc_buf *patched)
+{
+    uint32_t count;
+    uint16_t list[LIST_MAX];
+    size_t kept = 0, next = 0;
+    if (value.len == 0 || value.data[0] != FORM_LIST || !sound(value, &count))
+        return false;
+    for (size_t i = 1; i < out_count; i++)
+        if (out[i] <= out[i - 1])
+            return false;
+    for (size_t i = 0; i < count; i++) {
+        uint16_t number = get16(value.data + 1 + 2 * i);
+        while (next < out_count && (uint16_t)out[next] < number)
+            next++;
+        list[kept] = htole16(number);
+        kept += next == out_count || (uint16_t)out[next] != number;
+    }
+    if (kept > 0)
+        (void)pack_body(FORM_LIST, (const uint8_t *)list, 2 * kept, patched);
     return true;
 }
 
@@ -400,20 +422,17 @@ enum fc_err fc_docs_patch(uint32_t chunk, struct fc_span value, const uint32_t *
                           size_t out_count, const uint32_t *in, size_t in_count,
                           struct fc_buf *patched)
 {
-    if (out_count == 0 && extend(value, in, in_count, patched))
+    if ((out_count == 0 && extend(value, in, in_count, patched)) ||
+        (in_count == 0 && shorten(value, out, out_count, patched)))
         return fc_buf_check(patched);
-    struct fc_docs *docs = fc_docs_create();
-    if (!docs)
-        return FC_E_NOMEM;
-    enum fc_err err = value.len > 0 ? fc_docs_unpack(docs, chunk, value) : FC_OK;
-    for (size_t i = 0; i < out_count && err == FC_OK; i++)
-        fc_docs_remove(docs, out[i]);
-    if (err == FC_OK)
-        fc_docs_add_many(docs, in, in_count);
-    if (err == FC_OK && fc_docs_count(docs) > 0)
-        err = fc_docs_pack(docs, chunk, patched);
-    fc_docs_destroy(docs);
-    return err;
+    struct fc_docs_bits bits = {.count = 0};
+    if (chunk > UINT16_MAX || (value.len > 0 && fc_docs_bits_add(&bits, value) != FC_OK))
+        return FC_E_CORRUPT;
+    for (size_t i = 0; i < out_count; i++)
+        bits.words[out[i] % FC_DOCS_CHUNK / 64] &= ~(1ull << out[i] % 64);
+    for (size_t i = 0; i < in_count; i++)
+        bits.words[in[i] % FC_DOCS_CHUNK / 64] |= 1ull << in[i] % 64;
+    return pack_words(bits.words, patched);
 }
 
 /* -- counting ---------------------------------------------------------------------------------- */
@@ -449,7 +468,7 @@ static uint32_t common_run(const struct fc_docs_bits *bits, uint32_t first, uint
             word &= ~0ull << first % 64;
         if (i == last / 64)
             word &= ~0ull >> (63 - last % 64);
-        count += (uint32_t)__builtin_popcountll(word);
+        count += bits_set(word);
     }
     return count;
 }
@@ -494,7 +513,7 @@ enum fc_err fc_docs_common(const struct fc_docs_bits *bits, struct fc_span value
         for (size_t i = 0; i < WORDS; i++) {
             uint64_t word;
             memcpy(&word, body + i * sizeof word, sizeof word);
-            found += (uint32_t)__builtin_popcountll(word & bits->words[i]);
+            found += bits_set(word & bits->words[i]);
         }
     } else if (value.data[0] == FORM_LIST) {
         for (size_t i = 0; i + 2 <= len; i += 2) {
@@ -513,6 +532,14 @@ enum fc_err fc_docs_common(const struct fc_docs_bits *bits, struct fc_span value
     }
     *count = found;
     return FC_OK;
+}
+
+static void set_run(struct fc_docs_bits *bits, uint32_t first, uint32_t last)
+{
+    for (uint32_t i = first / 64; i <= last / 64; i++) {
+        uint64_t from = i == first / 64 ? ~0ull << first % 64 : ~0ull;
+        bits->words[i] |= i == last / 64 ? from & ~0ull >> (63 - last % 64) : from;
+    }
 }
 
 enum fc_err fc_docs_bits_add(struct fc_docs_bits *bits, struct fc_span value)
@@ -534,8 +561,7 @@ enum fc_err fc_docs_bits_add(struct fc_docs_bits *bits, struct fc_span value)
         }
     } else {
         for (size_t i = 0; i + 4 < value.len; i += 4)
-            for (uint32_t low = get16(body + i), last = get16(body + i + 2); low <= last; low++)
-                bits->words[low / 64] |= 1ull << low % 64;
+            set_run(bits, get16(body + i), get16(body + i + 2));
     }
     return FC_OK;
 }
@@ -544,7 +570,7 @@ enum fc_err fc_docs_take(struct fc_docs *docs, uint32_t chunk, const struct fc_d
 {
     uint32_t count = 0, list[LIST_MAX], base = chunk << FC_DOCS_CHUNK_BITS;
     for (size_t i = 0; i < WORDS; i++)
-        count += (uint32_t)__builtin_popcountll(bits->words[i]);
+        count += bits_set(bits->words[i]);
     if (count > LIST_MAX)
         return read_body(docs, chunk, count, bits->words, sizeof bits->words);
     count = 0;
