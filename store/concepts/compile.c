@@ -354,7 +354,8 @@ static void put_forms(const struct table *table, bool small, struct fc_buf *out,
     uint32_t count = 0;
     for (uint32_t i = 0; i < table->slots; i++)
         count += table->forms[i].text && languages_of(&table->forms[i], small);
-    *slots = slots_for(count);
+    /* Every word of every text is looked for, and most are not there: that ends at a free slot. */
+    *slots = (small ? 4 : 2) * count + 1;
     uint32_t(*rows)[2] = calloc(*slots, sizeof *rows);
     need(rows);
     for (uint32_t i = 0; i < table->slots; i++) {
