@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/index/doc_pages.h"
 #include "store/index/early.h"
 #include "store/index/lexicon.h"
 #include "store/index/merge_priv.h"
@@ -16,6 +17,7 @@ struct fc_bulk {
     struct fc_lexicon *lexicon;
     struct fc_team *team;
     struct fc_postings postings;
+    struct fc_doc_pages pages;
     uint32_t chunk; /* of the documents in it + 1; 0: there is none */
 };
 
@@ -61,10 +63,12 @@ static enum fc_err keep_words(struct fc_bulk *bulk, uint32_t doc, struct fc_span
 static enum fc_err keep(struct fc_bulk *bulk, const struct fc_team_terms *entry)
 {
     struct fc_index *index = bulk->merge.index;
+    if (entry->goes)
+        return fc_index_purge_later(index, entry->doc, entry->terms);
     enum fc_err err = keep_words(bulk, entry->doc, entry->words);
     if (err == FC_OK)
-        err =
-            fc_index_add_doc(index, entry->generation, entry->doc, &entry->key_hash, entry->terms);
+        err = fc_doc_pages_add(&bulk->pages, index, entry->generation, entry->doc, &entry->key_hash,
+                               entry->terms);
     index->languages |= entry->languages;
     return err == FC_OK ? fc_merge_note_row(&bulk->merge, entry->doc, entry->terms, 0) : err;
 }
@@ -82,6 +86,25 @@ static enum fc_err keep_terms(struct fc_bulk *bulk, bool all)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+static enum fc_err take_number(struct fc_bulk *bulk, uint32_t *doc)
+{
+    struct fc_index *index = bulk->merge.index;
+    if (index->next_doc == UINT32_MAX)
+        return FC_E_BOUND;
+    bulk->chunk = (index->next_doc >> FC_DOCS_CHUNK_BITS) + 1;
+    *doc = index->next_doc++;
+    index->changed = true;
+    return FC_OK;
+}
+
+enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry)
+{
+    enum fc_err err = entry.goes ? FC_OK : take_number(bulk, &entry.doc);
+    if (err == FC_OK)
+        err = fc_team_put(bulk->team, &entry);
+    return err == FC_OK ? keep_terms(bulk, false) : err;
+}
+
 /* What was worked out before, while the load came. */
 static enum fc_err keep_known(struct fc_bulk *bulk, uint32_t generation,
                               const struct fc_hash *key_hash, struct fc_span row, bool *known)
@@ -95,7 +118,8 @@ static enum fc_err keep_known(struct fc_bulk *bulk, uint32_t generation,
     if (err != FC_OK || !*known)
         return err;
     err = keep_terms(bulk, true); /* in their order */
-    terms.doc = index->next_doc;
+    if (err == FC_OK)
+        err = take_number(bulk, &terms.doc);
     return err == FC_OK ? keep(bulk, &terms) : err;
 }
 
@@ -103,25 +127,17 @@ static enum fc_err add_one(struct fc_bulk *bulk, uint32_t generation,
                            const struct fc_hash *key_hash, struct fc_span row)
 {
     struct fc_index *index = bulk->merge.index;
-    struct fc_team_entry given = {
-        .doc = index->next_doc, .generation = generation, .key_hash = *key_hash, .row = row};
+    struct fc_team_entry given = {.generation = generation, .key_hash = *key_hash, .row = row};
     struct fc_entry entry;
     bool known;
     if (fc_entry_parse(key_hash, row, &entry) != FC_OK || fc_part_is(entry.key))
         return FC_OK; /* of a row that is damaged fc_replica_verify tells */
-    if (index->next_doc == UINT32_MAX)
-        return FC_E_BOUND;
     enum fc_err err = keep_known(bulk, generation, key_hash, row, &known);
-    if (err == FC_OK && !known)
-        err = fc_entry_frame(index->txn, generation, &entry, &given.frame);
-    if (err == FC_OK && !known)
-        err = fc_team_put(bulk->team, &given);
-    if (err != FC_OK)
+    if (err != FC_OK || known)
         return err;
-    bulk->chunk = (index->next_doc >> FC_DOCS_CHUNK_BITS) + 1;
-    index->next_doc++;
-    index->changed = true;
-    return FC_OK;
+    given.size = (size_t)entry.size;
+    err = fc_entry_frame(index->txn, generation, &entry, &given.frame);
+    return err == FC_OK ? fc_bulk_put(bulk, given) : err;
 }
 
 /* It holds documents of one chunk. */
@@ -144,8 +160,6 @@ static enum fc_err add_some(struct fc_bulk *bulk, uint32_t generation, struct fc
         memcpy(upto->b, scan.key.data + 4, sizeof upto->b);
         scan.err = add_one(bulk, generation, upto, scan.value);
         (*added)++;
-        if (scan.err == FC_OK)
-            scan.err = keep_terms(bulk, false);
     }
     *done = scan.through;
     return fc_kv_scan_end(&scan);
@@ -195,6 +209,8 @@ enum fc_err fc_bulk_write(struct fc_bulk *bulk)
 enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk)
 {
     enum fc_err err = keep_terms(bulk, true);
+    if (err == FC_OK)
+        err = fc_doc_pages_close(&bulk->pages, bulk->merge.index);
     if (err == FC_OK)
         err = fc_merge_write_all(&bulk->merge);
     fc_merge_forget(&bulk->merge);

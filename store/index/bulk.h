@@ -1,8 +1,8 @@
-/* Entries of whole generations, gathered and then written to the index together. */
+/* Many entries, gathered and then written to the index together. */
 #ifndef FC_STORE_INDEX_BULK_H
 #define FC_STORE_INDEX_BULK_H
 
-#include "store/index/index.h"
+#include "store/index/team.h"
 
 struct fc_bulk;
 FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
@@ -11,6 +11,8 @@ void fc_bulk_destroy(struct fc_bulk *bulk); /* NULL is fine */
  * none (*done) or it is full: write then. */
 FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, uint32_t max,
                                     uint32_t *added, bool *done);
+/* Gathers one entry: as the next document, unless it is one that goes. Write when it is full. */
+FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
 FC_MUST_USE enum fc_err fc_bulk_write(struct fc_bulk *bulk);
 
 /* What a load gathers may also be written over many transactions, without writing the same rows in

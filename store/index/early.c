@@ -28,7 +28,7 @@ struct fc_early {
     struct fc_team *team;
     struct queue *queues;
     size_t kept; /* bytes of all blocks */
-    struct fc_buf row, frame;
+    struct fc_buf row;
 };
 
 struct fc_early *fc_early_create(struct fc_analyser *own)
@@ -51,7 +51,6 @@ void fc_early_destroy(struct fc_early *early)
         fc_early_forget(early, early->queues->generation);
     fc_team_destroy(early->team);
     fc_buf_finish(&early->row);
-    fc_buf_finish(&early->frame);
     free(early);
 }
 
@@ -165,16 +164,12 @@ enum fc_err fc_early_put(struct fc_early *early, uint32_t generation, const stru
     if (early->kept > KEPT_BYTES_MAX)
         return FC_OK;
     fc_buf_clear(&early->row);
-    fc_buf_clear(&early->frame);
-    if (plain.len > 0)
-        fc_block_keep(plain, &early->frame);
     enum fc_err err = fc_entry_write(entry, &early->row);
-    if (err == FC_OK)
-        err = fc_buf_check(&early->frame);
     struct fc_team_entry given = {.generation = generation,
                                   .key_hash = entry->key_hash,
                                   .row = fc_buf_span(&early->row),
-                                  .frame = fc_buf_span(&early->frame)};
+                                  .plain = plain,
+                                  .size = plain.len};
     if (err == FC_OK)
         err = gather(early, false);
     return err == FC_OK ? fc_team_put(early->team, &given) : err;

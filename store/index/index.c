@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "store/index/changes.h"
+#include "store/index/doc_pages.h"
 #include "store/index/early.h"
 #include "store/index/facet_columns.h"
 #include "store/index/word_prefixes.h"
@@ -16,6 +18,8 @@ enum fc_err fc_index_create(struct fc_index **out)
     index->stale = true;
     index->word_prefixes_after = FC_WORD_PREFIXES_AFTER;
     index->held_max = FC_INDEX_HELD_MAX;
+    index->changes_min = FC_INDEX_CHANGES_MIN;
+    index->purges_max = FC_INDEX_PURGES_MAX;
     enum fc_err err = fc_analyser_create(&index->analyser);
     if (err != FC_OK) {
         fc_index_destroy(index);
@@ -29,6 +33,7 @@ void fc_index_destroy(struct fc_index *index)
     if (!index)
         return;
     fc_index_drop_filler(index);
+    fc_changes_destroy(index->changes);
     fc_early_destroy(index->early);
     fc_analyser_destroy(index->analyser);
     fc_buf_finish(&index->value);
@@ -37,6 +42,7 @@ void fc_index_destroy(struct fc_index *index)
 
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn)
 {
+    fc_index_changes_forget(index);
     if (index)
         index->txn = txn;
 }
@@ -66,22 +72,11 @@ enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-static enum fc_err analyse(struct fc_index *index, uint32_t generation,
-                           const struct fc_entry *entry, struct fc_span frame,
-                           struct fc_index_said *said)
-{
-    enum fc_err err = fc_analyse_frame(index->analyser, generation, entry, frame);
-    *said =
-        (struct fc_index_said){fc_buf_span(&index->analyser->terms), index->analyser->languages};
-    return err;
-}
-
-/* `known`: what it says, or NULL. */
 static enum fc_err add_document(struct fc_index *index, uint32_t generation,
-                                const struct fc_entry *entry, struct fc_span frame,
-                                const struct fc_index_said *known)
+                                const struct fc_entry *entry, struct fc_span frame)
 {
-    struct fc_index_said said = known ? *known : (struct fc_index_said){0};
+    struct fc_analyser *analyser = index->analyser;
+    struct fc_doc_pages pages = {.open = false};
     struct fc_index_generation row;
     enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
     bool held = err == FC_OK && row.state == FC_GENERATION_HELD;
@@ -90,18 +85,21 @@ static enum fc_err add_document(struct fc_index *index, uint32_t generation,
         index->changed = true;
         return FC_OK;
     }
-    if (err == FC_OK && !known)
-        err = analyse(index, generation, entry, frame, &said);
+    if (err == FC_OK)
+        err = fc_analyse_frame(analyser, generation, entry, frame);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     if (index->next_doc == UINT32_MAX)
         return FC_E_BOUND;
+    struct fc_span terms = fc_buf_span(&analyser->terms);
     struct fc_index_key waits =
         fc_index_key_doc(held ? FC_INDEX_PENDING : FC_INDEX_STAGED, index->next_doc);
-    err = fc_index_add_doc(index, generation, index->next_doc, &entry->key_hash, said.terms);
+    err = fc_doc_pages_add(&pages, index, generation, index->next_doc, &entry->key_hash, terms);
     if (err == FC_OK)
-        err = fc_index_row_put(index, &waits, said.terms);
-    index->languages |= said.languages;
+        err = fc_doc_pages_close(&pages, index);
+    if (err == FC_OK)
+        err = fc_index_row_put(index, &waits, terms);
+    index->languages |= analyser->languages;
     index->next_doc++;
     index->pending += held;
     index->staged += !held;
@@ -121,66 +119,47 @@ static enum fc_err remove_pending(struct fc_index *index, uint32_t doc)
     return err;
 }
 
-static enum fc_err analyse_old(struct fc_index *index, uint32_t generation,
-                               const struct fc_entry *old, struct fc_span *terms)
+/* What it said is worked out again, for the merge to take it out of the bitmaps. */
+static enum fc_err purge(struct fc_index *index, uint32_t generation, uint32_t doc,
+                         const struct fc_entry *old)
 {
     struct fc_span frame;
     enum fc_err err = fc_entry_frame(index->txn, generation, old, &frame);
     if (err == FC_OK)
         err = fc_analyse_frame(index->analyser, generation, old, frame);
-    *terms = fc_buf_span(&index->analyser->terms);
-    return err;
+    if (err == FC_OK)
+        err = fc_index_purge_later(index, doc, fc_buf_span(&index->analyser->terms));
+    return err == FC_OK ? fc_index_docs_hide(index, generation, &doc, 1) : err;
 }
 
-/* What it said is worked out again, if it has to be, for the merge to take it out of the bitmaps.
- */
-static enum fc_err purge(struct fc_index *index, uint32_t generation, uint32_t doc,
-                         const struct fc_entry *old, struct fc_span terms)
-{
-    enum fc_err err = terms.len > 0 ? FC_OK : analyse_old(index, generation, old, &terms);
-    if (err != FC_OK)
-        return err;
-    struct fc_index_key purged = fc_index_key_doc(FC_INDEX_PURGED, doc);
-    index->purges++;
-    index->changed = true;
-    return fc_index_row_put(index, &purged, terms);
-}
-
-static enum fc_err unsee(struct fc_index *index, uint32_t generation, uint32_t doc)
-{
-    uint32_t chunk = doc >> FC_DOCS_CHUNK_BITS;
-    struct fc_index_key keys[] = {fc_index_key_generation(generation, chunk),
-                                  fc_index_key_set(FC_SET_SEEN, chunk),
-                                  fc_index_key_set(FC_SET_CONTESTED, chunk)};
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0] && err == FC_OK; i++)
-        err = fc_index_docs_set(index, &keys[i], doc, false);
-    return err;
-}
-
-/* `terms`: what it said; empty: that is not known. */
+/* All but its row ENTRY. `*had`: there is one. */
 static enum fc_err take_out(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
-                            struct fc_span terms)
+                            bool *had)
 {
+    struct fc_doc_pages pages = {.open = false};
     uint32_t doc;
     enum fc_err err = fc_index_doc_find(index->txn, generation, &old->key_hash, &doc);
+    *had = err == FC_OK;
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    struct fc_index_key by_entry = fc_index_key_entry(generation, &old->key_hash);
     err = remove_pending(index, doc);
-    if (err == FC_E_MISSING) {
-        err = purge(index, generation, doc, old, terms);
-        if (err == FC_OK)
-            err = unsee(index, generation, doc);
-    }
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    bool merged = err == FC_E_MISSING;
+    if (index->changes)
+        return fc_changes_remove(index->changes, old, doc, merged);
+    err = merged ? purge(index, generation, doc, old) : FC_OK;
     if (err == FC_OK)
-        err = fc_index_row_del(index, &by_entry);
-    return err == FC_OK ? fc_index_doc_del(index, doc) : err;
+        err = fc_doc_pages_remove(&pages, index, doc);
+    return err == FC_OK ? fc_doc_pages_close(&pages, index) : err;
 }
 
 enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation, const struct fc_entry *old)
 {
-    return fc_index_idle(index) ? FC_OK : take_out(index, generation, old, (struct fc_span){0});
+    struct fc_index_key by_entry = fc_index_key_entry(generation, &old->key_hash);
+    bool had = false;
+    enum fc_err err = fc_index_idle(index) ? FC_OK : take_out(index, generation, old, &had);
+    return err == FC_OK && had ? fc_index_row_del(index, &by_entry) : err;
 }
 
 /* -- a change of status alone ------------------------------------------------------------------ */
@@ -212,7 +191,7 @@ static enum fc_err set_status(struct fc_index *index, uint32_t doc, enum fc_stat
     const char *name = fc_status_name(status);
     struct fc_index_key key = fc_index_key_item(
         FC_TAG_FACET + FC_FACET_STATE, doc >> FC_DOCS_CHUNK_BITS, fc_span_str(name ? name : ""));
-    return fc_index_docs_set(index, &key, doc, on);
+    return fc_index_docs_patch(index, &key, &doc, 1, on);
 }
 
 static enum fc_err touch(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
@@ -238,28 +217,52 @@ static enum fc_err touch(struct fc_index *index, uint32_t generation, const stru
     if (err != FC_OK)
         return err;
     struct fc_index_key seen = fc_index_key_set(FC_SET_SEEN, doc >> FC_DOCS_CHUNK_BITS);
-    return fc_index_docs_set(index, &seen, doc, fc_index_seen(&row, entry->version));
+    return fc_index_docs_patch(index, &seen, &doc, 1, fc_index_seen(&row, entry->version));
 }
 
 enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
-                         const struct fc_entry *entry, struct fc_span frame, bool keeps)
+                         const struct fc_entry *entry, struct fc_index_content content)
 {
+    bool had;
     if (fc_index_idle(index) || fc_part_is(entry->key))
         return FC_OK;
-    if (keeps && !frame.data)
+    if (content.keeps && !content.frame.data)
         return touch(index, generation, old, entry);
-    enum fc_err err = old ? fc_index_remove(index, generation, old) : FC_OK;
     if (entry->state != FC_CONTENT_PRESENT)
-        frame = (struct fc_span){0};
-    return err == FC_OK ? add_document(index, generation, entry, frame, NULL) : err;
+        content = (struct fc_index_content){0};
+    enum fc_err err = FC_OK;
+    if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
+        err = old ? take_out(index, generation, old, &had) : FC_OK;
+        return err == FC_OK ? fc_changes_add(index->changes, entry, &content) : err;
+    }
+    err = old ? fc_index_remove(index, generation, old) : FC_OK;
+    return err == FC_OK ? add_document(index, generation, entry, content.frame) : err;
 }
 
-enum fc_err fc_index_put_said(struct fc_index *index, uint32_t generation,
-                              const struct fc_entry *old, const struct fc_entry *entry,
-                              const struct fc_index_said *said)
+/* -- many at once ------------------------------------------------------------------------------ */
+
+enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation, size_t count)
 {
-    if (fc_index_idle(index) || fc_part_is(entry->key))
+    struct fc_index_generation row;
+    if (fc_index_idle(index) || index->filling || count < index->changes_min)
         return FC_OK;
-    enum fc_err err = old ? take_out(index, generation, old, said->before) : FC_OK;
-    return err == FC_OK ? add_document(index, generation, entry, (struct fc_span){0}, said) : err;
+    enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
+    if (err != FC_OK || row.state != FC_GENERATION_HELD)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    return fc_changes_create(index, generation, &index->changes);
+}
+
+enum fc_err fc_index_changes_write(struct fc_index *index)
+{
+    enum fc_err err = index && index->changes ? fc_changes_write(index->changes) : FC_OK;
+    fc_index_changes_forget(index);
+    return err;
+}
+
+void fc_index_changes_forget(struct fc_index *index)
+{
+    if (!index)
+        return;
+    fc_changes_destroy(index->changes);
+    index->changes = NULL;
 }

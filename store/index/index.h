@@ -34,7 +34,8 @@ enum {
     FC_INDEX_NAME_BYTES = 32,     /* of a folded name, to find it by */
     FC_INDEX_WRITTEN_BYTES = 255, /* of a name as it is written, to sort by */
     FC_INDEX_PENDING_MAX = 256,   /* rows that searches read before they are merged */
-    FC_INDEX_PURGES_MAX = 2048,   /* deleted documents, before they are taken out */
+    FC_INDEX_CHANGES_MIN = FC_INDEX_PENDING_MAX + 1, /* that are written together */
+    FC_INDEX_PURGES_MAX = 128 * 1024, /* deleted documents, before commits take them out */
     FC_INDEX_HELD_MAX = 16384, /* whose words are gathered while it is made again: to put these in
                                   order is the longest step */
 };
@@ -51,22 +52,25 @@ void fc_index_destroy(struct fc_index *index); /* NULL is fine */
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn);
 
 /* What the replica tells it, each before the row in question changes. [w] */
-/* `entry` takes the place of `old` (NULL: there was none); `keeps`: with the same content. `frame`
- * is the new content as kept, empty when it is not here. */
+struct fc_index_content {
+    struct fc_span frame; /* as it is kept; NULL data: none comes with the entry */
+    struct fc_span plain; /* what that holds, from who has it at hand; else empty */
+    bool keeps;           /* the entry had one, which stays unless another comes */
+};
+/* `entry` takes the place of `old` (NULL: there was none). */
 FC_MUST_USE enum fc_err fc_index_put(struct fc_index *index, uint32_t generation,
                                      const struct fc_entry *old, const struct fc_entry *entry,
-                                     struct fc_span frame, bool keeps);
-/* The same of a content that is new, where another thread has worked out what the entry says. */
-struct fc_index_said {
-    struct fc_span terms;
-    uint32_t languages;    /* both as an analyser has them */
-    struct fc_span before; /* terms of the entry that it replaces; empty: they are not known */
-};
-FC_MUST_USE enum fc_err fc_index_put_said(struct fc_index *index, uint32_t generation,
-                                          const struct fc_entry *old, const struct fc_entry *entry,
-                                          const struct fc_index_said *said);
+                                     struct fc_index_content content);
 FC_MUST_USE enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation,
                                         const struct fc_entry *old);
+/* So many entries of a generation are about to be put or removed, each of them once, and nothing
+ * else is told until the end. If they are many they are gathered (store/index/changes.h): then they
+ * are not all in the index before they are written, and are to be forgotten when what was written
+ * meanwhile is taken back. */
+FC_MUST_USE enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation,
+                                               size_t count);
+FC_MUST_USE enum fc_err fc_index_changes_write(struct fc_index *index);
+void fc_index_changes_forget(struct fc_index *index);
 /* A generation: made for a load, held by its feed, dropped; its rows about to be deleted. */
 FC_MUST_USE enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
                                                 const struct fc_hash *participant);
@@ -92,6 +96,9 @@ FC_MUST_USE enum fc_err fc_index_settle(struct fc_index *index, uint32_t generat
 
 /* [w] Merges what has waited long enough; everything with `all`. */
 FC_MUST_USE enum fc_err fc_index_merge(struct fc_index *index, bool all);
+/* [w] Merges all that searches read one by one, and takes `rows_max` deleted documents out.
+ * `*more`: some of those are left. */
+FC_MUST_USE enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more);
 /* [w] The same of rows of generations that are not held yet. */
 FC_MUST_USE enum fc_err fc_index_merge_staged(struct fc_index *index);
 /* [w] Indexes entries of generations that are being loaded, if there are enough; `next` gives one

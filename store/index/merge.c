@@ -700,7 +700,7 @@ static enum fc_err merge_over(struct fc_index *index, enum fc_index_row kind, ui
     uint32_t over = count > may_wait ? count - may_wait : 0;
     if (over == 0)
         return FC_OK;
-    if (over > FC_INDEX_PENDING_MAX)
+    if (kind == FC_INDEX_PENDING && over > FC_INDEX_PENDING_MAX)
         return run_passes(index, kinds, 0);
     return run_passes(index, kinds, over > SLICE_ROWS ? over : SLICE_ROWS);
 }
@@ -713,7 +713,7 @@ enum fc_err fc_index_merge(struct fc_index *index, bool all)
     if (!all) {
         err = merge_over(index, FC_INDEX_PENDING, index->pending, FC_INDEX_PENDING_MAX);
         if (err == FC_OK && !index->filling)
-            err = merge_over(index, FC_INDEX_PURGED, index->purges, FC_INDEX_PURGES_MAX);
+            err = merge_over(index, FC_INDEX_PURGED, index->purges, index->purges_max);
     } else if (index->filling) {
         if (index->pending > 0)
             err = run_passes(index, (enum fc_index_row[2]){FC_INDEX_PENDING}, 0);
@@ -724,5 +724,21 @@ enum fc_err fc_index_merge(struct fc_index *index, bool all)
         if (err == FC_OK)
             index->pending = index->purges = 0;
     }
+    return err;
+}
+
+enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more)
+{
+    *more = false;
+    if (fc_index_idle(index) || index->filling || index->purges <= rows_max)
+        return fc_index_merge(index, true);
+    enum fc_err err =
+        index->pending > 0 ? run_passes(index, (enum fc_index_row[2]){FC_INDEX_PENDING}, 0) : FC_OK;
+    if (err != FC_OK)
+        return err;
+    index->pending = 0;
+    err = fc_index_merge_purged(index, rows_max, more);
+    if (err == FC_OK && !*more)
+        index->purges = 0;
     return err;
 }

@@ -107,6 +107,9 @@ struct fc_index {
     void (*filler_destroy)(void *filler);
     bool filler_ahead;            /* of what is committed */
     struct fc_early *early;       /* store/index/early.h: while there is a large load, or NULL */
+    struct fc_changes *changes;   /* store/index/changes.h: while many come at once, or NULL */
+    uint32_t changes_min;         /* FC_INDEX_CHANGES_MIN; less, for tests */
+    uint32_t purges_max;          /* FC_INDEX_PURGES_MAX; the same */
     uint32_t held_max;            /* of them: FC_INDEX_HELD_MAX; less, for tests */
     uint32_t word_prefixes_after; /* FC_WORD_PREFIXES_AFTER; less, for tests */
     struct fc_buf value;
@@ -171,28 +174,34 @@ struct fc_index_doc {
     bool written; /* there is more of the name, in a row WRITTEN_NAME */
 };
 /* Documents lie side by side, so that a page is found among few and a document without a search. */
-enum { FC_DOC_PAGE = 59 }; /* what fits a page of the store */
+enum { FC_DOC_PAGE = 59, FC_DOC_PAGE_BYTES = 4071 }; /* what fits a page of the store */
 struct fc_index_key fc_index_key_page(uint32_t doc);
 /* One of a page, whose row is borrowed. FC_E_MISSING, FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc,
                                            struct fc_index_doc *out);
 void fc_index_doc_prefetch(struct fc_span row, uint32_t doc);
-FC_MUST_USE enum fc_err fc_index_doc_del(struct fc_index *index, uint32_t doc);
+/* A name has FC_INDEX_NAME_BYTES at most. NULL: there is no such document. */
+void fc_index_doc_write(uint8_t page[FC_DOC_PAGE_BYTES], uint32_t doc,
+                        const struct fc_index_doc *entry);
 FC_MUST_USE enum fc_err fc_index_doc_get(struct fc_txn *txn, uint32_t doc,
                                          struct fc_index_doc *out);
 FC_MUST_USE enum fc_err fc_index_doc_find(struct fc_txn *txn, uint32_t generation,
                                           const struct fc_hash *key_hash, uint32_t *doc);
-/* Rows ENTRY, DOCS and WRITTEN_NAME of a document with these terms. */
-FC_MUST_USE enum fc_err fc_index_add_doc(struct fc_index *index, uint32_t generation, uint32_t doc,
-                                         const struct fc_hash *key_hash, struct fc_span terms);
+/* A merge is to take a document that said this out of the bitmaps. */
+FC_MUST_USE enum fc_err fc_index_purge_later(struct fc_index *index, uint32_t doc,
+                                             struct fc_span terms);
 /* Adds a row's documents to `docs`; nothing when there is no such row. */
 FC_MUST_USE enum fc_err fc_index_docs_get(struct fc_txn *txn, const struct fc_index_key *key,
                                           uint32_t chunk, struct fc_docs *docs);
 /* Writes a chunk of documents, or deletes the row when there are none. */
 FC_MUST_USE enum fc_err fc_index_docs_put(struct fc_index *index, const struct fc_index_key *key,
                                           uint32_t chunk, const struct fc_docs *docs);
-FC_MUST_USE enum fc_err fc_index_docs_set(struct fc_index *index, const struct fc_index_key *key,
-                                          uint32_t doc, bool on);
+/* Puts documents of one chunk, one at least, into a row, or takes them out. */
+FC_MUST_USE enum fc_err fc_index_docs_patch(struct fc_index *index, const struct fc_index_key *key,
+                                            const uint32_t *docs, size_t count, bool on);
+/* Such documents are not found any more, whatever postings say. */
+FC_MUST_USE enum fc_err fc_index_docs_hide(struct fc_index *index, uint32_t generation,
+                                           const uint32_t *docs, size_t count);
 /* Adds the documents of all chunks under `prefix`, whose keys end in a chunk. */
 FC_MUST_USE enum fc_err fc_index_docs_read(struct fc_kv_cursor *cursor, struct fc_span prefix,
                                            struct fc_docs *docs);

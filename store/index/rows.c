@@ -291,9 +291,9 @@ enum {
     SLOT_NAME = 37,
     SLOT_WRITTEN = 0x80,
     SLOT_BYTES = SLOT_NAME + FC_INDEX_NAME_BYTES,
-    DOC_PAGE_BYTES = FC_DOC_PAGE * SLOT_BYTES,
 };
-_Static_assert(DOC_PAGE_BYTES <= 4096 - 16, "a page of documents takes one of the store");
+_Static_assert(FC_DOC_PAGE_BYTES == FC_DOC_PAGE * SLOT_BYTES, "a page is its slots");
+_Static_assert(FC_DOC_PAGE_BYTES <= 4096 - 16, "a page of documents takes one of the store");
 
 struct fc_index_key fc_index_key_page(uint32_t doc)
 {
@@ -302,7 +302,7 @@ struct fc_index_key fc_index_key_page(uint32_t doc)
 
 enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc, struct fc_index_doc *out)
 {
-    if (row.len != DOC_PAGE_BYTES)
+    if (row.len != FC_DOC_PAGE_BYTES)
         return FC_E_CORRUPT;
     const uint8_t *slot = row.data + (size_t)SLOT_BYTES * (doc % FC_DOC_PAGE);
     out->generation = fc_get_be32(slot);
@@ -320,7 +320,7 @@ enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc, struct fc_index
 void fc_index_doc_prefetch(struct fc_span row, uint32_t doc)
 {
     enum { LINE_BYTES = 64 };
-    if (row.len != DOC_PAGE_BYTES)
+    if (row.len != FC_DOC_PAGE_BYTES)
         return;
     for (size_t at = 0; at < SLOT_BYTES; at += LINE_BYTES)
         __builtin_prefetch(row.data + (size_t)SLOT_BYTES * (doc % FC_DOC_PAGE) + at);
@@ -334,45 +334,19 @@ enum fc_err fc_index_doc_get(struct fc_txn *txn, uint32_t doc, struct fc_index_d
     return err == FC_OK ? fc_index_doc_parse(row, doc, out) : err;
 }
 
-/* Changes one slot; a page without documents goes. */
-static enum fc_err set_slot(struct fc_index *index, uint32_t doc, const uint8_t slot[SLOT_BYTES])
+void fc_index_doc_write(uint8_t page[FC_DOC_PAGE_BYTES], uint32_t doc,
+                        const struct fc_index_doc *entry)
 {
-    static const uint8_t none[DOC_PAGE_BYTES];
-    struct fc_index_key key = fc_index_key_page(doc);
-    uint8_t page[DOC_PAGE_BYTES] = {0};
-    struct fc_span row;
-    enum fc_err err = fc_index_row_get(index->txn, &key, &row);
-    if (err == FC_OK && row.len != sizeof page)
-        return FC_E_CORRUPT;
-    if (err == FC_OK)
-        memcpy(page, row.data, sizeof page);
-    else if (err != FC_E_MISSING)
-        return err;
-    memcpy(page + (size_t)SLOT_BYTES * (doc % FC_DOC_PAGE), slot, SLOT_BYTES);
-    if (memcmp(page, none, sizeof page) != 0)
-        return fc_index_row_put(index, &key, fc_span(page, sizeof page));
-    return err == FC_OK ? fc_kv_del(index->txn, FC_TABLE_INDEX, fc_index_span(&key)) : FC_OK;
-}
-
-/* A name has FC_INDEX_NAME_BYTES at most. */
-static enum fc_err put_doc(struct fc_index *index, uint32_t doc, const struct fc_index_doc *entry)
-{
-    uint8_t slot[SLOT_BYTES] = {0};
+    uint8_t *slot = page + (size_t)SLOT_BYTES * (doc % FC_DOC_PAGE);
+    memset(slot, 0, SLOT_BYTES);
+    if (!entry)
+        return;
     assert(entry->generation > 0 && entry->name.len <= FC_INDEX_NAME_BYTES);
     fc_put_be32(slot, entry->generation);
     memcpy(slot + 4, entry->key_hash.b, sizeof entry->key_hash.b);
     slot[SLOT_NAME - 1] = (uint8_t)(entry->name.len | (entry->written ? SLOT_WRITTEN : 0));
     if (entry->name.len > 0)
         memcpy(slot + SLOT_NAME, entry->name.data, entry->name.len);
-    return set_slot(index, doc, slot);
-}
-
-enum fc_err fc_index_doc_del(struct fc_index *index, uint32_t doc)
-{
-    const uint8_t slot[SLOT_BYTES] = {0};
-    struct fc_index_key key = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
-    enum fc_err err = fc_kv_del(index->txn, FC_TABLE_INDEX, fc_index_span(&key));
-    return err == FC_OK || err == FC_E_MISSING ? set_slot(index, doc, slot) : err;
 }
 
 enum fc_err fc_index_doc_find(struct fc_txn *txn, uint32_t generation,
@@ -390,27 +364,12 @@ enum fc_err fc_index_doc_find(struct fc_txn *txn, uint32_t generation,
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-enum fc_err fc_index_add_doc(struct fc_index *index, uint32_t generation, uint32_t doc,
-                             const struct fc_hash *key_hash, struct fc_span terms)
+enum fc_err fc_index_purge_later(struct fc_index *index, uint32_t doc, struct fc_span terms)
 {
-    struct fc_index_key by_entry = fc_index_key_entry(generation, key_hash);
-    struct fc_index_key by_number = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
-    struct fc_index_doc row = {.generation = generation, .key_hash = *key_hash};
-    struct fc_span bytes, written = {0};
-    uint8_t tag, number[4];
-    fc_put_be32(number, doc);
-    struct fc_span items = fc_span(terms.data + FC_TERMS_HEAD, terms.len - FC_TERMS_HEAD);
-    while (fc_terms_next(&items, &tag, &bytes)) {
-        if (tag == FC_TAG_NAME && bytes.len <= FC_INDEX_NAME_BYTES)
-            row.name = bytes;
-        if (tag == FC_TAG_WRITTEN_NAME)
-            written = bytes;
-    }
-    row.written = written.len > 0;
-    enum fc_err err = fc_index_row_put(index, &by_entry, fc_span(number, sizeof number));
-    if (err == FC_OK && row.written)
-        err = fc_index_row_put(index, &by_number, written);
-    return err == FC_OK ? put_doc(index, doc, &row) : err;
+    struct fc_index_key key = fc_index_key_doc(FC_INDEX_PURGED, doc);
+    index->purges++;
+    index->changed = true;
+    return fc_index_row_put(index, &key, terms);
 }
 
 enum fc_err fc_index_docs_get(struct fc_txn *txn, const struct fc_index_key *key, uint32_t chunk,
@@ -436,22 +395,33 @@ enum fc_err fc_index_docs_put(struct fc_index *index, const struct fc_index_key 
     return err == FC_OK ? fc_index_row_put(index, key, fc_buf_span(value)) : err;
 }
 
-enum fc_err fc_index_docs_set(struct fc_index *index, const struct fc_index_key *key, uint32_t doc,
-                              bool on)
+enum fc_err fc_index_docs_patch(struct fc_index *index, const struct fc_index_key *key,
+                                const uint32_t *docs, size_t count, bool on)
 {
-    uint32_t chunk = doc >> FC_DOCS_CHUNK_BITS;
-    struct fc_docs *docs = fc_docs_create();
-    if (!docs)
-        return FC_E_NOMEM;
-    enum fc_err err = fc_index_docs_get(index->txn, key, chunk, docs);
-    if (err == FC_OK && fc_docs_has(docs, doc) != on) {
-        if (on)
-            fc_docs_add(docs, doc);
-        else
-            fc_docs_remove(docs, doc);
-        err = fc_index_docs_put(index, key, chunk, docs);
-    }
-    fc_docs_destroy(docs);
+    struct fc_buf *value = &index->value;
+    struct fc_span row = {0};
+    enum fc_err err = fc_index_row_get(index->txn, key, &row);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    fc_buf_clear(value);
+    err = fc_docs_patch(docs[0] >> FC_DOCS_CHUNK_BITS, row, docs, on ? 0 : count, docs,
+                        on ? count : 0, value);
+    if (err != FC_OK || fc_span_eq(row, fc_buf_span(value)))
+        return err;
+    return value->len > 0 ? fc_index_row_put(index, key, fc_buf_span(value))
+                          : fc_index_row_del(index, key);
+}
+
+enum fc_err fc_index_docs_hide(struct fc_index *index, uint32_t generation, const uint32_t *docs,
+                               size_t count)
+{
+    uint32_t chunk = docs[0] >> FC_DOCS_CHUNK_BITS;
+    const struct fc_index_key keys[] = {fc_index_key_generation(generation, chunk),
+                                        fc_index_key_set(FC_SET_SEEN, chunk),
+                                        fc_index_key_set(FC_SET_CONTESTED, chunk)};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0] && err == FC_OK; i++)
+        err = fc_index_docs_patch(index, &keys[i], docs, count, false);
     return err;
 }
 

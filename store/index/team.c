@@ -8,8 +8,8 @@
 
 enum {
     BATCH_ENTRIES = 32,
-    BATCH_BYTES_MAX = 256 * 1024, /* of rows and frames; a larger entry is alone in its batch */
-    BATCHES = 64,                 /* in the ring: so many are ahead of the caller */
+    BATCH_BYTES_MAX = 256 * 1024, /* of rows and contents; a larger entry is alone in its batch */
+    BATCHES = 256,                /* in the ring: so many are ahead of the caller */
     THREADS_MAX = 32,
     BATCHES_ALONE = 4, /* that the caller works out before others are called */
 };
@@ -23,6 +23,7 @@ struct job {
 struct batch {
     struct job jobs[BATCH_ENTRIES];
     uint32_t count, taken;
+    size_t bytes;
     struct fc_buf in, out; /* rows and frames; what was said */
     enum fc_err err;
     bool done;
@@ -60,7 +61,8 @@ static enum fc_err work_out(struct fc_analyser *analyser, struct batch *batch, s
     struct fc_span frame = fc_span(batch->in.data + job->frame, job->frame_len);
     enum fc_err err = fc_entry_parse(&job->entry.key_hash, row, &entry);
     if (err == FC_OK)
-        err = fc_analyse_apart(analyser, job->entry.generation, &entry, frame);
+        err = job->entry.goes ? fc_analyse_frame(analyser, job->entry.generation, &entry, frame)
+                              : fc_analyse_apart(analyser, job->entry.generation, &entry, frame);
     if (err != FC_OK)
         return err;
     job->terms = batch->out.len;
@@ -180,9 +182,10 @@ bool fc_team_full(const struct fc_team *team)
 enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
 {
     struct batch *batch = batch_at(team, team->filling);
+    size_t bytes =
+        entry->row.len + (entry->size > entry->frame.len ? entry->size : entry->frame.len);
     assert(team->filling - team->taking < BATCHES);
-    if (batch->count > 0 &&
-        batch->in.len + entry->row.len + entry->frame.len > (size_t)BATCH_BYTES_MAX) {
+    if (batch->count > 0 && batch->bytes + bytes > (size_t)BATCH_BYTES_MAX) {
         hand_in(team);
         return fc_team_put(team, entry);
     }
@@ -190,13 +193,16 @@ enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
     *job = (struct job){.entry = *entry,
                         .row = batch->in.len,
                         .row_len = entry->row.len,
-                        .frame = batch->in.len + entry->row.len,
-                        .frame_len = entry->frame.len};
+                        .frame = batch->in.len + entry->row.len};
     fc_buf_append(&batch->in, entry->row.data, entry->row.len);
-    if (entry->frame.len > 0)
+    if (entry->plain.len > 0)
+        fc_block_keep(entry->plain, &batch->in);
+    else if (entry->frame.len > 0)
         fc_buf_append(&batch->in, entry->frame.data, entry->frame.len);
     if (fc_buf_check(&batch->in) != FC_OK)
         return FC_E_NOMEM;
+    job->frame_len = batch->in.len - job->frame;
+    batch->bytes += bytes;
     if (++batch->count == BATCH_ENTRIES)
         hand_in(team);
     return FC_OK;
@@ -221,6 +227,7 @@ static void reuse(struct fc_team *team)
     fc_buf_clear(&batch->in);
     fc_buf_clear(&batch->out);
     batch->count = batch->taken = 0;
+    batch->bytes = 0;
     batch->done = false;
 }
 
@@ -243,6 +250,7 @@ enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms)
                                     .generation = job->entry.generation,
                                     .key_hash = job->entry.key_hash,
                                     .languages = job->languages,
+                                    .goes = job->entry.goes,
                                     .row = fc_span(batch->in.data + job->row, job->row_len),
                                     .terms = fc_span(batch->out.data + job->terms, job->terms_len),
                                     .words = fc_span(batch->out.data + job->words, job->words_len)};

@@ -1,7 +1,7 @@
-/* Works out what entries of a load say, on all cores: entries go in one after another and come out
+/* Works out what many entries say, on all cores: entries go in one after another and come out
  * in the same order, while the caller's own thread reads the next ones or keeps the last.
  *
- * A small load is worked out by the caller alone. */
+ * A few are worked out by the caller alone. */
 #ifndef FC_STORE_INDEX_TEAM_H
 #define FC_STORE_INDEX_TEAM_H
 
@@ -18,6 +18,9 @@ struct fc_team_entry {
     struct fc_hash key_hash;
     struct fc_span row;   /* as fc_entry_parse takes it */
     struct fc_span frame; /* of its content; empty: there is none */
+    struct fc_span plain; /* or what that holds, from who has it */
+    size_t size;          /* of the content, plain */
+    bool goes;            /* its terms are wanted whole, to take it out by */
 };
 bool fc_team_full(const struct fc_team *team); /* take until it is not */
 /* Copies; it is not full. FC_E_NOMEM. */
@@ -27,8 +30,9 @@ struct fc_team_terms {
     uint32_t doc, generation;
     struct fc_hash key_hash;
     uint32_t languages;
+    bool goes;
     struct fc_span row;
-    struct fc_span terms, words; /* as of fc_analyse_apart; all three until the next call */
+    struct fc_span terms, words; /* as of fc_analyse_apart, or _frame; all until the next call */
 };
 /* Of the entry that was put first among those within; waits for it. FC_E_MISSING: there is none;
  * FC_E_NOMEM; FC_E_CORRUPT for a row that is none. */

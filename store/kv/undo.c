@@ -294,6 +294,13 @@ enum fc_err fc_kv_undo_release(struct fc_txn *txn)
     return undo->failed;
 }
 
+void fc_kv_undo_spoil(struct fc_txn *txn, enum fc_err err)
+{
+    struct undo_txn *undo = undo_of(txn);
+    if (undo->failed == FC_OK)
+        undo->failed = err;
+}
+
 static enum fc_err put_back(struct undo_txn *undo, size_t start)
 {
     struct before before;

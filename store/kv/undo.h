@@ -17,5 +17,7 @@ void fc_kv_undo_mark(struct fc_txn *txn);
 FC_MUST_USE enum fc_err fc_kv_undo_rollback(struct fc_txn *txn);
 /* Forgets the mark and keeps the changes. The error of a write that failed, now or before. */
 FC_MUST_USE enum fc_err fc_kv_undo_release(struct fc_txn *txn);
+/* What was begun in it cannot be finished: as after a write that failed with `err`. */
+void fc_kv_undo_spoil(struct fc_txn *txn, enum fc_err err);
 
 #endif

@@ -56,6 +56,13 @@ static enum fc_err settle_content(struct fc_change *change, const struct fc_entr
     return FC_OK;
 }
 
+/* Of a content that was packed here; else empty. */
+static struct fc_span plain_of(const struct fc_change *change, const struct fc_hash *key_hash)
+{
+    const struct fc_content *plain = fc_contents_find(change->plain, change->plain_count, key_hash);
+    return plain ? plain->bytes : (struct fc_span){0};
+}
+
 static enum fc_err apply_put(struct fc_change *change, const struct fc_op *op,
                              const struct fc_entry *old, const struct fc_content *content,
                              const struct fc_ahead_content *ahead)
@@ -72,8 +79,8 @@ static enum fc_err apply_put(struct fc_change *change, const struct fc_op *op,
     enum fc_err err = settle_content(change, old, content, ahead, &entry, &put.frame);
     if (err != FC_OK)
         return err;
-    if (ahead && ahead->is_said)
-        put.said = &ahead->said;
+    if (put.frame.data)
+        put.plain = ahead ? ahead->plain : plain_of(change, &op->key_hash);
     return fc_replica_entry_write(change->replica, change->row, &put);
 }
 
@@ -108,11 +115,7 @@ static enum fc_err apply_op(struct fc_change *change, const struct fc_op *op)
             : NULL;
     const struct fc_ahead_content *ahead =
         content && change->ahead ? fc_ahead_take(change->ahead) : NULL;
-    enum fc_err err = FC_OK;
-    if (ahead && ahead->is_looked_up)
-        old = ahead->old;
-    else
-        err = look_up(change, &op->key_hash, &held, &old);
+    enum fc_err err = look_up(change, &op->key_hash, &held, &old);
     if (err != FC_OK)
         return err;
     if (!old && op->kind != FC_OP_PUT)
@@ -132,8 +135,9 @@ static enum fc_err apply_op(struct fc_change *change, const struct fc_op *op)
 static enum fc_err apply_ops(struct fc_change *change, struct fc_ops ops, struct fc_hash *keys)
 {
     struct fc_op op;
-    enum fc_err err = FC_OK;
-    change->ahead = fc_ahead_begin(change, ops);
+    enum fc_err err =
+        fc_index_changes_begin(change->replica->index, change->row->feed.generation, ops.count);
+    change->ahead = change->trusted ? NULL : fc_ahead_begin(change, ops);
     while (err == FC_OK && fc_ops_next(&ops, &op)) {
         *keys++ = op.key_hash;
         err = apply_op(change, &op);
@@ -221,7 +225,7 @@ static enum fc_err apply(struct fc_replica *replica, const struct fc_delta *delt
     fc_kv_undo_mark(replica->txn);
     err = apply_marked(&change, delta, now_ms);
     if (err == FC_OK) {
-        err = fc_kv_undo_release(replica->txn);
+        err = fc_replica_release(replica);
     } else {
         err = fc_replica_rollback(replica, err);
         replica->state = before;

@@ -261,7 +261,7 @@ static enum fc_err publish(struct work *work)
     fc_kv_undo_mark(replica->txn);
     err = author_marked(work, &change);
     if (err == FC_OK) {
-        err = fc_kv_undo_release(replica->txn);
+        err = fc_replica_release(replica);
     } else {
         err = fc_replica_rollback(replica, err);
     }

@@ -108,9 +108,8 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
     bool present = entry->state == FC_CONTENT_PRESENT, comes = present && put->frame.data;
     bool keeps = old && present && old->state == FC_CONTENT_PRESENT;
     assert(!present || comes || keeps);
-    enum fc_err err = comes && put->said
-                          ? fc_index_put_said(replica->index, generation, old, entry, put->said)
-                          : fc_index_put(replica->index, generation, old, entry, put->frame, keeps);
+    enum fc_err err = fc_index_put(replica->index, generation, old, entry,
+                                   (struct fc_index_content){put->frame, put->plain, keeps});
     if (err == FC_OK && old)
         err = replaced(replica, row, old, entry, keeps);
     if (err == FC_OK)

@@ -1,6 +1,5 @@
-/* Threads that work out what puts need of their contents alone, before it is their turn in the one
- * that writes. They stay while much comes, and know the words of what came last; fc_replica_tidy
- * sends them home. */
+/* Threads that pack or check the contents of puts, before it is their turn in the one that writes.
+ * They stay while much comes; fc_replica_tidy sends them home. */
 #ifndef FC_STORE_REPLICA_HELPERS_H
 #define FC_STORE_REPLICA_HELPERS_H
 
@@ -11,9 +10,9 @@ enum { FC_HELPERS_JOBS_MIN = 256 }; /* fewer are done before anybody has woken u
 
 /* How each job of the crew begins. */
 struct fc_helpers_job {
-    /* Touches nothing but the job, what it names and the thread's analyser; returns how many bytes
+    /* Touches nothing but the job, what it names and the thread's codec; returns how many bytes
      * came of it. */
-    size_t (*work)(struct fc_helpers_job *job, struct fc_analyser *analyser);
+    size_t (*work)(struct fc_helpers_job *job, struct fc_codec *codec);
 };
 
 /* For so many jobs, all of which are taken before anybody else asks for it. NULL: do them one after

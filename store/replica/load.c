@@ -338,7 +338,7 @@ static enum fc_err apply_gathered(struct fc_load *load, struct fc_replica_row *r
         return FC_E_NOMEM;
     qsort(load->items, load->item_count, sizeof load->items[0], compare_items);
     size_t count = 0;
-    enum fc_err err = FC_OK;
+    enum fc_err err = fc_index_changes_begin(load->replica->index, generation, load->item_count);
     for (size_t i = 0; i < load->item_count && err == FC_OK; i++) {
         const struct fc_load_item *item = &load->items[i];
         if (i + 1 < load->item_count && fc_hash_eq(&item->key_hash, &item[1].key_hash))
@@ -429,7 +429,7 @@ enum fc_err fc_load_finish(struct fc_load *load, const struct fc_record *record,
     fc_kv_undo_mark(replica->txn);
     err = finish_marked(load, &row, record, &head, now_ms);
     if (err == FC_OK) {
-        err = fc_kv_undo_release(replica->txn);
+        err = fc_replica_release(replica);
         if (err == FC_OK)
             fc_load_abort(load);
         return err;

@@ -44,10 +44,10 @@ static void pack(struct fc_packing *packing, struct fc_codec *codec)
     packing->err = fc_content_pack(codec, packing->plain, &packing->frame);
 }
 
-static size_t work(struct fc_helpers_job *job, struct fc_analyser *analyser)
+static size_t work(struct fc_helpers_job *job, struct fc_codec *codec)
 {
     struct fc_packing *packing = (struct fc_packing *)(void *)job;
-    pack(packing, analyser->codec);
+    pack(packing, codec);
     return 0; /* all are kept until the delta is signed, however many are taken */
 }
 

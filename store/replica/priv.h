@@ -157,6 +157,8 @@ FC_MUST_USE enum fc_err fc_replica_row_next(struct fc_kv_cursor *cursor, struct 
 FC_MUST_USE enum fc_err fc_replica_digest_follow(struct fc_replica *replica,
                                                  const struct fc_hash *participant,
                                                  const struct fc_replica_row *row);
+/* Keeps what was changed since the transaction's mark. After an error it can only be aborted. */
+FC_MUST_USE enum fc_err fc_replica_release(struct fc_replica *replica);
 /* Takes the open transaction back to its mark; the error it comes to is `err`, or worse. */
 FC_MUST_USE enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err);
 FC_MUST_USE enum fc_err fc_replica_row_store(struct fc_replica *replica,
@@ -222,7 +224,7 @@ struct fc_entry_put {
     const struct fc_entry *old; /* NULL: nothing */
     const struct fc_entry *entry;
     struct fc_span frame;
-    const struct fc_index_said *said; /* what the entry says with that frame; NULL: not known yet */
+    struct fc_span plain; /* what the frame holds, from who has it at hand; else empty */
     bool fresh;
 };
 FC_MUST_USE enum fc_err fc_replica_entry_write(struct fc_replica *replica,

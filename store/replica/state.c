@@ -137,8 +137,21 @@ void fc_replica_read_end(struct fc_replica_read *read)
     *read = (struct fc_replica_read){0};
 }
 
+/* The index is written last: nothing of it has to be remembered for the way back. */
+enum fc_err fc_replica_release(struct fc_replica *replica)
+{
+    enum fc_err err = fc_kv_undo_release(replica->txn);
+    if (err == FC_OK)
+        err = fc_index_changes_write(replica->index);
+    fc_index_changes_forget(replica->index);
+    if (err != FC_OK)
+        fc_kv_undo_spoil(replica->txn, err);
+    return err;
+}
+
 enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err)
 {
+    fc_index_changes_forget(replica->index);
     enum fc_err lost = fc_kv_undo_rollback(replica->txn);
     replica->heads_known = replica->row_known = false;
     return lost != FC_OK ? lost : err;

@@ -53,9 +53,10 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
             err = next_dropped(replica, generation, &generation);
     }
     *more = err == FC_OK;
-    if (err == FC_OK || err == FC_E_MISSING) {
-        enum fc_err merged = fc_replica_index_merge(replica, true);
-        err = merged == FC_OK ? err : merged;
-    }
-    return err == FC_E_MISSING ? FC_OK : err;
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    bool purges = false;
+    err = fc_index_tidy(replica->index, rows_max, &purges);
+    *more = *more || purges;
+    return err;
 }

@@ -520,7 +520,7 @@ static void tidy(struct fc_test_node *node)
 {
     bool more;
     assert_ok(fc_replica_begin(node->replica));
-    assert_ok(fc_replica_tidy(node->replica, 30, &more));
+    assert_ok(fc_replica_tidy(node->replica, 12, &more));
     assert_ok(fc_replica_commit(node->replica));
 }
 
@@ -531,11 +531,19 @@ static void merge(struct fc_test_node *node)
     assert_ok(fc_replica_commit(node->replica));
 }
 
+/* What takes thousands of documents otherwise. */
+static void make_small(struct pair *pair, struct fc_index *index)
+{
+    index->word_prefixes_after = 1 + test_rng_below(&pair->rng, 30);
+    index->changes_min = 1 + test_rng_below(&pair->rng, 8);
+    index->purges_max = test_rng_below(&pair->rng, 40);
+}
+
 static void step(struct pair *pair)
 {
     struct fc_test_node *node = test_rng_below(&pair->rng, 2) ? &pair->a : &pair->b;
-    pair->a.replica->index->word_prefixes_after = 1 + test_rng_below(&pair->rng, 30);
-    pair->b.replica->index->word_prefixes_after = 1 + test_rng_below(&pair->rng, 30);
+    make_small(pair, pair->a.replica->index);
+    make_small(pair, pair->b.replica->index);
     switch (test_rng_below(&pair->rng, 16)) {
     case 0:
         freeze(pair);
@@ -755,8 +763,9 @@ static void test_slices(void **state)
     put_more(pair, &next, 100); /* what comes at once goes at once */
     assert_in_range(index->pending, FC_INDEX_PENDING_MAX - 4, FC_INDEX_PENDING_MAX);
     check_sums(pair, next);
-    put_more(pair, &next, 2 * FC_INDEX_PENDING_MAX + 1);
-    assert_int_equal(index->pending, 0);
+    uint32_t waiting = index->pending;
+    put_more(pair, &next, FC_INDEX_CHANGES_MIN); /* and many need no such rows */
+    assert_int_equal(index->pending, waiting);
     check_sums(pair, next);
     stop(pair);
 }

@@ -12,7 +12,7 @@
 #include "store/index/team.h"
 #include "tests/support/rng.h"
 
-enum { ENTRIES = 6000 };
+enum { ENTRIES = 9000 };
 
 struct given {
     struct fc_buf row, frame;
@@ -130,7 +130,7 @@ static void what_is_within_can_be_left(void **state)
         unsigned in = 0;
         assert_non_null(team);
         while (!fc_team_full(team))
-            put(bench, team, in++);
+            put(bench, team, in++ % ENTRIES);
         assert_int_equal(fc_team_take(team, &terms), FC_OK);
         fc_team_destroy(team);
     }
