@@ -67,6 +67,11 @@ static enum fc_err take_held(void *ctx, size_t index, enum fc_err code, struct f
     return FC_OK;
 }
 
+static enum fc_err make_way(const struct fc_compare *compare)
+{
+    return compare->plan.before_asking ? compare->plan.before_asking(compare->plan.ctx) : FC_OK;
+}
+
 /* What went wrong is asked again alone: then the node's own words are at hand. */
 static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
 {
@@ -76,8 +81,10 @@ static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
     struct fc_buf content = {0};
     if (item->held == FC_OK || item->held == FC_E_MISSING || item->held == FC_E_WITHHELD)
         return FC_OK;
-    enum fc_err err =
-        fc_client_content(publisher->client, &publisher->participant, &key_hash, &content);
+    enum fc_err err = make_way(compare);
+    if (err != FC_OK)
+        return err;
+    err = fc_client_content(publisher->client, &publisher->participant, &key_hash, &content);
     note(compare, item, err, fc_buf_span(&content));
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
@@ -93,7 +100,9 @@ enum fc_err fc_compare_flush(struct fc_compare *compare)
         .ctx = compare,
         .each = take_held,
     };
-    enum fc_err err = wanted.count > 0 ? fc_client_contents(publisher->client, &wanted) : FC_OK;
+    enum fc_err err = wanted.count > 0 ? make_way(compare) : FC_OK;
+    if (err == FC_OK && wanted.count > 0)
+        err = fc_client_contents(publisher->client, &wanted);
     for (size_t i = 0; i < compare->count && err == FC_OK; i++) {
         struct item *item = &compare->items[i];
         err = ask_again(compare, item);

@@ -17,6 +17,7 @@ struct fc_compare_plan {
     struct fc_publisher *publisher;
     const struct fc_harvest_keys *known; /* sorted: it has no others; NULL: that is not known */
     void *ctx;
+    enum fc_err (*before_asking)(void *ctx); /* the way to the node is to be free; or NULL */
     enum fc_err (*each)(void *ctx, const struct fc_compared *compared);
     void (*forget)(void *made); /* of those that came to nothing; NULL: there are none */
 };

@@ -158,7 +158,8 @@ static void note_versions(struct fc_harvest_memory *memory)
 void fc_harvest_memory_save(struct fc_harvest_memory *memory)
 {
     struct fc_file_draft draft;
-    if (!memory->fresh || (mkdir(memory->folder, 0700) != 0 && errno != EEXIST) ||
+    if ((!memory->fresh && memory->signed_as.count == 0) ||
+        (mkdir(memory->folder, 0700) != 0 && errno != EEXIST) ||
         fc_file_draft_open(memory->path, &draft) != FC_OK)
         return;
     note_versions(memory);
@@ -232,6 +233,5 @@ enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *memory,
                                      const struct fc_hash *key_hash, fc_version version)
 {
     const struct row row = {.key = name_of(key_hash), .version = version};
-    memory->fresh = true;
     return add(&memory->signed_as, &row);
 }

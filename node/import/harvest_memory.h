@@ -27,7 +27,8 @@ bool fc_harvest_memory_knows(const struct fc_harvest_memory *memory, const struc
 /* It was compared, and the feed had it when its entries were looked at. */
 void fc_harvest_memory_same(struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
                             const struct fc_dcat_source *source);
-/* It is on its way into the feed; and, once that is so, under which version. FC_E_NOMEM. */
+/* It is on its way into the feed; and, once that is so, under which version: that may be
+ * told by one other thread. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *memory,
                                               const struct fc_hash *key_hash,
                                               const struct fc_dcat_source *source);

@@ -160,7 +160,14 @@ static enum fc_err put_or_leave(void *ctx, const struct fc_compared *compared)
     return err;
 }
 
-/* As it goes into the feed, all of these or none. */
+/* Documents are sent while the next are made, over the one way that there is to the node. */
+static enum fc_err await_sent(void *ctx)
+{
+    const struct fc_harvesting *run = ctx;
+    return fc_batch_wait(run->batch);
+}
+
+/* As it goes into the feed, all of these or none; on the thread that sends. */
 static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
                         const struct fc_content *contents, uint32_t content_count,
                         uint32_t *changed)
@@ -175,7 +182,7 @@ static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
 
 /* Whether a source comes to the key of an entry that somebody has put there in another way: what
  * was there of itself must not go with what comes from elsewhere. */
-static bool is_anothers(const struct fc_harvesting *run, struct fc_span key)
+static bool is_anothers(struct fc_harvesting *run, struct fc_span key)
 {
     const struct fc_publisher *publisher = run->harvest->publisher;
     struct fc_hash key_hash = fc_key_hash(key);
@@ -183,7 +190,9 @@ static bool is_anothers(const struct fc_harvesting *run, struct fc_span key)
     if (!run->harvest->mine || fc_harvest_keys_have(run->harvest->mine, &key_hash) ||
         fc_dcat_origins_agree(run->rdf, key, fc_span("", 0))) /* it has been nowhere else */
         return false;
+    run->err = await_sent(run);
     bool is =
+        run->err == FC_OK &&
         fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) == FC_OK &&
         !fc_dcat_origins_agree(run->rdf, key, fc_buf_span(&held));
     fc_buf_finish(&held);
@@ -257,6 +266,7 @@ static void tell_bare(void *ctx, const char *iri)
 enum fc_err fc_harvesting_put(struct fc_harvesting *run)
 {
     struct fc_batch_config config = {.ops_max = run->harvest->publisher->ops_max,
+                                     .ahead = true,
                                      .publisher = run->harvest->publisher,
                                      .ctx = run,
                                      .send = send,
@@ -266,6 +276,7 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
     const struct fc_compare_plan plan = {.publisher = run->harvest->publisher,
                                          .known = run->harvest->part ? NULL : &run->there,
                                          .ctx = run,
+                                         .before_asking = await_sent,
                                          .each = put_or_leave,
                                          .forget = forget};
     enum fc_err err = fc_batch_create(&config, &run->batch);
