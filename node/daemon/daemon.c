@@ -26,7 +26,10 @@ enum {
     TIDY_QUIET_MS = 2000, /* without news, before what waits in the index is merged */
     TIDY_MANY = 128, /* of these arrivals, sooner: commits would begin to, and publishers wait */
     TIDY_SOON_MS = 3,
-    SETTLE_MS = 3000, /* how long to wait for a peer's word on our own feeds after a start */
+    NEWS_MS = 1000,     /* after an arrival, others are expected */
+    BULK_MS = 50,       /* a turn that takes so long has brought much, */
+    BULK_NEXT_MS = 500, /* and the next such is expected so soon */
+    SETTLE_MS = 3000,   /* how long to wait for a peer's word on our own feeds after a start */
     RECHECK_MS = 1000,
     SNAPSHOT_MS = 10, /* at the least between two */
     STOP_HTTP_MS = 5000,
@@ -152,10 +155,23 @@ static void plan_tidying(struct fc_daemon *d)
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
     if (arrivals != d->tidy_arrivals) {
         d->tidy_arrivals = arrivals;
+        d->news_us = fc_clock_mono_us();
         d->untidy = true;
         bool many = arrivals - d->tidied_arrivals >= TIDY_MANY;
-        d->tidy_us = fc_clock_mono_us() + (many ? TIDY_SOON_MS : TIDY_QUIET_MS) * 1000ull;
+        d->tidy_us = d->news_us + (many ? TIDY_SOON_MS : TIDY_QUIET_MS) * 1000ull;
     }
+}
+
+/* What can wait makes way for what others wait for. */
+static enum fc_telling_beside what_else(const struct fc_daemon *d, uint64_t now_us)
+{
+    if (fc_aside_busy(d->aside)) {
+        return FC_TELLING_BESIDE_READ;
+    }
+    if (now_us < d->bulk_us) {
+        return FC_TELLING_BESIDE_BULK;
+    }
+    return now_us < d->news_us + NEWS_MS * 1000ull ? FC_TELLING_BESIDE_NEWS : FC_TELLING_ALONE;
 }
 
 /* -- time ------------------------------------------------------------------------------------- */
@@ -287,6 +303,7 @@ static bool has_work(struct fc_daemon *d, bool network)
 
 static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_count, bool more)
 {
+    uint64_t begun_us = fc_clock_mono_us();
     bool network = more || fc_transport_pending(d->transport);
     for (uint32_t i = 0; i < transport_count; i++) {
         network = network || fds[i].revents;
@@ -308,6 +325,9 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
         more = run_batch(d);
         idle = !network;
     }
+    if (fc_clock_mono_us() - begun_us >= BULK_MS * 1000ull) {
+        d->bulk_us = fc_clock_mono_us() + BULK_NEXT_MS * 1000ull;
+    }
     settle(d);
     if (!held_back && !d->lost) {
         enum fc_err err = fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);
@@ -321,7 +341,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
         }
         fc_indexing_run(&d->indexing, fc_clock_mono_us(), fc_aside_busy(d->aside));
         if (d->front.http) { /* else nobody can ask */
-            fc_telling_run(&d->telling, fc_clock_mono_us(), fc_aside_busy(d->aside));
+            fc_telling_run(&d->telling, fc_clock_mono_us(), what_else(d, fc_clock_mono_us()));
         }
     }
     tell_http(d);

@@ -3,9 +3,11 @@
 #include "node/system/clock.h"
 
 enum {
-    PART_US = 10 * 1000,   /* for one: whoever publishes waits for it to end */
-    REST = 9,              /* parts' times between two: a tenth of one core at most */
-    NEWS_US = 1000 * 1000, /* between two looks: what comes one by one is told together */
+    PART_US = 10 * 1000,        /* for one, without its commit */
+    PART_BESIDE_US = 3000,      /* with it, where somebody is likely to wait for its end */
+    BULK_US = 10 * 1000 * 1000, /* between two parts, for as long as much comes */
+    REST = 9,                   /* parts' times between two: a tenth of one core at most */
+    NEWS_US = 1000 * 1000,      /* between two looks: what comes one by one is told together */
     LOOK_US = 10 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000,
     WAIT_US = 500 * 1000,
@@ -26,7 +28,7 @@ uint64_t fc_telling_due_us(const struct fc_telling *telling)
 }
 
 /* *took_us: without the commit, which takes its time however little there is to write. */
-static enum fc_err tell(struct fc_telling *telling, uint64_t *took_us)
+static enum fc_err tell(struct fc_telling *telling, uint32_t entries, uint64_t *took_us)
 {
     struct fc_replica *replica = telling->replica;
     enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), ROOM_BYTES);
@@ -35,7 +37,7 @@ static enum fc_err tell(struct fc_telling *telling, uint64_t *took_us)
     if (err != FC_OK)
         return err;
     uint64_t start_us = fc_clock_mono_us();
-    err = fc_activity_follow(replica, &telling->place, fc_clock_wall_ms() * 1000, telling->entries,
+    err = fc_activity_follow(replica, &telling->place, fc_clock_wall_ms() * 1000, entries,
                              &telling->more);
     *took_us = fc_clock_mono_us() - start_us;
     if (err == FC_OK)
@@ -45,27 +47,31 @@ static enum fc_err tell(struct fc_telling *telling, uint64_t *took_us)
 }
 
 /* As many entries as the last part would have done in its time. */
-static uint32_t fit(uint32_t entries, uint64_t took_us)
+static uint32_t fit(uint32_t entries, uint64_t part_us, uint64_t took_us)
 {
-    uint64_t fits = (uint64_t)entries * PART_US / (took_us + 1);
+    uint64_t fits = (uint64_t)entries * part_us / (took_us + 1);
     fits = fits > 2 * (uint64_t)entries ? 2 * (uint64_t)entries : fits;
     fits = fits < ENTRIES_MOST ? fits : ENTRIES_MOST;
     return fits > ENTRIES_LEAST ? (uint32_t)fits : ENTRIES_LEAST;
 }
 
-void fc_telling_run(struct fc_telling *telling, uint64_t now_us, bool waits)
+void fc_telling_run(struct fc_telling *telling, uint64_t now_us, enum fc_telling_beside beside)
 {
     if (now_us < fc_telling_due_us(telling))
         return;
-    if (waits) {
+    if (beside == FC_TELLING_BESIDE_READ ||
+        (beside == FC_TELLING_BESIDE_BULK && now_us < telling->ended_us + BULK_US)) {
         telling->next_us = telling->look_us = now_us + WAIT_US;
         return;
     }
     struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
-    telling->entries = telling->entries ? telling->entries : ENTRIES_LEAST;
+    bool brief = beside == FC_TELLING_BESIDE_NEWS;
+    uint32_t *entries = brief ? &telling->entries_beside : &telling->entries;
+    *entries = *entries ? *entries : ENTRIES_LEAST;
     uint64_t took_us = 0;
-    enum fc_err err = tell(telling, &took_us);
+    enum fc_err err = tell(telling, *entries, &took_us);
     uint64_t end_us = fc_clock_mono_us();
+    telling->ended_us = end_us;
     telling->look_us = end_us + LOOK_US;
     if (err != FC_OK) {
         if (!telling->failed)
@@ -81,7 +87,8 @@ void fc_telling_run(struct fc_telling *telling, uint64_t now_us, bool waits)
     }
     telling->failed = false;
     if (telling->more) {
-        telling->entries = fit(telling->entries, took_us);
+        *entries = brief ? fit(*entries, PART_BESIDE_US, end_us - now_us)
+                         : fit(*entries, PART_US, took_us);
         telling->next_us = end_us + REST * (end_us - now_us);
     } else {
         telling->seen = mark;
