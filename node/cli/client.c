@@ -351,6 +351,7 @@ static enum fc_err receive_part(struct fc_client *client, struct fc_span *part)
 static enum fc_err receive_copy(struct fc_client *client, const char *path)
 {
     int fd;
+    uint64_t sent = 0;
     struct fc_unpack first;
     enum fc_err err = fc_lmdb_draft_open(path, &fd);
     if (err != FC_OK) {
@@ -360,6 +361,9 @@ static enum fc_err receive_copy(struct fc_client *client, const char *path)
     struct fc_span part = fc_span(first.data, first.len);
     while (err == FC_OK && part.len > 0) {
         err = fc_file_write_all(fd, part);
+        if (err == FC_OK) {
+            err = fc_file_trickle(fd, &sent);
+        }
         if (err == FC_OK) {
             err = receive_part(client, &part);
         }

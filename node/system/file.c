@@ -201,6 +201,21 @@ enum fc_err fc_file_draft_close(struct fc_file_draft *draft, unsigned mode, bool
     return whole ? closed : FC_OK;
 }
 
+enum fc_err fc_file_trickle(int fd, uint64_t *sent)
+{
+    enum { PIECE_BYTES = 4 * 1024 * 1024 };
+    off_t end = lseek(fd, 0, SEEK_CUR);
+    if (end < (off_t)*sent + PIECE_BYTES) {
+        return FC_OK;
+    }
+    *sent = (uint64_t)end;
+    /* The piece before is there when this one leaves. */
+    if (sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE) == 0) {
+        return FC_OK;
+    }
+    return errno == EIO || errno == ENOSPC || errno == EDQUOT ? fc_file_error(errno) : FC_OK;
+}
+
 uint64_t fc_file_free_bytes(const char *path)
 {
     struct statvfs about;

@@ -29,6 +29,10 @@ FC_MUST_USE enum fc_err fc_file_draft_close(struct fc_file_draft *draft, unsigne
 FC_MUST_USE enum fc_err fc_file_sync_directory(const char *path);
 /* All bytes, whatever write(2) takes at a time. FC_E_FULL, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_file_write_all(int fd, struct fc_span bytes);
+/* For who writes gigabytes in a row, after each piece: has the disk take them as they come. All at
+ * once, at the sync in the end, they would keep it from everybody else's for seconds. `*sent` is 0
+ * at first. FC_E_FULL, FC_E_IO: that sync may not say it again. */
+FC_MUST_USE enum fc_err fc_file_trickle(int fd, uint64_t *sent);
 /* What may still be written to the disk that `path` is on; 0: it cannot be told. */
 uint64_t fc_file_free_bytes(const char *path);
 /* FC_E_FULL for ENOSPC and EDQUOT, FC_E_MISSING for ENOENT, FC_E_KNOWN for EEXIST, else FC_E_IO. */
