@@ -24,7 +24,7 @@ enum {
     WAIT_MAX_MS = 1000,
     TIDY_ROWS = 2000,
     TIDY_QUIET_MS = 2000, /* without news, before what waits in the index is merged */
-    TIDY_MANY = 128, /* of these arrivals, sooner: commits would begin to, and publishers wait */
+    TIDY_MANY = 224, /* of these arrivals, sooner: commits would begin to, and publishers wait */
     TIDY_SOON_MS = 3,
     NEWS_MS = 1000,     /* after an arrival, others are expected */
     BULK_MS = 50,       /* a turn that takes so long has brought much, */

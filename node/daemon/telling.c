@@ -3,16 +3,18 @@
 #include "node/system/clock.h"
 
 enum {
-    PART_US = 10 * 1000,        /* for one, without its commit */
-    PART_BESIDE_US = 3000,      /* with it, where somebody is likely to wait for its end */
-    BULK_US = 10 * 1000 * 1000, /* between two parts, for as long as much comes */
-    REST = 9,                   /* parts' times between two: a tenth of one core at most */
-    NEWS_US = 1000 * 1000,      /* between two looks: what comes one by one is told together */
+    PART_US = 10 * 1000,          /* for one, without its commit */
+    PART_BESIDE_US = 3000,        /* with it, where somebody is likely to wait for its end */
+    BEHIND_US = 60 * 1000 * 1000, /* then parts that small are taken not to keep up */
+    BULK_US = 10 * 1000 * 1000,   /* between two parts, for as long as much comes */
+    REST = 9,                     /* parts' times between two: a tenth of one core at most */
+    NEWS_US = 1000 * 1000,        /* between two looks: what comes one by one is told together */
     LOOK_US = 10 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000,
     WAIT_US = 500 * 1000,
     ROOM_BYTES = 16 * 1024 * 1024,
-    ENTRIES_LEAST = 64,
+    ENTRIES_LEAST = 16,
+    ENTRIES_FIRST = 64,
     ENTRIES_MOST = 4096,
 };
 
@@ -65,9 +67,10 @@ void fc_telling_run(struct fc_telling *telling, uint64_t now_us, enum fc_telling
         return;
     }
     struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
-    bool brief = beside == FC_TELLING_BESIDE_NEWS;
+    telling->behind_us = telling->more ? telling->behind_us : now_us;
+    bool brief = beside == FC_TELLING_BESIDE_NEWS && now_us < telling->behind_us + BEHIND_US;
     uint32_t *entries = brief ? &telling->entries_beside : &telling->entries;
-    *entries = *entries ? *entries : ENTRIES_LEAST;
+    *entries = *entries ? *entries : ENTRIES_FIRST;
     uint64_t took_us = 0;
     enum fc_err err = tell(telling, *entries, &took_us);
     uint64_t end_us = fc_clock_mono_us();

@@ -14,6 +14,7 @@ struct fc_telling {
     uint64_t next_us;            /* not before */
     uint64_t look_us;            /* when to look again although nothing arrived */
     uint64_t ended_us;           /* when the last part did */
+    uint64_t behind_us;          /* since when there has been more to tell */
     uint32_t entries;            /* of the next part, were it alone */
     uint32_t entries_beside;     /* and beside others who write */
     bool more, failed;
