@@ -6,20 +6,49 @@
 
 static const char what[] = "entries indexed:";
 
+/* Of an index that is made beside the one that answers. Nodes that make none do not know the
+ * question. */
+static enum fc_err ask_renewal(struct fc_client *client, bool *more, struct fc_index_progress *at)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_pack_array(&arguments, 1);
+    fc_pack_uint(&arguments, 1);
+    enum fc_err err = fc_client_call(client, FC_VERB_REINDEX, &arguments, &in);
+    if (err != FC_OK) {
+        return err == FC_E_FORMAT ? FC_OK : err;
+    }
+    fc_unpack_array(&in, 3, 3);
+    *more = fc_unpack_uint(&in, 1) == 1;
+    at->done = fc_unpack_uint(&in, UINT64_MAX);
+    at->total = fc_unpack_uint(&in, UINT64_MAX);
+    return fc_unpack_end(&in);
+}
+
+static enum fc_err ask(struct fc_client *client, bool *more, struct fc_index_progress *at)
+{
+    struct fc_message_status status;
+    enum fc_err err = fc_client_status(client, &status);
+    *more = err == FC_OK && !status.index_ready;
+    if (*more) {
+        *at = (struct fc_index_progress){status.indexed, status.digest.entries};
+    }
+    return err == FC_OK && !*more ? ask_renewal(client, more, at) : err;
+}
+
 /* A running node begins, and says how far it is when it is asked. */
 static enum fc_err wait_for_node(struct fc_cli *cli, struct fc_client *client)
 {
     const struct timespec pause = {.tv_nsec = 200 * 1000 * 1000};
-    struct fc_message_status status = {.index_ready = false};
+    struct fc_index_progress at;
     struct fc_progress progress;
-    enum fc_err err = FC_OK;
+    bool more = false;
     fc_progress_start(&progress, cli, what);
-    while (err == FC_OK && !status.index_ready) {
-        err = fc_client_status(client, &status);
-        if (err == FC_OK && !status.index_ready) {
-            fc_progress_show(&progress, status.indexed, status.digest.entries);
-            nanosleep(&pause, NULL);
-        }
+    enum fc_err err = ask(client, &more, &at);
+    while (err == FC_OK && more) {
+        fc_progress_show(&progress, at.done, at.total);
+        nanosleep(&pause, NULL);
+        err = ask(client, &more, &at);
     }
     fc_progress_end(&progress);
     return err;
@@ -66,8 +95,9 @@ const struct fc_command fc_command_reindex = {
     .family = "catalogue",
     .summary = "Make the search index again from the entries",
     .help = "The index follows every change by itself, and one of an older version is made again "
-            "when a node runs. A running node goes on with all but searches meanwhile; the command "
-            "waits for it, and need not.",
+            "when a node runs. A running node goes on with everything meanwhile: the index that it "
+            "has answers until the new one is whole, and the disk holds both. The command waits "
+            "for it, and need not.",
     .example = "fedcat reindex",
     .run = run,
 };

@@ -17,29 +17,56 @@ enum {
     WAIT_US = 500 * 1000,
 };
 
+static bool is_asked(const struct fc_indexing *indexing)
+{
+    return fc_replica_index_state(indexing->replica) == FC_INDEX_READY;
+}
+
+static bool is_made(const struct fc_indexing *indexing)
+{
+    return !is_asked(indexing) || fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_FILLING;
+}
+
 uint64_t fc_indexing_due_us(const struct fc_indexing *indexing)
 {
-    return fc_replica_index_state(indexing->replica) == FC_INDEX_READY ? UINT64_MAX
-                                                                       : indexing->next_us;
+    return is_asked(indexing) && fc_replica_index_renewal(indexing->replica) == FC_RENEWAL_NONE
+               ? UINT64_MAX
+               : indexing->next_us;
 }
 
 static void tell(struct fc_indexing *indexing, uint64_t now_us, const char *before)
 {
     struct fc_index_progress at;
     indexing->told_us = now_us;
-    if (fc_replica_index_progress(indexing->replica, &at) == FC_OK) {
+    if (fc_replica_renewal_progress(indexing->replica, &at) == FC_OK) {
         fc_log_say(indexing->log, FC_LOG_INFO, "%ssearch index: %" PRIu64 " of %" PRIu64 " entries",
                    before, at.done, at.total);
     }
 }
 
-static void begin(struct fc_indexing *indexing, uint64_t now_us)
+/* Once for each that is made, and again if searches come to wait for it. */
+static void tell_begin(struct fc_indexing *indexing, uint64_t now_us)
 {
-    indexing->entries = ENTRIES_FIRST;
+    if (!is_made(indexing) || (indexing->told_us > 0 && indexing->waited != is_asked(indexing))) {
+        return;
+    }
+    indexing->waited = !is_asked(indexing);
     tell(indexing, now_us,
-         fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
+         !indexing->waited ? "a new search index is made beside the one that answers; "
+         : fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
              ? "the search index is made again, and searches wait for it; "
              : "the search index goes on being made, and searches wait for it; ");
+}
+
+static void tell_part(struct fc_indexing *indexing, uint64_t now_us)
+{
+    if (indexing->told_us > 0 && !is_made(indexing)) {
+        tell(indexing, now_us,
+             indexing->waited ? "searches are answered again; " : "the new one answers; ");
+        indexing->told_us = 0;
+    } else if (indexing->told_us > 0 && now_us - indexing->told_us >= TELL_US) {
+        tell(indexing, now_us, "");
+    }
 }
 
 static void fail(struct fc_indexing *indexing, uint64_t now_us, enum fc_err err)
@@ -82,23 +109,22 @@ void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
         indexing->next_us = now_us + WAIT_US;
         return;
     }
-    if (indexing->entries == 0) {
-        begin(indexing, now_us);
-    }
-    uint32_t parts = is_quiet(indexing, now_us) ? QUIET_PARTS : 1;
-    enum fc_err err = fc_replica_index_build(indexing->replica, parts * indexing->entries);
+    tell_begin(indexing, now_us);
+    bool quiet = is_quiet(indexing, now_us);
+    bool gentle = !quiet && is_asked(indexing); /* nobody waits for it, and others write */
+    uint32_t parts = quiet ? QUIET_PARTS : 1;
+    uint32_t entries = gentle              ? ENTRIES_LEAST
+                       : indexing->entries ? indexing->entries
+                                           : ENTRIES_FIRST;
+    enum fc_err err = fc_replica_index_build(indexing->replica, parts * entries);
     uint64_t end_us = fc_clock_mono_us();
     if (err != FC_OK) {
         fail(indexing, end_us, err);
         return;
     }
     indexing->failed = false;
-    indexing->next_us = end_us + PAUSE_US; /* commands ask for one thing after another */
-    indexing->entries = fit(indexing->entries, (end_us - now_us) / parts);
-    if (fc_replica_index_state(indexing->replica) == FC_INDEX_READY) {
-        tell(indexing, end_us, "searches are answered again; ");
-        indexing->entries = 0;
-    } else if (end_us - indexing->told_us >= TELL_US) {
-        tell(indexing, end_us, "");
-    }
+    /* Commands ask for one thing after another. */
+    indexing->next_us = end_us + PAUSE_US + (gentle ? (end_us - now_us) / 2 : 0);
+    indexing->entries = fit(entries, (end_us - now_us) / parts);
+    tell_part(indexing, end_us);
 }

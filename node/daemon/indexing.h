@@ -9,13 +9,14 @@
 struct fc_indexing {
     struct fc_replica *replica;
     const struct fc_log *log;
-    uint32_t entries;           /* of the next part; 0: nothing is under way */
+    uint32_t entries;           /* of the next part; 0: not known yet */
     uint64_t arrivals, news_us; /* what has come, and when that was seen */
-    uint64_t told_us;           /* when the log said how far it is */
+    uint64_t told_us;           /* when the log said how far it is; 0: none is being made */
     uint64_t next_us;           /* not before */
     bool failed;
+    bool waited; /* searches do, for the one that is being made */
 };
-/* When the next part is due; UINT64_MAX: the index is whole. */
+/* When the next part is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_indexing_due_us(const struct fc_indexing *indexing);
 /* Does what is due, in a transaction of its own. A failure is the index's alone: the log says it,
  * and it is tried again. `waits`: somebody reads the whole store, for whom all pages that change

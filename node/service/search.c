@@ -225,18 +225,31 @@ static enum fc_err make_index(struct fc_call *call)
     if (!call->service->core) {
         return fc_replica_reindex(call->replica, show_progress, call->service);
     }
-    return fc_replica_index_state(call->replica) == FC_INDEX_READY
-               ? fc_replica_index_discard(call->replica)
-               : FC_OK;
+    return fc_replica_index_renew(call->replica);
+}
+
+static enum fc_err tell_renewal(struct fc_call *call)
+{
+    struct fc_index_progress at;
+    enum fc_err err = fc_replica_renewal_progress(call->replica, &at);
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING);
+    fc_pack_uint(&call->body, at.done);
+    fc_pack_uint(&call->body, at.total);
+    return err;
 }
 
 /* In transactions of its own: none is open while a verb that does not write is answered. */
 enum fc_err fc_service_reindex(struct fc_call *call)
 {
     struct fc_digest digest;
+    bool only_asks = call->arguments > 0 && fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK) {
         return err;
+    }
+    if (only_asks) {
+        return tell_renewal(call);
     }
     if (fc_replica_writing(call->replica)) {
         return FC_E_AGAIN;

@@ -63,8 +63,9 @@ enum {
                                                    [[value, name, count]...], others]...],         \
                                                    cursor] (store/query/query.h) */                \
     X(REINDEX, reindex, 25, false)              /* [] -> [entries]; in transactions of its own. A  \
-                                                   running node only begins: STATUS says how far   \
-                                                   it is */                                        \
+                                                   running node only begins. [1] -> [a second is   \
+                                                   filled, entries done, of how many]; of one that \
+                                                   searches wait for, STATUS says that */          \
     X(COPY, copy, 26, false)                    /* [] -> of a running node, the store as           \
                                                    fc_kv_copy writes it: no array but bytes, in    \
                                                    as many responses as it takes; the last has     \

@@ -10,13 +10,21 @@
 #include "store/index/merge_priv.h"
 #include "store/index/word_prefixes.h"
 
+/* One that is to be asked has the table to itself. */
+static bool is_anothers(const struct fc_index *index, struct fc_span key)
+{
+    return index->role != FC_INDEX_ASKED && !index->other_side &&
+           key.data[0] >= FC_INDEX_OTHER_SIDE;
+}
+
 enum fc_err fc_index_clear(struct fc_index *index, uint32_t rows_max, bool *more)
 {
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
-    for (uint32_t left = rows_max; left > 0 && fc_kv_scan_next(&scan); left--)
+    uint32_t left = rows_max;
+    for (; left > 0 && fc_kv_scan_next(&scan) && !is_anothers(index, scan.key); left--)
         if (!(scan.key.len == 1 && scan.key.data[0] == FC_INDEX_INFO))
             fc_kv_scan_del(&scan);
-    *more = !scan.through;
+    *more = left == 0;
     index->stale = index->changed = true; /* so no version takes what is left for an index */
     return fc_kv_scan_end(&scan);
 }

@@ -1,5 +1,6 @@
 /* Making the index again in parts, each in a transaction of its own: what was there is cleared, the
- * feeds and loads there are get noted, and their entries follow. Until then it is not asked. */
+ * feeds and loads there are get noted, and their entries follow. Until then it is not asked;
+ * another one may be (store/replica/indexes.h). */
 #ifndef FC_STORE_INDEX_FILL_H
 #define FC_STORE_INDEX_FILL_H
 

@@ -43,8 +43,10 @@ void fc_index_destroy(struct fc_index *index)
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn)
 {
     fc_index_changes_forget(index);
-    if (index)
-        index->txn = txn;
+    if (!index)
+        return;
+    index->whole = txn;
+    index->txn = fc_index_view(index, txn, &index->side);
 }
 
 bool fc_index_changed(const struct fc_index *index)

@@ -108,6 +108,10 @@ FC_MUST_USE enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)
 
 /* Reads what the store holds of it, also back from memory after a transaction was lost. */
 FC_MUST_USE enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn);
+/* The same of one beside `asked`: being made in its place, or left over. FC_E_MISSING: there is
+ * none; with `second` NULL that is all that is looked at. */
+FC_MUST_USE enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index *asked,
+                                             struct fc_txn *txn);
 /* Before a commit that changes it, and after one that succeeded. */
 FC_MUST_USE enum fc_err fc_index_write(struct fc_index *index);
 bool fc_index_changed(const struct fc_index *index); /* since the last commit; NULL: no */
@@ -116,7 +120,7 @@ void fc_index_committed(struct fc_index *index);
  * tells it from all others. */
 FC_MUST_USE enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete);
 
-/* For a replica that keeps none: what the store has would fall behind. */
+/* For a replica that keeps none: what the store has would fall behind. Of a second one as well. */
 FC_MUST_USE enum fc_err fc_index_forget(struct fc_txn *txn);
 
 #endif

@@ -9,6 +9,7 @@
 #include "store/index/index.h"
 #include "store/index/word_terms.h"
 #include "store/kv/scan.h"
+#include "store/kv/side.h"
 #include "store/text/words.h"
 
 /* Rows of table INDEX by the first byte of their keys. Numbers that follow are big-endian. */
@@ -89,8 +90,21 @@ static inline bool fc_index_seen(const struct fc_index_generation *generation, f
     return generation->state == FC_GENERATION_HELD && version <= generation->seen_max;
 }
 
+/* The table has room for two: one as its rows are described above, and one on its other side,
+ * behind this byte. While one is asked the other may be made, to take its place. */
+enum { FC_INDEX_OTHER_SIDE = 0x80 };
+enum fc_index_role {
+    FC_INDEX_ASKED,   /* as soon as it is whole; only a whole one is on the other side */
+    FC_INDEX_NEXT,    /* made beside that one */
+    FC_INDEX_RETIRED, /* was asked; what is left of it is being cleared */
+};
+
 struct fc_index {
-    struct fc_txn *txn; /* the replica's open write transaction, or NULL */
+    struct fc_txn *whole; /* the replica's open write transaction, or NULL */
+    struct fc_txn *txn;   /* the same, as this index sees it */
+    struct fc_kv_side side;
+    bool other_side;
+    enum fc_index_role role;
     struct fc_analyser *analyser;
     bool stale;   /* must be made again: not kept up, not asked */
     bool filling; /* that has begun (fc_index_fill): kept up, not asked */
@@ -120,6 +134,13 @@ static inline void fc_index_drop_filler(struct fc_index *index)
         index->filler_destroy(index->filler);
     index->filler = NULL;
     index->filler_ahead = false;
+}
+/* A transaction of the store as this index sees it; `side` lasts as long as that is used. */
+static inline struct fc_txn *fc_index_view(const struct fc_index *index, struct fc_txn *txn,
+                                           struct fc_kv_side *side)
+{
+    return txn && index->other_side ? fc_kv_side(side, txn, FC_TABLE_INDEX, FC_INDEX_OTHER_SIDE)
+                                    : txn;
 }
 /* There is none, or it is not kept up. */
 static inline bool fc_index_idle(const struct fc_index *index)

@@ -1,7 +1,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/concepts/concepts.h"
 #include "store/index/priv.h"
 
 /* -- keys -------------------------------------------------------------------------------------- */
@@ -144,69 +143,8 @@ enum fc_err fc_index_row_del(struct fc_index *index, const struct fc_index_key *
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum { INFO_BYTES = 33, INFO_FILLING_BYTES = 41, GENERATION_BYTES = 74, PLACES_BYTES = 13 };
-enum wholeness { STALE, WHOLE, FILLING }; /* as row INFO has it; others are stale */
-enum { CONTESTED = 1, ROW_FILLING = 2 };  /* bits of a row GENERATION */
-
-static const struct fc_index_key info_key = {.len = 1, .b = {FC_INDEX_INFO}};
-
-uint32_t fc_index_version(void)
-{
-    return fc_concepts_sum() + FC_INDEX_LAYOUT + 1000 * FC_FACETS;
-}
-
-enum fc_err fc_index_write(struct fc_index *index)
-{
-    uint8_t row[INFO_FILLING_BYTES];
-    fc_put_be32(row, fc_index_version());
-    fc_put_be64(row + 4, index->epoch);
-    fc_put_be32(row + 12, index->next_doc);
-    fc_put_be32(row + 16, index->pending);
-    fc_put_be32(row + 20, index->staged);
-    fc_put_be32(row + 24, index->purges);
-    row[28] = index->stale ? STALE : index->filling ? FILLING : WHOLE;
-    fc_put_be32(row + 29, index->languages);
-    fc_put_be32(row + 33, index->held_from);
-    fc_put_be32(row + 37, index->held_to);
-    return fc_index_row_put(index, &info_key,
-                            fc_span(row, index->filling ? INFO_FILLING_BYTES : INFO_BYTES));
-}
-
-enum fc_err fc_index_forget(struct fc_txn *txn)
-{
-    enum fc_err err = fc_kv_del(txn, FC_TABLE_INDEX, fc_index_span(&info_key));
-    return err == FC_E_MISSING ? FC_OK : err;
-}
-
-enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn)
-{
-    struct fc_span row;
-    enum fc_err err = fc_index_row_get(txn, &info_key, &row);
-    index->stale = true;
-    index->changed = index->filling = false;
-    index->next_doc = index->pending = index->staged = index->purges = index->languages = 0;
-    index->filled_below = index->held_from = index->held_to = 0;
-    if (index->filler_ahead)
-        fc_index_drop_filler(index);
-    if (err == FC_E_MISSING)
-        return FC_OK;
-    if (err != FC_OK || (row.len != INFO_BYTES && row.len != INFO_FILLING_BYTES) ||
-        fc_get_be32(row.data) != fc_index_version())
-        return err;
-    index->epoch = fc_get_be64(row.data + 4);
-    index->next_doc = fc_get_be32(row.data + 12);
-    index->pending = fc_get_be32(row.data + 16);
-    index->staged = fc_get_be32(row.data + 20);
-    index->purges = fc_get_be32(row.data + 24);
-    index->stale = row.data[28] != WHOLE && row.data[28] != FILLING;
-    index->filling = row.data[28] == FILLING;
-    index->languages = fc_get_be32(row.data + 29);
-    if (row.len == INFO_FILLING_BYTES) {
-        index->held_from = fc_get_be32(row.data + 33);
-        index->held_to = fc_get_be32(row.data + 37);
-    }
-    return FC_OK;
-}
+enum { GENERATION_BYTES = 74, PLACES_BYTES = 13 };
+enum { CONTESTED = 1, ROW_FILLING = 2 }; /* bits of a row GENERATION */
 
 enum fc_err fc_word_places_parse(struct fc_span row, struct fc_word_places *out)
 {

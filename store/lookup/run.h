@@ -61,7 +61,8 @@ struct fc_run {
     struct fc_index *index;
     struct fc_query_memory *memory;
     const struct fc_query *query;
-    struct fc_txn *txn;
+    struct fc_txn *txn; /* as the index sees it */
+    struct fc_kv_side side;
     struct fc_kv_cursor *cursor; /* of the index: what is looked up next is often near */
     uint32_t chunks;             /* that there are */
     struct fc_docs *seen, *found;

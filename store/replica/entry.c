@@ -1,4 +1,4 @@
-#include "store/replica/priv.h"
+#include "store/replica/indexes.h"
 
 #include <assert.h>
 #include <string.h>
@@ -108,8 +108,8 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
     bool present = entry->state == FC_CONTENT_PRESENT, comes = present && put->frame.data;
     bool keeps = old && present && old->state == FC_CONTENT_PRESENT;
     assert(!present || comes || keeps);
-    enum fc_err err = fc_index_put(replica->index, generation, old, entry,
-                                   (struct fc_index_content){put->frame, put->plain, keeps});
+    enum fc_err err = fc_indexes_put(replica, generation, old, entry,
+                                     (struct fc_index_content){put->frame, put->plain, keeps});
     if (err == FC_OK && old)
         err = replaced(replica, row, old, entry, keeps);
     if (err == FC_OK)
@@ -159,7 +159,7 @@ enum fc_err fc_replica_entry_delete(struct fc_replica *replica, struct fc_replic
     if (err != FC_OK)
         return err;
     struct fc_entry_key key = fc_entry_key(generation, key_hash);
-    err = fc_index_remove(replica->index, generation, &old);
+    err = fc_indexes_remove(replica, generation, &old);
     if (err == FC_OK)
         err = version_del(replica, generation, &old);
     if (err == FC_OK)

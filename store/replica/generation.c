@@ -1,6 +1,7 @@
 /* Generations: rows of one state of one feed, told apart by the first four bytes of their keys. */
 #include <string.h>
 
+#include "store/replica/indexes.h"
 #include "store/replica/priv.h"
 
 static const char mark_drop[] = "drop:", mark_kept[] = "kept:";
@@ -47,7 +48,7 @@ enum fc_err fc_replica_generation_drop(struct fc_replica *replica, uint32_t gene
     enum fc_err err = mark_put(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_del(replica, mark_kept, generation);
-    return err == FC_OK ? fc_index_generation_drop(replica->index, generation) : err;
+    return err == FC_OK ? fc_indexes_generation_drop(replica, generation) : err;
 }
 
 enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t generation)
@@ -55,8 +56,7 @@ enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t gene
     enum fc_err err = mark_del(replica, mark_drop, generation);
     if (err == FC_OK && generation >= FC_GENERATION_NAMED)
         err = mark_put(replica, mark_kept, generation);
-    return err == FC_OK ? fc_index_generation_keep(replica->index, generation, replica->ledger)
-                        : err;
+    return err == FC_OK ? fc_indexes_generation_keep(replica, generation) : err;
 }
 
 /* A generation that follows from the feed's name, so that its rows are the same in other stores;
@@ -96,7 +96,7 @@ enum fc_err fc_replica_generation_new(struct fc_replica *replica, const struct f
     }
     if (err == FC_OK)
         err = fc_replica_generation_drop(replica, *generation);
-    return err == FC_OK ? fc_index_generation_new(replica->index, *generation, participant) : err;
+    return err == FC_OK ? fc_indexes_generation_new(replica, *generation, participant) : err;
 }
 
 enum fc_err fc_replica_generation_dropped(struct fc_replica *replica, uint32_t after,

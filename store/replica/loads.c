@@ -68,13 +68,24 @@ static uint32_t next_staged(void *ctx)
 
 enum fc_err fc_load_index_all(struct fc_replica *replica)
 {
-    struct fc_load *at = replica->loads;
-    return fc_index_generation_through(replica->index, next_staged, &at);
+    struct fc_index *const both[] = {replica->index, replica->second};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
+        struct fc_load *at = replica->loads;
+        err = fc_index_generation_through(both[i], next_staged, &at);
+    }
+    return err;
 }
 
 enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all)
 {
-    struct fc_load *at = replica->loads;
-    enum fc_err err = fc_index_merge(replica->index, all);
-    return err == FC_OK ? fc_index_follow(replica->index, next_staged, &at) : err;
+    struct fc_index *const both[] = {replica->index, replica->second};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < 2 && err == FC_OK; i++) {
+        struct fc_load *at = replica->loads;
+        err = fc_index_merge(both[i], all);
+        if (err == FC_OK)
+            err = fc_index_follow(both[i], next_staged, &at);
+    }
+    return err;
 }

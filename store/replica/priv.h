@@ -54,6 +54,7 @@ struct fc_replica {
     struct fc_load *loads;
     struct fc_readers *readers;       /* told of every commit; or NULL */
     struct fc_index *index;           /* or NULL */
+    struct fc_index *second;          /* store/replica/indexes.h; or NULL */
     struct fc_replica_guest searches; /* store/query */
     struct fc_replica_guest kept;     /* of whoever asks (fc_replica_keep) */
     struct fc_replica_guest helpers;  /* store/replica/helpers.c */
@@ -86,8 +87,6 @@ FC_MUST_USE enum fc_err fc_replica_state_read(struct fc_replica *replica, struct
 uint64_t fc_replica_draw_epoch(struct fc_replica *replica);
 /* 32 bytes that no other draw of this store gives, for those who do not know the seed. */
 struct fc_hash fc_replica_draw(struct fc_replica *replica, const char *personal);
-/* [w] An empty index; not `complete`: it must be made again. */
-FC_MUST_USE enum fc_err fc_replica_index_reset(struct fc_replica *replica, bool complete);
 /* [w] Merges what waits in the index, everything with `all`, and indexes what loads have staged. */
 FC_MUST_USE enum fc_err fc_replica_index_merge(struct fc_replica *replica, bool all);
 

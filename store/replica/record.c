@@ -1,4 +1,4 @@
-#include "store/replica/priv.h"
+#include "store/replica/indexes.h"
 
 #include <assert.h>
 #include <string.h>
@@ -58,9 +58,7 @@ static enum fc_err settle_head(struct fc_replica *replica, const struct fc_hash 
         row.feed.aside = aside;
         err = fc_replica_row_store(replica, &row);
     }
-    return err == FC_OK && !fc_index_idle(replica->index)
-               ? fc_index_settle(replica->index, feed->generation, replica->ledger, aside)
-               : err;
+    return err == FC_OK ? fc_indexes_settle(replica, feed->generation, aside) : err;
 }
 
 static enum fc_err settle_feed(struct fc_replica *replica, const struct fc_hash *participant)

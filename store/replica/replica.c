@@ -1,4 +1,4 @@
-#include "store/replica/priv.h"
+#include "store/replica/indexes.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -25,8 +25,8 @@ static enum fc_err reload(struct fc_replica *replica)
         err = fc_replica_local_load(replica, txn);
         replica->local_changed = err != FC_OK;
     }
-    if (err == FC_OK && fc_index_changed(replica->index))
-        err = fc_index_open(replica->index, txn);
+    if (err == FC_OK && fc_indexes_changed(replica))
+        err = fc_indexes_open(replica, txn);
     fc_kv_abort(txn);
     return err;
 }
@@ -36,7 +36,7 @@ static enum fc_err reload(struct fc_replica *replica)
 static bool stale(const struct fc_replica *replica)
 {
     return replica->state_changed || replica->ledger_changed || replica->local_changed ||
-           fc_index_changed(replica->index);
+           fc_indexes_changed(replica);
 }
 
 enum fc_err fc_replica_begin(struct fc_replica *replica)
@@ -47,19 +47,19 @@ enum fc_err fc_replica_begin(struct fc_replica *replica)
     if (err != FC_OK)
         return err;
     err = fc_kv_undo_begin(replica->kv, &replica->txn);
-    fc_index_enter(replica->index, replica->txn);
+    fc_indexes_enter(replica);
     return err;
 }
 
 static void ended(struct fc_replica *replica, bool committed)
 {
     replica->txn = NULL;
-    fc_index_enter(replica->index, NULL);
+    fc_indexes_enter(replica);
     fc_load_transaction_ended(replica, committed);
     if (committed) {
         replica->state_changed = replica->ledger_changed = replica->local_changed = false;
         replica->index_forget = false;
-        fc_index_committed(replica->index);
+        fc_indexes_committed(replica);
         return;
     }
     replica->heads_known = replica->row_known = false;
@@ -73,7 +73,7 @@ static enum fc_err settle_index(struct fc_replica *replica)
     if (!replica->index) /* it would fall behind */
         return replica->index_forget ? fc_index_forget(replica->txn) : FC_OK;
     enum fc_err err = fc_replica_index_merge(replica, false);
-    return err == FC_OK && fc_index_changed(replica->index) ? fc_index_write(replica->index) : err;
+    return err == FC_OK ? fc_indexes_write(replica) : err;
 }
 
 enum fc_err fc_replica_commit(struct fc_replica *replica)
@@ -136,7 +136,7 @@ static enum fc_err read_store(struct fc_replica *replica)
         return err;
     err = read_identity(replica, txn);
     if (err == FC_OK)
-        err = replica->index ? fc_index_open(replica->index, txn) : FC_OK;
+        err = fc_indexes_open(replica, txn);
     fc_kv_abort(txn);
     if (err != FC_OK)
         return err;
@@ -156,8 +156,8 @@ static enum fc_err initialise(struct fc_replica *replica)
     uint8_t format[4];
     fc_put_be32(format, FC_STORE_FORMAT);
     replica->state.epoch = fc_replica_draw_epoch(replica);
-    fc_index_enter(replica->index, replica->txn);
-    err = replica->index ? fc_replica_index_reset(replica, true) : FC_OK;
+    fc_indexes_enter(replica);
+    err = replica->index ? fc_indexes_reset(replica, true) : FC_OK;
     if (err == FC_OK)
         err = fc_kv_put(replica->txn, FC_TABLE_META, fc_span_str(key_format),
                         fc_span(format, sizeof format));
@@ -171,7 +171,7 @@ static enum fc_err initialise(struct fc_replica *replica)
     else
         fc_kv_abort(replica->txn);
     replica->txn = NULL;
-    fc_index_enter(replica->index, NULL);
+    fc_indexes_enter(replica);
     return err;
 }
 
@@ -221,6 +221,7 @@ void fc_replica_close(struct fc_replica *replica)
     fc_replica_guest_destroy(&replica->kept);
     fc_replica_guest_destroy(&replica->helpers);
     fc_index_destroy(replica->index);
+    fc_index_destroy(replica->second);
     fc_kv_close(replica->kv);
     fc_buf_finish(&replica->row);
     fc_buf_finish(&replica->old);

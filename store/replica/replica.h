@@ -53,13 +53,19 @@ bool fc_replica_writing(const struct fc_replica *replica);
  * begun and goes on where it was, whoever opens the store next. */
 enum fc_index_state { FC_INDEX_NONE, FC_INDEX_STALE, FC_INDEX_FILLING, FC_INDEX_READY };
 enum fc_index_state fc_replica_index_state(const struct fc_replica *replica);
+/* One that is ready can be made again while it is asked: a second is filled beside it and takes its
+ * place, and then it is cleared. That, too, goes on whoever opens the store next. */
+enum fc_index_renewal { FC_RENEWAL_NONE, FC_RENEWAL_FILLING, FC_RENEWAL_CLEARING };
+enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica);
 /* Entries that searches read one by one until they are merged into it. */
 uint32_t fc_replica_index_waiting(const struct fc_replica *replica);
 /* What follows has transactions of its own: none may be open. FC_E_ARG without `index`; store
  * errors, after which it may be called again. */
 /* Does the next part of making the index again, about as much as `entries_max` entries take, until
- * it is ready. All else may happen between two parts. */
+ * it is ready and no renewal is under way. All else may happen between two parts. */
 FC_MUST_USE enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max);
+/* Begins a renewal, unless an index is being made already. */
+FC_MUST_USE enum fc_err fc_replica_index_renew(struct fc_replica *replica);
 /* Gives the index up, to be made again. */
 FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
 struct fc_index_progress {
@@ -67,6 +73,9 @@ struct fc_index_progress {
 };
 FC_MUST_USE enum fc_err fc_replica_index_progress(struct fc_replica *replica,
                                                   struct fc_index_progress *at);
+/* The same of the second, while one is filled. */
+FC_MUST_USE enum fc_err fc_replica_renewal_progress(struct fc_replica *replica,
+                                                    struct fc_index_progress *at);
 /* All of it at once. */
 FC_MUST_USE enum fc_err fc_replica_reindex(struct fc_replica *replica,
                                            void (*progress)(void *ctx,

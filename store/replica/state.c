@@ -159,12 +159,6 @@ enum fc_err fc_replica_rollback(struct fc_replica *replica, enum fc_err err)
 
 /* -- search index ------------------------------------------------------------------------------ */
 
-enum fc_err fc_replica_index_reset(struct fc_replica *replica, bool complete)
-{
-    struct fc_hash draw = fc_replica_draw(replica, "fedcat.index.1");
-    return fc_index_reset(replica->index, fc_get_be64(draw.b), complete);
-}
-
 enum fc_index_state fc_replica_index_state(const struct fc_replica *replica)
 {
     if (!replica->index)
@@ -177,4 +171,11 @@ enum fc_index_state fc_replica_index_state(const struct fc_replica *replica)
 uint32_t fc_replica_index_waiting(const struct fc_replica *replica)
 {
     return replica->index ? replica->index->pending : 0;
+}
+
+enum fc_index_renewal fc_replica_index_renewal(const struct fc_replica *replica)
+{
+    if (!replica->second)
+        return FC_RENEWAL_NONE;
+    return replica->second->role == FC_INDEX_NEXT ? FC_RENEWAL_FILLING : FC_RENEWAL_CLEARING;
 }

@@ -2,6 +2,7 @@
 #include <assert.h>
 
 #include "store/replica/helpers.h"
+#include "store/replica/indexes.h"
 
 /* Deletes rows whose keys begin with `prefix`; *left goes down by one for each. */
 static enum fc_err delete_range(struct fc_txn *txn, enum fc_table table, struct fc_span prefix,
@@ -19,7 +20,7 @@ static enum fc_err tidy_generation(struct fc_replica *replica, uint32_t generati
                                            FC_TABLE_TREE, FC_TABLE_ENTRY};
     uint8_t prefix[4];
     fc_put_be32(prefix, generation);
-    enum fc_err err = fc_index_generation_tidy(replica->index, generation, left);
+    enum fc_err err = fc_indexes_generation_tidy(replica, generation, left);
     for (unsigned i = 0; i < sizeof tables / sizeof tables[0] && err == FC_OK && *left > 0; i++)
         err = delete_range(replica->txn, tables[i], fc_span(prefix, sizeof prefix), left);
     uint8_t missing[5] = {'M', prefix[0], prefix[1], prefix[2], prefix[3]};
@@ -56,7 +57,7 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     bool purges = false;
-    err = fc_index_tidy(replica->index, rows_max, &purges);
+    err = fc_indexes_tidy(replica, rows_max, &purges);
     *more = *more || purges;
     return err;
 }

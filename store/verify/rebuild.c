@@ -2,6 +2,7 @@
 #include <assert.h>
 
 #include "store/index/fill.h"
+#include "store/replica/indexes.h"
 #include "store/replica/load_priv.h"
 
 enum {
@@ -11,90 +12,131 @@ enum {
     ROOM_BYTES_PER_ENTRY = 4096,
 };
 
+/* The one that is being made, or cleared; NULL: there is nothing to do. */
+static struct fc_index *unfinished(const struct fc_replica *replica)
+{
+    return fc_replica_index_state(replica) == FC_INDEX_READY ? replica->second : replica->index;
+}
+
 static enum fc_err fill_feed(void *ctx, const struct fc_replica_row *row)
 {
     const struct fc_replica *replica = ctx;
-    return fc_index_fill_feed(replica->index, row->feed.generation, &row->feed.participant,
+    return fc_index_fill_feed(unfinished(replica), row->feed.generation, &row->feed.participant,
                               replica->ledger, row->feed.aside);
 }
 
-static enum fc_err begin_filling(struct fc_replica *replica)
+static enum fc_err begin_filling(struct fc_replica *replica, struct fc_index *index)
 {
     struct fc_hash draw = fc_replica_draw(replica, "fedcat.index.1");
-    enum fc_err err = fc_index_fill_begin(replica->index, fc_get_be64(draw.b));
+    enum fc_err err = fc_index_fill_begin(index, fc_get_be64(draw.b));
     if (err == FC_OK)
         err = fc_replica_rows_each(replica, fill_feed, replica);
     for (const struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next)
         if (load->staged && !load->lost)
-            err = fc_index_fill_load(replica->index, load->row.feed.generation,
-                                     &load->row.feed.participant, load->row.feed.entries);
+            err = fc_index_fill_load(index, load->row.feed.generation, &load->row.feed.participant,
+                                     load->row.feed.entries);
     return err;
 }
 
 static enum fc_err do_part(struct fc_replica *replica, uint32_t entries)
 {
+    struct fc_index *index = unfinished(replica);
     bool more = false;
-    if (replica->index->filling)
-        return fc_index_fill(replica->index, entries);
-    enum fc_err err = fc_index_clear(replica->index, entries * ROWS_PER_ENTRY, &more);
-    return err == FC_OK && !more ? begin_filling(replica) : err;
+    if (!index)
+        return FC_OK;
+    if (index->filling) {
+        enum fc_err err = fc_index_fill(index, entries);
+        if (err == FC_OK && !index->filling && index->role == FC_INDEX_NEXT)
+            fc_indexes_change_places(replica);
+        return err;
+    }
+    enum fc_err err = fc_index_clear(index, entries * ROWS_PER_ENTRY, &more);
+    if (err != FC_OK || more)
+        return err;
+    return index->role == FC_INDEX_RETIRED ? fc_indexes_end_second(replica)
+                                           : begin_filling(replica, index);
 }
 
-enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max)
+static enum fc_err discard(struct fc_replica *replica, uint32_t entries)
 {
-    uint32_t entries = entries_max < ENTRIES_MAX ? entries_max : ENTRIES_MAX;
-    enum fc_err err = FC_OK;
-    assert(!replica->txn && entries > 0);
+    (void)entries;
+    return fc_indexes_reset(replica, false);
+}
+
+static enum fc_err renew(struct fc_replica *replica, uint32_t entries)
+{
+    (void)entries;
+    bool under_way = fc_replica_index_state(replica) != FC_INDEX_READY ||
+                     fc_replica_index_renewal(replica) == FC_RENEWAL_FILLING;
+    return under_way ? FC_OK : fc_indexes_begin_next(replica);
+}
+
+/* In a transaction of its own, with room for so many entries. */
+static enum fc_err transact(struct fc_replica *replica, uint32_t entries,
+                            enum fc_err (*work)(struct fc_replica *replica, uint32_t entries))
+{
+    enum fc_err err = FC_E_MAP_FULL;
+    assert(!replica->txn);
     if (!replica->index)
         return FC_E_ARG;
-    while (fc_replica_index_state(replica) != FC_INDEX_READY) {
-        err = fc_kv_reserve(replica->kv, ROOM_BYTES + (uint64_t)entries * ROOM_BYTES_PER_ENTRY);
+    while (err == FC_E_MAP_FULL) { /* then it has been grown */
+        err = entries > 0 ? fc_kv_reserve(replica->kv,
+                                          ROOM_BYTES + (uint64_t)entries * ROOM_BYTES_PER_ENTRY)
+                          : FC_OK;
         if (err == FC_OK)
             err = fc_replica_begin(replica);
         if (err != FC_OK)
             return err;
-        err = do_part(replica, entries);
+        err = work(replica, entries);
         if (err == FC_OK)
             err = fc_replica_commit(replica);
         else
             fc_replica_abort(replica);
-        if (err != FC_E_MAP_FULL) /* else it has been grown */
-            break;
     }
     return err;
 }
 
+enum fc_err fc_replica_index_build(struct fc_replica *replica, uint32_t entries_max)
+{
+    assert(entries_max > 0);
+    if (replica->index && !unfinished(replica))
+        return FC_OK;
+    return transact(replica, entries_max < ENTRIES_MAX ? entries_max : ENTRIES_MAX, do_part);
+}
+
 enum fc_err fc_replica_index_discard(struct fc_replica *replica)
 {
-    enum fc_err err;
-    assert(!replica->txn);
-    if (!replica->index)
-        return FC_E_ARG;
-    do {
-        err = fc_replica_begin(replica);
-        if (err != FC_OK)
-            return err;
-        err = fc_replica_index_reset(replica, false);
-        if (err == FC_OK)
-            err = fc_replica_commit(replica);
-        else
-            fc_replica_abort(replica);
-    } while (err == FC_E_MAP_FULL);
+    return transact(replica, 0, discard);
+}
+
+enum fc_err fc_replica_index_renew(struct fc_replica *replica)
+{
+    return transact(replica, 0, renew);
+}
+
+static enum fc_err progress_of(struct fc_replica *replica, const struct fc_index *index,
+                               struct fc_index_progress *at)
+{
+    struct fc_digest digest;
+    enum fc_err err = fc_replica_digest(replica, &digest);
+    *at = (struct fc_index_progress){0};
+    if (err != FC_OK || !index)
+        return err;
+    uint64_t numbered = index->stale ? 0 : index->next_doc;
+    at->total = digest.entries;
+    at->done = (!index->stale && !index->filling) || numbered > at->total ? at->total : numbered;
     return err;
 }
 
 enum fc_err fc_replica_index_progress(struct fc_replica *replica, struct fc_index_progress *at)
 {
-    struct fc_digest digest;
-    enum fc_err err = fc_replica_digest(replica, &digest);
-    *at = (struct fc_index_progress){0};
-    if (err != FC_OK || !replica->index)
-        return err;
-    uint64_t numbered = replica->index->stale ? 0 : replica->index->next_doc;
-    at->total = digest.entries;
-    at->done = fc_replica_index_state(replica) == FC_INDEX_READY || numbered > at->total ? at->total
-                                                                                         : numbered;
-    return err;
+    return progress_of(replica, replica->index, at);
+}
+
+enum fc_err fc_replica_renewal_progress(struct fc_replica *replica, struct fc_index_progress *at)
+{
+    bool filled = fc_replica_index_renewal(replica) == FC_RENEWAL_FILLING;
+    return progress_of(replica, filled ? replica->second : replica->index, at);
 }
 
 enum fc_err fc_replica_reindex(struct fc_replica *replica,

@@ -490,6 +490,7 @@ static enum fc_err audit(struct auditing *auditing)
 enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums *sums)
 {
     struct fc_replica_read read;
+    struct fc_kv_side side;
     struct auditing auditing = {.sums = sums};
     *sums = (struct fc_index_sums){0};
     if (fc_replica_index_state(replica) != FC_INDEX_READY)
@@ -497,7 +498,7 @@ enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    auditing.txn = read.txn;
+    auditing.txn = fc_index_view(replica->index, read.txn, &side);
     auditing.count = replica->index->next_doc;
     auditing.entries = calloc((size_t)auditing.count + 1, sizeof *auditing.entries);
     auditing.docs = fc_docs_create();

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/replica/indexes.h"
 #include "store/verify/parts.h"
 #include "store/verify/priv.h"
 #include "store/verify/sum.h"
@@ -276,7 +277,7 @@ static enum fc_err settle(struct fc_verify *verify)
     if (!verify->repair || verify->damages == 0 || verify->lost)
         return FC_OK;
     if (fc_replica_index_state(replica) != FC_INDEX_NONE)
-        err = fc_replica_index_reset(replica, false);
+        err = fc_indexes_reset(replica, false);
     return err == FC_OK ? fc_replica_new_epoch(replica) : err;
 }
 

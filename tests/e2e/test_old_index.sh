@@ -75,8 +75,19 @@ grep -q 'answered again; search index: \([0-9]*\) of \1 entries' "$SCRATCH/solo.
 [ "$(fc solo search late --json | jq .total)" = $published ] || fail "what came meanwhile is not found"
 fc solo verify >/dev/null || fail "the index is not what the entries say"
 
-# a command has it made again, and waits for it; the next start has nothing to do
-[ "$(fc solo reindex --json | jq .entries)" = $entries ] || fail "fedcat reindex"
+# a command has it made again and waits for it, and searches do not; the next start has nothing to do
+fc solo reindex --json >"$SCRATCH/reindexed" &
+reindexing=$!
+searched=0
+while kill -0 $reindexing 2>/dev/null; do
+    [ "$(curl -s "$search" | jq .total)" = "$(jq .[0] <<<"$before")" ] || fail "a search beside fedcat reindex"
+    searched=$((searched + 1))
+done
+wait $reindexing || fail "fedcat reindex"
+[ "$(jq .entries "$SCRATCH/reindexed")" = $entries ] || fail "fedcat reindex says $(cat "$SCRATCH/reindexed")"
+[ $searched -gt 1 ] || fail "nothing was searched meanwhile"
+grep -q 'the new one answers' "$SCRATCH/solo.log" || fail "the command ended before the index was made"
+fc solo verify >/dev/null || fail "the new index is not what the entries say"
 [ "$(answers)" = "$before" ] || fail "after fedcat reindex it answers $(answers)"
 stop solo
 : >"$SCRATCH/solo.log"

@@ -3,26 +3,33 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/index/index.h"
+#include "store/index/priv.h"
 #include "store/kv/lmdb.h"
+
+/* FC_E_MISSING: that side of the table has none. */
+static enum fc_err age_side(struct fc_txn *txn, struct fc_span key)
+{
+    struct fc_span value;
+    uint8_t row[256];
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_INDEX, key, &value);
+    if (err != FC_OK)
+        return err;
+    if (value.len > sizeof row || value.len < 4 || fc_get_be32(value.data) != fc_index_version())
+        return FC_E_VERSION;
+    memcpy(row, value.data, value.len);
+    fc_put_be32(row, fc_index_version() - 1);
+    return fc_kv_put(txn, FC_TABLE_INDEX, key, fc_span(row, value.len));
+}
 
 static enum fc_err age(struct fc_kv *kv)
 {
+    static const uint8_t key[] = {FC_INDEX_OTHER_SIDE, FC_INDEX_INFO};
     struct fc_txn *txn = NULL;
-    struct fc_span value;
-    uint8_t row[256];
     enum fc_err err = fc_kv_begin(kv, true, &txn);
     if (err != FC_OK)
         return err;
-    err = fc_kv_get(txn, FC_TABLE_INDEX, fc_span("I", 1), &value);
-    if (err == FC_OK &&
-        (value.len > sizeof row || value.len < 4 || fc_get_be32(value.data) != fc_index_version()))
-        err = FC_E_VERSION;
-    if (err == FC_OK) {
-        memcpy(row, value.data, value.len);
-        fc_put_be32(row, fc_index_version() - 1);
-        err = fc_kv_put(txn, FC_TABLE_INDEX, fc_span("I", 1), fc_span(row, value.len));
-    }
+    enum fc_err one = age_side(txn, fc_span(key + 1, 1)), other = age_side(txn, fc_span(key, 2));
+    err = one == FC_E_MISSING || (one == FC_OK && other != FC_E_MISSING) ? other : one;
     if (err == FC_OK)
         return fc_kv_commit(txn);
     fc_kv_abort(txn);

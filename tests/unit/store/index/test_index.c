@@ -609,7 +609,8 @@ static void test_random_histories(void **state)
 static void build_some(struct pair *pair, struct fc_test_node *node)
 {
     bool full = test_rng_below(&pair->rng, 4) == 0;
-    node->replica->index->held_max = 1 + test_rng_below(&pair->rng, 20);
+    struct fc_index *made = node->replica->second ? node->replica->second : node->replica->index;
+    made->held_max = 1 + test_rng_below(&pair->rng, 20);
     if (full)
         fc_kv_fault_arm(node->fault, test_rng_below(&pair->rng, 60), FC_E_FULL);
     enum fc_err err = fc_replica_index_build(node->replica, 1 + test_rng_below(&pair->rng, 6));
@@ -659,6 +660,57 @@ static void test_histories_while_made(void **state)
         fc_test_party_init(&pair->parties[1], &pair->fed, "other");
     }
     assert_true(steps > 4 * rounds); /* else nothing came in between */
+}
+
+/* Once a renewal is over, all rows of the table are on one side. */
+static void check_nothing_left(struct fc_test_node *node)
+{
+    struct fc_replica_read read;
+    while (fc_replica_index_renewal(node->replica) != FC_RENEWAL_NONE)
+        assert_ok(fc_replica_index_build(node->replica, 100));
+    assert_int_equal(fc_test_verify(node, false), 0);
+    assert_ok(fc_replica_read_begin(node->replica, &read));
+    struct fc_kv_scan scan = fc_kv_scan(read.txn, FC_TABLE_INDEX, (struct fc_span){0});
+    while (fc_kv_scan_next(&scan))
+        assert_int_equal(scan.key.data[0] == FC_INDEX_OTHER_SIDE, node->replica->index->other_side);
+    assert_ok(fc_kv_scan_end(&scan));
+    fc_replica_read_end(&read);
+}
+
+/* Its place is taken several times, so that each side of the table has its turn; now and then it is
+ * given up in the middle, or renewed while the last one is still cleared. */
+static void test_histories_while_renewed(void **state)
+{
+    struct pair *pair = *state;
+    unsigned changed_places = 0, answered_meanwhile = 0, steps = 0;
+    for (uint64_t seed = 1; seed <= SEEDS / 2; seed++) {
+        start(pair, 200 + seed);
+        for (unsigned i = 0; i < 3 * STEPS; i++) {
+            struct fc_test_node *node = i % 2 ? &pair->a : &pair->b;
+            uint64_t what = test_rng_below(&pair->rng, 40);
+            step(pair);
+            bool side = node->replica->index->other_side;
+            if (what < 8)
+                assert_ok(fc_replica_index_renew(node->replica));
+            for (unsigned k = 0; k < 4 && node->replica->second; k++)
+                build_some(pair, node);
+            changed_places += side != node->replica->index->other_side;
+            answered_meanwhile += fc_replica_index_renewal(node->replica) == FC_RENEWAL_FILLING;
+            if (what == 8) {
+                assert_ok(fc_replica_index_discard(node->replica));
+                build_all(pair, node, &steps);
+            }
+            check_node(pair, node);
+        }
+        check_nothing_left(&pair->a);
+        check_nothing_left(&pair->b);
+        stop(pair);
+        fc_test_party_finish(&pair->parties[0]);
+        fc_test_party_finish(&pair->parties[1]);
+        fc_test_party_init(&pair->parties[0], &pair->fed, "acme");
+        fc_test_party_init(&pair->parties[1], &pair->fed, "other");
+    }
+    assert_true(changed_places > 2 * SEEDS && answered_meanwhile > 4 * changed_places);
 }
 
 /* The store alone, without what injects faults into it, which has no readers. */
@@ -1041,8 +1093,11 @@ int main(void)
         ON(test_random_histories, " (lmdb)", 1),
         ON(test_random_histories, " (shared)", 2),
         ON(test_histories_while_made, " (memory)", 0),
+        ON(test_histories_while_renewed, " (memory)", 0),
         ON(test_histories_while_made, " (lmdb)", 1),
+        ON(test_histories_while_renewed, " (lmdb)", 1),
         ON(test_histories_while_made, " (shared)", 2),
+        ON(test_histories_while_renewed, " (shared)", 2),
         ON(test_readers_search, " (lmdb)", 1),
         ON(test_slices, " (memory)", 0),
         ON(test_slices, " (lmdb)", 1),

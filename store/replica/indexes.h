@@ -1,0 +1,40 @@
+/* A replica's search index, and the second one that it has while that is made again: whatever
+ * happens to entries and generations is told to both, as store/index/index.h describes it. */
+#ifndef FC_STORE_REPLICA_INDEXES_H
+#define FC_STORE_REPLICA_INDEXES_H
+
+#include "store/replica/priv.h"
+
+/* Reads both from the store; the second is made or destroyed as it says. */
+FC_MUST_USE enum fc_err fc_indexes_open(struct fc_replica *replica, struct fc_txn *txn);
+void fc_indexes_enter(struct fc_replica *replica); /* its transaction, or none */
+bool fc_indexes_changed(const struct fc_replica *replica);
+FC_MUST_USE enum fc_err fc_indexes_write(struct fc_replica *replica);
+void fc_indexes_committed(struct fc_replica *replica);
+
+/* [w] A second one, which is to be cleared and filled. The first is whole. */
+FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
+/* [w] The second is whole: it is asked from here on, and the first is to be cleared. */
+void fc_indexes_change_places(struct fc_replica *replica);
+/* [w] Nothing more is to be done with the second. */
+FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
+/* [w] Neither is to be trusted, or with `complete` the store is empty: there is one, with nothing.
+ */
+FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
+
+FC_MUST_USE enum fc_err fc_indexes_put(struct fc_replica *replica, uint32_t generation,
+                                       const struct fc_entry *old, const struct fc_entry *entry,
+                                       struct fc_index_content content);
+FC_MUST_USE enum fc_err fc_indexes_remove(struct fc_replica *replica, uint32_t generation,
+                                          const struct fc_entry *old);
+FC_MUST_USE enum fc_err fc_indexes_generation_new(struct fc_replica *replica, uint32_t generation,
+                                                  const struct fc_hash *participant);
+FC_MUST_USE enum fc_err fc_indexes_generation_keep(struct fc_replica *replica, uint32_t generation);
+FC_MUST_USE enum fc_err fc_indexes_generation_drop(struct fc_replica *replica, uint32_t generation);
+FC_MUST_USE enum fc_err fc_indexes_generation_tidy(struct fc_replica *replica, uint32_t generation,
+                                                   uint32_t *left);
+FC_MUST_USE enum fc_err fc_indexes_settle(struct fc_replica *replica, uint32_t generation,
+                                          bool aside);
+FC_MUST_USE enum fc_err fc_indexes_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more);
+
+#endif
