@@ -13,8 +13,9 @@
 #include "store/kv/lmdb_files.h"
 #include "store/kv/lmdb_gate.h"
 #include "store/kv/lmdb_pages.h"
+#include "store/kv/lmdb_writeback.h"
 
-enum { FORMAT = 1, READERS_MAX = 1024 };
+enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
 static const char format_name[] = "fedcat.format"; /* beside the tables, not in one of them */
 
 static const uint64_t map_bytes_default = (uint64_t)1 << 30;
@@ -450,7 +451,13 @@ static enum fc_err lmdb_commit(struct fc_txn *base)
         return err;
     }
     close_cursors(txn);
+    struct fc_lmdb_writeback writeback = {.running = false};
+    int fd;
+    if (txn->changes >= LARGE_COMMIT_CHANGES && !(txn->lmdb->flags & MDB_NOSYNC) &&
+        mdb_env_get_fd(txn->lmdb->env, &fd) == 0)
+        fc_lmdb_writeback_begin(&writeback, fd);
     int rc = mdb_txn_commit(txn->txn);
+    fc_lmdb_writeback_end(&writeback);
     if (rc)
         err = fail(txn, rc);
     forget(txn);
