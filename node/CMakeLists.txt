@@ -14,7 +14,7 @@ set_source_files_properties(contexts/published.c PROPERTIES OBJECT_DEPENDS ${con
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)
-set(facets ${PROJECT_SOURCE_DIR}/store/index/facets.h)
+set(facets ${PROJECT_SOURCE_DIR}/store/terms/facets.h)
 set(web_out ${CMAKE_CURRENT_BINARY_DIR}/web)
 add_custom_command(
     OUTPUT ${web_out}/web_assets.inc ${web_out}/web_version.inc ${web_out}/index.html

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/http/http.h"
-#include "store/index/facets.h"
+#include "store/terms/facets.h"
 
 #include FC_WEB_VERSION_FILE
 

@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "store/index/doc_pages.h"
-#include "store/index/early.h"
 #include "store/index/lexicon.h"
 #include "store/index/merge_priv.h"
 #include "store/index/postings.h"
-#include "store/index/team.h"
 #include "store/index/word_prefixes.h"
 #include "store/record/part.h"
+#include "store/terms/early.h"
+#include "store/terms/team.h"
 
 struct fc_bulk {
     struct fc_merge merge; /* all but the terms of texts */

@@ -2,7 +2,8 @@
 #ifndef FC_STORE_INDEX_BULK_H
 #define FC_STORE_INDEX_BULK_H
 
-#include "store/index/team.h"
+#include "store/index/priv.h"
+#include "store/terms/team.h"
 
 struct fc_bulk;
 FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);

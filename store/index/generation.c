@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "store/index/bulk.h"
-#include "store/index/early.h"
 #include "store/record/part.h"
+#include "store/terms/early.h"
 
 enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
                                     const struct fc_hash *participant)

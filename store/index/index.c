@@ -4,10 +4,10 @@
 
 #include "store/index/changes.h"
 #include "store/index/doc_pages.h"
-#include "store/index/early.h"
 #include "store/index/facet_columns.h"
 #include "store/index/word_prefixes.h"
 #include "store/record/part.h"
+#include "store/terms/early.h"
 
 enum fc_err fc_index_create(struct fc_index **out)
 {

@@ -12,28 +12,14 @@
 #ifndef FC_STORE_INDEX_H
 #define FC_STORE_INDEX_H
 
-#include "store/index/facets.h"
 #include "store/kv/kv.h"
 #include "store/ledger/ledger.h"
 #include "store/record/entry.h"
-
-/* What is counted of what is found. */
-enum fc_facet {
-#define FC_FACET_ENUM(id, ...) FC_FACET_##id,
-    FC_FACET_TABLE(FC_FACET_ENUM)
-#undef FC_FACET_ENUM
-};
-enum { FC_FACETS = FC_FACET_PARTICIPANT + 1, FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
+#include "store/terms/terms.h"
 
 enum {
     FC_INDEX_LAYOUT = 15,       /* and extraction; see fc_index_version */
-    FC_INDEX_TERMS_MAX = 32768, /* of one document; what follows is not found */
-    FC_INDEX_FACETS_MAX = 8,    /* values of one facet of one document */
-    FC_INDEX_VALUE_BYTES = 64,  /* of a facet's value; what is longer is cut */
-    FC_INDEX_PROVIDER_BYTES = 120,
-    FC_INDEX_NAME_BYTES = 32,     /* of a folded name, to find it by */
-    FC_INDEX_WRITTEN_BYTES = 255, /* of a name as it is written, to sort by */
-    FC_INDEX_PENDING_MAX = 256,   /* rows that searches read before they are merged */
+    FC_INDEX_PENDING_MAX = 256, /* rows that searches read before they are merged */
     FC_INDEX_CHANGES_MIN = FC_INDEX_PENDING_MAX + 1, /* that are written together */
     FC_INDEX_PURGES_MAX = 128 * 1024, /* deleted documents, before commits take them out */
     FC_INDEX_HELD_MAX = 16384, /* whose words are gathered while it is made again: to put these in

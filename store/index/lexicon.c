@@ -7,7 +7,7 @@
 
 #include "store/base/wide.h"
 #include "store/index/docs.h"
-#include "store/index/word_terms.h"
+#include "store/terms/word_terms.h"
 
 enum {
     SLOTS_FIRST = 16 * 1024,

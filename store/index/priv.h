@@ -2,15 +2,11 @@
 #ifndef FC_STORE_INDEX_PRIV_H
 #define FC_STORE_INDEX_PRIV_H
 
-#include "store/base/content.h"
-#include "store/document/document.h"
-#include "store/document/stem.h"
 #include "store/index/docs.h"
 #include "store/index/index.h"
-#include "store/index/word_terms.h"
 #include "store/kv/scan.h"
 #include "store/kv/side.h"
-#include "store/text/words.h"
+#include "store/terms/analyser.h"
 
 /* Rows of table INDEX by the first byte of their keys. Numbers that follow are big-endian. */
 enum fc_index_row {
@@ -44,30 +40,8 @@ enum fc_column {
     FC_COLUMN_UNTIL,
 };
 enum { FC_COLUMNS = FC_COLUMN_UNTIL + 1 };
-#define FC_DAY_ZERO 0x40000000
 
 enum fc_docs_set { FC_SET_SEEN, FC_SET_CONTESTED };
-
-/* What a document says: a head and items (tag, length, bytes), tags 0..FC_TIERS-1 terms. */
-enum {
-    FC_TAG_FACET = 0x10, /* + enum fc_facet */
-    FC_TAG_PROVIDER = 0x20,
-    FC_TAG_NAME = 0x21,
-    FC_TAG_WRITTEN_NAME = 0x22,
-    FC_TERMS_HEAD = 21,
-};
-_Static_assert(FC_TAG_FACET + FC_FACETS <= FC_TAG_PROVIDER, "every facet has a tag");
-struct fc_terms {
-    uint32_t generation;
-    fc_version version;
-    enum fc_status status;
-    uint32_t from, until; /* as in the columns */
-    struct fc_span items;
-};
-FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
-void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);
-/* False at the end. */
-bool fc_terms_next(struct fc_span *items, uint8_t *tag, struct fc_span *bytes);
 
 enum fc_generation_state { FC_GENERATION_STAGED, FC_GENERATION_HELD, FC_GENERATION_DROPPED };
 struct fc_index_generation {
@@ -120,7 +94,7 @@ struct fc_index {
     void *filler;                /* what has them (store/index/fill.c), or NULL */
     void (*filler_destroy)(void *filler);
     bool filler_ahead;            /* of what is committed */
-    struct fc_early *early;       /* store/index/early.h: while there is a large load, or NULL */
+    struct fc_early *early;       /* store/terms/early.h: while there is a large load, or NULL */
     struct fc_changes *changes;   /* store/index/changes.h: while many come at once, or NULL */
     uint32_t changes_min;         /* FC_INDEX_CHANGES_MIN; less, for tests */
     uint32_t purges_max;          /* FC_INDEX_PURGES_MAX; the same */
@@ -248,85 +222,5 @@ FC_MUST_USE enum fc_err fc_word_places_put(struct fc_index *index, struct fc_spa
 /* The same of words in order, before there are postings. */
 FC_MUST_USE enum fc_err fc_word_places_append(struct fc_index *index, struct fc_span word,
                                               const struct fc_word_places *places);
-
-/* -- extraction -------------------------------------------------------------------------------- */
-
-/* Values of facets as they were worked out: catalogues say the same ones over and over. */
-enum { FC_FACET_VALUES = 128, FC_FACET_SAID_BYTES = 48 };
-struct fc_facet_value {
-    uint8_t facet, said_len, len; /* nothing was said: free */
-    char said[FC_FACET_SAID_BYTES], value[FC_INDEX_VALUE_BYTES];
-};
-struct fc_facet_values { /* all zero: none are known */
-    struct fc_facet_value known[FC_FACET_VALUES];
-};
-
-struct fc_index_slot {
-    uint32_t stamp, offset;
-};
-enum { FC_INDEX_SLOTS = 4 * FC_INDEX_TERMS_MAX };
-
-/* Works out what entries say. Each thread has its own. */
-struct fc_analyser {
-    struct fc_stemmer *stemmer;
-    struct fc_codec *codec;
-    struct fc_buf terms;                        /* of an entry: a row PENDING */
-    struct fc_buf words;                        /* with _apart, what it says in words */
-    struct fc_buf plain;                        /* its content */
-    struct fc_buf unsaid;                       /* texts whose language is not said */
-    struct fc_index_slot slots[FC_INDEX_SLOTS]; /* terms of the document at hand */
-    uint32_t slot_count;                        /* of them in use, by its size: a power of two */
-    uint32_t stamp, term_count, facets[FC_FACETS];
-    uint32_t word_count;
-    uint32_t languages; /* of its texts: a bit each, as of fc_stem */
-    bool apart;
-    struct fc_facet_values values;
-    struct fc_words_known words_known;
-};
-FC_MUST_USE enum fc_err fc_analyser_create(struct fc_analyser **analyser);
-void fc_analyser_destroy(struct fc_analyser *analyser); /* NULL is fine */
-
-/* Writes what an entry says into analyser->terms. `plain` with NULL data: no content. */
-FC_MUST_USE enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
-                                   const struct fc_entry *entry, struct fc_span plain);
-/* The same of the content that is kept; a content that is damaged counts as none. */
-FC_MUST_USE enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
-                                         const struct fc_entry *entry, struct fc_span frame);
-/* Its terms of tiers go into analyser->words, as they stand in texts: a load stems each word once.
- */
-FC_MUST_USE enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
-                                         const struct fc_entry *entry, struct fc_span frame);
-struct fc_analysed_word {
-    enum fc_document_tier tier;
-    int language; /* as of fc_stem; -1: it has no stem */
-    struct fc_span text;
-};
-/* False at the end. */
-bool fc_analysed_word_next(struct fc_span *words, struct fc_analysed_word *word);
-/* What a whole value is found by, as a term of its tier. */
-enum fc_term { /* with which no word begins */
-               FC_TERM_EQUAL = 1,
-               FC_TERM_PLACE = 2,  /* of a participant's own document: who it is, and its country */
-               FC_TERM_NOBODY = 3, /* it could name a provider, and names none */
-               FC_TERM_LANGUAGE = 4, /* has texts in one, whose number as of fc_stem follows */
-};
-enum {
-    FC_INDEX_EQUAL_BYTES = 17,
-    FC_INDEX_PLACE_BYTES = FC_INDEX_EQUAL_BYTES + 3, /* a country's code at the end, or nothing */
-    FC_INDEX_EQUAL_TEXT_MAX = 2048,
-};
-static inline bool fc_term_is_word(struct fc_span term)
-{
-    return term.data[0] > FC_TERM_LANGUAGE;
-}
-void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]);
-/* A facet's value as it is kept and compared; returns its length. */
-size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
-                            char out[FC_INDEX_VALUE_BYTES]);
-/* The same, of what is known. */
-size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, struct fc_span text,
-                           char out[FC_INDEX_VALUE_BYTES]);
-/* Days since 1970-01-01 of an RFC 3339 date or time; false: it is none. */
-bool fc_index_day(struct fc_span text, int32_t *day);
 
 #endif

@@ -4,9 +4,9 @@
 
 #include "store/document/country.h"
 #include "store/document/rules.h"
-#include "store/index/word_terms.h"
 #include "store/lookup/places.h"
 #include "store/query/priv.h"
+#include "store/terms/word_terms.h"
 #include "store/text/theme.h"
 #include "store/text/value_name.h"
 

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "store/index/facets.h"
+#include "store/terms/facets.h"
 #include "tests/support/golden.h"
 
 #define PARAMETER(id, name, ...)                                                                   \

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "store/index/lexicon.h"
-#include "store/index/word_terms.h"
+#include "store/terms/word_terms.h"
 #include "tests/support/rng.h"
 
 enum { FACTS_MAX = 400 * 1000 };

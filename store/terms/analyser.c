@@ -5,7 +5,7 @@
 #include "store/concepts/language.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
-#include "store/index/priv.h"
+#include "store/terms/analyser.h"
 
 enum { MORE_MAX = 512 }; /* items beside terms of text: facets and the key's words */
 _Static_assert(FC_INDEX_TERMS_MAX + MORE_MAX < FC_INDEX_SLOTS / 2,

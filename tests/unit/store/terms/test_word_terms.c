@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/index/word_terms.h"
+#include "store/terms/word_terms.h"
 #include "tests/support/rng.h"
 
 static const char *const words[] = {"the",

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "store/base/content.h"
-#include "store/index/early.h"
+#include "store/terms/early.h"
 
 enum { ENTRIES = 5000, GENERATIONS = 3 };
 

@@ -1,4 +1,4 @@
-#include "store/index/early.h"
+#include "store/terms/early.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "store/base/content.h"
-#include "store/index/team.h"
+#include "store/terms/team.h"
 #include "tests/support/rng.h"
 
 enum { ENTRIES = 9000 };

@@ -5,7 +5,7 @@
 #ifndef FC_STORE_INDEX_TEAM_H
 #define FC_STORE_INDEX_TEAM_H
 
-#include "store/index/priv.h"
+#include "store/terms/analyser.h"
 
 struct fc_team;
 /* `threads` at most, the caller's among them; 0: one for each online core. `own` is the caller's

@@ -1,4 +1,4 @@
-#include "store/index/team.h"
+#include "store/terms/team.h"
 
 #include <assert.h>
 #include <pthread.h>

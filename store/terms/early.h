@@ -4,7 +4,7 @@
 #ifndef FC_STORE_INDEX_EARLY_H
 #define FC_STORE_INDEX_EARLY_H
 
-#include "store/index/team.h"
+#include "store/terms/team.h"
 
 struct fc_early;
 /* `own` is the analyser of the caller's thread, and outlives it. NULL without memory. */

@@ -3,7 +3,7 @@
 
 #include "store/concepts/concepts.h"
 #include "store/document/country.h"
-#include "store/index/priv.h"
+#include "store/terms/analyser.h"
 #include "store/text/theme.h"
 
 void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES])

@@ -1,4 +1,4 @@
-#include "store/index/word_terms.h"
+#include "store/terms/word_terms.h"
 
 #include <string.h>
 
