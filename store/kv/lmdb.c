@@ -10,17 +10,23 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "store/kv/lmdb_advice.h"
 #include "store/kv/lmdb_files.h"
 #include "store/kv/lmdb_gate.h"
 #include "store/kv/lmdb_pages.h"
 #include "store/kv/lmdb_writeback.h"
 
 enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
+enum {
+    PASS_STEPS = 256,
+    PASS_CHANGES = 1024
+}; /* of a cursor, a transaction: it goes through many */
 static const char format_name[] = "fedcat.format"; /* beside the tables, not in one of them */
 
 static const uint64_t map_bytes_default = (uint64_t)1 << 30;
 static const uint64_t map_bytes_least = (uint64_t)256 << 10;
 static const uint64_t map_bytes_most = (uint64_t)1 << 45;
+static const uint64_t large_bytes_default = (uint64_t)2 << 30;
 static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
 
 static const char *const table_names[FC_TABLE_COUNT] = {
@@ -41,6 +47,9 @@ struct lmdb {
     MDB_dbi tables[FC_TABLE_COUNT];
     uint64_t map_bytes;
     uint64_t map_bytes_max;
+    uint64_t large_bytes;
+    struct fc_lmdb_advice advice;
+    bool advised;  /* of this map */
     unsigned open; /* transactions */
     struct lmdb_txn *writer;
     bool must_grow;           /* a transaction ran out of map */
@@ -79,6 +88,7 @@ struct lmdb_cursor {
     enum place place;
     bool on_row;      /* the library's cursor stands on the key... */
     uint64_t changes; /* ...as long as the transaction's count is this */
+    uint32_t steps;   /* from row to row, up to PASS_STEPS */
     size_t key_len;
     uint8_t key[FC_KV_KEY_BYTES_MAX];
 };
@@ -152,10 +162,35 @@ static uint64_t map_limit(const struct lmdb *lmdb)
     return lmdb->map_bytes_max ? lmdb->map_bytes_max : map_bytes_most;
 }
 
-/* Waits until nobody reads. */
+/* The library does not say where its map is. A value that it hands out lies in a page of it, and a
+ * page begins with its number. No transaction is open. */
+static void advise(struct lmdb *lmdb)
+{
+    MDB_txn *txn;
+    MDB_dbi dbi;
+    MDB_stat stat;
+    MDB_val value, key = val(fc_span_str(format_name));
+    size_t page_bytes = (size_t)sysconf(_SC_PAGESIZE), number;
+    if (lmdb->advised || used_bytes(lmdb) < lmdb->large_bytes ||
+        mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn))
+        return;
+    if (!mdb_env_stat(lmdb->env, &stat) && stat.ms_psize == page_bytes &&
+        !mdb_dbi_open(txn, NULL, 0, &dbi) && !mdb_get(txn, dbi, &key, &value)) {
+        uint8_t *page = (uint8_t *)value.mv_data - (uintptr_t)value.mv_data % page_bytes;
+        memcpy(&number, page, sizeof number);
+        if (number < used_bytes(lmdb) / page_bytes)
+            fc_lmdb_advice_map(&lmdb->advice, page - number * page_bytes, lmdb->map_bytes);
+    }
+    mdb_txn_abort(txn);
+    lmdb->advised = true;
+}
+
+/* Waits until nobody reads, for the map to be moved. */
 static void shut(struct lmdb *lmdb)
 {
     fc_lmdb_gate_shut(&lmdb->gate);
+    fc_lmdb_advice_map(&lmdb->advice, NULL, 0);
+    lmdb->advised = false;
     pthread_mutex_lock(&lmdb->readers_mutex);
 }
 
@@ -178,6 +213,8 @@ static enum fc_err set_map(struct lmdb *lmdb, uint64_t bytes)
         lmdb->must_reopen = true;
     else
         lmdb->map_bytes = bytes;
+    if (!rc)
+        advise(lmdb);
     open_again(lmdb);
     return translate(rc);
 }
@@ -315,6 +352,7 @@ static enum fc_err open_data(struct lmdb *lmdb)
     assert(!rc);
     lmdb->map_bytes = info.me_mapsize; /* at least what is used */
     lmdb->must_grow = lmdb->must_reopen = false;
+    advise(lmdb);
     return FC_OK;
 }
 
@@ -353,6 +391,8 @@ static enum fc_err prepare(struct lmdb *lmdb, bool write)
     err = grow_when_idle(lmdb);
     if (!err && !lmdb->open)
         err = grow_for(lmdb, 0);
+    if (!err && !lmdb->open)
+        advise(lmdb);
     return err;
 }
 
@@ -391,6 +431,13 @@ static enum fc_err lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     return FC_OK;
 }
 
+static void end_pass(struct lmdb_cursor *cursor)
+{
+    if (cursor->steps == PASS_STEPS)
+        fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, false);
+    cursor->steps = 0;
+}
+
 static void lmdb_cursor_close(struct fc_kv_cursor *base)
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
@@ -400,6 +447,7 @@ static void lmdb_cursor_close(struct fc_kv_cursor *base)
         cursor->txn->cursors = cursor->next;
     if (cursor->next)
         cursor->next->prev = cursor->prev;
+    end_pass(cursor);
     mdb_cursor_close(cursor->cursor);
     free(cursor);
 }
@@ -414,6 +462,8 @@ static void close_cursors(struct lmdb_txn *txn)
 static void forget(struct lmdb_txn *txn)
 {
     struct lmdb *lmdb = txn->lmdb;
+    if (txn->changes >= PASS_CHANGES)
+        fc_lmdb_advice_pass(&lmdb->advice, false);
     lmdb->open--;
     if (txn->write)
         lmdb->writer = NULL;
@@ -483,6 +533,12 @@ static enum fc_err lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_
     return FC_OK;
 }
 
+static void count_change(struct lmdb_txn *txn)
+{
+    if (++txn->changes == PASS_CHANGES)
+        fc_lmdb_advice_pass(&txn->lmdb->advice, true);
+}
+
 static enum fc_err lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
                             struct fc_span value, bool append)
 {
@@ -492,7 +548,7 @@ static enum fc_err lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_
         return txn->failed;
     MDB_val k = val(key), v = val(value);
     int rc = MDB_KEYEXIST;
-    txn->changes++;
+    count_change(txn);
     if (append)
         rc = mdb_put(txn->txn, txn->lmdb->tables[table], &k, &v, MDB_APPEND);
     if (rc == MDB_KEYEXIST)
@@ -507,7 +563,7 @@ static enum fc_err lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_
     if (txn->failed)
         return txn->failed;
     MDB_val k = val(key);
-    txn->changes++;
+    count_change(txn);
     int rc = mdb_del(txn->txn, txn->lmdb->tables[table], &k, NULL);
     if (rc == MDB_NOTFOUND)
         return FC_E_MISSING;
@@ -532,6 +588,7 @@ static enum fc_err lmdb_cursor_open(struct fc_txn *base, enum fc_table table,
     made->txn = txn;
     made->place = PLACE_START;
     made->on_row = false;
+    made->steps = 0;
     made->prev = NULL;
     made->next = txn->cursors;
     if (made->next)
@@ -577,6 +634,7 @@ static enum fc_err lmdb_seek(struct fc_kv_cursor *base, struct fc_span key, stru
     if (is_cut(cursor->txn))
         return FC_E_CLOSED;
     MDB_val k, v;
+    end_pass(cursor);
     int rc = move_to(cursor, key, &k, &v);
     if (!rc)
         return stand_on(cursor, k, v, found, value);
@@ -593,6 +651,8 @@ static enum fc_err lmdb_next(struct fc_kv_cursor *base, struct fc_span *found,
         return FC_E_CLOSED;
     MDB_val k, v;
     int rc;
+    if (cursor->steps < PASS_STEPS && ++cursor->steps == PASS_STEPS)
+        fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
     if (cursor->place == PLACE_START) {
         rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_FIRST);
     } else if (cursor->on_row && cursor->changes == cursor->txn->changes) {
@@ -750,8 +810,10 @@ static enum fc_err lmdb_copy(struct fc_kv *kv, int fd)
     int rc =
         lmdb->env && !lmdb->must_reopen ? mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &held) : EIO;
     enum fc_err err = rc ? translate(rc) : lmdb_check(kv);
+    fc_lmdb_advice_pass(&lmdb->advice, true);
     if (!err)
         err = translate(mdb_env_copyfd2(lmdb->env, fd, MDB_CP_COMPACT));
+    fc_lmdb_advice_pass(&lmdb->advice, false);
     mdb_txn_abort(held);
     fc_lmdb_gate_leave(&lmdb->gate);
     return err;
@@ -769,6 +831,7 @@ static void lmdb_close(struct fc_kv *kv)
     struct lmdb *lmdb = (struct lmdb *)kv;
     assert(!lmdb->open && !lmdb->readers);
     fc_lmdb_gate_finish(&lmdb->gate);
+    fc_lmdb_advice_finish(&lmdb->advice);
     pthread_mutex_destroy(&lmdb->readers_mutex);
     if (lmdb->env)
         mdb_env_close(lmdb->env);
@@ -837,6 +900,8 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
         return FC_E_NOMEM;
     lmdb->base.ops = &lmdb_ops;
     fc_lmdb_gate_init(&lmdb->gate);
+    fc_lmdb_advice_init(&lmdb->advice);
+    lmdb->large_bytes = config->large_bytes ? config->large_bytes : large_bytes_default;
     (void)pthread_mutex_init(&lmdb->readers_mutex, NULL); /* has nothing to fail at */
     lmdb->owner = -1;
     lmdb->flags = MDB_NOSUBDIR | MDB_NOTLS | (config->unsynced ? MDB_NOSYNC : 0);

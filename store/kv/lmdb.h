@@ -16,6 +16,8 @@ struct fc_kv_lmdb_config {
     uint64_t map_bytes;     /* first size of the map, 0 for the default; it grows by itself */
     uint64_t map_bytes_max; /* 0: none */
     bool unsynced;          /* for simulations: commits outlive this process, not the machine */
+    uint64_t
+        large_bytes; /* from here on it may not fit memory (store/kv/lmdb_advice.h); 0: 2 GiB */
 };
 /* FC_E_LOCKED when another process owns the store; FC_E_VERSION when it was written in a format
  * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */

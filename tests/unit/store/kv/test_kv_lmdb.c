@@ -784,6 +784,58 @@ static void full_by_limit(void **state)
     assert_int_equal(child_run(fill_to_limit, *state), CHILD_OK);
 }
 
+/* Whether the system reads the store's map page by page. */
+static bool read_by_page(const char *dir)
+{
+    char line[512];
+    bool ours = false, found = false, by_page = false;
+    FILE *maps = fopen("/proc/self/smaps", "r");
+    assert_non_null(maps);
+    while (!found && fgets(line, sizeof line, maps)) {
+        ours = ours || (strstr(line, strrchr(dir, '/')) && strstr(line, "/data.mdb\n"));
+        found = ours && strncmp(line, "VmFlags:", 8) == 0;
+        by_page = found && strstr(line, " rr ");
+    }
+    fclose(maps);
+    assert_true(found);
+    return by_page;
+}
+
+static void a_large_store_is_read_ahead_for_passes_alone(void **state)
+{
+    enum { ROWS = 2000 };
+    const struct fc_kv_lmdb_config config = {.path = *state,
+                                             .create = true,
+                                             .map_bytes = SMALL_MAP,
+                                             .unsynced = true,
+                                             .large_bytes = 1 << 20};
+    struct fc_kv *kv;
+    struct fc_kv_cursor *cursor;
+    struct fc_span key, value;
+    unsigned grown = 0;
+    OK(fc_kv_lmdb_open(&config, &kv));
+    assert_false(read_by_page(*state));
+    for (uint64_t i = 0; i < ROWS; i++) /* the map moves several times */
+        OK(put_row(kv, i, 3000, &grown));
+    assert_true(read_by_page(*state));
+    struct fc_txn *txn = begin(kv, true);
+    OK(fc_kv_cursor_open(txn, FC_TABLE_CONTENT, &cursor));
+    for (unsigned i = 0; i < ROWS; i++)
+        OK(fc_kv_next(cursor, &key, &value));
+    assert_false(read_by_page(*state));
+    OK(fc_kv_seek(cursor, fc_span("", 0), &key, &value));
+    assert_true(read_by_page(*state));
+    for (unsigned i = 0; i < ROWS; i++)
+        OK(fc_kv_put(txn, FC_TABLE_LOCAL, fc_span_str("again"), fc_span_str("and again")));
+    assert_false(read_by_page(*state));
+    OK(fc_kv_commit(txn));
+    assert_true(read_by_page(*state));
+    fc_kv_close(kv);
+    OK(fc_kv_lmdb_open(&config, &kv));
+    assert_true(read_by_page(*state));
+    fc_kv_close(kv);
+}
+
 #define TEST(test)                                                                                 \
     {                                                                                              \
 #test, test, setup, teardown, NULL                                                         \
@@ -792,17 +844,29 @@ static void full_by_limit(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(map_grows_before_it_is_full), TEST(map_grows_after_it_was_full),
-        TEST(reserve_makes_room_first),    TEST(map_waits_for_readers),
-        TEST(map_has_a_greatest_size),     TEST(one_process_owns_it),
-        TEST(a_dead_owner_is_no_owner),    TEST(only_the_owner_may_read),
-        TEST(other_formats_are_refused),   TEST(other_files_are_refused),
-        TEST(a_truncated_file_is_damaged), TEST(damaged_pages_are_found),
-        TEST(any_flipped_bit_is_survived), TEST(any_damaged_head_is_survived),
-        TEST(backup_is_a_store),           TEST(copies_are_whole_while_commits_go_on),
-        TEST(a_copy_ends_with_its_reader), TEST(readers_come_and_go_while_a_copy_waits),
-        TEST(damage_is_not_backed_up),     TEST(full_disk),
-        TEST(full_disk_at_creation),       TEST(full_by_limit),
+        TEST(map_grows_before_it_is_full),
+        TEST(map_grows_after_it_was_full),
+        TEST(reserve_makes_room_first),
+        TEST(map_waits_for_readers),
+        TEST(map_has_a_greatest_size),
+        TEST(one_process_owns_it),
+        TEST(a_dead_owner_is_no_owner),
+        TEST(only_the_owner_may_read),
+        TEST(other_formats_are_refused),
+        TEST(other_files_are_refused),
+        TEST(a_truncated_file_is_damaged),
+        TEST(damaged_pages_are_found),
+        TEST(any_flipped_bit_is_survived),
+        TEST(any_damaged_head_is_survived),
+        TEST(backup_is_a_store),
+        TEST(copies_are_whole_while_commits_go_on),
+        TEST(a_copy_ends_with_its_reader),
+        TEST(readers_come_and_go_while_a_copy_waits),
+        TEST(damage_is_not_backed_up),
+        TEST(full_disk),
+        TEST(full_disk_at_creation),
+        TEST(full_by_limit),
+        TEST(a_large_store_is_read_ahead_for_passes_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
