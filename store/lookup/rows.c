@@ -132,6 +132,10 @@ enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages, struct fc_
     while (languages && err == FC_OK && fc_docs_count(docs) > 0) {
         const struct fc_docs *spoken = NULL;
         err = fc_run_spoken(run, __builtin_ctz(languages), &spoken);
+        if (err == FC_OK && fc_docs_count_and(docs, spoken) == fc_docs_count(docs)) {
+            fc_docs_or(to, docs);
+            return FC_OK;
+        }
         struct fc_docs *both = err == FC_OK ? fc_docs_and_of(docs, spoken) : NULL;
         if (err == FC_OK && !both)
             err = FC_E_NOMEM;

@@ -116,7 +116,7 @@ void fc_run_also(struct fc_run *run, struct fc_span typed, struct fc_span word,
 /* Documents with texts in a language. */
 FC_MUST_USE enum fc_err fc_run_spoken(struct fc_run *run, int language,
                                       const struct fc_docs **docs);
-/* Adds those of `docs`, which loses them, that have texts in any of some languages. */
+/* Adds those of `docs`, which may lose them, that have texts in any of some languages. */
 FC_MUST_USE enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages,
                                           struct fc_docs *docs, struct fc_docs *to);
 /* Adds documents that say an item, or all of a generation. */

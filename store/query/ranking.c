@@ -174,9 +174,13 @@ static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t 
         struct fc_docs *part = fc_docs_and_of(docs, having);
         if (!part)
             return FC_E_NOMEM;
+        bool all = fc_docs_count(part) == fc_docs_count(docs);
+        if (!all)
+            fc_docs_minus(docs, part);
         err = rank(ranking, part, unit + 1, score + run->units[unit].weight * place_weights[tier]);
-        fc_docs_minus(docs, having);
         fc_docs_destroy(part);
+        if (all)
+            return err;
     }
     /* Found by another word of the same clause, which does not rank. */
     return err == FC_OK ? rank(ranking, docs, unit + 1, score) : err;
