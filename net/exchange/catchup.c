@@ -56,24 +56,40 @@ void fc_catchup_reset(struct fc_core *core)
             end(core, &core->loads[i], false);
 }
 
+/* The credit a load gets beyond what it has. Blocks come while a transaction takes those before
+ * them, and wait unread; a link over which too much waits is ended. So of the loads from one peer
+ * only one is wide, and another when that is through. */
+static uint32_t widen(const struct fc_core *core, struct fc_catchup *load)
+{
+    if (!core->config.batches)
+        return 0;
+    for (uint32_t i = 0; i < core->load_count; i++) {
+        const struct fc_catchup *any = &core->loads[i];
+        if (any->wide && any->session == load->session && any->stage != FC_STAGE_THROUGH)
+            return 0;
+    }
+    load->wide = true;
+    return FC_CREDIT_BATCHES - FC_CREDIT;
+}
+
 static void ask(struct fc_core *core, struct fc_catchup *load, bool whole)
 {
     struct fc_feed feed = {0};
     enum fc_err err = fc_replica_feed_kept(core->config.replica, &load->participant, &feed);
     if (fc_core_store_failed(core, err))
         return;
-    struct fc_wire message = {
-        .kind = FC_WIRE_FEED,
-        .feed = {.id = core->next_id++,
-                 .participant = load->participant,
-                 .since = err == FC_OK ? feed.version : 0,
-                 .whole = whole,
-                 .credit = core->config.batches ? FC_CREDIT_BATCHES : FC_CREDIT}};
+    load->wide = false;
+    load->stage = FC_STAGE_ASKED;
+    struct fc_wire message = {.kind = FC_WIRE_FEED,
+                              .feed = {.id = core->next_id++,
+                                       .participant = load->participant,
+                                       .since = err == FC_OK ? feed.version : 0,
+                                       .whole = whole,
+                                       .credit = FC_CREDIT + widen(core, load)}};
     fc_load_abort(load->load);
     load->load = NULL;
     load->id = message.feed.id;
     load->whole = whole;
-    load->stage = FC_STAGE_ASKED;
     load->head_hash = (struct fc_hash){{0}};
     load->items_bytes = load->frames_bytes = 0;
     load->deadline_us = core->now_us + FC_BLOCK_US;
@@ -315,7 +331,8 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
         fc_backoff_add(core, &load->participant);
         fc_session_punish(core, session, fc_err_text(err));
     } else if (!block->done) {
-        struct fc_wire message = {.kind = FC_WIRE_MORE, .more = {.id = load->id, .credit = 1}};
+        struct fc_wire message = {.kind = FC_WIRE_MORE,
+                                  .more = {.id = load->id, .credit = 1 + widen(core, load)}};
         fc_session_send(core, session, &message);
     } else if (take_head(core, load, block->head)) {
         load->stage = FC_STAGE_THROUGH;

@@ -7,7 +7,7 @@
 enum {
     FC_LOADS_MAX = 8,       /* feeds being caught up at once */
     FC_CREDIT = 4,          /* blocks under way of each */
-    FC_CREDIT_BATCHES = 16, /* where many are taken in one transaction: others come meanwhile */
+    FC_CREDIT_BATCHES = 16, /* of one from each peer, where many are taken in one transaction */
     FC_BLOCK_US = 15 * FC_SECOND_US, /* to wait for the next block of a feed */
     FC_LOADS_LOST_MAX = 3,
     FC_THROUGH_MAX = 24, /* whole feeds that wait to be taken in together, where events come in
@@ -40,6 +40,7 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     struct fc_hash head_hash;
     bool whole;  /* asked for the whole feed, whatever is held */
     bool walked; /* the tree was walked once */
+    bool wide;   /* has FC_CREDIT_BATCHES */
     uint32_t restarts;
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
     uint64_t deadline_us;
