@@ -304,13 +304,22 @@ static enum fc_err add(struct fc_core *core, struct fc_catchup *load,
     return err;
 }
 
+/* A peer that sends blocks is at work, and the turn of its other feeds will come. To give one up
+ * would throw away what has come of it. */
+static void heard(struct fc_core *core, const struct fc_session *session)
+{
+    for (uint32_t i = 0; i < core->load_count; i++)
+        if (core->loads[i].session == session && core->loads[i].stage != FC_STAGE_THROUGH)
+            core->loads[i].deadline_us = core->now_us + FC_BLOCK_US;
+}
+
 void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block)
 {
     struct fc_catchup *load = find(core, session, block->id);
     if (!load || load->stage == FC_STAGE_WALK || load->stage == FC_STAGE_THROUGH)
         return;
-    load->deadline_us = core->now_us + FC_BLOCK_US;
+    heard(core, session);
     load->bytes_in += block->items.len + block->frames.len;
     if (block->mode == FC_MODE_NONE) {
         struct fc_hash participant = load->participant;

@@ -8,7 +8,7 @@ enum {
     FC_LOADS_MAX = 8,       /* feeds being caught up at once */
     FC_CREDIT = 4,          /* blocks under way of each */
     FC_CREDIT_BATCHES = 16, /* of one from each peer, where many are taken in one transaction */
-    FC_BLOCK_US = 15 * FC_SECOND_US, /* to wait for the next block of a feed */
+    FC_BLOCK_US = 15 * FC_SECOND_US, /* to wait for the next block from a peer */
     FC_LOADS_LOST_MAX = 3,
     FC_THROUGH_MAX = 24, /* whole feeds that wait to be taken in together, where events come in
                             batches: so many, with so many bytes, or for so long */

@@ -217,6 +217,30 @@ static void serve_block(struct fc_core *core, struct fc_session *session, struct
     fc_buf_finish(&at.packed_frames);
 }
 
+/* A block of each feed that has credit. False: the step has sent enough, and the next goes on here;
+ * to begin again with the first would leave the last without any while the line is slow. */
+static bool serve_round(struct fc_core *core, struct fc_session *session, size_t start,
+                        bool *served_any)
+{
+    for (uint32_t j = session->served_next; session->served && j < FC_SERVED_MAX; j++) {
+        struct fc_served *served = &session->served[j];
+        if (session->state != FC_SESSION_OPEN || session->blocked || !served->used ||
+            served->credit == 0)
+            continue;
+        if (core->effects->bytes - start >= FC_SERVED_STEP_BYTES) {
+            session->served_next = j;
+            return false;
+        }
+        serve_block(core, session, served);
+        *served_any = true;
+    }
+    if (session->served_next != 0 && !session->blocked) {
+        session->served_next = 0;
+        *served_any = true; /* those before it may have credit */
+    }
+    return true;
+}
+
 /* Peers take turns, a block of each of their feeds at a time. */
 void fc_serve_run(struct fc_core *core)
 {
@@ -226,20 +250,11 @@ void fc_serve_run(struct fc_core *core)
     while (served_any && core->err == FC_OK) {
         served_any = false;
         for (uint32_t i = 0; i < core->session_count && core->err == FC_OK; i++) {
-            struct fc_session *session =
-                core->sessions[(core->serve_next + i) % core->session_count];
-            for (uint32_t j = 0; session->served && j < FC_SERVED_MAX; j++) {
-                struct fc_served *served = &session->served[j];
-                if (session->state != FC_SESSION_OPEN || session->blocked || !served->used ||
-                    served->credit == 0)
-                    continue;
-                if (core->effects->bytes - start >= FC_SERVED_STEP_BYTES) {
-                    core->serve_next = (core->serve_next + i) % core->session_count;
-                    core->serve_due = true;
-                    return;
-                }
-                serve_block(core, session, served);
-                served_any = true;
+            uint32_t turn = (core->serve_next + i) % core->session_count;
+            if (!serve_round(core, core->sessions[turn], start, &served_any)) {
+                core->serve_next = turn;
+                core->serve_due = true;
+                return;
             }
         }
     }

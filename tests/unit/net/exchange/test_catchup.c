@@ -142,22 +142,50 @@ static void a_batch_takes_feeds_in_at_its_end(void **state)
     served_finish(&served);
 }
 
+/* Peer 0 tells of the feed of peer 1 as well. */
+static struct fc_wire tell_second(struct fc_buf *head)
+{
+    struct fc_wire question;
+    fc_test_publish_one(core_peers_store(&all, 1), &all.peers[1], "urn:2", "{}");
+    fc_test_head_of(&all.stores[1], &all.peers[1].id, head);
+    struct fc_wire record = {.kind = FC_WIRE_RECORD,
+                             .record = {.mark = {2, 0, 0}, .record = fc_buf_span(head)}};
+    core_peers_hear(&all, 0, &record);
+    assert_true(core_node_sent(&all.node, FC_WIRE_FEED, &question));
+    return question;
+}
+
+static void a_load_waits_while_its_peer_sends_another(void **state)
+{
+    (void)state;
+    struct served served;
+    struct fc_buf head = {0};
+    struct fc_wire first = tell(FC_WIRE_FEED), second = tell_second(&head);
+    struct fc_wire part = {
+        .kind = FC_WIRE_BLOCK,
+        .block = {.id = second.feed.id, .mode = FC_MODE_WHOLE, .head = fc_buf_span(&head)}};
+    for (int i = 0; i < 3; i++) {
+        all.node.now_us += FC_BLOCK_US / 2;
+        core_peers_hear(&all, 0, &part);
+    }
+    serve(&served);
+    struct fc_wire block = block_of(first.feed.id, &served);
+    core_peers_hear(&all, 0, &block);
+    assert_int_equal(held(), fc_version_make(1, 1));
+    served_finish(&served);
+    fc_buf_finish(&head);
+}
+
 /* Eight wide loads from one peer would be more than may wait on its link. */
 static void one_load_of_a_peer_is_wide_at_a_time(void **state)
 {
     (void)state;
     struct served served;
     struct fc_buf head = {0};
-    struct fc_wire second, more;
     all.node.core->config.batches = true;
     struct fc_wire first = tell(FC_WIRE_FEED);
     assert_int_equal(first.feed.credit, FC_CREDIT_BATCHES);
-    fc_test_publish_one(core_peers_store(&all, 1), &all.peers[1], "urn:2", "{}");
-    fc_test_head_of(&all.stores[1], &all.peers[1].id, &head);
-    struct fc_wire record = {.kind = FC_WIRE_RECORD,
-                             .record = {.mark = {2, 0, 0}, .record = fc_buf_span(&head)}};
-    core_peers_hear(&all, 0, &record);
-    assert_true(core_node_sent(&all.node, FC_WIRE_FEED, &second));
+    struct fc_wire second = tell_second(&head), more;
     assert_int_equal(second.feed.credit, FC_CREDIT);
 
     struct fc_wire part = {
@@ -394,6 +422,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_feed_is_taken_when_it_leads_to_its_root),
         TEST(a_batch_takes_feeds_in_at_its_end),
+        TEST(a_load_waits_while_its_peer_sends_another),
         TEST(one_load_of_a_peer_is_wide_at_a_time),
         cmocka_unit_test(each_block_meets_its_fate),
         cmocka_unit_test(each_part_of_a_walk_meets_its_fate),

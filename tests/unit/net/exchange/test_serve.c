@@ -236,6 +236,33 @@ static void credit_is_not_exceeded(void **state)
     fc_test_batch_finish(&batch);
 }
 
+static void feeds_take_turns_when_a_step_has_room_for_few(void **state)
+{
+    enum { FEEDS = 8 };
+    struct fc_session *session = *state;
+    struct fc_test_batch batch = {0};
+    char *large = noise((size_t)900 * 1024), key[16];
+    for (int i = 0; i < 4; i++) {
+        (void)snprintf(key, sizeof key, "urn:%d", i);
+        fc_test_batch_put(&batch, key, large);
+        publish(&batch);
+    }
+    struct fc_wire question = feed_since(0, 0);
+    for (question.feed.id = 0; question.feed.id < FEEDS; question.feed.id++)
+        core_peers_hear(&all, 0, &question);
+    for (int i = 0; i < FEEDS; i++)
+        session->served[i].credit = FC_CREDIT_MAX;
+    all.node.core->serve_due = true;
+    for (uint32_t sent = 0; sent < 2 * FEEDS;) {
+        core_node_tick(&all.node);
+        assert_in_range(core_peers_messages(&all, FC_WIRE_BLOCK), 1, FEEDS / 2);
+        sent += core_peers_messages(&all, FC_WIRE_BLOCK);
+        assert_in_range(session->served[FEEDS - 1].credit - session->served[0].credit, 0, 1);
+    }
+    free(large);
+    fc_test_batch_finish(&batch);
+}
+
 /* Packed together while the line is what limits, else as they are kept. */
 static void a_line_that_takes_all_gets_contents_as_kept(void **state)
 {
@@ -381,6 +408,7 @@ int main(void)
         TEST(a_page_is_closed_at_its_size),
         TEST(the_first_block_says_what_comes),
         TEST(credit_is_not_exceeded),
+        TEST(feeds_take_turns_when_a_step_has_room_for_few),
         TEST(a_line_that_takes_all_gets_contents_as_kept),
         TEST(credit_is_bounded_and_none_ends_it),
         TEST(a_walk_gets_nodes_or_entries),
