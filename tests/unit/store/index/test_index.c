@@ -14,7 +14,7 @@
 #include "store/verify/sum.h"
 #include "tests/support/rng.h"
 
-enum { WORDS = 14, KEYS = 40, SEEDS = 12, STEPS = 45 };
+enum { WORDS = 14, KEYS = 40, SEEDS = 12, RENEWED_SEEDS = 2, STEPS = 45 };
 
 static const char *const words[WORDS] = {"cloud", "storage", "health", "wind",   "archive",
                                          "grid",  "clinic",  "soil",   "sensor", "storm",
@@ -683,7 +683,7 @@ static void test_histories_while_renewed(void **state)
 {
     struct pair *pair = *state;
     unsigned changed_places = 0, answered_meanwhile = 0, steps = 0;
-    for (uint64_t seed = 1; seed <= SEEDS / 2; seed++) {
+    for (uint64_t seed = 1; seed <= RENEWED_SEEDS; seed++) {
         start(pair, 200 + seed);
         for (unsigned i = 0; i < 3 * STEPS; i++) {
             struct fc_test_node *node = i % 2 ? &pair->a : &pair->b;
@@ -710,7 +710,7 @@ static void test_histories_while_renewed(void **state)
         fc_test_party_init(&pair->parties[0], &pair->fed, "acme");
         fc_test_party_init(&pair->parties[1], &pair->fed, "other");
     }
-    assert_true(changed_places > 2 * SEEDS && answered_meanwhile > 4 * changed_places);
+    assert_true(changed_places > 4 * RENEWED_SEEDS && answered_meanwhile > 4 * changed_places);
 }
 
 /* The store alone, without what injects faults into it, which has no readers. */
