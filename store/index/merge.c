@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/slot_hash.h"
 #include "store/base/wide.h"
 #include "store/index/facet_columns.h"
 #include "store/index/merge_priv.h"
@@ -16,17 +17,7 @@ enum {
 
 static uint32_t hash_of(struct fc_span key)
 {
-    uint64_t hash = 0xcbf29ce484222325u;
-    size_t i = 0;
-    for (; i + 8 <= key.len; i += 8) {
-        uint64_t word;
-        memcpy(&word, key.data + i, 8);
-        hash = (hash ^ word) * 0xff51afd7ed558ccdu;
-        hash ^= hash >> 32;
-    }
-    for (; i < key.len; i++)
-        hash = (hash ^ key.data[i]) * 0x100000001b3u;
-    return (uint32_t)(hash ^ hash >> 29);
+    return fc_slot_hash(0xcbf29ce484222325u, key);
 }
 
 static enum fc_err grow(struct fc_merge *merge)

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/slot_hash.h"
 #include "store/concepts/concepts.h"
 #include "store/concepts/language.h"
 #include "store/document/rules.h"
@@ -55,17 +56,7 @@ static void append(struct fc_buf *out, uint8_t tag, struct fc_span bytes)
 
 static uint32_t hash_of(uint8_t tag, struct fc_span bytes)
 {
-    uint64_t hash = 0x9e3779b97f4a7c15u * (tag + 1u);
-    size_t i = 0;
-    for (; i + 8 <= bytes.len; i += 8) {
-        uint64_t word;
-        memcpy(&word, bytes.data + i, 8);
-        hash = (hash ^ word) * 0xff51afd7ed558ccdu;
-        hash ^= hash >> 32;
-    }
-    for (; i < bytes.len; i++)
-        hash = (hash ^ bytes.data[i]) * 0x100000001b3u;
-    return (uint32_t)(hash ^ hash >> 29);
+    return fc_slot_hash(0x9e3779b97f4a7c15u * (tag + 1u), bytes);
 }
 
 /* Of a word or another term: tier, language, length, bytes. */
