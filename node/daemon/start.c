@@ -57,7 +57,7 @@ static bool is_another_running(const struct fc_cli *cli)
 static enum fc_err open_replica(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "store");
-    struct fc_kv_lmdb_config kv_config = {.path = path};
+    struct fc_kv_lmdb_config kv_config = {.path = path, .journal = true};
     struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool), .index = true};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {

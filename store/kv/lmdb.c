@@ -10,6 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "store/journal/changes.h"
+#include "store/journal/journal.h"
 #include "store/kv/lmdb_advice.h"
 #include "store/kv/lmdb_files.h"
 #include "store/kv/lmdb_gate.h"
@@ -27,6 +29,7 @@ static const uint64_t map_bytes_default = (uint64_t)1 << 30;
 static const uint64_t map_bytes_least = (uint64_t)256 << 10;
 static const uint64_t map_bytes_most = (uint64_t)1 << 45;
 static const uint64_t large_bytes_default = (uint64_t)2 << 30;
+static const uint64_t redo_room_bytes = (uint64_t)2 << 30; /* a journal's changes, a page each */
 static const uint64_t margin_bytes_max = (uint64_t)64 << 20;
 
 static const char *const table_names[FC_TABLE_COUNT] = {
@@ -48,6 +51,9 @@ struct lmdb {
     uint64_t map_bytes;
     uint64_t map_bytes_max;
     uint64_t large_bytes;
+    bool journaled;
+    struct fc_journal *journal; /* while the environment is open, if it is journaled */
+    struct fc_buf changes;      /* of the writer, for the journal */
     struct fc_lmdb_advice advice;
     bool advised;  /* of this map */
     unsigned open; /* transactions */
@@ -207,8 +213,11 @@ static enum fc_err set_map(struct lmdb *lmdb, uint64_t bytes)
     if (bytes <= lmdb->map_bytes)
         return FC_OK;
     assert(!lmdb->open);
+    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0; /* it holds transactions */
+    if (rc)
+        return translate(rc);
     shut(lmdb);
-    int rc = mdb_env_set_mapsize(lmdb->env, bytes);
+    rc = mdb_env_set_mapsize(lmdb->env, bytes);
     if (rc) /* the old map may be gone */
         lmdb->must_reopen = true;
     else
@@ -338,13 +347,140 @@ out:
     return err;
 }
 
+/* the journal */
+
+_Static_assert((int)FC_JOURNAL_HEAD_BYTES == (int)FC_LMDB_HEAD_BYTES, "it keeps one");
+
+/* The library uses no page again that a reader might still come to. */
+static int hold(void *ctx, struct fc_journal_state *state, void **held)
+{
+    const struct lmdb *lmdb = ctx;
+    MDB_txn *txn = NULL;
+    int fd, rc = mdb_env_get_fd(lmdb->env, &fd);
+    if (!rc && fc_lmdb_pages_head(fd, &state->number, state->head))
+        rc = EIO;
+    if (!rc)
+        rc = mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &txn);
+    *held = txn;
+    return rc;
+}
+
+static void release(void *held)
+{
+    mdb_txn_abort(held);
+}
+
+static enum fc_err start_journal(struct lmdb *lmdb)
+{
+    struct fc_journal_store store = {
+        .dir = lmdb->dir, .ctx = lmdb, .hold = hold, .release = release};
+    int rc = mdb_env_get_fd(lmdb->env, &store.fd);
+    assert(!rc);
+    lmdb->journal = fc_journal_create(&store);
+    return lmdb->journal ? FC_OK : FC_E_NOMEM;
+}
+
+static int redo(const struct lmdb *lmdb, struct fc_span changes)
+{
+    MDB_txn *txn;
+    struct fc_journal_change change;
+    int rc = mdb_txn_begin(lmdb->env, NULL, 0, &txn);
+    if (rc)
+        return rc;
+    while (!rc && changes.len > 0) {
+        if (!fc_journal_change_take(&changes, &change) || change.table >= FC_TABLE_COUNT) {
+            rc = MDB_CORRUPTED;
+            break;
+        }
+        MDB_dbi table = lmdb->tables[change.table];
+        MDB_val key = val(change.key), value = val(change.value);
+        rc =
+            change.deletes ? mdb_del(txn, table, &key, NULL) : mdb_put(txn, table, &key, &value, 0);
+    }
+    if (!rc)
+        return mdb_txn_commit(txn);
+    mdb_txn_abort(txn);
+    return rc == MDB_NOTFOUND ? MDB_CORRUPTED : rc;
+}
+
+/* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
+static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_journal_left *left)
+{
+    MDB_txn *base = NULL;
+    enum fc_err err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
+    if (!err)
+        err = open_env(lmdb, lmdb->data, MDB_NOSYNC);
+    if (err)
+        return err;
+    err = enter(lmdb, false);
+    if (!err) /* the library takes no less than what is used */
+        err = translate(mdb_env_set_mapsize(lmdb->env, used_bytes(lmdb) + redo_room_bytes));
+    if (!err)
+        err = translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
+    for (uint32_t i = 0; i < left->count && !err; i++)
+        err = translate(redo(lmdb, fc_buf_span(&left->changes[i])));
+    if (!err)
+        err = translate(mdb_env_sync(lmdb->env, 1));
+    mdb_txn_abort(base);
+    mdb_env_close(lmdb->env);
+    lmdb->env = NULL;
+    return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
+}
+
+/* `*returned` to the journal's base. Not so a file that is beyond the journal, by a commit that was
+ * synced itself, or before its base, which is another file than the journal was kept for. */
+static enum fc_err go_back(const struct lmdb *lmdb, const struct fc_journal_left *left,
+                           bool *returned)
+{
+    uint8_t head[FC_LMDB_HEAD_BYTES];
+    uint64_t number;
+    int fd = open(lmdb->data, O_RDWR | O_CLOEXEC);
+    if (fd < 0)
+        return fc_lmdb_errno(errno);
+    enum fc_err err = fc_lmdb_pages_head(fd, &number, head);
+    *returned = !err && number >= left->base.number && number <= left->last;
+    if (*returned)
+        err = left->count > 0 ? fc_lmdb_pages_return(fd, left->base.head) : FC_E_CORRUPT;
+    else if (!err && fdatasync(fd)) /* that commit may have been the last thing a process did */
+        err = fc_lmdb_errno(errno);
+    close(fd);
+    return err;
+}
+
+/* Of a store that was not closed. */
+static enum fc_err recover(struct lmdb *lmdb)
+{
+    struct fc_journal_left left;
+    bool returned = false;
+    enum fc_err err = translate(fc_journal_read(lmdb->dir, &left));
+    if (!err && left.last > 0)
+        err = go_back(lmdb, &left, &returned);
+    if (!err && returned)
+        err = redo_all(lmdb, &left);
+    fc_journal_left_finish(&left);
+    return err ? err : translate(fc_journal_remove(lmdb->dir));
+}
+
+static void close_env(struct lmdb *lmdb)
+{
+    fc_journal_destroy(lmdb->journal);
+    lmdb->journal = NULL;
+    if (lmdb->env)
+        mdb_env_close(lmdb->env);
+    lmdb->env = NULL;
+}
+
 static enum fc_err open_data(struct lmdb *lmdb)
 {
-    enum fc_err err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
+    enum fc_err err = recover(lmdb);
+    if (!err)
+        err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
     if (!err)
         err = open_env(lmdb, lmdb->data, 0);
     if (!err)
         err = enter(lmdb, false);
+    if (!err && lmdb->journaled)
+        err = start_journal(lmdb);
     if (err)
         return err;
     MDB_envinfo info;
@@ -358,21 +494,26 @@ static enum fc_err open_data(struct lmdb *lmdb)
 
 static enum fc_err reopen(struct lmdb *lmdb)
 {
+    int rc = lmdb->journal ? fc_journal_settle(lmdb->journal) : 0;
+    if (rc && !fc_journal_failed(lmdb->journal))
+        return translate(rc);
     shut(lmdb);
     for (struct lmdb_reader *reader = lmdb->readers; reader; reader = reader->next) {
         mdb_txn_abort(reader->at.txn);
         reader->at.txn = NULL;
     }
-    mdb_env_close(lmdb->env);
-    lmdb->env = NULL;
+    close_env(lmdb);
     enum fc_err err = open_data(lmdb);
-    if (err && lmdb->env) {
-        mdb_env_close(lmdb->env);
-        lmdb->env = NULL;
-    }
+    if (err)
+        close_env(lmdb);
     lmdb->must_reopen = err != FC_OK;
     open_again(lmdb);
     return err;
+}
+
+static bool is_unusable(const struct lmdb *lmdb)
+{
+    return lmdb->must_reopen || (lmdb->journal && fc_journal_failed(lmdb->journal));
 }
 
 /* transactions */
@@ -382,7 +523,7 @@ static enum fc_err prepare(struct lmdb *lmdb, bool write)
     enum fc_err err = FC_OK;
     if (write && lmdb->writer)
         return FC_E_LOCKED;
-    if (lmdb->must_reopen)
+    if (is_unusable(lmdb))
         err = lmdb->open ? FC_E_IO : reopen(lmdb);
     if (err || !write)
         return err;
@@ -425,8 +566,10 @@ static enum fc_err lmdb_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     made->lmdb = lmdb;
     made->write = write;
     lmdb->open++;
-    if (write)
+    if (write) {
         lmdb->writer = made;
+        fc_buf_clear(&lmdb->changes);
+    }
     *txn = &made->base;
     return FC_OK;
 }
@@ -492,15 +635,8 @@ static enum fc_err fail(struct lmdb_txn *txn, int rc)
     return txn->failed;
 }
 
-static enum fc_err lmdb_commit(struct fc_txn *base)
+static int commit_synced(const struct lmdb_txn *txn)
 {
-    struct lmdb_txn *txn = (struct lmdb_txn *)base;
-    enum fc_err err = txn->failed;
-    if (err) {
-        lmdb_abort(base);
-        return err;
-    }
-    close_cursors(txn);
     struct fc_lmdb_writeback writeback = {.running = false};
     int fd;
     if (txn->changes >= LARGE_COMMIT_CHANGES && !(txn->lmdb->flags & MDB_NOSYNC) &&
@@ -508,6 +644,37 @@ static enum fc_err lmdb_commit(struct fc_txn *base)
         fc_lmdb_writeback_begin(&writeback, fd);
     int rc = mdb_txn_commit(txn->txn);
     fc_lmdb_writeback_end(&writeback);
+    return rc;
+}
+
+static int commit_journaled(const struct lmdb_txn *txn)
+{
+    const struct lmdb *lmdb = txn->lmdb;
+    bool noted;
+    int rc = fc_journal_begin(lmdb->journal, &lmdb->changes, &noted);
+    if (rc) {
+        mdb_txn_abort(txn->txn);
+        return rc;
+    }
+    rc = mdb_env_set_flags(lmdb->env, MDB_NOSYNC, noted);
+    assert(!rc);
+    rc = noted ? mdb_txn_commit(txn->txn) : commit_synced(txn);
+    fc_journal_end(lmdb->journal, !rc);
+    return rc;
+}
+
+static enum fc_err lmdb_commit(struct fc_txn *base)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    const struct fc_buf *changes = &txn->lmdb->changes;
+    enum fc_err err = txn->failed;
+    if (err) {
+        lmdb_abort(base);
+        return err;
+    }
+    close_cursors(txn);
+    bool noticed = txn->write && (changes->len > 0 || changes->failed);
+    int rc = noticed ? commit_journaled(txn) : commit_synced(txn);
     if (rc)
         err = fail(txn, rc);
     forget(txn);
@@ -539,6 +706,13 @@ static void count_change(struct lmdb_txn *txn)
         fc_lmdb_advice_pass(&txn->lmdb->advice, true);
 }
 
+static enum fc_err changed(const struct lmdb_txn *txn, const struct fc_journal_change *change)
+{
+    if (txn->lmdb->journal)
+        fc_journal_change_add(&txn->lmdb->changes, change);
+    return FC_OK;
+}
+
 static enum fc_err lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_span key,
                             struct fc_span value, bool append)
 {
@@ -553,7 +727,8 @@ static enum fc_err lmdb_put(struct fc_txn *base, enum fc_table table, struct fc_
         rc = mdb_put(txn->txn, txn->lmdb->tables[table], &k, &v, MDB_APPEND);
     if (rc == MDB_KEYEXIST)
         rc = mdb_put(txn->txn, txn->lmdb->tables[table], &k, &v, 0);
-    return rc ? fail(txn, rc) : FC_OK;
+    struct fc_journal_change change = {.table = (uint8_t)table, .key = key, .value = value};
+    return rc ? fail(txn, rc) : changed(txn, &change);
 }
 
 static enum fc_err lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_span key)
@@ -567,7 +742,8 @@ static enum fc_err lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_
     int rc = mdb_del(txn->txn, txn->lmdb->tables[table], &k, NULL);
     if (rc == MDB_NOTFOUND)
         return FC_E_MISSING;
-    return rc ? fail(txn, rc) : FC_OK;
+    struct fc_journal_change change = {.table = (uint8_t)table, .deletes = true, .key = key};
+    return rc ? fail(txn, rc) : changed(txn, &change);
 }
 
 /* cursors */
@@ -784,7 +960,7 @@ static enum fc_err lmdb_reserve(struct fc_kv *kv, uint64_t bytes)
     assert(!lmdb->open);
     if (bytes > map_limit(lmdb) / 4)
         return FC_E_FULL;
-    enum fc_err err = lmdb->must_reopen ? reopen(lmdb) : FC_OK;
+    enum fc_err err = is_unusable(lmdb) ? reopen(lmdb) : FC_OK;
     if (!err)
         err = grow_when_idle(lmdb);
     if (!err) /* twice: a changed row takes a whole page, and splits leave pages half empty */
@@ -833,8 +1009,10 @@ static void lmdb_close(struct fc_kv *kv)
     fc_lmdb_gate_finish(&lmdb->gate);
     fc_lmdb_advice_finish(&lmdb->advice);
     pthread_mutex_destroy(&lmdb->readers_mutex);
-    if (lmdb->env)
-        mdb_env_close(lmdb->env);
+    if (lmdb->journal)
+        (void)!fc_journal_settle(lmdb->journal); /* else whoever opens the store next does */
+    close_env(lmdb);
+    fc_buf_finish(&lmdb->changes);
     if (lmdb->owner >= 0)
         close(lmdb->owner);
     free(lmdb->dir);
@@ -905,6 +1083,7 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     (void)pthread_mutex_init(&lmdb->readers_mutex, NULL); /* has nothing to fail at */
     lmdb->owner = -1;
     lmdb->flags = MDB_NOSUBDIR | MDB_NOTLS | (config->unsynced ? MDB_NOSYNC : 0);
+    lmdb->journaled = config->journal && !config->unsynced;
     lmdb->map_bytes = first_map_bytes(config);
     lmdb->map_bytes_max = config->map_bytes_max;
     lmdb->dir = strdup(config->path);

@@ -1,4 +1,4 @@
-/* The LMDB backend: one environment, one owning process, every commit synced. For one
+/* The LMDB backend: one environment, one owning process, every commit on the disk. For one
  * thread, but for its readers (fc_kv_reader_open). Transactions are kept in memory until they end:
  * bound what one of them writes.
  *
@@ -16,6 +16,7 @@ struct fc_kv_lmdb_config {
     uint64_t map_bytes;     /* first size of the map, 0 for the default; it grows by itself */
     uint64_t map_bytes_max; /* 0: none */
     bool unsynced;          /* for simulations: commits outlive this process, not the machine */
+    bool journal;           /* small commits are quicker, for one who makes many (store/journal) */
     uint64_t
         large_bytes; /* from here on it may not fit memory (store/kv/lmdb_advice.h); 0: 2 GiB */
 };

@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "store/kv/lmdb_files.h"
+
 /* Laid out as in the file. */
 struct page_header {
     uint64_t number;
@@ -55,7 +57,7 @@ struct meta {
 };
 
 _Static_assert(sizeof(struct page_header) == 16 && sizeof(struct node_header) == 8 &&
-                   sizeof(struct table) == 48 && sizeof(struct meta) == 136,
+                   sizeof(struct table) == 48 && sizeof(struct meta) == FC_LMDB_HEAD_BYTES,
                "as in the file");
 
 enum {
@@ -467,4 +469,33 @@ enum fc_err fc_lmdb_pages_check(const char *path, enum fc_lmdb_pages_depth depth
     enum fc_err err = walk_file(&walk);
     close(walk.fd);
     return err;
+}
+
+enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number, uint8_t head[FC_LMDB_HEAD_BYTES])
+{
+    struct walk walk = {.fd = fd};
+    enum fc_err err = read_metas(&walk);
+    *number = walk.meta.txn;
+    memcpy(head, &walk.meta, sizeof walk.meta);
+    return err;
+}
+
+static enum fc_err write_meta(const struct walk *walk, const struct meta *meta)
+{
+    off_t offset = (off_t)(meta->txn % 2 * walk->page_bytes + HEADER_BYTES);
+    ssize_t wrote = pwrite(walk->fd, meta, sizeof *meta, offset);
+    return wrote == sizeof *meta ? FC_OK : wrote < 0 ? fc_lmdb_errno(errno) : FC_E_IO;
+}
+
+/* The other page gets the same under the number before, which nobody looks at. */
+enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES])
+{
+    struct walk walk = {.fd = fd};
+    struct meta meta;
+    memcpy(&meta, head, sizeof meta);
+    enum fc_err err = meta.txn > 0 ? read_metas(&walk) : FC_E_CORRUPT;
+    if (!err)
+        err = write_meta(&walk, &meta);
+    meta.txn--;
+    return err ? err : write_meta(&walk, &meta);
 }

@@ -1,5 +1,5 @@
 /* The pages of an LMDB data file, read without LMDB: the library trusts what it maps, and a damaged
- * page can end the process that asked for it. Reads the file only, by bounded steps.
+ * page can end the process that asked for it. Reads the file by bounded steps.
  *
  * The format is LMDB 0.9's (data version 1) with 64-bit words of the machine's own order. */
 #ifndef FC_STORE_KV_LMDB_PAGES_H
@@ -14,5 +14,15 @@ enum fc_lmdb_pages_depth {
 /* FC_E_CORRUPT; FC_E_VERSION for another version of the library's format; FC_E_IO; FC_E_NOMEM.
  * No one may commit to the file meanwhile. */
 FC_MUST_USE enum fc_err fc_lmdb_pages_check(const char *path, enum fc_lmdb_pages_depth depth);
+
+/* The head is what the file's first two pages say of the last two commits: all else is found from
+ * there. */
+enum { FC_LMDB_HEAD_BYTES = 136 };
+/* Of the last commit in the file. The same errors. */
+FC_MUST_USE enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number,
+                                           uint8_t head[FC_LMDB_HEAD_BYTES]);
+/* Makes an earlier commit the last again, all of whose pages are as they were; not synced. Also
+ * FC_E_FULL. */
+FC_MUST_USE enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES]);
 
 #endif

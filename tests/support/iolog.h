@@ -1,6 +1,6 @@
 /* A record of what this process writes and syncs below one directory, in order, and errors put in
  * its way. Programs named test_*_powercut are linked with powercut/iolog.c, whose functions stand
- * before libc's. One thread. */
+ * before libc's. Writes and syncs of several threads take place one after the other. */
 #ifndef FC_TESTS_IOLOG_H
 #define FC_TESTS_IOLOG_H
 
@@ -9,13 +9,14 @@
 #include <stdint.h>
 
 enum iolog_kind {
-    IOLOG_WRITE,    /* name, offset, data; `durable` when it is on the disk as it returns */
-    IOLOG_TRUNCATE, /* name, offset is the new length */
-    IOLOG_SYNC,     /* name: a file */
-    IOLOG_SYNC_DIR, /* name: a directory, "" for the recorded one */
-    IOLOG_RENAME,   /* name, to */
-    IOLOG_UNLINK,   /* name */
-    IOLOG_MARK,     /* offset is the number */
+    IOLOG_WRITE,       /* name, offset, data; `durable` when it is on the disk as it returns */
+    IOLOG_TRUNCATE,    /* name, offset is the new length */
+    IOLOG_SYNC,        /* name: a file */
+    IOLOG_SYNC_FAILED, /* name: what it was to write, no later one does */
+    IOLOG_SYNC_DIR,    /* name: a directory, "" for the recorded one */
+    IOLOG_RENAME,      /* name, to */
+    IOLOG_UNLINK,      /* name */
+    IOLOG_MARK,        /* offset is the number */
 };
 
 struct iolog_event {

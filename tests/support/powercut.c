@@ -24,6 +24,7 @@ struct disk {
     struct file files[FILES_MAX];
     size_t count;
     const struct file **written; /* by event: what it writes to, NULL for other events */
+    bool *dropped;               /* by event: a sync failed at it */
     bool names_are_new;
     uint64_t rng;
 };
@@ -83,6 +84,11 @@ static void follow(struct disk *disk, size_t index)
             if (!file->old_name)
                 file->old_name = file->name; /* a new file's sync keeps its name as well */
         }
+        break;
+    case IOLOG_SYNC_FAILED:
+        file = find_or_add(disk, event->name, index);
+        for (size_t i = file->synced; i < index; i++)
+            disk->dropped[i] = disk->dropped[i] || disk->written[i] == file;
         break;
     case IOLOG_SYNC_DIR:
         if (ended)
@@ -163,7 +169,8 @@ static void replay_event(struct disk *disk, int fd, const struct iolog_event *ev
 static bool is_durable(const struct disk *disk, const struct file *file, size_t index)
 {
     bool ended = index + 1 < disk->cut->cut && !disk->cut->syncs_are_lies;
-    return index < file->synced || (disk->log->events[index].durable && ended);
+    return (index < file->synced && !disk->dropped[index]) ||
+           (disk->log->events[index].durable && ended);
 }
 
 static void make_parents(const char *dir, const char *name)
@@ -206,7 +213,8 @@ void powercut_replay(const struct iolog *log, const struct powercut *cut, const 
 {
     struct disk disk = {.log = log, .cut = cut, .rng = cut->seed};
     disk.written = calloc(cut->cut + 1, sizeof(struct file *));
-    if (!disk.written)
+    disk.dropped = calloc(cut->cut + 1, sizeof *disk.dropped);
+    if (!disk.written || !disk.dropped)
         abort();
     for (size_t i = 0; i < cut->cut; i++)
         follow(&disk, i);
@@ -214,6 +222,7 @@ void powercut_replay(const struct iolog *log, const struct powercut *cut, const 
     for (size_t i = 0; i < disk.count; i++)
         replay_file(&disk, &disk.files[i], dir);
     free(disk.written);
+    free(disk.dropped);
 }
 
 uint64_t powercut_acknowledged(const struct iolog *log, size_t cut)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +18,7 @@ static struct {
     unsigned fail_in;
     enum iolog_fault fault;
 } recorder;
+static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
 
 /* the record */
 
@@ -54,8 +56,10 @@ void iolog_start(const char *dir)
 
 struct iolog *iolog_stop(void)
 {
+    pthread_mutex_lock(&one_at_a_time);
     struct iolog *log = recorder.log;
     recorder.log = NULL;
+    pthread_mutex_unlock(&one_at_a_time);
     return log;
 }
 
@@ -72,7 +76,9 @@ void iolog_destroy(struct iolog *log)
 
 void iolog_mark(uint64_t number)
 {
+    pthread_mutex_lock(&one_at_a_time);
     add(IOLOG_MARK, NULL)->offset = number;
+    pthread_mutex_unlock(&one_at_a_time);
 }
 
 void iolog_fail(unsigned nth, enum iolog_fault fault)
@@ -131,7 +137,7 @@ static enum iolog_fault next_fault(void)
 
 /* before libc's */
 
-static ssize_t record_write(int fd, const struct iovec *iov, int count, off_t offset)
+static ssize_t write_alone(int fd, const struct iovec *iov, int count, off_t offset)
 {
     char path[PATH_MAX];
     const char *name = name_of_fd(fd, path);
@@ -160,6 +166,14 @@ static ssize_t record_write(int fd, const struct iovec *iov, int count, off_t of
     event->data = data;
     event->len = (size_t)wrote;
     event->durable = fcntl(fd, F_GETFL) & O_DSYNC;
+    return wrote;
+}
+
+static ssize_t record_write(int fd, const struct iovec *iov, int count, off_t offset)
+{
+    pthread_mutex_lock(&one_at_a_time);
+    ssize_t wrote = write_alone(fd, iov, count, offset);
+    pthread_mutex_unlock(&one_at_a_time);
     return wrote;
 }
 
@@ -218,19 +232,29 @@ ssize_t writev(int fd, const struct iovec *iov, int count)
     return record_append(fd, iov, count);
 }
 
-static int record_sync(int fd, long call)
+static int sync_alone(int fd, long call)
 {
     char path[PATH_MAX];
     struct stat stat;
     const char *name = name_of_fd(fd, path);
     enum iolog_fault fault = name ? next_fault() : IOLOG_FAULT_NONE;
     if (fault) {
+        if (!fstat(fd, &stat) && !S_ISDIR(stat.st_mode))
+            add(IOLOG_SYNC_FAILED, name);
         errno = fault == IOLOG_FAULT_FULL ? ENOSPC : EIO;
         return -1;
     }
     int result = (int)syscall(call, fd);
     if (name && !result && !fstat(fd, &stat))
         add(S_ISDIR(stat.st_mode) ? IOLOG_SYNC_DIR : IOLOG_SYNC, name);
+    return result;
+}
+
+static int record_sync(int fd, long call)
+{
+    pthread_mutex_lock(&one_at_a_time);
+    int result = sync_alone(fd, call);
+    pthread_mutex_unlock(&one_at_a_time);
     return result;
 }
 
