@@ -70,13 +70,6 @@ void fc_core_peer_at(const struct fc_core *core, size_t index, struct fc_peer_in
         out->participant = node.participant;
 }
 
-static enum fc_err add_missing(void *ctx, const struct fc_feed *feed)
-{
-    uint64_t *missing = ctx;
-    *missing += feed->missing;
-    return FC_OK;
-}
-
 void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
 {
     *out = (struct fc_core_status){.synced_ms = core->synced_ms,
@@ -95,7 +88,7 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
         out->dialling += is_dialling(core->peers[i]);
     for (uint32_t i = 0; i < core->load_count; i++)
         out->loading += core->loads[i].used;
-    if (fc_replica_feeds(core->config.replica, add_missing, &out->contents_wanted) != FC_OK)
+    if (fc_replica_missing(core->config.replica, &out->contents_wanted) != FC_OK)
         out->contents_wanted = 0;
 }
 

@@ -18,6 +18,7 @@ static bool counts(const struct fc_feed *feed)
 
 static void count_in(struct fc_replica *replica, const struct fc_feed *feed)
 {
+    replica->missing += feed->aside ? 0 : feed->missing;
     if (!counts(feed))
         return;
     fc_heads_add(&replica->heads, &feed->head_hash);
@@ -28,6 +29,7 @@ static void count_in(struct fc_replica *replica, const struct fc_feed *feed)
 
 static void count_out(struct fc_replica *replica, const struct fc_feed *feed)
 {
+    replica->missing -= feed->aside ? 0 : feed->missing;
     if (!counts(feed))
         return;
     fc_heads_take(&replica->heads, &feed->head_hash);
@@ -43,6 +45,7 @@ static enum fc_err go_over_rows(struct fc_replica *replica, struct fc_txn *txn)
     struct fc_replica_row row;
     replica->heads = (struct fc_heads_sum){{0}};
     replica->digest = (struct fc_digest){0};
+    replica->missing = 0;
     fc_hasher_init(&hasher, "fedcat.digest.1");
     enum fc_err err = fc_kv_cursor_open(txn, FC_TABLE_FEED, &cursor);
     if (err != FC_OK)
@@ -88,6 +91,14 @@ enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out)
         replica->digest_known = err == FC_OK;
     }
     *out = replica->digest;
+    return err;
+}
+
+enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count)
+{
+    struct fc_digest digest;
+    enum fc_err err = replica->heads_known ? FC_OK : fc_replica_digest(replica, &digest);
+    *count = err == FC_OK ? replica->missing : 0;
     return err;
 }
 

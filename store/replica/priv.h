@@ -45,10 +45,11 @@ struct fc_replica {
     bool row_known; /* the row that was asked for last */
     struct fc_replica_row last_row;
     bool state_changed, ledger_changed, local_changed; /* since the last commit */
-    bool heads_known;                                  /* `heads` and the digest's counts */
+    bool heads_known;                                  /* `heads`, `missing`, the digest's counts */
     bool digest_known;
     struct fc_heads_sum heads;
     struct fc_digest digest;
+    uint64_t missing; /* contents, of all feeds */
     uint64_t takedowns_local;
     uint8_t rove[36]; /* generation and H(key) of the last content wanted */
     struct fc_load *loads;

@@ -135,6 +135,8 @@ struct fc_digest {
     uint64_t feeds, entries, bytes;
 };
 FC_MUST_USE enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out);
+/* Contents that are still wanted, of all feeds that are not set aside. Kept up as feeds change. */
+FC_MUST_USE enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count);
 
 /* A held head and its ops, newest first, from `below` (exclusive; 0: from the newest). Spans are
  * valid during the callback. Only the last FC_HEADS_KEPT are kept. */

@@ -20,6 +20,40 @@ static void put_many(struct fc_test_case *test, struct fc_test_batch *batch, uns
     }
 }
 
+static uint64_t missing_of_all(struct fc_test_node *node)
+{
+    uint64_t count;
+    assert_ok(fc_replica_missing(node->replica, &count));
+    return count;
+}
+
+static void test_the_sum_of_missing_contents_is_kept_up(void **state)
+{
+    struct fc_test_case *test = *state;
+    struct fc_test_batch batch = {0};
+    struct fc_buf hold = {0};
+    struct fc_content content;
+    struct fc_hash key_hash = hash_of("https://acme.example/3");
+    assert_int_equal(missing_of_all(&test->b), 0);
+    put_many(test, &batch, 0, 10, "pull");
+    assert_ok(fc_test_publish(&test->a, &test->acme, &batch, NULL));
+    assert_ok(fc_test_pass_delta(&test->a, &test->b, &test->acme.id, false));
+    assert_int_equal(missing_of_all(&test->b), 10);
+    assert_ok(
+        fc_replica_content_frame(test->a.replica, &test->acme.id, &key_hash, &hold, &content));
+    for (unsigned keep = 0; keep < 2; keep++) {
+        assert_ok(fc_replica_begin(test->b.replica));
+        assert_ok(fc_replica_put_content(test->b.replica, &test->acme.id, &content));
+        assert_int_equal(missing_of_all(&test->b), 9);
+        if (keep)
+            assert_ok(fc_replica_commit(test->b.replica));
+        else
+            fc_replica_abort(test->b.replica);
+        assert_int_equal(missing_of_all(&test->b), 10 - keep);
+    }
+    fc_buf_finish(&hold);
+}
+
 static void test_missing_contents_are_wanted_and_filled(void **state)
 {
     struct fc_test_case *test = *state;
@@ -208,6 +242,7 @@ static void test_local_takedown_is_lifted_again(void **state)
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
+        FC_TEST_BOTH(test_the_sum_of_missing_contents_is_kept_up),
         FC_TEST_BOTH(test_missing_contents_are_wanted_and_filled),
         FC_TEST_BOTH(test_contents_that_do_not_match_are_counted),
         FC_TEST_BOTH(test_takedown_drops_content_and_keeps_the_leaf),
