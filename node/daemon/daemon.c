@@ -24,7 +24,7 @@ enum {
     WAIT_MAX_MS = 1000,
     TIDY_ROWS = 2000,
     TIDY_QUIET_MS = 2000, /* without news, before what waits in the index is merged */
-    TIDY_MANY = 224, /* of these arrivals, sooner: commits would begin to, and publishers wait */
+    TIDY_MANY = 224,      /* of these, sooner: commits would begin to, and publishers wait */
     TIDY_SOON_MS = 3,
     NEWS_MS = 1000,     /* after an arrival, others are expected */
     BULK_MS = 50,       /* a turn that takes so long has brought much, */
@@ -144,7 +144,6 @@ static enum fc_err tidy(struct fc_daemon *d)
         fc_replica_abort(d->replica);
     }
     d->untidy = err == FC_OK && more;
-    d->tidied_arrivals = fc_replica_arrival_mark(d->replica).index;
     return err;
 }
 
@@ -157,7 +156,7 @@ static void plan_tidying(struct fc_daemon *d)
         d->tidy_arrivals = arrivals;
         d->news_us = fc_clock_mono_us();
         d->untidy = true;
-        bool many = arrivals - d->tidied_arrivals >= TIDY_MANY;
+        bool many = fc_replica_unmerged(d->replica) >= TIDY_MANY;
         d->tidy_us = d->news_us + (many ? TIDY_SOON_MS : TIDY_QUIET_MS) * 1000ull;
     }
 }

@@ -68,7 +68,7 @@ struct fc_daemon {
     bool stop, reread, settled;
     bool asked;  /* a command's request waits for the next turn */
     bool untidy; /* rows are left behind, to be seen to at `tidy_us` or when there is time then */
-    uint64_t tidy_us, tidy_arrivals, tidied_arrivals;
+    uint64_t tidy_us, tidy_arrivals;
     uint64_t news_us; /* when something last arrived */
     uint64_t bulk_us; /* until when more is expected of somebody who brings much */
     struct returned *returned;

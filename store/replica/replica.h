@@ -387,6 +387,9 @@ void fc_load_abort(struct fc_load *load); /* NULL is fine; its rows go with fc_r
 /* [w] Removes rows of dropped generations, about `rows_max` of them; *more when some are left. What
  * waits in the search index is merged, and as much of what was deleted leaves it. */
 FC_MUST_USE enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more);
+/* About how many entries wait in the search index. Beyond FC_INDEX_PENDING_MAX commits merge them.
+ */
+uint32_t fc_replica_unmerged(const struct fc_replica *replica);
 
 /* Recomputes every hash, signature, root, count and index entry. Calls `found` for each damage with
  * a line for people, the feed (zero: not a feed's) and, where it is one entry, H(key). With

@@ -61,3 +61,8 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
     *more = *more || purges;
     return err;
 }
+
+uint32_t fc_replica_unmerged(const struct fc_replica *replica)
+{
+    return fc_index_idle(replica->index) ? 0 : replica->index->pending;
+}
