@@ -53,9 +53,10 @@ struct fc_daemon {
     pthread_t leaving_thread; /* that closes it */
     bool left;                /* atomic: it has */
     struct fc_service service;
-    struct fc_snapshots *snapshots; /* of it, for who answers over HTTP */
-    uint64_t snapshot_us;           /* when the next is due */
-    bool untold;                    /* something may have changed since the last */
+    struct fc_author_places key_places; /* the service's */
+    struct fc_snapshots *snapshots;     /* of it, for who answers over HTTP */
+    uint64_t snapshot_us;               /* when the next is due */
+    bool untold;                        /* something may have changed since the last */
     struct fc_upkeep upkeep;
     struct fc_timekeeping timekeeping;
     struct fc_troubles troubles;

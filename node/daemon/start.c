@@ -228,6 +228,7 @@ static enum fc_err start(struct fc_daemon *d)
     }
     d->service.replica = d->replica;
     d->service.home = &d->cli->home;
+    d->service.key_places = &d->key_places;
     d->service.core = d->core;
     d->service.transport = d->transport;
     d->service.started_ms = fc_clock_wall_ms();
@@ -256,6 +257,7 @@ static void finish(struct fc_daemon *d)
     fc_clients_destroy(d->clients);
     fc_aside_destroy(d->aside);
     fc_snapshots_destroy(d->snapshots);
+    fc_author_places_finish(&d->key_places);
     fc_readers_destroy(d->readers);
     fc_core_destroy(d->core);
     fc_transport_destroy(d->transport);

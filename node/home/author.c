@@ -2,35 +2,90 @@
 
 #include <stdlib.h>
 
-enum fc_err fc_author_key_find(const struct fc_home *home, const struct fc_key *feed_key,
-                               struct fc_author_key *out)
+#include "store/base/list.h"
+
+struct fc_author_place {
+    struct fc_key key;
+    char *path;
+};
+
+void fc_author_places_finish(struct fc_author_places *places)
+{
+    for (size_t i = 0; i < places->count; i++) {
+        free(places->list[i].path);
+    }
+    free(places->list);
+    *places = (struct fc_author_places){0};
+}
+
+/* A key that cannot be read is not among them. */
+static enum fc_err look_around(const struct fc_home *home, struct fc_author_places *places)
 {
     char **names = NULL;
     size_t count = 0;
-    *out = (struct fc_author_key){0};
+    fc_author_places_finish(places);
     enum fc_err err = fc_home_keys(home, "feed", &names, &count);
-    bool found = false;
-    for (size_t i = 0; i < count && err == FC_OK && !found; i++) {
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
         char *path = NULL;
         struct fc_keyfile key;
-        err = fc_home_key_path(home, "feed", names[i], &path);
-        /* A key that cannot be read is a fault only when it is the one that is wanted. */
-        if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK &&
-            fc_key_eq(&key.public_key, feed_key)) {
-            found = true;
-            err = key.sealed ? FC_E_PASSPHRASE : fc_keyfile_open(path, fc_span(NULL, 0), &out->key);
-            if (err == FC_OK) {
-                err = fc_counter_open(path, feed_key, &out->counter);
-            }
+        err = fc_list_room(places->list, places->count, places->cap)
+                  ? fc_home_key_path(home, "feed", names[i], &path)
+                  : FC_E_NOMEM;
+        if (err == FC_OK && fc_keyfile_read(path, &key) == FC_OK) {
+            places->list[places->count++] = (struct fc_author_place){key.public_key, path};
+        } else {
+            free(path);
         }
-        free(path);
     }
     fc_home_names_free(names, count);
+    return err;
+}
+
+/* Where the key was seen and still is, or NULL. */
+static const char *place_of(const struct fc_author_places *places, const struct fc_key *feed_key,
+                            struct fc_keyfile *key)
+{
+    for (size_t i = 0; i < places->count; i++) {
+        const struct fc_author_place *place = &places->list[i];
+        if (fc_key_eq(&place->key, feed_key)) {
+            bool there =
+                fc_keyfile_read(place->path, key) == FC_OK && fc_key_eq(&key->public_key, feed_key);
+            return there ? place->path : NULL;
+        }
+    }
+    return NULL;
+}
+
+static enum fc_err find(const struct fc_home *home, struct fc_author_places *places,
+                        const struct fc_key *feed_key, struct fc_author_key *out)
+{
+    struct fc_keyfile key;
+    const char *path = place_of(places, feed_key, &key);
+    if (!path) {
+        enum fc_err err = look_around(home, places);
+        if (err != FC_OK) {
+            return err;
+        }
+        path = place_of(places, feed_key, &key);
+    }
+    if (!path || key.sealed) {
+        return path ? FC_E_PASSPHRASE : FC_E_MISSING;
+    }
+    enum fc_err err = fc_keyfile_open(path, fc_span(NULL, 0), &out->key);
+    return err == FC_OK ? fc_counter_open(path, feed_key, &out->counter) : err;
+}
+
+enum fc_err fc_author_key_find(const struct fc_home *home, struct fc_author_places *places,
+                               const struct fc_key *feed_key, struct fc_author_key *out)
+{
+    struct fc_author_places once = {0};
+    *out = (struct fc_author_key){0};
+    enum fc_err err = find(home, places ? places : &once, feed_key, out);
     if (err != FC_OK) {
         fc_author_key_finish(out);
-        return err;
     }
-    return found ? FC_OK : FC_E_MISSING;
+    fc_author_places_finish(&once);
+    return err;
 }
 
 void fc_author_key_finish(struct fc_author_key *key)

@@ -12,9 +12,19 @@ struct fc_author_key {
     struct fc_keyfile key;
     struct fc_counter *counter;
 };
+/* In which files keys were seen, so that a node which hosts many does not read all of them for each
+ * delta. What is there now counts. All zero: none was seen. */
+struct fc_author_places {
+    struct fc_author_place *list;
+    size_t count, cap;
+};
+void fc_author_places_finish(struct fc_author_places *places);
+
 /* The unsealed feed key in `home` whose public half is `feed_key`. FC_E_MISSING none is here,
- * FC_E_PASSPHRASE it is sealed, and errors of fc_keyfile_open and fc_counter_open. */
+ * FC_E_PASSPHRASE it is sealed, and errors of fc_keyfile_open and fc_counter_open. `places` may be
+ * NULL. */
 FC_MUST_USE enum fc_err fc_author_key_find(const struct fc_home *home,
+                                           struct fc_author_places *places,
                                            const struct fc_key *feed_key,
                                            struct fc_author_key *out);
 void fc_author_key_finish(struct fc_author_key *key);

@@ -11,7 +11,7 @@
 
 #include "net/core/core.h"
 #include "net/transport/transport.h"
-#include "node/home/home.h"
+#include "node/home/author.h"
 #include "store/replica/replica.h"
 
 enum { FC_SERVICE_FORMAT = 1, FC_SERVICE_PAGE_BYTES = 512 * 1024 };
@@ -94,8 +94,9 @@ enum fc_verb {
 const char *fc_verb_name(enum fc_verb verb);
 
 struct fc_service {
-    struct fc_replica *replica; /* borrowed, as all of these */
-    const struct fc_home *home; /* whose unsealed feed keys AUTHOR may use */
+    struct fc_replica *replica;          /* borrowed, as all of these */
+    const struct fc_home *home;          /* whose unsealed feed keys AUTHOR may use */
+    struct fc_author_places *key_places; /* where those were found; or NULL */
     struct fc_key node_key;
     struct fc_hash operator_id;     /* zero before it is admitted */
     struct fc_core *core;           /* NULL: the node does not run */

@@ -264,7 +264,7 @@ enum fc_err fc_service_author(struct fc_call *call)
                                     &owner);
     }
     if (err == FC_OK) {
-        err = no_key(call, fc_author_key_find(call->service->home,
+        err = no_key(call, fc_author_key_find(call->service->home, call->service->key_places,
                                               &owner.certificate->certificate.feed_key, &key));
     }
     if (err == FC_OK) {

@@ -23,7 +23,7 @@ enum { TEXT_BYTES = 30000, UNTIL_FULL = 100 };
 static fc_version signed_last(struct fc_test_home *home)
 {
     struct fc_author_key key;
-    if (fc_author_key_find(&home->home, &home->party.feed.pub, &key) != FC_OK) {
+    if (fc_author_key_find(&home->home, NULL, &home->party.feed.pub, &key) != FC_OK) {
         return 0;
     }
     fc_version version = fc_counter_state(key.counter)->version;
@@ -113,8 +113,45 @@ static void a_full_disk_ends_no_feed(void **state)
     fc_test_home_finish(&home);
 }
 
+static enum fc_err find(struct fc_test_home *home, struct fc_author_places *places)
+{
+    struct fc_author_key key;
+    enum fc_err err = fc_author_key_find(&home->home, places, &home->party.feed.pub, &key);
+    fc_author_key_finish(&key);
+    return err;
+}
+
+static void move_key(const struct fc_test_home *home, const char *from, const char *to)
+{
+    static const char *const endings[] = {"", ".count0"};
+    for (size_t i = 0; i < 2; i++) {
+        char old[512], new[512];
+        snprintf(old, sizeof old, "%s/keys/%s%s", home->home.path, from, endings[i]);
+        snprintf(new, sizeof new, "%s/keys/%s%s", home->home.path, to, endings[i]);
+        assert_int_equal(rename(old, new), 0);
+    }
+}
+
+static void a_key_is_looked_for_where_it_is_now(void **state)
+{
+    (void)state;
+    struct fc_test_home home;
+    struct fc_author_places places = {0};
+    fc_test_home_init(&home, false);
+    assert_int_equal(find(&home, &places), FC_OK);
+    move_key(&home, "feed-operator.key", "feed-other.key");
+    assert_int_equal(find(&home, &places), FC_OK);
+    move_key(&home, "feed-other.key", "aside");
+    assert_int_equal(find(&home, &places), FC_E_MISSING);
+    move_key(&home, "aside", "feed-operator.key");
+    assert_int_equal(find(&home, &places), FC_OK);
+    fc_author_places_finish(&places);
+    fc_test_home_finish(&home);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_full_disk_ends_no_feed)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_full_disk_ends_no_feed),
+                                       cmocka_unit_test(a_key_is_looked_for_where_it_is_now)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
