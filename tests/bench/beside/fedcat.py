@@ -53,6 +53,8 @@ class Fedcat:
         found["fresh_searchable_s"] = finds
         self.step("change")
         (found["changed_s"], _), _, found["changed_written_mb"] = self.step("replicate")
+        (found["busy_median_ms"], found["busy_p99_ms"]), _, _ = self.step("publish")
+        self.step("rest")
         (found["visible_median_ms"], found["visible_p99_ms"]), _, written_mb = self.step("publish")
         found["visible_written_kb"] = written_mb * 1e3 / (WARM + offers.published)
         return found

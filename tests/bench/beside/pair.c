@@ -5,14 +5,15 @@
  *   fedcat-pair nodes PROGRAM OFFERS FEEDS CHANGED PUBLISHED
  *
  * The first prints offers, one a line. The second reads steps, one a line (fill, replicate, change,
- * publish), and answers each with a line of numbers: what it measured, and the processes of the
- * source and of the replica, 0 for one that does not run. */
+ * publish, rest), and answers each with a line of numbers: what it measured, and the processes of
+ * the source and of the replica, 0 for one that does not run. */
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "store/base/crypto.h"
@@ -20,7 +21,7 @@
 #include "tests/bench/daemons.h"
 #include "tests/bench/offers.h"
 
-enum { WARM = 5, PUBLISHED_MAX = 200, PATIENCE_S = 600 };
+enum { WARM = 5, PUBLISHED_MAX = 200, PATIENCE_S = 600, QUIET_S = 3 };
 
 static void print_offers(FILE *file, uint64_t from, uint64_t count, uint64_t step,
                          uint32_t revision)
@@ -38,7 +39,7 @@ static void print_offers(FILE *file, uint64_t from, uint64_t count, uint64_t ste
 
 static struct catalogue { /* of this process, for it has to be removed whatever ends it */
     struct federation fed;
-    uint64_t offers, changed;
+    uint64_t offers, changed, added;
     unsigned feeds, published;
 } all;
 
@@ -182,7 +183,7 @@ static void publish(void)
         bench_die("the participant is not there");
     for (uint64_t i = 0; i < WARM + all.published; i++) {
         double start = bench_now_s();
-        struct fc_hash key_hash = author(&participant, all.offers + i);
+        struct fc_hash key_hash = author(&participant, all.offers + all.added++);
         while (!visible(&participant, &key_hash)) {
             if (bench_now_s() - start > PATIENCE_S)
                 bench_die("an offer did not become visible within %d s", PATIENCE_S);
@@ -193,6 +194,29 @@ static void publish(void)
     }
     qsort(times + WARM, all.published, sizeof times[0], by_value);
     printf("%f %f ", times[WARM + all.published / 2], times[WARM + all.published * 99 / 100]);
+}
+
+static double processor_s(pid_t pid)
+{
+    clockid_t clock;
+    struct timespec spent;
+    if (clock_getcpuclockid(pid, &clock) != 0 || clock_gettime(clock, &spent) != 0)
+        bench_die("a node has ended");
+    return (double)spent.tv_sec + (double)spent.tv_nsec / 1e9;
+}
+
+/* Seconds until both have done what a load leaves for later: the log of /ldes, their indexes
+ * tidied.
+ */
+static void rest(void)
+{
+    double start = bench_now_s(), before = 0, now = 0;
+    do {
+        before = now;
+        sleep(QUIET_S);
+        now = processor_s(all.fed.a.pid) + processor_s(all.fed.b.pid);
+    } while (now - before > 0.02 * QUIET_S && bench_now_s() - start < PATIENCE_S);
+    printf("%f ", bench_now_s() - start - QUIET_S);
 }
 
 static void end_nodes(void)
@@ -217,8 +241,11 @@ static void do_steps(const char *program, const unsigned long numbers[4])
     static const struct {
         const char *name;
         void (*take)(void);
-    } steps[] = {
-        {"fill\n", fill}, {"replicate\n", replicate}, {"change\n", change}, {"publish\n", publish}};
+    } steps[] = {{"fill\n", fill},
+                 {"replicate\n", replicate},
+                 {"change\n", change},
+                 {"publish\n", publish},
+                 {"rest\n", rest}};
     static struct bench bench;
     char line[32];
     bench.fedcat = program;
