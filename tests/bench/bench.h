@@ -32,6 +32,7 @@ void bench_check(int err, const char *what); /* dies unless 0; the error's text 
 void bench_verify(struct bench *bench);    /* verify_per_s */
 void bench_apply(struct bench *bench);     /* apply_ops_per_s */
 void bench_load(struct bench *bench);      /* load_entries_per_s */
+void bench_layout(struct bench *bench);    /* layout_*: other layouts in LMDB, on a model */
 void bench_reconcile(struct bench *bench); /* reconcile_*_of_*: heads changed of all */
 void bench_many(struct bench *bench);      /* many_*: nodes in one process */
 void bench_replicas(struct bench *bench);  /* fresh_*, resync_*, visible_*, found_*: two nodes */

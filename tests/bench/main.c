@@ -42,6 +42,7 @@ int main(int argc, char **argv)
     bench_verify(&bench);
     bench_apply(&bench);
     bench_load(&bench);
+    bench_layout(&bench);
     bench_many(&bench);
     bench_reconcile(&bench);
     bench_replicas(&bench);
