@@ -257,6 +257,7 @@ static void finish(struct fc_daemon *d)
     fc_clients_destroy(d->clients);
     fc_aside_destroy(d->aside);
     fc_snapshots_destroy(d->snapshots);
+    fc_upkeep_finish(&d->upkeep);
     fc_author_places_finish(&d->key_places);
     fc_readers_destroy(d->readers);
     fc_core_destroy(d->core);

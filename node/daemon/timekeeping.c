@@ -10,6 +10,7 @@
 
 enum {
     RUN_US = 1000 * 1000,
+    HELD_FEED_US = 10 * 1000,     /* between two looks at all feeds, for each that there is */
     MOMENT_US = 15 * 1000 * 1000, /* what a command waits for */
     MINUTE_US = 60 * 1000 * 1000,
     WITNESS_US = 2 * MINUTE_US,
@@ -62,8 +63,10 @@ void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us)
     fc_core_clock(service->core, keeping->checkpoint_ms, now_us, wall_ms, &service->clock);
     if (service->clock.view != before)
         say_clock(keeping);
-    if (fc_held_back(service->replica, wall_ms, &held) != FC_OK)
+    if (now_us < keeping->held_next_us || fc_held_back(service->replica, wall_ms, &held) != FC_OK)
         return;
+    keeping->held_next_us =
+        now_us + HELD_FEED_US * fc_ledger_participant_count(fc_replica_ledger(service->replica));
     if (held.until_ms != keeping->held_until_ms && held.feeds > 0)
         say_held(keeping, &held);
     keeping->held_until_ms = held.until_ms;

@@ -10,7 +10,7 @@ struct fc_timekeeping {
     struct fc_service *service; /* its clock is kept */
     const struct fc_log *log;
     uint64_t checkpoint_ms; /* between two of this node: others are taken to do likewise */
-    uint64_t next_us, held_until_ms;
+    uint64_t next_us, held_next_us, held_until_ms;
 };
 /* Once a second, or when `next_us` was set to 0. */
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us);

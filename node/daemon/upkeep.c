@@ -28,8 +28,14 @@ void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
         .service = service,
         .config = config,
         .log = log,
+        .beating = {.service = service, .log = log},
         .start_ms = now_ms,
     };
+}
+
+void fc_upkeep_finish(struct fc_upkeep *upkeep)
+{
+    fc_beating_finish(&upkeep->beating);
 }
 
 static bool store_failed(enum fc_err err)
@@ -158,92 +164,6 @@ static enum fc_err keep_descriptor(struct fc_upkeep *upkeep, uint64_t now_ms)
     return store_failed(err) ? err : FC_OK;
 }
 
-static enum fc_err beat(const struct fc_upkeep *upkeep, const struct fc_hash *participant,
-                        const char *name, uint64_t now_ms)
-{
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
-    struct fc_span text, body;
-    fc_pack_array(&arguments, 3);
-    fc_message_put_hash(&arguments, participant);
-    fc_pack_array(&arguments, 0);
-    fc_pack_array(&arguments, 0);
-    fc_service_request(FC_VERB_AUTHOR, fc_buf_span(&arguments), &request);
-    enum fc_err code = FC_OK, err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
-    if (err == FC_OK) {
-        err = fc_service_run(upkeep->service, fc_buf_span(&request), now_ms, &response);
-    }
-    if (err == FC_OK) {
-        err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
-    }
-    if (err == FC_OK && code != FC_OK) {
-        fc_log_say(upkeep->log, code == FC_E_COUNTER ? FC_LOG_WARNING : FC_LOG_DEBUG,
-                   "no heartbeat for the feed of key %s: %s", name, fc_err_text(code));
-    }
-    fc_buf_finish(&arguments);
-    fc_buf_finish(&request);
-    fc_buf_finish(&response);
-    return err;
-}
-
-/* Others may hold less of the feed until there is a new head: nothing of it, where none of the
- * certificate's incarnation was signed yet; not the last one, where that names a renewal that a
- * rotation did not carry over, which nodes of the first release refuse. */
-static bool is_outdated(const struct fc_ledger *ledger, const struct fc_held *certificate,
-                        const struct fc_feed *feed)
-{
-    return fc_version_incarnation(feed->version) < certificate->certificate.incarnation ||
-           (fc_ledger_in_force(ledger, &certificate->record.hash) &&
-            !fc_ledger_in_force(ledger, &feed->certificate));
-}
-
-/* True when the feed that the key signs has been silent for its certificate's interval, or others
- * wait for a new head. */
-static bool is_due(const struct fc_upkeep *upkeep, const char *name, uint64_t now_ms,
-                   struct fc_hash *participant)
-{
-    const struct fc_ledger *ledger = fc_replica_ledger(upkeep->service->replica);
-    char *path = NULL;
-    struct fc_keyfile key;
-    bool due = false,
-         readable = fc_home_key_path(upkeep->service->home, "feed", name, &path) == FC_OK &&
-                    fc_keyfile_read(path, &key) == FC_OK && !key.sealed;
-    free(path);
-    for (size_t i = 0; readable && i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant owner;
-        struct fc_feed feed = {0};
-        fc_ledger_participant_at(ledger, i, &owner);
-        const struct fc_certificate *certificate = &owner.certificate->certificate;
-        if (fc_key_eq(&certificate->feed_key, &key.public_key) && !owner.revocation &&
-            !owner.contested && certificate->heartbeat_ms > 0) {
-            enum fc_err err = fc_replica_feed_kept(upkeep->service->replica, &owner.id, &feed);
-            *participant = owner.id;
-            due = err == FC_E_MISSING ||
-                  (err == FC_OK && (is_outdated(ledger, owner.certificate, &feed) ||
-                                    now_ms >= feed.time_ms + certificate->heartbeat_ms));
-        }
-    }
-    return due;
-}
-
-static enum fc_err keep_beating(const struct fc_upkeep *upkeep, uint64_t now_ms)
-{
-    char **names = NULL;
-    size_t count = 0;
-    enum fc_err err = fc_home_keys(upkeep->service->home, "feed", &names, &count);
-    if (err != FC_OK) {
-        fc_home_names_free(names, count);
-        return err == FC_E_NOMEM ? err : FC_OK;
-    }
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_hash participant;
-        if (is_due(upkeep, names[i], now_ms, &participant)) {
-            err = beat(upkeep, &participant, names[i], now_ms);
-        }
-    }
-    fc_home_names_free(names, count);
-    return err;
-}
-
 static enum fc_err write_checkpoint(const struct fc_upkeep *upkeep, const struct fc_keyfile *key,
                                     const struct fc_hash *participant, uint64_t now_ms)
 {
@@ -341,7 +261,7 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
     tell_endings(upkeep, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
     if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
-        err = keep_beating(upkeep, now_ms);
+        err = fc_beating_run(&upkeep->beating, now_ms);
     }
     if (err == FC_OK && settled &&
         fc_timekeeping_may_witness(upkeep->service, fc_clock_mono_us())) {
