@@ -157,6 +157,13 @@ static bool is_let_go(struct fc_session *session, const struct fc_event *event,
     return true;
 }
 
+/* A peer asks for more when it has taken what came before. Of small feeds it asks for the next. */
+static bool tells_of_the_line(const struct fc_session *session, const struct fc_wire *message)
+{
+    return message->kind == FC_WIRE_MORE ||
+           (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
+}
+
 void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
 {
     struct fc_session *session = fc_session_find(core, event->link);
@@ -172,7 +179,7 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
     enum fc_err err = fc_wire_decode(event->bytes, &message);
     if (err == FC_OK && is_let_go(session, event, &message))
         return;
-    if (err == FC_OK && message.kind == FC_WIRE_MORE)
+    if (err == FC_OK && tells_of_the_line(session, &message))
         session->wide = event->clear;
     if (err == FC_OK)
         dispatch(core, session, &message);

@@ -317,6 +317,33 @@ static void a_line_that_takes_all_gets_contents_as_kept(void **state)
     fc_test_batch_finish(&batch);
 }
 
+/* Nobody ever asks for more of a feed that is one block. */
+static void small_feeds_go_as_they_are_kept_once_the_line_has_taken_some(void **state)
+{
+    struct fc_session *session = *state;
+    struct fc_test_batch batch = {0};
+    struct fc_wire question = feed_since(0, 1), block;
+    struct fc_buf bytes = {0};
+    char *text = noise(FC_BLOCK_BYTES);
+    fc_test_batch_put(&batch, "urn:1", text);
+    publish(&batch);
+    assert_int_equal(fc_wire_encode(&question, &bytes), FC_OK);
+    struct fc_event asks = {
+        .kind = FC_EVENT_MESSAGE, .link = session->link, .bytes = fc_buf_span(&bytes)};
+    const struct {
+        bool clear, kept;
+    } turns[] = {{true, false}, {false, false}, {true, true}, {false, false}};
+    for (size_t i = 0; i < sizeof turns / sizeof *turns; i++) {
+        asks.clear = turns[i].clear;
+        assert_int_equal(core_node_step(&all.node, asks), FC_OK);
+        assert_true(core_node_sent(&all.node, FC_WIRE_BLOCK, &block));
+        assert_int_equal(block.block.frames.data[0], turns[i].kept ? 1 : 3);
+    }
+    free(text);
+    fc_buf_finish(&bytes);
+    fc_test_batch_finish(&batch);
+}
+
 static void credit_is_bounded_and_none_ends_it(void **state)
 {
     struct fc_session *session = *state;
@@ -410,6 +437,7 @@ int main(void)
         TEST(credit_is_not_exceeded),
         TEST(feeds_take_turns_when_a_step_has_room_for_few),
         TEST(a_line_that_takes_all_gets_contents_as_kept),
+        TEST(small_feeds_go_as_they_are_kept_once_the_line_has_taken_some),
         TEST(credit_is_bounded_and_none_ends_it),
         TEST(a_walk_gets_nodes_or_entries),
         TEST(what_is_not_here_is_left_out),
