@@ -151,3 +151,13 @@ enum fc_err fc_walk_nodes_parse(struct fc_span bytes, struct fc_walk_node nodes[
     }
     return fc_unpack_end(&in);
 }
+
+enum fc_err fc_item_frame(const struct fc_item *item, struct fc_span *frames, struct fc_span *frame)
+{
+    if (item->frame_len > frames->len)
+        return FC_E_FORMAT;
+    *frame = fc_span(frames->data, item->frame_len);
+    if (item->frame_len > 0)
+        *frames = fc_span(frames->data + item->frame_len, frames->len - item->frame_len);
+    return FC_OK;
+}

@@ -1,4 +1,5 @@
-/* The contents of a peer's large delta, checked while the entries before them are written. */
+/* The contents of a peer's large delta, or of a block of a load, opened and hashed while the
+ * entries before them are written. */
 #ifndef FC_STORE_REPLICA_AHEAD_H
 #define FC_STORE_REPLICA_AHEAD_H
 
@@ -8,14 +9,18 @@ struct fc_ahead;
 /* For the puts of `ops` that have a content in `change`. NULL: there are too few, and whoever comes
  * to an entry checks it. */
 struct fc_ahead *fc_ahead_begin(const struct fc_change *change, struct fc_ops ops);
+/* The same for the items that have one, up to the first that cannot be read. */
+struct fc_ahead *fc_ahead_begin_block(struct fc_replica *replica, struct fc_span items,
+                                      struct fc_span frames);
 void fc_ahead_end(struct fc_ahead *ahead); /* NULL is fine, and so is leaving some within */
 
 struct fc_ahead_content {
-    enum fc_err err;      /* of fc_replica_content_check */
-    struct fc_span frame; /* to keep */
-    struct fc_span plain; /* what that holds */
+    enum fc_err err;           /* of fc_replica_content_check; of an item, of _commit */
+    struct fc_hash commitment; /* what it commits to */
+    struct fc_span frame;      /* to keep */
+    struct fc_span plain;      /* what that holds */
 };
-/* Of the next of those puts; valid until the one after. */
+/* Of the next of those; valid until the one after. */
 const struct fc_ahead_content *fc_ahead_take(struct fc_ahead *ahead);
 
 #endif

@@ -6,7 +6,7 @@
 #include "store/base/crew.h"
 #include "store/replica/priv.h"
 
-enum { FC_HELPERS_JOBS_MIN = 256 }; /* fewer are done before anybody has woken up */
+enum { FC_HELPERS_JOBS_MIN = 64 }; /* fewer are done before anybody has woken up */
 
 /* How each job of the crew begins. */
 struct fc_helpers_job {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/replica/ahead.h"
 
 /* -- loads of a replica ------------------------------------------------------------------------ */
 
@@ -156,16 +157,6 @@ enum fc_err fc_load_gather(struct fc_load *load, const struct fc_item *item, str
 
 /* -- blocks ------------------------------------------------------------------------------------ */
 
-enum fc_err fc_load_frame(const struct fc_item *item, struct fc_span *frames, struct fc_span *frame)
-{
-    if (item->frame_len > frames->len)
-        return FC_E_FORMAT;
-    *frame = fc_span(frames->data, item->frame_len);
-    if (item->frame_len > 0)
-        *frames = fc_span(frames->data + item->frame_len, frames->len - item->frame_len);
-    return FC_OK;
-}
-
 enum fc_err fc_load_commit(struct fc_replica *replica, struct fc_item *item, struct fc_span frame)
 {
     struct fc_content content = {.key_hash = item->key_hash, .compressed = true, .bytes = frame};
@@ -260,6 +251,22 @@ static enum fc_err gather_item(struct fc_load *load, const struct fc_item *item,
     return fc_load_gather(load, item, frame);
 }
 
+/* Sets what an item's content commits to, and makes its frame the one to keep. */
+static enum fc_err open_item(struct fc_load *load, struct fc_ahead *ahead, struct fc_item *item,
+                             struct fc_span *frame)
+{
+    if (ahead) {
+        const struct fc_ahead_content *content = fc_ahead_take(ahead);
+        item->commitment = content->commitment;
+        load->plain = content->plain;
+        *frame = content->frame;
+        return content->err;
+    }
+    enum fc_err err = fc_load_commit(load->replica, item, *frame);
+    load->plain = fc_buf_span(&load->replica->plain); /* opened to be committed to */
+    return err == FC_OK ? pack_frame(load->replica, frame) : err;
+}
+
 enum fc_err fc_load_add(struct fc_load *load, struct fc_span items, struct fc_span frames)
 {
     assert(load->replica->txn);
@@ -270,21 +277,20 @@ enum fc_err fc_load_add(struct fc_load *load, struct fc_span items, struct fc_sp
     struct fc_unpack in;
     struct fc_item item;
     struct fc_span frame;
+    struct fc_ahead *ahead = fc_ahead_begin_block(load->replica, items, frames);
     enum fc_err err = FC_OK;
     fc_unpack_init(&in, items);
     while (err == FC_OK && in.pos < in.len) {
         err = fc_item_read(&in, &item);
         if (err == FC_OK)
-            err = fc_load_frame(&item, &frames, &frame);
+            err = fc_item_frame(&item, &frames, &frame);
         if (err == FC_OK && item.has_content)
-            err = fc_load_commit(load->replica, &item, frame);
-        load->plain = fc_buf_span(&load->replica->plain); /* opened to be committed to */
-        if (err == FC_OK)
-            err = pack_frame(load->replica, &frame);
+            err = open_item(load, ahead, &item, &frame);
         if (err == FC_OK)
             err = load->mode == FC_LOAD_WHOLE ? stage_item(load, &item, frame)
                                               : gather_item(load, &item, frame);
     }
+    fc_ahead_end(ahead);
     return err == FC_OK && frames.len > 0 ? FC_E_FORMAT : err;
 }
 

@@ -49,9 +49,6 @@ uint32_t fc_load_generation(const struct fc_load *load);
 /* FC_E_BOUND past FC_LOAD_GATHER_BYTES_MAX. */
 FC_MUST_USE enum fc_err fc_load_gather(struct fc_load *load, const struct fc_item *item,
                                        struct fc_span frame);
-/* The frame of an item that was just read, taken from the front of `frames`. FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_load_frame(const struct fc_item *item, struct fc_span *frames,
-                                      struct fc_span *frame);
 /* Sets what a content that came along commits to. FC_E_SIGNATURE when its size is another. */
 FC_MUST_USE enum fc_err fc_load_commit(struct fc_replica *replica, struct fc_item *item,
                                        struct fc_span frame);

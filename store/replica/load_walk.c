@@ -90,7 +90,7 @@ static enum fc_err read_bucket(struct walk *walk, const struct fc_prefix *prefix
             fc_hash_cmp(&item[-1].key_hash, &item->key_hash) >= 0)
             err = FC_E_FORMAT;
         if (err == FC_OK)
-            err = fc_load_frame(item, &frames, frame);
+            err = fc_item_frame(item, &frames, frame);
         if (err == FC_OK && item->has_content)
             err = fc_load_commit(walk->load->replica, item, *frame);
         if (err != FC_OK)

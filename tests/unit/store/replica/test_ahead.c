@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 
 #include "store/replica/helpers.h"
 #include "tests/support/replica.h"
@@ -226,6 +227,82 @@ static void what_peers_push_is_the_same(void **state)
     fc_test_node_finish(&bench->alone);
 }
 
+static void what_is_loaded_is_the_same(void **state)
+{
+    struct bench *bench = *state;
+    struct fc_test_node from, *nodes[] = {&bench->helped, &bench->alone};
+    struct fc_test_batch batch = {.salt_secret = &bench->secret};
+    uint64_t seed = 4;
+    pair_up(bench, FC_TEST_MEMORY);
+    fc_test_node_init(&from, FC_TEST_MEMORY, &bench->fed, "another");
+    fc_test_admit(&from, &bench->fed, &bench->acme);
+    for (unsigned step = 1; step <= 3; step += 2) { /* all, and then a third of them changed */
+        batch.op_count = batch.content_count = 0;
+        for (unsigned i = 0; i < ENTRIES; i += step) {
+            write_content(bench, i, &seed);
+            fc_test_batch_put(&batch, bench->keys[i], bench->contents[i]);
+        }
+        assert_int_equal(fc_test_publish(&from, &bench->acme, &batch, NULL), FC_OK);
+        for (size_t i = 0; i < 2; i++)
+            assert_int_equal(fc_test_catch_up(&from, nodes[i], &bench->acme.id,
+                                              step == 1 ? FC_LOAD_WHOLE : FC_LOAD_CHANGES,
+                                              FC_BLOCK_BYTES),
+                             FC_OK);
+        struct fc_hash helped = fc_test_fingerprint(nodes[0]),
+                       alone = fc_test_fingerprint(nodes[1]);
+        assert_memory_equal(helped.b, alone.b, sizeof helped.b);
+    }
+    assert_non_null(bench->helped.replica->helpers.data);
+    fc_test_batch_finish(&batch);
+    fc_test_node_finish(&from);
+    fc_test_node_finish(&bench->helped);
+    fc_test_node_finish(&bench->alone);
+}
+
+static long peak_mb(void)
+{
+    struct rusage usage;
+    assert_int_equal(getrusage(RUSAGE_SELF, &usage), 0);
+    return usage.ru_maxrss / 1024;
+}
+
+/* The first item ends the block; what the others would open to is gigabytes. */
+static void what_is_not_wanted_any_more_is_not_opened(void **state)
+{
+    static const uint8_t zeros[FC_CONTENT_BYTES_MAX];
+    struct bench *bench = *state;
+    struct fc_buf items = {0}, frames = {0};
+    struct fc_codec *codec;
+    struct fc_load *load;
+    pair_up(bench, FC_TEST_MEMORY);
+    struct fc_replica *replica = bench->helped.replica;
+    assert_int_equal(fc_replica_codec(replica, &codec), FC_OK);
+    assert_int_equal(fc_content_pack(codec, fc_span(zeros, sizeof zeros), &frames), FC_OK);
+    struct fc_item item = {.key = fc_span_str("urn:1"),
+                           .version = fc_version_make(1, 1),
+                           .status = FC_STATUS_ACTIVE,
+                           .media_type = fc_span_str("text/plain"),
+                           .has_content = true,
+                           .frame_len = (uint32_t)frames.len};
+    assert_non_null(fc_buf_extend(&frames, (size_t)(FC_CREW_JOBS - 1) * item.frame_len));
+    for (size_t i = 0; i < FC_CREW_JOBS; i++) {
+        memmove(frames.data + i * item.frame_len, frames.data, item.frame_len);
+        item.size = sizeof zeros - (i == 0);
+        fc_item_write(&item, &items);
+    }
+    long before_mb = peak_mb();
+    assert_int_equal(fc_replica_begin(replica), FC_OK);
+    assert_int_equal(fc_load_begin(replica, &bench->acme.id, FC_LOAD_WHOLE, &load), FC_OK);
+    assert_int_equal(fc_load_add(load, fc_buf_span(&items), fc_buf_span(&frames)), FC_E_SIGNATURE);
+    assert_in_range(peak_mb() - before_mb, 0, 200);
+    fc_load_abort(load);
+    fc_replica_abort(replica);
+    fc_buf_finish(&items);
+    fc_buf_finish(&frames);
+    fc_test_node_finish(&bench->helped);
+    fc_test_node_finish(&bench->alone);
+}
+
 /* An operation that fits nothing ends the delta while others are still worked at. */
 static void what_is_refused_leaves_nothing(void **state)
 {
@@ -252,6 +329,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_is_published_is_the_same),
         cmocka_unit_test(what_peers_push_is_the_same),
+        cmocka_unit_test(what_is_loaded_is_the_same),
+        cmocka_unit_test(what_is_not_wanted_any_more_is_not_opened),
         cmocka_unit_test(what_is_refused_leaves_nothing),
     };
     return cmocka_run_group_tests(tests, set_up, tear_down);
