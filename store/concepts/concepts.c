@@ -182,11 +182,25 @@ static inline uint32_t languages_of(enum fc_concepts_part part, uint64_t hash)
     return 0;
 }
 
-struct fc_known_word fc_known_word(struct fc_span word)
+uint64_t fc_known_word_ask(struct fc_span word)
 {
     uint64_t hash = fc_concept_hash(word);
-    return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, hash),
-                                  languages_of(FC_CONCEPTS_SMALL, hash)};
+    __builtin_prefetch(
+        row_of(FC_CONCEPTS_FORMS, fc_concept_slot(hash, count_of(FC_CONCEPTS_FORMS))));
+    __builtin_prefetch(
+        row_of(FC_CONCEPTS_SMALL, fc_concept_slot(hash, count_of(FC_CONCEPTS_SMALL))));
+    return hash;
+}
+
+struct fc_known_word fc_known_word_take(uint64_t asked)
+{
+    return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, asked),
+                                  languages_of(FC_CONCEPTS_SMALL, asked)};
+}
+
+struct fc_known_word fc_known_word(struct fc_span word)
+{
+    return fc_known_word_take(fc_concept_hash(word));
 }
 
 uint32_t fc_small_word(struct fc_span word)

@@ -60,6 +60,10 @@ struct fc_known_word {
 };
 struct fc_known_word fc_known_word(struct fc_span word);
 uint32_t fc_small_word(struct fc_span word); /* the latter alone */
+/* The same in two steps, for many words: the table is larger than caches, and what all of them need
+ * of it is on its way before the first is waited for. */
+uint64_t fc_known_word_ask(struct fc_span word);
+struct fc_known_word fc_known_word_take(uint64_t asked);
 /* The same languages of its beginnings, by their lengths, of `from` to `to` bytes. */
 void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[]);
 /* Whether a text may name a country, a theme, a language or a kind, as store/document/country.h,

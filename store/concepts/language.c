@@ -17,10 +17,13 @@ void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
-    while (guess->words < WORDS_READ_MAX && fc_word_next(&reader, &word)) {
-        struct fc_known_word known = fc_known_word(fc_span(word.text, word.len));
+    uint64_t asked[WORDS_READ_MAX];
+    size_t words = 0;
+    for (; guess->words < WORDS_READ_MAX && fc_word_next(&reader, &word); guess->words++)
+        asked[words++] = fc_known_word_ask(fc_span(word.text, word.len));
+    for (size_t i = 0; i < words; i++) {
+        struct fc_known_word known = fc_known_word_take(asked[i]);
         count(guess, known.small | known.languages);
-        guess->words++;
     }
 }
 
