@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/base/list.h"
+#include "store/base/pack.h"
 
 struct fc_author_place {
     struct fc_key key;
@@ -239,13 +240,10 @@ static enum fc_err sign(void *ctx, struct fc_span head_body, struct fc_span delt
                         const struct fc_content *contents, uint32_t count, struct fc_buf *record)
 {
     struct signing *signing = ctx;
-    struct fc_ops ops;
-    enum fc_err err = fc_ops_init(&ops, delta_ops);
-    if (err == FC_OK) {
-        signing->ops = ops.count;
-        err = fc_author_sign_head(signing->key, head_body, delta_ops, contents, count, record);
-    }
-    return err;
+    struct fc_unpack ops; /* the replica has read them whole */
+    fc_unpack_init(&ops, delta_ops);
+    signing->ops = fc_unpack_array(&ops, 0, FC_OPS_MAX);
+    return fc_author_sign_head(signing->key, head_body, delta_ops, contents, count, record);
 }
 
 enum fc_err fc_author_sign(struct fc_replica *replica, struct fc_author *author,

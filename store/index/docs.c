@@ -232,12 +232,14 @@ static enum fc_err pack_words(const uint64_t words[WORDS], struct fc_buf *out)
 {
     uint16_t list[LIST_MAX];
     size_t count = 0;
+    for (uint32_t i = 0; i < WORDS && count <= LIST_MAX; i++)
+        count += bits_set(words[i]);
+    if (count > LIST_MAX)
+        return pack_body(FORM_BITS, (const uint8_t *)words, FC_DOCS_CHUNK / 8, out);
+    count = 0;
     for (uint32_t i = 0; i < WORDS; i++)
-        for (uint64_t word = words[i]; word; word &= word - 1) {
-            if (count == LIST_MAX)
-                return pack_body(FORM_BITS, (const uint8_t *)words, FC_DOCS_CHUNK / 8, out);
+        for (uint64_t word = words[i]; word; word &= word - 1)
             list[count++] = htole16((uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(word)));
-        }
     return count > 0 ? pack_body(FORM_LIST, (const uint8_t *)list, 2 * count, out) : FC_OK;
 }
 
@@ -394,18 +396,25 @@ static bool extend(struct fc_span value, const uint32_t *in, size_t in_count, st
     return true;
 }
 
-/* A list that only loses numbers, given in their order, is copied without them. */
-static bool shorten(struct fc_span value, const uint32_t *out, size_t out_count,
-                    struct fc_buf *patched)
+static bool in_order(const uint32_t *docs, size_t count)
+{
+    for (size_t i = 1; i < count; i++)
+        if (docs[i] <= docs[i - 1])
+            return false;
+    return true;
+}
+
+/* A list that loses numbers, and may get others at its end, is copied without the first. */
+static bool shorten(struct fc_span value, const uint32_t *out, size_t out_count, const uint32_t *in,
+                    size_t in_count, struct fc_buf *patched)
 {
     uint32_t count;
     uint16_t list[LIST_MAX];
     size_t kept = 0, next = 0;
-    if (value.len == 0 || value.data[0] != FORM_LIST || !sound(value, &count))
+    if (value.len == 0 || value.data[0] != FORM_LIST || !sound(value, &count) ||
+        count + in_count > LIST_MAX || !in_order(out, out_count) || !in_order(in, in_count) ||
+        (in_count > 0 && (uint16_t)in[0] <= get16(value.data + value.len - 2)))
         return false;
-    for (size_t i = 1; i < out_count; i++)
-        if (out[i] <= out[i - 1])
-            return false;
     for (size_t i = 0; i < count; i++) {
         uint16_t number = get16(value.data + 1 + 2 * i);
         while (next < out_count && (uint16_t)out[next] < number)
@@ -413,6 +422,8 @@ static bool shorten(struct fc_span value, const uint32_t *out, size_t out_count,
         list[kept] = htole16(number);
         kept += next == out_count || (uint16_t)out[next] != number;
     }
+    for (size_t i = 0; i < in_count; i++)
+        list[kept++] = htole16((uint16_t)in[i]);
     if (kept > 0)
         (void)pack_body(FORM_LIST, (const uint8_t *)list, 2 * kept, patched);
     return true;
@@ -423,7 +434,7 @@ enum fc_err fc_docs_patch(uint32_t chunk, struct fc_span value, const uint32_t *
                           struct fc_buf *patched)
 {
     if ((out_count == 0 && extend(value, in, in_count, patched)) ||
-        (in_count == 0 && shorten(value, out, out_count, patched)))
+        shorten(value, out, out_count, in, in_count, patched))
         return fc_buf_check(patched);
     struct fc_docs_bits bits = {.count = 0};
     if (chunk > UINT16_MAX || (value.len > 0 && fc_docs_bits_add(&bits, value) != FC_OK))
