@@ -290,7 +290,9 @@ static void run_tidy(struct fc_core *core)
     bool more = false;
     if (!core->tidy_due || core->now_us < core->tidy_at_us)
         return;
-    enum fc_err err = fc_replica_tidy(core->config.replica, TIDY_ROWS, &more);
+    /* Who steps in batches sees to the index when there is time; here others would wait for it. */
+    bool wanted = !core->config.batches || fc_replica_has_dropped(core->config.replica);
+    enum fc_err err = wanted ? fc_replica_tidy(core->config.replica, TIDY_ROWS, &more) : FC_OK;
     if (fc_core_store_failed(core, err))
         return;
     core->tidy_due = err == FC_OK && more;

@@ -29,7 +29,7 @@ struct fc_core_config {
     uint32_t spread_fanout;             /* of modules that have one; 0: the module's own */
     uint32_t peers_active_max;          /* 0: the view's own */
     bool batches; /* each transaction takes many events and ends with a TICK: feeds that are through
-                     wait for it, and are taken in together */
+                     wait for it, and are taken in together; the search index is not tidied */
     struct fc_core_observer observer;
 };
 

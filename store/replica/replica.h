@@ -387,6 +387,8 @@ void fc_load_abort(struct fc_load *load); /* NULL is fine; its rows go with fc_r
 /* [w] Removes rows of dropped generations, about `rows_max` of them; *more when some are left. What
  * waits in the search index is merged, and as much of what was deleted leaves it. */
 FC_MUST_USE enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more);
+/* [w] Whether there are such rows, or that cannot be told. */
+bool fc_replica_has_dropped(struct fc_replica *replica);
 /* About how many entries wait in the search index. Beyond FC_INDEX_PENDING_MAX commits merge them.
  */
 uint32_t fc_replica_unmerged(const struct fc_replica *replica);

@@ -62,6 +62,12 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
     return err;
 }
 
+bool fc_replica_has_dropped(struct fc_replica *replica)
+{
+    uint32_t generation;
+    return next_dropped(replica, 0, &generation) != FC_E_MISSING;
+}
+
 uint32_t fc_replica_unmerged(const struct fc_replica *replica)
 {
     return fc_index_idle(replica->index) ? 0 : replica->index->pending;
