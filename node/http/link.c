@@ -260,7 +260,7 @@ static enum fc_err sleep_until_news(struct fc_http_call *call)
     MHD_suspend_connection(call->link);
     enum fc_err err = fc_http_waiters_add(call->server->waiters, &call->waiter);
     if (err != FC_OK) {
-        MHD_resume_connection(call->link);
+        fc_http_link_wake(call);
     }
     return err;
 }
@@ -275,7 +275,7 @@ static void put_question(struct fc_http_call *call)
                                         fc_clock_mono_us() + patience_us, call, &call->queued);
     if (err != FC_OK) {
         call->queued = NULL; /* stands for: too much to do, or the end */
-        MHD_resume_connection(call->link);
+        fc_http_link_wake(call);
     }
 }
 

@@ -429,6 +429,28 @@ static void an_answer_for_one_who_left_is_forgotten(void **state)
     world->http = NULL;
 }
 
+/* Nothing else happens that would have the server's thread look at them again. */
+static void who_may_not_sleep_is_answered_at_once(void **state)
+{
+    static const struct {
+        const char *request;
+        unsigned status;
+    } cases[] = {{"GET /wait HTTP/1.1\r\nHost: x\r\n\r\n", 200},
+                 {"GET /ask HTTP/1.1\r\nHost: x\r\n\r\n", 503}};
+    struct world *world = *state;
+    char text[ANSWER_BYTES];
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        serve_with(world, 30 * 1000 * 1000);
+        int fd = send_request(world, "GET /hold HTTP/1.1\r\nHost: x\r\n\r\n");
+        assert_true(recv(fd, text, sizeof text, 0) > 0);
+        fc_http_stop(world->http, 5000);
+        usleep(50 * 1000);
+        assert_true(send(fd, cases[i].request, strlen(cases[i].request), 0) > 0);
+        assert_int_equal(poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 5000), 1);
+        assert_int_equal(read_answer(fd, text), cases[i].status);
+    }
+}
+
 /* Clients that sleep here in every way there is; those that are answered ask again at once, on the
  * same connection, until it is closed. */
 enum { SLEEPERS = 24, HALF_SENT = 5, KINDS = 6 };
@@ -604,6 +626,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_address_has_so_many_connections, setup, teardown),
         cmocka_unit_test_setup_teardown(a_stop_answers_those_who_wait, setup, teardown),
         cmocka_unit_test_setup_teardown(an_answer_for_one_who_left_is_forgotten, setup, teardown),
+        cmocka_unit_test_setup_teardown(who_may_not_sleep_is_answered_at_once, setup, teardown),
         cmocka_unit_test_setup_teardown(a_stop_finds_clients_asleep_in_every_way, setup, teardown),
         cmocka_unit_test(an_address_has_its_rate),
         cmocka_unit_test(a_share_comes_back_by_the_hour),
