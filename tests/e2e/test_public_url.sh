@@ -45,8 +45,8 @@ END
 }
 
 found solo
-direct=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
-node_port=${direct##*:}
+node_port=$((10000 + RANDOM % 10000)) # the usual one another test's node takes between two starts
+direct=http://127.0.0.1:$node_port
 for i in 1 2 3; do offer "$SCRATCH/docs" "o$i"; done
 fc solo publish "$SCRATCH/docs" >/dev/null
 port=0

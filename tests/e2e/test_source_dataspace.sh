@@ -87,6 +87,7 @@ connector old 'old offset' "${many[@]}" fifty 1 2
 says '52 entries, 3 pages' "$FEDCAT" source check "$address/" --any-address
 fc solo source add "$address" --name old --any-address >/dev/null 2>&1
 eventually 60 is old good
+eventually 60 fc solo source run old # the node's own harvest has ended, too
 curl -sf "$(url solo)/dsp/2025-1/catalog/datasets/fifty" |
     jq -e --arg at "$address" '.distribution[0].accessService.endpointURL == $at and
         ([.hasPolicy[].permission[0].constraint[0].leftOperand | select(.)] == ["Membership"])' >/dev/null ||

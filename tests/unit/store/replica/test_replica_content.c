@@ -51,6 +51,7 @@ static void test_the_sum_of_missing_contents_is_kept_up(void **state)
             fc_replica_abort(test->b.replica);
         assert_int_equal(missing_of_all(&test->b), 10 - keep);
     }
+    fc_test_batch_finish(&batch);
     fc_buf_finish(&hold);
 }
 
