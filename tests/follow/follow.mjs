@@ -36,7 +36,7 @@ const website = createServer((request, answer) => {
   else answer.writeHead(200, { "Content-Type": "text/javascript" }).end(readFileSync(file));
 });
 await new Promise((done) => website.listen(0, "127.0.0.1", done));
-const executablePath = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
+const executablePath = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
 
 /* The reader has been there before, and left what `save` gave him. */

@@ -10,7 +10,7 @@ import { chromium } from "playwright-core";
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 export const [base, proofFile, shots] = process.argv.slice(2);
 export const { FEDCAT: fedcat, SCRATCH: scratch } = process.env;
-const executablePath = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
+const executablePath = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
 export const browser = await chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"] });
 const sizes = { wide: { width: 1280, height: 900 }, phone: { width: 390, height: 844 } };
 export const fc = (hub, ...words) => execFileSync(fedcat, [...words, "--home", path.join(scratch, hub)], { encoding: "utf8" });
