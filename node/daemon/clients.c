@@ -13,6 +13,8 @@
 enum { FRAME_BYTES_MAX = FC_REQUEST_BYTES_MAX + 4096, READ_BYTES = 64 * 1024 };
 enum { KEPT_BYTES = 256 * 1024 }; /* what a buffer may keep while a client is idle */
 enum { TURN_US = 25 * 1000 };
+/* Answers to small requests that came together go together: each send wakes the client. */
+enum { SMALL_BYTES = 128, TOGETHER_BYTES = 64 * 1024, TOGETHER_US = 1000 };
 
 struct client {
     int fd; /* -1: the slot is free */
@@ -171,31 +173,54 @@ static bool has_whole(const struct client *client)
     return client->in.len >= 4 && client->in.len - 4 >= fc_get_be32(client->in.data);
 }
 
-static bool answer(struct fc_clients *clients, struct client *client)
+/* Of the request that begins at `at`, which is whole. Returns where the next begins. */
+static size_t answer_at(struct fc_clients *clients, struct client *client, size_t at)
+{
+    size_t len = fc_get_be32(client->in.data + at), start = client->out.len;
+    if (fc_buf_extend(&client->out, 4)) {
+        clients->config.answer(clients->config.ctx, fc_span(client->in.data + at + 4, len),
+                               &client->out);
+    }
+    if (fc_buf_check(&client->out) == FC_OK) {
+        fc_put_be32(client->out.data + start, (uint32_t)(client->out.len - start - 4));
+    }
+    return at + 4 + len;
+}
+
+/* Whether the request at `at` is whole, small, and of the first one's length and verb. */
+static bool is_alike(const struct client *client, size_t at)
+{
+    enum { KIND_BYTES = 4 + 3 }; /* length; array, format and verb */
+    size_t len = 4 + (size_t)fc_get_be32(client->in.data);
+    return len >= KIND_BYTES && len <= SMALL_BYTES && client->in.len - at >= len &&
+           memcmp(client->in.data, client->in.data + at, KIND_BYTES) == 0;
+}
+
+/* Returns how many were, `max` at most. */
+static unsigned answer(struct fc_clients *clients, struct client *client, unsigned max)
 {
     if (client->out.len > 0 || !has_whole(client)) {
-        return false;
+        return 0;
     }
-    size_t len = fc_get_be32(client->in.data);
-    struct fc_span request = fc_span(client->in.data + 4, len);
+    struct fc_span request = fc_span(client->in.data + 4, fc_get_be32(client->in.data));
     if (clients->config.take && clients->config.take(clients->config.ctx, request, client->fd)) {
         forget(client);
-        return true;
+        return 1;
     }
-    uint8_t *room = fc_buf_extend(&client->out, 4);
-    if (room) {
-        clients->config.answer(clients->config.ctx, request, &client->out);
-    }
-    if (fc_buf_check(&client->out) == FC_OK && client->out.len >= 4) {
-        fc_put_be32(client->out.data, (uint32_t)(client->out.len - 4));
-    }
-    size_t rest = client->in.len - 4 - len;
-    memmove(client->in.data, client->in.data + 4 + len, rest);
+    uint64_t until_us = fc_clock_mono_us() + TOGETHER_US;
+    size_t at = 0;
+    unsigned count = 0;
+    do {
+        at = answer_at(clients, client, at);
+    } while (++count < max && client->out.len < TOGETHER_BYTES && is_alike(client, at) &&
+             fc_clock_mono_us() < until_us);
+    size_t rest = client->in.len - at;
+    memmove(client->in.data, client->in.data + at, rest);
     client->in.len = rest;
     if (rest == 0 && client->in.cap > KEPT_BYTES) {
         fc_buf_finish(&client->in);
     }
-    return true;
+    return count;
 }
 
 /* Until nothing more comes in, the answer does not go out at once, or it is others' turn. */
@@ -213,8 +238,10 @@ static bool serve_one(struct fc_clients *clients, struct client *client)
             return false;
         }
         more = client->in.len > before;
-        if (answer(clients, client)) {
-            more = ++answered < FC_CLIENTS_TURN && fc_clock_mono_us() < until_us;
+        unsigned count = answer(clients, client, FC_CLIENTS_TURN - answered);
+        if (count > 0) {
+            answered += count;
+            more = answered < FC_CLIENTS_TURN && fc_clock_mono_us() < until_us;
             if (fc_buf_check(&client->out) != FC_OK || !push_out(client)) {
                 return false;
             }

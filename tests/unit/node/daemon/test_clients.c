@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -69,10 +70,59 @@ static void who_asks_for_much_lets_others_in_between(void **state)
     tempdir_destroy(dir);
 }
 
+static void echo(void *ctx, struct fc_span request, struct fc_buf *response)
+{
+    (void)ctx;
+    assert_int_not_equal(request.data[0], 'T');
+    fc_buf_append(response, request.data, request.len);
+}
+
+static bool take(void *ctx, struct fc_span request, int fd)
+{
+    int *taken = ctx;
+    *taken = request.data[0] == 'T' ? fd : -1;
+    return *taken >= 0;
+}
+
+/* Up to one of another verb, which is somebody else's to answer. */
+static void alike_requests_are_answered_each_in_its_order(void **state)
+{
+    int taken = -1;
+    char *dir = tempdir_create(), *path = tempdir_path(dir, "socket"), text[16];
+    const struct fc_clients_config config = {
+        .path = path, .ctx = &taken, .answer = echo, .take = take};
+    struct fc_clients *clients;
+    struct fc_buf out = {0};
+    (void)state;
+    assert_int_equal(fc_clients_create(&config, &clients), FC_OK);
+    struct fc_socket_frames in = {.fd = ask(path, "", 0)};
+    for (unsigned i = 0; i <= REQUESTS; i++) {
+        (void)snprintf(text, sizeof text, "%s %u", i < REQUESTS ? "get" : "TAK", 950 + i);
+        fc_socket_frame(fc_span_str(text), &out);
+    }
+    assert_int_equal(fc_socket_send_frames(in.fd, fc_buf_span(&out)), FC_OK);
+    while (fc_clients_serve(clients))
+        ;
+    for (unsigned i = 0; i < REQUESTS; i++) {
+        struct fc_span response;
+        (void)snprintf(text, sizeof text, "get %u", 950 + i);
+        assert_int_equal(fc_socket_next(&in, 16, &response), FC_OK);
+        assert_true(fc_span_eq(response, fc_span_str(text)));
+    }
+    assert_int_equal(close(taken), 0);
+    fc_buf_finish(&out);
+    fc_buf_finish(&in.in);
+    close(in.fd);
+    fc_clients_destroy(clients);
+    free(path);
+    tempdir_destroy(dir);
+}
+
 int main(void)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(who_asks_for_much_lets_others_in_between),
+        cmocka_unit_test(alike_requests_are_answered_each_in_its_order),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
