@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 enum {
-    NEWCOMERS_MAX = 64, /* in one turn */
-    FILES_MS = 100,     /* until one is tried again that there was no file for */
+    NEWCOMERS_MAX = 4, /* in one turn, or as many as there are */
+    FILES_MS = 100,    /* until one is tried again that there was no file for */
 };
 
 struct fc_http_loop {
@@ -65,16 +65,24 @@ enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server, uint32_
     return FC_OK;
 }
 
-static bool has_room(const struct fc_http_loop *loop)
+static uint32_t connections(const struct fc_http_loop *loop)
 {
     const union MHD_DaemonInfo *info =
         MHD_get_daemon_info(loop->server, MHD_DAEMON_INFO_CURRENT_CONNECTIONS);
-    return info && info->num_connections < loop->connections_max;
+    return info ? info->num_connections : loop->connections_max;
 }
 
+static bool has_room(const struct fc_http_loop *loop)
+{
+    return connections(loop) < loop->connections_max;
+}
+
+/* Some are left for the other threads. A turn takes the longer the more there are, and a crowd
+ * would wait for many. */
 static void take_newcomers(struct fc_http_loop *loop)
 {
-    for (int i = 0; i < NEWCOMERS_MAX && has_room(loop); i++) {
+    uint32_t held = connections(loop), most = held > NEWCOMERS_MAX ? held : NEWCOMERS_MAX;
+    for (uint32_t i = 0; i < most && has_room(loop); i++) {
         struct sockaddr_storage from;
         socklen_t len = sizeof from;
         int fd =
