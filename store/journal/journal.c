@@ -35,7 +35,7 @@ struct fc_journal {
     uint32_t next_base; /* which of the commits its record names */
     bool in_doubt;      /* the record of `next` may be on the disk, and it was not committed */
     bool wary;          /* a commit failed: the next goes without */
-    int failure;        /* to remove the file: what is left of it is not known */
+    int failure;        /* of a sync, or to remove the file: what is on the disk is not known */
     struct fc_buf blocks;
 };
 
@@ -79,7 +79,7 @@ static int write_zeros(int fd, size_t at, size_t len)
 static int make_file(struct fc_journal *journal)
 {
     if (fdatasync(journal->store.fd) != 0)
-        return errno;
+        return journal->failure = errno;
     int dir = open(journal->store.dir, O_RDONLY | O_CLOEXEC), fd = -1;
     int rc = dir < 0 ? errno : open_in(journal->store.dir, O_RDWR | O_CREAT, &fd);
     if (rc == 0 && fsync(dir) != 0) {
@@ -288,7 +288,7 @@ int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, b
     journal->next = (struct commit){0};
     /* Were the store's own sync to fail, it would take the pages of earlier commits with it. */
     if (!plan(journal, changes))
-        return fc_syncer_catch_up(&journal->syncer);
+        return journal->failure ? journal->failure : fc_syncer_catch_up(&journal->syncer);
     rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.at);
     if (rc != 0)
         fc_journal_end(journal, false);

@@ -287,6 +287,23 @@ static void error_everywhere(void **state)
     assert_true(nth > 4 * LARGE);
 }
 
+/* A store that was just copied has pages that no commit of its own would write again. */
+static void a_failed_first_sync_is_told(void **state)
+{
+    (void)state;
+    struct fc_kv *kv;
+    char *dir = tempdir_create();
+    iolog_start(dir);
+    OK(open_store(dir, true, &kv));
+    iolog_fail(1, IOLOG_FAULT_IO);
+    assert_int_equal(run_txn(kv, 1, false), FC_E_IO);
+    OK(run_txn(kv, 1, false));
+    fc_kv_close(kv);
+    iolog_destroy(iolog_stop());
+    assert_true(is_sound(dir, 1, 1));
+    tempdir_destroy(dir);
+}
+
 static enum fc_err put_page(struct fc_kv *kv, uint32_t number)
 {
     static const uint8_t value[3000];
@@ -351,6 +368,7 @@ int main(void)
         cmocka_unit_test(cut_while_it_recovers),
         cmocka_unit_test(another_file_is_left_as_it_is),
         cmocka_unit_test(error_everywhere),
+        cmocka_unit_test(a_failed_first_sync_is_told),
         cmocka_unit_test(a_full_disk_is_left_without_one),
         cmocka_unit_test(a_link_in_its_place_is_not_followed),
     };
