@@ -1,7 +1,7 @@
 # Data and its truth. The core links no database; the LMDB backend is a target of its own, and so are
 # the credentials of others, which take OpenSSL.
 file(GLOB sources CONFIGURE_DEPENDS */*.c)
-list(FILTER sources EXCLUDE REGEX "/kv/lmdb[^/]*\\.c$|/journal/")
+list(FILTER sources EXCLUDE REGEX "/lmdb/|/journal/")
 list(FILTER sources EXCLUDE REGEX "/credential/|/concepts/compile\\.c$")
 add_library(fc_store STATIC ${sources})
 set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/base/dictionary_1.zdict)
@@ -27,7 +27,7 @@ target_link_libraries(fc_store PUBLIC fc_options Threads::Threads # readers are 
                               PkgConfig::YAJL PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring
                               ${STEMMER})
 
-file(GLOB lmdb_sources CONFIGURE_DEPENDS kv/lmdb*.c journal/*.c)
+file(GLOB lmdb_sources CONFIGURE_DEPENDS lmdb/*.c journal/*.c)
 add_library(fc_lmdb STATIC ${lmdb_sources})
 target_link_libraries(fc_lmdb PUBLIC fc_store PRIVATE PkgConfig::LMDB)
 

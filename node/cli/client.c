@@ -10,8 +10,8 @@
 #include "node/system/entropy.h"
 #include "node/system/file.h"
 #include "node/system/socket.h"
-#include "store/kv/lmdb.h"
-#include "store/kv/lmdb_files.h"
+#include "store/lmdb/files.h"
+#include "store/lmdb/lmdb.h"
 
 enum {
     BUSY_WAIT_MS = 20000,

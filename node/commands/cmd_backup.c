@@ -14,7 +14,7 @@
 #include "node/system/entropy.h"
 #include "node/system/file.h"
 #include "node/system/socket.h"
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 
 static const char *const plain_files[] = {"fedcat.yaml", "bootstrap.json"};
 enum { PLAIN_FILES = 2, PLAIN_BYTES_MAX = 4 * 1024 * 1024 };

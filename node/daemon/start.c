@@ -16,7 +16,7 @@
 #include "node/system/clock.h"
 #include "node/system/entropy.h"
 #include "node/system/socket.h"
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 
 enum { LOCK_WAIT_MS = 10000 };
 

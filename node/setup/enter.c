@@ -5,7 +5,7 @@
 
 #include "node/system/entropy.h"
 #include "node/system/socket.h"
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 #include "store/replica/replica.h"
 
 bool fc_enter_runs(const struct fc_cli *cli)

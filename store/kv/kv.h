@@ -1,6 +1,6 @@
 /* Ordered tables of byte strings under transactions: what a replica is kept in.
  *
- * Two backends pass one suite: LMDB on disk (store/kv/lmdb.h) and memory (store/kv/mem.h). One
+ * Two backends pass one suite: LMDB on disk (store/lmdb/lmdb.h) and memory (store/kv/mem.h). One
  * writer at a time; readers see the state at their begin. A commit of the LMDB backend is on the
  * disk when it returns. */
 #ifndef FC_STORE_KV_H

@@ -6,8 +6,8 @@
 #include <sys/stat.h>
 
 #include "node/home/keyfile.h"
-#include "store/kv/lmdb.h"
 #include "store/kv/mem.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/tempdir.h"
 
 char *fc_test_home_key(struct fc_test_home *home)

@@ -25,7 +25,7 @@
 #include "node/traffic/address.h"
 #include "node/traffic/queue.h"
 #include "node/traffic/rate.h"
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/keys.h"
 #include "tests/support/replica.h"
 #include "tests/support/tempdir.h"

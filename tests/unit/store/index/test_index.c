@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "store/index/word_prefixes.h"
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 #include "store/lookup/by_name.h"
 #include "store/query/query.h"
 #include "store/replica/priv.h"

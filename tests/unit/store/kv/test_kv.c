@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "store/kv/lmdb.h"
 #include "store/kv/mem.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/kv_model.h"
 #include "tests/support/rng.h"
 #include "tests/support/tempdir.h"

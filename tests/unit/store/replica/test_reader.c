@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/kv/lmdb.h"
 #include "store/kv/mem.h"
+#include "store/lmdb/lmdb.h"
 #include "store/query/query.h"
 #include "store/replica/reader.h"
 #include "tests/support/keys.h"

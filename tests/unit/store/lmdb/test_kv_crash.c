@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/child.h"
 #include "tests/support/crash.h"
 #include "tests/support/numbered.h"

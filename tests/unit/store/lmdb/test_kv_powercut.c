@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/iolog.h"
 #include "tests/support/numbered.h"
 #include "tests/support/powercut.h"

@@ -1,4 +1,4 @@
-#include "store/kv/lmdb_pages.h"
+#include "store/lmdb/pages.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/kv/lmdb_files.h"
+#include "store/lmdb/files.h"
 
 /* Laid out as in the file. */
 struct page_header {

@@ -2,8 +2,8 @@
  * page that is missed. That suits who goes through a table; but in a store larger than memory each
  * look-up of a search would push out what the next one needs. So a large store's pages are read one
  * by one, except while somebody goes through many. For any thread. */
-#ifndef FC_STORE_KV_LMDB_ADVICE_H
-#define FC_STORE_KV_LMDB_ADVICE_H
+#ifndef FC_STORE_LMDB_ADVICE_H
+#define FC_STORE_LMDB_ADVICE_H
 
 #include <pthread.h>
 #include <stdbool.h>

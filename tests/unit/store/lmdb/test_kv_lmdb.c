@@ -17,8 +17,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "store/kv/lmdb.h"
-#include "store/kv/lmdb_files.h"
+#include "store/lmdb/files.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/child.h"
 #include "tests/support/numbered.h"
 #include "tests/support/rng.h"

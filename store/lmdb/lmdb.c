@@ -1,4 +1,4 @@
-#include "store/kv/lmdb.h"
+#include "store/lmdb/lmdb.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -12,11 +12,11 @@
 
 #include "store/journal/changes.h"
 #include "store/journal/journal.h"
-#include "store/kv/lmdb_advice.h"
-#include "store/kv/lmdb_files.h"
-#include "store/kv/lmdb_gate.h"
-#include "store/kv/lmdb_pages.h"
-#include "store/kv/lmdb_writeback.h"
+#include "store/lmdb/advice.h"
+#include "store/lmdb/files.h"
+#include "store/lmdb/gate.h"
+#include "store/lmdb/pages.h"
+#include "store/lmdb/writeback.h"
 
 enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
 enum {

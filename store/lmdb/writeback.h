@@ -1,8 +1,8 @@
 /* The library writes all pages of a commit and then syncs: the disk idles during the first, the
  * processor during the second. Beside a large commit a thread hands the disk what has been written
  * so far. It changes nothing of what is durable when: the system might have done the same. */
-#ifndef FC_STORE_KV_LMDB_WRITEBACK_H
-#define FC_STORE_KV_LMDB_WRITEBACK_H
+#ifndef FC_STORE_LMDB_WRITEBACK_H
+#define FC_STORE_LMDB_WRITEBACK_H
 
 #include <pthread.h>
 #include <stdatomic.h>

@@ -5,8 +5,8 @@
  * The map grows by itself, when a write transaction begins or after one met its end, but only while
  * no other transaction is open: readers are waited for. A process that limits the size of its files
  * ignores SIGXFSZ. */
-#ifndef FC_STORE_KV_LMDB_H
-#define FC_STORE_KV_LMDB_H
+#ifndef FC_STORE_LMDB_LMDB_H
+#define FC_STORE_LMDB_LMDB_H
 
 #include "store/kv/kv.h"
 
@@ -17,8 +17,7 @@ struct fc_kv_lmdb_config {
     uint64_t map_bytes_max; /* 0: none */
     bool unsynced;          /* for simulations: commits outlive this process, not the machine */
     bool journal;           /* small commits are quicker, for one who makes many (store/journal) */
-    uint64_t
-        large_bytes; /* from here on it may not fit memory (store/kv/lmdb_advice.h); 0: 2 GiB */
+    uint64_t large_bytes;   /* from here on it may not fit memory (store/lmdb/advice.h); 0: 2 GiB */
 };
 /* FC_E_LOCKED when another process owns the store; FC_E_VERSION when it was written in a format
  * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */

@@ -2,8 +2,8 @@
  * page can end the process that asked for it. Reads the file by bounded steps.
  *
  * The format is LMDB 0.9's (data version 1) with 64-bit words of the machine's own order. */
-#ifndef FC_STORE_KV_LMDB_PAGES_H
-#define FC_STORE_KV_LMDB_PAGES_H
+#ifndef FC_STORE_LMDB_PAGES_H
+#define FC_STORE_LMDB_PAGES_H
 
 #include "store/base/bytes.h"
 

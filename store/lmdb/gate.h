@@ -1,6 +1,6 @@
 /* A gate for readers of a map: any number inside, or whoever moves the map, alone. */
-#ifndef FC_STORE_KV_LMDB_GATE_H
-#define FC_STORE_KV_LMDB_GATE_H
+#ifndef FC_STORE_LMDB_GATE_H
+#define FC_STORE_LMDB_GATE_H
 
 #include <pthread.h>
 #include <stdbool.h>

@@ -1,4 +1,4 @@
-#include "store/kv/lmdb_advice.h"
+#include "store/lmdb/advice.h"
 
 #include <sys/mman.h>
 

@@ -1,4 +1,4 @@
-#include "store/kv/lmdb_gate.h"
+#include "store/lmdb/gate.h"
 
 #include <assert.h>
 

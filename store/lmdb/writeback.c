@@ -1,4 +1,4 @@
-#include "store/kv/lmdb_writeback.h"
+#include "store/lmdb/writeback.h"
 
 #include <fcntl.h>
 #include <time.h>

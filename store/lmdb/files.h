@@ -1,7 +1,7 @@
 /* The files around an LMDB environment: its directory, its owner's lock, names that appear only
  * when what they name is whole. */
-#ifndef FC_STORE_KV_LMDB_FILES_H
-#define FC_STORE_KV_LMDB_FILES_H
+#ifndef FC_STORE_LMDB_FILES_H
+#define FC_STORE_LMDB_FILES_H
 
 #include "store/base/bytes.h"
 

@@ -1,4 +1,4 @@
-#include "store/kv/lmdb_files.h"
+#include "store/lmdb/files.h"
 
 #include <errno.h>
 #include <fcntl.h>
