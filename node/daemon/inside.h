@@ -10,15 +10,15 @@
 #include "node/daemon/aside.h"
 #include "node/daemon/clients.h"
 #include "node/daemon/daemon.h"
-#include "node/daemon/harvests.h"
-#include "node/daemon/indexing.h"
-#include "node/daemon/telling.h"
-#include "node/daemon/timekeeping.h"
-#include "node/daemon/troubles.h"
-#include "node/daemon/upkeep.h"
 #include "node/http/server.h"
 #include "node/interop/interop.h"
 #include "node/service/snapshot.h"
+#include "node/upkeep/harvests.h"
+#include "node/upkeep/indexing.h"
+#include "node/upkeep/telling.h"
+#include "node/upkeep/timekeeping.h"
+#include "node/upkeep/troubles.h"
+#include "node/upkeep/upkeep.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {

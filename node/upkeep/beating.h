@@ -1,7 +1,7 @@
 /* Heartbeats of the feeds whose keys lie open in this node's home. A node may host thousands, so
  * each run looks at some of the keys, and the next goes on from there. */
-#ifndef FC_NODE_DAEMON_BEATING_H
-#define FC_NODE_DAEMON_BEATING_H
+#ifndef FC_NODE_UPKEEP_BEATING_H
+#define FC_NODE_UPKEEP_BEATING_H
 
 #include "node/config/log.h"
 #include "node/service/service.h"

@@ -1,4 +1,4 @@
-#include "node/daemon/telling.h"
+#include "node/upkeep/telling.h"
 
 #include "node/system/clock.h"
 

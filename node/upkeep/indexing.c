@@ -1,4 +1,4 @@
-#include "node/daemon/indexing.h"
+#include "node/upkeep/indexing.h"
 
 #include <inttypes.h>
 

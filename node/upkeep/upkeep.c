@@ -1,15 +1,15 @@
-#include "node/daemon/upkeep.h"
+#include "node/upkeep/upkeep.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/daemon/timekeeping.h"
 #include "node/home/author.h"
 #include "node/home/ends.h"
 #include "node/home/keyfile.h"
 #include "node/service/ending.h"
 #include "node/service/message.h"
 #include "node/system/clock.h"
+#include "node/upkeep/timekeeping.h"
 #include "store/replica/checkpoint.h"
 
 enum {

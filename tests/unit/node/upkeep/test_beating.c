@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "node/daemon/beating.h"
+#include "node/upkeep/beating.h"
 #include "tests/support/home.h"
 
 enum { RUNS = 3, HOUR_MS = 3600 * 1000 }; /* of a round; the certificate's interval */

@@ -1,4 +1,4 @@
-#include "node/daemon/beating.h"
+#include "node/upkeep/beating.h"
 
 #include <stdlib.h>
 

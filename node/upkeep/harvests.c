@@ -1,4 +1,4 @@
-#include "node/daemon/harvests.h"
+#include "node/upkeep/harvests.h"
 
 #include <inttypes.h>
 #include <pthread.h>

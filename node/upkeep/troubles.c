@@ -1,4 +1,4 @@
-#include "node/daemon/troubles.h"
+#include "node/upkeep/troubles.h"
 
 #include <stdlib.h>
 

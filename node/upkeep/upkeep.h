@@ -1,11 +1,11 @@
 /* What a node signs by itself, with feed keys that lie open in its home: its own descriptor when
  * its endpoints changed, heartbeats of feeds that have been silent, and checkpoints. */
-#ifndef FC_NODE_UPKEEP_H
-#define FC_NODE_UPKEEP_H
+#ifndef FC_NODE_UPKEEP_UPKEEP_H
+#define FC_NODE_UPKEEP_UPKEEP_H
 
 #include "node/config/config.h"
 #include "node/config/log.h"
-#include "node/daemon/beating.h"
+#include "node/upkeep/beating.h"
 
 struct fc_upkeep {
     struct fc_service *service;

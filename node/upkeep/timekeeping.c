@@ -1,4 +1,4 @@
-#include "node/daemon/timekeeping.h"
+#include "node/upkeep/timekeeping.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* Making the search index again while the node goes on: a part at each turn of the loop, small
  * enough that nobody who asks for something else notices. */
-#ifndef FC_NODE_INDEXING_H
-#define FC_NODE_INDEXING_H
+#ifndef FC_NODE_UPKEEP_INDEXING_H
+#define FC_NODE_UPKEEP_INDEXING_H
 
 #include "node/config/log.h"
 #include "store/replica/replica.h"

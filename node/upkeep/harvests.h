@@ -1,7 +1,7 @@
 /* The sources of a running node, harvested when they are due: each by a process of its own, which
  * may take its time and its memory and comes to this node as any command does. */
-#ifndef FC_NODE_DAEMON_HARVESTS_H
-#define FC_NODE_DAEMON_HARVESTS_H
+#ifndef FC_NODE_UPKEEP_HARVESTS_H
+#define FC_NODE_UPKEEP_HARVESTS_H
 
 #include "node/config/log.h"
 #include "node/home/home.h"

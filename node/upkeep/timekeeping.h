@@ -1,7 +1,7 @@
 /* What the daemon does about clocks: it signs nothing while its own is in doubt (net/core/clock.h),
  * and says so, and what others hold back. */
-#ifndef FC_NODE_TIMEKEEPING_H
-#define FC_NODE_TIMEKEEPING_H
+#ifndef FC_NODE_UPKEEP_TIMEKEEPING_H
+#define FC_NODE_UPKEEP_TIMEKEEPING_H
 
 #include "node/config/log.h"
 #include "node/service/service.h"

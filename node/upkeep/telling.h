@@ -1,7 +1,7 @@
 /* Keeping what followers of the catalogue are told (store/activity/log.h) in step with it: a part
  * at a turn of the loop, and a small share of the time. */
-#ifndef FC_NODE_DAEMON_TELLING_H
-#define FC_NODE_DAEMON_TELLING_H
+#ifndef FC_NODE_UPKEEP_TELLING_H
+#define FC_NODE_UPKEEP_TELLING_H
 
 #include "node/config/log.h"
 #include "store/activity/follow.h"

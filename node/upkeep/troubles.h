@@ -1,7 +1,7 @@
 /* What keeps a node from its work until somebody sees to it, told once when it begins and once when
  * it is over: a disk without room, and name servers that do not answer. */
-#ifndef FC_NODE_TROUBLES_H
-#define FC_NODE_TROUBLES_H
+#ifndef FC_NODE_UPKEEP_TROUBLES_H
+#define FC_NODE_UPKEEP_TROUBLES_H
 
 #include "node/config/log.h"
 #include "node/service/service.h"
