@@ -26,8 +26,8 @@ struct fc_dcat_catalog { /* texts are borrowed until the end */
      * `record_suffix`, the proof's the same with `proof_suffix`: addresses of the node's API, or
      * "urn:fedcat:record:" with ":". A suffix NULL: nothing is appended, no proof is named. */
     const char *record_base, *separator, *record_suffix, *proof_suffix;
-    const char *federation;       /* whose catalogue it is (node/dcat/origins.h); NULL: not said */
-    struct fc_contexts contexts;  /* of entries; all zero: those in the program */
+    const char *federation;      /* whose catalogue it is (node/portal/origins.h); NULL: not said */
+    struct fc_contexts contexts; /* of entries; all zero: those in the program */
     struct fc_dcat_others others; /* all zero: nothing is known of them */
     bool strict;                  /* no more than the shapes of DCAT-AP allow */
 };

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "node/dcat/parts.h"
 #include "node/rdf/names.h"
 #include "node/rdf/odd.h"
 #include "node/syntax/read.h"

@@ -1,8 +1,10 @@
-/* Entries that were given in parts (node/dcat/parts.h), put together again. */
+/* Entries that were given in parts (node/portal/parts.h), put together again. */
 #ifndef FC_NODE_DCAT_WHOLE_H
 #define FC_NODE_DCAT_WHOLE_H
 
 #include "node/dcat/export.h"
+
+enum { FC_DCAT_WHOLE_BYTES_MAX = 128 * 1024 * 1024 }; /* with all parts */
 
 /* `rdf` is the sorted graph of an entry's document, and gets what its parts say in place of what
  * leads to them. They are found as contexts are that its publisher has published; one that is not

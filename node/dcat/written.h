@@ -1,4 +1,4 @@
-/* Documents as imports write them (node/dcat/split.h), read without a processor of JSON-LD: their
+/* Documents as imports write them (node/portal/split.h), read without a processor of JSON-LD: their
  * context is always the same, and so is how they say things. */
 #ifndef FC_NODE_DCAT_WRITTEN_H
 #define FC_NODE_DCAT_WRITTEN_H

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "node/cli/show.h"
-#include "node/dcat/origins.h"
 #include "node/exports/export_line.h"
 #include "node/exports/export_others.h"
+#include "node/portal/origins.h"
 #include "node/publish/context_folder.h"
 #include "node/service/feed_times.h"
 #include "store/document/text.h"

@@ -6,12 +6,12 @@
 #include <unistd.h>
 
 #include "node/cli/faults.h"
-#include "node/dcat/listed.h"
-#include "node/dcat/split.h"
 #include "node/harvest/find.h"
 #include "node/harvest/gather.h"
 #include "node/harvest/run.h"
 #include "node/kinds/newest.h"
+#include "node/portal/listed.h"
+#include "node/portal/split.h"
 #include "store/record/part.h"
 
 struct checking {

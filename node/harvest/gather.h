@@ -2,8 +2,8 @@
 #ifndef FC_NODE_HARVEST_GATHER_H
 #define FC_NODE_HARVEST_GATHER_H
 
-#include "node/dcat/catalogue.h"
 #include "node/kinds/kinds.h"
+#include "node/portal/catalogue.h"
 #include "node/visit/visit.h"
 
 struct fc_gather {

@@ -10,12 +10,12 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "node/dcat/origins.h"
-#include "node/dcat/split.h"
 #include "node/harvest/gather.h"
 #include "node/harvest/harvested.h"
 #include "node/import/import_report.h"
 #include "node/kinds/signed.h"
+#include "node/portal/origins.h"
+#include "node/portal/split.h"
 #include "node/publish/context_folder.h"
 #include "node/system/clock.h"
 #include "node/visit/credential.h"

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "node/cli/cli.h"
-#include "node/dcat/split.h"
 #include "node/import/import_report.h"
+#include "node/portal/split.h"
 #include "node/publish/context_folder.h"
 #include "node/system/large.h"
 #include "node/system/number.h"

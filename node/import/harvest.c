@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
 #include "node/import/harvest_gone.h"
 #include "node/import/harvesting.h"
+#include "node/portal/listed.h"
 #include "store/record/part.h"
 
 /* What is gone. */

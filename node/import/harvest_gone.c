@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/split.h"
+#include "node/portal/listed.h"
+#include "node/portal/split.h"
 
 bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_harvest_counts *counts)
 {

@@ -6,7 +6,7 @@
 #define FC_NODE_IMPORT_HARVEST_MEMORY_H
 
 #include "node/cli/client.h"
-#include "node/dcat/split.h"
+#include "node/portal/split.h"
 
 struct fc_harvest_memory;
 /* Of the last import into a participant's feed; empty when there is none. FC_E_NOMEM. */

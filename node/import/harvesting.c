@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/origins.h"
-#include "node/dcat/subject.h"
+#include "node/portal/listed.h"
+#include "node/portal/origins.h"
+#include "node/portal/subject.h"
 #include "store/record/part.h"
 
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)

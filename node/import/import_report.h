@@ -3,8 +3,8 @@
 #define FC_NODE_IMPORT_IMPORT_REPORT_H
 
 #include "node/cli/faults.h"
-#include "node/dcat/catalogue.h"
 #include "node/import/harvest.h"
+#include "node/portal/catalogue.h"
 
 struct fc_import_report {
     struct fc_cli *cli;

@@ -5,12 +5,12 @@
 #include <string.h>
 
 #include "node/dcat/export.h"
-#include "node/dcat/origins.h"
 #include "node/http/http.h"
 #include "node/http/text.h"
 #include "node/interop/counted.h"
 #include "node/interop/dcat_others.h"
 #include "node/interop/interop.h"
+#include "node/portal/origins.h"
 #include "node/service/feed_times.h"
 #include "node/system/clock.h"
 #include "store/record/part.h"

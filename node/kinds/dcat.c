@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/dcat/catalogue.h"
 #include "node/kinds/kinds.h"
+#include "node/portal/catalogue.h"
 #include "node/visit/media.h"
 
 /* From the front page of a portal. */

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_KINDS_OAI_RECORD_H
 #define FC_NODE_KINDS_OAI_RECORD_H
 
-#include "node/dcat/catalogue.h"
+#include "node/portal/catalogue.h"
 
 /* Adds what a record's metadata say: RDF as it is, all else by the fifteen elements of Dublin Core
  * (https://www.dublincore.org/specifications/dublin-core/dces/) as a dataset or another resource

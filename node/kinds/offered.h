@@ -4,7 +4,7 @@
 #ifndef FC_NODE_KINDS_OFFERED_H
 #define FC_NODE_KINDS_OFFERED_H
 
-#include "node/dcat/catalogue.h"
+#include "node/portal/catalogue.h"
 
 /* Adds a Catalog of the Dataspace Protocol, of any version, with those within it; a dataset that
  * the catalogue has is not read once more. `connector`: the address that plain ids are told apart

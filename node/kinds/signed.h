@@ -4,9 +4,9 @@
 #ifndef FC_NODE_KINDS_SIGNED_H
 #define FC_NODE_KINDS_SIGNED_H
 
-#include "node/dcat/catalogue.h"
 #include "node/import/harvest.h"
 #include "node/kinds/newest.h"
+#include "node/portal/catalogue.h"
 
 /* Adds one; under a key the last that was added counts. One that can be no entry is told among the
  * catalogue's odd values. `place`: where it is from. FC_E_BOUND, FC_E_NOMEM. */

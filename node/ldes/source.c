@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/dcat/catalogue.h"
 #include "node/ldes/names.h"
 #include "node/ldes/state.h"
+#include "node/portal/catalogue.h"
 
 static const char *const places[] = {NULL}; /* a catalogue's address leads to all of it */
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/origins.h"
 #include "node/ldes/names.h"
+#include "node/portal/origins.h"
 #include "node/rdf/names.h"
 #include "store/document/text.h"
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "node/dcat/entry.h"
-#include "node/dcat/origins.h"
 #include "node/ldes/names.h"
+#include "node/portal/origins.h"
 #include "node/rdf/names.h"
 #include "store/document/text.h"
 

@@ -6,7 +6,7 @@
 
 #include "node/system/fetch.h"
 
-struct fc_catalogue; /* node/dcat/catalogue.h */
+struct fc_catalogue; /* node/portal/catalogue.h */
 
 /* An answer. */
 struct fc_source_page {

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/pages.h"
-#include "node/dcat/split.h"
-#include "node/dcat/subject.h"
+#include "node/portal/listed.h"
+#include "node/portal/pages.h"
+#include "node/portal/split.h"
+#include "node/portal/subject.h"
 #include "node/profile/conform.h"
 #include "node/rdf/odd.h"
 #include "node/syntax/read.h"

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "node/dcat/split.h"
+#include "node/portal/split.h"
 #include "node/syntax/read.h"
 #include "node/writers/write.h"
 #include "tests/support/written.h"

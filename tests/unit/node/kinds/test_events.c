@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/dcat/catalogue.h"
 #include "node/kinds/kinds.h"
 #include "node/kinds/newest.h"
+#include "node/portal/catalogue.h"
 
 #define SERVICE "https://ces.example/v2/credentials-events"
 #define EVENT(id, more)                                                                            \

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "node/dcat/split.h"
+#include "node/portal/split.h"
 #include "node/rdf/blank.h"
 #include "node/rdf/names.h"
 #include "node/syntax/read.h"

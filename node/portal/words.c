@@ -1,4 +1,4 @@
-#include "node/dcat/words.h"
+#include "node/portal/words.h"
 
 #include <stdlib.h>
 

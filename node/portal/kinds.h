@@ -1,13 +1,13 @@
 /* What the nodes of a catalogue are. Whoever asks about all of them, and not about one, looks up
  * once under which numbers a graph has the words that tell it. */
-#ifndef FC_NODE_DCAT_KINDS_H
-#define FC_NODE_DCAT_KINDS_H
+#ifndef FC_NODE_PORTAL_KINDS_H
+#define FC_NODE_PORTAL_KINDS_H
 
 #include "node/rdf/rdf.h"
 
 enum fc_dcat_kind {                           /* a bit each */
                     FC_DCAT_IS_DESCRIBED = 1, /* something is said of it */
-                    FC_DCAT_IS_ENTRY = 2,     /* as fc_dcat_is_entry has it (node/dcat/listed.h) */
+                    FC_DCAT_IS_ENTRY = 2, /* as fc_dcat_is_entry has it (node/portal/listed.h) */
                     FC_DCAT_IS_CATALOGUE = 4,
                     FC_DCAT_IS_FRAME = 8,    /* a catalogue that lists something */
                     FC_DCAT_IS_RECORD = 16,  /* of a catalogue */

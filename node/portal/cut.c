@@ -1,4 +1,4 @@
-#include "node/dcat/cut.h"
+#include "node/portal/cut.h"
 
 #include <stdlib.h>
 

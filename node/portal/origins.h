@@ -10,8 +10,8 @@
  *
  * A catalogue says whose it is in its records (node/dcat/export.h), a stream of itself
  * (node/ldes/stream.h); entries speak for themselves alone. */
-#ifndef FC_NODE_DCAT_ORIGINS_H
-#define FC_NODE_DCAT_ORIGINS_H
+#ifndef FC_NODE_PORTAL_ORIGINS_H
+#define FC_NODE_PORTAL_ORIGINS_H
 
 #include "node/rdf/rdf.h"
 #include "store/base/crypto.h"

@@ -1,13 +1,13 @@
-#include "node/dcat/split.h"
+#include "node/portal/split.h"
 
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/parts.h"
-#include "node/dcat/subject.h"
+#include "node/portal/listed.h"
+#include "node/portal/parts.h"
+#include "node/portal/subject.h"
 #include "node/rdf/names.h"
 #include "node/system/large.h"
 #include "node/writers/write.h"

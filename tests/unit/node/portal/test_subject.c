@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "node/dcat/subject.h"
+#include "node/portal/subject.h"
 #include "node/syntax/read.h"
 #include "node/writers/write.h"
 #include "store/document/document.h"

@@ -1,11 +1,11 @@
-#include "node/dcat/origins.h"
+#include "node/portal/origins.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/split.h"
+#include "node/portal/listed.h"
+#include "node/portal/split.h"
 #include "node/rdf/names.h"
 #include "store/base/list.h"
 

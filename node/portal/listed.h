@@ -1,7 +1,7 @@
 /* What a catalogue lists (dcat:dataset, dcat:service, dcat:resource), beside what the file says of
  * it. */
-#ifndef FC_NODE_DCAT_LISTED_H
-#define FC_NODE_DCAT_LISTED_H
+#ifndef FC_NODE_PORTAL_LISTED_H
+#define FC_NODE_PORTAL_LISTED_H
 
 #include "node/rdf/rdf.h"
 

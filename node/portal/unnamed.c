@@ -1,11 +1,11 @@
-#include "node/dcat/unnamed.h"
+#include "node/portal/unnamed.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/split.h"
+#include "node/portal/listed.h"
+#include "node/portal/split.h"
 #include "node/rdf/names.h"
 #include "node/system/large.h"
 #include "store/base/crypto.h"

@@ -1,8 +1,8 @@
-#include "node/dcat/within.h"
+#include "node/portal/within.h"
 
 #include <stdlib.h>
 
-#include "node/dcat/listed.h"
+#include "node/portal/listed.h"
 #include "node/rdf/names.h"
 
 struct finding {

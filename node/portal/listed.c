@@ -1,4 +1,4 @@
-#include "node/dcat/listed.h"
+#include "node/portal/listed.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +13,7 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
     static const char *const entries[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
                                           FC_DCAT "DatasetSeries", FC_DCAT "Resource"};
     if (fc_rdf_has_type(rdf, id,
-                        FC_DCAT "Catalog")) /* one may be in another (node/dcat/within.h) */
+                        FC_DCAT "Catalog")) /* one may be in another (node/portal/within.h) */
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/catalogue.h"
-#include "node/dcat/split.h"
+#include "node/portal/catalogue.h"
+#include "node/portal/split.h"
 
 #define P                                                                                          \
     "@prefix c: <http://www.w3.org/ns/dcat#> . @prefix d: <http://purl.org/dc/terms/> . "          \

@@ -1,6 +1,6 @@
 /* What a document of an import is about, told from its statements. */
-#ifndef FC_NODE_DCAT_SUBJECT_H
-#define FC_NODE_DCAT_SUBJECT_H
+#ifndef FC_NODE_PORTAL_SUBJECT_H
+#define FC_NODE_PORTAL_SUBJECT_H
 
 #include "node/rdf/rdf.h"
 

@@ -7,9 +7,9 @@
 
 #include <cmocka.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/origins.h"
-#include "node/dcat/split.h"
+#include "node/portal/listed.h"
+#include "node/portal/origins.h"
+#include "node/portal/split.h"
 #include "node/rdf/fault.h"
 #include "node/syntax/read.h"
 

@@ -1,9 +1,9 @@
-#include "node/dcat/pages.h"
+#include "node/portal/pages.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/split.h"
+#include "node/portal/split.h"
 #include "node/rdf/names.h"
 
 #define TREE "https://w3id.org/tree#"

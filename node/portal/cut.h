@@ -1,10 +1,10 @@
 /* Documents cut out of a catalogue's graph: statements, and all that belongs to what they lead to.
  * That is what is said of blank nodes, and of nodes with an IRI within two steps, save other
  * entries, catalogues and their records. */
-#ifndef FC_NODE_DCAT_CUT_H
-#define FC_NODE_DCAT_CUT_H
+#ifndef FC_NODE_PORTAL_CUT_H
+#define FC_NODE_PORTAL_CUT_H
 
-#include "node/dcat/kinds.h"
+#include "node/portal/kinds.h"
 
 struct fc_dcat_step {
     fc_rdf_id node;

@@ -1,8 +1,8 @@
-#include "node/dcat/catalogue.h"
+#include "node/portal/catalogue.h"
 
-#include "node/dcat/listed.h"
-#include "node/dcat/unnamed.h"
-#include "node/dcat/within.h"
+#include "node/portal/listed.h"
+#include "node/portal/unnamed.h"
+#include "node/portal/within.h"
 
 enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                              enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,

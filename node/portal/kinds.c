@@ -1,4 +1,4 @@
-#include "node/dcat/kinds.h"
+#include "node/portal/kinds.h"
 
 #include "node/rdf/names.h"
 #include "node/system/large.h"
@@ -53,7 +53,7 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
         kind |= o == names->record ? FC_DCAT_IS_RECORD : 0;
         kind |= is_one(names->concepts, 2, o) ? FC_DCAT_IS_CONCEPT : 0;
     }
-    if (catalogue) /* one may be in another (node/dcat/within.h) */
+    if (catalogue) /* one may be in another (node/portal/within.h) */
         return kind | FC_DCAT_IS_CATALOGUE | (within ? FC_DCAT_IS_ENTRY : 0) |
                (lists ? FC_DCAT_IS_FRAME : 0);
     if (entry && !fc_part_is(fc_rdf_term(rdf, of->s).text)) /* that is in another */

@@ -1,8 +1,8 @@
 /* Whether a file is a whole catalogue or some pages of one, as they say themselves: Hydra's
  * PagedCollection and PartialCollectionView (CKAN, udata, GeoNetwork, piveau and this program's
  * own), TREE's relations (Linked Data Event Streams). */
-#ifndef FC_NODE_DCAT_PAGES_H
-#define FC_NODE_DCAT_PAGES_H
+#ifndef FC_NODE_PORTAL_PAGES_H
+#define FC_NODE_PORTAL_PAGES_H
 
 #include "node/rdf/rdf.h"
 

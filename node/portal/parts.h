@@ -7,13 +7,12 @@
  * (dct:hasPart), each with a hash of its document, so that it changes with them, and with the words
  * that are said there, so that it is found by them. store/record/part.h says how parts are known.
  */
-#ifndef FC_NODE_DCAT_PARTS_H
-#define FC_NODE_DCAT_PARTS_H
+#ifndef FC_NODE_PORTAL_PARTS_H
+#define FC_NODE_PORTAL_PARTS_H
 
-#include "node/dcat/cut.h"
-#include "node/dcat/split.h"
-
-enum { FC_DCAT_WHOLE_BYTES_MAX = 128 * 1024 * 1024 }; /* with all parts */
+#include "node/dcat/whole.h"
+#include "node/portal/cut.h"
+#include "node/portal/split.h"
 
 /* Gives the parts of an entry, and last the entry itself. What cannot be given is a fault.
  * FC_E_NOMEM and what `each` returned. */

@@ -1,10 +1,10 @@
-#include "node/dcat/parts.h"
+#include "node/portal/parts.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/dcat/entry.h"
-#include "node/dcat/words.h"
+#include "node/portal/words.h"
 #include "node/rdf/fault.h"
 #include "node/rdf/names.h"
 #include "store/base/limits.h"

@@ -1,9 +1,9 @@
 /* A catalogue put together from its pages, as people save and portals send them. */
-#ifndef FC_NODE_DCAT_CATALOGUE_H
-#define FC_NODE_DCAT_CATALOGUE_H
+#ifndef FC_NODE_PORTAL_CATALOGUE_H
+#define FC_NODE_PORTAL_CATALOGUE_H
 
 #include "node/contexts/contexts.h"
-#include "node/dcat/pages.h"
+#include "node/portal/pages.h"
 #include "node/rdf/odd.h"
 #include "node/syntax/read.h"
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "node/dcat/entry.h"
-#include "node/dcat/split.h"
+#include "node/portal/split.h"
 #include "node/rdf/names.h"
 #include "node/syntax/read.h"
 #include "store/base/limits.h"

@@ -9,9 +9,9 @@
 
 #include <cmocka.h>
 
-#include "node/dcat/listed.h"
-#include "node/dcat/pages.h"
-#include "node/dcat/split.h"
+#include "node/portal/listed.h"
+#include "node/portal/pages.h"
+#include "node/portal/split.h"
 #include "node/rdf/names.h"
 #include "node/syntax/read.h"
 #include "store/document/document.h"

@@ -1,12 +1,12 @@
 /* Catalogues within a catalogue: the sections of a portal, those of its members. */
-#ifndef FC_NODE_DCAT_WITHIN_H
-#define FC_NODE_DCAT_WITHIN_H
+#ifndef FC_NODE_PORTAL_WITHIN_H
+#define FC_NODE_PORTAL_WITHIN_H
 
 #include "node/rdf/rdf.h"
 
 /* Makes an entry of each that has an IRI: what it lists says itself that it is there
  * (dcat:inCatalog), so that its own description is short, however much that is. The graph is
- * sorted, and is so again; classes and names of what is listed are known (node/dcat/listed.h).
+ * sorted, and is so again; classes and names of what is listed are known (node/portal/listed.h).
  * FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_within(struct fc_rdf *rdf);
 

@@ -1,7 +1,7 @@
-/* What is said in the parts of a dataset (node/dcat/parts.h), as words: its own entry has them, so
- * that searches find it by them. */
-#ifndef FC_NODE_DCAT_WORDS_H
-#define FC_NODE_DCAT_WORDS_H
+/* What is said in the parts of a dataset (node/portal/parts.h), as words: its own entry has them,
+ * so that searches find it by them. */
+#ifndef FC_NODE_PORTAL_WORDS_H
+#define FC_NODE_PORTAL_WORDS_H
 
 #include "node/rdf/rdf.h"
 

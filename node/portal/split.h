@@ -1,7 +1,7 @@
 /* A catalogue taken apart: each dataset, data service, dataset series and other resource with all
  * that describes it becomes one document. */
-#ifndef FC_NODE_DCAT_SPLIT_H
-#define FC_NODE_DCAT_SPLIT_H
+#ifndef FC_NODE_PORTAL_SPLIT_H
+#define FC_NODE_PORTAL_SPLIT_H
 
 #include "node/rdf/rdf.h"
 
@@ -36,7 +36,7 @@ struct fc_dcat_split {
 /* Gives every entry of a sorted graph, in order of IRI; of many, the next documents are made by
  * other threads meanwhile. A document holds the entry's statements, those of blank nodes it leads
  * to, and those of other nodes it leads to within two steps, save other entries, catalogues and
- * their records; one that would be too large is given in parts (node/dcat/parts.h), the entry
+ * their records; one that would be too large is given in parts (node/portal/parts.h), the entry
  * itself behind them. An entry without an IRI is a fault unless it is in another's document.
  * FC_E_NOMEM and what `each` returned. */
 FC_MUST_USE enum fc_err fc_dcat_split(const struct fc_rdf *rdf, const struct fc_dcat_split *split);

@@ -1,4 +1,4 @@
-#include "node/dcat/subject.h"
+#include "node/portal/subject.h"
 
 #include <string.h>
 
