@@ -39,6 +39,13 @@ enum fc_err fc_kv_get(struct fc_txn *txn, enum fc_table table, struct fc_span ke
     return txn->ops->get(txn, table, key, value);
 }
 
+void fc_kv_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *keys)
+{
+    assert(table_exists(table));
+    if (txn->ops->prefetch)
+        txn->ops->prefetch(txn, table, keys);
+}
+
 static enum fc_err put(struct fc_txn *txn, enum fc_table table, struct fc_span key,
                        struct fc_span value, bool append)
 {

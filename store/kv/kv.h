@@ -55,6 +55,17 @@ FC_MUST_USE enum fc_err fc_kv_append(struct fc_txn *txn, enum fc_table table, st
 /* FC_E_MISSING when there is none. */
 FC_MUST_USE enum fc_err fc_kv_del(struct fc_txn *txn, enum fc_table table, struct fc_span key);
 
+/* Keys that are made when they are wanted, as often as they are: in `room`, or anywhere else. One
+ * that is empty is passed over. */
+struct fc_kv_keys {
+    size_t count;
+    const void *ctx;
+    struct fc_span (*key)(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX]);
+};
+/* Says that these rows will be read, or looked for. A store that may be larger than memory has its
+ * disk fetch them side by side; any other does nothing. */
+void fc_kv_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *keys);
+
 /* Cursors end with their transaction or at close, whichever is first. Writes to the same table
  * in between leave a cursor where it stood by key: next goes to the least key greater. */
 FC_MUST_USE enum fc_err fc_kv_cursor_open(struct fc_txn *txn, enum fc_table table,
@@ -132,6 +143,8 @@ struct fc_kv_ops {
     enum fc_err (*put)(struct fc_txn *txn, enum fc_table table, struct fc_span key,
                        struct fc_span value, bool append);
     enum fc_err (*del)(struct fc_txn *txn, enum fc_table table, struct fc_span key);
+    /* NULL: all is at hand. */
+    void (*prefetch)(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *keys);
     enum fc_err (*cursor_open)(struct fc_txn *txn, enum fc_table table,
                                struct fc_kv_cursor **cursor);
     void (*cursor_close)(struct fc_kv_cursor *cursor);

@@ -55,6 +55,30 @@ static enum fc_err side_del(struct fc_txn *txn, enum fc_table table, struct fc_s
     return fc_kv_del(side->whole, table, key_in(side, table, key, &room));
 }
 
+struct keys {
+    const struct fc_kv_keys *plain;
+    uint8_t byte;
+};
+
+static struct fc_span key_behind(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    const struct keys *keys = ctx;
+    struct fc_span key = keys->plain->key(keys->plain->ctx, index, room);
+    if (key.len == 0 || key.len >= FC_KV_KEY_BYTES_MAX)
+        return (struct fc_span){0};
+    memmove(room + 1, key.data, key.len);
+    room[0] = keys->byte;
+    return fc_span(room, key.len + 1);
+}
+
+static void side_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *plain)
+{
+    const struct fc_kv_side *side = (const struct fc_kv_side *)txn;
+    const struct keys keys = {plain, side->byte};
+    const struct fc_kv_keys moved = {plain->count, &keys, key_behind};
+    fc_kv_prefetch(side->whole, table, table == side->table ? &moved : plain);
+}
+
 static uint64_t side_number(const struct fc_txn *txn)
 {
     return fc_kv_txn_number(((const struct fc_kv_side *)txn)->whole);
@@ -131,6 +155,7 @@ static enum fc_err side_seek_before(struct fc_kv_cursor *base, struct fc_span ke
 static const struct fc_kv_ops side_ops = {.get = side_get,
                                           .put = side_put,
                                           .del = side_del,
+                                          .prefetch = side_prefetch,
                                           .number = side_number,
                                           .cursor_open = side_cursor_open,
                                           .cursor_close = side_cursor_close,

@@ -250,11 +250,17 @@ static uint64_t undo_number(const struct fc_txn *txn)
     return fc_kv_txn_number(((const struct undo_txn *)txn)->inner);
 }
 
+static void undo_prefetch(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *keys)
+{
+    fc_kv_prefetch(undo_of(txn)->inner, table, keys);
+}
+
 static const struct fc_kv_ops undo_ops = {.commit = undo_commit,
                                           .abort = undo_abort,
                                           .get = undo_get,
                                           .put = undo_put,
                                           .del = undo_del,
+                                          .prefetch = undo_prefetch,
                                           .cursor_open = undo_cursor_open,
                                           .number = undo_number};
 

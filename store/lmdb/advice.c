@@ -29,6 +29,14 @@ void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes)
     pthread_mutex_unlock(&advice->mutex);
 }
 
+void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice)
+{
+    pthread_mutex_lock(&advice->mutex);
+    void *map = advice->map;
+    pthread_mutex_unlock(&advice->mutex);
+    return map;
+}
+
 void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins)
 {
     pthread_mutex_lock(&advice->mutex);

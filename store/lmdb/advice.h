@@ -19,6 +19,8 @@ void fc_lmdb_advice_init(struct fc_lmdb_advice *advice);
 void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice);
 /* The map of a store that is large. NULL before it is moved or goes. */
 void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes);
+/* What was given; for one in a transaction, under whom it does not move. */
+void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice);
 /* Somebody begins, or ends, to go through many pages. */
 void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins);
 

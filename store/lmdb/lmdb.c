@@ -16,6 +16,7 @@
 #include "store/lmdb/files.h"
 #include "store/lmdb/gate.h"
 #include "store/lmdb/pages.h"
+#include "store/lmdb/prefetch.h"
 #include "store/lmdb/writeback.h"
 
 enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
@@ -48,6 +49,7 @@ struct lmdb {
     MDB_env *env;
     unsigned flags; /* that it is always opened with */
     MDB_dbi tables[FC_TABLE_COUNT];
+    MDB_dbi names; /* the table of tables */
     uint64_t map_bytes;
     uint64_t map_bytes_max;
     uint64_t large_bytes;
@@ -278,7 +280,7 @@ static enum fc_err open_env(struct lmdb *lmdb, const char *path, unsigned flags)
 
 static enum fc_err open_tables(struct lmdb *lmdb, MDB_txn *txn, unsigned flags)
 {
-    int rc = 0;
+    int rc = mdb_dbi_open(txn, NULL, 0, &lmdb->names);
     for (unsigned i = 0; i < FC_TABLE_COUNT && !rc; i++)
         rc = mdb_dbi_open(txn, table_names[i], flags, &lmdb->tables[i]);
     return rc == MDB_NOTFOUND ? FC_E_CORRUPT : translate(rc);
@@ -700,6 +702,19 @@ static enum fc_err lmdb_get(struct fc_txn *base, enum fc_table table, struct fc_
     return FC_OK;
 }
 
+/* Of a writer, the rows as they were committed. */
+static void lmdb_prefetch(struct fc_txn *base, enum fc_table table, const struct fc_kv_keys *keys)
+{
+    const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
+    struct fc_lmdb_map map = {.data = fc_lmdb_advice_mapped(&txn->lmdb->advice)};
+    MDB_val row, name = val(fc_span_str(table_names[table]));
+    if (!map.data || mdb_get(txn->txn, txn->lmdb->names, &name, &row))
+        return;
+    map.page_bytes = (uint32_t)sysconf(_SC_PAGESIZE);
+    map.pages = used_bytes(txn->lmdb) / map.page_bytes;
+    fc_lmdb_prefetch(&map, span(row), keys);
+}
+
 static void count_change(struct lmdb_txn *txn)
 {
     if (++txn->changes == PASS_CHANGES)
@@ -1027,6 +1042,7 @@ static const struct fc_kv_ops lmdb_ops = {
     .get = lmdb_get,
     .put = lmdb_put,
     .del = lmdb_del,
+    .prefetch = lmdb_prefetch,
     .cursor_open = lmdb_cursor_open,
     .cursor_close = lmdb_cursor_close,
     .seek = lmdb_seek,

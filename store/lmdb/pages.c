@@ -8,42 +8,7 @@
 #include <unistd.h>
 
 #include "store/lmdb/files.h"
-
-/* Laid out as in the file. */
-struct page_header {
-    uint64_t number;
-    uint16_t pad;
-    uint16_t flags;
-    union {
-        struct {
-            uint16_t lower; /* end of the slots */
-            uint16_t upper; /* start of the nodes */
-        } room;
-        uint32_t pages; /* of an overflow run */
-    } u;
-};
-enum { PAGE_BRANCH = 1, PAGE_LEAF = 2, PAGE_OVERFLOW = 4, PAGE_META = 8 };
-
-struct node_header {
-    uint16_t low; /* of the data's size, or of the child's page number */
-    uint16_t high;
-    uint16_t flags; /* and the top of that number in a branch */
-    uint16_t key_len;
-};
-enum { NODE_BIG = 1, NODE_TABLE = 2 };
-/* How a table's keys are compared and its values kept; above are flags of the environment. */
-enum { TABLE_KIND = 0x7f, TABLE_INTEGER_KEYS = 8 };
-
-struct table {
-    uint32_t pad; /* of the first table: the page size */
-    uint16_t flags;
-    uint16_t depth;
-    uint64_t branches;
-    uint64_t leaves;
-    uint64_t overflows;
-    uint64_t rows;
-    uint64_t root;
-};
+#include "store/lmdb/format.h"
 
 struct meta {
     uint32_t magic;
@@ -56,20 +21,15 @@ struct meta {
     uint64_t txn;
 };
 
-_Static_assert(sizeof(struct page_header) == 16 && sizeof(struct node_header) == 8 &&
-                   sizeof(struct table) == 48 && sizeof(struct meta) == FC_LMDB_HEAD_BYTES,
-               "as in the file");
+_Static_assert(sizeof(struct meta) == FC_LMDB_HEAD_BYTES, "as in the file");
 
 enum {
     META_MAGIC = 0xBEEFC0DE,
     META_VERSION = 1,
-    HEADER_BYTES = 16,
     PAGE_BYTES_MIN = 512,
     PAGE_BYTES_MAX = 32768,
-    DEPTH_MAX = 32,
     HEAD_BRANCHES_MAX = 512,
 };
-#define NO_PAGE UINT64_MAX
 static const uint64_t pages_max = (uint64_t)1 << 40;
 
 struct walk {
@@ -134,40 +94,6 @@ static enum fc_err read_page(struct walk *walk, uint64_t number, uint8_t *page)
         return err;
     memcpy(&header, page, sizeof header);
     return header.number == number ? FC_OK : FC_E_CORRUPT;
-}
-
-struct node {
-    struct fc_span key;
-    uint16_t flags;
-    uint64_t child;
-    uint32_t data_len;
-    struct fc_span data; /* what is in the page of it: all, or a page number */
-};
-
-static enum fc_err node_at(const uint8_t *page, uint32_t page_bytes,
-                           const struct page_header *header, unsigned index, struct node *node)
-{
-    uint16_t offset;
-    struct node_header raw;
-    memcpy(&offset, page + HEADER_BYTES + 2 * index, sizeof offset);
-    if (offset % 2 || offset < header->u.room.upper || offset > page_bytes - sizeof raw)
-        return FC_E_CORRUPT;
-    memcpy(&raw, page + offset, sizeof raw);
-    size_t left = page_bytes - offset - sizeof raw;
-    if (raw.key_len > left)
-        return FC_E_CORRUPT;
-    node->key = fc_span(page + offset + sizeof raw, raw.key_len);
-    node->flags = raw.flags;
-    node->data_len = raw.low | (uint32_t)raw.high << 16;
-    node->child = node->data_len | (uint64_t)raw.flags << 32;
-    node->data = fc_span(NULL, 0);
-    if (header->flags == PAGE_BRANCH)
-        return FC_OK;
-    size_t held = raw.flags & NODE_BIG ? sizeof(uint64_t) : node->data_len;
-    if (raw.flags & ~(NODE_BIG | NODE_TABLE) || held > left - raw.key_len)
-        return FC_E_CORRUPT;
-    node->data = fc_span(node->key.data + raw.key_len, held);
-    return FC_OK;
 }
 
 static size_t node_bytes(const struct node *node)

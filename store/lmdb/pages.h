@@ -1,7 +1,5 @@
 /* The pages of an LMDB data file, read without LMDB: the library trusts what it maps, and a damaged
- * page can end the process that asked for it. Reads the file by bounded steps.
- *
- * The format is LMDB 0.9's (data version 1) with 64-bit words of the machine's own order. */
+ * page can end the process that asked for it. Reads the file by bounded steps. */
 #ifndef FC_STORE_LMDB_PAGES_H
 #define FC_STORE_LMDB_PAGES_H
 

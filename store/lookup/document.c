@@ -5,6 +5,38 @@
 
 /* -- reading from the store -------------------------------------------------------------------- */
 
+struct wanted {
+    struct fc_run *run;
+    const uint32_t *docs;
+};
+
+static struct fc_span page_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    struct fc_index_key key = fc_index_key_page(((const struct wanted *)ctx)->docs[index]);
+    return fc_span(memcpy(room, key.b, key.len), key.len);
+}
+
+static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    const struct wanted *wanted = ctx;
+    struct fc_index_doc place;
+    if (fc_run_doc(wanted->run, wanted->docs[index], &place) != FC_OK)
+        return (struct fc_span){0}; /* whoever reads it is told */
+    struct fc_entry_key key = fc_entry_key(place.generation, &place.key_hash);
+    return fc_span(memcpy(room, key.b, sizeof key.b), sizeof key.b);
+}
+
+void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count, bool contents)
+{
+    const struct wanted wanted = {run, docs};
+    const struct fc_kv_keys pages = {count, &wanted, page_key};
+    const struct fc_kv_keys entries = {count, &wanted, entry_key};
+    fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &pages);
+    fc_kv_prefetch(run->txn, FC_TABLE_ENTRY, &entries);
+    if (contents)
+        fc_kv_prefetch(run->txn, FC_TABLE_CONTENT, &entries);
+}
+
 enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
                          struct fc_entry *entry)
 {

@@ -57,9 +57,31 @@ enum fc_err fc_run_item_chunk(struct fc_run *run, uint8_t tag, uint32_t chunk, s
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+struct item {
+    uint8_t tag;
+    struct fc_span bytes;
+    uint64_t chunks;
+};
+
+static struct fc_span item_key(const void *ctx, size_t chunk, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    const struct item *item = ctx;
+    if (!(item->chunks & fc_word_chunk((uint32_t)chunk)))
+        return (struct fc_span){0};
+    struct fc_index_key key = fc_index_key_item(item->tag, (uint32_t)chunk, item->bytes);
+    return fc_span(memcpy(room, key.b, key.len), key.len);
+}
+
+void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, uint64_t chunks)
+{
+    const struct item wanted = {tag, item, chunks};
+    fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &(struct fc_kv_keys){run->chunks, &wanted, item_key});
+}
+
 enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
+    fc_run_prefetch_item(run, tag, item, UINT64_MAX);
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         err = fc_run_item_chunk(run, tag, chunk, item, docs);
     fc_run_pending(run, tag, item, false, docs);

@@ -119,6 +119,9 @@ FC_MUST_USE enum fc_err fc_run_spoken(struct fc_run *run, int language,
 /* Adds those of `docs`, which may lose them, that have texts in any of some languages. */
 FC_MUST_USE enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages,
                                           struct fc_docs *docs, struct fc_docs *to);
+/* Says that rows of all chunks are about to be read (fc_kv_prefetch): an item's, in the chunks that
+ * `chunks` has a bit for (fc_word_chunk). */
+void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, uint64_t chunks);
 /* Adds documents that say an item, or all of a generation. */
 FC_MUST_USE enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item,
                                     struct fc_docs *docs);
@@ -132,6 +135,8 @@ void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool p
                     struct fc_docs *docs);
 FC_MUST_USE enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation,
                                           struct fc_docs *docs);
+/* Says that documents are about to be read: their entries, and perhaps their contents. */
+void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count, bool contents);
 /* An entry; its row is borrowed from the store, in which nothing is written meanwhile. */
 FC_MUST_USE enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
                                      struct fc_entry *entry);

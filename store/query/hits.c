@@ -419,8 +419,12 @@ enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t c
         return FC_OK;
     struct fc_query_hit *hits = fc_run_take(run, count * sizeof *hits);
     struct fc_span *rows = fc_run_take(run, count * sizeof *rows);
-    if (!hits || !rows)
+    uint32_t *docs = fc_run_take(run, count * sizeof *docs);
+    if (!hits || !rows || !docs)
         return FC_E_NOMEM;
+    for (uint32_t i = 0; i < count; i++)
+        docs[i] = ranked[i].doc;
+    fc_run_prefetch_docs(run, docs, count, run->query->snippets);
     memset(hits, 0, count * sizeof *hits);
     enum fc_err err = run->query->together && run->query->snippets
                           ? fc_run_together(run, ranked, &count, hits)

@@ -100,6 +100,7 @@ static enum fc_err keep_phrases(struct fc_run *run, struct fc_docs *docs, bool *
     if (!*all)
         return FC_OK;
     size_t read = fc_docs_up(docs, 0, list, FC_PHRASE_DOCS_MAX);
+    fc_run_prefetch_docs(run, list, read, true);
     for (size_t i = 0; i < read && err == FC_OK; i++) {
         bool stays = true;
         err = check_phrases(run, list[i], &plain, &stays);

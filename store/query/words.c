@@ -218,6 +218,14 @@ static enum fc_err need_tiers(struct fc_unit *unit, unsigned tiers)
     return err;
 }
 
+static void prefetch_forms(struct fc_run *run, const struct forms *forms, unsigned tiers)
+{
+    for (uint32_t i = 0; i < forms->count; i++)
+        for (uint8_t tier = 0; tier < FC_TIERS; tier++)
+            if (tiers & forms->places[i].tiers & 1u << tier)
+                fc_run_prefetch_item(run, tier, form_text(forms, i), forms->places[i].chunks);
+}
+
 /* In the order of the rows: forms of one word lie side by side. */
 static enum fc_err merged_forms(struct fc_run *run, struct forms *forms, unsigned tiers,
                                 struct fc_unit *unit)
@@ -226,6 +234,8 @@ static enum fc_err merged_forms(struct fc_run *run, struct forms *forms, unsigne
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
         if (!forms->looked_up[i])
             err = fc_run_word_places(run, form_text(forms, i), &forms->places[i]);
+    if (err == FC_OK)
+        prefetch_forms(run, forms, tiers);
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
             for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
@@ -310,6 +320,9 @@ static enum fc_err prefix_form_docs(struct fc_run *run, struct fc_span form, uns
                                     struct fc_unit *unit)
 {
     enum fc_err err = FC_OK;
+    for (uint8_t tier = 0; tier < FC_TIERS && form.len > FC_WORD_PREFIX_BYTES; tier++)
+        if (tiers & 1u << tier)
+            fc_run_prefetch_item(run, tier, form, UINT64_MAX);
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         err = prefix_form_chunk(run, form, tiers, chunk, unit);
     for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
