@@ -31,7 +31,7 @@ void fc_json_destroy(struct fc_json *json)
     }
 }
 
-static void put(struct fc_json *json, const char *text, size_t len)
+static inline void put(struct fc_json *json, const char *text, size_t len)
 {
     fc_buf_append(&json->out, text, len);
 }

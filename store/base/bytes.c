@@ -3,11 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct fc_span fc_span_str(const char *text)
-{
-    return fc_span(text, strlen(text));
-}
-
 bool fc_span_begins(struct fc_span bytes, struct fc_span prefix)
 {
     return bytes.len >= prefix.len && fc_span_eq(fc_span(bytes.data, prefix.len), prefix);
@@ -60,7 +55,7 @@ uint8_t *fc_buf_extend(struct fc_buf *buf, size_t len)
     return room;
 }
 
-void fc_buf_append(struct fc_buf *buf, const void *data, size_t len)
+void fc_buf_append_any(struct fc_buf *buf, const void *data, size_t len)
 {
     if (len == 0)
         return;
@@ -83,34 +78,6 @@ uint8_t *fc_span_dup(struct fc_span span)
         memcpy(copy, span.data, span.len);
     copy[span.len] = 0;
     return copy;
-}
-
-void fc_put_be32(uint8_t out[4], uint32_t value)
-{
-    for (int i = 3; i >= 0; i--, value >>= 8)
-        out[i] = (uint8_t)value;
-}
-
-void fc_put_be64(uint8_t out[8], uint64_t value)
-{
-    for (int i = 7; i >= 0; i--, value >>= 8)
-        out[i] = (uint8_t)value;
-}
-
-uint32_t fc_get_be32(const uint8_t in[4])
-{
-    uint32_t value = 0;
-    for (int i = 0; i < 4; i++)
-        value = value << 8 | in[i];
-    return value;
-}
-
-uint64_t fc_get_be64(const uint8_t in[8])
-{
-    uint64_t value = 0;
-    for (int i = 0; i < 8; i++)
-        value = value << 8 | in[i];
-    return value;
 }
 
 void fc_hex(const uint8_t *data, size_t len, char *out)

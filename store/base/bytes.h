@@ -19,7 +19,10 @@ static inline struct fc_span fc_span(const void *data, size_t len)
 {
     return (struct fc_span){(const uint8_t *)data, len};
 }
-struct fc_span fc_span_str(const char *text); /* without the NUL */
+static inline struct fc_span fc_span_str(const char *text) /* without the NUL */
+{
+    return fc_span(text, strlen(text));
+}
 static inline bool fc_span_eq(struct fc_span a, struct fc_span b)
 {
     return a.len == b.len && (a.len == 0 || memcmp(a.data, b.data, a.len) == 0);
@@ -37,10 +40,20 @@ struct fc_buf {
     bool failed;
 };
 
-void fc_buf_finish(struct fc_buf *buf); /* frees; buf is empty after */
-void fc_buf_clear(struct fc_buf *buf);  /* len 0, keeps the memory, clears failed */
-void fc_buf_append(struct fc_buf *buf, const void *data, size_t len);
+void fc_buf_finish(struct fc_buf *buf);                 /* frees; buf is empty after */
+void fc_buf_clear(struct fc_buf *buf);                  /* len 0, keeps the memory, clears failed */
 uint8_t *fc_buf_extend(struct fc_buf *buf, size_t len); /* uninitialised room; NULL: no memory */
+void fc_buf_append_any(struct fc_buf *buf, const void *data, size_t len);
+/* Writers of texts append a byte or two at a time, which is less work than a call. */
+static inline void fc_buf_append(struct fc_buf *buf, const void *data, size_t len)
+{
+    if (__builtin_constant_p(len) && len > 0 && len <= buf->cap - buf->len && !buf->failed) {
+        memcpy(buf->data + buf->len, data, len);
+        buf->len += len;
+    } else {
+        fc_buf_append_any(buf, data, len);
+    }
+}
 /* FC_OK or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_buf_check(const struct fc_buf *buf);
 static inline struct fc_span fc_buf_span(const struct fc_buf *buf)
@@ -63,10 +76,26 @@ static inline uint64_t fc_bytes_word(const uint8_t *bytes, size_t len)
 uint8_t *fc_span_dup(struct fc_span span);
 
 /* Big-endian, for keys that must sort. */
-void fc_put_be32(uint8_t out[4], uint32_t value);
-void fc_put_be64(uint8_t out[8], uint64_t value);
-uint32_t fc_get_be32(const uint8_t in[4]);
-uint64_t fc_get_be64(const uint8_t in[8]);
+static inline void fc_put_be32(uint8_t out[4], uint32_t value)
+{
+    out[0] = (uint8_t)(value >> 24);
+    out[1] = (uint8_t)(value >> 16);
+    out[2] = (uint8_t)(value >> 8);
+    out[3] = (uint8_t)value;
+}
+static inline void fc_put_be64(uint8_t out[8], uint64_t value)
+{
+    fc_put_be32(out, (uint32_t)(value >> 32));
+    fc_put_be32(out + 4, (uint32_t)value);
+}
+static inline uint32_t fc_get_be32(const uint8_t in[4])
+{
+    return (uint32_t)in[0] << 24 | (uint32_t)in[1] << 16 | (uint32_t)in[2] << 8 | in[3];
+}
+static inline uint64_t fc_get_be64(const uint8_t in[8])
+{
+    return (uint64_t)fc_get_be32(in) << 32 | fc_get_be32(in + 4);
+}
 
 /* Lower-case hexadecimal. `out` holds 2 * len + 1 bytes. */
 void fc_hex(const uint8_t *data, size_t len, char *out);

@@ -185,8 +185,9 @@ bool fc_utf8_valid(struct fc_span text)
     for (size_t at = 0; at < text.len;) {
         while (text.len - at > 32 && are_plain(text.data + at))
             at += 32;
-        if (text.len - at >= 8 && is_plain(text.data + at)) {
-            at += 8;
+        size_t from = text.len - at >= 8 || text.len < 8 ? at : text.len - 8; /* some once more */
+        if (text.len >= 8 && is_plain(text.data + from)) {
+            at = from + 8;
             continue;
         }
         size_t step = utf8_step(text.data + at, text.len - at);

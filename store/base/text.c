@@ -18,9 +18,26 @@ static bool has_controls(struct fc_span text)
     return false;
 }
 
+/* Whether it has eight bytes or more, all of 0x20 to 0x7e: so are nearly all keys and media types,
+ * which are looked at whenever a row is read. */
+static bool is_printable(struct fc_span text)
+{
+    const uint64_t ones = 0x0101010101010101u;
+    uint64_t word, tops = 0;
+    if (text.len < sizeof word)
+        return false;
+    for (size_t at = 0; at < text.len; at += sizeof word) {
+        size_t last = text.len - sizeof word;
+        memcpy(&word, text.data + (at < last ? at : last), sizeof word);
+        tops |= word | (word - 0x20 * ones) | (word + ones);
+    }
+    return (tops & ones << 7) == 0;
+}
+
 bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max)
 {
-    return text.len >= len_min && text.len <= len_max && fc_utf8_valid(text) && !has_controls(text);
+    return text.len >= len_min && text.len <= len_max &&
+           (is_printable(text) || (fc_utf8_valid(text) && !has_controls(text)));
 }
 
 static bool is_digit(uint8_t c)

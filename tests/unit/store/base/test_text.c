@@ -76,6 +76,20 @@ static void test_text(void **state)
     assert_false(fc_text_valid(fc_span("a\0b", 3), 0, 9));
 }
 
+static void test_every_byte_at_every_place(void **state)
+{
+    (void)state;
+    uint8_t bytes[20];
+    for (size_t len = 1; len <= sizeof bytes; len++)
+        for (size_t at = 0; at < len; at++)
+            for (unsigned byte = 0; byte < 256; byte++) {
+                memset(bytes, at % 2 ? ' ' : '~', len);
+                bytes[at] = (uint8_t)byte;
+                assert_int_equal(fc_text_valid(fc_span(bytes, len), 0, len),
+                                 byte >= 0x20 && byte < 0x7f);
+            }
+}
+
 static void test_text_length(void **state)
 {
     (void)state;
@@ -90,6 +104,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_endpoints),
         cmocka_unit_test(test_text),
+        cmocka_unit_test(test_every_byte_at_every_place),
         cmocka_unit_test(test_text_length),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
