@@ -125,14 +125,29 @@ static bool turns(struct fc_span text, size_t at)
            (c[1] == 0x81 && c[2] >= 0xa6 && c[2] <= 0xa9);
 }
 
+/* How many bytes at the beginning are of ASCII and one line already, up to the end of a word. */
+static size_t plain_line(struct fc_span text, size_t max)
+{
+    size_t len = 0;
+    uint8_t last = ' ';
+    for (max = text.len < max ? text.len : max; len < max; last = text.data[len++])
+        if (((uint8_t)(text.data[len] - ' ') >= 0x7f - ' ') | ((text.data[len] | last) == ' '))
+            break;
+    while (len > 0 && text.data[--len] != ' ') {
+    }
+    return len;
+}
+
 /* One line without controls, of at most `max` bytes, cut between words: what people copy of it is
  * found again. Where there are none, between characters. */
 static struct fc_span one_line(struct fc_run *run, struct fc_span text, size_t max)
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);
-    size_t len = 0, words = 0;
+    size_t len = plain_line(text, max), words = 0;
     bool gap = false;
-    for (size_t i = 0; out && i < text.len;) {
+    if (out && len > 0)
+        memcpy(out, text.data, len);
+    for (size_t i = len; out && i < text.len;) {
         uint8_t byte = text.data[i];
         size_t size = byte < 0x80 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
         bool control = byte <= ' ' || byte == 0x7f ||

@@ -32,38 +32,27 @@ static bool matches(const struct fc_run *run, int language, const struct fc_word
     return is_form(run, (const char *)stem.data, stem.len);
 }
 
-enum class { CLASS_BREAK, CLASS_WORD, CLASS_OTHER };
-
-/* Of a byte of text: what words of ASCII are made of, what parts them, or more than ASCII. */
-static enum class class_of(uint8_t c) {
-    static const uint8_t classes[256] = {['0' ... '9'] = CLASS_WORD,
-                                         ['A' ... 'Z'] = CLASS_WORD,
-                                         ['a' ... 'z'] = CLASS_WORD,
-                                         [0x80 ... 0xff] = CLASS_OTHER};
-    return (enum class)classes[c];
+/* What words of ASCII are made of. */
+static bool is_plain(uint8_t c)
+{
+    static const bool plain[256] = {
+        ['0' ... '9'] = true, ['A' ... 'Z'] = true, ['a' ... 'z'] = true};
+    return plain[c];
 }
 
 /* Passes over words that cannot match for their first letter; of ASCII alone, which need no
- * folding. */
+ * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
 static void pass_over(const struct fc_run *run, int language, struct fc_word_reader *reader)
 {
     const uint8_t *text = reader->text.data;
     size_t pos = reader->pos, len = reader->text.len;
+    unsigned between = 1;
     if (!fc_stem_keeps_first(language))
         return;
-    while (pos < len && class_of(text[pos]) != CLASS_OTHER) {
-        size_t start = pos;
-        enum class class = class_of(text[pos]);
-        uint8_t first = text[pos] >= 'A' ? text[pos] | 0x20 : text[pos];
-        if (class == CLASS_WORD && run->firsts[first])
-            break;
-        while (pos < len && class_of(text[pos]) == class)
-            pos++;
-        if (class == CLASS_WORD && pos < len && class_of(text[pos]) == CLASS_OTHER) {
-            pos = start; /* it goes on, perhaps */
-            break;
-        }
-    }
+    for (; pos < len && !((text[pos] >> 7) | (between & run->firsts[text[pos]])); pos++)
+        between = !is_plain(text[pos]);
+    while (pos < len && pos > reader->pos && is_plain(text[pos - 1]))
+        pos--; /* it goes on, perhaps */
     reader->pos = pos;
 }
 

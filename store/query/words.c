@@ -14,6 +14,8 @@ void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
     made->len = (uint8_t)form.len;
     made->prefix = prefix;
     run->firsts[form.data[0]] = true;
+    if (form.data[0] >= 'a' && form.data[0] <= 'z')
+        run->firsts[form.data[0] - 'a' + 'A'] = true;
     memcpy(made->text, form.data, form.len);
 }
 
