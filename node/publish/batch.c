@@ -27,7 +27,8 @@ struct fc_batch {
     struct fc_batch_counts counts;
     struct fc_met_keys *met;
     /* One window is gathered while the one before is sent. Each is as large as all before it: a
-     * delta then touches the fewer of the store's pages the more there are. */
+     * delta then touches the fewer of the store's pages the more there are. What the feed held
+     * counts for less, since nothing is sent while the first is gathered. */
     struct fc_spool *gathering, *sending;
     size_t window_bytes;
     uint64_t sent_bytes;     /* of the window that is sent, and of those before */
@@ -51,6 +52,13 @@ static void faults_finish(struct faults *faults)
     *faults = (struct faults){0};
 }
 
+static size_t window_for(uint64_t bytes)
+{
+    return bytes < WINDOW_BYTES_MIN   ? WINDOW_BYTES_MIN
+           : bytes < WINDOW_BYTES_MAX ? (size_t)bytes
+                                      : WINDOW_BYTES_MAX;
+}
+
 enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batch **out)
 {
     struct fc_batch *batch = calloc(1, sizeof *batch);
@@ -59,7 +67,7 @@ enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batc
         return FC_E_NOMEM;
     }
     batch->config = *config;
-    batch->window_bytes = WINDOW_BYTES_MIN;
+    batch->window_bytes = window_for(config->publisher ? config->publisher->held_bytes / 8 : 0);
     if (fc_shipment_create(&batch->config, &batch->shipment) == FC_OK &&
         fc_met_keys_create(&batch->met) == FC_OK && fc_spool_create(&batch->gathering) == FC_OK &&
         fc_spool_create(&batch->sending) == FC_OK) {
@@ -190,8 +198,7 @@ static enum fc_err turn(struct fc_batch *batch)
     fc_spool_sort(batch->sending);
     batch->sent_bytes += fc_spool_bytes(batch->sending);
     if (batch->sent_bytes > batch->window_bytes) {
-        batch->window_bytes =
-            batch->sent_bytes < WINDOW_BYTES_MAX ? (size_t)batch->sent_bytes : WINDOW_BYTES_MAX;
+        batch->window_bytes = window_for(batch->sent_bytes);
     }
     batch->sent = (struct fc_shipment_outcome){0};
     batch->answer = FC_OK;

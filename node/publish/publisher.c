@@ -138,6 +138,7 @@ static enum fc_err find_participant(struct fc_publisher *publisher)
                     fc_ends_text(certificate.not_after_ms, now_ms, text));
     }
     publisher->participant = participant.id;
+    publisher->held_bytes = participant.feed.bytes;
     snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
              (const char *)certificate.name.data);
     publisher->ops_max = certificate.quota_ops && certificate.quota_ops < FC_OPS_MAX

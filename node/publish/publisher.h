@@ -13,6 +13,7 @@ struct fc_publisher {
     struct fc_hash participant;
     char name[FC_TEXT_BYTES_MAX + 1]; /* of the participant */
     uint32_t ops_max;                 /* in one delta */
+    uint64_t held_bytes;              /* of the feed, when it was opened */
     struct fc_key feed_key;
     bool own;                 /* signs here */
     struct fc_author_key key; /* open when `own` */

@@ -103,24 +103,44 @@ static void batches_are_split(void **state)
     fc_batch_destroy(batch);
 }
 
-static void large_documents_fill_a_batch(void **state)
+/* And ends the batch. */
+static void send_large(struct fc_batch *batch, unsigned count)
 {
-    (void)state;
-    struct seen seen = {0};
-    struct fc_batch *batch = make_batch(&seen, 1000);
     enum { BYTES = 700 * 1024 };
     char *text = malloc(BYTES);
-    for (unsigned i = 0; i < 11; i++) {
+    for (unsigned i = 0; i < count; i++) {
         int head = snprintf(text, BYTES, "{\"id\":\"https://x.example/%u\",\"a\":\"", i);
         memset(text + head, 'a', (size_t)(BYTES - head));
         memcpy(text + BYTES - 2, "\"}", 2);
         assert_int_equal(fc_batch_add(batch, "large", fc_span(text, BYTES)), FC_OK);
     }
     assert_int_equal(fc_batch_flush(batch), FC_OK);
-    assert_int_equal(seen.sends, 2); /* eight of 0.7 MB fit in 6 MiB */
-    assert_int_equal(seen.sent[0], 8);
     free(text);
     fc_batch_destroy(batch);
+}
+
+static void large_documents_fill_a_batch(void **state)
+{
+    (void)state;
+    struct seen seen = {0};
+    send_large(make_batch(&seen, 1000), 11);
+    assert_int_equal(seen.sends, 2); /* eight of 0.7 MB fit in 6 MiB */
+    assert_int_equal(seen.sent[0], 8);
+}
+
+static void more_is_put_in_order_for_a_large_feed(void **state)
+{
+    (void)state;
+    for (uint64_t gigabytes = 0; gigabytes < 2; gigabytes++) {
+        struct seen seen = {0};
+        struct fc_batch *batch = NULL;
+        struct fc_publisher publisher = {.held_bytes = gigabytes << 30};
+        const struct fc_batch_config config = {
+            .ops_max = 1000, .publisher = &publisher, .ctx = &seen, .send = send, .fault = fault};
+        assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
+        send_large(batch, 50);
+        assert_int_equal(seen.apart, gigabytes > 0);
+    }
 }
 
 static void the_good_ones_go_through(void **state)
@@ -268,6 +288,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(batches_are_split),
         cmocka_unit_test(large_documents_fill_a_batch),
+        cmocka_unit_test(more_is_put_in_order_for_a_large_feed),
         cmocka_unit_test(the_good_ones_go_through),
         cmocka_unit_test(many_keys_are_remembered),
         cmocka_unit_test(who_reads_on_hears_the_same),
