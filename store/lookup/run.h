@@ -45,6 +45,7 @@ struct fc_unit {
     struct fc_docs *tiers[FC_PLACES]; /* NULL: nowhere */
     uint32_t weight;
     uint16_t concept; /* that it means; FC_CONCEPT_NONE */
+    bool needed;      /* what was found then was narrowed to what has it */
 };
 /* A form of a word that was asked for, to mark it. */
 struct fc_form {
@@ -69,6 +70,7 @@ struct fc_run {
     struct fc_docs *base; /* found without the words of a search box; NULL: it has none */
     struct fc_docs *needs[FC_SENSE_WORDS_MAX]; /* of each of those words, what has it */
     uint32_t need_count;
+    bool widened;   /* `found` may have documents without them */
     uint32_t whole; /* hits of the page that have all words; others follow */
     struct fc_docs *spoken[FC_STEM_LANGUAGES]; /* with texts in a language; NULL: not asked yet */
     struct fc_docs *open;              /* found by what is not chosen from facets; NULL: as found */

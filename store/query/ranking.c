@@ -155,6 +155,15 @@ static void rank_set(struct ranking *ranking, const struct fc_docs *docs, uint32
     ranking->least = ranking->list[ranking->wanted - 1].score;
 }
 
+/* Whether all that is found, and has a word in no better place, has it in this one. */
+static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, unsigned place)
+{
+    while (++place < FC_PLACES)
+        if (fc_docs_count(unit->tiers[place]) > 0)
+            return false;
+    return unit->needed && !run->widened;
+}
+
 /* Divides a set by where the next word stands in its documents, the best places first. */
 static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t unit,
                         uint32_t score)
@@ -171,13 +180,16 @@ static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t 
         const struct fc_docs *having = run->units[unit].tiers[tier];
         if (!having)
             continue;
+        uint32_t more = run->units[unit].weight * place_weights[tier];
+        if (is_last_place(run, &run->units[unit], tier))
+            return rank(ranking, docs, unit + 1, score + more);
         struct fc_docs *part = fc_docs_and_of(docs, having);
         if (!part)
             return FC_E_NOMEM;
         bool all = fc_docs_count(part) == fc_docs_count(docs);
         if (!all)
             fc_docs_minus(docs, part);
-        err = rank(ranking, part, unit + 1, score + run->units[unit].weight * place_weights[tier]);
+        err = rank(ranking, part, unit + 1, score + more);
         fc_docs_destroy(part);
         if (all)
             return err;
@@ -350,6 +362,7 @@ static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked
     fc_docs_and(some, run->base);
     fc_docs_minus(some, found);
     run->found = some;
+    run->widened = true;
     if (err == FC_OK)
         err = page_best(run, &first, wanted, list, count);
     run->found = found;

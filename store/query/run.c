@@ -158,6 +158,7 @@ static enum fc_err apply_instead(struct fc_run *run, const struct fc_query_claus
         err = run->phrase_count > 0 ? fc_run_phrases(run) : FC_OK;
         run->phrase_count = 0;
         fc_docs_or(run->found, docs);
+        run->widened = true;
     }
     fc_unit_finish(&unit);
     fc_docs_destroy(docs);

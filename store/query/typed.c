@@ -278,6 +278,7 @@ static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_un
     if (together > 1)
         unit->weight = 3 * unit->weight / (2 * together);
     fc_docs_and(run->found, docs);
+    unit->needed = true;
     fc_run_take_unit(run, unit);
     return FC_OK;
 }
