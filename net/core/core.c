@@ -182,6 +182,7 @@ void fc_core_destroy(struct fc_core *core)
     free(core->peer_heads);
     free(core->relayed);
     free(core->loads);
+    free(core->paused);
     free(core->backoffs);
     fc_want_finish(core);
     free(core);
@@ -347,6 +348,7 @@ static uint64_t find_deadline_us(struct fc_core *core)
     for (uint32_t i = 0; i < core->load_count; i++)
         if (core->loads[i].used)
             at_us = fc_earlier(at_us, core->loads[i].deadline_us);
+    at_us = fc_earlier(at_us, fc_paused_deadline_us(core));
     at_us = fc_earlier(at_us, fc_want_deadline_us(core));
     at_us = fc_earlier(at_us, fc_witness_deadline_us(core));
     if (core->session_count != 0)

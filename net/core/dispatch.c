@@ -82,6 +82,9 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
     case FC_WIRE_FEED:
         fc_serve_feed(core, session, &message->feed);
         break;
+    case FC_WIRE_REST:
+        fc_serve_rest(core, session, &message->rest);
+        break;
     case FC_WIRE_MORE:
         fc_serve_more(core, session, &message->more);
         break;

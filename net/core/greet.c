@@ -34,7 +34,7 @@ static void send_hello(struct fc_core *core, struct fc_session *session)
     struct fc_node self;
 
     hello->version_min = FC_WIRE_VERSION;
-    hello->version_max = FC_WIRE_VERSION;
+    hello->version_max = FC_WIRE_VERSION_REST;
     hello->federation = fc_replica_federation(core->config.replica);
     if (charter) {
         hello->charter_version = charter->charter.version;
@@ -166,7 +166,7 @@ static bool acceptable(struct fc_core *core, struct fc_session *session,
     struct fc_hash federation = fc_replica_federation(core->config.replica);
     if (session->state != FC_SESSION_GREETING || session->greeted)
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "a second hello");
-    else if (hello->version_min > FC_WIRE_VERSION || hello->version_max < FC_WIRE_VERSION)
+    else if (hello->version_min > FC_WIRE_VERSION_REST || hello->version_max < FC_WIRE_VERSION)
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "no protocol version in common");
     else if (!fc_hash_eq(&hello->federation, &federation))
         fc_session_close(core, session, FC_GOODBYE_FEDERATION, "of another federation");
@@ -181,6 +181,7 @@ void fc_greet_hello(struct fc_core *core, struct fc_session *session,
     if (!acceptable(core, session, hello))
         return;
     session->greeted = true;
+    session->serves_rest = hello->version_max >= FC_WIRE_VERSION_REST;
     session->charter_version = hello->charter_version;
     session->charter = hello->charter;
     session->hello_epoch = hello->epoch;

@@ -18,13 +18,19 @@ static struct fc_catchup *find(struct fc_core *core, const struct fc_session *se
     return NULL;
 }
 
-/* `stop`: the peer is still sending, and need not. */
-static void end(struct fc_core *core, struct fc_catchup *load, bool stop)
+/* The peer is still sending, and need not. */
+static void stop(struct fc_core *core, const struct fc_catchup *load)
 {
-    if (stop && load->session->state == FC_SESSION_OPEN && load->stage != FC_STAGE_WALK) {
-        struct fc_wire message = {.kind = FC_WIRE_MORE, .more = {.id = load->id}};
+    struct fc_wire message = {.kind = FC_WIRE_MORE, .more = {.id = load->id}};
+    if (load->session->state == FC_SESSION_OPEN && load->stage != FC_STAGE_WALK)
         fc_session_send(core, load->session, &message);
-    }
+}
+
+static void end(struct fc_core *core, struct fc_catchup *load, bool stops)
+{
+    if (stops)
+        stop(core, load);
+    fc_paused_keep(core, load);
     fc_load_abort(load->load);
     fc_buf_finish(&load->head);
     free(load->queue);
@@ -54,6 +60,7 @@ void fc_catchup_reset(struct fc_core *core)
     for (uint32_t i = 0; i < core->load_count; i++)
         if (core->loads[i].used)
             end(core, &core->loads[i], false);
+    fc_paused_expire(core, FC_NEVER);
 }
 
 /* The credit a load gets beyond what it has. Blocks come while a transaction takes those before
@@ -72,28 +79,58 @@ static uint32_t widen(const struct fc_core *core, struct fc_catchup *load)
     return FC_CREDIT_BATCHES - FC_CREDIT;
 }
 
+/* Before a question for blocks; returns the credit that goes with it. */
+static uint32_t expect(struct fc_core *core, struct fc_catchup *load, bool whole, bool rest)
+{
+    load->wide = false;
+    load->stage = FC_STAGE_ASKED;
+    load->id = core->next_id++;
+    load->whole = whole;
+    load->rest = load->sound = rest;
+    load->head_hash = (struct fc_hash){{0}};
+    load->items_bytes = load->frames_bytes = 0;
+    load->deadline_us = core->now_us + FC_BLOCK_US;
+    return FC_CREDIT + widen(core, load);
+}
+
 static void ask(struct fc_core *core, struct fc_catchup *load, bool whole)
 {
     struct fc_feed feed = {0};
     enum fc_err err = fc_replica_feed_kept(core->config.replica, &load->participant, &feed);
     if (fc_core_store_failed(core, err))
         return;
-    load->wide = false;
-    load->stage = FC_STAGE_ASKED;
+    uint32_t credit = expect(core, load, whole, false);
     struct fc_wire message = {.kind = FC_WIRE_FEED,
-                              .feed = {.id = core->next_id++,
+                              .feed = {.id = load->id,
                                        .participant = load->participant,
                                        .since = err == FC_OK ? feed.version : 0,
                                        .whole = whole,
-                                       .credit = FC_CREDIT + widen(core, load)}};
+                                       .credit = credit}};
     fc_load_abort(load->load);
     load->load = NULL;
-    load->id = message.feed.id;
-    load->whole = whole;
-    load->head_hash = (struct fc_hash){{0}};
-    load->items_bytes = load->frames_bytes = 0;
-    load->deadline_us = core->now_us + FC_BLOCK_US;
     fc_session_send(core, load->session, &message);
+}
+
+static void ask_rest(struct fc_core *core, struct fc_catchup *load)
+{
+    uint32_t credit = expect(core, load, true, true);
+    struct fc_wire message = {.kind = FC_WIRE_REST,
+                              .rest = {.id = load->id,
+                                       .participant = load->participant,
+                                       .since = load->since,
+                                       .after = fc_load_at(load->load).key_hash,
+                                       .credit = credit}};
+    fc_session_send(core, load->session, &message);
+}
+
+/* What came before a rest may be what is wrong with it: that is not held against this peer. */
+static void start_over(struct fc_core *core, struct fc_catchup *load)
+{
+    load->sound = false;
+    stop(core, load);
+    core->tidy_due = true;
+    if (load->used)
+        ask(core, load, true);
 }
 
 /* Most of it is right: fetch only what is not. */
@@ -113,9 +150,15 @@ void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_s
     load->session = session;
     struct fc_feed feed;
     enum fc_err err = fc_replica_feed_kept(core->config.replica, &load->participant, &feed);
-    if (err == FC_OK && (feed.damaged || version <= feed.version))
+    fc_paused_take(core, load);
+    if (fc_core_store_failed(core, err))
+        return;
+    if (load->load && session->serves_rest && version >= load->since &&
+        (err != FC_OK || feed.version < load->since))
+        ask_rest(core, load);
+    else if (err == FC_OK && (feed.damaged || version <= feed.version))
         walk(core, load); /* what changed since does not lead there */
-    else if (!fc_core_store_failed(core, err))
+    else
         ask(core, load, false);
 }
 
@@ -156,6 +199,7 @@ static bool take_head(struct fc_core *core, struct fc_catchup *load, struct fc_s
     if (err == FC_E_KNOWN || err == FC_E_STALE) {
         struct fc_hash participant = load->participant;
         struct fc_session *session = load->session;
+        load->sound = false;
         end(core, load, true);
         fc_pending_drop_here(core, session, &participant);
         return false;
@@ -164,6 +208,8 @@ static bool take_head(struct fc_core *core, struct fc_catchup *load, struct fc_s
         fc_catchup_failed(core, load, fc_err_text(err));
         return false;
     }
+    if (load->stage == FC_STAGE_ASKED && !load->rest)
+        load->since = head.version;
     load->head_hash = record.hash;
     fc_buf_clear(&load->head);
     fc_buf_append(&load->head, bytes.data, bytes.len);
@@ -200,7 +246,9 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
  * that does not hash to the root it came with, the peer claims what it cannot serve. */
 static void wrong_root(struct fc_core *core, struct fc_catchup *load)
 {
-    if (load->whole) {
+    if (load->rest) {
+        start_over(core, load);
+    } else if (load->whole) {
         fc_backoff_add(core, &load->participant);
         fc_session_punish(core, load->session, "claims a root it cannot serve");
     } else if (!load->walked) {
@@ -234,6 +282,10 @@ static bool first_block(struct fc_core *core, struct fc_catchup *load,
 {
     if (!take_head(core, load, block->head))
         return false;
+    if (block->mode == FC_MODE_WALK && load->rest) {
+        start_over(core, load);
+        return false;
+    }
     if (block->mode == FC_MODE_WALK && !load->whole && !load->walked) {
         walk(core, load);
         return false;
@@ -246,6 +298,8 @@ static bool first_block(struct fc_core *core, struct fc_catchup *load,
     load->whole = whole;
     load->stage = FC_STAGE_BLOCKS;
     set_limits(core, load);
+    if (load->rest)
+        return true;
     enum fc_err err = fc_load_begin(core->config.replica, &load->participant,
                                     whole ? FC_LOAD_WHOLE : FC_LOAD_CHANGES, &load->load);
     if (fc_core_store_failed(core, err))
@@ -261,6 +315,7 @@ static bool next_block(struct fc_core *core, struct fc_catchup *load,
     enum fc_err err = FC_OK;
     if (load->stage == FC_STAGE_ASKED)
         return first_block(core, load, block);
+    load->sound = false;
     if (block->mode == FC_MODE_WALK) {
         if (load->walked) /* an honest peer's feed moved on too far, twice */
             fc_catchup_failed(core, load, "the feed moves faster than it can be loaded");
@@ -330,10 +385,15 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     if (!next_block(core, load, block))
         return;
     enum fc_err err = add(core, load, block);
+    load->sound = err == FC_OK && block->mode == FC_MODE_WHOLE && !block->done;
     if (fc_core_store_failed(core, err))
         return;
-    if (err == FC_E_BOUND && !load->whole) {
+    if (err != FC_OK && load->rest) {
+        start_over(core, load);
+    } else if (err == FC_E_BOUND && !load->whole) {
         ask(core, load, true); /* more changes than are worth keeping in memory */
+    } else if (err == FC_E_BOUND && load->stage == FC_STAGE_FOLLOW) {
+        fc_catchup_failed(core, load, "the feed moves faster than it can be loaded");
     } else if (err == FC_E_CORRUPT) {
         fc_catchup_failed(core, load, fc_err_text(err)); /* here, which is not the peer's fault */
     } else if (err != FC_OK) {

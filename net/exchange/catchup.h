@@ -16,6 +16,8 @@ enum {
     FC_THROUGH_US = FC_SECOND_US / 4,
     FC_SLOW_US = 60 * FC_SECOND_US, /* after that a load must have brought so much a second */
     FC_SLOW_BYTES_PER_S = 32 * 1024,
+    FC_PAUSED_BYTES_MIN = 1024 * 1024, /* of a whole feed that broke off: less comes again */
+    FC_PAUSED_S = 3600,                /* for which more is kept */
     FC_WALK_QUEUE_MAX = 65536,
     FC_BACKOFFS_MAX = 256,
     FC_BACKOFF_US = FC_SECOND_US,
@@ -41,6 +43,9 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     bool whole;  /* asked for the whole feed, whatever is held */
     bool walked; /* the tree was walked once */
     bool wide;   /* has FC_CREDIT_BATCHES */
+    bool rest;   /* goes on with what came before, perhaps from another peer */
+    bool sound;  /* the first pass of a whole feed is on its way, and all of it was taken so far */
+    fc_version since; /* the head's that the pass began under */
     uint32_t restarts;
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
     uint64_t deadline_us;
@@ -64,6 +69,20 @@ void fc_catchup_reset(struct fc_core *core);
 
 /* catchup_schedule.c: which feed next, and from whom */
 void fc_catchup_schedule(struct fc_core *core);
+
+/* catchup_paused.c: whole feeds that broke off wait for a peer to send the rest */
+struct fc_paused {
+    struct fc_hash participant;
+    struct fc_load *load;
+    fc_version since;
+    uint64_t until_us;
+};
+/* Takes `load->load` over where that is worth it; the one that has waited longest makes room. */
+void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
+/* Hands over what waits of its feed, if anything does. */
+void fc_paused_take(struct fc_core *core, struct fc_catchup *load);
+void fc_paused_expire(struct fc_core *core, uint64_t now_us); /* FC_NEVER: all */
+uint64_t fc_paused_deadline_us(const struct fc_core *core);
 
 /* walk.c: down the peer's state tree, where it differs from the one held */
 enum fc_err fc_walk_begin(struct fc_core *core, struct fc_catchup *load);

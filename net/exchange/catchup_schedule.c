@@ -121,6 +121,7 @@ static uint32_t count_loading(const struct fc_core *core)
 void fc_catchup_schedule(struct fc_core *core)
 {
     time_out(core);
+    fc_paused_expire(core, core->now_us);
     if (!core->catchup_due && core->now_us < core->catchup_at_us)
         return;
     core->catchup_due = false;

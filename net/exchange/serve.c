@@ -83,23 +83,38 @@ static struct fc_served *served_new(struct fc_core *core, struct fc_session *ses
     return NULL;
 }
 
-void fc_serve_feed(struct fc_core *core, struct fc_session *session,
-                   const struct fc_wire_feed *feed)
+static void begin(struct fc_core *core, struct fc_session *session, const struct fc_served *asked)
 {
-    struct fc_served *served = served_find(session, feed->id);
+    struct fc_served *served = served_find(session, asked->id);
     if (!served)
         served = served_new(core, session);
     if (!served)
         return; /* more at once than any honest peer asks for */
-    fc_version since = feed->whole ? 0 : feed->since;
-    *served = (struct fc_served){.used = true,
-                                 .first = true,
-                                 .id = feed->id,
-                                 .participant = feed->participant,
-                                 .since = since,
-                                 .mode = since == 0 ? FC_MODE_WHOLE : FC_MODE_CHANGES,
-                                 .credit = (uint32_t)feed->credit};
+    *served = *asked;
+    served->used = served->first = true;
+    served->mode = served->since == 0 ? FC_MODE_WHOLE : FC_MODE_CHANGES;
     core->serve_due = true;
+}
+
+void fc_serve_feed(struct fc_core *core, struct fc_session *session,
+                   const struct fc_wire_feed *feed)
+{
+    begin(core, session,
+          &(struct fc_served){.id = feed->id,
+                              .participant = feed->participant,
+                              .since = feed->whole ? 0 : feed->since,
+                              .credit = (uint32_t)feed->credit});
+}
+
+void fc_serve_rest(struct fc_core *core, struct fc_session *session,
+                   const struct fc_wire_rest *rest)
+{
+    begin(core, session,
+          &(struct fc_served){.id = rest->id,
+                              .participant = rest->participant,
+                              .start = rest->since,
+                              .at.key_hash = rest->after,
+                              .credit = (uint32_t)rest->credit});
 }
 
 void fc_serve_more(struct fc_core *core, struct fc_session *session,
@@ -132,7 +147,6 @@ struct filling {
     struct fc_buf head, items, frames, packed_items, packed_frames;
 };
 
-/* Fills one block. FC_OK, or what keeps it from being filled. */
 /* What is packed together is shorter than contents that are packed one by one, as they are kept. To
  * open and pack them again takes both sides longer than the line does, unless it is slow. */
 static enum fc_err read(struct fc_core *core, struct fc_served *served, bool wide,
@@ -154,6 +168,22 @@ static enum fc_err read(struct fc_core *core, struct fc_served *served, bool wid
     return fc_buf_check(&at->packed_frames);
 }
 
+/* FC_E_GAP also where what changed since a rest's beginning could not follow it. */
+static enum fc_err announce(struct fc_replica *replica, struct fc_served *served,
+                            const struct fc_feed *feed, struct fc_wire_block *block)
+{
+    enum fc_err err = served->start > feed->version ? FC_E_GAP : FC_OK;
+    if (served->start == 0)
+        served->start = feed->version;
+    else if (err == FC_OK)
+        err = fc_replica_count_changes(replica, &served->participant, served->start,
+                                       &block->entries, &block->bytes);
+    return err == FC_OK ? fc_replica_count_changes(replica, &served->participant, served->since,
+                                                   &block->entries, &block->bytes)
+                        : err;
+}
+
+/* Fills one block. FC_OK, or what keeps it from being filled. */
 static enum fc_err fill(struct fc_core *core, struct fc_served *served, bool wide,
                         struct fc_wire_block *block, struct filling *at)
 {
@@ -165,11 +195,8 @@ static enum fc_err fill(struct fc_core *core, struct fc_served *served, bool wid
         err = FC_E_MISSING;
     if (err != FC_OK)
         return err;
-    if (served->first) {
-        served->start = feed.version;
-        err = fc_replica_count_changes(replica, &served->participant, served->since,
-                                       &block->entries, &block->bytes);
-    }
+    if (served->first)
+        err = announce(replica, served, &feed, block);
     block->mode = served->mode;
     if (err == FC_OK)
         err = read(core, served, wide, at, &through);

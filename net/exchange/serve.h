@@ -13,7 +13,7 @@ struct fc_served { /* a feed on its way to the peer, as credit allows */
     bool used, first;
     uint64_t id;
     struct fc_hash participant;
-    fc_version since, start;
+    fc_version since, start; /* of the pass; what the next one follows on. 0: not known yet */
     enum fc_wire_mode mode;
     struct fc_resume at;
     uint32_t credit;
@@ -25,6 +25,8 @@ void fc_serve_sync(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_sync *sync);
 void fc_serve_feed(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_feed *feed);
+void fc_serve_rest(struct fc_core *core, struct fc_session *session,
+                   const struct fc_wire_rest *rest);
 void fc_serve_more(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_more *more);
 void fc_serve_walk(struct fc_core *core, struct fc_session *session,

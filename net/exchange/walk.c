@@ -55,7 +55,7 @@ enum fc_err fc_walk_begin(struct fc_core *core, struct fc_catchup *load)
     load->stage = FC_STAGE_WALK;
     load->id = core->next_id++;
     load->queue_count = load->asked = 0;
-    load->whole = false;
+    load->whole = load->rest = load->sound = false;
     load->head_hash = (struct fc_hash){{0}};
     enum fc_err err =
         fc_load_begin(core->config.replica, &load->participant, FC_LOAD_WALK, &load->load);

@@ -78,6 +78,8 @@ struct fc_core {
 
     struct fc_catchup *loads; /* FC_LOADS_MAX, made when first needed */
     uint32_t load_count;
+    struct fc_paused *paused; /* as many, likewise */
+    uint32_t paused_count;
     struct fc_backoff *backoffs;
     uint32_t backoff_count, backoff_cap;
     uint64_t next_id;

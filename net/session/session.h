@@ -77,6 +77,7 @@ struct fc_session {
     struct fc_hash said_charter;
     bool greeted;             /* the peer's hello came */
     uint64_t charter_version; /* of it, as the rest */
+    bool serves_rest;
     struct fc_hash charter;
     uint64_t hello_epoch, hello_index;
     struct fc_hash hello_heads, hello_records;

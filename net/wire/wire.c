@@ -99,6 +99,12 @@ static const struct fc_member feed[] = {ANY(feed.id),
                                         FLAG(feed.whole),
                                         NUMBER(feed.credit, FC_CREDIT_MAX),
                                         {0}};
+static const struct fc_member rest[] = {ANY(rest.id),
+                                        FIXED(rest.participant),
+                                        ANY(rest.since),
+                                        FIXED(rest.after),
+                                        NUMBER(rest.credit, FC_CREDIT_MAX),
+                                        {0}};
 static const struct fc_member more[] = {ANY(more.id), NUMBER(more.credit, FC_CREDIT_MAX), {0}};
 static const struct fc_member block[] = {ANY(block.id),
                                          NUMBER(block.mode, FC_MODE_NONE),
@@ -158,6 +164,11 @@ static bool fetch_fits(const struct fc_wire *message)
 static bool record_fits(const struct fc_wire *message)
 {
     return message->record.record.len != 0;
+}
+
+static bool rest_fits(const struct fc_wire *message)
+{
+    return message->rest.since != 0;
 }
 
 static bool block_fits(const struct fc_wire *message)
@@ -253,9 +264,10 @@ static const struct {
     [FC_WIRE_ANNOUNCE] = {"ANNOUNCE", announce},
     [FC_WIRE_COMPARE] = {"COMPARE", compare},
     [FC_WIRE_SKETCH] = {"SKETCH", sketch, sketch_fits},
+    [FC_WIRE_REST] = {"REST", rest, rest_fits},
 };
 enum { KINDS = sizeof kinds / sizeof kinds[0] };
-_Static_assert(KINDS == FC_WIRE_SKETCH + 1, "a row for each kind");
+_Static_assert(KINDS == FC_WIRE_REST + 1, "a row for each kind");
 
 /* The kind is the first of them. */
 static uint32_t count_values(enum fc_wire_kind kind)

@@ -12,7 +12,8 @@
 #include "store/record/delta.h"
 
 enum {
-    FC_WIRE_VERSION = 1,
+    FC_WIRE_VERSION = 1,      /* that all nodes speak */
+    FC_WIRE_VERSION_REST = 2, /* the same and REST */
     FC_WIRE_VERSIONS_MAX = 255,
     FC_PAGE_BYTES = 256 * 1024, /* a page of records is closed at this size */
     FC_PAGE_ROWS_MAX = 8192,
@@ -61,6 +62,7 @@ enum fc_wire_kind {
     FC_WIRE_ANNOUNCE = 21,
     FC_WIRE_COMPARE = 22,
     FC_WIRE_SKETCH = 23,
+    FC_WIRE_REST = 24,
 };
 const char *fc_wire_kind_name(enum fc_wire_kind kind); /* "HELLO"...; NULL for none */
 
@@ -147,6 +149,13 @@ struct fc_wire_feed {
     bool whole;
     uint64_t credit; /* blocks */
 };
+struct fc_wire_rest { /* of a whole feed, of which some has come */
+    uint64_t id;
+    struct fc_hash participant;
+    fc_version since;     /* of the head that it began under */
+    struct fc_hash after; /* the last H(key) that came */
+    uint64_t credit;
+};
 struct fc_wire_more {
     uint64_t id;
     uint64_t credit; /* 0: stop */
@@ -224,6 +233,7 @@ struct fc_wire {
         struct fc_wire_record record;
         struct fc_wire_delta delta;
         struct fc_wire_feed feed;
+        struct fc_wire_rest rest;
         struct fc_wire_more more;
         struct fc_wire_block block;
         struct fc_wire_walk walk;

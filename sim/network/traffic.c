@@ -35,6 +35,7 @@ enum fc_traffic fc_traffic_of(struct fc_span message)
     case FC_WIRE_FETCH:
     case FC_WIRE_RECORDS:
     case FC_WIRE_FEED:
+    case FC_WIRE_REST:
     case FC_WIRE_MORE:
     case FC_WIRE_BLOCK:
     case FC_WIRE_WALK:

@@ -161,8 +161,8 @@ static bool stay_behind(const struct fc_buf *bytes)
     if (traffic != FC_TRAFFIC_SYNC || fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)
         return true;
     return message.kind == FC_WIRE_SYNC || message.kind == FC_WIRE_FETCH ||
-           message.kind == FC_WIRE_FEED || message.kind == FC_WIRE_MORE ||
-           message.kind == FC_WIRE_WALK;
+           message.kind == FC_WIRE_FEED || message.kind == FC_WIRE_REST ||
+           message.kind == FC_WIRE_MORE || message.kind == FC_WIRE_WALK;
 }
 
 /* A bit of what was signed. */

@@ -288,6 +288,9 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
     case FC_WIRE_FEED:
         print_feed(world, &m->feed, out);
         break;
+    case FC_WIRE_REST:
+        fc_trace_print(out, "%s", fc_world_owner_name(world, &m->rest.participant));
+        break;
     case FC_WIRE_MORE:
         fc_trace_print(out, "%llu", (unsigned long long)m->more.credit);
         break;

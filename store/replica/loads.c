@@ -3,6 +3,12 @@
 
 #include "store/replica/load_priv.h"
 
+void fc_load_pause(struct fc_load *load)
+{
+    if (load->staged)
+        fc_index_forget_ahead(load->replica->index, load->row.feed.generation);
+}
+
 void fc_load_abort(struct fc_load *load)
 {
     if (!load)
@@ -11,8 +17,7 @@ void fc_load_abort(struct fc_load *load)
     while (*link != load)
         link = &(*link)->next;
     *link = load->next;
-    if (load->staged)
-        fc_index_forget_ahead(load->replica->index, load->row.feed.generation);
+    fc_load_pause(load);
     free(load->items);
     fc_buf_finish(&load->bytes);
     fc_buf_finish(&load->queue);

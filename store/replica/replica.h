@@ -380,6 +380,8 @@ FC_MUST_USE enum fc_err fc_load_finish(struct fc_load *load, const struct fc_rec
                                        uint64_t now_ms);
 /* Where a load stands: what to give fc_replica_read_changes on another peer to go on. */
 struct fc_resume fc_load_at(const struct fc_load *load);
+/* Nothing will be added for a while: it lets go of what memory it can. */
+void fc_load_pause(struct fc_load *load);
 void fc_load_abort(struct fc_load *load); /* NULL is fine; its rows go with fc_replica_tidy */
 
 /* -- housekeeping ----------------------------------------------------------------------------- */

@@ -9,6 +9,7 @@
 
 #include "net/exchange/catchup.h"
 #include "tests/support/core_peers.h"
+#include "tests/support/rng.h"
 
 static struct core_peers all;
 
@@ -139,6 +140,32 @@ static void a_batch_takes_feeds_in_at_its_end(void **state)
     assert_int_equal(held(), 0);
     core_node_tick(&all.node);
     assert_int_equal(held(), fc_version_make(1, 1));
+    served_finish(&served);
+}
+
+/* As when its participant publishes in bulk while a new node fetches it. */
+static void too_much_that_follows_is_no_fault_of_the_peer(void **state)
+{
+    (void)state;
+    enum { LEN = 900 * 1000 };
+    static char content[LEN + 1];
+    struct served served;
+    struct fc_wire sent = {.more.credit = 1};
+    uint64_t rng = 1;
+    for (size_t i = 0; i < LEN; i++)
+        content[i] = (char)('!' + test_rng_below(&rng, 90));
+    fc_test_publish_one(core_peers_store(&all, 0), &all.peers[0], "urn:1", content);
+    struct fc_wire feed = tell(FC_WIRE_FEED);
+    serve(&served);
+    struct fc_wire block = block_of(feed.feed.id, &served);
+    block.block.done = false;
+    for (int i = 0; i < 60 && sent.more.credit > 0; i++, block.block.mode = FC_MODE_CHANGES) {
+        all.node.now_us += FC_SECOND_US / 10;
+        core_peers_hear(&all, 0, &block);
+        assert_false(core_node_sent(&all.node, FC_WIRE_GOODBYE, &sent));
+        assert_true(core_node_sent(&all.node, FC_WIRE_MORE, &sent));
+    }
+    assert_int_equal(sent.more.credit, 0);
     served_finish(&served);
 }
 
@@ -422,6 +449,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_feed_is_taken_when_it_leads_to_its_root),
         TEST(a_batch_takes_feeds_in_at_its_end),
+        TEST(too_much_that_follows_is_no_fault_of_the_peer),
         TEST(a_load_waits_while_its_peer_sends_another),
         TEST(one_load_of_a_peer_is_wide_at_a_time),
         cmocka_unit_test(each_block_meets_its_fate),
