@@ -14,7 +14,8 @@ static enum fc_err tier_docs(struct fc_run *run, uint8_t tier, struct fc_span te
                              const struct fc_word_places *places, struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
-    fc_run_prefetch_item(run, tier, term, places->chunks);
+    if (places->tiers & 1u << tier) /* most words of a concept stand nowhere */
+        fc_run_prefetch_item(run, tier, term, places->chunks);
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         if (places->chunks & fc_word_chunk(chunk))
             err = fc_run_item_chunk(run, tier, chunk, term, docs);
