@@ -48,12 +48,11 @@ void fc_conns_finish(struct fc_conns *conns)
 
 void fc_conns_shut(struct fc_conns *conns, struct fc_conn *conn)
 {
-    if (conn->shut || conn->gone)
-        return;
     if (is_pending(conn))
         conns->pending--;
+    if (!conn->shut && !conn->gone)
+        fc_far_end_shut(conn->fd, &conn->far);
     conn->shut = true;
-    fc_far_end_shut(conn->fd, &conn->far);
 }
 
 static void make_room(struct fc_conns *conns)

@@ -47,6 +47,7 @@ struct fc_conn *fc_conns_by_route(const struct fc_conns *conns,
 struct fc_conn *fc_conns_unnamed(const struct fc_conns *conns, int fd);
 void fc_conns_name(struct fc_conns *conns, struct fc_conn *conn,
                    const uint8_t route[FC_ROUTE_BYTES]);
+/* Nothing more of it is taken, also where it is gone and has left something. */
 void fc_conns_shut(struct fc_conns *conns, struct fc_conn *conn);
 /* Shuts those that have been pending for so long. */
 void fc_conns_shut_silent(struct fc_conns *conns, uint64_t now_ms, uint64_t silent_ms);

@@ -118,11 +118,44 @@ static void a_peer_that_pings_is_lost(void **state)
     tell(1);
 }
 
+/* The link ends while what came over it is still being read: the rest is no new link's beginning.
+ */
+static void what_a_lost_peer_left_makes_no_link(void **state)
+{
+    (void)state;
+    enum { MESSAGES = 60, READ = 40 }; /* beyond a burst: the end has been noticed by then */
+    static struct link_pair pair;
+    struct fc_event event;
+    link_pair_start(&pair, (struct fc_transport_config){0});
+    for (int i = 0; i < MESSAGES; i++) {
+        link_node_say(&pair.b, pair.of_b, "x");
+        usleep(2000);
+    }
+    usleep(200000);
+    link_node_stop(&pair.b);
+    usleep(200000);
+    for (int i = 0; i < READ; i++) {
+        assert_true(fc_transport_next(pair.a.transport, &event));
+        assert_int_equal(event.kind, FC_EVENT_MESSAGE);
+    }
+    fc_transport_release(pair.a.transport);
+    pair.a.member_count = 0;
+    fc_transport_recheck(pair.a.transport);
+    link_node_admit(&pair.a, &pair.b);
+    link_node_forget(&pair.a);
+    link_node_take(&pair.a);
+    assert_int_equal(link_node_count_of(&pair.a, FC_EVENT_LINK_DOWN), 1);
+    assert_int_equal(link_node_count_of(&pair.a, FC_EVENT_LINK_UP), 0);
+    assert_int_equal(link_node_count_of(&pair.a, FC_EVENT_MESSAGE), 0);
+    link_node_stop(&pair.a);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_peer_is_lost),
         cmocka_unit_test(a_peer_that_pings_is_lost),
+        cmocka_unit_test(what_a_lost_peer_left_makes_no_link),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
