@@ -337,6 +337,13 @@ static bool next_block(struct fc_core *core, struct fc_catchup *load,
     return err == FC_OK;
 }
 
+/* Whether no honest peer's answer comes to this. More than the quota does: a feed that changes
+ * while it is sent brings what went since, and what took its place. */
+static bool is_a_lie(enum fc_err err)
+{
+    return err == FC_E_FORMAT || err == FC_E_SIGNATURE || err == FC_E_QUOTA;
+}
+
 static enum fc_err add(struct fc_core *core, struct fc_catchup *load,
                        const struct fc_wire_block *block)
 {
@@ -347,6 +354,8 @@ static enum fc_err add(struct fc_core *core, struct fc_catchup *load,
         err = fc_block_unpack(codec, block->items, FC_ITEMS_BYTES_MAX, &items);
     if (err == FC_OK && block->frames.len != 0)
         err = fc_block_unpack(codec, block->frames, FC_FRAMES_BYTES_MAX, &frames);
+    if (err == FC_E_BOUND) /* of the protocol */
+        err = FC_E_FORMAT;
     load->items_bytes += items.len;
     load->frames_bytes += frames.len;
     if (err == FC_OK &&
@@ -392,13 +401,13 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
         start_over(core, load);
     } else if (err == FC_E_BOUND && !load->whole) {
         ask(core, load, true); /* more changes than are worth keeping in memory */
-    } else if (err == FC_E_BOUND && load->stage == FC_STAGE_FOLLOW) {
+    } else if (err == FC_E_BOUND) {
         fc_catchup_failed(core, load, "the feed moves faster than it can be loaded");
-    } else if (err == FC_E_CORRUPT) {
-        fc_catchup_failed(core, load, fc_err_text(err)); /* here, which is not the peer's fault */
-    } else if (err != FC_OK) {
+    } else if (is_a_lie(err)) {
         fc_backoff_add(core, &load->participant);
         fc_session_punish(core, session, fc_err_text(err));
+    } else if (err != FC_OK) {
+        fc_catchup_failed(core, load, fc_err_text(err));
     } else if (!block->done) {
         struct fc_wire message = {.kind = FC_WIRE_MORE,
                                   .more = {.id = load->id, .credit = 1 + widen(core, load)}};
@@ -472,8 +481,10 @@ void fc_catchup_nodes(struct fc_core *core, struct fc_session *session,
         return;
     if (err == FC_E_BOUND || err == FC_E_CORRUPT) /* of what is held here */
         ask(core, load, true);
-    else if (err != FC_OK)
+    else if (is_a_lie(err))
         fc_session_punish(core, session, fc_err_text(err));
+    else if (err != FC_OK)
+        fc_catchup_failed(core, load, fc_err_text(err));
     else if (load->queue_count != 0)
         fc_walk_ask(core, load);
     else

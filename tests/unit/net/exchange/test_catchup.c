@@ -169,6 +169,72 @@ static void too_much_that_follows_is_no_fault_of_the_peer(void **state)
     served_finish(&served);
 }
 
+/* The last step gave the load up, and held nothing against the peer. */
+static void expect_left_unblamed(void)
+{
+    assert_false(core_peers_left(&all, 0, FC_GOODBYE_INVALID));
+    assert_false(all.node.core->loads[0].used);
+    assert_true(fc_backoff_until_us(all.node.core, &all.peers[0].id) > all.node.now_us);
+}
+
+/* A feed that is full changes while it is sent: the pass has what went, and what took its place. */
+static void more_than_the_quota_is_no_fault_of_the_peer(void **state)
+{
+    (void)state;
+    struct fc_test_party *owner = &all.peers[0];
+    const struct fc_hash one = fc_key_hash(fc_span_str("a")), other = fc_key_hash(fc_span_str("b"));
+    const bool ordered = fc_hash_cmp(&one, &other) < 0;
+    struct fc_test_batch batch = {0};
+    struct served before, after;
+    fc_version version;
+    core_peers_init(&all, 0, (struct fc_core_config){0});
+    fc_test_party_init(owner, &all.fed, "full");
+    owner->certificate.quota_entries = 1;
+    fc_test_certify(owner, &all.fed);
+    fc_test_admit(&all.node.store, &all.fed, owner);
+    all.count = 1;
+    core_peers_open(&all, 0);
+
+    publish(ordered ? "a" : "b");
+    uint64_t id = tell(FC_WIRE_FEED).feed.id;
+    serve(&before);
+    fc_test_batch_delete(&batch, ordered ? "a" : "b");
+    fc_test_batch_put(&batch, ordered ? "b" : "a", "{}");
+    assert_int_equal(fc_test_publish(&all.stores[0], owner, &batch, &version), FC_OK);
+    serve(&after);
+    struct fc_wire block = block_of(id, &before);
+    block.block.done = false;
+    core_peers_hear(&all, 0, &block);
+    block = block_of(id, &after);
+    block.block.done = false;
+    core_peers_hear(&all, 0, &block);
+    expect_left_unblamed();
+    served_finish(&before);
+    served_finish(&after);
+    core_peers_finish(&all);
+}
+
+static void rows_that_were_lost_here_are_no_fault_of_the_peer(void **state)
+{
+    (void)state;
+    struct served served;
+    struct fc_replica *replica = all.node.store.replica;
+    uint64_t id = tell(FC_WIRE_FEED).feed.id;
+    serve(&served);
+    struct fc_wire block = block_of(id, &served), first = block;
+    first.block.done = false;
+    first.block.items = first.block.frames = (struct fc_span){0};
+    core_peers_hear(&all, 0, &first);
+    assert_int_equal(fc_replica_begin(replica), FC_OK);
+    assert_int_equal(fc_load_add(all.node.core->loads[0].load, fc_buf_span(&served.items),
+                                 fc_buf_span(&served.frames)),
+                     FC_OK);
+    fc_replica_abort(replica);
+    core_peers_hear(&all, 0, &block);
+    expect_left_unblamed();
+    served_finish(&served);
+}
+
 /* Peer 0 tells of the feed of peer 1 as well. */
 static struct fc_wire tell_second(struct fc_buf *head)
 {
@@ -450,6 +516,8 @@ int main(void)
         TEST(a_feed_is_taken_when_it_leads_to_its_root),
         TEST(a_batch_takes_feeds_in_at_its_end),
         TEST(too_much_that_follows_is_no_fault_of_the_peer),
+        cmocka_unit_test(more_than_the_quota_is_no_fault_of_the_peer),
+        TEST(rows_that_were_lost_here_are_no_fault_of_the_peer),
         TEST(a_load_waits_while_its_peer_sends_another),
         TEST(one_load_of_a_peer_is_wide_at_a_time),
         cmocka_unit_test(each_block_meets_its_fate),
