@@ -12,33 +12,50 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum {
-    NEWCOMERS_MAX = 4, /* in one turn, or as many as there are */
-    FILES_MS = 100,    /* until one is tried again that there was no file for */
+#include "store/base/list.h"
+
+enum { FILES_MS = 100 }; /* until a newcomer is tried again that there was no file for */
+
+struct newcomer {
+    int fd;
+    socklen_t len;
+    struct sockaddr_storage from;
+};
+struct newcomers {
+    struct newcomer *list;
+    size_t count, cap;
 };
 
 struct fc_http_loop {
+    struct fc_http_loops *all;
     struct MHD_Daemon *server;
     pthread_t thread;
     bool started;
     atomic_bool ended;
-    pthread_mutex_t mutex; /* held while the library works, not while the thread sleeps */
-    int epoll_fd;          /* the library's: readable when there is something to do */
+    int epoll_fd; /* the library's: readable when there is something to do */
     int wake_fd;
-    int listening;     /* -1: no more */
-    bool out_of_files; /* the system had none for a newcomer */
     uint32_t connections_max;
+    /* Under the mutex of all: */
+    uint32_t load; /* its connections, and those that it was given */
+    struct newcomers given;
     struct fc_http_loop *next;
 };
 
 struct fc_http_loops {
     struct fc_http_loop *first;
+    pthread_mutex_t mutex; /* never held while the library works */
+    int listening;         /* -1: no more */
 };
 
 enum fc_err fc_http_loops_create(struct fc_http_loops **out)
 {
     *out = calloc(1, sizeof **out);
-    return *out ? FC_OK : FC_E_NOMEM;
+    if (!*out) {
+        return FC_E_NOMEM;
+    }
+    pthread_mutex_init(&(*out)->mutex, NULL); /* has nothing to fail at */
+    (*out)->listening = -1;
+    return FC_OK;
 }
 
 enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server, uint32_t connections_max)
@@ -57,9 +74,8 @@ enum fc_err fc_http_loops_add(struct fc_http_loops *loops, void *server, uint32_
     loop->server = server;
     loop->epoll_fd = info->epoll_fd;
     loop->wake_fd = wake_fd;
-    loop->listening = -1;
+    loop->all = loops;
     loop->connections_max = connections_max;
-    pthread_mutex_init(&loop->mutex, NULL); /* has nothing to fail at */
     loop->next = loops->first;
     loops->first = loop;
     return FC_OK;
@@ -74,25 +90,59 @@ static uint32_t connections(const struct fc_http_loop *loop)
 
 static bool has_room(const struct fc_http_loop *loop)
 {
-    return connections(loop) < loop->connections_max;
+    return loop->load < loop->connections_max;
 }
 
-/* Some are left for the other threads. A turn takes the longer the more there are, and a crowd
- * would wait for many. */
-static void take_newcomers(struct fc_http_loop *loop)
+/* NULL: none has room. Of equals the one that is awake. */
+static struct fc_http_loop *least_loaded(struct fc_http_loop *awake)
 {
-    uint32_t held = connections(loop), most = held > NEWCOMERS_MAX ? held : NEWCOMERS_MAX;
-    for (uint32_t i = 0; i < most && has_room(loop); i++) {
-        struct sockaddr_storage from;
-        socklen_t len = sizeof from;
-        int fd =
-            accept4(loop->listening, (struct sockaddr *)&from, &len, SOCK_CLOEXEC | SOCK_NONBLOCK);
-        if (fd < 0) {
-            loop->out_of_files = errno == EMFILE || errno == ENFILE || errno == ENOBUFS;
-            return;
+    struct fc_http_loop *best = has_room(awake) ? awake : NULL;
+    for (struct fc_http_loop *loop = awake->all->first; loop; loop = loop->next) {
+        if (has_room(loop) && (!best || loop->load < best->load)) {
+            best = loop;
         }
-        (void)MHD_add_connection(loop->server, fd, (struct sockaddr *)&from, len); /* or closed */
     }
+    return best;
+}
+
+/* All that wait and have room. False: the system had no file or no memory for one. */
+static bool deal_newcomers(struct fc_http_loop *awake)
+{
+    struct fc_http_loop *loop;
+    while ((loop = least_loaded(awake))) {
+        struct newcomers *given = &loop->given;
+        if (!fc_list_room(given->list, given->count, given->cap)) {
+            return false;
+        }
+        struct newcomer *one = &given->list[given->count];
+        one->len = sizeof one->from;
+        one->fd = accept4(loop->all->listening, (struct sockaddr *)&one->from, &one->len,
+                          SOCK_CLOEXEC | SOCK_NONBLOCK);
+        if (one->fd < 0) {
+            return errno != EMFILE && errno != ENFILE && errno != ENOBUFS;
+        }
+        loop->load++;
+        if (++given->count == 1 && loop != awake) {
+            fc_http_loop_wake(loop);
+        }
+    }
+    return true;
+}
+
+/* False as of deal_newcomers. */
+static bool take_newcomers(struct fc_http_loop *loop, bool some_wait)
+{
+    pthread_mutex_lock(&loop->all->mutex);
+    bool dealt = !some_wait || loop->all->listening < 0 || deal_newcomers(loop);
+    struct newcomers given = loop->given;
+    loop->given = (struct newcomers){0};
+    pthread_mutex_unlock(&loop->all->mutex);
+    for (size_t i = 0; i < given.count; i++) { /* or it is closed */
+        (void)MHD_add_connection(loop->server, given.list[i].fd,
+                                 (struct sockaddr *)&given.list[i].from, given.list[i].len);
+    }
+    free(given.list);
+    return dealt;
 }
 
 enum { TO_DO, WOKEN, NEWCOMERS, FDS };
@@ -102,19 +152,18 @@ enum { TO_DO, WOKEN, NEWCOMERS, FDS };
 static int work(struct fc_http_loop *loop, struct pollfd fds[FDS])
 {
     MHD_UNSIGNED_LONG_LONG wait_ms = INT32_MAX;
-    pthread_mutex_lock(&loop->mutex);
-    loop->out_of_files = false;
-    if (fds[NEWCOMERS].revents && loop->listening >= 0) {
-        take_newcomers(loop);
-    }
+    bool dealt = take_newcomers(loop, fds[NEWCOMERS].revents != 0);
     MHD_run(loop->server);
     bool timed = MHD_get_timeout(loop->server, &wait_ms) == MHD_YES;
-    if (loop->out_of_files && (!timed || wait_ms > FILES_MS)) {
+    if (!dealt && (!timed || wait_ms > FILES_MS)) {
         wait_ms = FILES_MS;
         timed = true;
     }
-    fds[NEWCOMERS].fd = has_room(loop) && !loop->out_of_files ? loop->listening : -1;
-    pthread_mutex_unlock(&loop->mutex);
+    uint32_t held = connections(loop);
+    pthread_mutex_lock(&loop->all->mutex);
+    loop->load = held + (uint32_t)loop->given.count;
+    fds[NEWCOMERS].fd = has_room(loop) && dealt ? loop->all->listening : -1;
+    pthread_mutex_unlock(&loop->all->mutex);
     return !timed ? -1 : wait_ms < INT32_MAX ? (int)wait_ms : INT32_MAX;
 }
 
@@ -137,8 +186,8 @@ static void *run(void *arg)
 
 enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listening)
 {
+    loops->listening = listening;
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
-        loop->listening = listening;
         loop->started = pthread_create(&loop->thread, NULL, run, loop) == 0;
         if (!loop->started) {
             return FC_E_NOMEM;
@@ -149,28 +198,37 @@ enum fc_err fc_http_loops_start(struct fc_http_loops *loops, int listening)
 
 void fc_http_loops_yield(struct fc_http_loops *loops)
 {
+    pthread_mutex_lock(&loops->mutex);
+    loops->listening = -1;
+    pthread_mutex_unlock(&loops->mutex);
     for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
-        pthread_mutex_lock(&loop->mutex);
-        loop->listening = -1;
-        pthread_mutex_unlock(&loop->mutex);
         fc_http_loop_wake(loop);
     }
 }
 
 void fc_http_loops_destroy(struct fc_http_loops *loops)
 {
-    for (struct fc_http_loop *loop = loops ? loops->first : NULL, *next; loop; loop = next) {
-        next = loop->next;
+    if (!loops) {
+        return;
+    }
+    for (struct fc_http_loop *loop = loops->first; loop; loop = loop->next) {
         if (loop->started) {
             atomic_store(&loop->ended, true);
             fc_http_loop_wake(loop);
             pthread_join(loop->thread, NULL);
         }
+    }
+    for (struct fc_http_loop *loop = loops->first, *next; loop; loop = next) {
+        next = loop->next;
+        for (size_t i = 0; i < loop->given.count; i++) {
+            close(loop->given.list[i].fd);
+        }
+        free(loop->given.list);
         MHD_stop_daemon(loop->server);
-        pthread_mutex_destroy(&loop->mutex);
         close(loop->wake_fd);
         free(loop);
     }
+    pthread_mutex_destroy(&loops->mutex);
     free(loops);
 }
 

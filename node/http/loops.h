@@ -6,7 +6,8 @@
  * not to sleep (MHD_run), it goes on with what it has, and the sleeping is done here.
  *
  * It also takes ten newcomers at a time and answers everybody else in between. So they are taken
- * here as well. */
+ * here as well, by whichever thread is awake, and each goes to the one with the fewest: those that
+ * a proxy opens together and keeps would else all stay with one. */
 #ifndef FC_NODE_HTTP_LOOPS_H
 #define FC_NODE_HTTP_LOOPS_H
 

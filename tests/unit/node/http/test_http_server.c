@@ -107,11 +107,19 @@ static void hold(struct fc_http_call *call)
     woken(call);
 }
 
+static void tell_thread(struct fc_http_call *call)
+{
+    char thread[24];
+    snprintf(thread, sizeof thread, "%d", (int)gettid());
+    fc_http_set(call, "Thread", thread);
+    woken(call);
+}
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/ask", ask, 0, 0},       {FC_HTTP_GET, "/wait", wait_long, 0, 0},
     {FC_HTTP_GET, "/slice", slice, 0, 0},   {FC_HTTP_GET, "/stream", stream, 0, 0},
     {FC_HTTP_POST, "/body", woken, 100, 0}, {FC_HTTP_GET, "/look", look, 0, 0},
-    {FC_HTTP_GET, "/hold", hold, 0, 0},
+    {FC_HTTP_GET, "/hold", hold, 0, 0},     {FC_HTTP_GET, "/thread", tell_thread, 0, 0},
 };
 static const struct fc_http_group group = {"test", routes, sizeof routes / sizeof routes[0]};
 static const struct fc_http_group *const groups[] = {&group, NULL};
@@ -254,6 +262,38 @@ static void a_question_is_answered(void **state)
     be_daemon(world, 1);
     assert_int_equal(read_answer(fd, text), 200);
     assert_non_null(strstr(text, "answered\n"));
+}
+
+/* As a proxy opens them: while one thread is at something, the other finds them all. */
+static void connections_that_stay_are_shared_by_the_threads(void **state)
+{
+    struct world *world = *state;
+    enum { CLIENTS = 16 };
+    char text[ANSWER_BYTES];
+    int fds[CLIENTS], with_first = 0;
+    long first = 0;
+    world->config->http.threads = 2;
+    serve_with(world, PATIENCE_US);
+    atomic_store(&held, 1);
+    int holder = send_request(world, "GET /hold HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+    usleep(100 * 1000);
+    for (int i = 0; i < CLIENTS; i++)
+        fds[i] = send_request(world, "GET /thread HTTP/1.1\r\nHost: x\r\n\r\n");
+    usleep(100 * 1000);
+    atomic_store(&held, 0);
+    for (int i = 0; i < CLIENTS; i++) {
+        ssize_t len = recv(fds[i], text, sizeof text - 1, 0);
+        assert_true(len > 0);
+        text[len] = '\0';
+        assert_non_null(strstr(text, "Thread: "));
+        long thread = strtol(strstr(text, "Thread: ") + strlen("Thread: "), NULL, 10);
+        first = i == 0 ? thread : first;
+        with_first += thread == first;
+    }
+    assert_in_range(with_first, CLIENTS / 2 - 1, CLIENTS / 2 + 1);
+    for (int i = 0; i < CLIENTS; i++)
+        close(fds[i]);
+    assert_int_equal(read_answer(holder, text), 200);
 }
 
 /* The daemon is at something, and serves nobody. */
@@ -616,6 +656,8 @@ int main(void)
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(a_question_is_answered, setup, teardown),
         cmocka_unit_test_setup_teardown(what_a_node_says_of_itself_waits_for_no_daemon, setup,
+                                        teardown),
+        cmocka_unit_test_setup_teardown(connections_that_stay_are_shared_by_the_threads, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(what_was_not_begun_is_never_begun, setup, teardown),
         cmocka_unit_test_setup_teardown(what_takes_too_long_is_said_to_be_unfinished, setup,
