@@ -159,6 +159,12 @@ static void facet_json(struct fc_json *json, const struct fc_query_facet *facet)
     fc_json_end(json);
 }
 
+static void set_headers(struct fc_http_call *call)
+{
+    fc_http_set(call, "Cache-Control", "no-cache");
+    fc_http_set(call, "Vary", "Accept-Language");
+}
+
 static void reply_result(struct fc_http_call *call, const struct fc_query_result *result,
                          const struct fc_query_fault *note, const enum fc_standing_state *standings)
 {
@@ -183,8 +189,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     fc_search_also_json(json, result->also, result->also_count);
     fc_search_note_json(json, note);
     fc_json_end(json);
-    fc_http_set(call, "Cache-Control", "no-cache");
-    fc_http_set(call, "Vary", "Accept-Language");
+    set_headers(call);
     fc_http_reply_json(call, 200, json);
 }
 
@@ -246,7 +251,12 @@ static void get_search(struct fc_http_call *call)
 {
     struct fc_query query;
     struct fc_query_fault note;
-    if (read_query(call, &query, &note)) {
+    if (!read_query(call, &query, &note)) {
+        return;
+    }
+    if (fc_http_again(call, "application/json")) {
+        set_headers(call);
+    } else {
         read_language(call, &query);
         answer(call, &query, &note);
     }

@@ -345,6 +345,7 @@ void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler)
     must_have_said(call);
     if (call->outcome == FC_HTTP_REPLY) {
         fc_http_reply_finish(call);
+        fc_http_again_keep(call);
     }
     fc_http_call_leave(call);
 }

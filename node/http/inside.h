@@ -1,5 +1,5 @@
 /* Inside the HTTP server: what its files share. From the bottom up: connection, proxy, reply,
- * limits, request, call, loops, link, server; a file calls those before it. */
+ * limits, request, again, call, loops, link, server; a file calls those before it. */
 #ifndef FC_NODE_HTTP_INSIDE_H
 #define FC_NODE_HTTP_INSIDE_H
 
@@ -10,6 +10,7 @@
 #include "node/http/text.h"
 #include "node/http/tools.h"
 #include "node/traffic/address.h"
+#include "node/traffic/answers.h"
 #include "node/traffic/queue.h"
 #include "node/traffic/rate.h"
 #include "node/traffic/waiters.h"
@@ -22,6 +23,7 @@ struct fc_http {
     struct fc_http_loops *loops;
     int listening; /* the socket, or -1 */
     struct fc_http_toolbox *toolbox;
+    struct fc_answers *answers;
     struct fc_http_queue *queue;
     struct fc_http_waiters *waiters;
     struct fc_http_rate *rate, *share; /* of requests; of what strangers may leave here */
@@ -106,8 +108,14 @@ struct fc_http_call {
         char *value;
     } headers[FC_HTTP_HEADERS_MAX];
     size_t header_count;
-    char tag[80]; /* the entity's; empty: none */
-    bool held;    /* by the client, whatever its If-None-Match says */
+    char tag[80];          /* the entity's; empty: none */
+    bool held;             /* by the client, whatever its If-None-Match says */
+    enum fc_coding coding; /* of the answer, once it is finished */
+    struct {
+        struct fc_hash question;
+        bool keeps; /* the answer, for the next who asks the same */
+        bool given; /* one that was kept, and is in its coding already */
+    } again;
     void (*produce)(struct fc_http_call *call, struct fc_buf *out);
     struct fc_buf chunk; /* of a stream, not sent yet */
     size_t chunk_sent;
@@ -154,6 +162,9 @@ void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler);
 void fc_http_call_answered(struct fc_http_call *call);
 /* Gives back the view of the replica, and what works on it. */
 void fc_http_call_leave(struct fc_http_call *call);
+
+/* node/http/again.c: of an answer that is finished, where that was asked for. */
+void fc_http_again_keep(const struct fc_http_call *call);
 
 /* node/http/reply.c: chooses a coding for the answer and sets the headers that follow from it. */
 void fc_http_reply_finish(struct fc_http_call *call);

@@ -406,9 +406,10 @@ void fc_http_reply_finish(struct fc_http_call *call)
         check_match(call);
     }
     if (packs(call->media_type)) {
-        coding = pack_answer(call);
+        coding = call->again.given ? call->coding : pack_answer(call);
         vary_by_coding(call);
     }
+    call->coding = coding;
     if (call->tag[0]) {
         const char *suffix = coding == FC_CODING_NONE ? "" : fc_coding_name(coding);
         snprintf(text, sizeof text, "\"%s%s%s\"", call->tag, *suffix ? "-" : "", suffix);

@@ -32,7 +32,7 @@ def kinds(offers: int) -> dict:
 def search(connection: http.client.HTTPConnection, text: str) -> float:
     """Milliseconds."""
     begun = time.monotonic()
-    connection.request("GET", f"/v1/search?q={text}")
+    connection.request("GET", f"/v1/search?q={text}", headers={"Cache-Control": "no-cache"})
     answer = connection.getresponse()
     body = answer.read()
     took_ms = (time.monotonic() - begun) * 1000

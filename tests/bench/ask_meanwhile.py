@@ -31,7 +31,8 @@ def status(connection, number, token, participant):
 
 
 def search(connection, number, token, participant):
-    connection.request("GET", "/v1/search?q=" + "+".join(random.sample(WORDS, 1 + number % 2)))
+    words = "+".join(random.sample(WORDS, 1 + number % 2))
+    connection.request("GET", f"/v1/search?q={words}", headers={"Cache-Control": "no-cache"})
 
 
 def ask(request, arguments, begun_by_all, ended, results):

@@ -115,11 +115,26 @@ static void tell_thread(struct fc_http_call *call)
     woken(call);
 }
 
+static atomic_int made;
+
+/* Says the how-manieth answer it is, at a length that is worth packing. */
+static void dear(struct fc_http_call *call)
+{
+    char text[2048];
+    struct fc_span value;
+    struct fc_buf body = {0};
+    if (fc_http_again(call, "text/plain"))
+        return;
+    fc_buf_append(&body, text, (size_t)snprintf(text, sizeof text, "%2000d", ++made));
+    fc_http_reply(call, fc_http_query(call, "fail", &value) ? 503 : 200, "text/plain", &body);
+}
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/ask", ask, 0, 0},       {FC_HTTP_GET, "/wait", wait_long, 0, 0},
     {FC_HTTP_GET, "/slice", slice, 0, 0},   {FC_HTTP_GET, "/stream", stream, 0, 0},
     {FC_HTTP_POST, "/body", woken, 100, 0}, {FC_HTTP_GET, "/look", look, 0, 0},
     {FC_HTTP_GET, "/hold", hold, 0, 0},     {FC_HTTP_GET, "/thread", tell_thread, 0, 0},
+    {FC_HTTP_GET, "/dear", dear, 0, 0},
 };
 static const struct fc_http_group group = {"test", routes, sizeof routes / sizeof routes[0]};
 static const struct fc_http_group *const groups[] = {&group, NULL};
@@ -294,6 +309,40 @@ static void connections_that_stay_are_shared_by_the_threads(void **state)
     for (int i = 0; i < CLIENTS; i++)
         close(fds[i]);
     assert_int_equal(read_answer(holder, text), 200);
+}
+
+/* How many answers are made when the same is asked three times; `text` is the last. */
+static int made_of_three(const struct world *world, const char *query, const char *header,
+                         char text[ANSWER_BYTES])
+{
+    char request[256];
+    int before = made;
+    snprintf(request, sizeof request,
+             "GET /dear?%s HTTP/1.1\r\nHost: x\r\n%s\r\nConnection: close\r\n\r\n", query, header);
+    for (int i = 0; i < 3; i++)
+        (void)read_answer(send_request(world, request), text);
+    return made - before;
+}
+
+static void the_same_is_answered_again_until_a_commit(void **state)
+{
+    struct world *world = *state;
+    char text[ANSWER_BYTES];
+    made = 0;
+    assert_int_equal(made_of_three(world, "q=a", "X: y", text), 2);
+    assert_int_equal(made_of_three(world, "q=a", "X: z", text), 0);
+    assert_string_equal(strrchr(text, ' '), " 2");
+    assert_int_equal(made_of_three(world, "q=a", "Cache-Control: no-cache", text), 3);
+    assert_int_equal(made_of_three(world, "q=b", "X: y", text), 2);
+    assert_int_equal(made_of_three(world, "q=a", "Accept-Language: fi", text), 2);
+    assert_int_equal(made_of_three(world, "q=a", "Accept-Encoding: gzip", text), 2);
+    assert_non_null(strstr(text, "Content-Encoding: gzip\r\n"));
+    assert_non_null(strstr(text, "\r\n\r\n\x1f\x8b"));
+    assert_int_equal(made_of_three(world, "fail=1", "X: y", text), 3);
+    ok(fc_replica_begin(world->replica));
+    ok(fc_replica_add_record(world->replica, fc_buf_span(&world->fed.charter_record)));
+    ok(fc_replica_commit(world->replica));
+    assert_int_equal(made_of_three(world, "q=a", "X: y", text), 2);
 }
 
 /* The daemon is at something, and serves nobody. */
@@ -659,6 +708,7 @@ int main(void)
                                         teardown),
         cmocka_unit_test_setup_teardown(connections_that_stay_are_shared_by_the_threads, setup,
                                         teardown),
+        cmocka_unit_test_setup_teardown(the_same_is_answered_again_until_a_commit, setup, teardown),
         cmocka_unit_test_setup_teardown(what_was_not_begun_is_never_begun, setup, teardown),
         cmocka_unit_test_setup_teardown(what_takes_too_long_is_said_to_be_unfinished, setup,
                                         teardown),
