@@ -99,9 +99,12 @@ static enum fc_err give_text(const struct fc_documents *documents, const char *p
 
 /* -- NDJSON ------------------------------------------------------------------------------------ */
 
+enum { BLOCK_BYTES = 16 * 1024 };
+_Static_assert((int)BLOCK_BYTES >= (int)FC_ENCODING_HEAD_BYTES, "the first tells the encoding");
+
 struct lines {
     FILE *file;
-    uint8_t head[FC_ENCODING_HEAD_BYTES]; /* read to tell the encoding */
+    uint8_t block[BLOCK_BYTES]; /* read last */
     size_t at, count;
     enum fc_encoding encoding;
     uint8_t *line;
@@ -109,10 +112,20 @@ struct lines {
     struct fc_buf text; /* a line of UTF-16, decoded */
 };
 
+/* False at the end. */
+static bool has_more(struct lines *lines)
+{
+    if (lines->at == lines->count) {
+        lines->count = fread(lines->block, 1, sizeof lines->block, lines->file);
+        lines->at = 0;
+    }
+    return lines->at < lines->count;
+}
+
 static enum fc_err begin_lines(struct lines *lines)
 {
-    lines->count = fread(lines->head, 1, sizeof lines->head, lines->file);
-    lines->encoding = fc_encoding_of(fc_span(lines->head, lines->count), &lines->at);
+    (void)has_more(lines);
+    lines->encoding = fc_encoding_of(fc_span(lines->block, lines->count), &lines->at);
     lines->bytes_max = (size_t)FC_CONTENT_BYTES_MAX + 2; /* and its end */
     if (lines->encoding != FC_ENCODING_UTF8) {
         lines->bytes_max *= 2;
@@ -121,33 +134,39 @@ static enum fc_err begin_lines(struct lines *lines)
     return lines->line ? FC_OK : FC_E_NOMEM;
 }
 
-/* Nobody else reads the file. */
-static int next_byte(struct lines *lines)
+/* How much of `bytes` belongs to the line at hand, with its end; 0: more than that. In UTF-16 they
+ * begin with a unit. */
+static size_t line_end(enum fc_encoding encoding, struct fc_span bytes)
 {
-    return lines->at < lines->count ? lines->head[lines->at++] : getc_unlocked(lines->file);
+    if (encoding == FC_ENCODING_UTF8) {
+        const uint8_t *end = memchr(bytes.data, '\n', bytes.len);
+        return end ? (size_t)(end - bytes.data) + 1 : 0;
+    }
+    const uint8_t *end = (const uint8_t *)(encoding == FC_ENCODING_UTF16_LE ? "\n\0" : "\0\n");
+    for (size_t i = 0; i + 2 <= bytes.len; i += 2) {
+        if (memcmp(bytes.data + i, end, 2) == 0) {
+            return i + 2;
+        }
+    }
+    return 0;
 }
 
 /* One line with its end. What is beyond a document's size is read and dropped, and the line comes
  * back too long. False at the end. */
 static bool read_line(struct lines *lines)
 {
-    bool little = lines->encoding == FC_ENCODING_UTF16_LE;
-    size_t taken = 0;
-    int c, before = 0;
+    size_t end = 0;
     lines->len = 0;
-    while ((c = next_byte(lines)) != EOF) {
-        taken++;
-        if (lines->len < lines->bytes_max) {
-            lines->line[lines->len++] = (uint8_t)c;
-        }
-        if (lines->encoding == FC_ENCODING_UTF8
-                ? c == '\n'
-                : taken % 2 == 0 && (little ? before : c) == '\n' && (little ? c : before) == 0) {
-            break;
-        }
-        before = c;
+    while (end == 0 && has_more(lines)) {
+        struct fc_span bytes = fc_span(lines->block + lines->at, lines->count - lines->at);
+        end = line_end(lines->encoding, bytes);
+        size_t taken = end > 0 ? end : bytes.len, room = lines->bytes_max - lines->len;
+        size_t kept = taken < room ? taken : room;
+        memcpy(lines->line + lines->len, bytes.data, kept);
+        lines->len += kept;
+        lines->at += taken;
     }
-    return taken > 0;
+    return lines->len > 0;
 }
 
 static bool is_end(uint8_t c)
@@ -206,7 +225,7 @@ static enum fc_err give_rest(const struct fc_documents *documents, const char *p
     struct fc_span text;
     size_t got = 1, want = 65536;
     fc_buf_append(&bytes, lines->line, lines->len);
-    fc_buf_append(&bytes, lines->head + lines->at, lines->count - lines->at);
+    fc_buf_append(&bytes, lines->block + lines->at, lines->count - lines->at);
     lines->at = lines->count;
     while (got > 0 && bytes.len <= FC_DOCUMENTS_BYTES_MAX) {
         uint8_t *at = fc_buf_extend(&bytes, want);

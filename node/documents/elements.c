@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/base/sixteen.h"
+
 static bool is_blank(uint8_t c)
 {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
@@ -34,13 +36,16 @@ struct fc_span fc_elements_trim(struct fc_span text)
  * it costs no more than its own document. */
 static size_t string_end(struct fc_span text, size_t pos)
 {
-    for (pos++; pos < text.len && text.data[pos] != '\n'; pos++) {
+    for (pos++; pos < text.len; pos += 1 + (text.data[pos] == '\\')) {
+        pos = (size_t)(fc_sixteen_skip_plain(text.data + pos, text.data + text.len) - text.data);
+        if (pos == text.len || text.data[pos] == '\n') {
+            return pos;
+        }
         if (text.data[pos] == '"') {
             return pos + 1;
         }
-        pos += text.data[pos] == '\\';
     }
-    return pos < text.len ? pos : text.len;
+    return text.len;
 }
 
 size_t fc_elements_value_end(struct fc_span text, size_t pos)

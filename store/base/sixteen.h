@@ -30,4 +30,16 @@ static inline unsigned fc_sixteen_first(fc_sixteen found)
     return (halves[0] ? 0 : 8) + bit / 8;
 }
 
+/* From `at` on, to the first byte that a text of JSON cannot have as it is: a quote, a backslash or
+ * a control. Stops short of it within the last sixteen before `end`. */
+static inline const uint8_t *fc_sixteen_skip_plain(const uint8_t *at, const uint8_t *end)
+{
+    for (unsigned step = 16; step == 16 && end - at >= 16; at += step) {
+        const fc_sixteen some = fc_sixteen_at(at);
+        step = fc_sixteen_first(
+            (fc_sixteen)((some == '"') | (some == '\\') | (some < (fc_sixteen){0} + ' ')));
+    }
+    return at;
+}
+
 #endif

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/base/sixteen.h"
+
 #include "store/base/pack.h"
 
 enum {
@@ -36,8 +38,8 @@ static bool take(struct reading *r, uint8_t c)
 /* From its quote on. */
 static bool read_text(struct reading *r)
 {
-    const uint8_t *at = r->at + 1;
-    for (; at < r->end && *at != '"' && *at >= ' '; at++)
+    const uint8_t *at = fc_sixteen_skip_plain(r->at + 1, r->end);
+    for (; at < r->end && *at != '"' && *at >= ' '; at = fc_sixteen_skip_plain(at + 1, r->end))
         if (*at == '\\' && (++at == r->end || !*at || !strchr("\"\\/bfnrt", *at)))
             return false;
     r->at = at + 1;

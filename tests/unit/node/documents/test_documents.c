@@ -68,6 +68,9 @@ static void test_several_in_a_file(void **state)
          "a:1:2 {\"id\":1}\na:2:2 {\"id\":\"]\\\"}\"}\n"},
         {"a", "[{\"id\":1}]\n", "a:1:2 {\"id\":1}\n"},
         {"a", "[]", ""},
+        {"a", "[\"more than sixteen \\\\\",\"more than sixteen \\\",\tand sixteen more\"]",
+         "a:1:2 \"more than sixteen \\\\\"\na:1:25 \"more than sixteen \\\",\tand sixteen "
+         "more\"\n"},
         {"a.ndjson", "[{\"a\":1},{\"a\":2}]\n\n{\"a\":3}",
          "a.ndjson:1:2 {\"a\":1}\na.ndjson:1:10 {\"a\":2}\na.ndjson:3 {\"a\":3}\n"},
         {"a", "{\"a\":1}\n{\n\"a\":2}\n[{\"a\":3}]",
@@ -212,6 +215,25 @@ static void test_encodings(void **state)
     }
 }
 
+/* Their ends fall on every place around that of what is read at a time. */
+static void test_long_lines(void **state)
+{
+    static const char *const encodings[] = {"UTF-8", "UTF-16LE", "UTF-16BE"};
+    enum { AROUND = 16 * 1024 };
+    static char text[2 * AROUND], expected[2 * AROUND];
+    (void)state;
+    for (size_t i = 0; i < sizeof encodings / sizeof encodings[0]; i++)
+        for (int len = AROUND - 16; len < AROUND; len++) {
+            struct fc_buf bytes = {0};
+            snprintf(text, sizeof text, "{\"a\":\"%*s\"}\n{\"a\":2}\n", len, "x");
+            snprintf(expected, sizeof expected, "a.jsonl:1 {\"a\":\"%*s\"}\na.jsonl:2 {\"a\":2}\n",
+                     len, "x");
+            encode(encodings[i], text, &bytes);
+            expect_file("a.jsonl", fc_buf_span(&bytes), expected);
+            fc_buf_finish(&bytes);
+        }
+}
+
 static void test_what_no_encoding_has(void **state)
 {
     static const struct {
@@ -271,6 +293,7 @@ int main(void)
         cmocka_unit_test(test_nodes_that_belong_together),
         cmocka_unit_test(test_a_thicket),
         cmocka_unit_test(test_encodings),
+        cmocka_unit_test(test_long_lines),
         cmocka_unit_test(test_what_no_encoding_has),
         cmocka_unit_test(test_single),
     };
