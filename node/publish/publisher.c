@@ -273,14 +273,6 @@ static enum fc_err resume(struct fc_publisher *publisher)
     return err == FC_E_STALE || err == FC_E_DENIED ? FC_OK : err;
 }
 
-static void count_not_active(struct fc_publisher *publisher, struct fc_ops ops)
-{
-    struct fc_op op;
-    while (fc_ops_next(&ops, &op)) {
-        publisher->not_active += op.kind == FC_OP_PUT && op.status != FC_STATUS_ACTIVE;
-    }
-}
-
 static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prepared,
                              uint32_t *changed)
 {
@@ -305,7 +297,7 @@ static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prep
     }
     if (err == FC_OK) {
         *changed = ops.count;
-        count_not_active(publisher, ops);
+        publisher->not_active += fc_ops_count_inactive(delta_ops);
         publisher->version = fc_counter_state(publisher->key.counter)->version;
         err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
     }
@@ -341,7 +333,6 @@ static enum fc_err send_own(struct fc_publisher *publisher, struct fc_buf *batch
 static void look_at_made(struct fc_publisher *publisher)
 {
     struct fc_unpack in;
-    struct fc_ops ops;
     if (fc_client_history(publisher->client, &publisher->participant, publisher->version + 1, 1,
                           &in) != FC_OK) {
         return;
@@ -350,8 +341,8 @@ static void look_at_made(struct fc_publisher *publisher)
     fc_unpack_array(&in, 2, 2);
     fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
     struct fc_span made = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
-    if (in.err == FC_OK && fc_ops_init(&ops, made) == FC_OK) {
-        count_not_active(publisher, ops);
+    if (in.err == FC_OK) {
+        publisher->not_active += fc_ops_count_inactive(made);
     }
 }
 

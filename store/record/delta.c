@@ -40,7 +40,8 @@ static bool op_valid(const struct fc_op *op)
            ((put || op->kind == FC_OP_STATUS) && fc_status_name(op->status));
 }
 
-static void read_op(struct fc_unpack *in, struct fc_op *op)
+/* All but the hash of its key. */
+static void read_fields(struct fc_unpack *in, struct fc_op *op)
 {
     static const uint32_t widths[] = {[FC_OP_PUT] = 6, [FC_OP_STATUS] = 3, [FC_OP_DELETE] = 2};
     *op = (struct fc_op){0};
@@ -61,7 +62,12 @@ static void read_op(struct fc_unpack *in, struct fc_op *op)
         fc_unpack_fixed(in, op->commitment.b, sizeof op->commitment.b);
     if (in->err != FC_OK || !op_valid(op))
         fc_unpack_fail(in, FC_E_FORMAT);
-    else
+}
+
+static void read_op(struct fc_unpack *in, struct fc_op *op)
+{
+    read_fields(in, op);
+    if (in->err == FC_OK)
         op->key_hash = fc_key_hash(op->key);
 }
 
@@ -150,6 +156,10 @@ bool fc_ops_next(struct fc_ops *ops, struct fc_op *out)
     struct fc_unpack in;
     if (ops->next == ops->count)
         return false;
+    if (ops->written) {
+        *out = ops->written[ops->next++];
+        return true;
+    }
     fc_unpack_init(&in, ops->at.bytes);
     in.pos = ops->at.pos;
     read_op(&in, out);
@@ -157,6 +167,19 @@ bool fc_ops_next(struct fc_ops *ops, struct fc_op *out)
     ops->at.pos = in.pos;
     ops->next++;
     return true;
+}
+
+uint32_t fc_ops_count_inactive(struct fc_span bytes)
+{
+    struct fc_unpack in;
+    struct fc_op op;
+    uint32_t inactive = 0;
+    fc_unpack_init(&in, bytes);
+    for (uint32_t left = fc_unpack_array(&in, 0, FC_OPS_MAX); left > 0 && in.err == FC_OK; left--) {
+        read_fields(&in, &op);
+        inactive += in.err == FC_OK && op.kind == FC_OP_PUT && op.status != FC_STATUS_ACTIVE;
+    }
+    return inactive;
 }
 
 struct fc_hash fc_ops_hash(struct fc_span bytes)

@@ -41,11 +41,15 @@ struct fc_ops {
         struct fc_span bytes;
         size_t pos;
     } at;
+    const struct fc_op *written; /* or these, as fc_ops_write has left them */
     uint32_t count, next;
 };
 /* Checks every op, order and bounds. FC_E_FORMAT, FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_ops_init(struct fc_ops *ops, struct fc_span bytes);
 bool fc_ops_next(struct fc_ops *ops, struct fc_op *out); /* false at the end */
+/* How many puts leave their entry with another status than active; of what is no array of ops,
+ * those that were read until then. */
+uint32_t fc_ops_count_inactive(struct fc_span bytes);
 struct fc_hash fc_ops_hash(struct fc_span bytes);
 
 /* A delta on the wire and at rest: [head record, ops]; both binary. */

@@ -33,6 +33,8 @@ static void test_ops_round_trip(void **state)
     assert_int_equal(fc_ops_write(ops, 30, &out), FC_OK);
     assert_int_equal(fc_ops_init(&reader, fc_buf_span(&out)), FC_OK);
     assert_int_equal(reader.count, 30);
+    assert_int_equal(fc_ops_count_inactive(fc_buf_span(&out)), 7); /* of ten puts */
+    assert_int_equal(fc_ops_count_inactive(fc_span_str("\x93none")), 0);
     for (unsigned i = 0; i < 30; i++) {
         assert_true(fc_ops_next(&reader, &op));
         assert_true(i == 0 || fc_hash_cmp(&ops[i - 1].key_hash, &op.key_hash) < 0);
