@@ -166,10 +166,11 @@ struct fc_kv_ops {
     enum fc_err (*reader_begin)(struct fc_kv_reader *reader, struct fc_txn **txn);
     void (*reader_end)(struct fc_kv_reader *reader);
     void (*reader_cut)(struct fc_kv_reader *reader);
-    /* NULL where a part of a transaction cannot be undone: store/kv/undo.h does it then. One mark
-     * at a time; it ends at unmark, or with the transaction. */
-    void (*mark)(struct fc_txn *txn);
-    void (*unmark)(struct fc_txn *txn, bool undo);
+    /* NULL, or false, where what follows in a transaction cannot be undone by itself:
+     * store/kv/undo.h does it then. One mark at a time; it ends at unmark, or with the transaction.
+     */
+    bool (*mark)(struct fc_txn *txn);
+    enum fc_err (*unmark)(struct fc_txn *txn, bool undo);
 };
 
 #endif

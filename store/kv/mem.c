@@ -97,16 +97,17 @@ static void put_back(struct mem *mem, const struct fc_btree *trees, uint32_t whi
             mem->trees[i] = trees[i];
 }
 
-static void mem_mark(struct fc_txn *base)
+static bool mem_mark(struct fc_txn *base)
 {
     struct mem_txn *txn = (struct mem_txn *)base;
     assert(txn->write && !txn->marked);
     txn->marked = true;
     txn->kept = 0;
     txn->mark = txn->log ? fc_btree_log_mark(txn->log) : 0;
+    return true;
 }
 
-static void mem_unmark(struct fc_txn *base, bool undo)
+static enum fc_err mem_unmark(struct fc_txn *base, bool undo)
 {
     struct mem_txn *txn = (struct mem_txn *)base;
     assert(txn->marked);
@@ -117,6 +118,7 @@ static void mem_unmark(struct fc_txn *base, bool undo)
     }
     txn->kept = 0;
     txn->marked = false;
+    return FC_OK;
 }
 
 /* The trees as the last commit left them. */

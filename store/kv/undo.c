@@ -275,7 +275,6 @@ enum fc_err fc_kv_undo_begin(struct fc_kv *kv, struct fc_txn **txn)
         free(undo);
         return err;
     }
-    undo->within = undo->inner->ops->mark != NULL;
     *txn = &undo->base;
     return FC_OK;
 }
@@ -285,17 +284,15 @@ void fc_kv_undo_mark(struct fc_txn *txn)
     struct undo_txn *undo = undo_of(txn);
     assert(!undo->marked);
     undo->marked = true;
-    if (undo->within)
-        undo->inner->ops->mark(undo->inner);
+    undo->within = undo->inner->ops->mark && undo->inner->ops->mark(undo->inner);
 }
 
 enum fc_err fc_kv_undo_release(struct fc_txn *txn)
 {
     struct undo_txn *undo = undo_of(txn);
-    if (undo->within)
-        undo->inner->ops->unmark(undo->inner, false);
-    else
-        undo->failed = later_apply(undo);
+    enum fc_err err =
+        undo->within ? undo->inner->ops->unmark(undo->inner, false) : later_apply(undo);
+    fc_kv_undo_spoil(txn, err);
     forget(undo);
     return undo->failed;
 }
@@ -325,7 +322,7 @@ enum fc_err fc_kv_undo_rollback(struct fc_txn *txn)
     struct undo_txn *undo = undo_of(txn);
     assert(undo->marked);
     if (undo->within && undo->failed == FC_OK)
-        undo->inner->ops->unmark(undo->inner, true);
+        undo->failed = undo->inner->ops->unmark(undo->inner, true);
     size_t count = undo->starts.len / sizeof(size_t);
     while (undo->failed == FC_OK && count-- > 0) {
         size_t start;

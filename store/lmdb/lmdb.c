@@ -761,6 +761,29 @@ static enum fc_err lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_
     return rc ? fail(txn, rc) : changed(txn, &change);
 }
 
+/* Before its first write a transaction needs no mark: it can begin again. */
+static bool lmdb_mark(struct fc_txn *base)
+{
+    const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
+    return txn->changes == 0 && !txn->cursors;
+}
+
+static enum fc_err lmdb_unmark(struct fc_txn *base, bool undo)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    if (!undo || txn->failed || txn->changes == 0)
+        return txn->failed;
+    assert(!txn->cursors);
+    if (txn->changes >= PASS_CHANGES)
+        fc_lmdb_advice_pass(&txn->lmdb->advice, false);
+    txn->changes = 0;
+    fc_buf_clear(&txn->lmdb->changes);
+    mdb_txn_abort(txn->txn);
+    txn->txn = NULL; /* which the library refuses to work on */
+    int rc = mdb_txn_begin(txn->lmdb->env, NULL, 0, &txn->txn);
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
 /* cursors */
 
 static enum fc_err lmdb_cursor_open(struct fc_txn *base, enum fc_table table,
@@ -1060,6 +1083,8 @@ static const struct fc_kv_ops lmdb_ops = {
     .reader_begin = lmdb_reader_begin,
     .reader_end = lmdb_reader_end,
     .reader_cut = lmdb_reader_cut,
+    .mark = lmdb_mark,
+    .unmark = lmdb_unmark,
 };
 
 static enum fc_err open_dir(struct lmdb *lmdb, bool create)

@@ -8,10 +8,15 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/base/crypto.h"
+#include "store/journal/changes.h"
+#include "store/journal/journal.h"
 #include "store/kv/mem.h"
 #include "store/kv/undo.h"
+#include "store/lmdb/lmdb.h"
 #include "tests/support/kv_fault.h"
 #include "tests/support/rng.h"
+#include "tests/support/tempdir.h"
 
 static struct fc_span text(const char *string)
 {
@@ -163,6 +168,34 @@ static void any_work_is_undone(void **state)
     }
 }
 
+/* It begins again where nothing came before the mark; the journal must forget as well. */
+static void first_work_on_the_disk_is_undone(void **state)
+{
+    (void)state;
+    char *dir = tempdir_create();
+    const struct fc_kv_lmdb_config config = {.path = dir, .create = true, .journal = true};
+    struct fc_kv *kv;
+    struct fc_txn *txn;
+    struct fc_journal_left left;
+    struct fc_journal_change change;
+    assert_int_equal(fc_kv_lmdb_open(&config, &kv), FC_OK);
+    assert_int_equal(fc_kv_undo_begin(kv, &txn), FC_OK);
+    for (int i = 0; i < 2; i++) {
+        fc_kv_undo_mark(txn);
+        put(txn, "undone", "1");
+        assert_int_equal(fc_kv_undo_rollback(txn), FC_OK);
+        expect(txn, "undone", NULL);
+        put(txn, "kept", "1");
+    }
+    assert_int_equal(fc_kv_commit(txn), FC_OK);
+    assert_int_equal(fc_journal_read(dir, &left), 0);
+    struct fc_span changes = fc_buf_span(&left.changes[0]);
+    assert_true(fc_journal_change_take(&changes, &change) && fc_span_eq(change.key, text("kept")));
+    fc_journal_left_finish(&left);
+    any_work_in(kv, FC_TABLE_CONTENT);
+    tempdir_destroy(dir);
+}
+
 /* What a delta displaces may be a thousand times its own size: it is not copied. */
 static void contents_wait_where_they_are(void **state)
 {
@@ -197,7 +230,8 @@ int main(void)
         cmocka_unit_test(rolled_back_to_the_mark_and_no_further),
         cmocka_unit_test(a_failed_write_sticks),
         cmocka_unit_test(any_work_is_undone),
+        cmocka_unit_test(first_work_on_the_disk_is_undone),
         cmocka_unit_test(contents_wait_where_they_are),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
