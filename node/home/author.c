@@ -58,7 +58,8 @@ static const char *place_of(const struct fc_author_places *places, const struct 
 }
 
 static enum fc_err find(const struct fc_home *home, struct fc_author_places *places,
-                        const struct fc_key *feed_key, struct fc_author_key *out)
+                        const struct fc_key *feed_key, const struct fc_hash *stored,
+                        struct fc_author_key *out)
 {
     struct fc_keyfile key;
     const char *path = place_of(places, feed_key, &key);
@@ -73,15 +74,16 @@ static enum fc_err find(const struct fc_home *home, struct fc_author_places *pla
         return path ? FC_E_PASSPHRASE : FC_E_MISSING;
     }
     enum fc_err err = fc_keyfile_open(path, fc_span(NULL, 0), &out->key);
-    return err == FC_OK ? fc_counter_open(path, feed_key, &out->counter) : err;
+    return err == FC_OK ? fc_counter_open_after(path, feed_key, stored, &out->counter) : err;
 }
 
 enum fc_err fc_author_key_find(const struct fc_home *home, struct fc_author_places *places,
-                               const struct fc_key *feed_key, struct fc_author_key *out)
+                               const struct fc_key *feed_key, const struct fc_hash *stored,
+                               struct fc_author_key *out)
 {
     struct fc_author_places once = {0};
     *out = (struct fc_author_key){0};
-    enum fc_err err = find(home, places ? places : &once, feed_key, out);
+    enum fc_err err = find(home, places ? places : &once, feed_key, stored, out);
     if (err != FC_OK) {
         fc_author_key_finish(out);
     }

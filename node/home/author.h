@@ -22,11 +22,11 @@ void fc_author_places_finish(struct fc_author_places *places);
 
 /* The unsealed feed key in `home` whose public half is `feed_key`. FC_E_MISSING none is here,
  * FC_E_PASSPHRASE it is sealed, and errors of fc_keyfile_open and fc_counter_open. `places` may be
- * NULL. */
+ * NULL, and `stored`, which is for fc_counter_open_after. */
 FC_MUST_USE enum fc_err fc_author_key_find(const struct fc_home *home,
                                            struct fc_author_places *places,
                                            const struct fc_key *feed_key,
-                                           struct fc_author_key *out);
+                                           const struct fc_hash *stored, struct fc_author_key *out);
 void fc_author_key_finish(struct fc_author_key *key);
 
 /* Whether a key here signed what the replica does not hold. True also where that cannot be told. */

@@ -20,6 +20,7 @@ enum {
     FILE_BYTES_MAX = 16 * 1024 * 1024,
     CONTENT_FIELDS = 4,
     FIELDS = 9,
+    FRONT_BYTES = 128, /* have the head's hash, and every file has them */
 };
 
 struct fc_counter {
@@ -92,32 +93,36 @@ static enum fc_err parse_contents(struct fc_unpack *in, struct fc_counter_state 
     return FC_OK;
 }
 
+/* All that stands before the delta. */
+static void parse_front(struct fc_unpack *in, const struct fc_key *key,
+                        struct fc_counter_state *state)
+{
+    struct fc_key owner = {{0}};
+    fc_unpack_array(in, FIELDS, FIELDS);
+    if (fc_unpack_uint(in, UINT64_MAX) != FORMAT) {
+        fc_unpack_fail(in, FC_E_FORMAT);
+    }
+    fc_unpack_fixed(in, owner.b, sizeof owner.b);
+    state->serial = fc_unpack_uint(in, UINT64_MAX - 1);
+    fc_unpack_fixed(in, state->participant.b, 32);
+    state->version = fc_unpack_uint(in, UINT64_MAX);
+    fc_unpack_fixed(in, state->head_hash.b, 32);
+    if (!fc_key_eq(&owner, key)) {
+        fc_unpack_fail(in, FC_E_FORMAT);
+    }
+}
+
 /* What lies between length and hash. */
 static enum fc_err parse_body(struct fc_span body, const struct fc_key *key,
                               struct fc_counter_state *state, struct fc_content **contents)
 {
     struct fc_unpack in;
-    struct fc_key owner;
     fc_unpack_init(&in, body);
-    fc_unpack_array(&in, FIELDS, FIELDS);
-    if (fc_unpack_uint(&in, UINT64_MAX) != FORMAT) {
-        fc_unpack_fail(&in, FC_E_FORMAT);
-    }
-    fc_unpack_fixed(&in, owner.b, sizeof owner.b);
-    state->serial = fc_unpack_uint(&in, UINT64_MAX - 1);
-    fc_unpack_fixed(&in, state->participant.b, 32);
-    state->version = fc_unpack_uint(&in, UINT64_MAX);
-    fc_unpack_fixed(&in, state->head_hash.b, 32);
+    parse_front(&in, key, state);
     state->head_record = fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
     state->ops = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
     enum fc_err err = parse_contents(&in, state, contents);
-    if (err == FC_OK) {
-        err = fc_unpack_end(&in);
-    }
-    if (err == FC_OK && !fc_key_eq(&owner, key)) {
-        err = FC_E_FORMAT;
-    }
-    return err;
+    return err == FC_OK ? fc_unpack_end(&in) : err;
 }
 
 static struct fc_span body_of(struct fc_span bytes)
@@ -223,36 +228,43 @@ static enum fc_err read_written(int fd, struct fc_buf *out)
     return err == FC_OK ? read_at(fd, 4, rest, out) : err;
 }
 
-/* The serial that a file claims in its first bytes, unchecked. */
-static uint64_t claimed_serial(int fd)
+/* What a file claims in its first bytes, unchecked. */
+static struct fc_counter_state claim_of(const struct fc_counter *counter, unsigned which)
 {
-    uint8_t head[64];
-    struct fc_key owner;
+    /* Else it is to be read in any case, and what is wrong to be said then. */
+    const struct fc_counter_state unknown = {.serial = UINT64_MAX};
+    struct fc_counter_state claim = {0};
+    uint8_t front[FRONT_BYTES];
     struct fc_unpack in;
-    if (fd < 0 || pread(fd, head, sizeof head, 0) != (ssize_t)sizeof head) {
-        return UINT64_MAX; /* to be read in any case, and what is wrong to be said then */
+    int fd = counter->fd[which];
+    if (fd < 0 || pread(fd, front, sizeof front, 0) != (ssize_t)sizeof front) {
+        return unknown;
     }
-    fc_unpack_init(&in, fc_span(head + 4, sizeof head - 4));
-    fc_unpack_array(&in, FIELDS, FIELDS);
-    fc_unpack_uint(&in, UINT64_MAX);
-    fc_unpack_fixed(&in, owner.b, sizeof owner.b);
-    uint64_t serial = fc_unpack_uint(&in, UINT64_MAX);
-    return in.err == FC_OK ? serial : UINT64_MAX;
+    fc_unpack_init(&in, fc_span(front + 4, sizeof front - 4));
+    parse_front(&in, &counter->key, &claim);
+    return in.err == FC_OK ? claim : unknown;
 }
 
 /* Takes the one of the two that is whole and whose serial is higher. Each may have megabytes: the
- * other is not read where it does not even claim to be later. */
-static enum fc_err load(struct fc_counter *counter)
+ * other is not read where it does not even claim to be later. A head is stored only after its file
+ * was synced, so the one that names it was whole. */
+static enum fc_err load(struct fc_counter *counter, const struct fc_hash *stored)
 {
-    const uint64_t claimed[2] = {claimed_serial(counter->fd[0]), claimed_serial(counter->fd[1])};
+    const struct fc_counter_state claims[2] = {claim_of(counter, 0), claim_of(counter, 1)};
+    const unsigned later = claims[1].serial > claims[0].serial;
+    if (stored && !fc_hash_is_zero(stored) && fc_hash_eq(&claims[later].head_hash, stored)) {
+        counter->state = claims[later];
+        counter->current = later;
+        return FC_OK;
+    }
     bool found = false;
     enum fc_err err = FC_OK;
     for (unsigned turn = 0; turn < 2 && err == FC_OK; turn++) {
-        unsigned i = turn ^ (claimed[1] > claimed[0]);
+        unsigned i = turn ^ later;
         struct fc_buf bytes = {0};
         struct fc_content *contents = NULL;
         struct fc_counter_state state;
-        if (counter->fd[i] < 0 || (found && claimed[i] < counter->state.serial)) {
+        if (counter->fd[i] < 0 || (found && claims[i].serial < counter->state.serial)) {
             continue;
         }
         err = read_written(counter->fd[i], &bytes);
@@ -273,6 +285,12 @@ static enum fc_err load(struct fc_counter *counter)
 
 enum fc_err fc_counter_open(const char *key_path, const struct fc_key *key, struct fc_counter **out)
 {
+    return fc_counter_open_after(key_path, key, NULL, out);
+}
+
+enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
+                                  const struct fc_hash *stored, struct fc_counter **out)
+{
     *out = NULL;
     struct fc_counter *counter = calloc(1, sizeof *counter);
     if (!counter) {
@@ -287,7 +305,7 @@ enum fc_err fc_counter_open(const char *key_path, const struct fc_key *key, stru
         err = open_files(counter);
     }
     if (err == FC_OK) {
-        err = load(counter);
+        err = load(counter, stored);
     }
     if (err != FC_OK) {
         fc_counter_close(counter);

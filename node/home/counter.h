@@ -26,6 +26,11 @@ FC_MUST_USE enum fc_err fc_counter_create(const char *key_path, const struct fc_
 /* FC_E_COUNTER: none, or of another key, or neither file is whole. FC_E_LOCKED, FC_E_IO, NOMEM. */
 FC_MUST_USE enum fc_err fc_counter_open(const char *key_path, const struct fc_key *key,
                                         struct fc_counter **counter);
+/* The same for who knows the feed's head to be `stored`, or NULL. Where that is what was signed
+ * last, its delta is not read, which may have megabytes: the state is without. */
+FC_MUST_USE enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
+                                              const struct fc_hash *stored,
+                                              struct fc_counter **counter);
 void fc_counter_close(struct fc_counter *counter); /* NULL is fine */
 const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter);
 

@@ -251,21 +251,30 @@ static enum fc_err no_key(struct fc_call *call, enum fc_err err)
     return err == FC_E_MISSING ? FC_E_NO_KEY : err;
 }
 
+static enum fc_err find_key(struct fc_call *call, const struct fc_hash *participant,
+                            struct fc_author_key *key)
+{
+    struct fc_participant owner;
+    struct fc_feed feed;
+    enum fc_err err = fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner);
+    if (err != FC_OK) {
+        return err;
+    }
+    bool held = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK;
+    return no_key(call, fc_author_key_find(call->service->home, call->service->key_places,
+                                           &owner.certificate->certificate.feed_key,
+                                           held ? &feed.head_hash : NULL, key));
+}
+
 enum fc_err fc_service_author(struct fc_call *call)
 {
     struct batch batch;
     struct fc_author_key key = {0};
-    struct fc_participant owner;
     fc_version version = 0;
     uint32_t ops = 0;
     enum fc_err err = read_batch(call, &batch);
     if (err == FC_OK) {
-        err = fc_ledger_participant(fc_replica_ledger(call->replica), &batch.author.participant,
-                                    &owner);
-    }
-    if (err == FC_OK) {
-        err = no_key(call, fc_author_key_find(call->service->home, call->service->key_places,
-                                              &owner.certificate->certificate.feed_key, &key));
+        err = find_key(call, &batch.author.participant, &key);
     }
     if (err == FC_OK) {
         err = fc_author_sign(call->replica, &batch.author, &key, &version, &ops);

@@ -23,7 +23,7 @@ enum { TEXT_BYTES = 30000, UNTIL_FULL = 100 };
 static fc_version signed_last(struct fc_test_home *home)
 {
     struct fc_author_key key;
-    if (fc_author_key_find(&home->home, NULL, &home->party.feed.pub, &key) != FC_OK) {
+    if (fc_author_key_find(&home->home, NULL, &home->party.feed.pub, NULL, &key) != FC_OK) {
         return 0;
     }
     fc_version version = fc_counter_state(key.counter)->version;
@@ -116,7 +116,7 @@ static void a_full_disk_ends_no_feed(void **state)
 static enum fc_err find(struct fc_test_home *home, struct fc_author_places *places)
 {
     struct fc_author_key key;
-    enum fc_err err = fc_author_key_find(&home->home, places, &home->party.feed.pub, &key);
+    enum fc_err err = fc_author_key_find(&home->home, places, &home->party.feed.pub, NULL, &key);
     fc_author_key_finish(&key);
     return err;
 }

@@ -58,7 +58,8 @@ static bool same_as_before(struct victim *victim, fc_version version, const stru
 static bool note_counter(struct victim *victim, const struct fc_feed *feed)
 {
     struct fc_author_key key;
-    if (fc_author_key_find(&victim->home.home, NULL, &victim->home.party.feed.pub, &key) != FC_OK) {
+    if (fc_author_key_find(&victim->home.home, NULL, &victim->home.party.feed.pub, NULL, &key) !=
+        FC_OK) {
         return false;
     }
     const struct fc_counter_state *last = fc_counter_state(key.counter);

@@ -114,6 +114,40 @@ static void only_the_next_version_is_signed(void **state)
     fc_buf_finish(&rival);
 }
 
+/* Whether the last delta was read. */
+static bool reopen_after(struct fixture *f, const struct fc_hash *stored, uint64_t serial)
+{
+    fc_counter_close(f->counter);
+    assert_int_equal(fc_counter_open_after(f->key_path, &f->party.feed.pub, stored, &f->counter),
+                     FC_OK);
+    assert_int_equal(fc_counter_state(f->counter)->serial, serial);
+    return fc_counter_state(f->counter)->content_count > 0;
+}
+
+static void a_delta_that_is_stored_is_not_read(void **state)
+{
+    struct fixture *f = *state;
+    struct fc_buf heads[4] = {{0}};
+    struct fc_hash hashes[4];
+    for (size_t i = 0; i < 4; i++) {
+        next_head(f, &heads[i]);
+        hashes[i] = f->party.head_hash;
+    }
+    assert_int_equal(advance(f, &heads[0]), FC_OK);
+    assert_int_equal(advance(f, &heads[1]), FC_OK);
+    assert_true(reopen_after(f, &hashes[0], 2)); /* signed, and not stored */
+    assert_true(reopen_after(f, &hashes[2], 2)); /* a counter that was put back */
+    assert_false(reopen_after(f, &hashes[1], 2));
+    assert_int_equal(advance(f, &heads[1]), FC_E_COUNTER);
+    assert_int_equal(advance(f, &heads[3]), FC_E_COUNTER);
+    assert_int_equal(advance(f, &heads[2]), FC_OK);
+    assert_false(reopen_after(f, &hashes[2], 3));
+    assert_true(reopen_after(f, NULL, 3));
+    assert_true(fc_span_eq(fc_counter_state(f->counter)->head_record, fc_buf_span(&heads[2])));
+    for (size_t i = 0; i < 4; i++)
+        fc_buf_finish(&heads[i]);
+}
+
 static void others_are_refused(void **state)
 {
     struct fixture *f = *state;
@@ -321,6 +355,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(only_the_next_version_is_signed, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_delta_that_is_stored_is_not_read, setup, teardown),
         cmocka_unit_test_setup_teardown(others_are_refused, setup, teardown),
         cmocka_unit_test_setup_teardown(a_torn_write_is_survived, setup, teardown),
         cmocka_unit_test_setup_teardown(what_a_longer_one_left_is_not_read, setup, teardown),

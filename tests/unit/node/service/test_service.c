@@ -348,7 +348,8 @@ static void counter_and_store_part_ways(void **state)
     uint32_t ops;
     assert_int_equal(put(home, "urn:a", "{}", &ops), FC_OK);
     prepare(home, "urn:lost", "{\"x\":1}", &lost);
-    assert_int_equal(fc_author_key_find(&home->home, NULL, &home->party.feed.pub, &key), FC_OK);
+    assert_int_equal(fc_author_key_find(&home->home, NULL, &home->party.feed.pub, NULL, &key),
+                     FC_OK);
     assert_int_equal(
         fc_author_sign_head(&key, lost.head_body, lost.ops, lost.contents, lost.count, &record),
         FC_OK);
