@@ -201,6 +201,7 @@ static void more_than_the_quota_is_no_fault_of_the_peer(void **state)
     fc_test_batch_delete(&batch, ordered ? "a" : "b");
     fc_test_batch_put(&batch, ordered ? "b" : "a", "{}");
     assert_int_equal(fc_test_publish(&all.stores[0], owner, &batch, &version), FC_OK);
+    fc_test_batch_finish(&batch);
     serve(&after);
     struct fc_wire block = block_of(id, &before);
     block.block.done = false;
