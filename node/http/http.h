@@ -177,7 +177,7 @@ void fc_http_fail_index(struct fc_http_call *call, struct fc_replica *replica);
  * 412 where the client wants another. */
 void fc_http_etag(struct fc_http_call *call, const char *tag);
 /* For what is dear to make, after fc_http_etag: true when it is sure already that the client holds
- * it, and then the call has been answered 304. */
+ * it, and then the call has been answered 304, which costs the connection. */
 bool fc_http_spared(struct fc_http_call *call);
 /* For a GET whose answer is dear to make, has no ETag, and follows from the last commit, the target
  * and Accept-Language alone. True: the call has been answered, with what others were told who asked

@@ -16,8 +16,9 @@
  * - It takes a bare LF for a line's end and hides what follows a NUL, and its own strict level
  *   answers a missing Host with two heads: what of a request's head is refused is decided in
  *   node/http/framing.h, from where its parts lie in the library's buffer.
- * - With 304 it sends no body, and as Content-Length that of the response which it was given, or,
- * as RFC 9112, 6.1 has it, "Transfer-Encoding: chunked" where that has no length.
+ * - With 304 it sends no body, and as Content-Length that of the response which it was given. Where
+ *   that has none it would send the last chunk of a body, which a client takes for the beginning of
+ *   its next answer: such a 304 goes without chunks, and ends its connection.
  * - A Content-Length that is no number it refuses itself, in HTML, before any function of ours is
  *   called, and closes. */
 #include <microhttpd.h>
@@ -219,6 +220,17 @@ static ssize_t read_nothing(void *cls, uint64_t pos, char *out, size_t max)
     return MHD_CONTENT_READER_END_OF_STREAM;
 }
 
+/* For a 304 whose answer was not made. NULL: out of memory. */
+static struct MHD_Response *of_unknown_length(void)
+{
+    struct MHD_Response *response =
+        MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, READ_BYTES, read_nothing, NULL, NULL);
+    if (response) {
+        MHD_set_response_options(response, MHD_RF_HTTP_1_0_COMPATIBLE_STRICT, MHD_RO_END);
+    }
+    return response;
+}
+
 static enum MHD_Result queue_reply(struct fc_http_call *call)
 {
     if (call->status != 503 && !fc_http_hold(call, call->answer.len)) {
@@ -234,9 +246,8 @@ static enum MHD_Result queue_reply(struct fc_http_call *call)
         return queue(call, MHD_create_response_from_buffer(len, bytes, MHD_RESPMEM_PERSISTENT));
     }
     void *bytes = call->answer.data;
-    if (call->status == 304 && !bytes) { /* how long the answer would be nobody knows */
-        return queue(call, MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, READ_BYTES,
-                                                             read_nothing, NULL, NULL));
+    if (call->status == 304 && !bytes) {
+        return queue(call, of_unknown_length());
     }
     struct MHD_Response *response = MHD_create_response_from_buffer(
         len, bytes, bytes ? MHD_RESPMEM_MUST_FREE : MHD_RESPMEM_PERSISTENT);

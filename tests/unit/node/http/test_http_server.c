@@ -129,12 +129,19 @@ static void dear(struct fc_http_call *call)
     fc_http_reply(call, fc_http_query(call, "fail", &value) ? 503 : 200, "text/plain", &body);
 }
 
+static void spared(struct fc_http_call *call)
+{
+    fc_http_etag(call, "abc");
+    if (!fc_http_spared(call))
+        woken(call);
+}
+
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/ask", ask, 0, 0},       {FC_HTTP_GET, "/wait", wait_long, 0, 0},
     {FC_HTTP_GET, "/slice", slice, 0, 0},   {FC_HTTP_GET, "/stream", stream, 0, 0},
     {FC_HTTP_POST, "/body", woken, 100, 0}, {FC_HTTP_GET, "/look", look, 0, 0},
     {FC_HTTP_GET, "/hold", hold, 0, 0},     {FC_HTTP_GET, "/thread", tell_thread, 0, 0},
-    {FC_HTTP_GET, "/dear", dear, 0, 0},
+    {FC_HTTP_GET, "/dear", dear, 0, 0},     {FC_HTTP_GET, "/spared", spared, 0, 0},
 };
 static const struct fc_http_group group = {"test", routes, sizeof routes / sizeof routes[0]};
 static const struct fc_http_group *const groups[] = {&group, NULL};
@@ -309,6 +316,17 @@ static void connections_that_stay_are_shared_by_the_threads(void **state)
     for (int i = 0; i < CLIENTS; i++)
         close(fds[i]);
     assert_int_equal(read_answer(holder, text), 200);
+}
+
+/* A client would take whatever follows for the beginning of its next answer. */
+static void nothing_follows_the_head_of_304(void **state)
+{
+    char text[ANSWER_BYTES];
+    int fd = send_request(*state, "GET /spared HTTP/1.1\r\nHost: x\r\nAccept-Encoding: gzip\r\n"
+                                  "If-None-Match: \"abc-gzip\"\r\n\r\n");
+    assert_int_equal(read_answer(fd, text), 304);
+    assert_string_equal(strstr(text, "\r\n\r\n"), "\r\n\r\n");
+    assert_null(strstr(text, "Content-Length"));
 }
 
 /* How many answers are made when the same is asked three times; `text` is the last. */
@@ -709,6 +727,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(connections_that_stay_are_shared_by_the_threads, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(the_same_is_answered_again_until_a_commit, setup, teardown),
+        cmocka_unit_test_setup_teardown(nothing_follows_the_head_of_304, setup, teardown),
         cmocka_unit_test_setup_teardown(what_was_not_begun_is_never_begun, setup, teardown),
         cmocka_unit_test_setup_teardown(what_takes_too_long_is_said_to_be_unfinished, setup,
                                         teardown),
