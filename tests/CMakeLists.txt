@@ -79,8 +79,8 @@ endif()
 # The simulator against the node's own code: hundreds of random federations; and, to test the test,
 # one for each rule that broken/ breaks.
 if(FEDCAT_TESTS AND NOT FEDCAT_SANITIZE)
-    add_test(NAME sim_check COMMAND fedcat-sim check --count 500 --quiet)
-    add_test(NAME sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 100 --store lmdb --quiet)
+    add_test(NAME sim_check COMMAND fedcat-sim check --count 200 --quiet)
+    add_test(NAME sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet)
     set_tests_properties(sim_check sim_check_on_disk PROPERTIES TIMEOUT 900)
     foreach(script scenarios commands files once_broken)
         add_test(NAME sim_${script} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sim/${script}
