@@ -63,7 +63,7 @@ while ! made; do
     fi
 done
 [ $published -ge 3 ] || fail "only $published entries were published meanwhile"
-[ $slowest -lt 1000 ] || fail "an entry took $slowest ms to be published"
+[ -n "${FEDCAT_SANITIZED:-}" ] || [ $slowest -lt 1000 ] || fail "an entry took $slowest ms to be published"
 grep -q 'the search index is made again' "$SCRATCH/solo.log" || fail "the log does not say it"
 [ "${so_far:-0}" = 0 ] || grep -q 'the search index goes on being made' "$SCRATCH/solo.log" ||
     fail "it began anew after $so_far entries"
