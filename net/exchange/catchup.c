@@ -337,7 +337,8 @@ static bool next_block(struct fc_core *core, struct fc_catchup *load,
     return err == FC_OK;
 }
 
-/* Whether no honest peer's answer comes to this. More than the quota does: a feed that changes
+/* Whether no honest peer's answer comes to this. FC_E_QUOTA is more than twice what the feed may
+ * hold (set_limits). FC_E_BOUND, a little more than it may, proves nothing: a feed that changes
  * while it is sent brings what went since, and what took its place. */
 static bool is_a_lie(enum fc_err err)
 {

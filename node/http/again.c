@@ -1,5 +1,5 @@
 /* Answers that are given again. They are kept packed: as they were sent, or by us where they went
- * plain, which takes a sixth of the room. */
+ * plain, so that many more have room. */
 #include <string.h>
 
 #include "node/http/inside.h"
