@@ -28,7 +28,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: fedcat
-          image: registry.example/fedcat:0.2.0
+          image: registry.example/fedcat:0.3.0
           # Before it is set up there is nothing to run: it waits for `fedcat setup` or `fedcat join`.
           command: ["/bin/sh", "-c", "until [ -s fedcat.yaml ]; do sleep 2; done; exec fedcat run"]
           ports:
