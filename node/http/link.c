@@ -1,6 +1,7 @@
 /* The server's side that knows libmicrohttpd: connections, and calls from their first byte to
- * their last. What is odd about the library, as it is in Debian 12:
+ * their last. What is odd about the library, in versions 0.9.75 and 1.0:
  *
+ * - A result of MHD_get_connection_info is valid only until the next call for that connection.
  * - An answer queued at the handler's first call costs the connection: only what refuses a body
  *   does.
  * - The request's target is seen unescaped only in the callback meant for logging it, before its
@@ -53,15 +54,29 @@ void fc_http_link_wake(void *sleeper)
 
 /* -- connections ------------------------------------------------------------------------------- */
 
-static void connection_comes(struct fc_http *http, struct MHD_Connection *connection, void **slot)
+/* The connection's socket, or -1. */
+static int socket_of(struct MHD_Connection *connection)
 {
     const union MHD_ConnectionInfo *info =
         MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
+    return info ? info->connect_fd : -1;
+}
+
+/* The size of the request's head in bytes, or 0 if it is not known. */
+static size_t head_bytes_of(struct MHD_Connection *connection)
+{
+    const union MHD_ConnectionInfo *info =
+        MHD_get_connection_info(connection, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+    return info ? info->header_size : 0;
+}
+
+static void connection_comes(struct fc_http *http, struct MHD_Connection *connection, void **slot)
+{
+    int fd = socket_of(connection);
     struct fc_http_address address = {.six = false};
     fc_http_connection_address(connection, &address);
     fc_http_add(&http->stats.connections, 1);
-    *slot =
-        info ? fc_watch_begin(http->watches, info->connect_fd, &address, fc_clock_mono_us()) : NULL;
+    *slot = fd >= 0 ? fc_watch_begin(http->watches, fd, &address, fc_clock_mono_us()) : NULL;
 }
 
 /* Whoever asks for http where https is spoken: the library has found the first bytes to be no TLS
@@ -83,12 +98,11 @@ static void note_plain(struct fc_http *http, int fd)
 
 static void connection_goes(struct fc_http *http, struct MHD_Connection *connection, void **slot)
 {
-    const union MHD_ConnectionInfo *info =
-        MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
+    int fd = socket_of(connection);
     struct fc_watch *watch = *slot;
     fc_http_add(&http->stats.connections, (uint64_t)-1);
-    if (http->certificate && watch && !fc_watch_spoke(watch) && info) {
-        note_plain(http, info->connect_fd);
+    if (http->certificate && watch && !fc_watch_spoke(watch) && fd >= 0) {
+        note_plain(http, fd);
     }
     fc_watch_end(http->watches, watch);
     *slot = NULL;
@@ -394,12 +408,11 @@ static enum MHD_Result look_at_field(void *cls, enum MHD_ValueKind kind, const c
 static bool is_well_framed(struct fc_http_call *call, const char *method, const char *version)
 {
     struct fc_http_framing framing;
-    const union MHD_ConnectionInfo *info =
-        MHD_get_connection_info(call->link, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+    size_t head_bytes = head_bytes_of(call->link);
     fc_http_framing_line(&framing, fc_span_str(method), fc_span(call->uri.data, call->uri.len - 1),
-                         fc_span_str(version), call->server->heads_in_place && info);
+                         fc_span_str(version), call->server->heads_in_place && head_bytes > 0);
     MHD_get_connection_values_n(call->link, MHD_HEADER_KIND, look_at_field, &framing);
-    bool fits = fc_http_framing_end(&framing, info ? info->header_size : 0);
+    bool fits = fc_http_framing_end(&framing, head_bytes);
     if (!fits) {
         fc_http_fail(call, framing.status, framing.code, "%s", framing.fault);
     }
