@@ -23,7 +23,7 @@ add_custom_command(OUTPUT ${concepts} ${concepts}.h COMMAND fc-concepts ${concep
 set_source_files_properties(concepts/concepts.c PROPERTIES OBJECT_DEPENDS ${concepts}
                             COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${concepts}\";FC_CONCEPTS_HEADER=\"${concepts}.h\"")
 target_link_libraries(fc_store PUBLIC fc_options Threads::Threads # readers are on others
-                      PRIVATE PkgConfig::SODIUM PkgConfig::MSGPACK PkgConfig::ZSTD PkgConfig::JANSSON
+                      PRIVATE PkgConfig::SODIUM fc_msgpack PkgConfig::ZSTD PkgConfig::JANSSON
                               PkgConfig::YAJL PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring
                               ${STEMMER})
 

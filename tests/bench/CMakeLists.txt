@@ -21,7 +21,6 @@ target_link_libraries(fedcat-pair PRIVATE fc_test_support)
 add_executable(fedcat-floor beside/floor.c bench.c)
 target_link_libraries(fedcat-floor PRIVATE fc_test_support PkgConfig::ZMQ PkgConfig::SODIUM)
 if(FEDCAT_TESTS AND NOT FEDCAT_SANITIZE)
-    add_test(NAME bench_peers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers --offers 200)
-    set_tests_properties(bench_peers PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77
-                         ENVIRONMENT "FEDCAT=$<TARGET_FILE:fedcat>")
+    fc_add_test(bench_peers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers --offers 200 LABELS all
+                NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
 endif()

@@ -36,6 +36,19 @@ fail() {
     exit 1
 }
 
+# shellcheck source=tests/support/data.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../support/data.sh"
+
+# require PROGRAM...: what the test needs beyond the [script] section of node/debian-packages, which
+# has a section for each of these programs. tests/run installs them.
+require() {
+    local program
+    for program in "$@"; do
+        command -v "$program" >/dev/null ||
+            fail "$program is not installed: run this test with tests/run"
+    done
+}
+
 # fc NODE COMMAND...: a command on that node's home
 fc() {
     local node=$1

@@ -1,0 +1,52 @@
+# fc_add_test(NAME COMMAND program [argument...] [TIMEOUT seconds] [COST seconds] [LABELS label...]
+#             [NEEDS target...] [PACKAGES section...] [ENVIRONMENT NAME=value...])
+#
+# Registers a test together with what tests/run must build (NEEDS) and install (PACKAGES, sections
+# of node/debian-packages) before it. Both are stored as CTest labels. A program that is a target
+# is needed without being named. Exit status 77 means skipped.
+#
+# LABELS: `all` runs only with --all, `nightly` only with --nightly; `history` builds an earlier
+# release; `data` reads files from outside the project. Tests with a high COST start first.
+function(fc_add_test name)
+    cmake_parse_arguments(PARSE_ARGV 1 test "" "TIMEOUT;COST" "COMMAND;LABELS;NEEDS;PACKAGES;ENVIRONMENT")
+    list(GET test_COMMAND 0 program)
+    if(TARGET ${program})
+        list(APPEND test_NEEDS ${program})
+    else()
+        list(APPEND test_PACKAGES script)
+    endif()
+    if(NOT test_TIMEOUT)
+        set(test_TIMEOUT 900) # ends a test that hangs; no test should come near it
+    endif()
+    if(NOT test_COST)
+        set(test_COST 1)
+    endif()
+    if(FEDCAT_SANITIZE)
+        list(APPEND test_ENVIRONMENT FEDCAT_SANITIZED=1)
+    endif()
+    list(APPEND test_ENVIRONMENT FEDCAT=$<TARGET_FILE:fedcat> FEDCAT_SIM=$<TARGET_FILE:fedcat-sim>)
+    list(TRANSFORM test_NEEDS PREPEND target:)
+    list(TRANSFORM test_PACKAGES PREPEND packages:)
+    list(APPEND test_LABELS ${test_NEEDS} ${test_PACKAGES})
+    add_test(NAME ${name} COMMAND ${test_COMMAND})
+    set_tests_properties(${name} PROPERTIES TIMEOUT ${test_TIMEOUT} COST ${test_COST}
+                         SKIP_RETURN_CODE 77 LABELS "${test_LABELS}" ENVIRONMENT "${test_ENVIRONMENT}")
+endfunction()
+
+# fc_add_script(NAME SCRIPT [ARGUMENTS argument...] [option of fc_add_test...])
+#
+# Registers a shell script that drives fedcat. Its line `require PROGRAM...` (tests/e2e/lib.sh)
+# names its sections of node/debian-packages. A script that requires a server runs only with --all.
+function(fc_add_script name script)
+    cmake_parse_arguments(PARSE_ARGV 2 script "" "TIMEOUT;COST" "ARGUMENTS;LABELS;NEEDS;ENVIRONMENT")
+    cmake_path(ABSOLUTE_PATH script)
+    file(STRINGS ${script} required REGEX "^require ")
+    string(REGEX MATCHALL "[a-z-]+" sections "${required}")
+    list(REMOVE_ITEM sections require)
+    if(nginx IN_LIST sections OR promtool IN_LIST sections)
+        list(APPEND script_LABELS all)
+    endif()
+    fc_add_test(${name} COMMAND bash ${script} ${script_ARGUMENTS} TIMEOUT ${script_TIMEOUT}
+                COST ${script_COST} LABELS ${script_LABELS} NEEDS fedcat ${script_NEEDS}
+                PACKAGES ${sections} ENVIRONMENT ${script_ENVIRONMENT})
+endfunction()

@@ -1,0 +1,85 @@
+"""Counts the results in CTest's JUnit report.
+
+Each cmocka case counts as one test, and so does every other program or script. A script's line
+"SKIP: reason" that does not end it stands for a part that did not run, and counts as skipped.
+"""
+
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from xml.etree import ElementTree
+
+CASE = re.compile(r"\[ RUN      \] (.*)")
+VERDICT = re.compile(r"\[ *(OK|FAILED|SKIPPED) *\] (.*)")
+REASON = re.compile(r"^SKIP: (.*)", re.MULTILINE)
+NO_REASON = "it was skipped without a line 'SKIP: reason'"
+
+
+@dataclass
+class Results:
+    """What passed, failed and was skipped. The lists hold (test, output or reason)."""
+
+    passed: int = 0
+    failed: list[tuple[str, str]] = field(default_factory=list)
+    skipped: list[tuple[str, str]] = field(default_factory=list)
+
+    def add_skip(self, name: str, output: str) -> None:
+        """Counts a skipped test, or a failed one if its output gives no reason."""
+        reasons = REASON.findall(output)
+        if reasons:
+            self.skipped.append((name, reasons[-1]))
+        else:
+            self.failed.append((name, f"{output}\n{NO_REASON}"))
+
+    def add_cases(self, name: str, output: str) -> None:
+        """Counts the cases of a cmocka program. One that never ended has crashed or hung."""
+        parts = CASE.split(output)
+        for case, text in zip(parts[1::2], parts[2::2]):
+            verdict = next((m[1] for m in VERDICT.finditer(text) if m[2] == case), "FAILED")
+            if verdict == "OK":
+                self.passed += 1
+            elif verdict == "SKIPPED":
+                self.add_skip(f"{name}: {case}", text)
+            else:
+                self.failed.append((f"{name}: {case}", text))
+
+    def add_test(self, name: str, outcome: str, output: str) -> None:
+        """Counts one CTest test, whose outcome is passed, failed or skipped."""
+        failed_before = len(self.failed)
+        if CASE.search(output):
+            self.add_cases(name, output)
+        elif outcome == "skipped":
+            self.add_skip(name, output)
+        elif outcome == "passed":
+            self.passed += 1
+            self.skipped += [(f"{name} (a part)", reason) for reason in REASON.findall(output)]
+        # A program can fail after its last case, as it does when it leaks.
+        if outcome == "failed" and len(self.failed) == failed_before:
+            self.failed.append((name, output))
+
+    def add_report(self, report: Path, suffix: str = "") -> None:
+        """Counts all tests of a report; `suffix` is appended to their names."""
+        for test in ElementTree.parse(report).iter("testcase"):
+            not_run = test.find("skipped")
+            why = "" if not_run is None else not_run.get("message", "")
+            if why == "SKIP_RETURN_CODE=77":
+                outcome = "skipped"
+            else:
+                outcome = "passed" if test.get("status") == "run" else "failed"
+            output = test.findtext("system-out") or why
+            self.add_test(test.get("name", "") + suffix, outcome, output)
+
+    def summary(self) -> str:
+        """The failures with the end of their output, the skips by reason, and the totals."""
+        lines = []
+        for name, output in self.failed:
+            lines += ["", f"--- {name} failed:", *output.strip().splitlines()[-60:]]
+        by_reason: dict[str, list[str]] = {}
+        for name, reason in self.skipped:
+            by_reason.setdefault(reason, []).append(name)
+        for reason, names in by_reason.items():
+            lines += ["", f"Skipped: {reason}", *(f"  {name}" for name in names)]
+        if self.failed:
+            lines += ["", "Failed:", *(f"  {name}" for name, _ in self.failed)]
+        totals = f"{self.passed} passed, {len(self.failed)} failed, {len(self.skipped)} skipped"
+        return "\n".join([*lines, "", totals])

@@ -1,0 +1,63 @@
+#include "tests/support/data.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { LINE_BYTES = 512 };
+
+void skip_because(const char *reason)
+{
+    print_message("SKIP: %s\n", reason);
+    skip();
+}
+
+/* Reads the line of data_sources.txt for `name`, and returns the part that names its origin. */
+static const char *find_source(const char *name, char line[LINE_BYTES])
+{
+    FILE *file = fopen(FEDCAT_SOURCE_DIR "/tests/support/data_sources.txt", "r");
+    const char *source = NULL;
+    assert_non_null(file);
+    while (!source && fgets(line, LINE_BYTES, file)) {
+        size_t len = strcspn(line, " ");
+        line[strcspn(line, "\n")] = 0;
+        source = strncmp(name, line, len) == 0 ? line + len + 1 : NULL;
+    }
+    (void)fclose(file);
+    if (!source)
+        fail_msg("tests/support/data_sources.txt does not say where %s comes from", name);
+    return source;
+}
+
+const char *data_path(const char *format, ...)
+{
+    static char path[PATH_MAX];
+    char name[LINE_BYTES], line[LINE_BYTES], reason[3 * LINE_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(name, sizeof name, format, arguments);
+    va_end(arguments);
+
+    const char *named = getenv("FEDCAT_TEST_DATA");
+    named = named && *named ? named : NULL;
+    const char *folder = named ? named : FEDCAT_SOURCE_DIR "/../shared/data";
+    if (!named && access(folder, F_OK) != 0) {
+        (void)snprintf(reason, sizeof reason,
+                       "needs the public data %s, from %s (FEDCAT_TEST_DATA names its folder)",
+                       name, find_source(name, line));
+        skip_because(reason);
+    }
+    (void)snprintf(path, sizeof path, "%s/%s", folder, name);
+    if (access(path, R_OK) != 0)
+        fail_msg("the public test data in %s has no %s", folder, name);
+    return path;
+}

@@ -1,0 +1,14 @@
+/* Prints the program's own copy of a published JSON-LD context, for tests that have no other.
+ *   print_context URL */
+#include <stdio.h>
+
+#include "node/contexts/published.h"
+
+int main(int argc, char **argv)
+{
+    struct fc_buf text = {0};
+    bool printed = argc == 2 && fc_context_published(fc_span_str(argv[1]), false, &text) == FC_OK &&
+                   fwrite(text.data, 1, text.len, stdout) == text.len;
+    fc_buf_finish(&text);
+    return printed ? 0 : 1;
+}
