@@ -4,7 +4,8 @@
 . "$(dirname "$0")/lib.sh"
 
 mkdir "$SCRATCH/source"
-mount -t tmpfs -o size=12m,mode=0700 tmpfs "$SCRATCH/source" 2>/dev/null || exit 77
+mount -t tmpfs -o size=12m,mode=0700 tmpfs "$SCRATCH/source" 2>/dev/null ||
+    skip "only root can mount a small file system to fill"
 at_end() {
     umount "$SCRATCH/source"
 }

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Credentials events: a node's arrivals as a feed, v1 and v2; what another node makes of it.
 . "$(dirname "$0")/lib.sh"
+require node
 . "$(dirname "$0")/../interop/lib.sh"
 
 found a

@@ -2,9 +2,6 @@
 # Following events of v1: what they point at is fetched, checked and published, or told; what cannot
 # be had for now is not lost.
 . "$(dirname "$0")/lib.sh"
-for program in python3 jq; do
-    command -v "$program" >/dev/null || exit 77
-done
 
 found b
 S="$SCRATCH/service"

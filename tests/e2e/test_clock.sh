@@ -3,7 +3,6 @@
 # is held back by the others, which is said too. RELEASED: the program of these others, when it is
 # another one.
 . "$(dirname "$0")/lib.sh"
-[ -n "${SKEW:-}" ] || exit 77 # sanitizers want to be loaded first
 
 skew() {
     echo "$1" >"$SCRATCH/skew"

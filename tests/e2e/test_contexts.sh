@@ -2,7 +2,6 @@
 # Contexts that the program lacks: from the operator's folder, and from the publisher of a document,
 # whose documents are read anew when it changes.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null || exit 77
 
 found solo
 cd "$SCRATCH" || exit

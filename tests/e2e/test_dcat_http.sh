@@ -1,7 +1,6 @@
 #!/bin/bash
 # DCAT-AP over HTTP as a harvester takes it: page after page until there is no next.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null || exit 77
 data=$(cd "$(dirname "$0")/../rdf/data" && pwd)
 
 found solo

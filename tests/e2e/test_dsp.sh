@@ -1,6 +1,7 @@
 #!/bin/bash
 # The catalogue of the Dataspace Protocol, at 0, 1 and 20 entries: every answer against the schemas.
 . "$(dirname "$0")/lib.sh"
+require node
 . "$(dirname "$0")/../interop/lib.sh"
 
 policy=', "odrl:hasPolicy": {"@type": "odrl:Offer", "odrl:permission": [{"odrl:action": {"@id": "odrl:use"}}]}'

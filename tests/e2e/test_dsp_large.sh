@@ -3,6 +3,7 @@
 # datasets once, pages as quick at the end as at the start, and a name found without looking at every
 # entry. FEDCAT_LARGE names another number.
 . "$(dirname "$0")/lib.sh"
+require node
 . "$(dirname "$0")/../interop/lib.sh"
 
 count=${FEDCAT_LARGE:-100000}

@@ -2,12 +2,8 @@
 # What the Dataspace Protocol's answers state is what was published: for the project's samples and
 # for the documents of interop/dsp-cases.mjs, judged by another reader of JSON-LD.
 here=$(cd "$(dirname "$0")" && pwd)
-published=$here/../../../shared/data
-[ -d "$published" ] || {
-    echo "../shared/data is not there: it has the protocol's published contexts" >&2
-    exit 77
-}
 . "$here/lib.sh"
+require node
 . "$here/../interop/lib.sh"
 
 found solo
@@ -18,10 +14,12 @@ start solo
 node "$here/../interop/dsp-statements.mjs" --cases | fc solo publish --ndjson - >/dev/null
 mapfile -t samples < <(
     find "$here/../../node/samples" -name '*.json*' ! -name participant.json ! -name did.json
-    find "$published"/gaia-x/loire "$published"/dcat-ap-3.0.1/example -name '*.json*'
-    echo "$published/dsp-2025-1/example/dataset.json"
 )
+if have_data gaia-x/loire dcat-ap-3.0.1/example dsp-2025-1/example/dataset.json; then
+    mapfile -t public < <(find "$DATA"/gaia-x/loire "$DATA"/dcat-ap-3.0.1/example -name '*.json*')
+    samples+=("${public[@]}" "$DATA/dsp-2025-1/example/dataset.json")
+fi
 fc solo publish "${samples[@]}" >/dev/null
-look dsp-statements "$(url solo)" "$published" "${samples[@]}" | tee "$SCRATCH/found"
+look dsp-statements "$(url solo)" "$DATA" "${samples[@]}" | tee "$SCRATCH/found"
 jq -e '.datasets > 80 and .policies > 60 and .leftOut == 5 and .statements > 4000 and .strange == 0' "$SCRATCH/found" >/dev/null ||
     fail "few were looked at"

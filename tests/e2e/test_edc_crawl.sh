@@ -3,12 +3,8 @@
 # policy compared, statement by statement, with what was published. For the project's samples, for the
 # documents of interop/dsp-cases.mjs, and for a catalogue whose datasets share a policy.
 here=$(cd "$(dirname "$0")" && pwd)
-published=$here/../../../shared/data
-[ -d "$published" ] || {
-    echo "../shared/data is not there: it has the protocol's published contexts" >&2
-    exit 77
-}
 . "$here/lib.sh"
+require node
 . "$here/../interop/lib.sh"
 
 found solo
@@ -23,9 +19,11 @@ node "$here/../interop/dsp-statements.mjs" --cases >"$SCRATCH/cases.ndjson"
 fc solo publish --ndjson "$SCRATCH/cases.ndjson" >/dev/null
 mapfile -t samples < <(
     find "$here/../../node/samples" -name '*.json*' ! -name participant.json ! -name did.json
-    find "$published"/gaia-x/loire "$published"/dcat-ap-3.0.1/example -name '*.json*'
-    echo "$published/dsp-2025-1/example/dataset.json"
 )
+if have_data gaia-x/loire dcat-ap-3.0.1/example dsp-2025-1/example/dataset.json; then
+    mapfile -t public < <(find "$DATA"/gaia-x/loire "$DATA"/dcat-ap-3.0.1/example -name '*.json*')
+    samples+=("${public[@]}" "$DATA/dsp-2025-1/example/dataset.json")
+fi
 fc solo publish "${samples[@]}" >/dev/null
 
 cat >"$SCRATCH/catalogue.ttl" <<END
@@ -48,7 +46,7 @@ END
 fc solo import "$SCRATCH/catalogue.ttl" >/dev/null
 for key in urn:x:level urn:x:flow; do fc solo get $key >"$SCRATCH/$key.json"; done
 
-look edc-crawl "$(url solo)" "$published" "$SCRATCH/cases.ndjson" "$SCRATCH"/urn:x:*.json "${samples[@]}" |
+look edc-crawl "$(url solo)" "$DATA" "$SCRATCH/cases.ndjson" "$SCRATCH"/urn:x:*.json "${samples[@]}" |
     tee "$SCRATCH/found"
 jq -e '.datasets > 90 and .policies > 60 and .statements > 4000 and .strange == 0' "$SCRATCH/found" >/dev/null ||
     fail "few were looked at"

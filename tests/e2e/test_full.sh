@@ -3,7 +3,8 @@
 . "$(dirname "$0")/lib.sh"
 
 mkdir "$SCRATCH/solo"
-mount -t tmpfs -o size=6m,mode=0700 tmpfs "$SCRATCH/solo" 2>/dev/null || exit 77
+mount -t tmpfs -o size=6m,mode=0700 tmpfs "$SCRATCH/solo" 2>/dev/null ||
+    skip "only root can mount a small file system to fill"
 at_end() {
     umount "$SCRATCH/solo"
 }

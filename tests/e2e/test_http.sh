@@ -2,7 +2,6 @@
 # The API of a running node: entries and their encodings, publishing with tokens, changes by page, by
 # waiting and by stream, takedowns, limits at their edges, a graceful stop.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null || { echo "curl is not installed"; exit 77; }
 
 found solo
 grep -q "answers at http://127.0.0.1" "$SCRATCH/solo.log" || fail "the log does not say where"
@@ -326,10 +325,6 @@ sleep 2
 status 200 "$url/healthz"
 
 # -- it stops at once, and says so to those that wait
-status 200 "$url/metrics"
-if command -v promtool >/dev/null; then
-    promtool check metrics <"$SCRATCH/body" || fail "promtool finds fault with the metrics"
-fi
 late=$(curl -s "$url/v1/changes?after=now" | field cursor)
 curl -s "$url/v1/changes?after=now&wait=60" >"$SCRATCH/waited" &
 waiter=$!

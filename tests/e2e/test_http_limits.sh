@@ -2,9 +2,6 @@
 # What the HTTP server does at its ends: TLS, connections, bodies, rate, time, governors' takedowns,
 # applications that wait, and a stop while others are being answered.
 . "$(dirname "$0")/lib.sh"
-for program in curl openssl python3; do
-    command -v $program >/dev/null || { echo "$program is not installed"; exit 77; }
-done
 
 # configure LINE...: what the section http has, whatever it had before
 configure() {

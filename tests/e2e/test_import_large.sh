@@ -2,7 +2,6 @@
 # A dataset that is larger than an entry may be comes in as several that belong together. All of it is
 # there, nobody sees more than the one dataset, and what changes is small.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null && command -v jq >/dev/null || exit 77
 
 set=https://data.example/set/large
 count=5000

@@ -2,9 +2,9 @@
 # The catalogue as an event stream: a client of others replicates it, follows it and learns of what
 # changes and goes; pages that are finished stay as they are.
 . "$(dirname "$0")/lib.sh"
+require node
 . "$(dirname "$0")/../interop/lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
-data="$here/../../shared/data"
 "$here/tools/install_modules" "$here/ldes" || fail "ldes-client cannot be installed"
 
 found solo
@@ -57,13 +57,13 @@ grep -q '^cache-control:.*immutable' <(head_of "${parts[0]}") || fail "a finishe
 grep -q '^cache-control:.*no-cache' <(head_of "${parts[-1]}") || fail "the last part is kept"
 tag=$(head_of "${parts[-1]}" | sed -n 's/^etag: //p')
 grep -q '^http/1.1 304' <(head_of "${parts[-1]}" -H "If-None-Match: $tag") || fail "no 304 for $tag"
-if [ -e "$data/dcat-ap-feed/shape.ttl" ]; then
+if have_data dcat-ap-feed/shape.ttl dcat-ap-3.0.1/shapes.ttl; then
     "$here/tools/install_modules" "$here/rdf"
     for i in "${!parts[@]}"; do
         curl -fsS "${parts[$i]}" >"$SCRATCH/part-$i.trig"
         curl -fsS "${parts[$i]%trig}jsonld" >"$SCRATCH/part-$i.jsonld"
     done
-    node "$here/rdf/check.mjs" shapes "$data/dcat-ap-feed/shape.ttl,$data/dcat-ap-3.0.1/shapes.ttl" \
+    node "$here/rdf/check.mjs" shapes "$DATA/dcat-ap-feed/shape.ttl,$DATA/dcat-ap-3.0.1/shapes.ttl" \
         "$SCRATCH"/part-*.trig "$SCRATCH"/part-*.jsonld
 fi
 expect 22 curl -fsS "$site/ldes/parts/12345678901234.trig" 2>/dev/null

@@ -2,7 +2,6 @@
 # Federations that follow each other's event streams, two of them and a ring of three: what one deletes
 # goes everywhere and does not come back; what another has of itself stays.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null || exit 77
 
 all=$SCRATCH
 at() { # FEDERATION COMMAND...: on its node

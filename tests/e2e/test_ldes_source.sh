@@ -1,7 +1,6 @@
 #!/bin/bash
 # Two federations that follow each other: one's event stream is the other's source.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null || exit 77
 
 found here
 site=$(sed -n 's/.*answers at //p' "$SCRATCH/here.log" | tail -n 1)

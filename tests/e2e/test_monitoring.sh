@@ -2,11 +2,13 @@
 # The alerts and the dashboard that come with the package ask for what a node measures, and the alerts
 # are raised when they should be.
 . "$(dirname "$0")/lib.sh"
+require promtool
 shipped=$(cd "$(dirname "$0")/../../node/packaging/monitoring" && pwd)
 
 found solo
 url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 curl --silent --fail "$url/metrics" >"$SCRATCH/metrics" || fail "no metrics"
+promtool check metrics <"$SCRATCH/metrics" || fail "promtool rejects the metrics"
 grep -oh 'fedcat_[a-z_]*' "$shipped"/* | sort -u >"$SCRATCH/names"
 while read -r name; do
     grep -q "^# TYPE $name " "$SCRATCH/metrics" || fail "a node does not measure $name"

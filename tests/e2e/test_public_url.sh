@@ -2,10 +2,8 @@
 # A node below a path of a proxy: nginx, set up as docs/operating.md says. Every link that the node
 # writes is followed through the proxy.
 . "$(dirname "$0")/lib.sh"
+require nginx
 PATH=$PATH:/usr/sbin
-for program in curl nginx; do
-    command -v "$program" >/dev/null || { echo "$program is not installed"; exit 77; }
-done
 manual=$(cd "$(dirname "$0")/../../docs" && pwd)/operating.md
 
 at_end() {

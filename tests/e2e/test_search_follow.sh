@@ -1,6 +1,7 @@
 #!/bin/bash
 # search --follow: what comes to a node and is found, once and in order, through its restart.
 . "$(dirname "$0")/lib.sh"
+require node
 
 found solo
 offer "$SCRATCH/first" old "storage of old"

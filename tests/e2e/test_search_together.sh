@@ -1,7 +1,6 @@
 #!/bin/bash
 # One dataset that two catalogues hold is one hit of a search, with both; each is found by itself.
 . "$(dirname "$0")/lib.sh"
-command -v curl >/dev/null && command -v jq >/dev/null || exit 77
 
 found one two
 start two

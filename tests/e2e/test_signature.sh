@@ -1,7 +1,6 @@
 #!/bin/bash
 # Signed credentials: what get and list say of them, with and without the DID document as an entry.
 . "$(dirname "$0")/lib.sh"
-command -v jq >/dev/null && command -v curl >/dev/null || exit 77
 vectors="$(dirname "$0")/../vectors/credentials.json"
 integrity="$(dirname "$0")/../vectors/integrity.json"
 did=did:web:alpha.example

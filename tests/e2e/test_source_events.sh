@@ -2,9 +2,6 @@
 # A service of credentials events as a source: credentials come in as they are signed, and go when
 # the service lists them no longer, or when there is nothing any more where it says they are.
 . "$(dirname "$0")/lib.sh"
-for program in python3 jq; do
-    command -v "$program" >/dev/null || exit 77
-done
 
 found solo
 S="$SCRATCH/service"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # What was revoked stays revoked, however its document is published again, until somebody says so.
 . "$(dirname "$0")/lib.sh"
+require node
 . "$(dirname "$0")/../interop/lib.sh"
 
 found solo

@@ -2,6 +2,7 @@
 # The routes of the XFSC Federated Catalogue against its OpenAPI document, on two nodes: as its own
 # client calls them, then one by one.
 . "$(dirname "$0")/lib.sh"
+require node
 . "$(dirname "$0")/../interop/lib.sh"
 
 found a b

@@ -46,6 +46,6 @@ for (const file of files)
         file,
         JSON.parse(fs.readFileSync(file, "utf8")),
         undefined,
-        file.startsWith(folder),
+        folder !== "" && file.startsWith(folder),
     );
 console.log(JSON.stringify(found));

@@ -1,11 +1,5 @@
 # What the tests of others' protocols share, beside e2e/lib.sh: the program that looks at answers.
 interop=$(dirname "${BASH_SOURCE[0]}")
-for program in node npm curl jq; do
-    command -v "$program" >/dev/null || {
-        echo "$program is not installed (node/install-packages test)" >&2
-        exit 77
-    }
-done
 "$interop/../tools/install_modules" "$interop"
 
 # look SCRIPT ARGUMENTS...

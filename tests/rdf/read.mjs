@@ -4,14 +4,13 @@ import jsonld from 'jsonld';
 import { Parser } from 'n3';
 import { RdfXmlParser } from 'rdfxml-streaming-parser';
 
-// Contexts lie beside the example that names them, and none is fetched.
-const contexts = new URL('../../../shared/data/', import.meta.url);
+// Only public examples name a context. It is read from the public test data, and never fetched.
 const known = [[/DCAT-AP\/releases\/.*context\.jsonld$/, 'dcat-ap-3.0.1/dcat-ap.jsonld'],
   [/^https:\/\/w3id\.org\/dspace\/2025\/1\/context\.jsonld$/, 'dsp-2025-1/context/dspace.jsonld']];
 const load = async (url) => {
   const file = known.find(([pattern]) => pattern.test(url))?.[1];
   if (!file) throw new Error(`a context would be fetched: ${url}`);
-  return { documentUrl: url, document: JSON.parse(fs.readFileSync(new URL(file, contexts), 'utf8')) };
+  return { documentUrl: url, document: JSON.parse(fs.readFileSync(`${process.env.DATA}/${file}`, 'utf8')) };
 };
 
 function xml(text, base) {

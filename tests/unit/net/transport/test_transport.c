@@ -8,6 +8,7 @@
 #include <cmocka.h>
 #include <zmq.h>
 
+#include "tests/support/data.h"
 #include "tests/support/link_node.h"
 
 static const struct fc_transport_config plain = {0};
@@ -298,8 +299,7 @@ static void an_ipv6_endpoint_works(void **state)
     link_node_admit(&pair.a, &pair.b);
     link_node_admit(&pair.b, &pair.a);
     if (try_bind(&pair.a, "tcp://[::1]:*", "tcp://127.0.0.1:*", fault) != FC_OK) {
-        print_message("this machine has no IPv6: not tested\n");
-        skip();
+        skip_because("this machine has no IPv6");
     }
     assert_int_equal(strncmp(link_node_address(&pair.a), "tcp://[::1]:", 12), 0);
     link_node_start(&pair.b, NULL);

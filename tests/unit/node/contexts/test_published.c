@@ -14,9 +14,9 @@
 #include "node/json/jcs.h"
 #include "node/jsonld/jsonld.h"
 #include "node/system/file.h"
+#include "tests/support/data.h"
 
 #define TABLE FEDCAT_SOURCE_DIR "/node/contexts/published.table"
-#define DSP   FEDCAT_SOURCE_DIR "/../shared/data/dsp-2025-1/context/"
 
 static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 {
@@ -115,16 +115,14 @@ static void test_the_same_as_published(void **state)
 {
     (void)state;
     static const char *const pairs[][2] = {
-        {"https://w3id.org/dspace/2025/1/context.jsonld", DSP "dspace.jsonld"},
-        {"https://w3id.org/dspace/2025/1/odrl-profile.jsonld", DSP "odrl.jsonld"},
+        {"https://w3id.org/dspace/2025/1/context.jsonld", "dspace.jsonld"},
+        {"https://w3id.org/dspace/2025/1/odrl-profile.jsonld", "odrl.jsonld"},
     };
     for (size_t i = 0; i < 2; i++) {
         struct fc_buf published = {0}, ours = {0}, texts[2] = {{0}, {0}};
         char fault[200];
-        if (fc_file_read(pairs[i][1], 1 << 20, &published) != FC_OK) {
-            print_message("%s is not there\n", pairs[i][1]);
-            skip();
-        }
+        const char *path = data_path("dsp-2025-1/context/%s", pairs[i][1]);
+        assert_int_equal(fc_file_read(path, 1 << 20, &published), FC_OK);
         assert_int_equal(fc_context_published(fc_span_str(pairs[i][0]), true, &ours), FC_OK);
         assert_int_equal(fc_jcs_write(fc_buf_span(&published), &texts[0], fault, sizeof fault),
                          FC_OK);

@@ -13,6 +13,7 @@
 #include "node/dataspace/dataset.h"
 #include "node/dataspace/form.h"
 #include "node/dataspace/vocabulary.h"
+#include "tests/support/data.h"
 
 #define assert_ok(expression) assert_int_equal((expression), FC_OK)
 #define ODRL                  "http://www.w3.org/ns/odrl/2/"
@@ -305,17 +306,12 @@ static void test_a_default_for_each(void **state)
 
 /* -- the protocol's context, as published ------------------------------------------------------ */
 
-#define CONTEXTS FEDCAT_SOURCE_DIR "/../shared/data/dsp-2025-1/context/"
-
-static struct fc_json_value *published(const char *path)
+static struct fc_json_value *published(const char *name)
 {
     static char text[64 * 1024];
     struct fc_json_value *value;
-    FILE *file = fopen(path, "r");
-    if (!file) {
-        print_message("not there: %s\n", path);
-        skip();
-    }
+    FILE *file = fopen(data_path("dsp-2025-1/context/%s", name), "r");
+    assert_non_null(file);
     size_t len = fread(text, 1, sizeof text, file);
     assert_int_equal(fclose(file), 0);
     assert_ok(fc_json_parse(fc_span(text, len), &value, NULL));
@@ -327,8 +323,8 @@ static void test_the_protocols_words(void **state)
     (void)state;
     const struct fc_json_value *value;
     const char *word;
-    struct fc_json_value *odrl = published(CONTEXTS "odrl.jsonld");
-    struct fc_json_value *all = published(CONTEXTS "dspace.jsonld");
+    struct fc_json_value *odrl = published("odrl.jsonld");
+    struct fc_json_value *all = published("dspace.jsonld");
     for (void *at = NULL; (word = fc_json_next(fc_json_get(odrl, "@context"), &at, &value));) {
         const char *iri = JOINED(ODRL, word);
         assert_true(fc_dsp_form_is_taken(word));

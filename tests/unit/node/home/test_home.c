@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "node/home/home.h"
+#include "tests/support/data.h"
 #include "tests/support/tempdir.h"
 
 enum { OTHER = 65534 };
@@ -39,8 +40,7 @@ static void make_file(const char *directory, const char *name)
 static void what_root_makes_is_the_owners(void **state)
 {
     if (geteuid() != 0) {
-        print_message("only root can give files away\n");
-        skip();
+        skip_because("only root can change the owner of a file");
     }
     char *outside = tempdir_path(*state, "outside"), *path = tempdir_path(*state, "home");
     char *linked = tempdir_path(path, "linked"), *named = tempdir_path(path, "named");

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "node/json/json.h"
+#include "tests/support/data.h"
 
 static struct fc_json_value *parse(const char *text)
 {
@@ -231,7 +232,7 @@ static void a_full_disk_is_told(void **state)
     FILE *full = fopen("/dev/full", "w");
     struct fc_json *json = fc_json_create();
     if (!full) {
-        skip();
+        skip_because("this machine has no /dev/full");
     }
     setvbuf(full, NULL, _IONBF, 0);
     fc_json_bool(json, NULL, true);

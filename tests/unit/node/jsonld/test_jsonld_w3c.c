@@ -15,8 +15,7 @@
 #include "node/syntax/read.h"
 #include "node/system/file.h"
 #include "node/writers/write.h"
-
-#define SUITE FEDCAT_SOURCE_DIR "/../shared/data/w3c/json-ld/"
+#include "tests/support/data.h"
 
 enum { TEXT_MAX = 1024 * 1024, SAID_BYTES = 8192 };
 
@@ -27,7 +26,7 @@ struct suite {
 static bool read_file(const char *name, struct fc_buf *text)
 {
     char path[1024];
-    (void)snprintf(path, sizeof path, SUITE "%s", name);
+    (void)snprintf(path, sizeof path, "%s/%s", data_path("w3c/json-ld"), name);
     return fc_file_read(path, TEXT_MAX, text) == FC_OK;
 }
 
@@ -412,10 +411,7 @@ static void run_all(bool (*good)(struct suite *suite, const struct fc_json_value
     struct fc_buf text = {0};
     struct fc_json_value *manifest;
     size_t failed = 0;
-    if (!read_file("toRdf-manifest.jsonld", &text)) {
-        print_message(SUITE " is not there: skipped\n");
-        skip();
-    }
+    assert_true(read_file("toRdf-manifest.jsonld", &text));
     assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, NULL), FC_OK);
     const struct fc_json_value *tests = fc_json_get(manifest, "sequence");
     struct suite suite = {.base = fc_json_get_text(manifest, "baseIri")};

@@ -13,8 +13,14 @@
 #include <string.h>
 
 #include "node/proofs/proofs.h"
+#include "tests/support/data.h"
 
-#define TAGUS FEDCAT_SOURCE_DIR "/../shared/data/gaia-x/tagus/"
+static json_t *load_tagus(const char *name)
+{
+    json_t *file = json_load_file(data_path("gaia-x/tagus/%s", name), 0, NULL);
+    assert_non_null(file);
+    return file;
+}
 
 static const char *text(const json_t *of, const char *name)
 {
@@ -98,11 +104,9 @@ static void proofs_of_others(void **state)
 /* A clearing house's own credential of 2022, with the DID document it had. */
 static void clearing_house(void **state)
 {
-    json_t *file = json_load_file(TAGUS "ovh-participantOVH.json", 0, NULL);
-    json_t *did = json_load_file(TAGUS "ovh-did.json", 0, NULL);
+    json_t *file = load_tagus("ovh-participantOVH.json");
+    json_t *did = load_tagus("ovh-did.json");
     (void)state;
-    if (!file || !did)
-        fail_msg("%s cannot be read", TAGUS);
     char *credential = json_dumps(json_object_get(file, "complianceCredential"), 0);
     char *document = json_dumps(did, 0);
     json_t *documents = json_pack("{s:s}", "did:web:compliance.gaia-x.eu", document);
@@ -124,16 +128,14 @@ static void clearing_house(void **state)
 static void self_descriptions(void **state)
 {
     static const char *const files[] = {"ovh-participantOVH.json", "ovh-serviceManagedK8sOVH.json"};
-    json_t *did = json_load_file(TAGUS "ovh-did.json", 0, NULL);
+    json_t *did = load_tagus("ovh-did.json");
     char *document = json_dumps(did, 0);
     json_t *documents = json_pack("{s:s}", "did:web:compliance.gaia-x.eu", document);
     struct fc_credential_resolver resolver = {documents, from_vectors, NULL};
     (void)state;
     for (size_t i = 0; i < 2; i++) {
-        char path[1024];
         struct fc_credential out;
-        snprintf(path, sizeof path, TAGUS "%s", files[i]);
-        json_t *file = json_load_file(path, 0, NULL);
+        json_t *file = load_tagus(files[i]);
         json_t *credential = json_object_get(file, "selfDescriptionCredential");
         char *whole = json_dumps(credential, 0);
         assert_int_equal(fc_proofs_check(fc_span_str(whole), NULL, &resolver, &out), FC_OK);
@@ -183,16 +185,14 @@ static void credentials_of_tagus(void **state)
 {
     static const char *const files[] = {"participant-vp.json", "service-offering-vp.json",
                                         "service-offering-and-ressources-vp.json"};
-    json_t *did = json_load_file(TAGUS "ovh-did.json", 0, NULL), *credential;
+    json_t *did = load_tagus("ovh-did.json"), *credential;
     const json_t *method = json_array_get(json_object_get(did, "verificationMethod"), 0);
     struct fc_credential_resolver resolver = {json_object_get(method, "publicKeyJwk"), from_anyone,
                                               NULL};
     size_t count = 0, verified = 0, i;
     (void)state;
     for (size_t k = 0; k < sizeof files / sizeof files[0]; k++) {
-        char path[1024];
-        snprintf(path, sizeof path, TAGUS "%s", files[k]);
-        json_t *file = json_load_file(path, 0, NULL);
+        json_t *file = load_tagus(files[k]);
         json_array_foreach(json_object_get(file, "verifiableCredential"), i, credential)
         {
             struct fc_credential out;

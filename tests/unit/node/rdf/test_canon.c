@@ -12,8 +12,7 @@
 #include "node/rdf/canon.h"
 #include "node/syntax/read.h"
 #include "node/system/file.h"
-
-#define SUITE FEDCAT_SOURCE_DIR "/../shared/data/w3c/rdf-canon/"
+#include "tests/support/data.h"
 
 enum { TEXT_MAX = 4 * 1024 * 1024 };
 
@@ -42,7 +41,7 @@ static void cut(struct fc_buf *text, const char *what)
 static void read_file(const char *name, struct fc_buf *bytes)
 {
     char path[1024];
-    fc_rdf_format(path, sizeof path, SUITE "%s", name);
+    fc_rdf_format(path, sizeof path, "%s/%s", data_path("w3c/rdf-canon"), name);
     if (fc_file_read(path, TEXT_MAX, bytes) != FC_OK)
         fail_msg("%s cannot be read", path);
     cut(bytes, "\\u0000");
@@ -113,10 +112,8 @@ static void w3c(void **state)
     struct fc_json_value *manifest;
     unsigned failed = 0;
     (void)state;
-    if (fc_file_read(SUITE "manifest.jsonld", TEXT_MAX, &text) != FC_OK) {
-        print_message("%s is not there: skipped\n", SUITE);
-        skip();
-    }
+    assert_int_equal(fc_file_read(data_path("w3c/rdf-canon/manifest.jsonld"), TEXT_MAX, &text),
+                     FC_OK);
     assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, NULL), FC_OK);
     const struct fc_json_value *entries = fc_json_get(manifest, "entries");
     for (size_t i = 0; i < fc_json_count(entries); i++) {

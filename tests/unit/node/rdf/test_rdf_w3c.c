@@ -1,6 +1,6 @@
-/* The readers of Turtle and its kin and of RDF/XML against the W3C's own tests of them. Suites that
- * are not there are skipped; FEDCAT_W3C names another folder with them, such as rdf/rdf11 of
- * w3c/rdf-tests, which has TriG's too. */
+/* The readers of Turtle and its kin and of RDF/XML against the W3C's own tests of them. TriG's
+ * suite is not part of the public test data: add it as w3c/rdf-trig, and run `test_rdf_w3c trig`.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,6 +14,7 @@
 #include "node/rdf/names.h"
 #include "node/syntax/read.h"
 #include "node/system/file.h"
+#include "tests/support/data.h"
 
 #define MF   "http://www.w3.org/2001/sw/DataAccess/tests/test-manifest#"
 #define RDFT "http://www.w3.org/ns/rdftest#"
@@ -26,18 +27,12 @@ struct suite {
     const char *eval, *positive, *negative; /* classes of tests */
 };
 
-static const char *suites(void)
-{
-    const char *named = getenv("FEDCAT_W3C");
-    return named ? named : FEDCAT_SOURCE_DIR "/../shared/data/w3c";
-}
-
 static enum fc_err read_file(const char *folder, const char *name, enum fc_rdf_syntax syntax,
                              const char *base, struct fc_rdf **rdf, struct fc_rdf_fault *fault)
 {
     char path[1024];
     struct fc_buf bytes = {0};
-    fc_rdf_format(path, sizeof path, "%s/%s/%s", suites(), folder, name);
+    fc_rdf_format(path, sizeof path, "%s/%s", data_path("w3c/%s", folder), name);
     assert_int_equal(fc_rdf_create(rdf), FC_OK);
     enum fc_err err = fc_file_read(path, TEXT_MAX, &bytes);
     if (err == FC_OK)
@@ -100,11 +95,8 @@ static void run_suite(const struct suite *suite)
     char base[256], said[256];
     fc_rdf_format(base, sizeof base, "https://w3c.github.io/rdf-tests/rdf/rdf11/%s/",
                   suite->folder);
-    if (read_file(suite->folder, "manifest.ttl", FC_RDF_TURTLE, base, &manifest, &fault) != FC_OK) {
-        fc_rdf_destroy(manifest);
-        print_message("%s/%s is not there: skipped\n", suites(), suite->folder);
-        skip();
-    }
+    assert_int_equal(
+        read_file(suite->folder, "manifest.ttl", FC_RDF_TURTLE, base, &manifest, &fault), FC_OK);
     const struct fc_rdf_triple *all = fc_rdf_all(manifest, &count);
     for (size_t i = 0; i < count; i++) {
         if (!fc_rdf_is(manifest, all[i].p, MF "action"))
@@ -158,11 +150,16 @@ static void xml(void **state)
                               RDFT "TestXMLNegativeSyntax"});
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(turtle), cmocka_unit_test(ntriples), cmocka_unit_test(nquads),
-        cmocka_unit_test(trig),   cmocka_unit_test(xml),
+        cmocka_unit_test(turtle),
+        cmocka_unit_test(ntriples),
+        cmocka_unit_test(nquads),
+        cmocka_unit_test(xml),
     };
+    const struct CMUnitTest trig_tests[] = {cmocka_unit_test(trig)};
+    if (argc > 1 && strcmp(argv[1], "trig") == 0)
+        return cmocka_run_group_tests(trig_tests, NULL, NULL);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -17,6 +17,7 @@
 
 #include "node/system/file.h"
 #include "tests/support/child.h"
+#include "tests/support/data.h"
 #include "tests/support/tempdir.h"
 
 static int setup(void **state)
@@ -186,7 +187,7 @@ static void a_full_disk_leaves_the_old_file(void **state)
 {
     int result = child_run(write_on_a_full_disk, *state);
     if (result == CHILD_SKIPPED) {
-        skip();
+        skip_because("only root can mount a small file system to fill");
     }
     assert_int_equal(result, CHILD_OK);
 }

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "sim/topology/route.h"
+#include "tests/support/data.h"
 #include "tests/support/topology.h"
 
 /* The start of each digest: what seed 7 gives on every machine, as long as igraph 0.10 draws in the
@@ -348,7 +349,7 @@ static void large_ones_are_made(void **state)
                                         "watts-strogatz nodes=100000 degree=10",
                                         "star nodes=100000"};
     if (getenv("FEDCAT_SANITIZED")) /* they have watched the same code make small ones */
-        skip();
+        skip_because("too slow under sanitizers; the other build runs it");
     for (size_t i = 0; i < sizeof large / sizeof large[0]; i++) {
         struct fc_topology topology;
         topology_make(large[i], 1, &topology);

@@ -12,8 +12,8 @@
 #include "store/credential/did.h"
 #include "store/credential/did_choice.h"
 #include "store/document/text.h"
+#include "tests/support/data.h"
 
-#define DATA   FEDCAT_SOURCE_DIR "/../shared/data/gaia-x/"
 #define NOW_MS 1790000000000u /* 2026-09-21 */
 
 static json_t *vectors;
@@ -378,7 +378,7 @@ static struct fc_buf read_data(const char *name)
 {
     char path[512];
     struct fc_buf bytes = {0};
-    snprintf(path, sizeof path, DATA "%s", name);
+    snprintf(path, sizeof path, "%s/%s", data_path("gaia-x"), name);
     FILE *file = fopen(path, "rb");
     if (!file)
         return bytes;
@@ -445,10 +445,7 @@ static void real_credentials(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf bytes = read_data(cases[i].path);
         struct fc_credential out;
-        if (bytes.len == 0) {
-            print_message("%s is not there: real samples are not looked at\n", DATA);
-            skip();
-        }
+        assert_true(bytes.len > 0);
         assert_int_equal(fc_credential_check(fc_buf_span(&bytes), &resolver, NOW_MS, &out), FC_OK);
         if (out.state != cases[i].state || !strstr(out.why, cases[i].why))
             fail_msg("%s: %s (%s)", cases[i].path, fc_credential_state_name(out.state), out.why);
@@ -463,8 +460,7 @@ static void any_letter_counts(void **state)
     struct fc_buf bytes = read_data("loire/invoice-service-offering.json");
     struct fc_credential out;
     (void)state;
-    if (bytes.len == 0)
-        skip();
+    assert_true(bytes.len > 0);
     uint8_t *start = memmem(bytes.data, bytes.len, "eyJ", 3);
     assert_non_null(start);
     uint8_t *end = memchr(start, '"', bytes.len - (size_t)(start - bytes.data));

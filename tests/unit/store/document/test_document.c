@@ -14,8 +14,7 @@
 #include "store/document/document.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
-
-#define DATA FEDCAT_SOURCE_DIR "/../shared/data/"
+#include "tests/support/data.h"
 
 static struct fc_span load(const char *path)
 {
@@ -321,25 +320,14 @@ static const struct sample samples[] = {
 };
 enum { SAMPLES = sizeof samples / sizeof samples[0] };
 
-static bool data_here(void)
-{
-    struct stat info;
-    if (stat(DATA, &info) == 0)
-        return true;
-    print_message("%s is absent: documents of others are NOT tested here\n", DATA);
-    return false;
-}
-
 static void documents_of_others_say_what_they_are(void **state)
 {
     char path[512];
     (void)state;
-    if (!data_here())
-        skip();
     for (size_t i = 0; i < SAMPLES; i++) {
         struct fc_document document;
         struct fc_document_fault fault;
-        snprintf(path, sizeof path, DATA "%s", samples[i].path);
+        snprintf(path, sizeof path, "%s", data_path("%s", samples[i].path));
         struct fc_span bytes = load(path);
         if (fc_document_read(bytes, &document, &fault) != FC_OK)
             fail_msg("%s: %s", samples[i].path, fault.text);
@@ -357,11 +345,9 @@ static void no_document_of_others_is_left_out(void **state)
 {
     static const char *const folders[] = {"gaia-x/loire", "gaia-x/tagus", "gaia-x/did"};
     (void)state;
-    if (!data_here())
-        skip();
     for (size_t f = 0; f < 3; f++) {
         char path[512];
-        snprintf(path, sizeof path, DATA "%s", folders[f]);
+        snprintf(path, sizeof path, "%s", data_path("%s", folders[f]));
         DIR *dir = opendir(path);
         assert_non_null(dir);
         for (struct dirent *entry; (entry = readdir(dir));) {
@@ -435,19 +421,24 @@ static void documents_of_our_own_say_enough(void **state)
         free(shelf.keys[i]);
 }
 
+static void a_public_fault_has_a_place(void **state)
+{
+    struct fc_document document;
+    struct fc_document_fault fault;
+    (void)state;
+    struct fc_span bytes = load(data_path("gaia-x/bad/missing-quote.jsonld"));
+    assert_int_equal(fc_document_read(bytes, &document, &fault), FC_E_JSON);
+    assert_int_equal(fault.line, 8);
+    assert_true(fault.column > 1);
+    assert_non_null(strstr(fault.text, "verifiableCredential"));
+    unload(bytes);
+}
+
 static void a_fault_has_a_place(void **state)
 {
     struct fc_document document;
     struct fc_document_fault fault;
     (void)state;
-    if (data_here()) {
-        struct fc_span bytes = load(DATA "gaia-x/bad/missing-quote.jsonld");
-        assert_int_equal(fc_document_read(bytes, &document, &fault), FC_E_JSON);
-        assert_int_equal(fault.line, 8);
-        assert_true(fault.column > 1);
-        assert_non_null(strstr(fault.text, "verifiableCredential"));
-        unload(bytes);
-    }
     static const struct {
         const char *text;
         enum fc_err err;
@@ -1005,6 +996,7 @@ int main(void)
         cmocka_unit_test(documents_of_others_say_what_they_are),
         cmocka_unit_test(no_document_of_others_is_left_out),
         cmocka_unit_test(documents_of_our_own_say_enough),
+        cmocka_unit_test(a_public_fault_has_a_place),
         cmocka_unit_test(a_fault_has_a_place),
         cmocka_unit_test(bounds_are_kept),
         cmocka_unit_test(words_and_subjects_are_bounded),

@@ -14,11 +14,8 @@
 #include "store/base/crypto.h"
 #include "store/document/document.h"
 #include "store/document/rules.h"
+#include "tests/support/data.h"
 #include "tests/support/golden.h"
-
-/* Where documents published by others are kept, if not there: FEDCAT_DATA, with a slash at its end.
- */
-#define PUBLISHED FEDCAT_SOURCE_DIR "/../shared/data/"
 
 enum { CELL_CHARS = 18 };
 
@@ -343,25 +340,17 @@ static void facts_of_the_samples(void **state)
 static void facts_of_others(void **state)
 {
     struct table table = {0};
-    struct stat info;
-    const char *root = getenv("FEDCAT_DATA");
+    char root[1024];
     (void)state;
-    root = root ? root : PUBLISHED;
-    if (stat(root, &info) != 0)
-        skip();
+    snprintf(root, sizeof root, "%s/../", data_path("gaia-x"));
     check_facts("published", root, published, &table);
 }
 
 static void documents_of_others(void **state)
 {
-    struct stat info;
-    const char *root = getenv("FEDCAT_DATA");
+    char root[1024];
     (void)state;
-    root = root ? root : PUBLISHED;
-    if (stat(root, &info) != 0) {
-        print_message("%s is absent: documents of others are NOT tested here\n", root);
-        skip();
-    }
+    snprintf(root, sizeof root, "%s/../", data_path("gaia-x"));
     check_table("published", root, published);
 }
 

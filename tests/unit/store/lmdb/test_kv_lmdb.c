@@ -20,6 +20,7 @@
 #include "store/lmdb/files.h"
 #include "store/lmdb/lmdb.h"
 #include "tests/support/child.h"
+#include "tests/support/data.h"
 #include "tests/support/numbered.h"
 #include "tests/support/rng.h"
 #include "tests/support/tempdir.h"
@@ -739,8 +740,7 @@ static void full_disk(void **state)
 {
     int result = child_run(fill_small_disk, *state);
     if (result == CHILD_SKIPPED) {
-        print_message("no tmpfs may be mounted here; the file limit is tested instead\n");
-        skip();
+        skip_because("only root can mount a small file system to fill");
     }
     assert_int_equal(result, CHILD_OK);
 }
@@ -749,7 +749,7 @@ static void full_disk_at_creation(void **state)
 {
     int result = child_run(create_on_full_disk, *state);
     if (result == CHILD_SKIPPED)
-        skip();
+        skip_because("only root can mount a small file system to fill");
     assert_int_equal(result, CHILD_OK);
 }
 

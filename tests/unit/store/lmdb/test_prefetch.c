@@ -15,6 +15,7 @@
 #include "store/lmdb/format.h"
 #include "store/lmdb/lmdb.h"
 #include "store/lmdb/prefetch.h"
+#include "tests/support/data.h"
 #include "tests/support/rng.h"
 #include "tests/support/tempdir.h"
 
@@ -113,7 +114,7 @@ static void rows_come_together(void **state)
     fc_kv_abort(txn);
     fc_kv_close(kv);
     if (told == 0 && untold == 0)
-        skip(); /* the folder is in memory */
+        skip_because("the temporary folder is in memory, so no page is read from a disk");
     assert_in_range(told, 1, WANTED / 20);
     assert_in_range(untold, WANTED / 2, 2 * (long)WANTED);
 }
