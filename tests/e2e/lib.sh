@@ -74,7 +74,7 @@ refused() {
     grep -q -- "$words" "$SCRATCH/err" || fail "no word of \"$words\": $(cat "$SCRATCH/err")"
 }
 
-# eventually SECONDS COMMAND...: it succeeds within that time
+# eventually SECONDS COMMAND...: waits until it succeeds. The time only ends a test that fails.
 eventually() {
     local until=$((SECONDS + $1))
     shift
@@ -102,15 +102,38 @@ same_digest() {
     done
 }
 
+# Each test locks a block of ports below those that the kernel hands out, so that nobody takes a
+# node's port while it restarts.
+PORTS_PER_TEST=50
+mkdir -p "/tmp/fedcat-test-ports.$UID"
+until
+    first_port=$((10000 + SRANDOM % 180 * PORTS_PER_TEST))
+    exec {port_lock}>>"/tmp/fedcat-test-ports.$UID/$first_port"
+    flock --nonblock "$port_lock"
+do
+    exec {port_lock}>&-
+done
+echo $first_port >"$SCRATCH/.port"
+
+# new_port: prints a free port of this test's block
+new_port() {
+    local port
+    port=$(<"$SCRATCH/.port")
+    while port=$((port + 1)) && (: <"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do :; done
+    [ $port -le $((first_port + PORTS_PER_TEST)) ] || fail "a test has $PORTS_PER_TEST ports"
+    echo $port | tee "$SCRATCH/.port"
+}
+
+# start NODE: runs it, on ports that stay its own unless its configuration names others
 start() {
-    local node=$1
+    local node=$1 config=$SCRATCH/$1/fedcat.yaml
+    while grep -q 'tcp://127.0.0.1:\*' "$config"; do
+        sed -i "0,/127.0.0.1:\*/s//127.0.0.1:$(new_port)/" "$config"
+    done
+    grep -q '^  listen:' "$config" || sed -i "s|^http:.*|&\n  listen: '127.0.0.1:$(new_port)'|" "$config"
     "${PROGRAM[$node]:-$FEDCAT}" run --home "$SCRATCH/$node" 2>>"$SCRATCH/$node.log" &
     PID[$node]=$!
-    eventually 10 fc "$node" peers
-    # The port it was given stays its own: others look for it there after a restart.
-    local bound
-    bound=$(sed -n 's/.*takes connections at //p' "$SCRATCH/$node.log" | tail -n 1)
-    [ -z "$bound" ] || sed -i "s|tcp://127.0.0.1:\*|$bound|" "$SCRATCH/$node/fedcat.yaml"
+    eventually 60 fc "$node" peers
 }
 
 stop() {
@@ -148,7 +171,7 @@ found() {
         if [ "$bootstrap" = "$SCRATCH/charter.fcr" ]; then
             first=$name
             start "$name"
-            eventually 10 has_endpoint "$name"
+            eventually 30 has_endpoint "$name"
             bootstrap="$SCRATCH/bootstrap.json"
             fc "$name" bootstrap --out "$bootstrap"
         else

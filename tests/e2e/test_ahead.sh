@@ -43,7 +43,7 @@ kill_hard source
 rm -r "$SCRATCH/source/store"
 cp -a "$SCRATCH/store" "$SCRATCH/source/store"
 start source
-eventually 10 curl -sf "$(sed -n 's/.*answers at //p' "$SCRATCH/source.log" | tail -n 1)/healthz"
+eventually 30 curl -sf "$(sed -n 's/.*answers at //p' "$SCRATCH/source.log" | tail -n 1)/healthz"
 [ "$(epoch)" != "$before" ] || fail "what comes next has the number of what was lost"
 publish third >/dev/null
 eventually 20 same_digest source peer
@@ -57,7 +57,7 @@ for i in $(seq 1 40); do
     [ ${#refused[@]} -lt 3 ] || break
 done
 [ ${#refused[@]} = 3 ] || fail "the disk is not full"
-eventually 10 has peer "${refused[0]}"
+eventually 30 has peer "${refused[0]}"
 grep -qi "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
 rm "$SCRATCH/source/ballast"
 eventually 60 publish fourth

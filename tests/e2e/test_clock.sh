@@ -64,7 +64,7 @@ publish later >/dev/null
 grep -q "others hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRATCH/said")"
 fc three status | grep -q "^held back   by others until" || fail "status does not say it"
 fc three status --json | grep -q '"feeds_held_back":1' || fail "status --json does not say it"
-eventually 10 grep -q "others hold back the feed" "$SCRATCH/three.log"
+eventually 30 grep -q "others hold back the feed" "$SCRATCH/three.log"
 token=$(fc three token new web --any 2>/dev/null)
 page=$(sed -n 's/.*answers at //p' "$SCRATCH/three.log" | tail -n 1)
 curl -s -H "Authorization: Bearer $token" -H "Content-Type: application/json" \

@@ -6,7 +6,7 @@
 found solo
 cd "$SCRATCH" || exit
 site=$(sed -n 's/.*answers at //p' solo.log | tail -n 1)
-eventually 10 curl -fsS "$site/dcat/catalog.ttl"
+eventually 30 curl -fsS "$site/dcat/catalog.ttl"
 says() { # NUMBER TEXT: in the catalogue over HTTP, and in the one that is exported
     [ "$(curl -fsS "$site/dcat/catalog.ttl" | grep -cF "$2")" = "$1" ] || fail "HTTP: not $1 of $2"
     [ "$(fc solo export --format dcat-turtle | grep -cF "$2")" = "$1" ] || fail "export: not $1 of $2"
@@ -43,5 +43,5 @@ fc solo import --dry-run --keep data.json >/dev/null || fail "import needs the f
 stop solo
 start solo
 site=$(sed -n 's/.*answers at //p' solo.log | tail -n 1)
-eventually 10 curl -fsS "$site/dcat/catalog.ttl"
+eventually 30 curl -fsS "$site/dcat/catalog.ttl"
 says 1 'foaf:nick "Sonne"'

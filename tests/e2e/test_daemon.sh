@@ -65,7 +65,7 @@ stop solo
 expect 6 fc solo status --check
 "$FEDCAT" --home "$SCRATCH/solo" run --log-format json --log-level debug 2>"$SCRATCH/json.log" &
 PID[solo]=$!
-eventually 10 fc solo peers
+eventually 30 fc solo peers
 stop solo
 python3 -c '
 import json, sys

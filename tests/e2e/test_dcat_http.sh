@@ -6,7 +6,7 @@ data=$(cd "$(dirname "$0")/../rdf/data" && pwd)
 found solo
 site=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 [ -n "$site" ] || fail "no address in the log"
-eventually 10 curl -fsS "$site/dcat/catalog.ttl"
+eventually 30 curl -fsS "$site/dcat/catalog.ttl"
 
 fc solo import "$data/ckan.rdf" >/dev/null
 for i in 1 2 3 4 5 6 7; do

@@ -39,7 +39,7 @@ kill -0 "${PID[solo]}" || fail "the node is gone"
 [ "$(grep -c "cannot write to the store" "$SCRATCH/solo.log")" = 1 ] || fail "not logged once"
 
 rm "$SCRATCH/solo/ballast"
-eventually 5 grep -q "the store takes writes again" "$SCRATCH/solo.log"
+eventually 30 grep -q "the store takes writes again" "$SCRATCH/solo.log"
 fc solo status --json | jq -e '.store_fault == null' >/dev/null || fail "status still says that it is full"
 offer "$SCRATCH/docs" second
 eventually 30 fc solo publish "$SCRATCH/docs"

@@ -8,15 +8,21 @@ awk 'BEGIN { for (i = 0; i < 30000; i++)
     printf "{\"id\":\"urn:offer:%d\",\"type\":\"ServiceOffering\",\"name\":\"Storage %d\",\"description\":\"room %d of word%d\"}\n",
         i, i, i, i % 997 }' | fc solo publish --quiet --ndjson - >/dev/null
 
-fc solo verify >"$SCRATCH/verified" &
-check=$!
 published=0
-while kill -0 $check 2>/dev/null; do
-    echo "{\"id\":\"urn:late:$published\",\"name\":\"Late\"}" | fc solo publish --quiet - >/dev/null
-    published=$((published + 1))
-done
-wait $check || fail "the store is not sound: $(cat "$SCRATCH/verified")"
-[ $published -ge 4 ] || fail "only $published offers were published meanwhile"
+# If publishing waited for the check, no round could get beyond its second offer.
+publishes_during_check() {
+    local check before=$published
+    fc solo verify >"$SCRATCH/verified" &
+    check=$!
+    while kill -0 $check 2>/dev/null; do
+        echo "{\"id\":\"urn:late:$published\",\"name\":\"Late\"}" | fc solo publish --quiet - ||
+            fail "an offer was refused during the check"
+        published=$((published + 1))
+    done
+    wait $check || fail "the store is not sound: $(cat "$SCRATCH/verified")"
+    [ $((published - before)) -ge 4 ]
+}
+eventually 120 publishes_during_check
 
 # the map cannot grow while somebody reads, so it had room for a quarter of what the disk can take
 room=$(curl -s "$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log")/metrics" | awk '$1 == "fedcat_store_map_bytes" { print $2 }')
@@ -26,9 +32,17 @@ free=$(df --block-size=1 --output=avail "$SCRATCH" | tail -n 1)
 
 fc solo verify --repair | grep -q sound || fail "a repair of what is sound"
 
-fc solo verify >/dev/null 2>"$SCRATCH/cut" &
-check=$!
-sleep 0.3
-stop solo
-expect 6 wait $check
+# The stop has to fall into the check. If a node waited for the end, that would never cut one off.
+stop_cuts_check_off() {
+    local check status=0
+    [ -n "${PID[solo]:-}" ] || start solo
+    fc solo verify >/dev/null 2>"$SCRATCH/cut" &
+    check=$!
+    sleep 0.3
+    stop solo
+    wait $check || status=$?
+    [ $status = 0 ] || [ $status = 6 ] || fail "status $status: $(cat "$SCRATCH/cut")"
+    [ $status = 6 ]
+}
+eventually 120 stop_cuts_check_off
 grep -q . "$SCRATCH/cut" || fail "a check that was cut off says nothing"

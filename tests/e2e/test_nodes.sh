@@ -15,7 +15,7 @@ offer "$SCRATCH/docs" first
 fc one publish "$SCRATCH/docs" --quiet >/dev/null
 
 # the second node of whoever runs the first: made there, added here
-port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
+port=$(new_port)
 fc second init --listen "tcp://127.0.0.1:$port" --quiet >/dev/null
 fc second join "$SCRATCH/bootstrap.json" --quiet >/dev/null
 refused 5 "no participant has this feed key" fc second node

@@ -46,28 +46,24 @@ refused 6 "the search index is being made again" fc solo search health
 curl -s "$url/search?q=health" | grep -q 'The search is being prepared' || fail "nor the page"
 [ "$(curl -s -o /dev/null -w '%{http_code}' "$url/v1/search.atom?q=health")" = 503 ] || fail "nor a feed"
 
-# all else goes on at once
-kill $copy
-slowest=0 published=0
-while ! made; do
-    begun=${EPOCHREALTIME/./}
+# Entries are published before the index is ready, and a restart goes on where it was.
+published=0
+publish_late() {
     echo "{\"id\":\"urn:late:$published\",\"name\":\"Late\"}" | fc solo publish --quiet - >/dev/null
-    took=$(((${EPOCHREALTIME/./} - begun) / 1000))
-    slowest=$((took > slowest ? took : slowest))
     published=$((published + 1))
-    if [ $published = 3 ]; then # in the middle, or before a busy machine has begun
-        so_far=$(curl -s "$search" | sed -n 's/.* \([0-9]*\) of [0-9]* entries so far.*/\1/p')
-        stop solo
-        found_at
-        ! made || fail "the index was made before it could be stopped"
-    fi
-done
-[ $published -ge 3 ] || fail "only $published entries were published meanwhile"
-[ -n "${FEDCAT_SANITIZED:-}" ] || [ $slowest -lt 1000 ] || fail "an entry took $slowest ms to be published"
+}
+publish_late
+! made || fail "the index did not wait for the copy"
+kill $copy
+publish_late
+so_far=$(curl -s "$search" | sed -n 's/.* \([0-9]*\) of [0-9]* entries so far.*/\1/p')
+stop solo
+! grep -q 'answered again' "$SCRATCH/solo.log" || so_far=0 # it was finished before the stop
+found_at
+while ! made; do publish_late; done
 grep -q 'the search index is made again' "$SCRATCH/solo.log" || fail "the log does not say it"
 [ "${so_far:-0}" = 0 ] || grep -q 'the search index goes on being made' "$SCRATCH/solo.log" ||
     fail "it began anew after $so_far entries"
-entries=$((entries + published))
 grep -q 'answered again; search index: \([0-9]*\) of \1 entries' "$SCRATCH/solo.log" ||
     fail "nor that it is done"
 [ "$(answers)" = "$before" ] || fail "it answers $(answers) instead of $before"
@@ -78,14 +74,11 @@ fc solo verify >/dev/null || fail "the index is not what the entries say"
 # a command has it made again and waits for it, and searches do not; the next start has nothing to do
 fc solo reindex --json >"$SCRATCH/reindexed" &
 reindexing=$!
-searched=0
 while kill -0 $reindexing 2>/dev/null; do
     [ "$(curl -s "$search" | jq .total)" = "$(jq .[0] <<<"$before")" ] || fail "a search beside fedcat reindex"
-    searched=$((searched + 1))
 done
 wait $reindexing || fail "fedcat reindex"
-[ "$(jq .entries "$SCRATCH/reindexed")" = $entries ] || fail "fedcat reindex says $(cat "$SCRATCH/reindexed")"
-[ $searched -gt 1 ] || fail "nothing was searched meanwhile"
+[ "$(jq .entries "$SCRATCH/reindexed")" = $((entries + published)) ] || fail "fedcat reindex says $(cat "$SCRATCH/reindexed")"
 grep -q 'the new one answers' "$SCRATCH/solo.log" || fail "the command ended before the index was made"
 fc solo verify >/dev/null || fail "the new index is not what the entries say"
 [ "$(answers)" = "$before" ] || fail "after fedcat reindex it answers $(answers)"

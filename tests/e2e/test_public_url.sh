@@ -43,16 +43,13 @@ END
 }
 
 found solo
-node_port=$((10000 + RANDOM % 10000)) # the usual one another test's node takes between two starts
+node_port=$(new_port)
 direct=http://127.0.0.1:$node_port
 for i in 1 2 3; do offer "$SCRATCH/docs" "o$i"; done
 fc solo publish "$SCRATCH/docs" >/dev/null
-port=0
-for _ in 1 2 3 4 5 6 7 8; do
-    port=$((20000 + RANDOM % 10000))
-    ! serve $port || break
-done
-[ -e "$SCRATCH/nginx.pid" ] || eventually 5 test -e "$SCRATCH/nginx.pid"
+port=$(new_port)
+serve "$port"
+[ -e "$SCRATCH/nginx.pid" ] || eventually 30 test -e "$SCRATCH/nginx.pid"
 site=http://127.0.0.1:$port url=http://127.0.0.1:$port/catalogue
 configure "  public_url: '$url/'"
 

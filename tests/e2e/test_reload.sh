@@ -21,12 +21,12 @@ reload() { # WORDS: what the log says of it
 
 stop solo
 certificate first
-port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
-sed -i "s|^http:.*|&\n  listen: '127.0.0.1:$port'\n  tls_certificate: '$SCRATCH/node.pem'\n  tls_key: '$SCRATCH/node.key'|" "$config"
+port=$(new_port)
+sed -i "/^  listen:/d; s|^http:.*|&\n  listen: '127.0.0.1:$port'\n  tls_certificate: '$SCRATCH/node.pem'\n  tls_key: '$SCRATCH/node.key'|" "$config"
 fc solo run --check || fail "it is not in order"
 start solo
 url=https://127.0.0.1:$port
-eventually 10 serves first
+eventually 30 serves first
 
 # someone asks all the time, each time anew
 ask() {
@@ -39,7 +39,7 @@ asking=$!
 for name in second third; do
     certificate $name
     reload "configuration was read again, answers at $url"
-    eventually 10 serves $name
+    eventually 30 serves $name
 done
 touch "$SCRATCH/enough"
 wait $asking

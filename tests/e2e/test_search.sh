@@ -108,7 +108,7 @@ merged() { [ "$(waiting)" = 0 ]; }
 entry wald "Waldbrandkarte" fire "Maps of fires" de DE >"$SCRATCH/late.json"
 fc solo publish "$SCRATCH/late.json" >/dev/null
 [ "$(waiting)" = 1 ] || fail "$(waiting) entries wait, and not the one that was published"
-eventually 10 merged
+eventually 30 merged
 finds "wald" waldbrandkarte
 
 # a provider's name and country stand in its own entry

@@ -12,25 +12,33 @@ PID["json"]=$!
 PID["text"]=$!
 
 told() { # KEY...: exactly these were told, in this order
-    sed 's/.*"key":"https:..offers.example.\([^"]*\)".*/\1/' "$SCRATCH/json" >"$SCRATCH/keys"
+    sed 's/.*"key":"https:..offers.example.\([^"]*\)".*/\1/' "$SCRATCH/json" | sed '/^marker$/d' >"$SCRATCH/keys"
     printf '%s\n' "$@" | cmp -s - "$SCRATCH/keys"
 }
-sleep 2 # until it has asked for the first time
+# Only what comes after their first request is reported, so a marker is changed until both report it.
+round=0
+both_follow() {
+    round=$((round + 1))
+    offer "$SCRATCH/marker" marker "storage $round"
+    fc solo publish "$SCRATCH/marker"
+    grep -q marker "$SCRATCH/json" && grep -q marker "$SCRATCH/text"
+}
+eventually 60 both_follow
 offer "$SCRATCH/second" one "storage of a new kind"
 offer "$SCRATCH/second" other "nothing of that sort"
 fc solo publish "$SCRATCH/second" >/dev/null
-eventually 10 told one
+eventually 30 told one
 fc solo set-status deprecated https://offers.example/old >/dev/null
-eventually 10 told one old
+eventually 30 told one old
 fc solo delete https://offers.example/one >/dev/null
 
 # What is published while the node is away, or just before, comes once it is back.
 stop solo
 offer "$SCRATCH/third" two "more storage"
 fc solo publish "$SCRATCH/third" >/dev/null
-eventually 10 grep -q "it is waited for" "$SCRATCH/text"
+eventually 30 grep -q "it is waited for" "$SCRATCH/text"
 start solo
-eventually 10 told one old two
+eventually 30 told one old two
 # shellcheck disable=SC2016 # it is JavaScript that expands
 node -e 'for (let i = 0; i < 600; i++) console.log(JSON.stringify({
     "@context": ["https://www.w3.org/ns/credentials/v2"], id: `https://offers.example/many/${i}`,
@@ -39,10 +47,10 @@ node -e 'for (let i = 0; i < 600; i++) console.log(JSON.stringify({
         "gx:name": i % 3 ? `Many ${i}` : `Storage ${i}` } }))' >"$SCRATCH/many.ndjson"
 fc solo publish "$SCRATCH/many.ndjson" >/dev/null
 many() {
-    [ "$(wc -l <"$SCRATCH/json")" = 203 ]
+    [ "$(grep -vc marker "$SCRATCH/json")" = 203 ]
 }
 eventually 20 many
-[ "$(sort -u "$SCRATCH/json" | wc -l)" = 203 ] || fail "something was told twice"
+[ "$(sort -u "$SCRATCH/json" | grep -vc marker)" = 203 ] || fail "something was told twice"
 
 # It ends when it is asked to, with all that was told written out.
 stop json

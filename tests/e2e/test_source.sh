@@ -10,7 +10,7 @@ portal() { # NAME FIRST LAST: a portal with datasets of these numbers; its addre
     python3 "$here/serve_portal.py" "$SCRATCH/$1" &
     # shellcheck disable=SC2034 # lib.sh ends them
     PID[$1]=$!
-    eventually 10 test -s "$SCRATCH/$1/port"
+    eventually 30 test -s "$SCRATCH/$1/port"
     printf -v "$1" 'http://127.0.0.1:%s' "$(cat "$SCRATCH/$1/port")"
 }
 night() { # NAME MODE: what is wrong with it from now on

@@ -17,7 +17,7 @@ END
 python3 "$here/serve_page.py" "$SCRATCH/page.ttl" "$SCRATCH" &
 # shellcheck disable=SC2034,SC2154 # lib.sh ends it
 PID[page]=$!
-eventually 10 test -s "$SCRATCH/port"
+eventually 30 test -s "$SCRATCH/port"
 address=http://127.0.0.1:$(cat "$SCRATCH/port")
 
 (ulimit -d $most && "$FEDCAT" source check "$address/whole.ttl" --any-address) >"$SCRATCH/out" 2>&1 ||

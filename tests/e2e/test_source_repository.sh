@@ -9,7 +9,7 @@ repository() { # NAME MODE: its address is in $address
     python3 "$here/serve_repository.py" "$SCRATCH/$1" &
     # shellcheck disable=SC2034 # lib.sh ends them
     PID[$1]=$!
-    eventually 10 test -s "$SCRATCH/$1/port"
+    eventually 30 test -s "$SCRATCH/$1/port"
     address=http://127.0.0.1:$(cat "$SCRATCH/$1/port")
 }
 says() { # WORDS COMMAND...: its output has them

@@ -4,14 +4,13 @@ hubs=(fr de nl)
 declare -A company=([fr]="Hub Loire SAS" [de]="Knoten Rhein GmbH" [nl]="Knooppunt Maas BV") URL=()
 
 address() { # of a hub's HTTP server, once it answers
-    eventually 10 grep -q 'answers at http' "$SCRATCH/$1.log"
+    eventually 30 grep -q 'answers at http' "$SCRATCH/$1.log"
     URL[$1]=$(sed -n 's/.*answers at \(http[^ ]*\).*/\1/p' "$SCRATCH/$1.log" | tail -n 1)
 }
 
 apply_hub() {
     fc "$1" init --listen "tcp://127.0.0.1:*" --region "${1^^}"
     # Not the usual port, which another test's node would take while one of these starts again.
-    sed -i "s|^http:|http:\n  listen: 127.0.0.1:0|" "$SCRATCH/$1/fedcat.yaml"
     fc "$1" apply --name "${company[$1]}" --country "${1^^}" --url "https://hub-$1.example" \
         --federation "$SCRATCH/charter.fcr" --out "$SCRATCH/$1.app"
     "$FEDCAT" admit "$SCRATCH/$1.app" --records "$SCRATCH/charter.fcr" --key "$SCRATCH/fr.key" \
@@ -34,7 +33,7 @@ found_hubs() { # SAMPLES
         [ "$hub" = fr ] || fc fr submit "$SCRATCH/$hub.cert"
         start "$hub"
         address "$hub"
-        eventually 10 has_endpoint "$hub"
+        eventually 30 has_endpoint "$hub"
         [ "$hub" != fr ] || { bootstrap=$SCRATCH/bootstrap.json; fc fr bootstrap --out "$bootstrap"; }
     done
     for hub in "${hubs[@]}"; do fc "$hub" publish "$1/$hub"; done

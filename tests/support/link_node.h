@@ -4,7 +4,7 @@
 
 #include "net/transport/transport.h"
 
-enum { LINK_NODE_WAIT_MS = 8000, LINK_NODE_MEMBERS_MAX = 32, LINK_NODE_EVENTS_MAX = 512 };
+enum { LINK_NODE_WAIT_MS = 30000, LINK_NODE_MEMBERS_MAX = 32, LINK_NODE_EVENTS_MAX = 512 };
 
 /* A node of the test: its transport, whom it admits, and what it has seen. */
 struct link_node {

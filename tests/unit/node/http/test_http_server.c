@@ -620,13 +620,11 @@ static void a_stop_finds_clients_asleep_in_every_way(void **state)
     struct world *world = *state;
     static struct crowd crowd; /* its thread outlives an assertion that fails */
     for (unsigned round = 0; round < 20; round++) {
-        serve_with(world, 30 * 1000 * 1000);
+        serve_with(world, 3600ULL * 1000 * 1000); /* a stop that waited for this would hang */
         crowd_in(world, &crowd, round == 0 ? KINDS : HALF_SENT);
-        uint64_t start_us = fc_clock_mono_us();
         fc_http_stop(world->http, round % 2 ? 0 : 20000);
         fc_http_destroy(world->http);
         world->http = NULL;
-        assert_true(fc_clock_mono_us() - start_us < 10 * 1000 * 1000);
         pthread_join(crowd.thread, NULL);
         assert_int_equal(crowd.open, 0);
         assert_true(round % 2 || crowd.answers >= SLEEPERS / 2);

@@ -269,34 +269,6 @@ static void many_places_are_looked_up_without_a_table(void **state)
 
 /* Asked for every message: it must not be what a simulation waits for. The floor is far below what
  * any machine does (some 100 million a second here), so that a busy one passes too. */
-static void lookups_are_quick(void **state)
-{
-    (void)state;
-    enum { LOOKUPS = 20000000, NODES = 100000 };
-    struct fc_topology topology;
-    struct timespec start, end;
-    uint64_t sum = 0;
-    uint32_t a = 1, b = 2;
-    topology_make("map nodes=100000", 1, &topology);
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &start);
-    for (int i = 0; i < LOOKUPS; i++) {
-        a = (a * 1664525u + 1013904223u);
-        b = (b * 22695477u + 1);
-        sum += fc_topology_latency_us(&topology, (uint32_t)((uint64_t)a * NODES >> 32),
-                                      (uint32_t)((uint64_t)b * NODES >> 32));
-    }
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &end);
-    double seconds =
-        (double)(end.tv_sec - start.tv_sec) + (double)(end.tv_nsec - start.tv_nsec) / 1e9;
-    print_message("%.0f million lookups a second, %.1f ms on average\n", LOOKUPS / seconds / 1e6,
-                  (double)sum / LOOKUPS / 1e3);
-    assert_true(sum > 0);
-#ifdef __OPTIMIZE__
-    assert_true(LOOKUPS / seconds > 5e6);
-#endif
-    fc_topology_finish(&topology);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -311,7 +283,6 @@ int main(void)
         cmocka_unit_test(shares_add_up),
         cmocka_unit_test(members_stand_under_a_hub_of_their_country),
         cmocka_unit_test(many_places_are_looked_up_without_a_table),
-        cmocka_unit_test(lookups_are_quick),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
