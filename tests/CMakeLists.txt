@@ -156,6 +156,7 @@ endif()
 
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source --no-format)
+fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)
 fc_add_test(lint COMMAND ${here}/check-new ${PROJECT_BINARY_DIR} LABELS all NEEDS fedcat
             PACKAGES lint node TIMEOUT 1800)
 fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
@@ -167,6 +168,8 @@ fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals PACKAGES package history TIMEOUT 2400)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
+fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie --all --without history
+            LABELS nightly PACKAGES package TIMEOUT 7200)
 
 if(EXISTS ${here}/release/CMakeLists.txt)
     add_subdirectory(release)

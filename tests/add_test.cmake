@@ -38,7 +38,7 @@ endfunction()
 # Registers a shell script that drives fedcat. Its line `require PROGRAM...` (tests/e2e/lib.sh)
 # names its sections of node/debian-packages. A script that requires a server runs only with --all.
 function(fc_add_script name script)
-    cmake_parse_arguments(PARSE_ARGV 2 script "" "TIMEOUT;COST" "ARGUMENTS;LABELS;NEEDS;ENVIRONMENT")
+    cmake_parse_arguments(PARSE_ARGV 2 script "" "" "ARGUMENTS;LABELS;NEEDS;ENVIRONMENT;TIMEOUT;COST")
     cmake_path(ABSOLUTE_PATH script)
     file(STRINGS ${script} required REGEX "^require ")
     string(REGEX MATCHALL "[a-z-]+" sections "${required}")
@@ -46,7 +46,12 @@ function(fc_add_script name script)
     if(nginx IN_LIST sections OR promtool IN_LIST sections)
         list(APPEND script_LABELS all)
     endif()
-    fc_add_test(${name} COMMAND bash ${script} ${script_ARGUMENTS} TIMEOUT ${script_TIMEOUT}
-                COST ${script_COST} LABELS ${script_LABELS} NEEDS fedcat ${script_NEEDS}
-                PACKAGES ${sections} ENVIRONMENT ${script_ENVIRONMENT})
+    foreach(option TIMEOUT COST)
+        if(script_${option})
+            list(APPEND numbers ${option} ${script_${option}})
+        endif()
+    endforeach()
+    fc_add_test(${name} COMMAND bash ${script} ${script_ARGUMENTS} ${numbers}
+                LABELS ${script_LABELS} NEEDS fedcat ${script_NEEDS} PACKAGES ${sections}
+                ENVIRONMENT ${script_ENVIRONMENT})
 endfunction()

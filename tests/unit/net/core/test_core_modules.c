@@ -273,7 +273,7 @@ static struct fc_world *begin(const struct fc_world_config *config, uint32_t nod
     struct fc_world *world;
     assert_int_equal(fc_world_create(config, &world), FC_OK);
     for (uint32_t i = 0; i < nodes; i++) {
-        char name[8];
+        char name[16];
         snprintf(name, sizeof name, "n%u", i);
         fc_world_admit(world, fc_world_add(world, name, i == 0 ? FC_WORLD_NONE : 0, false), 0);
     }

@@ -21,7 +21,7 @@ static void assert_text(struct fc_buf *out, const char *wanted)
 {
     fc_buf_append(out, "", 1);
     assert_int_equal(fc_buf_check(out), FC_OK);
-    assert_string_equal(out->data, wanted);
+    assert_string_equal((const char *)out->data, wanted);
     fc_buf_finish(out);
 }
 

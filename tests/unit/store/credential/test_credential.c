@@ -147,7 +147,7 @@ static void reasons_have_codes(void **state)
         for (unsigned at = 0; at < FC_CREDENTIAL_ABOUT_MAX; at++) {
             bool named = fc_credential_about_name(out.code, at) != NULL;
             char begin[100]; /* the sentence may be cut */
-            snprintf(begin, sizeof begin, "%s", out.about[at]);
+            snprintf(begin, sizeof begin, "%.99s", out.about[at]);
             if (named != (begin[0] != '\0') || !strstr(out.why, begin))
                 fail_msg("%s: \"%s\" in \"%s\"", name, out.about[at], out.why);
         }
@@ -454,28 +454,49 @@ static void real_credentials(void **state)
 }
 
 /* No change of one letter leaves a signed document verified with another payload. */
-static void any_letter_counts(void **state)
+static void change_each_letter(struct fc_buf *bytes, const struct fc_credential_resolver *resolver)
 {
-    const struct fc_credential_resolver resolver = {NULL, from_data, NULL};
-    struct fc_buf bytes = read_data("loire/invoice-service-offering.json");
     struct fc_credential out;
-    (void)state;
-    assert_true(bytes.len > 0);
-    uint8_t *start = memmem(bytes.data, bytes.len, "eyJ", 3);
+    assert_int_equal(fc_credential_check(fc_buf_span(bytes), resolver, NOW_MS, &out), FC_OK);
+    assert_int_equal(out.state, FC_CREDENTIAL_VERIFIED);
+    uint8_t *start = memmem(bytes->data, bytes->len, "eyJ", 3);
     assert_non_null(start);
-    uint8_t *end = memchr(start, '"', bytes.len - (size_t)(start - bytes.data));
-    assert_non_null(end); /* a plain copy stands behind it, which nothing is read from */
-    for (uint8_t *at = start; at < end; at++) {
+    /* A plain copy may follow the token; nothing is read from that. */
+    uint8_t *end = memchr(start, '"', bytes->len - (size_t)(start - bytes->data));
+    for (uint8_t *at = start; at < (end ? end : bytes->data + bytes->len); at++) {
         uint8_t was = *at;
         if (was == '.')
             continue;
         *at = was == 'A' ? 'B' : 'A';
-        assert_int_equal(fc_credential_check(fc_buf_span(&bytes), &resolver, NOW_MS, &out), FC_OK);
+        assert_int_equal(fc_credential_check(fc_buf_span(bytes), resolver, NOW_MS, &out), FC_OK);
         if (out.state == FC_CREDENTIAL_VERIFIED)
-            fail_msg("letter %zu may change", (size_t)(at - bytes.data));
+            fail_msg("letter %zu may change", (size_t)(at - bytes->data));
         *at = was;
     }
-    fc_buf_finish(&bytes);
+    fc_buf_finish(bytes);
+}
+
+static void any_letter_counts(void **state)
+{
+    struct fc_buf bytes = {0};
+    json_t *one;
+    size_t i;
+    (void)state;
+    json_array_foreach(json_object_get(vectors, "cases"), i, one)
+    {
+        const char *document = json_string_value(json_object_get(one, "document"));
+        if (strcmp(json_string_value(json_object_get(one, "name")), "did:key, P-256") == 0)
+            fc_buf_append(&bytes, document, strlen(document));
+    }
+    change_each_letter(&bytes, NULL);
+}
+
+static void any_letter_of_a_public_credential_counts(void **state)
+{
+    const struct fc_credential_resolver resolver = {NULL, from_data, NULL};
+    struct fc_buf bytes = read_data("loire/invoice-service-offering.json");
+    (void)state;
+    change_each_letter(&bytes, &resolver);
 }
 
 static void times_are_read(void **state)
@@ -574,6 +595,7 @@ int main(void)
         cmocka_unit_test(whose_document_counts),
         cmocka_unit_test(real_credentials),
         cmocka_unit_test(any_letter_counts),
+        cmocka_unit_test(any_letter_of_a_public_credential_counts),
         cmocka_unit_test(times_are_read),
         cmocka_unit_test(all_periods_count),
     };
