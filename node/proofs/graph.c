@@ -56,7 +56,7 @@ static enum fc_err take(void *ctx, const struct fc_ld_statement *statement)
                         : err;
 }
 
-static enum fc_err read(struct reading *r, struct fc_span text)
+static enum fc_err read(struct reading *r, struct fc_span text, struct fc_rdf_fault *limit)
 {
     const struct fc_ld_options options = {
         .ctx = r, .load = load, .odd = r->whole ? refuse_odd : NULL};
@@ -67,6 +67,8 @@ static enum fc_err read(struct reading *r, struct fc_span text)
         fc_ld_open(ld, text, NULL);
     while (err == FC_OK && more)
         err = fc_ld_next(ld, take, r, &more);
+    if (err == FC_E_BOUND && ld)
+        fc_rdf_say(limit, 0, 0, "%s", fc_ld_fault(ld)->text);
     fc_ld_destroy(ld);
     return err;
 }
@@ -77,16 +79,17 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
 {
     struct reading r = {.gap = gap, .whole = options->whole};
     struct fc_buf text = {0};
+    struct fc_rdf_fault unused = {0}, *limit = options->limit ? options->limit : &unused;
     size_t before = out->len;
     fc_json_view_write(document, &text);
     enum fc_err err = fc_buf_check(&text);
     if (err == FC_OK)
         err = fc_rdf_create(&r.rdf);
     if (err == FC_OK)
-        err = read(&r, fc_buf_span(&text));
+        err = read(&r, fc_buf_span(&text), limit);
     if (err == FC_OK) {
         fc_rdf_sort(r.rdf);
-        err = fc_canon(r.rdf, options->hash, options->work_max, out, NULL);
+        err = fc_canon_explained(r.rdf, options->hash, options->work_max, out, NULL, limit);
     }
     if (err == FC_OK && out->len == before)
         err = FC_E_FORMAT;

@@ -10,7 +10,8 @@ struct fc_graph_options {
     /* What its contexts give no meaning would say nothing, and could be changed or added under a
      * right signature: a document that has such a part is refused. */
     bool whole;
-    uint64_t work_max; /* as fc_canon takes it */
+    uint64_t work_max;          /* as fc_canon takes it */
+    struct fc_rdf_fault *limit; /* with FC_E_BOUND, which limit was reached; may be NULL */
 };
 
 /* Appends it. FC_E_UNKNOWN: a context is not held here, FC_E_GAP: a part

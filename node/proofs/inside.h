@@ -4,6 +4,7 @@
 
 #include "node/json/view.h"
 #include "node/proofs/proofs.h"
+#include "node/rdf/fault.h"
 #include "store/credential/signer.h"
 
 struct fc_proofs { /* a document, taken apart */
@@ -16,6 +17,7 @@ struct fc_proofs { /* a document, taken apart */
     struct fc_buf
         hashes[2];     /* of what the document says: SHA-256, SHA-384; empty: not yet needed */
     struct fc_buf gap; /* what keeps a proof from being judged */
+    struct fc_rdf_fault limit; /* with FC_E_BOUND: which one was reached */
     struct fc_credential_asked asked;
     const struct fc_credential_resolver *resolver;
 };

@@ -73,8 +73,10 @@ static bool gather(struct fc_proofs *of)
     const struct fc_json_view *proof = fc_json_view_get(of->document, "proof");
     bool many = proof && proof->kind == FC_JSON_ARRAY;
     for (const struct fc_json_view *one = many ? proof->first : proof; one; one = one->next) {
-        if (of->count == FC_PROOFS_MAX)
+        if (of->count == FC_PROOFS_MAX) {
+            fc_rdf_say(&of->limit, 0, 0, "it has more proofs than the limit of %d", FC_PROOFS_MAX);
             return false;
+        }
         of->proofs[of->count++] = one;
         if (!many)
             break;
@@ -92,6 +94,9 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
     if (asked)
         of.asked = *asked;
     enum fc_err err = fc_json_view_read(&of.arena, document, NULL, &of.document, &fault);
+    if (err == FC_E_BOUND && !of.arena.full)
+        fc_rdf_say(&of.limit, 0, 0, "it is nested deeper than the limit of %d levels",
+                   FC_JSON_VIEW_DEPTH_MAX);
     if (err == FC_OK) {
         of.presentation = !fc_json_view_get(of.document, "issuer") &&
                           (has_type(of.document, "VerifiablePresentation") ||
@@ -106,8 +111,12 @@ enum fc_err fc_proofs_check(struct fc_span document, const struct fc_credential_
     fc_buf_finish(&of.gap);
     fc_buf_finish(&of.hashes[0]);
     fc_buf_finish(&of.hashes[1]);
-    if (err == FC_E_BOUND)
+    if (err == FC_E_BOUND) {
+        fc_rdf_say(&of.limit, 0, 0, "checking its proofs needs more than the limit of %d MiB",
+                   MEMORY_MAX >> 20);
         fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);
+        fc_verdict_copy(out->why, sizeof out->why, of.limit.text);
+    }
     return err == FC_E_BOUND || err == FC_E_JSON ? FC_OK : err;
 }
 

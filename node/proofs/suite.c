@@ -5,7 +5,7 @@
 #include "store/base/crypto.h"
 #include "store/base/sha384.h"
 
-enum { GRAPH_WORK = FC_CANON_WORK / 10 }; /* for all proofs of a document: readers wait for it */
+enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document: readers wait for it */
 
 static const struct fc_suite suites[] = {
     {"DataIntegrityProof", "eddsa-jcs-2022", FC_SUITE_EDDSA, false},
@@ -135,7 +135,8 @@ static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *sui
 {
     const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
                                              .whole = whole,
-                                             .work_max = GRAPH_WORK / of->count};
+                                             .work_max = GRAPH_STEPS_MAX / of->count,
+                                             .limit = &of->limit};
     struct fc_buf text = {0};
     enum fc_err err = suite->graph ? fc_graph_canonical(value, &options, &text, &of->gap)
                                    : canonical(value, &text);

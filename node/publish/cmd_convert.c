@@ -13,6 +13,10 @@
 #include "node/writers/write.h"
 #include "store/document/text.h"
 
+/* Steps to tell look-alike blank nodes apart. The first take under a second; the others, for each
+ * statement, about as long as reading it. */
+enum { CANON_STEPS_MAX = 5500 * 1000, CANON_STATEMENT_STEPS_MAX = 16 };
+
 enum form { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
 static const struct {
     const char *name;
@@ -29,6 +33,7 @@ struct input {
     enum fc_rdf_syntax syntax;
     enum form form;
     bool strict;
+    uint64_t max_steps;
 };
 
 static const struct fc_option options[] = {
@@ -39,6 +44,10 @@ static const struct fc_option options[] = {
     {"base", 0, "IRI", "What relative IRIs in it are relative to", FC_TEXT(base)},
     {"strict", 0, NULL, "Write nothing if any value would have to be mended or left out",
      FC_FLAG(strict)},
+    {"max-steps", 0, "N",
+     "With --to canonical: allow N steps to tell look-alike blank nodes apart (default: what takes "
+     "under a second, and more for large files)",
+     FC_NUMBER(max_steps, FC_NUMBER_MAX)},
     FC_ARGUMENT(path, "name a file, or - for standard input"),
     {0}};
 
@@ -89,17 +98,18 @@ static enum fc_err write_turtle(FILE *out, const struct fc_rdf *rdf, bool graphs
     return err;
 }
 
-/* Of a file of one's own it may take longer than of what anyone sends: shapes with hundreds of
- * equal lists are among them. */
-static enum fc_err write_canonical(struct work *work, const struct fc_rdf *rdf)
+static enum fc_err write_canonical(struct work *work, const struct fc_rdf *rdf, size_t statements)
 {
-    enum { WORK = 100 * FC_CANON_WORK };
     struct fc_buf out = {0};
-    enum fc_err err = fc_canon(rdf, FC_CANON_SHA256, WORK, &out, NULL);
+    struct fc_rdf_fault fault = {0};
+    uint64_t steps = work->input->max_steps;
+    if (steps == 0)
+        steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
+    enum fc_err err = fc_canon_explained(rdf, FC_CANON_SHA256, steps, &out, NULL, &fault);
     work->any = work->any && err == FC_OK;
     if (err == FC_E_BOUND)
-        fc_rdf_say(&work->fault, 0, 0,
-                   "its blank nodes are too much alike to be told apart in reasonable time");
+        fc_rdf_say(&work->fault, 0, 0, "%s; give them IRIs%s", fault.text,
+                   strstr(fault.text, "steps") ? ", or allow more with --max-steps" : "");
     if (err == FC_OK && fwrite(out.data, 1, out.len, work->out) != out.len)
         err = FC_E_IO;
     fc_buf_finish(&out);
@@ -138,7 +148,7 @@ static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
     case RDF_XML:
         return fc_rdf_write_xml(work->out, rdf, &work->odds);
     case CANONICAL:
-        return write_canonical(work, rdf);
+        return write_canonical(work, rdf, count + named);
     }
     return FC_E_ARG;
 }

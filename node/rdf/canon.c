@@ -1,5 +1,6 @@
 #include "node/rdf/canon.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -98,6 +99,8 @@ static enum fc_err name_all(struct fc_canon_state *c)
         qsort_r(order, count, sizeof *order, by_said, c);
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
         end = class_end(c, order, i, count);
+        for (size_t k = i; k < end; k++)
+            c->nodes[order[k]].alike = order[i];
         if (end == i + 1)
             name(c, order[i]);
     }
@@ -120,8 +123,29 @@ static enum fc_err list_labels(const struct fc_canon_state *c, uint32_t **labels
     return *labels ? FC_OK : FC_E_NOMEM;
 }
 
+static void explain(const struct fc_canon_state *c, struct fc_rdf_fault *fault)
+{
+    if (c->too_deep)
+        fc_rdf_say(fault, 0, 0,
+                   "no canonical form: a chain of look-alike blank nodes is longer than the limit "
+                   "of %d",
+                   FC_CANON_DEPTH_MAX);
+    else
+        fc_rdf_say(fault, 0, 0,
+                   "no canonical form: its blank nodes are too much alike to be told apart within "
+                   "the limit of %" PRIu64 " steps",
+                   c->work_max);
+}
+
 enum fc_err fc_canon(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
                      struct fc_buf *out, uint32_t **labels)
+{
+    struct fc_rdf_fault fault = {0};
+    return fc_canon_explained(rdf, hash, work_max, out, labels, &fault);
+}
+
+enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
+                               struct fc_buf *out, uint32_t **labels, struct fc_rdf_fault *fault)
 {
     size_t count, named_count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
@@ -141,6 +165,10 @@ enum fc_err fc_canon(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t
         err = fc_canon_put_lines(&c, NULL, c.quad_count, FC_CANON_NONE, out);
     if (err == FC_OK && labels)
         err = list_labels(&c, labels);
+    if (err == FC_E_BOUND)
+        explain(&c, fault);
+    fc_jose_hasher_destroy(c.hasher);
+    free(c.related);
     free(c.quads);
     free(c.lines);
     free(c.node_of);

@@ -1,24 +1,19 @@
 #include "node/rdf/canon_state.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "node/rdf/nquads.h"
-#include "store/base/crypto.h"
-#include "store/base/sha384.h"
 
-struct fc_canon_digest fc_canon_digest(const struct fc_canon_state *c, struct fc_span bytes)
+struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes)
 {
     struct fc_canon_digest out;
-    if (c->hash == FC_CANON_SHA384) {
-        uint8_t hash[48];
-        fc_sha384(bytes, hash);
-        fc_hex(hash, sizeof hash, out.hex);
-    } else {
-        struct fc_hash hash = fc_sha256(bytes);
-        fc_hex(hash.b, sizeof hash.b, out.hex);
-    }
+    uint8_t hash[48];
+    if (!c->hasher)
+        c->hasher = fc_jose_hasher_create(c->hash == FC_CANON_SHA384);
+    size_t len = c->hasher ? fc_jose_hash(c->hasher, bytes, hash) : 0;
+    c->failed = c->failed || len == 0;
+    fc_hex(hash, len, out.hex);
     return out;
 }
 
@@ -29,9 +24,15 @@ static void put(struct fc_buf *out, const char *text)
 
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)
 {
-    char label[24];
-    snprintf(label, sizeof label, "_:%s%u", prefix, number);
-    put(out, label);
+    char digits[10];
+    size_t at = sizeof digits;
+    do { /* snprintf would take longer than the hash that the label goes into */
+        digits[--at] = (char)('0' + number % 10);
+        number /= 10;
+    } while (number > 0);
+    fc_buf_append(out, "_:", 2);
+    put(out, prefix);
+    fc_buf_append(out, digits + at, sizeof digits - at);
 }
 
 /* What is to be named (section 4.4.3, steps 1 and 2). */
@@ -152,7 +153,7 @@ enum fc_err fc_canon_hash_said(struct fc_canon_state *c, uint32_t at)
     fc_buf_clear(&c->sorted);
     enum fc_err err = fc_canon_put_lines(c, c->links + node->first, node->count, at, &c->sorted);
     node->said = fc_canon_digest(c, fc_buf_span(&c->sorted));
-    return err;
+    return c->failed ? FC_E_NOMEM : err;
 }
 
 void fc_canon_try(struct fc_canon_state *c, uint32_t at)

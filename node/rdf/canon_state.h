@@ -4,6 +4,7 @@
 #define FC_NODE_RDF_CANON_STATE_H
 
 #include "node/rdf/canon.h"
+#include "store/credential/jose.h"
 
 #define FC_CANON_NONE UINT32_MAX
 
@@ -15,6 +16,7 @@ struct fc_canon_node { /* a blank node */
     uint32_t first, count;       /* where its statements are in `links` */
     uint32_t label;              /* of "_:c14n0"; FC_CANON_NONE: not known yet */
     uint32_t trial;              /* of "_:b0", while one way to go is tried; FC_CANON_NONE */
+    uint32_t alike;              /* the first node with the same `said` */
     struct fc_canon_digest said; /* of what is said of it */
 };
 struct fc_canon_state {
@@ -32,10 +34,14 @@ struct fc_canon_state {
     struct fc_buf text, sorted;
     uint64_t work, work_max;
     unsigned depth;
+    bool too_deep; /* why the work ended with FC_E_BOUND */
+    struct fc_jose_hasher *hasher;
+    struct fc_canon_related *related; /* cache of related hashes; NULL: not needed yet */
+    size_t related_slots;
     bool failed; /* there was no memory for a text that was hashed since */
 };
 
-struct fc_canon_digest fc_canon_digest(const struct fc_canon_state *c, struct fc_span bytes);
+struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes);
 /* Appends "_:c14n7". */
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number);
 
