@@ -38,7 +38,8 @@ static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *name)
 {
     switch ((int)err) {
     case FC_E_ARG:
-        fc_cli_warn(cli, "\"%s\" is no name: letters, digits, '-', '_' and '.'", name);
+        fc_cli_warn(cli, "\"%s\" is no name: up to %d letters, digits, '-', '_' and '.'", name,
+                    FC_HOME_NAME_BYTES_MAX);
         return FC_EXIT_USAGE;
     case FC_E_KNOWN:
         fc_cli_warn(cli, "there is a token named \"%s\"; revoke it first", name);
@@ -47,7 +48,9 @@ static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *name)
         fc_cli_warn(cli, "there is no token named \"%s\"", name);
         return FC_EXIT_MISSING;
     case FC_E_BOUND:
-        fc_cli_warn(cli, "there are %d tokens; revoke one that is not needed", FC_TOKENS_MAX);
+        fc_cli_warn(cli,
+                    "this node has %d tokens, which is the limit; revoke one that is not needed",
+                    FC_TOKENS_MAX);
         return FC_EXIT_USAGE;
     }
     return fc_cli_fail(cli, err, "%s", name);

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -96,46 +97,48 @@ static bool name_of(const char *file, char name[FC_HOME_NAME_BYTES_MAX + 1])
     return fc_home_name_fits(name);
 }
 
-/* Calls back for each token with what reading it came to. */
+/* Calls back with the name of each token. */
 static enum fc_err each(const struct fc_home *home, void *ctx,
-                        enum fc_err (*found)(void *ctx, const struct fc_token *token,
-                                             const struct fc_hash *hash, enum fc_err err))
+                        enum fc_err (*found)(void *ctx, const struct fc_home *home,
+                                             const char *name))
 {
     char *path = fc_home_path(home, "tokens");
     DIR *directory = path ? opendir(path) : NULL;
+    enum fc_err err = !path ? FC_E_NOMEM : directory || errno == ENOENT ? FC_OK : FC_E_IO;
     free(path);
     if (!directory) {
-        return !path ? FC_E_NOMEM : errno == ENOENT ? FC_OK : FC_E_IO;
+        return err;
     }
-    enum fc_err err = FC_OK;
-    unsigned count = 0;
     for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
-        struct fc_token token = {.any = false};
-        struct fc_hash hash = {{0}};
-        if (!name_of(at->d_name, token.name)) {
-            continue;
+        char name[FC_HOME_NAME_BYTES_MAX + 1];
+        if (name_of(at->d_name, name)) {
+            err = found(ctx, home, name);
         }
-        if (count++ == FC_TOKENS_MAX) {
-            err = FC_E_BOUND;
-            break;
-        }
-        err = path_of(home, token.name, &path);
-        if (err == FC_OK) {
-            err = found(ctx, &token, &hash, read_file(path, &token, &hash));
-        }
-        free(path);
     }
     closedir(directory);
     return err;
 }
 
+static enum fc_err read_named(const struct fc_home *home, const char *name, struct fc_token *token,
+                              struct fc_hash *hash)
+{
+    char *path = NULL;
+    *token = (struct fc_token){.any = false};
+    snprintf(token->name, sizeof token->name, "%s", name);
+    enum fc_err err = path_of(home, name, &path);
+    if (err == FC_OK) {
+        err = read_file(path, token, hash);
+        free(path);
+    }
+    return err;
+}
+
 /* -- what is asked ----------------------------------------------------------------------------- */
 
-static enum fc_err count_one(void *ctx, const struct fc_token *token, const struct fc_hash *hash,
-                             enum fc_err err)
+static enum fc_err count_one(void *ctx, const struct fc_home *home, const char *name)
 {
     unsigned *count = ctx;
-    (void)token, (void)hash, (void)err;
+    (void)home, (void)name;
     (*count)++;
     return FC_OK;
 }
@@ -196,18 +199,19 @@ struct listing {
     size_t count;
 };
 
-static enum fc_err list_one(void *ctx, const struct fc_token *token, const struct fc_hash *hash,
-                            enum fc_err err)
+static enum fc_err list_one(void *ctx, const struct fc_home *home, const char *name)
 {
     struct listing *listing = ctx;
-    (void)hash;
+    struct fc_token token;
+    struct fc_hash hash;
+    enum fc_err err = read_named(home, name, &token, &hash);
     if (err == FC_E_MISSING) {
         return FC_OK; /* revoked meanwhile */
     }
     if (!fc_list_room_of(listing->tokens, listing->count)) {
         return FC_E_NOMEM;
     }
-    listing->tokens[listing->count] = *token;
+    listing->tokens[listing->count] = token;
     listing->tokens[listing->count++].fault = err;
     return FC_OK;
 }
@@ -233,33 +237,110 @@ enum fc_err fc_token_list(const struct fc_home *home, struct fc_token **tokens, 
     return err;
 }
 
-struct checking {
-    struct fc_hash hash;
-    struct fc_token *token;
-    enum fc_err err;
-};
+/* -- the index --------------------------------------------------------------------------------- */
 
-/* In a time that does not depend on what they are. */
-static bool is_same(const struct fc_hash *a, const struct fc_hash *b)
+/* Token names by hash, so that a request reads one file however many tokens there are. It only
+ * says where to look, and is rebuilt when a token is not found and the directory may have changed.
+ * The time of a search tells something of a hash, which does not help to guess a token. */
+enum {
+    INDEX_AGE_MS = 60000, /* a file that is edited in place does not change its directory */
+    FINE_TICK_MS = 50,    /* two changes within one tick of the file system leave one time */
+    COARSE_TICK_MS = 2000,
+};
+struct indexed {
+    struct fc_hash hash;
+    char name[FC_HOME_NAME_BYTES_MAX + 1];
+};
+static struct token_index {
+    pthread_mutex_t mutex;
+    struct indexed *rows; /* sorted */
+    size_t count;
+    struct stat directory; /* as it was before it was read */
+    uint64_t read_ms;
+} known = {.mutex = PTHREAD_MUTEX_INITIALIZER};
+
+static int by_hash(const void *a, const void *b)
 {
-    volatile uint8_t differs = 0;
-    for (size_t i = 0; i < sizeof a->b; i++) {
-        differs = differs | (a->b[i] ^ b->b[i]);
-    }
-    return !differs;
+    return memcmp(&((const struct indexed *)a)->hash, &((const struct indexed *)b)->hash,
+                  sizeof(struct fc_hash));
 }
 
-/* All are compared, so that the time tells nothing of which one it was. */
-static enum fc_err check_one(void *ctx, const struct fc_token *token, const struct fc_hash *hash,
-                             enum fc_err err)
+static enum fc_err index_one(void *ctx, const struct fc_home *home, const char *name)
 {
-    struct checking *checking = ctx;
-    bool same = is_same(hash, &checking->hash);
-    if ((err == FC_OK || err == FC_E_PERMISSION) && same && checking->err != FC_OK) {
-        *checking->token = *token;
-        checking->err = err;
+    struct token_index *index = ctx;
+    struct fc_token token;
+    struct indexed row;
+    enum fc_err err = read_named(home, name, &token, &row.hash);
+    if (err != FC_OK && err != FC_E_PERMISSION) {
+        /* A file that could not be read just now is tried again with the next unknown token. */
+        index->read_ms = err == FC_E_IO ? 0 : index->read_ms;
+        return err == FC_E_NOMEM ? err : FC_OK;
     }
+    if (!fc_list_room_of(index->rows, index->count)) {
+        return FC_E_NOMEM;
+    }
+    memcpy(row.name, token.name, sizeof row.name);
+    index->rows[index->count++] = row;
     return FC_OK;
+}
+
+static bool is_current(const struct token_index *index, const struct stat *directory,
+                       uint64_t now_ms)
+{
+    const struct timespec *was = &index->directory.st_ctim, *is = &directory->st_ctim;
+    uint64_t changed_ms = (uint64_t)is->tv_sec * 1000 + (uint64_t)is->tv_nsec / 1000000;
+    uint64_t tick_ms = is->tv_nsec ? FINE_TICK_MS : COARSE_TICK_MS;
+    return index->directory.st_dev == directory->st_dev &&
+           index->directory.st_ino == directory->st_ino && was->tv_sec == is->tv_sec &&
+           was->tv_nsec == is->tv_nsec && now_ms - index->read_ms < INDEX_AGE_MS &&
+           (index->read_ms > changed_ms + tick_ms || now_ms + tick_ms < changed_ms);
+}
+
+static enum fc_err refresh(struct token_index *index, const struct fc_home *home)
+{
+    struct stat directory;
+    uint64_t now_ms = fc_clock_wall_ms();
+    char *path = fc_home_path(home, "tokens");
+    enum fc_err err = !path ? FC_E_NOMEM : stat(path, &directory) ? fc_file_error(errno) : FC_OK;
+    free(path);
+    if (err != FC_OK || is_current(index, &directory, now_ms)) {
+        return err == FC_E_MISSING ? FC_OK : err;
+    }
+    free(index->rows);
+    index->rows = NULL;
+    index->count = 0;
+    index->directory = directory;
+    index->read_ms = now_ms;
+    err = each(home, index, index_one);
+    index->read_ms = err == FC_OK ? index->read_ms : 0;
+    if (index->count > 1) {
+        qsort(index->rows, index->count, sizeof *index->rows, by_hash);
+    }
+    return err;
+}
+
+/* Reads the files that the index has for a hash: several, if one was copied. */
+static enum fc_err look_up(const struct token_index *index, const struct fc_home *home,
+                           const struct fc_hash *hash, struct fc_token *token)
+{
+    const struct indexed sought = {.hash = *hash};
+    const struct indexed *row =
+        index->count > 0 ? bsearch(&sought, index->rows, index->count, sizeof *row, by_hash) : NULL;
+    enum fc_err result = FC_E_DENIED;
+    while (row && row > index->rows && by_hash(row - 1, &sought) == 0) {
+        row--;
+    }
+    for (; row && row < index->rows + index->count && by_hash(row, &sought) == 0 && result != FC_OK;
+         row++) {
+        struct fc_token found;
+        struct fc_hash stored;
+        enum fc_err err = read_named(home, row->name, &found, &stored);
+        if ((err == FC_OK || err == FC_E_PERMISSION) && fc_hash_eq(&stored, hash)) {
+            *token = found;
+            result = err;
+        }
+    }
+    return result;
 }
 
 /* The time of its file says when, without a write for each request; that of its making says that it
@@ -279,13 +360,18 @@ static void note_use(const struct fc_home *home, const struct fc_token *token)
 
 enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text, struct fc_token *token)
 {
-    struct checking checking = {.hash = hash_of(text), .token = token, .err = FC_E_DENIED};
+    const struct fc_hash hash = hash_of(text);
     *token = (struct fc_token){.any = false};
     if (text.len != sizeof lead - 1 + 2 * SECRET_BYTES) {
         return FC_E_DENIED;
     }
-    enum fc_err err = each(home, &checking, check_one);
-    err = err == FC_OK ? checking.err : err;
+    pthread_mutex_lock(&known.mutex);
+    enum fc_err err = look_up(&known, home, &hash, token);
+    if (err == FC_E_DENIED) {
+        err = refresh(&known, home);
+        err = err == FC_OK ? look_up(&known, home, &hash, token) : err;
+    }
+    pthread_mutex_unlock(&known.mutex);
     if (err == FC_OK) {
         note_use(home, token);
     }

@@ -6,7 +6,7 @@
 #include "node/home/home.h"
 #include "store/base/crypto.h"
 
-enum { FC_TOKENS_MAX = 256, FC_TOKEN_TEXT_BYTES = 72 };
+enum { FC_TOKENS_MAX = 50000, FC_TOKEN_TEXT_BYTES = 72 };
 
 struct fc_token {
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: none */
@@ -27,9 +27,9 @@ FC_MUST_USE enum fc_err fc_token_revoke(const struct fc_home *home, const char *
  * FC_E_FORMAT, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_token_list(const struct fc_home *home, struct fc_token **tokens,
                                       size_t *count);
-/* The token that was handed out as `text`, compared with all that there are. A file that is open to
- * others, or damaged, counts for nothing. FC_E_DENIED when it is none; FC_E_PERMISSION, with the
- * token's name, when it is one whose file others may read. */
+/* The token that was handed out as `text`. It is found through an index in memory, and its file is
+ * read on every call: one that is open to others, damaged or gone counts for nothing. FC_E_DENIED
+ * when it is none; FC_E_PERMISSION, with the token's name, when others may read its file. */
 FC_MUST_USE enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text,
                                        struct fc_token *token);
 

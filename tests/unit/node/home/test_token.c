@@ -152,11 +152,62 @@ static void names_and_numbers_are_bounded(void **state)
         assert_int_equal(fc_token_new(home, &token, text), FC_E_ARG);
         assert_int_equal(fc_token_revoke(home, bad[i]), FC_E_ARG);
     }
-    for (int i = 0; i <= FC_TOKENS_MAX; i++) {
-        snprintf(name, sizeof name, "t%d", i);
-        struct fc_token token = named(name, NULL);
-        assert_int_equal(fc_token_new(home, &token, text), i < FC_TOKENS_MAX ? FC_OK : FC_E_BOUND);
+    struct fc_token last = named("last", NULL), one_more = named("one-more", NULL), found;
+    assert_int_equal(fc_token_new(home, &one_more, text), FC_OK);
+    assert_int_equal(fc_token_revoke(home, "one-more"), FC_OK);
+    char *directory = fc_home_path(home, "tokens");
+    int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    for (int i = 1; i < FC_TOKENS_MAX; i++) { /* links, which are quick to make */
+        char first[16];
+        snprintf(name, sizeof name, "t%d.token", i);
+        snprintf(first, sizeof first, "t%d.token", (i - 1) / 1000 * 1000 + 1);
+        if (strcmp(name, first) == 0)
+            assert_int_equal(close(openat(fd, name, O_WRONLY | O_CREAT | O_CLOEXEC, 0600)), 0);
+        else
+            assert_int_equal(linkat(fd, first, fd, name, 0), 0);
     }
+    assert_int_equal(fc_token_new(home, &last, text), FC_OK);
+    assert_int_equal(fc_token_check(home, fc_span_str(text), &found), FC_OK);
+    assert_string_equal(found.name, "last");
+    assert_int_equal(fc_token_new(home, &one_more, text), FC_E_BOUND);
+    close(fd);
+    free(directory);
+}
+
+/* Reads that this process has made. */
+static unsigned long long reads(void)
+{
+    struct fc_buf text = {0};
+    assert_int_equal(fc_file_read("/proc/self/io", 4096, &text), FC_OK);
+    fc_buf_append(&text, "", 1);
+    unsigned long long count = strtoull(strstr((char *)text.data, "syscr: ") + 7, NULL, 10);
+    fc_buf_finish(&text);
+    return count;
+}
+
+static void a_check_reads_one_file_and_sees_changes_at_once(void **state)
+{
+    enum { TOKENS = 300 };
+    const struct fc_home *home = *state;
+    char texts[TOKENS][FC_TOKEN_TEXT_BYTES], again[FC_TOKEN_TEXT_BYTES], name[16];
+    struct fc_token token, found;
+    for (int i = 0; i < TOKENS; i++) {
+        snprintf(name, sizeof name, "t%d", i);
+        token = named(name, NULL);
+        assert_int_equal(fc_token_new(home, &token, texts[i]), FC_OK);
+        assert_int_equal(fc_token_check(home, fc_span_str(texts[i]), &found), FC_OK);
+        assert_string_equal(found.name, name);
+    }
+    if (access("/proc/self/io", R_OK) == 0) {
+        unsigned long long before = reads();
+        for (int i = 0; i < TOKENS; i++)
+            assert_int_equal(fc_token_check(home, fc_span_str(texts[i]), &found), FC_OK);
+        assert_true(reads() - before < 4ULL * TOKENS);
+    }
+    assert_int_equal(fc_token_revoke(home, name), FC_OK);
+    assert_int_equal(fc_token_new(home, &token, again), FC_OK);
+    assert_int_equal(fc_token_check(home, fc_span_str(texts[TOKENS - 1]), &found), FC_E_DENIED);
+    assert_int_equal(fc_token_check(home, fc_span_str(again), &found), FC_OK);
 }
 
 /* -- applications ------------------------------------------------------------------------------ */
@@ -347,6 +398,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(last_use_is_known, setup, teardown),
         cmocka_unit_test_setup_teardown(files_are_private, setup, teardown),
         cmocka_unit_test_setup_teardown(names_and_numbers_are_bounded, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_check_reads_one_file_and_sees_changes_at_once, setup,
+                                        teardown),
         cmocka_unit_test_setup_teardown(what_is_no_application_does_not_wait, setup, teardown),
         cmocka_unit_test_setup_teardown(applications_wait_in_bounded_number_and_time, setup,
                                         teardown),
