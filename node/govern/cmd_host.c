@@ -75,7 +75,7 @@ static enum fc_exit apply(struct fc_cli *cli, const struct fc_ledger *ledger,
         .federation = fc_ledger_charter_version(ledger, 1)->record.hash,
         .feed = feed,
         .recovery = recovery,
-        .ledger = ledger,
+        .ledger = NULL, /* fc_hosted_read found no participant with this recovery key */
     };
     if (status == FC_EXIT_OK)
         status = fc_application_make(cli, &applicant, out, &item->participant);

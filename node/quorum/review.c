@@ -28,6 +28,18 @@ void fc_review_finish(struct fc_review *review)
     *review = (struct fc_review){0};
 }
 
+/* Whose certificate or renewal it would be; false: of nobody's. */
+static bool participant_of(const struct fc_record *record, struct fc_hash *participant)
+{
+    union fc_record_any *body = calloc(1, sizeof *body);
+    bool is =
+        body && record->type == FC_RECORD_CERTIFICATE && fc_record_read_body(record, body) == FC_OK;
+    if (is)
+        *participant = body->certificate.participant;
+    free(body);
+    return is;
+}
+
 /* Takes the item over, whatever comes of it. */
 static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_review_item *item)
 {
@@ -40,41 +52,28 @@ static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_
         item_finish(item);
         return fc_cli_fail(cli, err, "what waits");
     }
+    item->certifies = participant_of(&item->parsed, &item->participant);
     review->items[review->count++] = *item;
     return FC_EXIT_OK;
-}
-
-/* Whose certificate or renewal it would be; NULL: of nobody's. */
-static const struct fc_certificate *certificate_of(const struct fc_record *record,
-                                                   union fc_record_any *body)
-{
-    return record->type == FC_RECORD_CERTIFICATE && fc_record_read_body(record, body) == FC_OK
-               ? &body->certificate
-               : NULL;
 }
 
 /* Whether a certificate for that participant is there; `sent`: one that a governor sent. */
 static bool is_there(const struct fc_review *review, const struct fc_hash *participant, bool sent)
 {
-    union fc_record_any *body = calloc(1, sizeof *body);
-    bool found = false;
-    for (size_t i = 0; i < review->count && body && !found; i++) {
-        const struct fc_certificate *wanted = certificate_of(&review->items[i].parsed, body);
-        found = wanted && fc_hash_eq(&wanted->participant, participant) &&
-                (!sent || strcmp(review->items[i].what, "signature") == 0);
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        if (item->certifies && fc_hash_eq(&item->participant, participant) &&
+            (!sent || strcmp(item->what, "signature") == 0))
+            return true;
     }
-    free(body);
-    return found;
+    return false;
 }
 
 /* Two certificates would share the signatures out between them. */
 static bool is_answered_by_others(const struct fc_review *review, const struct fc_record *record)
 {
-    union fc_record_any *body = calloc(1, sizeof *body);
-    const struct fc_certificate *wanted = body ? certificate_of(record, body) : NULL;
-    bool answered = wanted && is_there(review, &wanted->participant, true);
-    free(body);
-    return answered;
+    struct fc_hash participant;
+    return participant_of(record, &participant) && is_there(review, &participant, true);
 }
 
 /* -- applications ------------------------------------------------------------------------------ */

@@ -6,6 +6,8 @@
 #include "node/quorum/tally.h"
 
 struct fc_review_item {
+    bool certifies; /* it is a certificate for `participant` */
+    struct fc_hash participant;
     struct fc_hash id;            /* by which it is chosen */
     const char *what;             /* "application", "signature" or "renewal" */
     struct fc_buf before, record; /* what goes with it; what is to be signed */
