@@ -77,6 +77,11 @@ static void set_links(struct fc_http_call *call, const struct asking *asking)
     struct fc_buf links = {0};
     struct fc_dsp_token token = {.limit = scan->limit, .filter = fc_buf_span(&scan->query.filter)};
     fc_http_base(call, base);
+    token.hashed = token.filter.len > FC_DSP_TOKEN_FILTER_BYTES_MAX;
+    if (token.hashed) {
+        fc_interop_keep_filter(fc_http_interop(call), &scan->query.hash, token.filter);
+        token.filter = fc_span(scan->query.hash.b, sizeof scan->query.hash.b);
+    }
     if (scan->more || !scan->done) {
         token.offset = asking->offset + scan->count;
         token.skip = scan->skip - scan->passed;
@@ -222,14 +227,39 @@ static void go_on(struct fc_http_call *call)
     }
 }
 
+/* The filter that a token names by its hash: kept from an earlier page, or else sent again in the
+ * body. FC_E_MISSING: neither. */
+static enum fc_err find_filter(struct fc_http_call *call, struct fc_span named,
+                               struct fc_dsp_query *query, struct fc_buf *filter)
+{
+    struct fc_hash hash;
+    char fault[300];
+    memcpy(hash.b, named.data, sizeof hash.b);
+    enum fc_err err = fc_interop_filter(fc_http_interop(call), &hash, filter);
+    if (err != FC_E_MISSING) {
+        return err;
+    }
+    if (fc_dsp_message_read(fc_http_body(call), query, fault, sizeof fault) == FC_OK &&
+        fc_hash_eq(&query->hash, &hash)) {
+        fc_buf_append(filter, query->filter.data, query->filter.len);
+        err = fc_buf_check(filter);
+    }
+    fc_dsp_query_finish(query);
+    return err;
+}
+
 /* The query of a token stands for the body's. False: refused. */
 static bool take_token(struct fc_http_call *call, struct fc_span text, struct asking *asking,
                        char *fault, size_t fault_bytes)
 {
     struct fc_dsp_token token;
-    struct fc_buf hold = {0};
+    struct fc_buf hold = {0}, found = {0};
     struct fc_json_value *filter = NULL;
     enum fc_err err = fc_dsp_token_read(text, &hold, &token);
+    if (err == FC_OK && token.hashed) {
+        err = find_filter(call, token.filter, &asking->scan.query, &found);
+        token.filter = fc_buf_span(&found);
+    }
     if (err == FC_OK && token.filter.len > 0) {
         err = fc_json_parse(token.filter, &filter, NULL);
     }
@@ -239,7 +269,13 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
         asking->scan.skip = token.skip;
         asking->scan.limit = token.limit;
         asking->scan.at = token.place;
-    } else {
+    }
+    if (err == FC_E_MISSING) {
+        fc_dsp_refuse(call, 400, "TOKEN",
+                      "This continuationToken is for a filter of more than %d bytes, which this "
+                      "node no longer has. Send the same filter in the body, with the token.",
+                      FC_DSP_TOKEN_FILTER_BYTES_MAX);
+    } else if (err != FC_OK) {
         fc_dsp_refuse(call, 400, "TOKEN", "continuationToken is not one of this catalogue's.");
     }
     if (err == FC_OK && !token.place.placed && token.skip > 0) {
@@ -248,6 +284,7 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
     }
     fc_json_free(filter);
     fc_buf_finish(&hold);
+    fc_buf_finish(&found);
     return err == FC_OK;
 }
 

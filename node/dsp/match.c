@@ -303,9 +303,13 @@ static const char *tail_of(const char *text, size_t len)
 /* Whether one of its values may be there. A number has many forms, and some characters have two. */
 static bool may_have_value(const struct fc_dsp_criterion *criterion, struct fc_span content)
 {
+    enum { SOUGHT_VALUES = 100 }; /* to search for more takes longer than to read the document */
     double number;
     bool equal = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
                  criterion->op == FC_DSP_IN;
+    if (criterion->right_count > SOUGHT_VALUES) {
+        return true;
+    }
     for (size_t i = 0; equal && i < criterion->right_count; i++) {
         const char *value = criterion->rights[i], *tail = tail_of(value, strlen(value));
         equal = *tail && !is_number(value, &number) && !strpbrk(tail, "\"\\\n\r\t\b\f") &&

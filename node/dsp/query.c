@@ -13,6 +13,7 @@ struct reading {
     struct fc_dsp_query *out;
     char *fault;
     size_t fault_bytes;
+    size_t rights; /* values of all criteria so far */
 };
 
 static enum fc_err refuse(struct reading *r, const char *format, ...)
@@ -82,6 +83,9 @@ static enum fc_err add_right(struct reading *r, struct fc_dsp_criterion *criteri
     }
     if (criterion->right_count == FC_DSP_RIGHT_MAX) {
         return refuse(r, "operandRight takes at most %d values", FC_DSP_RIGHT_MAX);
+    }
+    if (r->rights++ == FC_DSP_RIGHTS_MAX) {
+        return refuse(r, "all criteria together take at most %d values", FC_DSP_RIGHTS_MAX);
     }
     enum fc_err err = FC_OK;
     const char *kept = fc_json_as_text(value);
@@ -273,8 +277,8 @@ static struct fc_hash hash_of(const struct fc_dsp_query *query)
     fc_hasher_init(&hasher, "fedcat.dspquery");
     for (size_t i = 0; i < query->count; i++) {
         const struct fc_dsp_criterion *criterion = &query->criteria[i];
-        uint8_t head[3] = {(uint8_t)criterion->field, (uint8_t)criterion->op,
-                           (uint8_t)criterion->right_count};
+        uint8_t head[4] = {(uint8_t)criterion->field, (uint8_t)criterion->op,
+                           (uint8_t)(criterion->right_count >> 8), (uint8_t)criterion->right_count};
         const char *way = criterion->way ? criterion->way : "";
         fc_hasher_add(&hasher, fc_span(head, sizeof head));
         fc_hasher_add(&hasher, fc_span(way, strlen(way) + 1));
@@ -304,7 +308,8 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
     if (spec && kind != FC_JSON_NULL) {
         err = fc_json_dump(spec, &out->filter);
         if (err == FC_OK && out->filter.len > FC_DSP_FILTER_BYTES_MAX) {
-            err = refuse(&r, "filter has more than %d bytes", FC_DSP_FILTER_BYTES_MAX);
+            err = refuse(&r, "filter has %zu bytes; the limit is %d", out->filter.len,
+                         FC_DSP_FILTER_BYTES_MAX);
         }
         if (err == FC_OK) {
             err = read_spec(&r, spec);

@@ -8,9 +8,10 @@
 
 enum {
     FC_DSP_CRITERIA_MAX = 16,
-    FC_DSP_PATTERN_BYTES_MAX = 256, /* of "like" and "ilike" */
-    FC_DSP_RIGHT_MAX = 100,         /* values of "in" */
-    FC_DSP_FILTER_BYTES_MAX = 4096, /* of a filter, compact: it travels in the tokens of pages */
+    FC_DSP_PATTERN_BYTES_MAX = 256,       /* of "like" and "ilike" */
+    FC_DSP_RIGHT_MAX = 1000,              /* values of "in" */
+    FC_DSP_RIGHTS_MAX = 2000,             /* of all criteria together */
+    FC_DSP_FILTER_BYTES_MAX = 192 * 1024, /* of a filter, compact */
     FC_DSP_OFFSET_MAX = 100000000,
     FC_DSP_PAGE_DEFAULT = 50,
     FC_DSP_PAGE_MAX = 500,

@@ -4,13 +4,13 @@
 #include "store/base/pack.h"
 #include "store/document/text.h"
 
-enum { FORMAT = 1, TEXT_BYTES_MAX = 2 * FC_DSP_FILTER_BYTES_MAX };
+enum { FORMAT = 1, FORMAT_HASHED = 2, TEXT_BYTES_MAX = 2 * FC_DSP_TOKEN_FILTER_BYTES_MAX };
 
 void fc_dsp_token_write(const struct fc_dsp_token *token, struct fc_buf *out)
 {
     struct fc_buf packed = {0};
     fc_pack_array(&packed, 6);
-    fc_pack_uint(&packed, FORMAT);
+    fc_pack_uint(&packed, token->hashed ? FORMAT_HASHED : FORMAT);
     fc_pack_uint(&packed, token->offset);
     fc_pack_uint(&packed, token->skip);
     fc_pack_uint(&packed, token->limit);
@@ -38,7 +38,8 @@ enum fc_err fc_dsp_token_read(struct fc_span text, struct fc_buf *hold, struct f
     }
     fc_unpack_init(&in, fc_buf_span(hold));
     (void)fc_unpack_array(&in, 6, 6);
-    uint64_t format = fc_unpack_uint(&in, FORMAT);
+    uint64_t format = fc_unpack_uint(&in, FORMAT_HASHED);
+    out->hashed = format == FORMAT_HASHED;
     out->offset = fc_unpack_uint(&in, UINT32_MAX);
     out->skip = fc_unpack_uint(&in, FC_DSP_OFFSET_MAX);
     out->limit = fc_unpack_uint(&in, FC_DSP_PAGE_MAX);
@@ -48,7 +49,8 @@ enum fc_err fc_dsp_token_read(struct fc_span text, struct fc_buf *hold, struct f
         fc_unpack_fixed(&in, out->place.participant.b, 32);
         fc_unpack_fixed(&in, out->place.key_hash.b, 32);
     }
-    out->filter = fc_unpack_bin(&in, FC_DSP_FILTER_BYTES_MAX);
+    out->filter = fc_unpack_bin(&in, FC_DSP_TOKEN_FILTER_BYTES_MAX);
     err = fc_unpack_end(&in);
-    return err == FC_OK && (format != FORMAT || out->limit == 0) ? FC_E_FORMAT : err;
+    bool known = out->hashed ? out->filter.len == sizeof(struct fc_hash) : format == FORMAT;
+    return err == FC_OK && (!known || out->limit == 0) ? FC_E_FORMAT : err;
 }

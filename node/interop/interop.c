@@ -17,6 +17,12 @@ struct fc_interop {
         struct fc_interop_place place;
     } places[FC_INTEROP_PLACES_MAX]; /* a ring: the oldest goes */
     size_t place_count, place_next;
+    struct kept_filter {
+        struct fc_hash hash;
+        struct fc_buf text;
+        uint64_t turn; /* of its last use; 0: the place is free */
+    } filters[FC_INTEROP_FILTERS_KEPT];
+    uint64_t filter_turn;
     uint64_t dcat_items;
     bool dcat_counted;
 };
@@ -51,6 +57,9 @@ void fc_interop_destroy(struct fc_interop *interop)
         fc_name_index_destroy(interop->policies);
         pthread_mutex_destroy(&interop->mutex);
         fc_buf_finish(&interop->policy);
+        for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++) {
+            fc_buf_finish(&interop->filters[i].text);
+        }
         free(interop->contexts);
         free(interop);
     }
@@ -138,4 +147,43 @@ uint64_t fc_interop_recall(struct fc_interop *interop, const struct fc_hash *que
     }
     pthread_mutex_unlock(&interop->mutex);
     return best;
+}
+
+/* Its place, or else that of the least recently kept. */
+static struct kept_filter *filter_place(struct fc_interop *interop, const struct fc_hash *hash)
+{
+    struct kept_filter *oldest = interop->filters;
+    for (size_t i = 0; i < FC_INTEROP_FILTERS_KEPT; i++) {
+        struct kept_filter *one = &interop->filters[i];
+        if (one->turn > 0 && fc_hash_eq(&one->hash, hash)) {
+            return one;
+        }
+        oldest = one->turn < oldest->turn ? one : oldest;
+    }
+    return oldest;
+}
+
+void fc_interop_keep_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                            struct fc_span filter)
+{
+    pthread_mutex_lock(&interop->mutex);
+    struct kept_filter *place = filter_place(interop, hash);
+    fc_buf_finish(&place->text);
+    *place = (struct kept_filter){.hash = *hash};
+    fc_buf_append(&place->text, filter.data, filter.len);
+    place->turn = place->text.failed ? 0 : ++interop->filter_turn;
+    pthread_mutex_unlock(&interop->mutex);
+}
+
+enum fc_err fc_interop_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                              struct fc_buf *out)
+{
+    pthread_mutex_lock(&interop->mutex);
+    const struct kept_filter *place = filter_place(interop, hash);
+    bool found = place->turn > 0 && fc_hash_eq(&place->hash, hash);
+    if (found) {
+        fc_buf_append(out, place->text.data, place->text.len);
+    }
+    pthread_mutex_unlock(&interop->mutex);
+    return found ? fc_buf_check(out) : FC_E_MISSING;
 }

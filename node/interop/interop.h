@@ -47,4 +47,13 @@ void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query
 uint64_t fc_interop_recall(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
                            struct fc_interop_place *place);
 
+/* Filters that are too long to travel in the link to the next page; the least recently kept goes.
+ * Without memory it is not kept. */
+enum { FC_INTEROP_FILTERS_KEPT = 64 };
+void fc_interop_keep_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                            struct fc_span filter);
+/* Appends it. FC_E_MISSING, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_interop_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                                          struct fc_buf *out);
+
 #endif
