@@ -317,7 +317,7 @@ enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential
 {
     struct checking c = {.resolver = resolver, .now_ms = now_ms, .out = out, .text = bytes};
     struct fc_tree *root = NULL;
-    struct fc_strict_fault fault;
+    struct fc_strict_fault fault = {0};
     struct fc_jwt jwt;
     if (resolver)
         c.within = *resolver;
@@ -339,6 +339,8 @@ enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential
     fc_tree_destroy(root);
     if (c.err == FC_E_BOUND) {
         fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);
+        if (fault.text[0])
+            fc_verdict_copy(out->why, sizeof out->why, fault.text);
         return FC_OK;
     }
     if (c.err == FC_E_JSON)

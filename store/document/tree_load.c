@@ -168,9 +168,12 @@ static enum fc_err check(struct fc_span text, struct fc_strict_fault *fault)
     struct fc_json_size size = fc_json_measure(text);
     if (size.depth <= FC_TREE_DEPTH_MAX && size.values <= FC_TREE_VALUES_MAX)
         return fc_strict_check(text, fault);
-    snprintf(fault->text, sizeof fault->text,
-             "JSON with %zu values nested %zu deep: at most %d and %d are read", size.values,
-             size.depth, FC_TREE_VALUES_MAX, FC_TREE_DEPTH_MAX);
+    if (size.depth > FC_TREE_DEPTH_MAX)
+        snprintf(fault->text, sizeof fault->text, "JSON nested %zu deep: the limit is %d levels",
+                 size.depth, FC_TREE_DEPTH_MAX);
+    else
+        snprintf(fault->text, sizeof fault->text, "JSON with %zu values: the limit is %d",
+                 size.values, FC_TREE_VALUES_MAX);
     return FC_E_BOUND;
 }
 

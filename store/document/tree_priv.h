@@ -7,7 +7,7 @@
 
 enum {
     FC_TREE_DEPTH_MAX = 64,
-    FC_TREE_VALUES_MAX = 64 * 1024,
+    FC_TREE_VALUES_MAX = 1024 * 1024, /* as many as a document has bytes: any document fits */
 };
 
 enum fc_tree_kind {

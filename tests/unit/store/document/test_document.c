@@ -527,18 +527,16 @@ static void bounds_are_kept(void **state)
         fc_document_finish(&document);
         free(text);
     }
-    for (size_t extra = 0; extra < 2; extra++) { /* so many values that memory would go */
-        size_t count = 64 * 1024 - 3 + extra;
-        char *text = malloc(3 * count + 64), *to = text;
+    static const char *const items[] = {",0", ",{}", ",[[[[]]]]"};
+    for (size_t i = 0; i < sizeof items / sizeof items[0]; i++) { /* as many values as fit */
+        char *text = malloc(FC_CONTENT_BYTES_MAX + 1), *to = text;
         assert_non_null(text);
         to += sprintf(to, "{\"id\":\"https://a.example/\",\"x\":[0");
-        for (size_t i = 1; i < count; i++)
-            to += sprintf(to, ",0");
+        while ((size_t)(to - text) + strlen(items[i]) + 2 <= FC_CONTENT_BYTES_MAX)
+            to = stpcpy(to, items[i]);
         to += sprintf(to, "]}");
-        struct fc_json_size size = fc_json_measure(fc_span(text, (size_t)(to - text)));
-        assert_int_equal(size.values, 64 * 1024 + extra);
         assert_int_equal(fc_document_read(fc_span(text, (size_t)(to - text)), &document, &fault),
-                         extra ? FC_E_BOUND : FC_OK);
+                         FC_OK);
         fc_document_finish(&document);
         free(text);
     }
