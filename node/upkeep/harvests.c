@@ -12,10 +12,14 @@
 
 #include "node/sources/source.h"
 #include "node/system/clock.h"
+#include "store/base/slot_hash.h"
 
 enum {
-    AT_ONCE = 3,
-    LOOK_MS = 2000, /* between looks at what is due */
+    RUNNING_MAX = 3,
+    LOOK_MS = 2000,     /* between looks at what is due */
+    BUSY_MS = 200,      /* the same, while due sources wait for their turn */
+    LISTING_SHARE = 50, /* listing all sources takes at most one part in so many of the time */
+    LISTING_PAUSE_MS = 30000, /* but the pause is no longer than this */
     PATIENCE_MS = 5000,
     LAZY = 10, /* nice */
 };
@@ -23,8 +27,12 @@ enum {
 struct running {
     pid_t pid; /* 0: the place is free */
     char name[FC_HOME_NAME_BYTES_MAX + 1];
-    struct fc_span host; /* in `url` */
-    char url[FC_SOURCE_URL_BYTES_MAX + 1];
+    uint32_t host; /* a hash */
+};
+struct due {
+    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: it has had its turn */
+    uint32_t host;                         /* a hash */
+    uint64_t next_ms;
 };
 struct fc_harvests {
     const struct fc_home *home;
@@ -33,7 +41,10 @@ struct fc_harvests {
     pthread_mutex_t mutex;
     pthread_cond_t wake;
     bool stop;
-    struct running running[AT_ONCE];
+    struct running running[RUNNING_MAX];
+    struct due *due; /* at the last listing, those first that wait longest */
+    size_t due_count;
+    uint64_t list_at_us; /* when the next listing may be made */
 };
 
 /* -- processes --------------------------------------------------------------------------------- */
@@ -95,7 +106,7 @@ static void tell(const struct fc_harvests *harvests, const char *name, int statu
 static unsigned reap(struct fc_harvests *harvests)
 {
     unsigned left = 0;
-    for (size_t i = 0; i < AT_ONCE; i++) {
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
         struct running *running = &harvests->running[i];
         int status = 0;
         if (running->pid == 0)
@@ -113,26 +124,25 @@ static unsigned reap(struct fc_harvests *harvests)
 /* -- what is due ------------------------------------------------------------------------------- */
 
 /* One host is asked by one harvest at a time. */
-static bool is_busy(const struct fc_harvests *harvests, const struct fc_source *source)
+static bool is_busy(const struct fc_harvests *harvests, const struct due *source)
 {
-    for (size_t i = 0; i < AT_ONCE; i++) {
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
         const struct running *running = &harvests->running[i];
-        if (running->pid > 0 && (strcmp(running->name, source->name) == 0 ||
-                                 fc_span_eq(running->host, fc_source_host(source->catalogue))))
+        if (running->pid > 0 &&
+            (strcmp(running->name, source->name) == 0 || running->host == source->host))
             return true;
     }
     return false;
 }
 
-static void run(struct fc_harvests *harvests, const struct fc_source *source)
+static void run(struct fc_harvests *harvests, const struct due *source)
 {
-    for (size_t i = 0; i < AT_ONCE; i++) {
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
         struct running *running = &harvests->running[i];
         if (running->pid > 0)
             continue;
         memcpy(running->name, source->name, sizeof running->name);
-        memcpy(running->url, source->catalogue, sizeof running->url);
-        running->host = fc_source_host(running->url);
+        running->host = source->host;
         running->pid = start(harvests, source->name);
         if (running->pid == 0)
             fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: cannot be harvested: %m",
@@ -141,29 +151,68 @@ static void run(struct fc_harvests *harvests, const struct fc_source *source)
     }
 }
 
-/* Those first that wait longest. A clock that was ahead makes none wait longer than is usual. */
-static void run_due(struct fc_harvests *harvests, unsigned under_way)
+/* A clock that was ahead makes none wait longer than is usual. */
+static bool is_due(const struct fc_source *source)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    return !source->paused && (source->next_ms <= now_ms || source->ended_ms > now_ms);
+}
+
+static int by_wait(const void *a, const void *b)
+{
+    const struct due *x = a, *y = b;
+    return x->next_ms != y->next_ms ? (x->next_ms < y->next_ms ? -1 : 1) : strcmp(x->name, y->name);
+}
+
+/* Reads the files of every source, so with thousands of them it is done less often. */
+static void list_due(struct fc_harvests *harvests)
 {
     struct fc_source *list;
     size_t count;
-    uint64_t now_ms = fc_clock_wall_ms();
-    if (fc_source_list(harvests->home, &list, &count) != FC_OK)
+    uint64_t began_us = fc_clock_mono_us();
+    if (began_us < harvests->list_at_us || fc_source_list(harvests->home, &list, &count) != FC_OK)
         return;
-    while (under_way < AT_ONCE) {
-        const struct fc_source *first = NULL;
-        for (size_t i = 0; i < count; i++) {
-            const struct fc_source *one = &list[i];
-            bool due = one->next_ms <= now_ms || one->ended_ms > now_ms;
-            if (due && !one->paused && !is_busy(harvests, one) &&
-                (!first || one->next_ms < first->next_ms))
-                first = one;
-        }
-        if (!first)
-            break;
-        run(harvests, first);
-        under_way++;
+    free(harvests->due);
+    harvests->due = calloc(count + 1, sizeof *harvests->due);
+    harvests->due_count = 0;
+    for (size_t i = 0; i < count && harvests->due; i++) {
+        if (!is_due(&list[i]))
+            continue;
+        struct due *due = &harvests->due[harvests->due_count++];
+        memcpy(due->name, list[i].name, sizeof due->name);
+        due->host = fc_slot_hash(0, fc_source_host(list[i].catalogue));
+        due->next_ms = list[i].next_ms;
     }
     free(list);
+    if (harvests->due)
+        qsort(harvests->due, harvests->due_count, sizeof *harvests->due, by_wait);
+    uint64_t pause_us = (fc_clock_mono_us() - began_us) * LISTING_SHARE;
+    pause_us = pause_us < LISTING_PAUSE_MS * 1000ULL ? pause_us : LISTING_PAUSE_MS * 1000ULL;
+    harvests->list_at_us = began_us + (pause_us > LOOK_MS * 1000ULL ? pause_us : LOOK_MS * 1000ULL);
+}
+
+/* Whether due sources are left waiting. */
+static bool run_due(struct fc_harvests *harvests, unsigned under_way)
+{
+    bool waiting = false;
+    list_due(harvests);
+    for (size_t i = 0; i < harvests->due_count; i++) {
+        struct due *due = &harvests->due[i];
+        struct fc_source source;
+        if (!due->name[0])
+            continue;
+        if (under_way == RUNNING_MAX || is_busy(harvests, due)) {
+            waiting = true;
+            continue;
+        }
+        /* It may have been harvested, paused or removed since the listing. */
+        if (fc_source_find(harvests->home, due->name, &source) == FC_OK && is_due(&source)) {
+            run(harvests, due);
+            under_way++;
+        }
+        due->name[0] = 0;
+    }
+    return waiting;
 }
 
 /* -- the thread -------------------------------------------------------------------------------- */
@@ -171,12 +220,12 @@ static void run_due(struct fc_harvests *harvests, unsigned under_way)
 static void end_all(struct fc_harvests *harvests)
 {
     uint64_t until_us = fc_clock_mono_us() + PATIENCE_MS * 1000ull;
-    for (size_t i = 0; i < AT_ONCE; i++)
+    for (size_t i = 0; i < RUNNING_MAX; i++)
         if (harvests->running[i].pid > 0)
             (void)kill(harvests->running[i].pid, SIGTERM);
     while (reap(harvests) > 0 && fc_clock_mono_us() < until_us)
         nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, NULL);
-    for (size_t i = 0; i < AT_ONCE; i++)
+    for (size_t i = 0; i < RUNNING_MAX; i++)
         if (harvests->running[i].pid > 0) {
             (void)kill(harvests->running[i].pid, SIGKILL);
             (void)waitpid(harvests->running[i].pid, NULL, 0);
@@ -190,9 +239,10 @@ static void *work(void *arg)
     while (!harvests->stop) {
         struct timespec until;
         pthread_mutex_unlock(&harvests->mutex);
-        run_due(harvests, reap(harvests));
+        long wait_ms = run_due(harvests, reap(harvests)) ? BUSY_MS : LOOK_MS;
         clock_gettime(CLOCK_MONOTONIC, &until);
-        until.tv_sec += LOOK_MS / 1000;
+        wait_ms += until.tv_nsec / 1000000 + 1;
+        until = (struct timespec){until.tv_sec + wait_ms / 1000, wait_ms % 1000 * 1000000};
         pthread_mutex_lock(&harvests->mutex);
         if (!harvests->stop)
             (void)pthread_cond_timedwait(&harvests->wake, &harvests->mutex, &until);
@@ -238,5 +288,6 @@ void fc_harvests_destroy(struct fc_harvests *harvests)
     pthread_join(harvests->thread, NULL);
     pthread_cond_destroy(&harvests->wake);
     pthread_mutex_destroy(&harvests->mutex);
+    free(harvests->due);
     free(harvests);
 }
