@@ -1,6 +1,11 @@
 # What an installation has beside the programs, and the Debian packages: fedcat, and fedcat-sim, which
 # brings libraries along that no node needs.
 set(made ${CMAKE_CURRENT_BINARY_DIR})
+set(FEDCAT_CONTACT "" CACHE STRING
+    "Who maintains these packages and takes security reports: Name <address>. Empty: nobody")
+set(security_page ${PROJECT_SOURCE_DIR}/docs/SECURITY.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${security_page})
+include(${CMAKE_CURRENT_SOURCE_DIR}/contact.cmake)
 install(FILES fedcat.service DESTINATION lib/systemd/system COMPONENT node)
 install(FILES fedcat.sysusers DESTINATION lib/sysusers.d RENAME fedcat.conf COMPONENT node)
 install(FILES fedcat.tmpfiles DESTINATION lib/tmpfiles.d RENAME fedcat.conf COMPONENT node)
@@ -35,9 +40,9 @@ install(FILES ${made}/fedcat-sim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 C
 
 file(GLOB guides ${PROJECT_SOURCE_DIR}/docs/*.md)
 set(sim_guides ${guides})
-list(FILTER guides EXCLUDE REGEX "/simulating[^/]*$")
+list(FILTER guides EXCLUDE REGEX "/(simulating[^/]*|SECURITY\\.md)$")
 list(FILTER sim_guides INCLUDE REGEX "/simulating[^/]*$")
-install(FILES copyright ${guides} DESTINATION share/doc/fedcat COMPONENT node)
+install(FILES copyright ${guides} ${made}/SECURITY.md DESTINATION share/doc/fedcat COMPONENT node)
 install(DIRECTORY monitoring container DESTINATION share/doc/fedcat/examples USE_SOURCE_PERMISSIONS
         COMPONENT node)
 install(FILES copyright ${sim_guides} DESTINATION share/doc/fedcat-sim COMPONENT sim)
@@ -45,7 +50,7 @@ install(FILES copyright ${sim_guides} DESTINATION share/doc/fedcat-sim COMPONENT
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME fedcat)
 set(CPACK_PACKAGE_VENDOR "the fedcat authors")
-set(CPACK_PACKAGE_CONTACT "the fedcat authors <maintainers@fedcat.example>")
+set(CPACK_PACKAGE_CONTACT "${maintainer}")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "") # each package has its own
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
