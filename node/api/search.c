@@ -14,7 +14,11 @@ static bool refuse_query(struct fc_http_call *call, enum fc_err err, const char 
         return true;
     }
     if (err == FC_E_BOUND) {
-        fc_http_fail(call, 400, "QUERY", "%s asks for too much at once.", what);
+        fc_http_fail(
+            call, 400, "QUERY",
+            "%s asks for too much at once: a search has at most %d words and filter values, "
+            "of %d bytes together.",
+            what, FC_QUERY_TERMS_MAX, FC_QUERY_TEXT_BYTES_MAX);
     } else {
         fc_http_fail(call, 400, "QUERY", "%s takes no such value.", what);
     }

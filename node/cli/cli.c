@@ -1,4 +1,5 @@
 #include "node/cli/cli.h"
+#include "node/system/file.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -296,6 +297,8 @@ static const char *remedy(enum fc_err err)
         return "; it might sign what was signed before: replace it with fedcat recover";
     if (err == FC_E_PERMISSION)
         return "; it must belong to you and be readable by nobody else: chmod 600";
+    if (err == FC_E_BOUND)
+        return "; see limits.md in the documentation";
     return err == FC_E_LOCKED ? "; another fedcat holds it" : "";
 }
 
@@ -309,7 +312,7 @@ enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format
     if (err == FC_E_IO && saved != 0) {
         fprintf(stderr, ": %s: %s\n", fc_err_text(err), strerror(saved));
     } else {
-        fprintf(stderr, ": %s%s\n", fc_err_text(err), remedy(err));
+        fprintf(stderr, ": %s%s\n", fc_file_err_text(err), remedy(err));
     }
     cli->status = fc_cli_exit(err);
     if (cli->status == FC_EXIT_OK) {

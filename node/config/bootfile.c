@@ -78,7 +78,7 @@ static enum fc_err take_nodes(const struct fc_json_value *nodes, struct fc_bootf
         }
         enum fc_err err = fc_bootfile_add(out, &key, fc_span_str(endpoint));
         if (err != FC_OK) {
-            return fail(err, "names too many nodes", fault, fault_bytes);
+            return fail(err, "names too many nodes: the limit is 64", fault, fault_bytes);
         }
     }
     return FC_OK;
@@ -133,7 +133,8 @@ enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, cha
     fault[0] = 0;
     enum fc_err err;
     if (bytes.len > FC_BOOTFILE_BYTES_MAX) {
-        return fail(FC_E_BOUND, "is too large for a bootstrap file", fault, fault_bytes);
+        return fail(FC_E_BOUND, "is too large for a bootstrap file: the limit is 1 MiB", fault,
+                    fault_bytes);
     }
     if (bytes.len > 0 && bytes.data[0] == 0x93) { /* a record: an array of three */
         err = take_charter(bytes, out, false, fault, fault_bytes);

@@ -2,6 +2,7 @@
  * asks for beside that is a format and a service. A service with an address is one to negotiate
  * with: a file's own address is no such thing, and its service has a name alone. */
 #include <ctype.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "node/dataspace/form.h"
@@ -9,7 +10,7 @@
 #include "node/rdf/names.h"
 #include "store/document/text.h"
 
-enum { DISTRIBUTIONS_MAX = 64, FORMAT_BYTES_MAX = 256 };
+enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256 };
 
 const char *fc_dsp_address(const struct fc_dsp_value *value)
 {
@@ -252,10 +253,16 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
     const char *endpoint = w->offer->document.endpoint;
     bool had = false;
     fc_json_array(w->json, "distribution");
-    for (size_t i = 0; one && i < DISTRIBUTIONS_MAX; one = one->next) {
-        if (one->kind == FC_DSP_NODE && !fc_dsp_is_reference(one)) {
+    for (size_t i = 0; one && i <= DISTRIBUTIONS_MAX; one = one->next) {
+        if (one->kind != FC_DSP_NODE || fc_dsp_is_reference(one)) {
+            continue;
+        }
+        if (i++ < DISTRIBUTIONS_MAX) {
             had = write_distribution(w, one) || had;
-            i++;
+        } else {
+            char why[80];
+            snprintf(why, sizeof why, "those beyond the limit of %d", DISTRIBUTIONS_MAX);
+            fc_dsp_leave_out(w, FC_DCAT "distribution", why);
         }
     }
     if (!had && endpoint && fc_iri_ok(endpoint) && strlen(endpoint) <= FC_DSP_IRI_BYTES_MAX) {

@@ -127,7 +127,7 @@ const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_ds
 {
     enum { LEVELS_MAX = 16 }; /* what node/json/json.h writes */
     return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
-               ? "it is nested too deeply to be written"
+               ? "it is nested too deeply to be written (16 levels in all)"
                : fault_of(scratch, value);
 }
 

@@ -423,7 +423,7 @@ static enum fc_err add_policy(struct fc_dsp_scratch *scratch, const struct fc_ds
         w.shared = true;
     }
     if (out->count++ == FC_DSP_POLICIES_MAX) {
-        refuse(&w, "the entry has more than 16");
+        refuse(&w, "the entry has more than 16 policies");
     }
     write_policy(&w, policy, key);
     if (w.fault) {

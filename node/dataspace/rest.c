@@ -20,7 +20,7 @@ static bool is_any(const struct fc_dsp_property *property, const char *const *na
     return false;
 }
 
-static void leave_out(struct fc_dsp_writing *w, const char *name, const char *why)
+void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *why)
 {
     const char *text = FC_DSP_SAY(&w->scratch, name, ": ", why);
     if (!w->left_out) {
@@ -40,10 +40,11 @@ bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
     alone.next = NULL;
     const struct fc_dsp_value whole = {.kind = FC_DSP_NODE, .properties = &alone};
     size_t weight = fc_dsp_weight(&whole);
-    const char *fault = weight > w->room ? "the entry says more than a catalogue has room for"
-                                         : fc_dsp_form_fault(&w->scratch, &whole);
+    const char *fault = weight > w->room
+                            ? "the entry says more than a catalogue has room for (32 KiB a dataset)"
+                            : fc_dsp_form_fault(&w->scratch, &whole);
     if (fault) {
-        leave_out(w, property->name, fault);
+        fc_dsp_leave_out(w, property->name, fault);
         return false;
     }
     key = key ? key : fc_dsp_form_name(&w->scratch, property->name);

@@ -22,6 +22,8 @@ struct fc_dsp_writing {
     enum fc_err err;
 };
 
+/* Notes in `left_out` that a property is missing or incomplete, and why. */
+void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *why);
 /* One property, under `key` or, NULL, by its name. False: it cannot be written, and is noted in
  * `left_out`. */
 bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,

@@ -327,7 +327,8 @@ static enum fc_err read_directory(const struct fc_documents *documents, const ch
     enum { DEPTH_MAX = 32 };
     struct dirent **list = NULL;
     if (depth == DEPTH_MAX) {
-        documents->fault(documents->ctx, path, "directories are nested too deeply");
+        documents->fault(documents->ctx, path,
+                         "directories are nested too deeply: the limit is 32 levels");
         return FC_OK;
     }
     int count = scandir(path, &list, visible, by_bytes);

@@ -231,7 +231,7 @@ enum fc_err fc_ces_event_read(const struct fc_json_value *value, struct fc_ces_e
         err = fault_at(fault, fault_bytes, "the document it holds is empty");
     }
     if (err == FC_OK && out->content.len > FC_CONTENT_BYTES_MAX) {
-        err = fault_at(fault, fault_bytes, "the document is larger than entries may be");
+        err = fault_at(fault, fault_bytes, "the document is larger than entries may be (1 MiB)");
     }
     return err;
 }

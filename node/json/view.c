@@ -321,7 +321,7 @@ static bool read_value(struct reading *r, struct fc_json_view *value)
         return read_word(r, value);
     if (r->depth == FC_JSON_VIEW_DEPTH_MAX) {
         r->err = FC_E_BOUND;
-        r->wrong = "nested too deeply";
+        r->wrong = "nested too deeply: the limit is 128 levels";
         return false;
     }
     r->depth++;

@@ -87,10 +87,13 @@ enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
 
 void fc_ld_say_bound(struct fc_ld *ld)
 {
-    static const char text[] = "its contexts and short names stand for far more than it says: "
-                               "write it with fewer of them, or split it";
+    bool memory = ld->into->full;
     if (!ld->fault.text[0])
-        snprintf(ld->fault.text, sizeof ld->fault.text, "%s", text);
+        snprintf(ld->fault.text, sizeof ld->fault.text,
+                 "its contexts and short names stand for far more than it says (the limit is %d %s "
+                 "plus %d for each byte): write it with fewer of them, or split it",
+                 memory ? FC_LD_MEMORY : FC_LD_STEPS, memory ? "bytes of memory" : "steps",
+                 memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
 }
 
 void *fc_ld_new(struct fc_ld *ld, size_t size)

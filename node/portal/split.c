@@ -166,7 +166,9 @@ static enum fc_err give(struct splitting *all, struct job *job)
     struct fc_span document = fc_span(job->text, job->len);
     void *made = job->made;
     if (fc_dcat_cut_spent(cut)) {
-        split->fault(split->ctx, name, "the entries of the catalogue repeat too much of it");
+        split->fault(split->ctx, name,
+                     "the entries of the catalogue repeat too much of it: see \"Shared "
+                     "descriptions\" in limits.md");
         return FC_OK;
     }
     cut->work += job->source.work;

@@ -4,8 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/rdf/rdf.h"
-
 void fc_rdf_say(struct fc_rdf_fault *fault, unsigned line, unsigned column, const char *format, ...)
 {
     va_list args;
@@ -27,11 +25,4 @@ void fc_rdf_format(char *out, size_t size, const char *format, ...)
     va_start(args, format);
     vsnprintf(out, size, format, args);
     va_end(args);
-}
-
-void fc_rdf_say_bound(struct fc_rdf_fault *fault, unsigned line)
-{
-    fc_rdf_say(fault, line, 0,
-               "a text of more than %d bytes, or short names for far more text than there is",
-               FC_RDF_TERM_BYTES_MAX);
 }

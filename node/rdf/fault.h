@@ -14,6 +14,5 @@ void fc_rdf_say(struct fc_rdf_fault *fault, unsigned line, unsigned column, cons
 /* A text into `out`, as snprintf does, cut where there is no room. */
 void fc_rdf_format(char *out, size_t size, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-void fc_rdf_say_bound(struct fc_rdf_fault *fault, unsigned line);
 
 #endif

@@ -9,10 +9,6 @@
 #include "node/system/decode.h"
 #include "store/base/pack.h"
 
-/* A prefix is written once and stands for as much as one likes: what a text says may be so much
- * longer than it. */
-enum { TEXT_BASE = 64 * 1024 * 1024, TEXT_EACH = 128 };
-
 static const struct {
     const char *name;
     const char *ending;
@@ -150,7 +146,7 @@ enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, stru
         err = check_text(bytes, fault);
     if (begins(bytes, "\xef\xbb\xbf"))
         bytes = fc_span(bytes.data + 3, bytes.len - 3);
-    fc_rdf_bound_text(rdf, TEXT_BASE + (uint64_t)TEXT_EACH * bytes.len);
+    fc_rdf_bound_text(rdf, FC_RDF_EXPANDED_BYTES_MAX + (uint64_t)FC_RDF_EXPANSION_MAX * bytes.len);
     if (err == FC_OK) {
         fc_rdf_trust_text(rdf, bytes);
         fc_rdf_expect(rdf, bytes.len);

@@ -21,6 +21,10 @@ enum fc_rdf_syntax fc_rdf_syntax(const char *name);
 /* By a file's ending, else by its first bytes; 0 when neither tells. */
 enum fc_rdf_syntax fc_rdf_guess(const char *path, struct fc_span bytes);
 
+/* A prefix is written once and stands for as much as one likes. What a text expands to is limited
+ * to so many bytes, plus so many times its size. */
+enum { FC_RDF_EXPANDED_BYTES_MAX = 64 * 1024 * 1024, FC_RDF_EXPANSION_MAX = 128 };
+
 /* Adds what the bytes say. FC_E_FORMAT and FC_E_BOUND with the fault, FC_E_NOMEM; the graph is then
  * of no use. `base`: what relative IRIs are relative to; NULL: they are a fault. With `odds` it is
  * taken as a text that people really wrote: an odd value costs that value and is told there, and

@@ -32,12 +32,26 @@ static struct fc_span none(void)
     return fc_span("", 0);
 }
 
+static void say_limit(struct fc_rdf_reader *reader, const struct fc_rdf_term *term)
+{
+    unsigned line = reader->line_of(reader->ctx, term->text);
+    if (term->text.len > FC_RDF_TERM_BYTES_MAX || term->datatype.len > FC_RDF_TERM_BYTES_MAX ||
+        term->language.len > FC_RDF_TERM_BYTES_MAX)
+        fc_rdf_say(reader->fault, line, 0, "a value or IRI is longer than the limit of %d bytes",
+                   FC_RDF_TERM_BYTES_MAX);
+    else
+        fc_rdf_say(reader->fault, line, 0,
+                   "its prefixes and short names expand to too much text: the limit is %d MiB plus "
+                   "%d times the file's size",
+                   FC_RDF_EXPANDED_BYTES_MAX >> 20, FC_RDF_EXPANSION_MAX);
+}
+
 static enum fc_err intern(struct fc_rdf_reader *reader, const struct fc_rdf_term *term,
                           fc_rdf_id *id)
 {
     enum fc_err err = fc_rdf_intern(reader->rdf, term, id);
     if (err == FC_E_BOUND)
-        fc_rdf_say_bound(reader->fault, reader->line_of(reader->ctx, term->text));
+        say_limit(reader, term);
     return err;
 }
 
@@ -290,8 +304,6 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
     if (s == FC_RDF_NONE || p == FC_RDF_NONE || o == FC_RDF_NONE)
         return FC_OK;
     enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
-    if (err == FC_E_BOUND)
-        fc_rdf_say_bound(reader->fault, reader->line_of(reader->ctx, none()));
     if (err != FC_E_FORMAT)
         return err;
     return fc_rdf_odd(reader, FC_RDF_ODD_PLACE, fc_rdf_term(reader->rdf, p).text,

@@ -1,11 +1,15 @@
 /* RDF/XML over the events of an XML parser; what they say is for node/syntax/xml_grammar.c, and of
  * any other XML for whoever asks. */
+#define XML_DTD /* expat.h declares its limits on entities only with this */
 #include <expat.h>
 #include <string.h>
 
 #include "node/syntax/xml_events.h"
 #include "node/syntax/xml_grammar.h"
 #include "node/syntax/xml_text.h"
+
+/* Entities may expand to this size, or to this many times the size of the file if that is more. */
+enum { ENTITY_BYTES_MAX = 8 * 1024 * 1024, ENTITY_FACTOR_MAX = 100 };
 
 struct reading {
     struct fc_rdf_reader *reader;
@@ -108,6 +112,14 @@ static struct fc_span unknown_reference(struct fc_span text)
     return fc_span(NULL, 0);
 }
 
+/* Whether a reference is well written, and the fault lies in what it stands for. */
+static bool is_about_reference(enum XML_Error code)
+{
+    return code == XML_ERROR_RECURSIVE_ENTITY_REF || code == XML_ERROR_ASYNC_ENTITY ||
+           code == XML_ERROR_BAD_CHAR_REF || code == XML_ERROR_BINARY_ENTITY_REF ||
+           code == XML_ERROR_TAG_MISMATCH || code == XML_ERROR_DUPLICATE_ATTRIBUTE;
+}
+
 static enum fc_err tell_fault(struct reading *r)
 {
     enum XML_Error code = XML_GetErrorCode(r->parser);
@@ -121,10 +133,15 @@ static enum fc_err tell_fault(struct reading *r)
         name = unknown_reference(rest);
     if (code == XML_ERROR_NO_MEMORY)
         return FC_E_NOMEM;
-    if (name.len > 0)
+    if (code == XML_ERROR_AMPLIFICATION_LIMIT_BREACH)
+        fc_rdf_say(r->reader->fault, line, 0,
+                   "its entities expand to too much text: the limit is %d MiB, or %d times the "
+                   "file's size; write the values out",
+                   ENTITY_BYTES_MAX >> 20, ENTITY_FACTOR_MAX);
+    else if (name.len > 0)
         fc_rdf_say(r->reader->fault, line, 0, "Entity '%.*s' is not declared", (int)name.len - 2,
                    (const char *)name.data + 1);
-    else if (rest.len > 0 && rest.data[0] == '&')
+    else if (rest.len > 0 && rest.data[0] == '&' && !is_about_reference(code))
         fc_rdf_say(r->reader->fault, line, 0, "an \"&\" is written &amp; in XML");
     else if (code == XML_ERROR_NO_ELEMENTS || code == XML_ERROR_UNCLOSED_TOKEN)
         fc_rdf_say(r->reader->fault, line, 0, "the text ends in the middle: is it whole?");
@@ -190,6 +207,8 @@ static enum fc_err begin(struct reading *r)
     r->parser = XML_ParserCreate("UTF-8");
     if (!r->parser)
         return FC_E_NOMEM;
+    (void)XML_SetBillionLaughsAttackProtectionActivationThreshold(r->parser, ENTITY_BYTES_MAX);
+    (void)XML_SetBillionLaughsAttackProtectionMaximumAmplification(r->parser, ENTITY_FACTOR_MAX);
     XML_SetUserData(r->parser, r);
     return FC_OK;
 }

@@ -579,7 +579,7 @@ enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *r, unsigned line, const 
 {
     r->line = line;
     if (r->depth + 1 == DEPTH_MAX) {
-        fc_rdf_say(r->reader->fault, line, 0, "nested more than %d deep", DEPTH_MAX);
+        fc_rdf_say(r->reader->fault, line, 0, "nested more than %d deep", DEPTH_MAX - 1);
         return FC_E_FORMAT;
     }
     struct element *outer = &r->elements[r->depth++], *element = outer + 1;

@@ -21,6 +21,18 @@ enum fc_err fc_file_error(int error)
     return error == ENOENT ? FC_E_MISSING : FC_E_IO;
 }
 
+static _Thread_local size_t exceeded; /* as errno: the limit of the last read, if it hit it */
+
+const char *fc_file_err_text(enum fc_err err)
+{
+    static _Thread_local char text[80];
+    if (err != FC_E_BOUND || exceeded == 0) {
+        return fc_err_text(err);
+    }
+    snprintf(text, sizeof text, "larger than the limit of %zu bytes for such a file", exceeded);
+    return text;
+}
+
 static enum fc_err read_all(int fd, size_t bytes_max, struct fc_buf *out)
 {
     size_t start = out->len;
@@ -40,6 +52,7 @@ static enum fc_err read_all(int fd, size_t bytes_max, struct fc_buf *out)
             return FC_E_IO;
         }
         if ((size_t)got > room) {
+            exceeded = bytes_max;
             return FC_E_BOUND;
         }
         if (got == 0) {
@@ -51,6 +64,7 @@ static enum fc_err read_all(int fd, size_t bytes_max, struct fc_buf *out)
 
 enum fc_err fc_file_read(const char *path, size_t bytes_max, struct fc_buf *out)
 {
+    exceeded = 0;
     if (strcmp(path, "-") == 0) {
         return read_all(STDIN_FILENO, bytes_max, out);
     }

@@ -9,6 +9,8 @@
 /* Appends the file's bytes; "-" is standard input. FC_E_MISSING, FC_E_BOUND, FC_E_IO (errno says
  * more), FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_file_read(const char *path, size_t bytes_max, struct fc_buf *out);
+/* As fc_err_text, but names the limit if this thread's last fc_file_read found a file too large. */
+const char *fc_file_err_text(enum fc_err err);
 /* Writes a new file beside it, syncs it, and renames it over `path`; "-" is standard output. A link
  * stays, and what it leads to is replaced; devices and pipes are written to. With `exclusive`,
  * FC_E_KNOWN when the file is there. FC_E_MISSING: its directory is not there; FC_E_FULL, FC_E_IO,

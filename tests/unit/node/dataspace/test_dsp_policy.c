@@ -272,7 +272,7 @@ static void test_depth(void **state)
 #define ONE(right) "{\"leftOperand\":\"count\",\"operator\":\"eq\",\"rightOperand\":" right "}"
     expect(BEFORE(PREFIXES) RULE("") ",\"ex:a\":" DEEP("1") ",\"ex:b\":" DEEP(IN(IN("1"))) AFTER,
            "]}]}]}]}]}]},\"urn:fedcat:propertyLeftOut\":[\"https://ex.example/#b: it is nested too "
-           "deeply to be written\"]}");
+           "deeply to be written (16 levels in all)\"]}");
     expect(DATASET(W3C, RULE(",\"constraint\":" BOTH(ONE("[{\"@id\":\"urn:x\"}]")))),
            "\"rightOperand\":[{\"@id\":\"urn:x\"}]");
     expect(DATASET(W3C, RULE(",\"duty\":{\"action\":\"inform\",\"constraint\":" BOTH(

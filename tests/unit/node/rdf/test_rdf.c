@@ -670,7 +670,8 @@ static void prefixes_have_a_bound(void **state)
         enum fc_err err = fc_rdf_read(rdf, cases[i].syntax, fc_span(text, len), NULL, NULL, &fault);
         if (err != FC_E_BOUND && err != FC_E_FORMAT)
             fail_msg("case %zu: %s", i, fc_err_name(err));
-        assert_non_null(strstr(fault.text, err == FC_E_BOUND ? "far more text" : "4,096 bytes"));
+        assert_non_null(
+            strstr(fault.text, err == FC_E_BOUND ? "expand to too much text" : "4,096 bytes"));
         fc_rdf_destroy(rdf);
         free(text);
     }
