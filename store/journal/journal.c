@@ -27,6 +27,7 @@ struct fc_journal {
     struct fc_syncer syncer;
     int fd; /* -1: there is no file */
     size_t file_bytes;
+    enum fc_journal_mark mark; /* the highest that the store's file may carry */
     /* The base that the latest record names, and all commits after it. None: the store's last
      * commit was synced by itself. */
     struct commit commits[FC_JOURNAL_COMMITS_MAX + 1];
@@ -75,11 +76,24 @@ static int write_zeros(int fd, size_t at, size_t len)
     return rc;
 }
 
-/* The store may have been copied here a moment ago, and is to be a base. */
+/* Only while the syncer has no work: a failed sync is reported to one caller alone. */
+static int set_mark(struct fc_journal *journal, enum fc_journal_mark mark, bool sync)
+{
+    int rc = journal->store.mark(journal->store.fd, mark);
+    if (rc == 0 && sync && fdatasync(journal->store.fd) != 0)
+        rc = errno;
+    if (rc == 0 || mark > journal->mark)
+        journal->mark = mark;
+    if (rc != 0)
+        journal->failure = rc;
+    return rc;
+}
+
+/* The sync also covers a store that was copied here a moment ago, and is to be a base. */
 static int make_file(struct fc_journal *journal)
 {
-    if (fdatasync(journal->store.fd) != 0)
-        return journal->failure = errno;
+    if (set_mark(journal, FC_JOURNAL_IDLE, true) != 0)
+        return journal->failure;
     int dir = open(journal->store.dir, O_RDONLY | O_CLOEXEC), fd = -1;
     int rc = dir < 0 ? errno : open_in(journal->store.dir, O_RDWR | O_CREAT, &fd);
     if (rc == 0 && fsync(dir) != 0) {
@@ -251,19 +265,28 @@ static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
     return true;
 }
 
-/* Else a crash would commit what was said to have failed, in place of what came after it. */
+/* Else a crash would commit what was said to have failed, in place of what came after it. The only
+ * record is not erased but marked as not needed: a needed journal without records is damaged. */
 static void end_doubt(struct fc_journal *journal)
 {
-    if (journal->in_doubt)
-        journal->in_doubt = write_zeros(journal->fd, journal->next.at, FC_JOURNAL_BLOCK_BYTES) != 0;
+    if (!journal->in_doubt)
+        return;
+    int rc = journal->count > 1 ? write_zeros(journal->fd, journal->next.at, FC_JOURNAL_BLOCK_BYTES)
+                                : set_mark(journal, FC_JOURNAL_IDLE, true);
+    journal->in_doubt = rc != 0;
 }
 
 int fc_journal_settle(struct fc_journal *journal)
 {
     end_doubt(journal);
     int rc = fc_syncer_catch_up(&journal->syncer);
+    /* Also if it is idle already: that mark may not have been synced. */
+    if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
+        rc = set_mark(journal, FC_JOURNAL_IDLE, true);
     if (rc == 0)
         rc = journal->failure = fc_journal_remove(journal->store.dir);
+    if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
+        rc = set_mark(journal, FC_JOURNAL_NONE, true);
     if (rc != 0)
         return rc;
     if (journal->fd >= 0)
@@ -279,6 +302,16 @@ static int failure(const struct fc_journal *journal)
     return journal->failure ? journal->failure : fc_syncer_failure(&journal->syncer);
 }
 
+/* Before a commit that has no record. Were the store's own sync to fail, it would take the pages of
+ * earlier commits with it. That sync makes the mark durable before the commit is. */
+static int step_aside(struct fc_journal *journal)
+{
+    int rc = journal->failure ? journal->failure : fc_syncer_catch_up(&journal->syncer);
+    if (rc == 0 && journal->mark == FC_JOURNAL_NEEDED)
+        rc = set_mark(journal, FC_JOURNAL_IDLE, false);
+    return rc;
+}
+
 int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *noted)
 {
     *noted = false;
@@ -286,10 +319,11 @@ int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, b
     if (rc != 0)
         return rc;
     journal->next = (struct commit){0};
-    /* Were the store's own sync to fail, it would take the pages of earlier commits with it. */
     if (!plan(journal, changes))
-        return journal->failure ? journal->failure : fc_syncer_catch_up(&journal->syncer);
+        return step_aside(journal);
     rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.at);
+    if (rc == 0 && journal->mark != FC_JOURNAL_NEEDED)
+        rc = set_mark(journal, FC_JOURNAL_NEEDED, true);
     if (rc != 0)
         fc_journal_end(journal, false);
     *noted = rc == 0;

@@ -9,11 +9,21 @@
  * opens the store next takes it back to the base, and does the commits after it again. A store that
  * was closed has no journal.
  *
+ * The store's own file carries a mark for as long as the journal exists. It makes older programs
+ * refuse the store, and tells recovery whether missing records mean damage.
+ *
  * For the store's writer alone. Errors are those of errno, or of the store's `hold`. */
 #ifndef FC_STORE_JOURNAL_H
 #define FC_STORE_JOURNAL_H
 
 #include "store/journal/records.h"
+
+/* Changes between NONE and NEEDED always pass through IDLE. */
+enum fc_journal_mark {
+    FC_JOURNAL_NONE,   /* closed cleanly, or written by version 0.2, which sets no mark */
+    FC_JOURNAL_IDLE,   /* the store is complete without the journal, whatever that holds */
+    FC_JOURNAL_NEEDED, /* the journal holds a record for every commit after its base */
+};
 
 struct fc_journal_store {
     const char *dir; /* outlives the journal */
@@ -23,6 +33,7 @@ struct fc_journal_store {
      * until `*held` is released. */
     int (*hold)(void *ctx, struct fc_journal_state *state, void **held);
     void (*release)(void *held);
+    int (*mark)(int fd, enum fc_journal_mark mark); /* writes it, without a sync */
 };
 
 struct fc_journal;
@@ -38,7 +49,8 @@ FC_MUST_USE int fc_journal_begin(struct fc_journal *journal, const struct fc_buf
 /* After it, unless that failed. */
 void fc_journal_end(struct fc_journal *journal, bool committed);
 
-/* Makes the store whole on the disk, removes the file, and holds nothing of the store any more. */
+/* Makes the store whole on the disk, removes the file and the mark, and holds nothing of the store
+ * any more. */
 FC_MUST_USE int fc_journal_settle(struct fc_journal *journal);
 /* A sync failed, and nothing can be committed any more. The file holds just what was: destroy the
  * journal, and open the store anew. */

@@ -112,6 +112,8 @@ static enum fc_err gather(struct fc_span file, struct fc_buf *record, struct fc_
         found[index] = true;
         count++;
     }
+    while (left->intact < FC_JOURNAL_COMMITS_MAX && found[left->intact])
+        left->intact++;
     left->count = count == left->last - left->base.number ? count : 0;
     return FC_OK;
 }

@@ -29,9 +29,10 @@ void fc_journal_record_write(uint64_t number, const struct fc_journal_state *bas
 /* What a file holds: the base of its latest record, and all commits from there to that one. */
 struct fc_journal_left {
     struct fc_journal_state base;
-    uint64_t last;  /* the latest record's number; 0: there is none */
-    uint32_t count; /* last - base.number, unless some of these records are gone: then 0 */
-    struct fc_buf changes[FC_JOURNAL_COMMITS_MAX];
+    uint64_t last;   /* the latest record's number; 0: there is none */
+    uint32_t count;  /* last - base.number, unless some of these records are gone: then 0 */
+    uint32_t intact; /* records that follow the base without a gap */
+    struct fc_buf changes[FC_JOURNAL_COMMITS_MAX]; /* from the base on; empty where one is gone */
 };
 /* Of any bytes. FC_E_NOMEM. `left` is to be finished in either case. */
 FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *left);

@@ -74,6 +74,31 @@ enum fc_err fc_lmdb_lock(const char *dir, int *fd)
     return err;
 }
 
+enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set)
+{
+    char *path = fc_lmdb_path(dir, name);
+    if (!path)
+        return FC_E_NOMEM;
+    int rc = set ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600) : unlink(path);
+    enum fc_err err = rc < 0 ? fc_lmdb_errno(errno) : FC_OK;
+    if (set && !err) {
+        close(rc);
+        err = sync_path(path);
+    }
+    free(path);
+    return err ? err : sync_path(dir);
+}
+
+enum fc_err fc_lmdb_flag_get(const char *dir, const char *name, bool *set)
+{
+    char *path = fc_lmdb_path(dir, name);
+    if (!path)
+        return FC_E_NOMEM;
+    *set = access(path, F_OK) == 0;
+    free(path);
+    return FC_OK;
+}
+
 enum fc_err fc_lmdb_publish(const char *dir)
 {
     char *draft = fc_lmdb_path(dir, FC_LMDB_DRAFT);

@@ -6,9 +6,10 @@
 #include "store/base/bytes.h"
 
 /* What is in a store's directory. */
-#define FC_LMDB_DATA  "data.mdb"
-#define FC_LMDB_DRAFT "data.mdb.new" /* becomes data.mdb when complete */
-#define FC_LMDB_OWNER "owner.lock"
+#define FC_LMDB_DATA   "data.mdb"
+#define FC_LMDB_DRAFT  "data.mdb.new" /* becomes data.mdb when complete */
+#define FC_LMDB_OWNER  "owner.lock"
+#define FC_LMDB_REPAIR "repair.unfinished" /* exists while a damaged journal is being repaired */
 
 /* `dir`/`name` on the heap, NULL when out of memory. */
 char *fc_lmdb_path(const char *dir, const char *name);
@@ -18,6 +19,9 @@ enum fc_err fc_lmdb_errno(int number);
 FC_MUST_USE enum fc_err fc_lmdb_make_dir(const char *path);
 /* FC_E_LOCKED when someone holds it. The lock ends with close(*fd). */
 FC_MUST_USE enum fc_err fc_lmdb_lock(const char *dir, int *fd);
+/* Creates an empty file in `dir`, or removes it, and syncs the directory. */
+FC_MUST_USE enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set);
+FC_MUST_USE enum fc_err fc_lmdb_flag_get(const char *dir, const char *name, bool *set);
 /* Syncs the draft, gives it the data file's name, syncs the directory. */
 FC_MUST_USE enum fc_err fc_lmdb_publish(const char *dir);
 /* A store that is copied to `path` comes into being: its directory, and the draft to write to.

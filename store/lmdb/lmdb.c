@@ -2,7 +2,6 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <lmdb.h>
 #include <stdatomic.h>
 #include <stdlib.h>
@@ -374,8 +373,11 @@ static void release(void *held)
 
 static enum fc_err start_journal(struct lmdb *lmdb)
 {
-    struct fc_journal_store store = {
-        .dir = lmdb->dir, .ctx = lmdb, .hold = hold, .release = release};
+    struct fc_journal_store store = {.dir = lmdb->dir,
+                                     .ctx = lmdb,
+                                     .hold = hold,
+                                     .release = release,
+                                     .mark = fc_lmdb_pages_mark};
     int rc = mdb_env_get_fd(lmdb->env, &store.fd);
     assert(!rc);
     lmdb->journal = fc_journal_create(&store);
@@ -406,61 +408,39 @@ static int redo(const struct lmdb *lmdb, struct fc_span changes)
 }
 
 /* Each commit gets its number again, and the base stays whole: this can be cut off at any time. */
-static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_journal_left *left)
+static enum fc_err redo_all(struct lmdb *lmdb, const struct fc_lmdb_recovery *recovery)
 {
     MDB_txn *base = NULL;
-    enum fc_err err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
+    enum fc_err err = fc_lmdb_recovery_unmark(recovery);
     if (!err)
         err = open_env(lmdb, lmdb->data, MDB_NOSYNC);
+    enum fc_err marked = fc_lmdb_recovery_mark(recovery);
     if (err)
         return err;
-    err = enter(lmdb, false);
+    err = marked ? marked : enter(lmdb, false);
     if (!err) /* the library takes no less than what is used */
         err = translate(mdb_env_set_mapsize(lmdb->env, used_bytes(lmdb) + redo_room_bytes));
     if (!err)
         err = translate(mdb_txn_begin(lmdb->env, NULL, MDB_RDONLY, &base));
-    for (uint32_t i = 0; i < left->count && !err; i++)
-        err = translate(redo(lmdb, fc_buf_span(&left->changes[i])));
-    if (!err)
-        err = translate(mdb_env_sync(lmdb->env, 1));
+    for (uint32_t i = 0; i < recovery->redo && !err; i++)
+        err = translate(redo(lmdb, fc_buf_span(&recovery->left.changes[i])));
     mdb_txn_abort(base);
     mdb_env_close(lmdb->env);
     lmdb->env = NULL;
     return err == FC_E_IO && fc_lmdb_is_full(lmdb->dir) ? FC_E_FULL : err;
 }
 
-/* `*returned` to the journal's base. Not so a file that is beyond the journal, by a commit that was
- * synced itself, or before its base, which is another file than the journal was kept for. */
-static enum fc_err go_back(const struct lmdb *lmdb, const struct fc_journal_left *left,
-                           bool *returned)
-{
-    uint8_t head[FC_LMDB_HEAD_BYTES];
-    uint64_t number;
-    int fd = open(lmdb->data, O_RDWR | O_CLOEXEC);
-    if (fd < 0)
-        return fc_lmdb_errno(errno);
-    enum fc_err err = fc_lmdb_pages_head(fd, &number, head);
-    *returned = !err && number >= left->base.number && number <= left->last;
-    if (*returned)
-        err = left->count > 0 ? fc_lmdb_pages_return(fd, left->base.head) : FC_E_CORRUPT;
-    else if (!err && fdatasync(fd)) /* that commit may have been the last thing a process did */
-        err = fc_lmdb_errno(errno);
-    close(fd);
-    return err;
-}
-
 /* Of a store that was not closed. */
-static enum fc_err recover(struct lmdb *lmdb)
+static enum fc_err recover(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
-    struct fc_journal_left left;
-    bool returned = false;
-    enum fc_err err = translate(fc_journal_read(lmdb->dir, &left));
-    if (!err && left.last > 0)
-        err = go_back(lmdb, &left, &returned);
-    if (!err && returned)
-        err = redo_all(lmdb, &left);
-    fc_journal_left_finish(&left);
-    return err ? err : translate(fc_journal_remove(lmdb->dir));
+    struct fc_lmdb_recovery recovery;
+    enum fc_err err = fc_lmdb_recovery_begin(&recovery, lmdb->dir, damage);
+    if (!err && recovery.redo > 0)
+        err = redo_all(lmdb, &recovery);
+    if (!err)
+        err = fc_lmdb_recovery_end(&recovery);
+    fc_lmdb_recovery_finish(&recovery);
+    return err;
 }
 
 static void close_env(struct lmdb *lmdb)
@@ -472,9 +452,9 @@ static void close_env(struct lmdb *lmdb)
     lmdb->env = NULL;
 }
 
-static enum fc_err open_data(struct lmdb *lmdb)
+static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
-    enum fc_err err = recover(lmdb);
+    enum fc_err err = recover(lmdb, damage);
     if (!err)
         err = fc_lmdb_pages_check(lmdb->data, FC_LMDB_PAGES_HEAD);
     if (!err)
@@ -505,7 +485,7 @@ static enum fc_err reopen(struct lmdb *lmdb)
         reader->at.txn = NULL;
     }
     close_env(lmdb);
-    enum fc_err err = open_data(lmdb);
+    enum fc_err err = open_data(lmdb, NULL);
     if (err)
         close_env(lmdb);
     lmdb->must_reopen = err != FC_OK;
@@ -1087,7 +1067,7 @@ static const struct fc_kv_ops lmdb_ops = {
     .unmark = lmdb_unmark,
 };
 
-static enum fc_err open_dir(struct lmdb *lmdb, bool create)
+static enum fc_err open_dir(struct lmdb *lmdb, bool create, struct fc_lmdb_damage *damage)
 {
     enum fc_err err = FC_OK;
     if (create) {
@@ -1100,7 +1080,7 @@ static enum fc_err open_dir(struct lmdb *lmdb, bool create)
         err = fc_lmdb_lock(lmdb->dir, &lmdb->owner);
     if (!err && access(lmdb->data, F_OK))
         err = errno == ENOENT && create ? create_data(lmdb) : fc_lmdb_errno(errno);
-    return err ? err : open_data(lmdb);
+    return err ? err : open_data(lmdb, damage);
 }
 
 static uint64_t first_map_bytes(const struct fc_kv_lmdb_config *config)
@@ -1129,7 +1109,8 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     lmdb->map_bytes_max = config->map_bytes_max;
     lmdb->dir = strdup(config->path);
     lmdb->data = fc_lmdb_path(config->path, FC_LMDB_DATA);
-    enum fc_err err = lmdb->dir && lmdb->data ? open_dir(lmdb, config->create) : FC_E_NOMEM;
+    enum fc_err err =
+        lmdb->dir && lmdb->data ? open_dir(lmdb, config->create, config->damage) : FC_E_NOMEM;
     if (err) {
         lmdb_close(&lmdb->base);
         return err;

@@ -9,6 +9,7 @@
 #define FC_STORE_LMDB_LMDB_H
 
 #include "store/kv/kv.h"
+#include "store/lmdb/recovery.h"
 
 struct fc_kv_lmdb_config {
     const char *path;       /* a directory; made with mode 0700 when absent */
@@ -18,6 +19,8 @@ struct fc_kv_lmdb_config {
     bool unsynced;          /* for simulations: commits outlive this process, not the machine */
     bool journal;           /* small commits are quicker, for one who makes many (store/journal) */
     uint64_t large_bytes;   /* from here on it may not fit memory (store/lmdb/advice.h); 0: 2 GiB */
+    /* NULL, or where to report a damaged journal, and whether to repair it */
+    struct fc_lmdb_damage *damage;
 };
 /* FC_E_LOCKED when another process owns the store; FC_E_VERSION when it was written in a format
  * this program does not read; FC_E_CORRUPT; FC_E_FULL; FC_E_IO; FC_E_NOMEM. */

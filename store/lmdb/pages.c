@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -32,8 +33,13 @@ enum {
 };
 static const uint64_t pages_max = (uint64_t)1 << 40;
 
+/* Several bits apart, so that a flipped bit does not turn one into another. */
+static const uint32_t versions[] = {
+    [FC_JOURNAL_NONE] = META_VERSION, [FC_JOURNAL_IDLE] = 0x6a02, [FC_JOURNAL_NEEDED] = 0x6a74};
+
 struct walk {
     int fd;
+    enum fc_journal_mark mark;
     uint32_t page_bytes;
     struct meta meta;
     bool all;
@@ -314,6 +320,16 @@ static enum fc_err walk_tree(struct walk *walk, const struct table *table, bool 
     return same ? FC_OK : FC_E_CORRUPT;
 }
 
+static enum fc_err read_mark(uint32_t version, enum fc_journal_mark *mark)
+{
+    for (size_t i = 0; i < sizeof versions / sizeof versions[0]; i++) {
+        *mark = (enum fc_journal_mark)i;
+        if (version == versions[i])
+            return FC_OK;
+    }
+    return FC_E_VERSION;
+}
+
 static enum fc_err read_meta(int fd, uint64_t offset, struct meta *meta)
 {
     uint8_t bytes[HEADER_BYTES + sizeof *meta];
@@ -325,12 +341,13 @@ static enum fc_err read_meta(int fd, uint64_t offset, struct meta *meta)
     memcpy(meta, bytes + HEADER_BYTES, sizeof *meta);
     if (!(header.flags & PAGE_META) || meta->magic != META_MAGIC)
         return FC_E_CORRUPT;
-    if (meta->version != META_VERSION)
+    enum fc_journal_mark mark;
+    if (read_mark(meta->version, &mark) || (offset > 0 && mark != FC_JOURNAL_NONE))
         return FC_E_VERSION;
     uint32_t page_bytes = meta->free.pad;
     if (page_bytes < PAGE_BYTES_MIN || page_bytes > PAGE_BYTES_MAX || page_bytes & (page_bytes - 1))
         return FC_E_CORRUPT;
-    return meta->last >= 1 && meta->last < pages_max ? FC_OK : FC_E_CORRUPT;
+    return meta->last < pages_max ? FC_OK : FC_E_CORRUPT;
 }
 
 /* The later of the two; the library takes it by its number's last bit. */
@@ -338,8 +355,11 @@ static enum fc_err read_metas(struct walk *walk)
 {
     struct meta other;
     enum fc_err err = read_meta(walk->fd, 0, &walk->meta);
+    if (!err)
+        err = read_mark(walk->meta.version, &walk->mark);
     if (err)
         return err;
+    walk->meta.version = META_VERSION;
     walk->page_bytes = walk->meta.free.pad;
     err = read_meta(walk->fd, walk->page_bytes, &other);
     if (err)
@@ -349,7 +369,7 @@ static enum fc_err read_metas(struct walk *walk)
     bool second = walk->meta.txn < other.txn;
     if (second)
         walk->meta = other;
-    return walk->meta.txn % 2 == second ? FC_OK : FC_E_CORRUPT;
+    return walk->meta.txn % 2 == second && walk->meta.last >= 1 ? FC_OK : FC_E_CORRUPT;
 }
 
 static bool all_are_used(const struct walk *walk)
@@ -360,12 +380,17 @@ static bool all_are_used(const struct walk *walk)
     return true;
 }
 
-static enum fc_err walk_file(struct walk *walk)
+/* `head` NULL: the last commit. */
+static enum fc_err walk_file(struct walk *walk, const uint8_t *head)
 {
     struct stat stat;
     enum fc_err err = read_metas(walk);
     if (err)
         return err;
+    if (head)
+        memcpy(&walk->meta, head, sizeof walk->meta);
+    if (walk->meta.last >= pages_max)
+        return FC_E_CORRUPT;
     if (fstat(walk->fd, &stat))
         return FC_E_IO;
     /* Pages at the end that were never needed need not have been written; then look at all. */
@@ -392,9 +417,17 @@ enum fc_err fc_lmdb_pages_check(const char *path, enum fc_lmdb_pages_depth depth
     walk.fd = open(path, O_RDONLY | O_CLOEXEC);
     if (walk.fd < 0)
         return errno == ENOENT ? FC_E_MISSING : FC_E_IO;
-    enum fc_err err = walk_file(&walk);
+    enum fc_err err = walk_file(&walk, NULL);
     close(walk.fd);
     return err;
+}
+
+enum fc_err fc_lmdb_pages_check_head(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES],
+                                     enum fc_lmdb_pages_depth depth)
+{
+    struct walk walk = {
+        .fd = fd, .all = depth == FC_LMDB_PAGES_ALL, .branches_left = HEAD_BRANCHES_MAX};
+    return walk_file(&walk, head);
 }
 
 enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number, uint8_t head[FC_LMDB_HEAD_BYTES])
@@ -406,15 +439,25 @@ enum fc_err fc_lmdb_pages_head(int fd, uint64_t *number, uint8_t head[FC_LMDB_HE
     return err;
 }
 
-static enum fc_err write_meta(const struct walk *walk, const struct meta *meta)
+static int write_at(int fd, const void *bytes, size_t len, uint64_t offset)
 {
-    off_t offset = (off_t)(meta->txn % 2 * walk->page_bytes + HEADER_BYTES);
-    ssize_t wrote = pwrite(walk->fd, meta, sizeof *meta, offset);
-    return wrote == sizeof *meta ? FC_OK : wrote < 0 ? fc_lmdb_errno(errno) : FC_E_IO;
+    ssize_t wrote = pwrite(fd, bytes, len, (off_t)offset);
+    if (wrote < 0)
+        return errno;
+    return (size_t)wrote == len ? 0 : EIO;
 }
 
-/* The other page gets the same under the number before, which nobody looks at. */
-enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES])
+/* The fields that a commit writes, which leave the mark alone. */
+static enum fc_err write_meta(const struct walk *walk, const struct meta *meta)
+{
+    const size_t from = offsetof(struct meta, map_bytes);
+    return fc_lmdb_errno(write_at(walk->fd, (const uint8_t *)meta + from, sizeof *meta - from,
+                                  meta->txn % 2 * walk->page_bytes + HEADER_BYTES + from));
+}
+
+/* The other page gets the same under the number before. The library does not look at it; older
+ * programs check that its last page is not 0. */
+enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES], bool barred)
 {
     struct walk walk = {.fd = fd};
     struct meta meta;
@@ -423,5 +466,21 @@ enum fc_err fc_lmdb_pages_return(int fd, const uint8_t head[FC_LMDB_HEAD_BYTES])
     if (!err)
         err = write_meta(&walk, &meta);
     meta.txn--;
+    if (barred)
+        meta.last = 0;
     return err ? err : write_meta(&walk, &meta);
+}
+
+enum fc_err fc_lmdb_pages_marked(int fd, enum fc_journal_mark *mark)
+{
+    struct walk walk = {.fd = fd};
+    enum fc_err err = read_metas(&walk);
+    *mark = walk.mark;
+    return err;
+}
+
+int fc_lmdb_pages_mark(int fd, enum fc_journal_mark mark)
+{
+    return write_at(fd, &versions[mark], sizeof versions[mark],
+                    HEADER_BYTES + offsetof(struct meta, version));
 }
