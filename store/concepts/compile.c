@@ -492,7 +492,7 @@ static size_t define(char *text, size_t size, const char *name, const uint32_t *
     return len + (size_t)snprintf(text + len, size - len, "}\n");
 }
 
-static bool write_header(const char *table, struct fc_span bytes,
+static bool write_header(const char *table, struct fc_span bytes, uint32_t stemmer,
                          const uint32_t counts[FC_CONCEPTS_TEXTS])
 {
     static const uint32_t sizes[] = FC_CONCEPTS_SIZES;
@@ -506,8 +506,9 @@ static bool write_header(const char *table, struct fc_span bytes,
     snprintf(path, sizeof path, "%s.h", table);
     size_t len = (size_t)snprintf(text, sizeof text,
                                   "#define FC_CONCEPTS_TABLE_SUM \"%016" PRIx64 "\"\n"
-                                  "#define FC_CONCEPTS_SUM 0x%08" PRIx32 "u\n",
-                                  sum, (uint32_t)(sum ^ sum >> 32));
+                                  "#define FC_CONCEPTS_SUM 0x%08" PRIx32 "u\n"
+                                  "#define FC_CONCEPTS_STEMMER 0x%08" PRIx32 "u\n",
+                                  sum, (uint32_t)(sum ^ sum >> 32), stemmer);
     len += define(text + len, sizeof text - len, "FC_CONCEPTS_COUNTS", counts, FC_CONCEPTS_TEXTS);
     len +=
         define(text + len, sizeof text - len, "FC_CONCEPTS_STARTS", starts, FC_CONCEPTS_TEXTS + 1);
@@ -548,8 +549,9 @@ int main(int argc, char **argv)
         check_languages(&table, &table.concepts[i]);
     place_words(&table);
     put_table(&table, &out, counts);
-    bool written = table.faults == 0 && write_file(argv[1], fc_buf_span(&out)) &&
-                   write_header(argv[1], fc_buf_span(&out), counts);
+    bool written =
+        table.faults == 0 && write_file(argv[1], fc_buf_span(&out)) &&
+        write_header(argv[1], fc_buf_span(&out), fc_stemmer_fingerprint(table.stemmer), counts);
     fc_buf_finish(&out);
     finish(&table);
     return written ? 0 : 1;

@@ -48,6 +48,11 @@ uint32_t fc_concepts_sum(void)
     return FC_CONCEPTS_SUM;
 }
 
+bool fc_concepts_fit(struct fc_stemmer *stemmer)
+{
+    return fc_stemmer_fingerprint(stemmer) == FC_CONCEPTS_STEMMER;
+}
+
 uint16_t fc_concept_count(void)
 {
     return (uint16_t)count_of(FC_CONCEPTS_ROWS);

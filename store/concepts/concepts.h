@@ -30,6 +30,8 @@ struct fc_concept_word {
 uint16_t fc_concept_count(void);
 /* Another one with other words, which are why documents are indexed as they are. */
 uint32_t fc_concepts_sum(void);
+/* Whether the table was built with this stemmer. If not, words whose stems differ are not found. */
+bool fc_concepts_fit(struct fc_stemmer *stemmer);
 struct fc_concept fc_concept(uint16_t concept);
 /* Its words from 0 on; false behind the last. */
 bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *out);

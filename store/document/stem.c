@@ -6,6 +6,7 @@
 
 #include "store/document/endings.h"
 #include "store/document/rules.h"
+#include "store/document/stem_probes.h"
 
 /* ISO 639-1, as libstemmer takes them; and those that it does not have. */
 enum { SNOWBALL = FC_STEM_LANGUAGES - FC_ENDINGS_LANGUAGES };
@@ -115,6 +116,29 @@ static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_sp
     const sb_symbol *stem = sb_stemmer_stem(algorithm, word.data, (int)word.len);
     int len = stem ? sb_stemmer_length(algorithm) : 0;
     return len > 0 ? fc_span(stem, (size_t)len) : word;
+}
+
+static uint32_t mix(uint32_t sum, struct fc_span text)
+{
+    return sum * 0x01000193u + hash_of(0, text);
+}
+
+_Static_assert(sizeof stem_probes / sizeof stem_probes[0] == SNOWBALL, "one for each language");
+
+uint32_t fc_stemmer_fingerprint(struct fc_stemmer *stemmer)
+{
+    uint32_t sum = 0;
+    for (const char **name = sb_stemmer_list(); *name; name++)
+        sum = mix(sum, fc_span_str(*name));
+    for (size_t i = 0; i < SNOWBALL; i++) {
+        int language = fc_stem_language(stem_probes[i].language);
+        for (const char *word = stem_probes[i].words; *word; word += strspn(word, " ")) {
+            size_t len = strcspn(word, " ");
+            sum = mix(sum, ask(stemmer, language, fc_span(word, len)));
+            word += len;
+        }
+    }
+    return sum;
 }
 
 static bool is_ascii(struct fc_span word)

@@ -21,6 +21,10 @@ const char *fc_stem_language_known(struct fc_span code); /* the same of such a c
 /* The stem, valid until the next call; the word itself where it is one. `language` from above. */
 struct fc_span fc_stem(struct fc_stemmer *stemmer, int language, struct fc_span word);
 
+/* Identifies the behaviour of the library that is loaded: its list of algorithms, which grows with
+ * its releases, and the stems of probe words in every language. */
+uint32_t fc_stemmer_fingerprint(struct fc_stemmer *stemmer);
+
 /* Whether stems of folded words begin with the letter that the word begins with. */
 bool fc_stem_keeps_first(int language);
 

@@ -2,12 +2,23 @@
 
 #include <stdlib.h>
 
+#include "store/concepts/concepts.h"
 #include "store/index/changes.h"
 #include "store/index/doc_pages.h"
 #include "store/index/facet_columns.h"
 #include "store/index/word_prefixes.h"
 #include "store/record/part.h"
 #include "store/terms/early.h"
+
+static uint32_t fingerprint(struct fc_stemmer *stemmer)
+{
+    const uint32_t parts[] = {FC_INDEX_LAYOUT, FC_FACETS, fc_concepts_sum(),
+                              fc_stemmer_fingerprint(stemmer), fc_words_fingerprint()};
+    uint32_t sum = 0;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        sum = (sum ^ parts[i]) * 0x01000193u;
+    return sum;
+}
 
 enum fc_err fc_index_create(struct fc_index **out)
 {
@@ -24,8 +35,15 @@ enum fc_err fc_index_create(struct fc_index **out)
     if (err != FC_OK) {
         fc_index_destroy(index);
         *out = NULL;
+        return err;
     }
-    return err;
+    index->version = fingerprint(index->analyser->stemmer);
+    return FC_OK;
+}
+
+uint32_t fc_index_version(const struct fc_index *index)
+{
+    return index->version;
 }
 
 void fc_index_destroy(struct fc_index *index)

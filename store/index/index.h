@@ -26,13 +26,14 @@ enum {
                                   order is the longest step */
 };
 
-/* Of the layout, the facets and the words that store/concepts knows: an index of another one is
- * made again. */
-uint32_t fc_index_version(void);
-
 struct fc_index;
 FC_MUST_USE enum fc_err fc_index_create(struct fc_index **index);
 void fc_index_destroy(struct fc_index *index); /* NULL is fine */
+
+/* A fingerprint of all that shapes it: the layout, the facets, the table of concepts, and the
+ * libraries that fold and stem words. An index with another one is rebuilt. Nothing of ICU's
+ * collation is stored, and bitmaps are stored in Roaring's portable format, so neither counts. */
+uint32_t fc_index_version(const struct fc_index *index);
 
 /* The transaction that it writes in from here on; NULL: none is open. */
 void fc_index_enter(struct fc_index *index, struct fc_txn *txn);
@@ -92,12 +93,17 @@ FC_MUST_USE enum fc_err fc_index_merge_staged(struct fc_index *index);
 FC_MUST_USE enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
                                         void *ctx);
 
-/* Reads what the store holds of it, also back from memory after a transaction was lost. */
-FC_MUST_USE enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn);
+/* Reads what the store holds of it, also back from memory after a transaction was lost. `arrivals`
+ * is the replica's arrival index: an index that was last written at another one has missed changes
+ * by a program of another version, and is rebuilt. */
+FC_MUST_USE enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn,
+                                      uint64_t arrivals);
 /* The same of one beside `asked`: being made in its place, or left over. FC_E_MISSING: there is
  * none; with `second` NULL that is all that is looked at. */
 FC_MUST_USE enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index *asked,
                                              struct fc_txn *txn);
+/* Before every commit: the arrival index that it will have. NULL is fine. */
+void fc_index_reach(struct fc_index *index, uint64_t arrivals);
 /* Before a commit that changes it, and after one that succeeded. */
 FC_MUST_USE enum fc_err fc_index_write(struct fc_index *index);
 bool fc_index_changed(const struct fc_index *index); /* since the last commit; NULL: no */

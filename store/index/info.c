@@ -1,8 +1,7 @@
 /* Row INFO: what an index is beside its other rows, and which of the table's two is asked. */
-#include "store/concepts/concepts.h"
 #include "store/index/priv.h"
 
-enum { INFO_BYTES = 33, INFO_FILLING_BYTES = 41 };
+enum { ARRIVALS_AT = 33, INFO_BYTES = 41, INFO_FILLING_BYTES = 49 };
 enum wholeness { STALE, WHOLE, FILLING };  /* as the row has it; others are stale */
 enum { STANDING_AT = 28, ROLE_SHIFT = 4 }; /* the byte with that, and with its role */
 
@@ -13,16 +12,19 @@ static struct fc_span key_of(bool other_side)
     return other_side ? fc_span(other_key, 2) : fc_span(other_key + 1, 1);
 }
 
-uint32_t fc_index_version(void)
+void fc_index_reach(struct fc_index *index, uint64_t arrivals)
 {
-    return fc_concepts_sum() + FC_INDEX_LAYOUT + 1000 * FC_FACETS;
+    if (!index || index->arrivals == arrivals)
+        return;
+    index->arrivals = arrivals;
+    index->changed = true;
 }
 
 enum fc_err fc_index_write(struct fc_index *index)
 {
     uint8_t row[INFO_FILLING_BYTES];
     enum wholeness wholeness = index->stale ? STALE : index->filling ? FILLING : WHOLE;
-    fc_put_be32(row, fc_index_version());
+    fc_put_be32(row, index->version);
     fc_put_be64(row + 4, index->epoch);
     fc_put_be32(row + 12, index->next_doc);
     fc_put_be32(row + 16, index->pending);
@@ -30,8 +32,9 @@ enum fc_err fc_index_write(struct fc_index *index)
     fc_put_be32(row + 24, index->purges);
     row[STANDING_AT] = (uint8_t)(wholeness | index->role << ROLE_SHIFT);
     fc_put_be32(row + 29, index->languages);
-    fc_put_be32(row + 33, index->held_from);
-    fc_put_be32(row + 37, index->held_to);
+    fc_put_be64(row + ARRIVALS_AT, index->arrivals);
+    fc_put_be32(row + INFO_BYTES, index->held_from);
+    fc_put_be32(row + INFO_BYTES + 4, index->held_to);
     return fc_kv_put(index->whole, FC_TABLE_INDEX, key_of(index->other_side),
                      fc_span(row, index->filling ? INFO_FILLING_BYTES : INFO_BYTES));
 }
@@ -44,14 +47,16 @@ enum fc_err fc_index_forget(struct fc_txn *txn)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* FC_E_MISSING also when it is of another version. */
-static enum fc_err get_row(struct fc_txn *txn, bool other_side, struct fc_span *row)
+/* FC_E_MISSING also when it is of another version than `index`, or of other arrivals. */
+static enum fc_err get_row(const struct fc_index *index, struct fc_txn *txn, bool other_side,
+                           struct fc_span *row)
 {
     enum fc_err err = fc_kv_get(txn, FC_TABLE_INDEX, key_of(other_side), row);
     if (err != FC_OK)
         return err;
     bool known = (row->len == INFO_BYTES || row->len == INFO_FILLING_BYTES) &&
-                 fc_get_be32(row->data) == fc_index_version();
+                 fc_get_be32(row->data) == index->version &&
+                 fc_get_be64(row->data + ARRIVALS_AT) == index->arrivals;
     return known ? FC_OK : FC_E_MISSING;
 }
 
@@ -81,18 +86,19 @@ static void take_row(struct fc_index *index, bool other_side, struct fc_span row
     index->languages = fc_get_be32(row.data + 29);
     index->filled_below = index->held_from = index->held_to = 0;
     if (row.len == INFO_FILLING_BYTES) {
-        index->held_from = fc_get_be32(row.data + 33);
-        index->held_to = fc_get_be32(row.data + 37);
+        index->held_from = fc_get_be32(row.data + INFO_BYTES);
+        index->held_to = fc_get_be32(row.data + INFO_BYTES + 4);
     }
 }
 
-enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn)
+enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn, uint64_t arrivals)
 {
     struct fc_span row;
-    enum fc_err err = get_row(txn, true, &row);
+    index->arrivals = arrivals;
+    enum fc_err err = get_row(index, txn, true, &row);
     bool other_side = err == FC_OK && row.data[STANDING_AT] == WHOLE;
     if (!other_side && (err == FC_OK || err == FC_E_MISSING))
-        err = get_row(txn, false, &row);
+        err = get_row(index, txn, false, &row);
     bool asked = err == FC_OK && role_of(row) == FC_INDEX_ASKED;
     take_row(index, other_side, asked ? row : (struct fc_span){0});
     return err == FC_E_MISSING ? FC_OK : err;
@@ -104,10 +110,12 @@ enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index 
     struct fc_span row;
     if (asked->stale || asked->filling)
         return FC_E_MISSING; /* all that is in the table goes */
-    enum fc_err err = get_row(txn, !asked->other_side, &row);
+    enum fc_err err = get_row(asked, txn, !asked->other_side, &row);
     if (err == FC_OK && role_of(row) != FC_INDEX_NEXT && role_of(row) != FC_INDEX_RETIRED)
         return FC_E_MISSING;
-    if (err == FC_OK && second)
+    if (err == FC_OK && second) {
         take_row(second, !asked->other_side, row);
+        second->arrivals = asked->arrivals;
+    }
     return err;
 }

@@ -11,7 +11,7 @@
 /* Rows of table INDEX by the first byte of their keys. Numbers that follow are big-endian. */
 enum fc_index_row {
     FC_INDEX_INFO = 'I',       /* -> version, epoch, next document, rows waiting, how whole it is,
-                                  languages */
+                                  languages, arrival index */
     FC_INDEX_GENERATION = 'A', /* generation -> participant, state, contested, greatest version
                                   seen, last entry indexed while it is loaded or filled */
     FC_INDEX_ENTRY = 'K',      /* generation, H(key) -> document */
@@ -80,9 +80,11 @@ struct fc_index {
     bool other_side;
     enum fc_index_role role;
     struct fc_analyser *analyser;
-    bool stale;   /* must be made again: not kept up, not asked */
-    bool filling; /* that has begun (fc_index_fill): kept up, not asked */
-    bool changed; /* what row INFO keeps, since the last commit */
+    bool stale;        /* must be made again: not kept up, not asked */
+    bool filling;      /* that has begun (fc_index_fill): kept up, not asked */
+    bool changed;      /* what row INFO keeps, since the last commit */
+    uint32_t version;  /* fc_index_version */
+    uint64_t arrivals; /* of the replica, when row INFO was written */
     uint64_t epoch;
     uint32_t next_doc;
     uint32_t pending, purges; /* rows PENDING, PURGED, or more */

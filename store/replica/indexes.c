@@ -12,7 +12,7 @@ enum fc_err fc_indexes_open(struct fc_replica *replica, struct fc_txn *txn)
 {
     if (!replica->index)
         return FC_OK;
-    enum fc_err err = fc_index_open(replica->index, txn);
+    enum fc_err err = fc_index_open(replica->index, txn, replica->state.index);
     if (err == FC_OK)
         err = fc_index_open_second(NULL, replica->index, txn);
     if (err == FC_E_MISSING) {
@@ -40,7 +40,14 @@ bool fc_indexes_changed(const struct fc_replica *replica)
 
 enum fc_err fc_indexes_write(struct fc_replica *replica)
 {
-    enum fc_err err = fc_index_changed(replica->index) ? fc_index_write(replica->index) : FC_OK;
+    enum fc_err err = FC_OK;
+    fc_index_reach(replica->index, replica->state.index);
+    fc_index_reach(replica->second, replica->state.index);
+    /* The store may hold an index of another version, which falls behind with this commit. */
+    if (replica->index->stale && (replica->index->changed || replica->local_changed))
+        err = fc_index_forget(replica->txn);
+    if (err == FC_OK && replica->index->changed)
+        err = fc_index_write(replica->index);
     return err == FC_OK && fc_index_changed(replica->second) ? fc_index_write(replica->second)
                                                              : err;
 }

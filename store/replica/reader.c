@@ -258,7 +258,7 @@ enum fc_err fc_reader_begin(struct fc_reader *reader, struct fc_replica **out)
     replica->state = reader->view->state;
     replica->takedowns_local = reader->view->takedowns_local;
     replica->row_known = replica->digest_known = false;
-    err = replica->index ? fc_index_open(replica->index, txn) : FC_OK;
+    err = replica->index ? fc_index_open(replica->index, txn, replica->state.index) : FC_OK;
     if (err != FC_OK) {
         fc_reader_end(reader);
         return err;

@@ -136,6 +136,8 @@ static enum fc_err read_store(struct fc_replica *replica)
         return err;
     err = read_identity(replica, txn);
     if (err == FC_OK)
+        err = fc_replica_state_read(replica, txn);
+    if (err == FC_OK)
         err = fc_indexes_open(replica, txn);
     fc_kv_abort(txn);
     if (err != FC_OK)

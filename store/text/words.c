@@ -288,3 +288,13 @@ size_t fc_fold(struct fc_span text, char *out, size_t max)
     }
     return len;
 }
+
+uint32_t fc_words_fingerprint(void)
+{
+    const char *const versions[] = {utf8proc_version(), " ", utf8proc_unicode_version()};
+    uint32_t sum = 0;
+    for (size_t i = 0; i < sizeof versions / sizeof versions[0]; i++)
+        for (const char *at = versions[i]; *at; at++)
+            sum = (sum ^ (uint8_t)*at) * 0x01000193u;
+    return sum;
+}

@@ -46,4 +46,7 @@ size_t fc_unseen_at(struct fc_span text, size_t pos);
  * Blanks become single spaces, none at the ends. Returns the length. */
 size_t fc_fold(struct fc_span text, char *out, size_t max);
 
+/* Identifies the library and the version of Unicode by which words are split and folded. */
+uint32_t fc_words_fingerprint(void);
+
 #endif

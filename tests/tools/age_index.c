@@ -14,10 +14,10 @@ static enum fc_err age_side(struct fc_txn *txn, struct fc_span key)
     enum fc_err err = fc_kv_get(txn, FC_TABLE_INDEX, key, &value);
     if (err != FC_OK)
         return err;
-    if (value.len > sizeof row || value.len < 4 || fc_get_be32(value.data) != fc_index_version())
+    if (value.len > sizeof row || value.len < 4)
         return FC_E_VERSION;
     memcpy(row, value.data, value.len);
-    fc_put_be32(row, fc_index_version() - 1);
+    fc_put_be32(row, fc_get_be32(row) - 1);
     return fc_kv_put(txn, FC_TABLE_INDEX, key, fc_span(row, value.len));
 }
 

@@ -1060,8 +1060,8 @@ static void test_old_version(void **state)
     assert_ok(fc_kv_get(pair->a.replica->txn, FC_TABLE_INDEX, fc_span("I", 1), &value));
     assert_true(value.len <= sizeof row);
     memcpy(row, value.data, value.len);
-    assert_int_equal(fc_get_be32(row), fc_index_version());
-    fc_put_be32(row, fc_index_version() - 1);
+    assert_int_equal(fc_get_be32(row), fc_index_version(pair->a.replica->index));
+    fc_put_be32(row, fc_get_be32(row) - 1);
     assert_ok(
         fc_kv_put(pair->a.replica->txn, FC_TABLE_INDEX, fc_span("I", 1), fc_span(row, value.len)));
     assert_ok(fc_replica_commit(pair->a.replica));
