@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cli/journal_error.h"
 #include "node/home/keyfile.h"
 #include "node/system/clock.h"
 #include "node/system/entropy.h"
@@ -30,10 +31,11 @@ struct fc_client {
     char text[1025];
 };
 
-static enum fc_err open_store(struct fc_cli *cli, struct fc_client *client)
+static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                              struct fc_client *client)
 {
     char *path = fc_home_path(&cli->home, "store");
-    struct fc_kv_lmdb_config kv_config = {.path = path};
+    struct fc_kv_lmdb_config kv_config = {.path = path, .damage = damage};
     struct fc_replica_config config = {.verifier = fc_verifier_plain(), .index = true};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -97,7 +99,8 @@ static enum fc_exit explain(struct fc_cli *cli, enum fc_err err)
 }
 
 /* A store that is locked is a node on its way up or down, or another command: worth a wait. */
-static enum fc_err reach(struct fc_cli *cli, struct fc_client *client)
+static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                         struct fc_client *client)
 {
     uint64_t started_us = fc_clock_mono_us();
     for (;;) {
@@ -107,7 +110,7 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_client *client)
         if (err != FC_E_MISSING) {
             return err;
         }
-        err = open_store(cli, client);
+        err = open_store(cli, damage, client);
         if (err == FC_OK) {
             describe_self(cli, client);
         }
@@ -120,19 +123,28 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_client *client)
 
 enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **out)
 {
+    struct fc_lmdb_damage damage = {.repair = false};
+    return fc_client_open_damaged(cli, &damage, out);
+}
+
+enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                                   struct fc_client **out)
+{
     *out = NULL;
     struct fc_client *client = calloc(1, sizeof *client);
     enum fc_err err = FC_E_NOMEM;
     if (client) {
         client->fd = -1;
         client->cli = cli;
-        err = reach(cli, client);
+        err = reach(cli, damage, client);
     }
     if (err == FC_E_MISSING && fc_home_turn_to_system(&cli->home)) {
-        err = reach(cli, client);
+        err = reach(cli, damage, client);
     }
     if (err != FC_OK) {
-        explain(cli, err);
+        if (!fc_journal_error_print(cli, err, damage)) {
+            explain(cli, err);
+        }
         fc_client_close(client);
         return err;
     }

@@ -12,7 +12,11 @@ struct fc_client;
 /* Prints the one clear line and sets cli->status when it fails. FC_E_MISSING: neither a running
  * node nor a store (init and join come first); FC_E_LOCKED, and what opening a store may report. */
 FC_MUST_USE enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **client);
-/* fc_cli_parse and then that. FC_EXIT_OK, else the status to return. */
+/* The same, with what is to be done about a damaged journal, and what was found. */
+struct fc_lmdb_damage;
+FC_MUST_USE enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                                               struct fc_client **client);
+/* fc_cli_parse and then fc_client_open. FC_EXIT_OK, else the status to return. */
 FC_MUST_USE enum fc_exit fc_client_begin(struct fc_cli *cli, int argc, char **argv, void *input,
                                          struct fc_client **client);
 /* What most commands are: that, `work`, whose status is returned, and the end. */

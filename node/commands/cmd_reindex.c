@@ -1,5 +1,6 @@
 #include <inttypes.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "node/cli/cli.h"
 #include "node/commands/reindex.h"
@@ -66,6 +67,45 @@ enum fc_err fc_reindex(struct fc_cli *cli, struct fc_client *client, uint64_t *e
     return err == FC_OK && fc_client_running(client) ? wait_for_node(cli, client) : err;
 }
 
+/* A terminal gets one line that counts up, a log a line for each part. */
+static void show_part(struct fc_progress *progress, const struct fc_index_progress *at)
+{
+    if (isatty(STDERR_FILENO)) {
+        fc_progress_show(progress, at->done, at->total);
+    } else if (!progress->cli->quiet) {
+        fc_cli_warn(progress->cli, "%s %" PRIu64 " of %" PRIu64, what, at->done, at->total);
+    }
+}
+
+enum fc_err fc_reindex_if_outdated(const struct fc_cli *cli, struct fc_client *client)
+{
+    enum { PART_ENTRIES = 65536 };
+    const struct fc_service *service = fc_client_service(client);
+    struct fc_progress progress;
+    enum fc_err err = FC_OK;
+    if (!service || fc_replica_index_state(service->replica) == FC_INDEX_READY) {
+        return FC_OK;
+    }
+    if (!cli->quiet) {
+        fc_cli_warn(cli, "the search index is outdated or incomplete; rebuilding it first");
+    }
+    fc_progress_start(&progress, cli, what);
+    for (uint64_t shown = 0;
+         err == FC_OK && fc_replica_index_state(service->replica) != FC_INDEX_READY;) {
+        struct fc_index_progress at;
+        err = fc_replica_index_build(service->replica, PART_ENTRIES);
+        if (err == FC_OK) {
+            err = fc_replica_index_progress(service->replica, &at);
+        }
+        if (err == FC_OK && at.done > shown) {
+            shown = at.done;
+            show_part(&progress, &at);
+        }
+    }
+    fc_progress_end(&progress);
+    return err;
+}
+
 static enum fc_exit reindex(struct fc_cli *cli, struct fc_client *client, void *input)
 {
     uint64_t entries = 0;
@@ -95,7 +135,8 @@ const struct fc_command fc_command_reindex = {
     .family = "catalogue",
     .summary = "Make the search index again from the entries",
     .help = "The index follows every change by itself, and one of an older version is made again "
-            "when a node runs. A running node goes on with everything meanwhile: the index that it "
+            "when a node runs or at the next search. A running node goes on with everything "
+            "meanwhile: the index that it "
             "has answers until the new one is whole, and the disk holds both. The command waits "
             "for it, and need not.",
     .example = "fedcat reindex",

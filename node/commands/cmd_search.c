@@ -6,6 +6,7 @@
 #include "node/api/search_form.h"
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/commands/reindex.h"
 #include "node/commands/search_follow.h"
 #include "node/system/clock.h"
 #include "node/system/number.h"
@@ -437,8 +438,13 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
     if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK) {
         return cli->status;
     }
+    enum fc_err err = fc_reindex_if_outdated(cli, client);
+    if (err != FC_OK) {
+        fc_client_close(client);
+        return fc_cli_fail(cli, err, "cannot rebuild the search index");
+    }
     put_question(&arguments, input, fc_buf_span(&input->query), !cli->json);
-    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
     enum fc_exit status =
         err == FC_OK ? show(cli, input, &in) : fc_client_fail(cli, client, err, "search");
     fc_client_close(client);

@@ -193,7 +193,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
         printf("search      the index is %s: %" PRIu64 " of %" PRIu64 " entries%s\n",
                status->running ? "being made again" : "not whole", status->indexed,
                status->digest.entries,
-               status->running ? "; searches wait for it" : "; it goes on when the node runs");
+               status->running ? "; searches wait for it"
+                               : "; it is rebuilt when the node runs, or at the next search");
     }
     if (status->missing || status->contested) {
         printf("attention   %" PRIu64 " documents still to come, %" PRIu64 " contested feeds\n",

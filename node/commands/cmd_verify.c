@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/cli/cli.h"
+#include "node/commands/journal_repair.h"
 #include "node/commands/reindex.h"
 #include "node/system/terminal.h"
 #include "store/verify/parts.h"
@@ -10,6 +11,7 @@ enum { LISTED_MAX = 1000 };
 
 struct input {
     bool repair;
+    struct fc_journal_repair journal;
     /* Of a running node, which was asked first: */
     bool damaged;        /* there is something to repair, */
     bool index;          /* the search index, */
@@ -146,6 +148,45 @@ struct found {
     uint64_t count;
 };
 
+static void list_damage(struct found *found, const struct damage *damage)
+{
+    if (found->listed == LISTED_MAX) {
+        return;
+    }
+    found->listed++;
+    fc_pack_array(&found->list, 4);
+    fc_pack_str(&found->list, damage->text);
+    fc_message_put_hash(&found->list, &damage->participant);
+    fc_message_put_hash(&found->list, &damage->key_hash);
+    fc_pack_uint(&found->list, damage->repaired);
+}
+
+static enum fc_err add_answer(struct found *found, struct fc_unpack *in)
+{
+    fc_unpack_array(in, 2, 2);
+    uint32_t listed = fc_unpack_array(in, 0, UINT16_MAX);
+    for (uint32_t i = 0; i < listed && in->err == FC_OK; i++) {
+        struct damage damage = read_damage(in);
+        list_damage(found, &damage);
+    }
+    found->count += fc_unpack_uint(in, UINT64_MAX);
+    return fc_unpack_end(in);
+}
+
+/* `answer` becomes as if all had been found at once; it points into `out`. Finishes `found`. */
+static enum fc_err merge_answers(struct found *found, enum fc_err err, struct fc_buf *out,
+                                 struct fc_unpack *answer)
+{
+    fc_pack_array(out, 2);
+    fc_pack_array(out, found->listed);
+    fc_buf_append(out, found->list.data, found->list.len);
+    fc_pack_uint(out, found->count);
+    fc_unpack_init(answer, fc_buf_span(out));
+    err = err == FC_OK && found->list.failed ? FC_E_NOMEM : err;
+    fc_buf_finish(&found->list);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
 static enum fc_err repair_part(struct found *found, enum fc_verify_part part,
                                const struct fc_hash *participant)
 {
@@ -156,25 +197,7 @@ static enum fc_err repair_part(struct found *found, enum fc_verify_part part,
     fc_pack_uint(&arguments, part);
     fc_message_put_hash(&arguments, participant);
     enum fc_err err = fc_client_call(found->client, FC_VERB_VERIFY, &arguments, &in);
-    if (err != FC_OK) {
-        return err;
-    }
-    fc_unpack_array(&in, 2, 2);
-    uint32_t listed = fc_unpack_array(&in, 0, UINT16_MAX);
-    for (uint32_t i = 0; i < listed && in.err == FC_OK; i++) {
-        struct damage damage = read_damage(&in);
-        if (found->listed == LISTED_MAX) {
-            continue;
-        }
-        found->listed++;
-        fc_pack_array(&found->list, 4);
-        fc_pack_str(&found->list, damage.text);
-        fc_message_put_hash(&found->list, &damage.participant);
-        fc_message_put_hash(&found->list, &damage.key_hash);
-        fc_pack_uint(&found->list, damage.repaired);
-    }
-    found->count += fc_unpack_uint(&in, UINT64_MAX);
-    return fc_unpack_end(&in);
+    return err == FC_OK ? add_answer(found, &in) : err;
 }
 
 /* One part after another: between two the node does what else there is to do. */
@@ -193,20 +216,11 @@ static enum fc_err repair_parts(const struct input *input, struct found *found)
     return err == FC_OK && input->index ? repair_part(found, FC_VERIFY_INDEX, &none) : err;
 }
 
-/* `answer` becomes as if all had been repaired at once; it points into `out`. */
 static enum fc_err repair_running(const struct input *input, struct fc_client *client,
                                   struct fc_buf *out, struct fc_unpack *answer)
 {
     struct found found = {.client = client};
-    enum fc_err err = repair_parts(input, &found);
-    fc_pack_array(out, 2);
-    fc_pack_array(out, found.listed);
-    fc_buf_append(out, found.list.data, found.list.len);
-    fc_pack_uint(out, found.count);
-    fc_unpack_init(answer, fc_buf_span(out));
-    err = err == FC_OK && found.list.failed ? FC_E_NOMEM : err;
-    fc_buf_finish(&found.list);
-    return err == FC_OK ? fc_buf_check(out) : err;
+    return merge_answers(&found, repair_parts(input, &found), out, answer);
 }
 
 /* -- the command ------------------------------------------------------------------------------- */
@@ -221,15 +235,49 @@ static enum fc_err go_through(struct fc_cli *cli, struct fc_client *client, bool
                                answer);
 }
 
-static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static void add_loss(void *ctx, const struct fc_damage *loss)
 {
-    struct input *input = ctx;
+    struct found *found = ctx;
+    found->count++;
+    list_damage(found, &(struct damage){.text = fc_span_str(loss->text),
+                                        .participant = loss->participant,
+                                        .key_hash = loss->key_hash});
+}
+
+/* Of a store that went back to its last good commit when it was opened. */
+static enum fc_err repair_rolled_back(struct fc_cli *cli, struct fc_client *client,
+                                      const struct input *input, struct fc_buf *out,
+                                      struct fc_unpack *answer)
+{
+    struct found found = {.client = client};
+    enum fc_err err =
+        fc_journal_repair_run(&input->journal, fc_client_service(client), add_loss, &found);
+    if (err == FC_OK) {
+        err = go_through(cli, client, true, answer);
+    }
+    if (err == FC_OK) {
+        err = add_answer(&found, answer);
+    }
+    if (err == FC_OK) {
+        err = fc_journal_repair_end(&cli->home);
+    }
+    return merge_answers(&found, err, out, answer);
+}
+
+static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, struct input *input)
+{
     bool asks_first = input->repair && !input->damaged && fc_client_running(client);
     bool repair = input->repair && !asks_first;
     struct fc_buf merged = {0};
     struct fc_unpack in;
-    enum fc_err err = input->damaged && !input->whole ? repair_running(input, client, &merged, &in)
-                                                      : go_through(cli, client, repair, &in);
+    enum fc_err err;
+    if (input->journal.damage.found) {
+        err = repair_rolled_back(cli, client, input, &merged, &in);
+    } else if (input->damaged && !input->whole) {
+        err = repair_running(input, client, &merged, &in);
+    } else {
+        err = go_through(cli, client, repair, &in);
+    }
     if (err != FC_OK) {
         fc_buf_finish(&merged);
         return fc_client_fail(cli, client, err, "verify");
@@ -247,16 +295,29 @@ static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, void *c
     return err == FC_OK ? status : fc_client_fail(cli, client, err, "search index");
 }
 
+static enum fc_exit open_and_verify(struct fc_cli *cli, struct input *input)
+{
+    struct fc_client *client = NULL;
+    input->journal.damage.repair = input->repair;
+    enum fc_err err = fc_client_open_damaged(cli, &input->journal.damage, &client);
+    enum fc_exit status = err == FC_OK ? verify(cli, client, input) : cli->status;
+    fc_client_close(client);
+    return status;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
-    struct fc_client *client = NULL;
-    enum fc_exit status = fc_client_run(cli, argc, argv, &input, verify);
+    fc_journal_repair_init(&input.journal);
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK) {
+        status = open_and_verify(cli, &input);
+    }
     /* Nobody waits for a running node while it looks; for a repair they do, a part at a time. */
     if (status == FC_EXIT_OK && input.damaged) {
-        status = fc_client_open(cli, &client) == FC_OK ? verify(cli, client, &input) : cli->status;
-        fc_client_close(client);
+        status = open_and_verify(cli, &input);
     }
+    fc_journal_repair_finish(&input.journal);
     fc_buf_finish(&input.feeds);
     return status;
 }
@@ -265,7 +326,8 @@ const struct fc_command fc_command_verify = {
     .name = "verify",
     .family = "catalogue",
     .summary = "Recompute every hash, signature, root and index entry of the replica",
-    .help = "Exit status 1 when something is damaged and --repair was not given.",
+    .help = "Exit status 1 when something is damaged and --repair was not given. If a crash left a "
+            "damaged journal, --repair goes back to the last good commit and says what was lost.",
     .example = "fedcat verify --repair",
     .options = options,
     .run = run,

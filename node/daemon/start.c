@@ -9,6 +9,7 @@
 
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
+#include "node/cli/journal_error.h"
 #include "node/cli/passphrase.h"
 #include "node/daemon/ahead.h"
 #include "node/daemon/inside.h"
@@ -16,6 +17,7 @@
 #include "node/system/clock.h"
 #include "node/system/entropy.h"
 #include "node/system/socket.h"
+#include "store/concepts/concepts.h"
 #include "store/lmdb/lmdb.h"
 
 enum { LOCK_WAIT_MS = 10000 };
@@ -57,7 +59,8 @@ static bool is_another_running(const struct fc_cli *cli)
 static enum fc_err open_replica(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "store");
-    struct fc_kv_lmdb_config kv_config = {.path = path, .journal = true};
+    struct fc_lmdb_damage damage = {.repair = false};
+    struct fc_kv_lmdb_config kv_config = {.path = path, .journal = true, .damage = &damage};
     struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool), .index = true};
     enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
     if (err == FC_OK) {
@@ -77,7 +80,7 @@ static enum fc_err open_replica(struct fc_daemon *d)
         fc_cli_warn(d->cli, "%s: this node is in no federation yet (fedcat init, fedcat join)",
                     d->cli->home.path);
         d->cli->status = FC_EXIT_MISSING;
-    } else if (err != FC_OK) {
+    } else if (err != FC_OK && !fc_journal_error_print(d->cli, err, &damage)) {
         fc_cli_fail(d->cli, err, "%s", path);
     }
     free(path);
@@ -276,6 +279,17 @@ static void finish(struct fc_daemon *d)
     }
 }
 
+static void check_stemmer(struct fc_daemon *d)
+{
+    struct fc_stemmer *stemmer = NULL;
+    if (fc_stemmer_create(&stemmer) == FC_OK && !fc_concepts_fit(stemmer)) {
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "libstemmer differs from the one that this program was built with: searches "
+                   "miss some translations and synonyms until fedcat is rebuilt against it");
+    }
+    fc_stemmer_destroy(stemmer);
+}
+
 enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, bool log_given)
 {
     struct fc_daemon d = {.cli = cli, .config = config, .log_given = log_given, .signal_fd = -1};
@@ -299,6 +313,7 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, b
             fc_log_say(&d.log, FC_LOG_INFO,
                        "not admitted yet: peers let this node in once governors have signed");
         }
+        check_stemmer(&d);
         err = fc_daemon_serve(&d);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "stopped");
         fc_log_say(&d.log, FC_LOG_INFO, "stopped");

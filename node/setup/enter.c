@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/cli/journal_error.h"
 #include "node/system/entropy.h"
 #include "node/system/socket.h"
 #include "store/lmdb/lmdb.h"
@@ -39,7 +40,8 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
                                const struct fc_bootfile *boot)
 {
     char *path = fc_home_path(&cli->home, "store");
-    struct fc_kv_lmdb_config kv_config = {.path = path, .create = true};
+    struct fc_lmdb_damage damage = {.repair = false};
+    struct fc_kv_lmdb_config kv_config = {.path = path, .create = true, .damage = &damage};
     struct fc_replica_config config = {.verifier = fc_verifier_plain(),
                                        .federation = boot->federation,
                                        .create = true,
@@ -59,6 +61,9 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
     free(path);
     if (err == FC_OK) {
         return FC_EXIT_OK;
+    }
+    if (fc_journal_error_print(cli, err, &damage)) {
+        return cli->status;
     }
     if (err == FC_E_FEDERATION) {
         fc_cli_warn(cli, "%s: this node is of another federation already; a node is of one",
