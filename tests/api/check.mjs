@@ -14,14 +14,22 @@ addFormats(ajv);
 ajv.addSchema(description, "api");
 const faults = [];
 const examples = new Examples(description);
-// What the first release described; what went since because it was wrong.
-const released = "../../../shared/released/dc251d5/openapi.json";
-const then = existsSync(released) && JSON.parse(readFileSync(released));
-const corrected = ["put /xfsc/assets/{asset}: has no status 404"]; // as XFSC's own, it makes what is not there
-if (then) {
-  ajv.addSchema(lenient(then), "then");
-  faults.push(...new Released(then, description).descriptions().filter((fault) => !corrected.some((it) => fault.startsWith(it))));
-} else console.error("not compared: ../shared/released is not there; it has what the first release described");
+// The descriptions of the releases, by commit. Each lists what was dropped since because it was wrong.
+const corrected = {
+  dc251d5: ["put /xfsc/assets/{asset}: has no status 404"], // as XFSC's own, it makes what is not there
+  "3f56db3": [],
+};
+const releasedFolder = process.env.DATA && `${process.env.DATA}/../released`;
+const releases = releasedFolder && existsSync(releasedFolder)
+  ? Object.keys(corrected).map((commit) => [commit, JSON.parse(readFileSync(`${releasedFolder}/${commit}/openapi.json`))])
+  : [];
+if (!releases.length)
+  console.error("SKIP: the comparison with the releases needs released/ beside the folder that FEDCAT_TEST_DATA names");
+for (const [commit, then] of releases) {
+  ajv.addSchema(lenient(then), `release-${commit}`);
+  const missing = new Released(then, description, commit).descriptions();
+  faults.push(...missing.filter((fault) => !corrected[commit].some((it) => fault.startsWith(it))));
+}
 const escape = (part) => encodeURIComponent(part.replaceAll("~", "~0").replaceAll("/", "~1"));
 
 const json = async (path) => (await fetch(base + path)).json();
@@ -261,7 +269,8 @@ function check(path, method, answer, bytes) {
   if (!fits) return faults.push(`${place}: ${type} is not in the description`);
   if (!type.endsWith("json") || fits === "*/*") return;
   holds(place, "api", description, [path, method, status, fits], bytes);
-  if (then) holds(`${place}, as first released`, "then", then, [path, method, status, fits], bytes);
+  for (const [commit, then] of releases)
+    holds(`${place}, as released in ${commit}`, `release-${commit}`, then, [path, method, status, fits], bytes);
 }
 
 let count = 0;

@@ -25,7 +25,8 @@ function kinds(description, schema) {
 const typesOf = (schemas) => new Set(schemas.flatMap((one) => list(one.type)));
 
 export class Released {
-  constructor(then, now) {
+  constructor(then, now, commit) {
+    this.commit = commit;
     this.then = then;
     this.now = now;
     this.faults = [];
@@ -33,7 +34,7 @@ export class Released {
   }
 
   miss(place, what) {
-    this.faults.push(`${place}: ${what}, as the first release had it`);
+    this.faults.push(`${place}: ${what}, as release ${this.commit} had it`);
   }
 
   /** `sent`: what clients send, which may be more by now; else what they get, which may not be less. */

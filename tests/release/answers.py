@@ -156,7 +156,7 @@ def main():
             faults += [f"{line}: {one}" for one in missing(metrics(body), metrics(now[2]))]
         elif kind.endswith("json") and "openapi" not in line:
             faults += [f"{line}: {one}" for one in dict.fromkeys(missing(body, now[2]))]
-    print("\n".join(faults) or f"{len(before)} answers of the first release, all of it is there")
+    print("\n".join(faults) or f"{len(before)} answers of the release, all of it is there")
     return 1 if faults else 0
 
 
