@@ -22,7 +22,8 @@ DOCUMENT = {
 
 def ask(method, path, body=None):
     """An answer as JSON. Whoever is refused is told why."""
-    request = urllib.request.Request(NODE + path, method=method, data=body and json.dumps(body).encode())
+    request = urllib.request.Request(NODE + path, method=method,
+                                     data=body and json.dumps(body).encode())
     request.add_header("Authorization", f"Bearer {TOKEN}")
     try:
         with urllib.request.urlopen(request) as answer:
@@ -38,9 +39,11 @@ published = ask("POST", f"/v1/participants/{participant}/entries", DOCUMENT)
 entry = f"/v1/participants/{participant}/entries/{published['key_hash']}"
 assert published["changed"]
 
-found = ask("GET", "/v1/search?" + urllib.parse.urlencode({"q": "trams", "country": "France", "theme": "Transport"}))
+query = urllib.parse.urlencode({"q": "trams", "country": "France", "theme": "Transport"})
+found = ask("GET", "/v1/search?" + query)
 [hit] = found["hits"]
-assert (hit["key"], hit["name"]["text"], hit["facts"]["themes"]) == (ID, "Trams on their way", ["Transport"]), hit
+assert (hit["key"], hit["name"]["text"]) == (ID, "Trams on their way"), hit
+assert hit["facts"]["themes"] == ["Transport"], hit
 with urllib.request.urlopen(urllib.parse.urljoin(NODE, hit["page"])) as page:
     assert "Trams on their way" in page.read().decode()
 assert ask("GET", entry) == DOCUMENT

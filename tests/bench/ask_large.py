@@ -1,5 +1,5 @@
-"""Searches of a node that has the offers of offers.sh, for tests/bench/large: one after another, each
-kind in its turn, first with nothing cached and then the same again. Prints how many
+"""Searches of a node that has the offers of offers.sh, for tests/bench/large: one after another,
+each kind in its turn, first with nothing cached and then the same again. Prints how many
 milliseconds they took, and fails when one does not find what is there.
 
     python3 ask_large.py HOST:PORT OFFERS

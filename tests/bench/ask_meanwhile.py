@@ -1,7 +1,7 @@
-"""Clients of a node for tests/bench/meanwhile: one publishes, one asks for its status, one searches,
-each on a connection of its own and one request after another, while a command runs. Then prints a
-line of JSON: how long that took, and for each of them how many answers came, in which milliseconds,
-and what was refused.
+"""Clients of a node for tests/bench/meanwhile: one publishes, one asks for its status, one
+searches, each on a connection of its own and one request after another, while a command runs. Then
+prints a line of JSON: how long that took, and for each of them how many answers came, in which
+milliseconds, and what was refused.
 
     python3 ask_meanwhile.py HOST:PORT TOKEN PARTICIPANT COMMAND...
 """

@@ -3,9 +3,9 @@
     serve_connector.py FOLDER    serves on a port of its own, which it writes to FOLDER/port
 
 FOLDER/assets has the ids of what it offers, one a line. FOLDER/mode has words: "offset" (no Link
-headers), "deaf" (no filters either), "old" (version 0.8 alone), "empty", "down". Where FOLDER/token is,
-requests have to show it. FOLDER/asked gets a line for each request, and FOLDER/offered.json has the
-datasets of the last answers by their ids.
+headers), "deaf" (no filters either), "old" (version 0.8 alone), "empty", "down". Where FOLDER/token
+is, requests have to show it. FOLDER/asked gets a line for each request, and FOLDER/offered.json has
+the datasets of the last answers by their ids.
 """
 
 import base64
@@ -190,7 +190,7 @@ class Connector(BaseHTTPRequestHandler):
         """Datasets from one on; the catalogues of two departments with the first page."""
         host = f"http://127.0.0.1:{server.server_port}"
         ids = [] if "empty" in mode else read("assets").splitlines()
-        ids = ["shelf"] if sub else ids[offset : offset + LIMIT]
+        ids = ["shelf"] if sub else ids[offset:offset + LIMIT]
         datasets = [dataset(name, f"{host}{'/sub' if sub else ''}{base}") for name in ids]
         inner = []
         if not sub and not offset and "departments" in mode:

@@ -34,11 +34,12 @@ def catalogue(number, sets):
     here = "http://ckan:5000/catalog.ttl?page="
     text = PREFIXES
     text += f'<{here}{number}> a hydra:PagedCollection ; hydra:totalItems "{len(sets)}" ;'
-    text += f'\n  hydra:itemsPerPage "{PAGE}" ; hydra:firstPage "{here}1" ; hydra:lastPage "{here}{last}"'
+    text += f'\n  hydra:itemsPerPage "{PAGE}" ;'
+    text += f' hydra:firstPage "{here}1" ; hydra:lastPage "{here}{last}"'
     if number < last:
         text += f' ; hydra:nextPage "{here}{number + 1}"'
     text += " .\n"
-    for line in sets[(number - 1) * PAGE : number * PAGE]:
+    for line in sets[(number - 1) * PAGE:number * PAGE]:
         key, _, news = line.partition(" ")
         text += f"<https://stadt.example/set/{key}> a dcat:Dataset ;\n"
         text += f'  dct:title "Datensatz {key}" ; dct:description "Wer {news}" .\n'

@@ -2,9 +2,10 @@
 
     serve_repository.py FOLDER    serves on a port of its own, which it writes to FOLDER/port
 
-FOLDER/records has a record a line: its identifier, the day it changed, and its title; one whose title is
-"-" was deleted. FOLDER/mode has words: "forgets" (deletions are not told, and there is no DCAT), "expired"
-(tokens are not known any more), "refuses" (it has no such form). FOLDER/asked gets a line for each request.
+FOLDER/records has a record a line: its identifier, the day it changed, and its title; one whose
+title is "-" was deleted. FOLDER/mode has words: "forgets" (deletions are not told, and there is no
+DCAT), "expired" (tokens are not known any more), "refuses" (it has no such form). FOLDER/asked gets
+a line for each request.
 """
 
 import sys
@@ -43,7 +44,8 @@ def metadata(name, title, form):
 def listed(query):
     """A piece of the records' list."""
     token = query.get("resumptionToken", "")
-    form, since, offset = token.split("/") if token else (query["metadataPrefix"], query.get("from", ""), 0)
+    form, since, offset = (token.split("/") if token
+                           else (query["metadataPrefix"], query.get("from", ""), 0))
     if token and "expired" in read("mode"):
         return '<error code="badResumptionToken">it has expired</error>'
     if "refuses" in read("mode"):
@@ -53,7 +55,7 @@ def listed(query):
     if not records:
         return '<error code="noRecordsMatch"/>'
     text, start = "<ListRecords>", int(offset)
-    for name, day, title in records[start : start + PAGE]:
+    for name, day, title in records[start:start + PAGE]:
         gone = title == "-"
         text += '<record><header status="deleted">' if gone else "<record><header>"
         text += f"<identifier>{name}</identifier><datestamp>{day}</datestamp></header>"
@@ -70,11 +72,13 @@ def answer(query):
     verb, forgets = query.get("verb"), "forgets" in read("mode")
     if verb == "Identify":
         kept = "no" if forgets else "persistent"
-        return f"<Identify><repositoryName>R</repositoryName><deletedRecord>{kept}</deletedRecord></Identify>"
+        return ("<Identify><repositoryName>R</repositoryName>"
+                f"<deletedRecord>{kept}</deletedRecord></Identify>")
     if verb == "ListMetadataFormats":
         forms = ["oai_dc"] if forgets else ["oai_dc", "rdf", "dcat_ap"]
         rows = "".join(
-            f"<metadataFormat><metadataPrefix>{form}</metadataPrefix></metadataFormat>" for form in forms
+            f"<metadataFormat><metadataPrefix>{form}</metadataPrefix></metadataFormat>"
+            for form in forms
         )
         return f"<ListMetadataFormats>{rows}</ListMetadataFormats>"
     return listed(query) if verb == "ListRecords" else '<error code="badVerb">which?</error>'

@@ -176,7 +176,7 @@ zone:
         lines = offers.changed()
         while some := list(islice(lines, 25)):
             self.clients["source"].update([part for offer in some
-                                      for part in (removal(offer), record(offer))])
+                                           for part in (removal(offer), record(offer))])
 
     def publish(self, offer):
         self.clients["source"].update([record(offer)])
