@@ -95,6 +95,9 @@ export interface Told {
   after?: string;
   /** What changed; undefined if the node does not have it. */
   ops?: Operation[];
+  /** Of a charter: its version and its name. */
+  charter?: number;
+  name?: string;
 }
 
 export interface Feed {

@@ -4,20 +4,29 @@ import { h, icon, replace, save } from "./dom.js";
 import { t } from "./i18n.js";
 import { runCheck, trustedId } from "./proof_panel.js";
 import { fault } from "./states.js";
+/** @import { Participant, Status } from "../types.js" */
 
+/**
+ * @param {Participant} participant
+ * @param {AbortSignal} signal
+ * @returns {HTMLElement}
+ */
 export function absence({ participant, name }, signal) {
-  const input = h("input", { class: "field hash", id: "absent-key", type: "text", spellcheck: "false", autocomplete: "off", required: true }), place = h("div"), keep = h("div");
-  const form = h("form", { class: "stack trust", on: { submit: async (event) => {
+  /** @type {HTMLInputElement} */
+  const input = h("input", { class: "field hash", id: "absent-key", type: "text", spellcheck: "false", autocomplete: "off", required: true });
+  const place = h("div"), keep = h("div");
+  const form = h("form", { class: "stack trust", on: { submit: async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const key = input.value.trim();
     if (!key) return;
     replace(keep);
     try {
+      /** @type {[{ bytes: Uint8Array }, Status]} */
       const [{ bytes }, status] = await Promise.all([getBytes(`/v1/participants/${participant}/proof`, { signal, query: [["key", key]] }), get("/v1/status", { signal })]);
       await runCheck(place, bytes, trustedId() || status.federation, { participant, key });
       replace(keep, h("button", { class: "button", type: "button", on: { click: () => save(bytes, "absence.proof", "application/vnd.fedcat.proof") } }, icon("down"), t("proof.download")));
     } catch (problem) {
-      if (problem.name !== "AbortError") replace(place, fault(problem));
+      if (/** @type {Error} */ (problem).name !== "AbortError") replace(place, fault(problem));
     }
   } } }, h("label", { for: "absent-key" }, h("strong", {}, t("absence.key"))), h("div", { class: "command" }, input, h("button", { class: "button", type: "submit" }, icon("shield"), t("absence.prove"))));
   return h("section", { class: "card stack", "aria-labelledby": "absence" }, h("h2", { id: "absence" }, t("absence.title")), h("p", { class: "small muted" }, t("absence.about", { name })), form, place, keep);

@@ -5,34 +5,57 @@ import { t } from "./i18n.js";
 import { toHex } from "./proof/bytes.js";
 import { verify } from "./proof/crypto.js";
 import { Follower } from "./proof/follow.js";
+/** @import { FederationId, Told, Verdict, Verify } from "../../packaging/npm/index.js" */
+/** @import { Change } from "../types.js" */
+
+/** @typedef {"checked" | "missing" | "invalid"} Mark */
 
 const REMEMBERED = 1000;
+/** @type {Partial<Record<Verdict, Mark>>} */
 const marks = { checked: "checked", missing: "missing", altered: "invalid", foreign: "invalid", contested: "invalid", refused: "invalid" };
 const tones = { checked: "good", missing: "warn", invalid: "bad" };
 
-/* Each proof has the governors' signatures once more. */
+/**
+ * Each proof has the governors' signatures once more.
+ * @returns {Verify}
+ */
 function verifyOnce() {
+  /** @type {Map<string, boolean>} */
   const answers = new Map();
   return (...signed) => {
     const name = signed.map(toHex).join();
     if (answers.size > REMEMBERED) answers.clear();
-    if (!answers.has(name)) answers.set(name, verify(...signed));
-    return answers.get(name);
+    const answer = answers.get(name) ?? verify(...signed);
+    answers.set(name, answer);
+    return answer;
   };
 }
 
-/* What the node says of a change beside the signed bytes is what the page shows. */
+/**
+ * What the node says of a change beside the signed bytes is what the page shows.
+ * @type {(ops?: { op: string, key: string, status?: string }[]) => string | undefined}
+ */
 const brief = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
-const isShown = ({ participant, feed }, told) => participant === told.participant && feed?.version === told.version &&
-  Date.parse(feed.signed) === told.timeMs - told.timeMs % 1000 && brief(feed.ops ?? undefined) === brief(told.ops);
+/** @type {(change: Change, told: Told) => boolean} */
+const isShown = ({ participant, feed }, told) => participant === told.participant && !!feed && feed.version === told.version && told.timeMs !== undefined &&
+  Date.parse(feed.signed ?? "") === told.timeMs - told.timeMs % 1000 && brief(feed.ops ?? undefined) === brief(told.ops);
 
 export class Checking {
+  /**
+   * @param {FederationId} federation
+   * @param {AbortSignal} signal
+   */
   constructor(federation, signal) {
     this.follower = new Follower(federation, { verify: verifyOnce() });
     this.signal = signal;
+    /** @type {Promise<unknown>} */
     this.last = Promise.resolve();
   }
 
+  /**
+   * @param {Change} change
+   * @returns {Promise<Told>}
+   */
   async #take(change) {
     const told = this.follower.take(change);
     if (told.verdict !== "unproven") return told;
@@ -40,6 +63,10 @@ export class Checking {
     return proof ? this.follower.take(change, proof.bytes) : told;
   }
 
+  /**
+   * @param {Change} change
+   * @returns {Promise<Mark | undefined>}
+   */
   async #mark(change) {
     const told = await this.#take(change);
     if (change.type !== "head") return undefined; /* the follower learns from it who governs */
@@ -48,7 +75,11 @@ export class Checking {
     return mark && mark !== "invalid" && !isShown(change, told) ? "invalid" : mark;
   }
 
-  /* A badge for a change of a feed, or undefined: nothing can be said of it. */
+  /**
+   * A badge for a change of a feed, or undefined: nothing can be said of it.
+   * @param {Change} change
+   * @returns {Promise<HTMLElement | undefined>}
+   */
   badge(change) {
     const mark = this.last.then(() => this.#mark(change));
     this.last = mark.catch(() => {});

@@ -5,9 +5,10 @@ import { t } from "./i18n.js";
 export const MOST = 4;
 const KEY = "fedcat.compare";
 
+/** @returns {string[]} */
 function stored() {
   try {
-    const list = JSON.parse(sessionStorage.getItem(KEY)) ?? [];
+    const list = JSON.parse(sessionStorage.getItem(KEY) ?? "[]");
     return Array.isArray(list) ? list.filter((it) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it)).slice(0, MOST) : [];
   } catch {
     return [];
@@ -15,33 +16,41 @@ function stored() {
 }
 
 let chosen = stored();
+/** @type {(ids: string[]) => string} */
 export const compareLink = (ids) => `/compare?${ids.map((it) => `e=${it}`).join("&")}`;
 
+/** @param {boolean} [full] */
 function bar(full = false) {
-  let place = document.getElementById("comparing");
-  if (!place) {
-    place = h("aside", { id: "comparing", "aria-label": t("compare.bar") });
-    document.getElementById("foot").before(place);
-  }
+  /** @type {HTMLElement} */
+  const place = document.getElementById("comparing") ?? h("aside", { id: "comparing", "aria-label": t("compare.bar") });
+  if (!place.isConnected) document.getElementById("foot")?.before(place);
   place.hidden = chosen.length === 0 || unrooted(location.pathname) === "/compare";
   replace(place, h("div", { class: "wide row" }, h("span", {}, t("compare.chosen", { n: chosen.length })),
     full && h("span", { class: "badge warn" }, t("compare.full", { n: MOST })),
     chosen.length > 1 ? h("a", { class: "button main", href: compareLink(chosen) }, t("compare.go")) : h("span", { class: "muted small" }, t("compare.one_more")),
-    h("button", { class: "button quiet", type: "button", on: { click: () => { change([]); document.getElementById("main").focus({ preventScroll: true }); } } }, t("compare.clear"))));
+    h("button", { class: "button quiet", type: "button", on: { click: () => { change([]); document.getElementById("main")?.focus({ preventScroll: true }); } } }, t("compare.clear"))));
 }
 
+/** @param {string[]} list */
 function change(list) {
   chosen = list;
   try { sessionStorage.setItem(KEY, JSON.stringify(list)); } catch { /* it lasts as long as the page */ }
-  for (const button of document.querySelectorAll("button[data-compare]")) button.setAttribute("aria-pressed", String(list.includes(button.dataset.compare)));
+  for (const button of document.querySelectorAll("button[data-compare]")) button.setAttribute("aria-pressed", String(list.includes(button.getAttribute("data-compare") ?? "")));
   bar();
 }
 
+/** @type {(id: string) => void} */
 export const forget = (id) => change(chosen.filter((it) => it !== id));
 
 /* Asked of each view that is shown: the bar is no part of any. */
 export const showBar = () => { if (chosen.length || document.getElementById("comparing")) bar(); };
 
+/**
+ * @param {string} participant
+ * @param {string} keyHash
+ * @param {string} name
+ * @returns {HTMLElement}
+ */
 export function compareButton(participant, keyHash, name) {
   const id = `${participant}.${keyHash}`;
   return h("button", { class: "button quiet small compare", type: "button", "data-compare": id, "aria-pressed": String(chosen.includes(id)), "aria-label": t("compare.choose", { name }), on: { click: () => {

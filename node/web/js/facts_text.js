@@ -2,26 +2,44 @@
 import { h } from "./dom.js";
 import { country, currency, current, date, known, list, t, tongue } from "./i18n.js";
 import { hostOf } from "./search_facets.js";
+/** @import { Content, Hit } from "../types.js" */
+
+/** @typedef {Hit["facts"]} Facts */
 
 /* -- texts in several languages ------------------------------------------------------------------ */
 
+/** @type {(a: string, b: string) => boolean} */
 const same = (a, b) => a.slice(0, 2).toLowerCase() === b.slice(0, 2).toLowerCase();
 
-/* { text, language } in the reader's language where it is there, else as the document begins. */
+/**
+ * { text, language } in the reader's language where it is there, else as the document begins.
+ * @param {Record<string, string>} [texts]
+ * @param {string} [plain]
+ * @param {string} [language]
+ * @returns {{ text?: string, language?: string }}
+ */
 export function inLanguage(texts, plain, language) {
   const all = Object.entries(texts ?? {}), mine = all.find(([tag]) => same(tag, current()));
   if (mine) return { text: mine[1], language: mine[0] };
   const shown = all.find(([, text]) => text === plain);
   return { text: plain ?? all[0]?.[1], language: shown?.[0] ?? (plain === undefined ? all[0]?.[0] : all.length ? undefined : language) };
 }
+/** @type {(texts?: Record<string, string>, shown?: string) => string[]} */
 export const others = (texts, shown) => Object.keys(texts ?? {}).filter((tag) => tag !== shown);
 
 /* -- money --------------------------------------------------------------------------------------- */
 
-/* UN/CEFACT's codes, and what people write in their place. */
+/**
+ * UN/CEFACT's codes, and what people write in their place.
+ * @type {[RegExp, string][]}
+ */
 const units = [[/^(MON|month(ly)?|p1m|monat(lich)?|mois|mensuel)$/i, "month"], [/^(ANN|year(ly)?|p1y|jahr|jährlich|an|annuel)$/i, "year"],
   [/^(HUR|hour(ly)?|pt1h|stunde|heure)$/i, "hour"], [/^(DAY|day|daily|p1d|tag|jour)$/i, "day"], [/^(C62|H87|EA|each|unit|call|request)$/i, "use"], [/^(E34|GB|gigabyte)$/i, "gigabyte"]];
 
+/**
+ * @param {Facts} facts
+ * @returns {string | undefined}
+ */
 export function priceOf({ price, currency: code, price_unit: unit, free }) {
   if (price === undefined) return free ? t("price.free") : undefined;
   const amount = /^\d+(?:[.,]\d+)?$/.test(price.trim()) ? Number(price.replace(",", ".")) : undefined;
@@ -33,10 +51,16 @@ export function priceOf({ price, currency: code, price_unit: unit, free }) {
 
 /* -- codes --------------------------------------------------------------------------------------- */
 
-const lastOf = (iri) => iri.replace(/[/#]+$/, "").split(/[/#]/).at(-1);
+/** @type {(iri: string) => string} */
+const lastOf = (iri) => iri.replace(/[/#]+$/, "").split(/[/#]/).at(-1) ?? "";
+/** @type {(prefix: string, code: string) => string} */
 export const inWords = (prefix, code) => known(`${prefix}.${code}`) ? t(`${prefix}.${code}`) : code.replaceAll("_", " ");
 
-/* "http://…/licence/CC_BY_4_0" and "https://creativecommons.org/licenses/by/4.0/" are both CC BY 4.0. */
+/**
+ * "http://…/licence/CC_BY_4_0" and "https://creativecommons.org/licenses/by/4.0/" are both CC BY 4.0.
+ * @param {string} text
+ * @returns {string}
+ */
 export function licenceOf(text) {
   const commons = /creativecommons\.org\/licenses\/([a-z-]+)\/(\d\.\d)/i.exec(text);
   if (commons) return `CC ${commons[1].toUpperCase()} ${commons[2]}`;
@@ -46,13 +70,22 @@ export function licenceOf(text) {
   return /^https?:/.test(text) ? hostOf(text) : text;
 }
 
+/** @type {(codes: string[]) => string} */
 export const placesOf = (codes) => list(codes.map((it) => /^https?:/.test(it) ? lastOf(it) : country(it)));
+/** @type {(tags: string[]) => string} */
 export const languagesOf = (tags) => list(tags.map(tongue));
 
-/* "JSON_LD" of the EU's list of file types. */
+/**
+ * "JSON_LD" of the EU's list of file types.
+ * @type {(codes: string[]) => string}
+ */
 export const formatsOf = (codes) => codes.map((it) => it.replaceAll("_", " ")).join(", ");
 
-/* A rule of a policy as a sentence; undefined: one that says nothing more, or is not known here. */
+/**
+ * A rule of a policy as a sentence; undefined: one that says nothing more, or is not known here.
+ * @param {string} rule
+ * @returns {string | undefined}
+ */
 export function ruleOf(rule) {
   const [kind, action, operand, operator, ...rest] = rule.split(" "), value = rest.join(" ");
   if (operand === undefined) return kind !== "permission" && known(`rule.${kind}.${action}`) ? t(`rule.${kind}.${action}`) : undefined;
@@ -63,9 +96,14 @@ export function ruleOf(rule) {
 }
 
 const LONG = 40;
+/** @type {(text: string) => string} */
 const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
 
-/* The two or three facts that decide, the strongest first. */
+/**
+ * The two or three facts that decide, the strongest first.
+ * @param {Facts} [facts]
+ * @returns {string[]}
+ */
 export function deciding(facts = {}) {
   const { labels = [], locations = [], formats = [], access_rights: access, license = "" } = facts, licence = licenceOf(license);
   return [
@@ -78,6 +116,10 @@ export function deciding(facts = {}) {
   ].filter(Boolean).slice(0, 3);
 }
 
+/**
+ * @param {Facts} [facts]
+ * @returns {Content}
+ */
 export function decidingList(facts) {
   const words = deciding(facts);
   return words.length > 0 && h("ul", { class: "deciding" }, words.map((it) => h("li", {}, it)));
@@ -85,6 +127,9 @@ export function decidingList(facts) {
 
 /* -- links --------------------------------------------------------------------------------------- */
 
+/** @type {(text: string) => boolean} */
 const isLink = (text) => /^https?:\/\//.test(text);
+/** @type {(text: string, words?: string) => HTMLElement | string} */
 export const link = (text, words = text) => isLink(text) ? h("a", { href: text, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": words !== text }, words) : text;
+/** @type {(id: string) => string} */
 export const providerLink = (id) => `/provider?id=${encodeURIComponent(id)}`;

@@ -4,10 +4,15 @@ import { t } from "./i18n.js";
 
 const forms = [["application/atom+xml", "/v1/search.atom"], ["application/feed+json", "/v1/search.json-feed"]];
 
-/* `address`: of the page, "/search?q=storage&sort=name". */
+/**
+ * `address`: of the page, "/search?q=storage&sort=name".
+ * @param {string} address
+ * @returns {HTMLElement}
+ */
 export function feedLink(address) {
   const query = new URLSearchParams(address.split("?")[1] ?? "");
   query.delete("sort");
+  /** @type {(path: string) => string} */
   const at = (path) => query.size ? `${path}?${query}` : path;
   for (const [type, path] of forms) {
     const served = document.head.querySelector(`link[type="${type}"]`);

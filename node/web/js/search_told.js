@@ -1,13 +1,20 @@
 /* What a search took of the words that were typed: how else it looked for them, and what it took for text. */
 import { h, icon } from "./dom.js";
 import { known, rich, t } from "./i18n.js";
+/** @import { Content, SearchPage } from "../types.js" */
 
-const quoted = (text, at, length) => {
+/** @type {(text: string, at?: number, length?: number) => string} */
+const quoted = (text, at = 0, length = 0) => {
   const bytes = new TextEncoder().encode(text), words = new TextDecoder();
   return words.decode(bytes.subarray(at, at + length));
 };
 
-/* What there is to tell of the text itself, in the reader's language. */
+/**
+ * What there is to tell of the text itself, in the reader's language.
+ * @param {SearchPage} page
+ * @param {string} text
+ * @returns {Content}
+ */
 export function note(page, text) {
   const key = `note.${page.note_code}`;
   if (!page.note) return undefined;
@@ -15,9 +22,16 @@ export function note(page, text) {
   return t(key, { typed: quoted(text, page.note_at, page.note_length), meant: page.note_meant ?? "" });
 }
 
-/* "Also searched for: hôpital, ziekenhuis", each to be taken away; `drop` gets the word. */
+/**
+ * "Also searched for: hôpital, ziekenhuis", each to be taken away; `drop` gets the word.
+ * @param {SearchPage} page
+ * @param {(word: string) => void} drop
+ * @param {boolean} [unfolded]
+ * @returns {Content[]}
+ */
 export function also(page, drop, unfolded = false) {
   const meant = (page.also ?? []).filter((it) => !it.language), same = (page.also ?? []).filter((it) => it.language);
+  /** @type {(also: SearchPage["also"][number]) => HTMLElement} */
   const one = ({ word, language }) => h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("search.also.drop", { word }), on: { click: () => drop(word) } },
     h("bdi", { lang: language }, word), icon("cross")));
   return [

@@ -4,13 +4,19 @@ import { h, icon, replace, rooted, save, say } from "./dom.js";
 import { formatsOf, licenceOf, placesOf, priceOf } from "./facts_text.js";
 import { country, number, t } from "./i18n.js";
 import { calledBy, told } from "./states.js";
+/** @import { Hit, Problem, SearchPage } from "../types.js" */
 
 const MOST = 10000;
 
-/* What a spreadsheet would take for a formula stays text (OWASP, CSV injection); the wide signs of East Asia too. */
+/**
+ * What a spreadsheet would take for a formula stays text (OWASP, CSV injection); the wide signs of East Asia too.
+ * @type {(text: string) => string}
+ */
 const safe = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
+/** @type {(value: unknown) => string} */
 const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
 
+/** @type {() => [title: string, show: (hit: Hit) => string | null | undefined][]} */
 const columns = () => [
   ["field.name", (it) => it.name?.text || calledBy(it.kind, it.provider, it.key)], ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)], ["field.provider", (it) => it.provider], ["field.country", (it) => it.country && country(it.country)],
   ["field.price", (it) => priceOf(it.facts ?? {})], ["field.labels", (it) => it.facts?.labels?.join(", ")], ["field.locations", (it) => it.facts?.locations && placesOf(it.facts.locations)],
@@ -18,21 +24,31 @@ const columns = () => [
   ["participant.state", (it) => t(`state.${it.status}`)], ["provenance.participant", (it) => it.participant_name], ["provenance.key", (it) => it.key], ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
 ];
 
-/* Where numbers have a comma, spreadsheets part columns by semicolons. */
+/**
+ * Where numbers have a comma, spreadsheets part columns by semicolons.
+ * @param {Hit[]} hits
+ * @returns {string}
+ */
 export function asTable(hits) {
-  const comma = number(1.5).includes(","), line = (cells) => cells.map(cell).join(comma ? ";" : ",");
+  const comma = number(1.5).includes(","), line = (/** @type {unknown[]} */ cells) => cells.map(cell).join(comma ? ";" : ",");
   const all = columns();
   return `\ufeff${[line(all.map(([title]) => t(title))), ...hits.map((hit) => line(all.map(([, show]) => show(hit))))].join("\r\n")}\r\n`;
 }
 
-/* `ask({ cursor, limit })` gives a page of the result. */
+/**
+ * `ask({ cursor, limit })` gives a page of the result.
+ * @param {(how: { cursor?: string | null, limit: number }) => Promise<SearchPage>} ask
+ * @returns {HTMLElement}
+ */
 export function takeAlong(ask) {
   const progress = h("span", { class: "small muted", role: "status" });
   const read = async () => {
+    /** @type {Hit[]} */
     const hits = [];
-    let page, cursor;
+    /** @type {string | null | undefined} */
+    let cursor;
     do {
-      page = await ask({ cursor, limit: 200 });
+      const page = await ask({ cursor, limit: 200 });
       hits.push(...page.hits.filter((it) => !it.partial || page.total === 0));
       cursor = page.next;
       replace(progress, t("export.busy", { done: hits.length, all: page.total }));
@@ -40,14 +56,16 @@ export function takeAlong(ask) {
     replace(progress, cursor && t("export.cut", { n: MOST }));
     return hits;
   };
-  const button = (name, write) => h("button", { class: "button quiet small", type: "button", on: { click: async (event) => {
-    const it = event.currentTarget;
+  /** @type {(name: string, write: (hits: Hit[]) => void) => HTMLElement} */
+  const button = (name, write) => h("button", { class: "button quiet small", type: "button", on: { click: async (/** @type {MouseEvent} */ event) => {
+    const it = /** @type {HTMLButtonElement} */ (event.currentTarget);
     it.disabled = true;
     try {
       write(await read());
     } catch (problem) {
-      replace(progress, told(problem).title);
-      say(told(problem).title);
+      const { title } = told(/** @type {Problem} */ (problem));
+      replace(progress, title);
+      say(title);
     }
     it.disabled = false;
   } } }, icon("down"), t(`export.${name}`));

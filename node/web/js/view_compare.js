@@ -7,17 +7,33 @@ import { t } from "./i18n.js";
 import { answers, contact, located, providerOf } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
 import { calledBy, empty, kindBadge, stateBadges } from "./states.js";
+/** @import { About, Content, Entry, Hit, View, ViewContext } from "../types.js" */
+
+/** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About }} Offer */
 
 const asked = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, MOST);
 
+/**
+ * @param {string} id
+ * @param {AbortSignal} signal
+ * @returns {Promise<Offer>}
+ */
 async function read(id, signal) {
   const [participant, key] = id.split("."), path = entryPath(participant, key);
+  /** @type {Entry | undefined} */
   const meta = await get(`${path}/meta`, { signal }).catch((problem) => { if (problem.name === "AbortError") throw problem; });
+  /** @type {Hit | undefined} */
   const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
   const about = meta?.about ?? {}, says = await providerSays(about, hit, signal);
-  return { id, participant, key, meta, about: { ...about, provider_says: says, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider : undefined), country: about.country ?? hit?.country, country_from: about.country ? undefined : hit?.country_from } };
+  return { id, participant, key, meta, about: { ...about, provider_says: says, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? hit?.country ?? undefined, country_from: about.country ? undefined : hit?.country_from } };
 }
 
+/**
+ * @param {Offer} it
+ * @param {string[]} ids
+ * @param {ViewContext["go"]} go
+ * @returns {HTMLElement}
+ */
 function heading(it, ids, go) {
   const { text, language } = inLanguage(it.about.names, it.about.name), name = text ?? (it.meta ? calledBy(it.about.kind, it.about.provider_name ?? it.about.provider, it.meta.key) : t("compare.gone"));
   return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), stateBadges(it.meta?.status ?? "")),
@@ -25,14 +41,24 @@ function heading(it, ids, go) {
     h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { forget(it.id); go(compareLink(ids.filter((id) => id !== it.id))); } } }, icon("cross")));
 }
 
+/** @type {(value: Content) => boolean} */
 const said = (value) => Array.isArray(value) ? value.some(Boolean) : Boolean(value);
 
-/* Rows that none answers are left out. */
+/**
+ * Rows that none answers are left out.
+ * @param {Offer[]} offers
+ * @returns {[name: string, values: Content[]][]}
+ */
 function lines(offers) {
+  /** @type {Map<string, Content>[]} */
   const columns = offers.map(({ about }) => new Map([["provider", providerOf(about)], ["country", about.country && located(about)], ...answers(about), ["contact", contact(about)]]));
-  return [...columns[0].keys()].map((name) => [name, columns.map((column) => column.get(name))]).filter(([, values]) => values.some(said));
+  return [...columns[0].keys()].filter((name) => columns.some((column) => said(column.get(name)))).map((name) => [name, columns.map((column) => column.get(name))]);
 }
 
+/**
+ * @param {ViewContext} context
+ * @returns {Promise<View>}
+ */
 export async function open({ place, signal, go }) {
   const show = async () => {
     const ids = asked(), offers = await Promise.all(ids.map((id) => read(id, signal)));
@@ -45,7 +71,9 @@ export async function open({ place, signal, go }) {
   await show();
   const update = async () => { /* what was taken away had the focus */
     await show();
-    if (document.activeElement === document.body) (place.querySelector("thead button") ?? place.querySelector("a")).focus({ preventScroll: true });
+    /** @type {HTMLElement | null} */
+    const first = place.querySelector("thead button") ?? place.querySelector("a");
+    if (document.activeElement === document.body) first?.focus({ preventScroll: true });
   };
   return { title: t("compare.title"), update };
 }

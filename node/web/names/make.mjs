@@ -8,29 +8,52 @@ const spoken = [...official, ..."ar be bs ca cy eu fa fy gl he hi is ja ko ku lb
 const letters = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"], codes = letters.flatMap((a) => letters.map((b) => a + b));
 const retired = "AN BU CS DD FX NT QU SU TP UK YD YU ZR EZ QO UN XA XB ZZ EA IC AC CP CQ DG TA".split(" "); /* or no countries */
 
+/**
+ * @param {string} language
+ * @param {Intl.DisplayNamesType} type
+ * @param {string[]} list
+ * @returns {Record<string, string>}
+ */
 function names(language, type, list) {
   const display = new Intl.DisplayNames(language, { type, fallback: "none" });
   return Object.fromEntries(list.map((code) => [code, display.of(code)]).filter(([, name]) => name));
 }
 
-/* "{day}. {month} {year}", and the months as they stand in that. */
+/**
+ * "{day}. {month} {year}", and the months as they stand in that.
+ * @param {string} language
+ * @returns {{ date: string, months: (string | undefined)[] }}
+ */
 function dayOf(language) {
   const format = new Intl.DateTimeFormat(language, { dateStyle: "long", timeZone: "UTC" });
+  /** @type {(month: number) => Intl.DateTimeFormatPart[]} */
   const parts = (month) => format.formatToParts(Date.UTC(2026, month, 5));
   return {
     date: parts(0).map(({ type, value }) => type === "literal" ? value : `{${type}}`).join(""),
-    months: Array.from({ length: 12 }, (_, month) => parts(month).find(({ type }) => type === "month").value),
+    months: Array.from({ length: 12 }, (_, month) => parts(month).find(({ type }) => type === "month")?.value),
   };
 }
 
+/**
+ * @param {string} language
+ * @returns {string}
+ */
 function andOf(language) {
   return new Intl.ListFormat(language, { type: "conjunction" }).formatToParts(["a", "b"])[1].value;
 }
 
-/* "{amount} {currency}", what the euro's sign is (Hungarian has none), and how an amount is written: `from` how many digits on they are parted. */
+/**
+ * "{amount} {currency}", what the euro's sign is (Hungarian has none), and how an amount is written: `from` how many digits on they are parted.
+ * @param {string} language
+ * @returns {{ form: string, euro: string, decimal: string, group: string, from: number }}
+ */
 function moneyOf(language) {
-  const format = new Intl.NumberFormat(language, { style: "currency", currency: "EUR" }), parts = format.formatToParts(12345.5), part = (type) => parts.find((it) => it.type === type)?.value ?? "";
-  const form = parts.map(({ type, value }) => ({ literal: value, currency: "{currency}", decimal: "{amount}" })[type] ?? "").join("");
+  const format = new Intl.NumberFormat(language, { style: "currency", currency: "EUR" }), parts = format.formatToParts(12345.5);
+  /** @type {(type: Intl.NumberFormatPartTypes) => string} */
+  const part = (type) => parts.find((it) => it.type === type)?.value ?? "";
+  /** @type {Partial<Record<Intl.NumberFormatPartTypes, string>>} */
+  const placeholders = { currency: "{currency}", decimal: "{amount}" };
+  const form = parts.map(({ type, value }) => type === "literal" ? value : placeholders[type] ?? "").join("");
   return { form, euro: part("currency"), decimal: part("decimal"), group: part("group"), from: format.formatToParts(1234.5).some(({ type }) => type === "group") ? 4 : 5 };
 }
 

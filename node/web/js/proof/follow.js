@@ -9,9 +9,14 @@ import { verify as verifyPlain } from "./crypto.js";
 import { digestOf, newFeed, read, standings, write } from "./held.js";
 import { opsHash, readOps } from "./ops.js";
 import { incarnationOf, openRecord, seqOf, versionText } from "./record.js";
+/** @import { Change, FederationId, Feed, Follower as Declared, Told, Verdict, Verify } from "../../../packaging/npm/index.js" */
+/** @import { Cursor, HeldFeed, Proven, Records, Standing } from "../../types.js" */
+
+/** @typedef {{ participant: string, version: string, timeMs: number }} AboutHead */
 
 const SILENT_INTERVALS = 3; /* as nodes say of a participant that it is silent */
 
+/** @type {Record<Verdict, string>} */
 export const reasons = {
   checked: "genuine, and the next after the last one",
   missing: "genuine, but changes missing before it",
@@ -33,32 +38,57 @@ export const unknowable = {
   root: "Whether the state that a head signs follows from its operations. A proof of an entry shows what is in it.",
 };
 
+/** @type {(verdict: Verdict, about?: Partial<Told>, why?: string) => Told} */
 const tell = (verdict, about, why = reasons[verdict]) => ({ verdict, why, ...about });
 
+/** @type {(feed: HeldFeed) => Standing} */
+const standingOf = (feed) => /** @type {Standing} */ (Object.keys(standings)[feed.standing]);
+
+/** @type {<Kind extends keyof Records>(bytes: Uint8Array, kind: Kind, federation?: Uint8Array) => Records[Kind]} */
+const open = (bytes, kind, federation) => /** @type {Records[typeof kind]} */ (openRecord(bytes, kind, federation));
+
+/**
+ * @param {unknown} text
+ * @returns {Uint8Array}
+ */
 function bytesOf(text) {
-  if (typeof text !== "string") refuse("FORMAT", "the signed bytes are not there: ask for changes with signed=1");
+  if (typeof text !== "string") throw new Fault("FORMAT", "the signed bytes are not there: ask for changes with signed=1");
   try {
     return Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
   } catch {
-    return refuse("FORMAT", "not Base64");
+    throw new Fault("FORMAT", "not Base64");
   }
 }
 
-/* "epoch.index", 16 hexadecimal digits and a number, as two numbers. */
+/**
+ * "epoch.index", 16 hexadecimal digits and a number, as two numbers.
+ * @param {string} [text]
+ * @returns {Cursor | undefined}
+ */
 function readCursor(text) {
   const parts = /^([0-9a-f]{16})\.([0-9]{1,19})$/.exec(text ?? "");
   return parts ? [BigInt(`0x${parts[1]}`), BigInt(parts[2])] : undefined;
 }
 
+/** @implements {Declared} */
 export class Follower {
-  #charter; /* { bytes, record }: the latest that is known */
+  /** @type {{ bytes: Uint8Array, record: Records["charter"] } | undefined} The latest that is known. */
+  #charter;
+  /** @type {Cursor} */
   #cursor = [0n, 0n];
+  /** @type {Map<string, HeldFeed>} */
   #feeds = new Map();
+  /** @type {Uint8Array} */
   #federation;
+  /** @type {Verify} */
   #verify;
 
-  /* `federation`: its id, as text or bytes. `state`: what `save` returned. Throws Fault if it cannot be
-   * gone on from. `verify` may remember its answers. */
+  /**
+   * `federation`: its id, as text or bytes. `state`: what `save` returned. Throws Fault if it cannot be
+   * gone on from. `verify` may remember its answers.
+   * @param {FederationId} federation
+   * @param {{ state?: Uint8Array, verify?: Verify }} [options]
+   */
   constructor(federation, { state, verify = verifyPlain } = {}) {
     this.#federation = idOf(federation);
     this.#verify = verify;
@@ -67,38 +97,56 @@ export class Follower {
     if (!equal(held.federation, this.#federation)) refuse("FEDERATION", "this state is of another federation");
     this.#feeds = held.feeds;
     this.#cursor = held.cursor;
-    if (held.charter.length > 0) this.#charter = { bytes: held.charter, record: openRecord(held.charter, "charter") };
+    if (held.charter.length > 0) this.#charter = { bytes: held.charter, record: open(held.charter, "charter") };
   }
 
+  /** @returns {Uint8Array} */
   save() {
     return write({ federation: this.#federation, cursor: this.#cursor, charter: this.#charter?.bytes ?? new Uint8Array(), feeds: this.#feeds });
   }
 
-  /* Where to go on in the node's log, for `after`; undefined: from the start. */
+  /**
+   * Where to go on in the node's log, for `after`; undefined: from the start.
+   * @returns {string | undefined}
+   */
   get cursor() {
     const [epoch, index] = this.#cursor;
     return epoch > 0n ? `${epoch.toString(16).padStart(16, "0")}.${index}` : undefined;
   }
 
-  /* Equal to what `fedcat digest` says at a node that has the same catalogue. */
+  /**
+   * Equal to what `fedcat digest` says at a node that has the same catalogue.
+   * @returns {string}
+   */
   digest() {
     return digestOf(this.#feeds);
   }
 
-  /* Each feed as it is held. `missing`: changes were missed since the last proof. */
+  /**
+   * Each feed as it is held. `missing`: changes were missed since the last proof.
+   * @returns {Feed[]}
+   */
   feeds() {
     return Array.from(this.#feeds.values(), (feed) => ({ participant: toHex(feed.participant), version: isZero(feed.head) ? undefined : versionText(feed.version),
-      timeMs: feed.timeMs, missing: feed.since > 0n, standing: Object.keys(standings)[feed.standing] }));
+      timeMs: feed.timeMs, missing: feed.since > 0n, standing: standingOf(feed) }));
   }
 
-  /* Feeds whose heartbeat is overdue: the participant is silent, or the node keeps its news back. */
+  /**
+   * Feeds whose heartbeat is overdue: the participant is silent, or the node keeps its news back.
+   * @param {number} nowMs
+   * @returns {string[]}
+   */
   overdue(nowMs) {
     return Array.from(this.#feeds.values()).filter((feed) => feed.standing === standings.good && feed.heartbeatMs > 0 &&
       nowMs - feed.timeMs > SILENT_INTERVALS * feed.heartbeatMs).map((feed) => toHex(feed.participant));
   }
 
-  /* Starts a feed at the head in a proof, or starts it anew after changes were missing. Read its entries
-   * afterwards: what changes meanwhile is told once more, and nothing is missed. */
+  /**
+   * Starts a feed at the head in a proof, or starts it anew after changes were missing. Read its entries
+   * afterwards: what changes meanwhile is told once more, and nothing is missed.
+   * @param {Uint8Array} proof
+   * @returns {Told}
+   */
   begin(proof) {
     return this.#guard(() => {
       const shown = this.#prove(proof), head = shown.head.fields, about = this.#about(shown.head);
@@ -112,14 +160,25 @@ export class Follower {
     }, "unproven");
   }
 
-  /* One change, as a page lists it or an event's data has it. `unproven`: hand it in again with any proof
-   * of that participant's feed (GET /v1/participants/{id}/proof?key=...). */
+  /**
+   * One change, as a page lists it or an event's data has it. `unproven`: hand it in again with any proof
+   * of that participant's feed (GET /v1/participants/{id}/proof?key=...).
+   * @param {Change} change
+   * @param {Uint8Array} [proof]
+   * @returns {Told}
+   */
   take(change, proof) {
     const told = this.#guard(() => this.#judge(change, proof), "altered");
     if (told.verdict !== "unproven" || proof) this.#cursor = readCursor(change.cursor) ?? this.#cursor;
     return told;
   }
 
+  /**
+   * @template Result
+   * @param {() => Result} run
+   * @param {Verdict} verdict
+   * @returns {Result | Told}
+   */
   #guard(run, verdict) {
     try {
       return run();
@@ -129,8 +188,13 @@ export class Follower {
     }
   }
 
+  /**
+   * @param {Change} change
+   * @param {Uint8Array} [proof]
+   * @returns {Told}
+   */
   #judge({ type, as_signed: signed }, proof) {
-    if (type === "head") return this.#head(bytesOf(signed?.record), signed.ops ? bytesOf(signed.ops) : undefined, proof);
+    if (type === "head") return this.#head(bytesOf(signed?.record), signed?.ops ? bytesOf(signed.ops) : undefined, proof);
     if (type === "charter") return this.#nextCharter(bytesOf(signed?.record));
     if (type === "revocation") return this.#revocation(bytesOf(signed?.record));
     return tell("other");
@@ -138,12 +202,22 @@ export class Follower {
 
   /* -- heads ------------------------------------------------------------------------------------- */
 
+  /**
+   * @param {Records["head"]} record
+   * @returns {AboutHead}
+   */
   #about({ fields: { participant, version, timeMs } }) {
     return { participant: toHex(participant), version: versionText(version), timeMs };
   }
 
+  /**
+   * @param {Uint8Array} bytes
+   * @param {Uint8Array | undefined} opsBytes
+   * @param {Uint8Array} [proof]
+   * @returns {Told}
+   */
   #head(bytes, opsBytes, proof) {
-    const record = openRecord(bytes, "head"), head = record.fields, about = this.#about(record);
+    const record = open(bytes, "head"), head = record.fields, about = this.#about(record);
     const held = this.#feeds.get(about.participant), [only] = record.signatures;
     if (held && equal(record.hash, held.head)) return tell("repeated", about);
     if (record.signatures.length !== 1 || !this.#verify(only.signer, record.hash, only.signature)) return tell("altered", about);
@@ -155,14 +229,23 @@ export class Follower {
     if (held && head.version < held.version) return tell(held.since > head.version ? "reordered" : "repeated", about);
     if (known) return this.#follow(held, undefined, record, opsBytes, about);
     if (!proof) return tell("unproven", about);
-    const { certificate, why } = this.#guard(() => this.#prove(proof), "unproven");
-    if (!certificate) return tell("unproven", about, why);
+    const proven = this.#guard(() => this.#prove(proof), "unproven");
+    if ("why" in proven) return tell("unproven", about, proven.why);
+    const { certificate } = proven;
     if (!equal(certificate.hash, head.certificate)) return tell("unproven", about, "the proof is of another certificate");
     if (!equal(only.signer, certificate.fields.feedKey) || !equal(head.participant, certificate.fields.participant)) return tell("foreign", about);
     return this.#follow(held, certificate, record, opsBytes, about);
   }
 
-  /* A head by the right key, and no older than the one that is held. */
+  /**
+   * A head by the right key, and no older than the one that is held.
+   * @param {HeldFeed | undefined} held
+   * @param {Records["certificate"] | undefined} certificate
+   * @param {Records["head"]} record
+   * @param {Uint8Array | undefined} opsBytes
+   * @param {AboutHead} about
+   * @returns {Told}
+   */
   #follow(held, certificate, record, opsBytes, about) {
     const head = record.fields, refused = this.#refusal(held, certificate, record);
     if (refused) return refused;
@@ -170,36 +253,57 @@ export class Follower {
     if (held?.version === head.version || (next && !equal(head.previous, held.head))) return this.#contest(held, about);
     if (same && head.timeMs < held.timeMs) return tell("refused", about, "its time is before that of the one before");
     /* Only a participant's very first head stands on nothing: a new incarnation's first one names none before. */
-    const first = !held && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
+    const first = !held && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
     const whole = Boolean((next || first) && opsBytes), ops = opsBytes && readOps(opsBytes);
     const after = held && versionText(held.version);
     this.#hold(record, certificate, whole ? held?.since ?? 0n : head.version);
     return tell(whole ? "checked" : "missing", { ...about, after, ops }, !whole && !held ? "genuine, and the first that was seen of this feed: read its entries" : undefined);
   }
 
-  /* Why this certificate lets nobody sign this head here, or undefined. */
+  /**
+   * Why this certificate lets nobody sign this head here, or undefined.
+   * @param {HeldFeed | undefined} held
+   * @param {Records["certificate"] | undefined} certificate
+   * @param {Records["head"]} record
+   * @returns {Told | undefined}
+   */
   #refusal(held, certificate, record) {
     const head = record.fields, about = this.#about(record), admitted = certificate?.fields;
     const renewed = admitted && held && (held.standing === standings.contested ? admitted.incarnation > incarnationOf(held.version) : admitted.g > held.g);
-    if (held && held.standing !== standings.good && !renewed) return tell("refused", about, `the feed is ${Object.keys(standings)[held.standing]}`);
-    const incarnation = admitted?.incarnation ?? incarnationOf(held.version);
+    if (held && held.standing !== standings.good && !renewed) return tell("refused", about, `the feed is ${standingOf(held)}`);
+    const incarnation = admitted?.incarnation ?? (held && incarnationOf(held.version));
     if (incarnationOf(head.version) !== incarnation || (admitted && (seqOf(head.version) <= admitted.floor ||
         isZero(head.previous) !== (seqOf(head.version) === admitted.floor + 1) || head.entries > admitted.quotaEntries || head.bytes > admitted.quotaBytes)))
       return tell("refused", about, "the certificate does not allow this head");
     return undefined;
   }
 
-  /* Of the heads of a frozen feed, nodes go over to the best that one of them has, which may be an older one. */
+  /**
+   * Of the heads of a frozen feed, nodes go over to the best that one of them has, which may be an older one.
+   * @param {Records["head"]} record
+   * @param {AboutHead} about
+   * @returns {Told}
+   */
   #settle(record, about) {
     this.#hold(record, undefined, record.fields.version);
     return tell("refused", about, "the feed is frozen: nodes only settle which of its versions stands");
   }
 
+  /**
+   * @param {HeldFeed} held
+   * @param {AboutHead} about
+   * @returns {Told}
+   */
   #contest(held, about) {
     held.standing = standings.contested;
     return tell("contested", about);
   }
 
+  /**
+   * @param {Records["head"]} record
+   * @param {Records["certificate"] | undefined} certificate
+   * @param {bigint} since
+   */
   #hold(record, certificate, since) {
     const { participant, version, timeMs } = record.fields, id = toHex(participant), feed = this.#feeds.get(id) ?? newFeed(participant.slice());
     if (certificate) {
@@ -211,23 +315,36 @@ export class Follower {
 
   /* -- governance -------------------------------------------------------------------------------- */
 
-  /* What a proof shows, unless it is of a charter that does not lead here or on from here. */
+  /**
+   * What a proof shows, unless it is of a charter that does not lead here or on from here.
+   * @param {Uint8Array} proof
+   * @returns {Proven}
+   */
   #prove(proof) {
-    const shown = check(proof, this.#federation, this.#verify), held = this.#charter?.record;
+    const shown = /** @type {Proven} */ (/** @type {unknown} */ (check(proof, this.#federation, this.#verify))), held = this.#charter?.record;
     const same = held && shown.charters[held.fields.version - 1];
     if (held && !(same && equal(same.hash, held.hash)))
       refuse("DENIED", "the proof does not have the charter that is held here: it is older, or of a rival one");
-    const last = shown.charters.at(-1);
+    const last = shown.charters[shown.charters.length - 1];
     if (!held || last.fields.version > held.fields.version) this.#charter = { bytes: last.bytes.slice(), record: last };
     return shown;
   }
 
+  /**
+   * @param {Records["charter" | "revocation"]} record
+   * @param {Records["charter"]["fields"]} charter
+   * @returns {number}
+   */
   #votes(record, charter) {
     return record.signatures.filter(({ signer, signature }) => charter.governors.some((it) => equal(it.key, signer)) && this.#verify(signer, record.hash, signature)).length;
   }
 
+  /**
+   * @param {Uint8Array} bytes
+   * @returns {Told}
+   */
   #nextCharter(bytes) {
-    const record = openRecord(bytes, "charter"), charter = record.fields, before = this.#charter?.record;
+    const record = open(bytes, "charter"), charter = record.fields, before = this.#charter?.record;
     const about = { charter: charter.version, name: charter.name };
     if (before && charter.version <= before.fields.version) return tell("repeated", about);
     if (charter.version === 1 ? !equal(record.hash, this.#federation) : !equal(charter.federation, this.#federation)) return tell("foreign", about);
@@ -238,8 +355,12 @@ export class Follower {
     return tell("checked", about);
   }
 
+  /**
+   * @param {Uint8Array} bytes
+   * @returns {Told}
+   */
   #revocation(bytes) {
-    const record = openRecord(bytes, "revocation", this.#federation), { participant, charter, g, mode, lastValid, reason } = record.fields;
+    const record = open(bytes, "revocation", this.#federation), { participant, charter, g, mode, lastValid, reason } = record.fields;
     const id = toHex(participant), about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined }, held = this.#feeds.get(id) ?? newFeed(participant.slice());
     if (!this.#charter || !equal(charter, this.#charter.record.hash)) return tell("other", about, "it was signed under another charter than the one held here");
     if (this.#votes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return tell("refused", about, "too few governors signed it");

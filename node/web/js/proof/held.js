@@ -7,24 +7,36 @@
  * Of a feed: participant, certificate, feed key, head (32 each), then the numbers below (8 each). */
 import { equal, isZero, refuse, toHex, zero } from "./bytes.js";
 import { hash } from "./crypto.js";
+/** @import { HeldFeed, HeldState, Standing } from "../../types.js" */
 
 export const FEED_BYTES = 176;
-const HASHES = ["participant", "certificate", "key", "head"];
-const NUMBERS = ["version", "since", "timeMs", "heartbeatMs", "g", "standing"];
+const HASHES = /** @type {const} */ (["participant", "certificate", "key", "head"]);
+const NUMBERS = /** @type {const} */ (["version", "since", "timeMs", "heartbeatMs", "g", "standing"]);
 const LEAD_BYTES = 56;
 const SUM_BYTES = 32;
 
-/* Why a feed's next head does not count, until another certificate is proven. */
+/**
+ * Why a feed's next head does not count, until another certificate is proven.
+ * @type {Record<Standing, number>}
+ */
 export const standings = { good: 0, contested: 1, frozen: 2, removed: 3 };
 
-/* `version` and `since` are BigInt, as in heads. `since`: the first version after the last gap, 0: there
- * is none. */
+/**
+ * `version` and `since` are BigInt, as in heads. `since`: the first version after the last gap, 0: there
+ * is none.
+ * @type {(participant: Uint8Array) => HeldFeed}
+ */
 export const newFeed = (participant) => ({ participant, certificate: zero(), key: zero(), head: zero(), version: 0n,
   since: 0n, timeMs: 0, heartbeatMs: 0, g: 0, standing: standings.good });
 
-const inOrder = (feeds) => [...feeds.keys()].sort().map((id) => feeds.get(id));
+/** @type {(feeds: HeldState["feeds"]) => HeldFeed[]} */
+const inOrder = (feeds) => [...feeds].sort(([a], [b]) => a < b ? -1 : 1).map(([, feed]) => feed);
 
-/* The digest that nodes compare (docs/protocol.md, section 12). */
+/**
+ * The digest that nodes compare (docs/protocol.md, section 12).
+ * @param {HeldState["feeds"]} feeds
+ * @returns {string}
+ */
 export function digestOf(feeds) {
   const runs = inOrder(feeds).filter((feed) => !isZero(feed.head) && feed.standing !== standings.removed).flatMap((feed) => {
     const version = new DataView(new ArrayBuffer(8));
@@ -34,6 +46,10 @@ export function digestOf(feeds) {
   return toHex(hash("fedcat.digest.1", ...runs));
 }
 
+/**
+ * @param {HeldState} state
+ * @returns {Uint8Array}
+ */
 export function write({ federation, cursor, charter, feeds }) {
   const bytes = new Uint8Array(LEAD_BYTES + charter.length + feeds.size * FEED_BYTES + SUM_BYTES), view = new DataView(bytes.buffer);
   let at = LEAD_BYTES + charter.length;
@@ -49,17 +65,28 @@ export function write({ federation, cursor, charter, feeds }) {
   return bytes;
 }
 
+/**
+ * @param {Uint8Array} bytes
+ * @param {DataView} view
+ * @param {number} at
+ * @returns {HeldFeed}
+ */
 function readFeed(bytes, view, at) {
-  const feed = {};
+  const feed = newFeed(zero());
   for (const name of HASHES) feed[name] = bytes.slice(at, at += 32);
   for (const name of NUMBERS) {
     const number = view.getBigUint64((at += 8) - 8);
-    feed[name] = name === "version" || name === "since" ? number : Number(number);
+    if (name === "version" || name === "since") feed[name] = number;
+    else feed[name] = Number(number);
   }
   return feed;
 }
 
-/* Throws FORMAT for anything but what `write` made. */
+/**
+ * Throws FORMAT for anything but what `write` made.
+ * @param {Uint8Array} bytes
+ * @returns {HeldState}
+ */
 export function read(bytes) {
   const end = bytes.length - SUM_BYTES, view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (end < LEAD_BYTES || !equal(hash("fedcat.follow.1", bytes.subarray(0, end)), bytes.subarray(end)))

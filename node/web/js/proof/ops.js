@@ -1,39 +1,60 @@
 /* The operations of a delta (docs/protocol.md, section 5), as the API's JSON names them. */
-import { compare, refuse, toHex } from "./bytes.js";
+import { compare, Fault, refuse, toHex } from "./bytes.js";
 import { hash } from "./crypto.js";
 import { Reader } from "./pack.js";
 import { textValid } from "./record.js";
+/** @import { Operation } from "../../../packaging/npm/index.js" */
 
 const OPS_MAX = 8192;
 const OPS_BYTES_MAX = 1024 * 1024;
 const KEY_BYTES_MAX = 1024;
 const MEDIA_TYPE_BYTES_MAX = 128;
 const CONTENT_BYTES_MAX = 1024 * 1024;
+/** @type {({ op: Operation["op"], width: number } | undefined)[]} */
 const kinds = [undefined, { op: "put", width: 6 }, { op: "status", width: 3 }, { op: "delete", width: 2 }];
+/** @type {Operation["status"][]} */
 export const statuses = [undefined, "active", "deprecated", "ended", "revoked"];
 
+/** @type {(bytes: Uint8Array) => Uint8Array} */
 export const opsHash = (bytes) => hash("fedcat.ops.1", bytes);
 
+/**
+ * @param {Reader} reader
+ * @param {number} most
+ * @returns {string}
+ */
 function readText(reader, most) {
   const text = reader.str(most);
-  if (!textValid(text, 1, most)) refuse("FORMAT", "a text breaks its rule");
+  if (!text || !textValid(text, 1, most)) throw new Fault("FORMAT", "a text breaks its rule");
   return text;
 }
 
+/**
+ * @param {Reader} reader
+ * @returns {Omit<Operation, "key_hash">}
+ */
 function readOp(reader) {
   const width = reader.array(2, 6), { op, width: due } = kinds[reader.uint(3)] ?? {};
-  if (width !== due) refuse("FORMAT", "no operation looks so");
+  if (!op || width !== due) throw new Fault("FORMAT", "no operation looks so");
+  /** @type {Omit<Operation, "key_hash">} */
   const read = { op, key: readText(reader, KEY_BYTES_MAX) };
   if (op === "put") {
     read.media_type = readText(reader, MEDIA_TYPE_BYTES_MAX);
     read.size = reader.uint(CONTENT_BYTES_MAX);
   }
-  if (op !== "delete") read.status = statuses[reader.uint(4)] ?? refuse("FORMAT", "no such status");
+  if (op !== "delete") {
+    read.status = statuses[reader.uint(4)];
+    if (!read.status) refuse("FORMAT", "no such status");
+  }
   if (op === "put") read.commitment = toHex(reader.fixed(32));
   return read;
 }
 
-/* Each also has `key_hash`, by which the API finds the entry. */
+/**
+ * Each also has `key_hash`, by which the API finds the entry.
+ * @param {Uint8Array} bytes
+ * @returns {Operation[]}
+ */
 export function readOps(bytes) {
   const reader = new Reader(bytes), list = [];
   if (bytes.length > OPS_BYTES_MAX) refuse("FORMAT", "larger than a delta may be");
