@@ -224,11 +224,12 @@ static void print_standing(const struct fc_standing *standing, FILE *out)
         [FC_STANDING_PERIOD] = "it has expired, or is not yet valid",
         [FC_STANDING_UNVOUCHED] = "its key is not known to be the issuer's",
         [FC_STANDING_PLACE] = "it has no place for this",
-        [FC_STANDING_MANY] = "too many were asked",
+        [FC_STANDING_MANY] = "the document names more status lists than are checked",
     };
     if (standing->state == FC_STANDING_NONE)
         return;
-    fprintf(out, "%-14s%s, by the list ", "  status", fc_standing_state_name(standing->state));
+    fprintf(out, "%-14s%s%s", "  status", fc_standing_state_name(standing->state),
+            standing->list[0] ? ", by the list " : "");
     fc_terminal_put(out, fc_span_str(standing->list), FC_KEY_BYTES_MAX, false);
     fprintf(out, "%s%s\n", standing->gap ? ": " : "", standing->gap ? gaps[standing->gap] : "");
 }

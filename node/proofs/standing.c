@@ -7,6 +7,7 @@
 #include "node/proofs/status_list.h"
 #include "store/credential/verdict.h"
 #include "store/document/rules.h"
+#include "store/document/status.h"
 
 /* -- places in lists, as store/document/status.c writes them ----------------------------------- */
 
@@ -34,14 +35,19 @@ static bool read_place(const char *text, struct place *place)
 
 /* -- lists that were looked at ----------------------------------------------------------------- */
 
+enum { CACHED_MAX = 2 * FC_STATUS_ENTRIES_MAX };
+
 struct known {
     char *list, *issuer;
+    uint64_t document; /* the last one that was charged for it */
     struct fc_status_list found;
 };
 struct fc_standing_lists {
     struct fc_standing_source source;
-    struct known known[FC_STANDING_LISTS_MAX];
+    struct known known[CACHED_MAX];
     size_t count, bytes;
+    uint64_t document;     /* counts the documents that were judged */
+    size_t document_bytes; /* of the lists of the current one */
 };
 
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source)
@@ -52,39 +58,61 @@ struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *so
     return lists;
 }
 
-void fc_standing_destroy(struct fc_standing_lists *lists)
+static void empty(struct fc_standing_lists *lists)
 {
-    for (size_t i = 0; lists && i < lists->count; i++) {
+    for (size_t i = 0; i < lists->count; i++) {
         free(lists->known[i].list);
         free(lists->known[i].issuer);
         fc_status_list_finish(&lists->known[i].found);
     }
+    lists->count = lists->bytes = 0;
+}
+
+void fc_standing_destroy(struct fc_standing_lists *lists)
+{
+    if (lists)
+        empty(lists);
     free(lists);
 }
 
-/* `*found` NULL: there are more than are looked at. */
-static enum fc_err find_list(struct fc_standing_lists *lists, const struct place *place,
-                             const struct fc_status_list **found)
+/* Makes sure that the cache can take all lists of the next document. */
+static void begin_document(struct fc_standing_lists *lists)
 {
-    *found = NULL;
-    for (size_t i = 0; i < lists->count; i++) {
-        const struct known *known = &lists->known[i];
-        if (strcmp(known->list, place->list) == 0 && strcmp(known->issuer, place->issuer) == 0) {
-            *found = &known->found;
-            return FC_OK;
-        }
-    }
-    if (lists->count == FC_STANDING_LISTS_MAX || lists->bytes > FC_STANDING_BYTES_MAX)
-        return FC_OK;
+    if (lists->count > CACHED_MAX - FC_STATUS_ENTRIES_MAX || lists->bytes > FC_STANDING_BYTES_MAX)
+        empty(lists);
+    lists->document++;
+    lists->document_bytes = 0;
+}
+
+static enum fc_err load(struct fc_standing_lists *lists, const struct place *place)
+{
     struct known *known = &lists->known[lists->count++];
-    known->list = strdup(place->list);
-    known->issuer = strdup(place->issuer);
+    *known = (struct known){.list = strdup(place->list), .issuer = strdup(place->issuer)};
     if (!known->list || !known->issuer)
         return FC_E_NOMEM;
-    *found = &known->found;
     enum fc_err err =
         fc_status_list_find(&lists->source, place->list, place->issuer, &known->found);
     lists->bytes += known->found.bits.len;
+    return err;
+}
+
+/* `*found` NULL: the document's lists exceed the limit. A cached list counts towards it too. */
+static enum fc_err find_list(struct fc_standing_lists *lists, const struct place *place,
+                             const struct fc_status_list **found)
+{
+    size_t at = 0;
+    *found = NULL;
+    while (at < lists->count && (strcmp(lists->known[at].list, place->list) != 0 ||
+                                 strcmp(lists->known[at].issuer, place->issuer) != 0))
+        at++;
+    bool charged = at < lists->count && lists->known[at].document == lists->document;
+    if (!charged && (at == CACHED_MAX || lists->document_bytes > FC_STANDING_BYTES_MAX))
+        return FC_OK;
+    enum fc_err err = at == lists->count ? load(lists, place) : FC_OK;
+    struct known *known = &lists->known[at];
+    lists->document_bytes += charged ? 0 : known->found.bits.len;
+    known->document = lists->document;
+    *found = &known->found;
     return err;
 }
 
@@ -125,16 +153,21 @@ enum fc_err fc_standing_judge(struct fc_standing_lists *lists, const struct fc_d
                               uint32_t count, struct fc_credential *out)
 {
     struct fc_standing worst = {.state = FC_STANDING_NONE};
+    begin_document(lists);
     for (uint32_t i = 0; i < count; i++) {
-        const struct fc_status_list *list;
-        struct place place;
-        if (facts[i].field != FC_FIELD_STATUS || !read_place(facts[i].text, &place))
+        const struct fc_status_list *list = NULL;
+        struct place place = {.list = ""};
+        if (facts[i].field != FC_FIELD_STATUS)
             continue;
-        enum fc_err err = find_list(lists, &place, &list);
-        if (err != FC_OK)
-            return err;
+        if (strcmp(facts[i].text, FC_STATUS_INCOMPLETE) != 0) {
+            if (!read_place(facts[i].text, &place))
+                continue;
+            enum fc_err err = find_list(lists, &place, &list);
+            if (err != FC_OK)
+                return err;
+        }
         struct fc_standing says = look_up(list, &place, out);
-        if (says.state > worst.state)
+        if (says.state > worst.state || (says.state == worst.state && says.gap == FC_STANDING_MANY))
             worst = says;
     }
     out->standing = worst;

@@ -18,12 +18,11 @@ struct fc_standing_source {
     uint64_t now_ms;
 };
 
-enum {
-    FC_STANDING_LISTS_MAX = 64,               /* looked at for one answer */
-    FC_STANDING_BYTES_MAX = 16 * 1024 * 1024, /* that they take; the last one may go beyond it */
-};
+/* Of the decompressed lists that one document names; the last one may go beyond it. The limit is
+ * per document, so that no verdict depends on which other documents are in an answer. */
+enum { FC_STANDING_BYTES_MAX = 16 * 1024 * 1024 };
 
-/* Remembers the lists it has looked at: for one answer, however many documents that shows. */
+/* A cache of lists for one answer, however many documents that shows. */
 struct fc_standing_lists;
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source);
 void fc_standing_destroy(struct fc_standing_lists *lists); /* NULL is fine */

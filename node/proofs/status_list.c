@@ -9,7 +9,6 @@
 enum {
     BITS_BYTES_MIN = 16 * 1024,       /* so that a place tells nothing (BSL, section 2.2) */
     BITS_BYTES_MAX = 4 * 1024 * 1024, /* 33 million credentials */
-    CANDIDATES_MAX = 16,              /* entries under one key that are judged */
 };
 
 void fc_status_list_finish(struct fc_status_list *list)
@@ -58,25 +57,28 @@ static bool is_for(const struct fc_tree *subject, const char *wanted)
     return false;
 }
 
-/* In Multibase, which the draft did without. FC_E_FORMAT: it is none. */
-static enum fc_err read_bits(const struct fc_tree *statement, struct fc_status_list *list)
+/* Returns the encoded bits and notes what they are for; NULL: it is no status list. */
+static const char *read_subject(const struct fc_tree *statement, struct fc_status_list *list)
 {
     const struct fc_tree *subject = fc_tree_at(fc_tree_exact(statement, "credentialSubject"), 0);
-    const char *text = fc_tree_text(fc_tree_exact(subject, "encodedList"));
-    struct fc_buf packed = {0};
     bool typed = fc_tree_has_type(subject, "BitstringStatusList") ||
                  fc_tree_has_type(subject, "StatusList2021");
-    if (!typed || !text)
-        return FC_E_FORMAT;
     list->revocation = is_for(subject, "revocation");
     list->suspension = is_for(subject, "suspension");
+    return typed ? fc_tree_text(fc_tree_exact(subject, "encodedList")) : NULL;
+}
+
+/* In Multibase, which the draft did without. Sets the gap if they cannot be read. FC_E_NOMEM. */
+static enum fc_err read_bits(const char *text, struct fc_status_list *list)
+{
+    struct fc_buf packed = {0};
     enum fc_err err = fc_base64_any_decode(text + (text[0] == 'u'), &packed);
     if (err == FC_OK)
         err = fc_gzip_unpack(fc_buf_span(&packed), BITS_BYTES_MAX, &list->bits);
     fc_buf_finish(&packed);
-    if (err == FC_OK && list->bits.len < BITS_BYTES_MIN)
-        err = FC_E_FORMAT;
-    return err;
+    if (err != FC_OK || list->bits.len < BITS_BYTES_MIN)
+        list->gap = FC_STANDING_FORM;
+    return err == FC_E_NOMEM ? err : FC_OK;
 }
 
 /* -- those under its address ------------------------------------------------------------------- */
@@ -85,7 +87,6 @@ struct search {
     const struct fc_standing_source *source;
     const char *issuer;
     struct fc_status_list *best; /* its gap: the nearest that any came to being one */
-    unsigned looked_at;
 };
 
 /* Whether the issuer signed it, and it is in force. */
@@ -112,31 +113,57 @@ static bool is_better(const struct fc_status_list *list, const struct fc_status_
 {
     if (list->gap || than->gap)
         return !list->gap || (than->gap && list->gap > than->gap);
-    return list->vouched == than->vouched ? list->since_ms > than->since_ms : list->vouched;
+    if (list->vouched != than->vouched)
+        return list->vouched;
+    return list->since_ms != than->since_ms ? list->since_ms > than->since_ms
+                                            : list->revocation && !than->revocation;
 }
 
+/* Two versions of a list of which neither is known to be newer. Anyone can republish an old one, so
+ * a bit counts if it is set in either. */
+static bool is_tie(const struct fc_status_list *a, const struct fc_status_list *b)
+{
+    return !a->gap && !b->gap && a->vouched == b->vouched && a->since_ms == b->since_ms &&
+           a->revocation == b->revocation && a->suspension == b->suspension &&
+           (a->vouched || fc_hash_eq(&a->key, &b->key));
+}
+
+static enum fc_err merge(struct fc_buf *bits, struct fc_span more)
+{
+    size_t common = bits->len < more.len ? bits->len : more.len;
+    for (size_t i = 0; i < common; i++)
+        bits->data[i] |= more.data[i];
+    fc_buf_append(bits, more.data + common, more.len - common);
+    return fc_buf_check(bits);
+}
+
+/* Every entry under the address is examined; each participant has at most one. Only lists that the
+ * issuer signed are decompressed. */
 static enum fc_err look_at(void *ctx, struct fc_span document)
 {
     struct search *search = ctx;
-    struct fc_status_list list = {.gap = FC_STANDING_NO_GAP};
+    struct fc_status_list list = {.gap = FC_STANDING_NO_GAP}, *best = search->best;
     struct reading reading;
-    if (search->looked_at++ >= CANDIDATES_MAX)
-        return FC_OK;
     enum fc_err err = open_list(document, &reading);
-    if (err == FC_OK)
-        err = read_bits(reading.statement, &list);
-    close_list(&reading);
-    if (err == FC_OK)
+    const char *encoded = err == FC_OK ? read_subject(reading.statement, &list) : NULL;
+    if (encoded) {
         err = judge(search, document, &list);
-    else if (err != FC_E_NOMEM)
+    } else if (err != FC_E_NOMEM) {
         list.gap = FC_STANDING_FORM;
-    if ((err == FC_OK || list.gap) && is_better(&list, search->best)) {
-        fc_status_list_finish(search->best);
-        *search->best = list;
+        err = FC_OK;
+    }
+    if (err == FC_OK && !list.gap && (is_better(&list, best) || is_tie(&list, best)))
+        err = read_bits(encoded, &list);
+    close_list(&reading);
+    if (err == FC_OK && is_better(&list, best)) {
+        fc_status_list_finish(best);
+        *best = list;
         return FC_OK;
     }
+    if (err == FC_OK && is_tie(&list, best))
+        err = merge(&best->bits, fc_buf_span(&list.bits));
     fc_status_list_finish(&list);
-    return list.gap ? FC_OK : err;
+    return err;
 }
 
 enum fc_err fc_status_list_find(const struct fc_standing_source *source, const char *address,

@@ -158,7 +158,7 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, const struct fc_que
         struct fc_standing standing;
         err = judge_hit(replica, lists, hit, now_ms, &standing);
         states[i] = standing.state;
-        if (standing.gap != FC_STANDING_MANY) { /* the next search will get that far */
+        if (err == FC_OK) {
             fc_standings_put(known, hit, states[i]);
         }
     }

@@ -3,6 +3,7 @@
 #ifndef FC_NODE_SERVICE_SIGNATURE_H
 #define FC_NODE_SERVICE_SIGNATURE_H
 
+#include "node/proofs/standing.h"
 #include "store/credential/credential.h"
 #include "store/replica/replica.h"
 

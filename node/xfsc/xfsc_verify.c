@@ -5,6 +5,7 @@
 #include "node/service/signature.h"
 #include "node/xfsc/xfsc.h"
 #include "store/document/document.h"
+#include "store/document/status.h"
 #include "store/document/text.h"
 
 enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
@@ -174,6 +175,15 @@ static bool is_current(struct fc_http_call *call, const struct fc_credential *cr
 /* Whether its issuer still stands by it. False: refused. */
 static bool is_standing(struct fc_http_call *call, const struct fc_standing *standing)
 {
+    if (standing->gap == FC_STANDING_MANY) {
+        fc_xfsc_refuse(call, 422, "verification_error",
+                       "The revocation status was not checked completely: the limits for one "
+                       "document are %d credentials, %d credentialStatus entries of 2 KiB each, "
+                       "and %d MiB of status lists. Submit the credentials one by one.",
+                       FC_DOCUMENT_SUBJECTS_MAX, FC_STATUS_ENTRIES_MAX,
+                       FC_STANDING_BYTES_MAX >> 20);
+        return false;
+    }
     if (standing->state < FC_STANDING_SUSPENDED) {
         return true;
     }

@@ -249,16 +249,16 @@ static void describe(struct fc_doc *r)
     r->out->format = fc_doc_copy(r, format_of(r, did), FC_DOC_FIELD_BYTES_MAX);
     r->out->kind = fc_doc_copy(r, kind_name(r, did), FC_DOC_FIELD_BYTES_MAX);
     fill_subjects(r);
+    if (r->facts && r->lenient)
+        fc_doc_statuses(r); /* these first: there is an end to how many facts are kept */
     if (r->main) {
         r->out->subject = fc_doc_node_iri(r, r->main, r->main->node);
         fill_fields(r);
         if (r->facts)
             fc_doc_facts(r);
     }
-    if (r->facts && r->lenient) {
-        fc_doc_statuses(r); /* these first: there is an end to how many facts are kept */
+    if (r->facts && r->lenient)
         fc_doc_listed(r);
-    }
     if (r->each)
         fc_doc_texts(r);
 }

@@ -117,6 +117,8 @@ static void add_credential(struct fc_doc *r, const struct fc_tree *credential)
     const struct fc_tree *subjects = fc_tree_get(credential, "credentialSubject");
     if (r->credential_count < FC_DOCUMENT_SUBJECTS_MAX)
         r->credentials[r->credential_count++] = credential;
+    else if (fc_tree_get(credential, "credentialStatus"))
+        r->statuses_left_out = true;
     for (size_t i = 0; i < fc_tree_count(subjects); i++) {
         const struct fc_tree *subject = fc_tree_at(subjects, i);
         if (fc_tree_is_object(subject))

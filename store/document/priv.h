@@ -34,6 +34,7 @@ struct fc_doc {
     const struct fc_tree *presentation;
     const struct fc_tree *credentials[FC_DOCUMENT_SUBJECTS_MAX];
     size_t credential_count;
+    bool statuses_left_out; /* a credential that did not fit in there has a credentialStatus */
     struct fc_doc_subject *subjects;
     size_t subject_count, subject_cap;
     const struct fc_doc_subject *main;

@@ -7,8 +7,7 @@
 
 #include "store/base/limits.h"
 #include "store/document/priv.h"
-
-enum { PLACES_MAX = 16 }; /* of a document */
+#include "store/document/status.h"
 
 static const char *id_of(const struct fc_tree *value)
 {
@@ -36,7 +35,8 @@ static bool read_place(const struct fc_tree *entry, char out[FC_TREE_SCALAR_BYTE
     return strlen(text) < FC_TREE_SCALAR_BYTES;
 }
 
-static void keep_place(struct fc_doc *r, const struct fc_tree *entry, const char *issuer)
+/* False: the entry is too long to be kept. */
+static bool keep_place(struct fc_doc *r, const struct fc_tree *entry, const char *issuer)
 {
     char text[2 * FC_KEY_BYTES_MAX], place[FC_TREE_SCALAR_BYTES];
     const char *purpose = fc_tree_text(fc_tree_get(entry, "statusPurpose"));
@@ -45,22 +45,27 @@ static void keep_place(struct fc_doc *r, const struct fc_tree *entry, const char
         purpose && (strcmp(purpose, "revocation") == 0 || strcmp(purpose, "suspension") == 0);
     if (!is_place(entry) || !taken_back || !list || !fc_iri_ok(list) || !issuer ||
         !fc_iri_ok(issuer))
-        return;
+        return true;
     bool known = read_place(entry, place) && place[strspn(place, "0123456789")] == '\0';
     int len = snprintf(text, sizeof text, "%s %s %s %s", purpose, known && place[0] ? place : "-",
                        list, issuer);
-    if (len < (int)sizeof text)
+    bool fits = len < (int)sizeof text && len <= FC_DOC_FIELD_BYTES_MAX;
+    if (fits)
         fc_doc_keep_fact(r, FC_FIELD_STATUS, text);
+    return fits;
 }
 
 void fc_doc_statuses(struct fc_doc *r)
 {
-    uint32_t before = r->out->fact_count;
+    uint32_t end = r->out->fact_count + FC_STATUS_ENTRIES_MAX;
+    bool complete = !r->statuses_left_out;
     for (size_t i = 0; i < r->credential_count; i++) {
         const struct fc_tree *list = fc_tree_get(r->credentials[i], "credentialStatus");
         const char *issuer = id_of(fc_tree_get(r->credentials[i], "issuer"));
-        for (size_t k = 0; k < fc_tree_count(list) && k < FC_DOC_ITEMS_MAX; k++)
-            if (r->out->fact_count < before + PLACES_MAX)
-                keep_place(r, fc_tree_at(list, k), issuer);
+        for (size_t k = 0; k < fc_tree_count(list); k++)
+            if (r->out->fact_count == end || !keep_place(r, fc_tree_at(list, k), issuer))
+                complete = false;
     }
+    if (!complete)
+        fc_doc_keep_fact(r, FC_FIELD_STATUS, FC_STATUS_INCOMPLETE);
 }

@@ -15,6 +15,7 @@
 #include "node/proofs/proofs.h"
 #include "node/proofs/standing.h"
 #include "store/document/rules.h"
+#include "store/document/status.h"
 
 #define NOW_MS 1790000000000u /* 2026-09-21 */
 
@@ -126,23 +127,27 @@ static void strangers_do_not_count(void **state)
     fc_standing_destroy(lists);
 }
 
-static void lists_are_bounded(void **state)
+/* However many documents an answer shows, each one's list is looked up. */
+static void every_document_has_its_own_limit(void **state)
 {
+    enum { DOCUMENTS = 600 };
     const struct fc_standing_source source = {json_object_get(vectors, "lists"), find_lists, NULL,
                                               NOW_MS};
     struct fc_standing_lists *lists = fc_standing_create(&source);
     struct fc_credential out = {.state = FC_CREDENTIAL_UNSIGNED};
+    char text[100], incomplete[] = FC_STATUS_INCOMPLETE;
+    const struct fc_document_fact facts[] = {{.field = FC_FIELD_STATUS, .text = text},
+                                             {.field = FC_FIELD_STATUS, .text = incomplete}};
     (void)state;
     asked = 0;
-    for (int i = 0; i <= FC_STANDING_LISTS_MAX; i++) {
-        char text[100];
+    for (int i = 0; i < DOCUMENTS; i++) {
         snprintf(text, sizeof text, "revocation 1 https://alpha.example/%d did:web:a.example", i);
-        struct fc_document_fact fact = {.field = FC_FIELD_STATUS, .text = text};
-        assert_int_equal(fc_standing_judge(lists, &fact, 1, &out), FC_OK);
-        assert_int_equal(out.standing.gap,
-                         i < FC_STANDING_LISTS_MAX ? FC_STANDING_MISSING : FC_STANDING_MANY);
+        assert_int_equal(fc_standing_judge(lists, facts, 1, &out), FC_OK);
+        assert_int_equal(out.standing.gap, FC_STANDING_MISSING);
     }
-    assert_int_equal(asked, FC_STANDING_LISTS_MAX);
+    assert_int_equal(asked, DOCUMENTS);
+    assert_int_equal(fc_standing_judge(lists, facts, 2, &out), FC_OK);
+    assert_int_equal(out.standing.gap, FC_STANDING_MANY);
     fc_standing_destroy(lists);
 }
 
@@ -151,7 +156,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(lists_of_others),
         cmocka_unit_test(strangers_do_not_count),
-        cmocka_unit_test(lists_are_bounded),
+        cmocka_unit_test(every_document_has_its_own_limit),
     };
     return cmocka_run_group_tests(tests, load_vectors, free_vectors);
 }
