@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/document/contact.h"
 #include "store/document/country.h"
 #include "store/document/priv.h"
 #include "store/text/theme.h"
@@ -80,12 +81,6 @@ static void tag_of(const char *language, char out[FC_DOCUMENT_LANGUAGE_BYTES])
         out[i] = (char)tolower((unsigned char)out[i]);
 }
 
-static const char *after(const char *text, const char *scheme)
-{
-    size_t len = strlen(scheme);
-    return strncasecmp(text, scheme, len) == 0 ? text + len : text;
-}
-
 static bool is_web(const char *text)
 {
     return strncasecmp(text, "https://", 8) == 0 || strncasecmp(text, "http://", 7) == 0;
@@ -99,7 +94,8 @@ static const char *language_of(const char *text)
 }
 
 /* A text as its field tells it; NULL: it is none of its kind. */
-static const char *as_told(enum fc_document_field field, const char *text)
+static const char *as_told(enum fc_document_field field, const char *text,
+                           char contact[FC_CONTACT_BYTES])
 {
     const char *country;
     switch ((int)field) {
@@ -117,11 +113,9 @@ static const char *as_told(enum fc_document_field field, const char *text)
     case FC_FACT_LANGUAGES:
         return language_of(text);
     case FC_FACT_EMAIL:
-        text = after(text, "mailto:");
-        return strchr(text, '@') && !strpbrk(text, " /<>") ? text : NULL;
+        return fc_contact_email(text, contact);
     case FC_FACT_PHONE:
-        text = after(text, "tel:");
-        return strspn(text, "+0123456789 ()-./") == strlen(text) && strlen(text) > 3 ? text : NULL;
+        return fc_contact_phone(text, contact);
     case FC_FACT_OFFER_ID: /* connectors also make them of three words in Base64 */
         return strpbrk(text, " \n{") || !strchr(text, ':') ? NULL : text;
     case FC_FACT_CONTACT:
@@ -138,13 +132,13 @@ static const char *as_told(enum fc_document_field field, const char *text)
 static void put(struct asking *asking, const struct fc_doc_subject *subject, const char *language,
                 const char *text)
 {
-    char tag[FC_DOCUMENT_LANGUAGE_BYTES] = "";
+    char tag[FC_DOCUMENT_LANGUAGE_BYTES] = "", contact[FC_CONTACT_BYTES];
     if (!text || text[0] == '\0' || (asking->form == FC_FACT_SAID && !language))
         return;
     if (asking->form == FC_FACT_SAID)
         tag_of(language, tag);
     char *iri = asking->rule->iris ? fc_doc_expand_short(asking->r, subject, text) : NULL;
-    const char *told = as_told(asking->field, iri ? iri : text);
+    const char *told = as_told(asking->field, iri ? iri : text, contact);
     if (told)
         keep(asking, tag, told);
 }

@@ -78,8 +78,15 @@ export function copied(text, followed = false) {
   return h("span", { class: "copied" }, shown, button);
 }
 
+/**
+ * A mailto: URI for one recipient, whatever characters the address has.
+ * @param {string} address
+ * @returns {string}
+ */
+export const mailto = (address) => `mailto:${address.replace(/[%?#&=,;\s]/g, encodeURIComponent)}`;
+
 /* Whom to ask, line by line. */
-export const contactOf = (about) => [about.contact_name, about.contact_email && h("a", { href: `mailto:${about.contact_email}` }, about.contact_email),
+export const contactOf = (about) => [about.contact_name, about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email),
   about.contact_phone && h("a", { href: `tel:${about.contact_phone.replace(/[^+\d]/g, "")}` }, about.contact_phone), about.contact_url && link(about.contact_url)]
   .filter(Boolean).map((it) => h("div", {}, it));
 
@@ -91,7 +98,7 @@ export function contact(about) {
   return general.length > 0 ? [...general, h("div", { class: "small muted" }, t("country.by_provider"))] : [];
 }
 
-const mail = (about, title) => h("a", { class: "button main", href: `mailto:${about.contact_email}?subject=${encodeURIComponent(title)}` }, t("offer.write"));
+const mail = (about, title) => h("a", { class: "button main", href: `${mailto(about.contact_email)}?subject=${encodeURIComponent(title)}` }, t("offer.write"));
 
 /* What a buyer's own connector has to be told, in the order in which it asks. */
 const connecting = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],

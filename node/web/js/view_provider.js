@@ -3,7 +3,7 @@ import { entryPath, get, participantNames } from "./api.js";
 import { h, replace } from "./dom.js";
 import { inLanguage, link } from "./facts_text.js";
 import { country, date, t } from "./i18n.js";
-import { factList, offers } from "./offer_facts.js";
+import { factList, mailto, offers } from "./offer_facts.js";
 import { card } from "./search_card.js";
 import { hostOf } from "./search_facets.js";
 import { empty, notice, revokedNotice, stateBadges } from "./states.js";
@@ -36,7 +36,7 @@ function said({ entry }) {
   const rows = [
     ["address", place.length > 0 && place.map((it) => h("div", {}, it))], ["country", about.country && country(about.country)],
     ["registration", about.registration?.length > 0 && about.registration.map((it) => h("div", { class: "hash" }, it))],
-    ["homepage", about.homepage && link(about.homepage)], ["contact", about.contact_email && h("a", { href: `mailto:${about.contact_email}` }, about.contact_email)],
+    ["homepage", about.homepage && link(about.homepage)], ["contact", about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email)],
     ["issuer", about.issuer && h("span", { class: "hash" }, about.issuer)], ["valid_until", about.valid_until && date(about.valid_until)],
   ].filter(([, value]) => value);
   const state = entry.signature?.state, key = `provider.signature.${state?.replaceAll(" ", "_")}`;
