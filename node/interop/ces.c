@@ -345,6 +345,9 @@ static bool authorize(struct fc_http_call *call, struct fc_replica *replica,
     if (err == FC_E_MISSING || err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
         refuse(call, 401, "TOKEN", "This takes a bearer token that is valid here.");
+    } else if (err == FC_E_PERMISSION) {
+        refuse(call, 403, "TOKEN",
+               "This token is for another participant's feed than \"participant\" names.");
     } else if (err == FC_E_ARG) {
         refuse(call, 400, "QUERY", "\"participant\" takes 64 hexadecimal digits.");
     } else {

@@ -6,40 +6,55 @@
 #include "node/interop/interop.h"
 #include "node/service/message.h"
 
-static enum fc_err named(struct fc_http_call *call, struct fc_replica *replica,
-                         struct fc_hash *participant)
+/* Checks every ?participant= against the token. `*named`: there is one. */
+static enum fc_err read_named(struct fc_http_call *call, const struct fc_token *token,
+                              struct fc_hash *participant, bool *named)
 {
-    struct fc_participant self;
     struct fc_span text;
-    char digits[65] = "";
-    if (!fc_http_query(call, "participant", &text)) {
-        if (!fc_interop_operator(fc_http_interop(call), fc_replica_ledger(replica), &self)) {
-            return FC_E_DENIED;
+    *named = false;
+    for (size_t i = 0; fc_http_query_at(call, "participant", i, &text); i++) {
+        struct fc_hash id;
+        char digits[65] = "";
+        if (text.len == 64) {
+            memcpy(digits, text.data, 64);
         }
-        *participant = self.id;
-        return FC_OK;
+        if (text.len != 64 || fc_unhex(digits, id.b, 32) != FC_OK) {
+            return FC_E_ARG;
+        }
+        if (!token->any && !fc_hash_eq(&id, &token->participant)) {
+            return FC_E_PERMISSION;
+        }
+        if (!*named) {
+            *participant = id;
+        }
+        *named = true;
     }
-    if (text.len != 64) {
-        return FC_E_ARG;
-    }
-    memcpy(digits, text.data, 64);
-    return fc_unhex(digits, participant->b, 32) == FC_OK ? FC_OK : FC_E_ARG;
+    return FC_OK;
 }
 
 enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
                               struct fc_hash *participant)
 {
     struct fc_span text = fc_bearer(fc_http_header(call, "Authorization"));
+    struct fc_participant self;
     struct fc_token token;
+    bool named = false;
     if (text.len == 0) {
         return FC_E_MISSING;
     }
     enum fc_err err = fc_http_token(call, text, &token);
-    if (err == FC_OK && token.any) {
-        return named(call, replica, participant);
+    if (err == FC_OK) {
+        *participant = token.participant;
+        err = read_named(call, &token, participant, &named);
     }
-    *participant = token.participant;
-    return err;
+    if (err != FC_OK || named || !token.any) {
+        return err;
+    }
+    if (!fc_interop_operator(fc_http_interop(call), fc_replica_ledger(replica), &self)) {
+        return FC_E_DENIED;
+    }
+    *participant = self.id;
+    return FC_OK;
 }
 
 enum fc_err fc_interop_may(struct fc_http_call *call, const struct fc_hash *participant, bool *may)

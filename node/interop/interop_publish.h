@@ -9,13 +9,13 @@
 
 /* FC_OK with the participant whose feed is meant: the token's, or, of one that is good for all, the
  * one that "participant" names in the query, else the node's operator. FC_E_MISSING: no token;
- * FC_E_DENIED: none that is valid here, or not for that participant; FC_E_ARG: "participant" is no
- * id; store errors. */
+ * FC_E_DENIED: none that is valid here; FC_E_PERMISSION: "participant" names another than the
+ * token's; FC_E_ARG: "participant" is no id; store errors. */
 FC_MUST_USE enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
                                           struct fc_hash *participant);
 
 /* Where the request itself says whose feed is meant: whether the caller's token is good for it.
- * Errors as above, but FC_E_ARG. */
+ * Errors as above, but FC_E_PERMISSION and FC_E_ARG. */
 FC_MUST_USE enum fc_err fc_interop_may(struct fc_http_call *call, const struct fc_hash *participant,
                                        bool *may);
 

@@ -122,6 +122,9 @@ bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, st
     if (err == FC_E_MISSING || err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
         fc_xfsc_refuse(call, 401, "unauthorized", "This takes a bearer token that is valid here.");
+    } else if (err == FC_E_PERMISSION) {
+        fc_xfsc_refuse(call, 403, "forbidden_error",
+                       "This token is for another participant's feed than \"participant\" names.");
     } else if (err == FC_E_ARG) {
         fc_xfsc_refuse(call, 400, "client_error", "\"participant\" takes 64 hexadecimal digits.");
     } else if (err != FC_OK) {
