@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/api/v1.h"
+#include "node/service/precedence.h"
 #include "node/service/withheld.h"
 #include "store/proof/proof.h"
 
@@ -133,22 +134,30 @@ struct holders {
     struct fc_json *json;
     struct fc_hash first;
     unsigned count;
+    bool more; /* than HOLDERS_MAX */
 };
 
 static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
     struct holders *holders = ctx;
+    if (holders->count == HOLDERS_MAX) {
+        holders->more = true;
+        return FC_E_BOUND;
+    }
     if (holders->count++ == 0) {
         holders->first = *participant;
     }
     fc_api_entry_json(holders->json, holders->root, holders->replica, participant, entry, NULL);
-    return holders->count < HOLDERS_MAX ? FC_OK : FC_E_BOUND;
+    return FC_OK;
 }
 
 static void reply_choices(struct fc_http_call *call, struct holders *holders, bool as_list)
 {
     fc_json_end(holders->json);
+    if (holders->more) {
+        fc_json_bool(holders->json, "truncated", true);
+    }
     fc_json_end(holders->json);
     fc_http_reply_json(call, as_list ? 200 : 300, holders->json);
     holders->json = NULL;
@@ -174,7 +183,7 @@ static void get_by_key(struct fc_http_call *call)
     holders.json = fc_json_create();
     fc_json_object(holders.json, NULL);
     fc_json_array(holders.json, "entries");
-    enum fc_err err = fc_replica_holders(holders.replica, &key_hash, add_holder, &holders);
+    enum fc_err err = fc_precedence_holders(holders.replica, &key_hash, add_holder, &holders);
     if (err != FC_OK && err != FC_E_BOUND) {
         fc_http_fail_err(call, err, "the entry cannot be looked up");
     } else if (holders.count == 0 && !as_list) {

@@ -183,6 +183,7 @@ enum fc_err fc_dsp_candidates_find(struct fc_replica *replica, const struct fc_d
         qsort(out->list, out->count, sizeof *out->list, compare);
     else
         fc_dsp_candidates_finish(out);
+    out->too_many = err == FC_E_BOUND;
     /* Without an index that can be asked, the entries themselves are there still. */
     if (err == FC_E_BOUND || err == FC_E_MISSING || err == FC_E_STALE || err == FC_E_CORRUPT)
         err = FC_OK;

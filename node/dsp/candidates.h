@@ -11,6 +11,7 @@ enum { FC_DSP_CANDIDATES_MAX = 4096 };
 
 struct fc_dsp_candidates { /* all zero: not found, look at every entry */
     bool found;
+    bool too_many;                 /* not found, as there are more than FC_DSP_CANDIDATES_MAX */
     struct fc_interop_place *list; /* in the order of (participant, H(key)) */
     size_t count;
 };

@@ -6,6 +6,7 @@
 
 #include "node/dataspace/upstream.h"
 #include "node/dsp/look.h"
+#include "node/service/precedence.h"
 #include "node/system/clock.h"
 
 void fc_dsp_scan_finish(struct fc_dsp_scan *scan)
@@ -183,7 +184,6 @@ enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, const struct fc_ha
 struct finding {
     struct fc_replica *replica;
     struct fc_dsp_sharing *sharing;
-    struct fc_hash key_hash;
     const struct fc_dsp_query *query; /* what it has to match as well; NULL: nothing */
     struct fc_span default_policy;
     struct fc_buf *out, content;
@@ -230,46 +230,36 @@ static void note_lack(struct finding *finding, const struct fc_hash *participant
 }
 
 /* FC_E_KNOWN stops: it was found. */
-static enum fc_err look_in(void *ctx, const struct fc_feed *feed)
+static enum fc_err look_in(void *ctx, const struct fc_hash *participant,
+                           const struct fc_entry *entry)
 {
     struct finding *finding = ctx;
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
     enum fc_dsp_outcome outcome = FC_DSP_OTHER;
+    const struct fc_dsp_look look = {.replica = finding->replica,
+                                     .query = finding->query,
+                                     .default_policy = finding->default_policy,
+                                     .known = finding->sharing->known,
+                                     .root = true,
+                                     .reason = finding->reason,
+                                     .shares = fc_dsp_shares,
+                                     .ctx = finding->sharing};
     enum fc_err err =
-        fc_replica_entry(finding->replica, &feed->participant, &finding->key_hash, &hold, &entry);
-    if (err == FC_OK) {
-        const struct fc_dsp_look look = {.replica = finding->replica,
-                                         .query = finding->query,
-                                         .default_policy = finding->default_policy,
-                                         .known = finding->sharing->known,
-                                         .root = true,
-                                         .reason = finding->reason,
-                                         .shares = fc_dsp_shares,
-                                         .ctx = finding->sharing};
-        err = fc_dsp_look_at(&look, &feed->participant, &entry, &finding->content, finding->out,
-                             &outcome);
-        err = err == FC_OK ? finding->sharing->err : err;
-        finding->outcome = outcome == FC_DSP_OTHER ? finding->outcome : outcome;
-        note_lack(finding, &feed->participant, &entry);
-    }
+        fc_dsp_look_at(&look, participant, entry, &finding->content, finding->out, &outcome);
+    err = err == FC_OK ? finding->sharing->err : err;
+    finding->outcome = outcome == FC_DSP_OTHER ? finding->outcome : outcome;
+    note_lack(finding, participant, entry);
     if (err == FC_OK && outcome == FC_DSP_DATASET) {
-        *finding->feed = *feed;
-        add_choice(finding, entry.key);
-        err = FC_E_KNOWN;
+        add_choice(finding, entry->key);
+        err = fc_replica_feed(finding->replica, participant, finding->feed);
+        return err == FC_OK ? FC_E_KNOWN : err;
     }
-    fc_buf_finish(&hold);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Whether a dataset was found under this key before, in another feed. */
-static bool is_copy(const struct fc_buf *keys, const struct fc_hash *key_hash)
+static int by_key(const void *a, const void *b)
 {
-    bool is = false;
-    for (size_t at = 0; at < keys->len && !is; at += sizeof key_hash->b) {
-        is = memcmp(keys->data + at, key_hash->b, sizeof key_hash->b) == 0;
-    }
-    return is;
+    const struct fc_interop_place *left = a, *right = b;
+    return fc_hash_cmp(&left->key_hash, &right->key_hash);
 }
 
 /* By what its connector calls it, which is the end of its key. Where several call one so, none of
@@ -280,30 +270,31 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
         .criteria = {{.field = FC_DSP_ID, .op = FC_DSP_EQUAL, .rights = {id}, .right_count = 1}},
         .count = 1};
     struct fc_dsp_candidates found;
-    struct fc_feed feed;
-    size_t start = finding->out->len, end = start;
-    struct fc_buf keys = {0}; /* their hashes */
+    size_t start = finding->out->len, end = start, datasets = 0;
     enum fc_err err = fc_dsp_candidates_find(finding->replica, &query, &found);
+    if (err == FC_OK && found.too_many) {
+        snprintf(finding->lack, FC_WITHHELD_BYTES,
+                 "More than %d entries mention that id: ask for the dataset by its entry's key",
+                 FC_DSP_CANDIDATES_MAX);
+    }
+    if (found.count > 1) {
+        qsort(found.list, found.count, sizeof *found.list, by_key);
+    }
     finding->query = &query;
     for (size_t i = 0; i < found.count && err == FC_OK; i++) {
-        finding->key_hash = found.list[i].key_hash;
-        if (is_copy(&keys, &finding->key_hash)) {
+        if (i > 0 && by_key(&found.list[i - 1], &found.list[i]) == 0) {
             continue;
         }
-        err = fc_replica_feed(finding->replica, &found.list[i].participant, &feed);
-        err = err == FC_OK ? look_in(finding, &feed) : err == FC_E_MISSING ? FC_OK : err;
+        err = fc_precedence_holders(finding->replica, &found.list[i].key_hash, look_in, finding);
         if (err == FC_E_KNOWN) {
-            end = keys.len == 0 ? finding->out->len : start;
-            fc_buf_append(&keys, finding->key_hash.b, sizeof finding->key_hash.b);
-            err = fc_buf_check(&keys);
+            end = datasets++ == 0 ? finding->out->len : start;
+            err = FC_OK;
         }
         finding->out->len = end;
     }
     finding->query = NULL;
     fc_dsp_candidates_finish(&found);
-    bool one = keys.len == sizeof finding->key_hash.b;
-    fc_buf_finish(&keys);
-    return err == FC_OK && one ? FC_E_KNOWN : err;
+    return err == FC_OK && datasets == 1 ? FC_E_KNOWN : err;
 }
 
 enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
@@ -312,15 +303,16 @@ enum fc_err fc_dsp_find(struct fc_dsp_sharing *sharing, struct fc_span key,
 {
     struct finding finding = {.replica = sharing->replica,
                               .sharing = sharing,
-                              .key_hash = fc_key_hash(key),
                               .default_policy = default_policy,
                               .out = out,
                               .feed = feed,
                               .outcome = FC_DSP_OTHER,
                               .lack = lack};
+    const struct fc_hash key_hash = fc_key_hash(key);
     lack[0] = 0;
     char *id = (char *)fc_span_dup(key);
-    enum fc_err err = id ? fc_replica_feeds(sharing->replica, look_in, &finding) : FC_E_NOMEM;
+    enum fc_err err =
+        id ? fc_precedence_holders(sharing->replica, &key_hash, look_in, &finding) : FC_E_NOMEM;
     if (err == FC_OK && !fc_dsp_upstream_is_key(id)) {
         err = look_by_id(&finding, id);
     }

@@ -166,8 +166,15 @@ static enum fc_err find(struct fc_asset_index *index, uint64_t name,
 enum fc_err fc_asset_index_hash(struct fc_asset_index *index, struct fc_replica *replica,
                                 const struct fc_hash *sha256, fc_asset_found *each, void *ctx)
 {
+    return fc_asset_index_hash_in(index, replica, sha256, NULL, each, ctx);
+}
+
+enum fc_err fc_asset_index_hash_in(struct fc_asset_index *index, struct fc_replica *replica,
+                                   const struct fc_hash *sha256, const struct fc_hash *participant,
+                                   fc_asset_found *each, void *ctx)
+{
     struct finding finding = {.replica = replica, .sha256 = sha256, .each = each, .ctx = ctx};
-    return find(index, hash_name(sha256), NULL, &finding);
+    return find(index, hash_name(sha256), participant, &finding);
 }
 
 enum fc_err fc_asset_index_subject(struct fc_asset_index *index, struct fc_replica *replica,

@@ -30,6 +30,12 @@ FC_MUST_USE enum fc_err fc_asset_index_hash(struct fc_asset_index *index,
                                             struct fc_replica *replica,
                                             const struct fc_hash *sha256, fc_asset_found *each,
                                             void *ctx);
+/* The same in the feed of one participant (NULL: of all). */
+FC_MUST_USE enum fc_err fc_asset_index_hash_in(struct fc_asset_index *index,
+                                               struct fc_replica *replica,
+                                               const struct fc_hash *sha256,
+                                               const struct fc_hash *participant,
+                                               fc_asset_found *each, void *ctx);
 /* Those about `subject` that have another id of their own; of one participant, or of all (NULL). */
 FC_MUST_USE enum fc_err fc_asset_index_subject(struct fc_asset_index *index,
                                                struct fc_replica *replica, struct fc_span subject,

@@ -1,6 +1,7 @@
 /* Reading the catalogue. */
 
 #include "node/service/call.h"
+#include "node/service/precedence.h"
 #include "store/proof/proof.h"
 
 struct listing {
@@ -85,7 +86,7 @@ enum fc_err fc_service_find(struct fc_call *call)
     if (err == FC_OK && one) {
         err = put_one(&finding, &participant, &key_hash);
     } else if (err == FC_OK) {
-        err = fc_replica_holders(call->replica, &key_hash, put_holder, &finding);
+        err = fc_precedence_holders(call->replica, &key_hash, put_holder, &finding);
     }
     if (err == FC_OK) {
         err = fc_buf_check(&finding.found);

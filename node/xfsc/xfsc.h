@@ -33,8 +33,8 @@ FC_MUST_USE enum fc_err fc_xfsc_asset_load(struct fc_replica *replica,
                                            const struct fc_hash *participant,
                                            const struct fc_entry *entry, struct fc_buf *hold,
                                            struct fc_xfsc_asset *out);
-/* Entries whose own id that is, in all feeds, the one of `first` before the others (NULL: by
- * participant). */
+/* Entries whose own id that is, in all feeds, the one of `first` before the others (NULL:
+ * nobody's), and those by precedence (node/service/precedence.h). */
 FC_MUST_USE enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
                                       const struct fc_hash *first, fc_asset_found *each, void *ctx);
 /* In the same order, of a feed the newest first, those whose documents are about it, and which have
@@ -54,11 +54,18 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
 FC_MUST_USE enum fc_err fc_xfsc_called(struct fc_http_call *call, struct fc_replica *replica,
                                        struct fc_span id, const struct fc_hash *first,
                                        fc_asset_found *each, void *ctx);
+/* Answers 404 with this sentence, and adds if the index of subjects and hashes is full. */
+void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence);
+struct fc_xfsc_found {
+    bool about;     /* the first is about the id and has another key */
+    bool truncated; /* there are more than were shown */
+};
 /* All that has the id in the path, as a client is shown it: entries of that own id, those that were
- * taken down behind the others; where there are none, what is about it (`*about`); DID documents
- * last. False: it waits and goes on with `again`, or was refused. */
+ * taken down behind the others; where there are none, what is about it; what the owner of the id's
+ * domain says about it before the entries of third parties; DID documents last. False: it waits and
+ * goes on with `again`, or was refused. */
 bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
-                  fc_asset_found *each, void *ctx, bool *about);
+                  fc_asset_found *each, void *ctx, struct fc_xfsc_found *found);
 /* The participant a valid token is for; false: none was sent, or none that is valid. */
 bool fc_xfsc_caller(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *out);
 /* The same, answering 401, 403 or 400 when there is none. */

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "node/interop/interop.h"
+#include "node/interop/name_index.h"
+#include "node/service/precedence.h"
 #include "node/system/clock.h"
 #include "node/xfsc/xfsc.h"
 #include "store/base/list.h"
@@ -86,6 +88,18 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
     return err == FC_OK;
 }
 
+void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence)
+{
+    if (fc_asset_index_names(fc_interop_asset_index(fc_http_interop(call))) < FC_NAMES_MAX) {
+        fc_xfsc_refuse(call, 404, "not_found_error", "%s", sentence);
+        return;
+    }
+    fc_xfsc_refuse(call, 404, "not_found_error",
+                   "%s The index has reached its limit of %d subjects and hashes, so some assets "
+                   "are found only by their key.",
+                   sentence, FC_NAMES_MAX);
+}
+
 struct by_id {
     struct fc_replica *replica;
     const struct fc_hash *first;
@@ -120,7 +134,7 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
     }
     fc_buf_finish(&hold);
     by.others = true;
-    return err == FC_OK ? fc_replica_holders(replica, &key_hash, take_holder, &by) : err;
+    return err == FC_OK ? fc_precedence_holders(replica, &key_hash, take_holder, &by) : err;
 }
 
 /* -- in the order in which they are shown ------------------------------------------------------ */
@@ -128,15 +142,31 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
 enum pass { HELD = 1, WITHHELD = 2, IDENTITIES = 4, ALL = 7 };
 struct mentions {
     struct fc_replica *replica;
+    struct fc_span id;
     const struct fc_hash *first; /* whose entries go before the others; NULL: nobody's */
+    bool skip_preferred;         /* their entries are in the list already */
     struct mention {
-        struct fc_hash participant, key_hash;
+        struct fc_precedence precedence;
+        struct fc_hash key_hash;
         fc_version version;
         bool own; /* of the participant that goes first */
         enum pass pass;
     } * list;
     size_t count, cap;
 };
+
+/* Preferred are the entries of the caller and of the owners of the id's domain. */
+static bool is_preferred(const struct mention *mention)
+{
+    return mention->own || mention->precedence.owner;
+}
+
+static struct mention mention_of(const struct mentions *mentions, const struct fc_hash *participant)
+{
+    return (struct mention){.precedence = fc_precedence_of(fc_replica_ledger(mentions->replica),
+                                                           participant, mentions->id),
+                            .own = mentions->first && fc_hash_eq(mentions->first, participant)};
+}
 
 bool fc_xfsc_is_identity(struct fc_span media_type)
 {
@@ -148,18 +178,20 @@ static enum fc_err note_mention(void *ctx, const struct fc_hash *participant,
                                 const struct fc_entry *entry)
 {
     struct mentions *mentions = ctx;
-    if (fc_replica_hidden(mentions->replica, participant, entry->version)) {
+    struct mention mention = mention_of(mentions, participant);
+    if (fc_replica_hidden(mentions->replica, participant, entry->version) ||
+        (mentions->skip_preferred && is_preferred(&mention))) {
         return FC_OK;
     }
     if (!fc_list_room(mentions->list, mentions->count, mentions->cap)) {
         return FC_E_NOMEM;
     }
-    mentions->list[mentions->count++] =
-        (struct mention){*participant, entry->key_hash, entry->version,
-                         mentions->first && fc_hash_eq(mentions->first, participant),
-                         fc_xfsc_is_identity(entry->media_type) ? IDENTITIES
-                         : entry->state == FC_CONTENT_REFUSED   ? WITHHELD
-                                                                : HELD};
+    mention.key_hash = entry->key_hash;
+    mention.version = entry->version;
+    mention.pass = fc_xfsc_is_identity(entry->media_type) ? IDENTITIES
+                   : entry->state == FC_CONTENT_REFUSED   ? WITHHELD
+                                                          : HELD;
+    mentions->list[mentions->count++] = mention;
     return FC_OK;
 }
 
@@ -167,63 +199,109 @@ static enum fc_err note_mention(void *ctx, const struct fc_hash *participant,
 static int compare_mentions(const void *a, const void *b)
 {
     const struct mention *left = a, *right = b;
-    int order = left->own != right->own ? (right->own ? 1 : -1)
-                                        : fc_hash_cmp(&left->participant, &right->participant);
+    int order = left->own != right->own
+                    ? (right->own ? 1 : -1)
+                    : fc_precedence_compare(&left->precedence, &right->precedence);
     return order ? order : (left->version < right->version) - (left->version > right->version);
 }
 
-static enum fc_err show(const struct mentions *mentions, unsigned passes, fc_asset_found *each,
-                        void *ctx)
+enum whose { PREFERRED = 1, OTHERS = 2, ANYONE = 3 };
+
+static enum fc_err show(const struct mentions *mentions, unsigned passes, enum whose whose,
+                        fc_asset_found *each, void *ctx)
 {
     struct fc_buf hold = {0};
     struct fc_entry entry;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < mentions->count && err == FC_OK; i++) {
         const struct mention *mention = &mentions->list[i];
-        if (mention->pass & passes) {
+        const struct fc_hash *participant = &mention->precedence.participant;
+        if ((mention->pass & passes) && (whose & (is_preferred(mention) ? PREFERRED : OTHERS))) {
             fc_buf_clear(&hold);
-            err = fc_replica_entry(mentions->replica, &mention->participant, &mention->key_hash,
-                                   &hold, &entry);
-            err = err == FC_OK ? each(ctx, &mention->participant, &entry) : err;
+            err =
+                fc_replica_entry(mentions->replica, participant, &mention->key_hash, &hold, &entry);
+            err = err == FC_OK ? each(ctx, participant, &entry) : err;
         }
     }
     fc_buf_finish(&hold);
     return err;
 }
 
+/* Gathers and sorts the entries that are about the id. Each preferred participant is searched
+ * separately, so that the entries of others cannot use up its limit. FC_E_BOUND: some are missing.
+ */
+static enum fc_err gather_about(struct fc_http_call *call, struct mentions *mentions,
+                                enum whose whose)
+{
+    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
+    const struct fc_ledger *ledger = fc_replica_ledger(mentions->replica);
+    size_t participants = fc_ledger_participant_count(ledger);
+    enum fc_err err = FC_OK;
+    bool truncated = false;
+    for (size_t i = 0; i < participants && err == FC_OK; i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        struct mention mention = mention_of(mentions, &participant.id);
+        if (is_preferred(&mention)) {
+            err = fc_asset_index_subject(index, mentions->replica, mentions->id, &participant.id,
+                                         note_mention, mentions);
+            truncated = truncated || err == FC_E_BOUND;
+            err = err == FC_E_BOUND ? FC_OK : err;
+        }
+    }
+    if (err == FC_OK && (whose & OTHERS)) {
+        mentions->skip_preferred = true;
+        err = fc_asset_index_subject(index, mentions->replica, mentions->id, NULL, note_mention,
+                                     mentions);
+    }
+    if (mentions->count > 1) {
+        qsort(mentions->list, mentions->count, sizeof *mentions->list, compare_mentions);
+    }
+    return err == FC_OK && truncated ? FC_E_BOUND : err;
+}
+
+static enum fc_err show_about(struct fc_http_call *call, const struct mentions *asked,
+                              enum whose whose, fc_asset_found *each, void *ctx)
+{
+    struct mentions about = {.replica = asked->replica, .id = asked->id, .first = asked->first};
+    enum fc_err err = gather_about(call, &about, whose);
+    if (err == FC_OK || err == FC_E_BOUND) {
+        enum fc_err shown = show(&about, ALL, whose, each, ctx);
+        err = shown == FC_OK ? err : shown;
+    }
+    free(about.list);
+    return err;
+}
+
 enum fc_err fc_xfsc_about(struct fc_http_call *call, struct fc_replica *replica, struct fc_span id,
                           const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
-    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
-    struct mentions mentions = {.replica = replica, .first = first};
-    enum fc_err err = fc_asset_index_subject(index, replica, id, NULL, note_mention, &mentions);
-    if (err == FC_OK || err == FC_E_BOUND) {
-        if (mentions.count > 1) {
-            qsort(mentions.list, mentions.count, sizeof *mentions.list, compare_mentions);
-        }
-        enum fc_err shown = show(&mentions, ALL, each, ctx);
-        err = shown == FC_OK ? err : shown;
-    }
-    free(mentions.list);
-    return err;
+    const struct mentions asked = {.replica = replica, .id = id, .first = first};
+    return show_about(call, &asked, ANYONE, each, ctx);
 }
 
 enum fc_err fc_xfsc_called(struct fc_http_call *call, struct fc_replica *replica, struct fc_span id,
                            const struct fc_hash *first, fc_asset_found *each, void *ctx)
 {
-    struct mentions own = {.replica = replica};
-    enum fc_err err = fc_xfsc_by_id(replica, id, first, note_mention, &own);
+    struct mentions keyed = {.replica = replica, .id = id, .first = first}, about = keyed;
+    enum fc_err err = fc_xfsc_by_id(replica, id, first, note_mention, &keyed);
     if (err == FC_OK) {
-        err = show(&own, HELD | WITHHELD, each, ctx);
+        err = gather_about(call, &about, ANYONE);
+    }
+    bool truncated = err == FC_E_BOUND;
+    err = truncated ? FC_OK : err;
+    for (enum whose whose = PREFERRED; whose <= OTHERS && err == FC_OK; whose++) {
+        err = show(&keyed, HELD | WITHHELD, whose, each, ctx);
+        if (err == FC_OK) {
+            err = show(&about, ALL, whose, each, ctx);
+        }
     }
     if (err == FC_OK) {
-        err = fc_xfsc_about(call, replica, id, first, each, ctx);
+        err = show(&keyed, IDENTITIES, ANYONE, each, ctx);
     }
-    if (err == FC_OK || err == FC_E_BOUND) {
-        err = show(&own, IDENTITIES, each, ctx);
-    }
-    free(own.list);
-    return err;
+    free(keyed.list);
+    free(about.list);
+    return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
 /* -- of a request ------------------------------------------------------------------------------ */
@@ -242,31 +320,60 @@ static enum fc_err count_and_show(void *ctx, const struct fc_hash *participant,
     return finding->each(finding->ctx, participant, entry);
 }
 
-bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
-                  fc_asset_found *each, void *ctx, bool *about)
+/* Whether only third parties use the id as a key although its domain has an owner, whose
+ * credentials about the id must then come first. */
+static bool is_squatted(const struct mentions *keyed)
 {
-    struct fc_span id = fc_http_param(call, "id");
-    struct finding finding = {.each = each, .ctx = ctx};
-    struct mentions own = {.replica = replica};
-    struct fc_hash caller;
-    const struct fc_hash *first = fc_xfsc_caller(call, replica, &caller) ? &caller : NULL;
-    *about = false;
-    enum fc_err err = fc_xfsc_by_id(replica, id, first, note_mention, &own);
-    for (unsigned pass = HELD; pass <= WITHHELD && err == FC_OK; pass <<= 1) {
-        err = show(&own, pass, count_and_show, &finding);
-    }
-    if (err == FC_OK && finding.count == 0) {
-        if (!fc_xfsc_ready(call, replica, again)) {
-            free(own.list);
+    const struct fc_ledger *ledger = fc_replica_ledger(keyed->replica);
+    for (size_t i = 0; i < keyed->count; i++) {
+        if (keyed->list[i].pass != IDENTITIES && is_preferred(&keyed->list[i])) {
             return false;
         }
-        err = fc_xfsc_about(call, replica, id, first, count_and_show, &finding);
-        *about = finding.count > 0;
     }
-    if (err == FC_OK) {
-        err = show(&own, IDENTITIES, count_and_show, &finding);
+    for (size_t i = 0; keyed->count > 0 && i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        if (fc_precedence_of(ledger, &participant.id, keyed->id).owner) {
+            return true;
+        }
     }
-    free(own.list);
+    return false;
+}
+
+static bool has_asset(const struct mentions *keyed)
+{
+    for (size_t i = 0; i < keyed->count; i++) {
+        if (keyed->list[i].pass != IDENTITIES) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fc_xfsc_find(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
+                  fc_asset_found *each, void *ctx, struct fc_xfsc_found *found)
+{
+    struct finding finding = {.each = each, .ctx = ctx};
+    struct fc_hash caller;
+    struct mentions keyed = {.replica = replica,
+                             .id = fc_http_param(call, "id"),
+                             .first = fc_xfsc_caller(call, replica, &caller) ? &caller : NULL};
+    *found = (struct fc_xfsc_found){.about = false};
+    enum fc_err err = fc_xfsc_by_id(replica, keyed.id, keyed.first, note_mention, &keyed);
+    if (err == FC_OK && (!has_asset(&keyed) || is_squatted(&keyed))) {
+        if (!fc_xfsc_ready(call, replica, again)) {
+            free(keyed.list);
+            return false;
+        }
+        err = show_about(call, &keyed, has_asset(&keyed) ? PREFERRED : ANYONE, count_and_show,
+                         &finding);
+        found->about = finding.count > 0;
+    }
+    for (unsigned pass = HELD; pass <= IDENTITIES && err == FC_OK; pass <<= 1) {
+        err = show(&keyed, pass, ANYONE, count_and_show, &finding);
+    }
+    free(keyed.list);
+    found->truncated = err == FC_E_BOUND;
     if (err == FC_OK || err == FC_E_BOUND) {
         return true;
     }

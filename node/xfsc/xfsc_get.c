@@ -21,6 +21,9 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
 {
     struct holders *holders = ctx;
     struct fc_xfsc_asset asset;
+    if (holders->count == HOLDERS_MAX) {
+        return FC_E_BOUND;
+    }
     enum fc_err err =
         fc_xfsc_asset_load(holders->replica, participant, entry, &holders->hold, &asset);
     if (err != FC_OK) {
@@ -43,18 +46,22 @@ static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
         fc_json_span(holders->json, "rawContent", asset.content);
     }
     holders->shown += entry->state != FC_CONTENT_REFUSED;
-    return ++holders->count == HOLDERS_MAX ? FC_E_BOUND : FC_OK;
+    holders->count++;
+    return FC_OK;
 }
 
-static void reply_holders(struct fc_http_call *call, struct holders *holders, bool about)
+static void reply_holders(struct fc_http_call *call, struct holders *holders,
+                          const struct fc_xfsc_found *found)
 {
+    bool about = found->about;
     char several[160] = "";
     if (holders->count > 1) {
         fc_json_end(holders->json);
-        (void)snprintf(
-            several, sizeof several,
-            "%u %s; the others%s are in alternatives, and in /assets?ids=", holders->count,
-            about ? "assets are about this" : "participants publish this id", about ? "" : "'");
+        (void)snprintf(several, sizeof several,
+                       "%s%u %s; the others%s are in alternatives%s, and in /assets?ids=",
+                       found->truncated ? "More than " : "", holders->count,
+                       about ? "assets are about this" : "participants publish this id",
+                       about ? "" : "'", found->truncated ? " up to that limit" : "");
     }
     fc_xfsc_warnings(holders->json, several, holders->lack);
     fc_json_end(holders->json);
@@ -65,19 +72,19 @@ static void reply_holders(struct fc_http_call *call, struct holders *holders, bo
 void fc_xfsc_get(struct fc_http_call *call)
 {
     struct holders holders = {.replica = fc_http_replica(call), .id = fc_http_param(call, "id")};
-    bool about;
+    struct fc_xfsc_found found;
     if (!holders.replica || !fc_xfsc_is_current(call, fc_xfsc_get)) {
         return;
     }
     holders.json = fc_json_create();
     fc_json_object(holders.json, NULL);
-    if (fc_xfsc_find(call, holders.replica, fc_xfsc_get, add_holder, &holders, &about)) {
+    if (fc_xfsc_find(call, holders.replica, fc_xfsc_get, add_holder, &holders, &found)) {
         if (holders.count == 0) {
-            fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset of this id.");
+            fc_xfsc_refuse_missing(call, "No feed has an asset of this id.");
         } else if (holders.shown == 0) {
             fc_xfsc_refuse(call, 451, "withheld", "%s", holders.lack);
         } else {
-            reply_holders(call, &holders, about);
+            reply_holders(call, &holders, &found);
         }
     }
     fc_json_destroy(holders.json);

@@ -7,6 +7,7 @@
 #include "node/interop/counted.h"
 #include "node/interop/interop.h"
 #include "node/interop/interop_publish.h"
+#include "node/service/precedence.h"
 #include "node/xfsc/xfsc.h"
 #include "store/query/query.h"
 
@@ -249,7 +250,7 @@ static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
             return true;
         }
     }
-    if (fc_replica_holders(replica, &key_hash, take_describer, &holder) == FC_E_CLOSED) {
+    if (fc_precedence_holders(replica, &key_hash, take_describer, &holder) == FC_E_CLOSED) {
         return true;
     }
     fc_xfsc_refuse(call, 404, "not_found_error", "No participant has this id.");

@@ -48,9 +48,9 @@ static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
 /* `meant` is finished by the caller either way. False: it waits, or was refused. */
 static bool find_meant(struct fc_http_call *call, fc_http_handler *again, struct meant *meant)
 {
-    bool about;
+    struct fc_xfsc_found found;
     *meant = (struct meant){.replica = fc_http_replica(call)};
-    if (!meant->replica || !fc_xfsc_find(call, meant->replica, again, take_first, meant, &about)) {
+    if (!meant->replica || !fc_xfsc_find(call, meant->replica, again, take_first, meant, &found)) {
         return false;
     }
     if (!meant->found) {

@@ -174,6 +174,9 @@ static bool look_up(struct fc_http_call *call, struct fc_replica *replica, struc
     if (err == FC_OK) {
         err = fc_xfsc_about(call, replica, id, &writing->participant, note, writing);
     }
+    if (err == FC_E_BOUND && writing->other_count < FC_ASSETS_FOUND_MAX) {
+        err = FC_OK; /* the caller's own were all found */
+    }
     if (err == FC_OK) {
         err = fc_buf_check(&writing->others);
     }
@@ -371,8 +374,12 @@ static void find(struct fc_http_call *call)
     if (!replica || !fc_xfsc_ready(call, replica, find)) {
         return;
     }
-    enum fc_err err = fc_asset_index_hash(fc_interop_asset_index(fc_http_interop(call)), replica,
-                                          &writing->sha, found, writing);
+    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
+    enum fc_err err = fc_asset_index_hash_in(index, replica, &writing->sha, &writing->participant,
+                                             found, writing);
+    if (err == FC_OK && !writing->found) {
+        err = fc_asset_index_hash(index, replica, &writing->sha, found, writing);
+    }
     if (err != FC_OK && err != FC_E_BOUND) {
         fc_xfsc_refuse_err(call, err, "The hash cannot be looked up");
     } else if (writing->found) {
@@ -380,7 +387,7 @@ static void find(struct fc_http_call *call)
     } else if (writing->elsewhere) {
         refuse_others(call);
     } else {
-        fc_xfsc_refuse(call, 404, "not_found_error", "No asset has this hash.");
+        fc_xfsc_refuse_missing(call, "No asset has this hash.");
     }
 }
 
