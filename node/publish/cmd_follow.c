@@ -24,7 +24,7 @@ static const struct fc_option options[] = {
     {"type", 't', "TYPE", "Only events of this type", FC_TEXT(type)},
     {"pointers", 'p', NULL, "Get the credentials that events of v1 point at", FC_FLAG(pointers)},
     {"any-address", 'a', NULL,
-     "Get them from this machine and private networks as well, and through a proxy",
+     "Allow pointers and redirects to this machine and private networks, and a proxy for them",
      FC_FLAG(any_address)},
     {"patience", 'w', "TIME",
      "How long a page waits for what cannot be had for now, before it is skipped (default: 1d)",

@@ -144,7 +144,8 @@ static enum fc_err create_fetches(struct fc_follow *follow)
 {
     const struct fc_fetch_setup pages = {.timeout_ms = TIMEOUT_MS,
                                          .bytes_max = FC_FOLLOW_PAGE_BYTES_MAX,
-                                         .accept = "application/json, */*;q=0.5"};
+                                         .accept = "application/json, */*;q=0.5",
+                                         .public_redirects = !follow->setup.any_address};
     const struct fc_fetch_setup documents = {
         .timeout_ms = TIMEOUT_MS,
         .bytes_max = FC_CONTENT_BYTES_MAX,
@@ -420,6 +421,10 @@ enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, char *fault
     if (err == FC_OK) {
         err =
             fc_fetch_get(follow->fetch, (const char *)url.data, &body, &status, fault, fault_bytes);
+    }
+    if (err == FC_E_DENIED) {
+        size_t len = strlen(fault);
+        snprintf(fault + len, fault_bytes - len, ": give --any-address if that is intended");
     }
     if (err == FC_OK) {
         err = judge_status(follow, status, fault, fault_bytes);

@@ -32,8 +32,10 @@ void fc_member_close(struct fc_member *member)
 
 enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member **out)
 {
-    static const struct fc_fetch_setup setup = {
-        .timeout_ms = TIMEOUT_MS, .bytes_max = FC_BOOTFILE_BYTES_MAX, .accept = "*/*"};
+    static const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                                .bytes_max = FC_BOOTFILE_BYTES_MAX,
+                                                .accept = "*/*",
+                                                .public_redirects = true};
     *out = NULL;
     struct fc_member *member = calloc(1, sizeof *member);
     if (!member)
@@ -84,7 +86,8 @@ static enum fc_exit ask(struct fc_member *member, const char *path, const struct
                            : fc_fetch_get(member->fetch, url, out, &status, fault, sizeof fault);
     free(url);
     if (err != FC_OK) {
-        fc_cli_warn(member->cli, "%s: %s", member->base, fault[0] ? fault : fc_err_text(err));
+        fc_cli_warn(member->cli, "%s: %s%s", member->base, fault[0] ? fault : fc_err_text(err),
+                    err == FC_E_DENIED ? ": give that node's own URL if that is intended" : "");
         return fc_cli_exit(err);
     }
     return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);

@@ -1,5 +1,6 @@
 #include "node/system/fetch.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <curl/curl.h>
 #include <errno.h>
@@ -7,9 +8,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/socket.h>
 
 #include "node/system/address.h"
+#include "node/system/clock.h"
 #include "node/system/file.h"
 
 enum { REDIRECTS_MAX = 5, CONNECT_MS = 15 * 1000, STALL_BYTES = 16 };
@@ -18,6 +21,8 @@ struct fc_fetch {
     CURL *curl;
     struct curl_slist *headers;
     size_t bytes_max;
+    uint64_t timeout_ms;
+    bool public_redirects; /* they are followed here, not by the library */
     struct fc_buf *out;
     FILE *file;     /* in its place; NULL: none */
     uint64_t most;  /* bytes of this answer */
@@ -58,11 +63,11 @@ static curl_socket_t open_socket(void *ctx, curlsocktype purpose, struct curl_so
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-static bool keep_public(struct fc_fetch *fetch)
+static bool keep_public(struct fc_fetch *fetch, bool on)
 {
     CURL *curl = fetch->curl;
-    return !curl_easy_setopt(curl, CURLOPT_NOPROXY, "*") &&
-           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, open_socket) &&
+    return !curl_easy_setopt(curl, CURLOPT_NOPROXY, on ? "*" : NULL) &&
+           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, on ? open_socket : NULL) &&
            !curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, fetch);
 }
 
@@ -79,7 +84,7 @@ static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
            !curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)CONNECT_MS) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)(setup->stall_ms / 1000)) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)STALL_BYTES) &&
-           !curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 1L) &&
+           !curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, fetch->public_redirects ? 0L : 1L) &&
            !curl_easy_setopt(curl, CURLOPT_MAXREDIRS, (long)REDIRECTS_MAX) &&
            !curl_easy_setopt(curl, CURLOPT_ACCEPT_ENCODING, "") &&
            !curl_easy_setopt(curl, CURLOPT_USERAGENT, "fedcat/" FEDCAT_VERSION) &&
@@ -100,8 +105,11 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
         return FC_E_NOMEM;
     }
     fetch->bytes_max = setup->bytes_max;
+    fetch->timeout_ms = setup->timeout_ms;
+    fetch->public_redirects = setup->public_redirects && !setup->public_only;
     fetch->curl = curl_easy_init();
-    if (!fetch->curl || !set_up(fetch, setup) || (setup->public_only && !keep_public(fetch))) {
+    if (!fetch->curl || !set_up(fetch, setup) ||
+        (setup->public_only && !keep_public(fetch, true))) {
         fc_fetch_destroy(fetch);
         return FC_E_NOMEM;
     }
@@ -147,8 +155,8 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
                                                                                  : FC_E_IO;
 }
 
-static enum fc_err perform(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
-                           size_t fault_bytes)
+static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
+                            size_t fault_bytes)
 {
     bool secure = strncmp(url, "https:", 6) == 0;
     long code = 0;
@@ -171,6 +179,105 @@ static enum fc_err perform(struct fc_fetch *fetch, const char *url, unsigned *st
         return FC_E_NOMEM;
     }
     return result == CURLE_OK ? FC_OK : explain(fetch, result, fault, fault_bytes);
+}
+
+/* -- redirects of a server that may be private ------------------------------------------------- */
+
+struct origin {
+    char *scheme, *host, *port;
+};
+
+static bool origin_read(const char *text, struct origin *origin)
+{
+    CURLU *url = curl_url();
+    bool read = url && !curl_url_set(url, CURLUPART_URL, text, 0) &&
+                !curl_url_get(url, CURLUPART_SCHEME, &origin->scheme, 0) &&
+                !curl_url_get(url, CURLUPART_HOST, &origin->host, 0) &&
+                !curl_url_get(url, CURLUPART_PORT, &origin->port, CURLU_DEFAULT_PORT);
+    curl_url_cleanup(url);
+    return read;
+}
+
+static void origin_finish(struct origin *origin)
+{
+    curl_free(origin->scheme);
+    curl_free(origin->host);
+    curl_free(origin->port);
+}
+
+/* The same host and port, or the usual upgrade of that host to https. */
+static bool is_same_server(const char *first, const char *next)
+{
+    struct origin from = {NULL, NULL, NULL}, to = from;
+    bool same = origin_read(first, &from) && origin_read(next, &to) &&
+                strcasecmp(from.host, to.host) == 0 &&
+                (strcmp(from.port, to.port) == 0 ||
+                 (strcmp(from.port, "80") == 0 && strcmp(to.port, "443") == 0 &&
+                  strcmp(to.scheme, "https") == 0));
+    origin_finish(&from);
+    origin_finish(&to);
+    return same;
+}
+
+/* Replaces `url` with the target of the last response's redirect; "" if it was none. */
+static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops,
+                                 char url[FC_FETCH_URL_BYTES], char *fault, size_t fault_bytes)
+{
+    const char *target = NULL;
+    bool secure = strncasecmp(url, "https:", 6) == 0;
+    url[0] = 0;
+    if (curl_easy_getinfo(fetch->curl, CURLINFO_REDIRECT_URL, &target) || !target) {
+        return FC_OK;
+    }
+    if (hops == REDIRECTS_MAX) {
+        snprintf(fault, fault_bytes, "it redirects more than %d times", REDIRECTS_MAX);
+        return FC_E_IO;
+    }
+    if (strlen(target) >= FC_FETCH_URL_BYTES || (secure && strncasecmp(target, "https:", 6) != 0)) {
+        snprintf(fault, fault_bytes,
+                 "it redirects from https to another scheme, or to a URL of %d bytes or more",
+                 FC_FETCH_URL_BYTES);
+        return FC_E_ARG;
+    }
+    memcpy(url, target, strlen(target) + 1);
+    return FC_OK;
+}
+
+static enum fc_err follow_redirects(struct fc_fetch *fetch, const char *first, unsigned *status,
+                                    char *fault, size_t fault_bytes)
+{
+    char next[FC_FETCH_URL_BYTES];
+    size_t start = fetch->out->len;
+    uint64_t until_ms = fc_clock_mono_us() / 1000 + fetch->timeout_ms;
+    enum fc_err err = FC_OK;
+    snprintf(next, sizeof next, "%s", first);
+    for (unsigned hops = 0; err == FC_OK && (hops == 0 || next[0]); hops++) {
+        uint64_t now_ms = fc_clock_mono_us() / 1000;
+        long left_ms = until_ms > now_ms ? (long)(until_ms - now_ms) : 1;
+        if (!keep_public(fetch, hops > 0 && !is_same_server(first, next)) ||
+            curl_easy_setopt(fetch->curl, CURLOPT_TIMEOUT_MS, fetch->timeout_ms ? left_ms : 0L)) {
+            return FC_E_NOMEM;
+        }
+        fetch->out->len = start;
+        err = transfer(fetch, hops == 0 ? first : next, status, fault, fault_bytes);
+        if (err == FC_E_DENIED) {
+            snprintf(fault, fault_bytes,
+                     "it redirects to %.80s, which is on this machine or in a private network",
+                     next);
+        } else if (err == FC_OK) {
+            err = take_redirect(fetch, hops, next, fault, fault_bytes);
+        }
+    }
+    return err;
+}
+
+/* -- requests ---------------------------------------------------------------------------------- */
+
+static enum fc_err perform(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
+                           size_t fault_bytes)
+{
+    return fetch->public_redirects ? follow_redirects(fetch, url, status, fault, fault_bytes)
+                                   : transfer(fetch, url, status, fault, fault_bytes);
 }
 
 enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
@@ -336,6 +443,7 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
                          struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
                          char *fault, size_t fault_bytes)
 {
+    assert(!fetch->public_redirects || (!request->authorization && !request->file));
     struct curl_slist *headers = curl_slist_append(NULL, fetch->headers->data);
     enum fc_err err = FC_E_NOMEM;
     *head = (struct fc_fetch_head){.retry_ms = 0};

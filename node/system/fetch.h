@@ -14,6 +14,10 @@ struct fc_fetch_setup {
     /* Addresses come from others: only those of the Internet are asked (node/system/address.h),
      * also behind a name or a redirect, and no proxy, which would ask in our place. */
     bool public_only;
+    /* The URL comes from the operator and may be private, but its server chooses the redirects:
+     * those to another host or port are treated as with `public_only`. Not for fc_fetch_ask with a
+     * credential or a file. */
+    bool public_redirects;
 };
 struct fc_fetch;
 FC_MUST_USE enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup,
