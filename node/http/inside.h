@@ -11,6 +11,7 @@
 #include "node/http/tools.h"
 #include "node/traffic/address.h"
 #include "node/traffic/answers.h"
+#include "node/traffic/memory.h"
 #include "node/traffic/queue.h"
 #include "node/traffic/rate.h"
 #include "node/traffic/waiters.h"
@@ -31,8 +32,8 @@ struct fc_http {
     char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
     char *certificate, *key; /* PEM */
     struct fc_watches *watches;
-    bool stopping; /* atomic, as the counts below */
-    uint64_t held_bytes;
+    struct fc_memory *memory;
+    bool stopping;   /* atomic, as the counts below */
     uint64_t active; /* calls */
     uint64_t swept_us;
     uint64_t told_us; /* of a client without TLS; atomic */
@@ -75,7 +76,7 @@ struct fc_http_call {
     struct fc_span path, query;
     const struct fc_http_route *route;
     size_t body_bytes_max;
-    size_t held_bytes;                                     /* taken from what all calls may hold */
+    struct fc_memory_claim claim;
     struct fc_pattern_param params[FC_PATTERN_PARAMS_MAX]; /* values decoded */
     size_t param_count;
     struct fc_pattern_param fields[FC_HTTP_FIELDS_MAX]; /* of the query, both decoded */
@@ -138,8 +139,11 @@ void fc_http_find_root(struct fc_http_call *call);
 FC_MUST_USE enum fc_err fc_http_limits_start(struct fc_http *http);
 /* Whether this address asks more often than it may; this request is counted. */
 bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *address);
-/* Takes from what all calls together may hold; given back at the call's end. */
-bool fc_http_hold(struct fc_http_call *call, size_t bytes);
+/* Reserves memory for `bytes` more of the request's body, or for the response. False: the call was
+ * answered with 503. */
+bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes);
+/* Frees the request's body and releases all reservations. */
+void fc_http_release(struct fc_http_call *call);
 
 /* node/http/link.c: the library's side */
 FC_MUST_USE enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault,

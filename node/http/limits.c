@@ -8,7 +8,8 @@ enum {
     SHARE_PERIOD_S = 3600,
     RATE_SIX_BYTES = 8, /* what an IPv6 client is known by */
     SHARE_SIX_BYTES = 6,
-    HELD_BYTES_MAX = 128 * 1024 * 1024, /* bodies and answers of all calls together */
+    /* Smaller bodies are never refused; the limit on connections bounds their sum. */
+    SMALL_BYTES_MAX = 16 * 1024,
 };
 
 enum fc_err fc_http_limits_start(struct fc_http *http)
@@ -23,6 +24,9 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     share.seed = rate.seed;
     if (err == FC_OK) {
         err = fc_http_rate_create(&rate, &http->rate);
+    }
+    if (err == FC_OK) {
+        err = fc_memory_create(&http->memory);
     }
     return err == FC_OK ? fc_http_rate_create(&share, &http->share) : err;
 }
@@ -60,15 +64,59 @@ bool fc_http_share(struct fc_http_call *call)
     return false;
 }
 
-bool fc_http_hold(struct fc_http_call *call, size_t bytes)
+/* A caller is its token, on any route; without a valid one, its IP address. */
+static void identify(struct fc_http_call *call)
 {
-    uint64_t *held = &call->server->held_bytes;
-    if (__atomic_add_fetch(held, bytes, __ATOMIC_RELAXED) > HELD_BYTES_MAX) {
-        __atomic_fetch_sub(held, bytes, __ATOMIC_RELAXED);
-        return false;
+    struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization")), client;
+    struct fc_token token = call->token;
+    struct fc_http_address address = {.six = false}, forwarded;
+    bool known = token.name[0] || (bearer.len > 0 && fc_token_check(call->server->setup.home,
+                                                                    bearer, &token) == FC_OK);
+    call->claim.anonymous = !known;
+    if (known) {
+        call->claim.caller = fc_hash("fedcat.by-token", fc_span_str(token.name));
+        return;
     }
-    call->held_bytes += bytes;
-    return true;
+    if (fc_http_connection_address(call->link, &address) &&
+        fc_http_forwarded(call, "X-Forwarded-For", "for", &client) &&
+        fc_http_address_forwarded(client, &forwarded)) {
+        address = forwarded;
+    }
+    call->claim.caller = fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_SIX_BYTES));
+}
+
+bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes)
+{
+    struct fc_memory_limit limit;
+    size_t size = bytes + (use == FC_MEMORY_REQUEST ? call->body.len : 0);
+    if (size <= SMALL_BYTES_MAX) {
+        return true;
+    }
+    if (!call->claim.account) {
+        identify(call);
+    }
+    size_t more = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
+    enum fc_err err = fc_memory_reserve(call->server->memory, &call->claim, use, more, &limit);
+    if (err == FC_OK) {
+        return true;
+    }
+    fc_http_release(call);
+    fc_http_set(call, "Retry-After", "5");
+    if (err == FC_E_BOUND) {
+        fc_http_fail(call, 503, "MEMORY",
+                     "The memory limit of %zu MiB for %s is reached; try again when those in "
+                     "progress have finished.",
+                     limit.bytes >> 20, limit.name);
+    } else {
+        fc_http_fail(call, 503, "MEMORY", "This node is out of memory; try again later.");
+    }
+    return false;
+}
+
+void fc_http_release(struct fc_http_call *call)
+{
+    fc_buf_finish(&call->body);
+    fc_memory_release(call->server->memory, &call->claim);
 }
 
 static uint64_t load(const uint64_t *value)

@@ -151,12 +151,6 @@ static bool body_not_worth_reading(const struct fc_http_call *call)
     return length && strtoull(length, NULL, 10) > call->body_bytes_max + MEMORY_BYTES;
 }
 
-static void too_much_held(struct fc_http_call *call)
-{
-    fc_http_set(call, "Retry-After", "5");
-    fc_http_fail(call, 503, "MEMORY", "This node has too many large requests in hand.");
-}
-
 static void too_large(struct fc_http_call *call)
 {
     if (call->body_bytes_max == 0) {
@@ -247,8 +241,7 @@ static struct MHD_Response *of_unknown_length(void)
 
 static enum MHD_Result queue_reply(struct fc_http_call *call)
 {
-    if (call->status != 503 && !fc_http_hold(call, call->answer.len)) {
-        too_much_held(call);
+    if (call->status != 503 && !fc_http_hold(call, FC_MEMORY_RESPONSE, call->answer.len)) {
         fc_http_reply_finish(call);
     }
     struct fc_span still = call->still;
@@ -473,14 +466,12 @@ static enum MHD_Result take(struct fc_http_call *call, const char *bytes, size_t
         return call->chunk_sent > call->body_bytes_max + MEMORY_BYTES ? MHD_NO : MHD_YES;
     }
     if (size > call->body_bytes_max - held) {
-        fc_buf_finish(&call->body);
+        fc_http_release(call);
         call->chunk_sent = held + size;
         too_large(call);
         return MHD_YES;
     }
-    if (!fc_http_hold(call, size)) {
-        fc_buf_finish(&call->body);
-        too_much_held(call);
+    if (!fc_http_hold(call, FC_MEMORY_REQUEST, size)) {
         return MHD_YES;
     }
     fc_buf_append(&call->body, bytes, size);
@@ -536,7 +527,7 @@ static void on_end(void *cls, struct MHD_Connection *connection, void **slot,
         fc_http_add(&http->stats.answers[0], 1);
     }
     fc_http_note_write(call);
-    __atomic_fetch_sub(&http->held_bytes, call->held_bytes, __ATOMIC_RELAXED);
+    fc_http_release(call);
     fc_http_call_destroy(call);
     *slot = NULL;
     __atomic_fetch_sub(&http->active, 1, __ATOMIC_ACQ_REL);
