@@ -3,7 +3,6 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "node/cli/faults.h"
 #include "node/harvest/find.h"
@@ -84,21 +83,10 @@ static enum fc_err look_into(struct checking *checking, struct fc_gather *gather
     return err;
 }
 
-static void remove_folder(const struct fc_gather *gather, char *folder)
-{
-    char pages[PATH_MAX + 8];
-    if (fc_visit_drop(&gather->visit) != FC_OK)
-        return; /* a file stays in the folder for temporary ones */
-    snprintf(pages, sizeof pages, "%s/pages", folder);
-    (void)rmdir(pages);
-    (void)rmdir(folder);
-}
-
 enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
                              const char *credential)
 {
     struct checking checking = {.cli = cli};
-    const char *given = getenv("TMPDIR"); /* as node/system/large.h has it */
     char folder[PATH_MAX];
     struct fc_find find = {.url = url, .any_address = any_address, .credential = credential};
     enum fc_err err = fc_find_catalogue(&find);
@@ -111,13 +99,12 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
                                .cli = cli};
     if (err != FC_OK)
         return fc_source_refuse(cli, url, err, find.fault);
-    snprintf(folder, sizeof folder, "%s/fedcat-check-XXXXXX", given && *given ? given : "/var/tmp");
-    if (!mkdtemp(folder))
+    if (fc_gather_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
     err = look_into(&checking, &gather, find.fault, sizeof find.fault);
     enum fc_exit status = err == FC_OK ? print(&checking, &gather)
                                        : fc_source_refuse(cli, find.found, err, find.fault);
-    remove_folder(&gather, folder);
+    fc_gather_folder_remove(folder);
     fc_gather_finish(&gather);
     fc_faults_finish(&checking.faults);
     return status;

@@ -14,7 +14,7 @@
 struct input {
     const char *verb, *what, *as, *name, *limit, *token_file;
     uint64_t every_ms;
-    bool any_address, anew, dry_run;
+    bool any_address, anew, dry_run, public, not_public;
 };
 
 static const struct fc_option options[] = {
@@ -29,6 +29,11 @@ static const struct fc_option options[] = {
      "add, check: what it wants to see is in this file: a token, or all of the Authorization "
      "header",
      FC_TEXT(token_file)},
+    {"public", 0, NULL,
+     "add: publish to everyone also what it shows only with the token or password",
+     FC_FLAG(public)},
+    {"no-public", 0, NULL, "add: publish only what it also shows without them (the default)",
+     FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
      "run: let so many entries go that are no longer in it (default: 10%, or 10; never all)",
      FC_TEXT(limit)},
@@ -54,6 +59,7 @@ static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source 
 static void show(struct fc_cli *cli, const struct fc_source *source)
 {
     char last[FC_CLOCK_TEXT_BYTES], next[FC_CLOCK_TEXT_BYTES];
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_source_json(json, NULL, source);
@@ -65,7 +71,11 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
            source->paused ? "paused" : fc_source_end_name(source->end), source->counts.entries,
            source->ended_ms ? fc_clock_text(source->ended_ms, last) : "not yet harvested   ",
-           source->url);
+           fc_source_url(source->url, url));
+    if (fc_source_warning(source, text))
+        printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
+    if (fc_source_held_back(source, text))
+        printf("  %s\n", text);
     if (source->text[0])
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     if (source->failures > 0 && !source->paused)
@@ -106,6 +116,31 @@ static enum fc_exit refuse_known(struct fc_cli *cli, const char *url)
     return FC_EXIT_USAGE;
 }
 
+static enum fc_exit refuse_too_many(struct fc_cli *cli)
+{
+    fc_cli_warn(
+        cli, "this node has %d sources, which is the limit; remove one with fedcat source remove",
+        FC_SOURCES_MAX);
+    return fc_cli_exit(FC_E_BOUND);
+}
+
+static enum fc_exit refuse_too_long(struct fc_cli *cli, const char *url)
+{
+    fc_cli_warn(cli, "%.100s: the address is longer than the limit of %d bytes", url,
+                FC_SOURCE_URL_BYTES_MAX);
+    return fc_cli_exit(FC_E_ARG);
+}
+
+static void note_access(struct fc_cli *cli, const struct fc_source *source)
+{
+    if (source->access == FC_SOURCE_PUBLIC)
+        fc_cli_note(
+            cli, "everything that the token or password gives access to is published to everyone");
+    else if (source->access == FC_SOURCE_FILTERED)
+        fc_cli_note(cli, "entries are public, so what it shows only with the token or password is "
+                         "held back; each harvest says how much. --public publishes that too");
+}
+
 static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
                               const struct fc_source *source)
 {
@@ -114,11 +149,14 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
         fc_cli_warn(cli, "there is a source \"%s\" already: give another --name", source->name);
     else if (err == FC_E_ARG)
         fc_cli_warn(cli, "\"%s\" is no name: letters, digits, '-', '_' and '.'", input->name);
+    else if (err == FC_E_BOUND)
+        return refuse_too_many(cli);
     else if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
     if (err != FC_OK)
         return FC_EXIT_USAGE;
     show(cli, source);
+    note_access(cli, source);
     fc_cli_note(cli,
                 "a running node gets it in a moment, and again whenever it is due; without one: "
                 "fedcat source run %s",
@@ -142,10 +180,36 @@ static enum fc_exit read_token(struct fc_cli *cli, const char *file, char **path
     return fc_cli_exit(err);
 }
 
-/* A source that has asked for a token gets it, and is asked again in a moment. */
-static enum fc_exit give_token(struct fc_cli *cli, struct fc_source *source, const char *path)
+/* Records the credential, from a file or from the URL, and what is published with it. */
+static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
+                               const char *token_file, struct fc_source *source)
 {
-    snprintf(source->token_file, sizeof source->token_file, "%s", path);
+    enum fc_err err = fc_login_take(source->catalogue, source->login);
+    if (err == FC_OK)
+        err = fc_login_take(source->url, source->login);
+    if (err == FC_OK && token_file && strlen(token_file) >= sizeof source->token_file)
+        err = FC_E_BOUND;
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "the token file's path, or the password");
+    if (token_file)
+        snprintf(source->token_file, sizeof source->token_file, "%s", token_file);
+    source->access = !source->token_file[0] && !source->login[0] ? FC_SOURCE_ANONYMOUS
+                     : input->public                             ? FC_SOURCE_PUBLIC
+                                                                 : FC_SOURCE_FILTERED;
+    return FC_EXIT_OK;
+}
+
+/* An existing source gets a credential or another choice of --public, and is harvested at once. */
+static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
+                                  const char *token_file, struct fc_source *source)
+{
+    if (fc_login_in(input->what).data) { /* it replaces the credential that the source had */
+        snprintf(source->url, sizeof source->url, "%s", input->what);
+        source->token_file[0] = 0;
+    }
+    enum fc_exit status = set_access(cli, input, token_file, source);
+    if (status != FC_EXIT_OK)
+        return status;
     source->next_ms = 0;
     enum fc_err err = fc_source_write(&cli->home, source, false);
     if (err == FC_OK)
@@ -153,52 +217,56 @@ static enum fc_exit give_token(struct fc_cli *cli, struct fc_source *source, con
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
     show(cli, source);
+    note_access(cli, source);
     return FC_EXIT_OK;
 }
 
-static enum fc_exit add_found(struct fc_cli *cli, const struct input *input,
-                              const struct fc_find *find, const char *token_file)
+static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const char *token_file,
+                            const char *token)
 {
     struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
-    enum fc_err err = FC_OK;
-    if (strlen(find->found) >= sizeof source.url || strlen(input->what) >= sizeof source.url ||
-        (token_file && strlen(token_file) >= sizeof source.token_file))
-        return fc_source_refuse(cli, input->what, FC_E_ARG, "the address is too long");
+    struct fc_find find = {.url = source.url, .any_address = input->any_address};
+    if (strlen(input->what) >= sizeof source.url)
+        return refuse_too_long(cli, input->what);
     snprintf(source.url, sizeof source.url, "%s", input->what);
-    snprintf(source.catalogue, sizeof source.catalogue, "%.*s", (int)sizeof source.catalogue - 1,
-             find->found);
-    snprintf(source.kind, sizeof source.kind, "%s", find->kind->name);
+    enum fc_exit status = set_access(cli, input, token_file, &source);
+    status = status == FC_EXIT_OK ? refuse_known(cli, source.url) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    find.credential = token ? token : source.login[0] ? source.login : NULL;
+    enum fc_err err = fc_find_catalogue(&find);
+    if (err != FC_OK)
+        return fc_source_refuse(cli, source.url, err, find.fault);
+    if (strlen(find.found) >= sizeof source.catalogue)
+        return refuse_too_long(cli, find.found);
+    status = refuse_known(cli, find.found);
+    if (status != FC_EXIT_OK)
+        return status;
+    (void)fc_source_url(find.found, source.catalogue);
+    snprintf(source.kind, sizeof source.kind, "%s", find.kind->name);
     snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
-    snprintf(source.token_file, sizeof source.token_file, "%s", token_file ? token_file : "");
     if (input->name)
         snprintf(source.name, sizeof source.name, "%s", input->name);
-    else if ((err = fc_source_name(&cli->home, find->found, source.name)) != FC_OK)
-        return fc_cli_fail(cli, err, "sources");
+    else if ((err = fc_source_name(&cli->home, find.found, source.name)) != FC_OK)
+        return err == FC_E_BOUND ? refuse_too_many(cli) : fc_cli_fail(cli, err, "sources");
     return write_new(cli, input, &source);
 }
 
 static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
 {
-    struct fc_find find = {.url = input->what, .any_address = input->any_address};
     struct fc_source known;
-    char *path, *credential;
+    char *path, *token;
     enum fc_exit status = check_key(cli, input);
     if (status != FC_EXIT_OK)
         return status;
-    status = read_token(cli, input->token_file, &path, &credential);
-    find.credential = credential;
-    if (status == FC_EXIT_OK && path && fc_source_find(&cli->home, input->what, &known) == FC_OK) {
-        status = give_token(cli, &known, path);
-    } else {
-        status = status == FC_EXIT_OK ? refuse_known(cli, input->what) : status;
-        enum fc_err err = status == FC_EXIT_OK ? fc_find_catalogue(&find) : FC_OK;
-        if (err != FC_OK)
-            status = fc_source_refuse(cli, input->what, err, find.fault);
-        status = status == FC_EXIT_OK ? refuse_known(cli, find.found) : status;
-        status = status == FC_EXIT_OK ? add_found(cli, input, &find, path) : status;
-    }
+    status = read_token(cli, input->token_file, &path, &token);
+    bool changes = path || input->public || input->not_public || fc_login_in(input->what).data;
+    if (status == FC_EXIT_OK && changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
+        status = change_access(cli, input, path, &known);
+    else if (status == FC_EXIT_OK)
+        status = add_new(cli, input, path, token);
     free(path);
-    free(credential);
+    free(token);
     return status;
 }
 
@@ -294,6 +362,10 @@ static void check(struct argp_state *state)
         argp_error(state, "list takes nothing more");
     if (!alone && !free && !input->what)
         argp_error(state, "%s takes an address, or a source's name", input->verb);
+    if (input->public && input->not_public)
+        argp_error(state, "--public and --no-public exclude each other");
+    if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
+        argp_error(state, "--public and --no-public are options of \"source add\"");
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
         argp_error(state, "--every is at least one minute, like 30min, 6h or 1d");
 }
@@ -342,7 +414,11 @@ const struct fc_command fc_command_source = {
         "node harvests it again and again: what is new or changed is signed, what is gone is "
         "deleted, "
         "and what other sources or commands have published is left alone. A catalogue that is "
-        "down, empty or half there deletes nothing. `check` says what an address has and what is "
+        "down, empty or half there deletes nothing. Entries are public: of a source with a token "
+        "or "
+        "password, only what it also shows without them is published, unless you give --public. "
+        "`add SOURCE` with --public, --no-public or --token-file changes an existing source. "
+        "`check` says what an address has and what is "
         "wrong with it, without a node.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,

@@ -1,5 +1,8 @@
 #include "node/harvest/gather.h"
 
+#include <ftw.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/cli/cli.h"
@@ -122,4 +125,24 @@ void fc_gather_finish(struct fc_gather *gather)
 {
     fc_catalogue_finish(&gather->catalogue);
     fc_visit_finish(&gather->visit);
+}
+
+enum fc_err fc_gather_folder_create(char folder[PATH_MAX])
+{
+    const char *given = getenv("TMPDIR"); /* as node/system/large.h has it */
+    snprintf(folder, PATH_MAX, "%s/fedcat-check-XXXXXX", given && *given ? given : "/var/tmp");
+    return mkdtemp(folder) ? FC_OK : FC_E_IO;
+}
+
+static int remove_one(const char *path, const struct stat *status, int type, struct FTW *place)
+{
+    (void)status, (void)type, (void)place;
+    (void)remove(path); /* if that fails, it stays in the folder for temporary files */
+    return 0;
+}
+
+void fc_gather_folder_remove(const char *folder)
+{
+    enum { OPEN_FOLDERS = 4 };
+    (void)nftw(folder, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
 }

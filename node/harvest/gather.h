@@ -2,6 +2,8 @@
 #ifndef FC_NODE_HARVEST_GATHER_H
 #define FC_NODE_HARVEST_GATHER_H
 
+#include <limits.h>
+
 #include "node/kinds/kinds.h"
 #include "node/portal/catalogue.h"
 #include "node/visit/visit.h"
@@ -23,5 +25,9 @@ FC_MUST_USE enum fc_err fc_gather_run(struct fc_gather *gather, char *fault, siz
  * for it may have been mended. Returns `err`, or what went wrong with that. */
 FC_MUST_USE enum fc_err fc_gather_reject(struct fc_gather *gather, enum fc_err err);
 void fc_gather_finish(struct fc_gather *gather);
+
+/* A temporary folder for a crawl of which nothing is kept. FC_E_IO. */
+FC_MUST_USE enum fc_err fc_gather_folder_create(char folder[PATH_MAX]);
+void fc_gather_folder_remove(const char *folder);
 
 #endif

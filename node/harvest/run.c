@@ -12,6 +12,8 @@
 
 #include "node/harvest/gather.h"
 #include "node/harvest/harvested.h"
+#include "node/harvest/private_entries.h"
+#include "node/import/harvest_gone.h"
 #include "node/import/import_report.h"
 #include "node/kinds/signed.h"
 #include "node/portal/origins.h"
@@ -32,6 +34,11 @@ struct work {
     struct fc_publisher publisher;
     struct fc_import_report report;
     struct fc_harvest_keys mine, others, now;
+    struct fc_private_entries held_back;
+    bool nothing_public; /* only the credential sees entries */
+    bool complete;       /* what the anonymous crawl lacks is certainly not public */
+    uint64_t withdrawn;  /* entries that were published and are now held back */
+    char uncompared[FC_SOURCE_TEXT_BYTES]; /* why the crawl with the credential failed */
     struct fc_progress progress;
     char fault[FC_SOURCE_TEXT_BYTES];
 };
@@ -121,10 +128,41 @@ static enum fc_err settle_origins(struct work *work)
     return err;
 }
 
+/* Deletes the entries that this source published and now shows only to the credential. The limit on
+ * deletions does not apply: it guards against a broken catalogue, and this one was just read. */
+static enum fc_err withdraw(struct work *work)
+{
+    const struct fc_harvest_names *hidden = &work->held_back.hidden;
+    struct fc_harvest_names names = {0};
+    struct fc_harvest_keys keys = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
+        struct fc_span key = fc_span_str(hidden->list[i]);
+        struct fc_hash key_hash = fc_key_hash(key);
+        if (fc_harvest_keys_have(&work->mine, &key_hash)) {
+            err = fc_harvest_names_add(&names, key);
+            err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
+        }
+    }
+    if (work->order->dry_run)
+        work->withdrawn = names.count;
+    else if (err == FC_OK && names.count > 0)
+        err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
+    size_t kept = 0;
+    fc_harvest_keys_sort(&keys);
+    for (size_t i = 0; i < work->mine.count; i++)
+        if (!fc_harvest_keys_have(&keys, &work->mine.list[i]))
+            work->mine.list[kept++] = work->mine.list[i];
+    work->mine.count = kept;
+    fc_harvest_names_finish(&names);
+    free(keys.list);
+    return err;
+}
+
 static enum fc_err bring_in(struct work *work)
 {
     struct fc_publisher_options key = {.as = work->source->as[0] ? work->source->as : NULL};
-    if (!work->gather.kind->documents && work->mine.count == 0 &&
+    if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
         fc_dcat_count(work->gather.catalogue.rdf) == 0) {
         say(work, "there is no dcat:Dataset, DataService or DatasetSeries in it");
         return FC_E_FORMAT;
@@ -136,9 +174,12 @@ static enum fc_err bring_in(struct work *work)
     if (err != FC_OK)
         return err;
     work->report.publisher = &work->publisher;
-    err = settle_origins(work);
-    if (err == FC_OK)
+    err = work->complete ? withdraw(work) : FC_OK;
+    if (err == FC_OK && !work->nothing_public)
+        err = settle_origins(work);
+    if (err == FC_OK && !work->nothing_public)
         err = harvest(work);
+    work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
         say(work, "the node did not take it: %s", fc_client_explain(work->client, err));
     return err;
@@ -160,14 +201,21 @@ static void count(struct work *work)
                                     .kept = kept,
                                     .elsewhere = from->elsewhere,
                                     .failed = from->failed,
-                                    .values = fc_rdf_odds_values(&work->gather.catalogue.odds)};
+                                    .values = fc_rdf_odds_values(&work->gather.catalogue.odds),
+                                    .held_back = work->held_back.entries,
+                                    .reduced = work->held_back.reduced.count};
 }
 
 /* The one thing that its operator may have to see to. */
 static void explain(struct work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
-    if (work->gather.visit.missing[0])
+    if (work->nothing_public)
+        say(work, "it shows no entries without the token or password, so nothing is published%s",
+            work->mine.count > 0
+                ? "; entries of earlier harvests stay until fedcat delete removes them"
+                : "");
+    else if (work->gather.visit.missing[0])
         say(work, "a page is missing, so nothing was deleted: %s", work->gather.visit.missing);
     else if (work->gather.catalogue.pages.part)
         say(work, "pages are missing, so nothing was deleted");
@@ -177,6 +225,9 @@ static void explain(struct work *work)
             " entries are no longer in it, which is so many that they were kept. If that "
             "is right: fedcat source run %s --max-delete 100%%",
             counts->kept, work->source->name);
+    else if (work->uncompared[0])
+        say(work, "what it shows to everyone is published, but what is held back is unknown: %s",
+            work->uncompared);
     else
         work->fault[0] = 0;
 }
@@ -219,6 +270,8 @@ static enum fc_err write_report(struct work *work)
     fc_json_uint(json, "entries", source->counts.entries);
     fc_json_uint(json, "kept", source->counts.kept);
     fc_json_uint(json, "elsewhere", source->counts.elsewhere);
+    fc_json_uint(json, "held_back", source->counts.held_back);
+    fc_json_uint(json, "reduced", source->counts.reduced);
     fc_import_report_json(json, &work->report);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
@@ -232,8 +285,12 @@ static enum fc_err write_report(struct work *work)
 static enum fc_exit print(struct work *work, enum fc_err err)
 {
     struct fc_source *source = work->source;
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
     if (err != FC_OK)
-        return fc_source_refuse(work->cli, source->catalogue, err, work->fault);
+        return fc_source_refuse(work->cli, fc_source_url(source->catalogue, url), err, work->fault);
+    if (fc_source_warning(source, text) || fc_source_held_back(source, text))
+        fc_cli_warn(work->cli, "%s: %s", source->name, text);
+    fc_private_entries_print(&work->held_back, work->cli);
     if (work->gather.visit.unchanged) {
         fc_cli_note(work->cli, "%s: as it was", source->name);
         return FC_EXIT_OK;
@@ -259,6 +316,62 @@ static int lock(const struct work *work)
     return fd;
 }
 
+/* Finds out what the anonymous crawl, which ended with `crawled`, did not get. A source that
+ * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
+static enum fc_err compare(struct work *work, enum fc_err crawled)
+{
+    struct fc_gather *gather = &work->gather;
+    bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
+    if (!refused && (crawled != FC_OK || gather->visit.unchanged))
+        return crawled;
+    char fault[FC_SOURCE_TEXT_BYTES] = "";
+    enum fc_err err = fc_private_entries_find(gather, !refused, work->credential, &work->held_back,
+                                              fault, sizeof fault);
+    if (err != FC_OK) {
+        fc_private_entries_finish(&work->held_back);
+        snprintf(refused ? work->fault : work->uncompared, FC_SOURCE_TEXT_BYTES, "%s",
+                 fault[0] ? fault : fc_err_text(err));
+        return refused ? err : FC_OK;
+    }
+    work->nothing_public =
+        refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
+    work->complete = refused ? crawled == FC_E_DENIED
+                             : !is_part(work) && !fc_catalogue_lacks_context(&gather->catalogue);
+    return FC_OK;
+}
+
+static enum fc_err crawl(struct work *work)
+{
+    const struct fc_source *source = work->source;
+    bool filtered = source->access == FC_SOURCE_FILTERED;
+    enum fc_err err =
+        fc_credential_read(source->token_file, &work->credential, work->fault, sizeof work->fault);
+    if (err == FC_OK && !work->credential && source->login[0]) {
+        work->credential = strdup(source->login);
+        err = work->credential ? FC_OK : FC_E_NOMEM;
+    }
+    if (err == FC_OK)
+        err = fc_private_entries_check_cache(work->gather.folder, filtered);
+    if (err != FC_OK)
+        return err;
+    work->gather.credential = filtered ? NULL : work->credential;
+    err = fc_gather_run(&work->gather, work->fault, sizeof work->fault);
+    if (err == FC_E_STALE && fc_visit_forget(&work->gather.visit) != FC_OK)
+        say(work, "what was got before cannot be removed from its folder");
+    return filtered ? compare(work, err) : err;
+}
+
+/* The cache goes too: pages that become public again must not count as unchanged. */
+static enum fc_err publish_nothing(struct work *work)
+{
+    enum fc_err err = fc_visit_forget(&work->gather.visit);
+    if (err == FC_OK)
+        err = bring_in(work);
+    if (err == FC_OK && !work->order->dry_run)
+        err = fc_harvested_write(&work->cli->home, work->source->name, &work->mine);
+    return err;
+}
+
 static enum fc_err do_it(struct work *work)
 {
     struct fc_home *home = &work->cli->home;
@@ -266,17 +379,13 @@ static enum fc_err do_it(struct work *work)
         say(work, "this version knows no sources of its kind, \"%s\"", work->source->kind);
         return FC_E_VERSION;
     }
-    enum fc_err err = fc_credential_read(work->source->token_file, &work->credential, work->fault,
-                                         sizeof work->fault);
-    work->gather.credential = work->credential;
+    enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
     if (err == FC_OK)
-        err = fc_harvested_read(home, work->source, &work->mine, &work->others);
-    if (err == FC_OK)
-        err = fc_gather_run(&work->gather, work->fault, sizeof work->fault);
-    if (err == FC_E_STALE && fc_visit_forget(&work->gather.visit) != FC_OK)
-        say(work, "what was got before cannot be removed from its folder");
+        err = crawl(work);
     if (err != FC_OK || work->gather.visit.unchanged)
         return err;
+    if (work->nothing_public)
+        return publish_nothing(work);
     if (!work->order->dry_run)
         err = remember(work, false);
     if (err == FC_OK)
@@ -289,6 +398,8 @@ static enum fc_err do_it(struct work *work)
         err = remember(work, true);
     if (err == FC_OK)
         err = fc_harvested_write(home, work->source->name, &work->now);
+    if (err == FC_OK && work->uncompared[0]) /* the next harvest must not count as unchanged */
+        return fc_visit_drop(&work->gather.visit);
     return err == FC_OK ? fc_visit_done(&work->gather.visit) : err;
 }
 
@@ -299,6 +410,7 @@ static void finish(struct work *work)
     fc_client_close(work->client);
     fc_import_report_finish(&work->report);
     fc_gather_finish(&work->gather);
+    fc_private_entries_finish(&work->held_back);
     free(work->credential);
     free(work->mine.list);
     free(work->others.list);
@@ -318,7 +430,6 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
                                const struct fc_harvest_order *order)
 {
     struct work work = {.cli = cli, .source = source, .order = order};
-    struct fc_source before = *source;
     work.report = (struct fc_import_report){
         .cli = cli, .catalogue = &work.gather.catalogue, .name = source->name};
     work.report.dry_run = order->dry_run;
@@ -329,6 +440,12 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
         free(folder);
         return FC_EXIT_BUSY;
     }
+    /* Its settings may have changed since the caller read them, --public among them. */
+    struct fc_source before;
+    if (fc_source_find(&cli->home, source->name, &before) == FC_OK)
+        *source = before;
+    else
+        before = *source;
     work.gather = (struct fc_gather){.kind = fc_source_kind(source->kind),
                                      .url = source->catalogue,
                                      .folder = folder,

@@ -131,12 +131,13 @@ void fc_page_source(struct fc_http_call *call)
     fc_page_begin(call, &page);
     fc_markup(&page.path, NULL, "/sources/%s", source.name);
     set_text(&page.title, source.name);
+    char shown[FC_SOURCE_URL_BYTES_MAX + 1];
+    const char *url = fc_source_url(source.catalogue, shown);
     page.unlisted = true;
     fc_markup(&page.main, page.words,
               "<p><a href=\"%s/sources\">{sources.title}</a></p>\n<h1><bdi>%s</bdi></h1>\n"
               "<p class=\"lead\">%s · <a href=\"%s\" rel=\"nofollow\"><bdi>%s</bdi></a></p>\n",
-              page.root, source.name, fc_word(page.words, results[source.end]), source.catalogue,
-              source.catalogue);
+              page.root, source.name, fc_word(page.words, results[source.end]), url, url);
     if (source.text[0])
         fc_markup(&page.main, NULL, "<p lang=\"en\">%s</p>\n", source.text);
     put_facts(&page, &source);

@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -20,6 +21,12 @@ static const char *const ends[] = {
 #define END_NAME(id, name) name,
     FC_SOURCE_END_TABLE(END_NAME)
 #undef END_NAME
+};
+
+static const char *const accesses[] = {
+#define ACCESS_NAME(id, name) name,
+    FC_SOURCE_ACCESS_TABLE(ACCESS_NAME)
+#undef ACCESS_NAME
 };
 
 const char *fc_source_end_name(enum fc_source_end end)
@@ -130,9 +137,28 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_json_uint(json, "every_ms", source->every_ms);
     fc_json_bool(json, "paused", source->paused);
     fc_json_bool(json, "any_address", source->any_address);
-    fc_json_text(json, "token_file", source->token_file);
+    /* Earlier releases publish all that "token_file" gives access to: they must not find it. */
+    bool filtered = source->access == FC_SOURCE_FILTERED;
+    fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
+    fc_json_text(json, "login", source->login);
+    fc_json_bool(json, "public", source->access == FC_SOURCE_PUBLIC);
     fc_json_end(json);
     return write_json(home, source->name, "source.json", json);
+}
+
+static void read_credential(const struct fc_json_value *value, struct fc_source *source)
+{
+    (void)get_text(value, "login", source->login, sizeof source->login);
+    (void)get_text(value, "token_file", source->token_file, sizeof source->token_file);
+    bool published = source->token_file[0] || fc_login_in(source->catalogue).data;
+    if (!source->token_file[0])
+        (void)get_text(value, "private_token_file", source->token_file, sizeof source->token_file);
+    if (!published && !source->token_file[0] && !source->login[0])
+        source->access = FC_SOURCE_ANONYMOUS;
+    else if (fc_json_as_bool(fc_json_get(value, "public")))
+        source->access = FC_SOURCE_PUBLIC;
+    else
+        source->access = published ? FC_SOURCE_UNCONFIRMED : FC_SOURCE_FILTERED;
 }
 
 static enum fc_err read_source(const struct fc_home *home, struct fc_source *source)
@@ -146,7 +172,7 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
     if (!get_text(value, "catalogue", source->catalogue, sizeof source->catalogue))
         memcpy(source->catalogue, source->url, sizeof source->catalogue);
     (void)get_text(value, "kind", source->kind, sizeof source->kind);
-    (void)get_text(value, "token_file", source->token_file, sizeof source->token_file);
+    read_credential(value, source);
     (void)get_text(value, "as", source->as, sizeof source->as);
     get_number(value, "every_ms", &source->every_ms);
     source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
@@ -243,6 +269,12 @@ enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **source
     return err;
 }
 
+static bool is_same_url(const char *a, const char *b)
+{
+    char left[FC_SOURCE_URL_BYTES_MAX + 1], right[FC_SOURCE_URL_BYTES_MAX + 1];
+    return strlen(b) < sizeof right && strcmp(fc_source_url(a, left), fc_source_url(b, right)) == 0;
+}
+
 enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct fc_source *source)
 {
     struct fc_source *list;
@@ -255,7 +287,7 @@ enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct 
         return err;
     err = FC_E_MISSING;
     for (size_t i = 0; i < count && err != FC_OK; i++)
-        if (strcmp(list[i].url, text) == 0 || strcmp(list[i].catalogue, text) == 0) {
+        if (is_same_url(list[i].url, text) || is_same_url(list[i].catalogue, text)) {
             *source = list[i];
             err = FC_OK;
         }
@@ -311,7 +343,7 @@ struct fc_span fc_source_host(const char *url)
 enum fc_err fc_source_name(const struct fc_home *home, const char *url,
                            char name[FC_HOME_NAME_BYTES_MAX + 1])
 {
-    enum { ROOM = 6 }; /* for "-1000" */
+    enum { ROOM = 6 }; /* for "-10000" */
     char start[FC_HOME_NAME_BYTES_MAX + 1 - ROOM] = "";
     struct fc_span host = fc_source_host(url);
     struct fc_source known;
@@ -352,12 +384,48 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
 
 /* -- for others -------------------------------------------------------------------------------- */
 
+const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
+{
+    snprintf(out, FC_SOURCE_URL_BYTES_MAX + 1, "%s", url);
+    fc_login_remove(out);
+    return out;
+}
+
+const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+{
+    snprintf(out, FC_SOURCE_TEXT_BYTES,
+             "everything that its token or password gives access to is published to everyone. "
+             "Confirm that with \"fedcat source add %s --public\", or publish only what it shows "
+             "without them with \"fedcat source add %s --no-public\"",
+             source->name, source->name);
+    return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
+}
+
+const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+{
+    const struct fc_source_counts *counts = &source->counts;
+    char details[64] = "";
+    if (counts->reduced > 0)
+        snprintf(details, sizeof details, " and details of %" PRIu64 " %s", counts->reduced,
+                 counts->reduced == 1 ? "other" : "others");
+    snprintf(
+        out, FC_SOURCE_TEXT_BYTES,
+        "held back %" PRIu64 " %s%s, which it shows only with the token or password. To publish "
+        "everything to everyone: fedcat source add %s --public",
+        counts->held_back, counts->held_back == 1 ? "entry" : "entries", details, source->name);
+    return source->access == FC_SOURCE_FILTERED && counts->held_back + counts->reduced > 0 ? out
+                                                                                           : NULL;
+}
+
 void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source)
 {
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], warning[FC_SOURCE_TEXT_BYTES];
     fc_json_object(json, key);
     fc_json_text(json, "name", source->name);
-    fc_json_text(json, "url", source->url);
-    fc_json_text(json, "catalogue", source->catalogue);
+    fc_json_text(json, "url", fc_source_url(source->url, url));
+    fc_json_text(json, "catalogue", fc_source_url(source->catalogue, url));
+    fc_json_text(json, "access", accesses[source->access]);
+    fc_json_text(json, "warning", fc_source_warning(source, warning));
     fc_json_text(json, "as", source->as[0] ? source->as : NULL);
     fc_json_uint(json, "every_seconds", source->every_ms / 1000);
     fc_json_bool(json, "paused", source->paused);

@@ -11,9 +11,10 @@
 
 #include "node/home/home.h"
 #include "node/json/json.h"
+#include "node/sources/login.h"
 
 enum {
-    FC_SOURCES_MAX = 1000,
+    FC_SOURCES_MAX = 10000,
     FC_SOURCE_URL_BYTES_MAX = 2000,
     FC_SOURCE_TEXT_BYTES = 400,
     FC_SOURCE_EVERY_MS_MIN = 60 * 1000,
@@ -45,11 +46,25 @@ const char *fc_source_end_name(enum fc_source_end end);
     X(kept, "kept")           /* the same, but so many that the catalogue may be at fault */       \
     X(elsewhere, "elsewhere") /* brought by another source into the same feed */                   \
     X(failed, "failed")       /* entries that could not be taken */                                \
-    X(values, "values")       /* that were left out or mended */
+    X(values, "values")       /* that were left out or mended */                                   \
+    X(held_back, "held_back") /* entries that only the credential sees: not published */           \
+    X(reduced, "reduced")     /* entries published without what only the credential sees */
 struct fc_source_counts {
 #define FC_SOURCE_COUNT_MEMBER(id, name) uint64_t id;
     FC_SOURCE_COUNT_TABLE(FC_SOURCE_COUNT_MEMBER)
 #undef FC_SOURCE_COUNT_MEMBER
+};
+
+/* What is published of a source, and what that is called. */
+#define FC_SOURCE_ACCESS_TABLE(X)                                                                  \
+    X(ANONYMOUS, "anonymous")     /* it has no credential */                                       \
+    X(FILTERED, "filtered")       /* only what it also shows without its credential */             \
+    X(PUBLIC, "public")           /* all that its credential sees, by --public */                  \
+    X(UNCONFIRMED, "unconfirmed") /* the same, as it was added before that option existed */
+enum fc_source_access {
+#define FC_SOURCE_ACCESS_ENUM(id, name) FC_SOURCE_##id,
+    FC_SOURCE_ACCESS_TABLE(FC_SOURCE_ACCESS_ENUM)
+#undef FC_SOURCE_ACCESS_ENUM
 };
 
 struct fc_source {
@@ -64,6 +79,8 @@ struct fc_source {
     bool any_address; /* it may be on this machine or in a private network */
     char
         token_file[FC_SOURCE_URL_BYTES_MAX + 1]; /* what it wants to see is there; empty: nothing */
+    char login[FC_LOGIN_BYTES]; /* from its URL, as a header; used without a token file */
+    enum fc_source_access access;
     /* Where it stands. */
     uint64_t started_ms, ended_ms; /* the last harvest; 0: none */
     uint64_t good_ms;              /* the last that brought all there was */
@@ -101,6 +118,13 @@ struct fc_span fc_source_host(const char *url);
 /* When to ask again after a harvest that ended at `now_ms`: after failures sooner than usual, then
  * ever more rarely, and not before `retry_ms` have passed, if the server said so. */
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms);
+
+/* A source's URL as it may be shown: without a user name and password. */
+const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]);
+/* The warning for the operator of an FC_SOURCE_UNCONFIRMED source; NULL for others. */
+const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
+/* A sentence about what its last harvest held back; NULL if nothing. */
+const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
 
 /* One source as JSON: without what is nobody else's business. */
 void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source);

@@ -2,8 +2,8 @@
 # A connector of the Dataspace Protocol as a source: what it offers is offered here as it was, and
 # whoever wants it is told where to negotiate.
 here=$(cd "$(dirname "$0")" && pwd)
-published=$here/../../../shared/data
 . "$here/lib.sh"
+require node
 . "$here/../interop/lib.sh"
 
 connector() { # NAME MODE ID...: one that offers these; its address is in $address
@@ -68,7 +68,7 @@ curl -sf "$(url solo)/dsp/2025-1/catalog/request" -H 'Content-Type: application/
     jq -e '[.dataset[]["@id"]] == ["asset-7"]' >/dev/null || fail "it is not found by a query"
 
 # all of it, statement by statement, by another reader of JSON-LD
-[ ! -d "$published" ] || look dsp-source "$(url solo)" "$published" "$SCRATCH/offered.json"
+look dsp-source "$(url solo)" "$DATA" "$SCRATCH/offered.json"
 
 # what is gone is deleted; a bad night deletes nothing, and is forgotten the morning after
 sed -i '/^asset-9$/d' "$SCRATCH/edc/assets"
@@ -98,7 +98,7 @@ echo 'Basic c2VjcmV0' >"$SCRATCH/old/token"
 refused 5 'asks for a token: put one in a file.*--token-file' "$FEDCAT" source check "$address" --any-address
 refused 5 'asks for a token: put one in a file.*--token-file' fc solo source run old
 echo 'not this one' >"$SCRATCH/token"
-fc solo source add "$address" --token-file "$SCRATCH/token" >/dev/null 2>&1
+fc solo source add "$address" --token-file "$SCRATCH/token" --public >/dev/null 2>&1
 refused 5 'does not take the token' fc solo source run old
 cp "$SCRATCH/old/token" "$SCRATCH/token"
 says '52 unchanged' fc solo source run old
