@@ -1,0 +1,163 @@
+"""What a source shows only to a token or password is not published without --public."""
+
+import base64
+import json
+import time
+import unittest
+
+from support import CONTEXT, HOME, SCRATCH, fedcat, get, request, serve
+
+PREFIXES = """@prefix dcat: <http://www.w3.org/ns/dcat#> .
+@prefix dct: <http://purl.org/dc/terms/> .
+"""
+AUTHORIZED = ["Bearer s3cret", "Basic " + base64.b64encode(b"me:s3cret@").decode()]
+TOKEN_FILE = SCRATCH / "source.token"
+TOKEN_FILE.write_text("s3cret\n")
+
+
+def portal(name, authorized):
+    """One public dataset; the credential sees a further distribution of it, and 12 others."""
+    text = f'{PREFIXES}<urn:{name}:open> a dcat:Dataset ; dct:title "{name}-open" .\n'
+    if authorized:
+        text += f'<urn:{name}:open> dcat:distribution [ dct:title "{name}-private" ] .\n'
+        for number in range(12):
+            text += f'<urn:{name}:{number}> a dcat:Dataset ; dct:title "{name}-private" .\n'
+    return "text/turtle", text
+
+
+def connector(name, authorized):
+    """Like EDC, it invents new offer ids for every response."""
+    def dataset(title):
+        uuid = f"{time.time_ns() % 10**8:08}-0000-4000-8000-000000000000"
+        offer = ":".join(base64.b64encode(it.encode()).decode() for it in ["1", title, uuid])
+        return {"@id": title, "@type": "Dataset", "dct:title": title,
+                "hasPolicy": [{"@id": offer, "@type": "Offer", "permission": [{"action": "use"}]}]}
+
+    titles = [f"{name}-open"] + [f"{name}-private"] * authorized
+    return "application/json", json.dumps({
+        "@context": ["https://w3id.org/dspace/2025/1/context.jsonld"], "@id": "urn:example:catalog",
+        "@type": "Catalog", "participantId": "did:web:a.example",
+        "dataset": [dataset(it) for it in titles]})
+
+
+def event(title):
+    """A credentials event of version 2."""
+    document = {"@context": CONTEXT, "id": f"urn:example:{title}", "issuer": "did:web:a.example",
+                "type": ["VerifiableCredential"], "credentialSubject": {"name": title}}
+    return {"specversion": "1.0", "id": title, "type": "eu.gaia-x.credential", "source": "/test",
+            "time": "2025-01-01T00:00:00Z", "datacontenttype": "application/json",
+            "data_base64": base64.b64encode(json.dumps(document).encode()).decode()}
+
+
+class Sources(unittest.TestCase):
+    """Each test has one source, named after the test."""
+
+    def setUp(self):
+        self.name = self.id().rsplit(".test_", 1)[1].replace("_", "")
+        self.anonymous_status = 200
+        self.addCleanup(fedcat, "source", "remove", self.name)
+
+    def respond(self, asked):
+        """The ETag is the same for everybody, so a cached page would be reused."""
+        authorized = asked.headers.get("Authorization") in AUTHORIZED
+        if asked.path == "/.well-known/dspace-version":
+            return 200, {}, '{"protocolVersions": [{"version": "2025-1", "path": "/dsp"}]}'
+        if not authorized and self.anonymous_status != 200:
+            return self.anonymous_status, {}, ""
+        if asked.path.startswith("/v2/credentials-events"):
+            titles = [f"{self.name}-open"] + [f"{self.name}-private"] * authorized
+            events = [] if "lastReceivedID" in asked.path else [event(it) for it in titles]
+            return 200, {"Content-Type": "application/json"}, json.dumps(events)
+        if asked.headers.get("If-None-Match"):
+            return 304, {}, ""
+        kind, text = (connector if asked.command == "POST" else portal)(self.name, authorized)
+        return 200, {"Content-Type": kind, **({"ETag": '"1"'} if "turtle" in kind else {})}, text
+
+    def harvest(self, *options):
+        """Runs a harvest, after the node's own if that is in progress; returns its output."""
+        deadline = time.monotonic() + 60
+        while "another process" in (said := fedcat("source", "run", self.name, *options).stdout):
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.05)
+        return said
+
+    def add(self, source, *options):
+        """Adds or changes the source, harvests it, and returns what the API says of it."""
+        added = fedcat("source", "add", source, "--name", self.name, "--any-address", *options)
+        self.assertEqual(added.returncode, 0, added.stdout)
+        self.harvest()
+        return get(f"/v1/sources/{self.name}")["source"]
+
+    def assert_published(self, public, private):
+        """Whether the catalogue has the open and the private entries."""
+        exported = fedcat("export").stdout
+        self.assertEqual(f"{self.name}-open" in exported, public)
+        self.assertEqual(f"{self.name}-private" in exported, private)
+
+    def test_portal(self):
+        """Changing the choice takes effect at once, in both directions."""
+        url = serve(self, self.respond).url + "/catalog.ttl"
+        source = self.add(url, "--token-file", TOKEN_FILE)
+        self.assertEqual((source["access"], source["held_back"], source["reduced"]),
+                         ("filtered", 12, 1))
+        self.assert_published(True, False)
+        self.assertRegex(fedcat("source", "list").stdout, "held back 12 entries.*--public")
+        self.assertIn("held back: urn:portal:0", self.harvest("--anew"))
+        self.assertNotIn("urn:portal:0", request("GET", "/v1/sources/portal")[1])
+        self.assertEqual(self.add(self.name, "--public")["held_back"], 0)
+        self.assert_published(True, True)
+        self.add(self.name, "--no-public")
+        self.assert_published(True, False)
+
+    def test_connector(self):
+        """New offer ids are no difference."""
+        url = serve(self, self.respond).url + "/.well-known/dspace-version"
+        source = self.add(url, "--token-file", TOKEN_FILE)
+        self.assertEqual((source["held_back"], source["reduced"]), (1, 0))
+        self.assert_published(True, False)
+
+    def test_events(self):
+        """Its documents are published as they are."""
+        url = serve(self, self.respond).url + "/v2/credentials-events"
+        self.assertEqual(self.add(url, "--token-file", TOKEN_FILE)["held_back"], 1)
+        self.assert_published(True, False)
+
+    def test_closed(self):
+        """It refuses anonymous requests, and later opens."""
+        url = serve(self, self.respond).url + "/catalog.ttl"
+        for self.anonymous_status in (401, 403):
+            self.add(url, "--token-file", TOKEN_FILE, "--public")
+            self.assert_published(True, True)
+            source = self.add(url, "--token-file", TOKEN_FILE)
+            self.assertEqual((source["result"], source["held_back"]), ("partly", 13))
+            self.assert_published(False, False)
+        self.anonymous_status = 200
+        self.add(self.name, "--no-public")
+        self.assert_published(True, False)
+
+    def test_password(self):
+        """A password in the URL is a credential too, and is shown nowhere."""
+        url = serve(self, self.respond).url.replace("//", "//me:s3cret%40@") + "/catalog.ttl"
+        self.assertEqual(self.add(url)["held_back"], 12)
+        self.assert_published(True, False)
+        self.add(self.name, "--public")
+        self.assert_published(True, True)
+        self.assertNotIn("s3cret", request("GET", "/v1/sources")[1] + fedcat("export").stdout)
+
+    def test_earlier(self):
+        """A source of an earlier release goes on as before, with a warning."""
+        url = serve(self, self.respond).url + "/catalog.ttl"
+        folder = HOME / "sources" / self.name
+        folder.mkdir(parents=True)
+        settings = {"url": url.replace("//", "//me:s3cret%40@"), "any_address": True,
+                    "paused": True, "token_file": str(TOKEN_FILE)}
+        (folder / "source.json").write_text(json.dumps(settings))
+        advice = "published to everyone.*source add earlier --public.*earlier --no-public"
+        self.assertRegex(self.harvest(), advice)
+        self.assertRegex(fedcat("source", "list").stdout, advice)
+        self.assert_published(True, True)
+        for path in ("/v1/sources", "/sources/earlier"):
+            self.assertNotIn("s3cret", request("GET", path)[1])
+        self.assertIsNone(self.add(self.name, "--no-public")["warning"])
+        self.assert_published(True, False)
+        self.assertNotIn("token_file", json.loads((folder / "source.json").read_text()))
