@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/system/gzip.h"
+#include "store/credential/did.h"
 #include "store/credential/token.h"
 #include "store/document/text.h"
 
@@ -89,6 +90,24 @@ struct search {
     struct fc_status_list *best; /* its gap: the nearest that any came to being one */
 };
 
+/* A verdict has only the start of a long DID, such as a did:jwk with an RSA key. Such a DID
+ * contains its key, which is compared instead of the rest. FC_E_NOMEM. */
+static enum fc_err is_by(const struct fc_credential *by, const char *issuer, bool *is)
+{
+    struct fc_did_key own;
+    *is = strcmp(by->issuer, issuer) == 0;
+    if (*is || !fc_did_is_self_contained(issuer) ||
+        strncmp(by->issuer, issuer, sizeof by->issuer - 1) != 0)
+        return FC_OK;
+    enum fc_err err = fc_did_self_key(issuer, NULL, &own);
+    if (err == FC_OK) {
+        struct fc_hash key = fc_jose_key_hash(own.key);
+        *is = fc_hash_eq(&key, &by->key);
+        fc_did_key_finish(&own);
+    }
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
 /* Whether the issuer signed it, and it is in force. */
 static enum fc_err judge(const struct search *search, struct fc_span document,
                          struct fc_status_list *list)
@@ -96,10 +115,12 @@ static enum fc_err judge(const struct search *search, struct fc_span document,
     struct fc_credential by;
     enum fc_err err =
         fc_credential_check(document, search->source->resolver, search->source->now_ms, &by);
+    bool own = false;
+    if (err == FC_OK)
+        err = is_by(&by, search->issuer, &own);
     if (err != FC_OK)
         return err;
-    if (by.state != FC_CREDENTIAL_VERIFIED || by.tokens != 1 ||
-        strcmp(by.issuer, search->issuer) != 0)
+    if (by.state != FC_CREDENTIAL_VERIFIED || by.tokens != 1 || !own)
         list->gap = FC_STANDING_SIGNER;
     else if (by.period != FC_CREDENTIAL_CURRENT)
         list->gap = FC_STANDING_PERIOD;
