@@ -90,12 +90,15 @@ def ask(address, line):
         answer = refused
     with answer:
         kind, text = answer.headers.get_content_type(), answer.read()
-    return answer.status, kind, json.loads(text) if kind.endswith("json") else text.decode("latin-1")
+    body = json.loads(text) if kind.endswith("json") else text.decode("latin-1")
+    return answer.status, kind, body
 
 
 def ids(address):
     """What stands for the words in capitals."""
-    get = lambda path: ask(address, path)[2]
+    def get(path):
+        return ask(address, path)[2]
+
     return {
         "PARTICIPANT": get("/v1/status")["operator"],
         "ENTRY": get(f"/v1/entries?list=1&key={KEY}")["entries"][0]["key_hash"],
@@ -110,14 +113,17 @@ def ids(address):
 def places(value, place=""):
     """Each place of an answer, as ".hits[].name", with what stands there."""
     yield place, value
-    parts = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+    parts = (value.items() if isinstance(value, dict)
+             else enumerate(value) if isinstance(value, list) else ())
     for name, part in parts:
         yield from places(part, f"{place}[]" if isinstance(value, list) else f"{place}.{name}")
 
 
 def missing(then, now):
     """Each field that was there and is gone, or is something else now."""
-    kind = lambda value: "number" if type(value) in (int, float) else type(value).__name__
+    def kind(value):
+        return "number" if type(value) in (int, float) else type(value).__name__
+
     there = {}
     for place, value in places(now):
         there.setdefault(place, set()).add(kind(value))
@@ -130,13 +136,15 @@ def missing(then, now):
 
 def metrics(text):
     """The names of a page of metrics."""
-    return {line.split("{")[0].split(" ")[0]: 0 for line in text.splitlines() if not line.startswith("#")}
+    return {line.split("{")[0].split(" ")[0]: 0
+            for line in text.splitlines() if not line.startswith("#")}
 
 
 def main():
     address, command, path = sys.argv[1:]
     known = ids(address)
-    lines = [re.sub("|".join(known), lambda word: known[word[0]], line) for line in ASKED.split("\n") if line]
+    lines = [re.sub("|".join(known), lambda word: known[word[0]], line)
+             for line in ASKED.split("\n") if line]
     answers = {line: ask(address, line) for line in lines}
     if command == "keep":
         with open(path, "w", encoding="utf-8") as file:
