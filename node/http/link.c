@@ -555,7 +555,7 @@ static void on_library_log(void *cls, const char *format, va_list args)
 }
 
 /* Of these versions it is known that the parts of a request's head stay where they were received.
- * Later ones look at how lines end themselves. */
+ * Later ones check line ends themselves, and refuse in HTML (start_server). */
 static bool heads_in_place(void)
 {
     const char *version = MHD_get_version();
@@ -571,6 +571,10 @@ static struct MHD_Daemon *start_server(struct fc_http *http, uint32_t connection
     struct MHD_OptionItem options[] = {
         {MHD_OPTION_CONNECTION_LIMIT, (intptr_t)connections_max, NULL},
         {MHD_OPTION_CONNECTION_TIMEOUT, (intptr_t)config->request_seconds + LATER_S, NULL},
+#if MHD_VERSION >= 0x00097701
+        /* By default it accepts bare LFs and folded lines, which a proxy may read differently. */
+        {MHD_OPTION_CLIENT_DISCIPLINE_LVL, 1, NULL},
+#endif
         {http->certificate ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END, 0, http->certificate},
         {MHD_OPTION_HTTPS_MEM_KEY, 0, http->key},
         {MHD_OPTION_HTTPS_PRIORITIES, 0, priorities},

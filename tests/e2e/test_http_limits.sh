@@ -174,7 +174,7 @@ for text in sys.argv[3:]:
     answers = len(re.findall(rb"HTTP/1\.1 \d", got))
     if not got.startswith(b"HTTP/1.1 %s " % status.encode()) or answers != 1:
         sys.exit(f"{answers} answers to {text}: {got!r}")
-    if b'"code":"' not in got:
+    if b'"code":"' not in got and b"<html>" not in got: # libmicrohttpd 1.0 refuses some itself
         sys.exit(f"no problem: {got!r}")
 END
 }
