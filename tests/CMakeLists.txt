@@ -86,14 +86,16 @@ if(FEDCAT_SANITIZE)
 endif()
 
 # The simulator runs the node's own code in random federations.
-fc_add_test(sim_check COMMAND fedcat-sim check --count 200 --quiet)
-fc_add_test(sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet)
+fc_add_test(sim_check COMMAND fedcat-sim check --count 200 --quiet COST 100)
+fc_add_test(sim_check_on_disk COMMAND fedcat-sim check --first 20000 --count 50 --store lmdb --quiet
+            COST 40)
 fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 201 --count 800 --quiet
             LABELS nightly TIMEOUT 3600)
 fc_add_test(sim_check_on_disk_nightly LABELS nightly TIMEOUT 3600
             COMMAND fedcat-sim check --first 20050 --count 150 --store lmdb --quiet)
 foreach(script scenarios commands files once_broken)
-    fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim)
+    fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim
+                COST 40)
 endforeach()
 fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_FILE:fedcat-sim>
             ${PROJECT_SOURCE_DIR}/node/packaging/fedcat-sim.1)
@@ -125,14 +127,14 @@ endforeach()
 fc_add_script(api_description api/run)
 fc_add_script(api_typed api/typed)
 fc_add_script(found found/run)
-fc_add_script(rdf_dcat rdf/run)
+fc_add_script(rdf_dcat rdf/run COST 60)
 fc_add_script(rdf_rounds rdf/rounds)
-fc_add_script(page_node page/run-web)
-fc_add_script(follow follow/run NEEDS fedcat-manuals
+fc_add_script(page_node page/run-web COST 300)
+fc_add_script(follow follow/run COST 100 NEEDS fedcat-manuals
               ARGUMENTS ${PROJECT_BINARY_DIR}/node/packaging/fedcat-verify.tgz)
 add_executable(make_sample page/make_sample.c)
 target_link_libraries(make_sample PRIVATE fc_test_support)
-fc_add_test(page_report NEEDS fedcat-sim make_sample PACKAGES node chromium-headless-shell
+fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chromium-headless-shell
             COMMAND ${here}/page/run $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:make_sample>)
 
 # The store and its readers under ThreadSanitizer.
@@ -158,19 +160,17 @@ endif()
 fc_add_test(source_check COMMAND ${here}/check-source --no-format)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)
 fc_add_test(lint COMMAND ${here}/check-new ${PROJECT_BINARY_DIR} LABELS all NEEDS fedcat
-            PACKAGES lint node TIMEOUT 1800)
+            PACKAGES lint node TIMEOUT 1800 COST 400)
 fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
             ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR} LABELS all)
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)
 fc_add_test(package_built_in COMMAND ${here}/package/built_in ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals)
 fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all
-            NEEDS fedcat fedcat-sim fedcat-manuals PACKAGES package history TIMEOUT 2400)
+            NEEDS fedcat fedcat-sim fedcat-manuals PACKAGES package history TIMEOUT 2400 COST 500)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
 fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie --all --without history
             LABELS nightly PACKAGES package TIMEOUT 7200)
 
-if(EXISTS ${here}/release/CMakeLists.txt)
-    add_subdirectory(release)
-endif()
+add_subdirectory(release)

@@ -113,15 +113,16 @@ until
 do
     exec {port_lock}>&-
 done
-echo $first_port >"$SCRATCH/.port"
+last_port_file=$SCRATCH/.port
+echo $first_port >"$last_port_file"
 
 # new_port: prints a free port of this test's block
 new_port() {
     local port
-    port=$(<"$SCRATCH/.port")
+    port=$(<"$last_port_file")
     while port=$((port + 1)) && (: <"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do :; done
     [ $port -le $((first_port + PORTS_PER_TEST)) ] || fail "a test has $PORTS_PER_TEST ports"
-    echo $port | tee "$SCRATCH/.port"
+    echo $port | tee "$last_port_file"
 }
 
 # start NODE: runs it, on ports that stay its own unless its configuration names others

@@ -88,9 +88,10 @@ start solo
 ! grep -q 'search index' "$SCRATCH/solo.log" || fail "it is made again with every start"
 [ "$(answers)" = "$before" ] || fail "after a restart it answers $(answers)"
 
-# without a node a command says what to do, and that does
+# without a node a search rebuilds it first, and says so
 stop solo
 "$AGE_INDEX" "$SCRATCH/solo/store" || fail "the index was not made old again"
-refused 4 "fedcat reindex makes it" fc solo search health
-fc solo reindex >/dev/null
-[ "$(answers)" = "$before" ] || fail "after fedcat reindex it answers $(answers)"
+[ "$(answers 2>"$SCRATCH/said")" = "$before" ] || fail "a stopped node answers $(answers)"
+grep -q 'entries indexed: \([0-9]*\) of \1$' "$SCRATCH/said" || fail "no progress: $(cat "$SCRATCH/said")"
+answers 2>"$SCRATCH/said" >/dev/null
+[ ! -s "$SCRATCH/said" ] || fail "it is rebuilt for every search"

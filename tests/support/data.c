@@ -21,7 +21,7 @@ void skip_because(const char *reason)
     skip();
 }
 
-/* Reads the line of data_sources.txt for `name`, and returns the part that names its origin. */
+/* Finds `name` in data_sources.txt: puts its folder into `line`, and returns its origin. */
 static const char *find_source(const char *name, char line[LINE_BYTES])
 {
     FILE *file = fopen(FEDCAT_SOURCE_DIR "/tests/support/data_sources.txt", "r");
@@ -30,6 +30,7 @@ static const char *find_source(const char *name, char line[LINE_BYTES])
     while (!source && fgets(line, LINE_BYTES, file)) {
         size_t len = strcspn(line, " ");
         line[strcspn(line, "\n")] = 0;
+        line[len] = 0;
         source = strncmp(name, line, len) == 0 ? line + len + 1 : NULL;
     }
     (void)fclose(file);
@@ -51,9 +52,10 @@ const char *data_path(const char *format, ...)
     named = named && *named ? named : NULL;
     const char *folder = named ? named : FEDCAT_SOURCE_DIR "/../shared/data";
     if (!named && access(folder, F_OK) != 0) {
+        const char *source = find_source(name, line);
         (void)snprintf(reason, sizeof reason,
                        "needs the public data %s, from %s (FEDCAT_TEST_DATA names its folder)",
-                       name, find_source(name, line));
+                       line, source);
         skip_because(reason);
     }
     (void)snprintf(path, sizeof path, "%s/%s", folder, name);

@@ -29,9 +29,9 @@ skip_part() {
 have_data() {
     local path source
     if [ -z "$DATA" ]; then
-        source=$(awk -v path="$1" 'index(path, $1) == 1 { sub(/^[^ ]* /, ""); print; exit }' \
+        source=$(awk -v path="$1" 'index(path, $1) == 1 { sub(/ /, ", from "); print; exit }' \
             "$data_support/data_sources.txt")
-        skip_part "needs the public data $1, from $source (FEDCAT_TEST_DATA names its folder)"
+        skip_part "needs the public data $source (FEDCAT_TEST_DATA names its folder)"
         return 1
     fi
     for path in "$@"; do

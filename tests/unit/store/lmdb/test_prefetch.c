@@ -171,5 +171,6 @@ int main(void)
         cmocka_unit_test(a_small_store_makes_no_key),
         cmocka_unit_test(damage_leads_nowhere_outside),
     };
+    setenv("TMPDIR", "/var/tmp", 0); /* /tmp may be in memory */
     return cmocka_run_group_tests(tests, set_up, tear_down);
 }
