@@ -9,8 +9,6 @@
 #include "store/credential/verdict.h"
 #include "store/document/text.h"
 
-enum { ITEMS_MAX = 1024 }; /* of a list that are looked at */
-
 struct checking {
     const struct fc_credential_resolver *resolver; /* of the document itself */
     struct fc_credential_resolver within;          /* of what is in it */
@@ -275,14 +273,16 @@ static void visit(struct checking *c, const struct fc_tree *value, unsigned wrap
 {
     const char *text = fc_tree_text(value);
     struct fc_jwt jwt;
-    if (wraps > 2 * FC_CREDENTIAL_WRAPS_MAX)
+    if (wraps > 2 * FC_CREDENTIAL_WRAPS_MAX) {
+        (void)count_token(c, wraps); /* what is not checked must not pass as verified */
         return;
+    }
     if (text) {
         struct fc_span inside = fc_jwt_in_data_url(text);
         if (inside.len > 0 || fc_jwt_split(fc_span_str(text), &jwt))
             visit_token(c, inside.len > 0 ? inside : fc_span_str(text), wraps);
     } else if (fc_tree_is_array(value)) {
-        for (size_t i = 0; i < fc_tree_count(value) && i < ITEMS_MAX && c->err == FC_OK; i++)
+        for (size_t i = 0; i < fc_tree_count(value) && c->err == FC_OK; i++)
             visit(c, fc_tree_at(value, i), wraps + 1);
     } else if (fc_tree_is_object(value)) {
         visit_object(c, value, wraps);
@@ -294,7 +294,7 @@ static void visit_root(struct checking *c, const struct fc_tree *root)
     const struct fc_tree *lists[] = {fc_tree_exact(root, "@graph"), fc_tree_get(root, "claims")};
     visit(c, root, 0);
     for (size_t k = 0; k < 2; k++)
-        for (size_t i = 0; i < fc_tree_count(lists[k]) && i < ITEMS_MAX && c->err == FC_OK; i++)
+        for (size_t i = 0; i < fc_tree_count(lists[k]) && c->err == FC_OK; i++)
             visit(c, fc_tree_at(lists[k], i), 1);
 }
 

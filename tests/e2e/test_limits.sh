@@ -21,6 +21,10 @@ echo "<u:s> <u:p> ($(repeat 5000 ' 1')) ." >long.ttl
 refused 1 'chain.*limit of 2048' convert long.ttl --to canonical
 repeat 2 "[] <u:p> $(repeat 29 '[ <u:q> 1 ], ') [ <u:q> 1 ] . " >twins.ttl
 [ "$(convert twins.ttl --to canonical --max-steps 100000 | wc -l)" = 120 ] || fail "equal leaves"
+# the same bytes as from trying every order of the leaves
+repeat 2 "[] <u:p> $(repeat 4 '[ <u:q> 1 ], ') [ <u:q> 2 ] ; <u:r> ( 1 1 1 1 ) . " >few.ttl
+convert few.ttl --to canonical | sha256sum |
+    grep -q 172be1ac9a6bc32a49dd811d6b85f70f80aef2d62828a360d93ccc307f46fee1 || fail "other canonical bytes"
 { # a long property costs steps
     echo "@prefix l: <u:$(repeat 100000 x)> ."
     for i in {0..19}; do echo "_:n$i l:p _:n$(((i + 1) % 20)) ."; done
@@ -52,6 +56,22 @@ echo "{\"id\":\"u:dense\",\"name\":\"wombat\",\"x\":[0$(repeat 340000 ',{}')]}" 
 fc solo publish dense.json >/dev/null
 fc solo search wombat | grep -q u:dense || fail "a document with many values is not found"
 
+# -- what is not checked is not verified
+eventually 60 grep -q "answers at" solo.log
+url() {
+    sed -n 's/.*answers at //p' "$SCRATCH/$1.log" | tail -n 1
+}
+token=$(fc solo token new all --any --json --quiet | field token)
+verify() { # GRAPH WORDS
+    echo "{\"id\":\"u:list\",\"@graph\":[$1]}" >list.json
+    curl --silent --noproxy '*' --output page --data-binary @list.json --oauth2-bearer "$token" \
+        --header 'Content-Type: application/json' "$(url solo)/xfsc/verification"
+    grep -q "$2" page || fail "$(cat page)"
+}
+signed='{"id":"u:last","credentialSubject":{"id":"u:s"},"proof":{"type":"UnknownSuite"}}'
+verify "$(repeat 2000 'null,') $signed" UnknownSuite
+verify "$(repeat 12 '[') $signed $(repeat 12 ']')" 'wrapped more than 4 times'
+
 # -- a Dataspace filter that is too long for a link
 python3 - >offers.ndjson <<'END'
 import json
@@ -65,10 +85,6 @@ for i in range(5):
                            "odrl:permission": [{"odrl:action": {"@id": "odrl:use"}}]}}))
 END
 fc solo publish offers.ndjson >/dev/null
-eventually 60 grep -q "answers at" solo.log
-url() {
-    sed -n 's/.*answers at //p' "$SCRATCH/$1.log" | tail -n 1
-}
 ask() { # VALUES [QUERY]: the answer is in page, its header in head
     python3 - "$1" >request <<'END'
 import json, sys
