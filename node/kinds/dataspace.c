@@ -259,13 +259,15 @@ static const char *elsewhere(const struct fc_json_value *catalogue)
     return endpoint ? endpoint : fc_offered_endpoint(service);
 }
 
-static void lead_inside(const struct fc_source_page *page, const struct fc_json_value *answer,
-                        const struct place *place, const struct fc_source_leads *leads)
+/* Leads to the sub-catalogues at other connectors, unless `leads` is NULL. Returns how many of them
+ * are beyond the limits. */
+static size_t lead_inside(const struct fc_source_page *page, const struct fc_json_value *answer,
+                          const struct place *place, const struct fc_source_leads *leads)
 {
     const struct fc_json_value *list = fc_statement_get(answer, "catalog");
     const struct place next = {.version = place->version, .depth = place->depth + 1};
-    size_t count = place->depth < DEPTH_MAX ? fc_statement_count(list) : 0;
-    for (size_t i = 0; i < count && i < ELSEWHERE_MAX; i++) {
+    size_t room = place->depth < DEPTH_MAX ? ELSEWHERE_MAX : 0, found = 0;
+    for (size_t i = 0; i < fc_statement_count(list); i++) {
         char address[FC_FETCH_URL_BYTES];
         const char *endpoint = elsewhere(fc_statement_at(list, i));
         size_t len = endpoint ? strlen(endpoint) : 0;
@@ -275,9 +277,29 @@ static void lead_inside(const struct fc_source_page *page, const struct fc_json_
                             endpoint ? endpoint : "");
         bool itself =
             (size_t)size == place->address && strncmp(address, page->url, place->address) == 0;
-        if (len > 0 && !itself && (size_t)size < sizeof address)
+        if (len > 0 && !itself && (size_t)size < sizeof address && found++ < room && leads)
             lead_to(leads, address, (size_t)size, &next);
     }
+    return found > room ? found - room : 0;
+}
+
+static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_source_page *page)
+{
+    static const char member[] = "catalog\"";
+    const struct place place = place_of(page->url);
+    struct fc_json_value *answer = NULL;
+    char text[128];
+    if (!memmem(page->body.data, page->body.len, member, sizeof member - 1) ||
+        fc_json_parse(page->body, &answer, NULL) != FC_OK)
+        return;
+    size_t count = lead_inside(page, answer, &place, NULL);
+    fc_json_free(answer);
+    snprintf(text, sizeof text,
+             "%zu sub-catalogues are not followed: the limits are %d on a page and %d levels",
+             count, ELSEWHERE_MAX, DEPTH_MAX);
+    if (count > 0)
+        (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str("catalog"),
+                              fc_span_str(text));
 }
 
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -313,7 +335,11 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     len -= len > sizeof request ? sizeof request - 1 : 0;
     snprintf(connector, sizeof connector, "%.*s", (int)len, page->url);
     connector[fc_offered_connector(connector)] = 0;
-    return fc_offered_read(catalogue, page->url, connector, page->body, fault, fault_bytes);
+    enum fc_err err =
+        fc_offered_read(catalogue, page->url, connector, page->body, fault, fault_bytes);
+    if (err == FC_OK)
+        report_unfollowed(catalogue, page);
+    return err;
 }
 
 static enum fc_err recall(struct fc_catalogue *catalogue, const char *folder)
