@@ -294,7 +294,8 @@ void fc_cli_warn(const struct fc_cli *cli, const char *format, ...)
 static const char *remedy(enum fc_err err)
 {
     if (err == FC_E_COUNTER)
-        return "; it might sign what was signed before: replace it with fedcat recover";
+        return "; it might sign what was signed before. After a restore or repair, run the node "
+               "until it has caught up; otherwise replace the key with fedcat recover";
     if (err == FC_E_PERMISSION)
         return "; it must belong to you and be readable by nobody else: chmod 600";
     if (err == FC_E_BOUND)

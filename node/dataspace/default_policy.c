@@ -73,7 +73,7 @@ enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, char *fault
     }
     if (err != FC_OK) {
         snprintf(fault, fault_bytes, "dsp_default_policy: %s: %s", path,
-                 why[0] ? why : fc_err_text(err));
+                 why[0] ? why : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     return err;

@@ -71,7 +71,9 @@ static enum fc_err split_array(struct splitting *s, struct fc_span array)
     bool graph = false;
     enum fc_err err = fc_split_graph(array, s, give, &graph);
     if (err == FC_E_BOUND && graph) {
-        tell(s, array.data, "its nodes refer to one another too often: see fedcat import");
+        tell(s, array.data,
+             "its nodes refer to one another too often (the limit is 1,048,576 references "
+             "followed): see fedcat import");
         return FC_OK;
     }
     if (err != FC_OK || graph) {

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/sources/source.h"
 #include "node/visit/credential.h"
 #include "node/visit/links.h"
 #include "node/visit/media.h"
@@ -228,6 +229,11 @@ enum fc_err fc_find_catalogue(struct fc_find *find)
     int len = snprintf(find->found, sizeof find->found, "%s%s",
                        strstr(url, "://") ? "" : "https://", url);
     find->fault[0] = 0;
+    if (len > FC_SOURCE_URL_BYTES_MAX) {
+        snprintf(find->fault, sizeof find->fault,
+                 "the address is longer than the limit of %d bytes", FC_SOURCE_URL_BYTES_MAX);
+        return FC_E_ARG;
+    }
     if (len < 0 || (size_t)len >= sizeof find->found || strchr(url, ' ')) {
         snprintf(find->fault, sizeof find->fault,
                  "it is no address such as https://data.example/catalog.ttl");

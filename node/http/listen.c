@@ -112,7 +112,7 @@ enum fc_err fc_http_pem_read(const char *path, char **out, char *fault, size_t f
         err = fc_buf_check(&text);
     }
     if (err != FC_OK) {
-        snprintf(fault, fault_bytes, "%s: %s", path, fc_err_text(err));
+        snprintf(fault, fault_bytes, "%s: %s", path, fc_file_err_text(err));
         fc_buf_finish(&text);
         return err;
     }

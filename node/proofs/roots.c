@@ -23,7 +23,7 @@ static enum fc_err add_file(struct fc_roots *roots, const char *path, char *faul
     struct fc_buf file = {0};
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
     if (err != FC_OK && err != FC_E_NOMEM)
-        err = fail(err, path, err == FC_E_IO ? strerror(errno) : fc_err_text(err), fault,
+        err = fail(err, path, err == FC_E_IO ? strerror(errno) : fc_file_err_text(err), fault,
                    fault_bytes);
     else if (err == FC_OK)
         err = fc_roots_add(roots, fc_buf_span(&file));

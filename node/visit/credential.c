@@ -30,7 +30,7 @@ enum fc_err fc_credential_read(const char *path, char **value, char *fault, size
     }
     if (err != FC_OK)
         snprintf(fault, fault_bytes, "the file with its token, %s: %s", path,
-                 err == FC_E_FORMAT ? "it is one line" : fc_err_text(err));
+                 err == FC_E_FORMAT ? "it is one line" : fc_file_err_text(err));
     fc_buf_finish(&text);
     return err;
 }
