@@ -171,6 +171,8 @@ for text in sys.argv[3:]:
             got += more
     except ConnectionResetError:
         pass
+    if not got and text.startswith(r"GET /healthz\0"):
+        continue # libmicrohttpd 1.0 closes the connection without a response
     answers = len(re.findall(rb"HTTP/1\.1 \d", got))
     if not got.startswith(b"HTTP/1.1 %s " % status.encode()) or answers != 1:
         sys.exit(f"{answers} answers to {text}: {got!r}")
