@@ -3,23 +3,34 @@ import { h, icon, say } from "./dom.js";
 import { formatsOf, inLanguage, inWords, languagesOf, licenceOf, link, placesOf, priceOf, providerLink, ruleOf } from "./facts_text.js";
 import { country, date, list, t } from "./i18n.js";
 import { isSaid, valueName } from "./search_facets.js";
+/** @import { About, Content, Negotiation, Row } from "../types.js" */
 
 /* The kinds of entries that one can have, and so compare. */
 export const offers = ["service", "dataset", "data service", "resource"];
 
+/** @type {(text: string) => string} */
 const day = (text) => Number.isNaN(Date.parse(text)) ? text : date(text);
+/** @type {(words: string[]) => HTMLElement} */
 const badges = (words) => h("span", { class: "row" }, words.map((it) => h("span", { class: "badge" }, it)));
-const some = (words, show) => words?.length > 0 && show(words);
+/** @type {<Item>(words: Item[] | undefined, show: (words: Item[]) => Content) => Content} */
+const some = (words, show) => !!words?.length && show(words);
 
-/* Where a country comes from that the document does not say. */
+/**
+ * Where a country comes from that the document does not say.
+ * @type {(about: About) => Content[]}
+ */
 const located = (about) => [country(about.country), about.country_from && h("div", { class: "small muted" }, t(`country.by_${about.country_from}`))];
 
+/** @type {(about: About) => Content} */
 const priced = (about) => {
   const price = priceOf(about), where = about.pricing && link(about.pricing, t("offer.pricing"));
   return (price || where) && [price, price && where && " · ", where];
 };
 
-/* What each answers, in the order in which it is asked; of the first ones it is told when nothing is said. */
+/**
+ * What each answers, in the order in which it is asked; of the first ones it is told when nothing is said.
+ * @type {[name: string, show: (about: About) => Content][]}
+ */
 const rows = [
   ["price", priced],
   ["labels", (about) => some(about.labels, badges)],
@@ -41,28 +52,49 @@ const rows = [
   ["languages", (about) => some(about.languages, languagesOf)],
 ];
 const always = ["price", "labels", "locations"];
+/** @type {() => HTMLElement} */
 const unsaid = () => h("span", { class: "muted" }, t("offer.unsaid"));
 
-/* [name, value or undefined] of all rows. */
+/**
+ * [name, value or undefined] of all rows.
+ * @type {(about: About) => Row[]}
+ */
 export const answers = (about) => rows.map(([name, show]) => [name, show(about) || undefined]);
 
-export const terms = (about) => ["themes", "keywords"].map((name) => [name, some(about[name]?.filter((it) => name !== "themes" || isSaid("theme", it)), (all) => h("span", { class: "row" }, all.map((it) =>
+/** @type {(about: About) => Row[]} */
+export const terms = (about) => /** @type {const} */ (["themes", "keywords"]).map(/** @returns {Row} */ (name) => [name, some(about[name]?.filter((it) => name !== "themes" || isSaid("theme", it)), (all) => h("span", { class: "row" }, all.map((it) =>
   name === "themes" ? h("span", { class: "badge" }, valueName("theme", it)) : h("a", { class: "badge", href: `/search?q=${encodeURIComponent(`keyword:"${it.replaceAll('"', "")}"`)}` }, it))))]).filter(([, value]) => value);
 
+/** @type {(row: Row) => HTMLElement[]} */
 const pair = ([name, value]) => [h("dt", {}, t(`field.${name}`)), h("dd", {}, value)];
+/** @type {(list: Row[]) => HTMLElement} */
 export const factList = (list) => h("dl", { class: "facts" }, list.map(pair));
+/** @type {(list: Row[]) => HTMLElement} */
 export const keyFacts = (list) => h("dl", { class: "key-facts" }, list.map((it) => h("div", {}, pair(it))));
 
-/* What is asked first of an offer, and the rest. */
+/**
+ * What is asked first of an offer, and the rest.
+ * @param {About} about
+ * @param {boolean} offered
+ * @returns {{ first: Row[], rest: Row[] }}
+ */
 export function glance(about, offered) {
-  const said = answers(about), first = offered ? said.filter(([name]) => always.includes(name)).map(([name, value]) => [name, value ?? unsaid()]) : [];
+  const said = answers(about);
+  /** @type {Row[]} */
+  const first = offered ? said.filter(([name]) => always.includes(name)).map(([name, value]) => [name, value ?? unsaid()]) : [];
+  /** @type {Row[]} */
   const rest = said.filter(([name, value]) => value && !(offered && always.includes(name))).map(([name, value]) => [name === "issued" && !offered ? "valid_from" : name, value]);
   return { first, rest: [...rest, ...terms(about)] };
 }
 
 /* -- how to get it ------------------------------------------------------------------------------- */
 
-/* A value to take along into another program; `followed`: people go there as well. */
+/**
+ * A value to take along into another program; `followed`: people go there as well.
+ * @param {string} text
+ * @param {boolean} [followed]
+ * @returns {HTMLElement}
+ */
 export function copied(text, followed = false) {
   const shown = h("span", { class: "hash" }, followed ? link(text) : text), words = h("span", { class: "unseen" }, `${t("copy")}: ${text}`);
   const button = h("button", { class: "button quiet small", type: "button", title: t("copy"), on: { click: async () => {
@@ -72,7 +104,7 @@ export function copied(text, followed = false) {
       button.replaceChildren(icon("check"), h("span", { class: "unseen" }, t("copied")));
       setTimeout(() => button.replaceChildren(icon("copy"), words), 2000);
     } catch {
-      getSelection().selectAllChildren(shown); /* no clipboard without TLS: it is marked instead */
+      getSelection()?.selectAllChildren(shown); /* no clipboard without TLS: it is marked instead */
     }
   } } }, icon("copy"), words);
   return h("span", { class: "copied" }, shown, button);
@@ -85,12 +117,19 @@ export function copied(text, followed = false) {
  */
 export const mailto = (address) => `mailto:${address.replace(/[%?#&=,;\s]/g, encodeURIComponent)}`;
 
-/* Whom to ask, line by line. */
+/**
+ * Whom to ask, line by line.
+ * @type {(about: About) => HTMLElement[]}
+ */
 export const contactOf = (about) => [about.contact_name, about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email),
   about.contact_phone && h("a", { href: `tel:${about.contact_phone.replace(/[^+\d]/g, "")}` }, about.contact_phone), about.contact_url && link(about.contact_url)]
   .filter(Boolean).map((it) => h("div", {}, it));
 
-/* An offer that names nobody is asked about where its provider can be reached. */
+/**
+ * An offer that names nobody is asked about where its provider can be reached.
+ * @param {About} about
+ * @returns {HTMLElement[]}
+ */
 export function contact(about) {
   const named = contactOf(about), { provider_says: says } = about;
   if (named.length > 0 || !says) return named;
@@ -98,25 +137,40 @@ export function contact(about) {
   return general.length > 0 ? [...general, h("div", { class: "small muted" }, t("country.by_provider"))] : [];
 }
 
-const mail = (about, title) => h("a", { class: "button main", href: `${mailto(about.contact_email)}?subject=${encodeURIComponent(title)}` }, t("offer.write"));
+/** @type {(address: string, title: string) => HTMLElement} */
+const mail = (address, title) => h("a", { class: "button main", href: `${mailto(address)}?subject=${encodeURIComponent(title)}` }, t("offer.write"));
 
-/* What a buyer's own connector has to be told, in the order in which it asks. */
+/**
+ * What a buyer's own connector has to be told, in the order in which it asks.
+ * @type {(negotiation: Negotiation) => Row[]}
+ */
 const connecting = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],
-  participant && ["participant_id", copied(participant)], ["dataset_id", copied(asset)], ["offer_id", offers.map((it) => h("div", {}, copied(it)))]];
+  ["participant_id", participant && copied(participant)], ["dataset_id", copied(asset)], ["offer_id", offers.map((it) => h("div", {}, copied(it)))]];
 
+/**
+ * @param {About} about
+ * @param {string} title
+ * @param {Negotiation} [negotiation]
+ * @returns {{ facts: Row[], action: Content }}
+ */
 export function ways(about, title, negotiation) {
-  const connector = negotiation?.connector ?? about.connector, connected = negotiation ? connecting(negotiation) : connector ? [["connector", copied(connector)]] : [];
+  const connector = negotiation?.connector ?? about.connector, people = contact(about);
+  /** @type {Row[]} */
+  const connected = negotiation ? connecting(negotiation) : [["connector", connector && copied(connector)]];
+  /** @type {Row[]} */
   const facts = [
-    about.endpoint && about.endpoint !== connector && ["endpoint", copied(about.endpoint, about.kind === "dataset")], ...connected,
-    about.documentation && ["documentation", link(about.documentation)], about.homepage && about.homepage !== about.endpoint && ["homepage", link(about.homepage)],
-  ].filter(Boolean);
-  const people = contact(about);
-  return { facts: [...(people.length ? [["contact", people]] : []), ...facts], action: about.contact_email && mail(about, title) };
+    ["contact", people.length > 0 && people],
+    ["endpoint", about.endpoint && about.endpoint !== connector && copied(about.endpoint, about.kind === "dataset")], ...connected,
+    ["documentation", about.documentation && link(about.documentation)], ["homepage", about.homepage && about.homepage !== about.endpoint && link(about.homepage)],
+  ];
+  return { facts: facts.filter(([, value]) => value), action: about.contact_email && mail(about.contact_email, title) };
 }
 
 /* -- who ----------------------------------------------------------------------------------------- */
 
+/** @type {(about: About) => string | undefined} */
 export const providerName = (about) => about.provider_name ?? about.provider;
+/** @type {(about: About) => HTMLElement | undefined} */
 export const providerOf = (about) => about.provider || about.provider_name
-  ? h("a", { href: providerLink(about.provider ?? about.provider_name) }, h("bdi", {}, providerName(about))) : undefined;
+  ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") }, h("bdi", {}, providerName(about))) : undefined;
 export { inLanguage, located };

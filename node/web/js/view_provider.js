@@ -7,46 +7,74 @@ import { factList, mailto, offers } from "./offer_facts.js";
 import { card } from "./search_card.js";
 import { hostOf } from "./search_facets.js";
 import { empty, notice, revokedNotice, stateBadges } from "./states.js";
+/** @import { Entry, Hit, Participant, Row, SearchPage, View, ViewContext } from "../types.js" */
 
+/** @typedef {Pick<SearchPage, "hits" | "total"> & Partial<SearchPage>} Offers */
+
+/** @type {(text?: string) => string} */
 const plainly = (text) => (text ?? "").trim().toLowerCase().replace(/\/+$/, "");
 
-/* Where it speaks for itself: { participant, key } of its own entry, or of its certificate alone. A search of
- * its offers says so; of one that has none, the address that led here, or the certificates. */
+/**
+ * Where it speaks for itself: { participant, key } of its own entry, or of its certificate alone. A search of
+ * its offers says so; of one that has none, the address that led here, or the certificates.
+ * @param {string} id
+ * @param {Hit[]} hits
+ * @returns {Promise<{ participant?: string, key?: string }>}
+ */
 async function findOwn(id, hits) {
   const hit = hits.find((it) => it.provider_key_hash) ?? hits.find((it) => it.provider_participant);
   if (hit) return { participant: hit.provider_participant, key: hit.provider_key_hash };
   const own = /^([0-9a-f]{64})\.([0-9a-f]{64})$/.exec(new URLSearchParams(location.search).get("own") ?? "");
   if (own) return { participant: own[1], key: own[2] };
-  const member = [...(await participantNames().catch(() => new Map())).values()].find((it) => plainly(it.url) === plainly(id));
+  const members = /** @type {Promise<Map<string, Participant>>} */ (/** @type {unknown} */ (participantNames()));
+  const member = [...(await members.catch(() => new Map())).values()].find((it) => plainly(it.url) === plainly(id));
   return { participant: member?.participant };
 }
 
+/**
+ * @param {string} id
+ * @param {Hit[]} hits
+ * @param {AbortSignal} signal
+ * @returns {Promise<{ entry?: Entry, participant?: Participant }>}
+ */
 async function ownWord(id, hits, signal) {
   const { participant, key } = await findOwn(id, hits);
   if (!participant) return {};
+  /** @type {[Entry | undefined, Participant | undefined]} */
   const [entry, member] = await Promise.all([
-    key && get(`${entryPath(participant, key)}/meta`, { signal }).catch(() => undefined),
+    key ? get(`${entryPath(participant, key)}/meta`, { signal }).catch(() => undefined) : undefined,
     get(`/v1/participants/${participant}`, { signal }).catch(() => undefined)]);
   if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id)) return {}; /* the address may say anything */
   return { entry, participant: member };
 }
 
+/**
+ * @param {{ entry: Entry }} own
+ * @returns {HTMLElement}
+ */
 function said({ entry }) {
   const about = entry.about ?? {}, place = [about.street, [about.postcode, about.locality].filter(Boolean).join(" ")].filter(Boolean);
+  /** @type {Row[]} */
   const rows = [
     ["address", place.length > 0 && place.map((it) => h("div", {}, it))], ["country", about.country && country(about.country)],
-    ["registration", about.registration?.length > 0 && about.registration.map((it) => h("div", { class: "hash" }, it))],
+    ["registration", !!about.registration?.length && about.registration.map((it) => h("div", { class: "hash" }, it))],
     ["homepage", about.homepage && link(about.homepage)], ["contact", about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email)],
     ["issuer", about.issuer && h("span", { class: "hash" }, about.issuer)], ["valid_until", about.valid_until && date(about.valid_until)],
-  ].filter(([, value]) => value);
+  ];
   const state = entry.signature?.state, key = `provider.signature.${state?.replaceAll(" ", "_")}`;
-  return h("section", { class: "card stack", "aria-labelledby": "own" }, h("h2", { id: "own" }, t("provider.own")), factList(rows),
-    state && h("p", { class: "small muted" }, t(key, { issuer: entry.signature.issuer })),
+  return h("section", { class: "card stack", "aria-labelledby": "own" }, h("h2", { id: "own" }, t("provider.own")), factList(rows.filter(([, value]) => value)),
+    state && h("p", { class: "small muted" }, t(key, { issuer: entry.signature?.issuer })),
     h("p", {}, h("a", { href: `/entry/${entry.participant}/${entry.key_hash}` }, t("provider.own_entry"))));
 }
 
-/* Its own certificate, or that of who published its credential: two different things. */
+/**
+ * Its own certificate, or that of who published its credential: two different things.
+ * @param {Participant} participant
+ * @param {boolean} [own]
+ * @returns {HTMLElement}
+ */
 function certified(participant, own) {
+  /** @type {Row[]} */
   const rows = [["participant", h("a", { href: `/participants/${participant.participant}` }, participant.name)], ["country", country(participant.country)],
     ["url", participant.url], ["valid", t("provider.period", { from: date(participant.not_before), to: date(participant.not_after) })]];
   return h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("div", { class: "row" }, h("h2", { id: "certificate" }, t(own ? "provider.certificate" : "provider.published_by")), stateBadges(participant.state, { all: true })),
@@ -54,11 +82,21 @@ function certified(participant, own) {
     h("dl", { class: "facts tight" }, rows.map(([name, value]) => [h("dt", {}, t(name === "participant" ? "participant.name" : `participant.${name}`)), h("dd", {}, value)])));
 }
 
+/**
+ * @param {string} id
+ * @param {AbortSignal} signal
+ * @param {string | null} [after]
+ * @returns {Promise<Offers>}
+ */
 async function offered(id, signal, after) {
   const query = [["provider", id], ...offers.map((it) => ["kind", it]), ["sort", "name"], ["limit", "20"], ...(after ? [["cursor", after]] : [])];
   return get("/v1/search", { query, signal });
 }
 
+/**
+ * @param {Pick<ViewContext, "place" | "signal">} context
+ * @returns {Promise<View>}
+ */
 export async function open({ place, signal }) {
   const id = new URLSearchParams(location.search).get("id") ?? "", page = id ? await offered(id, signal) : { hits: [], total: 0 };
   const { entry, participant } = await ownWord(id, page.hits, signal), about = entry?.about ?? {};
@@ -66,6 +104,7 @@ export async function open({ place, signal }) {
   const found = page.hits.find((it) => it.provider)?.provider, shown = inLanguage(about.names, about.name);
   const title = shown.text ?? (isMember ? participant.name : undefined) ?? (found && !/^(https?|did):/.test(found) ? found : hostOf(id));
   const list = h("ul", { class: "results" }), foot = h("div", { class: "more" });
+  /** @type {(next: Offers) => void} */
   const add = (next) => {
     list.append(...next.hits.map((it) => card(it, new Map())));
     replace(foot, next.next && h("button", { class: "button", type: "button", on: { click: async () => add(await offered(id, signal, next.next)) } }, t("search.more", { n: page.total - list.children.length })));
