@@ -321,9 +321,12 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
         fc_http_set(call, "Allow", text);
         fc_http_fail(call, 405, "METHOD", "This path takes %s; see /v1/openapi.json.", text);
     } else if (!decode_all(call)) {
-        fc_http_fail(call, 400, "URI",
-                     "The path or query is not percent-encoded UTF-8, or has more than %d fields.",
-                     FC_HTTP_FIELDS_MAX);
+        if (call->field_count == FC_HTTP_FIELDS_MAX) {
+            fc_http_fail(call, 400, "URI", "The query has more parameters than the limit of %d.",
+                         FC_HTTP_FIELDS_MAX);
+        } else {
+            fc_http_fail(call, 400, "URI", "The path or query is not percent-encoded UTF-8.");
+        }
     } else if (call->route->flags & FC_HTTP_TOKEN) {
         check_token(call);
     }
