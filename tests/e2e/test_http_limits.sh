@@ -174,9 +174,10 @@ for text in sys.argv[3:]:
     if not got and text.startswith(r"GET /healthz\0"):
         continue # libmicrohttpd 1.0 closes the connection without a response
     answers = len(re.findall(rb"HTTP/1\.1 \d", got))
-    if not got.startswith(b"HTTP/1.1 %s " % status.encode()) or answers != 1:
+    by_library = b"<html>" in got # libmicrohttpd 1.0 refuses some requests itself
+    if not got.startswith(b"HTTP/1.1 %s " % (b"400" if by_library else status.encode())) or answers != 1:
         sys.exit(f"{answers} answers to {text}: {got!r}")
-    if b'"code":"' not in got and b"<html>" not in got: # libmicrohttpd 1.0 refuses some itself
+    if b'"code":"' not in got and not by_library:
         sys.exit(f"no problem: {got!r}")
 END
 }
