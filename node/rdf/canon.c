@@ -34,6 +34,19 @@ static int by_way(const void *a, const void *b)
     return order ? order : (x->first > y->first) - (x->first < y->first);
 }
 
+/* After the first walk of a class: each other node of the class that it reached will walk over the
+ * same nodes. Whether that alone takes more steps than are left. */
+static bool is_hopeless(const struct fc_canon_state *c)
+{
+    uint64_t steps = 0, walks = 0;
+    for (uint32_t i = 1; i < c->tried_count; i++) {
+        const struct fc_canon_node *node = &c->nodes[c->tried[i]];
+        steps += node->count + 1;
+        walks += node->alike == c->nodes[c->tried[0]].alike;
+    }
+    return walks > 0 && c->work <= c->work_max && steps > (c->work_max - c->work) / walks;
+}
+
 static enum fc_err name_class(struct fc_canon_state *c, const uint32_t *nodes, size_t count)
 {
     struct way *ways = calloc(count, sizeof *ways);
@@ -45,6 +58,8 @@ static enum fc_err name_class(struct fc_canon_state *c, const uint32_t *nodes, s
             continue;
         fc_canon_try(c, nodes[i]);
         err = fc_canon_hash_around(c, nodes[i], &ways[found].hash);
+        if (err == FC_OK && found == 0 && is_hopeless(c))
+            err = FC_E_BOUND;
         ways[found].first = names.len / sizeof *c->tried;
         ways[found++].count = c->tried_count;
         fc_buf_append(&names, c->tried, c->tried_count * sizeof *c->tried);
