@@ -80,6 +80,28 @@ static pid_t start(const struct fc_harvests *harvests, const char *name)
     return good ? pid : 0;
 }
 
+static void warn_of_access(const struct fc_harvests *harvests, const struct fc_source *source)
+{
+    char text[FC_SOURCE_TEXT_BYTES];
+    if (fc_source_warning(source, text))
+        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", source->name, text);
+    else if (source->end != FC_SOURCE_UNCHANGED && fc_source_held_back(source, text))
+        fc_log_say(harvests->log, FC_LOG_INFO, "source %s: %s", source->name, text);
+}
+
+/* At the start: the next harvest of a source may be days away. */
+static void warn_of_all(const struct fc_harvests *harvests)
+{
+    struct fc_source *list;
+    size_t count;
+    if (fc_source_list(harvests->home, &list, &count) != FC_OK)
+        return;
+    for (size_t i = 0; i < count; i++)
+        if (list[i].access == FC_SOURCE_UNCONFIRMED)
+            warn_of_access(harvests, &list[i]);
+    free(list);
+}
+
 /* What its operator wants to know of a harvest, in a line. */
 static void tell(const struct fc_harvests *harvests, const char *name, int status)
 {
@@ -92,6 +114,7 @@ static void tell(const struct fc_harvests *harvests, const char *name, int statu
     if (fc_source_find(harvests->home, name, &source) != FC_OK)
         return;
     const struct fc_source_counts *counts = &source.counts;
+    warn_of_access(harvests, &source);
     if (source.end == FC_SOURCE_FAILED)
         fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", name, source.text);
     else if (source.end != FC_SOURCE_UNCHANGED)
@@ -235,6 +258,7 @@ static void end_all(struct fc_harvests *harvests)
 static void *work(void *arg)
 {
     struct fc_harvests *harvests = arg;
+    warn_of_all(harvests);
     pthread_mutex_lock(&harvests->mutex);
     while (!harvests->stop) {
         struct timespec until;

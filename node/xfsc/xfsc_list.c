@@ -1,4 +1,5 @@
 /* GET /assets: filters, paging, and a count of all that match. */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -40,6 +41,7 @@ struct listing {
     struct fc_hash question; /* where its pages begin and end is remembered by */
     struct fc_interop_place begin;
     bool placed;
+    bool truncated; /* an id or hash has more than FC_ASSETS_FOUND_MAX assets */
     struct fc_hash participant, key_hash;
     uint64_t until_us, give_up_us;
     struct fc_replica *replica;
@@ -315,6 +317,7 @@ static enum fc_err list_by_id(struct fc_http_call *call, struct listing *listing
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_xfsc_next(&listing->ids_left, &listing->id)) {
         err = fc_xfsc_called(call, listing->replica, listing->id, first, add_called, listing);
+        listing->truncated = listing->truncated || err == FC_E_BOUND;
         err = err == FC_E_BOUND ? FC_OK : err;
         if (err == FC_OK && listing->ids_left.len > 0 && fc_clock_mono_us() >= listing->until_us) {
             err = FC_E_AGAIN;
@@ -339,6 +342,7 @@ static enum fc_err work(struct fc_http_call *call, struct listing *listing)
     while (err == FC_OK && fc_xfsc_next(&rest, &value)) {
         if (fc_xfsc_hash_read(value, &hash)) {
             err = fc_asset_index_hash(index, listing->replica, &hash, add_by_hash, listing);
+            listing->truncated = listing->truncated || err == FC_E_BOUND;
             err = err == FC_E_BOUND ? FC_OK : err;
         }
     }
@@ -360,6 +364,14 @@ static void go_on(struct fc_http_call *call)
         fc_json_end(listing->json);
         fc_json_uint(listing->json, "totalCount",
                      listing->counted ? listing->count : listing->total);
+        if (listing->truncated) {
+            char warning[120];
+            snprintf(
+                warning, sizeof warning,
+                "An id or hash has more than %d assets: the others are neither listed nor counted.",
+                FC_ASSETS_FOUND_MAX);
+            fc_xfsc_warnings(listing->json, warning, NULL);
+        }
         fc_json_end(listing->json);
         fc_http_reply_json(call, 200, listing->json);
         listing->json = NULL;

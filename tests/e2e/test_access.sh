@@ -18,3 +18,11 @@ done
 export FEDCAT SCRATCH
 NODE_URL=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1) \
     python3 -B -m unittest discover --start-directory "$here/access" --pattern 'check_*.py'
+
+# A source of an earlier release that has a token is named in the log when the node starts.
+stop solo
+mkdir "$SCRATCH/solo/sources/old"
+echo '{"url": "https://old.example", "paused": true, "token_file": "old.token"}' \
+    >"$SCRATCH/solo/sources/old/source.json"
+start solo
+eventually 60 grep -q 'source old: .*published to everyone.*--no-public' "$SCRATCH/solo.log"

@@ -90,3 +90,16 @@ class Revocation(unittest.TestCase):
         publish(status_list(url), firms()[0][0])
         self.assert_refused(credential("a", url, *range(2, 129), 1), "is revoked")
         self.assert_refused(credential("a", url, *range(2, 130), 1), "128 credentialStatus")
+
+    def test_forgery_behind_padding(self):
+        """Every credential of a document is examined, however far back or deep it is."""
+        genuine = sign("https://issuer.example/genuine", {"name": "genuine"})
+        forged = genuine[:genuine.rindex(".") + 1] + encode(bytes(64))
+
+        def presentation(*credentials):
+            return sign("https://issuer.example/presentation", {}, holder=ISSUER,
+                        type=["VerifiablePresentation"], verifiableCredential=credentials)
+
+        self.assertEqual(request("POST", "/xfsc/verification", presentation(genuine))[0], 200)
+        self.assert_refused(presentation(genuine, [0] * 1024 + [forged]), "wrong")
+        self.assert_refused(presentation(genuine, [[[[[[[[forged]]]]]]]]), "not verifiable")
