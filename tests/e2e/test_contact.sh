@@ -3,7 +3,7 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
 root=$(cd "$(dirname "$0")/../.." && pwd)
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 printf '%s\n' "include($root/node/packaging/contact.cmake)" "message(\"\${maintainer}\")" >try.cmake
 configure() {

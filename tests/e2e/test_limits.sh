@@ -2,7 +2,7 @@
 # Large inputs that fit are answered; a refusal names its limit and its cause.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 convert() {
     "$FEDCAT" convert "$@" --home "$SCRATCH/none"
