@@ -8,6 +8,12 @@
 #include "node/syntax/xml_grammar.h"
 #include "node/syntax/xml_text.h"
 
+#if XML_MAJOR_VERSION == 2 && XML_MINOR_VERSION < 9 /* 2.9 deprecates these three */
+#define XML_GetCurrentLineNumber64 XML_GetCurrentLineNumber
+#define XML_GetCurrentByteIndex64  XML_GetCurrentByteIndex
+#define XML_GetCurrentByteCount64  XML_GetCurrentByteCount
+#endif
+
 /* Entities may expand to this size, or to this many times the size of the file if that is more. */
 enum { ENTITY_BYTES_MAX = 8 * 1024 * 1024, ENTITY_FACTOR_MAX = 100 };
 
@@ -35,14 +41,14 @@ static void stop(struct reading *r, enum fc_err err)
 
 static unsigned line_now(const struct reading *r)
 {
-    return r->lines_before + (unsigned)XML_GetCurrentLineNumber(r->parser);
+    return r->lines_before + (unsigned)XML_GetCurrentLineNumber64(r->parser);
 }
 
 static void on_start(void *ctx, const char *name, const char **attributes)
 {
     struct reading *r = ctx;
-    XML_Index at = XML_GetCurrentByteIndex(r->parser);
-    int len = XML_GetCurrentByteCount(r->parser);
+    int64_t at = XML_GetCurrentByteIndex64(r->parser);
+    int len = (int)XML_GetCurrentByteCount64(r->parser);
     if (r->err != FC_OK)
         return;
     if (at >= 0 && len > 0 && (size_t)at + (size_t)len <= r->bytes.len)
@@ -123,7 +129,7 @@ static bool is_about_reference(enum XML_Error code)
 static enum fc_err tell_fault(struct reading *r)
 {
     enum XML_Error code = XML_GetErrorCode(r->parser);
-    XML_Index at = XML_GetCurrentByteIndex(r->parser);
+    int64_t at = XML_GetCurrentByteIndex64(r->parser);
     struct fc_span rest = fc_span(NULL, 0), name = rest;
     const char *what = XML_ErrorString(code);
     unsigned line = line_now(r);
@@ -166,7 +172,7 @@ static enum fc_err parse(struct reading *r, size_t *used)
         if (status == XML_STATUS_OK)
             break;
         enum XML_Error code = XML_GetErrorCode(r->parser);
-        XML_Index next = XML_GetCurrentByteIndex(r->parser);
+        int64_t next = XML_GetCurrentByteIndex64(r->parser);
         bool another =
             code == XML_ERROR_JUNK_AFTER_DOC_ELEMENT || code == XML_ERROR_MISPLACED_XML_PI;
         if (!another || !r->reader->odds || !fc_xml_grammar_is_outside(r->grammar) || next <= 0)
@@ -271,8 +277,8 @@ enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes)
 
 static struct fc_span tag_now(const struct reading *r)
 {
-    XML_Index at = XML_GetCurrentByteIndex(r->parser);
-    int len = XML_GetCurrentByteCount(r->parser);
+    int64_t at = XML_GetCurrentByteIndex64(r->parser);
+    int len = (int)XML_GetCurrentByteCount64(r->parser);
     bool is = at >= 0 && len >= 0 && (size_t)at + (size_t)len <= r->bytes.len;
     return is ? fc_span(r->bytes.data + at, (size_t)len) : fc_span(NULL, 0);
 }
