@@ -13,7 +13,6 @@ static void the_first_fault_is_told(void **state)
     (void)state;
     fc_rdf_say(&fault, 3, 7, "no %s here\r\n", "statement");
     fc_rdf_say(&fault, 4, 1, "what follows from it");
-    fc_rdf_say_bound(&fault, 5);
     assert_string_equal(fault.text, "no statement here");
     assert_int_equal(fault.line, 3);
     assert_int_equal(fault.column, 7);
