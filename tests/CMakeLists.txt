@@ -148,7 +148,7 @@ if(NOT FEDCAT_FUZZ)
     set_source_files_properties(${PROJECT_SOURCE_DIR}/store/concepts/concepts.c PROPERTIES
         COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${PROJECT_BINARY_DIR}/store/concepts.table\";FC_CONCEPTS_HEADER=\"${PROJECT_BINARY_DIR}/store/concepts.table.h\"")
     add_dependencies(test_reader_tsan fc_store) # which makes that table
-    target_compile_options(test_reader_tsan PRIVATE -fsanitize=thread -g -O1)
+    target_compile_options(test_reader_tsan PRIVATE -fsanitize=thread -g)
     target_link_options(test_reader_tsan PRIVATE -fsanitize=thread)
     get_target_property(store_libraries fc_store LINK_LIBRARIES)
     target_link_libraries(test_reader_tsan PRIVATE ${store_libraries} PkgConfig::LMDB
