@@ -126,7 +126,7 @@ static void get_history(struct fc_http_call *call)
     struct fc_message_participant participant;
     struct heads heads = {.left = 20};
     fc_version below = 0;
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !fc_api_participant(call, replica, &id, &participant) ||
         !fc_http_query_count(call, "limit", FC_HEADS_KEPT, &heads.left)) {
@@ -141,7 +141,7 @@ static void get_history(struct fc_http_call *call)
     fc_json_array(heads.json, "heads");
     enum fc_err err = fc_replica_history(replica, &id, below, add_head, &heads);
     fc_json_end(heads.json);
-    fc_json_text(heads.json, "next", heads.more ? fc_cli_version(heads.last, version) : NULL);
+    fc_json_text(heads.json, "next", heads.more ? fc_version_text(heads.last, version) : NULL);
     fc_json_end(heads.json);
     if (err == FC_OK || err == FC_E_AGAIN || err == FC_E_MISSING) {
         fc_http_reply_json(call, 200, heads.json);

@@ -6,6 +6,7 @@
 #include "node/api/v1.h"
 #include "node/cli/cli.h"
 #include "node/cli/facts.h"
+#include "node/cli/record_text.h"
 
 static unsigned find_facet(struct fc_span name)
 {
@@ -159,7 +160,7 @@ static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
                         const char *standing)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     fc_json_object(json, NULL);
     fc_json_span(json, "key", hit->key);
     fc_json_hash(json, "participant", &hit->participant);
@@ -168,7 +169,7 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     if (root) {
         places_json(json, hit, root);
     }
-    fc_json_text(json, "version", fc_cli_version(hit->version, version));
+    fc_json_text(json, "version", fc_version_text(hit->version, version));
     fc_json_text(json, "status", fc_status_name(hit->status));
     fc_json_text(json, "content", fc_content_state_name(hit->content));
     fc_json_bool(json, "contested", hit->contested);

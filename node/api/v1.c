@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/cli/record_text.h"
 #include "node/cli/show.h"
 #include "node/cli/signature.h"
 #include "node/dsp/negotiation.h"
@@ -10,18 +11,19 @@
 #include "node/service/signature.h"
 #include "node/service/withheld.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 #include "store/replica/news.h"
 
 void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
                       const struct fc_feed *feed)
 {
-    char text[128], version[FC_CLI_VERSION_BYTES], signed_at[FC_CLOCK_TEXT_BYTES];
+    char text[128], version[FC_VERSION_TEXT_BYTES], signed_at[FC_CLOCK_TEXT_BYTES];
     struct fc_participant participant;
     bool contested = fc_ledger_participant(fc_replica_ledger(replica), &feed->participant,
                                            &participant) == FC_OK &&
                      participant.contested;
-    snprintf(text, sizeof text, "version=%s, signed=%s%s", fc_cli_version(feed->version, version),
-             fc_clock_text(feed->time_ms, signed_at), contested ? ", contested" : "");
+    snprintf(text, sizeof text, "version=%s, signed=%s%s", fc_version_text(feed->version, version),
+             fc_date_text(feed->time_ms, signed_at), contested ? ", contested" : "");
     fc_http_set(call, "Fedcat-Feed", text);
 }
 

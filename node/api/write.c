@@ -7,6 +7,7 @@
 #include "node/api/v1.h"
 #include "node/cli/bundle.h"
 #include "node/cli/cli.h"
+#include "node/cli/record_text.h"
 #include "node/documents/documents.h"
 #include "node/http/text.h"
 #include "store/base/pack.h"
@@ -69,7 +70,7 @@ static bool meets_condition(struct fc_http_call *call, struct writing *writing)
 static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                           struct fc_span body)
 {
-    char version[FC_CLI_VERSION_BYTES], path[FC_API_ENTRY_PATH_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], path[FC_API_ENTRY_PATH_BYTES];
     const struct writing *writing = fc_http_kept(call);
     struct fc_unpack in;
     if (code == FC_E_STALE && writing->conditional) {
@@ -88,7 +89,7 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &writing->participant);
-    fc_json_text(json, "version", fc_cli_version(made, version));
+    fc_json_text(json, "version", fc_version_text(made, version));
     fc_json_bool(json, "changed", count > 0);
     fc_json_hash(json, "key_hash", &writing->key_hash);
     fc_api_href_json(json, call, path);
@@ -320,7 +321,7 @@ static void put_status(struct fc_http_call *call)
 static void then_delta(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                        struct fc_span body)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     struct fc_unpack in;
     if (code != FC_OK) {
         fc_api_refuse(call, code, text, "this delta was not taken");
@@ -331,7 +332,7 @@ static void then_delta(struct fc_http_call *call, enum fc_err code, struct fc_sp
     fc_version made = fc_unpack_uint(&in, UINT64_MAX);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    fc_json_text(json, "version", fc_cli_version(made, version));
+    fc_json_text(json, "version", fc_version_text(made, version));
     fc_json_span(json, "note", text);
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);

@@ -1,9 +1,11 @@
 #include <inttypes.h>
 
 #include "node/cli/bundle.h"
+#include "node/cli/record_text.h"
 #include "node/cli/show.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 
 /* What a bundle holds, for whoever is about to sign it or wants to know what was signed. */
 struct shown {
@@ -66,13 +68,13 @@ static void op_json(struct fc_json *json, const struct fc_op *op)
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct shown *shown, struct fc_ops *ops)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     struct fc_op op;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "type", shown->is_signed ? "delta" : "prepared delta");
     fc_json_hash(json, "participant", &shown->head.participant);
-    fc_json_text(json, "version", fc_cli_version(shown->head.version, version));
+    fc_json_text(json, "version", fc_version_text(shown->head.version, version));
     fc_json_time(json, "time", shown->head.time_ms);
     fc_json_hash(json, "root", &shown->head.root);
     fc_json_uint(json, "entries", shown->head.entries);
@@ -90,13 +92,13 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct shown *shown, st
 
 static void print_text(const struct shown *shown, struct fc_ops *ops)
 {
-    char version[FC_CLI_VERSION_BYTES], time[FC_CLOCK_TEXT_BYTES], hex[65];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_CLOCK_TEXT_BYTES], hex[65];
     struct fc_op op;
     fc_hex(shown->head.participant.b, 32, hex);
     printf("%s of participant %.16s\n  version       %s, %s\n  entries       %" PRIu64
            " after it\n",
            shown->is_signed ? "delta" : "prepared delta", hex,
-           fc_cli_version(shown->head.version, version), fc_clock_text(shown->head.time_ms, time),
+           fc_version_text(shown->head.version, version), fc_date_text(shown->head.time_ms, time),
            shown->head.entries);
     while (fc_ops_next(ops, &op)) {
         printf("  %-13s ", fc_show_op(op.kind));

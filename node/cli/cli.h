@@ -97,9 +97,6 @@ FC_MUST_USE enum fc_err fc_cli_key(const char *text, struct fc_key *key);
 /* Where a key in the node's keys/ lies (fc_home_key_path); on the heap. Says what is wrong. */
 FC_MUST_USE enum fc_exit fc_cli_key_path(struct fc_cli *cli, const char *kind, const char *name,
                                          char **path);
-/* A feed's version for people: "1.42", incarnation and seq. Returns `out`. */
-enum { FC_CLI_VERSION_BYTES = 32 };
-char *fc_cli_version(fc_version version, char out[FC_CLI_VERSION_BYTES]);
 
 /* A line on standard error that counts up, once two seconds have passed and only on a terminal. */
 struct fc_progress {

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cli/cli.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 #include "store/record/body.h"
 
 /* Where the walk puts what it meets: lines to `out`, or members to `json`. */
@@ -67,7 +67,7 @@ static void show_time(const struct shown *at, const char *name, uint64_t wall_ms
         fc_json_time(at->json, name, wall_ms);
     } else if (wall_ms > 0) {
         label(at, name);
-        fprintf(at->out, "%s\n", fc_clock_text(wall_ms, text));
+        fprintf(at->out, "%s\n", fc_date_text(wall_ms, text));
     }
 }
 
@@ -84,12 +84,12 @@ static void show_duration(const struct shown *at, const char *name, uint64_t ms)
 
 static void show_version(const struct shown *at, const char *name, fc_version version)
 {
-    char text[FC_CLI_VERSION_BYTES];
+    char text[FC_VERSION_TEXT_BYTES];
     if (at->json) {
-        fc_json_text(at->json, name, fc_cli_version(version, text));
+        fc_json_text(at->json, name, fc_version_text(version, text));
     } else {
         label(at, name);
-        fprintf(at->out, "%s\n", fc_cli_version(version, text));
+        fprintf(at->out, "%s\n", fc_version_text(version, text));
     }
 }
 
@@ -433,7 +433,7 @@ static void governed_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type ty
 static void body_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type type,
                       const union fc_record_any *body)
 {
-    char version[FC_CLI_VERSION_BYTES], hex[17];
+    char version[FC_VERSION_TEXT_BYTES], hex[17];
     const uint8_t *id = NULL;
     const char *what = NULL;
     switch (type) {
@@ -457,7 +457,7 @@ static void body_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type type,
     case FC_RECORD_HEAD:
         fc_hex(body->head.participant.b, 8, hex);
         snprintf(out, FC_RECORD_LINE_BYTES, "head %s of %s",
-                 fc_cli_version(body->head.version, version), hex);
+                 fc_version_text(body->head.version, version), hex);
         return;
         FC_GOVERNED_TABLE(FC_GOVERNED_CASE)
         governed_line(out, type, body);
@@ -485,5 +485,12 @@ char *fc_record_line(const struct fc_record *record, char out[FC_RECORD_LINE_BYT
     if (body && fc_record_read_body(record, body) == FC_OK)
         body_line(out, record->type, body);
     free(body);
+    return out;
+}
+
+char *fc_version_text(fc_version version, char out[FC_VERSION_TEXT_BYTES])
+{
+    snprintf(out, FC_VERSION_TEXT_BYTES, "%u.%" PRIu64, fc_version_incarnation(version),
+             fc_version_seq(version));
     return out;
 }

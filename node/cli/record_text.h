@@ -18,4 +18,8 @@ void fc_record_signer(const struct fc_ledger *ledger, const struct fc_key *key, 
 enum { FC_RECORD_LINE_BYTES = 200 };
 char *fc_record_line(const struct fc_record *record, char out[FC_RECORD_LINE_BYTES]);
 
+/* A feed's version for people: "1.42", incarnation and seq. Returns `out`. */
+enum { FC_VERSION_TEXT_BYTES = 32 };
+char *fc_version_text(fc_version version, char out[FC_VERSION_TEXT_BYTES]);
+
 #endif

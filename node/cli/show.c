@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/cli/facts.h"
+#include "node/cli/record_text.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
 #include "store/document/document.h"
@@ -31,10 +32,10 @@ char *fc_show_entry_state(const struct fc_message_entry *entry, char out[FC_SHOW
 
 void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *entry)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     fc_json_span(json, "key", entry->entry.key);
     fc_json_hash(json, "participant", &entry->participant);
-    fc_json_text(json, "version", fc_cli_version(entry->entry.version, version));
+    fc_json_text(json, "version", fc_version_text(entry->entry.version, version));
     fc_json_text(json, "status", fc_status_name(entry->entry.status));
     fc_json_text(json, "content", fc_content_state_name(entry->entry.state));
     fc_json_bool(json, "hidden", entry->hidden);
@@ -92,7 +93,7 @@ void fc_show_participant_json(struct fc_json *json, const struct fc_show_partici
 {
     const struct fc_message_participant *message = &participant->message;
     const struct fc_certificate *certificate = &participant->certificate;
-    char version[FC_CLI_VERSION_BYTES], state[FC_SHOW_STATE_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], state[FC_SHOW_STATE_BYTES];
     uint64_t now_ms = fc_clock_wall_ms();
     fc_json_hash(json, "participant", &message->id);
     fc_json_span(json, "name", certificate->name);
@@ -108,7 +109,7 @@ void fc_show_participant_json(struct fc_json *json, const struct fc_show_partici
     fc_json_time(json, "not_before", certificate->not_before_ms);
     fc_json_time(json, "not_after", certificate->not_after_ms);
     fc_json_text(json, "version",
-                 message->feed.version ? fc_cli_version(message->feed.version, version) : NULL);
+                 message->feed.version ? fc_version_text(message->feed.version, version) : NULL);
     fc_json_hash(json, "head", &message->feed.head_hash);
     fc_json_hash(json, "root", &message->feed.root);
     fc_json_uint(json, "entries", message->feed.entries);
@@ -157,10 +158,10 @@ static void write_op(struct fc_json *json, const struct fc_op *op)
 void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_record *record,
                        const struct fc_head *head, struct fc_ops *ops)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     struct fc_op op;
     fc_json_object(json, key);
-    fc_json_text(json, "version", fc_cli_version(head->version, version));
+    fc_json_text(json, "version", fc_version_text(head->version, version));
     fc_json_time(json, "signed", head->time_ms);
     fc_json_hash(json, "head", &record->hash);
     fc_json_hash(json, "previous", &head->previous);

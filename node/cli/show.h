@@ -2,7 +2,9 @@
 #ifndef FC_NODE_SHOW_H
 #define FC_NODE_SHOW_H
 
-#include "node/cli/cli.h"
+#include <stdio.h>
+
+#include "node/json/json.h"
 #include "node/service/message.h"
 
 /* Fields of an entry into an open JSON object; its participant's id among them. */

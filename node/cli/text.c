@@ -42,13 +42,6 @@ enum fc_err fc_cli_key(const char *text, struct fc_key *key)
     return strlen(text) == 64 ? fc_unhex(text, key->b, 32) : FC_E_FORMAT;
 }
 
-char *fc_cli_version(fc_version version, char out[FC_CLI_VERSION_BYTES])
-{
-    snprintf(out, FC_CLI_VERSION_BYTES, "%u.%" PRIu64, fc_version_incarnation(version),
-             fc_version_seq(version));
-    return out;
-}
-
 void fc_progress_start(struct fc_progress *progress, const struct fc_cli *cli, const char *what)
 {
     *progress = (struct fc_progress){

@@ -2,10 +2,12 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/cli/record_text.h"
 #include "node/cli/show.h"
 #include "node/system/clock.h"
 #include "node/system/number.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 
 struct input {
     const char *participant;
@@ -40,12 +42,12 @@ static void print_text(struct fc_cli *cli, const struct fc_head *head, struct fc
                        bool known)
 {
     enum { SHOWN_MAX = 5 };
-    char version[FC_CLI_VERSION_BYTES], time[FC_CLOCK_TEXT_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_CLOCK_TEXT_BYTES];
     struct fc_op op;
     uint32_t total = ops->count;
     printf("%s%-8s%s  %s  %" PRIu64 " %s%s\n", fc_cli_bold(cli),
-           fc_cli_version(head->version, version), fc_cli_plain(cli),
-           fc_clock_text(head->time_ms, time), head->entries, fc_cli_entries(head->entries),
+           fc_version_text(head->version, version), fc_cli_plain(cli),
+           fc_date_text(head->time_ms, time), head->entries, fc_cli_entries(head->entries),
            !known       ? "  (caught up to; what led to it was not sent)"
            : total == 0 ? "  (heartbeat)"
                         : "");

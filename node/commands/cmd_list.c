@@ -3,6 +3,7 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/cli/record_text.h"
 #include "node/cli/show.h"
 #include "node/cli/signature.h"
 #include "node/system/clock.h"
@@ -53,7 +54,7 @@ static bool wanted(const struct input *input, const struct fc_message_entry *ent
 static enum fc_err print_entry(struct listing *listing, const struct fc_message_entry *entry,
                                const struct fc_buf *content)
 {
-    char state[FC_SHOW_STATE_BYTES], version[FC_CLI_VERSION_BYTES];
+    char state[FC_SHOW_STATE_BYTES], version[FC_VERSION_TEXT_BYTES];
     struct fc_credential credential;
     if (content) {
         enum fc_err err =
@@ -76,7 +77,7 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
         return err;
     }
     printf("  %-12s %-8s %8" PRIu64 "  ", fc_show_entry_state(entry, state),
-           fc_cli_version(entry->entry.version, version), entry->entry.size);
+           fc_version_text(entry->entry.version, version), entry->entry.size);
     fc_terminal_put(stdout, entry->entry.key, FC_KEY_BYTES_MAX, false);
     if (content) {
         fputs("\n               ", stdout);
@@ -114,7 +115,7 @@ static enum fc_err show_feed(void *ctx, const struct fc_message_participant *mes
     struct listing *listing = ctx;
     struct fc_show_participant participant;
     struct fc_hash id = message->id;
-    char version[FC_CLI_VERSION_BYTES], age[FC_CLOCK_TEXT_BYTES], state[FC_SHOW_STATE_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES], state[FC_SHOW_STATE_BYTES];
     uint64_t now_ms = fc_clock_wall_ms(), signed_ms = message->feed.time_ms;
     if (message->feed.version == 0) {
         return FC_OK;
@@ -124,7 +125,7 @@ static enum fc_err show_feed(void *ctx, const struct fc_message_participant *mes
         fputs(fc_cli_bold(listing->cli), stdout);
         fc_terminal_put(stdout, participant.certificate.name, 60, false);
         printf("%s  version %s, signed %s ago, %" PRIu64 " %s, %s\n", fc_cli_plain(listing->cli),
-               fc_cli_version(message->feed.version, version),
+               fc_version_text(message->feed.version, version),
                fc_clock_age(now_ms > signed_ms ? now_ms - signed_ms : 0, age),
                message->feed.entries, fc_cli_entries(message->feed.entries),
                fc_show_participant_state(&participant, now_ms, state));

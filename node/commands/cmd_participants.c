@@ -2,6 +2,7 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/cli/record_text.h"
 #include "node/cli/show.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
@@ -20,7 +21,7 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
         fc_json_destroy(json);
         return err;
     }
-    char id[65], version[FC_CLI_VERSION_BYTES], age[FC_CLOCK_TEXT_BYTES] = "-";
+    char id[65], version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES] = "-";
     char state[FC_SHOW_STATE_BYTES];
     uint64_t now_ms = fc_clock_wall_ms(), signed_ms = message->feed.time_ms;
     fc_hex(message->id.b, 32, id);
@@ -32,7 +33,7 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
     fputs("  ", stdout);
     fc_terminal_put(stdout, participant.certificate.country, 2, true);
     printf("  %8" PRIu64 "  %-8s  %-8s  %s\n", message->feed.entries,
-           message->feed.version ? fc_cli_version(message->feed.version, version) : "-", age,
+           message->feed.version ? fc_version_text(message->feed.version, version) : "-", age,
            fc_show_participant_state(&participant, now_ms, state));
     return FC_OK;
 }

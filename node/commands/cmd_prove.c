@@ -4,10 +4,12 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/cli/record_text.h"
 #include "node/config/bootfile.h"
 #include "node/system/clock.h"
 #include "node/system/file.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 #include "store/proof/proof.h"
 
 struct input {
@@ -150,7 +152,7 @@ static enum fc_err find_federation(struct fc_cli *cli, const struct input *input
 
 static void print_proof_text(struct fc_cli *cli, const struct fc_proof *proof)
 {
-    char version[FC_CLI_VERSION_BYTES], time[FC_CLOCK_TEXT_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_CLOCK_TEXT_BYTES];
     printf("%s%s%s  ", fc_cli_green(cli), proof->present ? "proven" : "proven absent",
            fc_cli_plain(cli));
     fc_terminal_put(stdout, proof->key, FC_KEY_BYTES_MAX, false);
@@ -158,12 +160,12 @@ static void print_proof_text(struct fc_cli *cli, const struct fc_proof *proof)
     fc_terminal_put(stdout, proof->name, FC_TEXT_BYTES_MAX, false);
     printf(" (");
     fc_terminal_put(stdout, proof->country, 2, false);
-    printf(")\n  version        %s, signed %s\n", fc_cli_version(proof->version, version),
-           fc_clock_text(proof->time_ms, time));
+    printf(")\n  version        %s, signed %s\n", fc_version_text(proof->version, version),
+           fc_date_text(proof->time_ms, time));
     if (proof->present) {
         const char *status = fc_status_name(proof->entry.status);
         printf("  status         %s, put in version %s\n", status ? status : "?",
-               fc_cli_version(proof->entry.version, version));
+               fc_version_text(proof->entry.version, version));
         printf("  document       %s\n",
                proof->has_content ? "included, and matches" : "not included");
     }
@@ -172,13 +174,13 @@ static void print_proof_text(struct fc_cli *cli, const struct fc_proof *proof)
     printf(", version %" PRIu64 "; certificate signed by %u governors\n", proof->charter_version,
            proof->certificate_signatures);
     if (proof->checkpoint_ms) {
-        printf("  checkpoint     %s\n", fc_clock_text(proof->checkpoint_ms, time));
+        printf("  checkpoint     %s\n", fc_date_text(proof->checkpoint_ms, time));
     }
 }
 
 static enum fc_exit print_proof(struct fc_cli *cli, const struct fc_proof *proof)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     if (!cli->json) {
         print_proof_text(cli, proof);
         return FC_EXIT_OK;
@@ -192,11 +194,11 @@ static enum fc_exit print_proof(struct fc_cli *cli, const struct fc_proof *proof
     fc_json_span(json, "name", proof->name);
     fc_json_span(json, "country", proof->country);
     fc_json_span(json, "url", proof->url);
-    fc_json_text(json, "version", fc_cli_version(proof->version, version));
+    fc_json_text(json, "version", fc_version_text(proof->version, version));
     fc_json_time(json, "signed", proof->time_ms);
     if (proof->present) {
         fc_json_text(json, "status", fc_status_name(proof->entry.status));
-        fc_json_text(json, "put_in", fc_cli_version(proof->entry.version, version));
+        fc_json_text(json, "put_in", fc_version_text(proof->entry.version, version));
         fc_json_span(json, "media_type", proof->entry.media_type);
     }
     fc_json_uint(json, "charter_version", proof->charter_version);

@@ -4,10 +4,12 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/cli/record_text.h"
 #include "node/cli/show.h"
 #include "node/home/ends.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
 {
@@ -58,13 +60,13 @@ static void witness_line(const struct fc_message_status *status,
     switch (about->view) {
     case FC_WITNESS_BEHIND:
         printf(" signed a catalogue that was this node's until %s",
-               fc_clock_text(about->as_of_ms, text));
+               fc_date_text(about->as_of_ms, text));
         break;
     case FC_WITNESS_OTHER:
-        printf(" sees another catalogue since %s", fc_clock_text(about->since_ms, text));
+        printf(" sees another catalogue since %s", fc_date_text(about->since_ms, text));
         break;
     case FC_WITNESS_WITHHELD:
-        printf(" sees another catalogue since %s", fc_clock_text(about->since_ms, text));
+        printf(" sees another catalogue since %s", fc_date_text(about->since_ms, text));
         printf(", of %" PRIu64 " feeds where this node holds %" PRIu64, about->feeds,
                about->own_feeds);
         break;
@@ -114,19 +116,19 @@ static void endings_text(const struct fc_cli *cli, const struct fc_message_statu
 static void clock_text(const struct fc_message_status *status)
 {
     const struct fc_held_back *held = &status->held_back;
-    char text[FC_CLOCK_TEXT_BYTES], version[FC_CLI_VERSION_BYTES], participant[65];
+    char text[FC_CLOCK_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
     if (status->clock.view != FC_CLOCK_GOOD) {
         printf("clock       %s: peers signed last at %s%s\n",
                status->clock.view == FC_CLOCK_AHEAD ? "seems to be ahead" : "is behind",
-               fc_clock_text(status->clock.others_ms, text),
+               fc_date_text(status->clock.others_ms, text),
                status->clock.view == FC_CLOCK_AHEAD ? "; nothing is signed here until it is set"
                                                     : "");
     }
     if (held->feeds > 0) {
         fc_hex(held->participant.b, sizeof held->participant.b, participant);
         printf("held back   by others until %s: the feed of %.8s, whose version %s is dated ahead",
-               fc_clock_text(held->until_ms, text), participant,
-               fc_cli_version(held->version, version));
+               fc_date_text(held->until_ms, text), participant,
+               fc_version_text(held->version, version));
         printf(held->feeds > 1 ? ", and %u more\n" : "\n", held->feeds - 1);
     }
 }

@@ -6,6 +6,7 @@
 #include "node/cli/client.h"
 #include "node/home/token.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 struct input {
     const char *verb, *name, *participant;
@@ -103,9 +104,9 @@ static void show(struct fc_cli *cli, const struct fc_token *token)
     fc_hex(token->participant.b, 32, scope);
     if (!cli->json) {
         printf("%-24s  %-24s  %s  %s%s\n", token->name, token->any ? "any" : scope,
-               fc_clock_text(token->created_ms, created),
+               fc_date_text(token->created_ms, created),
                token->used_ms ? "last used " : "not used yet",
-               token->used_ms ? fc_clock_text(token->used_ms, used) : "");
+               token->used_ms ? fc_date_text(token->used_ms, used) : "");
         return;
     }
     struct fc_json *json = fc_json_create();

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cli/record_text.h"
+
 enum { TEXT_BYTES = 200, EPOCH_ROOM_BYTES = 4 * 1024 * 1024, HASH_BYTES = sizeof(struct fc_hash) };
 
 /* First bytes of the keys of local takedowns and pins in FC_TABLE_LOCAL. */
@@ -122,11 +124,11 @@ static void report_if_behind(struct fc_replica *replica, const char *key_path,
         held = 0;
     }
     if (held < last->version) {
-        char here[FC_CLI_VERSION_BYTES], signed_last[FC_CLI_VERSION_BYTES], text[TEXT_BYTES];
+        char here[FC_VERSION_TEXT_BYTES], signed_last[FC_VERSION_TEXT_BYTES], text[TEXT_BYTES];
         (void)snprintf(text, sizeof text,
                        "own feed is at version %s, but its key has signed %s: nothing new is "
                        "signed until the feed has caught up",
-                       fc_cli_version(held, here), fc_cli_version(last->version, signed_last));
+                       fc_version_text(held, here), fc_version_text(last->version, signed_last));
         reporter->report(reporter->ctx,
                          &(struct fc_damage){.text = text, .participant = last->participant});
     }

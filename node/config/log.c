@@ -8,6 +8,7 @@
 #include "node/json/json.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 
 /* sd-daemon(3)'s priorities. */
 static const char *level_prefix(enum fc_log_level level)
@@ -68,7 +69,7 @@ void fc_log_say(const struct fc_log *log, enum fc_log_level level, const char *f
     if (log->journal) {
         fputs(level_prefix(level), stderr);
     } else {
-        fprintf(stderr, "%s %-7s ", fc_clock_text(fc_clock_wall_ms(), time),
+        fprintf(stderr, "%s %-7s ", fc_date_text(fc_clock_wall_ms(), time),
                 fc_config_levels[level]);
     }
     /* Texts hold names from records: nothing in them may move the cursor. */

@@ -10,6 +10,7 @@
 #include "node/http/text.h"
 #include "node/interop/interop.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 enum {
     BODY_BYTES_MAX = 256 * 1024,
@@ -183,7 +184,7 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
     }
     set_links(call, asking);
     if (scan->as_of_ms > 0) {
-        fc_http_set(call, "Fedcat-As-Of", fc_clock_text(scan->as_of_ms, as_of));
+        fc_http_set(call, "Fedcat-As-Of", fc_date_text(scan->as_of_ms, as_of));
     }
     fc_json_object(json, NULL);
     fc_dsp_context(json);
@@ -383,7 +384,7 @@ static void get_dataset(struct fc_http_call *call)
     if (err == FC_E_AGAIN) {
         fc_http_pause(call, get_dataset);
     } else if (err == FC_OK) {
-        fc_http_set(call, "Fedcat-As-Of", fc_clock_text(feed.time_ms, as_of));
+        fc_http_set(call, "Fedcat-As-Of", fc_date_text(feed.time_ms, as_of));
         fc_http_reply(call, 200, "application/json", &body);
     } else if (err == FC_E_WITHHELD) {
         fc_dsp_refuse(call, 451, "WITHHELD", "%s", lack);

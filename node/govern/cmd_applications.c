@@ -7,6 +7,7 @@
 #include "node/system/clock.h"
 #include "node/system/file.h"
 #include "node/system/number.h"
+#include "store/base/date.h"
 
 struct input {
     const char *verb, *out;
@@ -52,7 +53,7 @@ static enum fc_err show(void *ctx, const struct fc_record *record, uint64_t came
     char id[65], came[FC_CLOCK_TEXT_BYTES], line[FC_RECORD_LINE_BYTES];
     if (!cli->json) {
         fc_hex(record->hash.b, 32, id);
-        printf("%.12s  %s  %s\n", id, fc_clock_text(came_ms, came), fc_record_line(record, line));
+        printf("%.12s  %s  %s\n", id, fc_date_text(came_ms, came), fc_record_line(record, line));
         return FC_OK;
     }
     struct fc_json *json = fc_json_create();

@@ -5,6 +5,7 @@
 #include "node/cli/client.h"
 #include "node/quorum/governance.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */
 struct input {
@@ -73,7 +74,7 @@ static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *recor
         return FC_OK;
     }
     uint64_t time_ms = dated(record);
-    printf("%6" PRIu64 "  %-20s  ", index, time_ms ? fc_clock_text(time_ms, when) : "");
+    printf("%6" PRIu64 "  %-20s  ", index, time_ms ? fc_date_text(time_ms, when) : "");
     if (input->full) {
         fc_record_print(record, walk->ledger, stdout);
         return FC_OK;

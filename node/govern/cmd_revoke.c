@@ -3,6 +3,7 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/client.h"
+#include "node/cli/record_text.h"
 #include "node/quorum/governance.h"
 
 /* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
@@ -57,14 +58,14 @@ static enum fc_err head_of(struct fc_client *client, const struct fc_hash *parti
 /* What nobody has signed yet would leave the feed open up to there. */
 static enum fc_exit refuse_unheld(struct fc_cli *cli, const char *wanted, fc_version newest)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     if (newest == 0)
         fc_cli_warn(cli, "--last-valid %s: this node holds no version of that feed", wanted);
     else
         fc_cli_warn(cli,
                     "--last-valid %s: the newest version that this node holds is %s; name that or "
                     "an older one (fedcat history), or leave --last-valid out",
-                    wanted, fc_cli_version(newest, version));
+                    wanted, fc_version_text(newest, version));
     return FC_EXIT_USAGE;
 }
 

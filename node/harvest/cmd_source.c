@@ -10,6 +10,7 @@
 #include "node/system/clock.h"
 #include "node/system/number.h"
 #include "node/visit/credential.h"
+#include "store/base/date.h"
 
 struct input {
     const char *verb, *what, *as, *name, *limit, *token_file;
@@ -70,7 +71,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     }
     printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
            source->paused ? "paused" : fc_source_end_name(source->end), source->counts.entries,
-           source->ended_ms ? fc_clock_text(source->ended_ms, last) : "not yet harvested   ",
+           source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
            fc_source_url(source->url, url));
     if (fc_source_warning(source, text))
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
@@ -80,7 +81,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     if (source->failures > 0 && !source->paused)
         printf("  failed %" PRIu64 " times, tried again %s\n", source->failures,
-               fc_clock_text(source->next_ms, next));
+               fc_date_text(source->next_ms, next));
 }
 
 static enum fc_exit run_list(struct fc_cli *cli)

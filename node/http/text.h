@@ -5,12 +5,6 @@
 
 #include "store/base/bytes.h"
 
-/* Appends `text` with its %XX read; with `plus`, '+' is a space. FC_E_FORMAT for a broken escape or
- * a NUL; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out);
-/* Appends `text` with all but unreserved characters (RFC 3986, 2.3) escaped. */
-void fc_percent_encode(struct fc_span text, struct fc_buf *out);
-
 /* The next name and value of a query, both still encoded; `*rest` moves on. False at its end. */
 bool fc_query_next(struct fc_span *rest, struct fc_span *name, struct fc_span *value);
 

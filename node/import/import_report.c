@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/cli/record_text.h"
 #include "node/rdf/fault.h"
 
 enum {
@@ -46,12 +47,12 @@ void fc_import_report_json(struct fc_json *json, const struct fc_import_report *
 static enum fc_exit print_json(struct fc_import_report *report)
 {
     struct fc_json *json = fc_json_create();
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     fc_version signed_version = report->publisher->version;
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &report->publisher->participant);
     fc_json_text(json, "name", report->publisher->name);
-    fc_json_text(json, "version", signed_version ? fc_cli_version(signed_version, version) : NULL);
+    fc_json_text(json, "version", signed_version ? fc_version_text(signed_version, version) : NULL);
     fc_json_bool(json, "dry_run", report->dry_run);
     fc_import_report_json(json, report);
     fc_json_end(json);
@@ -122,13 +123,13 @@ static void print_beside(const struct fc_import_report *report)
 static void print_text(const struct fc_import_report *report)
 {
     const struct fc_harvest_counts *counts = &report->counts;
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
            " deleted, %" PRIu64 " failed",
            report->publisher->name, report->dry_run ? "would be: " : "", counts->fresh,
            counts->changed, counts->unchanged, counts->deleted, counts->failed);
     if (report->publisher->version)
-        printf("; version %s", fc_cli_version(report->publisher->version, version));
+        printf("; version %s", fc_version_text(report->publisher->version, version));
     (void)putchar('\n');
     (void)fflush(stdout);
     print_faults(&report->faults, report->publisher->full);

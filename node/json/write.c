@@ -4,7 +4,7 @@
 
 #include "node/json/inside.h"
 #include "node/json/json.h"
-#include "node/system/clock.h"
+#include "store/base/date.h"
 #include "store/base/pack.h"
 
 enum { DEPTH_MAX = 16 };
@@ -176,8 +176,8 @@ void fc_json_null(struct fc_json *json, const char *key)
 
 void fc_json_time(struct fc_json *json, const char *key, uint64_t wall_ms)
 {
-    char text[FC_CLOCK_TEXT_BYTES];
-    fc_json_text(json, key, wall_ms ? fc_clock_text(wall_ms, text) : NULL);
+    char text[FC_DATE_TEXT_BYTES];
+    fc_json_text(json, key, wall_ms ? fc_date_text(wall_ms, text) : NULL);
 }
 
 void fc_json_embed(struct fc_json *json, const char *key, struct fc_span bytes)

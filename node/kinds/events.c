@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/text.h"
 #include "node/interop/ces_event.h"
 #include "node/kinds/kinds.h"
 #include "node/kinds/signed.h"
+#include "store/base/percent.h"
 #include "store/document/text.h"
 
 enum { PAGE = 200 }; /* events that are asked for at once */

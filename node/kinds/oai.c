@@ -12,12 +12,13 @@
 #include <string.h>
 
 #include "node/dataspace/upstream.h"
-#include "node/http/text.h"
 #include "node/kinds/kinds.h"
 #include "node/kinds/newest.h"
 #include "node/kinds/oai_answer.h"
 #include "node/kinds/oai_record.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
+#include "store/base/percent.h"
 #include "store/document/text.h"
 
 static const char *const places[] = {"oai?verb=Identify", "?verb=Identify", NULL};
@@ -57,7 +58,7 @@ static void day_before(const char *date, char out[DAY_BYTES])
     uint64_t ms;
     char text[FC_CLOCK_TEXT_BYTES];
     if (fc_time_read(date, &ms) && ms > DAY_MS)
-        snprintf(out, DAY_BYTES, "%.10s", fc_clock_text(ms - DAY_MS, text));
+        snprintf(out, DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
 }
 
 static void lead(const struct fc_source_leads *leads, const char *from, const char *query,

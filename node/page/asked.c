@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/http/text.h"
+#include "store/base/percent.h"
 
 static void put_field(struct fc_buf *address, const char *name, struct fc_span value)
 {

@@ -6,6 +6,7 @@
 #include "node/http/text.h"
 #include "node/wording/names.h"
 #include "node/wording/price.h"
+#include "store/base/percent.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 

@@ -11,6 +11,8 @@
 #include "node/page/times.h"
 #include "node/system/clock.h"
 #include "node/wording/date.h"
+#include "store/base/date.h"
+#include "store/base/percent.h"
 #include "store/replica/news.h"
 
 enum {
@@ -142,7 +144,7 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
               "<entry>\n<id>%s</id>\n<title>%.*s</title>\n<updated>%s</updated>\n"
               "<link rel=\"alternate\" type=\"text/html\" href=\"%s\"/>\n"
               "<author><name>%.*s</name></author>\n",
-              id, TEXT(title_of(hit)), fc_clock_text(feed->changed_ms[i], time),
+              id, TEXT(title_of(hit)), fc_date_text(feed->changed_ms[i], time),
               entry_url(feed, hit, url), TEXT(author_of(hit)));
     if (hit->kind.len > 0) {
         fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", TEXT(hit->kind));
@@ -167,7 +169,7 @@ static void put_atom(const struct feed *feed, struct fc_buf *out)
               "<generator version=\"" FEDCAT_VERSION "\">fedcat</generator>\n"
               "<link rel=\"self\" type=\"application/atom+xml\" href=\"%.*s\"/>\n"
               "<link rel=\"alternate\" type=\"text/html\" href=\"%s/search%s%.*s\"/>\n",
-              feed->id, TEXT(feed->title), fc_clock_text(newest_ms, time), TEXT(feed->self),
+              feed->id, TEXT(feed->title), fc_date_text(newest_ms, time), TEXT(feed->self),
               feed->base, feed->query.len ? "?" : "", TEXT(feed->query));
     if (feed->next.len > 0) {
         fc_markup(out, NULL, "<link rel=\"next\" type=\"application/atom+xml\" href=\"%.*s\"/>\n",

@@ -8,6 +8,7 @@
 #include "node/page/pages.h"
 #include "node/page/title.h"
 #include "node/wording/names.h"
+#include "store/base/percent.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 

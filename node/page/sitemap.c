@@ -6,6 +6,7 @@
 #include "node/page/pages.h"
 #include "node/page/times.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 enum {
     ADDRESSES_MAX = 50000, /* of a list; also of lists in the index */
@@ -33,7 +34,7 @@ static void put_time(struct fc_buf *out, uint64_t time_ms)
 {
     char text[FC_CLOCK_TEXT_BYTES];
     if (time_ms > 0) {
-        fc_markup(out, NULL, "<lastmod>%s</lastmod>", fc_clock_text(time_ms, text));
+        fc_markup(out, NULL, "<lastmod>%s</lastmod>", fc_date_text(time_ms, text));
     }
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/cli/cli.h"
+#include "node/cli/record_text.h"
 #include "node/publish/publisher.h"
 
 struct input {
@@ -103,10 +104,10 @@ static enum fc_err add(struct work *work, const struct input *input, const char 
 static enum fc_exit report(struct work *work, const struct input *input, enum fc_err err)
 {
     struct fc_cli *cli = work->cli;
-    char version[FC_CLI_VERSION_BYTES] = "";
+    char version[FC_VERSION_TEXT_BYTES] = "";
     const char *done = input->status ? "changed" : "deleted";
     if (work->publisher.version) {
-        fc_cli_version(work->publisher.version, version);
+        fc_version_text(work->publisher.version, version);
     }
     if (cli->json) {
         fc_json_end(work->json);

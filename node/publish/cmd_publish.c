@@ -3,6 +3,7 @@
 
 #include "node/cli/cli.h"
 #include "node/cli/faults.h"
+#include "node/cli/record_text.h"
 #include "node/documents/documents.h"
 #include "node/publish/batch.h"
 #include "node/publish/named_contexts.h"
@@ -56,12 +57,13 @@ static void file_fault(void *ctx, const char *place, const char *text)
 static void print_json(struct work *work, struct fc_json *json)
 {
     struct fc_batch_counts counts = fc_batch_counts(work->batch);
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &work->publisher.participant);
     fc_json_text(json, "name", work->publisher.name);
     fc_json_text(json, "version",
-                 work->publisher.version ? fc_cli_version(work->publisher.version, version) : NULL);
+                 work->publisher.version ? fc_version_text(work->publisher.version, version)
+                                         : NULL);
     fc_json_uint(json, "published", counts.published);
     fc_json_uint(json, "unchanged", counts.unchanged);
     fc_json_uint(json, "not_active", work->publisher.not_active);
@@ -81,11 +83,11 @@ static enum fc_exit report(struct work *work, enum fc_err err)
         print_json(work, json);
         status = fc_cli_print_json(cli, json);
     } else {
-        char version[FC_CLI_VERSION_BYTES];
+        char version[FC_VERSION_TEXT_BYTES];
         printf("%s: %" PRIu64 " published, %" PRIu64 " unchanged, %" PRIu64 " failed",
                work->publisher.name, counts.published, counts.unchanged, counts.failed);
         if (work->publisher.version) {
-            printf("; version %s", fc_cli_version(work->publisher.version, version));
+            printf("; version %s", fc_version_text(work->publisher.version, version));
         }
         printf(" (%.2f s)\n", (double)(fc_clock_mono_us() - work->started_us) / 1e6);
         fc_faults_print(&work->faults, work->publisher.full);

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "node/http/text.h"
 #include "node/system/clock.h"
 #include "node/system/file.h"
+#include "store/base/percent.h"
 
 enum { STATE_BYTES_MAX = 8192, TIMEOUT_MS = 60 * 1000 };
 

@@ -10,6 +10,7 @@
 #include "node/config/config.h"
 #include "node/home/ends.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)
 {
@@ -222,7 +223,7 @@ void fc_publisher_close(struct fc_publisher *publisher)
         fc_cli_warn(publisher->cli,
                     "others hold this feed back until %s: an earlier version was signed while the "
                     "clock was ahead. Governors can let it start afresh; fedcat status says more",
-                    fc_clock_text(until_ms, until));
+                    fc_date_text(until_ms, until));
     }
     if (publisher->own) {
         fc_author_key_finish(&publisher->key);

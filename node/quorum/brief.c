@@ -3,8 +3,10 @@
 #include <stdlib.h>
 
 #include "node/cli/cli.h"
+#include "node/cli/record_text.h"
 #include "node/system/clock.h"
 #include "node/system/terminal.h"
+#include "store/base/date.h"
 
 enum { COLUMNS = 80, KEY_DIGITS = 16 };
 
@@ -41,7 +43,7 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate)
 {
     char until[FC_CLOCK_TEXT_BYTES];
     fprintf(out, "%s until %.10s: ", certificate->g > 1 ? "renew" : "admit",
-            fc_clock_text(certificate->not_after_ms, until));
+            fc_date_text(certificate->not_after_ms, until));
     put_applicant(out, certificate);
 }
 
@@ -80,12 +82,12 @@ static void put_reason(FILE *out, struct fc_span reason)
 static void put_revocation(FILE *out, const struct fc_revocation *revocation,
                            const struct fc_ledger *ledger)
 {
-    char version[FC_CLI_VERSION_BYTES];
+    char version[FC_VERSION_TEXT_BYTES];
     bool remove = revocation->mode == FC_REVOKE_REMOVE;
     fputs(remove ? "remove all entries of " : "freeze the entries of ", out);
     put_participant(out, ledger, &revocation->participant);
     if (!remove)
-        fprintf(out, " at version %s", fc_cli_version(revocation->last_valid, version));
+        fprintf(out, " at version %s", fc_version_text(revocation->last_valid, version));
     put_reason(out, revocation->reason);
 }
 

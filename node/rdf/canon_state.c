@@ -10,8 +10,8 @@ struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span 
     struct fc_canon_digest out;
     uint8_t hash[48];
     if (!c->hasher)
-        c->hasher = fc_jose_hasher_create(c->hash == FC_CANON_SHA384);
-    size_t len = c->hasher ? fc_jose_hash(c->hasher, bytes, hash) : 0;
+        c->hasher = fc_canon_hasher_create(c->hash == FC_CANON_SHA384);
+    size_t len = c->hasher ? fc_canon_hasher_run(c->hasher, bytes, hash) : 0;
     c->failed = c->failed || len == 0;
     fc_hex(hash, len, out.hex);
     return out;

@@ -4,7 +4,7 @@
 #define FC_NODE_RDF_CANON_STATE_H
 
 #include "node/rdf/canon.h"
-#include "store/credential/jose.h"
+#include "node/rdf/canon_hasher.h"
 
 #define FC_CANON_NONE UINT32_MAX
 
@@ -35,7 +35,7 @@ struct fc_canon_state {
     uint64_t work, work_max;
     unsigned depth;
     bool too_deep; /* why the work ended with FC_E_BOUND */
-    struct fc_jose_hasher *hasher;
+    struct fc_canon_hasher *hasher;
     struct fc_canon_related *related; /* cache of related hashes; NULL: not needed yet */
     size_t related_slots;
     bool failed; /* there was no memory for a text that was hashed since */

@@ -10,6 +10,7 @@
 #include "node/service/held_back.h"
 #include "node/service/parts.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 static void say(struct fc_call *call, const char *text)
 {
@@ -42,7 +43,7 @@ static void say_standing(struct fc_call *call, const struct fc_hash *participant
         say_also(call,
                  "others hold this feed back until %s: a version was signed while the clock was "
                  "ahead",
-                 fc_clock_text(held_ms, text));
+                 fc_date_text(held_ms, text));
     }
     if (fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner) == FC_OK &&
         fc_ends_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {

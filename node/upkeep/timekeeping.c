@@ -5,8 +5,10 @@
 
 #include "net/core/clock.h"
 #include "node/cli/cli.h"
+#include "node/cli/record_text.h"
 #include "node/service/held_back.h"
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 enum {
     RUN_US = 1000 * 1000,
@@ -20,7 +22,7 @@ static void say_clock(const struct fc_timekeeping *keeping)
 {
     const struct fc_core_clock *clock = &keeping->service->clock;
     char others[FC_CLOCK_TEXT_BYTES];
-    fc_clock_text(clock->others_ms, others);
+    fc_date_text(clock->others_ms, others);
     switch (clock->view) {
     case FC_CLOCK_GOOD:
         fc_log_say(keeping->log, FC_LOG_INFO, "this node's clock is believed again");
@@ -42,13 +44,13 @@ static void say_clock(const struct fc_timekeeping *keeping)
 
 static void say_held(const struct fc_timekeeping *keeping, const struct fc_held_back *held)
 {
-    char until[FC_CLOCK_TEXT_BYTES], version[FC_CLI_VERSION_BYTES], participant[65];
+    char until[FC_CLOCK_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
     fc_hex(held->participant.b, sizeof held->participant.b, participant);
     fc_log_say(
         keeping->log, FC_LOG_WARNING,
         "others hold back the feed of participant %.8s until %s: version %s was signed while "
         "the clock was ahead; governors can let it start afresh",
-        participant, fc_clock_text(held->until_ms, until), fc_cli_version(held->version, version));
+        participant, fc_date_text(held->until_ms, until), fc_version_text(held->version, version));
 }
 
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us)
@@ -86,7 +88,7 @@ enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now
     snprintf(text, FC_TIMEKEEPING_TEXT_BYTES,
              "nothing is signed: this node's clock says %s, and what its peers signed last is of "
              "%s; set the clock%s",
-             fc_clock_text(fc_clock_wall_ms(), own), fc_clock_text(clock->others_ms, others), wait);
+             fc_date_text(fc_clock_wall_ms(), own), fc_date_text(clock->others_ms, others), wait);
     return left_us > 0 && left_us <= MOMENT_US ? FC_E_AGAIN : FC_E_FUTURE;
 }
 

@@ -7,6 +7,7 @@
 #include "node/interop/interop_publish.h"
 #include "node/xfsc/xfsc.h"
 #include "store/base/pack.h"
+#include "store/base/percent.h"
 
 enum what { ADD, UPDATE, JOIN, DELETE_HASH, DELETE_ID, REVOKE };
 

@@ -259,39 +259,3 @@ bool fc_jose_key_is(const struct fc_jose_key *key, struct fc_span der)
     ERR_clear_error();
     return same;
 }
-
-struct fc_jose_hasher {
-    EVP_MD *algorithm;
-    EVP_MD_CTX *context;
-};
-
-struct fc_jose_hasher *fc_jose_hasher_create(bool sha384)
-{
-    struct fc_jose_hasher *hasher = malloc(sizeof *hasher);
-    if (!hasher)
-        return NULL;
-    hasher->algorithm = EVP_MD_fetch(NULL, sha384 ? "SHA384" : "SHA256", NULL);
-    hasher->context = EVP_MD_CTX_new();
-    if (hasher->algorithm && hasher->context)
-        return hasher;
-    fc_jose_hasher_destroy(hasher);
-    return NULL;
-}
-
-void fc_jose_hasher_destroy(struct fc_jose_hasher *hasher)
-{
-    if (!hasher)
-        return;
-    EVP_MD_CTX_free(hasher->context);
-    EVP_MD_free(hasher->algorithm);
-    free(hasher);
-}
-
-size_t fc_jose_hash(struct fc_jose_hasher *hasher, struct fc_span bytes, uint8_t out[48])
-{
-    unsigned len = 0;
-    bool done = EVP_DigestInit_ex2(hasher->context, hasher->algorithm, NULL) == 1 &&
-                EVP_DigestUpdate(hasher->context, bytes.data, bytes.len) == 1 &&
-                EVP_DigestFinal_ex(hasher->context, out, &len) == 1;
-    return done ? len : 0;
-}

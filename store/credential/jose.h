@@ -28,14 +28,6 @@ enum {
     FC_JOSE_SIGNATURE_BYTES_MAX = FC_JOSE_RSA_BITS_MAX / 8,
 };
 
-/* SHA-256 or SHA-384 for millions of short texts: OpenSSL uses the processor's SHA instructions,
- * which fc_sha256 does not. NULL without memory. */
-struct fc_jose_hasher;
-struct fc_jose_hasher *fc_jose_hasher_create(bool sha384);
-void fc_jose_hasher_destroy(struct fc_jose_hasher *hasher); /* NULL is fine */
-/* Returns the length of the hash; 0 without memory. */
-size_t fc_jose_hash(struct fc_jose_hasher *hasher, struct fc_span bytes, uint8_t out[48]);
-
 struct fc_jose_key;
 /* FC_E_FORMAT: no such key; FC_E_BOUND: an RSA key of a size that is not taken; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_jose_key_ed25519(struct fc_span x, struct fc_jose_key **key);

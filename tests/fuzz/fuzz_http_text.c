@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/http/text.h"
+#include "store/base/percent.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "node/http/text.h"
+#include "store/base/percent.h"
 
 static void decodes(const char *text, bool plus, const char *expected)
 {

@@ -8,13 +8,14 @@
 #include <time.h>
 
 #include "node/system/clock.h"
+#include "store/base/date.h"
 
 static void times_are_for_people(void **state)
 {
     (void)state;
     char text[FC_CLOCK_TEXT_BYTES];
-    assert_string_equal(fc_clock_text(1772366400000, text), "2026-03-01T12:00:00Z");
-    assert_non_null(fc_clock_text(UINT64_MAX, text));
+    assert_string_equal(fc_date_text(1772366400000, text), "2026-03-01T12:00:00Z");
+    assert_non_null(fc_date_text(UINT64_MAX, text));
     assert_string_equal(fc_clock_age(1500, text), "1.5 s");
     assert_string_equal(fc_clock_age(180000, text), "3 min");
     assert_string_equal(fc_clock_age(UINT64_MAX, text), "213503982334 d");
@@ -30,7 +31,7 @@ static void dates_are_those_of_the_calendar(void **state)
         struct tm utc;
         assert_non_null(gmtime_r(&at, &utc));
         strftime(expected, sizeof expected, "%Y-%m-%dT%H:%M:%SZ", &utc);
-        assert_string_equal(fc_clock_text((uint64_t)at * 1000 + 999, text), expected);
+        assert_string_equal(fc_date_text((uint64_t)at * 1000 + 999, text), expected);
     }
 }
 
