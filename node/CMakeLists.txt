@@ -1,20 +1,13 @@
 # The program fedcat. Everything but its main is a library, so that tests reach it.
-file(GLOB sources CONFIGURE_DEPENDS */*.c)
-# What every document goes through.
-file(GLOB readers CONFIGURE_DEPENDS json/*.c jsonld/*.c rdf/*.c syntax/*.c)
-set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
+file(GLOB sources CONFIGURE_DEPENDS */*.c */*/*.c)
 add_library(fc_node STATIC ${sources})
-set(openapi ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi.json)
-set_source_files_properties(api/openapi.c PROPERTIES OBJECT_DEPENDS ${openapi}
+set(openapi ${CMAKE_CURRENT_SOURCE_DIR}/http/v1/openapi.json)
+set_source_files_properties(http/v1/openapi.c PROPERTIES OBJECT_DEPENDS ${openapi}
                             COMPILE_DEFINITIONS FC_OPENAPI="${openapi}")
-# Contexts of JSON-LD that others published.
-set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/contexts/published.table)
-set_source_files_properties(contexts/published.c PROPERTIES OBJECT_DEPENDS ${contexts}
-                            COMPILE_DEFINITIONS FC_CONTEXTS_TABLE="${contexts}")
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)
 set(europe ${PROJECT_SOURCE_DIR}/sim/assets/europe.json)
-set(facets ${PROJECT_SOURCE_DIR}/store/terms/facets.h)
+set(facets ${PROJECT_SOURCE_DIR}/store/index/analyser/facets.h)
 set(web_out ${CMAKE_CURRENT_BINARY_DIR}/web)
 add_custom_command(
     OUTPUT ${web_out}/web_assets.inc ${web_out}/web_version.inc ${web_out}/index.html
@@ -24,7 +17,7 @@ add_custom_command(
     VERBATIM)
 add_custom_target(fc_web DEPENDS ${web_out}/web_assets.inc)
 add_dependencies(fc_node fc_web)
-set_source_files_properties(wording/files.c PROPERTIES
+set_source_files_properties(http/i18n/files.c PROPERTIES
     OBJECT_DEPENDS "${web_out}/web_assets.inc;${web_out}/web_version.inc;${web_out}/index.html"
     COMPILE_DEFINITIONS "FC_WEB_FILES=\"${web_out}/web_assets.inc\";FC_WEB_VERSION_FILE=\"${web_out}/web_version.inc\"")
 foreach(package noble-hashes noble-ed25519)
@@ -35,10 +28,10 @@ install(FILES web/names/LICENSE DESTINATION share/doc/fedcat/web RENAME LICENSE.
         COMPONENT node)
 install(FILES web/README.md ${PROJECT_SOURCE_DIR}/sim/assets/LICENSE.world-atlas
         DESTINATION share/doc/fedcat/web COMPONENT node)
-target_link_libraries(fc_node PUBLIC fc_net fc_transport fc_lmdb fc_credential fc_store
+target_link_libraries(fc_node PUBLIC fc_net fc_transport fc_lmdb fc_search fc_rdf fc_store
                       PRIVATE PkgConfig::YAML PkgConfig::SYSTEMD PkgConfig::JANSSON
                               PkgConfig::MICROHTTPD PkgConfig::ZLIB PkgConfig::CURL
-                              PkgConfig::EXPAT PkgConfig::CRYPTO m)
+                              PkgConfig::CRYPTO m)
 add_executable(fedcat main.c)
 target_link_libraries(fedcat PRIVATE fc_node)
 set_target_properties(fedcat PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})

@@ -1,4 +1,4 @@
-#include "node/commands/commands.h"
+#include "node/cmd/general/commands.h"
 
 int main(int argc, char **argv)
 {

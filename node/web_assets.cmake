@@ -1,4 +1,4 @@
-# Lists the files of the page for node/wording/files.c, and writes the page itself with the version of them all
+# Lists the files of the page for node/http/i18n/files.c, and writes the page itself with the version of them all
 # in its links: a file of one version is never asked for by a page of another.
 #   cmake -D WEB=... -D EUROPE=... -D FACETS=... -D OUT=... -P web_assets.cmake
 cmake_minimum_required(VERSION 3.18)
@@ -28,7 +28,7 @@ foreach(file ${files})
     add(${file} ${WEB}/${file})
 endforeach()
 add(europe.json ${EUROPE})
-file(SHA256 ${FACETS} hash) # node/wording/files.c makes js/facets.js of it
+file(SHA256 ${FACETS} hash) # node/http/i18n/files.c makes js/facets.js of it
 string(APPEND hashes "js/facets.js ${hash}\n")
 file(READ ${WEB}/index.html page)
 string(SHA256 version "${hashes}${page}")

@@ -1,36 +1,53 @@
-# Data and its truth. The core links no database; the LMDB backend is a target of its own, and so are
-# the credentials of others, which take OpenSSL.
-file(GLOB sources CONFIGURE_DEPENDS */*.c)
-list(FILTER sources EXCLUDE REGEX "/lmdb/|/journal/")
-list(FILTER sources EXCLUDE REGEX "/credential/|/concepts/compile\\.c$")
-add_library(fc_store STATIC ${sources})
+# The libraries of store/, each usable without those listed after it. fc_store links no database.
+function(add_folders library)
+    list(TRANSFORM ARGN APPEND /*.c OUTPUT_VARIABLE patterns)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
+    list(FILTER sources EXCLUDE REGEX "/thesaurus/compile\\.c$")
+    add_library(${library} STATIC ${sources})
+endfunction()
+
+add_folders(fc_base base os)
 set(dictionary ${CMAKE_CURRENT_SOURCE_DIR}/base/dictionary_1.zdict)
 set_source_files_properties(base/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictionary}
                             COMPILE_DEFINITIONS FC_DICTIONARY_1="${dictionary}")
+target_link_libraries(fc_base PUBLIC fc_options Threads::Threads
+                      PRIVATE PkgConfig::SODIUM fc_msgpack PkgConfig::ZSTD)
 
-# What people write in concepts/words/ becomes one table, which the program holds.
-file(GLOB words CONFIGURE_DEPENDS concepts/words/*.yaml)
-set(small ${CMAKE_CURRENT_SOURCE_DIR}/concepts/words/small.yaml) # what the others do not count
-list(REMOVE_ITEM words ${small})
-list(PREPEND words ${small})
-add_executable(fc-concepts concepts/compile.c concepts/phrase.c document/stem.c document/endings.c text/words.c
-                           document/rules.c document/country.c text/theme.c text/name_list.c text/value_name.c document/text.c
-                           base/bytes.c base/err.c)
-target_link_libraries(fc-concepts PRIVATE fc_options PkgConfig::UTF8PROC ${STEMMER})
-set(concepts ${CMAKE_CURRENT_BINARY_DIR}/concepts.table)
-add_custom_command(OUTPUT ${concepts} ${concepts}.h COMMAND fc-concepts ${concepts} ${words}
-                   DEPENDS fc-concepts ${words} COMMENT "Gathering the words of concepts")
-set_source_files_properties(concepts/concepts.c PROPERTIES OBJECT_DEPENDS ${concepts}
-                            COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${concepts}\";FC_CONCEPTS_HEADER=\"${concepts}.h\"")
-target_link_libraries(fc_store PUBLIC fc_options Threads::Threads # readers are on others
-                      PRIVATE PkgConfig::SODIUM fc_msgpack PkgConfig::ZSTD PkgConfig::JANSSON
-                              PkgConfig::YAJL PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring
+add_folders(fc_json json)
+target_link_libraries(fc_json PUBLIC fc_base PRIVATE PkgConfig::JANSSON m)
+
+add_folders(fc_rdf rdf)
+set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/rdf/contexts/published.table)
+set_source_files_properties(rdf/contexts/published.c PROPERTIES OBJECT_DEPENDS ${contexts}
+                            COMPILE_DEFINITIONS FC_CONTEXTS_TABLE="${contexts}")
+target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::CRYPTO m)
+
+# Every document goes through these.
+file(GLOB readers CONFIGURE_DEPENDS json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/parse/*.c)
+set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
+
+add_folders(fc_store kv/core record text document ledger proof memo index replica changelog verify)
+target_link_libraries(fc_store PUBLIC fc_json
+                      PRIVATE PkgConfig::YAJL PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring
                               ${STEMMER})
 
-file(GLOB lmdb_sources CONFIGURE_DEPENDS lmdb/*.c journal/*.c)
-add_library(fc_lmdb STATIC ${lmdb_sources})
-target_link_libraries(fc_lmdb PUBLIC fc_store PRIVATE PkgConfig::LMDB)
+# The files of index/thesaurus/words/ are compiled into one table, which the program contains.
+file(GLOB words CONFIGURE_DEPENDS index/thesaurus/words/*.yaml)
+set(stop_words ${CMAKE_CURRENT_SOURCE_DIR}/index/thesaurus/words/small.yaml) # must come first
+list(REMOVE_ITEM words ${stop_words})
+list(PREPEND words ${stop_words})
+add_executable(fc-concepts index/thesaurus/compile.c index/thesaurus/phrase.c document/stem.c
+               document/endings.c document/rules.c document/country.c document/text.c text/words.c
+               text/theme.c text/name_list.c text/value_name.c)
+target_link_libraries(fc-concepts PRIVATE fc_base PkgConfig::UTF8PROC ${STEMMER})
+set(concepts ${CMAKE_CURRENT_BINARY_DIR}/concepts.table)
+add_custom_command(OUTPUT ${concepts} ${concepts}.h COMMAND fc-concepts ${concepts} ${words}
+                   DEPENDS fc-concepts ${words} COMMENT "Compiling the thesaurus")
+set_source_files_properties(index/thesaurus/concepts.c PROPERTIES OBJECT_DEPENDS ${concepts}
+    COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${concepts}\";FC_CONCEPTS_HEADER=\"${concepts}.h\"")
 
-file(GLOB credential_sources CONFIGURE_DEPENDS credential/*.c)
-add_library(fc_credential STATIC ${credential_sources})
-target_link_libraries(fc_credential PUBLIC fc_store PRIVATE PkgConfig::CRYPTO)
+add_folders(fc_search search)
+target_link_libraries(fc_search PUBLIC fc_store)
+
+add_folders(fc_lmdb kv/journal kv/lmdb)
+target_link_libraries(fc_lmdb PUBLIC fc_store PRIVATE PkgConfig::LMDB)

@@ -4,7 +4,7 @@ pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 
 file(GLOB support CONFIGURE_DEPENDS support/*.c)
 add_library(fc_test_support STATIC ${support})
-target_link_libraries(fc_test_support PUBLIC fc_node fc_sim fc_net fc_transport fc_lmdb fc_credential
+target_link_libraries(fc_test_support PUBLIC fc_node fc_sim fc_net fc_transport fc_lmdb
                       fc_store PkgConfig::CMOCKA PkgConfig::JANSSON PkgConfig::SODIUM fc_msgpack)
 target_compile_definitions(fc_test_support PUBLIC FEDCAT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                            FEDCAT_BINARY_DIR="${PROJECT_BINARY_DIR}")
@@ -17,8 +17,8 @@ if(NOT FEDCAT_TESTS)
 endif()
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
-# unit/LAYER/FOLDER/test_*.c is one cmocka program each.
-file(GLOB units CONFIGURE_DEPENDS unit/*/*/test_*.c)
+# unit/ mirrors the source tree; each test_*.c is one cmocka program.
+file(GLOB_RECURSE units CONFIGURE_DEPENDS unit/test_*.c)
 if(FEDCAT_SANITIZE)
     # Federations of a hundred nodes take ten times as long here, and smaller tests cover the same
     # lines.
@@ -139,20 +139,24 @@ fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chrom
 
 # The store and its readers under ThreadSanitizer.
 if(NOT FEDCAT_FUZZ)
-    file(GLOB store_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/store/*/*.c)
-    list(FILTER store_sources EXCLUDE REGEX "/credential/|/concepts/compile\\.c$")
+    set(store_sources "")
+    set(store_libraries "")
+    foreach(library fc_base fc_json fc_store fc_search fc_lmdb)
+        list(APPEND store_sources $<TARGET_PROPERTY:${library},SOURCES>)
+        get_target_property(linked ${library} LINK_LIBRARIES)
+        list(APPEND store_libraries ${linked})
+    endforeach()
+    list(REMOVE_ITEM store_libraries fc_base fc_json fc_store)
     add_executable(test_reader_tsan unit/store/replica/test_reader.c support/keys.c
                    support/replica.c support/kv_fault.c support/tempdir.c ${store_sources})
     set_source_files_properties(${PROJECT_SOURCE_DIR}/store/base/dictionary.c PROPERTIES
         COMPILE_DEFINITIONS FC_DICTIONARY_1="${PROJECT_SOURCE_DIR}/store/base/dictionary_1.zdict")
-    set_source_files_properties(${PROJECT_SOURCE_DIR}/store/concepts/concepts.c PROPERTIES
-        COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${PROJECT_BINARY_DIR}/store/concepts.table\";FC_CONCEPTS_HEADER=\"${PROJECT_BINARY_DIR}/store/concepts.table.h\"")
+    set_source_files_properties(${PROJECT_SOURCE_DIR}/store/index/thesaurus/concepts.c PROPERTIES
+        COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${PROJECT_BINARY_DIR}/store/index/thesaurus.table\";FC_CONCEPTS_HEADER=\"${PROJECT_BINARY_DIR}/store/index/thesaurus.table.h\"")
     add_dependencies(test_reader_tsan fc_store) # which makes that table
     target_compile_options(test_reader_tsan PRIVATE -fsanitize=thread -g)
     target_link_options(test_reader_tsan PRIVATE -fsanitize=thread)
-    get_target_property(store_libraries fc_store LINK_LIBRARIES)
-    target_link_libraries(test_reader_tsan PRIVATE ${store_libraries} PkgConfig::LMDB
-        PkgConfig::CMOCKA Threads::Threads)
+    target_link_libraries(test_reader_tsan PRIVATE ${store_libraries} PkgConfig::CMOCKA)
     fc_add_test(test_reader_tsan COMMAND test_reader_tsan LABELS all)
 endif()
 

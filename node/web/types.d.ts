@@ -3,7 +3,7 @@
 import type { components } from "fedcat-openapi";
 import type { Feed, Shown } from "../packaging/npm/index.js";
 
-/* -- the API's objects, generated from node/api/openapi.json ------------------------------------- */
+/* -- the API's objects, generated from node/http/v1/openapi.json ------------------------------------- */
 
 type Schemas = components["schemas"];
 export type Change = Schemas["Change"];

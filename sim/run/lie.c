@@ -6,7 +6,7 @@
 #include "net/spread/message.h"
 #include "net/wire/wire.h"
 #include "sim/run/priv.h"
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 
 enum {
     SECOND_US = 1000000,

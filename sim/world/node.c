@@ -6,8 +6,8 @@
 #include "net/core/contacts.h"
 #include "sim/world/priv.h"
 #include "store/base/list.h"
-#include "store/kv/mem.h"
-#include "store/lmdb/lmdb.h"
+#include "store/kv/core/mem.h"
+#include "store/kv/lmdb/lmdb.h"
 
 /* -- making nodes ----------------------------------------------------------------------------- */
 

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 
 enum { IDLE_TICKS_MAX = 10000 }; /* at one moment: then the core spins */
 

@@ -3,13 +3,13 @@
 #define FC_STORE_DOCUMENT_TREE_H
 
 #include "store/document/name.h"
-#include "store/text/strict.h"
+#include "store/json/strict.h"
 
 /* A value of the tree; borrowed from its root. Every reader takes NULL and says nothing then. */
 struct fc_tree;
 
 /* Of a name that an object has twice the first stands; text ends at U+0000. `strict`: neither is
- * taken (store/text/strict.h). FC_E_JSON, with the fault; FC_E_BOUND for one that is deeper or
+ * taken (store/json/strict.h). FC_E_JSON, with the fault; FC_E_BOUND for one that is deeper or
  * has more values than are read; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_tree_load(struct fc_span text, bool strict, struct fc_tree **root,
                                      struct fc_strict_fault *fault);

@@ -6,7 +6,7 @@
 
 #include "store/document/text.h"
 #include "store/document/tree_priv.h"
-#include "store/text/plain.h"
+#include "store/json/plain.h"
 
 struct reader {
     yajl_handle parser;

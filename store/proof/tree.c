@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/kv/scan.h"
+#include "store/kv/core/scan.h"
 
 /* Row of an inner node: a bitmap of the children that are not empty (2 bytes, child 0 lowest),
  * their hashes, and their counts as base-128 numbers, low groups first. Never signed or sent. */

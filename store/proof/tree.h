@@ -11,7 +11,7 @@
 #ifndef FC_STORE_TREE_H
 #define FC_STORE_TREE_H
 
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 #include "store/record/entry.h"
 
 /* Nibble `index` of a hash, 0 to 63, the upper half of a byte first. */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/base/pack.h"
-#include "store/kv/scan.h"
+#include "store/kv/core/scan.h"
 
 /* Siblings stand level by level from the root down, those of the bucket last; within a level from
  * the place upwards. Zero is written as nil. */

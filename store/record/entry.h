@@ -2,7 +2,7 @@
 #ifndef FC_STORE_ENTRY_H
 #define FC_STORE_ENTRY_H
 
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 #include "store/record/delta.h"
 
 enum fc_content_state {

@@ -1,5 +1,6 @@
 /* A replica's search index, and the second one that it has while that is made again: whatever
- * happens to entries and generations is told to both, as store/index/index.h describes it. */
+ * happens to entries and generations is told to both, as store/index/postings/index.h describes it.
+ */
 #ifndef FC_STORE_REPLICA_INDEXES_H
 #define FC_STORE_REPLICA_INDEXES_H
 

@@ -2,12 +2,12 @@
 #ifndef FC_STORE_REPLICA_PRIV_H
 #define FC_STORE_REPLICA_PRIV_H
 
-#include "store/index/priv.h"
-#include "store/kv/scan.h"
-#include "store/kv/undo.h"
+#include "store/index/postings/priv.h"
+#include "store/kv/core/scan.h"
+#include "store/kv/core/undo.h"
+#include "store/memo/priv.h"
 #include "store/proof/item.h"
 #include "store/replica/replica.h"
-#include "store/share/priv.h"
 
 /* A feed's row: what is public of it and what only bounds the tables beside it. */
 struct fc_replica_row {
@@ -56,7 +56,7 @@ struct fc_replica {
     struct fc_readers *readers;       /* told of every commit; or NULL */
     struct fc_index *index;           /* or NULL */
     struct fc_index *second;          /* store/replica/indexes.h; or NULL */
-    struct fc_replica_guest searches; /* store/query */
+    struct fc_replica_guest searches; /* store/search/run */
     struct fc_replica_guest kept;     /* of whoever asks (fc_replica_keep) */
     struct fc_replica_guest helpers;  /* store/replica/helpers.c */
     bool alone;                       /* has none: it is one of many in a simulation */

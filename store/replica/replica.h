@@ -10,11 +10,11 @@
 #define FC_STORE_REPLICA_H
 
 #include "store/base/content.h"
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 #include "store/ledger/ledger.h"
+#include "store/memo/shared.h"
 #include "store/proof/tree.h"
 #include "store/record/entry.h"
-#include "store/share/shared.h"
 
 struct fc_replica;
 
@@ -25,7 +25,7 @@ struct fc_replica_config {
     struct fc_hash federation; /* zero: take the one in the store */
     bool create;               /* initialise an empty store for `federation` */
     struct fc_shared *shared;  /* borrowed; NULL: this replica stands alone */
-    bool index;                /* keep a search index (store/index/index.h) */
+    bool index;                /* keep a search index (store/index/postings/index.h) */
 };
 /* FC_E_MISSING: the store is empty and create is not set. FC_E_FEDERATION, FC_E_VERSION,
  * FC_E_CORRUPT, FC_E_IO, FC_E_NOMEM. */
@@ -45,7 +45,7 @@ FC_MUST_USE enum fc_err fc_replica_commit(struct fc_replica *replica);
 void fc_replica_abort(struct fc_replica *replica);
 bool fc_replica_writing(const struct fc_replica *replica);
 
-/* -- search (store/query/query.h)
+/* -- search (store/search/run/query.h)
  * ------------------------------------------------------------------- */
 
 /* Whether there is an index to ask. One that is stale, of another version or not there yet while

@@ -1,7 +1,7 @@
-/* The search index made again from the entries, a part at a time (store/index/fill.h). */
+/* The search index made again from the entries, a part at a time (store/index/postings/fill.h). */
 #include <assert.h>
 
-#include "store/index/fill.h"
+#include "store/index/postings/fill.h"
 #include "store/replica/indexes.h"
 #include "store/replica/load_priv.h"
 

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/index/facet_columns.h"
-#include "store/index/word_prefixes.h"
+#include "store/index/postings/facet_columns.h"
+#include "store/index/postings/word_prefixes.h"
 #include "store/record/part.h"
 #include "store/replica/priv.h"
 

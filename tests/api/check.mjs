@@ -300,7 +300,7 @@ function wrong(schema, value) {
   const validate = ajv.compile(local);
   return validate(value) ? undefined : ajv.errorsText(validate.errors);
 }
-const place = `${sources}/api/openapi.json`;
+const place = `${sources}/http/v1/openapi.json`;
 const mend = process.env.FEDCAT_GOLDEN_WRITE === "1" && readFileSync(place, "utf8") === written; // else build first
 faults.push(...examples.faults(wrong, mend));
 if (mend) writeFileSync(place, `${JSON.stringify(description, null, 2)}\n`);

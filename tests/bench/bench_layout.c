@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "store/base/crypto.h"
-#include "store/kv/scan.h"
-#include "store/lmdb/lmdb.h"
+#include "store/kv/core/scan.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"
 

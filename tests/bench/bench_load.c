@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/lmdb/lmdb.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "store/replica/replica.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"

@@ -11,7 +11,7 @@
 #include "net/view/registry.h"
 #include "net/wire/wire.h"
 #include "sim/world/memo.h"
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 #include "tests/bench/bench.h"
 #include "tests/support/keys.h"
 

@@ -9,10 +9,10 @@
 #include <unistd.h>
 #include <yajl/yajl_parse.h>
 
-#include "node/proofs/graph.h"
-#include "node/rdf/nquads.h"
-#include "node/rdf/odd.h"
-#include "node/syntax/read.h"
+#include "node/formats/vc_proofs/graph.h"
+#include "store/rdf/graph/nquads.h"
+#include "store/rdf/graph/odd.h"
+#include "store/rdf/parse/read.h"
 #include "tests/bench/bench.h"
 
 enum { DATASETS = 20000, ROUNDS = 9, CREDENTIALS = 2000 };

@@ -7,7 +7,7 @@
 
 #include "net/core/core.h"
 #include "net/session/pending.h"
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 #include "tests/bench/bench.h"
 #include "tests/support/keys.h"
 

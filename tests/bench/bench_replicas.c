@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/system/clock.h"
+#include "node/os/clock.h"
 #include "store/base/pack.h"
 #include "tests/bench/daemons.h"
 #include "tests/bench/limits.h"

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 
 #include "store/document/document.h"
-#include "store/query/query.h"
+#include "store/search/run/query.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/catalogue.h"
 #include "tests/bench/fixture.h"

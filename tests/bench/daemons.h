@@ -4,7 +4,7 @@
 
 #include <sys/types.h>
 
-#include "node/cli/client.h"
+#include "node/control/cli/client.h"
 #include "tests/bench/bench.h"
 
 struct daemon {

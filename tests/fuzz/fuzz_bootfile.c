@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/config/bootfile.h"
+#include "node/state/config/bootfile.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

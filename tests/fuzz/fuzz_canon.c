@@ -2,8 +2,8 @@
  * canonical form, and says the same in every form that we write. */
 #include <stdlib.h>
 
-#include "node/rdf/odd.h"
-#include "node/syntax/read.h"
+#include "store/rdf/graph/odd.h"
+#include "store/rdf/parse/read.h"
 #include "tests/support/rdf_forms.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/home/counter.h"
+#include "node/state/home/counter.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

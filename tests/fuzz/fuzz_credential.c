@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/credential/credential.h"
-#include "store/credential/did.h"
+#include "node/formats/vc_jwt/credential.h"
+#include "node/formats/vc_jwt/did.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

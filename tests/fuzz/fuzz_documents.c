@@ -1,7 +1,7 @@
 /* Any bytes as a file of documents: each that comes out lies within what was read, and is one. */
 #include <stdlib.h>
 
-#include "node/documents/documents.h"
+#include "node/formats/input/documents.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

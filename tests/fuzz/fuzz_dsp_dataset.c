@@ -1,8 +1,8 @@
 /* A document from anyone: as a dataset and as an event, or not. */
 #include <stdlib.h>
 
-#include "node/dataspace/dataset.h"
-#include "node/interop/ces_event.h"
+#include "node/formats/dsp/dataset.h"
+#include "node/formats/events/ces_event.h"
 
 static void read_event(struct fc_span bytes)
 {

@@ -1,7 +1,7 @@
 /* A CatalogRequestMessage from anyone: refused in words, or a query that can be asked. */
 #include <stdlib.h>
 
-#include "node/dsp/candidates.h"
+#include "node/http/dsp/candidates.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/text.h"
+#include "node/http/server/text.h"
 #include "store/base/percent.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

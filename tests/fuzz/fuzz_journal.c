@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "store/base/crypto.h"
-#include "store/journal/changes.h"
-#include "store/journal/records.h"
+#include "store/kv/journal/changes.h"
+#include "store/kv/journal/records.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/jsonld/jsonld.h"
+#include "store/rdf/jsonld/jsonld.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

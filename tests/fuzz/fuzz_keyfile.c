@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "node/home/keyfile.h"
+#include "node/state/home/keyfile.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

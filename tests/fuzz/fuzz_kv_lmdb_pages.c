@@ -7,8 +7,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "store/lmdb/lmdb.h"
-#include "store/lmdb/pages.h"
+#include "store/kv/lmdb/lmdb.h"
+#include "store/kv/lmdb/pages.h"
 #include "tests/support/tempdir.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "store/base/pack.h"
-#include "store/index/priv.h"
-#include "store/query/query.h"
+#include "store/index/postings/priv.h"
+#include "store/search/run/query.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

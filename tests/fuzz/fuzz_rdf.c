@@ -4,15 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/portal/listed.h"
-#include "node/portal/pages.h"
-#include "node/portal/split.h"
-#include "node/portal/subject.h"
-#include "node/profile/conform.h"
-#include "node/rdf/odd.h"
-#include "node/syntax/read.h"
-#include "node/writers/write.h"
+#include "node/formats/dcat_ap/conform.h"
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/pages.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/formats/dcat_import/subject.h"
 #include "store/document/document.h"
+#include "store/rdf/graph/odd.h"
+#include "store/rdf/parse/read.h"
+#include "store/rdf/write/write.h"
 #include "store/record/part.h"
 #include "tests/support/written.h"
 

@@ -1,8 +1,8 @@
 /* Files that people pass around: whatever is in them is split, shown and shown as JSON. */
 #include <stdlib.h>
 
-#include "node/cli/record_text.h"
-#include "node/home/record_file.h"
+#include "node/control/render/record_text.h"
+#include "node/state/home/record_file.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -13,8 +13,8 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "node/commands/commands.h"
-#include "node/system/file.h"
+#include "node/cmd/general/commands.h"
+#include "store/os/file.h"
 #include "tests/support/tempdir.h"
 
 enum { WORDS_MAX = 32, OUTPUT_BYTES_MAX = 16 << 20, PATIENCE_S = 120 };

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "node/home/keyfile.h"
-#include "store/kv/mem.h"
-#include "store/lmdb/lmdb.h"
+#include "node/state/home/keyfile.h"
+#include "store/kv/core/mem.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "tests/support/tempdir.h"
 
 char *fc_test_home_key(struct fc_test_home *home)

@@ -3,7 +3,7 @@
 #ifndef FC_TESTS_SUPPORT_HOME_H
 #define FC_TESTS_SUPPORT_HOME_H
 
-#include "node/cli/client.h"
+#include "node/control/cli/client.h"
 #include "tests/support/keys.h"
 
 struct fc_test_home {

@@ -3,7 +3,7 @@
 #ifndef FC_TESTS_SUPPORT_KV_FAULT_H
 #define FC_TESTS_SUPPORT_KV_FAULT_H
 
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 
 struct fc_kv_fault;
 /* Owns `inner`. */

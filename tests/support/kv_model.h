@@ -2,7 +2,7 @@
 #ifndef FC_TESTS_KV_MODEL_H
 #define FC_TESTS_KV_MODEL_H
 
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 
 struct kv_model_row {
     struct fc_buf key;

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "store/lmdb/lmdb.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "tests/support/tempdir.h"
 
 static void must(enum fc_err err)

@@ -1,7 +1,7 @@
 #ifndef FC_TESTS_SUPPORT_LOSE_ROW_H
 #define FC_TESTS_SUPPORT_LOSE_ROW_H
 
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 #include "tests/support/command.h"
 
 /* As a failing disk might, while no node runs: the first row of a table is no longer there. */

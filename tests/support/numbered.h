@@ -3,7 +3,7 @@
 #ifndef FC_TESTS_NUMBERED_H
 #define FC_TESTS_NUMBERED_H
 
-#include "store/kv/kv.h"
+#include "store/kv/core/kv.h"
 #include "tests/support/kv_model.h"
 
 /* Writes and deletes rows of FC_TABLE_ENTRY, and the number in FC_TABLE_META; does not commit. */

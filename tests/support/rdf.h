@@ -2,7 +2,7 @@
 #ifndef FC_TEST_RDF_H
 #define FC_TEST_RDF_H
 
-#include "node/rdf/rdf.h"
+#include "store/rdf/graph/rdf.h"
 
 static inline struct fc_rdf_term fc_test_literal(const char *text)
 {

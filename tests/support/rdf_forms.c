@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "node/rdf/canon.h"
-#include "node/rdf/nquads.h"
-#include "node/rdf/odd.h"
-#include "node/syntax/read.h"
-#include "node/writers/write.h"
+#include "store/rdf/graph/canon.h"
+#include "store/rdf/graph/nquads.h"
+#include "store/rdf/graph/odd.h"
+#include "store/rdf/parse/read.h"
+#include "store/rdf/write/write.h"
 
 static enum fc_err write_trig(FILE *out, const struct fc_rdf *rdf)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_TEST_RDF_FORMS_H
 #define FC_TEST_RDF_FORMS_H
 
-#include "node/rdf/rdf.h"
+#include "store/rdf/graph/rdf.h"
 
 /* The name of the first form that says something else then; NULL: none does, or the blank nodes are
  * too much alike to tell. */

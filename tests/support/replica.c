@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/kv/mem.h"
-#include "store/lmdb/lmdb.h"
+#include "store/kv/core/mem.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "store/replica/priv.h"
 #include "tests/support/tempdir.h"
 

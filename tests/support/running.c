@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "node/system/file.h"
+#include "store/os/file.h"
 #include "store/record/record.h"
 #include "tests/support/tempdir.h"
 

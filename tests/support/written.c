@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/dcat/written.h"
-#include "node/rdf/odd.h"
-#include "node/syntax/read.h"
+#include "node/formats/dcat_export/written.h"
 #include "store/document/document.h"
+#include "store/rdf/graph/odd.h"
+#include "store/rdf/parse/read.h"
 
 static struct fc_rdf *create(void)
 {

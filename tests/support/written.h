@@ -4,8 +4,8 @@
 
 #include "store/base/bytes.h"
 
-/* Whether node/dcat/written.h reads a document; NULL in `fault` when it says what JSON-LD says and
- * keeps its other promises, else what is wrong. */
+/* Whether node/formats/dcat_export/written.h reads a document; NULL in `fault` when it says what
+ * JSON-LD says and keeps its other promises, else what is wrong. */
 bool fc_test_written(struct fc_span key, struct fc_span document, const char **fault);
 
 #endif

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/index/priv.h"
-#include "store/lmdb/lmdb.h"
+#include "store/index/postings/priv.h"
+#include "store/kv/lmdb/lmdb.h"
 
 /* FC_E_MISSING: that side of the table has none. */
 static enum fc_err age_side(struct fc_txn *txn, struct fc_span key)

@@ -2,7 +2,7 @@
  *   print_context URL */
 #include <stdio.h>
 
-#include "node/contexts/published.h"
+#include "store/rdf/contexts/published.h"
 
 int main(int argc, char **argv)
 {

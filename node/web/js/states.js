@@ -55,7 +55,7 @@ export function told({ status = -1, code }) {
 export const typed = (text) => h("q", {}, text);
 export const whyWithheld = ({ by, reason }) => reason && rich(`withheld.${by}`, { reason: typed(reason) });
 
-/* Of "...: 20 of 100 entries so far." (node/http/reply.c) how far the search index is. */
+/* Of "...: 20 of 100 entries so far." (node/http/server/reply.c) how far the search index is. */
 const soFar = /(\d+) of (\d+) entries so far/;
 function made({ code, detail }, title) {
   const [, done, total] = (code === "INDEX" && soFar.exec(detail ?? "")) || [];

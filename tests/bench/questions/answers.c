@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "store/query/query.h"
+#include "store/search/run/query.h"
 #include "store/text/words.h"
 #include "tests/bench/bench.h"
 #include "tests/bench/fixture.h"

@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "node/config/bootfile.h"
+#include "node/state/config/bootfile.h"
 #include "store/base/bytes.h"
 
 /* NULL means that there was no memory, so room for nothing is a place as well. */

@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/json/base64.h"
 #include "store/base/crypto.h"
 #include "store/document/disclosure.h"
+#include "store/json/base64.h"
 
 struct folded {
     char payload[400], behind[400];

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "store/kv/mem.h"
-#include "store/lmdb/lmdb.h"
+#include "store/kv/core/mem.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "store/proof/tree.h"
 #include "tests/support/kv_fault.h"
 #include "tests/support/rng.h"

@@ -9,7 +9,7 @@
 #include <jansson.h>
 
 #include "store/base/pack.h"
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 #include "store/proof/tree.h"
 #include "tests/support/golden.h"
 #include "tests/support/rng.h"

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "store/base/pack.h"
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 #include "store/record/entry.h"
 
 static struct fc_entry sample(void)

@@ -12,10 +12,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/kv/mem.h"
-#include "store/lmdb/lmdb.h"
-#include "store/query/query.h"
+#include "store/kv/core/mem.h"
+#include "store/kv/lmdb/lmdb.h"
 #include "store/replica/reader.h"
+#include "store/search/run/query.h"
 #include "tests/support/keys.h"
 #include "tests/support/replica.h"
 #include "tests/support/tempdir.h"

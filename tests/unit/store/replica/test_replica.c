@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 
 static struct fc_hash hash_of(const char *key)
 {

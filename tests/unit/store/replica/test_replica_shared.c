@@ -1,7 +1,7 @@
 /* Replicas that hold in common what they can: what is told apart, and what is not. */
 #include <string.h>
 
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 #include "store/ledger/priv.h"
 #include "store/replica/priv.h"
 #include "tests/support/replica_case.h"

@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#include "store/text/numbers.h"
-#include "store/text/strict.h"
+#include "store/json/numbers.h"
+#include "store/json/strict.h"
 
 static void they_may_be_published(void **state)
 {

@@ -10,8 +10,8 @@
 #include <cmocka.h>
 
 #include "store/base/pack.h"
-#include "store/index/priv.h"
-#include "store/query/query.h"
+#include "store/index/postings/priv.h"
+#include "store/search/run/query.h"
 #include "tests/support/rng.h"
 
 static char *words_of(const char *text, char *out)

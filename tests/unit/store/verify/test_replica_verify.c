@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/kv/mem.h"
+#include "store/kv/core/mem.h"
 #include "store/verify/parts.h"
 
 /* -- damage and healing ---------------------------------------------------------------------------

@@ -1,9 +1,0 @@
-/* The API's description (OpenAPI 3.1), as it is served: node/api/openapi.json. */
-#ifndef FC_NODE_OPENAPI_H
-#define FC_NODE_OPENAPI_H
-
-#include "store/base/bytes.h"
-
-struct fc_span fc_openapi(void);
-
-#endif

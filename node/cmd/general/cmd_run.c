@@ -1,0 +1,121 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/daemon/loop/daemon.h"
+#include "node/formats/dsp/policy.h"
+#include "node/formats/vc_proofs/roots.h"
+#include "node/http/server/listen.h"
+
+struct input {
+    const char *format, *level;
+    bool check;
+};
+
+static const struct fc_option options[] = {
+    {"check", 'c', NULL, "Read the configuration and the files it names, and start nothing",
+     FC_FLAG(check)},
+    {"log-format", 'f', "FORMAT", "text or json, instead of the configuration's", FC_TEXT(format)},
+    {"log-level", 'l', "LEVEL", "error, warning, info or debug", FC_TEXT(level)},
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (input->format && !fc_cli_is_one_of(input->format, fc_config_formats)) {
+        argp_error(state, "\"%s\" is no format: text or json", input->format);
+    }
+}
+
+static int place_of(const char *word, const char *const *words)
+{
+    for (int i = 0; words[i]; i++) {
+        if (strcmp(words[i], word) == 0) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+/* What a start would stumble over, as far as it can be known without one. */
+static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
+{
+    const struct fc_config_http *http = &config->http;
+    const char *const pems[] = {http->tls_certificate, http->tls_key};
+    char fault[1024] = "";
+    struct fc_buf policy = {0};
+    enum fc_err err = FC_OK;
+    if (!fc_home_exists(&cli->home)) {
+        fc_cli_warn(cli, "%s: no node here yet (fedcat setup, fedcat join)", cli->home.path);
+        return FC_EXIT_MISSING;
+    }
+    for (size_t i = 0; i < 2 && err == FC_OK && http->tls_certificate[0]; i++) {
+        char *pem = NULL;
+        err = fc_http_pem_read(pems[i], &pem, fault, sizeof fault);
+        free(pem);
+    }
+    if (err == FC_OK && http->dsp_default_policy[0]) {
+        err = fc_dsp_policy_load(http->dsp_default_policy, &policy, fault, sizeof fault);
+    }
+    fc_buf_finish(&policy);
+    struct fc_roots *roots = NULL;
+    if (err == FC_OK) {
+        err = fc_roots_load(config->credential_roots, &roots, fault, sizeof fault);
+    }
+    fc_roots_destroy(roots);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        return fc_cli_exit(err);
+    }
+    fc_cli_note(cli,
+                "%s/fedcat.yaml is in order; a running node takes it in with: systemctl "
+                "reload fedcat, or SIGHUP",
+                cli->home.path);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_config *config = NULL;
+    char fault[300];
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    if (input.check) {
+        fc_home_choose(&cli->home, FC_HOME_NODE);
+    }
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        return fc_cli_exit(err);
+    }
+    if (input.format) {
+        config->log.format = (enum fc_log_format)place_of(input.format, fc_config_formats);
+    }
+    int level = input.level ? place_of(input.level, fc_config_levels) : (int)config->log.level;
+    if (level < 0) {
+        fc_cli_warn(cli, "\"%s\" is no level: error, warning, info or debug", input.level);
+        status = FC_EXIT_USAGE;
+    } else {
+        config->log.level = (enum fc_log_level)level;
+        status = input.check ? look(cli, config)
+                             : fc_daemon_run(cli, config, input.format || input.level);
+    }
+    fc_config_free(config);
+    return status;
+}
+
+const struct fc_command fc_command_run = {
+    .name = "run",
+    .family = "life",
+    .summary = "Run the node in the foreground, until SIGTERM",
+    .help = "Logs go to standard error. Under systemd it tells when it is ready and how it is. "
+            "SIGHUP has it read its configuration again.",
+    .example = "fedcat run --log-format json",
+    .options = options,
+    .home = FC_HOME_OWN,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,59 @@
+#include "node/cmd/general/commands.h"
+
+#define FC_COMMANDS(ROW)                                                                           \
+    ROW(setup)                                                                                     \
+    ROW(init)                                                                                      \
+    ROW(join)                                                                                      \
+    ROW(run)                                                                                       \
+    ROW(status)                                                                                    \
+    ROW(peers)                                                                                     \
+    ROW(node)                                                                                      \
+    ROW(bootstrap)                                                                                 \
+    ROW(key)                                                                                       \
+    ROW(token)                                                                                     \
+    ROW(manual)                                                                                    \
+    ROW(completion)                                                                                \
+                                                                                                   \
+    ROW(publish)                                                                                   \
+    ROW(source)                                                                                    \
+    ROW(follow)                                                                                    \
+    ROW(delete)                                                                                    \
+    ROW(set_status)                                                                                \
+    ROW(get)                                                                                       \
+    ROW(list)                                                                                      \
+    ROW(search)                                                                                    \
+    ROW(history)                                                                                   \
+    ROW(participants)                                                                              \
+    ROW(digest)                                                                                    \
+    ROW(prove)                                                                                     \
+    ROW(check_proof)                                                                               \
+    ROW(export)                                                                                    \
+    ROW(import)                                                                                    \
+    ROW(convert)                                                                                   \
+    ROW(verify)                                                                                    \
+    ROW(reindex)                                                                                   \
+    ROW(backup)                                                                                    \
+    ROW(restore)                                                                                   \
+    ROW(prepare)                                                                                   \
+    ROW(sign)                                                                                      \
+                                                                                                   \
+    ROW(federation)                                                                                \
+    ROW(charter)                                                                                   \
+    ROW(apply)                                                                                     \
+    ROW(review)                                                                                    \
+    ROW(applications)                                                                              \
+    ROW(host)                                                                                      \
+    ROW(admit)                                                                                     \
+    ROW(cosign)                                                                                    \
+    ROW(submit)                                                                                    \
+    ROW(revoke)                                                                                    \
+    ROW(takedown)                                                                                  \
+    ROW(recover)                                                                                   \
+    ROW(log)                                                                                       \
+    ROW(show)
+
+#define DECLARE(name) extern const struct fc_command fc_command_##name;
+FC_COMMANDS(DECLARE)
+
+#define POINT(name) &fc_command_##name,
+const struct fc_command *const fc_commands[] = {FC_COMMANDS(POINT) NULL};

@@ -1,0 +1,144 @@
+#include "node/cmd/general/search_follow.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "node/os/socket.h"
+#include "store/replica/news.h"
+
+enum { EVERY_S = 1, MATCHES_MAX = 1000 };
+
+struct follow {
+    struct fc_cli *cli;
+    struct fc_span query;
+    enum fc_exit (*show)(void *ctx, struct fc_client *client, const struct fc_hash *participant,
+                         const struct fc_hash *key_hash);
+    void *ctx;
+    uint64_t epoch; /* 0: nothing was heard of the node yet */
+    struct fc_news_mark mark;
+    sigset_t ending;
+};
+
+/* Whether a node runs: without one the store would be opened here, and be in its way when it
+ * starts. */
+static bool is_running(const struct fc_cli *cli)
+{
+    int fd = -1;
+    char *path = fc_home_path(&cli->home, "fedcat.sock");
+    bool running = path && fc_socket_connect(path, &fd) == FC_OK;
+    free(path);
+    if (running) {
+        close(fd);
+    }
+    return running;
+}
+
+/* One question and its answer; `*more`: there is more to ask for at once. */
+static enum fc_err ask(struct follow *follow, struct fc_client *client, struct fc_buf *matches,
+                       uint32_t *count, bool *more)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_pack_array(&arguments, 5);
+    fc_pack_str(&arguments, follow->query);
+    fc_pack_uint(&arguments, follow->epoch);
+    fc_pack_uint(&arguments, follow->mark.index);
+    fc_pack_uint(&arguments, follow->mark.version);
+    fc_pack_bin(&arguments, fc_span(follow->mark.key_hash.b, 32));
+    enum fc_err err = fc_client_call(client, FC_VERB_NEWS, &arguments, &in);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_unpack_array(&in, 6, 6);
+    follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
+    follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);
+    follow->mark.version = fc_unpack_uint(&in, UINT64_MAX);
+    follow->mark.key_hash = fc_message_get_hash(&in);
+    *more = fc_unpack_uint(&in, 1) == 1;
+    *count = fc_unpack_array(&in, 0, MATCHES_MAX);
+    for (uint32_t i = 0; i < 2 * *count; i++) {
+        if (i % 2 == 0) {
+            fc_unpack_array(&in, 2, 2);
+        }
+        struct fc_hash hash = fc_message_get_hash(&in);
+        fc_buf_append(matches, hash.b, sizeof hash.b);
+    }
+    err = fc_unpack_end(&in);
+    return err == FC_OK ? fc_buf_check(matches) : err;
+}
+
+/* All that came since the last time. */
+static enum fc_exit tell(struct follow *follow, struct fc_client *client)
+{
+    bool more = true;
+    enum fc_exit status = FC_EXIT_OK;
+    while (more && status == FC_EXIT_OK) {
+        struct fc_buf matches = {0};
+        uint32_t count = 0;
+        enum fc_err err = ask(follow, client, &matches, &count, &more);
+        const struct fc_hash *hashes = (const struct fc_hash *)(const void *)matches.data;
+        for (uint32_t i = 0; err == FC_OK && i < count && status == FC_EXIT_OK; i++) {
+            status = follow->show(follow->ctx, client, &hashes[2 * i], &hashes[2 * i + 1]);
+        }
+        fc_buf_finish(&matches);
+        if (err == FC_E_CLOSED) {
+            return FC_EXIT_OK; /* it is stopping: what is left comes once it is back */
+        }
+        if (err != FC_OK) {
+            status = fc_client_fail(follow->cli, client, err, "search");
+        }
+    }
+    return status;
+}
+
+/* False: a signal asks for the end. */
+static bool wait_a_while(const struct follow *follow)
+{
+    const struct timespec pause = {.tv_sec = EVERY_S};
+    return sigtimedwait(&follow->ending, NULL, &pause) < 0;
+}
+
+enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query,
+                              enum fc_exit (*show)(void *ctx, struct fc_client *client,
+                                                   const struct fc_hash *participant,
+                                                   const struct fc_hash *key_hash),
+                              void *ctx)
+{
+    struct follow follow = {.cli = cli, .query = query, .show = show, .ctx = ctx};
+    struct fc_client *first = NULL;
+    enum fc_exit status = FC_EXIT_OK;
+    bool away = false;
+    if (fc_client_open(cli, &first) != FC_OK) { /* says whether there is a node at all, and where */
+        return cli->status;
+    }
+    fc_client_close(first);
+    sigemptyset(&follow.ending);
+    sigaddset(&follow.ending, SIGINT);
+    sigaddset(&follow.ending, SIGTERM);
+    sigaddset(&follow.ending, SIGHUP);
+    sigprocmask(SIG_BLOCK, &follow.ending, NULL);
+    do {
+        struct fc_client *client = NULL;
+        if (!is_running(cli)) {
+            if (!away) {
+                fc_cli_note(cli, "no node runs in %s; it is waited for", cli->home.path);
+            }
+            away = true;
+            continue;
+        }
+        away = false;
+        if (fc_client_open(cli, &client) != FC_OK) {
+            return cli->status;
+        }
+        if (fc_client_running(client)) {
+            status = tell(&follow, client);
+        }
+        fc_client_close(client);
+        if (fflush(stdout) != 0) {
+            return FC_EXIT_FAILED;
+        }
+    } while (status == FC_EXIT_OK && wait_a_while(&follow));
+    return status;
+}

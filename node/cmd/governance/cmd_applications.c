@@ -1,0 +1,148 @@
+/* `applications`: requests for admission that came over HTTP. */
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/render/record_text.h"
+#include "node/os/clock.h"
+#include "node/os/number.h"
+#include "node/state/home/applications.h"
+#include "store/base/date.h"
+#include "store/os/file.h"
+
+struct input {
+    const char *verb, *out;
+    char **which;
+    int count;
+    bool all;
+    uint64_t older_ms;
+};
+#define NOT_GIVEN UINT64_MAX
+
+static const struct fc_option options[] = {
+    {"out", 'o', "FILE", "Where save writes it (default: standard output)", FC_TEXT(out)},
+    {"all", 0, NULL, "drop all that wait", FC_FLAG(all)},
+    {"older-than", 0, "TIME", "drop those that came before: 7d, 12h", FC_DURATION(older_ms)},
+    FC_ARGUMENT(verb, NULL),
+    FC_ARGUMENTS(which, count, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    const char *verb = input->verb = input->verb ? input->verb : "list";
+    if (!fc_cli_is_one_of(verb, (const char *const[]){"list", "save", "drop", NULL})) {
+        argp_error(state, "list, save ID, or drop ID...");
+    }
+    bool dropping = strcmp(verb, "drop") == 0, saving = strcmp(verb, "save") == 0;
+    bool by_age = input->older_ms != NOT_GIVEN;
+    int ways = (input->count > 0) + input->all + by_age;
+    if (!dropping && (input->all || by_age)) {
+        argp_error(state, "--all and --older-than go with drop");
+    }
+    if (dropping && ways != 1) {
+        argp_error(state, "drop takes ids, or their first digits, or --all, or --older-than TIME");
+    }
+    if (!dropping && input->count != saving) {
+        argp_error(state, "save takes one id, or its first digits; list takes none");
+    }
+}
+
+static enum fc_err show(void *ctx, const struct fc_record *record, uint64_t came_ms)
+{
+    struct fc_cli *cli = ctx;
+    char id[65], came[FC_CLOCK_TEXT_BYTES], line[FC_RECORD_LINE_BYTES];
+    if (!cli->json) {
+        fc_hex(record->hash.b, 32, id);
+        printf("%.12s  %s  %s\n", id, fc_date_text(came_ms, came), fc_record_line(record, line));
+        return FC_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_time(json, "came", came_ms);
+    fc_record_json(json, "application", record, NULL);
+    fc_json_end(json);
+    enum fc_err err = fc_json_print(json, stdout, false);
+    fc_json_destroy(json);
+    return err;
+}
+
+static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *which)
+{
+    switch ((int)err) {
+    case FC_E_ARG:
+        fc_cli_warn(cli, "%s: no id of one application; fedcat applications lists them", which);
+        return FC_EXIT_USAGE;
+    case FC_E_MISSING:
+        fc_cli_warn(cli, "%s: no application of this id waits here", which);
+        return FC_EXIT_MISSING;
+    }
+    return fc_cli_fail(cli, err, "%s", which ? which : "applications");
+}
+
+static enum fc_exit save(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_buf bytes = {0};
+    const char *out = input->out ? input->out : "-";
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_applications_read(&cli->home, input->which[0], &bytes);
+    if (err != FC_OK) {
+        status = fail(cli, err, input->which[0]);
+    } else if ((err = fc_file_write(out, fc_buf_span(&bytes), 0644, false)) != FC_OK) {
+        status = fc_cli_fail(cli, err, "%s", out);
+    }
+    fc_buf_finish(&bytes);
+    return status;
+}
+
+static enum fc_err drop(struct fc_cli *cli, const struct input *input, size_t *bad)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    unsigned dropped = (unsigned)input->count;
+    enum fc_err err;
+    if (input->count > 0) {
+        err = fc_applications_drop(&cli->home, (const char *const *)input->which,
+                                   (size_t)input->count, bad);
+    } else {
+        uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
+        err = fc_applications_drop_before(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms,
+                                          &dropped);
+    }
+    if (err == FC_OK) {
+        fc_cli_note(cli, "%u dropped", dropped);
+    }
+    return err;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.older_ms = NOT_GIVEN};
+    size_t bad = 0;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK) {
+        return status;
+    }
+    enum fc_err err;
+    if (strcmp(input.verb, "save") == 0) {
+        return save(cli, &input);
+    }
+    if (strcmp(input.verb, "drop") == 0) {
+        err = drop(cli, &input, &bad);
+    } else {
+        err = fc_applications_each(&cli->home, cli, show);
+    }
+    return err == FC_OK ? FC_EXIT_OK : fail(cli, err, input.count ? input.which[bad] : NULL);
+}
+
+const struct fc_command fc_command_applications = {
+    .name = "applications",
+    .family = "governance",
+    .args = "[list | save ID | drop ID... | drop --all | drop --older-than TIME]",
+    .summary = "List, take and drop requests for admission that came over HTTP",
+    .help = "They wait in applications/ for 30 days, 256 at most; then the oldest makes room, once "
+            "it has waited for a day. A governor saves one, looks at it (fedcat show), signs it "
+            "(fedcat admit) or drops it.",
+    .example = "fedcat applications save 3fa9 -o acme.app",
+    .options = options,
+    .check = check,
+    .run = run,
+};

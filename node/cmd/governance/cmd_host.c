@@ -1,0 +1,204 @@
+/* `host`: many participants on this node, from a table. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/quorum/application.h"
+#include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/hosted.h"
+#include "node/control/cli/passphrase.h"
+#include "store/os/file.h"
+
+struct input {
+    const char *path, *out;
+    bool sealed;
+};
+
+static const struct fc_option options[] = {
+    {"out", 'o', "FILE", "Write the applications there (default: applications.fcr)", FC_TEXT(out)},
+    {"seal", 's', NULL, "Seal the new recovery keys, all under one passphrase", FC_FLAG(sealed)},
+    FC_ARGUMENT(path, "which table?"),
+    {0}};
+
+/* -- keys -------------------------------------------------------------------------------------- */
+
+/* One that is there stays, and is not `*made`. */
+static enum fc_exit make_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
+                             bool sealed, bool *made)
+{
+    struct fc_key public_key;
+    char *path = NULL;
+    enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
+    if (status == FC_EXIT_OK && access(path, F_OK) != 0) {
+        enum fc_err err = fc_passphrase_create_key(cli, path, kind, sealed, &public_key, &status);
+        *made = err == FC_OK;
+        status = err == FC_OK ? FC_EXIT_OK : status;
+    }
+    free(path);
+    return status;
+}
+
+static void drop_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name)
+{
+    char *path = NULL, *counter = NULL;
+    if (fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path) == FC_EXIT_OK &&
+        asprintf(&counter, "%s.count0", path) > 0) {
+        unlink(path);
+        unlink(counter); /* a recovery key has none */
+        free(counter);
+    }
+    free(path);
+}
+
+/* Where one row failed, nothing is left of the others: no application has left yet. */
+static void drop_made(struct fc_cli *cli, const struct fc_hosted *item)
+{
+    if (item->feed_made)
+        drop_key(cli, FC_KEY_FEED, item->key);
+    if (item->recovery_made)
+        drop_key(cli, FC_KEY_RECOVERY, item->key);
+}
+
+/* -- applications ------------------------------------------------------------------------------ */
+
+static enum fc_exit apply(struct fc_cli *cli, const struct fc_ledger *ledger,
+                          struct fc_hosted *item, struct fc_buf *out)
+{
+    char *feed = NULL, *recovery = NULL;
+    enum fc_exit status = fc_cli_key_path(cli, "feed", item->key, &feed);
+    if (status == FC_EXIT_OK)
+        status = fc_cli_key_path(cli, "recovery", item->key, &recovery);
+    const struct fc_applicant applicant = {
+        .name = item->name,
+        .country = item->country,
+        .url = item->url,
+        .federation = fc_ledger_charter_version(ledger, 1)->record.hash,
+        .feed = feed,
+        .recovery = recovery,
+        .ledger = NULL, /* fc_hosted_read found no participant with this recovery key */
+    };
+    if (status == FC_EXIT_OK)
+        status = fc_application_make(cli, &applicant, out, &item->participant);
+    free(feed);
+    free(recovery);
+    return status;
+}
+
+/* All of them or none. */
+static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
+                             const struct fc_ledger *ledger, struct fc_hosted_list *list)
+{
+    struct fc_buf applications = {0};
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < list->count && status == FC_EXIT_OK; i++) {
+        if (list->items[i].member)
+            continue;
+        struct fc_hosted *item = &list->items[i];
+        status = make_key(cli, FC_KEY_FEED, item->key, false, &item->feed_made);
+        if (status == FC_EXIT_OK)
+            status = make_key(cli, FC_KEY_RECOVERY, item->key, input->sealed, &item->recovery_made);
+        if (status == FC_EXIT_OK)
+            status = apply(cli, ledger, item, &applications);
+    }
+    if (status == FC_EXIT_OK && applications.len > 0) {
+        enum fc_err err = fc_buf_check(&applications);
+        if (err == FC_OK)
+            err = fc_file_write(input->out, fc_buf_span(&applications), 0644, false);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
+    }
+    for (size_t i = 0; i < list->count && status != FC_EXIT_OK; i++)
+        drop_made(cli, &list->items[i]);
+    fc_buf_finish(&applications);
+    return status;
+}
+
+/* -- the command ------------------------------------------------------------------------------- */
+
+static enum fc_exit report(struct fc_cli *cli, const struct input *input,
+                           const struct fc_hosted_list *list)
+{
+    struct fc_json *json = cli->json ? fc_json_create() : NULL;
+    size_t applied = 0;
+    fc_json_object(json, NULL);
+    fc_json_array(json, "participants");
+    for (size_t i = 0; i < list->count; i++) {
+        const struct fc_hosted *item = &list->items[i];
+        applied += !item->member;
+        fc_json_object(json, NULL);
+        fc_json_text(json, "name", item->name);
+        fc_json_hash(json, "participant", &item->participant);
+        fc_json_text(json, "keys", item->key);
+        fc_json_bool(json, "member", item->member);
+        fc_json_end(json);
+        if (!cli->json && !item->member)
+            printf("%s\n    publishes with --as %s\n", item->name, item->key);
+    }
+    fc_json_end(json);
+    fc_json_text(json, "file", applied > 0 ? input->out : NULL);
+    fc_json_end(json);
+    if (cli->json)
+        return fc_cli_print_json(cli, json);
+    printf("%zu apply, %zu take part already\n", applied, list->count - applied);
+    if (applied > 0)
+        printf("Wrote %s: governors sign it with\n  fedcat review %s\n", input->out, input->out);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit read_table(struct fc_cli *cli, const char *path, struct fc_table *table)
+{
+    struct fc_buf bytes = {0};
+    char fault[FC_TABLE_FAULT_BYTES] = "";
+    enum fc_err err = fc_file_read(path, FC_TABLE_BYTES_MAX, &bytes);
+    if (err == FC_OK)
+        err = fc_table_read(fc_buf_span(&bytes), table, fault);
+    fc_buf_finish(&bytes);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    if (!fault[0])
+        return fc_cli_fail(cli, err, "%s", path);
+    fc_cli_warn(cli, "%s: %s", path, fault);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.out = "applications.fcr"};
+    struct fc_table table = {0};
+    struct fc_hosted_list list = {0};
+    struct fc_ledger *ledger = NULL;
+    struct fc_buf passphrase = {0};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    fc_passphrase_keep(cli, &passphrase);
+    status = read_table(cli, input.path, &table);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_open(cli, NULL, &ledger);
+    if (status == FC_EXIT_OK)
+        (void)fc_governance_charter(cli, ledger, &status);
+    if (status == FC_EXIT_OK)
+        status = fc_hosted_read(cli, input.path, &table, ledger, &list);
+    if (status == FC_EXIT_OK)
+        status = host_all(cli, &input, ledger, &list);
+    if (status == FC_EXIT_OK)
+        status = report(cli, &input, &list);
+    fc_passphrase_forget(cli);
+    fc_hosted_finish(&list);
+    fc_table_finish(&table);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+const struct fc_command fc_command_host = {
+    .name = "host",
+    .family = "governance",
+    .args = "TABLE",
+    .summary = "Host many participants on this node, from a table",
+    .help = "TABLE is a CSV file as spreadsheets save it, with the columns name, country and url: "
+            "one participant a row. Each gets a feed key and a recovery key here, and applies; "
+            "governors sign all of it at once with fedcat review. A fault in one row is told, and "
+            "nothing is made. Given again, the command adds what is new.",
+    .example = "fedcat host participants.csv && fedcat review applications.fcr",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,275 @@
+/* `node`: the nodes that an operator runs. The certificate names the first; for the others its feed
+ * key signs, and no governor is asked. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/quorum/governance.h"
+#include "node/control/cli/client.h"
+#include "node/control/cli/passphrase.h"
+#include "node/os/clock.h"
+#include "node/state/config/config.h"
+#include "store/base/text.h"
+
+struct input {
+    const char *verb, *which, *as, *region;
+    const char *endpoints[FC_ENDPOINTS_MAX];
+    uint32_t endpoint_count;
+};
+
+static const struct fc_option options[] = {
+    {"endpoint", 'e', "tcp://HOST:PORT",
+     "Where others reach the node that is added (repeat; none: it only dials out)",
+     FC_TEXTS(endpoints, endpoint_count)},
+    {"region", 0, "TEXT", "Where that node stands: DE, eu-central...", FC_TEXT(region)},
+    {"as", 0, "NAME", "Sign with keys/feed-NAME.key (default: the node's operator)", FC_TEXT(as)},
+    FC_ARGUMENT(verb, NULL),
+    FC_ARGUMENT(which, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    input->verb = input->verb ? input->verb : "list";
+    bool lists = strcmp(input->verb, "list") == 0, adds = strcmp(input->verb, "add") == 0;
+    if (!fc_cli_is_one_of(input->verb, (const char *const[]){"list", "add", "drop", NULL}) ||
+        lists != !input->which)
+        argp_error(state, "list, add NODE-KEY, or drop NODE-KEY");
+    if (!adds && (input->endpoint_count > 0 || input->region))
+        argp_error(state, "--endpoint and --region go with add");
+    for (uint32_t i = 0; i < input->endpoint_count; i++)
+        if (!fc_endpoint_valid(fc_span_str(input->endpoints[i])))
+            argp_error(state, "\"%s\" is no endpoint; one looks like tcp://node.example:7400",
+                       input->endpoints[i]);
+}
+
+/* -- whose nodes ------------------------------------------------------------------------------- */
+
+static enum fc_exit key_path(struct fc_cli *cli, const char *as, char **path)
+{
+    struct fc_config *config = NULL;
+    char fault[300];
+    if (as)
+        return fc_cli_key_path(cli, "feed", as, path);
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+        return fc_cli_exit(err);
+    }
+    enum fc_exit status = fc_cli_key_path(cli, "feed", config->operator_name, path);
+    fc_config_free(config);
+    return status;
+}
+
+static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                  const char *path, struct fc_participant *out)
+{
+    struct fc_keyfile key;
+    enum fc_err err = fc_keyfile_read(path, &key);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        fc_ledger_participant_at(ledger, i, out);
+        if (fc_key_eq(&out->certificate->certificate.feed_key, &key.public_key) && !out->revocation)
+            return FC_EXIT_OK;
+    }
+    fc_cli_warn(cli, "%s: no participant has this feed key: run this where the operator's is",
+                path);
+    return FC_EXIT_REFUSED;
+}
+
+/* -- what is shown ----------------------------------------------------------------------------- */
+
+static enum fc_exit show_json(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              const struct fc_participant *owner)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "operator", &owner->id);
+    fc_json_uint(json, "nodes_max", owner->certificate->certificate.quota_nodes);
+    fc_json_array(json, "nodes");
+    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
+        struct fc_node node;
+        char hex[65];
+        fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
+        fc_hex(node.key.b, 32, hex);
+        fc_json_object(json, NULL);
+        fc_json_text(json, "key", hex);
+        fc_json_array(json, "endpoints");
+        for (uint32_t j = 0; j < node.endpoint_count; j++)
+            fc_json_span(json, NULL, node.endpoints[j]);
+        fc_json_end(json);
+        fc_json_span(json, "region", node.region);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
+                         const struct fc_participant *owner)
+{
+    if (cli->json)
+        return show_json(cli, ledger, owner);
+    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
+        struct fc_node node;
+        char hex[65];
+        fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
+        fc_hex(node.key.b, 32, hex);
+        printf("%s%s%.*s", hex, node.region.len > 0 ? "  " : "", (int)node.region.len,
+               (const char *)node.region.data);
+        for (uint32_t j = 0; j < node.endpoint_count; j++)
+            printf("  %.*s", (int)node.endpoints[j].len, (const char *)node.endpoints[j].data);
+        puts(node.endpoint_count > 0 ? "" : "  dials out only");
+    }
+    return FC_EXIT_OK;
+}
+
+/* -- what is signed ---------------------------------------------------------------------------- */
+
+static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const char *path,
+                         const struct fc_descriptor *descriptor)
+{
+    struct fc_keyfile key = {0};
+    struct fc_buf body = {0}, record = {0};
+    struct fc_hash hash;
+    enum fc_exit status = FC_EXIT_OK;
+    if (fc_passphrase_open_key(cli, path, &key, &status) != FC_OK)
+        return status;
+    enum fc_err err = fc_descriptor_body(descriptor, &body);
+    if (err == FC_OK)
+        err = fc_record_sign(FC_RECORD_DESCRIPTOR, fc_buf_span(&body), &key.sign, &record);
+    if (err == FC_OK)
+        err = fc_client_submit_record(client, fc_buf_span(&record), &hash);
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, "the node's descriptor");
+    fc_keyfile_wipe(&key);
+    fc_buf_finish(&body);
+    fc_buf_finish(&record);
+    return status;
+}
+
+struct looking {
+    const struct fc_descriptor *next;
+    uint64_t seq;
+};
+
+static enum fc_err look(void *ctx, uint64_t index, const struct fc_record *record)
+{
+    struct looking *looking = ctx;
+    struct fc_descriptor held;
+    (void)index;
+    if (record->type == FC_RECORD_DESCRIPTOR && fc_descriptor_parse(record, &held) == FC_OK &&
+        fc_key_eq(&held.node_key, &looking->next->node_key) &&
+        fc_hash_eq(&held.participant, &looking->next->participant) && held.seq > looking->seq)
+        looking->seq = held.seq;
+    return FC_OK;
+}
+
+/* The next one stands above those that are held, also of a node that was dropped. */
+static enum fc_exit number(struct fc_cli *cli, struct fc_client *client,
+                           struct fc_descriptor *descriptor)
+{
+    struct looking looking = {.next = descriptor};
+    enum fc_err err = fc_client_records(client, look, &looking);
+    descriptor->seq = looking.seq + 1;
+    return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "this node's records");
+}
+
+/* Beyond what the certificate allows, another node would lose its place. */
+static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_participant *owner)
+{
+    uint32_t most = owner->certificate->certificate.quota_nodes;
+    if (fc_ledger_participant_node_count(ledger, &owner->id) < most)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "the certificate allows %u nodes, and there are as many: drop one, or ask the "
+                "governors for more (fedcat admit --quota-nodes)",
+                most);
+    return FC_EXIT_REFUSED;
+}
+
+static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const struct input *input,
+                           const struct fc_ledger *ledger, const struct fc_participant *owner,
+                           const char *path)
+{
+    struct fc_node node = {0};
+    struct fc_descriptor descriptor = {
+        .federation = owner->certificate->record.federation,
+        .participant = owner->id,
+        .region = fc_span_str(input->region ? input->region : ""),
+        .time_ms = fc_clock_wall_ms(),
+        .retired = strcmp(input->verb, "drop") == 0,
+        .endpoint_count = input->endpoint_count,
+    };
+    if (fc_cli_key(input->which, &descriptor.node_key) != FC_OK) {
+        fc_cli_warn(cli,
+                    "\"%.80s\" is no node's key: the 64 digits that fedcat key list shows there",
+                    input->which);
+        return FC_EXIT_USAGE;
+    }
+    for (uint32_t i = 0; i < input->endpoint_count; i++)
+        descriptor.endpoints[i] = fc_span_str(input->endpoints[i]);
+    bool known = fc_ledger_node(ledger, &descriptor.node_key, &node) == FC_OK;
+    if (known && !fc_hash_eq(&node.participant, &owner->id)) {
+        fc_cli_warn(cli, "another participant runs that node");
+        return FC_EXIT_REFUSED;
+    }
+    if (!known && descriptor.retired) {
+        fc_cli_warn(cli, "%.16s... is no node of this operator (fedcat node)", input->which);
+        return FC_EXIT_MISSING;
+    }
+    enum fc_exit status = known ? FC_EXIT_OK : check_room(cli, ledger, owner);
+    if (status == FC_EXIT_OK)
+        status = number(cli, client, &descriptor);
+    if (status == FC_EXIT_OK)
+        status = sign(cli, client, path, &descriptor);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli,
+                    descriptor.retired ? "%.16s... is no node of %.*s any more"
+                                       : "%.16s... is a node of %.*s: every member's lets it in",
+                    input->which, (int)owner->certificate->certificate.name.len,
+                    (const char *)owner->certificate->certificate.name.data);
+    return status;
+}
+
+static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_ledger *ledger = NULL;
+    struct fc_participant owner = {0};
+    char *path = NULL;
+    enum fc_exit status = key_path(cli, input->as, &path);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_from(cli, client, &ledger);
+    if (status == FC_EXIT_OK)
+        status = find_operator(cli, ledger, path, &owner);
+    if (status == FC_EXIT_OK && owner.certificate)
+        status = strcmp(input->verb, "list") == 0
+                     ? show(cli, ledger, &owner)
+                     : change(cli, client, input, ledger, &owner, path);
+    fc_ledger_destroy(ledger);
+    free(path);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, work);
+}
+
+const struct fc_command fc_command_node = {
+    .name = "node",
+    .family = "life",
+    .args = "[list | add NODE-KEY | drop NODE-KEY]",
+    .summary = "List, add and drop the nodes of this operator",
+    .help =
+        "A second node is made with fedcat init and fedcat join FILE, and added here, where the "
+        "operator's feed key is. Add it again when its address changes.",
+    .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",
+    .options = options,
+    .check = check,
+    .run = run,
+};

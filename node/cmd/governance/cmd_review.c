@@ -1,0 +1,350 @@
+/* `review`: a governor looks through what waits, and signs. */
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/quorum/brief.h"
+#include "node/cmd/quorum/outcome.h"
+#include "node/cmd/quorum/own_keys.h"
+#include "node/cmd/quorum/review.h"
+#include "node/cmd/quorum/signing.h"
+#include "node/control/cli/ask.h"
+#include "node/control/cli/passphrase.h"
+
+enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
+
+struct input {
+    const char *keys[FC_GOVERNANCE_KEYS_MAX], *only[ONLY_MAX];
+    uint32_t key_count, only_count;
+    const char *records, *out, *members[MEMBERS_MAX];
+    uint32_t member_count;
+    bool yes;
+    char **paths;
+    int path_count;
+};
+
+static const struct fc_option options[] = {
+    {"key", 'k', "KEY",
+     "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor's key "
+     "that is there)",
+     FC_TEXTS(keys, key_count)},
+    {"yes", 'y', NULL, "Sign all, without a question", FC_FLAG(yes)},
+    {"only", 0, "ID", "Sign this one, by the first digits of its id (repeat)",
+     FC_TEXTS(only, only_count)},
+    {"records", 0, "FILE", "Judge by the records in FILE (charters first) instead of this node's",
+     FC_TEXT(records)},
+    {"out", 'o', "FILE",
+     "Where what still lacks signatures goes (default: to-sign.fcr in the node's directory)",
+     FC_TEXT(out)},
+    {"send", 's', "URL",
+     "Hand what still lacks signatures to the node of this address, where other governors find it "
+     "with fedcat review (repeat)",
+     FC_TEXTS(members, member_count)},
+    FC_ARGUMENTS(paths, path_count, NULL),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (input->records && (!input->out || input->path_count == 0))
+        argp_error(state, "--records goes with FILE and --out: no node is asked then");
+}
+
+/* -- choosing ---------------------------------------------------------------------------------- */
+
+static void show(const struct fc_review *review, const struct fc_ledger *ledger)
+{
+    char hex[65];
+    printf("%zu to look at\n", review->count);
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        fc_hex(item->id.b, 32, hex);
+        printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, hex);
+        fc_brief_print(&item->parsed, ledger, stdout);
+        if (item->tally.have > 0)
+            printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
+                   item->signed_here ? ", also by you" : "");
+    }
+    fflush(stdout);
+}
+
+static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
+                               struct fc_review *review)
+{
+    for (uint32_t i = 0; i < input->only_count; i++) {
+        size_t found = 0, len = strlen(input->only[i]);
+        for (size_t j = 0; j < review->count; j++) {
+            char hex[65];
+            fc_hex(review->items[j].id.b, 32, hex);
+            if (len >= 4 && len <= 64 && strncmp(hex, input->only[i], len) == 0) {
+                review->items[j].chosen = true;
+                found++;
+            }
+        }
+        if (found != 1) {
+            fc_cli_warn(cli, "--only %.64s: %s; nothing was signed", input->only[i],
+                        found == 0 ? "nothing of that id waits" : "several begin so");
+            return found == 0 ? FC_EXIT_MISSING : FC_EXIT_USAGE;
+        }
+    }
+    return FC_EXIT_OK;
+}
+
+static void choose_all(struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].chosen = !review->items[i].signed_here;
+}
+
+/* "all", "none" or "1 3 4"; false: it is none of these. */
+static bool choose_numbers(struct fc_review *review, const char *text)
+{
+    if (strcmp(text, "all") == 0)
+        choose_all(review);
+    if (strcmp(text, "all") == 0 || strcmp(text, "none") == 0)
+        return true;
+    for (size_t i = 0; i < review->count; i++)
+        review->items[i].chosen = false;
+    while (*text) {
+        char *end = NULL;
+        unsigned long number = strtoul(text, &end, 10);
+        if (end == text || number == 0 || number > review->count)
+            return false;
+        review->items[number - 1].chosen = true;
+        text = end + strspn(end, " ,");
+    }
+    return true;
+}
+
+static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
+{
+    static const struct fc_question which = {"--yes", "\nSign which? all, none, or numbers as 1 3",
+                                             "none", NULL};
+    struct fc_ask ask;
+    fc_ask_begin(&ask, cli);
+    bool understood = !ask.terminal;
+    while (!understood && ask.status == FC_EXIT_OK) {
+        const char *text = NULL;
+        fc_ask_text(&ask, &which, &text);
+        understood = text && choose_numbers(review, text);
+    }
+    if (!ask.terminal)
+        fc_cli_note(cli, "\nTo sign: --yes for all, or --only ID");
+    enum fc_exit status = ask.status;
+    fc_ask_finish(&ask);
+    return status;
+}
+
+/* -- signing ----------------------------------------------------------------------------------- */
+
+/* The item stays as it was when that fails. */
+static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signing,
+                              struct fc_review_item *item)
+{
+    struct fc_buf record = {0};
+    struct fc_record parsed;
+    enum fc_exit status = fc_signing_add(cli, signing, &item->parsed, &record);
+    enum fc_err err = status == FC_EXIT_OK ? fc_record_parse(fc_buf_span(&record), &parsed) : FC_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "signing");
+    if (status != FC_EXIT_OK) {
+        fc_buf_finish(&record);
+        return status;
+    }
+    fc_buf_finish(&item->record);
+    item->record = record;
+    item->parsed = parsed;
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
+                         const struct fc_ledger *ledger, struct fc_review *review)
+{
+    struct fc_signing signing;
+    enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
+    bool warned = false; /* once, not for each of many */
+    for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
+        struct fc_review_item *item = &review->items[i];
+        if (!item->chosen)
+            continue;
+        if (!warned)
+            fc_signing_warn(cli, &signing, &item->parsed, ledger);
+        warned = true;
+        status = sign_item(cli, &signing, item);
+    }
+    fc_signing_close(&signing);
+    fc_review_count(review, ledger, own->keys, own->count);
+    return status;
+}
+
+/* -- all of it --------------------------------------------------------------------------------- */
+
+static enum fc_exit report_json(struct fc_cli *cli, const struct fc_review *review,
+                                const struct fc_ledger *ledger, const char *path, size_t kept)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_array(json, "items");
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "id", &item->id);
+        fc_json_text(json, "what", item->what);
+        fc_json_uint(json, "signatures", item->tally.have);
+        fc_json_uint(json, "needed", item->tally.need);
+        fc_json_bool(json, "signed", item->chosen);
+        fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
+        fc_record_json(json, "record", &item->parsed, ledger);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_text(json, "file", kept > 0 ? path : NULL);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const char *path,
+                           const struct fc_ledger *ledger, const struct fc_review *review)
+{
+    size_t kept = 0, complete = 0, written = 0;
+    /* Nothing that was signed is lost where the node refuses it. */
+    enum fc_exit status = fc_outcome_keep(cli, path, true, review, &written);
+    kept = written;
+    if (status == FC_EXIT_OK && !input->records)
+        status = fc_outcome_hand_in(cli, review, &complete);
+    if (status == FC_EXIT_OK && !input->records) {
+        fc_outcome_drop(cli, review);
+        status = fc_outcome_keep(cli, path, false, review, &kept);
+        if (status == FC_EXIT_OK && kept == 0 && written > 0)
+            unlink(path);
+    }
+    for (uint32_t i = 0; i < input->member_count && status == FC_EXIT_OK; i++)
+        status = fc_outcome_send(cli, input->members[i], input->records != NULL, review);
+    if (cli->json)
+        return status == FC_EXIT_OK ? report_json(cli, review, ledger, path, kept) : status;
+    if (status == FC_EXIT_OK && complete > 0)
+        printf("%zu complete and handed in; this node passes them on\n", complete);
+    if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
+        return status;
+    if (input->records)
+        printf("%zu in %s: send it back, for fedcat review with it\n", kept, path);
+    else
+        printf(
+            "%zu need more signatures: send %s to another governor, for fedcat review with it, or "
+            "--send it to the node of one\n",
+            kept, path);
+    return status;
+}
+
+static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const char *path,
+                           const struct fc_ledger *ledger, struct fc_review *review)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
+        status = fc_review_file(cli, input->paths[i], ledger, review);
+        if (status == FC_EXIT_MISSING)
+            fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
+    }
+    if (status != FC_EXIT_OK || input->records)
+        return status;
+    status = fc_review_file(cli, path, ledger, review);
+    if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
+        status = fc_review_applications(cli, ledger, review);
+    return status == FC_EXIT_OK ? fc_review_ending(cli, ledger, review) : status;
+}
+
+static bool lacks_some(const struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++)
+        if (!fc_tally_complete(&review->items[i].tally))
+            return true;
+    return false;
+}
+
+static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
+                           const struct fc_own_keys *own, struct fc_review *review)
+{
+    if (own->count == 0 && (input->yes || input->only_count > 0)) {
+        fc_cli_warn(cli, "no governor's key is here: name yours with --key");
+        return FC_EXIT_USAGE;
+    }
+    if (input->only_count > 0)
+        return choose_ids(cli, input, review);
+    if (input->yes)
+        choose_all(review);
+    else if (own->count > 0 && review->count > 0 && !cli->json)
+        return ask_which(cli, review);
+    else if (lacks_some(review) && !cli->json)
+        fc_cli_note(cli, "\nTo sign, name your governor's key with --key");
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, const char *path,
+                                 const struct fc_ledger *ledger, const struct fc_own_keys *own)
+{
+    struct fc_review review = {0};
+    bool any = false, ready = false; /* a file may come back with all that it needs */
+    enum fc_exit status = gather(cli, input, path, ledger, &review);
+    fc_review_count(&review, ledger, own->keys, own->count);
+    if (status == FC_EXIT_OK && !cli->json)
+        show(&review, ledger);
+    if (status == FC_EXIT_OK)
+        status = choose(cli, input, own, &review);
+    for (size_t i = 0; i < review.count; i++) {
+        any = any || review.items[i].chosen;
+        ready = ready || fc_tally_complete(&review.items[i].tally);
+    }
+    if (status == FC_EXIT_OK && any)
+        status = sign(cli, own, ledger, &review);
+    if (status == FC_EXIT_OK && (any || ready || input->member_count > 0))
+        status = finish(cli, input, path, ledger, &review);
+    else if (status == FC_EXIT_OK && cli->json)
+        status = report_json(cli, &review, ledger, path, 0);
+    fc_review_finish(&review);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_ledger *ledger = NULL;
+    struct fc_own_keys own = {0};
+    struct fc_buf passphrase = {0};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    fc_passphrase_keep(cli, &passphrase);
+    status = fc_governance_open(cli, input.records, &ledger); /* may turn to the system's node */
+    char *path = input.out ? strdup(input.out) : fc_home_path(&cli->home, "to-sign.fcr");
+    if (status == FC_EXIT_OK && !path)
+        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    const struct fc_held *charter =
+        status == FC_EXIT_OK ? fc_governance_charter(cli, ledger, &status) : NULL;
+    if (charter)
+        status = fc_own_keys_find(cli, input.keys, input.key_count, &charter->charter, &own);
+    if (status == FC_EXIT_OK)
+        status = look_through(cli, &input, path, ledger, &own);
+    fc_passphrase_forget(cli);
+    fc_own_keys_finish(&own);
+    free(path);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+const struct fc_command fc_command_review = {
+    .name = "review",
+    .family = "governance",
+    .args = "[FILE...]",
+    .summary = "Look through what waits for a governor, and sign",
+    .help =
+        "Shows applications that came over HTTP, records that lack signatures and certificates "
+        "that end within 30 days, and signs all or those you choose. What is complete then is "
+        "handed in; the rest gathers in one file, to-sign.fcr, which another governor reviews, or "
+        "goes to the node of one with --send. "
+        "FILE adds what others wrote: applications, certificates, revocations, takedowns, "
+        "charters.",
+    .example = "fedcat review --key alice.key",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,212 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/cmd/quorum/governance.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+#include "node/control/render/record_text.h"
+
+/* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
+struct input {
+    struct fc_governance_input common;
+    const char *participant, *reason, *last;
+    bool freeze, remove;
+};
+
+static const struct fc_option options[] = {
+    {"freeze", 0, NULL, "Keep the entries up to the last valid version (default)", FC_FLAG(freeze)},
+    {"remove", 0, NULL, "Drop all of the feed's entries everywhere", FC_FLAG(remove)},
+    {"reason", 0, "TEXT", "Why, for everyone to read", FC_TEXT(reason)},
+    {"last-valid", 0, "VERSION",
+     "Of a freeze: the last version that counts, as history shows it, such as 1.42 (default: the "
+     "one "
+     "held here)",
+     FC_TEXT(last)},
+    FC_GOVERNANCE_OPTIONS,
+    FC_ARGUMENT(participant, "which participant?"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (input->freeze && input->remove)
+        argp_error(state, "--freeze or --remove, not both");
+}
+
+/* The head of that version, as the node remembers it; zero: it does not. */
+static enum fc_err head_of(struct fc_client *client, const struct fc_hash *participant,
+                           fc_version version, struct fc_hash *out)
+{
+    struct fc_unpack in;
+    struct fc_record record;
+    struct fc_head head;
+    enum fc_err err = fc_client_history(client, participant, version + 1, 1, &in);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (fc_unpack_array(&in, 0, 1) == 0)
+        return in.err;
+    fc_unpack_array(&in, 2, 2);
+    struct fc_span bytes = fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
+    err = in.err == FC_OK ? fc_record_parse(bytes, &record) : in.err;
+    if (err == FC_OK)
+        err = fc_head_parse(&record, &head);
+    if (err == FC_OK && head.version == version)
+        *out = record.hash;
+    return err;
+}
+
+/* What nobody has signed yet would leave the feed open up to there. */
+static enum fc_exit refuse_unheld(struct fc_cli *cli, const char *wanted, fc_version newest)
+{
+    char version[FC_VERSION_TEXT_BYTES];
+    if (newest == 0)
+        fc_cli_warn(cli, "--last-valid %s: this node holds no version of that feed", wanted);
+    else
+        fc_cli_warn(cli,
+                    "--last-valid %s: the newest version that this node holds is %s; name that or "
+                    "an older one (fedcat history), or leave --last-valid out",
+                    wanted, fc_version_text(newest, version));
+    return FC_EXIT_USAGE;
+}
+
+/* Nodes that hold something else go over to the head that is named, so it is if it is known. */
+static enum fc_exit last_valid(struct fc_cli *cli, const struct input *input,
+                               const struct fc_hash *participant, struct fc_revocation *revocation)
+{
+    struct fc_client *client = NULL;
+    struct fc_message_participant held;
+    if (input->last && fc_governance_version(input->last, &revocation->last_valid) != FC_OK) {
+        fc_cli_warn(cli, "\"%s\" is no version: incarnation.number, as 1.42", input->last);
+        return FC_EXIT_USAGE;
+    }
+    if (input->common.records && input->last)
+        return FC_EXIT_OK;
+    if (input->common.records) {
+        fc_cli_warn(cli, "--last-valid is needed where no node is asked");
+        return FC_EXIT_USAGE;
+    }
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_client_participant(client, participant, &held);
+    fc_version newest = err == FC_OK ? held.feed.version : 0;
+    if (err == FC_OK && input->last && revocation->last_valid > newest) {
+        status = refuse_unheld(cli, input->last, newest);
+    } else if (err == FC_OK && input->last) {
+        err = head_of(client, participant, revocation->last_valid, &revocation->last_head);
+    } else if (err == FC_OK) {
+        revocation->last_valid = newest;
+        revocation->last_head = held.feed.head_hash;
+    }
+    if (err != FC_OK)
+        status = fc_client_fail(cli, client, err, input->participant);
+    fc_client_close(client);
+    return status;
+}
+
+/* Of the freezes that leave no version valid, the one with the lowest hash; NULL. */
+static const struct fc_held *lowest_freeze(const struct fc_ledger *ledger,
+                                           const struct fc_revocation *removal)
+{
+    const struct fc_held *lowest = NULL;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_REVOCATION &&
+            held->revocation.mode == FC_REVOKE_FREEZE && held->revocation.last_valid == 0 &&
+            held->revocation.g >= removal->g &&
+            fc_hash_eq(&held->revocation.participant, &removal->participant) &&
+            (!lowest || fc_hash_cmp(&held->record.hash, &lowest->record.hash) < 0))
+            lowest = held;
+    }
+    return lowest;
+}
+
+/* The number in blanks, common and unbreakable ones: a text that differs and reads the same. */
+static void append_blanks(struct fc_buf *text, uint32_t number)
+{
+    for (; number != 0; number >>= 1)
+        fc_buf_append(text, number & 1 ? " " : "\u00a0", number & 1 ? 1 : 2);
+}
+
+/* A removal stands above every freeze. Nodes of the first release look only for the lowest last
+ * valid version, which is none here, and then for the lower hash: for their sake blanks are added
+ * to the reason until that is this one's. */
+static enum fc_err remove_all(struct fc_revocation *revocation, const struct fc_ledger *ledger,
+                              struct fc_buf *body)
+{
+    enum { TRIES_MAX = 65536 };
+    const struct fc_held *freeze = lowest_freeze(ledger, revocation);
+    const struct fc_span said = revocation->reason;
+    struct fc_buf reason = {0};
+    enum fc_err err = FC_OK;
+    for (uint32_t tries = 0; tries < TRIES_MAX && err == FC_OK; tries++) {
+        fc_buf_clear(body);
+        fc_buf_clear(&reason);
+        fc_buf_append(&reason, said.data, said.len);
+        append_blanks(&reason, tries);
+        revocation->reason = fc_buf_span(&reason);
+        err = fc_buf_check(&reason);
+        if (err == FC_OK)
+            err = fc_revocation_body(revocation, body);
+        struct fc_hash hash = fc_record_hash(FC_RECORD_REVOCATION, fc_buf_span(body));
+        if (err != FC_OK || !freeze || fc_hash_cmp(&hash, &freeze->record.hash) < 0)
+            break;
+    }
+    revocation->reason = (struct fc_span){0};
+    fc_buf_finish(&reason);
+    return err;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_ledger *ledger = NULL;
+    struct fc_participant participant;
+    struct fc_buf body = {0};
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_open(cli, input.common.records, &ledger);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_participant(cli, ledger, input.participant, &participant);
+    const struct fc_held *charter = NULL;
+    if (status == FC_EXIT_OK)
+        charter = fc_governance_charter(cli, ledger, &status);
+    if (status == FC_EXIT_OK) {
+        struct fc_revocation revocation = {
+            .federation = participant.certificate->certificate.federation,
+            .charter = charter->record.hash,
+            .participant = participant.id,
+            .g = fc_governance_last_g(ledger, &participant.id),
+            .mode = input.remove ? FC_REVOKE_REMOVE : FC_REVOKE_FREEZE,
+            .reason = fc_span_str(input.reason ? input.reason : "")};
+        enum fc_err err = FC_OK;
+        if (input.remove)
+            err = remove_all(&revocation, ledger, &body);
+        else
+            status = last_valid(cli, &input, &participant.id, &revocation);
+        if (status == FC_EXIT_OK && !input.remove)
+            err = fc_revocation_body(&revocation, &body);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "the revocation");
+        if (status == FC_EXIT_OK)
+            status = fc_governance_issue(cli, &input.common, ledger, FC_RECORD_REVOCATION,
+                                         fc_buf_span(&body), fc_span(NULL, 0), "revocation.fcr");
+    }
+    fc_buf_finish(&body);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+const struct fc_command fc_command_revoke = {
+    .name = "revoke",
+    .family = "governance",
+    .args = "PARTICIPANT",
+    .summary = "Freeze or remove a participant's feed",
+    .help = "Freezing keeps what was put up to the last valid version and hides what came later; "
+            "removing drops everything. Admitting the participant again lifts it.",
+    .example = "fedcat revoke \"Nimbus Cloud SAS\" --freeze --reason \"key stolen\" "
+               "--last-valid 1.42 --key alice -o revocation.fcr",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,76 @@
+#include <string.h>
+
+#include "node/cmd/quorum/governance.h"
+#include "node/control/cli/bundle.h"
+#include "node/control/cli/cli.h"
+#include "store/os/file.h"
+
+/* `show FILE`: what a file of records says, and who signed. */
+struct input {
+    const char *path, *records;
+};
+
+static const struct fc_option options[] = {
+    {"records", 0, "FILE", "Name signers by the charters in FILE", FC_TEXT(records)},
+    FC_ARGUMENT(path, "which file?"),
+    {0}};
+
+/* A delta, prepared or signed, is no file of records. False when this is none. */
+static bool show_bundle(struct fc_cli *cli, const char *path, enum fc_exit *status)
+{
+    struct fc_buf bytes = {0};
+    struct fc_bundle bundle = {0};
+    bool is_one = fc_file_read(path, FC_BUNDLE_BYTES_MAX, &bytes) == FC_OK &&
+                  fc_bundle_is(fc_buf_span(&bytes));
+    if (is_one) {
+        enum fc_err err = fc_bundle_parse(fc_buf_span(&bytes), &bundle);
+        *status =
+            err == FC_OK ? fc_bundle_print(cli, path, &bundle) : fc_cli_fail(cli, err, "%s", path);
+        fc_bundle_finish(&bundle);
+    }
+    fc_buf_finish(&bytes);
+    return is_one;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_record_file file;
+    struct fc_ledger *ledger = NULL;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (strcmp(input.path, "-") != 0 && show_bundle(cli, input.path, &status))
+        return status;
+    enum fc_err err = fc_record_file_read(input.path, &file);
+    if (err != FC_OK)
+        return fc_governance_unread(cli, err, input.path);
+    fc_governance_try(cli, input.records, &ledger);
+    struct fc_json *json = cli->json ? fc_json_create() : NULL;
+    fc_json_array(json, NULL);
+    for (size_t i = 0; i < file.count; i++) {
+        if (cli->json)
+            fc_record_json(json, NULL, &file.records[i], ledger);
+        else
+            fc_record_print(&file.records[i], ledger, stdout);
+    }
+    fc_json_end(json);
+    if (cli->json)
+        status = fc_cli_print_json(cli, json);
+    fc_ledger_destroy(ledger);
+    fc_record_file_finish(&file);
+    return status;
+}
+
+const struct fc_command fc_command_show = {
+    .name = "show",
+    .family = "governance",
+    .args = "FILE",
+    .summary = "Show what a file of records or a delta says, and who signed it",
+    .help = "Applications, charters, certificates, revocations, takedowns: anything fedcat writes "
+            "for governors to pass on. Also a delta that fedcat prepare or fedcat sign wrote: "
+            "read it before you sign it.",
+    .example = "fedcat show nimbus-certificate.fcr",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,136 @@
+#include <string.h>
+
+#include "node/cmd/quorum/governance.h"
+#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
+
+/* `takedown`: one content dropped and refused, everywhere by governors or on this node alone. */
+struct input {
+    struct fc_governance_input common;
+    const char *participant, *key, *reason;
+    bool local, lift;
+};
+
+static const struct fc_option options[] = {
+    {"local", 0, NULL, "On this node alone, without governors", FC_FLAG(local)},
+    {"lift", 0, NULL, "With --local: give the content back", FC_FLAG(lift)},
+    {"reason", 0, "TEXT", "Why, for everyone to read", FC_TEXT(reason)},
+    FC_GOVERNANCE_OPTIONS,
+    FC_ARGUMENT(participant, NULL),
+    FC_ARGUMENT(key, "which participant's entry? PARTICIPANT KEY"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (input->lift && !input->local)
+        argp_error(state, "--lift goes with --local: governors' takedowns stand");
+}
+
+static enum fc_err keep_commitment(void *ctx, const struct fc_message_entry *entry)
+{
+    *(struct fc_hash *)ctx = entry->entry.commitment;
+    return FC_OK;
+}
+
+/* The commitment of the entry as it is held here: a takedown names one content, not a key. */
+static enum fc_err commitment(struct fc_client *client, const struct fc_hash *participant,
+                              const char *key, struct fc_hash *out)
+{
+    return fc_client_find(client, participant, fc_span_str(key), keep_commitment, out);
+}
+
+static enum fc_exit local(struct fc_cli *cli, struct fc_client *client, const struct input *input,
+                          const struct fc_hash *participant)
+{
+    struct fc_buf arguments = {0};
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(input->key)), ignored;
+    enum fc_err err = input->lift ? FC_OK : commitment(client, participant, input->key, &ignored);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, input->key);
+    fc_pack_array(&arguments, 4);
+    fc_message_put_hash(&arguments, participant);
+    fc_message_put_hash(&arguments, &key_hash);
+    fc_pack_str(&arguments, fc_span_str(input->reason ? input->reason : ""));
+    fc_pack_uint(&arguments, !input->lift);
+    err = fc_client_call(client, FC_VERB_TAKEDOWN_LOCAL, &arguments, NULL);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, input->key);
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "participant", participant);
+        fc_json_text(json, "key", input->key);
+        fc_json_bool(json, "withheld", !input->lift);
+        fc_json_end(json);
+        return fc_cli_print_json(cli, json);
+    }
+    fc_cli_note(cli, input->lift ? "given back; the content is pulled from peers"
+                                 : "withheld on this node; the entry stays, and says so");
+    return FC_EXIT_OK;
+}
+
+/* Closes the client, for handing the record in opens one of its own. */
+static enum fc_exit federation_wide(struct fc_cli *cli, struct fc_client **client,
+                                    const struct input *input, const struct fc_hash *participant)
+{
+    struct fc_ledger *ledger = NULL;
+    struct fc_buf body = {0};
+    struct fc_takedown takedown = {.participant = *participant,
+                                   .key = fc_key_hash(fc_span_str(input->key)),
+                                   .reason = fc_span_str(input->reason ? input->reason : "")};
+    enum fc_err err = commitment(*client, participant, input->key, &takedown.commitment);
+    if (err != FC_OK)
+        return fc_client_fail(cli, *client, err, input->key);
+    enum fc_exit status = fc_governance_from(cli, *client, &ledger);
+    fc_client_close(*client);
+    *client = NULL;
+    const struct fc_held *charter = NULL;
+    if (status == FC_EXIT_OK)
+        charter = fc_governance_charter(cli, ledger, &status);
+    if (status == FC_EXIT_OK) {
+        takedown.federation = fc_ledger_charter_version(ledger, 1)->record.hash;
+        takedown.charter = charter->record.hash;
+        err = fc_takedown_body(&takedown, &body);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "the takedown");
+    }
+    if (status == FC_EXIT_OK)
+        status = fc_governance_issue(cli, &input->common, ledger, FC_RECORD_TAKEDOWN,
+                                     fc_buf_span(&body), fc_span(NULL, 0), "takedown.fcr");
+    fc_buf_finish(&body);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct fc_client *client = NULL;
+    struct fc_hash participant;
+    enum fc_exit status = fc_client_begin(cli, argc, argv, &input, &client);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_client_find_participant(cli, client, input.participant, &participant) != FC_OK)
+        status = cli->status;
+    else if (input.local)
+        status = local(cli, client, &input, &participant);
+    else
+        status = federation_wide(cli, &client, &input, &participant);
+    fc_client_close(client);
+    return status;
+}
+
+const struct fc_command fc_command_takedown = {
+    .name = "takedown",
+    .family = "governance",
+    .args = "PARTICIPANT KEY",
+    .summary = "Withhold one content, everywhere or on this node alone",
+    .help = "The content is dropped and refused; the entry stays, so that the feed's proofs hold. "
+            "Without --local this writes a record for governors to sign.",
+    .example = "fedcat takedown \"Nimbus Cloud SAS\" https://nimbus.example/offers/7 --local "
+               "--reason \"court order 12/2026\"",
+    .options = options,
+    .check = check,
+    .run = run,
+};

@@ -1,0 +1,311 @@
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/ingest/publish/context_folder.h"
+#include "store/document/text.h"
+#include "store/os/file.h"
+#include "store/os/large.h"
+#include "store/rdf/contexts/contexts.h"
+#include "store/rdf/graph/canon.h"
+#include "store/rdf/graph/nquads.h"
+#include "store/rdf/parse/stream.h"
+#include "store/rdf/write/write.h"
+
+/* Steps to tell look-alike blank nodes apart. The first take under a second; the others, for each
+ * statement, about as long as reading it. */
+enum { CANON_STEPS_MAX = 5500 * 1000, CANON_STATEMENT_STEPS_MAX = 16 };
+
+enum form { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
+static const struct {
+    const char *name;
+    bool graphs; /* whether it can name them */
+} forms[] = {
+    [TURTLE] = {"turtle", false},      [NTRIPLES] = {"ntriples", false},
+    [NQUADS] = {"nquads", true},       [TRIG] = {"trig", true},
+    [JSON_LD] = {"jsonld", true},      [RDF_XML] = {"rdfxml", false},
+    [CANONICAL] = {"canonical", true},
+};
+
+struct input {
+    const char *path, *from, *to, *base;
+    enum fc_rdf_syntax syntax;
+    enum form form;
+    bool strict;
+    uint64_t max_steps;
+};
+
+static const struct fc_option options[] = {
+    {"from", 0, "turtle|ntriples|rdfxml|jsonld|nquads|trig",
+     "What the file is (default: by its name or how it begins)", FC_TEXT(from)},
+    {"to", 0, "turtle|ntriples|nquads|trig|jsonld|rdfxml|canonical",
+     "What to write (default: turtle, or trig where there are named graphs)", FC_TEXT(to)},
+    {"base", 0, "IRI", "What relative IRIs in it are relative to", FC_TEXT(base)},
+    {"strict", 0, NULL, "Write nothing if any value would have to be mended or left out",
+     FC_FLAG(strict)},
+    {"max-steps", 0, "N",
+     "With --to canonical: allow N steps to tell look-alike blank nodes apart (default: what takes "
+     "under a second, and more for large files)",
+     FC_NUMBER(max_steps, FC_NUMBER_MAX)},
+    FC_ARGUMENT(path, "name a file, or - for standard input"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    for (size_t i = 1; input->to && i < sizeof forms / sizeof forms[0]; i++)
+        if (strcmp(forms[i].name, input->to) == 0)
+            input->form = (enum form)i;
+    if (input->to && !input->form)
+        argp_error(state,
+                   "\"%s\" is no format: turtle, ntriples, nquads, trig, jsonld, rdfxml or "
+                   "canonical",
+                   input->to);
+    if (input->from && !(input->syntax = fc_rdf_syntax(input->from)))
+        argp_error(state, "\"%s\" is no format: turtle, ntriples, rdfxml, jsonld, nquads or trig",
+                   input->from);
+    if (input->base && !fc_iri_ok(input->base))
+        argp_error(state, "--base %s: no address such as https://data.example/catalog",
+                   input->base);
+}
+
+struct work {
+    struct fc_cli *cli;
+    struct fc_contexts contexts;
+    const struct input *input;
+    FILE *in;
+    FILE *out;           /* standard output; with --strict what goes there once all was right */
+    struct fc_buf begun; /* what was read of it to see what it is */
+    struct fc_rdf_odds odds;
+    struct fc_rdf_fault fault;
+    bool any;       /* statements were written */
+    bool unwritten; /* what went wrong did so there */
+};
+
+/* Writing. */
+
+static enum fc_err write_turtle(FILE *out, const struct fc_rdf *rdf, bool graphs)
+{
+    struct fc_rdf_turtle *turtle = NULL;
+    enum fc_err err =
+        graphs ? fc_rdf_trig_create(out, &turtle) : fc_rdf_turtle_create(out, &turtle);
+    if (err == FC_OK)
+        err = fc_rdf_turtle_add(turtle, rdf);
+    if (err == FC_OK)
+        err = fc_rdf_turtle_end(turtle);
+    fc_rdf_turtle_destroy(turtle);
+    return err;
+}
+
+static enum fc_err write_canonical(struct work *work, const struct fc_rdf *rdf, size_t statements)
+{
+    struct fc_buf out = {0};
+    struct fc_rdf_fault fault = {0};
+    uint64_t steps = work->input->max_steps;
+    if (steps == 0)
+        steps = CANON_STEPS_MAX + (uint64_t)CANON_STATEMENT_STEPS_MAX * statements;
+    enum fc_err err = fc_canon_explained(rdf, FC_CANON_SHA256, steps, &out, NULL, &fault);
+    work->any = work->any && err == FC_OK;
+    if (err == FC_E_BOUND)
+        fc_rdf_say(&work->fault, 0, 0, "%s; give them IRIs%s", fault.text,
+                   strstr(fault.text, "steps") ? ", or allow more with --max-steps" : "");
+    if (err == FC_OK && fwrite(out.data, 1, out.len, work->out) != out.len)
+        err = FC_E_IO;
+    fc_buf_finish(&out);
+    return err;
+}
+
+static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
+{
+    size_t count, named;
+    const struct fc_rdf_quad *quads = fc_rdf_named(rdf, &named);
+    enum form form = work->input->form ? work->input->form : named > 0 ? TRIG : TURTLE;
+    fc_rdf_all(rdf, &count);
+    if (count + named == 0 && (work->fault.text[0] || fc_rdf_odds_values(&work->odds) > 0))
+        return FC_OK; /* nothing could be read: then nothing is written, no head either */
+    work->any = work->any || count + named > 0;
+    if (named > 0 && !forms[form].graphs) {
+        char what[96];
+        fc_rdf_format(what, sizeof what, "%s names no graphs: written without (trig and nquads do)",
+                      forms[form].name);
+        (void)fc_rdf_odds_add(&work->odds, FC_RDF_ODD_PLACE, fc_rdf_term(rdf, quads->graph).text,
+                              fc_span_str(what));
+        enum fc_err err = fc_rdf_join_graphs(rdf);
+        if (err != FC_OK)
+            return err;
+    }
+    fc_rdf_sort(rdf);
+    switch (form) {
+    case NTRIPLES:
+    case NQUADS:
+        return fc_nquads_print(rdf, form == NQUADS, work->out);
+    case TURTLE:
+    case TRIG:
+        return write_turtle(work->out, rdf, form == TRIG);
+    case JSON_LD:
+        return fc_rdf_json_print(rdf, work->out);
+    case RDF_XML:
+        return fc_rdf_write_xml(work->out, rdf, &work->odds);
+    case CANONICAL:
+        return write_canonical(work, rdf, count + named);
+    }
+    return FC_E_ARG;
+}
+
+static enum fc_err write_piece(void *ctx, struct fc_rdf *rdf)
+{
+    struct work *work = ctx;
+    enum fc_err err = write_rdf(work, rdf);
+    work->unwritten = err == FC_E_IO;
+    return err;
+}
+
+/* Reading. */
+
+static enum fc_err begin(struct work *work)
+{
+    uint8_t *room = fc_buf_extend(&work->begun, FC_RDF_PIECE_BYTES);
+    if (!room)
+        return FC_E_NOMEM;
+    work->begun.len = fread(room, 1, FC_RDF_PIECE_BYTES, work->in);
+    return ferror(work->in) ? FC_E_IO : FC_OK;
+}
+
+/* All of it at once. What stands before a fault is written. */
+static enum fc_err convert_whole(struct work *work, enum fc_rdf_syntax syntax)
+{
+    struct fc_rdf *rdf = NULL;
+    struct fc_large_text text = {0};
+    const struct fc_rdf_from from = {work->input->base, &work->contexts};
+    enum fc_err err = fc_large_text_add(&text, fc_buf_span(&work->begun));
+    if (err == FC_OK)
+        err = fc_large_text_read(&text, work->in);
+    if (err == FC_OK)
+        err = fc_rdf_create(&rdf);
+    if (err == FC_OK)
+        err = (work->input->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
+            rdf, syntax, fc_large_text_span(&text), &from, &work->odds, &work->fault);
+    fc_large_text_finish(&text); /* before more memory is taken to write */
+    if (err == FC_OK || (!work->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
+        enum fc_err written = write_piece(work, rdf);
+        err = err == FC_OK || work->unwritten ? written : err;
+    }
+    fc_rdf_destroy(rdf);
+    return err;
+}
+
+static enum fc_err convert(struct work *work)
+{
+    const struct input *input = work->input;
+    enum fc_err err = begin(work);
+    struct fc_span begins = fc_buf_span(&work->begun);
+    enum fc_rdf_syntax syntax = input->syntax ? input->syntax : fc_rdf_guess(input->path, begins);
+    if (err == FC_OK && !syntax) {
+        fc_rdf_say(&work->fault, 0, 0,
+                   "neither its name nor how it begins says what it is: give --from");
+        return FC_E_FORMAT;
+    }
+    bool lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(begins);
+    if (err != FC_OK || !lines || (input->form != NTRIPLES && input->form != NQUADS))
+        return err == FC_OK ? convert_whole(work, syntax) : err;
+    struct fc_rdf_stream stream = {work->in,      syntax, input->base, &work->odds,
+                                   input->strict, work,   write_piece};
+    return fc_rdf_stream_read(&stream, &work->begun, &work->fault);
+}
+
+/* What was held back, now that nothing was wrong. */
+static enum fc_err let_out(FILE *held)
+{
+    char piece[64 * 1024];
+    size_t len;
+    if (fflush(held) != 0)
+        return FC_E_IO;
+    rewind(held);
+    while ((len = fread(piece, 1, sizeof piece, held)) > 0)
+        if (fwrite(piece, 1, len, stdout) != len)
+            return FC_E_IO;
+    return ferror(held) ? FC_E_IO : FC_OK;
+}
+
+static enum fc_err convert_strictly(struct work *work)
+{
+    work->out = tmpfile();
+    enum fc_err err = work->out ? convert(work) : FC_E_IO;
+    work->unwritten = work->unwritten || !work->out;
+    if (err == FC_OK && !fc_rdf_odds_any(&work->odds)) {
+        err = let_out(work->out);
+        work->unwritten = err != FC_OK;
+    }
+    if (work->out)
+        (void)fclose(work->out);
+    return err;
+}
+
+static enum fc_exit report(struct work *work, enum fc_err err)
+{
+    const char *path = !work->out        ? "a temporary file"
+                       : work->unwritten ? "standard output"
+                                         : work->input->path;
+    const struct fc_rdf_fault *fault = &work->fault;
+    bool refused = work->input->strict && fc_rdf_odds_any(&work->odds);
+    fc_rdf_odds_print(&work->odds, refused || !work->cli->quiet);
+    if (work->unwritten || (err != FC_OK && !fault->text[0] && !refused))
+        return fc_cli_fail(work->cli, err, "%s", path);
+    if (err != FC_OK && fault->line > 0)
+        fc_cli_warn(work->cli, "%s:%u: %s", path, fault->line, fault->text);
+    else if (err != FC_OK && fault->text[0])
+        fc_cli_warn(work->cli, "%s: %s", path, fault->text);
+    if (work->input->strict && (refused || err != FC_OK)) {
+        fc_cli_warn(work->cli, "%s: nothing was written; mend that, or leave out --strict", path);
+        return FC_EXIT_FAILED;
+    }
+    if (err == FC_OK && fc_rdf_odds_values(&work->odds) == 0)
+        return FC_EXIT_OK;
+    return work->any ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct work work = {.cli = cli, .input = &input, .out = stdout};
+    char *folder = NULL;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_context_folder(cli, &folder) != FC_OK)
+        return cli->status;
+    work.contexts.folder = folder;
+    bool standard = strcmp(input.path, "-") == 0;
+    work.odds.file = input.path;
+    work.in = standard ? stdin : fopen(input.path, "re");
+    enum fc_err err = !work.in       ? fc_file_error(errno)
+                      : input.strict ? convert_strictly(&work)
+                                     : convert(&work);
+    if (err == FC_OK && fflush(stdout) != 0) {
+        err = FC_E_IO;
+        work.unwritten = true;
+    }
+    status = report(&work, err);
+    if (work.in && !standard)
+        (void)fclose(work.in);
+    fc_buf_finish(&work.begun);
+    fc_rdf_odds_finish(&work.odds);
+    free(folder);
+    return status;
+}
+
+const struct fc_command fc_command_convert = {
+    .name = "convert",
+    .family = "catalogue",
+    .args = "FILE|-",
+    .summary = "Write RDF in another form: Turtle, JSON-LD, RDF/XML, N-Quads...",
+    .help = "Reads what import reads, as forgivingly, and needs no node. What is not understood is "
+            "left out and told, and the exit status is then 3; --strict refuses such a file. "
+            "\"canonical\" is RDFC-1.0: equal "
+            "statements give equal text. Files may be of any size.",
+    .example = "fedcat convert catalog.rdf --to jsonld",
+    .options = options,
+    .check = check,
+    .run = run,
+};

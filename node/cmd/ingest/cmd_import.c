@@ -1,0 +1,227 @@
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/import/import_report.h"
+#include "node/ingest/publish/context_folder.h"
+#include "node/os/number.h"
+#include "store/base/list.h"
+#include "store/document/text.h"
+#include "store/os/large.h"
+
+struct input {
+    struct fc_publisher_options key;
+    char **paths;
+    int path_count;
+    const char *format, *base, *prefix, *limit;
+    enum fc_rdf_syntax syntax;
+    bool keep, dry_run, limited, percent, strict;
+    uint64_t deletes_max;
+};
+
+struct work {
+    struct fc_publisher publisher;
+    struct fc_progress progress;
+    struct fc_catalogue catalogue;
+    struct fc_import_report report;
+};
+
+static const struct fc_option options[] = {
+    {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
+     "What the file is (default: by its name or how it begins)", FC_TEXT(format)},
+    {"base", 0, "IRI", "What relative IRIs in it are relative to", FC_TEXT(base)},
+    {"prefix", 0, "IRI",
+     "Only keys that begin so belong to this catalogue; for a feed that takes several",
+     FC_TEXT(prefix)},
+    {"keep", 0, NULL, "Delete nothing that is no longer in the catalogue", FC_FLAG(keep)},
+    {"max-delete", 0, "N|N%",
+     "Refuse if more entries would be deleted (default: 10%, or 10 entries; never all)",
+     FC_TEXT(limit)},
+    {"strict", 0, NULL, "Refuse the catalogue if any value would have to be mended or left out",
+     FC_FLAG(strict)},
+    {"dry-run", 0, NULL, "Only say what would be done", FC_FLAG(dry_run)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENTS(paths, path_count, "name a file, or - for standard input"),
+    {0}};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (input->format && !(input->syntax = fc_rdf_syntax(input->format)))
+        argp_error(state, "\"%s\" is no format: turtle, ntriples, rdfxml, jsonld, nquads or trig",
+                   input->format);
+    if (input->base && !fc_iri_ok(input->base))
+        argp_error(state, "--base %s: no address such as https://data.example/catalog",
+                   input->base);
+    input->limited = input->limit != NULL;
+    if (input->limit &&
+        fc_number_share(input->limit, &input->deletes_max, &input->percent) != FC_OK)
+        argp_error(state, "--max-delete is a number of entries, or a share such as 20%%");
+}
+
+/* Reading the files. */
+
+static enum fc_exit fail_at(struct fc_cli *cli, const char *path, const struct fc_rdf_fault *fault)
+{
+    if (fault->line && fault->column)
+        fc_cli_warn(cli, "%s:%u:%u: %s", path, fault->line, fault->column, fault->text);
+    else if (fault->line)
+        fc_cli_warn(cli, "%s:%u: %s", path, fault->line, fault->text);
+    else
+        fc_cli_warn(cli, "%s: %s", path, fault->text);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit parse_bytes(struct work *work, const struct input *input, const char *path,
+                                struct fc_span bytes)
+{
+    struct fc_rdf_fault fault = {0};
+    struct fc_cli *cli = work->report.cli;
+    enum fc_err err =
+        fc_catalogue_add(&work->catalogue, path, input->syntax, bytes, input->base, &fault);
+    if (err == FC_E_ARG) {
+        fc_cli_warn(cli, "%s: neither its name nor how it begins says what it is: give --format",
+                    path);
+        return FC_EXIT_USAGE;
+    }
+    if (err == FC_E_FORMAT && input->strict) {
+        fc_rdf_odds_print(&work->catalogue.odds, true);
+        if (fault.text[0])
+            (void)fail_at(cli, path, &fault);
+        fc_cli_warn(cli, "%s: nothing was imported; mend that, or leave out --strict", path);
+        return FC_EXIT_USAGE;
+    }
+    return err == FC_OK    ? FC_EXIT_OK
+           : fault.text[0] ? fail_at(cli, path, &fault)
+                           : fc_cli_fail(cli, err, "%s", path);
+}
+
+/* All files into one graph: they are the pages of one catalogue. */
+static enum fc_exit read_catalogue(struct work *work, const struct input *input)
+{
+    struct fc_cli *cli = work->report.cli;
+    enum fc_exit status = FC_EXIT_OK;
+    for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
+        struct fc_large_text text = {0};
+        enum fc_err err = fc_large_text_load(&text, input->paths[i]);
+        status = err == FC_OK ? parse_bytes(work, input, input->paths[i], fc_large_text_span(&text))
+                              : fc_cli_fail(cli, err, "%s", input->paths[i]);
+        fc_large_text_finish(&text);
+    }
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_catalogue_close(&work->catalogue);
+    if (err == FC_OK && fc_catalogue_lacks_context(&work->catalogue) &&
+        fc_dcat_count(work->catalogue.rdf) == 0) {
+        fc_rdf_odds_print(&work->catalogue.odds, false);
+        return FC_EXIT_USAGE;
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->paths[0]);
+}
+
+/* Bringing them in. */
+
+static void keep_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_faults_keep(&work->report.faults, work->report.cli, place, text);
+}
+
+static void progress(void *ctx, uint64_t done, uint64_t total)
+{
+    struct work *work = ctx;
+    fc_progress_show(&work->progress, done, total);
+}
+
+static enum fc_exit report(struct work *work, const struct input *input, enum fc_err err)
+{
+    struct fc_cli *cli = work->report.cli;
+    const struct fc_harvest_counts *counts = &work->report.counts;
+    fc_progress_end(&work->progress);
+    if (err == FC_E_DENIED && counts->fresh + counts->changed + counts->unchanged == 0) {
+        fc_cli_warn(cli,
+                    "%s: %" PRIu64 " of %" PRIu64 " entries are no longer in it; nothing was done. "
+                    "If that is right, give --max-delete; to keep them, --keep",
+                    input->paths[0], counts->gone, counts->held);
+        return FC_EXIT_REFUSED;
+    }
+    enum fc_exit status = fc_import_report_print(&work->report);
+    return err == FC_OK ? status : fc_client_fail(cli, work->publisher.client, err, "stopped");
+}
+
+static enum fc_exit bring_in(struct work *work, const struct input *input)
+{
+    struct fc_harvest harvest = {
+        .publisher = &work->publisher,
+        .prefix = input->prefix,
+        .keep = input->keep || fc_catalogue_lacks_context(&work->catalogue),
+        .part = work->catalogue.pages.part,
+        .dry_run = input->dry_run,
+        .limited = input->limited,
+        .deletes_max = input->deletes_max,
+        .percent = input->percent,
+        .ctx = work,
+        .fault = keep_fault,
+        .progress = progress,
+    };
+    work->report.publisher = &work->publisher;
+    work->report.catalogue = &work->catalogue;
+    work->report.name = input->paths[0];
+    work->report.dry_run = input->dry_run;
+    work->report.keep = input->keep;
+    if (fc_dcat_count(work->catalogue.rdf) == 0)
+        fc_cli_note(work->report.cli, "%s: no dcat:Dataset, DataService or DatasetSeries in it",
+                    input->paths[0]);
+    fc_progress_start(&work->progress, work->report.cli, "entries:");
+    return report(work, input, fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts));
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    struct work work = {.report.cli = cli};
+    struct fc_client *client = NULL;
+    char *folder = NULL;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK && fc_context_folder(cli, &folder) != FC_OK)
+        status = cli->status;
+    work.catalogue.contexts.folder = folder;
+    work.catalogue.strict = input.strict;
+    if (status == FC_EXIT_OK)
+        status = read_catalogue(&work, &input);
+    if (status == FC_EXIT_OK && fc_client_open(cli, &client) != FC_OK)
+        status = cli->status;
+    if (status == FC_EXIT_OK) {
+        if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
+            status = bring_in(&work, &input);
+            fc_publisher_close(&work.publisher);
+        } else {
+            status = cli->status;
+        }
+    }
+    fc_client_close(client);
+    fc_import_report_finish(&work.report);
+    fc_catalogue_finish(&work.catalogue);
+    free(folder);
+    return status;
+}
+
+const struct fc_command fc_command_import = {
+    .name = "import",
+    .family = "catalogue",
+    .args = "FILE|-...",
+    .summary = "Bring a DCAT catalogue into a feed; only what changed is signed",
+    .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as CKAN and piveau write "
+            "them. Each dataset, data service, series and other resource that the catalogue lists "
+            "becomes one entry, with its distributions and all else that describes it; its key is "
+            "its IRI. The same catalogue again changes "
+            "nothing. Entries of an earlier import that are no longer in it are deleted; entries "
+            "published in another way are left alone. Several files are the pages of one "
+            "catalogue; from pages that are not all of it nothing is deleted.",
+    .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
+    .options = options,
+    .check = check,
+    .run = run,
+};

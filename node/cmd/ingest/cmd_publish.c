@@ -1,0 +1,178 @@
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/control/cli/faults.h"
+#include "node/control/render/record_text.h"
+#include "node/formats/input/documents.h"
+#include "node/ingest/publish/batch.h"
+#include "node/ingest/publish/named_contexts.h"
+#include "node/os/clock.h"
+
+struct input {
+    struct fc_publisher_options key;
+    bool ndjson;
+    char **paths;
+    int path_count;
+};
+
+static const struct fc_option options[] = {
+    {"ndjson", 'n', NULL, "Every file has one document a line", FC_FLAG(ndjson)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENTS(paths, path_count, "name files or directories, or - for standard input"),
+    {0}};
+
+struct work {
+    struct fc_cli *cli;
+    struct fc_publisher publisher;
+    struct fc_batch *batch;
+    struct fc_progress progress;
+    struct fc_faults faults;
+    struct fc_named_contexts contexts;
+    uint64_t read;
+    uint64_t skipped;
+    uint64_t started_us;
+};
+
+static void keep_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_faults_keep(&work->faults, work->cli, place, text);
+}
+
+static enum fc_err add(void *ctx, const char *place, struct fc_span bytes)
+{
+    struct work *work = ctx;
+    fc_progress_show(&work->progress, ++work->read, 0);
+    fc_named_contexts_note(&work->contexts, bytes);
+    return fc_batch_add(work->batch, place, bytes);
+}
+
+static void file_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    fc_batch_fault(work->batch, place, text);
+}
+
+static void print_json(struct work *work, struct fc_json *json)
+{
+    struct fc_batch_counts counts = fc_batch_counts(work->batch);
+    char version[FC_VERSION_TEXT_BYTES];
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &work->publisher.participant);
+    fc_json_text(json, "name", work->publisher.name);
+    fc_json_text(json, "version",
+                 work->publisher.version ? fc_version_text(work->publisher.version, version)
+                                         : NULL);
+    fc_json_uint(json, "published", counts.published);
+    fc_json_uint(json, "unchanged", counts.unchanged);
+    fc_json_uint(json, "not_active", work->publisher.not_active);
+    fc_json_time(json, "held_back_until", fc_publisher_held_until(&work->publisher));
+    fc_faults_json(json, &work->faults, "place");
+    fc_json_end(json);
+}
+
+static enum fc_exit report(struct work *work, enum fc_err err)
+{
+    struct fc_cli *cli = work->cli;
+    struct fc_batch_counts counts = fc_batch_counts(work->batch);
+    enum fc_exit status = FC_EXIT_OK;
+    fc_progress_end(&work->progress);
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        print_json(work, json);
+        status = fc_cli_print_json(cli, json);
+    } else {
+        char version[FC_VERSION_TEXT_BYTES];
+        printf("%s: %" PRIu64 " published, %" PRIu64 " unchanged, %" PRIu64 " failed",
+               work->publisher.name, counts.published, counts.unchanged, counts.failed);
+        if (work->publisher.version) {
+            printf("; version %s", fc_version_text(work->publisher.version, version));
+        }
+        printf(" (%.2f s)\n", (double)(fc_clock_mono_us() - work->started_us) / 1e6);
+        fc_faults_print(&work->faults, work->publisher.full);
+    }
+    if (work->publisher.not_active > 0) {
+        fc_cli_note(cli,
+                    "%" PRIu64 " of the published are revoked, ended or deprecated and stay so; "
+                    "fedcat set-status active KEY changes that",
+                    work->publisher.not_active);
+    }
+    if (work->skipped) {
+        fc_cli_note(cli, "%" PRIu64 " files in directories are not named as documents; left out",
+                    work->skipped);
+    }
+    if (err != FC_OK) {
+        return fc_client_fail(cli, work->publisher.client, err, "stopped");
+    }
+    fc_named_contexts_tell(&work->contexts, cli, work->publisher.client,
+                           &work->publisher.participant);
+    if (counts.failed > 0) {
+        return counts.published + counts.unchanged > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
+    }
+    return status;
+}
+
+static enum fc_exit publish(struct fc_cli *cli, const struct input *input, struct work *work)
+{
+    struct fc_batch_config config = {
+        .ops_max = work->publisher.ops_max,
+        .ahead = true,
+        .publisher = &work->publisher,
+        .ctx = work,
+        .fault = keep_fault,
+    };
+    struct fc_documents documents = {
+        .ndjson = input->ndjson, .ctx = work, .each = add, .fault = file_fault};
+    enum fc_err err = fc_batch_create(&config, &work->batch);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "cannot start");
+    }
+    fc_progress_start(&work->progress, cli, "documents read:");
+    work->started_us = fc_clock_mono_us();
+    for (int i = 0; i < input->path_count && err == FC_OK; i++) {
+        err = fc_documents_read(&documents, input->paths[i], &work->skipped);
+    }
+    enum fc_err sent = err == FC_OK ? fc_batch_flush(work->batch) : fc_batch_wait(work->batch);
+    err = err == FC_OK ? sent : err;
+    enum fc_exit status = report(work, err);
+    fc_batch_destroy(work->batch);
+    fc_faults_finish(&work->faults);
+    fc_named_contexts_finish(&work->contexts);
+    return status;
+}
+
+static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *from)
+{
+    const struct input *input = from;
+    struct work work = {.cli = cli};
+    if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK) {
+        return cli->status;
+    }
+    enum fc_exit status = publish(cli, input, &work);
+    fc_publisher_close(&work.publisher);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {0};
+    return fc_client_run(cli, argc, argv, &input, work_on);
+}
+
+const struct fc_command fc_command_publish = {
+    .name = "publish",
+    .family = "catalogue",
+    .args = "FILE|DIR|-...",
+    .summary = "Publish documents as signed entries of a feed",
+    .help =
+        "Takes JSON, JSON-LD, VC-JWT and presentations as they are, an array of them, and "
+        "NDJSON (.ndjson, .jsonl, or --ndjson). A document's key is its credential's id, else "
+        "its subject's. Publishing the same bytes again changes nothing. An entry that is there "
+        "keeps its status, also when its document changed: what was revoked stays revoked until "
+        "fedcat set-status active KEY. Documents that cannot go through are listed at the end; "
+        "the others do.",
+    .example = "fedcat publish offers/ extra.ndjson",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,428 @@
+/* `source`: others' catalogues that this node keeps in step. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/harvest/find.h"
+#include "node/ingest/harvest/run.h"
+#include "node/ingest/publish/publisher.h"
+#include "node/os/clock.h"
+#include "node/os/number.h"
+#include "store/base/date.h"
+
+struct input {
+    const char *verb, *what, *as, *name, *limit, *token_file;
+    uint64_t every_ms;
+    bool any_address, anew, dry_run, public, not_public;
+};
+
+static const struct fc_option options[] = {
+    {"as", 0, "NAME",
+     "Its entries go into the feed of keys/feed-NAME.key (default: the operator's)", FC_TEXT(as)},
+    {"every", 'e', "TIME", "How often it is harvested (default: 1h)", FC_DURATION(every_ms)},
+    {"name", 'n', "NAME", "What the source is called here (default: by its address)",
+     FC_TEXT(name)},
+    {"any-address", 'a', NULL, "It may be on this machine or in a private network",
+     FC_FLAG(any_address)},
+    {"token-file", 't', "FILE",
+     "add, check: what it wants to see is in this file: a token, or all of the Authorization "
+     "header",
+     FC_TEXT(token_file)},
+    {"public", 0, NULL,
+     "add: publish to everyone also what it shows only with the token or password",
+     FC_FLAG(public)},
+    {"no-public", 0, NULL, "add: publish only what it also shows without them (the default)",
+     FC_FLAG(not_public)},
+    {"max-delete", 0, "N|N%",
+     "run: let so many entries go that are no longer in it (default: 10%, or 10; never all)",
+     FC_TEXT(limit)},
+    {"anew", 0, NULL, "run: get all of it, whether or not it changed", FC_FLAG(anew)},
+    {"dry-run", 0, NULL, "run: only say what would be done", FC_FLAG(dry_run)},
+    FC_ARGUMENT(verb, "add URL, list, check URL, run [SOURCE], report SOURCE, pause SOURCE, "
+                      "resume SOURCE or remove SOURCE"),
+    FC_ARGUMENT(what, NULL),
+    {0}};
+
+/* -- the parts --------------------------------------------------------------------------------- */
+
+static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source *source)
+{
+    enum fc_err err = fc_source_find(&cli->home, text, source);
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "there is no source \"%s\"; fedcat source list names them", text);
+        return FC_EXIT_MISSING;
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", text);
+}
+
+static void show(struct fc_cli *cli, const struct fc_source *source)
+{
+    char last[FC_CLOCK_TEXT_BYTES], next[FC_CLOCK_TEXT_BYTES];
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    if (cli->json) {
+        struct fc_json *json = fc_json_create();
+        fc_source_json(json, NULL, source);
+        if (fc_json_print(json, stdout, false) != FC_OK)
+            fc_cli_warn(cli, "cannot write");
+        fc_json_destroy(json);
+        return;
+    }
+    printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
+           source->paused ? "paused" : fc_source_end_name(source->end), source->counts.entries,
+           source->ended_ms ? fc_date_text(source->ended_ms, last) : "not yet harvested   ",
+           fc_source_url(source->url, url));
+    if (fc_source_warning(source, text))
+        printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
+    if (fc_source_held_back(source, text))
+        printf("  %s\n", text);
+    if (source->text[0])
+        printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
+    if (source->failures > 0 && !source->paused)
+        printf("  failed %" PRIu64 " times, tried again %s\n", source->failures,
+               fc_date_text(source->next_ms, next));
+}
+
+static enum fc_exit run_list(struct fc_cli *cli)
+{
+    struct fc_source *list;
+    size_t count;
+    enum fc_err err = fc_source_list(&cli->home, &list, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "sources");
+    for (size_t i = 0; i < count; i++)
+        show(cli, &list[i]);
+    if (count == 0)
+        fc_cli_note(cli, "there is none yet: fedcat source add URL");
+    free(list);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit check_key(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_publisher_options key = {.as = input->as};
+    char *path = NULL;
+    enum fc_err err = fc_publisher_key_path(cli, &key, &path);
+    free(path);
+    return err == FC_OK ? FC_EXIT_OK : cli->status;
+}
+
+static enum fc_exit refuse_known(struct fc_cli *cli, const char *url)
+{
+    struct fc_source known;
+    if (fc_source_find(&cli->home, url, &known) != FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s: is harvested already, as \"%s\"", url, known.name);
+    return FC_EXIT_USAGE;
+}
+
+static enum fc_exit refuse_too_many(struct fc_cli *cli)
+{
+    fc_cli_warn(
+        cli, "this node has %d sources, which is the limit; remove one with fedcat source remove",
+        FC_SOURCES_MAX);
+    return fc_cli_exit(FC_E_BOUND);
+}
+
+static enum fc_exit refuse_too_long(struct fc_cli *cli, const char *url)
+{
+    fc_cli_warn(cli, "%.100s: the address is longer than the limit of %d bytes", url,
+                FC_SOURCE_URL_BYTES_MAX);
+    return fc_cli_exit(FC_E_ARG);
+}
+
+static void note_access(struct fc_cli *cli, const struct fc_source *source)
+{
+    if (source->access == FC_SOURCE_PUBLIC)
+        fc_cli_note(
+            cli, "everything that the token or password gives access to is published to everyone");
+    else if (source->access == FC_SOURCE_FILTERED)
+        fc_cli_note(cli, "entries are public, so what it shows only with the token or password is "
+                         "held back; each harvest says how much. --public publishes that too");
+}
+
+static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
+                              const struct fc_source *source)
+{
+    enum fc_err err = fc_source_write(&cli->home, source, true);
+    if (err == FC_E_KNOWN)
+        fc_cli_warn(cli, "there is a source \"%s\" already: give another --name", source->name);
+    else if (err == FC_E_ARG)
+        fc_cli_warn(cli, "\"%s\" is no name: letters, digits, '-', '_' and '.'", input->name);
+    else if (err == FC_E_BOUND)
+        return refuse_too_many(cli);
+    else if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    if (err != FC_OK)
+        return FC_EXIT_USAGE;
+    show(cli, source);
+    note_access(cli, source);
+    fc_cli_note(cli,
+                "a running node gets it in a moment, and again whenever it is due; without one: "
+                "fedcat source run %s",
+                source->name);
+    return FC_EXIT_OK;
+}
+
+/* The file as the running node finds it, once it can be read. */
+static enum fc_exit read_token(struct fc_cli *cli, const char *file, char **path, char **credential)
+{
+    char fault[400];
+    *path = *credential = NULL;
+    if (!file)
+        return FC_EXIT_OK;
+    enum fc_err err = fc_credential_read(file, credential, fault, sizeof fault);
+    if (err == FC_OK && !(*path = realpath(file, NULL)))
+        err = FC_E_NOMEM;
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s", err == FC_E_NOMEM ? fc_err_text(err) : fault);
+    return fc_cli_exit(err);
+}
+
+/* Records the credential, from a file or from the URL, and what is published with it. */
+static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
+                               const char *token_file, struct fc_source *source)
+{
+    enum fc_err err = fc_login_take(source->catalogue, source->login);
+    if (err == FC_OK)
+        err = fc_login_take(source->url, source->login);
+    if (err == FC_OK && token_file && strlen(token_file) >= sizeof source->token_file)
+        err = FC_E_BOUND;
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "the token file's path, or the password");
+    if (token_file)
+        snprintf(source->token_file, sizeof source->token_file, "%s", token_file);
+    source->access = !source->token_file[0] && !source->login[0] ? FC_SOURCE_ANONYMOUS
+                     : input->public                             ? FC_SOURCE_PUBLIC
+                                                                 : FC_SOURCE_FILTERED;
+    return FC_EXIT_OK;
+}
+
+/* An existing source gets a credential or another choice of --public, and is harvested at once. */
+static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
+                                  const char *token_file, struct fc_source *source)
+{
+    if (fc_login_in(input->what).data) { /* it replaces the credential that the source had */
+        snprintf(source->url, sizeof source->url, "%s", input->what);
+        source->token_file[0] = 0;
+    }
+    enum fc_exit status = set_access(cli, input, token_file, source);
+    if (status != FC_EXIT_OK)
+        return status;
+    source->next_ms = 0;
+    enum fc_err err = fc_source_write(&cli->home, source, false);
+    if (err == FC_OK)
+        err = fc_source_write_state(&cli->home, source);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    show(cli, source);
+    note_access(cli, source);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const char *token_file,
+                            const char *token)
+{
+    struct fc_source source = {.every_ms = input->every_ms, .any_address = input->any_address};
+    struct fc_find find = {.url = source.url, .any_address = input->any_address};
+    if (strlen(input->what) >= sizeof source.url)
+        return refuse_too_long(cli, input->what);
+    snprintf(source.url, sizeof source.url, "%s", input->what);
+    enum fc_exit status = set_access(cli, input, token_file, &source);
+    status = status == FC_EXIT_OK ? refuse_known(cli, source.url) : status;
+    if (status != FC_EXIT_OK)
+        return status;
+    find.credential = token ? token : source.login[0] ? source.login : NULL;
+    enum fc_err err = fc_find_catalogue(&find);
+    if (err != FC_OK)
+        return fc_source_refuse(cli, source.url, err, find.fault);
+    if (strlen(find.found) >= sizeof source.catalogue)
+        return refuse_too_long(cli, find.found);
+    status = refuse_known(cli, find.found);
+    if (status != FC_EXIT_OK)
+        return status;
+    (void)fc_source_url(find.found, source.catalogue);
+    snprintf(source.kind, sizeof source.kind, "%s", find.kind->name);
+    snprintf(source.as, sizeof source.as, "%s", input->as ? input->as : "");
+    if (input->name)
+        snprintf(source.name, sizeof source.name, "%s", input->name);
+    else if ((err = fc_source_name(&cli->home, find.found, source.name)) != FC_OK)
+        return err == FC_E_BOUND ? refuse_too_many(cli) : fc_cli_fail(cli, err, "sources");
+    return write_new(cli, input, &source);
+}
+
+static enum fc_exit run_add(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source known;
+    char *path, *token;
+    enum fc_exit status = check_key(cli, input);
+    if (status != FC_EXIT_OK)
+        return status;
+    status = read_token(cli, input->token_file, &path, &token);
+    bool changes = path || input->public || input->not_public || fc_login_in(input->what).data;
+    if (status == FC_EXIT_OK && changes && fc_source_find(&cli->home, input->what, &known) == FC_OK)
+        status = change_access(cli, input, path, &known);
+    else if (status == FC_EXIT_OK)
+        status = add_new(cli, input, path, token);
+    free(path);
+    free(token);
+    return status;
+}
+
+static enum fc_exit run_check(struct fc_cli *cli, const struct input *input)
+{
+    char *path, *credential;
+    enum fc_exit status = read_token(cli, input->token_file, &path, &credential);
+    if (status == FC_EXIT_OK)
+        status = fc_source_check(cli, input->what, input->any_address, credential);
+    free(path);
+    free(credential);
+    return status;
+}
+
+static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struct fc_source *source)
+{
+    struct fc_harvest_order order = {.dry_run = input->dry_run,
+                                     .anew = input->anew || input->limit,
+                                     .limited = input->limit != NULL};
+    if (input->limit &&
+        fc_number_share(input->limit, &order.deletes_max, &order.percent) != FC_OK) {
+        fc_cli_warn(cli, "--max-delete is a number of entries, or a share such as 20%%");
+        return FC_EXIT_USAGE;
+    }
+    return fc_source_harvest(cli, source, &order);
+}
+
+/* All that are not paused; the worst status. */
+static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
+{
+    struct fc_source *list;
+    size_t count;
+    enum fc_exit worst = FC_EXIT_OK;
+    enum fc_err err = fc_source_list(&cli->home, &list, &count);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "sources");
+    for (size_t i = 0; i < count; i++) {
+        enum fc_exit status = list[i].paused ? FC_EXIT_OK : run_one(cli, input, &list[i]);
+        worst = status != FC_EXIT_OK ? FC_EXIT_PARTLY : worst;
+    }
+    free(list);
+    return worst;
+}
+
+static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, bool paused)
+{
+    source->paused = paused;
+    enum fc_err err = fc_source_write(&cli->home, source, false);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", source->name);
+}
+
+static enum fc_exit run_remove(struct fc_cli *cli, const struct fc_source *source)
+{
+    enum fc_err err = fc_source_remove(&cli->home, source->name);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    if (source->counts.entries > 0)
+        fc_cli_note(cli, "its entries stay in the feed; fedcat delete takes them out");
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *source)
+{
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = fc_source_report(&cli->home, source->name, &text);
+    if (err == FC_E_MISSING)
+        fc_cli_note(cli, "%s was not harvested yet", source->name);
+    else if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", source->name);
+    if (err == FC_OK)
+        fc_json_made(json, NULL, fc_buf_span(&text));
+    enum fc_exit status = err == FC_OK ? fc_cli_print_json(cli, json) : FC_EXIT_MISSING;
+    if (err != FC_OK)
+        fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return status;
+}
+
+/* -- the command ------------------------------------------------------------------------------- */
+
+static const char *const verbs[] = {"add",   "list",   "check",  "run", "report",
+                                    "pause", "resume", "remove", NULL};
+
+static void check(struct argp_state *state)
+{
+    struct input *input = state->input;
+    if (!fc_cli_is_one_of(input->verb, verbs))
+        argp_error(state, "\"%s\" is none of add, list, check, run, report, pause, resume, remove",
+                   input->verb);
+    bool alone = strcmp(input->verb, "list") == 0, free = strcmp(input->verb, "run") == 0;
+    if (alone && input->what)
+        argp_error(state, "list takes nothing more");
+    if (!alone && !free && !input->what)
+        argp_error(state, "%s takes an address, or a source's name", input->verb);
+    if (input->public && input->not_public)
+        argp_error(state, "--public and --no-public exclude each other");
+    if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
+        argp_error(state, "--public and --no-public are options of \"source add\"");
+    if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
+        argp_error(state, "--every is at least one minute, like 30min, 6h or 1d");
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.every_ms = FC_SOURCE_EVERY_MS};
+    struct fc_source source;
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (strcmp(input.verb, "check") == 0)
+        return run_check(cli, &input);
+    if (!fc_home_exists(&cli->home) && !fc_home_turn_to_system(&cli->home)) {
+        fc_cli_warn(cli, "%s: no node here yet; fedcat setup makes one", cli->home.path);
+        return FC_EXIT_MISSING;
+    }
+    if (strcmp(input.verb, "list") == 0)
+        return run_list(cli);
+    if (strcmp(input.verb, "add") == 0)
+        return run_add(cli, &input);
+    if (!input.what)
+        return run_all(cli, &input);
+    status = find(cli, input.what, &source);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (strcmp(input.verb, "run") == 0)
+        return run_one(cli, &input, &source);
+    if (strcmp(input.verb, "report") == 0)
+        return run_report(cli, &source);
+    if (strcmp(input.verb, "remove") == 0)
+        return run_remove(cli, &source);
+    return set_paused(cli, &source, strcmp(input.verb, "pause") == 0);
+}
+
+const struct fc_command fc_command_source = {
+    .name = "source",
+    .family = "catalogue",
+    .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
+            "SOURCE | remove SOURCE",
+    .summary = "Keep the catalogues of others in a feed, up to date by themselves",
+    .help =
+        "A source is a catalogue in DCAT: its own address, or the front page of a portal (CKAN, "
+        "udata, ArcGIS Hub) that has one, a connector of the Dataspace Protocol, an event stream "
+        "(LDES), a service of credentials events (Gaia-X), or a repository (OAI-PMH). A running "
+        "node harvests it again and again: what is new or changed is signed, what is gone is "
+        "deleted, "
+        "and what other sources or commands have published is left alone. A catalogue that is "
+        "down, empty or half there deletes nothing. Entries are public: of a source with a token "
+        "or "
+        "password, only what it also shows without them is published, unless you give --public. "
+        "`add SOURCE` with --public, --no-public or --token-file changes an existing source. "
+        "`check` says what an address has and what is "
+        "wrong with it, without a node.",
+    .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
+    .options = options,
+    .check = check,
+    .run = run,
+};

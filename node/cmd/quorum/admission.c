@@ -1,0 +1,167 @@
+#include "node/cmd/quorum/admission.h"
+
+#include <stdlib.h>
+
+#include "node/cmd/quorum/governance.h"
+#include "node/os/clock.h"
+#include "store/ledger/restart.h"
+
+static uint64_t pick(uint64_t given, uint64_t otherwise)
+{
+    return given != FC_ADMISSION_AS_BEFORE ? given : otherwise;
+}
+
+static void set_quotas(struct fc_certificate *certificate, const struct fc_admission *terms,
+                       const struct fc_charter *charter, const struct fc_certificate *before)
+{
+    certificate->quota_entries =
+        pick(terms->entries, before ? before->quota_entries : charter->quota_entries);
+    certificate->quota_bytes =
+        pick(terms->bytes, before ? before->quota_bytes : charter->quota_bytes);
+    certificate->quota_ops =
+        (uint32_t)pick(terms->ops, before ? before->quota_ops : charter->quota_ops);
+    certificate->quota_nodes =
+        (uint32_t)pick(terms->nodes, before ? before->quota_nodes : charter->quota_nodes);
+}
+
+/* What every certificate under that charter has. */
+static void place_under(struct fc_certificate *certificate, const struct fc_hash *hash,
+                        const struct fc_charter *charter, const struct fc_admission *terms)
+{
+    certificate->g = 1;
+    certificate->r = 0;
+    certificate->charter = *hash;
+    certificate->heartbeat_ms = charter->heartbeat_ms;
+    certificate->not_before_ms = fc_clock_wall_ms();
+    certificate->not_after_ms = certificate->not_before_ms + terms->days * 86400000u;
+}
+
+static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *ledger,
+                    const struct fc_held *charter, const struct fc_admission *terms)
+{
+    struct fc_participant before;
+    place_under(certificate, &charter->record.hash, &charter->charter, terms);
+    certificate->g = fc_governance_last_g(ledger, &certificate->participant) + 1;
+    if (fc_ledger_participant(ledger, &certificate->participant, &before) != FC_OK ||
+        !before.certificate) {
+        set_quotas(certificate, terms, &charter->charter, NULL);
+        return;
+    }
+    const struct fc_certificate *standing = &before.certificate->certificate;
+    set_quotas(certificate, terms, &charter->charter, standing);
+    certificate->floor = standing->floor;
+    if (before.recovery_frozen) {
+        /* Two recoveries contradict each other: the applicant's feed key opens a new incarnation.
+         */
+        certificate->incarnation = (uint16_t)(fc_ledger_last_incarnation(ledger, &before.id) + 1);
+        return;
+    }
+    /* Renewed: the feed goes on where it stands; after a removal, which left nothing of it, in a
+     * new incarnation, since its key has signed the first versions of this one. */
+    bool removed = before.revocation && before.revocation->revocation.mode == FC_REVOKE_REMOVE;
+    certificate->feed_key = standing->feed_key;
+    certificate->incarnation = removed
+                                   ? (uint16_t)(fc_ledger_last_incarnation(ledger, &before.id) + 1)
+                                   : standing->incarnation;
+}
+
+/* Whoever holds the recovery key is the participant: nobody else's application renews it. */
+static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
+                                const struct fc_ledger *ledger, const struct fc_certificate *wanted)
+{
+    struct fc_hash first = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
+    struct fc_participant before;
+    bool known = fc_ledger_participant(ledger, &wanted->participant, &before) == FC_OK;
+    if (!known && !fc_hash_eq(&first, &wanted->participant)) {
+        fc_cli_warn(cli, "%s: renews a participant that is not known here", from);
+        return FC_EXIT_REFUSED;
+    }
+    if (known && !fc_key_eq(&before.certificate->certificate.recovery_key, &wanted->recovery_key)) {
+        fc_cli_warn(cli, "%s: refused: its recovery key is not the participant's", from);
+        return FC_EXIT_REFUSED;
+    }
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit write(struct fc_cli *cli, const struct fc_certificate *certificate,
+                          struct fc_buf *out)
+{
+    struct fc_buf body = {0};
+    enum fc_err err = fc_certificate_body(certificate, &body);
+    if (err == FC_OK)
+        err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), NULL, 0, out);
+    fc_buf_finish(&body);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the certificate");
+}
+
+static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate,
+                          const struct fc_ledger *ledger, const struct fc_admission *terms,
+                          struct fc_buf *out)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    const struct fc_held *charter = fc_governance_charter(cli, ledger, &status);
+    if (!charter)
+        return status;
+    fill_in(certificate, ledger, charter, terms);
+    if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
+        fc_cli_warn(cli,
+                    "--restart-after names no version that this feed can have signed last: take "
+                    "the one that fedcat status shows on its own node");
+        return FC_EXIT_USAGE;
+    }
+    return write(cli, certificate, out);
+}
+
+enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
+                                      const struct fc_record *application,
+                                      const struct fc_ledger *ledger,
+                                      const struct fc_admission *terms, struct fc_buf *out)
+{
+    struct fc_application *asked = calloc(1, sizeof *asked);
+    if (!asked)
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", from);
+    enum fc_err err = fc_application_parse(application, asked);
+    if (err == FC_OK && (!fc_record_signed_by(application, &asked->wanted.feed_key) ||
+                         !fc_record_signed_by(application, &asked->wanted.recovery_key)))
+        err = FC_E_SIGNATURE;
+    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    if (err == FC_OK && first && !fc_hash_eq(&asked->wanted.federation, &first->record.hash))
+        err = FC_E_FEDERATION;
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_governance_unread(cli, err, from);
+    if (status == FC_EXIT_OK)
+        status = check_owner(cli, from, ledger, &asked->wanted);
+    if (status == FC_EXIT_OK)
+        status = grant(cli, &asked->wanted, ledger, terms, out);
+    free(asked);
+    return status;
+}
+
+enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,
+                                  const struct fc_ledger *ledger, const struct fc_admission *terms,
+                                  struct fc_buf *out)
+{
+    struct fc_certificate certificate = participant->certificate->certificate;
+    return grant(cli, &certificate, ledger, terms, out);
+}
+
+enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
+                                const struct fc_record *charter, struct fc_buf *out)
+{
+    static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
+    struct fc_application *asked = calloc(1, sizeof *asked);
+    struct fc_charter *under = calloc(1, sizeof *under);
+    enum fc_err err = asked && under ? fc_application_parse(application, asked) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_charter_parse(charter, under);
+    enum fc_exit status;
+    if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "the certificate");
+    } else {
+        place_under(&asked->wanted, &charter->hash, under, &terms);
+        set_quotas(&asked->wanted, &terms, under, NULL);
+        status = write(cli, &asked->wanted, out);
+    }
+    free(asked);
+    free(under);
+    return status;
+}

@@ -1,0 +1,88 @@
+#include "node/cmd/quorum/application.h"
+
+#include "node/cmd/quorum/governance.h"
+
+enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *applicant)
+{
+    enum fc_exit status = fc_governance_text(cli, "--name", applicant->name);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_country(cli, applicant->country);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_text(cli, "--url", applicant->url);
+    for (uint32_t i = 0; i < applicant->endpoint_count && status == FC_EXIT_OK; i++) {
+        if (!fc_endpoint_valid(fc_span_str(applicant->endpoints[i]))) {
+            fc_cli_warn(cli, "\"%.200s\" is no endpoint: tcp://HOST:PORT", applicant->endpoints[i]);
+            status = FC_EXIT_USAGE;
+        }
+    }
+    return status;
+}
+
+/* A participant's id is that of its first keys; after a recovery others have taken their place. */
+static void identify(const struct fc_applicant *applicant, struct fc_certificate *wanted)
+{
+    const struct fc_ledger *ledger = applicant->renewed ? NULL : applicant->ledger;
+    struct fc_hash first = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
+    wanted->participant = applicant->renewed ? *applicant->renewed : first;
+    wanted->incarnation = 1;
+    for (size_t i = 0; ledger && i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant known;
+        fc_ledger_participant_at(ledger, i, &known);
+        const struct fc_certificate *standing = &known.certificate->certificate;
+        if (fc_hash_eq(&standing->federation, &wanted->federation) &&
+            fc_key_eq(&standing->recovery_key, &wanted->recovery_key)) {
+            wanted->participant = known.id;
+            wanted->incarnation = standing->incarnation;
+        }
+    }
+    if (!fc_hash_eq(&wanted->participant, &first) && wanted->incarnation == 1)
+        wanted->incarnation = 2;
+}
+
+static enum fc_err sign(const struct fc_application *application, const struct fc_keyfile *feed,
+                        const struct fc_keyfile *recovery, struct fc_buf *out)
+{
+    struct fc_buf body = {0}, once = {0};
+    struct fc_record record;
+    enum fc_err err = fc_application_body(application, &body);
+    if (err == FC_OK)
+        err = fc_record_sign(FC_RECORD_APPLICATION, fc_buf_span(&body), &feed->sign, &once);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&once), &record);
+    if (err == FC_OK)
+        err = fc_record_cosign(&record, &recovery->sign, out);
+    fc_buf_finish(&body);
+    fc_buf_finish(&once);
+    return err;
+}
+
+enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *applicant,
+                                 struct fc_buf *record, struct fc_hash *participant)
+{
+    struct fc_application application = {0};
+    struct fc_certificate *wanted = &application.wanted;
+    struct fc_keyfile feed = {0}, recovery = {0};
+    enum fc_exit status = fc_governance_key(cli, "feed", applicant->feed, &feed);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_key(cli, "recovery", applicant->recovery, &recovery);
+    if (status == FC_EXIT_OK) {
+        wanted->federation = applicant->federation;
+        wanted->node_key = applicant->node_key;
+        wanted->name = fc_span_str(applicant->name);
+        wanted->country = fc_span_str(applicant->country);
+        wanted->url = fc_span_str(applicant->url);
+        wanted->feed_key = feed.public_key;
+        wanted->recovery_key = recovery.public_key;
+        wanted->endpoint_count = applicant->endpoint_count;
+        for (uint32_t i = 0; i < applicant->endpoint_count; i++)
+            wanted->endpoints[i] = fc_span_str(applicant->endpoints[i]);
+        identify(applicant, wanted);
+        enum fc_err err = sign(&application, &feed, &recovery, record);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "the application");
+    }
+    *participant = wanted->participant;
+    fc_keyfile_wipe(&feed);
+    fc_keyfile_wipe(&recovery);
+    return status;
+}

@@ -1,0 +1,358 @@
+/* Files that gather signatures: who signed, how many are still missing, what to do next. */
+#include <stdlib.h>
+
+#include "node/cmd/quorum/brief.h"
+#include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/signing.h"
+#include "node/cmd/quorum/tally.h"
+#include "store/os/file.h"
+
+/* A file on its way, and which of its records are signed now. */
+struct batch {
+    struct fc_record_file file;
+    bool *chosen;
+    size_t chosen_count;
+    size_t last; /* of the chosen */
+};
+
+static void batch_finish(struct batch *batch)
+{
+    fc_record_file_finish(&batch->file);
+    free(batch->chosen);
+}
+
+static void choose(struct batch *batch, size_t index)
+{
+    if (!batch->chosen[index]) {
+        batch->chosen[index] = true;
+        batch->chosen_count++;
+        batch->last = index > batch->last ? index : batch->last;
+    }
+}
+
+static bool is_signable(const struct fc_record *record, enum fc_record_type type)
+{
+    if (type != 0)
+        return record->type == type;
+    return record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type);
+}
+
+/* -- what is said of it ------------------------------------------------------------------------ */
+
+static void tally_json(struct fc_json *json, const struct fc_tally *tally)
+{
+    fc_json_uint(json, "signatures", tally->have);
+    if (tally->known)
+        fc_json_uint(json, "needed", tally->need);
+    else
+        fc_json_null(json, "needed");
+    if (tally->before_known) {
+        fc_json_uint(json, "signatures_before", tally->have_before);
+        fc_json_uint(json, "needed_before", tally->need_before);
+    }
+}
+
+/* The last one's fields stand outside, as they did when there was only that. */
+static enum fc_exit report_json(struct fc_cli *cli, const char *path, const struct batch *batch,
+                                const struct fc_tally *tallies, bool ready, bool submitted)
+{
+    const struct fc_record *last = &batch->file.records[batch->last];
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "file", path);
+    fc_json_text(json, "type", fc_record_type_name(last->type));
+    fc_json_hash(json, "hash", &last->hash);
+    tally_json(json, &tallies[batch->last]);
+    fc_json_bool(json, "complete", ready);
+    fc_json_bool(json, "submitted", submitted);
+    fc_json_array(json, "records");
+    for (size_t i = 0; i < batch->file.count; i++) {
+        if (!batch->chosen[i])
+            continue;
+        fc_json_object(json, NULL);
+        fc_json_text(json, "type", fc_record_type_name(batch->file.records[i].type));
+        fc_json_hash(json, "hash", &batch->file.records[i].hash);
+        tally_json(json, &tallies[i]);
+        fc_json_bool(json, "complete", fc_tally_complete(&tallies[i]));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static void put_counts(const struct fc_tally *tally)
+{
+    printf("%u", tally->have);
+    if (tally->known)
+        printf(" of %u", tally->need);
+    if (tally->before_known)
+        printf(", and %u of %u of the governors before", tally->have_before, tally->need_before);
+}
+
+static void report_records(const struct batch *batch, const struct fc_tally *tallies)
+{
+    char line[FC_RECORD_LINE_BYTES], hex[65];
+    const struct fc_record *last = &batch->file.records[batch->last];
+    if (batch->chosen_count == 1) {
+        fc_hex(last->hash.b, 32, hex);
+        printf("%s\n  hash          %s\n  signatures    ", fc_record_line(last, line), hex);
+        put_counts(&tallies[batch->last]);
+        putchar('\n');
+        return;
+    }
+    for (size_t i = 0; i < batch->file.count; i++) {
+        if (batch->chosen[i]) {
+            printf("%s\n  signatures    ", fc_record_line(&batch->file.records[i], line));
+            put_counts(&tallies[i]);
+            putchar('\n');
+        }
+    }
+}
+
+/* What to do with the file now. */
+static void report_next(const char *path, const struct batch *batch, const struct fc_tally *tallies,
+                        bool ready)
+{
+    size_t at = batch->last;
+    bool charters = true, founding = false, unknown = false;
+    for (size_t i = 0; i < batch->file.count; i++) {
+        const struct fc_tally *tally = &tallies[i];
+        if (!batch->chosen[i])
+            continue;
+        bool charter = batch->file.records[i].type == FC_RECORD_CHARTER;
+        charters = charters && charter;
+        founding = founding || (charter && !tally->after);
+        at = fc_tally_missing(tally) > fc_tally_missing(&tallies[at]) ? i : at;
+        unknown = unknown || !tally->known || (tally->after && !tally->before_known);
+    }
+    uint32_t more = fc_tally_missing(&tallies[at]);
+    const char *verb = charters ? "charter sign" : "cosign";
+    if (ready && founding && charters)
+        printf("  complete      nodes start with it: fedcat join %s\n", path);
+    else if (ready && founding)
+        printf("  complete      back to who founds the federation: fedcat setup %s\n", path);
+    else if (ready)
+        printf("  complete      hand it to any node: fedcat submit %s\n", path);
+    else if (unknown && more == 0)
+        printf("  next          more may be needed (--records CHARTER tells): fedcat %s %s --key "
+               "KEY\n",
+               verb, path);
+    else
+        printf("  next          %u more: fedcat %s %s --key KEY\n", more, verb, path);
+}
+
+static enum fc_exit tell(struct fc_cli *cli, const struct fc_governance_input *input,
+                         const char *path, const struct batch *batch,
+                         const struct fc_tally *tallies)
+{
+    bool ready = true;
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < batch->file.count; i++)
+        ready = ready && (!batch->chosen[i] || fc_tally_complete(&tallies[i]));
+    bool submitted = input->submit && ready;
+    if (submitted)
+        status = fc_governance_submit(cli, fc_buf_span(&batch->file.bytes), NULL);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (cli->json) {
+        status = report_json(cli, path, batch, tallies, ready, submitted);
+    } else {
+        report_records(batch, tallies);
+        if (submitted)
+            printf("  handed in     yes, this node passes it on\n");
+        else
+            report_next(path, batch, tallies, ready);
+    }
+    if (status == FC_EXIT_OK && input->submit && !ready) {
+        fc_cli_warn(cli, "%s is written but not handed in: signatures are missing", path);
+        status = FC_EXIT_REFUSED;
+    }
+    return status;
+}
+
+/* -- signing ----------------------------------------------------------------------------------- */
+
+/* The file anew, with what was chosen signed. */
+static enum fc_exit sign(struct fc_cli *cli, const struct fc_signing *signing, struct batch *batch)
+{
+    struct fc_record_file signed_file = {0};
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < batch->file.count && status == FC_EXIT_OK; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        if (batch->chosen[i])
+            status = fc_signing_add(cli, signing, record, &signed_file.bytes);
+        else
+            fc_buf_append(&signed_file.bytes, record->bytes.data, record->bytes.len);
+    }
+    if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_buf_check(&signed_file.bytes);
+        if (err == FC_OK)
+            err = fc_record_file_split(&signed_file);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "signing");
+    }
+    if (status != FC_EXIT_OK) {
+        fc_record_file_finish(&signed_file);
+        return status;
+    }
+    fc_record_file_finish(&batch->file);
+    batch->file = signed_file;
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governance_input *input,
+                                   const struct fc_ledger *ledger, struct batch *batch,
+                                   const char *path)
+{
+    struct fc_signing signing;
+    enum fc_exit status = fc_signing_open(cli, input->keys, input->key_count, &signing);
+    if (status != FC_EXIT_OK)
+        return status;
+    fc_signing_warn(cli, &signing, &batch->file.records[batch->last], ledger);
+    status = sign(cli, &signing, batch);
+    fc_signing_close(&signing);
+    if (status != FC_EXIT_OK)
+        return status;
+    struct fc_tally *tallies = calloc(batch->file.count, sizeof *tallies);
+    enum fc_err err =
+        tallies ? fc_file_write(path, fc_buf_span(&batch->file.bytes), 0644, false) : FC_E_NOMEM;
+    for (size_t i = 0; i < batch->file.count && err == FC_OK; i++)
+        if (batch->chosen[i])
+            tallies[i] = fc_tally_of(&batch->file.records[i], ledger, &batch->file);
+    status =
+        err == FC_OK ? tell(cli, input, path, batch, tallies) : fc_cli_fail(cli, err, "%s", path);
+    free(tallies);
+    return status;
+}
+
+enum fc_exit fc_governance_issue_all(struct fc_cli *cli, const struct fc_governance_input *input,
+                                     const struct fc_ledger *ledger, struct fc_span records,
+                                     const char *fallback)
+{
+    struct batch batch = {0};
+    fc_buf_append(&batch.file.bytes, records.data, records.len);
+    enum fc_err err = fc_buf_check(&batch.file.bytes);
+    if (err == FC_OK)
+        err = fc_record_file_split(&batch.file);
+    if (err == FC_OK && !(batch.chosen = calloc(batch.file.count, 1)))
+        err = FC_E_NOMEM;
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the record");
+    for (size_t i = 0; batch.chosen && i < batch.file.count; i++)
+        if (is_signable(&batch.file.records[i], 0))
+            choose(&batch, i);
+    if (status == FC_EXIT_OK)
+        status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : fallback);
+    batch_finish(&batch);
+    return status;
+}
+
+enum fc_exit fc_governance_issue(struct fc_cli *cli, const struct fc_governance_input *input,
+                                 const struct fc_ledger *ledger, enum fc_record_type type,
+                                 struct fc_span body, struct fc_span before, const char *fallback)
+{
+    struct fc_buf all = {0};
+    fc_buf_append(&all, before.data, before.len);
+    enum fc_err err = fc_record_write(type, body, NULL, 0, &all);
+    enum fc_exit status =
+        err == FC_OK ? fc_governance_issue_all(cli, input, ledger, fc_buf_span(&all), fallback)
+                     : fc_cli_fail(cli, err, "the record");
+    fc_buf_finish(&all);
+    return status;
+}
+
+/* The one that is signed whatever it has: a file may hold what others judge by beside it. */
+static const struct fc_record *to_sign(const struct fc_record_file *file, enum fc_record_type type)
+{
+#define TYPE(ID, ...) FC_RECORD_##ID,
+    static const enum fc_record_type types[] = {FC_RECORD_CERTIFICATE,
+                                                FC_GOVERNED_TABLE(TYPE) FC_RECORD_CHARTER};
+#undef TYPE
+    const struct fc_record *found = NULL;
+    if (type != 0)
+        return fc_record_file_last(file, type);
+    for (size_t i = 0; i < sizeof types / sizeof types[0] && !found; i++)
+        found = fc_record_file_last(file, types[i]);
+    return found;
+}
+
+/* That one, and all others that lack signatures. */
+static enum fc_exit choose_from(struct fc_cli *cli, const char *path, enum fc_record_type type,
+                                const struct fc_ledger *ledger, struct batch *batch)
+{
+    const struct fc_record *always = to_sign(&batch->file, type);
+    batch->chosen = calloc(batch->file.count, 1);
+    if (!batch->chosen)
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", path);
+    choose(batch, (size_t)(always - batch->file.records));
+    for (size_t i = 0; i < batch->file.count; i++) {
+        const struct fc_record *record = &batch->file.records[i];
+        if (!is_signable(record, type) || record == always)
+            continue;
+        if (fc_record_check_body(record) != FC_OK) {
+            fc_cli_warn(cli, "%s: record %zu of %zu, a %s, is damaged; nothing was signed", path,
+                        i + 1, batch->file.count, fc_record_type_name(record->type));
+            return FC_EXIT_USAGE;
+        }
+        struct fc_tally tally = fc_tally_of(record, ledger, &batch->file);
+        if (!fc_tally_complete(&tally))
+            choose(batch, i);
+    }
+    batch->last = (size_t)(always - batch->file.records);
+    return FC_EXIT_OK;
+}
+
+static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
+                        const struct fc_ledger *ledger)
+{
+    if (cli->json || cli->quiet)
+        return;
+    for (size_t i = 0; i < batch->file.count; i++) {
+        if (batch->chosen[i] && batch->chosen_count == 1)
+            fc_record_print(&batch->file.records[i], ledger, stderr);
+        else if (batch->chosen[i])
+            fc_brief_print(&batch->file.records[i], ledger, stderr);
+    }
+}
+
+enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance_input *input,
+                                  const char *path, enum fc_record_type type)
+{
+    struct batch batch = {0};
+    struct fc_ledger *ledger = NULL;
+    enum fc_err err = fc_record_file_read(path, &batch.file);
+    if (err != FC_OK)
+        return fc_governance_unread(cli, err, path);
+    enum fc_exit status = FC_EXIT_USAGE;
+    const struct fc_record *found = to_sign(&batch.file, type);
+    if (!found && fc_record_file_last(&batch.file, FC_RECORD_APPLICATION)) {
+        fc_cli_warn(cli, "%s is an application; fedcat admit %s makes a certificate of it", path,
+                    path);
+    } else if (!found || fc_record_check_body(found) != FC_OK) {
+        fc_cli_warn(cli, "%s holds no %s to sign", path,
+                    type != 0 ? fc_record_type_name(type)
+                              : "charter, certificate, revocation or takedown");
+    } else {
+        fc_governance_try(cli, input->records, &ledger);
+        status = choose_from(cli, path, type, ledger, &batch);
+        if (status == FC_EXIT_OK) {
+            show_chosen(cli, &batch, ledger);
+            status = sign_and_write(cli, input, ledger, &batch, input->out ? input->out : path);
+        }
+    }
+    batch_finish(&batch);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+enum fc_exit fc_governance_lacks(struct fc_cli *cli, const char *path,
+                                 const struct fc_record *record, const struct fc_ledger *ledger)
+{
+    struct fc_tally tally = fc_tally_of(record, ledger, NULL);
+    if (fc_tally_complete(&tally) ||
+        (tally.have >= tally.need && tally.after && !tally.before_known))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "%s lacks signatures of governors: more sign it with fedcat charter sign %s",
+                path, path);
+    return FC_EXIT_REFUSED;
+}

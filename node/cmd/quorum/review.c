@@ -1,0 +1,255 @@
+#include "node/cmd/quorum/review.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/cmd/quorum/admission.h"
+#include "node/cmd/quorum/governance.h"
+#include "node/os/clock.h"
+#include "node/state/home/applications.h"
+#include "node/state/home/cosigned.h"
+#include "node/state/home/ends.h"
+#include "store/base/list.h"
+
+static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
+
+static void item_finish(struct fc_review_item *item)
+{
+    fc_buf_finish(&item->before);
+    fc_buf_finish(&item->record);
+}
+
+void fc_review_finish(struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++)
+        item_finish(&review->items[i]);
+    free(review->items);
+    *review = (struct fc_review){0};
+}
+
+/* Whose certificate or renewal it would be; false: of nobody's. */
+static bool participant_of(const struct fc_record *record, struct fc_hash *participant)
+{
+    union fc_record_any *body = calloc(1, sizeof *body);
+    bool is =
+        body && record->type == FC_RECORD_CERTIFICATE && fc_record_read_body(record, body) == FC_OK;
+    if (is)
+        *participant = body->certificate.participant;
+    free(body);
+    return is;
+}
+
+/* Takes the item over, whatever comes of it. */
+static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_review_item *item)
+{
+    enum fc_err err = fc_buf_check(&item->record);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&item->record), &item->parsed);
+    if (err == FC_OK && !fc_list_room_of(review->items, review->count))
+        err = FC_E_NOMEM;
+    if (err != FC_OK) {
+        item_finish(item);
+        return fc_cli_fail(cli, err, "what waits");
+    }
+    item->certifies = participant_of(&item->parsed, &item->participant);
+    review->items[review->count++] = *item;
+    return FC_EXIT_OK;
+}
+
+/* Whether a certificate for that participant is there; `sent`: one that a governor sent. */
+static bool is_there(const struct fc_review *review, const struct fc_hash *participant, bool sent)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        if (item->certifies && fc_hash_eq(&item->participant, participant) &&
+            (!sent || strcmp(item->what, "signature") == 0))
+            return true;
+    }
+    return false;
+}
+
+/* Two certificates would share the signatures out between them. */
+static bool is_answered_by_others(const struct fc_review *review, const struct fc_record *record)
+{
+    struct fc_hash participant;
+    return participant_of(record, &participant) && is_there(review, &participant, true);
+}
+
+/* -- applications ------------------------------------------------------------------------------ */
+
+/* A certificate was signed since it came: nobody has to look at it again. */
+static bool is_answered(const struct fc_ledger *ledger, const struct fc_record *record,
+                        uint64_t came_ms)
+{
+    struct fc_application *application = calloc(1, sizeof *application);
+    struct fc_participant known;
+    bool answered =
+        application && fc_application_parse(record, application) == FC_OK &&
+        fc_ledger_participant(ledger, &application->wanted.participant, &known) == FC_OK &&
+        known.certificate->certificate.not_before_ms >= came_ms;
+    free(application);
+    return answered;
+}
+
+static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                    const struct fc_record *record, struct fc_review *review)
+{
+    struct fc_review_item item = {.id = record->hash, .what = "application"};
+    char name[80], hex[65];
+    for (size_t i = 0; i < review->count; i++)
+        if (fc_hash_eq(&review->items[i].id, &record->hash))
+            return FC_EXIT_OK;
+    fc_hex(record->hash.b, 32, hex);
+    snprintf(name, sizeof name, "application %.12s", hex);
+    /* Of what fails the others are looked at all the same. */
+    if (fc_admission_certificate(cli, name, record, ledger, &terms, &item.record) != FC_EXIT_OK ||
+        fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
+        is_answered_by_others(review, &item.parsed)) {
+        item_finish(&item);
+        return FC_EXIT_OK;
+    }
+    return add(cli, review, &item);
+}
+
+/* -- records that lack signatures -------------------------------------------------------------- */
+
+/* Another copy of one that is there gives it its signatures; false: there is none. */
+static bool merge(struct fc_review *review, const struct fc_record *record, enum fc_err *err)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        struct fc_buf both = {0};
+        if (!fc_hash_eq(&item->parsed.hash, &record->hash))
+            continue;
+        *err = fc_cosigned_merge(&item->parsed, record, &both);
+        if (*err == FC_OK) {
+            fc_buf_finish(&item->record);
+            item->record = both;
+            *err = fc_record_parse(fc_buf_span(&both), &item->parsed);
+        } else {
+            fc_buf_finish(&both);
+        }
+        return true;
+    }
+    return false;
+}
+
+static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struct fc_record *record,
+                               const struct fc_buf *before, struct fc_review *review)
+{
+    struct fc_review_item item = {.id = record->hash, .what = "signature"};
+    enum fc_err err = fc_record_check_body(record);
+    if (err != FC_OK || merge(review, record, &err))
+        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    fc_buf_append(&item.before, before->data, before->len);
+    fc_buf_append(&item.record, record->bytes.data, record->bytes.len);
+    return add(cli, review, &item);
+}
+
+enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
+                            struct fc_review *review)
+{
+    struct fc_record_file file;
+    struct fc_buf carry = {0}; /* the list that goes with the next charter */
+    enum fc_err err = fc_record_file_read(path, &file);
+    if (err == FC_E_MISSING)
+        return FC_EXIT_MISSING;
+    if (err != FC_OK)
+        return fc_governance_unread(cli, err, path);
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
+        const struct fc_record *record = &file.records[i];
+        if (record->type == FC_RECORD_CARRY) {
+            fc_buf_append(&carry, record->bytes.data, record->bytes.len);
+        } else if (record->type == FC_RECORD_APPLICATION) {
+            status = add_application(cli, ledger, record, review);
+        } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
+                   !fc_cosigned_over(ledger, record)) {
+            status = add_record(cli, path, record, &carry, review);
+            fc_buf_finish(&carry);
+        }
+    }
+    fc_buf_finish(&carry);
+    fc_record_file_finish(&file);
+    return status;
+}
+
+/* -- what came over HTTP ----------------------------------------------------------------------- */
+
+struct gathering {
+    struct fc_cli *cli;
+    const struct fc_ledger *ledger;
+    struct fc_review *review;
+    enum fc_exit status;
+};
+
+static enum fc_err take_record(void *ctx, const struct fc_record *record, uint64_t came_ms)
+{
+    const struct fc_buf none = {0};
+    struct gathering *at = ctx;
+    size_t before = at->review->count;
+    (void)came_ms;
+    if (fc_record_is_governed(record->type) && !fc_cosigned_over(at->ledger, record))
+        at->status = add_record(at->cli, "applications", record, &none, at->review);
+    if (at->review->count > before)
+        at->review->items[before].handed_in = true;
+    return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_err take_application(void *ctx, const struct fc_record *record, uint64_t came_ms)
+{
+    struct gathering *at = ctx;
+    if (record->type == FC_RECORD_APPLICATION && !is_answered(at->ledger, record, came_ms))
+        at->status = add_application(at->cli, at->ledger, record, at->review);
+    return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
+}
+
+enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                    struct fc_review *review)
+{
+    struct gathering at = {cli, ledger, review, FC_EXIT_OK};
+    enum fc_err err = fc_applications_each(&cli->home, &at, take_record);
+    if (err == FC_OK) /* those of them that no governor has answered */
+        err = fc_applications_each(&cli->home, &at, take_application);
+    if (at.status != FC_EXIT_OK || err == FC_OK)
+        return at.status;
+    return fc_cli_fail(cli, err, "applications");
+}
+
+/* -- certificates that end --------------------------------------------------------------------- */
+
+enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              struct fc_review *review)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && status == FC_EXIT_OK; i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        struct fc_review_item item = {.id = one.id, .what = "renewal"};
+        if (one.revocation || is_there(review, &one.id, false) ||
+            !fc_ends_soon(one.certificate->certificate.not_after_ms, now_ms))
+            continue;
+        status = fc_admission_renewal(cli, &one, ledger, &terms, &item.record);
+        if (status == FC_EXIT_OK)
+            status = add(cli, review, &item);
+        else
+            item_finish(&item);
+    }
+    return status;
+}
+
+/* -- signatures -------------------------------------------------------------------------------- */
+
+void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
+                     const struct fc_key *keys, uint32_t key_count)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        item->tally = fc_tally_of(&item->parsed, ledger, NULL);
+        item->signed_here = key_count > 0;
+        for (uint32_t j = 0; j < key_count; j++)
+            item->signed_here = item->signed_here && fc_record_signed_by(&item->parsed, &keys[j]);
+    }
+}

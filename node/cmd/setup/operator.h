@@ -1,0 +1,45 @@
+/* Who operates a node and where others reach it: what is asked for when one is founded or joined
+ * with. */
+#ifndef FC_NODE_CMD_SETUP_OPERATOR_H
+#define FC_NODE_CMD_SETUP_OPERATOR_H
+
+#include "node/cmd/setup/new_node.h"
+#include "node/control/cli/ask.h"
+
+/* FC_OPERATOR_OPTIONS in a command's table, where its `struct input` has this as `operator`. */
+struct fc_operator {
+    const char *name, *country, *url, *address, *listen, *region;
+    bool sealed;
+};
+#define FC_OPERATOR_OPTIONS                                                                        \
+    {"name", 'n', "LEGAL NAME", "The legal name of the company or authority that runs the node",   \
+     FC_TEXT(operator.name)},                                                                      \
+        {"country", 0, "CC", "Its country, two capital letters", FC_TEXT(operator.country)},       \
+        {"url", 0, "DID|URL", "Where it says who it is", FC_TEXT(operator.url)},                   \
+        {"address", 0, "HOST[:PORT]",                                                              \
+         "Where others reach the node (port 7400 unless given; none: it only dials out)",          \
+         FC_TEXT(operator.address)},                                                               \
+        {"listen", 0, "ENDPOINT",                                                                  \
+         "Take connections there, where that is another port or network: tcp://0.0.0.0:7400",      \
+         FC_TEXT(operator.listen)},                                                                \
+        {"region", 0, "TEXT", "Where the node stands: DE, eu-central...",                          \
+         FC_TEXT(operator.region)},                                                                \
+    {                                                                                              \
+        "seal", 's', NULL, "Seal the recovery key, and a new governor's, under a passphrase",      \
+            FC_FLAG(operator.sealed)                                                               \
+    }
+
+/* Asks for what is missing. `reachable`: others have to reach the node. */
+void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable);
+/* Makes the node in its home; what is there stays. */
+enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator);
+/* Appends the operator's application, with the endpoints that the configuration announces. */
+struct fc_hash;
+enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *operator,
+                               const struct fc_hash * federation, struct fc_buf *record,
+                               struct fc_hash *participant);
+/* "tcp://HOST:PORT" of HOST, HOST:PORT, or that itself. False: it is none of these. */
+enum { FC_OPERATOR_ENDPOINT_BYTES = FC_TEXT_BYTES_MAX + 1 };
+bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES]);
+
+#endif

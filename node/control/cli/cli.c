@@ -1,0 +1,355 @@
+#include "node/control/cli/cli.h"
+#include "store/os/file.h"
+
+#include <errno.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+static const char exit_text[] =
+    "Exit status: 0 done; 1 failed (input, output, damage); 2 wrong usage or input; "
+    "3 some of it failed, listed at the end; 4 not found; 5 refused by the federation's rules; "
+    "6 in use by another process or not running.";
+
+static const struct fc_option common_options[] = {
+    {"home", 0, "DIR",
+     "The node's directory (default: $FEDCAT_HOME, else ~/.local/share/fedcat; for the user fedcat "
+     "/var/lib/fedcat)",
+     FC_OPTION_TEXT, offsetof(struct fc_cli, directory), .group = 90},
+    {"json", 0, NULL, "Print JSON", FC_OPTION_FLAG, offsetof(struct fc_cli, json), .group = 90},
+    {"quiet", 'q', NULL, "No notes and no progress", FC_OPTION_FLAG, offsetof(struct fc_cli, quiet),
+     .group = 90},
+    {"passphrase-file", 0, "FILE",
+     "Where a sealed key's passphrase stands (default: $FEDCAT_PASSPHRASE_FILE, else the terminal)",
+     FC_OPTION_TEXT, offsetof(struct fc_cli, passphrase_file), .group = 90},
+    {0}};
+
+const struct fc_option *fc_cli_common_options(void)
+{
+    return common_options;
+}
+
+const char *fc_cli_exit_text(void)
+{
+    return exit_text;
+}
+
+bool fc_cli_is_one_of(const char *word, const char *const *words)
+{
+    for (size_t i = 0; word && words[i]; i++) {
+        if (strcmp(word, words[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input)
+{
+    const struct fc_command *command = cli->command;
+    char *doc = NULL;
+    if (asprintf(&doc, "%s.\v%s%sExample:\n  %s\n\n%s", command->summary,
+                 command->help ? command->help : "", command->help ? "\n\n" : "", command->example,
+                 exit_text) < 0) {
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    }
+    struct fc_options options = {
+        .args = command->args,
+        .doc = doc,
+        .own = command->options,
+        .common = common_options,
+        .input = input,
+        .common_input = cli,
+        .check = command->check,
+    };
+    error_t error = fc_options_read(&options, argc, argv);
+    free(doc);
+    if (error) {
+        fc_cli_warn(cli, "%s", strerror(error));
+        return FC_EXIT_USAGE;
+    }
+    enum fc_err err = fc_home_init(&cli->home, cli->directory);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "cannot tell the node's directory (--home)");
+    }
+    fc_home_choose(&cli->home, command->home);
+    return FC_EXIT_OK;
+}
+
+static void print_family(FILE *out, const struct fc_command *const *commands, const char *family,
+                         const char *title)
+{
+    fprintf(out, "\n%s\n", title);
+    for (const struct fc_command *const *at = commands; *at; at++) {
+        if (strcmp((*at)->family, family) == 0) {
+            fprintf(out, "  %-16s %s\n", (*at)->name, (*at)->summary);
+        }
+    }
+}
+
+static void print_help(FILE *out, const struct fc_command *const *commands)
+{
+    fputs("Usage: fedcat COMMAND [OPTION...]\n"
+          "A peer of a federated catalogue without an operator in the middle.\n",
+          out);
+    print_family(out, commands, "life", "A node's life");
+    print_family(out, commands, "catalogue", "The catalogue");
+    print_family(out, commands, "governance", "Governance");
+    fputs("\nfedcat COMMAND --help says more and shows an example.\n", out);
+}
+
+/* A command's name is one or two words; the longer match counts. `*words` is how many were used. */
+static const struct fc_command *find(const struct fc_command *const *commands, int argc,
+                                     char **argv, int *words)
+{
+    const struct fc_command *found = NULL;
+    *words = 0;
+    for (const struct fc_command *const *at = commands; *at; at++) {
+        const char *name = (*at)->name, *space = strchr(name, ' ');
+        if (!space && *words == 0 && strcmp(name, argv[1]) == 0) {
+            found = *at;
+            *words = 1;
+        }
+        if (space && argc > 2 && strlen(argv[1]) == (size_t)(space - name) &&
+            strncmp(name, argv[1], (size_t)(space - name)) == 0 &&
+            strcmp(space + 1, argv[2]) == 0) {
+            found = *at;
+            *words = 2;
+        }
+    }
+    return found;
+}
+
+static int say_unknown(const struct fc_command *const *commands, char **argv)
+{
+    bool first_word = false;
+    size_t len = strlen(argv[1]);
+    for (const struct fc_command *const *at = commands; *at; at++) {
+        if (strncmp((*at)->name, argv[1], len) == 0 && (*at)->name[len] == ' ') {
+            fprintf(stderr, "%s fedcat %s\n", first_word ? "      " : "Usage:", (*at)->name);
+            first_word = true;
+        }
+    }
+    if (!first_word) {
+        fprintf(stderr, "fedcat: no command is named \"%s\"; fedcat --help lists them\n", argv[1]);
+    }
+    return FC_EXIT_USAGE;
+}
+
+static int run(const struct fc_command *const *commands, const struct fc_command *command,
+               int words, int argc, char **argv)
+{
+    struct fc_cli cli = {
+        .commands = commands,
+        .command = command,
+        .passphrase_file = getenv("FEDCAT_PASSPHRASE_FILE"),
+        .colour = isatty(STDOUT_FILENO) && !getenv("NO_COLOR"),
+    };
+    char *name = NULL;
+    enum fc_exit status = FC_EXIT_FAILED;
+    if (fc_crypto_init() != FC_OK || asprintf(&name, "fedcat %s", command->name) < 0) {
+        fputs("fedcat: cannot start\n", stderr);
+    } else {
+        argv[words] = name;
+        argp_err_exit_status = FC_EXIT_USAGE;
+        status = command->run(&cli, argc - words, argv + words);
+    }
+    if (fflush(stdout) != 0 && status == FC_EXIT_OK) {
+        fc_cli_warn(&cli, "cannot write the output: %s", strerror(errno));
+        status = FC_EXIT_FAILED;
+    }
+    fc_home_give_back(&cli.home);
+    fc_home_finish(&cli.home);
+    free(name);
+    return (int)status;
+}
+
+/* Common options before the command ("fedcat --home DIR run"): how many arguments they are. */
+static int leading_options(int argc, char **argv)
+{
+    int count = 0;
+    while (1 + count < argc && argv[1 + count][0] == '-') {
+        const char *option = argv[1 + count];
+        bool takes_next = strcmp(option, "--home") == 0 || strcmp(option, "--passphrase-file") == 0;
+        count += takes_next ? 2 : 1;
+    }
+    return 1 + count < argc ? count : 0;
+}
+
+/* Moves them behind the command's words, where argp takes them. */
+static void move_options(char **argv, int count, int words)
+{
+    char *moved[16];
+    for (int i = 0; i < count; i++) {
+        moved[i] = argv[1 + i];
+    }
+    for (int i = 0; i < words; i++) {
+        argv[1 + i] = argv[1 + count + i];
+    }
+    for (int i = 0; i < count; i++) {
+        argv[1 + words + i] = moved[i];
+    }
+}
+
+int fc_cli_main(int argc, char **argv, const struct fc_command *const *commands)
+{
+    if (argc < 2) {
+        print_help(stderr, commands);
+        return FC_EXIT_USAGE;
+    }
+    if (fc_cli_is_one_of(argv[1], (const char *const[]){"--help", "-h", "help", NULL})) {
+        print_help(stdout, commands);
+        return FC_EXIT_OK;
+    }
+    if (strcmp(argv[1], "--version") == 0) {
+        puts("fedcat " FEDCAT_VERSION);
+        return FC_EXIT_OK;
+    }
+    int words;
+    int options = leading_options(argc, argv);
+    if (options > 16) {
+        print_help(stderr, commands);
+        return FC_EXIT_USAGE;
+    }
+    const struct fc_command *command = find(commands, argc - options, argv + options, &words);
+    if (!command) {
+        return say_unknown(commands, argv + options);
+    }
+    move_options(argv, options, words);
+    return run(commands, command, words, argc, argv);
+}
+
+enum fc_exit fc_cli_exit(enum fc_err err)
+{
+    switch (err) {
+    case FC_OK:
+    case FC_E_KNOWN:
+        return FC_EXIT_OK;
+    case FC_E_ARG:
+    case FC_E_BOUND:
+    case FC_E_FORMAT:
+    case FC_E_JSON:
+    case FC_E_SUBJECT:
+        return FC_EXIT_USAGE;
+    case FC_E_MISSING:
+    case FC_E_UNKNOWN:
+    case FC_E_WITHHELD:
+        return FC_EXIT_MISSING;
+    case FC_E_FEDERATION:
+    case FC_E_SIGNATURE:
+    case FC_E_QUORUM:
+    case FC_E_STALE:
+    case FC_E_GAP:
+    case FC_E_FUTURE:
+    case FC_E_QUOTA:
+    case FC_E_CONTESTED:
+    case FC_E_REVOKED:
+    case FC_E_FROZEN:
+    case FC_E_DENIED:
+    case FC_E_DISPUTED:
+    case FC_E_ROOT:
+    case FC_E_COUNTER:
+        return FC_EXIT_REFUSED;
+    case FC_E_LOCKED:
+    case FC_E_AGAIN:
+    case FC_E_CLOSED:
+        return FC_EXIT_BUSY;
+    case FC_E_NOMEM:
+    case FC_E_FULL:
+    case FC_E_IO:
+    case FC_E_CORRUPT:
+    case FC_E_VERSION:
+    case FC_E_MAP_FULL:
+    case FC_E_PASSPHRASE:
+    case FC_E_PERMISSION:
+    case FC_E_NO_KEY:
+        return FC_EXIT_FAILED;
+    }
+    return FC_EXIT_FAILED;
+}
+
+__attribute__((format(printf, 2, 0))) static void say(const struct fc_cli *cli, const char *format,
+                                                      va_list args)
+{
+    fprintf(stderr, "fedcat %s: ", cli->command->name);
+    vfprintf(stderr, format, args);
+}
+
+const char *fc_cli_entries(uint64_t count)
+{
+    return count == 1 ? "entry" : "entries";
+}
+
+void fc_cli_warn(const struct fc_cli *cli, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    say(cli, format, args);
+    va_end(args);
+    fputc('\n', stderr);
+}
+
+/* What helps, where the error alone tells. */
+static const char *remedy(enum fc_err err)
+{
+    if (err == FC_E_COUNTER)
+        return "; it might sign what was signed before. After a restore or repair, run the node "
+               "until it has caught up; otherwise replace the key with fedcat recover";
+    if (err == FC_E_PERMISSION)
+        return "; it must belong to you and be readable by nobody else: chmod 600";
+    if (err == FC_E_BOUND)
+        return "; see limits.md in the documentation";
+    return err == FC_E_LOCKED ? "; another fedcat holds it" : "";
+}
+
+enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
+{
+    int saved = errno;
+    va_list args;
+    va_start(args, format);
+    say(cli, format, args);
+    va_end(args);
+    if (err == FC_E_IO && saved != 0) {
+        fprintf(stderr, ": %s: %s\n", fc_err_text(err), strerror(saved));
+    } else {
+        fprintf(stderr, ": %s%s\n", fc_file_err_text(err), remedy(err));
+    }
+    cli->status = fc_cli_exit(err);
+    if (cli->status == FC_EXIT_OK) {
+        cli->status = FC_EXIT_FAILED; /* what is there already may be no fault elsewhere */
+    }
+    return cli->status;
+}
+
+enum fc_exit fc_cli_key_path(struct fc_cli *cli, const char *kind, const char *name, char **path)
+{
+    enum fc_err err = fc_home_key_path(&cli->home, kind, name, path);
+    if (err == FC_OK) {
+        return FC_EXIT_OK;
+    }
+    if (err != FC_E_ARG) {
+        return fc_cli_fail(cli, err, "key \"%s\"", name);
+    }
+    if (name[0]) {
+        fc_cli_warn(cli,
+                    "\"%.80s\" is no name for a key: up to %d letters, digits, '-', '_' and '.'",
+                    name, FC_HOME_NAME_BYTES_MAX);
+    } else {
+        fc_cli_warn(cli, "a %s key has a name: fedcat key new %s NAME", kind, kind);
+    }
+    cli->status = FC_EXIT_USAGE;
+    return cli->status;
+}
+
+void fc_cli_note(const struct fc_cli *cli, const char *format, ...)
+{
+    if (cli->quiet || cli->json) {
+        return;
+    }
+    va_list args;
+    va_start(args, format);
+    vfprintf(stderr, format, args);
+    va_end(args);
+    fputc('\n', stderr);
+}

@@ -1,0 +1,112 @@
+/* The command line: what takes a command from a table of them, and what they share.
+ *
+ * A command parses its options with fc_cli_parse, does its work, and returns an
+ * exit status. Output goes to standard output, everything else to standard error. */
+#ifndef FC_NODE_CONTROL_CLI_CLI_H
+#define FC_NODE_CONTROL_CLI_CLI_H
+
+#include <stdio.h>
+
+#include "node/control/cli/option.h"
+#include "node/state/home/home.h"
+#include "store/base/crypto.h"
+#include "store/json/json.h"
+#include "store/record/record.h"
+
+enum fc_exit {
+    FC_EXIT_OK = 0,
+    FC_EXIT_FAILED = 1,  /* input, output, damage, memory */
+    FC_EXIT_USAGE = 2,   /* the command line, a configuration or an input file is wrong */
+    FC_EXIT_PARTLY = 3,  /* some went through, some did not; the ones that did not are listed */
+    FC_EXIT_MISSING = 4, /* what was asked for is not there */
+    FC_EXIT_REFUSED = 5, /* against the federation's rules: signature, quorum, quota, contested */
+    FC_EXIT_BUSY = 6,    /* in use by another process, or not running */
+};
+/* The status for an error. */
+enum fc_exit fc_cli_exit(enum fc_err err);
+
+struct fc_cli {
+    const struct fc_command *const *commands; /* all there are; ends with NULL */
+    const struct fc_command *command;
+    const char *directory; /* option; or NULL */
+    struct fc_home home;
+    bool json, quiet;
+    bool colour;                 /* standard output is a terminal and NO_COLOR is not set */
+    const char *passphrase_file; /* option, else FEDCAT_PASSPHRASE_FILE, else NULL */
+    struct fc_buf *passphrase;   /* one that was typed, for more keys; NULL: each is asked for */
+    enum fc_exit status;         /* what fc_cli_fail last returned */
+};
+
+struct fc_command {
+    const char *name;                /* "publish", "charter sign" */
+    const char *family;              /* "life", "catalogue" or "governance" */
+    const char *args;                /* "FILE|DIR...", or NULL */
+    const char *summary;             /* one line, no full stop */
+    const char *help;                /* more, after the options; or NULL */
+    const char *example;             /* shown by --help */
+    const struct fc_option *options; /* of its own; or NULL */
+    enum fc_home_use home;
+    /* What goes beyond the table, once all is read: argp_error(state, ...) ends the process.
+     * `state->input` is what was given to fc_cli_parse. NULL: nothing. */
+    void (*check)(struct argp_state *state);
+    enum fc_exit (*run)(struct fc_cli *cli, int argc, char **argv);
+};
+
+/* main() of the program with these commands, which end with NULL and are in the order --help shows
+ * them. */
+int fc_cli_main(int argc, char **argv, const struct fc_command *const *commands);
+
+/* Parses the command's own and the common options (--home, --json, --quiet, --passphrase-file).
+ * Usage faults and --help end the process, as argp does. FC_EXIT_OK, else the status to return. */
+FC_MUST_USE enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input);
+
+/* Whether a word is one of a list that ends with NULL; no word is none of them. */
+bool fc_cli_is_one_of(const char *word, const char *const *words);
+
+/* For the manual page: options every command takes, and what exit statuses mean. */
+const struct fc_option *fc_cli_common_options(void);
+const char *fc_cli_exit_text(void);
+
+/* "fedcat publish: <message>" on standard error. */
+void fc_cli_warn(const struct fc_cli *cli, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* The same with ": <what the error means>"; returns the exit status for it. errno is told for
+ * FC_E_IO. */
+enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* A word for people unless --quiet or --json; on standard error. */
+void fc_cli_note(const struct fc_cli *cli, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* "entry" after one, else "entries". */
+const char *fc_cli_entries(uint64_t count);
+
+/* Colours, empty where there is no terminal: FC_CLI_BOLD(cli) "..." FC_CLI_PLAIN(cli). */
+const char *fc_cli_bold(const struct fc_cli *cli);
+const char *fc_cli_red(const struct fc_cli *cli);
+const char *fc_cli_green(const struct fc_cli *cli);
+const char *fc_cli_plain(const struct fc_cli *cli);
+
+/* Prints a JSON value and destroys it; FC_EXIT_OK or the status of a failure. Indented on a
+ * terminal, else one line. */
+enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json);
+
+/* 64 hexadecimal digits. FC_E_FORMAT. */
+FC_MUST_USE enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash);
+FC_MUST_USE enum fc_err fc_cli_key(const char *text, struct fc_key *key);
+/* Where a key in the node's keys/ lies (fc_home_key_path); on the heap. Says what is wrong. */
+FC_MUST_USE enum fc_exit fc_cli_key_path(struct fc_cli *cli, const char *kind, const char *name,
+                                         char **path);
+
+/* A line on standard error that counts up, once two seconds have passed and only on a terminal. */
+struct fc_progress {
+    const struct fc_cli *cli;
+    const char *what;
+    uint64_t started_us, shown_us;
+    bool shown;
+};
+void fc_progress_start(struct fc_progress *progress, const struct fc_cli *cli, const char *what);
+void fc_progress_show(struct fc_progress *progress, uint64_t done, uint64_t total); /* 0: unknown */
+void fc_progress_end(struct fc_progress *progress);
+
+#endif

@@ -1,0 +1,407 @@
+#include "node/control/cli/client.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/control/cli/journal_error.h"
+#include "node/os/clock.h"
+#include "node/os/socket.h"
+#include "node/state/home/keyfile.h"
+#include "store/kv/lmdb/files.h"
+#include "store/kv/lmdb/lmdb.h"
+#include "store/os/entropy.h"
+#include "store/os/file.h"
+
+enum {
+    BUSY_WAIT_MS = 20000,
+    BUSY_PAUSE_MS = 100,
+    BUSY_TELL_MS = 1000, /* who waits longer hears why */
+    LOCK_WAIT_MS = 10000,
+    LOCK_PAUSE_MS = 20
+};
+
+struct fc_client {
+    const struct fc_cli *cli;
+    int fd; /* -1: the store is open here */
+    struct fc_replica *replica;
+    struct fc_service service;
+    struct fc_buf request, response;
+    char text[1025];
+};
+
+static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                              struct fc_client *client)
+{
+    char *path = fc_home_path(&cli->home, "store");
+    struct fc_kv_lmdb_config kv_config = {.path = path, .damage = damage};
+    struct fc_replica_config config = {.verifier = fc_verifier_plain(), .index = true};
+    enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        err = fc_kv_lmdb_open(&kv_config, &config.kv);
+    }
+    if (err == FC_OK) {
+        err = fc_replica_open(&config, &client->replica);
+    }
+    free(path);
+    return err;
+}
+
+/* What a node that does not run knows of itself. */
+static void describe_self(struct fc_cli *cli, struct fc_client *client)
+{
+    struct fc_service *service = &client->service;
+    struct fc_keyfile key;
+    struct fc_node node;
+    char *path = NULL;
+    *service = (struct fc_service){.replica = client->replica, .home = &cli->home};
+    if (fc_home_key_path(&cli->home, "node", "", &path) == FC_OK &&
+        fc_keyfile_read(path, &key) == FC_OK) {
+        service->node_key = key.public_key;
+        if (fc_ledger_node(fc_replica_ledger(client->replica), &key.public_key, &node) == FC_OK) {
+            service->operator_id = node.participant;
+        }
+    }
+    free(path);
+}
+
+/* What a command can do all the same for who has no node: governors and providers need none. */
+static const char *without_node(const struct fc_command *command)
+{
+    static const struct {
+        const char *option, *text;
+    } ways[] = {
+        {"records", ". Without a node, --records names a file with the charter and what followed"},
+        {"federation", ". Without a node, --federation names the federation or its charter"},
+    };
+    for (const struct fc_option *at = command->options; at && at->kind != FC_OPTION_NONE; at++) {
+        for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+            if (at->name && strcmp(at->name, ways[i].option) == 0) {
+                return ways[i].text;
+            }
+        }
+    }
+    return "";
+}
+
+static enum fc_exit explain(struct fc_cli *cli, enum fc_err err)
+{
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli,
+                    "%s: no node is here yet (fedcat setup founds a federation, fedcat join enters "
+                    "one; --home names another directory)%s",
+                    cli->home.path, without_node(cli->command));
+        cli->status = FC_EXIT_MISSING;
+        return cli->status;
+    }
+    return fc_cli_fail(cli, err, "%s", cli->home.path);
+}
+
+/* A store that is locked is a node on its way up or down, or another command: worth a wait. */
+static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                         struct fc_client *client)
+{
+    uint64_t started_us = fc_clock_mono_us();
+    for (;;) {
+        char *path = fc_home_path(&cli->home, "fedcat.sock");
+        enum fc_err err = path ? fc_socket_connect(path, &client->fd) : FC_E_NOMEM;
+        free(path);
+        if (err != FC_E_MISSING) {
+            return err;
+        }
+        err = open_store(cli, damage, client);
+        if (err == FC_OK) {
+            describe_self(cli, client);
+        }
+        if (err != FC_E_LOCKED || fc_clock_mono_us() - started_us > LOCK_WAIT_MS * 1000ull) {
+            return err;
+        }
+        usleep(LOCK_PAUSE_MS * 1000);
+    }
+}
+
+enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **out)
+{
+    struct fc_lmdb_damage damage = {.repair = false};
+    return fc_client_open_damaged(cli, &damage, out);
+}
+
+enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                                   struct fc_client **out)
+{
+    *out = NULL;
+    struct fc_client *client = calloc(1, sizeof *client);
+    enum fc_err err = FC_E_NOMEM;
+    if (client) {
+        client->fd = -1;
+        client->cli = cli;
+        err = reach(cli, damage, client);
+    }
+    if (err == FC_E_MISSING && fc_home_turn_to_system(&cli->home)) {
+        err = reach(cli, damage, client);
+    }
+    if (err != FC_OK) {
+        if (!fc_journal_error_print(cli, err, damage)) {
+            explain(cli, err);
+        }
+        fc_client_close(client);
+        return err;
+    }
+    *out = client;
+    return FC_OK;
+}
+
+void fc_client_close(struct fc_client *client)
+{
+    if (!client) {
+        return;
+    }
+    if (client->fd >= 0) {
+        close(client->fd);
+    }
+    fc_replica_close(client->replica);
+    fc_buf_finish(&client->request);
+    fc_buf_finish(&client->response);
+    free(client);
+}
+
+enum fc_exit fc_client_begin(struct fc_cli *cli, int argc, char **argv, void *input,
+                             struct fc_client **client)
+{
+    enum fc_exit status = fc_cli_parse(cli, argc, argv, input);
+    return status != FC_EXIT_OK || fc_client_open(cli, client) == FC_OK ? status : cli->status;
+}
+
+enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *input,
+                           enum fc_exit (*work)(struct fc_cli *cli, struct fc_client *client,
+                                                void *input))
+{
+    struct fc_client *client = NULL;
+    enum fc_exit status = fc_client_begin(cli, argc, argv, input, &client);
+    if (status == FC_EXIT_OK) {
+        status = work(cli, client, input);
+    }
+    fc_client_close(client);
+    return status;
+}
+
+bool fc_client_running(const struct fc_client *client)
+{
+    return client->fd >= 0;
+}
+
+struct fc_service *fc_client_service(struct fc_client *client)
+{
+    return client->fd >= 0 ? NULL : &client->service;
+}
+
+const char *fc_client_explain(const struct fc_client *client, enum fc_err err)
+{
+    return client->text[0] ? client->text : fc_err_text(err);
+}
+
+static enum fc_err ask(struct fc_client *client)
+{
+    fc_buf_clear(&client->response);
+    if (client->fd < 0) {
+        enum fc_err err = fc_service_run(&client->service, fc_buf_span(&client->request),
+                                         fc_clock_wall_ms(), &client->response);
+        return client->response.len ? fc_buf_check(&client->response) : err;
+    }
+    enum fc_err err = fc_socket_send(client->fd, fc_buf_span(&client->request));
+    return err == FC_OK
+               ? fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response)
+               : err;
+}
+
+/* People at a terminal; a program gets the answer alone. *told: it was said already. */
+static void tell_why(const struct fc_client *client, struct fc_span text, uint64_t started_us,
+                     bool *told)
+{
+    if (*told || text.len == 0 || !isatty(STDERR_FILENO) ||
+        fc_clock_mono_us() - started_us < BUSY_TELL_MS * 1000ull) {
+        return;
+    }
+    *told = true;
+    fc_cli_note(client->cli, "waiting, %d seconds at most: %.*s", BUSY_WAIT_MS / 1000,
+                (int)text.len, (const char *)text.data);
+}
+
+enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct fc_buf *arguments,
+                           struct fc_unpack *answer)
+{
+    static const uint8_t empty_array = 0x90;
+    struct fc_span given = arguments ? fc_buf_span(arguments) : fc_span(&empty_array, 1);
+    uint64_t started_us = fc_clock_mono_us();
+    enum fc_err err, code = FC_OK;
+    struct fc_span text = {0}, body = {0};
+    bool told = false;
+    do {
+        fc_buf_clear(&client->request);
+        fc_service_request(verb, given, &client->request);
+        err = arguments && arguments->failed ? FC_E_NOMEM : fc_buf_check(&client->request);
+        if (err == FC_OK) {
+            err = ask(client);
+        }
+        if (err == FC_OK) {
+            err = fc_service_read(fc_buf_span(&client->response), &code, &text, &body);
+        }
+        /* A node that has just started first hears from its peers what its feeds hold. */
+        if (err == FC_OK && code == FC_E_AGAIN) {
+            tell_why(client, text, started_us, &told);
+            usleep(BUSY_PAUSE_MS * 1000);
+        }
+    } while (err == FC_OK && code == FC_E_AGAIN &&
+             fc_clock_mono_us() - started_us < BUSY_WAIT_MS * 1000ull);
+    size_t len = err == FC_OK && text.len < sizeof client->text ? text.len : 0;
+    if (len) {
+        memcpy(client->text, text.data, len);
+    }
+    client->text[len] = 0;
+    if (answer) {
+        fc_unpack_init(answer, body);
+    }
+    if (arguments) {
+        fc_buf_finish(arguments);
+    }
+    return err == FC_OK ? code : err;
+}
+
+/* -- many questions ---------------------------------------------------------------------------- */
+
+/* They wait in the socket until they are read, all of them: nobody may wait for the other. */
+enum { QUESTIONS_BYTES = 32 * 1024, QUESTIONS_MAX = 256 };
+
+static enum fc_err write_question(const struct fc_client_questions *questions, size_t index,
+                                  struct fc_buf *request)
+{
+    struct fc_buf arguments = {0};
+    questions->ask(questions->ctx, index, &arguments);
+    fc_buf_clear(request);
+    fc_service_request(questions->verb, fc_buf_span(&arguments), request);
+    enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(request);
+    fc_buf_finish(&arguments);
+    return err;
+}
+
+static enum fc_err take_answer(const struct fc_client_questions *questions, size_t index,
+                               struct fc_span response)
+{
+    enum fc_err code = FC_OK;
+    struct fc_span text, body = {0};
+    struct fc_unpack answer;
+    enum fc_err err = fc_service_read(response, &code, &text, &body);
+    fc_unpack_init(&answer, body);
+    return err == FC_OK ? questions->answer(questions->ctx, index, code, &answer) : err;
+}
+
+/* Sends some, from `*at` on, and takes their answers. All of these are taken, whatever becomes of
+ * one: the next call would take them for its own. */
+static enum fc_err ask_some(struct fc_client *client, const struct fc_client_questions *questions,
+                            struct fc_socket_frames *in, size_t *at)
+{
+    size_t first = *at;
+    struct fc_buf out = {0};
+    enum fc_err err = FC_OK, fault = FC_OK;
+    while (*at < questions->count && *at - first < QUESTIONS_MAX && out.len < QUESTIONS_BYTES &&
+           err == FC_OK) {
+        err = write_question(questions, (*at)++, &client->request);
+        fc_socket_frame(fc_buf_span(&client->request), &out);
+    }
+    if (err == FC_OK)
+        err = fc_buf_check(&out);
+    if (err == FC_OK)
+        err = fc_socket_send_frames(client->fd, fc_buf_span(&out));
+    fc_buf_finish(&out);
+    for (size_t i = first; i < *at && err == FC_OK; i++) {
+        struct fc_span response;
+        err = fc_socket_next(in, FC_RESPONSE_BYTES_MAX + 4096, &response);
+        if (err == FC_OK && fault == FC_OK)
+            fault = take_answer(questions, i, response);
+    }
+    return err == FC_OK ? fault : err;
+}
+
+enum fc_err fc_client_ask(struct fc_client *client, const struct fc_client_questions *questions)
+{
+    struct fc_socket_frames in = {.fd = client->fd};
+    enum fc_err err = FC_OK;
+    client->text[0] = 0;
+    for (size_t i = 0; i < questions->count && err == FC_OK;) {
+        if (client->fd >= 0) {
+            err = ask_some(client, questions, &in, &i);
+            continue;
+        }
+        err = write_question(questions, i, &client->request);
+        if (err == FC_OK)
+            err = ask(client);
+        if (err == FC_OK)
+            err = take_answer(questions, i++, fc_buf_span(&client->response));
+    }
+    fc_buf_finish(&in.in);
+    return err;
+}
+
+/* -- a copy of the store ------------------------------------------------------------------------
+ */
+
+/* The next of several responses to one request. */
+static enum fc_err receive_part(struct fc_client *client, struct fc_span *part)
+{
+    enum fc_err code = FC_OK;
+    struct fc_span text;
+    fc_buf_clear(&client->response);
+    enum fc_err err =
+        fc_socket_receive(client->fd, FC_RESPONSE_BYTES_MAX + 4096, &client->response);
+    if (err == FC_OK) {
+        err = fc_service_read(fc_buf_span(&client->response), &code, &text, part);
+    }
+    return err == FC_OK ? code : err;
+}
+
+static enum fc_err receive_copy(struct fc_client *client, const char *path)
+{
+    int fd;
+    uint64_t sent = 0;
+    struct fc_unpack first;
+    enum fc_err err = fc_lmdb_draft_open(path, &fd);
+    if (err != FC_OK) {
+        return err;
+    }
+    err = fc_client_call(client, FC_VERB_COPY, NULL, &first);
+    struct fc_span part = fc_span(first.data, first.len);
+    while (err == FC_OK && part.len > 0) {
+        err = fc_file_write_all(fd, part);
+        if (err == FC_OK) {
+            err = fc_file_trickle(fd, &sent);
+        }
+        if (err == FC_OK) {
+            err = receive_part(client, &part);
+        }
+    }
+    return fc_lmdb_draft_close(path, fd, err);
+}
+
+enum fc_err fc_client_backup(struct fc_client *client, const char *path)
+{
+    enum fc_err err = client->fd >= 0 ? receive_copy(client, path) : FC_E_FORMAT;
+    if (err != FC_E_FORMAT) {
+        return err;
+    }
+    /* The store is open here, or the node runs a program that writes backups itself. */
+    struct fc_buf arguments = {0};
+    fc_pack_array(&arguments, 1);
+    fc_pack_str(&arguments, fc_span_str(path));
+    return fc_client_call(client, FC_VERB_BACKUP, &arguments, NULL);
+}
+
+enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err,
+                            const char *what)
+{
+    errno = 0; /* the fault was at the other end, or is in the text */
+    if (client && client->text[0]) {
+        return fc_cli_fail(cli, err, "%s: %s", what, client->text);
+    }
+    return fc_cli_fail(cli, err, "%s", what);
+}

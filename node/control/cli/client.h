@@ -1,0 +1,130 @@
+/* A command's way to the node: through the socket of a running one, else with the store opened
+ * here. Either way the same request gets the same answer. */
+#ifndef FC_NODE_CONTROL_CLI_CLIENT_H
+#define FC_NODE_CONTROL_CLI_CLIENT_H
+
+#include "node/control/cli/cli.h"
+#include "node/control/rpc/message.h"
+#include "node/control/rpc/service.h"
+
+struct fc_client;
+
+/* Prints the one clear line and sets cli->status when it fails. FC_E_MISSING: neither a running
+ * node nor a store (init and join come first); FC_E_LOCKED, and what opening a store may report. */
+FC_MUST_USE enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **client);
+/* The same, with what is to be done about a damaged journal, and what was found. */
+struct fc_lmdb_damage;
+FC_MUST_USE enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *damage,
+                                               struct fc_client **client);
+/* fc_cli_parse and then fc_client_open. FC_EXIT_OK, else the status to return. */
+FC_MUST_USE enum fc_exit fc_client_begin(struct fc_cli *cli, int argc, char **argv, void *input,
+                                         struct fc_client **client);
+/* What most commands are: that, `work`, whose status is returned, and the end. */
+FC_MUST_USE enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *input,
+                                       enum fc_exit (*work)(struct fc_cli *cli,
+                                                            struct fc_client *client, void *input));
+void fc_client_close(struct fc_client *client); /* NULL is fine */
+bool fc_client_running(const struct fc_client *client);
+/* An opened store's service, to set its progress callback; NULL for a running node. */
+struct fc_service *fc_client_service(struct fc_client *client);
+
+/* Asks and waits. `arguments` is a packed array, which is given back; NULL: none. The answer (or
+ * NULL) is about to be read, and valid until the next call. Returned is the answer's own code;
+ * fc_client_explain has what it says beside it. FC_E_CLOSED when the node went away. */
+FC_MUST_USE enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb,
+                                       struct fc_buf *arguments, struct fc_unpack *answer);
+/* The same for what takes its time, with a line that counts. */
+FC_MUST_USE enum fc_err fc_client_call_long(struct fc_cli *cli, struct fc_client *client,
+                                            const char *what, enum fc_verb verb,
+                                            struct fc_buf *arguments, struct fc_unpack *answer);
+/* Many questions that change nothing, on their way at once: each is as quick as it is worked out,
+ * not as the way there and back. */
+struct fc_client_questions {
+    enum fc_verb verb;
+    size_t count;
+    void *ctx;
+    void (*ask)(void *ctx, size_t index, struct fc_buf *arguments); /* packs the array */
+    /* In order, with the answer's own code; it makes no calls. What it returns other than FC_OK is
+     * returned in the end. */
+    enum fc_err (*answer)(void *ctx, size_t index, enum fc_err code, struct fc_unpack *answer);
+};
+FC_MUST_USE enum fc_err fc_client_ask(struct fc_client *client,
+                                      const struct fc_client_questions *questions);
+/* That, or what the error means where it says nothing. */
+const char *fc_client_explain(const struct fc_client *client, enum fc_err err);
+/* fc_cli_fail with that text. */
+enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, enum fc_err err,
+                            const char *what);
+
+/* Makes a store at `path`, absolute and new, that is a copy of this one. It is written with the
+ * caller's rights: a running node hands the bytes over and need not reach the place. FC_E_KNOWN,
+ * FC_E_FULL, FC_E_IO; FC_E_CORRUPT, and no copy, when the store is damaged. */
+FC_MUST_USE enum fc_err fc_client_backup(struct fc_client *client, const char *path);
+
+/* Common calls. */
+FC_MUST_USE enum fc_err fc_client_submit_record(struct fc_client *client, struct fc_span record,
+                                                struct fc_hash *hash);
+/* Appends the charter in force (`version` 0) or an older one. */
+FC_MUST_USE enum fc_err fc_client_charter(struct fc_client *client, uint64_t version,
+                                          struct fc_buf *record, bool *disputed);
+/* Spans of `out` are valid until the next call. */
+FC_MUST_USE enum fc_err fc_client_status(struct fc_client *client, struct fc_message_status *out);
+FC_MUST_USE enum fc_err fc_client_participant(struct fc_client *client, const struct fc_hash *id,
+                                              struct fc_message_participant *out);
+FC_MUST_USE enum fc_err fc_client_by_feed_key(struct fc_client *client, const struct fc_key *key,
+                                              struct fc_message_participant *out);
+/* A participant as people name it: 64 hexadecimal digits, at least 8 first ones, or the legal name
+ * in full; only one may fit. Prints what is wrong and sets cli->status. */
+FC_MUST_USE enum fc_err fc_client_find_participant(struct fc_cli *cli, struct fc_client *client,
+                                                   const char *text, struct fc_hash *id);
+/* The feed's heads below a version (0: from the last one on). What is read next is their list, each
+ * a record and its operations, and then whether there are more. */
+FC_MUST_USE enum fc_err fc_client_history(struct fc_client *client,
+                                          const struct fc_hash *participant, fc_version below,
+                                          uint64_t count, struct fc_unpack *answer);
+/* Every participant in order of id. A non-zero return of `each` stops and is returned. */
+FC_MUST_USE enum fc_err fc_client_participants(
+    struct fc_client *client,
+    enum fc_err (*each)(void *ctx, const struct fc_message_participant *participant), void *ctx);
+/* Every entry of a feed in order of H(key). */
+FC_MUST_USE enum fc_err fc_client_entries(
+    struct fc_client *client, const struct fc_hash *participant,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* The entries under a key, in one feed or (NULL) in all. FC_E_MISSING. */
+FC_MUST_USE enum fc_err fc_client_find(
+    struct fc_client *client, const struct fc_hash *participant, struct fc_span key,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* Appends an entry's bytes. FC_E_MISSING, FC_E_WITHHELD, FC_E_CORRUPT. */
+FC_MUST_USE enum fc_err fc_client_content(struct fc_client *client,
+                                          const struct fc_hash *participant,
+                                          const struct fc_hash *key_hash, struct fc_buf *out);
+/* The same of many entries of a feed; `each` is told in order, and makes no calls. It may be given
+ * any error: asked alone, the node says why. */
+struct fc_client_wanted {
+    const struct fc_hash *participant;
+    const struct fc_hash *key_hashes;
+    size_t count;
+    void *ctx;
+    enum fc_err (*each)(void *ctx, size_t index, enum fc_err code, struct fc_span content);
+};
+FC_MUST_USE enum fc_err fc_client_contents(struct fc_client *client,
+                                           const struct fc_client_wanted *wanted);
+/* Every entry of a feed with its document, in order of H(key). */
+struct fc_client_documents {
+    const struct fc_hash *participant;
+    bool (*is_wanted)(const struct fc_message_entry *entry); /* NULL: all are */
+    void *ctx;
+    /* `held`: FC_OK, or why there is no content: FC_E_MISSING, FC_E_WITHHELD, errors of the node.
+     * It may make calls. A non-zero return stops and is returned. */
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+                        struct fc_span content);
+};
+FC_MUST_USE enum fc_err fc_client_documents(struct fc_client *client,
+                                            const struct fc_client_documents *wanted);
+/* Every record in the order it arrived, heads included. */
+FC_MUST_USE enum fc_err fc_client_records(struct fc_client *client,
+                                          enum fc_err (*each)(void *ctx, uint64_t index,
+                                                              const struct fc_record *record),
+                                          void *ctx);
+
+#endif

@@ -1,0 +1,261 @@
+#include "node/control/cli/signature.h"
+
+#include <string.h>
+
+#include "node/control/render/show.h"
+#include "node/formats/vc_jwt/did_choice.h"
+#include "node/formats/vc_proofs/proofs.h"
+#include "node/formats/vc_proofs/roots.h"
+#include "node/formats/vc_proofs/standing.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/config/config.h"
+
+/* -- entries under a key ----------------------------------------------------------------------- */
+
+struct search {
+    struct fc_client *client;
+    enum fc_err (*each)(struct search *search, const struct fc_hash *participant,
+                        struct fc_span content);
+    struct fc_did_choice choice;
+    enum fc_err (*give)(void *to, struct fc_span document);
+    void *to;
+};
+
+static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry)
+{
+    struct search *search = ctx;
+    struct fc_buf content = {0};
+    if (entry->hidden || entry->entry.status != FC_STATUS_ACTIVE)
+        return FC_OK;
+    enum fc_err err =
+        fc_client_content(search->client, &entry->participant, &entry->entry.key_hash, &content);
+    if (err == FC_OK)
+        err = search->each(search, &entry->participant, fc_buf_span(&content));
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+static enum fc_err read_entries(struct search *search, const char *key)
+{
+    if (strlen(key) > FC_KEY_BYTES_MAX)
+        return FC_E_MISSING;
+    return fc_client_find(search->client, NULL, fc_span_str(key), read_entry, search);
+}
+
+static enum fc_err add_document(struct search *search, const struct fc_hash *participant,
+                                struct fc_span content)
+{
+    struct fc_message_participant message;
+    struct fc_show_participant about = {0};
+    enum fc_err err = fc_client_participant(search->client, participant, &message);
+    if (err != FC_OK)
+        return err;
+    fc_show_participant_read(&message, &about);
+    return fc_did_choice_add(&search->choice, content, about.certificate.name,
+                             about.certificate.url);
+}
+
+static enum fc_err find_document(void *ctx, const char *did, struct fc_buf *out,
+                                 struct fc_credential_source *source)
+{
+    struct search search = {.client = ctx, .each = add_document};
+    fc_did_choice_init(&search.choice, did);
+    enum fc_err err = read_entries(&search, did);
+    if (err == FC_OK)
+        err = fc_did_choice_take(&search.choice, out, source);
+    fc_did_choice_finish(&search.choice);
+    return err;
+}
+
+static enum fc_err give_document(struct search *search, const struct fc_hash *participant,
+                                 struct fc_span content)
+{
+    (void)participant;
+    return search->give(search->to, content);
+}
+
+static enum fc_err find_entries(void *ctx, const char *key,
+                                enum fc_err (*each)(void *to, struct fc_span document), void *to)
+{
+    struct search search = {.client = ctx, .each = give_document, .give = each, .to = to};
+    enum fc_err err = read_entries(&search, key);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* -- what is said of a document ---------------------------------------------------------------- */
+
+struct fc_roots *fc_signature_roots(struct fc_cli *cli)
+{
+    struct fc_config *config = NULL;
+    struct fc_roots *roots = NULL;
+    char fault[400] = "";
+    if (fc_config_load(&cli->home, &config, fault, sizeof fault) == FC_OK &&
+        fc_roots_load(config->credential_roots, &roots, fault, sizeof fault) != FC_OK)
+        fc_cli_warn(cli, "%s", fault);
+    fc_config_free(config);
+    return roots;
+}
+
+enum fc_err fc_signature_check(struct fc_client *client, struct fc_span content,
+                               const struct fc_roots *roots, struct fc_credential *out)
+{
+    const uint64_t now_ms = fc_clock_wall_ms();
+    const struct fc_credential_resolver resolver = {client, find_document, fc_proofs_check_found,
+                                                    roots, now_ms};
+    const struct fc_standing_source source = {client, find_entries, &resolver, now_ms};
+    enum fc_err err = fc_credential_check(content, &resolver, now_ms, out);
+    return err == FC_OK ? fc_standing_check(&source, content, out) : err;
+}
+
+static const char *period_name(enum fc_credential_period period)
+{
+    switch (period) {
+    case FC_CREDENTIAL_CURRENT:
+        return "current";
+    case FC_CREDENTIAL_NOT_YET:
+        return "not yet valid";
+    case FC_CREDENTIAL_EXPIRED:
+        return "expired";
+    }
+    return "?";
+}
+
+static void add_text(struct fc_json *json, const char *key, const char *text)
+{
+    fc_json_text(json, key, text[0] ? text : NULL);
+}
+
+static void add_why(struct fc_json *json, const struct fc_credential *credential)
+{
+    add_text(json, "why", credential->why);
+    fc_json_text(json, "why_code", fc_credential_code_name(credential->code));
+    fc_json_object(json, "why_about");
+    for (unsigned at = 0; fc_credential_about_name(credential->code, at); at++)
+        fc_json_text(json, fc_credential_about_name(credential->code, at), credential->about[at]);
+    fc_json_end(json);
+}
+
+/* "certificate" is older than the others. */
+static void add_chain(struct fc_json *json, const struct fc_chain *chain)
+{
+    fc_json_text(json, "certificate", chain->count > 0 ? chain->subjects[0] : NULL);
+    if (chain->address[0])
+        fc_json_text(json, "certificates_url", chain->address);
+    if (chain->state == FC_CHAIN_NONE)
+        return;
+    fc_json_text(json, "certificates_state", fc_chain_state_name(chain->state));
+    fc_json_array(json, "certificates");
+    for (uint32_t i = 0; i < chain->count; i++)
+        fc_json_text(json, NULL, chain->subjects[i]);
+    fc_json_end(json);
+}
+
+static void add_standing(struct fc_json *json, const struct fc_standing *standing)
+{
+    if (standing->state == FC_STANDING_NONE)
+        return;
+    fc_json_text(json, "status", fc_standing_state_name(standing->state));
+    fc_json_text(json, "status_why", fc_standing_gap_name(standing->gap));
+    fc_json_text(json, "status_list", standing->list);
+}
+
+bool fc_signature_is_valid(const struct fc_credential *credential)
+{
+    return credential->state == FC_CREDENTIAL_VERIFIED &&
+           credential->period == FC_CREDENTIAL_CURRENT &&
+           credential->standing.state < FC_STANDING_SUSPENDED;
+}
+
+void fc_signature_json(struct fc_json *json, const struct fc_credential *credential)
+{
+    fc_json_object(json, "signature");
+    fc_json_text(json, "state", fc_credential_state_name(credential->state));
+    add_why(json, credential);
+    if (credential->state != FC_CREDENTIAL_UNSIGNED) {
+        add_text(json, "issuer", credential->issuer);
+        add_text(json, "key_id", credential->key_id);
+        add_text(json, "algorithm", credential->algorithm);
+        add_chain(json, &credential->chain);
+        add_text(json, "key_published_by", credential->source.text);
+        fc_json_bool(json, "key_vouched", credential->source.vouched);
+        fc_json_time(json, "valid_from", credential->valid_from_ms);
+        fc_json_time(json, "valid_until", credential->valid_until_ms);
+        fc_json_text(json, "period", period_name(credential->period));
+        fc_json_bool(json, "valid", fc_signature_is_valid(credential));
+        fc_json_uint(json, "signatures", credential->tokens);
+    }
+    add_standing(json, &credential->standing);
+    fc_json_end(json);
+}
+
+static void print_line(FILE *out, const char *name, const char *text)
+{
+    if (!text[0])
+        return;
+    fprintf(out, "%-14s", name);
+    fc_terminal_put(out, fc_span_str(text), FC_KEY_BYTES_MAX, false);
+    fputc('\n', out);
+}
+
+static void print_chain(const struct fc_chain *chain, FILE *out)
+{
+    static const char *const says[] = {
+        [FC_CHAIN_NONE] = "",
+        [FC_CHAIN_UNJUDGED] = "", /* as ever */
+        [FC_CHAIN_TRUSTED] = "they lead to a root that is trusted here",
+        [FC_CHAIN_UNTRUSTED] = "they lead to no root that is trusted here",
+        [FC_CHAIN_EXPIRED] = "one of them is not in force today",
+        [FC_CHAIN_OTHER_KEY] = "they are of another key",
+        [FC_CHAIN_UNREADABLE] = "they cannot be read",
+    };
+    for (uint32_t i = 0; i < chain->count; i++)
+        print_line(out, i == 0 ? "  certificate" : "  issued by", chain->subjects[i]);
+    print_line(out, "  chain", says[chain->state]);
+    print_line(out, "  not fetched", chain->address);
+}
+
+static void print_standing(const struct fc_standing *standing, FILE *out)
+{
+    static const char *const gaps[FC_STANDING_GAPS] = {
+        [FC_STANDING_MISSING] = "it is not in the replica",
+        [FC_STANDING_FORM] = "it is no status list",
+        [FC_STANDING_SIGNER] = "it is not signed by the issuer",
+        [FC_STANDING_PERIOD] = "it has expired, or is not yet valid",
+        [FC_STANDING_UNVOUCHED] = "its key is not known to be the issuer's",
+        [FC_STANDING_PLACE] = "it has no place for this",
+        [FC_STANDING_MANY] = "the document names more status lists than are checked",
+    };
+    if (standing->state == FC_STANDING_NONE)
+        return;
+    fprintf(out, "%-14s%s%s", "  status", fc_standing_state_name(standing->state),
+            standing->list[0] ? ", by the list " : "");
+    fc_terminal_put(out, fc_span_str(standing->list), FC_KEY_BYTES_MAX, false);
+    fprintf(out, "%s%s\n", standing->gap ? ": " : "", standing->gap ? gaps[standing->gap] : "");
+}
+
+void fc_signature_print(const struct fc_credential *credential, FILE *out)
+{
+    const struct fc_credential_source *source = &credential->source;
+    fprintf(out, "%-14s%s", "signature", fc_credential_state_name(credential->state));
+    if (credential->why[0]) {
+        fputs(": ", out);
+        fc_terminal_put(out, fc_span_str(credential->why), FC_CREDENTIAL_WHY_BYTES, false);
+    }
+    fputc('\n', out);
+    print_standing(&credential->standing, out);
+    if (credential->state == FC_CREDENTIAL_UNSIGNED)
+        return;
+    print_line(out, "  key", credential->key_id);
+    print_line(out, "  algorithm", credential->algorithm);
+    print_chain(&credential->chain, out);
+    if (source->text[0]) {
+        fprintf(out, "%-14s", "  key from");
+        fc_terminal_put(out, fc_span_str(source->text), sizeof source->text, false);
+        fputs(source->vouched ? ", whose certificate names it\n"
+                              : ", whose certificate does not name it\n",
+              out);
+    }
+    if (credential->period != FC_CREDENTIAL_CURRENT)
+        print_line(out, "  period", period_name(credential->period));
+}

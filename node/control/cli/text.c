@@ -1,0 +1,78 @@
+#include <inttypes.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/control/cli/cli.h"
+#include "node/os/clock.h"
+
+const char *fc_cli_bold(const struct fc_cli *cli)
+{
+    return cli->colour ? "\033[1m" : "";
+}
+
+const char *fc_cli_red(const struct fc_cli *cli)
+{
+    return cli->colour ? "\033[31m" : "";
+}
+
+const char *fc_cli_green(const struct fc_cli *cli)
+{
+    return cli->colour ? "\033[32m" : "";
+}
+
+const char *fc_cli_plain(const struct fc_cli *cli)
+{
+    return cli->colour ? "\033[0m" : "";
+}
+
+enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json)
+{
+    enum fc_err err = fc_json_print(json, stdout, isatty(STDOUT_FILENO) == 1);
+    fc_json_destroy(json);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot print");
+}
+
+enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash)
+{
+    return strlen(text) == 64 ? fc_unhex(text, hash->b, 32) : FC_E_FORMAT;
+}
+
+enum fc_err fc_cli_key(const char *text, struct fc_key *key)
+{
+    return strlen(text) == 64 ? fc_unhex(text, key->b, 32) : FC_E_FORMAT;
+}
+
+void fc_progress_start(struct fc_progress *progress, const struct fc_cli *cli, const char *what)
+{
+    *progress = (struct fc_progress){
+        .cli = cli,
+        .what = what,
+        .started_us = fc_clock_mono_us(),
+    };
+}
+
+void fc_progress_show(struct fc_progress *progress, uint64_t done, uint64_t total)
+{
+    uint64_t now_us = fc_clock_mono_us();
+    if (progress->cli->quiet || now_us - progress->started_us < 2000000 ||
+        now_us - progress->shown_us < 100000 || !isatty(STDERR_FILENO)) {
+        return;
+    }
+    progress->shown_us = now_us;
+    progress->shown = true;
+    if (total) {
+        fprintf(stderr, "\r%s %" PRIu64 " of %" PRIu64 " (%.0f %%)\033[K", progress->what, done,
+                total, 100.0 * (double)done / (double)total);
+    } else {
+        fprintf(stderr, "\r%s %" PRIu64 "\033[K", progress->what, done);
+    }
+    fflush(stderr);
+}
+
+void fc_progress_end(struct fc_progress *progress)
+{
+    if (progress->shown) {
+        fputs("\r\033[K", stderr);
+        progress->shown = false;
+    }
+}

@@ -1,0 +1,60 @@
+#include "node/control/render/facts.h"
+
+#include <string.h>
+
+#include "node/os/terminal.h"
+#include "store/base/limits.h"
+#include "store/document/rules.h"
+
+static const struct {
+    const char *name;
+    enum fc_fact_form form;
+} told[FC_FIELD_COUNT] = {
+#define ROW(id, name, form, ...) [FC_FACT_##id] = {name, FC_FACT_##form},
+    FC_FACT_TABLE(ROW)
+#undef ROW
+        [FC_FIELD_LICENSE] = {"license", FC_FACT_TEXT},
+    [FC_FIELD_ENDPOINT] = {"endpoint", FC_FACT_TEXT},
+    [FC_FIELD_THEMES] = {"themes", FC_FACT_LIST},
+};
+
+void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, uint32_t count)
+{
+    for (uint32_t i = 0; i < count;) {
+        int field = facts[i].field;
+        enum fc_fact_form form = told[field].form;
+        if (!told[field].name) { /* it is for this program */
+            i++;
+            continue;
+        }
+        if (form == FC_FACT_LIST) {
+            fc_json_array(json, told[field].name);
+        } else if (form == FC_FACT_SAID) {
+            fc_json_object(json, told[field].name);
+        }
+        for (; i < count && facts[i].field == field; i++) {
+            if (form == FC_FACT_FLAG) {
+                fc_json_bool(json, told[field].name, strcmp(facts[i].text, "true") == 0);
+            } else if (form == FC_FACT_TEXT) {
+                fc_json_text(json, told[field].name, facts[i].text);
+            } else {
+                fc_json_text(json, form == FC_FACT_SAID ? facts[i].language : NULL, facts[i].text);
+            }
+        }
+        if (form == FC_FACT_LIST || form == FC_FACT_SAID) {
+            fc_json_end(json);
+        }
+    }
+}
+
+void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *out)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        bool first = i == 0 || facts[i - 1].field != facts[i].field;
+        if (told[facts[i].field].name && told[facts[i].field].form != FC_FACT_SAID) {
+            fprintf(out, "%-13s ", first ? told[facts[i].field].name : "");
+            fc_terminal_put(out, fc_span_str(facts[i].text), FC_KEY_BYTES_MAX, false);
+            fputc('\n', out);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+#include "node/control/rpc/call.h"
+
+enum fc_err fc_call_ready(struct fc_call *call)
+{
+    return fc_unpack_end(&call->in);
+}
+
+bool fc_page_room(struct fc_page *page)
+{
+    bool room = page->count < page->max && page->items.len < FC_SERVICE_PAGE_BYTES;
+    page->more = page->more || !room;
+    return room;
+}
+
+enum fc_err fc_page_end(struct fc_page *page, enum fc_err err)
+{
+    struct fc_buf *body = &page->call->body;
+    if (err == FC_OK || err == FC_E_AGAIN) {
+        err = fc_buf_check(&page->items);
+    }
+    if (err == FC_OK) {
+        fc_pack_array(body, 2);
+        fc_pack_array(body, page->count);
+        fc_buf_append(body, page->items.data, page->items.len);
+        fc_pack_uint(body, page->more);
+    }
+    fc_buf_finish(&page->items);
+    return err;
+}

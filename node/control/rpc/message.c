@@ -1,0 +1,332 @@
+#include "node/control/rpc/message.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/base/members.h"
+
+#define MEMBER(kind, member, max) FC_MEMBER_OF(kind, struct OF, member, max)
+#define NUMBER(member, max)       MEMBER(FC_MEMBER_UINT, member, max)
+#define U32(member)               NUMBER(member, UINT32_MAX)
+#define U64(member)               NUMBER(member, UINT64_MAX)
+#define FLAG(member)              NUMBER(member, 1)
+#define FIXED(member)             MEMBER(FC_MEMBER_FIXED, member, 0) /* a hash, a key */
+#define BIN(member, max)          MEMBER(FC_MEMBER_BIN, member, max)
+#define TEXT(member, max)         MEMBER(FC_MEMBER_STR, member, max)
+
+void fc_message_put_hash(struct fc_buf *out, const struct fc_hash *hash)
+{
+    fc_pack_bin(out, fc_span(hash->b, sizeof hash->b));
+}
+
+struct fc_hash fc_message_get_hash(struct fc_unpack *in)
+{
+    struct fc_hash hash;
+    fc_unpack_fixed(in, hash.b, sizeof hash.b);
+    return hash;
+}
+
+void fc_message_put_hash_or_nil(struct fc_buf *out, const struct fc_hash *hash)
+{
+    if (hash) {
+        fc_message_put_hash(out, hash);
+    } else {
+        fc_pack_nil(out);
+    }
+}
+
+bool fc_message_get_hash_or_nil(struct fc_unpack *in, struct fc_hash *hash)
+{
+    if (fc_unpack_nil(in)) {
+        return false;
+    }
+    *hash = fc_message_get_hash(in);
+    return true;
+}
+
+#define OF fc_message_participant
+static const struct fc_member participant[] = {FIXED(id),
+                                               BIN(certificate, FC_RECORD_BYTES_MAX),
+                                               NUMBER(revoked, FC_REVOKE_REMOVE),
+                                               FLAG(recovery_frozen),
+                                               FLAG(contested),
+                                               FLAG(unsettled),
+                                               U64(feed.version),
+                                               FIXED(feed.head_hash),
+                                               FIXED(feed.certificate),
+                                               FIXED(feed.root),
+                                               U64(feed.entries),
+                                               U64(feed.bytes),
+                                               U64(feed.time_ms),
+                                               U64(feed.deletes_from),
+                                               U64(feed.missing),
+                                               U64(feed.accepted_ms),
+                                               {0}};
+#undef OF
+
+void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in)
+{
+    fc_members_pack(out, participant, in);
+}
+
+void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out)
+{
+    *out = (struct fc_message_participant){0};
+    fc_members_unpack(in, participant, out);
+    out->feed.participant = out->id;
+}
+
+#define OF fc_message_entry
+static const struct fc_member entry[] = {FIXED(participant),
+                                         FIXED(entry.key_hash),
+                                         U64(entry.version),
+                                         NUMBER(entry.status, FC_STATUS_REVOKED),
+                                         FIXED(entry.commitment),
+                                         TEXT(entry.media_type, FC_MEDIA_TYPE_BYTES_MAX),
+                                         U64(entry.size),
+                                         TEXT(entry.key, FC_KEY_BYTES_MAX),
+                                         NUMBER(entry.state, FC_CONTENT_REFUSED),
+                                         FLAG(hidden),
+                                         {0}};
+#undef OF
+
+void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in)
+{
+    fc_members_pack(out, entry, in);
+}
+
+void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out)
+{
+    *out = (struct fc_message_entry){0};
+    fc_members_unpack(in, entry, out);
+}
+
+void fc_message_put_condition(struct fc_buf *out, const struct fc_message_condition *in)
+{
+    fc_pack_array(out, 3);
+    fc_message_put_hash(out, &in->key_hash);
+    fc_message_put_hash_or_nil(out, in->there ? &in->commitment : NULL);
+    fc_pack_uint(out, in->there ? (uint64_t)in->status : 0);
+}
+
+void fc_message_get_condition(struct fc_unpack *in, struct fc_message_condition *out)
+{
+    *out = (struct fc_message_condition){.there = false};
+    fc_unpack_array(in, 3, 3);
+    out->key_hash = fc_message_get_hash(in);
+    out->there = fc_message_get_hash_or_nil(in, &out->commitment);
+    out->status = (enum fc_status)fc_unpack_uint(in, FC_STATUS_REVOKED);
+}
+
+#define OF fc_op
+static const struct fc_member op[] = {NUMBER(kind, FC_OP_DELETE),
+                                      TEXT(key, FC_KEY_BYTES_MAX),
+                                      TEXT(media_type, FC_MEDIA_TYPE_BYTES_MAX),
+                                      NUMBER(size, FC_CONTENT_BYTES_MAX),
+                                      NUMBER(status, FC_STATUS_REVOKED),
+                                      FIXED(commitment),
+                                      {0}};
+#undef OF
+
+void fc_message_put_op(struct fc_buf *out, const struct fc_op *in)
+{
+    fc_members_pack(out, op, in);
+}
+
+void fc_message_get_op(struct fc_unpack *in, struct fc_op *out)
+{
+    *out = (struct fc_op){0};
+    fc_members_unpack(in, op, out);
+    out->key_hash = fc_key_hash(out->key);
+    if (out->kind == 0 || out->key.len == 0) {
+        fc_unpack_fail(in, FC_E_FORMAT);
+    }
+}
+
+#define OF fc_content
+static const struct fc_member content[] = {
+    FIXED(key_hash), FIXED(salt), FLAG(compressed), BIN(bytes, FC_CONTENT_BYTES_MAX + 64), {0}};
+#undef OF
+
+void fc_message_put_contents(struct fc_buf *out, const struct fc_content *contents, uint32_t count)
+{
+    fc_pack_array(out, count);
+    for (uint32_t i = 0; i < count; i++) {
+        fc_members_pack(out, content, &contents[i]);
+    }
+}
+
+enum fc_err fc_message_get_contents(struct fc_unpack *in, struct fc_content **contents,
+                                    uint32_t *count)
+{
+    /* The header's count was held against the bytes that are left, so it bounds the memory. */
+    *count = fc_unpack_array(in, 0, FC_OPS_MAX);
+    *contents = calloc(*count ? *count : 1, sizeof **contents);
+    if (!*contents) {
+        return FC_E_NOMEM;
+    }
+    for (uint32_t i = 0; i < *count && in->err == FC_OK; i++) {
+        fc_members_unpack(in, content, &(*contents)[i]);
+    }
+    return FC_OK;
+}
+
+#define OF fc_message_peer
+static const struct fc_member peer[] = {FIXED(info.key),
+                                        FIXED(info.participant),
+                                        NUMBER(info.state, FC_PEER_OPEN),
+                                        FLAG(info.inbound),
+                                        FLAG(info.in_sync),
+                                        U64(info.behind),
+                                        U64(info.synced_ms),
+                                        U64(info.round_trip_us),
+                                        U64(info.bytes_in),
+                                        U64(info.bytes_out),
+                                        U64(info.messages_in),
+                                        U64(info.messages_out),
+                                        TEXT(name, FC_TEXT_BYTES_MAX),
+                                        TEXT(endpoint, FC_TEXT_BYTES_MAX),
+                                        {0}};
+#undef OF
+
+void fc_message_put_peer(struct fc_buf *out, const struct fc_message_peer *in)
+{
+    fc_members_pack(out, peer, in);
+}
+
+void fc_message_get_peer(struct fc_unpack *in, struct fc_message_peer *out)
+{
+    *out = (struct fc_message_peer){0};
+    fc_members_unpack(in, peer, out);
+}
+
+#define OF fc_message_witness
+static const struct fc_member witness[] = {FIXED(about.node_key),
+                                           NUMBER(about.view, FC_WITNESS_WITHHELD),
+                                           U64(about.since_ms),
+                                           U64(about.time_ms),
+                                           U64(about.as_of_ms),
+                                           U64(about.feeds),
+                                           U64(about.own_feeds),
+                                           TEXT(name, FC_TEXT_BYTES_MAX),
+                                           {0}};
+#undef OF
+
+static void put_witnesses(struct fc_buf *out, const void *member)
+{
+    const struct fc_message_status *status = member;
+    fc_pack_array(out, status->witness_count);
+    for (uint32_t i = 0; i < status->witness_count; i++) {
+        fc_members_pack(out, witness, &status->witnesses[i]);
+    }
+}
+
+static void get_witnesses(struct fc_unpack *in, void *member)
+{
+    struct fc_message_status *status = member;
+    status->witness_count = fc_unpack_array(in, 0, FC_MESSAGE_WITNESSES_MAX);
+    for (uint32_t i = 0; i < status->witness_count; i++) {
+        fc_members_unpack(in, witness, &status->witnesses[i]);
+    }
+}
+
+#define OF fc_message_ending
+static const struct fc_member ending[] = {
+    FIXED(participant), TEXT(name, FC_TEXT_BYTES_MAX), U64(until_ms), {0}};
+#undef OF
+
+static void put_endings(struct fc_buf *out, const void *member)
+{
+    const struct fc_message_status *status = member;
+    fc_pack_array(out, status->ending_count);
+    for (uint32_t i = 0; i < status->ending_count; i++) {
+        fc_members_pack(out, ending, &status->endings[i]);
+    }
+}
+
+static void get_endings(struct fc_unpack *in, void *member)
+{
+    struct fc_message_status *status = member;
+    status->ending_count = fc_unpack_array(in, 0, FC_MESSAGE_ENDINGS_MAX);
+    for (uint32_t i = 0; i < status->ending_count; i++) {
+        fc_members_unpack(in, ending, &status->endings[i]);
+    }
+}
+
+#define OF fc_message_status
+static const struct fc_member status[] = {TEXT(version, FC_TEXT_BYTES_MAX),
+                                          FIXED(federation),
+                                          FIXED(charter),
+                                          U64(charter_version),
+                                          TEXT(charter_name, FC_TEXT_BYTES_MAX),
+                                          FLAG(disputed),
+                                          FIXED(node_key),
+                                          FIXED(operator_id),
+                                          FLAG(running),
+                                          FIXED(digest.hash),
+                                          U32(core.open),
+                                          U32(core.dialling),
+                                          U32(core.in_sync_with),
+                                          U32(core.loading),
+                                          U64(started_ms),
+                                          U64(now_ms),
+                                          U64(digest.feeds),
+                                          U64(digest.entries),
+                                          U64(digest.bytes),
+                                          U64(participants),
+                                          U64(contested),
+                                          U64(missing),
+                                          U64(records),
+                                          U64(newest_ms),
+                                          U64(core.synced_ms),
+                                          U64(core.contents_wanted),
+                                          U64(core.deltas_in),
+                                          U64(core.deltas_duplicate),
+                                          U64(core.deltas_refused),
+                                          U64(links),
+                                          U64(handshakes),
+                                          U64(refused),
+                                          U64(bytes_in),
+                                          U64(bytes_out),
+                                          U64(used_bytes),
+                                          U64(map_bytes),
+                                          U64(epoch),
+                                          U64(arrivals),
+                                          U64(core.audit.count),
+                                          U64(core.audit.found),
+                                          U64(core.audit.fetched),
+                                          U64(core.audit.last_ms),
+                                          U64(core.witnessed),
+                                          U64(core.witnessed_ms),
+                                          FIXED(core.audit.peer),
+                                          U32(core.audit.lacking),
+                                          U32(core.audit.ahead),
+                                          TEXT(audit_name, FC_TEXT_BYTES_MAX),
+                                          NUMBER(clock.view, FC_CLOCK_BEHIND),
+                                          U64(clock.others_ms),
+                                          U32(held_back.feeds),
+                                          U64(held_back.until_ms),
+                                          FIXED(held_back.participant),
+                                          U64(held_back.version),
+                                          TEXT(store_fault, FC_TEXT_BYTES_MAX),
+                                          U32(unanswered),
+                                          TEXT(unanswered_host, FC_TEXT_BYTES_MAX),
+                                          {FC_MEMBER_OWN, 1, 0, 0, put_witnesses, get_witnesses},
+                                          FLAG(index_ready),
+                                          U64(indexed),
+                                          U64(certificate_ms),
+                                          U64(ending_total),
+                                          {FC_MEMBER_OWN, 1, 0, 0, put_endings, get_endings},
+                                          {0}};
+#undef OF
+
+void fc_message_put_status(struct fc_buf *out, const struct fc_message_status *in)
+{
+    fc_members_pack(out, status, in);
+}
+
+void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out)
+{
+    *out = (struct fc_message_status){0};
+    fc_members_unpack(in, status, out);
+}

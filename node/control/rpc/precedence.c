@@ -1,0 +1,76 @@
+#include "node/control/rpc/precedence.h"
+
+#include <stdlib.h>
+
+#include "store/base/list.h"
+#include "store/text/domain.h"
+
+struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant, struct fc_span id)
+{
+    struct fc_precedence precedence = {.participant = *participant};
+    struct fc_participant about;
+    if (fc_ledger_participant(ledger, participant, &about) == FC_OK && !about.revocation) {
+        const struct fc_certificate *certificate = &about.certificate->certificate;
+        precedence.member = true;
+        precedence.owner =
+            fc_domain_has(certificate->url, id) || (id.len > 0 && fc_span_eq(certificate->url, id));
+        precedence.since_ms = certificate->not_before_ms;
+    }
+    return precedence;
+}
+
+int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b)
+{
+    if (a->member != b->member)
+        return a->member ? -1 : 1;
+    if (a->owner != b->owner)
+        return a->owner ? -1 : 1;
+    if (a->since_ms != b->since_ms)
+        return a->since_ms < b->since_ms ? -1 : 1;
+    return fc_hash_cmp(&a->participant, &b->participant);
+}
+
+struct holders {
+    const struct fc_ledger *ledger;
+    struct fc_precedence *list;
+    size_t count, cap;
+};
+
+static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    struct holders *holders = ctx;
+    if (!fc_list_room(holders->list, holders->count, holders->cap))
+        return FC_E_NOMEM;
+    holders->list[holders->count++] = fc_precedence_of(holders->ledger, participant, entry->key);
+    return FC_OK;
+}
+
+static int compare(const void *a, const void *b)
+{
+    return fc_precedence_compare(a, b);
+}
+
+enum fc_err fc_precedence_holders(struct fc_replica *replica, const struct fc_hash *key_hash,
+                                  enum fc_err (*each)(void *ctx, const struct fc_hash *participant,
+                                                      const struct fc_entry *entry),
+                                  void *ctx)
+{
+    struct holders holders = {.ledger = fc_replica_ledger(replica)};
+    struct fc_buf hold = {0};
+    enum fc_err err = fc_replica_holders(replica, key_hash, add_holder, &holders);
+    if (holders.count > 1)
+        qsort(holders.list, holders.count, sizeof *holders.list, compare);
+    for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
+        const struct fc_hash *participant = &holders.list[i].participant;
+        struct fc_entry entry;
+        fc_buf_clear(&hold);
+        err = fc_replica_entry(replica, participant, key_hash, &hold, &entry);
+        if (err == FC_OK)
+            err = each(ctx, participant, &entry);
+    }
+    fc_buf_finish(&hold);
+    free(holders.list);
+    return err;
+}

@@ -1,0 +1,28 @@
+/* Precedence among participants that publish the same id: first those whose certificate has the
+ * id's domain, then the one admitted first; revoked participants last. It depends on certificates
+ * alone, so nobody can move ahead by publishing. Exports use the same rule
+ * (node/formats/dcat_ap/members.h). */
+#ifndef FC_NODE_CONTROL_RPC_PRECEDENCE_H
+#define FC_NODE_CONTROL_RPC_PRECEDENCE_H
+
+#include "store/replica/replica.h"
+
+struct fc_precedence {
+    struct fc_hash participant;
+    bool member;       /* has a certificate and is not revoked */
+    bool owner;        /* a member whose certificate has the id's domain, or the id itself */
+    uint64_t since_ms; /* start of its certificate */
+};
+struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
+                                      const struct fc_hash *participant, struct fc_span id);
+/* Negative if `a` comes first; 0 only for the same participant. */
+int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b);
+
+/* Like fc_replica_holders, but in order of precedence. FC_E_NOMEM, store errors, and the first
+ * error that `each` returns. */
+FC_MUST_USE enum fc_err fc_precedence_holders(
+    struct fc_replica *replica, const struct fc_hash *key_hash,
+    enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),
+    void *ctx);
+
+#endif

@@ -1,0 +1,266 @@
+/* Searching the catalogue. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/signature.h"
+#include "store/search/run/query.h"
+
+static void put_text(struct fc_buf *out, const struct fc_query_text *text)
+{
+    fc_pack_array(out, 2);
+    fc_pack_str(out, text->text);
+    fc_pack_array(out, 2 * text->mark_count);
+    for (uint32_t i = 0; i < text->mark_count; i++) {
+        fc_pack_uint(out, text->marks[i].at);
+        fc_pack_uint(out, text->marks[i].len);
+    }
+}
+
+/* `standing`: NULL: SEARCH asks, which has none, and no more of what ASK answers beyond it. */
+static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
+                    const enum fc_standing_state *standing)
+{
+    fc_pack_array(out, standing ? 22 : 18);
+    fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
+    fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
+    fc_pack_str(out, hit->key);
+    fc_pack_uint(out, hit->version);
+    fc_pack_uint(out, (uint64_t)hit->status);
+    fc_pack_uint(out, (uint64_t)hit->content);
+    fc_pack_uint(out, hit->contested);
+    fc_pack_uint(out, hit->time_ms);
+    fc_pack_uint(out, hit->accepted_ms);
+    fc_pack_uint(out, hit->score);
+    put_text(out, &hit->name);
+    put_text(out, &hit->snippet);
+    fc_pack_str(out, hit->kind);
+    fc_pack_str(out, hit->provider);
+    fc_pack_str(out, hit->country);
+    fc_pack_uint(out, (uint64_t)hit->provider_from);
+    fc_pack_uint(out, (uint64_t)hit->country_from);
+    fc_pack_str(out, hit->member);
+    if (!standing) {
+        return;
+    }
+    fc_pack_uint(out, hit->partial);
+    fc_pack_array(out, hit->other_count);
+    for (uint32_t i = 0; i < hit->other_count; i++) {
+        fc_pack_array(out, 4);
+        fc_message_put_hash(out, &hit->others[i].participant);
+        fc_message_put_hash(out, &hit->others[i].key_hash);
+        fc_pack_str(out, hit->others[i].key);
+        fc_pack_str(out, hit->others[i].member);
+    }
+    fc_pack_uint(out, hit->valid_until_ms);
+    fc_pack_uint(out, (uint64_t)*standing);
+}
+
+static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
+{
+    fc_pack_array(out, 3);
+    fc_pack_uint(out, (uint64_t)facet->facet);
+    fc_pack_array(out, facet->value_count);
+    for (uint32_t i = 0; i < facet->value_count; i++) {
+        fc_pack_array(out, 3);
+        fc_pack_str(out, facet->values[i].value);
+        fc_pack_str(out, facet->values[i].name);
+        fc_pack_uint(out, facet->values[i].count);
+    }
+    fc_pack_uint(out, facet->others);
+}
+
+/* `standings`: one for each hit; NULL: SEARCH asks. */
+static void put_result(struct fc_buf *out, const struct fc_query_result *result,
+                       const enum fc_standing_state *standings)
+{
+    fc_pack_array(out, standings ? 8 : 7);
+    fc_pack_uint(out, result->total);
+    fc_pack_uint(out, result->at_most);
+    fc_pack_uint(out, result->entries);
+    fc_pack_uint(out, result->as_of_ms);
+    fc_pack_array(out, result->hit_count);
+    for (uint32_t i = 0; i < result->hit_count; i++) {
+        put_hit(out, &result->hits[i], standings ? &standings[i] : NULL);
+    }
+    fc_pack_array(out, result->facet_count);
+    for (uint32_t i = 0; i < result->facet_count; i++) {
+        put_facet(out, &result->facets[i]);
+    }
+    fc_pack_str(out, result->next);
+    if (!standings) {
+        return;
+    }
+    fc_pack_array(out, result->also_count);
+    for (uint32_t i = 0; i < result->also_count; i++) {
+        fc_pack_array(out, 3);
+        fc_pack_str(out, result->also[i].typed);
+        fc_pack_str(out, result->also[i].word);
+        fc_pack_str(out, fc_span_str(result->also[i].language));
+    }
+}
+
+/* A running node makes it by itself. */
+static enum fc_err explain_index(struct fc_call *call)
+{
+    struct fc_index_progress at;
+    enum fc_err err = fc_replica_index_progress(call->replica, &at);
+    if (err != FC_OK || !call->service->core) {
+        return err == FC_OK ? FC_E_MISSING : err;
+    }
+    snprintf(call->text, sizeof call->text,
+             "the search index is being made again, %" PRIu64 " of %" PRIu64
+             " entries so far: try again in a while",
+             at.done, at.total);
+    return FC_E_AGAIN;
+}
+
+static void explain(struct fc_call *call, enum fc_err err)
+{
+    const char *text = NULL;
+    if (err == FC_E_MISSING) {
+        text = "there is no whole index, or one of another version: fedcat reindex makes it";
+    } else if (err == FC_E_STALE) {
+        text = "this page belongs to another search, or the index was made again: start over";
+    } else if (err == FC_E_FORMAT) {
+        text = "this is no cursor of a search";
+    }
+    if (text) {
+        snprintf(call->text, sizeof call->text, "%s", text);
+    }
+}
+
+static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole)
+{
+    struct fc_query_result *result = NULL;
+    enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
+    enum fc_err err = fc_query_run(call->replica, query, &result);
+    if (err == FC_E_MISSING) {
+        err = explain_index(call);
+    }
+    if (err != FC_OK) {
+        explain(call, err);
+        return err;
+    }
+    if (whole) {
+        err = fc_signature_of_hits(call->replica, result, call->now_ms, standings);
+    }
+    if (err == FC_OK) {
+        put_result(&call->body, result, whole ? standings : NULL);
+    }
+    fc_query_result_destroy(result);
+    return err;
+}
+
+static struct fc_span read_question(struct fc_call *call, struct fc_query *query)
+{
+    fc_query_init(query);
+    struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
+    query->limit = (uint32_t)fc_unpack_uint(&call->in, FC_QUERY_LIMIT_MAX);
+    query->facets = (uint32_t)fc_unpack_uint(&call->in, FC_FACETS_ALL);
+    query->cursor = fc_unpack_str(&call->in, FC_QUERY_CURSOR_BYTES_MAX);
+    return text;
+}
+
+static enum fc_err parse(struct fc_call *call, struct fc_query *query, struct fc_span text)
+{
+    struct fc_query_fault fault;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && fc_query_parse(query, text, &fault) != FC_OK) {
+        snprintf(call->text, sizeof call->text, "%s", fault.text);
+        err = FC_E_ARG;
+    }
+    return err;
+}
+
+/* For commands of before there was ASK, which expect all words to be there. */
+enum fc_err fc_service_search(struct fc_call *call)
+{
+    struct fc_query query;
+    struct fc_span text = read_question(call, &query);
+    enum fc_err err = parse(call, &query, text);
+    fc_query_demand(&query);
+    return err == FC_OK ? run(call, &query, false) : err;
+}
+
+enum fc_err fc_service_ask(struct fc_call *call)
+{
+    struct fc_query query;
+    struct fc_span text = read_question(call, &query);
+    bool demanded = fc_unpack_uint(&call->in, 1) == 1;
+    query.together = fc_unpack_uint(&call->in, 1) == 1;
+    struct fc_span language = fc_unpack_str(&call->in, sizeof query.language - 1);
+    uint32_t declined = fc_unpack_array(&call->in, 0, FC_QUERY_DECLINED_MAX);
+    enum fc_err err = call->in.err;
+    for (uint32_t i = 0; i < declined && err == FC_OK; i++) {
+        err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
+    }
+    if (err == FC_OK) {
+        err = parse(call, &query, text);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    if (language.len > 0) {
+        memcpy(query.language, language.data, language.len);
+    }
+    if (demanded) {
+        fc_query_demand(&query);
+    }
+    return run(call, &query, true);
+}
+
+static void show_progress(void *ctx, const struct fc_index_progress *at)
+{
+    const struct fc_service *service = ctx;
+    if (service->progress) {
+        service->progress(service->progress_ctx, at->done, at->total);
+    }
+}
+
+/* A running node is told to make it, and does so a part at a time. */
+static enum fc_err make_index(struct fc_call *call)
+{
+    if (!call->service->core) {
+        return fc_replica_reindex(call->replica, show_progress, call->service);
+    }
+    return fc_replica_index_renew(call->replica);
+}
+
+static enum fc_err tell_renewal(struct fc_call *call)
+{
+    struct fc_index_progress at;
+    enum fc_err err = fc_replica_renewal_progress(call->replica, &at);
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING);
+    fc_pack_uint(&call->body, at.done);
+    fc_pack_uint(&call->body, at.total);
+    return err;
+}
+
+/* In transactions of its own: none is open while a verb that does not write is answered. */
+enum fc_err fc_service_reindex(struct fc_call *call)
+{
+    struct fc_digest digest;
+    bool only_asks = call->arguments > 0 && fc_unpack_uint(&call->in, 1) == 1;
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (only_asks) {
+        return tell_renewal(call);
+    }
+    if (fc_replica_writing(call->replica)) {
+        return FC_E_AGAIN;
+    }
+    err = make_index(call);
+    if (err == FC_OK) {
+        err = fc_replica_digest(call->replica, &digest);
+    }
+    if (err == FC_OK) {
+        fc_pack_array(&call->body, 1);
+        fc_pack_uint(&call->body, digest.entries);
+    }
+    return err;
+}

@@ -1,0 +1,156 @@
+#include "node/control/rpc/service.h"
+
+#include <string.h>
+
+#include "node/control/rpc/call.h"
+
+enum { REQUEST_FIELDS = 3, RESPONSE_FIELDS = 3, TEXT_BYTES_MAX = 1024, ATTEMPTS = 4 };
+enum { ARGUMENTS_MAX = 8 };
+
+static const struct {
+    const char *name;
+    enum fc_err (*handle)(struct fc_call *call);
+    bool writes;
+} verbs[] = {
+#define FC_VERB_ROW(name, handler, number, writes) [number] = {#name, fc_service_##handler, writes},
+    FC_VERB_TABLE(FC_VERB_ROW)
+#undef FC_VERB_ROW
+};
+
+const char *fc_verb_name(enum fc_verb verb)
+{
+    return (size_t)verb < sizeof verbs / sizeof verbs[0] ? verbs[verb].name : NULL;
+}
+
+void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out)
+{
+    fc_pack_array(out, REQUEST_FIELDS);
+    fc_pack_uint(out, FC_SERVICE_FORMAT);
+    fc_pack_uint(out, (uint64_t)verb);
+    fc_pack_bin(out, arguments);
+}
+
+enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb, struct fc_span *arguments)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, request);
+    fc_unpack_array(&in, REQUEST_FIELDS, REQUEST_FIELDS);
+    uint64_t format = fc_unpack_uint(&in, UINT32_MAX);
+    *verb = (enum fc_verb)fc_unpack_uint(&in, INT16_MAX);
+    *arguments = fc_unpack_bin(&in, FC_REQUEST_BYTES_MAX);
+    enum fc_err err = fc_unpack_end(&in);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (format != FC_SERVICE_FORMAT) {
+        return FC_E_VERSION;
+    }
+    return fc_verb_name(*verb) ? FC_OK : FC_E_FORMAT;
+}
+
+void fc_service_response(enum fc_err code, const char *text, struct fc_span body,
+                         struct fc_buf *out)
+{
+    fc_pack_array(out, RESPONSE_FIELDS);
+    fc_pack_uint(out, (uint64_t) - (int)code);
+    fc_pack_str(out, fc_span_str(text));
+    fc_pack_bin(out, body);
+}
+
+enum fc_err fc_service_read(struct fc_span response, enum fc_err *code, struct fc_span *text,
+                            struct fc_span *body)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, response);
+    fc_unpack_array(&in, RESPONSE_FIELDS, RESPONSE_FIELDS);
+    *code = (enum fc_err) - (int)fc_unpack_uint(&in, INT16_MAX);
+    *text = fc_unpack_str(&in, TEXT_BYTES_MAX);
+    *body = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+    return fc_unpack_end(&in);
+}
+
+/* Errors after which a write transaction cannot go on. */
+static bool ends_transaction(enum fc_err err)
+{
+    return err == FC_E_NOMEM || err == FC_E_FULL || err == FC_E_IO || err == FC_E_CORRUPT ||
+           err == FC_E_MAP_FULL;
+}
+
+/* A verb that writes needs the replica's write transaction open; the caller commits before the
+ * response leaves. Returned is FC_OK, or the store error after which it can only be aborted. */
+static enum fc_err handle(struct fc_service *service, struct fc_span request, uint64_t now_ms,
+                          struct fc_buf *response)
+{
+    struct fc_call call = {.service = service, .replica = service->replica, .now_ms = now_ms};
+    struct fc_span arguments;
+    enum fc_verb verb;
+    enum fc_err err = fc_service_parse(request, &verb, &arguments);
+    if (err != FC_OK) {
+        fc_service_response(err, "the request is not one of this version", fc_span(NULL, 0),
+                            response);
+        return fc_buf_check(response);
+    }
+    fc_unpack_init(&call.in, arguments);
+    call.arguments = fc_unpack_array(&call.in, 0, ARGUMENTS_MAX);
+    err = verbs[verb].handle(&call);
+    if (err == FC_OK) {
+        err = fc_buf_check(&call.body);
+    }
+    fc_service_response(err, call.text, err == FC_OK ? fc_buf_span(&call.body) : fc_span(NULL, 0),
+                        response);
+    fc_buf_finish(&call.body);
+    if (fc_buf_check(response) != FC_OK) {
+        return FC_E_NOMEM;
+    }
+    return verbs[verb].writes && ends_transaction(err) ? err : FC_OK;
+}
+
+static enum fc_err attempt(struct fc_service *service, struct fc_span request, uint64_t now_ms,
+                           struct fc_buf *response)
+{
+    /* Rows, tree nodes and index entries: a few times what came in, and pages copied on write. */
+    enum fc_err err =
+        fc_kv_reserve(fc_replica_kv(service->replica), 4 * request.len + 4 * 1024 * 1024);
+    if (err == FC_OK) {
+        err = fc_replica_begin(service->replica);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    err = handle(service, request, now_ms, response);
+    if (err == FC_OK) {
+        return fc_replica_commit(service->replica);
+    }
+    fc_replica_abort(service->replica);
+    return err;
+}
+
+enum fc_err fc_service_run(struct fc_service *service, struct fc_span request, uint64_t now_ms,
+                           struct fc_buf *response)
+{
+    enum fc_verb verb;
+    struct fc_span arguments;
+    size_t start = response->len;
+    enum fc_err err = fc_service_parse(request, &verb, &arguments);
+    if (err != FC_OK || !verbs[verb].writes) {
+        return handle(service, request, now_ms, response);
+    }
+    for (int i = 0; i < ATTEMPTS; i++) {
+        response->len = start;
+        err = attempt(service, request, now_ms, response);
+        if (err != FC_E_MAP_FULL) {
+            break;
+        }
+    }
+    if (err != FC_OK) {
+        response->len = start;
+        fc_service_response(err, "", fc_span(NULL, 0), response);
+    }
+    return err;
+}
+
+enum fc_err fc_service_look(struct fc_service *service, struct fc_span request, uint64_t now_ms,
+                            struct fc_buf *response)
+{
+    return handle(service, request, now_ms, response);
+}

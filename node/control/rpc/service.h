@@ -1,0 +1,138 @@
+/* What a node does for its own users: the one implementation of every command over an open replica.
+ * A running node answers requests that come through its socket; when none runs, a command opens the
+ * store and calls the same handler (node/control/cli/client.h).
+ *
+ * A request is the canonical array [format, verb, arguments], a response [code, text, body];
+ * `arguments` and `body` are binary that holds a canonical array, whose fields stand beside the
+ * verb below. A name in capitals is a structure of node/control/rpc/message.h. Long answers are
+ * asked for page by page: nothing is kept between two requests. */
+#ifndef FC_NODE_CONTROL_RPC_SERVICE_H
+#define FC_NODE_CONTROL_RPC_SERVICE_H
+
+#include "net/core/core.h"
+#include "net/transport/transport.h"
+#include "node/state/home/author.h"
+#include "store/replica/replica.h"
+
+enum { FC_SERVICE_FORMAT = 1, FC_SERVICE_PAGE_BYTES = 512 * 1024 };
+enum {
+    /* A batch of documents with their frames' overhead, and room. */
+    FC_REQUEST_BYTES_MAX = 8 * 1024 * 1024,
+    FC_RESPONSE_BYTES_MAX = 8 * 1024 * 1024,
+};
+
+/* clang-format off */
+/*  verb, its handler and number, whether it writes; arguments -> body */
+#define FC_VERB_TABLE(X)                                                                           \
+    X(STATUS, status, 1, false)                 /* [] -> STATUS */                                 \
+    X(PEERS, peers, 2, false)                   /* [] -> [PEER...] */                              \
+    X(DIGEST, digest, 3, false)                 /* [] -> [hash, feeds, entries, bytes] */          \
+    X(PARTICIPANTS, participants, 4, false)     /* [after id or nil, max] -> [[PARTICIPANT...],    \
+                                                   more] */                                        \
+    X(PARTICIPANT, participant, 5, false)       /* [id] -> PARTICIPANT */                          \
+    X(BY_FEED_KEY, by_feed_key, 6, false)       /* [feed key] -> PARTICIPANT */                    \
+    X(LIST, list, 7, false)                     /* [participant, after H(key) or nil, max] ->      \
+                                                   [[ENTRY...], more] */                           \
+    X(FIND, find, 8, false)                     /* [participant or nil, key] -> [ENTRY...] of      \
+                                                   every feed */                                   \
+    X(CONTENT, content, 9, false)               /* [participant, H(key)] -> [content] */           \
+    X(HISTORY, history, 10, false)              /* [participant, below, max] -> [[[head record,    \
+                                                   ops]...], more] */                              \
+    X(PROVE, prove, 11, false)                  /* [participant, key] -> [proof] */                \
+    X(RECORDS, records, 12, false)              /* [after index, max] -> [[[index, type,           \
+                                                   record]...], more] */                           \
+    X(RECORD, record, 13, false)                /* [hash] -> [record] */                           \
+    X(CHARTER, charter, 14, false)              /* [version, 0: in force] -> [record, disputed] */ \
+    X(BOOTSTRAP, bootstrap, 15, false)          /* [] -> [federation, [[node key,                  \
+                                                   [endpoint...]]...], [record...]] */             \
+    X(SUBMIT_RECORD, submit_record, 16, true)   /* [record] -> [hash, type] */                     \
+    X(SUBMIT_DELTA, submit_delta, 17, true)     /* [delta, [CONTENT...]] -> [version] */           \
+    X(AUTHOR, author, 18, true)                 /* [participant, [OP...], [CONTENT...]],           \
+                                                   perhaps a CONDITION or nil, and then whether    \
+                                                   puts set the status of what is there ->         \
+                                                   [version, ops] */                               \
+    X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...]] */   \
+    X(TAKEDOWN_LOCAL, takedown_local, 20, true) /* [participant, H(key), reason, on] -> [] */      \
+    X(PIN, pin, 21, true)                       /* [charter hash] -> [] */                         \
+    X(VERIFY, verify, 22, true)                 /* [repair], or [1, part, participant or zero] of  \
+                                                   store/verify/parts.h -> [[[text, participant,   \
+                                                   H(key), repaired]...], n] */                    \
+    X(BACKUP, backup, 23, false)                /* [absolute path] -> [] */                        \
+    X(SEARCH, search, 24, false)                /* [query, limit, facets, cursor] -> [total, at    \
+                                                   most, entries, as of, [HIT...], [[facet,        \
+                                                   [[value, name, count]...], others]...],         \
+                                                   cursor] (store/search/run/query.h) */                \
+    X(REINDEX, reindex, 25, false)              /* [] -> [entries]; in transactions of its own. A  \
+                                                   running node only begins. [1] -> [a second is   \
+                                                   filled, entries done, of how many]; of one that \
+                                                   searches wait for, STATUS says that */          \
+    X(COPY, copy, 26, false)                    /* [] -> of a running node, the store as           \
+                                                   fc_kv_copy writes it: no array but bytes, in    \
+                                                   as many responses as it takes; the last has     \
+                                                   none */                                         \
+    X(ASK, ask, 27, false)                      /* [query, limit, facets, cursor, whether all      \
+                                                   words are demanded, whether what holds the same \
+                                                   is one hit, language or "", [word not to be     \
+                                                   looked for...]] -> as SEARCH, each HIT with     \
+                                                   whether it is partial, and [[participant,       \
+                                                   H(key), key, name]...] who else has it, until   \
+                                                   when it is valid, and whether its credential    \
+                                                   was taken back; then [[typed, word,             \
+                                                   language]...] */                 \
+    X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
+                                                   same four to go on from, more, [[participant,   \
+                                                   H(key)]...]]: what came since that the query    \
+                                                   finds; of another epoch: from now on */
+/* clang-format on */
+
+enum fc_verb {
+#define FC_VERB_ENUM(name, handler, number, writes) FC_VERB_##name = number,
+    FC_VERB_TABLE(FC_VERB_ENUM)
+#undef FC_VERB_ENUM
+};
+/* "status"...; NULL for a number that is none. */
+const char *fc_verb_name(enum fc_verb verb);
+
+struct fc_service {
+    struct fc_replica *replica;          /* borrowed, as all of these */
+    const struct fc_home *home;          /* whose unsealed feed keys AUTHOR may use */
+    struct fc_author_places *key_places; /* where those were found; or NULL */
+    struct fc_key node_key;
+    struct fc_hash operator_id;     /* zero before it is admitted */
+    struct fc_core *core;           /* NULL: the node does not run */
+    struct fc_transport *transport; /* NULL: the node does not run */
+    /* Instead of both where others than the loop answer (node/control/rpc/snapshot.h). */
+    const struct fc_snapshot *snapshot;
+    const char *const *announced; /* this node's endpoints as others dial them */
+    uint32_t announced_count;
+    uint64_t started_ms;        /* 0: does not run */
+    struct fc_core_clock clock; /* as of late */
+    enum fc_err store_fault;    /* why the store takes no writes just now; FC_OK: it does */
+    bool changed;               /* set by a handler that took something in */
+    void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */
+    void *progress_ctx;
+};
+
+/* Writes a request around packed arguments. Appends. */
+void fc_service_request(enum fc_verb verb, struct fc_span arguments, struct fc_buf *out);
+/* FC_E_FORMAT, FC_E_VERSION. */
+FC_MUST_USE enum fc_err fc_service_parse(struct fc_span request, enum fc_verb *verb,
+                                         struct fc_span *arguments);
+void fc_service_response(enum fc_err code, const char *text, struct fc_span body,
+                         struct fc_buf *out);
+/* The code of a response and what came with it. FC_E_FORMAT when it is none. */
+FC_MUST_USE enum fc_err fc_service_read(struct fc_span response, enum fc_err *code,
+                                        struct fc_span *text, struct fc_span *body);
+
+/* Answers one request: appends a response, also for an error. What writes has a transaction of its
+ * own, tried again when the map had to grow. Two AUTHOR requests never share one: a counter keeps
+ * one delta, so the one before must be durable. Returned is FC_OK, or the store error after which
+ * the transaction was aborted. */
+FC_MUST_USE enum fc_err fc_service_run(struct fc_service *service, struct fc_span request,
+                                       uint64_t now_ms, struct fc_buf *response);
+/* Answers a request that writes nothing over a reader's replica, on that reader's thread; or one
+ * that writes, in the transaction that the caller has begun and will commit. */
+FC_MUST_USE enum fc_err fc_service_look(struct fc_service *service, struct fc_span request,
+                                        uint64_t now_ms, struct fc_buf *response);
+
+#endif

@@ -1,0 +1,167 @@
+#include "node/control/rpc/signature.h"
+
+#include <string.h>
+
+#include "node/control/rpc/standings.h"
+#include "node/formats/vc_jwt/did_choice.h"
+#include "node/formats/vc_proofs/proofs.h"
+#include "node/formats/vc_proofs/standing.h"
+#include "store/document/rules.h"
+#include "store/search/run/query.h"
+
+/* -- entries under a key ----------------------------------------------------------------------- */
+
+struct search {
+    struct fc_replica *replica;
+    enum fc_err (*each)(struct search *search, const struct fc_hash *participant,
+                        struct fc_span content);
+    struct fc_did_choice choice;
+    enum fc_err (*give)(void *to, struct fc_span document);
+    void *to;
+};
+
+static enum fc_err read_holder(void *ctx, const struct fc_hash *participant,
+                               const struct fc_entry *entry)
+{
+    struct search *search = ctx;
+    struct fc_buf content = {0};
+    if (entry->status != FC_STATUS_ACTIVE ||
+        fc_replica_hidden(search->replica, participant, entry->version)) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_replica_content(search->replica, participant, &entry->key_hash, &content);
+    if (err == FC_OK) {
+        err = search->each(search, participant, fc_buf_span(&content));
+    }
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
+}
+
+static enum fc_err read_holders(struct search *search, const char *key)
+{
+    if (strlen(key) > FC_KEY_BYTES_MAX) {
+        return FC_OK;
+    }
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    return fc_replica_holders(search->replica, &key_hash, read_holder, search);
+}
+
+static enum fc_err add_document(struct search *search, const struct fc_hash *participant,
+                                struct fc_span content)
+{
+    struct fc_participant about;
+    enum fc_err err =
+        fc_ledger_participant(fc_replica_ledger(search->replica), participant, &about);
+    if (err != FC_OK) {
+        return err;
+    }
+    const struct fc_certificate *certificate = &about.certificate->certificate;
+    return fc_did_choice_add(&search->choice, content, certificate->name, certificate->url);
+}
+
+static enum fc_err find_document(void *ctx, const char *did, struct fc_buf *out,
+                                 struct fc_credential_source *source)
+{
+    struct search search = {.replica = ctx, .each = add_document};
+    fc_did_choice_init(&search.choice, did);
+    enum fc_err err = read_holders(&search, did);
+    if (err == FC_OK) {
+        err = fc_did_choice_take(&search.choice, out, source);
+    }
+    fc_did_choice_finish(&search.choice);
+    return err;
+}
+
+static enum fc_err give_document(struct search *search, const struct fc_hash *participant,
+                                 struct fc_span content)
+{
+    (void)participant;
+    return search->give(search->to, content);
+}
+
+static enum fc_err find_entries(void *ctx, const char *key,
+                                enum fc_err (*each)(void *to, struct fc_span document), void *to)
+{
+    struct search search = {.replica = ctx, .each = give_document, .give = each, .to = to};
+    return read_holders(&search, key);
+}
+
+/* -- what is said of a document ---------------------------------------------------------------- */
+
+enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
+                                  uint64_t now_ms, struct fc_credential *out)
+{
+    const struct fc_credential_resolver resolver = {replica, find_document, fc_proofs_check_found};
+    const struct fc_standing_source source = {replica, find_entries, &resolver, now_ms};
+    return fc_standing_check(&source, content, out);
+}
+
+enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
+                                    const struct fc_signature_setup *setup,
+                                    struct fc_credential *out)
+{
+    const struct fc_credential_resolver resolver = {.ctx = replica,
+                                                    .document = find_document,
+                                                    .proofs = fc_proofs_check_found,
+                                                    .roots = setup->roots,
+                                                    .now_ms = setup->now_ms,
+                                                    .asked = setup->asked};
+    enum fc_err err = fc_credential_check(content, &resolver, setup->now_ms, out);
+    return err == FC_OK ? fc_signature_standing(replica, content, setup->now_ms, out) : err;
+}
+
+/* A list for which nobody vouches counts if its key signed the document too. */
+static enum fc_err judge_hit(struct fc_replica *replica, struct fc_standing_lists *lists,
+                             const struct fc_query_hit *hit, uint64_t now_ms,
+                             struct fc_standing *standing)
+{
+    const struct fc_signature_setup setup = {.now_ms = now_ms};
+    struct fc_credential credential = {.state = FC_CREDENTIAL_UNSIGNED};
+    struct fc_buf content = {0};
+    enum fc_err err = fc_standing_judge(lists, hit->facts, hit->fact_count, &credential);
+    if (err == FC_OK && credential.standing.gap == FC_STANDING_UNVOUCHED) {
+        err = fc_replica_content(replica, &hit->participant, &hit->key_hash, &content);
+        if (err == FC_OK) {
+            err = fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential);
+        }
+    }
+    *standing = credential.standing;
+    fc_buf_finish(&content);
+    bool gone = err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
+    return gone ? FC_OK : err; /* the hit is shown all the same */
+}
+
+static bool names_list(const struct fc_query_hit *hit)
+{
+    for (uint32_t i = 0; i < hit->fact_count; i++) {
+        if (hit->facts[i].field == FC_FIELD_STATUS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum fc_err fc_signature_of_hits(struct fc_replica *replica, const struct fc_query_result *result,
+                                 uint64_t now_ms, enum fc_standing_state *states)
+{
+    const struct fc_credential_resolver resolver = {replica, find_document, fc_proofs_check_found};
+    const struct fc_standing_source source = {replica, find_entries, &resolver, now_ms};
+    struct fc_standing_lists *lists = fc_standing_create(&source);
+    enum fc_err err = lists ? FC_OK : FC_E_NOMEM;
+    struct fc_standings *known = fc_standings_of(replica, now_ms);
+    for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
+        const struct fc_query_hit *hit = &result->hits[i];
+        states[i] = FC_STANDING_NONE;
+        if (!names_list(hit) || fc_standings_find(known, hit, &states[i])) {
+            continue;
+        }
+        struct fc_standing standing;
+        err = judge_hit(replica, lists, hit, now_ms, &standing);
+        states[i] = standing.state;
+        if (err == FC_OK) {
+            fc_standings_put(known, hit, states[i]);
+        }
+    }
+    fc_standing_destroy(lists);
+    return err;
+}

@@ -1,0 +1,224 @@
+/* What a node holds of the federation, and where others find it. */
+#include <string.h>
+
+#include "net/core/contacts.h"
+#include "node/control/rpc/call.h"
+
+enum fc_err fc_service_digest(struct fc_call *call)
+{
+    struct fc_digest digest;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_replica_digest(call->replica, &digest);
+    }
+    if (err == FC_OK) {
+        fc_pack_array(&call->body, 4);
+        fc_message_put_hash(&call->body, &digest.hash);
+        fc_pack_uint(&call->body, digest.feeds);
+        fc_pack_uint(&call->body, digest.entries);
+        fc_pack_uint(&call->body, digest.bytes);
+    }
+    return err;
+}
+
+static enum fc_err put_participant(struct fc_call *call, const struct fc_participant *participant,
+                                   struct fc_buf *out)
+{
+    struct fc_message_participant message = {
+        .id = participant->id,
+        .certificate = participant->certificate->record.bytes,
+        .recovery_frozen = participant->recovery_frozen,
+        .contested = participant->contested,
+        .unsettled = participant->unsettled,
+    };
+    if (participant->revocation) {
+        message.revoked = participant->revocation->revocation.mode;
+    }
+    enum fc_err err = fc_replica_feed(call->replica, &participant->id, &message.feed);
+    if (err == FC_E_MISSING) {
+        message.feed = (struct fc_feed){.participant = participant->id};
+        err = FC_OK;
+    }
+    if (err == FC_OK) {
+        fc_message_put_participant(out, &message);
+    }
+    return err;
+}
+
+enum fc_err fc_service_participants(struct fc_call *call)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    struct fc_hash after;
+    bool resumed = fc_message_get_hash_or_nil(&call->in, &after);
+    struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
+    enum fc_err err = fc_call_ready(call);
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        if (resumed && fc_hash_cmp(&participant.id, &after) <= 0) {
+            continue;
+        }
+        if (!fc_page_room(&page)) {
+            break;
+        }
+        err = put_participant(call, &participant, &page.items);
+        page.count++;
+    }
+    return fc_page_end(&page, err);
+}
+
+enum fc_err fc_service_participant(struct fc_call *call)
+{
+    struct fc_hash id = fc_message_get_hash(&call->in);
+    struct fc_participant participant;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_ledger_participant(fc_replica_ledger(call->replica), &id, &participant);
+    }
+    return err == FC_OK ? put_participant(call, &participant, &call->body) : err;
+}
+
+enum fc_err fc_service_by_feed_key(struct fc_call *call)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    struct fc_key key;
+    fc_unpack_fixed(&call->in, key.b, sizeof key.b);
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        if (fc_key_eq(&participant.certificate->certificate.feed_key, &key)) {
+            return put_participant(call, &participant, &call->body);
+        }
+    }
+    return FC_E_MISSING;
+}
+
+static enum fc_err put_arrival(void *ctx, const struct fc_arrival *arrival)
+{
+    struct fc_page *page = ctx;
+    if (!fc_page_room(page)) {
+        return FC_E_AGAIN;
+    }
+    fc_pack_array(&page->items, 3);
+    fc_pack_uint(&page->items, arrival->index);
+    fc_pack_uint(&page->items, (uint64_t)arrival->type);
+    fc_pack_bin(&page->items, arrival->record);
+    page->count++;
+    return FC_OK;
+}
+
+enum fc_err fc_service_records(struct fc_call *call)
+{
+    uint64_t after = fc_unpack_uint(&call->in, UINT64_MAX);
+    struct fc_page page = {.call = call, .max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX)};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_replica_arrivals(call->replica, after, put_arrival, &page);
+    }
+    return fc_page_end(&page, err);
+}
+
+enum fc_err fc_service_record(struct fc_call *call)
+{
+    struct fc_hash hash = fc_message_get_hash(&call->in);
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    const struct fc_held *held = fc_ledger_find(fc_replica_ledger(call->replica), &hash);
+    if (!held) {
+        return FC_E_MISSING;
+    }
+    fc_pack_array(&call->body, 1);
+    fc_pack_bin(&call->body, held->record.bytes);
+    return FC_OK;
+}
+
+enum fc_err fc_service_charter(struct fc_call *call)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    uint64_t version = fc_unpack_uint(&call->in, UINT64_MAX);
+    bool disputed = false;
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    const struct fc_held *held = fc_ledger_charter(ledger, &disputed);
+    if (version != 0) {
+        held = fc_ledger_charter_version(ledger, version);
+    }
+    if (!held) {
+        return FC_E_MISSING;
+    }
+    fc_pack_array(&call->body, 2);
+    fc_pack_bin(&call->body, held->record.bytes);
+    fc_pack_uint(&call->body, disputed);
+    return FC_OK;
+}
+
+static void put_node(struct fc_buf *out, const struct fc_key *key, const struct fc_span *endpoints,
+                     uint32_t count)
+{
+    fc_pack_array(out, 2);
+    fc_pack_bin(out, fc_span(key->b, sizeof key->b));
+    fc_pack_array(out, count);
+    for (uint32_t i = 0; i < count; i++) {
+        fc_pack_str(out, endpoints[i]);
+    }
+}
+
+/* This node first, then others that newcomers may well reach, a handful. */
+static enum fc_err put_nodes(const struct fc_service *service, struct fc_buf *out)
+{
+    enum { NODES_MAX = 8 };
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    struct fc_span own[FC_ENDPOINTS_MAX];
+    struct fc_node others[NODES_MAX], self;
+    uint32_t own_count = 0, count = 0;
+    for (; own_count < service->announced_count && own_count < FC_ENDPOINTS_MAX; own_count++) {
+        own[own_count] = fc_span_str(service->announced[own_count]);
+    }
+    if (own_count == 0 && fc_ledger_node(ledger, &service->node_key, &self) == FC_OK) {
+        for (; own_count < self.endpoint_count; own_count++) {
+            own[own_count] = self.endpoints[own_count];
+        }
+    }
+    enum fc_err err = fc_contacts(service->core, ledger, &service->node_key, others,
+                                  NODES_MAX - (own_count > 0), &count);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_pack_array(out, count + (own_count > 0));
+    if (own_count > 0) {
+        put_node(out, &service->node_key, own, own_count);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        put_node(out, &others[i].key, others[i].endpoints, others[i].endpoint_count);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_service_bootstrap(struct fc_call *call)
+{
+    const struct fc_held *charter = fc_ledger_charter_version(fc_replica_ledger(call->replica), 1);
+    struct fc_hash federation = fc_replica_federation(call->replica);
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_pack_array(&call->body, 3);
+    fc_message_put_hash(&call->body, &federation);
+    err = put_nodes(call->service, &call->body);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_pack_array(&call->body, charter ? 1 : 0);
+    if (charter) {
+        fc_pack_bin(&call->body, charter->record.bytes);
+    }
+    return FC_OK;
+}

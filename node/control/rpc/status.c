@@ -1,0 +1,179 @@
+/* What a node knows of itself and its peers. */
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/ending.h"
+#include "node/control/rpc/snapshot.h"
+
+struct sums {
+    uint64_t missing, newest_ms;
+};
+
+static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
+{
+    struct sums *sums = ctx;
+    sums->missing += feed->missing;
+    sums->newest_ms = feed->time_ms > sums->newest_ms ? feed->time_ms : sums->newest_ms;
+    return FC_OK;
+}
+
+static void describe_federation(const struct fc_service *service, struct fc_message_status *status)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    const struct fc_held *charter = fc_ledger_charter(ledger, &status->disputed);
+    status->federation = fc_replica_federation(service->replica);
+    if (charter) {
+        status->charter = charter->record.hash;
+        status->charter_version = charter->charter.version;
+        status->charter_name = charter->charter.name;
+    }
+    status->participants = fc_ledger_participant_count(ledger);
+    for (size_t i = 0; i < status->participants; i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        status->contested += participant.contested;
+    }
+    status->records = fc_ledger_record_count(ledger);
+}
+
+/* Until when this node's operator and those it hosts are admitted. */
+static void describe_certificates(const struct fc_service *service, uint64_t now_ms,
+                                  struct fc_message_status *status)
+{
+    struct fc_participant operator;
+    if (fc_ledger_participant(fc_replica_ledger(service->replica), &service->operator_id,
+                              &operator) == FC_OK) {
+        status->certificate_ms = operator.certificate->certificate.not_after_ms;
+    }
+    status->ending_total = fc_service_endings(service, now_ms, status->endings);
+    status->ending_count = status->ending_total < FC_MESSAGE_ENDINGS_MAX
+                               ? (uint32_t)status->ending_total
+                               : FC_MESSAGE_ENDINGS_MAX;
+}
+
+static enum fc_err describe_store(struct fc_replica *replica, struct fc_message_status *status)
+{
+    struct fc_index_progress indexed = {0};
+    struct sums sums = {0};
+    struct fc_arrival_mark mark = fc_replica_arrival_mark(replica);
+    enum fc_err err = fc_replica_digest(replica, &status->digest);
+    if (err == FC_OK) {
+        err = fc_replica_feeds(replica, add_feed, &sums);
+    }
+    if (err == FC_OK) {
+        err = fc_replica_index_progress(replica, &indexed);
+    }
+    status->index_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
+    status->indexed = indexed.done;
+    status->missing = sums.missing;
+    status->newest_ms = sums.newest_ms;
+    status->epoch = mark.epoch;
+    status->arrivals = mark.index;
+    return err;
+}
+
+/* Of the operator of a node; empty when it is not known. */
+static struct fc_span operator_name(const struct fc_ledger *ledger, const struct fc_key *node_key)
+{
+    struct fc_node node;
+    struct fc_participant owner;
+    if (fc_ledger_node(ledger, node_key, &node) == FC_OK &&
+        fc_ledger_participant(ledger, &node.participant, &owner) == FC_OK) {
+        return owner.certificate->certificate.name;
+    }
+    return fc_span(NULL, 0);
+}
+
+static void describe_network(const struct fc_ledger *ledger, const struct fc_snapshot *now,
+                             struct fc_message_status *status)
+{
+    status->core = now->core;
+    status->audit_name = operator_name(ledger, &now->core.audit.peer);
+    for (uint32_t i = 0; i < now->witness_count; i++) {
+        struct fc_message_witness *witness = &status->witnesses[status->witness_count++];
+        witness->about = now->witnesses[i];
+        witness->name = operator_name(ledger, &witness->about.node_key);
+    }
+    status->links = now->transport.links;
+    status->handshakes = now->transport.handshakes;
+    status->refused = now->transport.refused;
+    status->bytes_in = now->transport.bytes_in;
+    status->bytes_out = now->transport.bytes_out;
+    status->unanswered = now->unanswered;
+    status->unanswered_host = fc_span_str(now->unanswered_host);
+}
+
+static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
+{
+    const struct fc_service *service = call->service;
+    struct fc_message_status status = {
+        .version = fc_span_str(FEDCAT_VERSION),
+        .node_key = service->node_key,
+        .operator_id = service->operator_id,
+        .running = service->core || service->snapshot,
+        .started_ms = service->started_ms,
+        .now_ms = call->now_ms,
+        .clock = service->clock,
+        .used_bytes = now->store.used_bytes,
+        .map_bytes = now->store.map_bytes,
+    };
+    if (service->store_fault != FC_OK) {
+        status.store_fault = fc_span_str(fc_err_text(service->store_fault));
+    }
+    describe_federation(service, &status);
+    describe_certificates(service, call->now_ms, &status);
+    enum fc_err err = describe_store(call->replica, &status);
+    if (err == FC_OK) {
+        err = fc_held_back(call->replica, call->now_ms, &status.held_back);
+    }
+    describe_network(fc_replica_ledger(call->replica), now, &status);
+    fc_message_put_status(&call->body, &status);
+    return err;
+}
+
+/* Answers from the snapshot that the service was given; without one from what is now, which only
+ * the loop may look at. */
+static enum fc_err answer_from(struct fc_call *call,
+                               enum fc_err (*answer)(struct fc_call *call,
+                                                     const struct fc_snapshot *now))
+{
+    struct fc_snapshot now = {0};
+    const struct fc_snapshot *given = call->service->snapshot;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && !given) {
+        err = fc_snapshot_make(call->service, &now);
+    }
+    if (err == FC_OK) {
+        err = answer(call, given ? given : &now);
+    }
+    fc_snapshot_finish(&now);
+    return err;
+}
+
+enum fc_err fc_service_status(struct fc_call *call)
+{
+    return answer_from(call, describe);
+}
+
+static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *now)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    fc_pack_array(&call->body, (uint32_t)now->peer_count);
+    for (size_t i = 0; i < now->peer_count; i++) {
+        struct fc_message_peer peer = {.info = now->peers[i]};
+        struct fc_node node;
+        struct fc_participant owner;
+        if (fc_ledger_node(ledger, &peer.info.key, &node) == FC_OK) {
+            peer.info.participant = node.participant;
+            peer.endpoint = node.endpoint_count ? node.endpoints[0] : fc_span(NULL, 0);
+            if (fc_ledger_participant(ledger, &node.participant, &owner) == FC_OK) {
+                peer.name = owner.certificate->certificate.name;
+            }
+        }
+        fc_message_put_peer(&call->body, &peer);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_service_peers(struct fc_call *call)
+{
+    return answer_from(call, list_peers);
+}

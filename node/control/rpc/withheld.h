@@ -1,0 +1,24 @@
+/* Why a content is withheld: who took it down, and the reason that they gave. */
+#ifndef FC_NODE_CONTROL_RPC_WITHHELD_H
+#define FC_NODE_CONTROL_RPC_WITHHELD_H
+
+#include "store/replica/replica.h"
+
+struct fc_withheld {
+    bool known;            /* false: the takedown is not held here, or no longer */
+    struct fc_hash record; /* of the federation's governors; zero: this node's operator did it */
+    char reason[FC_TEXT_BYTES_MAX + 1];
+};
+/* Of an entry whose content is refused. */
+void fc_withheld_read(struct fc_replica *replica, const struct fc_hash *participant,
+                      const struct fc_entry *entry, struct fc_withheld *out);
+
+enum { FC_WITHHELD_BYTES = FC_TEXT_BYTES_MAX + 64 };
+/* The same as a sentence for those who ask for the content: "Taken down by the federation's
+ * governors: ..." or "... by this node: ..."; returns `out`. `record`, if not NULL, gets the
+ * takedown's hash; zero: there is no record. */
+char *fc_withheld_text(struct fc_replica *replica, const struct fc_hash *participant,
+                       const struct fc_entry *entry, char out[FC_WITHHELD_BYTES],
+                       struct fc_hash *record);
+
+#endif

@@ -1,0 +1,360 @@
+/* Taking in records, deltas and documents. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/held_back.h"
+#include "node/control/rpc/parts.h"
+#include "node/os/clock.h"
+#include "node/state/home/author.h"
+#include "node/state/home/ends.h"
+#include "store/base/date.h"
+
+static void say(struct fc_call *call, const char *text)
+{
+    snprintf(call->text, sizeof call->text, "%s", text);
+}
+
+__attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call, const char *format,
+                                                           ...)
+{
+    size_t used = strlen(call->text);
+    va_list arguments;
+    if (used > 0 && used + 2 < sizeof call->text) {
+        used += (size_t)snprintf(call->text + used, sizeof call->text - used, "; ");
+    }
+    va_start(arguments, format);
+    vsnprintf(call->text + used, sizeof call->text - used, format, arguments);
+    va_end(arguments);
+}
+
+/* What a publisher should hear although it went well. In ASCII: it may become a header of HTTP. */
+static void say_standing(struct fc_call *call, const struct fc_hash *participant)
+{
+    char text[FC_CLOCK_TEXT_BYTES + FC_ENDS_TEXT_BYTES];
+    struct fc_participant owner;
+    struct fc_feed feed;
+    uint64_t held_ms = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK
+                           ? fc_held_back_until(feed.time_ms, call->now_ms)
+                           : 0;
+    if (held_ms > 0) {
+        say_also(call,
+                 "others hold this feed back until %s: a version was signed while the clock was "
+                 "ahead",
+                 fc_date_text(held_ms, text));
+    }
+    if (fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner) == FC_OK &&
+        fc_ends_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {
+        say_also(call, "the participant's certificate %s: governors renew it",
+                 fc_ends_text(owner.certificate->certificate.not_after_ms, call->now_ms, text));
+    }
+}
+
+/* A provider's first delta after a recovery stands on the entries it was prepared on. */
+static enum fc_err submit_opening(struct fc_call *call, const struct fc_delta *delta,
+                                  const struct fc_content *contents, uint32_t count, uint32_t *bad)
+{
+    enum fc_err err =
+        fc_replica_apply_opening(call->replica, delta, contents, count, call->now_ms, bad);
+    if (err == FC_E_ROOT) {
+        say(call,
+            "it was prepared on other entries than are held here: hand it in at the node that "
+            "prepared it");
+    }
+    return err;
+}
+
+static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delta,
+                               const struct fc_content *contents, uint32_t count)
+{
+    struct fc_key key;
+    uint32_t bad = 0;
+    struct fc_feed feed;
+    uint64_t now_ms = call->now_ms;
+    /* What follows a head that is dated ahead was prepared here with that time. */
+    if (fc_replica_feed_kept(call->replica, &delta->head.participant, &feed) == FC_OK &&
+        feed.time_ms > now_ms) {
+        now_ms = feed.time_ms;
+    }
+    enum fc_err err = fc_replica_judge(call->replica, &delta->record, &delta->head, now_ms, &key);
+    bool gap = err == FC_E_GAP;
+    if ((err == FC_OK || gap || err == FC_E_CONTESTED) &&
+        !fc_record_signed_by(&delta->record, &key)) {
+        err = FC_E_SIGNATURE;
+    }
+    if (err == FC_E_CONTESTED && fc_replica_contest(call->replica, &delta->record) == FC_OK) {
+        call->service->changed = true;
+        say(call, "its signer signed another delta at this version: the feed is contested now");
+    }
+    if (err == FC_E_KNOWN) {
+        return FC_OK; /* handed in before: the answer may have been lost */
+    }
+    if (err == FC_OK) {
+        err = fc_replica_apply(call->replica, delta, contents, count, call->now_ms, &bad);
+    } else if (err == FC_E_GAP) {
+        err = submit_opening(call, delta, contents, count, &bad);
+    }
+    if (err == FC_OK) {
+        call->service->changed = true;
+        if (bad > 0) {
+            snprintf(call->text, sizeof call->text,
+                     "%u contents do not match what was signed and were left out", bad);
+        }
+    }
+    return err;
+}
+
+enum fc_err fc_service_submit_delta(struct fc_call *call)
+{
+    struct fc_delta delta;
+    struct fc_content *contents = NULL;
+    uint32_t count = 0;
+    struct fc_span bytes = fc_unpack_bin(&call->in, FC_DELTA_BYTES_MAX);
+    enum fc_err err = fc_message_get_contents(&call->in, &contents, &count);
+    if (err == FC_OK) {
+        err = fc_call_ready(call);
+    }
+    if (err == FC_OK) {
+        err = fc_delta_parse(bytes, &delta);
+    }
+    if (err == FC_OK) {
+        err = submit_head(call, &delta, contents, count);
+    }
+    if (err == FC_OK) {
+        say_standing(call, &delta.head.participant);
+        fc_pack_array(&call->body, 1);
+        fc_pack_uint(&call->body, delta.head.version);
+    }
+    free(contents);
+    return err;
+}
+
+enum fc_err fc_service_submit_record(struct fc_call *call)
+{
+    struct fc_record record;
+    struct fc_span bytes = fc_unpack_bin(&call->in, FC_CARRY_BYTES_MAX);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_record_parse(bytes, &record);
+    }
+    if (err == FC_OK && record.type == FC_RECORD_HEAD) {
+        say(call, "a head comes with its operations: submit the delta");
+        err = FC_E_ARG;
+    } else if (err == FC_OK && record.type == FC_RECORD_APPLICATION) {
+        say(call, "an application is for governors: fedcat admit");
+        err = FC_E_ARG;
+    }
+    if (err == FC_OK) {
+        err = fc_replica_add_record(call->replica, bytes);
+        call->service->changed = call->service->changed || err == FC_OK;
+    }
+    if (err == FC_OK || err == FC_E_KNOWN) {
+        fc_pack_array(&call->body, 2);
+        fc_message_put_hash(&call->body, &record.hash);
+        fc_pack_uint(&call->body, (uint64_t)record.type);
+        err = FC_OK;
+    }
+    return err;
+}
+
+struct batch {
+    struct fc_author author;
+    struct fc_message_condition condition;
+    bool conditional;
+    struct fc_service_parts ops;
+    struct fc_content *contents;
+};
+
+static void batch_finish(struct batch *batch)
+{
+    fc_service_parts_finish(&batch->ops);
+    free(batch->contents);
+}
+
+/* Whether the entry is still as whoever asks knows it. */
+static enum fc_err check_condition(struct fc_call *call, const struct batch *batch)
+{
+    const struct fc_message_condition *wanted = &batch->condition;
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    if (!batch->conditional) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_replica_entry(call->replica, &batch->author.participant, &wanted->key_hash,
+                                       &hold, &entry);
+    bool there = err == FC_OK;
+    if (there || err == FC_E_MISSING) {
+        bool same = there == wanted->there &&
+                    (!there || (fc_hash_eq(&entry.commitment, &wanted->commitment) &&
+                                entry.status == wanted->status));
+        err = same ? FC_OK : FC_E_STALE;
+    }
+    if (err == FC_E_STALE) {
+        say(call, "the entry is another than the one that was asked about");
+    }
+    fc_buf_finish(&hold);
+    return err;
+}
+
+static enum fc_err add_parts(struct fc_call *call, struct batch *batch)
+{
+    const struct fc_hash *id = &batch->author.participant;
+    struct fc_participant owner;
+    enum fc_err err = fc_ledger_participant(fc_replica_ledger(call->replica), id, &owner);
+    if (err == FC_OK)
+        err = fc_service_parts_add(call->replica, id, owner.certificate->certificate.quota_ops,
+                                   &batch->ops);
+    batch->author.ops = batch->ops.ops;
+    batch->author.op_count = batch->ops.count;
+    return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
+}
+
+static enum fc_err read_batch(struct fc_call *call, struct batch *batch)
+{
+    *batch = (struct batch){0};
+    batch->author.participant = fc_message_get_hash(&call->in);
+    batch->author.now_ms = call->now_ms;
+    batch->ops.count = fc_unpack_array(&call->in, 0, FC_OPS_MAX);
+    batch->ops.ops = calloc(batch->ops.count + 1, sizeof *batch->ops.ops);
+    if (!batch->ops.ops) {
+        return FC_E_NOMEM;
+    }
+    for (uint32_t i = 0; i < batch->ops.count && call->in.err == FC_OK; i++) {
+        fc_message_get_op(&call->in, &batch->ops.ops[i]);
+    }
+    enum fc_err err =
+        fc_message_get_contents(&call->in, &batch->contents, &batch->author.content_count);
+    if (err == FC_OK && call->arguments > 3 && !fc_unpack_nil(&call->in)) {
+        batch->conditional = true;
+        fc_message_get_condition(&call->in, &batch->condition);
+    }
+    if (err == FC_OK && call->arguments > 4) {
+        batch->author.puts_set_status = fc_unpack_uint(&call->in, 1) == 1;
+    }
+    batch->author.contents = batch->contents;
+    batch->author.heartbeat = batch->ops.count == 0;
+    if (err == FC_OK) {
+        err = fc_call_ready(call);
+    }
+    if (err == FC_OK) {
+        err = check_condition(call, batch);
+    }
+    return err == FC_OK ? add_parts(call, batch) : err;
+}
+
+static enum fc_err no_key(struct fc_call *call, enum fc_err err)
+{
+    if (err == FC_E_PASSPHRASE) {
+        say(call, "the participant's feed key is sealed");
+    }
+    return err == FC_E_MISSING ? FC_E_NO_KEY : err;
+}
+
+static enum fc_err find_key(struct fc_call *call, const struct fc_hash *participant,
+                            struct fc_author_key *key)
+{
+    struct fc_participant owner;
+    struct fc_feed feed;
+    enum fc_err err = fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner);
+    if (err != FC_OK) {
+        return err;
+    }
+    bool held = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK;
+    return no_key(call, fc_author_key_find(call->service->home, call->service->key_places,
+                                           &owner.certificate->certificate.feed_key,
+                                           held ? &feed.head_hash : NULL, key));
+}
+
+enum fc_err fc_service_author(struct fc_call *call)
+{
+    struct batch batch;
+    struct fc_author_key key = {0};
+    fc_version version = 0;
+    uint32_t ops = 0;
+    enum fc_err err = read_batch(call, &batch);
+    if (err == FC_OK) {
+        err = find_key(call, &batch.author.participant, &key);
+    }
+    if (err == FC_OK) {
+        err = fc_author_sign(call->replica, &batch.author, &key, &version, &ops);
+    }
+    if (err == FC_E_KNOWN) {
+        struct fc_feed feed;
+        ops = 0;
+        err = fc_replica_feed_kept(call->replica, &batch.author.participant, &feed);
+        version = err == FC_OK ? feed.version : 0;
+        err = err == FC_E_MISSING ? FC_OK : err;
+    }
+    if (err == FC_OK) {
+        say_standing(call, &batch.author.participant);
+        call->service->changed = true;
+        fc_pack_array(&call->body, 2);
+        fc_pack_uint(&call->body, version);
+        fc_pack_uint(&call->body, ops);
+    }
+    fc_author_key_finish(&key);
+    batch_finish(&batch);
+    return err;
+}
+
+/* Takes what would be signed, and refuses to sign: the replica stays as it was. */
+static enum fc_err capture(void *ctx, struct fc_span head_body, struct fc_span delta_ops,
+                           const struct fc_content *contents, uint32_t count, struct fc_buf *record)
+{
+    struct fc_buf *out = ctx;
+    (void)record;
+    fc_pack_array(out, 3);
+    fc_pack_bin(out, head_body);
+    fc_pack_bin(out, delta_ops);
+    fc_message_put_contents(out, contents, count);
+    enum fc_err err = fc_buf_check(out);
+    return err == FC_OK ? FC_E_CLOSED : err;
+}
+
+enum fc_err fc_service_prepare(struct fc_call *call)
+{
+    struct batch batch;
+    fc_version version;
+    enum fc_err err = read_batch(call, &batch);
+    if (err == FC_OK) {
+        batch.author.ctx = &call->body;
+        batch.author.sign = capture;
+        err = fc_replica_author(call->replica, &batch.author, &version);
+        err = err == FC_E_CLOSED ? FC_OK : err;
+    }
+    batch_finish(&batch);
+    return err;
+}
+
+enum fc_err fc_service_takedown_local(struct fc_call *call)
+{
+    struct fc_hash participant = fc_message_get_hash(&call->in);
+    struct fc_hash key_hash = fc_message_get_hash(&call->in);
+    struct fc_span reason = fc_unpack_str(&call->in, FC_TEXT_BYTES_MAX);
+    bool on = fc_unpack_uint(&call->in, 1) == 1;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_replica_takedown_local(call->replica, &participant, &key_hash, reason, on);
+    }
+    if (err == FC_OK) {
+        call->service->changed = true;
+        fc_pack_array(&call->body, 0);
+    }
+    return err;
+}
+
+enum fc_err fc_service_pin(struct fc_call *call)
+{
+    struct fc_hash charter = fc_message_get_hash(&call->in);
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) {
+        err = fc_replica_pin(call->replica, &charter);
+    }
+    if (err == FC_OK) {
+        call->service->changed = true;
+        fc_pack_array(&call->body, 0);
+    }
+    return err;
+}

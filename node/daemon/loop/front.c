@@ -1,0 +1,192 @@
+/* What answers over HTTP, and the configuration that it comes from, which may change while the node
+ * runs: another front takes the place of the one there is, at the same socket, and that one ends
+ * what it has begun. So a renewed certificate disturbs nobody. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/daemon/loop/inside.h"
+#include "node/daemon/loop/notify.h"
+#include "node/formats/dsp/policy.h"
+#include "node/formats/vc_proofs/roots.h"
+#include "node/http/server/http.h"
+#include "node/os/clock.h"
+
+enum { GRACE_MS = 2000, LEAVE_MS = 5000 };
+
+static enum fc_err open_interop(const struct fc_daemon *d, const struct fc_config *config,
+                                struct fc_interop **interop, char *fault, size_t fault_bytes)
+{
+    const char *policy_path = config->http.dsp_default_policy;
+    struct fc_buf policy = {0};
+    enum fc_err err =
+        policy_path[0] ? fc_dsp_policy_load(policy_path, &policy, fault, fault_bytes) : FC_OK;
+    struct fc_interop_setup setup = {.node_key = d->service.node_key,
+                                     .default_policy = fc_buf_span(&policy),
+                                     .contexts = config->contexts};
+    if (err == FC_OK) {
+        err = fc_interop_create(&setup, interop);
+    }
+    fc_buf_finish(&policy);
+    return err;
+}
+
+enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
+                          struct fc_http *before, struct fc_front *front, char *fault,
+                          size_t fault_bytes)
+{
+    *front = (struct fc_front){0};
+    if (!config->http.listen[0]) {
+        return FC_OK;
+    }
+    enum fc_err err = open_interop(d, config, &front->interop, fault, fault_bytes);
+    if (err == FC_OK) {
+        err = fc_roots_load(config->credential_roots, &front->roots, fault, fault_bytes);
+    }
+    const struct fc_http_setup setup = {.config = &config->http,
+                                        .home = &d->cli->home,
+                                        .log = &d->log,
+                                        .readers = d->readers,
+                                        .snapshots = d->snapshots,
+                                        .interop = front->interop,
+                                        .roots = front->roots,
+                                        .groups = fc_http_groups,
+                                        .before = before};
+    if (err == FC_OK) {
+        err = fc_http_create(&setup, &front->http, fault, fault_bytes);
+    }
+    if (err != FC_OK) {
+        fc_front_close(front);
+    }
+    return err;
+}
+
+void fc_front_close(struct fc_front *front)
+{
+    fc_http_destroy(front->http);
+    fc_interop_destroy(front->interop);
+    fc_roots_destroy(front->roots);
+    fc_config_free(front->config);
+    *front = (struct fc_front){0};
+}
+
+static bool is_wildcard(const char *endpoint)
+{
+    return strncmp(endpoint, "tcp://0.0.0.0:", 14) == 0 || strncmp(endpoint, "tcp://*:", 8) == 0 ||
+           strncmp(endpoint, "tcp://[::]:", 11) == 0;
+}
+
+void fc_daemon_announce(struct fc_daemon *d)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < d->config->announce_count && count < FC_ENDPOINTS_MAX; i++) {
+        d->announced[count++] = d->config->announce[i];
+    }
+    for (uint32_t i = 0; d->config->announce_count == 0 && count < FC_ENDPOINTS_MAX; i++) {
+        const char *bound = fc_transport_endpoint(d->transport, i);
+        if (!bound) {
+            break;
+        }
+        if (!is_wildcard(bound)) {
+            d->announced[count++] = bound;
+        } else {
+            fc_log_say(&d->log, FC_LOG_WARNING,
+                       "%s is no address that others can dial: set \"announce\"", bound);
+        }
+    }
+    d->service.announced = d->announced;
+    d->service.announced_count = count;
+}
+
+/* -- a changed configuration ------------------------------------------------------------------- */
+
+static void *leave(void *arg)
+{
+    struct fc_daemon *d = arg;
+    fc_http_stop(d->leaving.http, LEAVE_MS);
+    fc_front_close(&d->leaving);
+    __atomic_store_n(&d->left, true, __ATOMIC_RELEASE);
+    return NULL;
+}
+
+/* Who was just let in has not asked yet: so it goes on answering for a moment. */
+bool fc_daemon_see_off(struct fc_daemon *d)
+{
+    if (d->leaves_us > 0) {
+        fc_http_serve(d->leaving.http, d, fc_daemon_answer);
+        if (fc_clock_mono_us() >= d->leaves_us &&
+            pthread_create(&d->leaving_thread, NULL, leave, d) == 0) {
+            d->leaves_us = 0;
+        }
+        return false;
+    }
+    if (__atomic_load_n(&d->left, __ATOMIC_ACQUIRE)) {
+        fc_daemon_leave(d);
+    }
+    return !d->leaving_thread;
+}
+
+void fc_daemon_leave(struct fc_daemon *d)
+{
+    if (d->leaves_us > 0) {
+        leave(d);
+    } else if (d->leaving_thread) {
+        pthread_join(d->leaving_thread, NULL);
+    }
+    d->leaves_us = d->leaving_thread = 0;
+    d->left = false;
+}
+
+/* What the sockets and the core were made with. */
+static bool needs_restart(const struct fc_config *a, const struct fc_config *b)
+{
+    bool differs = a->listen_count != b->listen_count || a->peers_max != b->peers_max;
+    for (uint32_t i = 0; !differs && i < a->listen_count; i++) {
+        differs = strcmp(a->listen[i], b->listen[i]) != 0;
+    }
+    return differs;
+}
+
+static void take_over(struct fc_daemon *d, struct fc_front *next)
+{
+    if (needs_restart(d->config, next->config)) {
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "fedcat.yaml: listen and peers_max will be taken in when the node starts again");
+    }
+    d->leaving = d->front;
+    d->front = *next;
+    d->config = d->upkeep.config = next->config;
+    d->upkeep.checkpoint_due_ms = 0;
+    d->timekeeping.checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000;
+    fc_daemon_announce(d);
+    if (!d->log_given) {
+        fc_log_change(&d->log, &d->config->log);
+    }
+    d->leaves_us = d->leaving.http ? fc_clock_mono_us() + GRACE_MS * 1000 : 0;
+    if (!d->leaving.http) {
+        fc_front_close(&d->leaving);
+    }
+}
+
+void fc_daemon_reread(struct fc_daemon *d)
+{
+    struct fc_config *config = NULL;
+    struct fc_front next = {0};
+    char fault[1024] = "";
+    fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
+    enum fc_err err = fc_config_load(&d->cli->home, &config, fault, sizeof fault);
+    if (err == FC_OK) {
+        err = fc_front_open(d, config, d->front.http, &next, fault, sizeof fault);
+    }
+    if (err == FC_OK) {
+        next.config = config;
+        take_over(d, &next);
+        fc_log_say(&d->log, FC_LOG_INFO, "the configuration was read again%s%s",
+                   d->front.http ? ", answers at " : "",
+                   d->front.http ? fc_http_url(d->front.http) : "");
+    } else {
+        fc_config_free(config);
+        fc_log_say(&d->log, FC_LOG_ERROR, "fedcat.yaml: %s; the node goes on as it was",
+                   fault[0] ? fault : fc_err_text(err));
+    }
+    fc_notify("READY=1");
+}

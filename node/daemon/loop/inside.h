@@ -1,0 +1,116 @@
+/* Inside the daemon: what its files share. */
+#ifndef FC_NODE_DAEMON_LOOP_INSIDE_H
+#define FC_NODE_DAEMON_LOOP_INSIDE_H
+
+#include <pthread.h>
+
+#include "net/transport/transport.h"
+#include "net/transport/verify_pool.h"
+#include "node/control/rpc/snapshot.h"
+#include "node/daemon/loop/aside.h"
+#include "node/daemon/loop/clients.h"
+#include "node/daemon/loop/daemon.h"
+#include "node/daemon/tasks/harvests.h"
+#include "node/daemon/tasks/indexing.h"
+#include "node/daemon/tasks/telling.h"
+#include "node/daemon/tasks/timekeeping.h"
+#include "node/daemon/tasks/troubles.h"
+#include "node/daemon/tasks/upkeep.h"
+#include "node/http/interop/interop.h"
+#include "node/http/server/server.h"
+#include "node/state/config/bootfile.h"
+
+/* A message that a link did not take; it goes back to the core. */
+struct returned {
+    fc_link link;
+    struct fc_buf bytes;
+};
+
+/* What answers over HTTP, made from one configuration. */
+struct fc_front {
+    struct fc_http *http; /* NULL: none is wanted */
+    struct fc_interop *interop;
+    struct fc_roots *roots;
+    struct fc_config *config; /* to be freed with it; NULL: somebody else's */
+};
+
+struct fc_daemon {
+    struct fc_cli *cli;
+    const struct fc_config *config;
+    bool log_given;
+    struct fc_log log;
+    struct fc_replica *replica;
+    struct fc_verify_pool *pool;
+    struct fc_transport *transport;
+    struct fc_core *core;
+    struct fc_clients *clients;
+    struct fc_aside *aside;
+    struct fc_harvests *harvests;
+    struct fc_readers *readers;
+    struct fc_front front;
+    struct fc_front leaving;  /* its place was taken, and it ends what it has begun */
+    uint64_t leaves_us;       /* until when it answers as before; 0: it is closing */
+    pthread_t leaving_thread; /* that closes it */
+    bool left;                /* atomic: it has */
+    struct fc_service service;
+    struct fc_author_places key_places; /* the service's */
+    struct fc_snapshots *snapshots;     /* of it, for who answers over HTTP */
+    uint64_t snapshot_us;               /* when the next is due */
+    bool untold;                        /* something may have changed since the last */
+    struct fc_upkeep upkeep;
+    struct fc_timekeeping timekeeping;
+    struct fc_troubles troubles;
+    struct fc_indexing indexing;
+    struct fc_telling telling;
+    struct fc_effects effects;
+    struct fc_bootfile boot;
+    const char *announced[FC_ENDPOINTS_MAX];
+    int signal_fd;
+    bool stop, reread, settled;
+    bool asked;  /* a command's request waits for the next turn */
+    bool untidy; /* rows are left behind, to be seen to at `tidy_us` or when there is time then */
+    uint64_t tidy_us, tidy_arrivals;
+    uint64_t news_us; /* when something last arrived */
+    uint64_t bulk_us; /* until when more is expected of somebody who brings much */
+    struct returned *returned;
+    size_t returned_count, returned_cap;
+    struct fc_key *failed_dials; /* to be told to the core */
+    size_t failed_count, failed_cap;
+    bool lost; /* the core is to be told that a transaction was lost */
+    bool led;  /* peers heard of an arrival that is not in the store: node/daemon/loop/ahead.h */
+    uint64_t backoff_ms; /* 0: the store takes writes */
+    uint64_t resume_us;  /* when to try writing again */
+    uint64_t started_us;
+    uint64_t recheck_us, notify_us, watchdog_us; /* next times; watchdog_us 0: none */
+    uint64_t watchdog_interval_us;
+    uint64_t seen_arrivals;
+};
+
+/* All routes; ends with NULL. */
+extern const struct fc_http_group *const fc_http_groups[];
+
+/* What a configuration says of HTTP, in the place of `before` (NULL: there is none). */
+FC_MUST_USE enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
+                                      struct fc_http *before, struct fc_front *front, char *fault,
+                                      size_t fault_bytes);
+void fc_front_close(struct fc_front *front);
+/* As others dial this node: what the configuration says, else what is bound and is no wildcard. */
+void fc_daemon_announce(struct fc_daemon *d);
+/* Takes a changed configuration in, as far as that can be done; the log says what came of it. */
+void fc_daemon_reread(struct fc_daemon *d);
+/* Sees to a front whose place was taken. True: there is none any more. */
+bool fc_daemon_see_off(struct fc_daemon *d);
+void fc_daemon_leave(struct fc_daemon *d); /* waits for that */
+
+/* Works until a signal ends it. */
+FC_MUST_USE enum fc_err fc_daemon_serve(struct fc_daemon *d);
+/* Tells systemd that work begins, or ended, that takes as long as the store is large and during
+ * which the daemon gives no sign of life. */
+void fc_daemon_take_time(const struct fc_daemon *d, bool begins);
+/* The store did not take a write: the next is tried later. */
+void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err);
+void fc_daemon_note_success(struct fc_daemon *d); /* it took one */
+/* Answers one request of a command (fc_clients_config). */
+void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response);
+
+#endif

@@ -1,0 +1,323 @@
+/* Starting and stopping a daemon. */
+#include "node/daemon/loop/daemon.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include "net/spread/plumtree.h"
+#include "net/view/registry.h"
+#include "node/control/cli/journal_error.h"
+#include "node/control/cli/passphrase.h"
+#include "node/daemon/loop/ahead.h"
+#include "node/daemon/loop/inside.h"
+#include "node/os/clock.h"
+#include "node/os/socket.h"
+#include "node/state/home/keyfile.h"
+#include "store/index/thesaurus/concepts.h"
+#include "store/kv/lmdb/lmdb.h"
+#include "store/os/entropy.h"
+
+enum { LOCK_WAIT_MS = 10000 };
+
+static bool admits(void *ctx, const struct fc_key *key)
+{
+    const struct fc_daemon *d = ctx;
+    return d->core && fc_core_admits(d->core, key);
+}
+
+static enum fc_err catch_signals(struct fc_daemon *d)
+{
+    sigset_t set;
+    sigemptyset(&set);
+    sigaddset(&set, SIGTERM);
+    sigaddset(&set, SIGINT);
+    sigaddset(&set, SIGHUP);
+    signal(SIGPIPE, SIG_IGN);
+    /* Before any thread starts: they inherit the mask. */
+    if (sigprocmask(SIG_BLOCK, &set, NULL) != 0) {
+        return FC_E_IO;
+    }
+    d->signal_fd = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
+    return d->signal_fd < 0 ? FC_E_IO : FC_OK;
+}
+
+static bool is_another_running(const struct fc_cli *cli)
+{
+    char *path = fc_home_path(&cli->home, "fedcat.sock");
+    int fd = -1;
+    bool is = path && fc_socket_connect(path, &fd) == FC_OK;
+    if (is) {
+        close(fd);
+    }
+    free(path);
+    return is;
+}
+
+static enum fc_err open_replica(struct fc_daemon *d)
+{
+    char *path = fc_home_path(&d->cli->home, "store");
+    struct fc_lmdb_damage damage = {.repair = false};
+    struct fc_kv_lmdb_config kv_config = {.path = path, .journal = true, .damage = &damage};
+    struct fc_replica_config config = {.verifier = fc_verify_pool_verifier(d->pool), .index = true};
+    enum fc_err err = path ? fc_entropy_fill(config.seed, sizeof config.seed) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        err = fc_kv_lmdb_open(&kv_config, &config.kv);
+        /* A command may be at work in the store, which ends soon; another node does not. */
+        bool waits = err == FC_E_LOCKED && !is_another_running(d->cli);
+        for (int waited_ms = 0; waits && err == FC_E_LOCKED && waited_ms < LOCK_WAIT_MS;
+             waited_ms += 20) {
+            usleep(20000);
+            err = fc_kv_lmdb_open(&kv_config, &config.kv);
+        }
+    }
+    if (err == FC_OK) {
+        err = fc_replica_open(&config, &d->replica);
+    }
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(d->cli, "%s: this node is in no federation yet (fedcat init, fedcat join)",
+                    d->cli->home.path);
+        d->cli->status = FC_EXIT_MISSING;
+    } else if (err != FC_OK && !fc_journal_error_print(d->cli, err, &damage)) {
+        fc_cli_fail(d->cli, err, "%s", path);
+    }
+    free(path);
+    return err;
+}
+
+static enum fc_err open_transport(struct fc_daemon *d)
+{
+    struct fc_keyfile key = {0};
+    char *path = NULL;
+    enum fc_exit status;
+    char fault[512];
+    enum fc_err err = fc_home_key_path(&d->cli->home, "node", "", &path);
+    if (err == FC_OK) {
+        err = fc_passphrase_open_key(d->cli, path, &key, &status);
+        d->cli->status = err == FC_OK ? d->cli->status : status;
+    }
+    free(path);
+    if (err != FC_OK) {
+        return err;
+    }
+    struct fc_transport_config config = {
+        .secret = key.box,
+        .bind = (const char *const *)(void *)d->config->listen,
+        .bind_count = d->config->listen_count,
+        .ctx = d,
+        .admits = admits,
+    };
+    d->service.node_key = key.public_key;
+    err = fc_transport_create(&config, &d->transport, fault, sizeof fault);
+    fc_wipe(&config.secret, sizeof config.secret);
+    fc_keyfile_wipe(&key);
+    if (err != FC_OK && fault[0]) {
+        fc_cli_warn(d->cli, "listen: %s", fault);
+        d->cli->status = fc_cli_exit(err);
+    } else if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "transport");
+    }
+    return err;
+}
+
+static enum fc_err open_core(struct fc_daemon *d)
+{
+    struct fc_bootstrap nodes[FC_BOOTFILE_NODES_MAX];
+    struct fc_core_config config = {
+        .replica = d->replica,
+        .batches = true,
+        .verifier = fc_verify_pool_verifier(d->pool),
+        .node_key = d->service.node_key,
+        .bootstrap = nodes,
+        .view = &fc_view_registry,
+        .spread = &fc_spread_plumtree,
+        .peers_active_max = d->config->peers_max,
+    };
+    struct fc_node self;
+    enum fc_err err = fc_bootfile_load(&d->cli->home, &d->boot);
+    if (err != FC_OK && err != FC_E_MISSING) {
+        fc_cli_fail(d->cli, err, "%s/bootstrap.json", d->cli->home.path);
+        return err;
+    }
+    for (uint32_t i = 0; i < d->boot.node_count; i++) {
+        const struct fc_bootfile_node *node = &d->boot.nodes[i];
+        if (!fc_key_eq(&node->key, &d->service.node_key)) {
+            nodes[config.bootstrap_count++] =
+                (struct fc_bootstrap){.key = node->key, .endpoint = fc_span_str(node->endpoint)};
+        }
+    }
+    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &self) == FC_OK) {
+        config.participant = d->service.operator_id = self.participant;
+    }
+    err = fc_entropy_fill(config.seed, sizeof config.seed);
+    if (err == FC_OK) {
+        err = fc_core_create(&config, &d->core);
+    }
+    if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "protocol");
+    }
+    return err;
+}
+
+static bool take_aside(void *ctx, struct fc_span request, int fd)
+{
+    const struct fc_daemon *d = ctx;
+    return fc_aside_take(d->aside, request, fd);
+}
+
+static enum fc_err open_clients(struct fc_daemon *d)
+{
+    char *path = fc_home_path(&d->cli->home, "fedcat.sock");
+    struct fc_clients_config config = {
+        .path = path, .ctx = d, .answer = fc_daemon_answer, .take = take_aside};
+    enum fc_err err = path ? fc_readers_create(d->replica, &d->readers) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        err = fc_snapshots_create(&d->snapshots);
+    }
+    if (err == FC_OK) {
+        err = fc_aside_create(&d->service, d->readers, &d->aside);
+    }
+    if (err == FC_OK) {
+        err = fc_clients_create(&config, &d->clients);
+    }
+    if (err == FC_OK) {
+        err = fc_harvests_create(&d->cli->home, &d->log, &d->harvests);
+    }
+    if (err == FC_E_BOUND) {
+        fc_cli_warn(d->cli, "%s: too long for a socket's name (107 bytes)", path);
+        d->cli->status = FC_EXIT_USAGE;
+    } else if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "%s", path);
+    }
+    free(path);
+    return err;
+}
+
+static enum fc_err open_http(struct fc_daemon *d)
+{
+    char fault[1024] = "";
+    enum fc_err err = fc_front_open(d, d->config, NULL, &d->front, fault, sizeof fault);
+    if (err != FC_OK && fault[0]) {
+        fc_cli_warn(d->cli, "http: %s", fault);
+        d->cli->status = fc_cli_exit(err);
+    } else if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "http");
+    }
+    return err;
+}
+
+/* Opens everything in order; prints what keeps it from starting. Finish it either way. */
+static enum fc_err start(struct fc_daemon *d)
+{
+    enum fc_err err = catch_signals(d);
+    if (err == FC_OK) {
+        err = fc_verify_pool_create(0, &d->pool);
+    }
+    if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "cannot start");
+        return err;
+    }
+    err = open_replica(d);
+    if (err == FC_OK) {
+        err = open_transport(d);
+    }
+    if (err == FC_OK) {
+        err = open_core(d);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    d->service.replica = d->replica;
+    d->service.home = &d->cli->home;
+    d->service.key_places = &d->key_places;
+    d->service.core = d->core;
+    d->service.transport = d->transport;
+    d->service.started_ms = fc_clock_wall_ms();
+    d->started_us = fc_clock_mono_us();
+    d->untidy = true; /* loads that a crash cut off */
+    fc_ahead_look_back(d);
+    fc_daemon_announce(d);
+    d->timekeeping = (struct fc_timekeeping){
+        .service = &d->service,
+        .log = &d->log,
+        .checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000,
+    };
+    d->troubles = (struct fc_troubles){.service = &d->service, .log = &d->log};
+    d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
+    d->telling = (struct fc_telling){.replica = d->replica, .log = &d->log};
+    fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
+    err = open_clients(d);
+    return err == FC_OK ? open_http(d) : err;
+}
+
+static void finish(struct fc_daemon *d)
+{
+    fc_harvests_destroy(d->harvests);
+    fc_daemon_leave(d);
+    fc_front_close(&d->front);
+    fc_clients_destroy(d->clients);
+    fc_aside_destroy(d->aside);
+    fc_snapshots_destroy(d->snapshots);
+    fc_upkeep_finish(&d->upkeep);
+    fc_author_places_finish(&d->key_places);
+    fc_readers_destroy(d->readers);
+    fc_core_destroy(d->core);
+    fc_transport_destroy(d->transport);
+    fc_replica_close(d->replica);
+    fc_verify_pool_destroy(d->pool);
+    fc_effects_finish(&d->effects);
+    fc_bootfile_finish(&d->boot);
+    for (size_t i = 0; i < d->returned_count; i++) {
+        fc_buf_finish(&d->returned[i].bytes);
+    }
+    free(d->returned);
+    free(d->failed_dials);
+    if (d->signal_fd >= 0) {
+        close(d->signal_fd);
+    }
+}
+
+static void check_stemmer(struct fc_daemon *d)
+{
+    struct fc_stemmer *stemmer = NULL;
+    if (fc_stemmer_create(&stemmer) == FC_OK && !fc_concepts_fit(stemmer)) {
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "libstemmer differs from the one that this program was built with: searches "
+                   "miss some translations and synonyms until fedcat is rebuilt against it");
+    }
+    fc_stemmer_destroy(stemmer);
+}
+
+enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, bool log_given)
+{
+    struct fc_daemon d = {.cli = cli, .config = config, .log_given = log_given, .signal_fd = -1};
+    char key[65];
+    fc_log_init(&d.log, &config->log);
+    setvbuf(stderr, NULL, _IOLBF, 0);
+    enum fc_err err = start(&d);
+    enum fc_exit status = cli->status;
+    if (err == FC_OK) {
+        fc_hex(d.service.node_key.b, 32, key);
+        fc_log_say(&d.log, FC_LOG_INFO, "fedcat %s runs in %s, node %s", FEDCAT_VERSION,
+                   cli->home.path, key);
+        for (uint32_t i = 0; fc_transport_endpoint(d.transport, i); i++) {
+            fc_log_say(&d.log, FC_LOG_INFO, "takes connections at %s",
+                       fc_transport_endpoint(d.transport, i));
+        }
+        if (d.front.http) {
+            fc_log_say(&d.log, FC_LOG_INFO, "answers at %s", fc_http_url(d.front.http));
+        }
+        if (fc_hash_is_zero(&d.service.operator_id)) {
+            fc_log_say(&d.log, FC_LOG_INFO,
+                       "not admitted yet: peers let this node in once governors have signed");
+        }
+        check_stemmer(&d);
+        err = fc_daemon_serve(&d);
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "stopped");
+        fc_log_say(&d.log, FC_LOG_INFO, "stopped");
+    }
+    finish(&d);
+    return status;
+}

@@ -1,0 +1,92 @@
+#include "node/daemon/loop/steps.h"
+
+#include "node/os/clock.h"
+#include "store/base/list.h"
+
+static void stamp(struct fc_event *event)
+{
+    event->now_us = fc_clock_mono_us();
+    event->wall_ms = fc_clock_wall_ms();
+}
+
+enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event)
+{
+    stamp(event);
+    return fc_core_step(d->core, event, &d->effects);
+}
+
+enum fc_err fc_daemon_step_kind(struct fc_daemon *d, enum fc_event_kind kind)
+{
+    struct fc_event event = {.kind = kind};
+    return fc_daemon_step(d, &event);
+}
+
+static bool was_returned(const struct fc_daemon *d, fc_link link)
+{
+    for (size_t i = 0; i < d->returned_count; i++) {
+        if (d->returned[i].link == link) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void give_back(struct fc_daemon *d, fc_link link, struct fc_span bytes)
+{
+    if (!fc_list_room(d->returned, d->returned_count, d->returned_cap)) {
+        fc_transport_close(d->transport, link); /* it resumes by cursor */
+        return;
+    }
+    struct returned *one = &d->returned[d->returned_count];
+    *one = (struct returned){.link = link};
+    fc_buf_append(&one->bytes, bytes.data, bytes.len);
+    if (fc_buf_check(&one->bytes) != FC_OK) {
+        fc_buf_finish(&one->bytes);
+        fc_transport_close(d->transport, link);
+        return;
+    }
+    d->returned_count++;
+}
+
+/* What follows a message that was not taken is not offered: order is kept. */
+static void carry_send(struct fc_daemon *d, const struct fc_effect *effect)
+{
+    if (was_returned(d, effect->link) ||
+        fc_transport_send(d->transport, effect->link, effect->bytes) == FC_E_AGAIN) {
+        give_back(d, effect->link, effect->bytes);
+    }
+}
+
+static void carry_dial(struct fc_daemon *d, const struct fc_effect *effect)
+{
+    if (fc_transport_dial(d->transport, &effect->key, effect->bytes) == FC_OK) {
+        return;
+    }
+    if (!fc_list_room(d->failed_dials, d->failed_count, d->failed_cap)) {
+        return;
+    }
+    d->failed_dials[d->failed_count++] = effect->key;
+}
+
+void fc_daemon_carry_out(struct fc_daemon *d)
+{
+    for (size_t i = 0; i < d->effects.count; i++) {
+        const struct fc_effect *effect = &d->effects.list[i];
+        switch (effect->kind) {
+        case FC_EFFECT_SEND:
+            carry_send(d, effect);
+            break;
+        case FC_EFFECT_DIAL:
+            carry_dial(d, effect);
+            break;
+        case FC_EFFECT_CLOSE:
+            fc_transport_close(d->transport, effect->link);
+            break;
+        case FC_EFFECT_LOG:
+            fc_log_say(&d->log, effect->level, "%.*s", (int)effect->bytes.len,
+                       (const char *)effect->bytes.data);
+            break;
+        }
+    }
+    fc_effects_clear(&d->effects);
+}

@@ -1,0 +1,317 @@
+#include "node/daemon/tasks/harvests.h"
+
+#include <inttypes.h>
+#include <pthread.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <time.h>
+
+#include "node/os/clock.h"
+#include "node/state/sources/source.h"
+#include "store/base/slot_hash.h"
+
+enum {
+    RUNNING_MAX = 3,
+    LOOK_MS = 2000,     /* between looks at what is due */
+    BUSY_MS = 200,      /* the same, while due sources wait for their turn */
+    LISTING_SHARE = 50, /* listing all sources takes at most one part in so many of the time */
+    LISTING_PAUSE_MS = 30000, /* but the pause is no longer than this */
+    PATIENCE_MS = 5000,
+    LAZY = 10, /* nice */
+};
+
+struct running {
+    pid_t pid; /* 0: the place is free */
+    char name[FC_HOME_NAME_BYTES_MAX + 1];
+    uint32_t host; /* a hash */
+};
+struct due {
+    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: it has had its turn */
+    uint32_t host;                         /* a hash */
+    uint64_t next_ms;
+};
+struct fc_harvests {
+    const struct fc_home *home;
+    const struct fc_log *log;
+    pthread_t thread;
+    pthread_mutex_t mutex;
+    pthread_cond_t wake;
+    bool stop;
+    struct running running[RUNNING_MAX];
+    struct due *due; /* at the last listing, those first that wait longest */
+    size_t due_count;
+    uint64_t list_at_us; /* when the next listing may be made */
+};
+
+/* -- processes --------------------------------------------------------------------------------- */
+
+static pid_t start(const struct fc_harvests *harvests, const char *name)
+{
+    extern char **environ;
+    const char *const arguments[] = {
+        "fedcat", "source", "run", name, "--home", harvests->home->path, "--quiet", NULL};
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t attributes;
+    sigset_t none;
+    pid_t pid = 0;
+    sigemptyset(&none);
+    if (posix_spawn_file_actions_init(&files) != 0)
+        return 0;
+    if (posix_spawnattr_init(&attributes) != 0) {
+        posix_spawn_file_actions_destroy(&files);
+        return 0;
+    }
+    bool good = posix_spawn_file_actions_addopen(&files, 0, "/dev/null", 0, 0) == 0 &&
+                posix_spawn_file_actions_addopen(&files, 1, "/dev/null", 1, 0) == 0 &&
+                posix_spawn_file_actions_adddup2(&files, 1, 2) == 0 && /* the report has it */
+                posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
+                posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
+                posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
+                posix_spawn(&pid, "/proc/self/exe", &files, &attributes,
+                            (char *const *)(uintptr_t)arguments, environ) == 0;
+    posix_spawn_file_actions_destroy(&files);
+    posix_spawnattr_destroy(&attributes);
+    if (good)
+        (void)setpriority(PRIO_PROCESS, (id_t)pid, LAZY);
+    return good ? pid : 0;
+}
+
+static void warn_of_access(const struct fc_harvests *harvests, const struct fc_source *source)
+{
+    char text[FC_SOURCE_TEXT_BYTES];
+    if (fc_source_warning(source, text))
+        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", source->name, text);
+    else if (source->end != FC_SOURCE_UNCHANGED && fc_source_held_back(source, text))
+        fc_log_say(harvests->log, FC_LOG_INFO, "source %s: %s", source->name, text);
+}
+
+/* At the start: the next harvest of a source may be days away. */
+static void warn_of_all(const struct fc_harvests *harvests)
+{
+    struct fc_source *list;
+    size_t count;
+    if (fc_source_list(harvests->home, &list, &count) != FC_OK)
+        return;
+    for (size_t i = 0; i < count; i++)
+        if (list[i].access == FC_SOURCE_UNCONFIRMED)
+            warn_of_access(harvests, &list[i]);
+    free(list);
+}
+
+/* What its operator wants to know of a harvest, in a line. */
+static void tell(const struct fc_harvests *harvests, const char *name, int status)
+{
+    struct fc_source source;
+    if (WIFSIGNALED(status)) {
+        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: its harvest was ended by signal %d",
+                   name, WTERMSIG(status));
+        return;
+    }
+    if (fc_source_find(harvests->home, name, &source) != FC_OK)
+        return;
+    const struct fc_source_counts *counts = &source.counts;
+    warn_of_access(harvests, &source);
+    if (source.end == FC_SOURCE_FAILED)
+        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: %s", name, source.text);
+    else if (source.end != FC_SOURCE_UNCHANGED)
+        fc_log_say(harvests->log, source.text[0] ? FC_LOG_WARNING : FC_LOG_INFO,
+                   "source %s: %" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " deleted, %" PRIu64
+                   " failed%s%s",
+                   name, counts->fresh, counts->changed, counts->deleted, counts->failed,
+                   source.text[0] ? "; " : "", source.text);
+}
+
+/* How many are still under way. */
+static unsigned reap(struct fc_harvests *harvests)
+{
+    unsigned left = 0;
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
+        struct running *running = &harvests->running[i];
+        int status = 0;
+        if (running->pid == 0)
+            continue;
+        if (waitpid(running->pid, &status, WNOHANG) == 0) {
+            left++;
+            continue;
+        }
+        tell(harvests, running->name, status);
+        running->pid = 0;
+    }
+    return left;
+}
+
+/* -- what is due ------------------------------------------------------------------------------- */
+
+/* One host is asked by one harvest at a time. */
+static bool is_busy(const struct fc_harvests *harvests, const struct due *source)
+{
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
+        const struct running *running = &harvests->running[i];
+        if (running->pid > 0 &&
+            (strcmp(running->name, source->name) == 0 || running->host == source->host))
+            return true;
+    }
+    return false;
+}
+
+static void run(struct fc_harvests *harvests, const struct due *source)
+{
+    for (size_t i = 0; i < RUNNING_MAX; i++) {
+        struct running *running = &harvests->running[i];
+        if (running->pid > 0)
+            continue;
+        memcpy(running->name, source->name, sizeof running->name);
+        running->host = source->host;
+        running->pid = start(harvests, source->name);
+        if (running->pid == 0)
+            fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: cannot be harvested: %m",
+                       source->name);
+        return;
+    }
+}
+
+/* A clock that was ahead makes none wait longer than is usual. */
+static bool is_due(const struct fc_source *source)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    return !source->paused && (source->next_ms <= now_ms || source->ended_ms > now_ms);
+}
+
+static int by_wait(const void *a, const void *b)
+{
+    const struct due *x = a, *y = b;
+    return x->next_ms != y->next_ms ? (x->next_ms < y->next_ms ? -1 : 1) : strcmp(x->name, y->name);
+}
+
+/* Reads the files of every source, so with thousands of them it is done less often. */
+static void list_due(struct fc_harvests *harvests)
+{
+    struct fc_source *list;
+    size_t count;
+    uint64_t began_us = fc_clock_mono_us();
+    if (began_us < harvests->list_at_us || fc_source_list(harvests->home, &list, &count) != FC_OK)
+        return;
+    free(harvests->due);
+    harvests->due = calloc(count + 1, sizeof *harvests->due);
+    harvests->due_count = 0;
+    for (size_t i = 0; i < count && harvests->due; i++) {
+        if (!is_due(&list[i]))
+            continue;
+        struct due *due = &harvests->due[harvests->due_count++];
+        memcpy(due->name, list[i].name, sizeof due->name);
+        due->host = fc_slot_hash(0, fc_source_host(list[i].catalogue));
+        due->next_ms = list[i].next_ms;
+    }
+    free(list);
+    if (harvests->due)
+        qsort(harvests->due, harvests->due_count, sizeof *harvests->due, by_wait);
+    uint64_t pause_us = (fc_clock_mono_us() - began_us) * LISTING_SHARE;
+    pause_us = pause_us < LISTING_PAUSE_MS * 1000ULL ? pause_us : LISTING_PAUSE_MS * 1000ULL;
+    harvests->list_at_us = began_us + (pause_us > LOOK_MS * 1000ULL ? pause_us : LOOK_MS * 1000ULL);
+}
+
+/* Whether due sources are left waiting. */
+static bool run_due(struct fc_harvests *harvests, unsigned under_way)
+{
+    bool waiting = false;
+    list_due(harvests);
+    for (size_t i = 0; i < harvests->due_count; i++) {
+        struct due *due = &harvests->due[i];
+        struct fc_source source;
+        if (!due->name[0])
+            continue;
+        if (under_way == RUNNING_MAX || is_busy(harvests, due)) {
+            waiting = true;
+            continue;
+        }
+        /* It may have been harvested, paused or removed since the listing. */
+        if (fc_source_find(harvests->home, due->name, &source) == FC_OK && is_due(&source)) {
+            run(harvests, due);
+            under_way++;
+        }
+        due->name[0] = 0;
+    }
+    return waiting;
+}
+
+/* -- the thread -------------------------------------------------------------------------------- */
+
+static void end_all(struct fc_harvests *harvests)
+{
+    uint64_t until_us = fc_clock_mono_us() + PATIENCE_MS * 1000ull;
+    for (size_t i = 0; i < RUNNING_MAX; i++)
+        if (harvests->running[i].pid > 0)
+            (void)kill(harvests->running[i].pid, SIGTERM);
+    while (reap(harvests) > 0 && fc_clock_mono_us() < until_us)
+        nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, NULL);
+    for (size_t i = 0; i < RUNNING_MAX; i++)
+        if (harvests->running[i].pid > 0) {
+            (void)kill(harvests->running[i].pid, SIGKILL);
+            (void)waitpid(harvests->running[i].pid, NULL, 0);
+        }
+}
+
+static void *work(void *arg)
+{
+    struct fc_harvests *harvests = arg;
+    warn_of_all(harvests);
+    pthread_mutex_lock(&harvests->mutex);
+    while (!harvests->stop) {
+        struct timespec until;
+        pthread_mutex_unlock(&harvests->mutex);
+        long wait_ms = run_due(harvests, reap(harvests)) ? BUSY_MS : LOOK_MS;
+        clock_gettime(CLOCK_MONOTONIC, &until);
+        wait_ms += until.tv_nsec / 1000000 + 1;
+        until = (struct timespec){until.tv_sec + wait_ms / 1000, wait_ms % 1000 * 1000000};
+        pthread_mutex_lock(&harvests->mutex);
+        if (!harvests->stop)
+            (void)pthread_cond_timedwait(&harvests->wake, &harvests->mutex, &until);
+    }
+    pthread_mutex_unlock(&harvests->mutex);
+    end_all(harvests);
+    return NULL;
+}
+
+enum fc_err fc_harvests_create(const struct fc_home *home, const struct fc_log *log,
+                               struct fc_harvests **out)
+{
+    struct fc_harvests *harvests = calloc(1, sizeof *harvests);
+    pthread_condattr_t monotonic;
+    *out = NULL;
+    if (!harvests)
+        return FC_E_NOMEM;
+    harvests->home = home;
+    harvests->log = log;
+    pthread_condattr_init(&monotonic);
+    pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
+    pthread_mutex_init(&harvests->mutex, NULL);
+    pthread_cond_init(&harvests->wake, &monotonic);
+    pthread_condattr_destroy(&monotonic);
+    if (pthread_create(&harvests->thread, NULL, work, harvests) != 0) {
+        pthread_cond_destroy(&harvests->wake);
+        pthread_mutex_destroy(&harvests->mutex);
+        free(harvests);
+        return FC_E_NOMEM;
+    }
+    *out = harvests;
+    return FC_OK;
+}
+
+void fc_harvests_destroy(struct fc_harvests *harvests)
+{
+    if (!harvests)
+        return;
+    pthread_mutex_lock(&harvests->mutex);
+    harvests->stop = true;
+    pthread_cond_signal(&harvests->wake);
+    pthread_mutex_unlock(&harvests->mutex);
+    pthread_join(harvests->thread, NULL);
+    pthread_cond_destroy(&harvests->wake);
+    pthread_mutex_destroy(&harvests->mutex);
+    free(harvests->due);
+    free(harvests);
+}

@@ -1,0 +1,219 @@
+#include "node/formats/dcat_ap/described.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* A national portal has a million of them: of hashes no more is kept than tells them apart. */
+struct name {
+    uint64_t parts[2];
+};
+struct node {
+    struct name iri; /* zero: free */
+    uint64_t feed;   /* that described it; RESERVED */
+    uint64_t said;   /* a sum over what was said last */
+};
+#define RESERVED UINT64_MAX
+struct fc_dcat_described {
+    const struct fc_dcat_others *others;
+    bool once;
+    struct node *nodes; /* a hash table, at most half full */
+    size_t count, cap;
+};
+
+static bool is_free(const struct node *node)
+{
+    return node->iri.parts[0] == 0 && node->iri.parts[1] == 0;
+}
+
+static struct node *slot(struct node *nodes, size_t cap, const struct name *iri)
+{
+    size_t at = (size_t)iri->parts[0] & (cap - 1);
+    while (!is_free(&nodes[at]) && memcmp(&nodes[at].iri, iri, sizeof *iri) != 0)
+        at = (at + 1) & (cap - 1);
+    return &nodes[at];
+}
+
+static enum fc_err grow(struct fc_dcat_described *described)
+{
+    size_t cap = described->cap ? described->cap * 2 : 1024;
+    struct node *grown = calloc(cap, sizeof *grown);
+    if (!grown)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < described->cap; i++)
+        if (!is_free(&described->nodes[i]))
+            *slot(grown, cap, &described->nodes[i].iri) = described->nodes[i];
+    free(described->nodes);
+    described->nodes = grown;
+    described->cap = cap;
+    return FC_OK;
+}
+
+enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool once,
+                                     struct fc_dcat_described **described)
+{
+    *described = calloc(1, sizeof **described);
+    if (!*described)
+        return FC_E_NOMEM;
+    (*described)->others = others;
+    (*described)->once = once;
+    enum fc_err err = grow(*described);
+    if (err != FC_OK) {
+        free(*described);
+        *described = NULL;
+    }
+    return err;
+}
+
+void fc_dcat_described_destroy(struct fc_dcat_described *described)
+{
+    if (described)
+        free(described->nodes);
+    free(described);
+}
+
+static struct name name_of(const char *list, struct fc_span iri)
+{
+    struct fc_hash hash = fc_hash2("fedcat.dcat.iri", fc_span_str(list), iri);
+    return (struct name){{fc_get_be64(hash.b), fc_get_be64(hash.b + 8)}};
+}
+
+static enum fc_err note(struct fc_dcat_described *described, const struct node *node)
+{
+    struct node *at = slot(described->nodes, described->cap, &node->iri);
+    described->count += is_free(at);
+    *at = *node;
+    return described->count * 2 > described->cap ? grow(described) : FC_OK;
+}
+
+enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described, const char *iri)
+{
+    struct node node = {.iri = name_of("", fc_span_str(iri)), .feed = RESERVED};
+    return note(described, &node);
+}
+
+enum fc_err fc_dcat_described_first(struct fc_dcat_described *described, const char *list,
+                                    const char *iri, bool *first)
+{
+    struct node node = {.iri = name_of(list, fc_span_str(iri))};
+    *first = is_free(slot(described->nodes, described->cap, &node.iri));
+    return *first ? note(described, &node) : FC_OK;
+}
+
+bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri)
+{
+    struct name name = name_of("", fc_span_str(iri));
+    return !is_free(slot(described->nodes, described->cap, &name));
+}
+
+/* -- who may speak ----------------------------------------------------------------------------- */
+
+/* Whether a node is another participant's to describe. */
+static enum fc_err is_others(const struct fc_dcat_described *described, const char *iri,
+                             const struct fc_hash *participant, bool *others)
+{
+    const struct fc_dcat_others *known = described->others;
+    const struct fc_dcat_member *member =
+        known->members ? fc_dcat_members_named(known->members, iri) : NULL;
+    struct fc_hash holder;
+    *others = false;
+    enum fc_err err = known->holder ? known->holder(known->ctx, iri, &holder) : FC_E_MISSING;
+    if (err == FC_OK)
+        *others = !fc_hash_eq(&holder, participant);
+    else if (err == FC_E_MISSING)
+        *others = member && !fc_hash_eq(&member->id, participant);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* What is said of a node, blank ones by what is said of them: equal sums, equal statements. */
+static uint64_t sum(const struct fc_rdf *rdf, fc_rdf_id id, unsigned depth)
+{
+    /* Who finds two alike leaves out his own word. */
+    static const uint64_t key[2] = {0x9e3779b97f4a7c15u, 0xd1b54a32d192ed03u};
+    size_t count;
+    const struct fc_rdf_triple *of = fc_rdf_of(rdf, id, &count);
+    uint64_t all = count;
+    for (size_t i = 0; i < count; i++) {
+        struct fc_rdf_term o = fc_rdf_term(rdf, of[i].o);
+        bool blank = o.kind == FC_RDF_BLANK;
+        uint64_t said = blank && depth > 0 ? sum(rdf, of[i].o, depth - 1) : 0;
+        said = fc_rdf_text_hash(key, fc_rdf_term(rdf, of[i].p).text, said + o.kind);
+        said = fc_rdf_text_hash(key, blank ? fc_span("", 0) : o.text, said);
+        said = fc_rdf_text_hash(key, o.datatype, said);
+        all += fc_rdf_text_hash(key, o.language, said);
+    }
+    return all;
+}
+
+/* Whether what the graph says of a node goes out; it is noted then. */
+static enum fc_err judge(struct fc_dcat_described *described, const struct fc_rdf *rdf,
+                         fc_rdf_id id, const struct fc_hash *participant, bool *goes)
+{
+    enum { DEPTH = 4 };
+    struct fc_span iri = fc_rdf_term(rdf, id).text;
+    struct node node = {
+        .iri = name_of("", iri), .feed = fc_get_be64(participant->b), .said = sum(rdf, id, DEPTH)};
+    const struct node *at = slot(described->nodes, described->cap, &node.iri);
+    bool others = false;
+    *goes = false;
+    if (!is_free(at) && (described->once || at->said == node.said || at->feed != node.feed))
+        return FC_OK;
+    enum fc_err err = is_others(described, (const char *)iri.data, participant, &others);
+    *goes = err == FC_OK && !others;
+    return *goes ? note(described, &node) : err;
+}
+
+/* -- what is left ------------------------------------------------------------------------------ */
+
+struct leaving {
+    const struct fc_rdf *rdf;
+    uint8_t *stays; /* of each term: what is said of it */
+};
+
+static bool stays(void *ctx, const struct fc_rdf_triple *triple)
+{
+    const struct leaving *leaving = ctx;
+    return leaving->stays[triple->s];
+}
+
+/* A blank node goes with the last node that leads to it. */
+static void follow(const struct leaving *leaving, const struct fc_rdf_triple *all, size_t count)
+{
+    for (bool more = true; more;) {
+        more = false;
+        for (size_t i = 0; i < count; i++) {
+            if (!leaving->stays[all[i].s] || leaving->stays[all[i].o] ||
+                fc_rdf_term(leaving->rdf, all[i].o).kind != FC_RDF_BLANK)
+                continue;
+            leaving->stays[all[i].o] = 1;
+            more = true;
+        }
+    }
+}
+
+enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct fc_rdf *rdf,
+                                   const struct fc_hash *participant)
+{
+    size_t count, gone = 0;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    struct leaving leaving = {rdf, malloc(fc_rdf_term_count(rdf) + 1)};
+    enum fc_err err = leaving.stays ? FC_OK : FC_E_NOMEM;
+    for (fc_rdf_id i = 0; i < fc_rdf_term_count(rdf) && err == FC_OK; i++)
+        leaving.stays[i] = 1;
+    for (size_t i = 0; i < count && err == FC_OK; i++) /* but for those that nothing leads to */
+        if (fc_rdf_term(rdf, all[i].o).kind == FC_RDF_BLANK)
+            leaving.stays[all[i].o] = 0;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        bool goes;
+        if ((i > 0 && all[i].s == all[i - 1].s) || fc_rdf_term(rdf, all[i].s).kind != FC_RDF_IRI)
+            continue;
+        err = judge(described, rdf, all[i].s, participant, &goes);
+        leaving.stays[all[i].s] = goes;
+        gone += !goes;
+    }
+    if (err == FC_OK && gone > 0) {
+        follow(&leaving, all, count);
+        fc_rdf_filter(rdf, stays, &leaving);
+    }
+    free(leaving.stays);
+    return err;
+}

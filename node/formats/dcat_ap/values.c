@@ -1,0 +1,372 @@
+#include "node/formats/dcat_ap/values.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "store/document/text.h"
+#include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/parse/read.h"
+
+static const char digits[] = "0123456789";
+
+static bool all_of(struct fc_span text, const char *set)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (!strchr(set, text.data[i]) || !text.data[i])
+            return false;
+    return text.len > 0;
+}
+
+/* Dates. */
+
+/* So many digits, as a number; steps over them. */
+static bool take_number(const char **at, unsigned count, unsigned *number)
+{
+    *number = 0;
+    for (unsigned i = 0; i < count; i++, ++*at) {
+        if (**at < '0' || **at > '9')
+            return false;
+        *number = *number * 10 + (unsigned)(**at - '0');
+    }
+    return true;
+}
+
+static bool take(const char **at, const char *any)
+{
+    if (!**at || !strchr(any, **at))
+        return false;
+    ++*at;
+    return true;
+}
+
+static bool is_day(unsigned year, unsigned month, unsigned day)
+{
+    static const unsigned char days[] = {31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+    bool leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
+    return month >= 1 && month <= 12 && day >= 1 && day <= days[month - 1] &&
+           (month != 2 || day < 29 || leap);
+}
+
+/* "Z", "+02:00", or as ISO 8601 has it and XML Schema has not: "+0200", "+02". */
+static bool take_zone(const char **at, char zone[8])
+{
+    unsigned hours, minutes = 0;
+    char sign = **at;
+    zone[0] = '\0';
+    if (!sign)
+        return true;
+    if (take(at, "Zz")) {
+        fc_rdf_format(zone, 8, "Z");
+        return !**at;
+    }
+    if (!take(at, "+-") || !take_number(at, 2, &hours))
+        return false;
+    bool colon = take(at, ":");
+    if ((**at || colon) && !take_number(at, 2, &minutes))
+        return false;
+    fc_rdf_format(zone, 8, "%c%02u:%02u", sign, hours, minutes);
+    return !**at && (hours < 14 || (hours == 14 && minutes == 0)) && minutes < 60;
+}
+
+/* The type of a date, and the date as XML Schema writes it; NULL: it is none. */
+static const char *date_type(const char *text, char room[FC_DCAT_ROOM_BYTES])
+{
+    const char *at = text;
+    unsigned year, month, day, hour, minute, second = 0;
+    char zone[8], fraction[16] = "";
+    if (!take_number(&at, 4, &year))
+        return NULL;
+    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", text);
+    if (!*at)
+        return FC_XSD "gYear";
+    bool dash = take(&at, "-");
+    if (!take_number(&at, 2, &month))
+        return NULL;
+    if (!*at && dash)
+        return is_day(2000, month, 1) ? FC_XSD "gYearMonth" : NULL;
+    if ((dash && !take(&at, "-")) || !take_number(&at, 2, &day) || !is_day(year, month, day))
+        return NULL;
+    if (!take(&at, "Tt ")) {
+        if (!take_zone(&at, zone))
+            return NULL;
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s", year, month, day, zone);
+        return FC_XSD "date";
+    }
+    if (!take_number(&at, 2, &hour) || !take(&at, ":") || !take_number(&at, 2, &minute) ||
+        (take(&at, ":") && !take_number(&at, 2, &second)))
+        return NULL;
+    if (*at == '.' && strspn(at + 1, digits) > 0) {
+        size_t len = 1 + strspn(at + 1, digits);
+        fc_rdf_format(fraction, sizeof fraction, "%.*s", (int)len, at);
+        at += len;
+    }
+    if (hour > 23 || minute > 59 || second > 59 || !take_zone(&at, zone))
+        return NULL;
+    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02uT%02u:%02u:%02u%s%s", year, month, day,
+                  hour, minute, second, fraction, zone);
+    return FC_XSD "dateTime";
+}
+
+/* P1DT2H and its like (XML Schema 1.1 section 3.3.6.2). */
+static bool is_duration(const char *c)
+{
+    static const char day_parts[] = "YMD", time_parts[] = "HMS";
+    const char *parts = day_parts;
+    bool any = false, in_time = false;
+    c += *c == '-';
+    if (*c++ != 'P')
+        return false;
+    while (*c) {
+        if (*c == 'T' && !in_time) {
+            in_time = true;
+            any = false;
+            parts = time_parts;
+            c++;
+            continue;
+        }
+        size_t len = strspn(c, digits);
+        bool fraction = in_time && len > 0 && c[len] == '.';
+        if (fraction)
+            len += 1 + strspn(c + len + 1, digits);
+        const char *part = len > 0 && c[len] ? strchr(parts, c[len]) : NULL;
+        if (!part || (fraction && *part != 'S'))
+            return false;
+        parts = part + 1;
+        any = true;
+        c += len + 1;
+    }
+    return any;
+}
+
+/* Numbers. */
+
+static bool is_decimal(struct fc_span text)
+{
+    const uint8_t *dot = memchr(text.data, '.', text.len);
+    if (text.len > 0 && strchr("+-", text.data[0]))
+        text = fc_span(text.data + 1, text.len - 1);
+    return all_of(text, "0123456789.") && (!dot || !strchr((const char *)dot + 1, '.')) &&
+           !(text.len == 1 && dot);
+}
+
+/* A whole number of bytes, which older profiles had as a decimal, and JSON as a double. */
+static bool is_count(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
+{
+    const char *start = (const char *)text.data;
+    char *end = NULL;
+    if (all_of(text, digits) && text.len < FC_DCAT_ROOM_BYTES) {
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", start);
+        return true;
+    }
+    double number = all_of(text, "0123456789.+Ee") ? strtod(start, &end) : -1;
+    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%.0f", number);
+    return end && !*end && number >= 0 && number < 1e15 && number == strtod(room, NULL);
+}
+
+/* File types: names that people write, in the EU's vocabulary and IANA's. */
+
+static const struct {
+    const char *name, *file_type, *media_type; /* NULL: there is none */
+} types[] = {
+    {"csv", "CSV", "text/csv"},
+    {"tsv", "TSV", "text/tab-separated-values"},
+    {"json", "JSON", "application/json"},
+    {"geojson", "GEOJSON", "application/geo+json"},
+    {"json-ld", "JSON_LD", "application/ld+json"},
+    {"jsonld", "JSON_LD", "application/ld+json"},
+    {"xml", "XML", "application/xml"},
+    {"xml", "XML", "text/xml"},
+    {"rdf", "RDF_XML", "application/rdf+xml"},
+    {"rdf/xml", "RDF_XML", "application/rdf+xml"},
+    {"ttl", "RDF_TURTLE", "text/turtle"},
+    {"turtle", "RDF_TURTLE", "text/turtle"},
+    {"n-triples", "RDF_N_TRIPLES", "application/n-triples"},
+    {"atom", "ATOM", "application/atom+xml"},
+    {"rss", "RSS", NULL},
+    {"gpx", "GPX", NULL},
+    {"html", "HTML", "text/html"},
+    {"txt", "TXT", "text/plain"},
+    {"pdf", "PDF", "application/pdf"},
+    {"xls", "XLS", "application/vnd.ms-excel"},
+    {"xlsx", "XLSX", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"},
+    {"doc", "DOC", "application/msword"},
+    {"docx", "DOCX", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
+    {"ods", "ODS", "application/vnd.oasis.opendocument.spreadsheet"},
+    {"odt", "ODT", "application/vnd.oasis.opendocument.text"},
+    {"zip", "ZIP", "application/zip"},
+    {"kml", "KML", "application/vnd.google-earth.kml+xml"},
+    {"kmz", "KMZ", "application/vnd.google-earth.kmz"},
+    {"gml", "GML", "application/gml+xml"},
+    {"gpkg", "GPKG", "application/geopackage+sqlite3"},
+    {"png", "PNG", "image/png"},
+    {"jpeg", "JPEG", "image/jpeg"},
+    {"jpg", "JPEG", "image/jpeg"},
+    {"tiff", "TIFF", "image/tiff"},
+    {"geotiff", "GEOTIFF", NULL},
+    {"gtfs", "GTFS", NULL},
+    {"netcdf", "NETCDF", NULL},
+    {"parquet", "PARQUET", "application/vnd.apache.parquet"},
+    {"pptx", "PPTX", "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
+    {"dxf", "DXF", "image/vnd.dxf"},
+    {"shp", "SHP", NULL},
+    {"wms", "WMS_SRVC", NULL},
+    {"wfs", "WFS_SRVC", NULL},
+    {"wmts", "WMTS_SRVC", NULL},
+    {"wcs", "WCS_SRVC", NULL},
+};
+enum { TYPES = sizeof types / sizeof types[0] };
+
+/* "text/csv" and its like, without parameters. */
+static bool is_media_type(struct fc_span text)
+{
+    static const char *const tops[] = {"application/", "audio/", "font/", "image/",
+                                       "message/",     "model/", "text/", "video/"};
+    const char *start = (const char *)text.data;
+    size_t len = strcspn(start, "; "), top = 0;
+    for (size_t i = 0; i < sizeof tops / sizeof tops[0]; i++)
+        if (strncmp(start, tops[i], strlen(tops[i])) == 0)
+            top = strlen(tops[i]);
+    return top > 0 && len > top && len < 128 && strcspn(start + top, "/<>\"{}|\\^`% ") >= len - top;
+}
+
+/* The type's IRI in `room`; false: nobody calls one so. */
+static bool find_type(struct fc_span text, bool media, char room[FC_DCAT_ROOM_BYTES])
+{
+    static const char iana[] = "https://www.iana.org/assignments/media-types/";
+    static const char europe[] = "http://publications.europa.eu/resource/authority/file-type/";
+    const char *name = (const char *)text.data;
+    bool is_media = is_media_type(text);
+    size_t len = strcspn(name, "; "), i = 0;
+    name += *name == '.';
+    while (i < TYPES && !(is_media ? types[i].media_type && strlen(types[i].media_type) == len &&
+                                         strncasecmp(types[i].media_type, name, len) == 0
+                                   : strcasecmp(types[i].name, name) == 0 ||
+                                         strcmp(types[i].file_type, name) == 0))
+        i++;
+    if (!media && i < TYPES)
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%s", europe, types[i].file_type);
+    else if (is_media)
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%.*s", iana, (int)len, name);
+    else if (i < TYPES && types[i].media_type)
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%s", iana, types[i].media_type);
+    else
+        return false;
+    return true;
+}
+
+/* Languages: "de", "deu". Of "de-AT" the vocabulary has no more than German. */
+static bool find_language(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
+{
+    static const char *const languages[][2] = {
+        {"bg", "BUL"}, {"ca", "CAT"}, {"cs", "CES"}, {"da", "DAN"}, {"de", "DEU"}, {"el", "ELL"},
+        {"en", "ENG"}, {"es", "SPA"}, {"et", "EST"}, {"eu", "EUS"}, {"fi", "FIN"}, {"fr", "FRA"},
+        {"ga", "GLE"}, {"gl", "GLG"}, {"hr", "HRV"}, {"hu", "HUN"}, {"is", "ISL"}, {"it", "ITA"},
+        {"lb", "LTZ"}, {"lt", "LIT"}, {"lv", "LAV"}, {"mk", "MKD"}, {"mt", "MLT"}, {"nb", "NOB"},
+        {"nl", "NLD"}, {"nn", "NNO"}, {"no", "NOR"}, {"pl", "POL"}, {"pt", "POR"}, {"ro", "RON"},
+        {"sk", "SLK"}, {"sl", "SLV"}, {"sq", "SQI"}, {"sr", "SRP"}, {"sv", "SWE"}, {"tr", "TUR"},
+        {"uk", "UKR"}};
+    static const char europe[] = "http://publications.europa.eu/resource/authority/language/";
+    const char *name = (const char *)text.data;
+    for (size_t i = 0; i < sizeof languages / sizeof languages[0]; i++)
+        if (strcasecmp(languages[i][0], name) == 0 || strcasecmp(languages[i][1], name) == 0) {
+            fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s%s", europe, languages[i][1]);
+            return true;
+        }
+    return false;
+}
+
+/* All kinds. */
+
+/* The datatype that a value of this kind has when its text is right, and the text; NULL: it is not.
+ */
+static const char *type_for(enum fc_dcat_value kind, struct fc_span text,
+                            char room[FC_DCAT_ROOM_BYTES])
+{
+    const char *start = (const char *)text.data;
+    if (text.len >= FC_DCAT_ROOM_BYTES)
+        return NULL;
+    if (kind == FC_DCAT_DATE)
+        return date_type(start, room);
+    if (kind == FC_DCAT_COUNT)
+        return is_count(text, room) ? FC_XSD "nonNegativeInteger" : NULL;
+    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", start);
+    if (kind == FC_DCAT_DECIMAL)
+        return is_decimal(text) ? FC_XSD "decimal" : NULL;
+    if (kind == FC_DCAT_DURATION)
+        return is_duration(start) ? FC_XSD "duration" : NULL;
+    return text.len % 2 == 0 && all_of(text, "0123456789abcdefABCDEF") ? FC_XSD "hexBinary" : NULL;
+}
+
+/* An address in quotation marks, as it should be written. */
+static bool mend(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
+{
+    struct fc_buf iri = {0};
+    fc_iri_mend(text, &iri);
+    bool fits = !iri.failed && iri.len > 0 && iri.len < FC_DCAT_ROOM_BYTES;
+    if (fits)
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%.*s", (int)iri.len, (const char *)iri.data);
+    fc_buf_finish(&iri);
+    return fits && fc_iri_ok(room);
+}
+
+static enum fc_dcat_verdict fit_node(enum fc_dcat_value kind, const struct fc_rdf_term *term,
+                                     struct fc_rdf_term *instead, char room[FC_DCAT_ROOM_BYTES])
+{
+    const char *text = (const char *)term->text.data;
+    if (term->kind == FC_RDF_IRI || (term->kind == FC_RDF_BLANK && kind != FC_DCAT_IRI))
+        return FC_DCAT_FITS;
+    *instead = (struct fc_rdf_term){.kind = FC_RDF_IRI, .text = term->text};
+    if (term->kind == FC_RDF_LITERAL && strstr(text, "://") && mend(term->text, room)) {
+        instead->text = fc_span_str(room);
+        return FC_DCAT_REPLACED;
+    }
+    bool typed = kind == FC_DCAT_MEDIA || kind == FC_DCAT_FORMAT;
+    if (term->kind != FC_RDF_LITERAL ||
+        !(typed                      ? find_type(term->text, kind == FC_DCAT_MEDIA, room)
+          : kind == FC_DCAT_LANGUAGE ? find_language(term->text, room)
+                                     : false))
+        return FC_DCAT_UNFIT;
+    instead->text = fc_span_str(room);
+    return text[strcspn(text, "; ")] ? FC_DCAT_SHORTENED : FC_DCAT_REPLACED;
+}
+
+enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_rdf_term *term,
+                                       struct fc_rdf_term *instead, char room[FC_DCAT_ROOM_BYTES])
+{
+    const char *type;
+    switch (kind) {
+    case FC_DCAT_ANY:
+    case FC_DCAT_RESOURCE:
+        return FC_DCAT_FITS;
+    case FC_DCAT_LITERAL:
+        return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS : FC_DCAT_UNFIT;
+    case FC_DCAT_NAME:
+        *instead = (struct fc_rdf_term){.kind = FC_RDF_LITERAL, .text = term->text};
+        return term->kind == FC_RDF_LITERAL ? FC_DCAT_FITS
+               : term->kind == FC_RDF_IRI   ? FC_DCAT_REPLACED
+                                            : FC_DCAT_UNFIT;
+    case FC_DCAT_NODE:
+    case FC_DCAT_IRI:
+    case FC_DCAT_MEDIA:
+    case FC_DCAT_FORMAT:
+    case FC_DCAT_LANGUAGE:
+        return fit_node(kind, term, instead, room);
+    case FC_DCAT_DATE:
+    case FC_DCAT_DECIMAL:
+    case FC_DCAT_DURATION:
+    case FC_DCAT_COUNT:
+    case FC_DCAT_HEX:
+        type = term->kind == FC_RDF_LITERAL ? type_for(kind, term->text, room) : NULL;
+        if (!type)
+            return FC_DCAT_UNFIT;
+        *instead = (struct fc_rdf_term){
+            .kind = FC_RDF_LITERAL, .text = fc_span_str(room), .datatype = fc_span_str(type)};
+        return fc_span_eq(term->datatype, instead->datatype) &&
+                       fc_span_eq(term->text, instead->text)
+                   ? FC_DCAT_FITS
+                   : FC_DCAT_REPLACED;
+    }
+    return FC_DCAT_UNFIT;
+}

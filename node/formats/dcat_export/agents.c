@@ -1,0 +1,165 @@
+#include "node/formats/dcat_export/agents.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/formats/dcat_export/entry.h"
+#include "store/rdf/graph/names.h"
+
+static bool names_agent(const struct fc_rdf *rdf, fc_rdf_id property)
+{
+    static const char *const links[] = {
+        FC_DCT "publisher",    FC_DCT "creator",       FC_DCT "contributor",
+        FC_DCT "rightsHolder", FC_DCAT "contactPoint", FC_PROV "agent",
+    };
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
+        if (fc_rdf_is(rdf, property, links[i]))
+            return true;
+    return false;
+}
+
+struct adding {
+    struct fc_rdf *rdf;
+    struct fc_dcat_described *described;
+    const struct fc_dcat_others *others;
+    const struct fc_contexts *contexts;
+    unsigned count;
+};
+
+/* Copies a node and the blank ones it leads to; those get labels of their own. */
+struct copying {
+    const struct fc_rdf *from;
+    struct fc_rdf *to;
+    unsigned number;
+};
+
+static struct fc_rdf_term renamed(const struct copying *copying, fc_rdf_id id, char label[96])
+{
+    struct fc_rdf_term term = fc_rdf_term(copying->from, id);
+    if (term.kind != FC_RDF_BLANK)
+        return term;
+    snprintf(label, 96, "agent%u-%u", copying->number, (unsigned)id);
+    return fc_rdf_blank(label);
+}
+
+static enum fc_err copy(const struct copying *copying, fc_rdf_id id, unsigned depth)
+{
+    size_t count;
+    const struct fc_rdf_triple *of = fc_rdf_of(copying->from, id, &count);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        char subject[96], object[96];
+        struct fc_rdf_term s = renamed(copying, id, subject);
+        struct fc_rdf_term p = fc_rdf_term(copying->from, of[i].p);
+        struct fc_rdf_term o = renamed(copying, of[i].o, object);
+        err = fc_rdf_add(copying->to, &s, &p, &o);
+        if (err == FC_OK && o.kind == FC_RDF_BLANK && depth > 0)
+            err = copy(copying, of[i].o, depth - 1);
+    }
+    return err;
+}
+
+static enum fc_err copy_agent(struct adding *adding, const struct fc_rdf *from, const char *iri,
+                              struct fc_rdf *to)
+{
+    enum { DEPTH = 8 };
+    bool record;
+    fc_rdf_id id = fc_rdf_find_iri(from, iri);
+    struct copying copying = {from, to, adding->count++};
+    /* What a catalogue lists is no agent, whatever names it as one. */
+    return id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record) ? FC_OK
+                                                                        : copy(&copying, id, DEPTH);
+}
+
+/* What its own entry says; nothing where there is none. */
+static enum fc_err read_entry(struct adding *adding, const char *iri, struct fc_rdf *agent,
+                              struct fc_hash *participant)
+{
+    struct fc_buf content = {0};
+    struct fc_rdf *whole = NULL;
+    struct fc_contexts contexts = *adding->contexts;
+    if (!adding->others->holder || !contexts.entry)
+        return FC_OK;
+    enum fc_err err = adding->others->holder(adding->others->ctx, iri, participant);
+    if (err == FC_OK)
+        err = contexts.entry(contexts.ctx, participant, fc_span_str(iri), &content);
+    if (err == FC_OK)
+        err = fc_rdf_create(&whole);
+    if (err == FC_OK) {
+        const struct fc_dcat_entry entry = {.key = fc_span_str(iri),
+                                            .content = fc_buf_span(&content)};
+        contexts.publisher = *participant;
+        err = fc_dcat_entry_describe(whole, &entry, &contexts);
+    }
+    if (err == FC_OK) {
+        fc_rdf_sort(whole);
+        err = copy_agent(adding, whole, iri, agent);
+    }
+    fc_rdf_destroy(whole);
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+static enum fc_err read_certificate(const struct adding *adding, const char *iri,
+                                    struct fc_rdf *agent, struct fc_hash *participant)
+{
+    const struct fc_dcat_member *member =
+        adding->others->members ? fc_dcat_members_named(adding->others->members, iri) : NULL;
+    if (!member)
+        return FC_OK;
+    *participant = member->id;
+    enum fc_err err = fc_dcat_say_iri(agent, iri, FC_RDF_TYPE, FC_FOAF "Agent");
+    return err == FC_OK
+               ? fc_dcat_say_text(agent, iri, FC_FOAF "name", fc_span_str(member->name), NULL, NULL)
+               : err;
+}
+
+static enum fc_err add_agent(struct adding *adding, const char *iri)
+{
+    struct fc_rdf *agent = NULL;
+    struct fc_hash participant = {{0}};
+    size_t count = 0;
+    enum fc_err err = fc_rdf_create(&agent);
+    if (err == FC_OK)
+        err = read_entry(adding, iri, agent, &participant);
+    if (err == FC_OK)
+        fc_rdf_all(agent, &count);
+    if (err == FC_OK && count == 0)
+        err = read_certificate(adding, iri, agent, &participant);
+    if (err == FC_OK) {
+        fc_rdf_sort(agent);
+        err = fc_dcat_described_take(adding->described, agent, &participant);
+    }
+    const struct fc_rdf_triple *all = err == FC_OK ? fc_rdf_all(agent, &count) : NULL;
+    for (size_t i = 0; all && i < count && err == FC_OK; i++) {
+        struct fc_rdf_term s = fc_rdf_term(agent, all[i].s), p = fc_rdf_term(agent, all[i].p);
+        struct fc_rdf_term o = fc_rdf_term(agent, all[i].o);
+        err = fc_rdf_add(adding->rdf, &s, &p, &o);
+    }
+    fc_rdf_destroy(agent);
+    return err;
+}
+
+enum fc_err fc_dcat_agents_add(struct fc_rdf *rdf, struct fc_dcat_described *described,
+                               const struct fc_dcat_others *others,
+                               const struct fc_contexts *contexts)
+{
+    struct adding adding = {rdf, described, others, contexts, 0};
+    size_t count;
+    fc_rdf_all(rdf, &count);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        size_t now;
+        struct fc_rdf_triple triple = fc_rdf_all(rdf, &now)[i];
+        struct fc_rdf_term agent = fc_rdf_term(rdf, triple.o);
+        const char *iri = (const char *)agent.text.data;
+        bool first = false;
+        if (agent.kind == FC_RDF_IRI && names_agent(rdf, triple.p) &&
+            !fc_dcat_described_has(described, iri))
+            err = fc_dcat_described_first(described, "agent ", iri, &first);
+        if (err == FC_OK && first)
+            err = add_agent(&adding, iri);
+    }
+    fc_rdf_sort(rdf);
+    return err;
+}

@@ -1,0 +1,50 @@
+#include "node/formats/dcat_import/catalogue.h"
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/unnamed.h"
+#include "node/formats/dcat_import/within.h"
+
+enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
+                             enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
+                             struct fc_rdf_fault *fault)
+{
+    const struct fc_rdf_from from = {base, &catalogue->contexts};
+    enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
+    syntax = syntax ? syntax : fc_rdf_guess(name, bytes);
+    if (err == FC_OK && !syntax)
+        err = FC_E_ARG;
+    catalogue->odds.file = name;
+    if (err == FC_OK)
+        err = (catalogue->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
+            catalogue->rdf, syntax, bytes, &from, &catalogue->odds, fault);
+    return err;
+}
+
+enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
+{
+    enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
+    if (err == FC_OK)
+        err = fc_rdf_join_graphs(catalogue->rdf); /* an offer is one in whatever graph it stands */
+    if (err != FC_OK)
+        return err;
+    fc_rdf_sort(catalogue->rdf);
+    err = fc_dcat_listed_classes(catalogue->rdf);
+    if (err == FC_OK)
+        err = fc_dcat_listed_names(catalogue->rdf);
+    if (err == FC_OK)
+        err = fc_dcat_unnamed(catalogue->rdf);
+    fc_dcat_pages_read(catalogue->rdf, &catalogue->pages);
+    return err == FC_OK ? fc_dcat_within(catalogue->rdf) : err;
+}
+
+bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue)
+{
+    return catalogue->odds.kept[FC_RDF_ODD_CONTEXT][0].count > 0;
+}
+
+void fc_catalogue_finish(struct fc_catalogue *catalogue)
+{
+    fc_rdf_destroy(catalogue->rdf);
+    fc_rdf_odds_finish(&catalogue->odds);
+    *catalogue = (struct fc_catalogue){.rdf = NULL};
+}

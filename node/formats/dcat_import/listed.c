@@ -1,0 +1,163 @@
+#include "node/formats/dcat_import/listed.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/base/list.h"
+#include "store/os/large.h"
+#include "store/rdf/graph/names.h"
+#include "store/record/part.h"
+
+bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    static const char *const entries[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
+                                          FC_DCAT "DatasetSeries", FC_DCAT "Resource"};
+    if (fc_rdf_has_type(rdf, id,
+                        FC_DCAT
+                        "Catalog")) /* one may be in another (node/formats/dcat_import/within.h) */
+        return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
+    for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
+        if (fc_rdf_has_type(rdf, id, entries[i]))
+            return !fc_part_is(fc_rdf_term(rdf, id).text); /* that is in another */
+    return false;
+}
+
+struct fc_dcat_lists fc_dcat_lists_in(const struct fc_rdf *rdf)
+{
+    return (struct fc_dcat_lists){fc_rdf_find_iri(rdf, FC_DCAT "dataset"),
+                                  fc_rdf_find_iri(rdf, FC_DCAT "service"),
+                                  fc_rdf_find_iri(rdf, FC_DCAT "resource")};
+}
+
+const char *fc_dcat_listed_as(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
+{
+    if (fc_rdf_is(rdf, triple->p, FC_DCAT "dataset"))
+        return FC_DCAT "Dataset";
+    if (fc_rdf_is(rdf, triple->p, FC_DCAT "service"))
+        return FC_DCAT "DataService";
+    return fc_rdf_is(rdf, triple->p, FC_DCAT "resource") ? FC_DCAT "Resource" : NULL;
+}
+
+/* Of a class that may be listed so; a catalogue or a series is a dataset, too. */
+static bool has_class(const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
+                                          FC_DCAT "DatasetSeries", FC_DCAT "Resource",
+                                          FC_DCAT "Catalog"};
+    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++)
+        if (fc_rdf_has_type(rdf, id, classes[i]))
+            return true;
+    return false;
+}
+
+static bool is_described(const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    size_t count;
+    return fc_rdf_of(rdf, id, &count) != NULL;
+}
+
+/* The statements that are missing. */
+struct missing {
+    struct fc_rdf_triple *triples; /* owned */
+    size_t count;
+};
+static enum fc_err note(struct missing *missing, struct fc_rdf_triple triple)
+{
+    if (!fc_list_room_of(missing->triples, missing->count))
+        return FC_E_NOMEM;
+    missing->triples[missing->count++] = triple;
+    return FC_OK;
+}
+
+enum fc_err fc_dcat_listed_classes(struct fc_rdf *rdf)
+{
+    struct missing missing = {0};
+    const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
+    fc_rdf_id in_catalogue = fc_rdf_find_iri(rdf, FC_DCAT "inCatalog");
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        bool says_so = all[i].p == in_catalogue;
+        if (!says_so && !fc_dcat_lists(&lists, &all[i]))
+            continue;
+        const char *name = says_so ? FC_DCAT "Resource" : fc_dcat_listed_as(rdf, &all[i]);
+        struct fc_rdf_triple triple = {.s = says_so ? all[i].s : all[i].o};
+        if (!is_described(rdf, triple.s) || has_class(rdf, triple.s))
+            continue;
+        err = fc_rdf_intern_iri(rdf, FC_RDF_TYPE, &triple.p);
+        if (err == FC_OK)
+            err = fc_rdf_intern_iri(rdf, name, &triple.o);
+        if (err == FC_OK)
+            err = note(&missing, triple);
+    }
+    for (size_t i = 0; i < missing.count && err == FC_OK; i++)
+        err = fc_rdf_add_ids(rdf, missing.triples[i].s, missing.triples[i].p, missing.triples[i].o);
+    if (missing.count > 0)
+        fc_rdf_sort(rdf);
+    free(missing.triples);
+    return err;
+}
+
+enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
+{
+    size_t count, named = 0;
+    const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
+    uint32_t terms = fc_rdf_term_count(rdf);
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    size_t names_bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
+    fc_rdf_id *names = fc_large_take(names_bytes), id;
+    enum fc_err err = names ? FC_OK : FC_E_NOMEM;
+    for (uint32_t i = 0; i < terms && names; i++)
+        names[i] = FC_RDF_NONE;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        fc_rdf_id identifier = fc_dcat_lists(&lists, &all[i])
+                                   ? fc_rdf_object(rdf, all[i].o, FC_DCT "identifier")
+                                   : FC_RDF_NONE;
+        if (identifier == FC_RDF_NONE || fc_rdf_kind(rdf, all[i].o) != FC_RDF_BLANK)
+            continue;
+        struct fc_rdf_term iri = {.kind = FC_RDF_IRI, .text = fc_rdf_term(rdf, identifier).text};
+        if (!fc_rdf_iri_ok(iri.text) || fc_rdf_find(rdf, &iri) != FC_RDF_NONE)
+            continue; /* no IRI, or another's */
+        err = fc_rdf_intern(rdf, &iri, &id);
+        if (err == FC_OK && id >= terms && names[all[i].o] == FC_RDF_NONE) {
+            names[all[i].o] = id;
+            named++;
+        }
+    }
+    if (err == FC_OK && named > 0) {
+        fc_rdf_rename(rdf, names);
+        fc_rdf_sort(rdf);
+    }
+    fc_large_give(names, names_bytes);
+    return err;
+}
+
+static int by_iri(const void *a, const void *b, void *ctx)
+{
+    const struct fc_rdf *rdf = ctx;
+    struct fc_rdf_term left = fc_rdf_term(rdf, ((const struct fc_rdf_triple *)a)->o);
+    struct fc_rdf_term right = fc_rdf_term(rdf, ((const struct fc_rdf_triple *)b)->o);
+    return fc_rdf_term_cmp(&left, &right);
+}
+
+enum fc_err fc_dcat_listed_bare(const struct fc_rdf *rdf, void (*each)(void *ctx, const char *iri),
+                                void *ctx)
+{
+    struct missing bare = {0};
+    const struct fc_dcat_lists lists = fc_dcat_lists_in(rdf);
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if (fc_dcat_lists(&lists, &all[i]) && !is_described(rdf, all[i].o) &&
+            fc_rdf_kind(rdf, all[i].o) == FC_RDF_IRI)
+            err = note(&bare, all[i]);
+    if (bare.count > 0)
+        qsort_r(bare.triples, bare.count, sizeof *bare.triples, by_iri, (void *)(uintptr_t)rdf);
+    for (size_t i = 0; i < bare.count && err == FC_OK; i++)
+        if (i == 0 || bare.triples[i].o != bare.triples[i - 1].o)
+            each(ctx, (const char *)fc_rdf_term(rdf, bare.triples[i].o).text.data);
+    free(bare.triples);
+    return err;
+}

@@ -1,0 +1,363 @@
+#include "node/formats/dcat_import/parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dcat_export/entry.h"
+#include "node/formats/dcat_import/words.h"
+#include "store/base/limits.h"
+#include "store/base/list.h"
+#include "store/rdf/graph/fault.h"
+#include "store/rdf/graph/names.h"
+#include "store/record/part.h"
+
+enum {
+    FEW = 64,            /* statements of one property that stay with the entry */
+    OWN_ITEMS_MAX = 512, /* that it keeps of the others; of so many its texts are read */
+    OWN_BYTES_MAX = 256 * 1024,
+    WORDS_BYTES_MAX = 256 * 1024,
+    OWN_ROOM = FC_CONTENT_BYTES_MAX - WORDS_BYTES_MAX - 128 * 1024, /* the last is for the list */
+    PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3, /* as it is measured beforehand */
+    HASH_BYTES = 16,
+};
+
+struct item { /* a statement of the entry, and what it leads to */
+    struct fc_rdf_triple triple;
+    uint64_t place, bytes;
+};
+struct parting {
+    struct fc_dcat_cut *cut;
+    const struct fc_dcat_split *split;
+    fc_rdf_id entry;
+    struct fc_span iri; /* NUL-terminated */
+    struct item *items; /* in order of place */
+    size_t count;
+    struct fc_rdf *own; /* the entry's own document; NULL: not begun */
+    struct fc_dcat_words *words;
+};
+
+static const char *name_of(const struct parting *parting)
+{
+    return (const char *)parting->iri.data;
+}
+
+/* -- what may go into parts -------------------------------------------------------------------- */
+
+static bool is_many(const struct fc_rdf *rdf, const struct fc_rdf_triple *of, size_t count)
+{
+    return count > FEW || fc_rdf_is(rdf, of->p, FC_DCAT "distribution");
+}
+
+/* How many statements have the same property, from the first on. */
+static size_t run_of(const struct fc_rdf_triple *of, size_t count)
+{
+    size_t run = 1;
+    while (run < count && of[run].p == of->p)
+        run++;
+    return run;
+}
+
+/* By which a node without a name is known again: where it leads to, if it says so. */
+static struct fc_span address_of(const struct fc_rdf *rdf, fc_rdf_id node)
+{
+    static const char *const names[] = {FC_DCAT "downloadURL", FC_DCAT "accessURL"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        fc_rdf_id address = fc_rdf_object(rdf, node, names[i]);
+        if (address != FC_RDF_NONE)
+            return fc_rdf_term(rdf, address).text;
+    }
+    return fc_span("", 0);
+}
+
+static uint64_t place_of(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
+{
+    struct fc_rdf_term o = fc_rdf_term(rdf, triple->o);
+    struct fc_span text = o.kind == FC_RDF_BLANK ? address_of(rdf, triple->o) : o.text;
+    struct fc_hash hash = fc_hash2("fedcat.part.at", fc_rdf_term(rdf, triple->p).text, text);
+    return fc_get_be64(hash.b);
+}
+
+static enum fc_err add_items(struct parting *parting, const struct fc_rdf_triple *of, size_t run)
+{
+    struct fc_dcat_cut *cut = parting->cut;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < run && err == FC_OK; i++) {
+        if (!fc_list_room_of(parting->items, parting->count))
+            return FC_E_NOMEM;
+        cut->to = NULL;
+        err = fc_dcat_cut_statement(cut, &of[i]);
+        if (err == FC_E_BOUND) { /* it is told when its turn comes */
+            cut->bytes = FC_CONTENT_BYTES_MAX;
+            err = FC_OK;
+        }
+        parting->items[parting->count++] =
+            (struct item){of[i], place_of(cut->from, &of[i]), cut->bytes};
+        fc_dcat_cut_next(cut);
+    }
+    return err;
+}
+
+static int by_place(const void *a, const void *b)
+{
+    uint64_t left = ((const struct item *)a)->place, right = ((const struct item *)b)->place;
+    return left < right ? -1 : left > right;
+}
+
+/* Nodes without a name that lead to the same address are told apart by all they say. */
+static enum fc_err tell_apart(struct parting *parting)
+{
+    struct fc_dcat_cut *cut = parting->cut;
+    struct item *items = parting->items;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0, end; i < parting->count && err == FC_OK; i = end) {
+        uint64_t place = items[i].place;
+        for (end = i + 1; end < parting->count && items[end].place == place;)
+            end++;
+        for (size_t k = i; k < end && end - i > 1 && err == FC_OK; k++) {
+            char *text = NULL;
+            size_t len = 0;
+            err = fc_rdf_create_part(cut->from, &cut->to);
+            if (err == FC_OK)
+                err = fc_dcat_cut_statement(cut, &items[k].triple);
+            if (err == FC_OK)
+                err = fc_dcat_cut_write(cut, cut->to, name_of(parting), &text, &len);
+            fc_dcat_cut_next(cut);
+            fc_rdf_destroy(cut->to);
+            struct fc_hash hash = fc_hash("fedcat.part.at", fc_span(text, len));
+            items[k].place = fc_get_be64(hash.b);
+            free(text);
+        }
+    }
+    return err;
+}
+
+static enum fc_err list_items(struct parting *parting)
+{
+    size_t count;
+    const struct fc_rdf *rdf = parting->cut->from;
+    const struct fc_rdf_triple *of = fc_rdf_of(rdf, parting->entry, &count);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0, run; i < count && err == FC_OK; i += run) {
+        run = run_of(&of[i], count - i);
+        if (is_many(rdf, &of[i], run))
+            err = add_items(parting, &of[i], run);
+    }
+    for (int pass = 0; pass < 2 && parting->count > 1 && err == FC_OK; pass++) {
+        qsort(parting->items, parting->count, sizeof *parting->items, by_place);
+        if (pass == 0)
+            err = tell_apart(parting);
+    }
+    return err;
+}
+
+/* -- the entry's own document ------------------------------------------------------------------ */
+
+static enum fc_err copy_own(struct parting *parting)
+{
+    size_t count;
+    struct fc_dcat_cut *cut = parting->cut;
+    const struct fc_rdf_triple *of = fc_rdf_of(cut->from, parting->entry, &count);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0, run; i < count && err == FC_OK; i += run) {
+        run = run_of(&of[i], count - i);
+        for (size_t k = 0; k < run && !is_many(cut->from, &of[i], run) && err == FC_OK; k++)
+            err = fc_dcat_cut_statement(cut, &of[i + k]);
+    }
+    return err;
+}
+
+/* With some of the items. FC_E_BOUND: it is too large as it is. */
+static enum fc_err begin_own(struct parting *parting, const struct item *items, size_t count)
+{
+    struct fc_dcat_cut *cut = parting->cut;
+    char *text = NULL;
+    size_t len = 0;
+    enum fc_err err = fc_rdf_create_part(cut->from, &parting->own);
+    cut->to = parting->own;
+    if (err == FC_OK)
+        err = copy_own(parting);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = fc_dcat_cut_statement(cut, &items[i].triple);
+    fc_dcat_cut_next(cut);
+    if (err == FC_OK)
+        err = fc_dcat_cut_write(cut, parting->own, name_of(parting), &text, &len);
+    free(text);
+    if (err == FC_OK && len > OWN_ROOM)
+        err = FC_E_BOUND;
+    return err == FC_OK ? fc_dcat_words_gather(parting->words, parting->own, NULL, NULL) : err;
+}
+
+static bool is_no_word(void *ctx, const struct fc_rdf_triple *triple)
+{
+    const struct fc_rdf *own = ctx;
+    struct fc_rdf_term s = fc_rdf_term(own, triple->s);
+    return s.kind != FC_RDF_IRI || !fc_part_is(s.text) ||
+           !fc_rdf_is(own, triple->p, FC_DCT "description");
+}
+
+static enum fc_err give_own(struct parting *parting)
+{
+    const struct fc_dcat_split *split = parting->split;
+    char *text = NULL;
+    size_t len = 0;
+    enum fc_err err = fc_dcat_cut_write(parting->cut, parting->own, name_of(parting), &text, &len);
+    if (err == FC_OK && len > FC_CONTENT_BYTES_MAX) {
+        free(text);
+        fc_rdf_filter(parting->own, is_no_word, parting->own);
+        err = fc_dcat_cut_write(parting->cut, parting->own, name_of(parting), &text, &len);
+    }
+    if (err == FC_OK && len > FC_CONTENT_BYTES_MAX)
+        err = FC_E_BOUND;
+    if (err == FC_OK)
+        err = split->each(split->ctx, name_of(parting), fc_span(text, len));
+    free(text);
+    return err;
+}
+
+/* -- parts ------------------------------------------------------------------------------------- */
+
+/* What nodes that know nothing of parts show. */
+static enum fc_err say_part(struct parting *parting, struct fc_rdf *part, const char *key)
+{
+    char title[256];
+    fc_rdf_format(title, sizeof title, "Part %s of %s", strrchr(key, '-') + 1, name_of(parting));
+    enum fc_err err = fc_dcat_say_iri(part, key, FC_RDF_TYPE, FC_DCAT "Dataset");
+    if (err == FC_OK)
+        err = fc_dcat_say_iri(part, key, FC_DCT "isPartOf", name_of(parting));
+    return err == FC_OK
+               ? fc_dcat_say_text(part, key, FC_DCT "title", fc_span_str(title), NULL, "en")
+               : err;
+}
+
+static enum fc_err name_part(struct parting *parting, const struct fc_rdf *part, const char *key,
+                             struct fc_span document)
+{
+    char digits[2 * HASH_BYTES + 1];
+    struct fc_hash hash = fc_hash("fedcat.part.1", document);
+    fc_hex(hash.b, HASH_BYTES, digits);
+    enum fc_err err = fc_dcat_say_iri(parting->own, name_of(parting), FC_DCT "hasPart", key);
+    if (err == FC_OK)
+        err = fc_dcat_say_text(parting->own, key, FC_DCT "identifier", fc_span_str(digits), NULL,
+                               NULL);
+    return err == FC_OK ? fc_dcat_words_gather(parting->words, part, parting->own, key) : err;
+}
+
+/* FC_E_BOUND: it is too large. */
+static enum fc_err write_part(struct parting *parting, const struct item *items, size_t count,
+                              const char *key)
+{
+    struct fc_dcat_cut *cut = parting->cut;
+    const struct fc_dcat_split *split = parting->split;
+    struct fc_rdf *part = NULL;
+    char *text = NULL;
+    size_t len = 0;
+    enum fc_err err = fc_rdf_create_part(cut->from, &part);
+    cut->to = part;
+    if (err == FC_OK)
+        err = say_part(parting, part, key);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = fc_dcat_cut_statement(cut, &items[i].triple);
+    fc_dcat_cut_next(cut);
+    if (err == FC_OK)
+        err = fc_dcat_cut_write(cut, part, key, &text, &len);
+    if (err == FC_OK && len > FC_CONTENT_BYTES_MAX)
+        err = FC_E_BOUND;
+    if (err == FC_OK)
+        err = split->each(split->ctx, key, fc_span(text, len));
+    if (err == FC_OK)
+        err = name_part(parting, part, key, fc_span(text, len));
+    free(text);
+    fc_rdf_destroy(part);
+    return err;
+}
+
+/* A range of items whose places have the first `depth` bits in common. */
+static enum fc_err give_range(struct parting *parting, size_t from, size_t to, unsigned depth)
+{
+    const struct fc_dcat_split *split = parting->split;
+    uint64_t bytes = 0;
+    size_t middle = from;
+    for (size_t i = from; i < to; i++)
+        bytes += parting->items[i].bytes;
+    bool last = to - from == 1 || depth == FC_PART_DIGITS_MAX;
+    if (from == to)
+        return FC_OK;
+    if (depth > 0 && (bytes <= PART_BYTES || last)) {
+        char *key = fc_part_key(parting->iri, parting->items[from].place, depth);
+        enum fc_err err =
+            key ? write_part(parting, &parting->items[from], to - from, key) : FC_E_NOMEM;
+        free(key);
+        if (err == FC_E_BOUND && last) {
+            split->fault(split->ctx, name_of(parting),
+                         "one of its distributions is larger than 1 MiB and was left out");
+            return FC_OK;
+        }
+        if (err != FC_E_BOUND)
+            return err;
+    }
+    while (middle < to && !(parting->items[middle].place >> (63 - depth) & 1))
+        middle++;
+    enum fc_err err = give_range(parting, from, middle, depth + 1);
+    return err == FC_OK ? give_range(parting, middle, to, depth + 1) : err;
+}
+
+/* How many items stay with the entry: all whose places begin with some number of zeros. */
+static size_t count_own(const struct parting *parting)
+{
+    size_t count = 0;
+    uint64_t bytes = 0, place = 0;
+    for (; count < parting->count && count <= OWN_ITEMS_MAX && bytes <= OWN_BYTES_MAX; count++) {
+        bytes += parting->items[count].bytes;
+        place = parting->items[count].place;
+    }
+    if (count <= OWN_ITEMS_MAX && bytes <= OWN_BYTES_MAX)
+        return count;
+    while (count > 0 &&
+           __builtin_clzll(parting->items[count - 1].place | 1) <= __builtin_clzll(place | 1))
+        count--;
+    return count;
+}
+
+static enum fc_err give_all(struct parting *parting)
+{
+    uint64_t bytes = 0;
+    enum fc_err err = list_items(parting);
+    for (size_t i = 0; i < parting->count; i++)
+        bytes += parting->items[i].bytes;
+    if (err == FC_OK && (parting->count == 0 || bytes > FC_DCAT_WHOLE_BYTES_MAX))
+        err = FC_E_BOUND;
+    size_t own = count_own(parting);
+    if (err == FC_OK)
+        err = begin_own(parting, parting->items, own);
+    if (err == FC_E_BOUND && own > 0) {
+        fc_rdf_destroy(parting->own);
+        parting->own = NULL;
+        own = 0;
+        err = begin_own(parting, NULL, 0);
+    }
+    if (err == FC_OK)
+        err = give_range(parting, own, parting->count, 0);
+    return err == FC_OK ? give_own(parting) : err;
+}
+
+enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
+                               const struct fc_dcat_split *split)
+{
+    struct parting parting = {.cut = cut,
+                              .split = split,
+                              .entry = entry,
+                              .iri = fc_rdf_term(cut->from, entry).text,
+                              .words = fc_dcat_words_create(WORDS_BYTES_MAX)};
+    enum fc_err err = parting.words ? give_all(&parting) : FC_E_NOMEM;
+    if (err == FC_E_BOUND) {
+        split->fault(split->ctx, name_of(&parting),
+                     parting.count > 0 ? "its description is larger than can be told in parts"
+                                       : "its description is larger than 1 MiB");
+        err = FC_OK;
+    }
+    fc_rdf_destroy(parting.own);
+    fc_dcat_words_destroy(parting.words);
+    free(parting.items);
+    cut->to = NULL;
+    return err;
+}

@@ -1,0 +1,91 @@
+#include "node/formats/dcat_import/subject.h"
+
+#include <string.h>
+
+#include "store/base/limits.h"
+#include "store/rdf/graph/names.h"
+
+#define SKOS "http://www.w3.org/2004/02/skos/core#"
+#define ADMS "http://www.w3.org/ns/adms#"
+#define SPDX "http://spdx.org/rdf/terms#"
+
+static bool is_one(struct fc_span iri, const char *const names[], size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (fc_span_eq(iri, fc_span_str(names[i])))
+            return true;
+    return false;
+}
+
+/* Of all nodes one of these is what the document is about, */
+static bool is_offer(struct fc_span class)
+{
+    static const char *const names[] = {FC_DCAT "Dataset", FC_DCAT "DatasetSeries",
+                                        FC_DCAT "DataService"};
+    return is_one(class, names, sizeof names / sizeof names[0]);
+}
+
+/* and never one of these. */
+static bool is_detail(struct fc_span class)
+{
+    static const char *const names[] = {
+        FC_DCAT "Distribution",
+        FC_DCT "PeriodOfTime",
+        FC_DCT "Location",
+        FC_FOAF "Organization",
+        FC_FOAF "Agent",
+        FC_FOAF "Person",
+        FC_VCARD "Organization",
+        FC_VCARD "Kind",
+        FC_VCARD "Individual",
+        SKOS "Concept",
+        FC_DCT "RightsStatement",
+        FC_DCT "LicenseDocument",
+        FC_DCT "MediaTypeOrExtent",
+        FC_DCT "Standard",
+        FC_DCT "ProvenanceStatement",
+        FC_DCT "Frequency",
+        FC_DCT "LinguisticSystem",
+        FC_FOAF "Document",
+        SPDX "Checksum",
+        ADMS "Identifier",
+        FC_PROV "Attribution",
+    };
+    return is_one(class, names, sizeof names / sizeof names[0]);
+}
+
+/* What makes a credential of a node, in whatever vocabulary. */
+static bool is_credential(struct fc_span property)
+{
+    static const char *const ends[] = {"credentialSubject", "verifiableCredential"};
+    for (size_t i = 0; i < 2; i++) {
+        size_t len = strlen(ends[i]);
+        if (property.len >= len && memcmp(property.data + property.len - len, ends[i], len) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool fc_dcat_is_subject(const struct fc_rdf *rdf, fc_rdf_id entry)
+{
+    struct fc_span iri = fc_rdf_term(rdf, entry).text;
+    fc_rdf_id type = fc_rdf_find_iri(rdf, FC_RDF_TYPE), before = FC_RDF_NONE;
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    bool offer = false;
+    if (!fc_span_begins(iri, fc_span_str("http")) || !memmem(iri.data, iri.len, "://", 3) ||
+        iri.len > FC_KEY_BYTES_MAX)
+        return false;
+    for (size_t i = 0; i < count; before = all[i++].p) {
+        struct fc_span class = fc_rdf_term(rdf, all[i].o).text;
+        if (all[i].p != before && is_credential(fc_rdf_term(rdf, all[i].p).text))
+            return false;
+        if (all[i].p != type)
+            continue;
+        bool own = all[i].s == entry && is_offer(class);
+        if (!own && !is_detail(class))
+            return false;
+        offer = offer || own;
+    }
+    return offer;
+}

@@ -1,0 +1,162 @@
+#include "node/formats/dcat_import/words.h"
+
+#include <stdlib.h>
+
+#include "node/formats/dcat_export/entry.h"
+#include "store/base/crypto.h"
+#include "store/base/list.h"
+#include "store/rdf/graph/names.h"
+#include "store/record/part.h"
+#include "store/text/words.h"
+
+struct word {
+    struct fc_span language, text; /* as it is written */
+};
+struct fc_dcat_words {
+    struct word *list; /* of the graph at hand */
+    size_t count, cap;
+    uint64_t *known; /* a hash table, at most half full; 0: free */
+    size_t known_count, known_cap;
+    size_t left;
+};
+
+struct fc_dcat_words *fc_dcat_words_create(size_t bytes_max)
+{
+    enum { FIRST = 4096 };
+    struct fc_dcat_words *words = calloc(1, sizeof *words);
+    if (!words)
+        return NULL;
+    words->left = bytes_max;
+    words->known_cap = FIRST;
+    words->known = calloc(FIRST, sizeof *words->known);
+    if (!words->known) {
+        free(words);
+        return NULL;
+    }
+    return words;
+}
+
+void fc_dcat_words_destroy(struct fc_dcat_words *words)
+{
+    if (!words)
+        return;
+    free(words->list);
+    free(words->known);
+    free(words);
+}
+
+/* -- those that are known ---------------------------------------------------------------------- */
+
+static uint64_t *slot(uint64_t *known, size_t cap, uint64_t name)
+{
+    size_t at = (size_t)name & (cap - 1);
+    while (known[at] != 0 && known[at] != name)
+        at = (at + 1) & (cap - 1);
+    return &known[at];
+}
+
+static enum fc_err grow(struct fc_dcat_words *words)
+{
+    size_t cap = 2 * words->known_cap;
+    uint64_t *grown = calloc(cap, sizeof *grown);
+    if (!grown)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < words->known_cap; i++)
+        if (words->known[i] != 0)
+            *slot(grown, cap, words->known[i]) = words->known[i];
+    free(words->known);
+    words->known = grown;
+    words->known_cap = cap;
+    return FC_OK;
+}
+
+/* Whether it is met for the first time. */
+static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, bool *first)
+{
+    struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
+    uint64_t name = fc_get_be64(hash.b) | 1, *at = slot(words->known, words->known_cap, name);
+    *first = *at == 0;
+    *at = name;
+    words->known_count += *first;
+    return words->known_count * 2 > words->known_cap ? grow(words) : FC_OK;
+}
+
+/* -- those of a graph -------------------------------------------------------------------------- */
+
+static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
+{
+    static const char *const properties[] = {FC_DCT "title", FC_DCT "description",
+                                             FC_DCAT "keyword"};
+    for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
+        if (fc_rdf_is(rdf, property, properties[i]))
+            return true;
+    return false;
+}
+
+static enum fc_err list_words(struct fc_dcat_words *words, const struct fc_rdf *rdf)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    words->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        struct fc_rdf_term said = fc_rdf_term(rdf, all[i].o);
+        struct fc_word_reader reader = fc_word_reader(said.text);
+        struct fc_word word;
+        if (said.kind != FC_RDF_LITERAL || !is_text(rdf, all[i].p) ||
+            fc_part_is(fc_rdf_term(rdf, all[i].s).text)) /* that is no word of the catalogue's */
+            continue;
+        while (fc_word_next(&reader, &word)) {
+            if (word.end - word.at > FC_WORD_BYTES_MAX) /* a number, a hash */
+                continue;
+            if (!fc_list_room(words->list, words->count, words->cap))
+                return FC_E_NOMEM;
+            words->list[words->count++] =
+                (struct word){said.language, fc_span(said.text.data + word.at, word.end - word.at)};
+        }
+    }
+    return FC_OK;
+}
+
+static int compare(const void *a, const void *b)
+{
+    const struct word *left = a, *right = b;
+    int order = fc_span_cmp(left->language, right->language);
+    return order ? order : fc_span_cmp(left->text, right->text);
+}
+
+static enum fc_err say(struct fc_rdf *to, const char *node, struct fc_span language,
+                       const struct fc_buf *text)
+{
+    char *tag = (char *)fc_span_dup(language);
+    enum fc_err err = tag ? fc_buf_check(text) : FC_E_NOMEM;
+    if (err == FC_OK && text->len > 0)
+        err = fc_dcat_say_text(to, node, FC_DCT "description", fc_buf_span(text), NULL,
+                               language.len > 0 ? tag : NULL);
+    free(tag);
+    return err;
+}
+
+enum fc_err fc_dcat_words_gather(struct fc_dcat_words *words, const struct fc_rdf *rdf,
+                                 struct fc_rdf *to, const char *node)
+{
+    struct fc_buf text = {0}; /* in one language */
+    enum fc_err err = list_words(words, rdf);
+    if (err == FC_OK && words->count > 1)
+        qsort(words->list, words->count, sizeof *words->list, compare);
+    for (size_t i = 0; i < words->count && err == FC_OK; i++) {
+        const struct word *word = &words->list[i];
+        bool first, last = i + 1 == words->count || !fc_span_eq(word->language, word[1].language);
+        err = learn(words, word, &first);
+        if (err == FC_OK && first && to && word->text.len < words->left) {
+            fc_buf_append(&text, " ", text.len > 0);
+            fc_buf_append(&text, word->text.data, word->text.len);
+            words->left -= word->text.len + 1;
+        }
+        if (err == FC_OK && last && to) {
+            err = say(to, node, word->language, &text);
+            fc_buf_clear(&text);
+        }
+    }
+    fc_buf_finish(&text);
+    return err;
+}

@@ -1,0 +1,336 @@
+#include "node/formats/dsp/dataset.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dsp/form.h"
+#include "node/formats/dsp/upstream.h"
+#include "node/formats/dsp/writing.h"
+#include "store/document/text.h"
+#include "store/rdf/graph/names.h"
+
+enum { REST_BYTES_MAX = 32 * 1024 }; /* of what a dataset carries beside the protocol's own */
+
+void fc_dsp_context(struct fc_json *json)
+{
+    fc_json_array(json, "@context");
+    fc_json_text(json, NULL, "https://w3id.org/dspace/2025/1/context.jsonld");
+    fc_json_end(json);
+}
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+static bool is_offered(const char *kind)
+{
+    static const char *const kinds[] = {"service", "dataset", "data service", "resource"};
+    for (size_t i = 0; kind && i < sizeof kinds / sizeof kinds[0]; i++) {
+        if (strcmp(kind, kinds[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *participant,
+                              struct fc_span content, struct fc_dsp_offer *out,
+                              enum fc_dsp_outcome *outcome)
+{
+    *out = (struct fc_dsp_offer){.key = key, .participant = *participant, .content = content};
+    enum fc_err err = fc_document_read(content, &out->document, NULL);
+    *outcome = err == FC_OK && is_offered(out->document.kind) ? FC_DSP_DATASET : FC_DSP_OTHER;
+    if (*outcome == FC_DSP_DATASET) {
+        err = fc_dsp_upstream_id(content, key, &out->id);
+    }
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+void fc_dsp_offer_finish(struct fc_dsp_offer *offer)
+{
+    fc_document_finish(&offer->document);
+    free(offer->id);
+}
+
+/* -- what it is -------------------------------------------------------------------------------- */
+
+/* What every dataset says of itself, whatever the document's vocabulary: as the document has it
+ * under that very name, else as the node's index knows it. */
+struct known {
+    const char *iri, *key;
+    const char *text, *thing; /* of the index */
+};
+
+static bool write_own(struct fc_dsp_writing *w, const struct known *known)
+{
+    for (const struct fc_dsp_property *p = w->node->properties; p; p = p->next) {
+        if (p->name && p->values && strcmp(p->name, known->iri) == 0) {
+            return fc_dsp_write_property(w, known->key, p);
+        }
+    }
+    return false;
+}
+
+/* True when the document says it. */
+static bool write_known(struct fc_dsp_writing *w, const struct known *known)
+{
+    if (write_own(w, known)) {
+        return true;
+    }
+    if (known->text && known->text[0]) {
+        fc_json_text(w->json, known->key, known->text);
+    } else if (known->thing && fc_iri_ok(known->thing) && fc_dsp_form_id_ok(known->thing)) {
+        fc_json_object(w->json, known->key);
+        fc_json_text(w->json, "@id", known->thing);
+        fc_json_end(w->json);
+    }
+    return false;
+}
+
+static void write_keywords(struct fc_dsp_writing *w)
+{
+    const struct fc_document *document = &w->offer->document;
+    const struct known keyword = {.iri = FC_DCAT "keyword", .key = "dcat:keyword"};
+    if (!write_own(w, &keyword) && document->keyword_count > 0) {
+        fc_json_array(w->json, keyword.key);
+        for (uint32_t i = 0; i < document->keyword_count; i++) {
+            fc_json_text(w->json, NULL, document->keywords[i]);
+        }
+        fc_json_end(w->json);
+    }
+}
+
+/* From whose feed it is, and where else the document says that it is from. */
+static void write_provenance(struct fc_dsp_writing *w)
+{
+    static const char name[] = FC_DCT "provenance";
+    char urn[96] = "urn:fedcat:participant:";
+    const struct fc_dsp_property *own = w->node->properties;
+    struct fc_dsp_value from = {.kind = FC_DSP_NODE, .id = urn};
+    fc_hex(w->offer->participant.b, 32, urn + strlen(urn));
+    while (own && !(own->name && strcmp(own->name, name) == 0)) {
+        own = own->next;
+    }
+    from.next = own ? own->values : NULL;
+    struct fc_dsp_property all = {.name = name, .local = "provenance", .values = &from};
+    const struct fc_dsp_value whole = {.kind = FC_DSP_NODE, .properties = &all};
+    from.next = fc_dsp_form_fault(&w->scratch, &whole) ? NULL : from.next;
+    fc_dsp_form_write(w->json, "dct:provenance", &from, false);
+}
+
+static void write_about(struct fc_dsp_writing *w)
+{
+    const struct fc_document *document = &w->offer->document;
+    const struct known title = {FC_DCT "title", "dct:title", document->name, NULL},
+                       language = {FC_DCT "language", "dct:language", document->language, NULL},
+                       others[] = {
+                           {FC_DCT "description", "dct:description", document->description, NULL},
+                           {FC_DCT "publisher", "dct:publisher", NULL, document->provider},
+                           {FC_DCT "license", "dct:license", NULL, document->license},
+                       };
+    bool said = write_known(w, &title);
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        write_known(w, &others[i]);
+    }
+    if (!said) { /* which language a plain title is in; texts of the document say it themselves */
+        write_known(w, &language);
+    } else {
+        write_own(w, &language);
+    }
+    write_keywords(w);
+    write_provenance(w);
+    fc_dsp_write_types(w, w->node, FC_DCAT "Dataset");
+}
+
+static void write_rest(struct fc_dsp_writing *w)
+{
+    static const char *const elsewhere[] = {
+        FC_DCT "title",    FC_DCT "description", FC_DCT "publisher",
+        FC_DCT "license",  FC_DCT "language",    FC_DCT "provenance",
+        FC_DCAT "keyword", "hasPolicy",          "servicePolicy",
+        "policy",          "distribution",       NULL};
+    struct fc_buf left_out = {0};
+    fc_dsp_write_rest(w, w->node, elsewhere);
+    if (w->left_out) {
+        fc_json_end(w->left_out);
+        enum fc_err err = fc_json_write(w->left_out, &left_out);
+        w->err = w->err == FC_OK ? err : w->err;
+        fc_json_made(w->json, "urn:fedcat:propertyLeftOut", fc_buf_span(&left_out));
+    }
+    fc_buf_finish(&left_out);
+}
+
+/* -- all of it --------------------------------------------------------------------------------- */
+
+static void give_reason(const struct fc_dsp_offer *offer, const char *text)
+{
+    if (offer->reason && text) {
+        snprintf(offer->reason, FC_DSP_REASON_BYTES, "%s", text);
+    }
+}
+
+static enum fc_dsp_outcome write_policies(struct fc_dsp_writing *w, struct fc_span default_policy)
+{
+    struct fc_dsp_policies policies;
+    enum fc_dsp_outcome outcome = FC_DSP_DATASET;
+    w->err = fc_dsp_policies_write(&w->scratch, w->node, &w->own, w->offer->key, &policies);
+    if (policies.written > 0) {
+        fc_json_made(w->json, "hasPolicy", fc_buf_span(&policies.offers));
+    } else if (policies.count == 0 && default_policy.len > 0) {
+        w->err = fc_dsp_policy_default_write(w->json, default_policy, w->offer->key);
+    } else {
+        outcome = policies.count == 0 ? FC_DSP_NO_POLICY : FC_DSP_FOREIGN;
+        give_reason(w->offer, policies.why);
+    }
+    if (outcome == FC_DSP_DATASET && policies.left_out.len > 0) {
+        fc_json_made(w->json, "urn:fedcat:policyLeftOut", fc_buf_span(&policies.left_out));
+    }
+    fc_dsp_policies_finish(&policies);
+    return outcome;
+}
+
+static enum fc_dsp_outcome write_dataset(struct fc_dsp_writing *w, struct fc_span default_policy,
+                                         bool root)
+{
+    if (!w->key || !fc_dsp_form_id_ok(w->key)) {
+        give_reason(w->offer, "its identifier begins like a prefixed name");
+        return FC_DSP_FOREIGN;
+    }
+    fc_json_object(w->json, NULL);
+    if (root) {
+        fc_dsp_context(w->json);
+    }
+    fc_json_text(w->json, "@id", w->key);
+    fc_json_text(w->json, "@type", "Dataset");
+    write_about(w);
+    enum fc_dsp_outcome outcome = write_policies(w, default_policy);
+    if (outcome == FC_DSP_DATASET && w->err == FC_OK) {
+        outcome = fc_dsp_write_distributions(w) ? FC_DSP_DATASET : FC_DSP_NO_ENDPOINT;
+    }
+    if (outcome == FC_DSP_DATASET) {
+        write_rest(w);
+    }
+    return outcome;
+}
+
+/* A policy that is an entry of its own, read as the one of an entry that is about nothing. What
+ * comes of it borrows from it. */
+struct held {
+    struct held *next;
+    struct fc_buf text;
+    struct fc_statement statement;
+};
+struct looking {
+    struct fc_dsp_writing *w;
+    struct held *held;
+};
+
+static const struct fc_dsp_value *find_policy(void *ctx, const char *id)
+{
+    static const char before[] = "{\"hasPolicy\":";
+    struct looking *looking = ctx;
+    struct fc_dsp_writing *w = looking->w;
+    const struct fc_dsp_entries *entries = w->offer->entries;
+    struct held *held = entries ? calloc(1, sizeof *held) : NULL;
+    if (!held) {
+        w->scratch.failed = w->scratch.failed || entries;
+        return NULL;
+    }
+    held->next = looking->held;
+    looking->held = held;
+    fc_buf_append(&held->text, before, sizeof before - 1);
+    enum fc_err err = entries->content(entries->ctx, id, &held->text);
+    fc_buf_append(&held->text, "}", 1);
+    if (err == FC_OK) {
+        err = fc_statement_read(fc_buf_span(&held->text), &held->statement);
+    }
+    const struct fc_dsp_value *root =
+        err == FC_OK && held->statement.owned_count > 0
+            ? fc_dsp_meaning_read(&w->scratch, &held->statement, held->statement.owned[0])
+            : NULL;
+    return fc_dsp_only(fc_dsp_values(root, "hasPolicy"));
+}
+
+static bool shares_policy(void *ctx, const char *id, bool kept)
+{
+    const struct looking *looking = ctx;
+    const struct fc_dsp_entries *entries = looking->w->offer->entries;
+    return entries && entries->shares && entries->shares(entries->ctx, id, kept);
+}
+
+static void let_go(struct held *held)
+{
+    while (held) {
+        struct held *next = held->next;
+        fc_statement_finish(&held->statement);
+        fc_buf_finish(&held->text);
+        free(held);
+        held = next;
+    }
+}
+
+/* What the document calls it, so that a policy about that is about the dataset. */
+static struct fc_dsp_own own_of(const struct fc_dsp_writing *w,
+                                const char *ids[FC_DOCUMENT_SUBJECTS_MAX + 2])
+{
+    const struct fc_document *document = &w->offer->document;
+    struct fc_dsp_own own = {.ids = ids};
+    ids[own.count++] = document->key ? document->key : "";
+    ids[own.count++] = w->node->id ? w->node->id : "";
+    for (uint32_t i = 0; i < document->subject_count; i++) {
+        ids[own.count++] = document->subjects[i];
+    }
+    return own;
+}
+
+static enum fc_err finish(struct fc_dsp_writing *w, enum fc_dsp_outcome outcome, struct fc_buf *out)
+{
+    struct fc_buf made = {0};
+    enum fc_err err = w->scratch.failed ? FC_E_NOMEM : w->err;
+    if (err == FC_OK && outcome == FC_DSP_DATASET) {
+        err = fc_json_write(w->json, &made);
+    }
+    if (err == FC_OK && outcome == FC_DSP_DATASET) {
+        fc_buf_append(out, made.data, made.len);
+        err = fc_buf_check(out);
+    }
+    if (err == FC_OK && outcome == FC_DSP_DATASET && w->offer->services) {
+        err = fc_dsp_services_add(w->offer->services, w->services);
+    }
+    fc_buf_finish(&made);
+    return err;
+}
+
+enum fc_err fc_dsp_dataset_write(const struct fc_dsp_offer *offer, struct fc_span content,
+                                 struct fc_span default_policy, bool root, struct fc_buf *out,
+                                 enum fc_dsp_outcome *outcome)
+{
+    const char *ids[FC_DOCUMENT_SUBJECTS_MAX + 2];
+    struct fc_statement statement;
+    struct fc_dsp_writing w = {.offer = offer,
+                               .scratch.known = offer->known,
+                               .json = fc_json_create(),
+                               .room = REST_BYTES_MAX};
+    struct looking looking = {.w = &w};
+    *outcome = FC_DSP_OTHER;
+    enum fc_err err = fc_statement_read(content, &statement);
+    const struct fc_json_value *node = err == FC_OK ? fc_statement_main(&statement, NULL) : NULL;
+    err = err == FC_E_NOMEM ? err : FC_OK;
+    if (node) {
+        w.node = fc_dsp_meaning_read(&w.scratch, &statement, node);
+        w.key = offer->id ? offer->id : fc_dsp_scratch_span(&w.scratch, offer->key);
+    }
+    if (w.node) {
+        w.own = own_of(&w, ids);
+        w.own.find = find_policy;
+        w.own.shares = shares_policy;
+        w.own.ctx = &looking;
+        *outcome = write_dataset(&w, default_policy, root);
+    }
+    err = node ? finish(&w, *outcome, out) : err;
+    fc_dsp_scratch_finish(&w.scratch);
+    let_go(looking.held);
+    fc_statement_finish(&statement);
+    fc_json_destroy(w.left_out);
+    fc_json_destroy(w.json);
+    return err;
+}

@@ -1,0 +1,98 @@
+/* The operator's own policy, which stands in where a document has none. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/dsp/policy.h"
+#include "store/os/file.h"
+
+enum { FILE_BYTES_MAX = 64 * 1024 };
+
+/* As the one policy of an entry that is about nothing. */
+static enum fc_err read_default(struct fc_span file, struct fc_buf *out, char *fault,
+                                size_t fault_bytes)
+{
+    static const char before[] = "{\"hasPolicy\":";
+    struct fc_buf document = {0};
+    struct fc_statement statement = {.count = 0};
+    struct fc_dsp_scratch scratch = {.blocks = NULL};
+    struct fc_dsp_policies policies = {.count = 0};
+    const struct fc_dsp_own own = {.shared = true};
+    const struct fc_dsp_value *node = NULL;
+    fc_buf_append(&document, before, sizeof before - 1);
+    fc_buf_append(&document, file.data, file.len);
+    fc_buf_append(&document, "}", 1);
+    enum fc_err err = fc_buf_check(&document);
+    if (err == FC_OK) {
+        err = fc_statement_read(fc_buf_span(&document), &statement);
+    }
+    if (err == FC_OK) {
+        node = fc_dsp_meaning_read(&scratch, &statement, statement.owned[0]);
+        err = node ? fc_dsp_policies_write(&scratch, node, &own, fc_span_str("default"), &policies)
+                   : FC_E_NOMEM;
+    }
+    if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
+        snprintf(fault, fault_bytes,
+                 "no ODRL offer (%s): give it a permission or prohibition with an action, no "
+                 "target, and constraints of leftOperand, operator, rightOperand",
+                 policies.why ? policies.why : "there must be one");
+        err = FC_E_FORMAT;
+    }
+    if (err == FC_OK) {
+        fc_buf_append(out, policies.offers.data, policies.offers.len);
+        err = fc_buf_check(out);
+    }
+    fc_dsp_policies_finish(&policies);
+    fc_dsp_scratch_finish(&scratch);
+    fc_statement_finish(&statement);
+    fc_buf_finish(&document);
+    return err;
+}
+
+enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, char *fault,
+                                  size_t fault_bytes)
+{
+    struct fc_json_value *value = NULL;
+    struct fc_json_fault at = {0};
+    enum fc_err err = fc_json_parse(file, &value, &at);
+    fc_json_free(value);
+    if (err != FC_OK) {
+        snprintf(fault, fault_bytes, "line %u, column %u: %s", at.line, at.column, at.text);
+        return err;
+    }
+    return read_default(file, out, fault, fault_bytes);
+}
+
+enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, char *fault,
+                               size_t fault_bytes)
+{
+    struct fc_buf file = {0};
+    char why[256] = "";
+    enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &file);
+    if (err == FC_OK) {
+        err = fc_dsp_policy_default(fc_buf_span(&file), out, why, sizeof why);
+    }
+    if (err != FC_OK) {
+        snprintf(fault, fault_bytes, "dsp_default_policy: %s: %s", path,
+                 why[0] ? why : fc_file_err_text(err));
+    }
+    fc_buf_finish(&file);
+    return err;
+}
+
+enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span policy,
+                                        struct fc_span key)
+{
+    static const char before[] = "[{\"@id\":\"";
+    struct fc_buf own = {0};
+    struct fc_span rest = fc_span(policy.data + sizeof before - 1, policy.len - sizeof before + 1);
+    const uint8_t *end = memchr(rest.data, '"', rest.len); /* of the identifier that it has there */
+    fc_buf_append(&own, before, sizeof before - 1);
+    enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &own);
+    fc_buf_append(&own, end, rest.len - (size_t)(end - rest.data));
+    err = err == FC_OK ? fc_buf_check(&own) : err;
+    if (err == FC_OK) {
+        fc_json_made(json, "hasPolicy", fc_buf_span(&own));
+    }
+    fc_buf_finish(&own);
+    return err;
+}

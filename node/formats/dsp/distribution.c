@@ -1,0 +1,274 @@
+/* Where a dataset is to be had. Its distributions are as the document has them; what the protocol
+ * asks for beside that is a format and a service. A service with an address is one to negotiate
+ * with: a file's own address is no such thing, and its service has a name alone. */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/dsp/form.h"
+#include "node/formats/dsp/writing.h"
+#include "store/document/text.h"
+#include "store/rdf/graph/names.h"
+
+enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256 };
+
+const char *fc_dsp_address(const struct fc_dsp_value *value)
+{
+    const char *text = fc_dsp_name(value);
+    return text && strlen(text) <= FC_DSP_IRI_BYTES_MAX && fc_iri_ok(text) ? text : NULL;
+}
+
+/* An object in a text of its own: what stands in it may be as deep as in the dataset itself. */
+static struct fc_json *begin(struct fc_dsp_writing *w)
+{
+    struct fc_json *around = w->json;
+    w->json = fc_json_create();
+    fc_json_object(w->json, NULL);
+    return around;
+}
+
+static void end(struct fc_dsp_writing *w, struct fc_json *around, const char *key)
+{
+    struct fc_buf text = {0};
+    fc_json_end(w->json);
+    enum fc_err err = fc_json_write(w->json, &text);
+    fc_json_destroy(w->json);
+    w->json = around;
+    w->err = w->err == FC_OK ? err : w->err;
+    if (err == FC_OK) {
+        fc_json_made(w->json, key, fc_buf_span(&text));
+    }
+    fc_buf_finish(&text);
+}
+
+/* -- formats ----------------------------------------------------------------------------------- */
+
+/* A value that the protocol's one word says whole. */
+static bool is_word(const struct fc_dsp_value *value)
+{
+    return fc_dsp_only(value) &&
+           (fc_dsp_is_reference(value) || (value->text && !value->type && !value->language));
+}
+
+static void write_scheme(struct fc_dsp_writing *w, const char *address)
+{
+    char scheme[32];
+    size_t len = strcspn(address, ":");
+    len = len < sizeof scheme ? len : sizeof scheme - 1;
+    for (size_t i = 0; i < len; i++) {
+        scheme[i] = (char)tolower((unsigned char)address[i]);
+    }
+    fc_json_span(w->json, "format", fc_span(scheme, len));
+}
+
+static void write_format(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution,
+                         const char *address)
+{
+    static const char *const names[] = {"format", "mediaType", "encodingFormat"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        const struct fc_dsp_value *value = fc_dsp_values(distribution, names[i]);
+        const char *text = fc_dsp_name(value);
+        if (text && strlen(text) <= FORMAT_BYTES_MAX && !fc_dsp_form_is_taken(text)) {
+            fc_json_text(w->json, "format", text);
+            return;
+        }
+    }
+    write_scheme(w, address ? address : "https:");
+}
+
+/* -- services ---------------------------------------------------------------------------------- */
+
+static const struct fc_dsp_value *endpoint_of(const struct fc_dsp_value *service)
+{
+    /* EDC wrote the second until 2025 */
+    const struct fc_dsp_value *found = fc_dsp_values(service, "endpointURL");
+    return found ? found : fc_dsp_values(service, "endpointUrl");
+}
+
+/* A service is another thing than the dataset it gives access to: where it has no identifier, or
+ * the dataset's, it gets one that follows from the dataset's. */
+static const char *service_id(struct fc_dsp_writing *w, const char *id)
+{
+    return id && strcmp(id, w->key) != 0 && fc_dsp_form_id_ok(id)
+               ? id
+               : fc_dsp_scratch_join(&w->scratch, w->key,
+                                     strchr(w->key, '#') ? "-access" : "#access");
+}
+
+/* For the catalogue, which lists those of its datasets. */
+static void note_service(struct fc_dsp_writing *w, const char *id, const char *endpoint)
+{
+    struct fc_dsp_service *service = fc_dsp_scratch_take(&w->scratch, sizeof *service);
+    if (service) {
+        *service = (struct fc_dsp_service){w->services, id, endpoint};
+        w->services = service;
+    }
+}
+
+static void write_service(struct fc_dsp_writing *w, const struct fc_dsp_value *service,
+                          const char *id, const char *endpoint)
+{
+    static const char *const plain[] = {FC_DCAT "endpointURL", FC_DCAT "endpointDescription", NULL};
+    static const char *const other[] = {FC_DCAT "endpointURL", NULL};
+    const struct fc_dsp_value *about = fc_dsp_only(fc_dsp_values(service, "endpointDescription"));
+    bool text = about && about->text && !about->type && !about->language;
+    id = service_id(w, id);
+    struct fc_json *around = begin(w);
+    fc_json_text(w->json, "@id", id);
+    fc_json_text(w->json, "@type", "DataService");
+    if (text) {
+        fc_json_text(w->json, "endpointDescription", about->text);
+    }
+    fc_json_text(w->json, "endpointURL", endpoint);
+    if (service) {
+        fc_dsp_write_types(w, service, FC_DCAT "DataService");
+        fc_dsp_write_rest(w, service, text ? plain : other);
+    }
+    end(w, around, "accessService");
+    note_service(w, id, endpoint);
+}
+
+/* The address of a service that is an entry of its own; NULL: not known. */
+static const char *ask_elsewhere(struct fc_dsp_writing *w, const struct fc_dsp_value *service)
+{
+    const struct fc_dsp_entries *entries = w->offer->entries;
+    struct fc_buf found = {0};
+    const char *endpoint = NULL;
+    if (!entries || !service || !service->id) {
+        return NULL;
+    }
+    enum fc_err err = entries->endpoint(entries->ctx, service->id, &found);
+    fc_buf_append(&found, "", 1);
+    if (err == FC_OK && !found.failed) {
+        endpoint = fc_dsp_scratch_join(&w->scratch, (const char *)found.data, "");
+    }
+    w->err = err == FC_E_MISSING ? w->err : err;
+    fc_buf_finish(&found);
+    return endpoint && fc_iri_ok(endpoint) && strlen(endpoint) <= FC_DSP_IRI_BYTES_MAX ? endpoint
+                                                                                       : NULL;
+}
+
+/* -- distributions ----------------------------------------------------------------------------- */
+
+/* Of a policy that is the distribution's alone. */
+static void write_policies(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution)
+{
+    struct fc_dsp_policies policies;
+    enum fc_err err =
+        fc_dsp_policies_write(&w->scratch, distribution, &w->own, w->offer->key, &policies);
+    w->err = w->err == FC_OK ? err : w->err;
+    if (policies.written > 0) {
+        fc_json_made(w->json, "hasPolicy", fc_buf_span(&policies.offers));
+    }
+    if (policies.left_out.len > 0) {
+        fc_json_made(w->json, "urn:fedcat:policyLeftOut", fc_buf_span(&policies.left_out));
+    }
+    fc_dsp_policies_finish(&policies);
+}
+
+static const char *const files[] = {"accessURL", "downloadURL", "landingPage", "contentUrl", NULL};
+
+/* Where a file is whose name for it means nothing by itself. */
+static void write_file(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution,
+                       const char *file)
+{
+    bool said = false;
+    for (const struct fc_dsp_property *p = distribution->properties; p; p = p->next) {
+        said = said || (p->name && p->values && fc_dsp_is_any(p->local, files));
+    }
+    if (!said) {
+        fc_json_object(w->json, "dcat:accessURL");
+        fc_json_text(w->json, "@id", file);
+        fc_json_end(w->json);
+    }
+}
+
+/* True when it says where it is to be had. */
+static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution)
+{
+    static const char *const whole[] = {"accessService", "hasPolicy", "servicePolicy",
+                                        "policy",        NULL,        NULL};
+    const char *elsewhere[sizeof whole / sizeof whole[0]];
+    const struct fc_dsp_value *service = fc_dsp_values(distribution, "accessService");
+    const char *endpoint = fc_dsp_address(endpoint_of(service));
+    endpoint = endpoint ? endpoint : ask_elsewhere(w, service);
+    const char *file = fc_dsp_address(fc_dsp_values(distribution, "accessURL"));
+    file = file ? file : fc_dsp_address(fc_dsp_values(distribution, "downloadURL"));
+    memcpy(elsewhere, whole, sizeof whole);
+    elsewhere[4] = is_word(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
+    struct fc_json *around = begin(w);
+    if (distribution->id && fc_dsp_form_id_ok(distribution->id)) {
+        fc_json_text(w->json, "@id", distribution->id);
+    }
+    fc_json_text(w->json, "@type", "Distribution");
+    write_format(w, distribution, endpoint ? endpoint : file);
+    if (endpoint) {
+        write_service(w, service, service->id ? service->id : endpoint, endpoint);
+    } else {
+        fc_json_text(w->json, "accessService", service_id(w, service ? service->id : NULL));
+    }
+    if (file) {
+        write_file(w, distribution, file);
+    }
+    write_policies(w, distribution);
+    fc_dsp_write_types(w, distribution, FC_DCAT "Distribution");
+    fc_dsp_write_rest(w, distribution, elsewhere);
+    end(w, around, NULL);
+    return endpoint || file;
+}
+
+/* Whether an address is that of a file or a page, and not of a service. */
+static bool is_files(const struct fc_dsp_value *node, const char *address, unsigned depth)
+{
+    for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
+        for (const struct fc_dsp_value *value = p->values; value; value = value->next) {
+            const char *text = fc_dsp_is_any(p->local, files) ? fc_dsp_name(value) : NULL;
+            if ((text && strcmp(text, address) == 0) ||
+                (depth > 0 && is_files(value, address, depth - 1))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Where the document says no more than an address. */
+static void write_address(struct fc_dsp_writing *w, const char *address)
+{
+    fc_json_object(w->json, NULL);
+    fc_json_text(w->json, "@type", "Distribution");
+    write_format(w, w->node, address);
+    if (is_files(w->node, address, 2)) {
+        fc_json_text(w->json, "accessService", service_id(w, NULL));
+        write_file(w, &(struct fc_dsp_value){.kind = FC_DSP_NODE}, address);
+    } else {
+        write_service(w, NULL, NULL, address);
+    }
+    fc_json_end(w->json);
+}
+
+bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
+{
+    const struct fc_dsp_value *one = fc_dsp_values(w->node, "distribution");
+    const char *endpoint = w->offer->document.endpoint;
+    bool had = false;
+    fc_json_array(w->json, "distribution");
+    for (size_t i = 0; one && i <= DISTRIBUTIONS_MAX; one = one->next) {
+        if (one->kind != FC_DSP_NODE || fc_dsp_is_reference(one)) {
+            continue;
+        }
+        if (i++ < DISTRIBUTIONS_MAX) {
+            had = write_distribution(w, one) || had;
+        } else {
+            char why[80];
+            snprintf(why, sizeof why, "those beyond the limit of %d", DISTRIBUTIONS_MAX);
+            fc_dsp_leave_out(w, FC_DCAT "distribution", why);
+        }
+    }
+    if (!had && endpoint && fc_iri_ok(endpoint) && strlen(endpoint) <= FC_DSP_IRI_BYTES_MAX) {
+        write_address(w, endpoint);
+        had = true;
+    }
+    fc_json_end(w->json);
+    return had;
+}

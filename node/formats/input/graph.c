@@ -1,0 +1,209 @@
+#include "node/formats/input/graph.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/input/elements.h"
+#include "store/base/limits.h"
+#include "store/document/tree.h"
+
+enum { STEPS_MAX = 1 << 20 }; /* from node to node, for all subjects */
+
+struct node {
+    struct fc_span text;
+    const struct fc_tree *tree;
+    const char *id;       /* NULL: it has none */
+    uint32_t mark;        /* the number of the subject that it was found for last */
+    bool referred, given; /* to, by another node; within a document that went out */
+};
+struct graph {
+    struct node *nodes, **by_id;
+    size_t count, id_count;
+    struct node **found; /* what belongs to the subject at hand */
+    size_t found_count;
+    uint32_t subject, steps;
+};
+
+/* Names are keywords or IRIs; any other would need a context. */
+static bool is_expanded(const struct fc_tree *node)
+{
+    const struct fc_tree *value;
+    void *cursor = NULL;
+    const char *name;
+    bool expanded = fc_tree_is_object(node) && !fc_tree_exact(node, "@context");
+    while (expanded && (name = fc_tree_next(node, &cursor, &value))) {
+        expanded = name[0] == '@' || strchr(name, ':');
+    }
+    return expanded;
+}
+
+static int by_id(const void *a, const void *b)
+{
+    const struct node *left = *(struct node *const *)a, *right = *(struct node *const *)b;
+    return strcmp(left->id, right->id);
+}
+
+static bool read_nodes(struct graph *graph, struct fc_span array, const struct fc_tree *root)
+{
+    struct fc_elements elements = fc_elements_of(array);
+    for (size_t i = 0; i < graph->count; i++) {
+        struct node *node = &graph->nodes[i];
+        node->tree = fc_tree_at(root, i);
+        node->id = fc_tree_id(node->tree);
+        if (!is_expanded(node->tree) || !fc_elements_next(&elements, &node->text)) {
+            return false;
+        }
+        if (node->id) {
+            graph->by_id[graph->id_count++] = node;
+        }
+    }
+    qsort(graph->by_id, graph->id_count, sizeof(struct node *), by_id);
+    return true;
+}
+
+/* -- who refers to whom ------------------------------------------------------------------------ */
+
+typedef void step(struct graph *graph, const struct node *from, struct node *to);
+
+static void refer(struct graph *graph, const struct node *from, const char *id, step *each)
+{
+    size_t low = 0, high = graph->id_count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (strcmp(graph->by_id[middle]->id, id) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    for (; low < graph->id_count && strcmp(graph->by_id[low]->id, id) == 0; low++) {
+        each(graph, from, graph->by_id[low]);
+    }
+}
+
+static void walk(struct graph *graph, const struct node *from, const struct fc_tree *value,
+                 step *each)
+{
+    const struct fc_tree *part;
+    void *cursor = NULL;
+    const char *id = fc_tree_is_object(value) ? fc_tree_id(value) : NULL;
+    if (id) {
+        refer(graph, from, id, each);
+    }
+    for (size_t i = 0; fc_tree_is_array(value) && i < fc_tree_count(value); i++) {
+        walk(graph, from, fc_tree_at(value, i), each);
+    }
+    while (fc_tree_next(value, &cursor, &part)) {
+        walk(graph, from, part, each);
+    }
+}
+
+static void note(struct graph *graph, const struct node *from, struct node *to)
+{
+    (void)graph;
+    to->referred = to->referred || to != from;
+}
+
+static void gather(struct graph *graph, const struct node *from, struct node *to)
+{
+    (void)from;
+    graph->steps++;
+    if (to->mark != graph->subject) {
+        to->mark = graph->subject;
+        graph->found[graph->found_count++] = to;
+    }
+}
+
+/* -- documents --------------------------------------------------------------------------------- */
+
+static int by_place(const void *a, const void *b)
+{
+    const struct node *left = *(struct node *const *)a, *right = *(struct node *const *)b;
+    return (left > right) - (left < right);
+}
+
+/* A subject's nodes in their order; one alone needs no array. */
+static enum fc_err join(struct graph *graph, struct fc_buf *out)
+{
+    size_t bracket = graph->found_count > 1;
+    fc_buf_clear(out);
+    qsort(graph->found, graph->found_count, sizeof(struct node *), by_place);
+    for (size_t i = 0; i < graph->found_count; i++) {
+        fc_buf_append(out, i ? "," : "[", bracket);
+        fc_buf_append(out, graph->found[i]->text.data, graph->found[i]->text.len);
+        graph->found[i]->given = true;
+    }
+    fc_buf_append(out, "]", bracket);
+    return fc_buf_check(out);
+}
+
+static enum fc_err give_subject(struct graph *graph, struct node *subject, struct fc_span array,
+                                void *ctx, fc_split_each *each)
+{
+    struct fc_buf joined = {0};
+    graph->subject++;
+    graph->found_count = 0;
+    gather(graph, subject, subject);
+    for (size_t i = 0; i < graph->found_count && graph->steps < STEPS_MAX; i++) {
+        walk(graph, graph->found[i], graph->found[i]->tree, gather);
+    }
+    if (graph->steps >= STEPS_MAX) {
+        return FC_E_BOUND;
+    }
+    bool whole = graph->found_count == graph->count;
+    enum fc_err err = join(graph, &joined);
+    if (err == FC_OK) {
+        err = each(ctx, subject->text.data, whole ? array : fc_buf_span(&joined));
+    }
+    fc_buf_finish(&joined);
+    return err;
+}
+
+static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void *ctx,
+                                 fc_split_each *each)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < graph->count; i++) {
+        walk(graph, &graph->nodes[i], graph->nodes[i].tree, note);
+    }
+    /* Of nodes that refer to one another in a circle the first one stands for all. */
+    for (unsigned circles = 0; circles < 2; circles++) {
+        for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
+            struct node *node = &graph->nodes[i];
+            if (!node->given && (circles || !node->referred)) {
+                err = give_subject(graph, node, array, ctx, each);
+            }
+        }
+    }
+    return err;
+}
+
+enum fc_err fc_split_graph(struct fc_span array, void *ctx, fc_split_each *each, bool *taken)
+{
+    struct fc_strict_fault fault;
+    struct fc_tree *root = NULL;
+    *taken = false;
+    if (array.len > FC_CONTENT_BYTES_MAX) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_tree_load(array, true, &root, &fault);
+    if (err != FC_OK || fc_tree_count(root) == 0) { /* the good ones of an array are told apart */
+        fc_tree_destroy(root);
+        return err == FC_E_NOMEM ? err : FC_OK;
+    }
+    struct graph graph = {.count = fc_tree_count(root)};
+    graph.nodes = calloc(graph.count, sizeof *graph.nodes);
+    graph.by_id = calloc(graph.count, sizeof(struct node *));
+    graph.found = calloc(graph.count, sizeof(struct node *));
+    if (!graph.nodes || !graph.by_id || !graph.found) {
+        err = FC_E_NOMEM;
+    } else if (read_nodes(&graph, array, root)) {
+        *taken = true;
+        err = give_subjects(&graph, array, ctx, each);
+    }
+    free(graph.nodes);
+    free(graph.by_id);
+    free(graph.found);
+    fc_tree_destroy(root);
+    return err;
+}

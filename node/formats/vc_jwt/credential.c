@@ -1,0 +1,350 @@
+#include "node/formats/vc_jwt/credential.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/vc_jwt/binding.h"
+#include "node/formats/vc_jwt/token.h"
+#include "node/formats/vc_jwt/verdict.h"
+#include "store/document/text.h"
+
+struct checking {
+    const struct fc_credential_resolver *resolver; /* of the document itself */
+    struct fc_credential_resolver within;          /* of what is in it */
+    uint64_t now_ms;
+    struct fc_credential *out;
+    struct fc_span text; /* what is looked at stands in it */
+    uint32_t tokens;
+    bool any, bare; /* a signature was met; a credential without one was */
+    enum fc_err err;
+};
+
+/* -- how long it is valid ---------------------------------------------------------------------- */
+
+/* A value may stand in an object of its own, and be one of a list. */
+static const char *text_of(const struct fc_tree *value)
+{
+    value = fc_tree_at(value, 0);
+    return fc_tree_text(fc_tree_is_object(value) ? fc_tree_exact(value, "@value") : value);
+}
+
+/* What a statement says of when it is valid. */
+struct period {
+    struct fc_credential *of;
+    const char *odd; /* the first member that is no time; NULL: none is */
+};
+
+/* Java writes a full minute without its seconds: "2026-03-01T12:00Z". */
+static bool read_text(const char *text, uint64_t *ms)
+{
+    enum { MINUTE = 16 }; /* where it ends */
+    char full[MINUTE + 12];
+    size_t len = text ? strlen(text) : 0;
+    if (text && fc_time_read(text, ms))
+        return true;
+    if (len < MINUTE || len > MINUTE + 6)
+        return false;
+    snprintf(full, sizeof full, "%.*s:00%s", MINUTE, text, text + MINUTE);
+    return fc_time_read(full, ms);
+}
+
+static uint64_t read_time(struct period *period, const struct fc_tree *statement, const char *name)
+{
+    const struct fc_tree *value = fc_tree_get(statement, name);
+    uint64_t ms = 0;
+    if (value && !read_text(text_of(value), &ms)) {
+        period->odd = period->odd ? period->odd : name;
+        return 0;
+    }
+    return ms;
+}
+
+static uint64_t read_seconds(struct period *period, const struct fc_tree *payload, const char *name)
+{
+    const struct fc_tree *value = fc_tree_exact(payload, name);
+    uint64_t seconds = 0;
+    if (value && (!fc_tree_uint(value, &seconds) || seconds >= UINT64_MAX / 1000)) {
+        period->odd = period->odd ? period->odd : name;
+        return 0;
+    }
+    return seconds * 1000;
+}
+
+/* The worst counts; among equals the first. The period is that of all. */
+static void merge(struct checking *c, const struct fc_credential *one)
+{
+    uint64_t from_ms = c->out->valid_from_ms, until_ms = c->out->valid_until_ms;
+    if (!c->any || one->state > c->out->state)
+        *c->out = *one;
+    fc_verdict_narrow(c->out, from_ms, until_ms);
+    fc_verdict_narrow(c->out, one->valid_from_ms, one->valid_until_ms);
+    c->any = true;
+}
+
+static void read_period(const struct fc_tree *statement, const struct fc_tree *payload,
+                        struct period *period)
+{
+    static const char *const names[][2] = {{"validFrom", "validUntil"},
+                                           {"issuanceDate", "expirationDate"}};
+    for (size_t i = 0; i < 2; i++)
+        fc_verdict_narrow(period->of, read_time(period, statement, names[i][0]),
+                          read_time(period, statement, names[i][1]));
+    fc_verdict_narrow(period->of, read_seconds(period, payload, "nbf"),
+                      read_seconds(period, payload, "exp"));
+}
+
+/* A credential that says when it ends, but not in a way that can be read, must not be valid for
+ * ever. */
+static void judge_period(const struct period *period)
+{
+    if (period->odd && period->of->state == FC_CREDENTIAL_VERIFIED)
+        fc_verdict(period->of, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_DATE, period->odd, NULL);
+}
+
+/* -- finding them ------------------------------------------------------------------------------ */
+
+/* The ways of store/document/document.c, but every statement counts. */
+static void visit(struct checking *c, const struct fc_tree *value, unsigned wraps);
+
+static void visit_members(struct checking *c, const struct fc_tree *object, unsigned wraps)
+{
+    static const char *const names[] = {"verifiableCredential", "verifiableCredentials",
+                                        "selfDescriptionCredential", "complianceCredential",
+                                        "jwtCredential"};
+    for (size_t k = 0; k < sizeof names / sizeof names[0] && c->err == FC_OK; k++) {
+        const struct fc_tree *list = fc_tree_get(object, names[k]);
+        for (size_t i = 0; i < fc_tree_count(list) && c->err == FC_OK; i++)
+            visit(c, fc_tree_at(list, i), wraps);
+    }
+}
+
+/* False, with the verdict, when there are more than are looked at. */
+static bool count_token(struct checking *c, unsigned wraps)
+{
+    struct fc_credential one = {0};
+    if (wraps <= FC_CREDENTIAL_WRAPS_MAX && c->tokens < FC_CREDENTIAL_TOKENS_MAX) {
+        c->tokens++;
+        return true;
+    }
+    char tokens[12], most[12];
+    snprintf(tokens, sizeof tokens, "%d", FC_CREDENTIAL_TOKENS_MAX);
+    snprintf(most, sizeof most, "%d", FC_CREDENTIAL_WRAPS_MAX);
+    fc_verdict(&one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_TOKENS_MANY, tokens, most);
+    merge(c, &one);
+    return false;
+}
+
+/* Who asks for a presentation asks its holder alone. */
+static const struct fc_credential_resolver *resolver_at(const struct checking *c, unsigned wraps)
+{
+    return wraps == 0 || !c->resolver ? c->resolver : &c->within;
+}
+
+static enum fc_err judge(const struct checking *c, unsigned wraps, struct fc_token *token,
+                         struct fc_credential *one)
+{
+    struct period period = {.of = one};
+    read_period(token->statement, token->payload, &period);
+    enum fc_err err = fc_token_judge(token, resolver_at(c, wraps), one);
+    if (err == FC_OK)
+        err = fc_binding_judge(token, resolver_at(c, wraps), one);
+    if (err == FC_OK)
+        judge_period(&period);
+    return err;
+}
+
+static void visit_token(struct checking *c, struct fc_span text, unsigned wraps)
+{
+    struct fc_credential one = {.state = FC_CREDENTIAL_WRONG};
+    struct fc_token token;
+    if (!count_token(c, wraps))
+        return;
+    enum fc_err err = fc_token_open(text, &token);
+    if (err == FC_E_NOMEM)
+        c->err = err;
+    else if (err == FC_E_UNKNOWN)
+        fc_verdict(&one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_TOKEN_HASH, NULL, NULL);
+    else if (err != FC_OK)
+        fc_verdict(&one, FC_CREDENTIAL_WRONG,
+                   err == FC_E_DENIED ? FC_CREDENTIAL_TOKEN_CLAIM : FC_CREDENTIAL_TOKEN_UNREADABLE,
+                   NULL, NULL);
+    else
+        c->err = judge(c, wraps, &token, &one);
+    if (c->err == FC_OK)
+        merge(c, &one);
+    if (err == FC_OK && c->err == FC_OK) {
+        struct fc_span around = c->text;
+        c->text = fc_buf_span(&token.text);
+        visit_members(c, token.statement, wraps + 1);
+        c->text = around;
+    }
+    fc_token_close(&token);
+}
+
+/* What is known of a proof that nobody here can read. */
+static void name_proof(const struct fc_tree *object, const struct fc_tree *proof,
+                       struct fc_credential *one)
+{
+    proof = fc_tree_at(proof, 0);
+    const char *type = fc_tree_text(fc_tree_at(fc_tree_types(proof), 0));
+    fc_verdict_copy(one->issuer, sizeof one->issuer, fc_token_id(fc_tree_get(object, "issuer")));
+    fc_verdict_copy(one->key_id, sizeof one->key_id,
+                    fc_token_id(fc_tree_get(proof, "verificationMethod")));
+    fc_verdict_copy(one->algorithm, sizeof one->algorithm, "JSON-LD");
+    char shown[61];
+    fc_verdict_copy(shown, sizeof shown, type);
+    fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE,
+               type ? FC_CREDENTIAL_PROOF_GRAPH : FC_CREDENTIAL_PROOF_UNTYPED, shown, NULL);
+}
+
+static void visit_proof(struct checking *c, const struct fc_tree *object,
+                        const struct fc_tree *proof, unsigned wraps)
+{
+    const struct fc_credential_resolver *resolver = resolver_at(c, wraps);
+    struct fc_credential one = {0};
+    struct period period = {.of = &one};
+    if (resolver && resolver->proofs) {
+        if (!count_token(c, 0))
+            return;
+        c->err = resolver->proofs(fc_tree_source(object, c->text), resolver, &one);
+    }
+    if (c->err != FC_OK)
+        return;
+    if (one.state == FC_CREDENTIAL_UNSIGNED)
+        name_proof(object, proof, &one);
+    read_period(object, NULL, &period);
+    judge_period(&period);
+    merge(c, &one);
+}
+
+/* An envelope of another kind than those that are opened here. */
+static bool is_sealed(const struct fc_tree *object, const char *id)
+{
+    return id && strncasecmp(id, "data:", 5) == 0 &&
+           (fc_tree_has_type(object, "EnvelopedVerifiableCredential") ||
+            fc_tree_has_type(object, "EnvelopedVerifiablePresentation"));
+}
+
+static void name_envelope(struct checking *c, const char *id)
+{
+    struct fc_credential one = {0};
+    char shown[61];
+    snprintf(shown, sizeof shown, "%.*s", (int)strcspn(id + 5, ",;"), id + 5);
+    fc_verdict(&one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ENVELOPE, shown[0] ? shown : "?",
+               NULL);
+    merge(c, &one);
+}
+
+/* Nothing that its holder was asked to sign is signed. */
+static void name_bare(struct checking *c)
+{
+    struct fc_credential one = {0};
+    fc_verdict(&one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ASKED_BARE, NULL, NULL);
+    merge(c, &one);
+}
+
+static void visit_object(struct checking *c, const struct fc_tree *object, unsigned wraps)
+{
+    const char *id = fc_tree_id(object);
+    struct fc_span inside = id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
+    const struct fc_tree *proof = fc_tree_get(object, "proof");
+    if (inside.len > 0) {
+        visit_token(c, inside, wraps);
+        return;
+    }
+    if (is_sealed(object, id)) {
+        name_envelope(c, id);
+        return;
+    }
+    if (proof)
+        visit_proof(c, object, proof, wraps);
+    else
+        read_period(object, NULL, &(struct period){.of = c->out});
+    if (!proof && wraps == 0 && c->resolver &&
+        (c->resolver->asked.domain || c->resolver->asked.challenge))
+        name_bare(c);
+    if (!proof && fc_tree_get(object, "credentialSubject"))
+        c->bare = true;
+    visit_members(c, object, wraps + 1);
+}
+
+static void visit(struct checking *c, const struct fc_tree *value, unsigned wraps)
+{
+    const char *text = fc_tree_text(value);
+    struct fc_jwt jwt;
+    if (wraps > 2 * FC_CREDENTIAL_WRAPS_MAX) {
+        (void)count_token(c, wraps); /* what is not checked must not pass as verified */
+        return;
+    }
+    if (text) {
+        struct fc_span inside = fc_jwt_in_data_url(text);
+        if (inside.len > 0 || fc_jwt_split(fc_span_str(text), &jwt))
+            visit_token(c, inside.len > 0 ? inside : fc_span_str(text), wraps);
+    } else if (fc_tree_is_array(value)) {
+        for (size_t i = 0; i < fc_tree_count(value) && c->err == FC_OK; i++)
+            visit(c, fc_tree_at(value, i), wraps + 1);
+    } else if (fc_tree_is_object(value)) {
+        visit_object(c, value, wraps);
+    }
+}
+
+static void visit_root(struct checking *c, const struct fc_tree *root)
+{
+    const struct fc_tree *lists[] = {fc_tree_exact(root, "@graph"), fc_tree_get(root, "claims")};
+    visit(c, root, 0);
+    for (size_t k = 0; k < 2; k++)
+        for (size_t i = 0; i < fc_tree_count(lists[k]) && c->err == FC_OK; i++)
+            visit(c, fc_tree_at(lists[k], i), 1);
+}
+
+/* One statement that nobody signed keeps the whole from being verified. */
+static void conclude(struct checking *c)
+{
+    if (c->now_ms < c->out->valid_from_ms)
+        c->out->period = FC_CREDENTIAL_NOT_YET;
+    if (c->out->valid_until_ms && c->now_ms > c->out->valid_until_ms)
+        c->out->period = FC_CREDENTIAL_EXPIRED;
+    if (!c->any)
+        fc_verdict(c->out, FC_CREDENTIAL_UNSIGNED, FC_CREDENTIAL_BARE, NULL, NULL);
+    else if (c->bare && c->out->state == FC_CREDENTIAL_VERIFIED)
+        fc_verdict(c->out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PART_BARE, NULL, NULL);
+    c->out->tokens = c->tokens;
+}
+
+enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential_resolver *resolver,
+                                uint64_t now_ms, struct fc_credential *out)
+{
+    struct checking c = {.resolver = resolver, .now_ms = now_ms, .out = out, .text = bytes};
+    struct fc_tree *root = NULL;
+    struct fc_strict_fault fault = {0};
+    struct fc_jwt jwt;
+    if (resolver)
+        c.within = *resolver;
+    c.within.asked = (struct fc_credential_asked){NULL, NULL};
+    *out = (struct fc_credential){0};
+    if (bytes.len > FC_CONTENT_BYTES_MAX) {
+        char most[12];
+        snprintf(most, sizeof most, "%d", FC_CONTENT_BYTES_MAX);
+        fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_LARGE, most, NULL);
+        return FC_OK;
+    }
+    if (fc_jwt_split(bytes, &jwt)) {
+        visit_token(&c, bytes, 0);
+    } else {
+        c.err = fc_tree_load(bytes, true, &root, &fault);
+        if (c.err == FC_OK)
+            visit_root(&c, root);
+    }
+    fc_tree_destroy(root);
+    if (c.err == FC_E_BOUND) {
+        fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);
+        if (fault.text[0])
+            fc_verdict_copy(out->why, sizeof out->why, fault.text);
+        return FC_OK;
+    }
+    if (c.err == FC_E_JSON)
+        c.err = FC_OK;
+    conclude(&c);
+    return c.err;
+}

@@ -1,0 +1,204 @@
+#include "node/formats/vc_jwt/did_web.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/limits.h"
+
+enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
+
+/* Where a document lies, both sides of a comparison in one spelling. */
+struct place {
+    char host[HOST_BYTES_MAX + 1];
+    uint32_t port;
+    char path[FC_KEY_BYTES_MAX + sizeof "/.well-known/did.json"];
+    size_t len;
+};
+
+static bool is_letter(uint8_t c)
+{
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+}
+
+static bool is_digit(uint8_t c)
+{
+    return c >= '0' && c <= '9';
+}
+
+/* No trailing dot, no IP address (which the method forbids), and of other scripts the A-labels. */
+static bool read_host(struct fc_span text, struct place *out)
+{
+    size_t label = 0;
+    if (text.len == 0 || text.len > HOST_BYTES_MAX)
+        return false;
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.data[i];
+        if (c == '.' && i == label)
+            return false;
+        if (c == '.')
+            label = i + 1;
+        else if (!is_letter(c) && !is_digit(c) && c != '-' && c != '_')
+            return false;
+        out->host[i] = (char)(is_letter(c) ? c | 0x20 : c);
+    }
+    out->host[text.len] = '\0';
+    return label < text.len && !is_digit(text.data[label]);
+}
+
+static bool read_port(struct fc_span text, struct place *out)
+{
+    out->port = 0;
+    if (text.len == 0 || text.len > 5 || text.data[0] == '0')
+        return false;
+    for (size_t i = 0; i < text.len; i++) {
+        if (!is_digit(text.data[i]))
+            return false;
+        out->port = 10 * out->port + text.data[i] - '0';
+    }
+    return out->port <= UINT16_MAX;
+}
+
+/* `colon` is how the text writes the one before a port. */
+static bool read_authority(struct fc_span text, const char *colon, struct place *out)
+{
+    size_t len = strlen(colon);
+    out->port = HTTPS_PORT;
+    for (size_t i = 0; i + len <= text.len; i++)
+        if (strncasecmp((const char *)text.data + i, colon, len) == 0)
+            return read_host(fc_span(text.data, i), out) &&
+                   read_port(fc_span(text.data + i + len, text.len - i - len), out);
+    return read_host(text, out);
+}
+
+static int hex_digit(uint8_t c)
+{
+    if (is_digit(c))
+        return c - '0';
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
+}
+
+/* Takes the character behind a '%' off the front. False: there is none, or one that servers may
+ * take for an end of the path or of a segment. */
+static bool take_encoded(struct fc_span *rest, uint8_t *c)
+{
+    int high = rest->len >= 2 ? hex_digit(rest->data[0]) : -1;
+    int low = rest->len >= 2 ? hex_digit(rest->data[1]) : -1;
+    if (high < 0 || low < 0)
+        return false;
+    *c = (uint8_t)(high << 4 | low);
+    *rest = fc_span(rest->data + 2, rest->len - 2);
+    return *c >= ' ' && *c != 0x7f && *c != '/' && *c != '\\';
+}
+
+/* In the normal form of RFC 3986, section 6.2.2: unreserved characters stand for themselves, all
+ * others are encoded. A reserved one that stands bare makes another URL than the same encoded, and
+ * a DID has it encoded, so it is not read here. */
+static bool add_segment(struct fc_span text, struct place *out)
+{
+    static const char digits[] = "0123456789ABCDEF";
+    size_t start = out->len;
+    if (text.len == 0 || text.len + 1 > FC_KEY_BYTES_MAX - out->len)
+        return false;
+    out->path[out->len++] = '/';
+    while (text.len > 0) {
+        uint8_t c = text.data[0];
+        bool encoded = c == '%';
+        text = fc_span(text.data + 1, text.len - 1);
+        if (encoded && !take_encoded(&text, &c))
+            return false;
+        if (is_letter(c) || is_digit(c) || c == '-' || c == '.' || c == '_' || c == '~') {
+            out->path[out->len++] = (char)c;
+            continue;
+        }
+        if (!encoded)
+            return false;
+        out->path[out->len++] = '%';
+        out->path[out->len++] = digits[c >> 4];
+        out->path[out->len++] = digits[c & 15];
+    }
+    struct fc_span added = fc_span(out->path + start, out->len - start);
+    return !fc_span_eq(added, fc_span_str("/.")) && !fc_span_eq(added, fc_span_str("/.."));
+}
+
+/* Segments up to the end, each with `before` in front. */
+static bool read_segments(struct fc_span text, uint8_t before, struct place *out)
+{
+    while (text.len > 0) {
+        size_t end = 1;
+        while (end < text.len && text.data[end] != before)
+            end++;
+        if (text.data[0] != before || !add_segment(fc_span(text.data + 1, end - 1), out))
+            return false;
+        text = fc_span(text.data + end, text.len - end);
+    }
+    return true;
+}
+
+static void add(struct place *out, const char *text)
+{
+    while (*text)
+        out->path[out->len++] = *text++;
+}
+
+static bool ends_with(const struct place *place, const char *text)
+{
+    size_t len = strlen(text);
+    return place->len >= len && memcmp(place->path + place->len - len, text, len) == 0;
+}
+
+static struct fc_span cut(struct fc_span *text, uint8_t before)
+{
+    size_t len = 0;
+    while (len < text->len && text->data[len] != before)
+        len++;
+    struct fc_span front = fc_span(text->data, len);
+    *text = fc_span(text->data + len, text->len - len);
+    return front;
+}
+
+static bool read_did(struct fc_span text, struct place *out)
+{
+    static const char method[] = "did:web:";
+    *out = (struct place){0};
+    if (!fc_span_begins(text, fc_span_str(method)))
+        return false;
+    text = fc_span(text.data + strlen(method), text.len - strlen(method));
+    if (!read_authority(cut(&text, ':'), "%3a", out) || !read_segments(text, ':', out))
+        return false;
+    add(out, out->len > 0 ? "/did.json" : "/.well-known/did.json");
+    return true;
+}
+
+/* `*whole`: it names a host and nothing on it. */
+static bool read_url(struct fc_span text, struct place *out, bool *whole)
+{
+    static const char scheme[] = "https://";
+    *out = (struct place){0};
+    *whole = false;
+    if (text.len < strlen(scheme) ||
+        strncasecmp((const char *)text.data, scheme, strlen(scheme)) != 0)
+        return false;
+    text = fc_span(text.data + strlen(scheme), text.len - strlen(scheme));
+    if (!read_authority(cut(&text, '/'), ":", out))
+        return false;
+    if (text.len > 0 && text.data[text.len - 1] == '/')
+        text.len--;
+    if (!read_segments(text, '/', out))
+        return false;
+    *whole = out->len == 0;
+    if (!ends_with(out, "/did.json"))
+        add(out, "/did.json");
+    return true;
+}
+
+bool fc_did_web_is_vouched(const char *did, struct fc_span url)
+{
+    struct place named, vouched;
+    bool whole = false;
+    if (!read_did(fc_span_str(did), &named) ||
+        (!read_did(url, &vouched) && !read_url(url, &vouched, &whole)))
+        return false;
+    return named.port == vouched.port && strcmp(named.host, vouched.host) == 0 &&
+           (whole ||
+            fc_span_eq(fc_span(named.path, named.len), fc_span(vouched.path, vouched.len)));
+}

@@ -1,0 +1,246 @@
+#include "node/formats/vc_jwt/token.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/vc_jwt/signer.h"
+#include "node/formats/vc_jwt/verdict.h"
+#include "store/document/disclosure.h"
+
+/* -- taken apart ------------------------------------------------------------------------------- */
+
+static struct fc_tree *load_part(struct fc_span part, struct fc_buf *bytes, enum fc_err *err)
+{
+    struct fc_tree *tree = NULL;
+    struct fc_strict_fault fault;
+    *err = fc_base64url_decode(part, bytes);
+    if (*err == FC_OK)
+        *err = fc_tree_load(fc_buf_span(bytes), true, &tree, &fault);
+    if (tree && !fc_tree_is_object(tree)) {
+        fc_tree_destroy(tree);
+        tree = NULL;
+        *err = FC_E_JSON;
+    }
+    return tree;
+}
+
+enum fc_err fc_token_open(struct fc_span text, struct fc_token *token)
+{
+    struct fc_buf header = {0};
+    enum fc_err err = FC_E_JSON;
+    *token = (struct fc_token){0};
+    if (!fc_jwt_split(text, &token->jwt))
+        return err;
+    token->header = load_part(token->jwt.header, &header, &err);
+    fc_buf_finish(&header);
+    if (err == FC_OK)
+        token->payload = load_part(token->jwt.payload, &token->text, &err);
+    if (err == FC_OK)
+        err = fc_disclosures_fold(token->payload, token->jwt.disclosures, &token->disclosed);
+    if (err != FC_OK)
+        return err;
+    const struct fc_tree *vc = fc_tree_exact(token->payload, "vc");
+    const struct fc_tree *vp = fc_tree_exact(token->payload, "vp");
+    token->statement = fc_tree_is_object(vc) ? vc : fc_tree_is_object(vp) ? vp : token->payload;
+    token->presentation = fc_tree_exact(token->statement, "verifiableCredential") != NULL ||
+                          fc_tree_has_type(token->statement, "VerifiablePresentation");
+    return FC_OK;
+}
+
+void fc_token_close(struct fc_token *token)
+{
+    fc_tree_destroy(token->header);
+    fc_tree_destroy(token->payload);
+    fc_tree_destroy(token->disclosed);
+    fc_buf_finish(&token->text);
+    free(token->did);
+}
+
+/* -- what it says of itself -------------------------------------------------------------------- */
+
+const char *fc_token_id(const struct fc_tree *value)
+{
+    return fc_tree_is_object(value) ? fc_tree_id(value) : fc_tree_text(value);
+}
+
+/* Whoever speaks must be one and the same wherever the token names it. NULL and *clash when not. */
+static const char *issuer_of(const struct fc_token *token, bool *clash)
+{
+    const char *said[] = {
+        fc_token_id(fc_tree_exact(token->statement, token->presentation ? "holder" : "issuer")),
+        fc_token_id(fc_tree_exact(token->payload, "iss")),
+        fc_token_id(fc_tree_exact(token->header, "iss")),
+    };
+    const char *issuer = NULL;
+    *clash = false;
+    for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
+        if (issuer && said[i] && strcmp(issuer, said[i]) != 0)
+            *clash = true;
+        if (!issuer)
+            issuer = said[i];
+    }
+    return issuer;
+}
+
+/* Whose key signed: the DID before the fragment of "kid", else the issuer's. */
+static enum fc_err name_key(struct fc_token *token, const char *issuer)
+{
+    const char *kid = fc_tree_text(fc_tree_exact(token->header, "kid"));
+    const char *did = kid && strncmp(kid, "did:", 4) == 0 ? kid : issuer;
+    token->key_id = kid;
+    if (!did)
+        return FC_OK;
+    token->did = (char *)fc_span_dup(fc_span(did, strcspn(did, "#?")));
+    return token->did ? FC_OK : FC_E_NOMEM;
+}
+
+/* -- its header -------------------------------------------------------------------------------- */
+
+/* "typ" is a media type, mostly without its "application/" (RFC 7515, section 4.1.9): "vc+jwt" and
+ * "vp+jwt" by VC-JOSE-COSE, and what drafts of it had; "JWT" by VC 1.1. A token for a login or an
+ * access is none, whatever it holds (RFC 8725, section 3.11). */
+static bool is_credential_type(const char *type)
+{
+    static const char *const any[] = {"JWT", "JOSE"}, *const own[] = {"vc", "vp", "dc"};
+    static const char prefix[] = "application/";
+    if (strncasecmp(type, prefix, sizeof prefix - 1) == 0)
+        type += sizeof prefix - 1;
+    for (size_t i = 0; i < sizeof any / sizeof any[0]; i++)
+        if (strcasecmp(type, any[i]) == 0)
+            return true;
+    for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
+        if (strncasecmp(type, own[i], 2) == 0 && (type[2] == '\0' || type[2] == '+'))
+            return true;
+    return false;
+}
+
+/* What is in it, "cty", may be of any more special type; a JWT within the JWT is no credential. */
+static bool check_type(const struct fc_token *token, const char *name, struct fc_credential *one)
+{
+    const struct fc_tree *value = fc_tree_exact(token->header, name);
+    const char *type = fc_tree_text(value);
+    char shown[61]; /* a name, not whatever somebody wrote there */
+    bool content = strcmp(name, "cty") == 0;
+    if (!value || (type && (content ? strcasecmp(type, "JWT") != 0 : is_credential_type(type))))
+        return true;
+    snprintf(shown, sizeof shown, "%s: ", name);
+    fc_verdict_copy(shown + strlen(shown), sizeof shown - strlen(shown), type ? type : "?");
+    fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_TYPE, shown, NULL);
+    return false;
+}
+
+/* What a header may say for a signature to be looked at; extensions change what is signed
+ * (RFC 7515 section 4.1.11, RFC 7797). False with the verdict. */
+static bool check_header(const struct fc_token *token, enum fc_jose_alg *alg,
+                         struct fc_credential *one)
+{
+    const char *name = fc_tree_text(fc_tree_exact(token->header, "alg"));
+    *alg = fc_jose_alg(name);
+    fc_verdict_copy(one->algorithm, sizeof one->algorithm, name);
+    if (!name || strcasecmp(name, "none") == 0 || token->jwt.signature.len == 0) {
+        fc_verdict(one, FC_CREDENTIAL_WRONG,
+                   name ? FC_CREDENTIAL_TOKEN_BARE : FC_CREDENTIAL_TOKEN_NO_ALGORITHM, name, NULL);
+        return false;
+    }
+    if (fc_tree_exact(token->header, "crit") || fc_tree_exact(token->header, "b64")) {
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
+        return false;
+    }
+    if (*alg == 0)
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name, NULL);
+    return *alg != 0 && check_type(token, "typ", one) && check_type(token, "cty", one);
+}
+
+/* -- its signature ----------------------------------------------------------------------------- */
+
+static bool has_text(const struct fc_tree *value, const char *wanted)
+{
+    for (size_t i = 0; i < fc_tree_count(value); i++) {
+        const char *text = fc_tree_text(fc_tree_at(value, i));
+        if (text && strcmp(text, wanted) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* A verifier's domain is the "aud" that it is for (RFC 7519, section 4.1.3), its challenge the
+ * "nonce". */
+void fc_token_asked(const struct fc_tree *payload, const struct fc_credential_asked *asked,
+                    struct fc_credential *one)
+{
+    const struct fc_tree *aud = fc_tree_exact(payload, "aud");
+    const struct fc_tree *nonce = fc_tree_exact(payload, "nonce");
+    const char *wrong = asked->domain && !has_text(aud, asked->domain)           ? "aud"
+                        : asked->challenge && !has_text(nonce, asked->challenge) ? "nonce"
+                                                                                 : NULL;
+    if (wrong && one->state == FC_CREDENTIAL_VERIFIED)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, NULL);
+}
+
+/* Those in the header go before those beside the key; an address alone takes nobody's place. */
+static void judge_certificates(const struct fc_credential_resolver *resolver,
+                               const struct fc_certificates *certificates,
+                               const struct fc_did_key *key, struct fc_credential *one)
+{
+    if (certificates->count > 0 || certificates->unreadable)
+        fc_signer_certificates(resolver, certificates, key, one);
+    else
+        memcpy(one->chain.address, certificates->address, sizeof one->chain.address);
+}
+
+static enum fc_err judge_signature(const struct fc_token *token,
+                                   const struct fc_credential_resolver *resolver,
+                                   enum fc_jose_alg alg, struct fc_credential *one)
+{
+    struct fc_signer signer = {token->did, token->key_id,
+                               token->presentation ? FC_DID_PRESENTATION : FC_DID_ASSERTION};
+    struct fc_span input =
+        fc_span(token->jwt.header.data, token->jwt.header.len + 1 + token->jwt.payload.len);
+    struct fc_buf signature = {0};
+    struct fc_certificates certificates = {0};
+    struct fc_did_key key = {0};
+    enum fc_err err = fc_base64url_decode(token->jwt.signature, &signature);
+    if (err == FC_E_FORMAT) { /* it is no key's */
+        fc_buf_clear(&signature);
+        err = FC_OK;
+    }
+    if (err == FC_OK)
+        err = fc_signer_key(resolver, &signer, one, &key);
+    if (err == FC_OK && key.key && fc_certificates_read(token->header, &certificates))
+        judge_certificates(resolver, &certificates, &key, one);
+    if (err == FC_OK && key.key)
+        err = fc_signer_check(&key, alg, input, fc_buf_span(&signature), one);
+    if (err == FC_OK && resolver && token->jwt.binding.len == 0) /* else it is asked for there */
+        fc_token_asked(token->payload, &resolver->asked, one);
+    fc_certificates_finish(&certificates);
+    fc_did_key_finish(&key);
+    fc_buf_finish(&signature);
+    return err;
+}
+
+enum fc_err fc_token_judge(struct fc_token *token, const struct fc_credential_resolver *resolver,
+                           struct fc_credential *one)
+{
+    bool clash = false;
+    enum fc_jose_alg alg = 0;
+    const char *issuer = issuer_of(token, &clash);
+    fc_verdict_copy(one->issuer, sizeof one->issuer, issuer);
+    enum fc_err err = name_key(token, issuer);
+    if (err != FC_OK)
+        return err;
+    fc_verdict_copy(one->key_id, sizeof one->key_id, token->key_id);
+    if (!check_header(token, &alg, one))
+        return FC_OK;
+    if (clash)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUERS_DIFFER, NULL, NULL);
+    else if (!token->did || strncmp(token->did, "did:", 4) != 0)
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ISSUER_NO_DID, NULL, NULL);
+    else if (issuer && strcmp(issuer, token->did) != 0)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_SIGNER_NOT_ISSUER, token->did, NULL);
+    else if (!issuer && !token->presentation)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ISSUER_MISSING, NULL, NULL);
+    else
+        return judge_signature(token, resolver, alg, one);
+    return FC_OK;
+}

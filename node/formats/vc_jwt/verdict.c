@@ -1,0 +1,215 @@
+#include "node/formats/vc_jwt/verdict.h"
+
+#include <stdio.h>
+#include <string.h>
+
+const char *fc_credential_state_name(enum fc_credential_state state)
+{
+    switch (state) {
+    case FC_CREDENTIAL_UNSIGNED:
+        return "unsigned";
+    case FC_CREDENTIAL_VERIFIED:
+        return "verified";
+    case FC_CREDENTIAL_NOT_VERIFIABLE:
+        return "not verifiable here";
+    case FC_CREDENTIAL_WRONG:
+        return "wrong";
+    }
+    return "?";
+}
+
+const char *fc_chain_state_name(enum fc_chain_state state)
+{
+    static const char *const names[] = {NULL,      "not checked", "trusted",   "not trusted",
+                                        "expired", "another key", "unreadable"};
+    return names[state];
+}
+
+const char *fc_standing_state_name(enum fc_standing_state state)
+{
+    static const char *const names[] = {NULL, "valid", "unknown", "suspended", "revoked"};
+    return names[state];
+}
+
+const char *fc_standing_gap_name(enum fc_standing_gap gap)
+{
+    static const char *const names[FC_STANDING_GAPS] = {NULL,     "MISSING",   "FORM",  "SIGNER",
+                                                        "PERIOD", "UNVOUCHED", "PLACE", "MANY"};
+    return names[gap];
+}
+
+void fc_verdict_copy(char *out, size_t size, const char *text)
+{
+    size_t len = text ? strlen(text) : 0;
+    if (len >= size) {
+        len = size - 1;
+        while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
+            len--;
+    }
+    memcpy(out, text ? text : "", len);
+    out[len] = '\0';
+}
+
+/* What each code says, {} standing for what it names. */
+static const struct {
+    const char *name, *text, *about[FC_CREDENTIAL_ABOUT_MAX];
+} codes[FC_CREDENTIAL_CODES] = {
+    [FC_CREDENTIAL_NO_CODE] = {NULL, "", {NULL}},
+    [FC_CREDENTIAL_BARE] = {"BARE", "it bears no signature of its own", {NULL}},
+    [FC_CREDENTIAL_PART_BARE] = {"PART_BARE",
+                                 "a credential in it bears no signature of its own",
+                                 {NULL}},
+    [FC_CREDENTIAL_TOKEN_BARE] = {"TOKEN_BARE",
+                                  "a JWT without a signature (alg {})",
+                                  {"algorithm"}},
+    [FC_CREDENTIAL_TOKEN_NO_ALGORITHM] = {"TOKEN_NO_ALGORITHM",
+                                          "a JWT without a signature (alg not said)",
+                                          {NULL}},
+    [FC_CREDENTIAL_TOKEN_UNREADABLE] = {"TOKEN_UNREADABLE", "a JWT that cannot be read", {NULL}},
+    [FC_CREDENTIAL_TOKEN_TYPE] = {"TOKEN_TYPE",
+                                  "a JWT whose header says {}, which is no credential",
+                                  {"type"}},
+    [FC_CREDENTIAL_TOKEN_CLAIM] = {"TOKEN_CLAIM",
+                                   "an SD-JWT with a claim that is not part of what was signed",
+                                   {NULL}},
+    [FC_CREDENTIAL_TOKEN_HASH] = {"TOKEN_HASH",
+                                  "an SD-JWT whose claims are not hashed with SHA-256",
+                                  {NULL}},
+    [FC_CREDENTIAL_TOKEN_ASKED] = {"TOKEN_ASKED",
+                                   "a JWT whose \"{}\" is not what was asked for",
+                                   {"member"}},
+    [FC_CREDENTIAL_BINDING] =
+        {"BINDING",
+         "in the proof of its holder's key, \"{}\" is missing or not what it has to be",
+         {"member"}},
+    [FC_CREDENTIAL_TOKENS_MANY] = {"TOKENS_MANY",
+                                   "more than {} JWTs, or wrapped more than {} times",
+                                   {"tokens", "wraps"}},
+    [FC_CREDENTIAL_VALUES_MANY] = {"VALUES_MANY", "it has more values than are read", {NULL}},
+    [FC_CREDENTIAL_LARGE] = {"LARGE", "larger than {} bytes", {"bytes"}},
+    [FC_CREDENTIAL_ASKED_BARE] = {"ASKED_BARE",
+                                  "it is not signed by who presents it, as was asked for",
+                                  {NULL}},
+    [FC_CREDENTIAL_ENVELOPE] = {"ENVELOPE",
+                                "it is enveloped as {}, which is not known here",
+                                {"type"}},
+    [FC_CREDENTIAL_DATE] = {"DATE", "its \"{}\" is no date and time", {"member"}},
+    [FC_CREDENTIAL_EXTENSIONS] =
+        {"EXTENSIONS",
+         "its header asks for extensions (crit, b64) that are not known here",
+         {NULL}},
+    [FC_CREDENTIAL_ALGORITHM_UNKNOWN] =
+        {"ALGORITHM_UNKNOWN",
+         "signed with {}: EdDSA, ES256-512, PS256-512 and RS256-512 are known here",
+         {"algorithm"}},
+    [FC_CREDENTIAL_ALGORITHM_OTHER] = {"ALGORITHM_OTHER",
+                                       "signed with {}, but the key is for {} only",
+                                       {"algorithm", "key_algorithm"}},
+    [FC_CREDENTIAL_ALGORITHM_MISFIT] = {"ALGORITHM_MISFIT",
+                                        "{} does not go with this kind of key",
+                                        {"algorithm"}},
+    [FC_CREDENTIAL_ISSUERS_DIFFER] = {"ISSUERS_DIFFER", "it names more than one issuer", {NULL}},
+    [FC_CREDENTIAL_ISSUER_MISSING] = {"ISSUER_MISSING",
+                                      "a credential that names no issuer",
+                                      {NULL}},
+    [FC_CREDENTIAL_ISSUER_NO_DID] = {"ISSUER_NO_DID", "its issuer is no DID", {NULL}},
+    [FC_CREDENTIAL_SIGNER_NOT_ISSUER] = {"SIGNER_NOT_ISSUER",
+                                         "signed by {}, which is not its issuer",
+                                         {"did"}},
+    [FC_CREDENTIAL_DID_MISSING] = {"DID_MISSING",
+                                   "no DID document of {} is in the replica",
+                                   {"did"}},
+    [FC_CREDENTIAL_DID_DISPUTED] = {"DID_DISPUTED",
+                                    "several participants publish different documents of {}",
+                                    {"did"}},
+    [FC_CREDENTIAL_DID_INVALID] = {"DID_INVALID",
+                                   "what is held under {} is no DID document of it",
+                                   {"did"}},
+    [FC_CREDENTIAL_KEY_MISSING] = {"KEY_MISSING",
+                                   "the DID document held here has no key {}",
+                                   {"key"}},
+    [FC_CREDENTIAL_KEY_UNNAMED] = {"KEY_UNNAMED",
+                                   "the DID document held here has no key without a name",
+                                   {NULL}},
+    [FC_CREDENTIAL_KEY_NOT_ALLOWED] = {"KEY_NOT_ALLOWED",
+                                       "{} does not let this key sign such statements",
+                                       {"did"}},
+    [FC_CREDENTIAL_KEY_DISCLOSED] = {"KEY_DISCLOSED",
+                                     "the key's secret half is published with it",
+                                     {NULL}},
+    [FC_CREDENTIAL_KEY_SIZE] = {"KEY_SIZE",
+                                "the key's size is not taken: RSA of 2,048 to 8,192 bits is",
+                                {NULL}},
+    [FC_CREDENTIAL_KEY_KIND] = {"KEY_KIND", "the key is of a kind that is not known here", {NULL}},
+    [FC_CREDENTIAL_BYTES_DIFFER] = {"BYTES_DIFFER",
+                                    "the signature is not that key's over these bytes",
+                                    {NULL}},
+    [FC_CREDENTIAL_PROOF_GRAPH] =
+        {"PROOF_GRAPH",
+         "its proof ({}) is over an RDF graph in canonical form, which is not computed here",
+         {"proof"}},
+    [FC_CREDENTIAL_PROOF_UNTYPED] = {"PROOF_UNTYPED",
+                                     "its proof (of no known type) is over an RDF graph in "
+                                     "canonical form, which is not computed here",
+                                     {NULL}},
+    [FC_CREDENTIAL_PROOF_KIND] = {"PROOF_KIND",
+                                  "its proof ({}) is of a kind that is not known here",
+                                  {"proof"}},
+    [FC_CREDENTIAL_PROOF_MEMBER] = {"PROOF_MEMBER",
+                                    "its proof's \"{}\" is missing or not what it has to be",
+                                    {"member"}},
+    [FC_CREDENTIAL_PROOF_FORM] = {"PROOF_FORM",
+                                  "it has no canonical form that a proof could be over",
+                                  {NULL}},
+    [FC_CREDENTIAL_PROOF_CONTEXT] = {"PROOF_CONTEXT",
+                                     "its context {} is not held here, and its proof rests on it",
+                                     {"context"}},
+    [FC_CREDENTIAL_PROOF_GAP] = {"PROOF_GAP",
+                                 "\"{}\" means nothing in its contexts, so that no proof covers it",
+                                 {"part"}},
+    [FC_CREDENTIAL_PROOF_PART] = {"PROOF_PART",
+                                  "its proof covers its \"{}\" and nothing else in it",
+                                  {"part"}},
+};
+
+const char *fc_credential_code_name(enum fc_credential_code code)
+{
+    return codes[code].name;
+}
+
+const char *fc_credential_about_name(enum fc_credential_code code, unsigned at)
+{
+    return at < FC_CREDENTIAL_ABOUT_MAX ? codes[code].about[at] : NULL;
+}
+
+static void fill_in(struct fc_credential *of)
+{
+    char text[2 * FC_CREDENTIAL_NAME_BYTES + FC_CREDENTIAL_WHY_BYTES];
+    const char *from = codes[of->code].text, *gap;
+    size_t len = 0;
+    for (unsigned at = 0; at < FC_CREDENTIAL_ABOUT_MAX && (gap = strstr(from, "{}")); at++) {
+        len += (size_t)snprintf(text + len, sizeof text - len, "%.*s%s", (int)(gap - from), from,
+                                of->about[at]);
+        from = gap + 2;
+    }
+    snprintf(text + len, sizeof text - len, "%s", from);
+    fc_verdict_copy(of->why, sizeof of->why, text);
+}
+
+void fc_verdict(struct fc_credential *of, enum fc_credential_state state,
+                enum fc_credential_code code, const char *a, const char *b)
+{
+    of->state = state;
+    of->code = code;
+    fc_verdict_copy(of->about[0], sizeof of->about[0], a);
+    fc_verdict_copy(of->about[1], sizeof of->about[1], b);
+    fill_in(of);
+}
+
+void fc_verdict_narrow(struct fc_credential *of, uint64_t from_ms, uint64_t until_ms)
+{
+    if (from_ms > of->valid_from_ms)
+        of->valid_from_ms = from_ms;
+    if (until_ms && (!of->valid_until_ms || until_ms < of->valid_until_ms))
+        of->valid_until_ms = until_ms;
+}

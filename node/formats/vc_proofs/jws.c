@@ -1,0 +1,140 @@
+/* JsonWebSignature2020: a detached JWS whose payload is not encoded (RFC 7797).
+ *
+ * Gaia-X's clearing houses up to Tagus, and those who signed for them, used it in three ways:
+ *   - as it is specified: over the hash of the proof's options and that of the document, 64 bytes;
+ *   - over the document's hash alone, as 64 hexadecimal digits, which is how the notary's
+ *     credentials verify and published examples sign: all that the document says is covered, when
+ * and what for it was signed is not;
+ *   - clearing houses of 2022 over the text in their credential's subject's "hash", which is of
+ *     another document: nothing else in that credential is covered, so it counts as not judged. */
+#include <string.h>
+
+#include "node/formats/vc_jwt/verdict.h"
+#include "node/formats/vc_proofs/inside.h"
+#include "store/document/text.h"
+#include "store/document/tree.h"
+
+struct detached {
+    struct fc_span header; /* as it is signed */
+    struct fc_buf signature;
+    enum fc_jose_alg alg;
+};
+
+/* False with the verdict. */
+static bool check_header(const struct fc_tree *header, struct detached *jws,
+                         struct fc_credential *one)
+{
+    const struct fc_tree *extensions = fc_tree_exact(header, "crit");
+    const char *extension = fc_tree_text(fc_tree_at(extensions, 0));
+    const char *name = fc_tree_text(fc_tree_exact(header, "alg"));
+    char b64[FC_TREE_SCALAR_BYTES];
+    bool plain = fc_tree_scalar(fc_tree_exact(header, "b64"), b64) && strcmp(b64, "false") == 0;
+    fc_verdict_copy(one->algorithm, sizeof one->algorithm, name);
+    jws->alg = fc_jose_alg(name);
+    if (!plain || fc_tree_count(extensions) != 1 || !extension || strcmp(extension, "b64") != 0)
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
+    else if (!name)
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_NO_ALGORITHM, NULL, NULL);
+    else if (!jws->alg)
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_ALGORITHM_UNKNOWN, name, NULL);
+    else
+        return true;
+    return false;
+}
+
+/* "header..signature". FC_E_FORMAT: it is none. */
+static enum fc_err split(struct fc_span text, struct detached *jws, struct fc_tree **header)
+{
+    struct fc_strict_fault fault;
+    struct fc_buf json = {0};
+    const uint8_t *dots = text.len ? memmem(text.data, text.len, "..", 2) : NULL;
+    if (!dots)
+        return FC_E_FORMAT;
+    jws->header = fc_span(text.data, (size_t)(dots - text.data));
+    enum fc_err err =
+        fc_base64url_decode(fc_span(dots + 2, text.len - jws->header.len - 2), &jws->signature);
+    if (err == FC_OK)
+        err = fc_base64url_decode(jws->header, &json);
+    if (err == FC_OK)
+        err = fc_tree_load(fc_buf_span(&json), true, header, &fault);
+    fc_buf_finish(&json);
+    return err == FC_E_NOMEM ? err : err == FC_OK ? FC_OK : FC_E_FORMAT;
+}
+
+static enum fc_err try_payload(const struct detached *jws, const struct fc_did_key *key,
+                               struct fc_span payload, struct fc_credential *one)
+{
+    struct fc_buf input = {0};
+    fc_buf_append(&input, jws->header.data, jws->header.len);
+    fc_buf_append(&input, ".", 1);
+    fc_buf_append(&input, payload.data, payload.len);
+    enum fc_err err = fc_buf_check(&input);
+    if (err == FC_OK)
+        err =
+            fc_signer_check(key, jws->alg, fc_buf_span(&input), fc_buf_span(&jws->signature), one);
+    fc_buf_finish(&input);
+    return err;
+}
+
+/* Whether only the subject's "hash" is signed: then the verdict says so. */
+static enum fc_err try_subject(const struct fc_proofs *of, const struct detached *jws,
+                               const struct fc_did_key *key, struct fc_credential *one, bool *is)
+{
+    const struct fc_json_view *hash =
+        fc_json_view_get(fc_json_view_get(of->document, "credentialSubject"), "hash");
+    *is = false;
+    if (!hash || hash->kind != FC_JSON_TEXT)
+        return FC_OK;
+    enum fc_err err = try_payload(jws, key, hash->text, one);
+    *is = err == FC_OK && one->state == FC_CREDENTIAL_VERIFIED;
+    if (*is)
+        fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_PART, "hash", NULL);
+    return err;
+}
+
+static enum fc_err check(struct fc_proofs *of, const struct fc_suite *suite,
+                         const struct fc_json_view *proof, const struct detached *jws,
+                         const struct fc_did_key *key, struct fc_credential *one)
+{
+    enum { HASH = 32 };
+    char digits[2 * HASH + 1];
+    struct fc_buf hashes = {0};
+    bool done;
+    enum fc_err err = try_subject(of, jws, key, one, &done);
+    if (err != FC_OK || done)
+        return err;
+    err = fc_suite_signed_bytes(of, suite, proof, false, &hashes);
+    bool alone = err == FC_E_FORMAT; /* the proof's own members mean nothing in its contexts */
+    if (alone) {
+        fc_buf_clear(&hashes);
+        err = fc_suite_document_hash(of, suite, proof, false, &hashes);
+    } else if (err == FC_OK) {
+        err = try_payload(jws, key, fc_buf_span(&hashes), one);
+    }
+    if (err == FC_OK && (alone || one->code == FC_CREDENTIAL_BYTES_DIFFER)) {
+        fc_hex(hashes.data + hashes.len - HASH, HASH, digits);
+        err = try_payload(jws, key, fc_span_str(digits), one);
+    }
+    fc_buf_finish(&hashes);
+    return err;
+}
+
+enum fc_err fc_proofs_check_jws(struct fc_proofs *of, const struct fc_suite *suite,
+                                const struct fc_json_view *proof, const struct fc_did_key *key,
+                                struct fc_credential *one)
+{
+    const struct fc_json_view *value = fc_json_view_get(proof, "jws");
+    struct detached jws = {.alg = 0};
+    struct fc_tree *header = NULL;
+    bool text = value && value->kind == FC_JSON_TEXT;
+    enum fc_err err = text ? split(value->text, &jws, &header) : FC_E_FORMAT;
+    if (err == FC_E_FORMAT) {
+        fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", NULL);
+        err = FC_OK;
+    } else if (err == FC_OK && check_header(header, &jws, one)) {
+        err = check(of, suite, proof, &jws, key, one);
+    }
+    fc_tree_destroy(header);
+    fc_buf_finish(&jws.signature);
+    return err;
+}

@@ -1,0 +1,201 @@
+#include "node/formats/vc_proofs/edit.h"
+#include "node/formats/vc_proofs/graph.h"
+#include "node/formats/vc_proofs/inside.h"
+#include "store/base/crypto.h"
+#include "store/base/sha384.h"
+#include "store/json/jcs.h"
+
+enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document: readers wait for it */
+
+static const struct fc_suite suites[] = {
+    {"DataIntegrityProof", "eddsa-jcs-2022", FC_SUITE_EDDSA, false},
+    {"DataIntegrityProof", "ecdsa-jcs-2019", FC_SUITE_ECDSA, false},
+    {"DataIntegrityProof", "eddsa-rdfc-2022", FC_SUITE_EDDSA, true},
+    {"DataIntegrityProof", "ecdsa-rdfc-2019", FC_SUITE_ECDSA, true},
+    {"Ed25519Signature2020", NULL, FC_SUITE_EDDSA, true},
+    {"JsonWebSignature2020", NULL, FC_SUITE_JWS, true},
+};
+
+const struct fc_suite *fc_suite_of(const struct fc_json_view *proof)
+{
+    const struct fc_json_view *type = fc_json_view_get(proof, "type");
+    const struct fc_json_view *name = fc_json_view_get(proof, "cryptosuite");
+    if (type && type->kind == FC_JSON_ARRAY) /* a type alone may stand in a list */
+        type = type->count == 1 ? type->first : NULL;
+    for (size_t i = 0; type && i < sizeof suites / sizeof suites[0]; i++)
+        if (fc_json_view_is(type, suites[i].type) &&
+            (!suites[i].name || (name && fc_json_view_is(name, suites[i].name))))
+            return &suites[i];
+    return NULL;
+}
+
+/* -- proofs before it -------------------------------------------------------------------------- */
+
+static const struct fc_json_view *find_proof(const struct fc_proofs *of,
+                                             const struct fc_json_view *id)
+{
+    for (size_t i = 0; i < of->count && id->kind == FC_JSON_TEXT; i++) {
+        const struct fc_json_view *own = fc_json_view_get(of->proofs[i], "id");
+        if (own && own->kind == FC_JSON_TEXT && fc_span_eq(own->text, id->text))
+            return of->proofs[i];
+    }
+    return NULL;
+}
+
+/* The document without its proofs, but with those that this one names: it signs them too (DI, 4.5,
+ * "Verify Proof Sets and Chains"). */
+static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *proof,
+                            const struct fc_json_view **document)
+{
+    const struct fc_json_view *named = fc_json_view_get(proof, "previousProof");
+    const struct fc_json_view *before[FC_PROOFS_MAX];
+    size_t count = 0;
+    *document = fc_edit_without(&of->arena, of->document, "proof");
+    if (!named)
+        return *document ? FC_OK : fc_arena_fault(&of->arena);
+    bool many = named->kind == FC_JSON_ARRAY;
+    for (const struct fc_json_view *id = many ? named->first : named; id; id = id->next) {
+        const struct fc_json_view *found = find_proof(of, id);
+        if (!found || found == proof || count == FC_PROOFS_MAX)
+            return FC_E_MISSING;
+        before[count++] = found;
+        if (!many)
+            break;
+    }
+    *document =
+        fc_edit_with(&of->arena, *document, "proof", fc_edit_list(&of->arena, before, count));
+    return *document ? FC_OK : fc_arena_fault(&of->arena);
+}
+
+/* -- hashes ------------------------------------------------------------------------------------ */
+
+static enum fc_err canonical(const struct fc_json_view *value, struct fc_buf *out)
+{
+    char fault[128];
+    return fc_jcs_write_view(value, out, fault, sizeof fault);
+}
+
+static enum fc_err append_hash(struct fc_span text, bool sha384, struct fc_buf *out)
+{
+    if (sha384) {
+        uint8_t hash[48];
+        fc_sha384(text, hash);
+        fc_buf_append(out, hash, sizeof hash);
+    } else {
+        struct fc_hash hash = fc_sha256(text);
+        fc_buf_append(out, hash.b, sizeof hash.b);
+    }
+    return fc_buf_check(out);
+}
+
+/* Whether both say the same. */
+static enum fc_err compare(const struct fc_json_view *a, const struct fc_json_view *b)
+{
+    struct fc_buf one = {0}, other = {0};
+    enum fc_err err = canonical(a, &one);
+    if (err == FC_OK)
+        err = canonical(b, &other);
+    if (err == FC_OK && !fc_span_eq(fc_buf_span(&one), fc_buf_span(&other)))
+        err = FC_E_DENIED;
+    fc_buf_finish(&one);
+    fc_buf_finish(&other);
+    return err;
+}
+
+/* The document's context has to begin with the proof's, which then stands in its place: others may
+ * have added to it since ("Data Integrity EdDSA Cryptosuites", 3.3.2, and the same of ECDSA). */
+static enum fc_err use_context(struct fc_proofs *of, const struct fc_json_view *proof,
+                               const struct fc_json_view **document)
+{
+    const struct fc_json_view *wanted = fc_json_view_get(proof, "@context");
+    const struct fc_json_view *has = fc_json_view_get(*document, "@context");
+    if (!wanted)
+        return FC_OK;
+    if (!has)
+        return FC_E_DENIED;
+    bool many = wanted->kind == FC_JSON_ARRAY;
+    const struct fc_json_view *at = has->kind == FC_JSON_ARRAY ? has->first : has;
+    for (const struct fc_json_view *one = many ? wanted->first : wanted; one; one = one->next) {
+        enum fc_err err = at ? compare(one, at) : FC_E_DENIED;
+        if (err != FC_OK)
+            return err;
+        at = has->kind == FC_JSON_ARRAY ? at->next : NULL;
+        if (!many)
+            break;
+    }
+    *document = fc_edit_with(&of->arena, *document, "@context", wanted);
+    return *document ? FC_OK : fc_arena_fault(&of->arena);
+}
+
+/* The hash within the canonical form follows the key too ("Data Integrity ECDSA Cryptosuites",
+ * 3.2). `whole`: all of the value has to count. */
+static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *suite,
+                                const struct fc_json_view *value, bool whole, bool sha384,
+                                struct fc_buf *out)
+{
+    const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
+                                             .whole = whole,
+                                             .work_max = GRAPH_STEPS_MAX / of->count,
+                                             .limit = &of->limit};
+    struct fc_buf text = {0};
+    enum fc_err err = suite->graph ? fc_graph_canonical(value, &options, &text, &of->gap)
+                                   : canonical(value, &text);
+    if (err == FC_OK)
+        err = append_hash(fc_buf_span(&text), sha384, out);
+    fc_buf_finish(&text);
+    return err;
+}
+
+/* The proof without its value, which is signed as well. Over statements it has the document's
+ * context, whatever it says itself. */
+static enum fc_err read_options(struct fc_proofs *of, const struct fc_suite *suite,
+                                const struct fc_json_view *proof,
+                                const struct fc_json_view **options)
+{
+    const struct fc_json_view *context = fc_json_view_get(of->document, "@context");
+    *options =
+        fc_edit_without(&of->arena, proof, suite->kind == FC_SUITE_JWS ? "jws" : "proofValue");
+    if (suite->graph && !context)
+        return FC_E_FORMAT;
+    if (suite->graph)
+        *options = fc_edit_with(&of->arena, *options, "@context", context);
+    return *options ? FC_OK : fc_arena_fault(&of->arena);
+}
+
+/* What a large document says takes long to put in order: once for all proofs that are over it. */
+static enum fc_err append_document(struct fc_proofs *of, const struct fc_suite *suite,
+                                   const struct fc_json_view *proof,
+                                   const struct fc_json_view *document, bool sha384,
+                                   struct fc_buf *out)
+{
+    struct fc_buf *known = &of->hashes[sha384];
+    if (!suite->graph || fc_json_view_get(proof, "previousProof"))
+        return append_value(of, suite, document, true, sha384, out);
+    enum fc_err err =
+        known->len > 0 ? FC_OK : append_value(of, suite, document, true, sha384, known);
+    if (err != FC_OK)
+        return err;
+    fc_buf_append(out, known->data, known->len);
+    return fc_buf_check(out);
+}
+
+enum fc_err fc_suite_document_hash(struct fc_proofs *of, const struct fc_suite *suite,
+                                   const struct fc_json_view *proof, bool sha384,
+                                   struct fc_buf *out)
+{
+    const struct fc_json_view *document = NULL;
+    enum fc_err err = unsecure(of, proof, &document);
+    if (err == FC_OK && !suite->graph)
+        err = use_context(of, proof, &document);
+    return err == FC_OK ? append_document(of, suite, proof, document, sha384, out) : err;
+}
+
+enum fc_err fc_suite_signed_bytes(struct fc_proofs *of, const struct fc_suite *suite,
+                                  const struct fc_json_view *proof, bool sha384, struct fc_buf *out)
+{
+    const struct fc_json_view *options = NULL;
+    enum fc_err err = read_options(of, suite, proof, &options);
+    if (err == FC_OK)
+        err = append_value(of, suite, options, false, sha384, out);
+    return err == FC_OK ? fc_suite_document_hash(of, suite, proof, sha384, out) : err;
+}

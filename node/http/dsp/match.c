@@ -1,0 +1,362 @@
+/* Whether an offer is what a query asks for. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/http/dsp/query.h"
+#include "store/document/text.h"
+
+/* -- texts ------------------------------------------------------------------------------------- */
+
+/* SQL's patterns: % is any run of bytes, _ one character. Backtracks to the last % only. */
+static bool is_like(const char *text, const char *pattern, bool fold)
+{
+    const char *star = NULL, *resume = NULL;
+    while (*text) {
+        bool same = fold ? tolower((unsigned char)*pattern) == tolower((unsigned char)*text)
+                         : *pattern == *text;
+        if (*pattern == '%') {
+            star = ++pattern;
+            resume = text;
+        } else if (*pattern && (same || *pattern == '_')) {
+            bool any = *pattern++ == '_' && *text != '_';
+            text++;
+            while (any && ((unsigned char)*text & 0xc0) == 0x80) {
+                text++;
+            }
+        } else if (star) {
+            pattern = star;
+            text = ++resume;
+        } else {
+            return false;
+        }
+    }
+    while (*pattern == '%') {
+        pattern++;
+    }
+    return *pattern == 0;
+}
+
+static bool is_number(const char *text, double *out)
+{
+    char *end = NULL;
+    *out = strtod(text, &end);
+    return *text && *end == 0;
+}
+
+/* Numbers as numbers when both are, anything else by its bytes. */
+static int compare(const char *a, const char *b)
+{
+    double x, y;
+    if (is_number(a, &x) && is_number(b, &y)) {
+        return x < y ? -1 : x > y;
+    }
+    return strcmp(a, b);
+}
+
+/* `number`: it is one where it stands, so that 3 is 3.0. */
+static bool is_in(const struct fc_dsp_criterion *criterion, const char *value, bool number)
+{
+    for (size_t i = 0; i < criterion->right_count; i++) {
+        const char *right = criterion->rights[i];
+        if ((number ? compare(right, value) : strcmp(right, value)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool holds(const struct fc_dsp_criterion *criterion, const char *value, bool number)
+{
+    const char *right = criterion->right_count > 0 ? criterion->rights[0] : "";
+    switch (criterion->op) {
+    case FC_DSP_EQUAL:
+    case FC_DSP_NOT_EQUAL: /* turned round by the caller */
+    case FC_DSP_CONTAINS:
+    case FC_DSP_IN:
+    case FC_DSP_NOT_IN:
+        return is_in(criterion, value, number);
+    case FC_DSP_LIKE:
+        return is_like(value, right, false);
+    case FC_DSP_ILIKE:
+        return is_like(value, right, true);
+    case FC_DSP_LESS:
+        return compare(value, right) < 0;
+    case FC_DSP_LESS_OR_EQUAL:
+        return compare(value, right) <= 0;
+    case FC_DSP_GREATER:
+        return compare(value, right) > 0;
+    case FC_DSP_GREATER_OR_EQUAL:
+        return compare(value, right) >= 0;
+    }
+    return false;
+}
+
+static bool any_holds(const struct fc_dsp_criterion *criterion, char *const *values, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (values[i] && holds(criterion, values[i], false)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* -- what documents say ------------------------------------------------------------------------ */
+
+/* A document is read when the first criterion asks, and once. */
+struct said {
+    const struct fc_dsp_offer *offer;
+    bool read;
+    struct fc_statement statement;
+    struct fc_dsp_scratch scratch;
+    const struct fc_dsp_value *node; /* what it is about; NULL: it cannot be read */
+};
+
+static const struct fc_dsp_value *node_of(struct said *said)
+{
+    if (!said->read) {
+        said->read = true;
+        bool fine = fc_statement_read(said->offer->content, &said->statement) == FC_OK;
+        const struct fc_json_value *main = fine ? fc_statement_main(&said->statement, NULL) : NULL;
+        said->node = main ? fc_dsp_meaning_read(&said->scratch, &said->statement, main) : NULL;
+    }
+    return said->node;
+}
+
+static void finish(struct said *said)
+{
+    if (said->read) {
+        fc_dsp_scratch_finish(&said->scratch);
+        fc_statement_finish(&said->statement);
+    }
+}
+
+static bool is_step(const char *way, const char *name)
+{
+    size_t len = strcspn(way, "\n");
+    return name && strlen(name) == len && memcmp(way, name, len) == 0;
+}
+
+static bool value_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_value *value,
+                        const char *way);
+
+static bool any_value_holds(const struct fc_dsp_criterion *criterion,
+                            const struct fc_dsp_value *values, const char *way)
+{
+    for (; values; values = values->next) {
+        if (value_holds(criterion, values, way)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `way`: the steps from here on. Its identifier is asked of a thing, and of a text that names one.
+ */
+static bool value_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_value *value,
+                        const char *way)
+{
+    if (value->kind == FC_DSP_LIST) {
+        return any_value_holds(criterion, value->items, way);
+    }
+    if (is_step(way, "@type")) {
+        return any_value_holds(criterion, value->types, "");
+    }
+    if (!*way || way[0] == '@') {
+        const char *name = fc_dsp_name(value);
+        return name ? holds(criterion, name, false)
+                    : value->raw && holds(criterion, value->raw, true);
+    }
+    const char *rest = way + strcspn(way, "\n");
+    for (const struct fc_dsp_property *p = value->properties; p; p = p->next) {
+        if (is_step(way, p->name) &&
+            any_value_holds(criterion, p->values, rest + (*rest == '\n'))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* -- what the index knows ---------------------------------------------------------------------- */
+
+static bool participant_holds(const struct fc_dsp_criterion *criterion,
+                              const struct fc_hash *participant)
+{
+    char digits[65], *value = digits;
+    fc_hex(participant->b, 32, digits);
+    return any_holds(criterion, &value, 1);
+}
+
+static bool id_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_offer *offer)
+{
+    char *key = (char *)fc_span_dup(offer->key);
+    bool same = any_holds(criterion, &key, 1) || any_holds(criterion, &offer->id, 1);
+    free(key);
+    return same;
+}
+
+static bool field_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_offer *offer)
+{
+    const struct fc_document *document = &offer->document;
+    char *value = NULL;
+    switch (criterion->field) {
+    case FC_DSP_NO_FIELD:
+        break;
+    case FC_DSP_ID:
+        return id_holds(criterion, offer);
+    case FC_DSP_NAME:
+        value = document->name;
+        break;
+    case FC_DSP_DESCRIPTION:
+        value = document->description;
+        break;
+    case FC_DSP_KEYWORD:
+        return any_holds(criterion, document->keywords, document->keyword_count);
+    case FC_DSP_THEME:
+        return any_holds(criterion, document->themes, document->theme_count);
+    case FC_DSP_PROVIDER:
+        return any_holds(criterion, (char *[]){document->provider, document->provider_name}, 2);
+    case FC_DSP_PARTICIPANT:
+        return participant_holds(criterion, &offer->participant);
+    case FC_DSP_KIND:
+    case FC_DSP_TYPE:
+        value = document->kind;
+        break;
+    case FC_DSP_CONTENT_TYPE:
+        value = document->media_type;
+        break;
+    case FC_DSP_COUNTRY:
+        value = document->country;
+        break;
+    case FC_DSP_LICENSE:
+        value = document->license;
+        break;
+    case FC_DSP_LANGUAGE:
+        value = document->language;
+        break;
+    case FC_DSP_ENDPOINT:
+        value = document->endpoint;
+        break;
+    case FC_DSP_ISSUER:
+        value = document->issuer;
+        break;
+    case FC_DSP_VALID_UNTIL:
+        value = document->valid_until;
+        break;
+    }
+    return any_holds(criterion, &value, 1);
+}
+
+/* -- both -------------------------------------------------------------------------------------- */
+
+static bool is_turned(const struct fc_dsp_criterion *criterion)
+{
+    return criterion->op == FC_DSP_NOT_EQUAL || criterion->op == FC_DSP_NOT_IN;
+}
+
+bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_offer *offer)
+{
+    struct said said = {.offer = offer, .scratch.known = offer->known};
+    bool matches = true;
+    for (size_t i = 0; i < query->count && matches; i++) {
+        const struct fc_dsp_criterion *criterion = &query->criteria[i];
+        bool found = field_holds(criterion, offer);
+        if (!found && criterion->way && node_of(&said)) {
+            found = value_holds(criterion, said.node, criterion->way);
+        }
+        matches = found != is_turned(criterion);
+    }
+    finish(&said);
+    return matches;
+}
+
+bool fc_dsp_query_may_match(const struct fc_dsp_query *query, const struct fc_hash *participant)
+{
+    for (size_t i = 0; i < query->count; i++) {
+        const struct fc_dsp_criterion *criterion = &query->criteria[i];
+        if (criterion->field == FC_DSP_PARTICIPANT && !criterion->way &&
+            participant_holds(criterion, participant) == is_turned(criterion)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* -- before anything is read ------------------------------------------------------------------- */
+
+static bool has(struct fc_span content, const char *text, size_t len)
+{
+    return memmem(content.data, content.len, text, len) != NULL;
+}
+
+/* What remains of an IRI however it is shortened: by a prefix, below a base, as a word. */
+static const char *tail_of(const char *text, size_t len)
+{
+    const char *end = text + len;
+    while (end > text && !strchr("#/:", end[-1])) {
+        end--;
+    }
+    return end;
+}
+
+/* Whether one of its values may be there. A number has many forms, and some characters have two. */
+static bool may_have_value(const struct fc_dsp_criterion *criterion, struct fc_span content)
+{
+    enum { SOUGHT_VALUES = 100 }; /* to search for more takes longer than to read the document */
+    double number;
+    bool equal = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
+                 criterion->op == FC_DSP_IN;
+    if (criterion->right_count > SOUGHT_VALUES) {
+        return true;
+    }
+    for (size_t i = 0; equal && i < criterion->right_count; i++) {
+        const char *value = criterion->rights[i], *tail = tail_of(value, strlen(value));
+        equal = *tail && !is_number(value, &number) && !strpbrk(tail, "\"\\\n\r\t\b\f") &&
+                !has(content, tail, strlen(tail));
+    }
+    return !equal;
+}
+
+/* Whether all properties on its way may be there. */
+static bool may_have_way(const struct fc_dsp_criterion *criterion, struct fc_span content)
+{
+    for (const char *step = criterion->way; *step; step += *step == '\n') {
+        size_t len = strcspn(step, "\n");
+        const char *tail = tail_of(step, len);
+        if (*step != '@' && !has(content, tail, len - (size_t)(tail - step))) {
+            return false;
+        }
+        step += len;
+    }
+    return true;
+}
+
+/* A kind is nothing that documents say. */
+static bool is_only_said(const struct fc_dsp_criterion *criterion)
+{
+    bool said = criterion->way && !is_turned(criterion) &&
+                (criterion->field == FC_DSP_NO_FIELD || criterion->field == FC_DSP_TYPE);
+    for (size_t i = 0; said && criterion->field == FC_DSP_TYPE && i < criterion->right_count; i++) {
+        said = strchr(criterion->rights[i], ':');
+    }
+    return said;
+}
+
+bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content)
+{
+    /* Text in Base64, escaped characters, and a context whose words are not those of its IRIs. */
+    static const char *const hidden[] = {"eyJ", "\\u", "DCAT-AP"};
+    for (size_t i = 0; i < query->count; i++) {
+        const struct fc_dsp_criterion *criterion = &query->criteria[i];
+        if (is_only_said(criterion) &&
+            !(may_have_way(criterion, content) && may_have_value(criterion, content))) {
+            bool plain = true;
+            for (size_t k = 0; plain && k < sizeof hidden / sizeof hidden[0]; k++) {
+                plain = !has(content, hidden[k], strlen(hidden[k]));
+            }
+            return !plain;
+        }
+    }
+    return true;
+}

@@ -1,0 +1,163 @@
+#include "node/http/dsp/negotiation.h"
+
+#include <string.h>
+
+#include "node/formats/dsp/upstream.h"
+#include "node/formats/input/statement.h"
+#include "node/http/dsp/scan.h"
+#include "node/http/server/http.h"
+#include "node/os/clock.h"
+#include "store/document/rules.h"
+
+/* The text of a value, or of what it names. */
+static const char *text_of(const struct fc_json_value *value)
+{
+    value = fc_statement_at(value, 0);
+    const char *text = fc_json_as_text(value);
+    text = text ? text : fc_json_get_text(value, "@id");
+    return text ? text : fc_json_get_text(value, "@value");
+}
+
+/* -- whose it is ------------------------------------------------------------------------------- */
+
+/* Of who publishes the entry. */
+static struct fc_span publisher_of(struct fc_replica *replica, const struct fc_hash *id)
+{
+    struct fc_participant participant;
+    bool known = fc_ledger_participant(fc_replica_ledger(replica), id, &participant) == FC_OK;
+    struct fc_span url = known ? participant.certificate->certificate.url : fc_span(NULL, 0);
+    return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(NULL, 0);
+}
+
+/* As the document says for connectors; else by whom it is, first by a DID, since connectors know
+ * one another by those. */
+static struct fc_span participant_of(const struct fc_json_value *dataset,
+                                     const struct fc_document *document, struct fc_span publisher)
+{
+    const struct fc_json_value *offer = fc_statement_at(fc_json_get(dataset, "hasPolicy"), 0);
+    const char *said = text_of(fc_statement_get(dataset, "participantId"));
+    const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
+                           document->issuer};
+    for (size_t i = 0; i < 3 && !said; i++) {
+        said = names[i] && strncmp(names[i], "did:", 4) == 0 ? names[i] : NULL;
+    }
+    for (size_t i = 0; i < 3 && !said && publisher.len == 0; i++) {
+        said = names[i];
+    }
+    return said ? fc_span_str(said) : publisher;
+}
+
+/* -- what it is called ------------------------------------------------------------------------- */
+
+/* As its connector calls it. A credential has another name than what it is about. */
+static const char *asset_of(const struct fc_json_value *dataset, const struct fc_document *document)
+{
+    const char *id = fc_json_get_text(dataset, "@id");
+    return document->key && document->subject && id && strcmp(id, document->key) == 0
+               ? document->subject
+               : id;
+}
+
+/* -- where it is ------------------------------------------------------------------------------- */
+
+static const char *first_endpoint(const struct fc_json_value *dataset)
+{
+    const struct fc_json_value *list = fc_json_get(dataset, "distribution");
+    const char *endpoint = NULL;
+    for (size_t i = 0; i < fc_json_count(list) && !endpoint; i++) {
+        endpoint =
+            fc_json_get_text(fc_json_get(fc_json_at(list, i), "accessService"), "endpointURL");
+    }
+    return endpoint;
+}
+
+static const char *fact_of(const struct fc_document *document, int field)
+{
+    for (uint32_t i = 0; i < document->fact_count; i++) {
+        if (document->facts[i].field == field) {
+            return document->facts[i].text;
+        }
+    }
+    return NULL;
+}
+
+/* Whether a connector said it: nobody else names participants so, or calls offers by no IRI. */
+static bool is_connectors(const struct fc_json_value *dataset, const struct fc_document *document)
+{
+    const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")),
+                            fact_of(document, FC_FACT_OFFER_ID)};
+    bool is = fc_statement_get(dataset, "participantId");
+    for (size_t i = 0; i < 2; i++) {
+        is = is || (offers[i] && !fc_dsp_upstream_is_key(offers[i]));
+    }
+    return is;
+}
+
+/* A service's address is a connector's where the document says so. */
+static const char *connector_of(const struct fc_json_value *dataset,
+                                const struct fc_document *document)
+{
+    const char *endpoint = first_endpoint(dataset), *said = fact_of(document, FC_FACT_CONNECTOR);
+    return !endpoint ? NULL : said ? said : is_connectors(dataset, document) ? endpoint : NULL;
+}
+
+/* -- all of it --------------------------------------------------------------------------------- */
+
+static enum fc_err write(const struct fc_json_value *dataset, const struct fc_document *document,
+                         struct fc_span publisher, struct fc_buf *out)
+{
+    const struct fc_json_value *offers = fc_json_get(dataset, "hasPolicy");
+    const char *connector = connector_of(dataset, document);
+    const struct fc_span participant = participant_of(dataset, document, publisher);
+    if (!connector) {
+        return FC_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "connector", connector);
+    if (participant.len > 0) {
+        fc_json_span(json, "participant_id", participant);
+    } else {
+        fc_json_null(json, "participant_id");
+    }
+    fc_json_text(json, "asset_id", asset_of(dataset, document));
+    fc_json_array(json, "offer_ids");
+    for (size_t i = 0; i < fc_json_count(offers); i++) {
+        fc_json_text(json, NULL, fc_json_get_text(fc_json_at(offers, i), "@id"));
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    return err;
+}
+
+enum fc_err fc_dsp_negotiation(struct fc_interop *interop, struct fc_replica *replica,
+                               const struct fc_hash *participant, const struct fc_entry *entry,
+                               struct fc_buf *out)
+{
+    struct fc_dsp_known known = {.folder = fc_interop_contexts(interop)};
+    struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
+                                     .replica = replica,
+                                     .known = &known,
+                                     .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US};
+    struct fc_buf content = {0}, text = {0};
+    struct fc_json_value *dataset = NULL;
+    struct fc_document document = {.key = NULL};
+    enum fc_err err = fc_dsp_dataset_of(&sharing, participant, entry, &content, &text);
+    if (err == FC_OK) {
+        err = fc_json_parse(fc_buf_span(&text), &dataset, NULL);
+    }
+    if (err == FC_OK) {
+        err = fc_document_describe(fc_buf_span(&content), &document, NULL);
+    }
+    if (err == FC_OK) {
+        err = write(dataset, &document, publisher_of(replica, participant), out);
+    }
+    fc_dsp_known_finish(&known);
+    fc_document_finish(&document);
+    fc_json_free(dataset);
+    fc_buf_finish(&content);
+    fc_buf_finish(&text);
+    return err == FC_E_MISSING ? FC_OK : err;
+}

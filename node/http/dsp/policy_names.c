@@ -1,0 +1,179 @@
+#include "node/http/dsp/policy_names.h"
+
+#include <string.h>
+
+#include "store/base/crypto.h"
+
+enum { DEPTH_MAX = 2 }; /* of objects within one another: the policies, also those in a "@set" */
+
+/* -- names ------------------------------------------------------------------------------------- */
+
+static uint64_t hash_of(const char *domain, struct fc_span text)
+{
+    struct fc_hash hash = fc_hash(domain, text);
+    return fc_get_be64(hash.b);
+}
+
+static uint64_t whole(struct fc_span id)
+{
+    return hash_of("fedcat.policy.1", id);
+}
+
+/* What follows a prefix, or the last step of a path. */
+static uint64_t ending(struct fc_span id)
+{
+    size_t at = id.len;
+    while (at > 0 && !memchr("#/:", id.data[at - 1], 3)) {
+        at--;
+    }
+    return hash_of("fedcat.policy.2", fc_span(id.data + at, id.len - at));
+}
+
+void fc_policy_forms(struct fc_span id, uint64_t forms[FC_POLICY_FORMS])
+{
+    forms[0] = whole(id);
+    forms[1] = ending(id);
+}
+
+/* -- bytes ------------------------------------------------------------------------------------- */
+
+struct reading {
+    struct fc_span text;
+    size_t at;
+    void (*each)(void *ctx, uint64_t form);
+    void *ctx;
+    bool hidden; /* something is escaped */
+    bool blank;  /* a policy has no name where it is referred to */
+};
+
+static uint8_t next_byte(struct reading *r)
+{
+    while (r->at < r->text.len && memchr(" \t\r\n", r->text.data[r->at], 4)) {
+        r->at++;
+    }
+    return r->at < r->text.len ? r->text.data[r->at] : 0;
+}
+
+/* From its quotation mark to behind the other one. */
+static struct fc_span read_text(struct reading *r)
+{
+    size_t start = ++r->at;
+    while (r->at < r->text.len && r->text.data[r->at] != '"') {
+        r->at += 1 + (r->text.data[r->at] == '\\');
+    }
+    size_t end = r->at < r->text.len ? r->at : r->text.len;
+    r->at = end + (end < r->text.len);
+    return fc_span(r->text.data + start, end - start);
+}
+
+/* A name that reads as an IRI may be one, or a prefix and what follows it. */
+static void hand_on(struct reading *r, struct fc_span id)
+{
+    bool iri = memmem(id.data, id.len, "://", 3) || fc_span_begins(id, fc_span_str("urn:"));
+    r->hidden = r->hidden || memchr(id.data, '\\', id.len);
+    if (fc_span_begins(id, fc_span_str("_:"))) {
+        r->blank = true;
+        return;
+    }
+    if (memchr(id.data, ':', id.len)) {
+        r->each(r->ctx, whole(id));
+    }
+    if (!iri) {
+        r->each(r->ctx, ending(id));
+    }
+}
+
+static bool is_name(struct fc_span key)
+{
+    static const char *const names[] = {"@id", "id", "uid"};
+    const uint8_t *colon = memrchr(key.data, ':', key.len);
+    size_t start = colon ? (size_t)(colon + 1 - key.data) : 0;
+    bool is = false;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        is = is || fc_span_eq(fc_span(key.data + start, key.len - start), fc_span_str(names[i]));
+    }
+    return is;
+}
+
+/* The value of a member "hasPolicy": from its first byte to its end. */
+static void read_policies(struct reading *r)
+{
+    unsigned objects = 0, lists = 0;
+    do {
+        uint8_t byte = next_byte(r);
+        if (byte == '"') {
+            struct fc_span text = read_text(r);
+            if (objects > 0 && objects <= DEPTH_MAX && is_name(text) && next_byte(r) == ':') {
+                r->at++;
+                if (next_byte(r) == '"') {
+                    hand_on(r, read_text(r));
+                }
+            }
+            continue;
+        }
+        objects += byte == '{';
+        lists += byte == '[';
+        objects -= byte == '}' && objects > 0;
+        lists -= byte == ']' && lists > 0;
+        r->at += r->at < r->text.len;
+    } while ((objects > 0 || lists > 0) && r->at < r->text.len);
+}
+
+/* -- documents --------------------------------------------------------------------------------- */
+
+static bool has(struct fc_span text, const char *part)
+{
+    return memmem(text.data, text.len, part, strlen(part)) != NULL;
+}
+
+/* Whether it is a signed text, or holds one that is no mere signature. */
+static bool is_wrapped(struct fc_span document)
+{
+    static const char start[] = "\"eyJ";
+    struct reading r = {.text = document};
+    uint8_t first = next_byte(&r);
+    bool wrapped = (first != '{' && first != '[') || has(document, "+jwt");
+    while (!wrapped) {
+        const uint8_t *found =
+            memmem(document.data + r.at, document.len - r.at, start, sizeof start - 1);
+        if (!found) {
+            break;
+        }
+        r.at = (size_t)(found - document.data);
+        wrapped = !has(read_text(&r), "..");
+    }
+    return wrapped;
+}
+
+/* Goes to the value of the next member whose name ends so. */
+static bool find_member(struct reading *r, const char *end)
+{
+    size_t len = strlen(end);
+    const uint8_t *found;
+    while ((found = memmem(r->text.data + r->at, r->text.len - r->at, end, len))) {
+        r->at = (size_t)(found - r->text.data) + len;
+        if (next_byte(r) == ':') {
+            r->at++;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An import writes policies beside the dataset, and what their connector calls them as a uid. */
+bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
+{
+    struct reading r = {.text = document, .each = each, .ctx = ctx};
+    if (is_wrapped(document)) {
+        return false;
+    }
+    while (!r.hidden && find_member(&r, "olicy\"")) { /* hasPolicy, servicePolicy, policy */
+        read_policies(&r);
+    }
+    for (r.at = 0; r.blank && !r.hidden && find_member(&r, "uid\"");) {
+        if (next_byte(&r) == '"') {
+            hand_on(&r, read_text(&r));
+        }
+    }
+    return !r.hidden;
+}

@@ -1,0 +1,371 @@
+#include "node/http/dsp/query.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/list.h"
+#include "store/document/text.h"
+
+struct reading {
+    struct fc_dsp_query *out;
+    char *fault;
+    size_t fault_bytes;
+    size_t rights; /* values of all criteria so far */
+};
+
+static enum fc_err refuse(struct reading *r, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+static enum fc_err refuse(struct reading *r, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    vsnprintf(r->fault, r->fault_bytes, format, args);
+    va_end(args);
+    return FC_E_FORMAT;
+}
+
+/* -- words ------------------------------------------------------------------------------------- */
+
+static const struct {
+    const char *text;
+    enum fc_dsp_operator op;
+} operators[] = {
+    {"=", FC_DSP_EQUAL},
+    {"!=", FC_DSP_NOT_EQUAL},
+    {"in", FC_DSP_IN},
+    {"not in", FC_DSP_NOT_IN},
+    {"like", FC_DSP_LIKE},
+    {"ilike", FC_DSP_ILIKE},
+    {"<", FC_DSP_LESS},
+    {"<=", FC_DSP_LESS_OR_EQUAL},
+    {">", FC_DSP_GREATER},
+    {"contains", FC_DSP_CONTAINS},
+    {">=", FC_DSP_GREATER_OR_EQUAL},
+};
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+/* A value, out of the lists and objects of expanded JSON-LD. */
+static const struct fc_json_value *plain(const struct fc_json_value *value)
+{
+    while (fc_json_kind(value) == FC_JSON_ARRAY && fc_json_count(value) == 1) {
+        value = fc_json_at(value, 0);
+    }
+    const struct fc_json_value *inner = fc_json_get(value, "@value");
+    inner = inner ? inner : fc_json_get(value, "@id");
+    return inner ? inner : value;
+}
+
+static const char *keep(struct fc_dsp_query *query, const char *text)
+{
+    if (!fc_list_room(query->owned, query->owned_count, query->owned_cap)) {
+        return NULL;
+    }
+    char *copy = strdup(text);
+    if (copy) {
+        query->owned[query->owned_count++] = copy;
+    }
+    return copy;
+}
+
+static enum fc_err add_right(struct reading *r, struct fc_dsp_criterion *criterion,
+                             const struct fc_json_value *value)
+{
+    struct fc_buf text = {0};
+    value = plain(value);
+    enum fc_json_kind kind = fc_json_kind(value);
+    if (kind == FC_JSON_NONE || kind == FC_JSON_NULL || kind == FC_JSON_ARRAY ||
+        kind == FC_JSON_OBJECT) {
+        return refuse(r, "operandRight takes texts, numbers and truth values");
+    }
+    if (criterion->right_count == FC_DSP_RIGHT_MAX) {
+        return refuse(r, "operandRight takes at most %d values", FC_DSP_RIGHT_MAX);
+    }
+    if (r->rights++ == FC_DSP_RIGHTS_MAX) {
+        return refuse(r, "all criteria together take at most %d values", FC_DSP_RIGHTS_MAX);
+    }
+    enum fc_err err = FC_OK;
+    const char *kept = fc_json_as_text(value);
+    if (!kept) {
+        err = fc_json_dump(value, &text);
+        fc_buf_append(&text, "", 1);
+        err = err == FC_OK ? fc_buf_check(&text) : err;
+        kept = (const char *)text.data;
+    }
+    kept = err == FC_OK ? keep(r->out, kept) : NULL;
+    fc_buf_finish(&text);
+    criterion->rights[criterion->right_count] = kept;
+    criterion->right_count += kept != NULL;
+    return kept ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_err read_right(struct reading *r, struct fc_dsp_criterion *criterion,
+                              const struct fc_json_value *right)
+{
+    bool alone = fc_statement_count(right) == 1;
+    const struct fc_json_value *list =
+        fc_json_get(alone ? fc_statement_at(right, 0) : NULL, "@list");
+    bool many = criterion->op == FC_DSP_IN || criterion->op == FC_DSP_NOT_IN;
+    right = list ? list : right;
+    if (!right) {
+        return refuse(r, "a criterion has operandLeft, operator and operandRight");
+    }
+    if (!many) {
+        enum fc_err err = add_right(r, criterion, right);
+        bool pattern = criterion->op == FC_DSP_LIKE || criterion->op == FC_DSP_ILIKE;
+        if (err == FC_OK && pattern && strlen(criterion->rights[0]) > FC_DSP_PATTERN_BYTES_MAX) {
+            err = refuse(r, "a pattern has at most %d bytes", FC_DSP_PATTERN_BYTES_MAX);
+        }
+        return err;
+    }
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; err == FC_OK && i < fc_statement_count(right); i++) { /* one stands alone */
+        err = add_right(r, criterion, fc_statement_at(right, i));
+    }
+    return err;
+}
+
+static enum fc_err check_members(struct reading *r, const struct fc_json_value *object,
+                                 const char *const *known, const char *what)
+{
+    const struct fc_json_value *value;
+    void *cursor = NULL;
+    if (fc_json_kind(object) != FC_JSON_OBJECT) {
+        return refuse(r, "%s is an object", what);
+    }
+    for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
+        const char *local = key[0] == '@' ? key : fc_iri_local(key);
+        bool found = false;
+        for (size_t i = 0; known[i] && !found; i++) {
+            found = strcmp(known[i], local) == 0;
+        }
+        if (!found) {
+            return refuse(r, "%s has no \"%.80s\" here", what, key);
+        }
+    }
+    return FC_OK;
+}
+
+static enum fc_err check_type(struct reading *r, const struct fc_json_value *object,
+                              const char *type)
+{
+    if (fc_json_get(object, "@type") && !fc_statement_is(object, type)) {
+        return refuse(r, "@type is %s here", type);
+    }
+    return FC_OK;
+}
+
+static enum fc_err read_left(struct reading *r, struct fc_dsp_criterion *criterion,
+                             const char *left)
+{
+    struct fc_buf way = {0};
+    const char *fault = fc_dsp_operand_read(left, &criterion->field, &way);
+    bool said = way.len > 0;
+    fc_buf_append(&way, "", 1);
+    enum fc_err err = fc_buf_check(&way);
+    if (err == FC_OK && fault) {
+        err = refuse(r, "operandLeft \"%.80s\" %s", left, fault);
+    } else if (err == FC_OK && said) {
+        criterion->way = keep(r->out, (const char *)way.data);
+        err = criterion->way ? FC_OK : FC_E_NOMEM;
+    }
+    fc_buf_finish(&way);
+    return err;
+}
+
+static enum fc_err read_criterion(struct reading *r, const struct fc_json_value *object)
+{
+    static const char *const known[] = {"@type", "operandLeft", "operator", "operandRight", NULL};
+    struct fc_dsp_query *query = r->out;
+    enum fc_err err = check_members(r, object, known, "a Criterion");
+    if (err == FC_OK) {
+        err = check_type(r, object, "Criterion");
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    if (query->count == FC_DSP_CRITERIA_MAX) {
+        return refuse(r, "filterExpression takes at most %d criteria", FC_DSP_CRITERIA_MAX);
+    }
+    struct fc_dsp_criterion *criterion = &query->criteria[query->count++];
+    *criterion = (struct fc_dsp_criterion){.op = FC_DSP_EQUAL};
+    const char *left = fc_json_as_text(plain(fc_statement_get(object, "operandLeft")));
+    const char *text = fc_json_as_text(plain(fc_statement_get(object, "operator")));
+    if (!left || !text) {
+        return refuse(r, "a criterion has operandLeft, operator and operandRight");
+    }
+    err = read_left(r, criterion, left);
+    if (err != FC_OK) {
+        return err;
+    }
+    bool found = false;
+    for (size_t i = 0; !found && i < sizeof operators / sizeof operators[0]; i++) {
+        found = strcasecmp(operators[i].text, text) == 0;
+        criterion->op = operators[i].op;
+    }
+    if (!found) {
+        return refuse(r, "operator \"%.40s\" is not known here", text);
+    }
+    return read_right(r, criterion, fc_statement_get(object, "operandRight"));
+}
+
+static enum fc_err read_number(struct reading *r, const struct fc_json_value *spec,
+                               const char *name, uint64_t min, uint64_t max, uint64_t *out)
+{
+    const struct fc_json_value *value = plain(fc_statement_get(spec, name));
+    enum fc_json_kind kind = fc_json_kind(value);
+    if (kind == FC_JSON_NONE || kind == FC_JSON_NULL) {
+        return FC_OK;
+    }
+    int64_t number = kind == FC_JSON_INT ? fc_json_as_int(value) : -1;
+    if (number < 0 || (uint64_t)number < min || (uint64_t)number > max) {
+        return refuse(r, "%s is a whole number from %llu to %llu", name, (unsigned long long)min,
+                      (unsigned long long)max);
+    }
+    *out = (uint64_t)number;
+    return FC_OK;
+}
+
+/* The order is the node's own (participant, then entry). A sortField is read and changes nothing,
+ * as in the catalogues of EDC, whose clients send one. */
+static enum fc_err read_order(struct reading *r, const struct fc_json_value *spec)
+{
+    static const char *const names[] = {"sortField", "sortOrder"};
+    for (size_t i = 0; i < 2; i++) {
+        const struct fc_json_value *value = plain(fc_statement_get(spec, names[i]));
+        enum fc_json_kind kind = fc_json_kind(value);
+        const char *text = fc_json_as_text(value);
+        bool order = i == 1 && text && strcmp(text, "ASC") != 0 && strcmp(text, "DESC") != 0;
+        if (kind != FC_JSON_NONE && kind != FC_JSON_NULL && (!text || !text[0] || order)) {
+            return refuse(r, "%s is %s", names[i], i == 0 ? "a property's name" : "ASC or DESC");
+        }
+    }
+    return FC_OK;
+}
+
+static enum fc_err read_spec(struct reading *r, const struct fc_json_value *spec)
+{
+    static const char *const known[] = {"@context",  "@type",     "offset",           "limit",
+                                        "sortField", "sortOrder", "filterExpression", NULL};
+    enum fc_err err = check_members(r, spec, known, "a QuerySpec");
+    if (err == FC_OK) {
+        err = check_type(r, spec, "QuerySpec");
+    }
+    if (err == FC_OK) {
+        err = read_number(r, spec, "offset", 0, FC_DSP_OFFSET_MAX, &r->out->offset);
+    }
+    if (err == FC_OK) {
+        err = read_number(r, spec, "limit", 1, INT32_MAX, &r->out->limit);
+    }
+    if (err == FC_OK) {
+        err = read_order(r, spec);
+    }
+    const struct fc_json_value *list = fc_statement_get(spec, "filterExpression");
+    list = fc_json_kind(list) == FC_JSON_NULL ? NULL : list;
+    for (size_t i = 0; err == FC_OK && i < fc_statement_count(list); i++) {
+        err = read_criterion(r, fc_statement_at(list, i));
+    }
+    return err;
+}
+
+static struct fc_hash hash_of(const struct fc_dsp_query *query)
+{
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.dspquery");
+    for (size_t i = 0; i < query->count; i++) {
+        const struct fc_dsp_criterion *criterion = &query->criteria[i];
+        uint8_t head[4] = {(uint8_t)criterion->field, (uint8_t)criterion->op,
+                           (uint8_t)(criterion->right_count >> 8), (uint8_t)criterion->right_count};
+        const char *way = criterion->way ? criterion->way : "";
+        fc_hasher_add(&hasher, fc_span(head, sizeof head));
+        fc_hasher_add(&hasher, fc_span(way, strlen(way) + 1));
+        for (size_t k = 0; k < criterion->right_count; k++) {
+            fc_hasher_add(&hasher, fc_span(criterion->rights[k], strlen(criterion->rights[k]) + 1));
+        }
+    }
+    return fc_hasher_end(&hasher);
+}
+
+enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_query *out,
+                              char *fault, size_t fault_bytes)
+{
+    struct reading r = {out, fault, fault_bytes};
+    *out = (struct fc_dsp_query){.limit = FC_DSP_PAGE_DEFAULT};
+    enum fc_json_kind kind = fc_json_kind(filter);
+    enum fc_err err = FC_OK;
+    fault[0] = 0;
+    if (kind != FC_JSON_NONE && kind != FC_JSON_NULL && kind != FC_JSON_ARRAY &&
+        kind != FC_JSON_OBJECT) {
+        return refuse(&r, "filter is a QuerySpec, alone or in a list");
+    }
+    if (fc_statement_count(filter) > 1) {
+        return refuse(&r, "filter takes one QuerySpec");
+    }
+    const struct fc_json_value *spec = fc_statement_at(filter, 0);
+    if (spec && kind != FC_JSON_NULL) {
+        err = fc_json_dump(spec, &out->filter);
+        if (err == FC_OK && out->filter.len > FC_DSP_FILTER_BYTES_MAX) {
+            err = refuse(&r, "filter has %zu bytes; the limit is %d", out->filter.len,
+                         FC_DSP_FILTER_BYTES_MAX);
+        }
+        if (err == FC_OK) {
+            err = read_spec(&r, spec);
+        }
+    }
+    out->limit = out->limit > FC_DSP_PAGE_MAX ? FC_DSP_PAGE_MAX : out->limit;
+    out->hash = hash_of(out);
+    return err;
+}
+
+/* In a list, or alone. */
+static bool has_context(const struct fc_json_value *message)
+{
+    const struct fc_json_value *context = fc_json_get(message, "@context");
+    for (size_t i = 0; i < fc_statement_count(context); i++) {
+        const char *text = fc_json_as_text(fc_statement_at(context, i));
+        if (text && strcmp(text, "https://w3id.org/dspace/2025/1/context.jsonld") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out, char *fault,
+                                size_t fault_bytes)
+{
+    struct fc_json_value *message = NULL;
+    struct fc_json_fault at = {0};
+    struct reading r = {out, fault, fault_bytes};
+    *out = (struct fc_dsp_query){.limit = FC_DSP_PAGE_DEFAULT};
+    enum fc_err err = fc_json_parse(body, &message, &at);
+    if (err != FC_OK) {
+        (void)refuse(&r, "the body is no JSON: line %u, column %u: %s", at.line, at.column,
+                     at.text);
+        return err;
+    }
+    const char *type = fc_json_get_text(message, "@type");
+    if (!type || strcmp(fc_iri_local(type), "CatalogRequestMessage") != 0) {
+        err = refuse(&r, "the body is a CatalogRequestMessage: say so in @type");
+    } else if (!has_context(message)) {
+        err = refuse(&r, "@context has https://w3id.org/dspace/2025/1/context.jsonld in it");
+    } else {
+        err = fc_dsp_query_read(fc_statement_get(message, "filter"), out, fault, fault_bytes);
+    }
+    fc_json_free(message);
+    return err;
+}
+
+void fc_dsp_query_finish(struct fc_dsp_query *query)
+{
+    for (size_t i = 0; i < query->owned_count; i++) {
+        free(query->owned[i]);
+    }
+    free(query->owned);
+    fc_buf_finish(&query->filter);
+    query->owned = NULL;
+    query->owned_count = query->owned_cap = 0;
+    query->count = 0;
+}

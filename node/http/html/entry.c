@@ -1,0 +1,252 @@
+/* An entry: its name, text, provider and facts. */
+#include <string.h>
+
+#include "node/control/render/show.h"
+#include "node/http/dsp/negotiation.h"
+#include "node/http/html/facts.h"
+#include "node/http/html/linked.h"
+#include "node/http/html/pages.h"
+#include "node/http/html/times.h"
+#include "node/http/html/title.h"
+#include "node/http/i18n/names.h"
+#include "store/search/run/query.h"
+
+#define TEXT(span) (int)(span).len, (const char *)(span).data
+
+struct shown {
+    struct fc_page page;
+    struct fc_replica *replica;
+    struct fc_hash participant, key_hash;
+    struct fc_span member, country; /* of its certificate */
+    struct fc_buf hold;
+    struct fc_entry entry;
+    struct fc_json_value *parsed;
+    const struct fc_json_value *about; /* in that; NULL: nothing is known of its document */
+    struct fc_query_result *result;    /* with the one hit, which knows its provider's name */
+};
+
+static void finish(struct shown *shown)
+{
+    fc_buf_finish(&shown->hold);
+    fc_json_free(shown->parsed);
+    fc_query_result_destroy(shown->result);
+}
+
+/* -- what is known ----------------------------------------------------------------------------- */
+
+/* False: there is no such entry. */
+static bool find(struct fc_http_call *call, struct shown *shown)
+{
+    struct fc_participant participant;
+    struct fc_span id = fc_http_param(call, "participant"), key = fc_http_param(call, "key");
+    char digits[2][65] = {"", ""};
+    if (id.len != 64 || key.len != 64) {
+        return false;
+    }
+    memcpy(digits[0], id.data, 64);
+    memcpy(digits[1], key.data, 64);
+    if (fc_unhex(digits[0], shown->participant.b, 32) != FC_OK ||
+        fc_unhex(digits[1], shown->key_hash.b, 32) != FC_OK ||
+        fc_ledger_participant(fc_replica_ledger(shown->replica), &shown->participant,
+                              &participant) != FC_OK) {
+        return false;
+    }
+    shown->member = participant.certificate->certificate.name;
+    shown->country = participant.certificate->certificate.country;
+    return fc_replica_entry(shown->replica, &shown->participant, &shown->key_hash, &shown->hold,
+                            &shown->entry) == FC_OK;
+}
+
+static void read_about(struct shown *shown)
+{
+    struct fc_buf content = {0}, text = {0};
+    if (fc_replica_content(shown->replica, &shown->participant, &shown->key_hash, &content) ==
+        FC_OK) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_show_document_json(json, "about", fc_buf_span(&content));
+        fc_json_end(json);
+        if (fc_json_write(json, &text) == FC_OK &&
+            fc_json_parse(fc_buf_span(&text), &shown->parsed, NULL) == FC_OK) {
+            const struct fc_json_value *about = fc_json_get(shown->parsed, "about");
+            shown->about = fc_json_kind(about) == FC_JSON_OBJECT ? about : NULL;
+        }
+        fc_json_destroy(json);
+    }
+    fc_buf_finish(&content);
+    fc_buf_finish(&text);
+}
+
+/* A provider's name may stand in an entry of its own, which searches look up. */
+static struct fc_span provider_of(struct shown *shown)
+{
+    struct fc_query query;
+    char digits[65];
+    fc_query_init(&query);
+    fc_hex(shown->key_hash.b, 32, digits);
+    enum fc_err err = fc_query_clause(&query, false);
+    if (err == FC_OK) {
+        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
+    }
+    if (err == FC_OK) {
+        err = fc_query_run(shown->replica, &query, &shown->result);
+    }
+    for (uint32_t i = 0; err == FC_OK && i < shown->result->hit_count; i++) {
+        const struct fc_query_hit *hit = &shown->result->hits[i];
+        if (fc_hash_eq(&hit->participant, &shown->participant)) {
+            return hit->provider;
+        }
+    }
+    return fc_span(NULL, 0);
+}
+
+/* -- what is shown ----------------------------------------------------------------------------- */
+
+static void put_paragraphs(struct fc_buf *out, const char *text, const char *language)
+{
+    fc_markup(out, NULL, "<section class=\"prose\"");
+    fc_markup_language(out, language);
+    fc_markup(out, NULL, ">");
+    while (*text) {
+        const char *end = strstr(text, "\n\n");
+        size_t len = end ? (size_t)(end - text) : strlen(text);
+        fc_markup(out, NULL, "<p>%.*s</p>", (int)len, text);
+        text += len + strspn(text + len, "\n");
+    }
+    fc_markup(out, NULL, "</section>\n");
+}
+
+/* Under which language `texts` have this one, else `otherwise`. */
+static const char *language_of(const struct fc_json_value *texts, const char *text,
+                               const char *otherwise)
+{
+    const struct fc_json_value *value;
+    const char *language, *one;
+    void *cursor = NULL;
+    while (text && (language = fc_json_next(texts, &cursor, &value))) {
+        one = fc_json_as_text(value);
+        if (one && strcmp(one, text) == 0) {
+            return language;
+        }
+    }
+    return otherwise;
+}
+
+/* Of a text that the document has in several languages the reader's. */
+static const char *said(const struct shown *shown, const char *name, const char *names,
+                        const char **language)
+{
+    const struct fc_json_value *texts = fc_json_get(shown->about, names);
+    const char *wanted = fc_words_language(shown->page.words);
+    const char *text = fc_json_get_text(texts, wanted);
+    *language = text ? wanted : NULL;
+    if (!text) {
+        text = fc_json_get_text(shown->about, name);
+        *language = language_of(texts, text, fc_json_get_text(shown->about, "language"));
+    }
+    return text;
+}
+
+static void put_state(struct shown *shown, bool hidden)
+{
+    char key[64];
+    const char *state = hidden ? "hidden"
+                        : shown->entry.state != FC_CONTENT_PRESENT
+                            ? fc_content_state_name(shown->entry.state)
+                            : fc_status_name(shown->entry.status);
+    snprintf(key, sizeof key, "state.%s", state);
+    if (strcmp(state, "active") != 0) {
+        const char *text = fc_word(shown->page.words, key);
+        fc_markup(&shown->page.main, NULL, "<p><span class=\"badge warn\">%s</span></p>\n",
+                  text ? text : state);
+        shown->page.unlisted = true;
+    }
+}
+
+static void put_negotiation(struct shown *shown)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *negotiation = NULL;
+    struct fc_interop *interop = fc_http_interop(shown->page.call);
+    if (fc_dsp_negotiation(interop, shown->replica, &shown->participant, &shown->entry, &text) ==
+            FC_OK &&
+        text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, NULL) != FC_OK) {
+        negotiation = NULL;
+    }
+    fc_page_negotiation(&shown->page, shown->about, negotiation);
+    fc_json_free(negotiation);
+    fc_buf_finish(&text);
+}
+
+static void put_entry(struct shown *shown, bool hidden)
+{
+    struct fc_page *page = &shown->page;
+    char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], id[65], address[512];
+    const char *name_language, *language;
+    struct fc_entry_times times = {.known = false};
+    snprintf(key, sizeof key, "%.*s", TEXT(shown->entry.key));
+    fc_api_page_path(&shown->participant, &shown->key_hash, path);
+    fc_hex(shown->participant.b, 32, id);
+    const char *name = said(shown, "name", "names", &name_language);
+    const char *text = said(shown, "description", "descriptions", &language);
+    struct fc_span provider = shown->about ? provider_of(shown) : fc_span(NULL, 0);
+    const char *kind = fc_json_get_text(shown->about, "kind");
+    const struct fc_title title = {.name = fc_span_str(name ? name : ""),
+                                   .kind = fc_span_str(kind ? kind : ""),
+                                   .provider = provider,
+                                   .key = fc_span_str(key)};
+    fc_title_put(&page->title, page->words, &title);
+    fc_markup(&page->main, NULL, "<article class=\"entry stack\">\n<h1");
+    fc_markup_language(&page->main, name ? name_language : NULL);
+    fc_markup(&page->main, page->words,
+              "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
+              "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
+              TEXT(page->title), page->root, id, TEXT(shown->member),
+              TEXT(fc_name_of_country(page->words, shown->country)));
+    put_state(shown, hidden);
+    fc_buf_append(&page->path, path, strlen(path));
+    if (text) {
+        put_paragraphs(&page->main, text, language);
+        fc_buf_append(&page->about, text, strlen(text));
+    }
+    if (shown->about) {
+        snprintf(address, sizeof address, "%s%s", page->catalogue, path);
+        const struct fc_linked linked = {
+            .about = shown->about,
+            .provider = provider.len ? provider : shown->member,
+            .catalogue = page->catalogue,
+            .address = address,
+            .key = key,
+            .changed_ms = fc_entry_changed_ms(&times, shown->replica, &shown->participant,
+                                              shown->entry.version),
+        };
+        fc_page_facts(page, shown->about, provider);
+        put_negotiation(shown);
+        fc_linked_put(&linked, &page->head);
+        fc_markup(&page->main, page->words,
+                  "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",
+                  page->root, id, path + strlen(path) - 64);
+    }
+    fc_markup(&page->main, NULL, "</article>\n");
+}
+
+void fc_page_entry(struct fc_http_call *call)
+{
+    struct shown shown = {.replica = fc_http_replica(call)};
+    if (!shown.replica) {
+        return;
+    }
+    if (!find(call, &shown)) {
+        finish(&shown);
+        fc_page_nowhere(call);
+        return;
+    }
+    bool hidden = fc_replica_hidden(shown.replica, &shown.participant, shown.entry.version);
+    fc_page_begin(call, &shown.page);
+    if (!hidden) {
+        read_about(&shown);
+    }
+    put_entry(&shown, hidden);
+    fc_page_reply(&shown.page, 200);
+    finish(&shown);
+}

@@ -1,0 +1,365 @@
+/* A search as a feed: Atom (RFC 4287, paged as in RFC 5005) and JSON Feed 1.1. What came to this
+ * node last comes first; an entry has the same id at every node. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/http/html/asked.h"
+#include "node/http/html/pages.h"
+#include "node/http/html/times.h"
+#include "node/http/i18n/date.h"
+#include "node/http/server/text.h"
+#include "node/http/v1/search_form.h"
+#include "node/os/clock.h"
+#include "store/base/date.h"
+#include "store/base/percent.h"
+#include "store/replica/news.h"
+
+enum {
+    ITEMS_DEFAULT = 50,
+    SETTLED_MS = 2000, /* after which no more can come in the second that a date names */
+    ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 64,
+};
+#define TEXT(span) (int)(span).len, (const char *)(span).data
+
+struct feed {
+    struct fc_http_call *call;
+    struct fc_replica *replica;
+    const struct fc_words *words;
+    char base[FC_HTTP_BASE_BYTES], id[192];
+    const char *path;    /* of this form */
+    struct fc_buf query; /* "q=storage&country=FR" */
+    struct fc_buf title;
+    struct fc_buf self, next; /* addresses; next empty: this is the last page */
+    uint64_t limit;
+    struct fc_query_result *result;
+    uint32_t count;       /* of its hits those that match in full, which come first */
+    uint64_t *changed_ms; /* of each */
+};
+
+static void finish(struct feed *feed)
+{
+    struct fc_buf *texts[] = {&feed->query, &feed->title, &feed->self, &feed->next};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        fc_buf_finish(texts[i]);
+    }
+    fc_query_result_destroy(feed->result);
+    free(feed->changed_ms);
+}
+
+/* -- what both forms say ----------------------------------------------------------------------- */
+
+/* The federation's name, and what is searched for. */
+static void name_feed(struct feed *feed)
+{
+    bool disputed;
+    struct fc_span text;
+    const struct fc_held *charter = fc_ledger_charter(fc_replica_ledger(feed->replica), &disputed);
+    struct fc_span name = charter ? charter->charter.name : fc_span_str("fedcat");
+    struct fc_hash federation = fc_replica_federation(feed->replica);
+    struct fc_hash query = fc_hash("fedcat.search.1", fc_buf_span(&feed->query));
+    char digits[65], search[33];
+    fc_buf_append(&feed->title, name.data, name.len);
+    if (fc_http_query(feed->call, "q", &text) && text.len > 0) {
+        fc_buf_append(&feed->title, ": ", 2);
+        fc_buf_append(&feed->title, text.data, text.len);
+    }
+    fc_hex(federation.b, 32, digits);
+    fc_hex(query.b, 16, search);
+    snprintf(feed->id, sizeof feed->id, "urn:fedcat:search:%s:%s", digits, search);
+}
+
+static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cursor)
+{
+    char limit[32];
+    fc_buf_append(out, feed->base, strlen(feed->base));
+    fc_buf_append(out, feed->path, strlen(feed->path));
+    const char *mark = "?";
+    if (feed->query.len > 0) {
+        fc_buf_append(out, "?", 1);
+        fc_buf_append(out, feed->query.data, feed->query.len);
+        mark = "&";
+    }
+    if (feed->limit != ITEMS_DEFAULT) {
+        snprintf(limit, sizeof limit, "%slimit=%u", mark, (unsigned)feed->limit);
+        fc_buf_append(out, limit, strlen(limit));
+        mark = "&";
+    }
+    if (cursor.len > 0) {
+        fc_buf_append(out, mark, 1);
+        fc_buf_append(out, "cursor=", 7);
+        fc_percent_encode(cursor, out);
+    }
+}
+
+/* When a hit changed. One that did so longer ago than is known counts as old as its participant's
+ * certificate, so that it does not come up again as new. */
+static uint64_t changed_ms(struct feed *feed, struct fc_entry_times *times,
+                           const struct fc_query_hit *hit)
+{
+    struct fc_participant participant;
+    uint64_t known = fc_entry_changed_ms(times, feed->replica, &hit->participant, hit->version);
+    if (known == 0 && fc_ledger_participant(fc_replica_ledger(feed->replica), &hit->participant,
+                                            &participant) == FC_OK) {
+        known = participant.certificate->certificate.not_before_ms;
+    }
+    return known;
+}
+
+static void entry_id(const struct fc_query_hit *hit, char out[192])
+{
+    char participant[65], key[65];
+    fc_hex(hit->participant.b, 32, participant);
+    fc_hex(hit->key_hash.b, 32, key);
+    snprintf(out, 192, "urn:fedcat:entry:%s:%s", participant, key);
+}
+
+static char *entry_url(const struct feed *feed, const struct fc_query_hit *hit,
+                       char out[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES])
+{
+    char path[FC_API_PAGE_PATH_BYTES];
+    snprintf(out, FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES, "%s%s", feed->base,
+             fc_api_page_path(&hit->participant, &hit->key_hash, path));
+    return out;
+}
+
+static struct fc_span title_of(const struct fc_query_hit *hit)
+{
+    return hit->name.text.len ? hit->name.text : hit->key;
+}
+
+static struct fc_span author_of(const struct fc_query_hit *hit)
+{
+    return hit->provider.len ? hit->provider : hit->member;
+}
+
+/* -- Atom -------------------------------------------------------------------------------------- */
+
+static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *out)
+{
+    const struct fc_query_hit *hit = &feed->result->hits[i];
+    char id[192], time[FC_CLOCK_TEXT_BYTES], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
+    entry_id(hit, id);
+    fc_markup(out, NULL,
+              "<entry>\n<id>%s</id>\n<title>%.*s</title>\n<updated>%s</updated>\n"
+              "<link rel=\"alternate\" type=\"text/html\" href=\"%s\"/>\n"
+              "<author><name>%.*s</name></author>\n",
+              id, TEXT(title_of(hit)), fc_date_text(feed->changed_ms[i], time),
+              entry_url(feed, hit, url), TEXT(author_of(hit)));
+    if (hit->kind.len > 0) {
+        fc_markup(out, NULL, "<category term=\"%.*s\"/>\n", TEXT(hit->kind));
+    }
+    if (hit->snippet.text.len > 0) {
+        fc_markup(out, NULL, "<summary>%.*s</summary>\n", TEXT(hit->snippet.text));
+    }
+    fc_markup(out, NULL, "</entry>\n");
+}
+
+static void put_atom(const struct feed *feed, struct fc_buf *out)
+{
+    uint64_t newest_ms = 0;
+    char time[FC_CLOCK_TEXT_BYTES];
+    for (uint32_t i = 0; i < feed->count; i++) {
+        newest_ms = feed->changed_ms[i] > newest_ms ? feed->changed_ms[i] : newest_ms;
+    }
+    fc_markup(out, NULL,
+              "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
+              "<feed xmlns=\"http://www.w3.org/2005/Atom\">\n<id>%s</id>\n<title>%.*s</title>\n"
+              "<updated>%s</updated>\n<author><name>fedcat</name></author>\n"
+              "<generator version=\"" FEDCAT_VERSION "\">fedcat</generator>\n"
+              "<link rel=\"self\" type=\"application/atom+xml\" href=\"%.*s\"/>\n"
+              "<link rel=\"alternate\" type=\"text/html\" href=\"%s/search%s%.*s\"/>\n",
+              feed->id, TEXT(feed->title), fc_date_text(newest_ms, time), TEXT(feed->self),
+              feed->base, feed->query.len ? "?" : "", TEXT(feed->query));
+    if (feed->next.len > 0) {
+        fc_markup(out, NULL, "<link rel=\"next\" type=\"application/atom+xml\" href=\"%.*s\"/>\n",
+                  TEXT(feed->next));
+    }
+    for (uint32_t i = 0; i < feed->count; i++) {
+        put_atom_entry(feed, i, out);
+    }
+    fc_markup(out, NULL, "</feed>\n");
+}
+
+/* -- JSON Feed --------------------------------------------------------------------------------- */
+
+static void item_json(struct fc_json *json, const struct feed *feed, uint32_t i)
+{
+    const struct fc_query_hit *hit = &feed->result->hits[i];
+    char id[192], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
+    entry_id(hit, id);
+    fc_json_object(json, NULL);
+    fc_json_text(json, "id", id);
+    fc_json_text(json, "url", entry_url(feed, hit, url));
+    fc_json_span(json, "title", title_of(hit));
+    fc_json_span(json, "content_text", hit->snippet.text);
+    fc_json_time(json, "date_modified", feed->changed_ms[i]);
+    fc_json_array(json, "authors");
+    fc_json_object(json, NULL);
+    fc_json_span(json, "name", author_of(hit));
+    fc_json_end(json);
+    fc_json_end(json);
+    if (hit->kind.len > 0) {
+        fc_json_array(json, "tags");
+        fc_json_span(json, NULL, hit->kind);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+static void put_json(const struct feed *feed, struct fc_buf *out)
+{
+    struct fc_buf page = {0};
+    struct fc_json *json = fc_json_create();
+    fc_markup(&page, NULL, "%s/search", feed->base);
+    fc_buf_append(&page, "?", feed->query.len > 0);
+    fc_buf_append(&page, feed->query.data, feed->query.len);
+    fc_json_object(json, NULL);
+    fc_json_text(json, "version", "https://jsonfeed.org/version/1.1");
+    fc_json_span(json, "title", fc_buf_span(&feed->title));
+    fc_json_span(json, "home_page_url", fc_buf_span(&page));
+    fc_json_span(json, "feed_url", fc_buf_span(&feed->self));
+    if (feed->next.len > 0) {
+        fc_json_span(json, "next_url", fc_buf_span(&feed->next));
+    }
+    fc_json_array(json, "items");
+    for (uint32_t i = 0; i < feed->count; i++) {
+        item_json(json, feed, i);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    if (fc_json_write(json, out) != FC_OK) {
+        out->failed = true;
+    }
+    fc_json_destroy(json);
+    fc_buf_finish(&page);
+}
+
+/* -- answering --------------------------------------------------------------------------------- */
+
+/* When this node took in what came last of the page. */
+static uint64_t arrived_ms(const struct feed *feed)
+{
+    uint64_t last_ms = 0;
+    struct fc_news news;
+    for (uint32_t i = 0; i < feed->count; i++) {
+        const struct fc_query_hit *hit = &feed->result->hits[i];
+        uint64_t at_ms =
+            fc_replica_news_arrival(feed->replica, &hit->participant, hit->version, &news) == FC_OK
+                ? news.accepted_ms
+                : hit->accepted_ms;
+        last_ms = at_ms > last_ms ? at_ms : last_ms;
+    }
+    return last_ms;
+}
+
+/* Says by what the client may know that it holds all of it: its ETag, else the date. */
+static void note_state(const struct feed *feed, struct fc_span body)
+{
+    struct fc_http_call *call = feed->call;
+    uint64_t arrived = arrived_ms(feed), since_ms;
+    char tag[33], date[FC_HTTP_DATE_BYTES];
+    const char *since = fc_http_header(call, "If-Modified-Since");
+    fc_hex(fc_hash("fedcat.asset.1", body).b, 16, tag);
+    if (arrived > 0 && arrived + SETTLED_MS < fc_http_now_ms(call)) {
+        fc_http_set(call, "Last-Modified", fc_http_date(arrived, date));
+    } else {
+        arrived = 0;
+    }
+    fc_http_etag(call, tag);
+    if (!fc_http_header(call, "If-None-Match") && since && arrived > 0 &&
+        fc_http_date_read(since, &since_ms) && arrived / 1000 <= since_ms / 1000) {
+        fc_http_held(call);
+    }
+}
+
+/* What is asked, read and found. False: the call has been answered. */
+static bool run(struct feed *feed)
+{
+    static const char *const names[] = {FC_FACET_TABLE(FC_FACET_NAME) "q", "limit", "cursor",
+                                        "lang", NULL};
+    struct fc_http_call *call = feed->call;
+    struct fc_query query;
+    fc_query_init(&query);
+    query.sort = FC_QUERY_NEWEST;
+    if (!fc_http_query_only(call, names) ||
+        !fc_http_query_count(call, "limit", FC_QUERY_LIMIT_MAX, &feed->limit) ||
+        !fc_search_values(call)) {
+        return false;
+    }
+    if (!fc_asked_read(call, &query, &feed->query)) {
+        fc_http_fail(call, 400, "QUERY",
+                     "This search asks for too much at once, or for nothing in "
+                     "a field that it names.");
+        return false;
+    }
+    query.sort = FC_QUERY_NEWEST; /* whatever the text asks for */
+    query.limit = (uint32_t)feed->limit;
+    (void)fc_http_query(call, "cursor", &query.cursor);
+    enum fc_err err = fc_query_run(feed->replica, &query, &feed->result);
+    if (err == FC_E_STALE || err == FC_E_FORMAT) {
+        fc_http_fail(call, err == FC_E_STALE ? 410 : 400, "CURSOR",
+                     "This page is no longer there: start with the first one.");
+    } else if (err == FC_E_MISSING) {
+        fc_http_fail_index(call, feed->replica);
+    } else if (err != FC_OK) {
+        fc_http_fail_err(call, err, "the search cannot be answered");
+    }
+    while (err == FC_OK && feed->count < feed->result->hit_count &&
+           !feed->result->hits[feed->count].partial) {
+        feed->count++;
+    }
+    put_address(feed, &feed->self, query.cursor);
+    return err == FC_OK;
+}
+
+static void answer(struct feed *feed, const char *media_type,
+                   void (*put)(const struct feed *feed, struct fc_buf *out))
+{
+    struct fc_entry_times times = {.known = false};
+    struct fc_buf body = {0};
+    feed->changed_ms = calloc(feed->count + 1, sizeof *feed->changed_ms);
+    if (!feed->changed_ms) {
+        fc_http_fail_err(feed->call, FC_E_NOMEM, NULL);
+        return;
+    }
+    for (uint32_t i = 0; i < feed->count; i++) {
+        feed->changed_ms[i] = changed_ms(feed, &times, &feed->result->hits[i]);
+    }
+    if (feed->result->next.len > 0) {
+        put_address(feed, &feed->next, feed->result->next);
+    }
+    name_feed(feed);
+    put(feed, &body);
+    fc_http_set(feed->call, "Cache-Control", "no-cache");
+    note_state(feed, fc_buf_span(&body));
+    fc_http_reply(feed->call, 200, media_type, &body);
+}
+
+static void give(struct fc_http_call *call, const char *path, const char *media_type,
+                 void (*put)(const struct feed *feed, struct fc_buf *out))
+{
+    struct feed feed = {.call = call, .path = path, .limit = ITEMS_DEFAULT};
+    feed.replica = fc_http_replica(call);
+    fc_http_base(call, feed.base);
+    if (feed.replica && run(&feed)) {
+        answer(&feed, media_type, put);
+    }
+    finish(&feed);
+}
+
+static void get_atom(struct fc_http_call *call)
+{
+    give(call, "/v1/search.atom", "application/atom+xml; charset=utf-8", put_atom);
+}
+
+static void get_json(struct fc_http_call *call)
+{
+    give(call, "/v1/search.json-feed", "application/feed+json; charset=utf-8", put_json);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/search.atom", get_atom, 0, 0},
+    {FC_HTTP_GET, "/v1/search.json-feed", get_json, 0, 0},
+};
+const struct fc_http_group fc_page_feeds = {"feeds", routes, sizeof routes / sizeof routes[0]};

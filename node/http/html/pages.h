@@ -1,0 +1,13 @@
+/* What is at the page's addresses. */
+#ifndef FC_NODE_HTTP_HTML_PAGES_H
+#define FC_NODE_HTTP_HTML_PAGES_H
+
+#include "node/http/html/frame.h"
+#include "node/http/v1/v1.h"
+
+fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
+    fc_page_participant, fc_page_federation, fc_page_sources, fc_page_source;
+/* Says that there is nothing at the address; that what is there cannot be looked up just now. */
+fc_http_handler fc_page_nowhere, fc_page_later;
+
+#endif

@@ -1,0 +1,169 @@
+/* Who takes part, and what each of them offers. */
+#include <string.h>
+
+#include "node/control/render/show.h"
+#include "node/http/html/pages.h"
+#include "node/http/i18n/names.h"
+#include "store/document/document.h"
+
+enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
+#define TEXT(span) (int)(span).len, (const char *)(span).data
+
+static void set_text(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+/* "?after=<64 digits>": behind which the list goes on. False: from its beginning. */
+static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
+{
+    struct fc_span text;
+    char digits[65] = "";
+    if (!fc_http_query(call, "after", &text) || text.len != 64) {
+        return false;
+    }
+    memcpy(digits, text.data, 64);
+    return fc_unhex(digits, after->b, 32) == FC_OK;
+}
+
+static void put_next(struct fc_page *page, const struct fc_hash *last)
+{
+    char digits[65];
+    fc_hex(last->b, 32, digits);
+    fc_markup(&page->main, page->words,
+              "<p><a class=\"button\" rel=\"next\" href=\"%s%.*s?after=%s\">{plain.next}</a></p>\n",
+              page->root, TEXT(page->path), digits);
+}
+
+void fc_page_participants(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_page page;
+    struct fc_hash after;
+    struct fc_participant it;
+    size_t left = PAGE_PARTICIPANTS;
+    if (!replica) {
+        return;
+    }
+    fc_page_begin(call, &page);
+    bool resumed = read_after(call, &after);
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    set_text(&page.path, "/participants");
+    set_text(&page.title, fc_word(page.words, "participants.title"));
+    set_text(&page.about, fc_word(page.words, "participants.lead"));
+    page.own_words = !resumed;
+    page.unlisted = resumed;
+    fc_markup(&page.main, page.words,
+              "<h1>{participants.title}</h1>\n<p class=\"lead\">{participants.lead}</p>\n"
+              "<ul class=\"lines\">\n");
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        char id[65];
+        fc_ledger_participant_at(ledger, i, &it);
+        if (resumed && fc_hash_cmp(&it.id, &after) <= 0) {
+            continue;
+        }
+        if (left-- == 0) {
+            fc_markup(&page.main, NULL, "</ul>\n");
+            put_next(&page, &after);
+            fc_page_reply(&page, 200);
+            return;
+        }
+        after = it.id;
+        fc_hex(it.id.b, 32, id);
+        fc_markup(&page.main, NULL,
+                  "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</li>\n", page.root,
+                  id, TEXT(it.certificate->certificate.name),
+                  TEXT(fc_name_of_country(page.words, it.certificate->certificate.country)));
+    }
+    fc_markup(&page.main, NULL, "</ul>\n");
+    fc_page_reply(&page, 200);
+}
+
+/* -- one of them ------------------------------------------------------------------------------- */
+
+struct list {
+    struct fc_page *page;
+    struct fc_replica *replica;
+    const struct fc_hash *participant;
+    struct fc_hash last;
+    size_t left;
+};
+
+static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
+{
+    struct list *list = ctx;
+    struct fc_document document = {0};
+    struct fc_buf content = {0};
+    char path[FC_API_PAGE_PATH_BYTES];
+    if (fc_replica_hidden(list->replica, list->participant, entry->version)) {
+        return FC_OK;
+    }
+    if (list->left == 0) {
+        return FC_E_AGAIN;
+    }
+    list->left--;
+    list->last = entry->key_hash;
+    bool read =
+        fc_replica_content(list->replica, list->participant, &entry->key_hash, &content) == FC_OK &&
+        fc_document_read(fc_buf_span(&content), &document, NULL) == FC_OK;
+    struct fc_span name = read && document.name ? fc_span_str(document.name) : entry->key;
+    fc_markup(&list->page->main, NULL, "<li><a href=\"%s%s\"><bdi>%.*s</bdi></a></li>\n",
+              list->page->root, fc_api_page_path(list->participant, &entry->key_hash, path),
+              TEXT(name));
+    fc_document_finish(&document);
+    fc_buf_finish(&content);
+    return FC_OK;
+}
+
+static bool find(const struct fc_http_call *call, const struct fc_ledger *ledger,
+                 struct fc_participant *out)
+{
+    struct fc_span id = fc_http_param(call, "participant");
+    struct fc_hash hash;
+    char digits[65] = "";
+    memcpy(digits, id.data, id.len < 64 ? id.len : 64);
+    return id.len == 64 && fc_unhex(digits, hash.b, 32) == FC_OK &&
+           fc_ledger_participant(ledger, &hash, out) == FC_OK;
+}
+
+void fc_page_participant(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_participant it;
+    struct fc_page page;
+    struct fc_hash after;
+    char id[65];
+    if (!replica) {
+        return;
+    }
+    if (!find(call, fc_replica_ledger(replica), &it)) {
+        fc_page_nowhere(call);
+        return;
+    }
+    const struct fc_certificate *certificate = &it.certificate->certificate;
+    struct list list = {&page, replica, &it.id, {{0}}, PAGE_ENTRIES};
+    fc_page_begin(call, &page);
+    bool resumed = read_after(call, &after);
+    fc_hex(it.id.b, 32, id);
+    fc_markup(&page.path, NULL, "/participants/%s", id);
+    fc_buf_append(&page.title, certificate->name.data, certificate->name.len);
+    fc_markup(&page.main, page.words,
+              "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n"
+              "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n",
+              TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
+              TEXT(certificate->url));
+    fc_markup(&page.feed, NULL, "participant=%s", id);
+    page.has_feed = true;
+    page.unlisted = resumed;
+    size_t before = page.main.len;
+    enum fc_err err =
+        fc_replica_entries(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
+    if (page.main.len == before) {
+        fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
+    }
+    fc_markup(&page.main, NULL, "</ul>\n");
+    if (err == FC_E_AGAIN) {
+        put_next(&page, &list.last);
+    }
+    fc_page_reply(&page, 200);
+}

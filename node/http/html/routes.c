@@ -1,0 +1,53 @@
+/* The page's addresses. Those whose views live from news and from the reader's own files say what
+ * they are, and that they need JavaScript. */
+#include "node/http/html/pages.h"
+
+/* A view that says what it is, and that it needs JavaScript. */
+static void reply_view(struct fc_http_call *call, const char *path, const char *title,
+                       const char *lead)
+{
+    struct fc_page page;
+    fc_page_begin(call, &page);
+    fc_page_view(&page, path, title, lead);
+    fc_markup(&page.main, page.words, "<noscript><p>{plain.script}</p></noscript>\n");
+    fc_page_reply(&page, 200);
+}
+
+static void get_changes(struct fc_http_call *call)
+{
+    reply_view(call, "/changes", "changes.title", "changes.lead");
+}
+
+static void get_check(struct fc_http_call *call)
+{
+    reply_view(call, "/check", "check.title", "check.lead");
+}
+
+static void get_help(struct fc_http_call *call)
+{
+    reply_view(call, "/help", "help.title", "help.lead");
+}
+
+static void get_compare(struct fc_http_call *call)
+{
+    reply_view(call, "/compare", "compare.title", "compare.lead");
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/", fc_page_search, 0, 0},
+    {FC_HTTP_GET, "/search", fc_page_search, 0, 0},
+    {FC_HTTP_GET, "/entry/{participant}/{key}", fc_page_entry, 0, 0},
+    {FC_HTTP_GET, "/participants", fc_page_participants, 0, 0},
+    {FC_HTTP_GET, "/participants/{participant}", fc_page_participant, 0, 0},
+    {FC_HTTP_GET, "/sources", fc_page_sources, 0, 0},
+    {FC_HTTP_GET, "/sources/{name}", fc_page_source, 0, 0},
+    {FC_HTTP_GET, "/federation", fc_page_federation, 0, 0},
+    {FC_HTTP_GET, "/changes", get_changes, 0, 0},
+    {FC_HTTP_GET, "/check", get_check, 0, 0},
+    {FC_HTTP_GET, "/help", get_help, 0, 0},
+    {FC_HTTP_GET, "/provider", fc_page_provider, 0, 0},
+    {FC_HTTP_GET, "/compare", get_compare, 0, 0},
+};
+static const struct fc_http_route nowhere = {FC_HTTP_GET, "/{rest*}", fc_page_nowhere, 0, 0};
+const struct fc_http_group fc_page_routes = {"page", routes, sizeof routes / sizeof routes[0],
+                                             &nowhere};

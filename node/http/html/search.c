@@ -1,0 +1,238 @@
+/* The search and the first page: a field, and hits as links. */
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/html/asked.h"
+#include "node/http/html/pages.h"
+#include "node/http/html/title.h"
+#include "node/http/i18n/names.h"
+#include "node/http/server/text.h"
+#include "store/base/percent.h"
+
+#define TEXT(span) (int)(span).len, (const char *)(span).data
+
+/* Who else has the same, each with a link to its entry. */
+static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
+{
+    if (hit->other_count == 0) {
+        return;
+    }
+    fc_markup(&page->main, page->words, "<p class=\"small muted others\">{hit.others}: ");
+    for (uint32_t i = 0; i < hit->other_count; i++) {
+        const struct fc_query_origin *other = &hit->others[i];
+        char path[FC_API_PAGE_PATH_BYTES];
+        fc_markup(&page->main, NULL, "%s<a href=\"%s%s\"><bdi>%.*s</bdi></a>", i > 0 ? ", " : "",
+                  page->root, fc_api_page_path(&other->participant, &other->key_hash, path),
+                  TEXT(other->member.len > 0 ? other->member : other->key));
+    }
+    fc_markup(&page->main, NULL, "</p>");
+}
+
+static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
+{
+    struct fc_span provider = fc_title_host(hit->provider.len ? hit->provider : hit->member);
+    const struct fc_title title = {hit->name.text, hit->kind, hit->provider, hit->key};
+    struct fc_buf name = {0};
+    fc_title_put(&name, page->words, &title);
+    char path[FC_API_PAGE_PATH_BYTES];
+    fc_api_page_path(&hit->participant, &hit->key_hash, path);
+    fc_markup(&page->main, NULL, "<li class=\"card hit\"><h2><a href=\"%s%s\"><bdi", page->root,
+              path);
+    fc_markup_language(&page->main, hit->name.language);
+    fc_markup(&page->main, NULL, ">%.*s</bdi></a></h2>", TEXT(name));
+    fc_buf_finish(&name);
+    if (hit->snippet.text.len > 0) {
+        fc_markup(&page->main, NULL, "<p class=\"snippet\"");
+        fc_markup_language(&page->main, hit->snippet.language);
+        fc_markup(&page->main, NULL, ">%.*s</p>", TEXT(hit->snippet.text));
+    }
+    fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
+              provider.len && hit->country.len ? " · " : "",
+              TEXT(fc_name_of_country(page->words, hit->country)));
+    put_others(page, hit);
+    fc_markup(&page->main, NULL, "</li>\n");
+}
+
+static void put_form(struct fc_page *page, struct fc_span text)
+{
+    fc_markup(&page->main, page->words,
+              "<h1>{search.title}</h1>\n<p class=\"lead\">{search.lead}</p>\n"
+              "<form role=\"search\" action=\"%s/search\" class=\"row\">"
+              "<label for=\"plain-query\" class=\"unseen\">{search.label}</label>"
+              "<input class=\"field\" type=\"search\" id=\"plain-query\" name=\"q\" value=\"%.*s\" "
+              "placeholder=\"{search.placeholder}\"> "
+              "<button class=\"button\">{nav.search}</button></form>\n",
+              page->root, TEXT(text));
+}
+
+/* What there is, to begin with: the themes that have a name in all languages. */
+static void put_themes(struct fc_page *page, const struct fc_query_facet *themes)
+{
+    char key[64];
+    fc_markup(&page->main, NULL, "<ul class=\"themes\">\n");
+    for (uint32_t i = 0; i < themes->value_count; i++) {
+        struct fc_buf value = {0};
+        snprintf(key, sizeof key, "theme.%.*s", TEXT(themes->values[i].value));
+        for (char *at = key + strlen("theme."); *at; at++) {
+            *at = (char)toupper((unsigned char)*at);
+        }
+        const char *name = fc_word(page->words, key);
+        fc_percent_encode(themes->values[i].value, &value);
+        if (name) {
+            fc_markup(&page->main, NULL,
+                      "<li><a class=\"chip\" href=\"%s/search?theme=%.*s\">%s</a></li>\n",
+                      page->root, TEXT(value), name);
+        }
+        fc_buf_finish(&value);
+    }
+    fc_markup(&page->main, NULL, "</ul>\n");
+}
+
+/* The names of the first hits say what is found. */
+static void tell_names(struct fc_page *page, const struct fc_query_result *result)
+{
+    for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
+        struct fc_span name = result->hits[i].name.text;
+        fc_buf_append(&page->about, " · ", i > 0 ? strlen(" · ") : 0);
+        fc_buf_append(&page->about, name.data, name.len);
+    }
+}
+
+static void put_result(struct fc_page *page, const struct fc_query_result *result)
+{
+    fc_markup(&page->main, page->words, "<ol class=\"results\" aria-label=\"{search.results}\">\n");
+    for (uint32_t i = 0; i < result->hit_count; i++) {
+        put_hit(page, &result->hits[i]);
+    }
+    fc_markup(&page->main, NULL, "</ol>\n");
+    if (result->hit_count == 0) {
+        fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
+    }
+    if (result->next.len > 0) {
+        struct fc_buf cursor = {0};
+        fc_percent_encode(result->next, &cursor);
+        fc_markup(&page->main, page->words,
+                  "<p><a class=\"button\" rel=\"next\" href=\"%s/search?%.*s%scursor=%.*s\">"
+                  "{plain.next}</a></p>\n",
+                  page->root, TEXT(page->feed), page->feed.len ? "&" : "", TEXT(cursor));
+        fc_buf_finish(&cursor);
+    }
+}
+
+/* Names and texts in the reader's language, where documents have them. */
+static void speak(struct fc_query *query, const struct fc_page *page)
+{
+    snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
+}
+
+static void run(struct fc_page *page, struct fc_replica *replica, struct fc_query *query)
+{
+    struct fc_query_result *result = NULL;
+    bool first = !fc_http_query(page->call, "cursor", &query->cursor);
+    speak(query, page);
+    query->together = true;
+    if (page->feed.len == 0) {
+        query->sort = FC_QUERY_NEWEST;
+        query->facets = 1u << FC_FACET_THEME;
+    }
+    enum fc_err err = fc_query_run(replica, query, &result);
+    if (err != FC_OK && !first) { /* the index was made again: from the first page */
+        query->cursor = fc_span(NULL, 0);
+        err = fc_query_run(replica, query, &result);
+    }
+    if (err == FC_OK && result->facet_count > 0) {
+        put_themes(page, &result->facets[0]);
+    }
+    if (err == FC_OK) {
+        put_result(page, result);
+    } else if (err == FC_E_MISSING) { /* not 503, for which proxies may have a page of their own */
+        fc_markup(&page->main, page->words,
+                  "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
+    }
+    if (err == FC_OK && page->feed.len > 0) {
+        tell_names(page, result);
+    }
+    fc_query_result_destroy(result);
+}
+
+static void set_text(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+void fc_page_search(struct fc_http_call *call)
+{
+    struct fc_page page;
+    struct fc_query query;
+    struct fc_span text = fc_span(NULL, 0), cursor;
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica) {
+        return;
+    }
+    fc_page_begin(call, &page);
+    fc_query_init(&query);
+    bool good = fc_asked_read(call, &query, &page.feed), any = page.feed.len > 0;
+    (void)fc_http_query(call, "q", &text);
+    set_text(&page.path, any ? "/search?" : "/");
+    fc_buf_append(&page.path, page.feed.data, page.feed.len);
+    if (text.len > 0) {
+        fc_buf_append(&page.title, text.data, text.len);
+    } else {
+        set_text(&page.title, fc_word(page.words, "search.title"));
+    }
+    page.has_feed = good;
+    page.unlisted = any || fc_http_query(call, "cursor", &cursor);
+    page.own_words = !any;
+    put_form(&page, text);
+    if (good) {
+        run(&page, replica, &query);
+    }
+    if (page.about.len == 0) {
+        set_text(&page.about, fc_word(page.words, "search.lead"));
+    }
+    fc_page_reply(&page, 200);
+}
+
+/* "/provider?id=<IRI or name>": what it offers. */
+void fc_page_provider(struct fc_http_call *call)
+{
+    struct fc_page page;
+    struct fc_query query;
+    struct fc_query_result *result = NULL;
+    struct fc_span id = fc_span(NULL, 0);
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica) {
+        return;
+    }
+    fc_page_begin(call, &page);
+    fc_query_init(&query);
+    speak(&query, &page);
+    bool asked = fc_http_query(call, "id", &id) && fc_query_choice(&query) == FC_OK &&
+                 fc_query_term(&query, FC_QUERY_PROVIDER, FC_QUERY_EQUAL, id) == FC_OK;
+    enum fc_err err = asked ? fc_query_run(replica, &query, &result) : FC_E_ARG;
+    if (err == FC_E_MISSING) {
+        fc_page_finish(&page);
+        fc_page_later(call);
+        return;
+    }
+    if (err != FC_OK || result->hit_count == 0) {
+        fc_query_result_destroy(result);
+        fc_page_finish(&page);
+        fc_page_nowhere(call);
+        return;
+    }
+    struct fc_span name = result->hits[0].provider;
+    set_text(&page.path, "/provider?id=");
+    fc_percent_encode(id, &page.path);
+    set_text(&page.feed, "provider=");
+    fc_percent_encode(id, &page.feed);
+    fc_buf_append(&page.title, name.data, name.len);
+    page.has_feed = true;
+    tell_names(&page, result);
+    fc_markup(&page.main, NULL, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
+              TEXT(name), TEXT(id));
+    put_result(&page, result);
+    fc_query_result_destroy(result);
+    fc_page_reply(&page, 200);
+}

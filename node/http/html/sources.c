@@ -1,0 +1,147 @@
+/* Others' catalogues that this node keeps in step. The page of each is what its publisher is sent
+ * as a link: when it was read, what came of it, and what is wrong with it. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/http/html/pages.h"
+#include "node/http/v1/sources.h"
+#include "node/os/clock.h"
+#include "store/base/date.h"
+
+static const char *const results[] = {
+#define RESULT(id, name) "source." name,
+    FC_SOURCE_END_TABLE(RESULT)
+#undef RESULT
+};
+
+static void set_text(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+static void put_time(struct fc_page *page, const char *name, uint64_t time_ms)
+{
+    char text[FC_CLOCK_TEXT_BYTES], *at = fc_date_text(time_ms, text);
+    if (time_ms > 0)
+        fc_markup(&page->main, page->words,
+                  "<div><dt>%s</dt><dd><time datetime=\"%s\">%.*s %.*s UTC</time></dd></div>\n",
+                  fc_word(page->words, name), at, 10, at, 5, at + 11);
+}
+
+void fc_page_sources(struct fc_http_call *call)
+{
+    struct fc_source *list = NULL;
+    size_t count = 0;
+    struct fc_page page;
+    enum fc_err err = fc_source_list(fc_http_home(call), &list, &count);
+    if (err != FC_OK) {
+        fc_http_fail_err(call, err, "sources");
+        return;
+    }
+    fc_page_begin(call, &page);
+    set_text(&page.path, "/sources");
+    set_text(&page.title, fc_word(page.words, "sources.title"));
+    set_text(&page.about, fc_word(page.words, "sources.lead"));
+    page.own_words = true;
+    page.unlisted = true;
+    fc_markup(&page.main, page.words,
+              "<h1>{sources.title}</h1>\n<p class=\"lead\">{sources.lead}</p>\n");
+    fc_markup(&page.main, page.words, count ? "<ul class=\"lines\">\n" : "<p>{sources.none}</p>\n");
+    for (size_t i = 0; i < count; i++)
+        fc_markup(&page.main, page.words,
+                  "<li><a href=\"%s/sources/%s\"><bdi>%s</bdi></a>, %s</li>\n", page.root,
+                  list[i].name, list[i].name, fc_word(page.words, results[list[i].end]));
+    fc_markup(&page.main, NULL, count ? "</ul>\n" : "");
+    free(list);
+    fc_page_reply(&page, 200);
+}
+
+/* -- one of them ------------------------------------------------------------------------------- */
+
+static void put_count(struct fc_page *page, const char *name, uint64_t count)
+{
+    char digits[24];
+    snprintf(digits, sizeof digits, "%" PRIu64, count);
+    if (count > 0)
+        fc_markup(&page->main, page->words, "<div><dt>%s</dt><dd>%s</dd></div>\n",
+                  fc_word(page->words, name), digits);
+}
+
+static void put_facts(struct fc_page *page, const struct fc_source *source)
+{
+    const struct fc_source_counts *counts = &source->counts;
+    fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
+    put_time(page, "source.last", source->ended_ms);
+    put_time(page, "source.next", source->paused ? 0 : source->next_ms);
+    put_count(page, "participant.entries", counts->entries);
+    put_count(page, "source.new", counts->fresh);
+    put_count(page, "source.changed", counts->changed);
+    put_count(page, "source.deleted", counts->deleted);
+    put_count(page, "source.kept", counts->kept);
+    fc_markup(&page->main, NULL, "</dl>\n");
+}
+
+static void put_list(struct fc_page *page, const char *title, const struct fc_json_value *list,
+                     const char *place)
+{
+    if (fc_json_count(list) == 0)
+        return;
+    fc_markup(&page->main, page->words, "<h2>%s</h2>\n<ul class=\"lines\">\n",
+              fc_word(page->words, title));
+    for (size_t i = 0; i < fc_json_count(list); i++) {
+        const struct fc_json_value *one = fc_json_at(list, i);
+        const char *where = fc_json_get_text(one, place), *error = fc_json_get_text(one, "error");
+        uint64_t line;
+        char number[32] = "";
+        if (fc_json_get_uint(one, "line", &line) == FC_OK)
+            snprintf(number, sizeof number, ":%" PRIu64, line);
+        fc_markup(&page->main, NULL,
+                  "<li><bdi dir=\"ltr\">%s%s</bdi>%s <span lang=\"en\">%s</span></li>\n",
+                  where ? where : "", number, where ? ":" : "", error ? error : "");
+    }
+    fc_markup(&page->main, NULL, "</ul>\n");
+}
+
+static void put_report(struct fc_page *page, const struct fc_source *source)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *report = NULL;
+    enum fc_err err = fc_source_report(fc_http_home(page->call), source->name, &text);
+    if (err == FC_OK && fc_json_parse(fc_buf_span(&text), &report, NULL) == FC_OK) {
+        const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
+        const struct fc_json_value *failed = fc_json_get(last, "failed");
+        const struct fc_json_value *values = fc_json_get(last, "values");
+        put_list(page, "source.left_out", failed, "entry");
+        put_list(page, "source.values", values, "file");
+        if (fc_json_count(failed) + fc_json_count(values) == 0 && !source->text[0])
+            fc_markup(&page->main, page->words, "<p>{source.well}</p>\n");
+    }
+    fc_json_free(report);
+    fc_buf_finish(&text);
+}
+
+void fc_page_source(struct fc_http_call *call)
+{
+    struct fc_source source;
+    struct fc_page page;
+    if (!fc_api_source(call, &source)) {
+        fc_page_nowhere(call);
+        return;
+    }
+    fc_page_begin(call, &page);
+    fc_markup(&page.path, NULL, "/sources/%s", source.name);
+    set_text(&page.title, source.name);
+    char shown[FC_SOURCE_URL_BYTES_MAX + 1];
+    const char *url = fc_source_url(source.catalogue, shown);
+    page.unlisted = true;
+    fc_markup(&page.main, page.words,
+              "<p><a href=\"%s/sources\">{sources.title}</a></p>\n<h1><bdi>%s</bdi></h1>\n"
+              "<p class=\"lead\">%s · <a href=\"%s\" rel=\"nofollow\"><bdi>%s</bdi></a></p>\n",
+              page.root, source.name, fc_word(page.words, results[source.end]), url, url);
+    if (source.text[0])
+        fc_markup(&page.main, NULL, "<p lang=\"en\">%s</p>\n", source.text);
+    put_facts(&page, &source);
+    put_report(&page, &source);
+    fc_page_reply(&page, 200);
+}

@@ -1,0 +1,42 @@
+#include "node/http/html/title.h"
+
+#include <stdio.h>
+#include <string.h>
+
+struct fc_span fc_title_host(struct fc_span id)
+{
+    static const char *const schemes[] = {"https://", "http://", "did:web:"};
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++) {
+        size_t skip = strlen(schemes[i]), end = skip;
+        if (id.len <= skip || memcmp(id.data, schemes[i], skip) != 0) {
+            continue;
+        }
+        while (end < id.len && !strchr("/:#?", id.data[end])) {
+            end++;
+        }
+        return end > skip ? fc_span(id.data + skip, end - skip) : id;
+    }
+    return id;
+}
+
+void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title)
+{
+    static const char between[] = " · ";
+    char key[64];
+    snprintf(key, sizeof key, "kind.%.*s", (int)title->kind.len,
+             title->kind.len ? (const char *)title->kind.data : "");
+    for (char *at = key; *at; at++) {
+        *at = (char)(*at == ' ' ? '_' : *at);
+    }
+    const char *kind = fc_word(words, key);
+    if (title->name.len > 0) {
+        fc_buf_append(out, title->name.data, title->name.len);
+    } else if (kind && title->provider.len > 0) {
+        struct fc_span provider = fc_title_host(title->provider);
+        fc_buf_append(out, kind, strlen(kind));
+        fc_buf_append(out, between, sizeof between - 1);
+        fc_buf_append(out, provider.data, provider.len);
+    } else {
+        fc_buf_append(out, title->key.data, title->key.len);
+    }
+}

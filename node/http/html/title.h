@@ -1,0 +1,17 @@
+/* What an entry is called on the page: by its name, or by what is known of it. */
+#ifndef FC_NODE_HTTP_HTML_TITLE_H
+#define FC_NODE_HTTP_HTML_TITLE_H
+
+#include "node/http/i18n/words.h"
+
+/* "https://acme.example/participant" and "did:web:acme.example" are both "acme.example"; of any
+ * other text all. */
+struct fc_span fc_title_host(struct fc_span id);
+/* Appends plain text: the name, else kind and provider ("Service · acme.example"), else the key.
+ * Each may be empty. */
+struct fc_title {
+    struct fc_span name, kind, provider, key;
+};
+void fc_title_put(struct fc_buf *out, const struct fc_words *words, const struct fc_title *title);
+
+#endif

@@ -1,0 +1,75 @@
+/* The page's files, under the version of them all, so that a browser keeps them for good. */
+#include "node/http/i18n/files.h"
+
+#include <string.h>
+
+#include "node/http/server/http.h"
+#include "store/index/analyser/facets.h"
+
+#include FC_WEB_VERSION_FILE
+
+/* The build lists the files of node/web as FC_WEB(number, name, path, media type). */
+#define FC_WEB(number, name, path, media_type)                                                     \
+    __asm__(".pushsection .rodata\n"                                                               \
+            "fc_web_" #number "_first:\n"                                                          \
+            ".incbin \"" path "\"\n"                                                               \
+            "fc_web_" #number "_last:\n"                                                           \
+            ".byte 0\n"                                                                            \
+            ".popsection\n"                                                                        \
+            ".globl fc_web_" #number "_first\n"                                                    \
+            ".globl fc_web_" #number "_last\n");                                                   \
+    extern const uint8_t fc_web_##number##_first[], fc_web_##number##_last[];
+#include FC_WEB_FILES
+FC_WEB(page, "", FC_WEB_PAGE, "")
+#undef FC_WEB
+
+/* What the page calls facets; web_assets.cmake has the table in the version. */
+#define FACET(id, name, ...) "\"" name "\", "
+static const uint8_t facets[] = "export const facets = [" FC_FACET_TABLE(FACET) "];\n";
+#undef FACET
+
+struct asset {
+    const char *name, *media_type;
+    const uint8_t *first, *last;
+};
+#define FC_WEB(number, name, path, media_type)                                                     \
+    {name, media_type, fc_web_##number##_first, fc_web_##number##_last},
+static const struct asset assets[] = {
+    {"js/facets.js", "text/javascript; charset=utf-8", facets, facets + sizeof facets - 1},
+#include FC_WEB_FILES
+};
+#undef FC_WEB
+
+struct fc_span fc_page_document(void)
+{
+    return fc_span(fc_web_page_first, (size_t)(fc_web_page_last - fc_web_page_first));
+}
+
+void fc_page_files(void (*each)(void *ctx, const char *name, struct fc_span bytes), void *ctx)
+{
+    for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
+        each(ctx, assets[i].name,
+             fc_span(assets[i].first, (size_t)(assets[i].last - assets[i].first)));
+    }
+}
+
+static void get_asset(struct fc_http_call *call)
+{
+    struct fc_span name = fc_http_param(call, "name");
+    for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
+        const struct asset *asset = &assets[i];
+        if (fc_span_eq(name, fc_span_str(asset->name))) {
+            fc_http_set(call, "Cache-Control", "public, max-age=31536000, immutable");
+            fc_http_etag(call, FC_WEB_VERSION);
+            fc_http_reply_static(call, 200, asset->media_type,
+                                 fc_span(asset->first, (size_t)(asset->last - asset->first)));
+            return;
+        }
+    }
+    fc_http_fail(call, 404, "MISSING", "The page has no such file; load it anew.");
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/assets/" FC_WEB_VERSION "/{name*}", get_asset, 0, 0},
+};
+const struct fc_http_group fc_page_assets = {"assets", routes, sizeof routes / sizeof routes[0]};

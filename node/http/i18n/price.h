@@ -1,0 +1,12 @@
+/* What an offer costs, in a reader's words: "2,40 € je Stunde". */
+#ifndef FC_NODE_HTTP_I18N_PRICE_H
+#define FC_NODE_HTTP_I18N_PRICE_H
+
+#include "node/http/i18n/markup.h"
+#include "store/json/json.h"
+
+/* `about`: as fc_show_document_json has it. Appends markup; nothing where no price is said. */
+void fc_page_price(const struct fc_json_value *about, const struct fc_words *words,
+                   struct fc_buf *out);
+
+#endif

@@ -1,0 +1,64 @@
+#include "node/http/interop/dcat_others.h"
+
+enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others, struct fc_replica *replica)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    enum fc_err err = FC_OK;
+    *others = (struct fc_dcat_http_others){.replica = replica};
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        if (!participant.revocation)
+            err = fc_dcat_members_add(&others->members, &participant.certificate->certificate);
+    }
+    return err;
+}
+
+void fc_dcat_http_others_finish(struct fc_dcat_http_others *others)
+{
+    fc_dcat_members_finish(&others->members);
+}
+
+bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *participant,
+                        const struct fc_entry *entry)
+{
+    return (entry->status == FC_STATUS_ACTIVE || entry->status == FC_STATUS_DEPRECATED) &&
+           entry->state == FC_CONTENT_PRESENT &&
+           !fc_replica_hidden(replica, participant, entry->version);
+}
+
+struct choosing {
+    const struct fc_dcat_http_others *others;
+    const char *key;
+    struct fc_hash *best;
+    bool any;
+};
+
+static enum fc_err choose(void *ctx, const struct fc_hash *participant,
+                          const struct fc_entry *entry)
+{
+    struct choosing *choosing = ctx;
+    const struct fc_dcat_members *members = &choosing->others->members;
+    if (fc_dcat_http_shows(choosing->others->replica, participant, entry) &&
+        (!choosing->any ||
+         fc_dcat_members_before(members, choosing->key, participant, choosing->best)))
+        *choosing->best = *participant;
+    else
+        return FC_OK;
+    choosing->any = true;
+    return FC_OK;
+}
+
+static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
+{
+    const struct fc_dcat_http_others *others = ctx;
+    struct choosing choosing = {.others = others, .key = key, .best = participant};
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    enum fc_err err = fc_replica_holders(others->replica, &key_hash, choose, &choosing);
+    return err == FC_OK && !choosing.any ? FC_E_MISSING : err;
+}
+
+struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others)
+{
+    return (struct fc_dcat_others){&others->members, find_holder, others};
+}

@@ -1,0 +1,24 @@
+/* What an export over HTTP knows of other entries and of participants: as of the commit that is
+ * read. */
+#ifndef FC_NODE_HTTP_INTEROP_DCAT_OTHERS_H
+#define FC_NODE_HTTP_INTEROP_DCAT_OTHERS_H
+
+#include "node/formats/dcat_ap/described.h"
+#include "store/replica/replica.h"
+
+struct fc_dcat_http_others {
+    struct fc_replica *replica;
+    struct fc_dcat_members members;
+};
+/* Store errors; FC_E_NOMEM. Finish it either way. */
+FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
+                                                 struct fc_replica *replica);
+void fc_dcat_http_others_finish(struct fc_dcat_http_others *others);
+/* For node/formats/dcat_export/export.h; `others` stays. */
+struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
+
+/* Whether an export has the entry. */
+bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *participant,
+                        const struct fc_entry *entry);
+
+#endif

@@ -1,0 +1,59 @@
+/* What the groups that speak others' protocols share for as long as the server lives: the
+ * operator's default policy, and where clients that count their way through a catalogue stood. For
+ * any number of threads at once. */
+#ifndef FC_NODE_HTTP_INTEROP_INTEROP_H
+#define FC_NODE_HTTP_INTEROP_INTEROP_H
+
+#include "node/http/interop/asset_index.h"
+#include "node/http/interop/name_index.h"
+#include "store/ledger/ledger.h"
+
+struct fc_interop_setup {
+    struct fc_key node_key;
+    struct fc_span default_policy; /* of fc_dsp_policy_load, copied; empty: none */
+    const char *contexts;          /* the operator's folder, copied; NULL: none */
+};
+struct fc_interop;
+FC_MUST_USE enum fc_err fc_interop_create(const struct fc_interop_setup *setup,
+                                          struct fc_interop **interop); /* FC_E_NOMEM */
+void fc_interop_destroy(struct fc_interop *interop);                    /* NULL is fine */
+
+/* An array of offers in the protocol's form; empty: none is set. */
+struct fc_span fc_interop_default_policy(const struct fc_interop *interop);
+/* The operator's folder of JSON-LD contexts; "": none. */
+const char *fc_interop_contexts(const struct fc_interop *interop);
+/* Who runs this node; false before it is admitted. */
+bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledger *ledger,
+                         struct fc_participant *out);
+struct fc_asset_index *fc_interop_asset_index(struct fc_interop *interop);
+/* Entries by the policies that they name (node/http/dsp/sharing.h). */
+struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop);
+
+/* How many entries a DCAT catalogue had when its first page was last asked for, so that not every
+ * page counts them; false: nobody has asked yet. */
+void fc_interop_set_dcat_items(struct fc_interop *interop, uint64_t items);
+bool fc_interop_dcat_items(struct fc_interop *interop, uint64_t *items);
+
+/* Clients that page by offset alone come back for the next one: the last places are kept, so that
+ * nobody counts from the start again. */
+enum { FC_INTEROP_PLACES_MAX = 256 };
+struct fc_interop_place { /* after that entry, in the order of (participant, H(key)) */
+    bool placed;          /* false: at the start */
+    struct fc_hash participant, key_hash;
+};
+void fc_interop_remember(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
+                         const struct fc_interop_place *place);
+/* The place of the greatest offset known that is not above `offset`; returns that offset. */
+uint64_t fc_interop_recall(struct fc_interop *interop, const struct fc_hash *query, uint64_t offset,
+                           struct fc_interop_place *place);
+
+/* Filters that are too long to travel in the link to the next page; the least recently kept goes.
+ * Without memory it is not kept. */
+enum { FC_INTEROP_FILTERS_KEPT = 64 };
+void fc_interop_keep_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                            struct fc_span filter);
+/* Appends it. FC_E_MISSING, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_interop_filter(struct fc_interop *interop, const struct fc_hash *hash,
+                                          struct fc_buf *out);
+
+#endif

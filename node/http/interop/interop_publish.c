@@ -1,0 +1,118 @@
+#include "node/http/interop/interop_publish.h"
+
+#include <string.h>
+
+#include "node/control/rpc/message.h"
+#include "node/http/interop/interop.h"
+#include "node/http/server/text.h"
+
+/* Checks every ?participant= against the token. `*named`: there is one. */
+static enum fc_err read_named(struct fc_http_call *call, const struct fc_token *token,
+                              struct fc_hash *participant, bool *named)
+{
+    struct fc_span text;
+    *named = false;
+    for (size_t i = 0; fc_http_query_at(call, "participant", i, &text); i++) {
+        struct fc_hash id;
+        char digits[65] = "";
+        if (text.len == 64) {
+            memcpy(digits, text.data, 64);
+        }
+        if (text.len != 64 || fc_unhex(digits, id.b, 32) != FC_OK) {
+            return FC_E_ARG;
+        }
+        if (!token->any && !fc_hash_eq(&id, &token->participant)) {
+            return FC_E_PERMISSION;
+        }
+        if (!*named) {
+            *participant = id;
+        }
+        *named = true;
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_interop_caller(struct fc_http_call *call, struct fc_replica *replica,
+                              struct fc_hash *participant)
+{
+    struct fc_span text = fc_bearer(fc_http_header(call, "Authorization"));
+    struct fc_participant self;
+    struct fc_token token;
+    bool named = false;
+    if (text.len == 0) {
+        return FC_E_MISSING;
+    }
+    enum fc_err err = fc_http_token(call, text, &token);
+    if (err == FC_OK) {
+        *participant = token.participant;
+        err = read_named(call, &token, participant, &named);
+    }
+    if (err != FC_OK || named || !token.any) {
+        return err;
+    }
+    if (!fc_interop_operator(fc_http_interop(call), fc_replica_ledger(replica), &self)) {
+        return FC_E_DENIED;
+    }
+    *participant = self.id;
+    return FC_OK;
+}
+
+enum fc_err fc_interop_may(struct fc_http_call *call, const struct fc_hash *participant, bool *may)
+{
+    struct fc_span text = fc_bearer(fc_http_header(call, "Authorization"));
+    struct fc_token token;
+    *may = false;
+    if (text.len == 0) {
+        return FC_E_MISSING;
+    }
+    enum fc_err err = fc_http_token(call, text, &token);
+    *may = err == FC_OK && (token.any || fc_hash_eq(&token.participant, participant));
+    return err;
+}
+
+void fc_interop_author(struct fc_http_call *call, const struct fc_hash *participant,
+                       const struct fc_op *ops, uint32_t op_count, struct fc_span content,
+                       bool sets_status, fc_http_then *then)
+{
+    struct fc_buf arguments = {0};
+    struct fc_content plain = {.bytes = content};
+    uint32_t puts = 0;
+    fc_pack_array(&arguments, 5);
+    fc_message_put_hash(&arguments, participant);
+    fc_pack_array(&arguments, op_count);
+    for (uint32_t i = 0; i < op_count; i++) {
+        fc_message_put_op(&arguments, &ops[i]);
+        if (ops[i].kind == FC_OP_PUT) {
+            plain.key_hash = fc_key_hash(ops[i].key);
+            puts = 1;
+        }
+    }
+    fc_message_put_contents(&arguments, &plain, puts);
+    fc_pack_nil(&arguments);
+    fc_pack_uint(&arguments, sets_status);
+    if (arguments.failed) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    } else {
+        fc_http_ask(call, FC_VERB_AUTHOR, fc_buf_span(&arguments), then);
+    }
+    fc_buf_finish(&arguments);
+}
+
+bool fc_interop_holds(struct fc_replica *replica, const struct fc_hash *participant,
+                      const struct fc_hash *key_hash, struct fc_span content)
+{
+    struct fc_buf held = {0};
+    bool same = fc_replica_content(replica, participant, key_hash, &held) == FC_OK &&
+                fc_span_eq(fc_buf_span(&held), content);
+    fc_buf_finish(&held);
+    return same;
+}
+
+uint32_t fc_interop_authored(struct fc_span body)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, body);
+    fc_unpack_array(&in, 2, 2);
+    (void)fc_unpack_uint(&in, UINT64_MAX); /* the feed's version */
+    return (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX);
+}

@@ -1,0 +1,278 @@
+#include "node/http/interop/name_index.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/os/clock.h"
+#include "store/base/list.h"
+#include "store/replica/news.h"
+
+/* A feed and how far it has been read. */
+struct progress {
+    struct fc_hash participant;
+    fc_version version; /* after this entry */
+    struct fc_hash key_hash;
+    fc_version through; /* up to this version of the feed */
+    uint64_t missing;   /* contents that had not come yet then */
+};
+struct row {
+    uint64_t name, key;
+    uint32_t feed;
+    uint32_t next; /* row + 1 with the same place in `first`, an earlier one; 0: none */
+};
+enum { ROWS_FIRST = 1024, FEEDS_MAX = 1 << 20 };
+
+struct fc_name_index {
+    pthread_mutex_t mutex;
+    struct row *rows;
+    uint32_t *first; /* row + 1, by the low bits of the name */
+    size_t count, cap;
+    struct progress *feeds;
+    size_t feed_count, feed_cap;
+
+    /* while it is brought up to date */
+    struct fc_replica *replica;
+    fc_names_of *names;
+    void *ctx;
+    struct fc_buf content;
+    uint64_t until_us, entries;
+    uint64_t read; /* entries since all was forgotten, each as often as it changed */
+    size_t feed, next_feed;
+};
+
+enum fc_err fc_name_index_create(struct fc_name_index **out)
+{
+    struct fc_name_index *index = calloc(1, sizeof *index);
+    *out = NULL;
+    if (!index || pthread_mutex_init(&index->mutex, NULL) != 0) {
+        free(index);
+        return FC_E_NOMEM;
+    }
+    *out = index;
+    return FC_OK;
+}
+
+void fc_name_index_destroy(struct fc_name_index *index)
+{
+    if (index) {
+        pthread_mutex_destroy(&index->mutex);
+        fc_buf_finish(&index->content);
+        free(index->rows);
+        free(index->first);
+        free(index->feeds);
+        free(index);
+    }
+}
+
+/* -- rows -------------------------------------------------------------------------------------- */
+
+static void link_row(struct fc_name_index *index, size_t at)
+{
+    uint32_t *first = &index->first[index->rows[at].name & (index->cap - 1)];
+    index->rows[at].next = *first;
+    *first = (uint32_t)at + 1;
+}
+
+static enum fc_err grow(struct fc_name_index *index)
+{
+    size_t cap = index->cap ? 2 * index->cap : ROWS_FIRST;
+    uint32_t *first = calloc(cap, sizeof *first);
+    struct row *rows = first ? realloc(index->rows, cap * sizeof *rows) : NULL;
+    if (!rows) {
+        free(first);
+        return FC_E_NOMEM;
+    }
+    free(index->first);
+    index->first = first;
+    index->rows = rows;
+    index->cap = cap;
+    for (size_t i = 0; i < index->count; i++) {
+        link_row(index, i);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
+                              const struct fc_hash *key_hash)
+{
+    if (index->count == FC_NAMES_MAX) {
+        return FC_OK;
+    }
+    enum fc_err err = index->count == index->cap ? grow(index) : FC_OK;
+    if (err == FC_OK) {
+        index->rows[index->count] = (struct row){
+            .name = name, .key = fc_get_be64(key_hash->b), .feed = (uint32_t)index->feed};
+        link_row(index, index->count++);
+    }
+    return err;
+}
+
+/* -- keeping up -------------------------------------------------------------------------------- */
+
+static bool has_no_content(enum fc_err err)
+{
+    return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
+}
+
+static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
+{
+    struct fc_name_index *index = ctx;
+    struct progress *progress = &index->feeds[index->feed];
+    enum fc_err err = FC_OK;
+    index->read++;
+    if (entry->state == FC_CONTENT_PRESENT) {
+        fc_buf_clear(&index->content);
+        err = fc_replica_content(index->replica, &progress->participant, &entry->key_hash,
+                                 &index->content);
+        if (err == FC_OK) {
+            err = index->names(index->ctx, index, &progress->participant, entry,
+                               fc_buf_span(&index->content));
+        } else if (has_no_content(err)) {
+            err = FC_OK;
+        }
+    }
+    if (err == FC_OK) {
+        progress->version = entry->version;
+        progress->key_hash = entry->key_hash;
+        err = fc_clock_mono_us() >= index->until_us ? FC_E_AGAIN : FC_OK;
+    }
+    return err;
+}
+
+/* Where a feed stands in the list. They come in the same order each time, but for new ones. */
+static enum fc_err find_feed(struct fc_name_index *index, const struct fc_hash *participant)
+{
+    for (size_t i = 0; i < index->feed_count; i++) {
+        size_t at = (index->next_feed + i) % index->feed_count;
+        if (fc_hash_eq(&index->feeds[at].participant, participant)) {
+            index->feed = at;
+            index->next_feed = at + 1;
+            return FC_OK;
+        }
+    }
+    if (index->feed_count == FEEDS_MAX) {
+        return FC_E_BOUND;
+    }
+    if (!fc_list_room(index->feeds, index->feed_count, index->feed_cap)) {
+        return FC_E_NOMEM;
+    }
+    index->feed = index->feed_count++;
+    index->feeds[index->feed] = (struct progress){.participant = *participant};
+    return FC_OK;
+}
+
+static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
+{
+    struct fc_name_index *index = ctx;
+    enum fc_err err = find_feed(index, &feed->participant);
+    if (err != FC_OK) {
+        return err == FC_E_BOUND ? FC_OK : err;
+    }
+    struct progress *progress = &index->feeds[index->feed];
+    index->entries += feed->entries;
+    if (feed->version < progress->through || feed->missing < progress->missing) {
+        /* It went back, or contents came that were passed over: once more from the start. */
+        *progress = (struct progress){.participant = feed->participant};
+    }
+    if (feed->version == progress->through && feed->missing == progress->missing) {
+        return FC_OK;
+    }
+    err = fc_replica_since(index->replica, &feed->participant, progress->version,
+                           &progress->key_hash, read_entry, index);
+    if (err == FC_OK) {
+        progress->through = feed->version;
+        progress->missing = feed->missing;
+    }
+    return err;
+}
+
+/* What was changed and deleted leaves rows behind: when those are most, all is read anew. */
+static void forget_if_stale(struct fc_name_index *index)
+{
+    if (index->read / 2 > index->entries + ROWS_FIRST) {
+        if (index->cap > 0) {
+            memset(index->first, 0, index->cap * sizeof *index->first);
+        }
+        index->read = index->count = index->feed_count = 0;
+    }
+}
+
+enum fc_err fc_name_index_update(struct fc_name_index *index, struct fc_replica *replica,
+                                 uint64_t until_us, fc_names_of *names, void *ctx)
+{
+    pthread_mutex_lock(&index->mutex);
+    index->replica = replica;
+    index->names = names;
+    index->ctx = ctx;
+    index->until_us = until_us;
+    index->entries = index->next_feed = 0;
+    enum fc_err err = fc_replica_feeds(replica, update_feed, index);
+    if (err == FC_OK) {
+        forget_if_stale(index);
+        err = index->feed_count == 0 && index->entries > 0 ? FC_E_AGAIN : FC_OK;
+    }
+    index->replica = NULL;
+    pthread_mutex_unlock(&index->mutex);
+    return err;
+}
+
+size_t fc_name_index_count(struct fc_name_index *index)
+{
+    pthread_mutex_lock(&index->mutex);
+    size_t count = index->count;
+    pthread_mutex_unlock(&index->mutex);
+    return count;
+}
+
+/* -- finding ----------------------------------------------------------------------------------- */
+
+/* Between two calls rows may have moved: then some are met again or not at all, and it ends. */
+bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *at,
+                        struct fc_named *out)
+{
+    pthread_mutex_lock(&index->mutex);
+    uint32_t next = 0;
+    if (*at == 0 && index->cap > 0) {
+        next = index->first[name & (index->cap - 1)];
+    } else if (*at > 0 && *at <= index->count) {
+        next = index->rows[*at - 1].next;
+    }
+    while (next > 0 && index->rows[next - 1].name != name) {
+        next = index->rows[next - 1].next;
+    }
+    if (next > 0) {
+        const struct row *row = &index->rows[next - 1];
+        *out = (struct fc_named){index->feeds[row->feed].participant, row->key};
+        *at = next;
+    }
+    pthread_mutex_unlock(&index->mutex);
+    return next > 0;
+}
+
+struct reading {
+    const struct fc_named *named;
+    fc_named_entry *each;
+    void *ctx;
+    bool past; /* the entries whose hashes begin so */
+};
+
+static enum fc_err hand_on(void *ctx, const struct fc_entry *entry)
+{
+    struct reading *reading = ctx;
+    reading->past = fc_get_be64(entry->key_hash.b) != reading->named->key;
+    return reading->past ? FC_E_CLOSED
+                         : reading->each(reading->ctx, &reading->named->participant, entry);
+}
+
+enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *named,
+                          fc_named_entry *each, void *ctx)
+{
+    struct reading reading = {.named = named, .each = each, .ctx = ctx};
+    struct fc_hash after; /* the greatest below all that begin so */
+    memset(after.b, 0xff, sizeof after.b);
+    fc_put_be64(after.b, named->key - 1);
+    enum fc_err err = fc_replica_entries(replica, &named->participant,
+                                         named->key > 0 ? &after : NULL, hand_on, &reading);
+    return reading.past || err == FC_E_MISSING ? FC_OK : err;
+}

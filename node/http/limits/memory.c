@@ -1,0 +1,147 @@
+#include "node/http/limits/memory.h"
+
+#include <pthread.h>
+#include <search.h>
+#include <stdlib.h>
+
+struct fc_memory_account {
+    struct fc_hash caller; /* first: the key of the tree */
+    struct fc_memory_usage usage;
+    size_t claims;
+};
+
+struct fc_memory {
+    pthread_mutex_t mutex;
+    struct fc_memory_usage all, anonymous;
+    void *accounts; /* of the callers that hold something (search.h) */
+};
+
+enum fc_err fc_memory_create(struct fc_memory **out)
+{
+    struct fc_memory *memory = calloc(1, sizeof *memory);
+    *out = NULL;
+    if (!memory || pthread_mutex_init(&memory->mutex, NULL) != 0) {
+        free(memory);
+        return FC_E_NOMEM;
+    }
+    *out = memory;
+    return FC_OK;
+}
+
+void fc_memory_destroy(struct fc_memory *memory)
+{
+    if (memory) {
+        tdestroy(memory->accounts, free);
+        pthread_mutex_destroy(&memory->mutex);
+        free(memory);
+    }
+}
+
+static int by_caller(const void *a, const void *b)
+{
+    return fc_hash_cmp(a, b);
+}
+
+static enum fc_err open_account(struct fc_memory *memory, struct fc_memory_claim *claim)
+{
+    struct fc_memory_account **found = tfind(&claim->caller, &memory->accounts, by_caller);
+    struct fc_memory_account *account = found ? *found : calloc(1, sizeof *account);
+    if (!account)
+        return FC_E_NOMEM;
+    account->caller = claim->caller;
+    if (!found && !tsearch(account, &memory->accounts, by_caller)) {
+        free(account);
+        return FC_E_NOMEM;
+    }
+    account->claims++;
+    claim->account = account;
+    return FC_OK;
+}
+
+static bool has_responses(const struct fc_memory_usage *usage)
+{
+    return usage->total > usage->requests;
+}
+
+static enum fc_err check(const struct fc_memory *memory, const struct fc_memory_claim *claim,
+                         bool request, size_t bytes, struct fc_memory_limit *limit)
+{
+    const struct fc_memory_usage *own = &claim->account->usage, *anonymous = &memory->anonymous;
+    const struct {
+        bool applies;
+        size_t used;
+        struct fc_memory_limit limit;
+    } shares[] = {
+        {request,
+         own->requests,
+         {"request bodies of one caller", FC_MEMORY_CALLER_REQUESTS_BYTES_MAX}},
+        {request || has_responses(own),
+         own->total,
+         {"requests and responses of one caller", FC_MEMORY_CALLER_BYTES_MAX}},
+        {claim->anonymous && request,
+         anonymous->requests,
+         {"request bodies of all callers without a token", FC_MEMORY_ANONYMOUS_REQUESTS_BYTES_MAX}},
+        {claim->anonymous && (request || has_responses(anonymous)),
+         anonymous->total,
+         {"requests and responses of all callers without a token", FC_MEMORY_ANONYMOUS_BYTES_MAX}},
+        {request, memory->all.requests, {"all request bodies", FC_MEMORY_REQUESTS_BYTES_MAX}},
+        {true, memory->all.total, {"all requests and responses", FC_MEMORY_BYTES_MAX}},
+    };
+    for (size_t i = 0; i < sizeof shares / sizeof shares[0]; i++)
+        if (shares[i].applies && shares[i].used + bytes > shares[i].limit.bytes) {
+            *limit = shares[i].limit;
+            return FC_E_BOUND;
+        }
+    return FC_OK;
+}
+
+static void add(struct fc_memory_usage *to, struct fc_memory_usage usage)
+{
+    to->requests += usage.requests;
+    to->total += usage.total;
+}
+
+static void subtract(struct fc_memory_usage *from, struct fc_memory_usage usage)
+{
+    from->requests -= usage.requests;
+    from->total -= usage.total;
+}
+
+enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
+                              enum fc_memory_use use, size_t bytes, struct fc_memory_limit *limit)
+{
+    bool request = use == FC_MEMORY_REQUEST;
+    const struct fc_memory_usage more = {.requests = request ? bytes : 0, .total = bytes};
+    pthread_mutex_lock(&memory->mutex);
+    enum fc_err err = claim->account ? FC_OK : open_account(memory, claim);
+    if (err == FC_OK)
+        err = check(memory, claim, request, bytes, limit);
+    if (err == FC_OK) {
+        add(&claim->usage, more);
+        add(&claim->account->usage, more);
+        add(&memory->all, more);
+        if (claim->anonymous)
+            add(&memory->anonymous, more);
+    }
+    pthread_mutex_unlock(&memory->mutex);
+    return err;
+}
+
+void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim)
+{
+    struct fc_memory_account *account = claim->account;
+    if (!account)
+        return;
+    pthread_mutex_lock(&memory->mutex);
+    subtract(&account->usage, claim->usage);
+    subtract(&memory->all, claim->usage);
+    if (claim->anonymous)
+        subtract(&memory->anonymous, claim->usage);
+    if (--account->claims == 0) {
+        tdelete(account, &memory->accounts, by_caller);
+        free(account);
+    }
+    pthread_mutex_unlock(&memory->mutex);
+    claim->account = NULL;
+    claim->usage = (struct fc_memory_usage){0};
+}

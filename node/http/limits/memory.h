@@ -1,0 +1,48 @@
+/* Memory budget for the bodies of requests and responses, with a share for each caller and for each
+ * class of use, so that unfinished uploads and unread responses cannot lock others out.
+ * Thread-safe. */
+#ifndef FC_NODE_HTTP_LIMITS_MEMORY_H
+#define FC_NODE_HTTP_LIMITS_MEMORY_H
+
+#include "store/base/crypto.h"
+
+enum {
+    FC_MEMORY_BYTES_MAX = 128 * 1024 * 1024,          /* all requests and responses */
+    FC_MEMORY_REQUESTS_BYTES_MAX = 80 * 1024 * 1024,  /* all requests; the rest is for responses */
+    FC_MEMORY_ANONYMOUS_BYTES_MAX = 96 * 1024 * 1024, /* without a token; the rest is for tokens */
+    FC_MEMORY_ANONYMOUS_REQUESTS_BYTES_MAX = 48 * 1024 * 1024,
+    FC_MEMORY_CALLER_REQUESTS_BYTES_MAX = 24 * 1024 * 1024, /* one token, or one IP address */
+    FC_MEMORY_CALLER_BYTES_MAX = 64 * 1024 * 1024,          /* its requests and responses */
+};
+
+enum fc_memory_use { FC_MEMORY_REQUEST, FC_MEMORY_RESPONSE };
+
+struct fc_memory_usage {
+    size_t requests, total; /* in bytes */
+};
+/* What one call holds. Zero-initialise it and set `caller` and `anonymous`. */
+struct fc_memory_claim {
+    struct fc_hash caller;
+    bool anonymous;
+    struct fc_memory_usage usage;
+    struct fc_memory_account *account; /* the caller's; NULL while nothing is reserved */
+};
+
+struct fc_memory;
+FC_MUST_USE enum fc_err fc_memory_create(struct fc_memory **out); /* FC_E_NOMEM */
+void fc_memory_destroy(struct fc_memory *memory);                 /* NULL is fine */
+
+/* A limit that refused a reservation: "request bodies of one caller". */
+struct fc_memory_limit {
+    const char *name;
+    size_t bytes;
+};
+/* FC_E_BOUND with the limit that would be exceeded; FC_E_NOMEM. A single response may exceed the
+ * shares, but not the total, if no other is held in them: otherwise it could never be sent. */
+FC_MUST_USE enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
+                                          enum fc_memory_use use, size_t bytes,
+                                          struct fc_memory_limit *limit);
+/* Releases all that the claim holds; it can be used again. */
+void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim);
+
+#endif

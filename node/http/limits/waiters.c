@@ -1,0 +1,198 @@
+#include "node/http/limits/waiters.h"
+
+#include <assert.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "node/os/clock.h"
+
+enum { BEAT_US = 200 * 1000 };
+
+struct fc_http_waiters {
+    struct fc_http_waiters_setup setup;
+    pthread_mutex_t mutex;
+    pthread_cond_t news;
+    pthread_t thread;
+    struct fc_arrival_mark mark;
+    struct fc_http_waiter *first;
+    unsigned count;
+    bool ended; /* nobody may wait any more, and the thread goes */
+};
+
+static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
+{
+    waiter->prev = NULL;
+    waiter->next = waiters->first;
+    if (waiter->next) {
+        waiter->next->prev = waiter;
+    }
+    waiters->first = waiter;
+    waiters->count++;
+}
+
+static void link_out(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
+{
+    if (waiter->prev) {
+        waiter->prev->next = waiter->next;
+    } else {
+        waiters->first = waiter->next;
+    }
+    if (waiter->next) {
+        waiter->next->prev = waiter->prev;
+    }
+    waiters->count--;
+}
+
+static bool is_due(const struct fc_http_waiters *waiters, const struct fc_http_waiter *waiter,
+                   uint64_t now_us)
+{
+    return waiters->ended || waiter->until_us <= now_us ||
+           waiter->after.epoch != waiters->mark.epoch || waiter->after.index < waiters->mark.index;
+}
+
+/* Those that are due, in a list of their own. */
+static struct fc_http_waiter *take_due(struct fc_http_waiters *waiters, uint64_t now_us)
+{
+    struct fc_http_waiter *due = NULL;
+    for (struct fc_http_waiter *waiter = waiters->first, *next; waiter; waiter = next) {
+        next = waiter->next;
+        if (is_due(waiters, waiter, now_us)) {
+            link_out(waiters, waiter);
+            waiter->next = due;
+            due = waiter;
+        }
+    }
+    return due;
+}
+
+static uint64_t next_us(const struct fc_http_waiters *waiters, uint64_t now_us)
+{
+    uint64_t next = now_us + BEAT_US;
+    for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next) {
+        next = waiter->until_us < next ? waiter->until_us : next;
+    }
+    return next;
+}
+
+static void wake_due(struct fc_http_waiters *waiters, uint64_t now_us)
+{
+    pthread_mutex_lock(&waiters->mutex);
+    struct fc_http_waiter *due = take_due(waiters, now_us);
+    pthread_mutex_unlock(&waiters->mutex);
+    while (due) {
+        struct fc_http_waiter *next = due->next; /* once woken it is its owner's */
+        waiters->setup.wake(due->link);
+        due = next;
+    }
+}
+
+static void *run(void *arg)
+{
+    struct fc_http_waiters *waiters = arg;
+    pthread_mutex_lock(&waiters->mutex);
+    while (!waiters->ended) {
+        uint64_t now_us = fc_clock_mono_us();
+        pthread_mutex_unlock(&waiters->mutex);
+        wake_due(waiters, now_us);
+        waiters->setup.beat(waiters->setup.ctx, now_us);
+        pthread_mutex_lock(&waiters->mutex);
+        uint64_t until_us = next_us(waiters, now_us);
+        struct timespec until = {.tv_sec = (time_t)(until_us / 1000000),
+                                 .tv_nsec = (long)(until_us % 1000000) * 1000};
+        bool news = false;
+        for (struct fc_http_waiter *at = waiters->first; at && !news; at = at->next) {
+            news = is_due(waiters, at, now_us);
+        }
+        if (!news && !waiters->ended) {
+            pthread_cond_timedwait(&waiters->news, &waiters->mutex, &until);
+        }
+    }
+    pthread_mutex_unlock(&waiters->mutex);
+    return NULL;
+}
+
+enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
+                                   struct fc_http_waiters **out)
+{
+    struct fc_http_waiters *waiters = calloc(1, sizeof *waiters);
+    pthread_condattr_t attributes;
+    *out = NULL;
+    if (!waiters) {
+        return FC_E_NOMEM;
+    }
+    waiters->setup = *setup;
+    waiters->mark = setup->mark;
+    int failed = pthread_mutex_init(&waiters->mutex, NULL) || pthread_condattr_init(&attributes) ||
+                 pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC) ||
+                 pthread_cond_init(&waiters->news, &attributes);
+    assert(!failed);
+    pthread_condattr_destroy(&attributes);
+    if (pthread_create(&waiters->thread, NULL, run, waiters) != 0) {
+        pthread_cond_destroy(&waiters->news);
+        pthread_mutex_destroy(&waiters->mutex);
+        free(waiters);
+        return FC_E_NOMEM;
+    }
+    *out = waiters;
+    return FC_OK;
+}
+
+void fc_http_waiters_destroy(struct fc_http_waiters *waiters)
+{
+    if (!waiters) {
+        return;
+    }
+    fc_http_waiters_end(waiters);
+    assert(!waiters->first);
+    pthread_cond_destroy(&waiters->news);
+    pthread_mutex_destroy(&waiters->mutex);
+    free(waiters);
+}
+
+enum fc_err fc_http_waiters_add(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
+{
+    enum fc_err err = FC_OK;
+    pthread_mutex_lock(&waiters->mutex);
+    if (waiters->ended) {
+        err = FC_E_CLOSED;
+    } else if (waiters->count == FC_HTTP_WAITERS_MAX) {
+        err = FC_E_AGAIN;
+    } else {
+        link_in(waiters, waiter);
+        pthread_cond_signal(&waiters->news);
+    }
+    pthread_mutex_unlock(&waiters->mutex);
+    return err;
+}
+
+void fc_http_waiters_mark(struct fc_http_waiters *waiters, struct fc_arrival_mark mark)
+{
+    pthread_mutex_lock(&waiters->mutex);
+    if (waiters->mark.epoch != mark.epoch || waiters->mark.index != mark.index) {
+        waiters->mark = mark;
+        pthread_cond_signal(&waiters->news);
+    }
+    pthread_mutex_unlock(&waiters->mutex);
+}
+
+unsigned fc_http_waiters_count(struct fc_http_waiters *waiters)
+{
+    pthread_mutex_lock(&waiters->mutex);
+    unsigned count = waiters->count;
+    pthread_mutex_unlock(&waiters->mutex);
+    return count;
+}
+
+void fc_http_waiters_end(struct fc_http_waiters *waiters)
+{
+    pthread_mutex_lock(&waiters->mutex);
+    bool first = !waiters->ended;
+    waiters->ended = true;
+    pthread_cond_signal(&waiters->news);
+    pthread_mutex_unlock(&waiters->mutex);
+    if (first) {
+        pthread_join(waiters->thread, NULL);
+        wake_due(waiters, fc_clock_mono_us());
+    }
+}

@@ -1,0 +1,178 @@
+/* Inside the HTTP server: what its files share. From the bottom up: connection, proxy, reply,
+ * limits, request, again, call, loops, link, server; a file calls those before it. */
+#ifndef FC_NODE_HTTP_SERVER_INSIDE_H
+#define FC_NODE_HTTP_SERVER_INSIDE_H
+
+#include "node/http/limits/address.h"
+#include "node/http/limits/answers.h"
+#include "node/http/limits/memory.h"
+#include "node/http/limits/queue.h"
+#include "node/http/limits/rate.h"
+#include "node/http/limits/waiters.h"
+#include "node/http/limits/watch.h"
+#include "node/http/server/http.h"
+#include "node/http/server/loops.h"
+#include "node/http/server/server.h"
+#include "node/http/server/text.h"
+#include "node/http/server/tools.h"
+#include "node/state/home/token.h"
+
+enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 12 };
+
+struct fc_http {
+    struct fc_http_setup setup;
+    struct fc_http_loops *loops;
+    int listening; /* the socket, or -1 */
+    struct fc_http_toolbox *toolbox;
+    struct fc_answers *answers;
+    struct fc_http_queue *queue;
+    struct fc_http_waiters *waiters;
+    struct fc_http_rate *rate, *share; /* of requests; of what strangers may leave here */
+    bool rate_loopback;                /* holds for clients of this machine as well */
+    char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
+    char *certificate, *key; /* PEM */
+    struct fc_watches *watches;
+    struct fc_memory *memory;
+    bool stopping;   /* atomic, as the counts below */
+    uint64_t active; /* calls */
+    uint64_t swept_us;
+    uint64_t told_us; /* of a client without TLS; atomic */
+    const char *sync; /* atomic; NULL before the daemon has said it */
+    bool heads_in_place;
+    struct fc_http_stats stats;
+};
+
+static inline bool fc_http_is_stopping(const struct fc_http *http)
+{
+    return __atomic_load_n(&http->stopping, __ATOMIC_ACQUIRE);
+}
+
+static inline void fc_http_add(uint64_t *value, uint64_t more)
+{
+    __atomic_fetch_add(value, more, __ATOMIC_RELAXED);
+}
+
+enum fc_http_outcome {
+    FC_HTTP_NOTHING, /* the handler has not said anything yet */
+    FC_HTTP_REPLY,
+    FC_HTTP_QUESTION,
+    FC_HTTP_WAITING,
+    FC_HTTP_STREAMING,
+};
+
+struct fc_http_call {
+    struct fc_http *server;
+    void *link; /* the library's connection */
+    struct fc_http_loop *loop;
+    struct fc_watch *watch;
+    uint64_t now_ms;
+
+    /* the request */
+    bool started, complete, head;
+    enum fc_http_method method; /* 0: one that no route has */
+    struct fc_buf uri, decoded, body;
+    char root[FC_HTTP_ROOT_BYTES]; /* below which clients have this server; empty: below none */
+    struct fc_span authority;      /* of a target that names it, instead of Host */
+    struct fc_span path, query;
+    const struct fc_http_route *route;
+    size_t body_bytes_max;
+    struct fc_memory_claim claim;
+    struct fc_pattern_param params[FC_PATTERN_PARAMS_MAX]; /* values decoded */
+    size_t param_count;
+    struct fc_pattern_param fields[FC_HTTP_FIELDS_MAX]; /* of the query, both decoded */
+    size_t field_count;
+    struct fc_token token;
+    struct fc_http_tools *tools; /* while a handler runs */
+    struct fc_replica *replica;
+
+    /* what the handler decided */
+    enum fc_http_outcome outcome;
+    fc_http_handler *next; /* after a wait */
+    fc_http_then *then;    /* after a question */
+    struct fc_buf question;
+    struct fc_http_queued *queued;
+    struct fc_http_waiter waiter;
+    struct fc_arrival_mark after;
+    uint64_t wait_ms;
+    void *kept;
+    void (*kept_destroy)(void *kept);
+
+    /* the answer */
+    unsigned status;
+    bool closes; /* the connection with it */
+    const char *media_type;
+    char *media_copy;
+    struct fc_buf answer;
+    struct fc_span still; /* bytes that outlive the server, instead */
+    struct fc_http_header {
+        const char *name;
+        char *value;
+    } headers[FC_HTTP_HEADERS_MAX];
+    size_t header_count;
+    char tag[80];          /* the entity's; empty: none */
+    bool held;             /* by the client, whatever its If-None-Match says */
+    enum fc_coding coding; /* of the answer, once it is finished */
+    struct {
+        struct fc_hash question;
+        bool keeps; /* the answer, for the next who asks the same */
+        bool given; /* one that was kept, and is in its coding already */
+    } again;
+    void (*produce)(struct fc_http_call *call, struct fc_buf *out);
+    struct fc_buf chunk; /* of a stream, not sent yet */
+    size_t chunk_sent;
+    bool stream_waits, stream_ended;
+};
+
+/* node/http/server/connection.c: what the library knows of a call's connection */
+bool fc_http_connection_address(void *link, struct fc_http_address *out);
+/* Of several headers of that name the last; NULL: there is none. */
+const char *fc_http_connection_last(const struct fc_http_call *call, const char *name);
+
+/* node/http/server/proxy.c: what a proxy that is believed says in a header ("X-Forwarded-Proto"),
+ * or without that under a name of Forwarded ("proto"). False: nothing. */
+bool fc_http_forwarded(const struct fc_http_call *call, const char *header, const char *name,
+                       struct fc_span *value);
+/* Finds out below which path clients have this server. */
+void fc_http_find_root(struct fc_http_call *call);
+
+/* node/http/server/limits.c */
+FC_MUST_USE enum fc_err fc_http_limits_start(struct fc_http *http);
+/* Whether this address asks more often than it may; this request is counted. */
+bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *address);
+/* Reserves memory for `bytes` more of the request's body, or for the response. False: the call was
+ * answered with 503. */
+bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes);
+/* Frees the request's body and releases all reservations. */
+void fc_http_release(struct fc_http_call *call);
+
+/* node/http/server/link.c: the library's side */
+FC_MUST_USE enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault,
+                                           size_t fault_bytes); /* has `fd` from here on */
+void fc_http_link_yield(struct fc_http *http);                  /* takes no more connections */
+/* No call sleeps, or ever will again. */
+void fc_http_link_end(struct fc_http *http);
+void fc_http_link_wake(void *sleeper); /* a call */
+
+/* node/http/server/call.c: finds the route and reads the request; answers the call when that fails.
+ */
+struct fc_http_call *fc_http_call_create(struct fc_http *server, const char *uri, uint64_t now_ms);
+void fc_http_call_destroy(struct fc_http_call *call);
+/* Who wrote what, in the log: of a call with a token that did. */
+void fc_http_note_write(const struct fc_http_call *call);
+void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *const *groups,
+                        const char *method);
+/* Runs a handler; afterwards the outcome is not FC_HTTP_NOTHING. */
+void fc_http_call_run(struct fc_http_call *call, fc_http_handler *handler);
+/* Runs what was to come after a question. */
+void fc_http_call_answered(struct fc_http_call *call);
+/* Gives back the view of the replica, and what works on it. */
+void fc_http_call_leave(struct fc_http_call *call);
+
+/* node/http/server/again.c: of an answer that is finished, where that was asked for. */
+void fc_http_again_keep(const struct fc_http_call *call);
+
+/* node/http/server/reply.c: chooses a coding for the answer and sets the headers that follow from
+ * it. */
+void fc_http_reply_finish(struct fc_http_call *call);
+
+#endif

@@ -1,0 +1,137 @@
+/* What clients may take of the server, and what they have taken. */
+#include "node/http/server/inside.h"
+#include "node/os/clock.h"
+#include "store/os/entropy.h"
+
+enum {
+    SHARE_BURST = 16,
+    SHARE_PERIOD_S = 3600,
+    RATE_SIX_BYTES = 8, /* what an IPv6 client is known by */
+    SHARE_SIX_BYTES = 6,
+    /* Smaller bodies are never refused; the limit on connections bounds their sum. */
+    SMALL_BYTES_MAX = 16 * 1024,
+};
+
+enum fc_err fc_http_limits_start(struct fc_http *http)
+{
+    const struct fc_config_http *config = http->setup.config;
+    uint64_t count = config->rate_per_second ? config->rate_per_second : FC_HTTP_RATE_DEFAULT;
+    struct fc_http_rate_setup rate = {.count = count, .period_s = 1, .burst = 2 * count};
+    struct fc_http_rate_setup share = {
+        .count = 1, .period_s = SHARE_PERIOD_S, .burst = SHARE_BURST};
+    enum fc_err err = fc_entropy_fill(&rate.seed, sizeof rate.seed);
+    http->rate_loopback = config->rate_per_second > 0;
+    share.seed = rate.seed;
+    if (err == FC_OK) {
+        err = fc_http_rate_create(&rate, &http->rate);
+    }
+    if (err == FC_OK) {
+        err = fc_memory_create(&http->memory);
+    }
+    return err == FC_OK ? fc_http_rate_create(&share, &http->share) : err;
+}
+
+bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *address)
+{
+    return (!address->loopback || http->rate_loopback) &&
+           !fc_http_rate_take(http->rate, fc_http_address_network(address, RATE_SIX_BYTES),
+                              fc_clock_mono_us());
+}
+
+/* A proxy says in its last word where what it hands on came from. */
+bool fc_http_share(struct fc_http_call *call)
+{
+    struct fc_http *http = call->server;
+    struct fc_http_address address;
+    struct fc_span client;
+    if (!fc_http_connection_address(call->link, &address)) {
+        return true;
+    }
+    if ((!fc_http_forwarded(call, "X-Forwarded-For", "for", &client) ||
+         !fc_http_address_forwarded(client, &address)) &&
+        address.loopback) {
+        return true;
+    }
+    if (fc_http_rate_take(http->share, fc_http_address_network(&address, SHARE_SIX_BYTES),
+                          fc_clock_mono_us())) {
+        return true;
+    }
+    fc_http_add(&http->stats.throttled, 1);
+    fc_http_set(call, "Retry-After", "3600");
+    fc_http_fail(call, 429, "SHARE",
+                 "From one address this node takes %d of these at once, and then one an hour.",
+                 SHARE_BURST);
+    return false;
+}
+
+/* A caller is its token, on any route; without a valid one, its IP address. */
+static void identify(struct fc_http_call *call)
+{
+    struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization")), client;
+    struct fc_token token = call->token;
+    struct fc_http_address address = {.six = false}, forwarded;
+    bool known = token.name[0] || (bearer.len > 0 && fc_token_check(call->server->setup.home,
+                                                                    bearer, &token) == FC_OK);
+    call->claim.anonymous = !known;
+    if (known) {
+        call->claim.caller = fc_hash("fedcat.by-token", fc_span_str(token.name));
+        return;
+    }
+    if (fc_http_connection_address(call->link, &address) &&
+        fc_http_forwarded(call, "X-Forwarded-For", "for", &client) &&
+        fc_http_address_forwarded(client, &forwarded)) {
+        address = forwarded;
+    }
+    call->claim.caller = fc_hash("fedcat.by-ip", fc_http_address_network(&address, RATE_SIX_BYTES));
+}
+
+bool fc_http_hold(struct fc_http_call *call, enum fc_memory_use use, size_t bytes)
+{
+    struct fc_memory_limit limit;
+    size_t size = bytes + (use == FC_MEMORY_REQUEST ? call->body.len : 0);
+    if (size <= SMALL_BYTES_MAX) {
+        return true;
+    }
+    if (!call->claim.account) {
+        identify(call);
+    }
+    size_t more = size - (use == FC_MEMORY_REQUEST ? call->claim.usage.requests : 0);
+    enum fc_err err = fc_memory_reserve(call->server->memory, &call->claim, use, more, &limit);
+    if (err == FC_OK) {
+        return true;
+    }
+    fc_http_release(call);
+    fc_http_set(call, "Retry-After", "5");
+    if (err == FC_E_BOUND) {
+        fc_http_fail(call, 503, "MEMORY",
+                     "The memory limit of %zu MiB for %s is reached; try again when those in "
+                     "progress have finished.",
+                     limit.bytes >> 20, limit.name);
+    } else {
+        fc_http_fail(call, 503, "MEMORY", "This node is out of memory; try again later.");
+    }
+    return false;
+}
+
+void fc_http_release(struct fc_http_call *call)
+{
+    fc_buf_finish(&call->body);
+    fc_memory_release(call->server->memory, &call->claim);
+}
+
+static uint64_t load(const uint64_t *value)
+{
+    return __atomic_load_n(value, __ATOMIC_RELAXED);
+}
+
+void fc_http_get_stats(struct fc_http *http, struct fc_http_stats *stats)
+{
+    for (int i = 0; i < 6; i++) {
+        stats->answers[i] = load(&http->stats.answers[i]);
+    }
+    stats->connections = load(&http->stats.connections);
+    stats->asked = load(&http->stats.asked);
+    stats->throttled = load(&http->stats.throttled);
+    stats->bytes_out = load(&http->stats.bytes_out);
+    stats->waiting = fc_http_waiters_count(http->waiters);
+}

@@ -1,0 +1,110 @@
+/* The server's address as others know it, and what proxies on the way say of a request. Theirs is
+ * believed if the operator named them: anyone else may write what he likes into such a header. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/server/forwarded.h"
+#include "node/http/server/inside.h"
+#include "node/os/network.h"
+
+static bool is_proxy(const struct fc_config_http *config, const struct fc_http_address *address)
+{
+    struct fc_network network;
+    for (uint32_t i = 0; i < config->proxies_count; i++) {
+        if (fc_network_read(config->proxies[i], &network) &&
+            fc_network_has(&network, address->bytes, address->six)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fc_http_forwarded(const struct fc_http_call *call, const char *header, const char *name,
+                       struct fc_span *value)
+{
+    struct fc_http_address address;
+    const char *told = fc_http_connection_last(call, header);
+    const char *standard = told ? NULL : fc_http_connection_last(call, "Forwarded");
+    if ((!told && !standard) || !fc_http_connection_address(call->link, &address) ||
+        !is_proxy(call->server->setup.config, &address)) {
+        return false;
+    }
+    if (standard) {
+        return fc_forwarded_value(fc_span_str(standard), name, value);
+    }
+    *value = fc_forwarded_last(fc_span_str(told));
+    return value->len > 0;
+}
+
+/* What may stand in a Host (RFC 9110, 7.2): nothing that would end or split a URL. */
+static bool host_fits(struct fc_span host)
+{
+    static const char allowed[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._:[]";
+    for (size_t i = 0; i < host.len; i++) {
+        if (!memchr(allowed, host.data[i], sizeof allowed - 1)) {
+            return false;
+        }
+    }
+    return host.len > 0 && host.len < 256;
+}
+
+char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES])
+{
+    const char *own = call->server->url, *named = fc_http_header(call, "Host");
+    const char *public_url = call->server->setup.config->public_url;
+    struct fc_span host = call->authority.len ? call->authority : fc_span_str(named ? named : "");
+    struct fc_span scheme = fc_span_str(strncmp(own, "https:", 6) == 0 ? "https" : "http");
+    if (public_url[0]) {
+        snprintf(out, FC_HTTP_BASE_BYTES, "%s", public_url);
+        return out;
+    }
+    (void)fc_http_forwarded(call, "X-Forwarded-Host", "host", &host);
+    (void)fc_http_forwarded(call, "X-Forwarded-Proto", "proto", &scheme);
+    if (!host_fits(host)) {
+        snprintf(out, FC_HTTP_BASE_BYTES, "%s%s", own, call->root);
+        return out;
+    }
+    snprintf(out, FC_HTTP_BASE_BYTES, "http%s://%.*s%s",
+             fc_span_eq(scheme, fc_span_str("https")) ? "s" : "", (int)host.len,
+             (const char *)host.data, call->root);
+    return out;
+}
+
+/* A path from the top, of plain names alone: no answer may lead to another host. */
+static bool prefix_fits(struct fc_span prefix)
+{
+    static const char allowed[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~/";
+    for (size_t i = 0; i < prefix.len; i++) {
+        bool name = i > 0 && prefix.data[i - 1] == '/';
+        if (!memchr(allowed, prefix.data[i], sizeof allowed - 1) ||
+            (name && memchr("/.", prefix.data[i], 2))) {
+            return false;
+        }
+    }
+    return prefix.len > 1 && prefix.len < FC_HTTP_ROOT_BYTES && prefix.data[0] == '/';
+}
+
+void fc_http_find_root(struct fc_http_call *call)
+{
+    const char *url = call->server->setup.config->public_url;
+    const char *host = strstr(url, "://");
+    const char *path = host ? strchr(host + 3, '/') : NULL;
+    struct fc_span prefix = fc_span_str(path ? path : "");
+    if (!url[0] && fc_http_forwarded(call, "X-Forwarded-Prefix", "prefix", &prefix)) {
+        prefix.len -= prefix.len > 0 && prefix.data[prefix.len - 1] == '/';
+        prefix.len = prefix_fits(prefix) ? prefix.len : 0;
+    }
+    snprintf(call->root, sizeof call->root, "%.*s", (int)prefix.len, (const char *)prefix.data);
+}
+
+const char *fc_http_root(const struct fc_http_call *call)
+{
+    return call->root;
+}
+
+const char *fc_http_catalogue(const struct fc_http_call *call)
+{
+    return call->server->setup.config->catalogue_url;
+}

@@ -1,0 +1,286 @@
+/* What a handler learns of its request and of the node, and what it may ask for. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/control/rpc/snapshot.h"
+#include "node/http/server/inside.h"
+#include "node/os/clock.h"
+
+enum { STILL_US = 20 * 1000 * 1000 }; /* a daemon that does not come round for so long is asked */
+
+bool fc_http_is_head(const struct fc_http_call *call)
+{
+    return call->head;
+}
+
+struct fc_span fc_http_path(const struct fc_http_call *call)
+{
+    return call->path;
+}
+
+struct fc_span fc_http_param(const struct fc_http_call *call, const char *name)
+{
+    for (size_t i = 0; i < call->param_count; i++) {
+        if (fc_span_eq(call->params[i].name, fc_span_str(name))) {
+            return call->params[i].value;
+        }
+    }
+    return fc_span(NULL, 0);
+}
+
+bool fc_http_query_at(const struct fc_http_call *call, const char *name, size_t index,
+                      struct fc_span *value)
+{
+    for (size_t i = 0; i < call->field_count; i++) {
+        if (fc_span_eq(call->fields[i].name, fc_span_str(name)) && index-- == 0) {
+            *value = call->fields[i].value;
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fc_http_query(const struct fc_http_call *call, const char *name, struct fc_span *value)
+{
+    return fc_http_query_at(call, name, 0, value);
+}
+
+struct fc_span fc_http_body(const struct fc_http_call *call)
+{
+    return fc_buf_span(&call->body);
+}
+
+bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *participant)
+{
+    return call->token.name[0] &&
+           (call->token.any || fc_hash_eq(&call->token.participant, participant));
+}
+
+/* The number in a text; false when it is none, or above `max`. */
+static bool read_uint(struct fc_span text, uint64_t max, uint64_t *out)
+{
+    uint64_t value = 0;
+    if (text.len == 0) {
+        return false;
+    }
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] < '0' || text.data[i] > '9') {
+            return false;
+        }
+        unsigned digit = text.data[i] - '0';
+        if (value > (max - digit) / 10 || digit > max) {
+            return false;
+        }
+        value = value * 10 + digit;
+    }
+    *out = value;
+    return true;
+}
+
+static bool query_number(struct fc_http_call *call, const char *name, uint64_t min, uint64_t max,
+                         uint64_t *out)
+{
+    struct fc_span text;
+    uint64_t value;
+    if (!fc_http_query(call, name, &text)) {
+        return true;
+    }
+    if (read_uint(text, max, &value) && value >= min) {
+        *out = value;
+        return true;
+    }
+    fc_http_fail(call, 400, "QUERY", "\"%s\" takes a whole number %s%llu.", name,
+                 min ? "from 1 to " : "up to ", (unsigned long long)max);
+    return false;
+}
+
+bool fc_http_query_uint(struct fc_http_call *call, const char *name, uint64_t max, uint64_t *out)
+{
+    return query_number(call, name, 0, max, out);
+}
+
+bool fc_http_query_count(struct fc_http_call *call, const char *name, uint64_t max, uint64_t *out)
+{
+    return query_number(call, name, 1, max, out);
+}
+
+static void refuse_name(struct fc_http_call *call, struct fc_span name, const char *const names[])
+{
+    char known[320] = "";
+    size_t len = 0;
+    for (size_t i = 0; names[i] && len < sizeof known; i++) {
+        len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "", names[i]);
+    }
+    fc_http_fail(call, 400, "QUERY", "There is no parameter \"%.*s\" here: this takes %s.",
+                 (int)(name.len < 40 ? name.len : 40), (const char *)name.data,
+                 names[0] ? known : "none");
+}
+
+bool fc_http_query_only(struct fc_http_call *call, const char *const names[])
+{
+    for (size_t i = 0; i < call->field_count; i++) {
+        struct fc_span name = call->fields[i].name;
+        size_t k = 0;
+        while (names[k] && !fc_span_eq(name, fc_span_str(names[k]))) {
+            k++;
+        }
+        if (!names[k]) {
+            refuse_name(call, name, names);
+            return false;
+        }
+    }
+    return true;
+}
+
+bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_hash *out)
+{
+    struct fc_span text = fc_http_param(call, name);
+    char digits[65] = "";
+    if (text.len == 64) {
+        memcpy(digits, text.data, 64);
+        if (fc_unhex(digits, out->b, 32) == FC_OK) {
+            return true;
+        }
+    }
+    fc_http_fail(call, 400, "PATH", "\"%s\" stands for 64 hexadecimal digits, as %s.", name,
+                 strcmp(name, "participant") == 0 ? "/v1/participants lists them"
+                 : strcmp(name, "key") == 0       ? "entries have them in \"key_hash\""
+                                                  : "/v1/changes has them in \"record\"");
+    return false;
+}
+
+/* -- what there is to tell --------------------------------------------------------------------- */
+
+struct fc_replica *fc_http_replica(struct fc_http_call *call)
+{
+    enum fc_err err = FC_OK;
+    if (!call->tools) {
+        err = fc_toolbox_take(call->server->toolbox, &call->tools);
+    }
+    if (err == FC_OK && !call->replica) {
+        err = fc_reader_begin(call->tools->reader, &call->replica);
+    }
+    if (err != FC_OK) {
+        fc_http_fail(call, 503, fc_err_name(err), "The store cannot be read just now: %s.",
+                     fc_err_text(err));
+    }
+    return call->replica;
+}
+
+uint64_t fc_http_now_ms(const struct fc_http_call *call)
+{
+    return call->now_ms;
+}
+
+const struct fc_roots *fc_http_roots(const struct fc_http_call *call)
+{
+    return call->server->setup.roots;
+}
+
+const struct fc_home *fc_http_home(const struct fc_http_call *call)
+{
+    return call->server->setup.home;
+}
+
+void fc_http_stats_of(const struct fc_http_call *call, struct fc_http_stats *stats)
+{
+    fc_http_get_stats(call->server, stats);
+}
+
+struct fc_interop *fc_http_interop(const struct fc_http_call *call)
+{
+    return call->server->setup.interop;
+}
+
+void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
+                 fc_http_then *then)
+{
+    fc_buf_clear(&call->question);
+    fc_service_request(verb, arguments, &call->question);
+    if (call->question.failed) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    call->then = then;
+    call->outcome = FC_HTTP_QUESTION;
+}
+
+/* Answers from what the daemon left; FC_E_AGAIN: that is too old. */
+static enum fc_err look(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
+                        struct fc_buf *response)
+{
+    struct fc_snapshots *snapshots = call->server->setup.snapshots;
+    struct fc_snapshot snapshot = {0};
+    struct fc_service service;
+    struct fc_buf request = {0};
+    enum fc_err err =
+        snapshots ? fc_snapshots_take(snapshots, fc_clock_mono_us(), STILL_US, &service, &snapshot)
+                  : FC_E_AGAIN;
+    if (err == FC_OK) {
+        service.replica = call->replica;
+        fc_service_request(verb, arguments, &request);
+        err = fc_buf_check(&request);
+    }
+    if (err == FC_OK) {
+        err = fc_service_look(&service, fc_buf_span(&request), call->now_ms, response);
+    }
+    fc_buf_finish(&request);
+    fc_snapshot_finish(&snapshot);
+    return err;
+}
+
+void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *then)
+{
+    const struct fc_span none = fc_span("\x90", 1); /* an empty array */
+    struct fc_buf response = {0};
+    struct fc_span text, body;
+    enum fc_err code;
+    if (!fc_http_replica(call)) {
+        return;
+    }
+    enum fc_err err = look(call, verb, none, &response);
+    if (err == FC_OK) {
+        err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
+    }
+    if (err == FC_OK) {
+        then(call, code, text, body);
+    } else if (err == FC_E_AGAIN) {
+        fc_http_ask(call, verb, none, then);
+    } else {
+        fc_http_fail_err(call, err, "the node does not say");
+    }
+    fc_buf_finish(&response);
+}
+
+void fc_http_wait(struct fc_http_call *call, struct fc_arrival_mark after, uint64_t wait_ms,
+                  fc_http_handler *then)
+{
+    call->after = after;
+    call->wait_ms = wait_ms;
+    call->next = then;
+    call->outcome = FC_HTTP_WAITING;
+}
+
+void fc_http_pause(struct fc_http_call *call, fc_http_handler *then)
+{
+    fc_http_wait(call, fc_replica_arrival_mark(call->replica), 1, then);
+}
+
+bool fc_http_stopping(const struct fc_http_call *call)
+{
+    return fc_http_is_stopping(call->server);
+}
+
+void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *kept))
+{
+    if (call->kept_destroy) {
+        call->kept_destroy(call->kept);
+    }
+    call->kept = kept;
+    call->kept_destroy = destroy;
+}
+
+void *fc_http_kept(const struct fc_http_call *call)
+{
+    return call->kept;
+}

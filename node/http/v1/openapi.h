@@ -1,0 +1,9 @@
+/* The API's description (OpenAPI 3.1), as it is served: node/http/v1/openapi.json. */
+#ifndef FC_NODE_HTTP_V1_OPENAPI_H
+#define FC_NODE_HTTP_V1_OPENAPI_H
+
+#include "store/base/bytes.h"
+
+struct fc_span fc_openapi(void);
+
+#endif

@@ -1,0 +1,29 @@
+/* A search's answer as JSON, and the facets it asks for: the same from the API and the command. */
+#ifndef FC_NODE_HTTP_V1_SEARCH_FORM_H
+#define FC_NODE_HTTP_V1_SEARCH_FORM_H
+
+#include "node/http/server/http.h"
+#include "store/json/json.h"
+#include "store/search/run/query.h"
+
+/* "kind,country", or "all", as bits of 1 << enum fc_facet added to `facets`; false: one is unknown.
+ */
+bool fc_search_facets(struct fc_span list, uint32_t *facets);
+/* Whether there are such values as a request's query wants of facets. False: it has been answered.
+ */
+bool fc_search_values(struct fc_http_call *call);
+/* One hit as an object; `standing`: what status lists say of its credential, or NULL for nothing.
+ * `root`: the server's, below which its entry and its page are; NULL: there is no server, and
+ * neither has addresses. */
+void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
+                        const char *standing);
+/* A value of a facet; an object. */
+void fc_search_value_json(struct fc_json *json, const struct fc_query_value *value);
+/* "note", where there is something to tell beside the hits (fc_query_parse). */
+void fc_search_note_json(struct fc_json *json, const struct fc_query_fault *note);
+/* "also": how else the words were looked for. */
+void fc_search_also_json(struct fc_json *json, const struct fc_query_also *also, uint32_t count);
+/* A text, or null where there is none. */
+void fc_search_span_json(struct fc_json *json, const char *key, struct fc_span text);
+
+#endif

@@ -1,0 +1,133 @@
+/* Others' catalogues that this node keeps in step, and what their last harvests brought: what a
+ * publisher is sent as a link when something in its catalogue needs a hand. */
+#include "node/http/v1/sources.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "node/http/v1/v1.h"
+#include "node/state/sources/source.h"
+
+static void get_sources(struct fc_http_call *call)
+{
+    struct fc_source *list;
+    size_t count;
+    enum fc_err err = fc_source_list(fc_http_home(call), &list, &count);
+    if (err != FC_OK) {
+        fc_http_fail_err(call, err, "sources");
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_array(json, "sources");
+    for (size_t i = 0; i < count; i++)
+        fc_source_json(json, NULL, &list[i]);
+    fc_json_end(json);
+    fc_json_end(json);
+    free(list);
+    fc_http_set(call, "Cache-Control", "no-store");
+    fc_http_reply_json(call, 200, json);
+}
+
+bool fc_api_source(struct fc_http_call *call, struct fc_source *source)
+{
+    struct fc_span name = fc_http_param(call, "name");
+    char text[FC_HOME_NAME_BYTES_MAX + 1];
+    if (name.len >= sizeof text)
+        return false;
+    snprintf(text, sizeof text, "%.*s", (int)name.len, (const char *)name.data);
+    return fc_source_find(fc_http_home(call), text, source) == FC_OK;
+}
+
+static void get_source(struct fc_http_call *call)
+{
+    struct fc_source source;
+    struct fc_buf report = {0};
+    struct fc_json_value *value = NULL;
+    if (!fc_api_source(call, &source)) {
+        fc_http_fail(call, 404, "MISSING", "there is no source of this name; /v1/sources has all");
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_source_json(json, "source", &source);
+    fc_json_array(json, "harvests");
+    if (fc_source_report(fc_http_home(call), source.name, &report) == FC_OK &&
+        fc_json_parse(fc_buf_span(&report), &value, NULL) == FC_OK) {
+        const struct fc_json_value *harvests = fc_json_get(value, "harvests");
+        for (size_t i = 0; i < fc_json_count(harvests); i++) {
+            struct fc_buf text = {0};
+            if (fc_json_dump(fc_json_at(harvests, i), &text) == FC_OK)
+                fc_json_made(json, NULL, fc_buf_span(&text));
+            fc_buf_finish(&text);
+        }
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    fc_json_free(value);
+    fc_buf_finish(&report);
+    fc_http_set(call, "Cache-Control", "no-store");
+    fc_http_reply_json(call, 200, json);
+}
+
+/* -- counts ------------------------------------------------------------------------------------ */
+
+static void put_family(struct fc_buf *out, const char *name, const char *help,
+                       const struct fc_source *list, size_t count,
+                       uint64_t (*value)(const struct fc_source *source))
+{
+    char line[300];
+    int len = snprintf(line, sizeof line, "# HELP %s %s\n# TYPE %s gauge\n", name, help, name);
+    fc_buf_append(out, line, (size_t)len);
+    for (size_t i = 0; i < count; i++) {
+        len = snprintf(line, sizeof line, "%s{source=\"%s\"} %" PRIu64 "\n", name, list[i].name,
+                       value(&list[i]));
+        fc_buf_append(out, line, (size_t)len);
+    }
+}
+
+static uint64_t entries_of(const struct fc_source *source)
+{
+    return source->counts.entries;
+}
+
+static uint64_t failures_of(const struct fc_source *source)
+{
+    return source->failures;
+}
+
+static uint64_t left_out_of(const struct fc_source *source)
+{
+    return source->counts.failed + source->counts.values;
+}
+
+static uint64_t good_of(const struct fc_source *source)
+{
+    return source->good_ms / 1000;
+}
+
+void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
+{
+    struct fc_source *list;
+    size_t count;
+    if (fc_source_list(home, &list, &count) != FC_OK)
+        return;
+    put_family(out, "fedcat_source_entries", "Entries in a source's catalogue.", list, count,
+               entries_of);
+    put_family(out, "fedcat_source_left_out",
+               "Entries and values of a source that were left out or mended.", list, count,
+               left_out_of);
+    put_family(out, "fedcat_source_failures", "Harvests of a source that failed in a row.", list,
+               count, failures_of);
+    put_family(out, "fedcat_source_good_timestamp_seconds",
+               "When a source was last harvested; 0: never.", list, count, good_of);
+    free(list);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/sources", get_sources, 0, 0},
+    {FC_HTTP_GET, "/v1/sources/{name}", get_source, 0, 0},
+};
+const struct fc_http_group fc_api_v1_sources = {"sources", routes,
+                                                sizeof routes / sizeof routes[0]};

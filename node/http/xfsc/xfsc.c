@@ -1,0 +1,120 @@
+/* XFSC Federated Catalogue 1.0: the routes its clients use, below /xfsc. */
+#include "node/http/xfsc/xfsc.h"
+
+#include <string.h>
+
+#include "node/http/server/text.h"
+#include "node/state/home/token.h"
+
+enum {
+    BODY_BYTES_MAX = FC_CONTENT_BYTES_MAX,
+    QUERY_BYTES_MAX = 64 * 1024,
+};
+
+/* -- queries ----------------------------------------------------------------------------------- */
+
+static void get_query_info(struct fc_http_call *call)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "backend", "FEDCAT");
+    fc_json_bool(json, "enabled", false);
+    fc_json_text(json, "documentation",
+                 "This node speaks neither SPARQL nor openCypher. Search it over /v1, or list "
+                 "assets by id, hash, issuer, status and time.");
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+static void post_query(struct fc_http_call *call)
+{
+    const char *type = fc_http_header(call, "Content-Type");
+    fc_xfsc_refuse(call, 415, "unsupported_query_language",
+                   "\"%.100s\" is no language this node answers queries in; see /query/info.",
+                   type ? type : "");
+}
+
+static void post_search(struct fc_http_call *call)
+{
+    fc_xfsc_refuse(call, 422, "unsupported_query_language",
+                   "This node answers queries in no graph language; see /query/info. It holds the "
+                   "whole federation's entries, so that there is no other server to ask.");
+}
+
+/* What its clients wait for before they ask for anything. */
+static void get_health(struct fc_http_call *call)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "status", "UP");
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+/* -- users ------------------------------------------------------------------------------------- */
+
+static void get_roles(struct fc_http_call *call)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_array(json, NULL);
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+/* Whose token a client has. */
+static void get_session(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_hash participant;
+    struct fc_token token;
+    if (!replica || !fc_xfsc_authorize(call, replica, &participant)) {
+        return;
+    }
+    enum fc_err err = fc_http_token(call, fc_bearer(fc_http_header(call, "Authorization")), &token);
+    if (err != FC_OK) {
+        fc_xfsc_refuse_err(call, err, "The tokens cannot be read");
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "userId", token.name);
+    fc_json_time(json, "creationDatetime", token.created_ms);
+    fc_json_text(json, "status", "ACTIVE");
+    fc_json_array(json, "roleIds");
+    fc_json_end(json);
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/xfsc/assets", fc_xfsc_list, 0, 0},
+    {FC_HTTP_POST, "/xfsc/assets", fc_xfsc_add, BODY_BYTES_MAX, 0},
+    {FC_HTTP_DELETE, "/xfsc/assets/by-id/{id*}", fc_xfsc_delete_by_id, 0, 0},
+    {FC_HTTP_GET, "/xfsc/assets/{id}/versions", fc_xfsc_versions, 0, 0},
+    {FC_HTTP_POST, "/xfsc/assets/{id}/versions/{version}/revoke", fc_xfsc_revoke_version,
+     QUERY_BYTES_MAX, 0},
+    {FC_HTTP_GET, "/xfsc/assets/{id}/provenance", fc_xfsc_provenance, 0, 0},
+    {FC_HTTP_POST, "/xfsc/assets/{hash}/revoke", fc_xfsc_revoke, QUERY_BYTES_MAX, 0},
+    {FC_HTTP_DELETE, "/xfsc/assets/{hash}", fc_xfsc_delete, 0, 0},
+    {FC_HTTP_GET, "/xfsc/assets/{id*}", fc_xfsc_get, 0, 0},
+    {FC_HTTP_PUT, "/xfsc/assets/{id*}", fc_xfsc_update, BODY_BYTES_MAX, 0},
+    {FC_HTTP_GET, "/xfsc/participants", fc_xfsc_members, 0, 0},
+    {FC_HTTP_POST, "/xfsc/participants", fc_xfsc_join, BODY_BYTES_MAX, 0},
+    {FC_HTTP_GET, "/xfsc/participants/{id}/users", fc_xfsc_users, 0, 0},
+    {FC_HTTP_GET, "/xfsc/participants/{id*}", fc_xfsc_member, 0, 0},
+    {FC_HTTP_PUT, "/xfsc/participants/{id*}", fc_xfsc_member_renew, BODY_BYTES_MAX, 0},
+    {FC_HTTP_DELETE, "/xfsc/participants/{id*}", fc_xfsc_member_withdraw, 0, 0},
+    {FC_HTTP_GET, "/xfsc/users", fc_xfsc_users, 0, 0},
+    {FC_HTTP_GET, "/xfsc/roles", get_roles, 0, 0},
+    {FC_HTTP_GET, "/xfsc/session", get_session, 0, 0},
+    {FC_HTTP_POST, "/xfsc/verification", fc_xfsc_verify, BODY_BYTES_MAX, 0},
+    {FC_HTTP_GET, "/xfsc/actuator/health", get_health, 0, 0},
+    {FC_HTTP_GET, "/xfsc/query/info", get_query_info, 0, 0},
+    {FC_HTTP_POST, "/xfsc/query/search", post_search, QUERY_BYTES_MAX, 0},
+    {FC_HTTP_POST, "/xfsc/query", post_query, QUERY_BYTES_MAX, 0},
+};
+const struct fc_http_group fc_xfsc_group = {.name = "xfsc",
+                                            .routes = routes,
+                                            .count = sizeof routes / sizeof routes[0],
+                                            .below = "/xfsc/",
+                                            .fault = fc_xfsc_fault};

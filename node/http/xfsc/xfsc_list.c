@@ -1,0 +1,412 @@
+/* GET /assets: filters, paging, and a count of all that match. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/http/interop/counted.h"
+#include "node/http/interop/interop.h"
+#include "node/http/xfsc/xfsc.h"
+#include "node/os/clock.h"
+#include "store/replica/news.h"
+
+enum {
+    LIMIT_MAX = 1000,
+    LIST_VALUES_MAX = 100,
+    PAGE_BYTES_MAX = 16 * 1024 * 1024, /* of contents in one answer */
+    LISTING_US_MAX = 30 * 1000 * 1000,
+};
+
+struct range {
+    bool given;
+    uint64_t from_ms, to_ms;
+};
+struct listing {
+    /* what is asked for; spans are the request's */
+    struct fc_span ids, hashes, issuers;
+    bool by_id, by_hash, by_issuer, by_validator;
+    unsigned statuses; /* a bit for each; 0: any */
+    struct range uploaded, changed;
+    bool with_meta, with_content;
+    uint64_t offset, limit;
+    struct fc_hash caller;
+    bool caller_known;
+
+    /* how far it came */
+    struct fc_json *json;
+    struct fc_buf hold;
+    struct fc_span ids_left, id; /* the one that is looked for now */
+    uint64_t total, bytes;
+    bool counted; /* how many match is known, so that the page is all that is looked for */
+    uint64_t count;
+    struct fc_hash question; /* where its pages begin and end is remembered by */
+    struct fc_interop_place begin;
+    bool placed;
+    bool truncated; /* an id or hash has more than FC_ASSETS_FOUND_MAX assets */
+    struct fc_hash participant, key_hash;
+    uint64_t until_us, give_up_us;
+    struct fc_replica *replica;
+};
+
+static void listing_destroy(void *kept)
+{
+    struct listing *listing = kept;
+    fc_json_destroy(listing->json);
+    fc_buf_finish(&listing->hold);
+    free(listing);
+}
+
+/* -- the question ------------------------------------------------------------------------------ */
+
+static bool read_statuses(struct fc_http_call *call, struct listing *listing)
+{
+    struct fc_span list, value;
+    enum fc_status status;
+    if (!fc_http_query(call, "statuses", &list)) {
+        listing->statuses = 1u << FC_STATUS_ACTIVE;
+        return true;
+    }
+    while (fc_xfsc_next(&list, &value)) {
+        if (!fc_xfsc_status_read(value, &status)) {
+            fc_xfsc_refuse(call, 400, "client_error",
+                           "statuses takes active, eol, deprecated and revoked.");
+            return false;
+        }
+        listing->statuses |= 1u << status;
+    }
+    return true;
+}
+
+/* The catalogue's own client calls them "upload-timerange" and "status-timerange". */
+static bool read_range(struct fc_http_call *call, const char *name, const char *other,
+                       struct range *out)
+{
+    struct fc_span text;
+    out->given = fc_http_query(call, name, &text) || fc_http_query(call, other, &text);
+    if (out->given && !fc_xfsc_range_read(text, &out->from_ms, &out->to_ms)) {
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "%s takes two times of RFC 3339 with a slash between them.", name);
+        return false;
+    }
+    return true;
+}
+
+static bool read_list(struct fc_http_call *call, const char *name, struct fc_span *list,
+                      bool *given)
+{
+    struct fc_span rest, value;
+    size_t count = 0;
+    *given = fc_http_query(call, name, list);
+    rest = *given ? *list : fc_span(NULL, 0);
+    while (fc_xfsc_next(&rest, &value)) {
+        count++;
+    }
+    if (count > LIST_VALUES_MAX) {
+        fc_xfsc_refuse(call, 400, "client_error", "%s takes at most %d values.", name,
+                       LIST_VALUES_MAX);
+        return false;
+    }
+    return true;
+}
+
+static bool read_hashes(struct fc_http_call *call, struct listing *listing)
+{
+    struct fc_hash hash;
+    struct fc_span rest, value;
+    if (!read_list(call, "hashes", &listing->hashes, &listing->by_hash)) {
+        return false;
+    }
+    rest = listing->hashes;
+    while (fc_xfsc_next(&rest, &value)) {
+        if (!fc_xfsc_hash_read(value, &hash)) {
+            fc_xfsc_refuse(call, 400, "client_error",
+                           "hashes takes SHA-256 in 64 hexadecimal digits.");
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool read_question(struct fc_http_call *call, struct listing *listing)
+{
+    struct fc_span ignored;
+    listing->limit = 100;
+    listing->with_meta = true;
+    if (!fc_http_query_uint(call, "offset", UINT32_MAX, &listing->offset) ||
+        !fc_http_query_uint(call, "limit", LIMIT_MAX, &listing->limit) || listing->limit == 0) {
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "offset is a whole number, limit one from 1 to %d.", LIMIT_MAX);
+        return false;
+    }
+    return read_statuses(call, listing) && read_hashes(call, listing) &&
+           read_list(call, "ids", &listing->ids, &listing->by_id) &&
+           read_list(call, "issuers", &listing->issuers, &listing->by_issuer) &&
+           read_list(call, "validators", &ignored, &listing->by_validator) &&
+           read_range(call, "uploadTimerange", "upload-timerange", &listing->uploaded) &&
+           read_range(call, "statusTimerange", "status-timerange", &listing->changed) &&
+           fc_xfsc_query_bool(call, "withMeta", &listing->with_meta) &&
+           fc_xfsc_query_bool(call, "withContent", &listing->with_content);
+}
+
+/* -- the answer -------------------------------------------------------------------------------- */
+
+static bool is_within(const struct range *range, uint64_t ms)
+{
+    return !range->given || (ms >= range->from_ms && ms <= range->to_ms);
+}
+
+/* What can be judged by the row alone. */
+static bool row_matches(const struct listing *listing, const struct fc_hash *participant,
+                        const struct fc_entry *entry)
+{
+    struct fc_news news = {.accepted_ms = 0};
+    if ((listing->statuses && !(listing->statuses & (1u << entry->status))) ||
+        listing->by_validator || fc_replica_hidden(listing->replica, participant, entry->version)) {
+        return false;
+    }
+    if (listing->uploaded.given || listing->changed.given) {
+        if (fc_replica_news_arrival(listing->replica, participant, entry->version, &news) !=
+            FC_OK) {
+            return false;
+        }
+    }
+    return is_within(&listing->uploaded, news.accepted_ms) &&
+           is_within(&listing->changed, news.accepted_ms);
+}
+
+static enum fc_err add(struct listing *listing, const struct fc_hash *participant,
+                       const struct fc_entry *entry)
+{
+    struct fc_xfsc_asset asset;
+    bool in_page =
+        listing->total >= listing->offset && listing->total - listing->offset < listing->limit;
+    if (!row_matches(listing, participant, entry)) {
+        return FC_OK;
+    }
+    if (!in_page && !listing->by_issuer) {
+        listing->total++;
+        return FC_OK;
+    }
+    enum fc_err err =
+        fc_xfsc_asset_load(listing->replica, participant, entry, &listing->hold, &asset);
+    if (err != FC_OK || (listing->by_issuer && !fc_xfsc_is_issued_by(&asset, listing->issuers))) {
+        return err;
+    }
+    listing->total++;
+    asset.asked = listing->id;
+    if (in_page) {
+        listing->bytes += asset.content.len;
+        fc_xfsc_item(listing->json, &asset, listing->with_meta, listing->with_content,
+                     listing->bytes <= PAGE_BYTES_MAX);
+    }
+    return FC_OK;
+}
+
+static enum fc_err add_by_id(void *ctx, const struct fc_hash *participant,
+                             const struct fc_entry *entry)
+{
+    struct listing *listing = ctx;
+    struct fc_span rest = listing->hashes, value;
+    struct fc_hash wanted, sha;
+    struct fc_buf content = {0};
+    bool found = !listing->by_hash;
+    if (!found &&
+        fc_replica_content(listing->replica, participant, &entry->key_hash, &content) == FC_OK) {
+        sha = fc_sha256(fc_buf_span(&content));
+        while (!found && fc_xfsc_next(&rest, &value)) {
+            found = fc_xfsc_hash_read(value, &wanted) && fc_hash_eq(&wanted, &sha);
+        }
+    }
+    fc_buf_finish(&content);
+    return found ? add(listing, participant, entry) : FC_OK;
+}
+
+static enum fc_err add_by_hash(void *ctx, const struct fc_hash *participant,
+                               const struct fc_entry *entry)
+{
+    return add(ctx, participant, entry);
+}
+
+/* Of that id, or about it: then one that is listed by its own id as well was there already. */
+static enum fc_err add_called(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    const struct listing *listing = ctx;
+    struct fc_span rest = listing->ids, value;
+    while (!fc_span_eq(entry->key, listing->id) && fc_xfsc_next(&rest, &value)) {
+        if (fc_span_eq(value, entry->key)) {
+            return FC_OK;
+        }
+    }
+    return add_by_id(ctx, participant, entry);
+}
+
+static bool is_full(const struct listing *listing)
+{
+    return listing->counted && listing->total >= listing->offset + listing->limit;
+}
+
+/* FC_E_CLOSED: what is wanted is there. */
+static enum fc_err scan_entry(void *ctx, const struct fc_entry *entry)
+{
+    struct listing *listing = ctx;
+    enum fc_err err = add(listing, &listing->participant, entry);
+    listing->placed = true;
+    listing->key_hash = entry->key_hash;
+    if (listing->total == listing->offset) {
+        listing->begin = (struct fc_interop_place){true, listing->participant, entry->key_hash};
+    }
+    if (err == FC_OK && is_full(listing)) {
+        return FC_E_CLOSED;
+    }
+    if (err == FC_OK && fc_clock_mono_us() >= listing->until_us) {
+        return FC_E_AGAIN;
+    }
+    return err;
+}
+
+static enum fc_err scan_feed(void *ctx, const struct fc_feed *feed)
+{
+    struct listing *listing = ctx;
+    int order = listing->placed ? fc_hash_cmp(&feed->participant, &listing->participant) : 1;
+    struct fc_hash after = listing->key_hash;
+    if (order < 0) {
+        return FC_OK;
+    }
+    listing->participant = feed->participant;
+    return fc_replica_entries(listing->replica, &feed->participant, order == 0 ? &after : NULL,
+                              scan_entry, listing);
+}
+
+/* Which statuses alone is asked of the index, and the page begins where the one before ended. */
+static void begin_scan(struct fc_http_call *call, struct listing *listing)
+{
+    struct fc_interop_place place;
+    uint8_t statuses = (uint8_t)listing->statuses;
+    if (listing->by_id || listing->by_hash || listing->by_issuer || listing->by_validator ||
+        listing->uploaded.given || listing->changed.given ||
+        fc_counted(listing->replica, listing->statuses, &listing->count) != FC_OK) {
+        return;
+    }
+    listing->counted = true;
+    listing->question = fc_hash("fedcat.xfsc.1", fc_span(&statuses, 1));
+    listing->total =
+        fc_interop_recall(fc_http_interop(call), &listing->question, listing->offset, &place);
+    listing->placed = place.placed;
+    listing->participant = place.participant;
+    listing->key_hash = place.key_hash;
+}
+
+static enum fc_err scan(struct fc_http_call *call, struct listing *listing)
+{
+    enum fc_err err = fc_replica_feeds(listing->replica, scan_feed, listing);
+    if (listing->counted && listing->begin.placed) {
+        fc_interop_remember(fc_http_interop(call), &listing->question, listing->offset,
+                            &listing->begin);
+    }
+    if (err != FC_E_CLOSED) {
+        return err;
+    }
+    const struct fc_interop_place end = {true, listing->participant, listing->key_hash};
+    fc_interop_remember(fc_http_interop(call), &listing->question, listing->total, &end);
+    return FC_OK;
+}
+
+static enum fc_err list_by_id(struct fc_http_call *call, struct listing *listing)
+{
+    const struct fc_hash *first = listing->caller_known ? &listing->caller : NULL;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && fc_xfsc_next(&listing->ids_left, &listing->id)) {
+        err = fc_xfsc_called(call, listing->replica, listing->id, first, add_called, listing);
+        listing->truncated = listing->truncated || err == FC_E_BOUND;
+        err = err == FC_E_BOUND ? FC_OK : err;
+        if (err == FC_OK && listing->ids_left.len > 0 && fc_clock_mono_us() >= listing->until_us) {
+            err = FC_E_AGAIN;
+        }
+    }
+    return err;
+}
+
+/* FC_E_AGAIN: there is more to do. */
+static enum fc_err work(struct fc_http_call *call, struct listing *listing)
+{
+    struct fc_asset_index *index = fc_interop_asset_index(fc_http_interop(call));
+    struct fc_span rest = listing->hashes, value;
+    struct fc_hash hash;
+    if (!listing->by_id && !listing->by_hash) {
+        return scan(call, listing);
+    }
+    enum fc_err err = fc_asset_index_update(index, listing->replica, listing->until_us);
+    if (err == FC_OK && listing->by_id) {
+        return list_by_id(call, listing);
+    }
+    while (err == FC_OK && fc_xfsc_next(&rest, &value)) {
+        if (fc_xfsc_hash_read(value, &hash)) {
+            err = fc_asset_index_hash(index, listing->replica, &hash, add_by_hash, listing);
+            listing->truncated = listing->truncated || err == FC_E_BOUND;
+            err = err == FC_E_BOUND ? FC_OK : err;
+        }
+    }
+    return err;
+}
+
+static void go_on(struct fc_http_call *call)
+{
+    struct listing *listing = fc_http_kept(call);
+    listing->replica = fc_http_replica(call);
+    if (!listing->replica) {
+        return;
+    }
+    listing->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    enum fc_err err = work(call, listing);
+    if (err == FC_E_AGAIN && listing->until_us < listing->give_up_us && !fc_http_stopping(call)) {
+        fc_http_pause(call, go_on);
+    } else if (err == FC_OK) {
+        fc_json_end(listing->json);
+        fc_json_uint(listing->json, "totalCount",
+                     listing->counted ? listing->count : listing->total);
+        if (listing->truncated) {
+            char warning[120];
+            snprintf(
+                warning, sizeof warning,
+                "An id or hash has more than %d assets: the others are neither listed nor counted.",
+                FC_ASSETS_FOUND_MAX);
+            fc_xfsc_warnings(listing->json, warning, NULL);
+        }
+        fc_json_end(listing->json);
+        fc_http_reply_json(call, 200, listing->json);
+        listing->json = NULL;
+    } else if (fc_http_stopping(call)) {
+        fc_xfsc_refuse(call, 503, "server_error", "This node is stopping.");
+    } else if (err == FC_E_AGAIN) {
+        fc_xfsc_refuse(call, 500, "server_error",
+                       "There is too much to go through; narrow the question.");
+    } else {
+        fc_xfsc_refuse_err(call, err, "The assets cannot be read");
+    }
+}
+
+void fc_xfsc_list(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct listing *listing = calloc(1, sizeof *listing);
+    if (!replica || !listing) {
+        free(listing);
+        if (replica) {
+            fc_xfsc_refuse_err(call, FC_E_NOMEM, "The assets cannot be read");
+        }
+        return;
+    }
+    fc_http_keep(call, listing, listing_destroy);
+    if (!read_question(call, listing)) {
+        return;
+    }
+    listing->ids_left = listing->ids;
+    listing->caller_known = fc_xfsc_caller(call, replica, &listing->caller);
+    listing->give_up_us = fc_clock_mono_us() + LISTING_US_MAX;
+    listing->json = fc_json_create();
+    fc_json_object(listing->json, NULL);
+    fc_json_array(listing->json, "items");
+    listing->replica = replica;
+    begin_scan(call, listing);
+    go_on(call);
+}

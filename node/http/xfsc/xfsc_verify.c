@@ -1,0 +1,277 @@
+/* POST /verification: whether a credential is signed by whom it says. */
+#include <stdlib.h>
+
+#include "node/control/rpc/signature.h"
+#include "node/formats/input/statement.h"
+#include "node/http/xfsc/xfsc.h"
+#include "store/document/document.h"
+#include "store/document/status.h"
+#include "store/document/text.h"
+
+enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
+
+/* What there is to say of a document, however far it was checked. */
+struct findings {
+    const char *issuer, *validator, *public_key; /* NULL: none */
+    uint64_t issued_ms;
+    bool checked;          /* its signatures */
+    bool unvouched;        /* the key is of a DID document of someone else's */
+    bool semantics_waived; /* nobody wanted them checked */
+    bool status_unknown;   /* its status list cannot be asked */
+    bool dateless;         /* it does not say when it was issued, which it may leave out */
+};
+
+static void write_warnings(struct fc_json *json, const struct findings *findings)
+{
+    fc_json_array(json, "warnings");
+    if (!findings->checked) {
+        fc_json_text(json, NULL, "Signatures were not checked, as was asked for.");
+    }
+    fc_json_text(json, NULL,
+                 findings->semantics_waived
+                     ? "Schemas were not checked."
+                     : "Semantics and schemas were not checked: this node does not.");
+    if (findings->status_unknown) {
+        fc_json_text(json, NULL,
+                     "Whether the credential was revoked is not known: the catalogue has no status "
+                     "list of its issuer's for it.");
+    }
+    if (findings->dateless) {
+        fc_json_text(json, NULL,
+                     "The credential does not say when it was issued: issuedDateTime is when it "
+                     "was checked.");
+    }
+    if (findings->unvouched) {
+        fc_json_text(json, NULL,
+                     "The DID document was published by a participant whose certificate does not "
+                     "name that DID.");
+    }
+    fc_json_end(json);
+}
+
+static void reply_verified(struct fc_http_call *call, const struct findings *findings,
+                           const struct fc_document *document)
+{
+    if (!findings->issuer || !findings->issuer[0]) {
+        fc_xfsc_refuse(call, 422, "verification_error",
+                       "%sthe credential does not say who issued it.",
+                       findings->checked ? "The signature is right, but "
+                                         : "The signature was not checked, but ");
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_time(json, "verificationTimestamp", fc_http_now_ms(call));
+    fc_json_text(json, "lifecycleStatus", "active");
+    fc_json_text(json, "issuer", findings->issuer);
+    fc_json_time(json, "issuedDateTime", findings->issued_ms);
+    fc_json_array(json, "validatorDids");
+    if (findings->validator) {
+        fc_json_text(json, NULL, findings->validator);
+    }
+    fc_json_end(json);
+    write_warnings(json, findings);
+    if (document->name) {
+        fc_json_text(json, "name", document->name);
+    }
+    if (findings->public_key) {
+        fc_json_text(json, "publicKey", findings->public_key);
+    }
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+/* -- what is asked for ------------------------------------------------------------------------- */
+
+struct flags {
+    bool semantics, vc, vp, base_class;
+    char *domain, *challenge; /* owned; NULL: none */
+};
+
+static bool read_asked(struct fc_http_call *call, const char *name, char **out)
+{
+    struct fc_span text;
+    if (!fc_http_query(call, name, &text)) {
+        return true;
+    }
+    *out = (char *)fc_span_dup(text);
+    if (!*out) {
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be read");
+    }
+    return *out != NULL;
+}
+
+static bool is_presentation(struct fc_span content)
+{
+    struct fc_statement statement;
+    bool found = false;
+    if (fc_statement_read(content, &statement) == FC_OK) {
+        for (size_t i = 0; i < statement.count && !found; i++) {
+            found = fc_statement_is(statement.nodes[i], "VerifiablePresentation") ||
+                    fc_statement_is(statement.nodes[i], "EnvelopedVerifiablePresentation");
+        }
+    }
+    fc_statement_finish(&statement);
+    return found;
+}
+
+/* False: it asks for what is not done here, and has been answered. */
+static bool read_flags(struct fc_http_call *call, struct flags *flags)
+{
+    struct fc_span text;
+    if (!fc_xfsc_query_bool(call, "verifySemantics", &flags->semantics) ||
+        !fc_xfsc_query_bool(call, "verifyVCSignature", &flags->vc) ||
+        !fc_xfsc_query_bool(call, "verifyVPSignature", &flags->vp) ||
+        !fc_xfsc_query_bool(call, "requireBaseClass", &flags->base_class) ||
+        !read_asked(call, "domain", &flags->domain) ||
+        !read_asked(call, "challenge", &flags->challenge)) {
+        return false;
+    }
+    if (flags->semantics || flags->base_class || fc_http_query(call, "framework", &text)) {
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "This node does not check semantics, against no trust framework: leave out "
+                       "%s.",
+                       flags->semantics    ? "verifySemantics=true"
+                       : flags->base_class ? "requireBaseClass=true"
+                                           : "framework");
+        return false;
+    }
+    if (!flags->vc && (flags->domain || flags->challenge)) {
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "domain and challenge are part of what is signed: leave out "
+                       "verifyVCSignature=false.");
+        return false;
+    }
+    if (flags->vc != flags->vp && is_presentation(fc_http_body(call))) {
+        fc_xfsc_refuse(call, 400, "client_error",
+                       "The signatures of a presentation and of the credentials in it are checked "
+                       "together: verifyVCSignature and verifyVPSignature have to agree.");
+        return false;
+    }
+    return true;
+}
+
+/* -- the answer -------------------------------------------------------------------------------- */
+
+/* Whether it is valid today, all that is in it included. False: refused. */
+static bool is_current(struct fc_http_call *call, const struct fc_credential *credential)
+{
+    bool early = credential->period == FC_CREDENTIAL_NOT_YET &&
+                 credential->valid_from_ms > fc_http_now_ms(call) + CLOCKS_DIFFER_MS;
+    if (credential->period == FC_CREDENTIAL_EXPIRED || early) {
+        char when[32];
+        fc_time_text(
+            (int64_t)((early ? credential->valid_from_ms : credential->valid_until_ms) / 1000),
+            when);
+        fc_xfsc_refuse(call, 422, "verification_error", "%s %s.",
+                       early ? "The credential is not valid before"
+                             : "The credential has expired: it was valid until",
+                       when);
+        return false;
+    }
+    return true;
+}
+
+/* Whether its issuer still stands by it. False: refused. */
+static bool is_standing(struct fc_http_call *call, const struct fc_standing *standing)
+{
+    if (standing->gap == FC_STANDING_MANY) {
+        fc_xfsc_refuse(call, 422, "verification_error",
+                       "The revocation status was not checked completely: the limits for one "
+                       "document are %d credentials, %d credentialStatus entries of 2 KiB each, "
+                       "and %d MiB of status lists. Submit the credentials one by one.",
+                       FC_DOCUMENT_SUBJECTS_MAX, FC_STATUS_ENTRIES_MAX,
+                       FC_STANDING_BYTES_MAX >> 20);
+        return false;
+    }
+    if (standing->state < FC_STANDING_SUSPENDED) {
+        return true;
+    }
+    fc_xfsc_refuse(call, 422, "verification_error",
+                   "The credential is %s: its issuer's status list %s says so.",
+                   fc_standing_state_name(standing->state), standing->list);
+    return false;
+}
+
+static void judge(struct fc_http_call *call, const struct fc_credential *credential,
+                  const struct fc_document *document, struct findings *findings)
+{
+    if (findings->checked && credential->state != FC_CREDENTIAL_VERIFIED) {
+        fc_xfsc_refuse(call, 422, "verification_error", "The signature: %s%s%s.",
+                       fc_credential_state_name(credential->state), credential->why[0] ? ": " : "",
+                       credential->why);
+        return;
+    }
+    if (!is_current(call, credential) || !is_standing(call, &credential->standing)) {
+        return;
+    }
+    findings->status_unknown = credential->standing.state == FC_STANDING_UNKNOWN;
+    if (findings->checked) {
+        findings->validator = credential->issuer[0] ? credential->issuer : NULL;
+        findings->issuer = findings->validator ? findings->validator : findings->issuer;
+        findings->public_key = credential->key_id;
+        findings->unvouched = credential->source.text[0] && !credential->source.vouched;
+    }
+    if (credential->valid_from_ms > 0) {
+        findings->issued_ms = credential->valid_from_ms;
+    }
+    findings->dateless = findings->issued_ms == 0;
+    if (findings->dateless) {
+        findings->issued_ms = fc_http_now_ms(call);
+    }
+    reply_verified(call, findings, document);
+}
+
+static enum fc_err check(struct fc_http_call *call, struct fc_replica *replica,
+                         const struct flags *flags, struct fc_span content,
+                         struct fc_credential *out)
+{
+    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(call),
+                                             .roots = fc_http_roots(call),
+                                             .asked = {flags->domain, flags->challenge}};
+    if (flags->vc) {
+        return fc_signature_check_held(replica, content, &setup, out);
+    }
+    enum fc_err err = fc_credential_check(content, NULL, setup.now_ms, out);
+    return err == FC_OK ? fc_signature_standing(replica, content, setup.now_ms, out) : err;
+}
+
+static void verify(struct fc_http_call *call, struct fc_replica *replica,
+                   const struct fc_document *document, struct fc_span content)
+{
+    struct fc_credential credential;
+    struct flags flags = {.vc = true, .vp = true};
+    struct findings findings = {.issuer = document->issuer};
+    struct fc_span text;
+    if (read_flags(call, &flags)) {
+        findings.checked = flags.vc;
+        findings.semantics_waived = fc_http_query(call, "verifySemantics", &text);
+        if (document->valid_from) {
+            (void)fc_time_read(document->valid_from, &findings.issued_ms);
+        }
+        enum fc_err err = check(call, replica, &flags, content, &credential);
+        if (err == FC_OK) {
+            judge(call, &credential, document, &findings);
+        } else {
+            fc_xfsc_refuse_err(call, err, "The signature cannot be checked");
+        }
+    }
+    free(flags.domain);
+    free(flags.challenge);
+}
+
+void fc_xfsc_verify(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct fc_document document = {.key = NULL};
+    struct fc_buf hold = {0};
+    struct fc_span content;
+    if (!replica) {
+        return;
+    }
+    if (fc_xfsc_statement(call, &hold, &content, &document)) {
+        verify(call, replica, &document, content);
+    }
+    fc_document_finish(&document);
+    fc_buf_finish(&hold);
+}

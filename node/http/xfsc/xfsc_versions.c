@@ -1,0 +1,334 @@
+/* The versions of an asset, and who signed them. Contents are held of the current one alone. */
+#include "node/http/xfsc/xfsc_versions.h"
+
+#include <string.h>
+
+#include <stdio.h>
+
+#include "node/http/interop/interop_publish.h"
+#include "node/http/xfsc/xfsc_history.h"
+#include "store/document/document.h"
+
+enum { PAGE_SIZE_DEFAULT = 20, PAGE_SIZE_MAX = 100, NUMBER_BYTES = 24 };
+
+/* -- the asset that is meant ------------------------------------------------------------------- */
+
+struct meant {
+    struct fc_replica *replica;
+    struct fc_hash participant;
+    struct fc_buf hold, key;
+    struct fc_xfsc_asset asset;
+    struct fc_xfsc_history history;
+    bool found;
+};
+
+static void meant_finish(struct meant *meant)
+{
+    fc_buf_finish(&meant->hold);
+    fc_buf_finish(&meant->key);
+}
+
+static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
+                              const struct fc_entry *entry)
+{
+    struct meant *meant = ctx;
+    enum fc_err err =
+        fc_xfsc_asset_load(meant->replica, participant, entry, &meant->hold, &meant->asset);
+    if (err == FC_OK) {
+        err = fc_xfsc_history(meant->replica, participant, entry, &meant->history);
+    }
+    fc_buf_append(&meant->key, entry->key.data, entry->key.len);
+    err = err == FC_OK ? fc_buf_check(&meant->key) : err;
+    meant->asset.entry.key = fc_buf_span(&meant->key);
+    meant->participant = *participant;
+    meant->found = err == FC_OK;
+    return err == FC_OK ? FC_E_BOUND : err; /* one is enough */
+}
+
+/* `meant` is finished by the caller either way. False: it waits, or was refused. */
+static bool find_meant(struct fc_http_call *call, fc_http_handler *again, struct meant *meant)
+{
+    struct fc_xfsc_found found;
+    *meant = (struct meant){.replica = fc_http_replica(call)};
+    if (!meant->replica || !fc_xfsc_find(call, meant->replica, again, take_first, meant, &found)) {
+        return false;
+    }
+    if (!meant->found) {
+        fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset of this id.");
+    }
+    return meant->found;
+}
+
+/* What is known of a version whose contents are not held any more. */
+static void reply_past(struct fc_http_call *call, const struct meant *meant, uint64_t number)
+{
+    const struct fc_xfsc_version *version = &meant->history.versions[meant->history.count - number];
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_span(json, "id", fc_http_param(call, "id"));
+    fc_json_text(json, "status", fc_xfsc_status_name(version->status));
+    fc_json_span(json, "issuer", meant->asset.publisher);
+    fc_json_array(json, "validatorDids");
+    fc_json_end(json);
+    fc_json_time(json, "uploadDatetime", version->time_ms);
+    fc_json_text(json, "contentType", version->media_type);
+    fc_json_uint(json, "fileSize", version->size);
+    fc_xfsc_published_by(json, &meant->participant);
+    fc_xfsc_warnings(json, "The contents of this version are not held here any more.", NULL);
+    fc_json_end(json);
+    fc_http_reply_json(call, 200, json);
+}
+
+bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
+{
+    struct fc_span text;
+    struct meant meant = {.found = false};
+    uint64_t number = 0;
+    bool current = false;
+    if (!fc_http_query(call, "version", &text)) {
+        return true;
+    }
+    if (!fc_http_query_count(call, "version", UINT32_MAX, &number)) {
+        fc_xfsc_refuse(call, 400, "client_error", "version is a whole number from 1.");
+    } else if (find_meant(call, again, &meant)) {
+        current = number == meant.history.count;
+        if (number > meant.history.count) {
+            fc_xfsc_refuse(call, 404, "not_found_error",
+                           "This asset has no such version: the current one is %u.",
+                           meant.history.count);
+        } else if (!current) {
+            reply_past(call, &meant, number);
+        }
+    }
+    meant_finish(&meant);
+    return current;
+}
+
+/* -- lists ------------------------------------------------------------------------------------- */
+
+struct page {
+    uint64_t page, size, version; /* 0: of all versions */
+};
+
+static bool read_page(struct fc_http_call *call, struct page *page)
+{
+    struct fc_span text;
+    *page = (struct page){.size = PAGE_SIZE_DEFAULT};
+    if (fc_http_query_uint(call, "page", UINT32_MAX, &page->page) &&
+        fc_http_query_count(call, "size", PAGE_SIZE_MAX, &page->size) &&
+        (!fc_http_query(call, "version", &text) ||
+         fc_http_query_count(call, "version", UINT32_MAX, &page->version))) {
+        return true;
+    }
+    fc_xfsc_refuse(call, 400, "client_error",
+                   "page is a whole number, size one from 1 to %d, version one from 1.",
+                   PAGE_SIZE_MAX);
+    return false;
+}
+
+static bool is_on(const struct page *page, uint64_t at)
+{
+    return at / page->size == page->page;
+}
+
+/* Who issued it is known of the current version; of those before, who signed them into the feed. */
+static void write_issuer(struct fc_json *json, const char *name, const struct meant *meant,
+                         bool current)
+{
+    struct fc_document document = {.key = NULL};
+    if (current && meant->asset.content.len > 0 &&
+        fc_document_index(meant->asset.content, &document, NULL, NULL) == FC_OK &&
+        document.issuer) {
+        fc_json_text(json, name, document.issuer);
+    } else {
+        fc_json_span(json, name, meant->asset.publisher);
+    }
+    fc_document_finish(&document);
+}
+
+static void write_version(struct fc_json *json, const struct meant *meant, unsigned at)
+{
+    const struct fc_xfsc_version *version = &meant->history.versions[at];
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "version", meant->history.count - at);
+    fc_json_time(json, "createdAt", version->time_ms);
+    write_issuer(json, "createdBy", meant, at == 0);
+    fc_json_text(json, "status", fc_xfsc_status_name(version->status));
+    fc_json_bool(json, "isCurrent", at == 0);
+    fc_json_end(json);
+}
+
+static void write_limits(struct fc_json *json, const struct meant *meant)
+{
+    fc_xfsc_warnings(json,
+                     meant->history.count > 1
+                         ? "The contents of versions before the current one are not held here."
+                         : NULL,
+                     meant->history.whole
+                         ? NULL
+                         : "There may have been versions before the first: of a feed's changes the "
+                           "last 64 are kept.");
+}
+
+void fc_xfsc_versions(struct fc_http_call *call)
+{
+    struct meant meant = {.found = false};
+    struct page page;
+    if (read_page(call, &page) && find_meant(call, fc_xfsc_versions, &meant)) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_span(json, "id", fc_http_param(call, "id"));
+        fc_json_uint(json, "total", meant.history.count);
+        fc_json_array(json, "versions");
+        for (unsigned i = 0; i < meant.history.count; i++) {
+            if (is_on(&page, i)) {
+                write_version(json, &meant, i);
+            }
+        }
+        fc_json_end(json);
+        write_limits(json, &meant);
+        fc_json_end(json);
+        fc_http_reply_json(call, 200, json);
+    }
+    meant_finish(&meant);
+}
+
+/* -- provenance -------------------------------------------------------------------------------- */
+
+/* The statement of PROV-O (W3C) that follows from a signed head. */
+static void write_statement(struct fc_json *json, const struct meant *meant, struct fc_span id,
+                            unsigned at)
+{
+    const struct fc_xfsc_version *version = &meant->history.versions[at];
+    struct fc_json *statement = fc_json_create();
+    struct fc_buf text = {0};
+    char name[FC_KEY_BYTES_MAX + NUMBER_BYTES];
+    int len = (int)(id.len < FC_KEY_BYTES_MAX ? id.len : FC_KEY_BYTES_MAX);
+    unsigned number = meant->history.count - at;
+    fc_json_object(statement, NULL);
+    fc_json_object(statement, "@context");
+    fc_json_text(statement, "prov", "http://www.w3.org/ns/prov#");
+    fc_json_end(statement);
+    (void)snprintf(name, sizeof name, "%.*s:v%u", len, (const char *)id.data, number);
+    fc_json_text(statement, "@id", name);
+    fc_json_object(statement, "prov:wasAttributedTo");
+    fc_json_span(statement, "@id", meant->asset.publisher);
+    fc_json_end(statement);
+    fc_json_time(statement, "prov:generatedAtTime", version->time_ms);
+    if (number > 1) {
+        (void)snprintf(name, sizeof name, "%.*s:v%u", len, (const char *)id.data, number - 1);
+        fc_json_object(statement, "prov:wasRevisionOf");
+        fc_json_text(statement, "@id", name);
+        fc_json_end(statement);
+    }
+    fc_json_end(statement);
+    if (fc_json_write(statement, &text) == FC_OK) {
+        fc_json_span(json, "credentialContent", fc_buf_span(&text));
+    }
+    fc_json_destroy(statement);
+    fc_buf_finish(&text);
+}
+
+static void write_provenance(struct fc_json *json, const struct meant *meant, struct fc_span id,
+                             unsigned at)
+{
+    const struct fc_xfsc_version *version = &meant->history.versions[at];
+    char name[] =
+        "urn:fedcat:head:0000000000000000000000000000000000000000000000000000000000000000";
+    unsigned number = meant->history.count - at;
+    bool first = number == 1 && meant->history.whole;
+    fc_hex(version->head.b, 32, name + strlen(name) - 64);
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "id", number);
+    fc_json_span(json, "assetId", id);
+    fc_json_uint(json, "assetVersion", number);
+    fc_json_text(json, "credentialId", name);
+    fc_json_span(json, "issuer", meant->asset.publisher);
+    fc_json_time(json, "issuedAt", version->time_ms);
+    fc_json_text(json, "provenanceType", first ? "CREATION" : "MODIFICATION");
+    fc_json_text(json, "credentialFormat", "JSONLD");
+    write_statement(json, meant, id, at);
+    fc_json_bool(json, "verified", true); /* no head is taken in that is not signed */
+    fc_json_end(json);
+}
+
+void fc_xfsc_provenance(struct fc_http_call *call)
+{
+    struct meant meant = {.found = false};
+    struct page page;
+    uint64_t total = 0;
+    if (read_page(call, &page) && find_meant(call, fc_xfsc_provenance, &meant)) {
+        struct fc_json *json = fc_json_create();
+        fc_json_object(json, NULL);
+        fc_json_array(json, "items");
+        for (unsigned i = 0; i < meant.history.count; i++) {
+            bool known = !fc_hash_is_zero(&meant.history.versions[i].head);
+            bool wanted = !page.version || page.version == meant.history.count - i;
+            if (known && wanted && is_on(&page, total++)) {
+                write_provenance(json, &meant, fc_http_param(call, "id"), i);
+            }
+        }
+        fc_json_end(json);
+        fc_json_uint(json, "totalCount", total);
+        write_limits(json, &meant);
+        fc_json_end(json);
+        fc_http_reply_json(call, 200, json);
+    }
+    meant_finish(&meant);
+}
+
+/* -- taking the current one back --------------------------------------------------------------- */
+
+static void reply_revoked(struct fc_http_call *call)
+{
+    struct meant meant = {.found = false};
+    if (find_meant(call, reply_revoked, &meant)) {
+        struct fc_json *json = fc_json_create();
+        write_version(json, &meant, 0);
+        fc_http_reply_json(call, 200, json);
+    }
+    meant_finish(&meant);
+}
+
+static void revoked(struct fc_http_call *call, enum fc_err code, struct fc_span text,
+                    struct fc_span body)
+{
+    (void)body;
+    if (code == FC_OK) {
+        reply_revoked(call);
+    } else {
+        fc_xfsc_refuse_answer(call, code, text);
+    }
+}
+
+static void revoke(struct fc_http_call *call, const struct meant *meant,
+                   const struct fc_hash *caller)
+{
+    char number[NUMBER_BYTES];
+    struct fc_op op = {
+        .kind = FC_OP_STATUS, .key = meant->asset.entry.key, .status = FC_STATUS_REVOKED};
+    (void)snprintf(number, sizeof number, "%u", meant->history.count);
+    if (!fc_hash_eq(&meant->participant, caller)) {
+        fc_xfsc_refuse(call, 403, "forbidden_error",
+                       "This asset is in another participant's feed.");
+    } else if (!fc_span_eq(fc_http_param(call, "version"), fc_span_str(number))) {
+        fc_xfsc_refuse(call, 409, "conflict_error",
+                       "Only the current version can be revoked, which is %s.", number);
+    } else if (meant->asset.entry.status != FC_STATUS_ACTIVE) {
+        fc_xfsc_refuse(call, 409, "conflict_error", "Only an active asset can be revoked.");
+    } else {
+        fc_interop_author(call, caller, &op, 1, fc_span(NULL, 0), false, revoked);
+    }
+}
+
+void fc_xfsc_revoke_version(struct fc_http_call *call)
+{
+    struct fc_replica *replica = fc_http_replica(call);
+    struct meant meant = {.found = false};
+    struct fc_hash caller;
+    if (replica && fc_xfsc_authorize(call, replica, &caller) &&
+        find_meant(call, fc_xfsc_revoke_version, &meant)) {
+        revoke(call, &meant, &caller);
+    }
+    meant_finish(&meant);
+}

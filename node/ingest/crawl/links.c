@@ -1,0 +1,40 @@
+#include "node/ingest/crawl/links.h"
+
+#include <string.h>
+
+#include "node/ingest/crawl/page_list.h"
+
+static const char *path_in(const char *url)
+{
+    const char *mark = strstr(url, "://");
+    return mark ? mark + 3 + strcspn(mark + 3, "/?#") : url;
+}
+
+bool fc_links_same_host(const char *a, const char *b)
+{
+    size_t len = (size_t)(path_in(a) - a);
+    return len == (size_t)(path_in(b) - b) && memcmp(a, b, len) == 0;
+}
+
+static bool is_same_path(const char *a, const char *b)
+{
+    size_t len = strcspn(a, "?#");
+    return len == strcspn(b, "?#") && memcmp(a, b, len) == 0;
+}
+
+enum fc_err fc_links_add(struct fc_visit_page *page, const char *from, const char *address)
+{
+    char whole[FC_FETCH_URL_BYTES];
+    const char *here = path_in(from);
+    if (!fc_fetch_resolve(from, address, whole))
+        return FC_OK; /* no address: nothing comes next */
+    const char *path = path_in(whole);
+    bool other = path - whole != here - from || memcmp(whole, from, (size_t)(here - from)) != 0;
+    if (other && is_same_path(path, here) && (size_t)(here - from) + strlen(path) < sizeof whole) {
+        char same[FC_FETCH_URL_BYTES];
+        memcpy(same, from, (size_t)(here - from));
+        memcpy(same + (here - from), path, strlen(path) + 1);
+        return fc_page_list_link(page, same);
+    }
+    return fc_page_list_link(page, whole);
+}

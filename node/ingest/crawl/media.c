@@ -1,0 +1,70 @@
+#include "node/ingest/crawl/media.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/list.h"
+
+enum { HEAD_BYTES = 1024 };
+
+/* Types that mean one thing alone. Others ("text/plain", "application/octet-stream") stand on
+ * files of any kind. */
+static const struct {
+    const char *type;
+    enum fc_rdf_syntax syntax;
+} types[] = {{"text/turtle", FC_RDF_TURTLE},
+             {"application/x-turtle", FC_RDF_TURTLE},
+             {"application/ld+json", FC_RDF_JSON_LD},
+             {"application/rdf+xml", FC_RDF_XML},
+             {"application/n-triples", FC_RDF_NTRIPLES},
+             {"application/n-quads", FC_RDF_NQUADS},
+             {"application/trig", FC_RDF_TRIG}};
+
+enum fc_rdf_syntax fc_media_type(const char *type)
+{
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
+        if (strcmp(type, types[i].type) == 0)
+            return types[i].syntax;
+    return 0;
+}
+
+static struct fc_span skip_blanks(struct fc_span body)
+{
+    if (body.len >= 3 && memcmp(body.data, "\xef\xbb\xbf", 3) == 0)
+        body = fc_span(body.data + 3, body.len - 3);
+    while (body.len > 0 && memchr(" \t\r\n", body.data[0], 4))
+        body = fc_span(body.data + 1, body.len - 1);
+    return body;
+}
+
+static bool begins(struct fc_span body, const char *text)
+{
+    size_t len = strlen(text);
+    return body.len >= len && strncasecmp((const char *)body.data, text, len) == 0;
+}
+
+bool fc_media_is_html(const char *type, struct fc_span body)
+{
+    struct fc_span text = skip_blanks(body);
+    bool xhtml = begins(text, "<?xml") &&
+                 memmem(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES, "<html", 5);
+    return xhtml || begins(text, "<!doctype html") || begins(text, "<html") ||
+           (strcmp(type, "text/html") == 0 && begins(text, "<") && !begins(text, "<?xml") &&
+            !begins(text, "<rdf:"));
+}
+
+/* The beginning counts where it contradicts: servers name types by a file's ending. */
+enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body)
+{
+    struct fc_span text = skip_blanks(body);
+    bool xml = begins(text, "<?xml") || begins(text, "<rdf:");
+    bool json = begins(text, "{") || begins(text, "[");
+    if (fc_media_is_html(type, body))
+        return 0;
+    if (xml)
+        return FC_RDF_XML;
+    enum fc_rdf_syntax syntax = fc_media_type(type);
+    if (syntax && syntax != FC_RDF_XML && (syntax != FC_RDF_JSON_LD || json))
+        return syntax;
+    return json ? FC_RDF_JSON_LD : fc_rdf_guess(url, body);
+}

@@ -1,0 +1,97 @@
+#include "node/ingest/crawl/page_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+static char *path_of(const char *folder, unsigned file)
+{
+    char *path;
+    return asprintf(&path, "%s/pages/%u", folder, file) < 0 ? NULL : path;
+}
+
+enum fc_err fc_page_files_create(const char *folder)
+{
+    char *path;
+    if (asprintf(&path, "%s/pages", folder) < 0)
+        return FC_E_NOMEM;
+    enum fc_err err = mkdir(path, 0700) != 0 && errno != EEXIST ? fc_file_error(errno) : FC_OK;
+    free(path);
+    return err;
+}
+
+enum fc_err fc_page_file_open(const char *folder, unsigned file, struct fc_file_draft *draft)
+{
+    char *path = path_of(folder, file);
+    enum fc_err err = path ? fc_file_draft_open(path, draft) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+uint64_t fc_page_file_room(const char *folder)
+{
+    struct statvfs disk;
+    bool known =
+        statvfs(folder, &disk) == 0 && disk.f_blocks > 0; /* some file systems say nothing */
+    return known ? (uint64_t)disk.f_bavail * disk.f_frsize / 2 + 1 : UINT64_MAX;
+}
+
+enum fc_err fc_page_file_read(const char *folder, unsigned file, struct fc_large_text *body)
+{
+    char *path = path_of(folder, file);
+    enum fc_err err = path ? fc_large_text_map(body, path) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+void fc_page_file_remove(const char *folder, unsigned file)
+{
+    char *path = path_of(folder, file);
+    if (path)
+        (void)unlink(path);
+    free(path);
+}
+
+bool fc_page_file_is(const char *folder, unsigned file)
+{
+    char *path = file > 0 ? path_of(folder, file) : NULL;
+    bool is = path && access(path, R_OK) == 0;
+    free(path);
+    return is;
+}
+
+static int by_number(const void *a, const void *b)
+{
+    unsigned left = *(const unsigned *)a, right = *(const unsigned *)b;
+    return (left > right) - (left < right);
+}
+
+enum fc_err fc_page_files_keep(const char *folder, const struct fc_visit_page *pages, size_t count)
+{
+    char *path;
+    if (asprintf(&path, "%s/pages", folder) < 0)
+        return FC_E_NOMEM;
+    unsigned *kept = calloc(count + 1, sizeof *kept);
+    DIR *all = kept ? opendir(path) : NULL;
+    enum fc_err err = !kept ? FC_E_NOMEM : all || errno == ENOENT ? FC_OK : FC_E_IO;
+    for (size_t i = 0; i < count && kept; i++)
+        kept[i] = pages[i].file;
+    if (kept)
+        qsort(kept, count, sizeof *kept, by_number);
+    if (all && unlinkat(dirfd(all), "got.ndjson", 0) != 0 && errno != ENOENT)
+        err = fc_file_error(errno);
+    for (struct dirent *at; all && err == FC_OK && (at = readdir(all));) {
+        unsigned file = (unsigned)strtoul(at->d_name, NULL, 10);
+        if (file > 0 && !bsearch(&file, kept, count, sizeof *kept, by_number))
+            (void)unlinkat(dirfd(all), at->d_name, 0);
+    }
+    if (all)
+        closedir(all);
+    free(kept);
+    free(path);
+    return err;
+}

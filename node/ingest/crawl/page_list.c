@@ -1,0 +1,207 @@
+#include "node/ingest/crawl/page_list.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "store/base/list.h"
+#include "store/json/json.h"
+#include "store/os/file.h"
+
+enum { LIST_BYTES_MAX = 256 * 1024 * 1024 };
+
+/* -- one page ---------------------------------------------------------------------------------- */
+
+static void free_page(struct fc_visit_page *page)
+{
+    free(page->url);
+    free(page->type);
+    free(page->etag);
+    free(page->modified);
+    for (size_t i = 0; i < page->link_count; i++)
+        free(page->links[i]);
+    free(page->links);
+}
+
+void fc_page_list_free(struct fc_visit_page *pages, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        free_page(&pages[i]);
+    free(pages);
+}
+
+static enum fc_err set_text(char **place, const char *text)
+{
+    char *copy = strdup(text ? text : "");
+    free(*place);
+    *place = copy;
+    return copy ? FC_OK : FC_E_NOMEM;
+}
+
+enum fc_err fc_page_list_copy(struct fc_visit_page *page, const char *type, const char *etag,
+                              const char *modified)
+{
+    enum fc_err err = set_text(&page->type, type);
+    if (err == FC_OK)
+        err = set_text(&page->etag, etag);
+    return err == FC_OK ? set_text(&page->modified, modified) : err;
+}
+
+enum fc_err fc_page_list_link(struct fc_visit_page *page, const char *url)
+{
+    for (size_t i = 0; i < page->link_count; i++)
+        if (strcmp(page->links[i], url) == 0)
+            return FC_OK;
+    if (!fc_list_room_of(page->links, page->link_count))
+        return FC_E_NOMEM;
+    page->links[page->link_count] = strdup(url);
+    return page->links[page->link_count] ? (page->link_count++, FC_OK) : FC_E_NOMEM;
+}
+
+enum fc_err fc_page_list_add(struct fc_visit_page **pages, size_t *count, size_t *cap,
+                             const char *url)
+{
+    struct fc_visit_page page = {.file = 0};
+    enum fc_err err = set_text(&page.url, url);
+    if (err == FC_OK)
+        err = fc_page_list_copy(&page, "", "", "");
+    if (err == FC_OK && !fc_list_room(*pages, *count, *cap))
+        err = FC_E_NOMEM;
+    if (err != FC_OK) {
+        free_page(&page);
+        return err;
+    }
+    (*pages)[(*count)++] = page;
+    return FC_OK;
+}
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
+{
+    struct fc_json_value *value;
+    uint64_t file = 0;
+    enum fc_err err = fc_json_parse(line, &value, NULL);
+    const char *url = fc_json_get_text(value, "url");
+    if (err == FC_OK && url)
+        err = fc_page_list_add(&list->pages, &list->count, &list->cap, url);
+    else if (err == FC_E_JSON) /* cut off by a crash */
+        err = FC_OK;
+    if (err == FC_OK && url) {
+        struct fc_visit_page *page = &list->pages[list->count - 1];
+        const struct fc_json_value *links = fc_json_get(value, "links");
+        err =
+            fc_page_list_copy(page, fc_json_get_text(value, "type"),
+                              fc_json_get_text(value, "etag"), fc_json_get_text(value, "modified"));
+        for (size_t i = 0; i < fc_json_count(links) && err == FC_OK; i++) {
+            const char *link = fc_json_as_text(fc_json_at(links, i));
+            err = link ? fc_page_list_link(page, link) : FC_OK;
+        }
+        if (fc_json_get_uint(value, "file", &file) == FC_OK && file < UINT32_MAX)
+            page->file = (unsigned)file;
+        page->final = fc_json_as_bool(fc_json_get(value, "final"));
+    }
+    fc_json_free(value);
+    return err;
+}
+
+static int by_url(const void *a, const void *b)
+{
+    return strcmp(((const struct fc_visit_page *)a)->url, ((const struct fc_visit_page *)b)->url);
+}
+
+static char *path_of(const char *folder, const char *file)
+{
+    char *path;
+    return asprintf(&path, "%s/%s", folder, file) < 0 ? NULL : path;
+}
+
+enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_page_list *list)
+{
+    struct fc_buf text = {0};
+    char *path = path_of(folder, file);
+    *list = (struct fc_page_list){.count = 0};
+    enum fc_err err = path ? fc_file_read(path, LIST_BYTES_MAX, &text) : FC_E_NOMEM;
+    struct fc_span left = fc_buf_span(&text);
+    while (err == FC_OK && left.len > 0) {
+        const uint8_t *end = memchr(left.data, '\n', left.len);
+        size_t len = end ? (size_t)(end - left.data) : left.len;
+        err = read_line(list, fc_span(left.data, len));
+        left = fc_span(left.data + len + (end != NULL), left.len - len - (end != NULL));
+    }
+    if (list->count > 1)
+        qsort(list->pages, list->count, sizeof *list->pages, by_url);
+    fc_buf_finish(&text);
+    free(path);
+    return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
+}
+
+void fc_page_list_finish(struct fc_page_list *list)
+{
+    fc_page_list_free(list->pages, list->count);
+    *list = (struct fc_page_list){.count = 0};
+}
+
+const struct fc_visit_page *fc_page_list_find(const struct fc_page_list *list, const char *url)
+{
+    const struct fc_visit_page like = {.url = (char *)(uintptr_t)url};
+    return list->count == 0 ? NULL
+                            : bsearch(&like, list->pages, list->count, sizeof *list->pages, by_url);
+}
+
+/* -- writing ----------------------------------------------------------------------------------- */
+
+static enum fc_err put_line(const struct fc_visit_page *page, struct fc_buf *out)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "url", page->url);
+    fc_json_text(json, "type", page->type);
+    fc_json_text(json, "etag", page->etag);
+    fc_json_text(json, "modified", page->modified);
+    fc_json_uint(json, "file", page->file);
+    fc_json_bool(json, "final", page->final);
+    fc_json_array(json, "links");
+    for (size_t i = 0; i < page->link_count; i++)
+        fc_json_text(json, NULL, page->links[i]);
+    fc_json_end(json);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, out);
+    fc_json_destroy(json);
+    fc_buf_append(out, "\n", 1);
+    return err;
+}
+
+enum fc_err fc_page_list_note(const char *folder, const char *file,
+                              const struct fc_visit_page *page)
+{
+    struct fc_buf line = {0};
+    char *path = path_of(folder, file);
+    enum fc_err err = path ? put_line(page, &line) : FC_E_NOMEM;
+    int fd = err == FC_OK ? open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600) : -1;
+    if (err == FC_OK)
+        err = fd < 0 ? fc_file_error(errno) : fc_file_write_all(fd, fc_buf_span(&line));
+    if (fd >= 0)
+        close(fd);
+    fc_buf_finish(&line);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_page_list_write(const char *folder, const char *file,
+                               const struct fc_visit_page *pages, size_t count)
+{
+    struct fc_buf text = {0};
+    char *path = path_of(folder, file);
+    enum fc_err err = path ? FC_OK : FC_E_NOMEM;
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = put_line(&pages[i], &text);
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}

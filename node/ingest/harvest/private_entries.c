@@ -1,0 +1,149 @@
+#include "node/ingest/harvest/private_entries.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/control/cli/cli.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/protocols/newest.h"
+#include "store/os/file.h"
+#include "store/record/part.h"
+
+enum { NAMED_MAX = 10 };
+
+struct comparison {
+    struct fc_harvest_keys keys, versions; /* of the public entries: hashes of key, and of both */
+    struct fc_private_entries *out;
+};
+
+static struct fc_hash version_of(const struct fc_hash *key_hash, struct fc_span document)
+{
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.version.1");
+    fc_hasher_add(&hasher, fc_span(key_hash->b, sizeof key_hash->b));
+    fc_hasher_add(&hasher, document);
+    return fc_hasher_end(&hasher);
+}
+
+static enum fc_err add_public(void *ctx, const char *key, struct fc_span document)
+{
+    struct comparison *comparison = ctx;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    const struct fc_hash version = version_of(&key_hash, document);
+    comparison->out->public_entries += !fc_part_is(fc_span_str(key));
+    enum fc_err err = fc_harvest_keys_add(&comparison->keys, &key_hash);
+    return err == FC_OK ? fc_harvest_keys_add(&comparison->versions, &version) : err;
+}
+
+static enum fc_err compare(void *ctx, const char *key, struct fc_span document)
+{
+    struct comparison *comparison = ctx;
+    struct fc_private_entries *out = comparison->out;
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    const struct fc_hash version = version_of(&key_hash, document);
+    bool part = fc_part_is(fc_span_str(key));
+    if (!fc_harvest_keys_have(&comparison->keys, &key_hash)) {
+        out->entries += !part;
+        return fc_harvest_names_add(&out->hidden, fc_span_str(key));
+    }
+    if (part || fc_harvest_keys_have(&comparison->versions, &version))
+        return FC_OK;
+    return fc_harvest_names_add(&out->reduced, fc_span_str(key));
+}
+
+/* The harvest itself reports those of public entries; the others are private. */
+static void ignore_fault(void *ctx, const char *name, const char *text)
+{
+    (void)ctx;
+    (void)name;
+    (void)text;
+}
+
+static enum fc_err each_entry(const struct fc_gather *gather, struct comparison *comparison,
+                              enum fc_err (*each)(void *ctx, const char *key,
+                                                  struct fc_span document))
+{
+    const struct fc_dcat_split split = {.ctx = comparison, .each = each, .fault = ignore_fault};
+    return gather->kind->documents ? fc_newest_each(gather->catalogue.rdf, comparison, each)
+                                   : fc_dcat_split(gather->catalogue.rdf, &split);
+}
+
+enum fc_err fc_private_entries_find(const struct fc_gather *anonymous, bool shown,
+                                    const char *credential, struct fc_private_entries *out,
+                                    char *fault, size_t fault_bytes)
+{
+    char folder[PATH_MAX];
+    struct comparison comparison = {.out = out};
+    struct fc_gather full = {.kind = anonymous->kind,
+                             .url = anonymous->url,
+                             .folder = folder,
+                             .credential = credential,
+                             .any_address = anonymous->any_address,
+                             .anew = true,
+                             .cli = anonymous->cli,
+                             .contexts = anonymous->contexts};
+    enum fc_err err = fc_gather_folder_create(folder);
+    if (err != FC_OK) {
+        (void)snprintf(fault, fault_bytes, "cannot create %s: set TMPDIR to a writable folder",
+                       folder);
+        return err;
+    }
+    if (shown)
+        err = each_entry(anonymous, &comparison, add_public);
+    /* Connectors invent new offer ids for every response: both crawls must use the same. */
+    if (err == FC_OK && shown && full.kind->remember)
+        err = full.kind->remember(&anonymous->catalogue, folder, true);
+    fc_harvest_keys_sort(&comparison.keys);
+    fc_harvest_keys_sort(&comparison.versions);
+    if (err == FC_OK)
+        err = fc_gather_run(&full, fault, fault_bytes);
+    if (err == FC_OK && !full.visit.unchanged)
+        err = each_entry(&full, &comparison, compare);
+    fc_gather_finish(&full);
+    fc_gather_folder_remove(folder);
+    free(comparison.keys.list);
+    free(comparison.versions.list);
+    return err;
+}
+
+static void print_names(const struct fc_harvest_names *names, const char *label, struct fc_cli *cli)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < names->count; i++)
+        if (!fc_part_is(fc_span_str(names->list[i])) && count++ < NAMED_MAX)
+            fc_cli_note(cli, "  %s: %s", label, names->list[i]);
+    if (count > NAMED_MAX)
+        fc_cli_note(cli, "  %s: %zu more", label, count - NAMED_MAX);
+}
+
+void fc_private_entries_print(const struct fc_private_entries *held_back, struct fc_cli *cli)
+{
+    print_names(&held_back->hidden, "held back", cli);
+    print_names(&held_back->reduced, "held back in part", cli);
+}
+
+void fc_private_entries_finish(struct fc_private_entries *held_back)
+{
+    fc_harvest_names_finish(&held_back->hidden);
+    fc_harvest_names_finish(&held_back->reduced);
+    *held_back = (struct fc_private_entries){.entries = 0};
+}
+
+enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous)
+{
+    const struct fc_visit cache = {.folder = folder};
+    char *marker = NULL;
+    if (asprintf(&marker, "%s/anonymous", folder) < 0)
+        return FC_E_NOMEM;
+    bool changed = anonymous != (access(marker, F_OK) == 0);
+    enum fc_err err = changed ? fc_visit_forget(&cache) : FC_OK;
+    if (err == FC_OK && changed && anonymous)
+        err = fc_file_write(marker, fc_span_str(""), 0600, false);
+    else if (err == FC_OK && changed && unlink(marker) != 0)
+        err = fc_file_error(errno);
+    free(marker);
+    return err;
+}

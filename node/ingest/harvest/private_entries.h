@@ -1,0 +1,30 @@
+/* What a source shows only to its credential. Such a source is harvested anonymously, so nothing
+ * private can be published; a second crawl with the credential only finds out what is missing. */
+#ifndef FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
+#define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
+
+#include "node/ingest/harvest/gather.h"
+#include "node/ingest/import/harvest_keys.h"
+
+struct fc_private_entries {          /* all zero is empty */
+    struct fc_harvest_names hidden;  /* keys that only the credential sees, parts included */
+    struct fc_harvest_names reduced; /* entries that differ without it */
+    uint64_t entries;                /* in `hidden`, without parts */
+    uint64_t public_entries;
+};
+/* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares.
+ * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as of
+ * fc_gather_run. Finish `out` in any case. */
+FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_gather *anonymous, bool shown,
+                                                const char *credential,
+                                                struct fc_private_entries *out, char *fault,
+                                                size_t fault_bytes);
+/* Names the first few on the terminal. They must not go into the report, which is public. */
+void fc_private_entries_print(const struct fc_private_entries *held_back, struct fc_cli *cli);
+void fc_private_entries_finish(struct fc_private_entries *held_back);
+
+/* Discards a source's cached pages when it changes between anonymous crawls and others: a page that
+ * was fetched with the credential must never be reused without it. Errors of files. */
+FC_MUST_USE enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous);
+
+#endif

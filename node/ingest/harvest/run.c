@@ -1,0 +1,478 @@
+#include "node/ingest/harvest/run.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "node/formats/dcat_import/origins.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/harvest/gather.h"
+#include "node/ingest/harvest/harvested.h"
+#include "node/ingest/harvest/private_entries.h"
+#include "node/ingest/import/harvest_gone.h"
+#include "node/ingest/import/import_report.h"
+#include "node/ingest/protocols/signed.h"
+#include "node/ingest/publish/context_folder.h"
+#include "node/os/clock.h"
+
+enum { FAULTS_REPORTED = 500 };
+
+struct work {
+    struct fc_cli *cli;
+    struct fc_source *source;
+    const struct fc_harvest_order *order;
+    struct fc_gather gather;
+    char *credential; /* NULL: none */
+    struct fc_client *client;
+    struct fc_publisher publisher;
+    struct fc_import_report report;
+    struct fc_harvest_keys mine, others, now;
+    struct fc_private_entries held_back;
+    bool nothing_public; /* only the credential sees entries */
+    bool complete;       /* what the anonymous crawl lacks is certainly not public */
+    uint64_t withdrawn;  /* entries that were published and are now held back */
+    char uncompared[FC_SOURCE_TEXT_BYTES]; /* why the crawl with the credential failed */
+    struct fc_progress progress;
+    char fault[FC_SOURCE_TEXT_BYTES];
+};
+
+static void say(struct work *work, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void say(struct work *work, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    vsnprintf(work->fault, sizeof work->fault, format, args);
+    va_end(args);
+}
+
+static bool is_part(const struct work *work)
+{
+    return work->gather.visit.missing[0] || work->gather.catalogue.pages.part;
+}
+
+static enum fc_err remember(const struct work *work, bool whole)
+{
+    const struct fc_gather *gather = &work->gather;
+    return gather->kind->remember
+               ? gather->kind->remember(&gather->catalogue, gather->folder, whole)
+               : FC_OK;
+}
+
+/* -- entries ----------------------------------------------------------------------------------- */
+
+static void keep_fault(void *ctx, const char *place, const char *text)
+{
+    struct work *work = ctx;
+    if (work->report.faults.count < FAULTS_REPORTED)
+        fc_faults_keep(&work->report.faults, work->cli, place, text);
+}
+
+static void show_entries(void *ctx, uint64_t done, uint64_t total)
+{
+    struct work *work = ctx;
+    fc_progress_show(&work->progress, done, total);
+}
+
+static enum fc_err harvest(struct work *work)
+{
+    const struct fc_source_kind *kind = work->gather.kind;
+    enum fc_err (*const bring)(const struct fc_harvest *, const struct fc_rdf *,
+                               struct fc_harvest_counts *) =
+        kind->documents ? fc_signed_run : fc_harvest_run;
+    const struct fc_harvest_order *order = work->order;
+    struct fc_harvest harvest = {
+        .publisher = &work->publisher,
+        .mine = &work->mine,
+        .others = &work->others,
+        .now = &work->now,
+        .keep = fc_catalogue_lacks_context(&work->gather.catalogue),
+        .part = is_part(work),
+        .dry_run = order->dry_run,
+        .limited = order->limited,
+        .percent = order->percent,
+        .deletes_max = order->deletes_max,
+        .ctx = work,
+        .fault = keep_fault,
+        .progress = show_entries,
+    };
+    fc_progress_start(&work->progress, work->cli, "entries:");
+    enum fc_err err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
+    if (err == FC_E_DENIED) { /* what is there comes in all the same */
+        harvest.keep = true;
+        work->source->counts.kept = work->report.counts.gone;
+        work->now.count = 0;
+        err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
+    }
+    fc_progress_end(&work->progress);
+    return err;
+}
+
+/* What came from this federation is not taken back from another. */
+static enum fc_err settle_origins(struct work *work)
+{
+    struct fc_message_status status;
+    size_t own = 0;
+    enum fc_err err = fc_client_status(work->client, &status);
+    if (err == FC_OK)
+        err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &own);
+    if (own > 0)
+        fc_cli_note(work->cli, "%s: without %zu %s that came from this federation",
+                    work->source->name, own, fc_cli_entries(own));
+    return err;
+}
+
+/* Deletes the entries that this source published and now shows only to the credential. The limit on
+ * deletions does not apply: it guards against a broken catalogue, and this one was just read. */
+static enum fc_err withdraw(struct work *work)
+{
+    const struct fc_harvest_names *hidden = &work->held_back.hidden;
+    struct fc_harvest_names names = {0};
+    struct fc_harvest_keys keys = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
+        struct fc_span key = fc_span_str(hidden->list[i]);
+        struct fc_hash key_hash = fc_key_hash(key);
+        if (fc_harvest_keys_have(&work->mine, &key_hash)) {
+            err = fc_harvest_names_add(&names, key);
+            err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
+        }
+    }
+    if (work->order->dry_run)
+        work->withdrawn = names.count;
+    else if (err == FC_OK && names.count > 0)
+        err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
+    size_t kept = 0;
+    fc_harvest_keys_sort(&keys);
+    for (size_t i = 0; i < work->mine.count; i++)
+        if (!fc_harvest_keys_have(&keys, &work->mine.list[i]))
+            work->mine.list[kept++] = work->mine.list[i];
+    work->mine.count = kept;
+    fc_harvest_names_finish(&names);
+    free(keys.list);
+    return err;
+}
+
+static enum fc_err bring_in(struct work *work)
+{
+    struct fc_publisher_options key = {.as = work->source->as[0] ? work->source->as : NULL};
+    if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
+        fc_dcat_count(work->gather.catalogue.rdf) == 0) {
+        say(work, "there is no dcat:Dataset, DataService or DatasetSeries in it");
+        return FC_E_FORMAT;
+    }
+    enum fc_err err = fc_client_open(work->cli, &work->client);
+    if (err != FC_OK)
+        return err;
+    err = fc_publisher_open(work->cli, work->client, &key, &work->publisher);
+    if (err != FC_OK)
+        return err;
+    work->report.publisher = &work->publisher;
+    err = work->complete ? withdraw(work) : FC_OK;
+    if (err == FC_OK && !work->nothing_public)
+        err = settle_origins(work);
+    if (err == FC_OK && !work->nothing_public)
+        err = harvest(work);
+    work->report.counts.deleted += work->withdrawn;
+    if (err != FC_OK)
+        say(work, "the node did not take it: %s", fc_client_explain(work->client, err));
+    return err;
+}
+
+/* -- what came of it --------------------------------------------------------------------------- */
+
+static void count(struct work *work)
+{
+    struct fc_source_counts *to = &work->source->counts;
+    const struct fc_harvest_counts *from = &work->report.counts;
+    uint64_t kept = to->kept;
+    *to = (struct fc_source_counts){.entries = from->fresh + from->changed + from->unchanged +
+                                               from->elsewhere + from->failed,
+                                    .fresh = from->fresh,
+                                    .changed = from->changed,
+                                    .unchanged = from->unchanged,
+                                    .deleted = from->deleted,
+                                    .kept = kept,
+                                    .elsewhere = from->elsewhere,
+                                    .failed = from->failed,
+                                    .values = fc_rdf_odds_values(&work->gather.catalogue.odds),
+                                    .held_back = work->held_back.entries,
+                                    .reduced = work->held_back.reduced.count};
+}
+
+/* The one thing that its operator may have to see to. */
+static void explain(struct work *work)
+{
+    const struct fc_source_counts *counts = &work->source->counts;
+    if (work->nothing_public)
+        say(work, "it shows no entries without the token or password, so nothing is published%s",
+            work->mine.count > 0
+                ? "; entries of earlier harvests stay until fedcat delete removes them"
+                : "");
+    else if (work->gather.visit.missing[0])
+        say(work, "a page is missing, so nothing was deleted: %s", work->gather.visit.missing);
+    else if (work->gather.catalogue.pages.part)
+        say(work, "pages are missing, so nothing was deleted");
+    else if (counts->kept > 0)
+        say(work,
+            "%" PRIu64
+            " entries are no longer in it, which is so many that they were kept. If that "
+            "is right: fedcat source run %s --max-delete 100%%",
+            counts->kept, work->source->name);
+    else if (work->uncompared[0])
+        say(work, "what it shows to everyone is published, but what is held back is unknown: %s",
+            work->uncompared);
+    else
+        work->fault[0] = 0;
+}
+
+static void conclude(struct work *work, enum fc_err err)
+{
+    struct fc_source *source = work->source;
+    bool whole = source->counts.failed + source->counts.values + source->counts.kept == 0;
+    source->ended_ms = fc_clock_wall_ms();
+    if (err == FC_OK && !work->gather.visit.unchanged) {
+        explain(work);
+        source->end = whole && !work->fault[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
+    } else if (err == FC_OK) {
+        source->end = source->end == FC_SOURCE_PARTLY ? FC_SOURCE_PARTLY : FC_SOURCE_UNCHANGED;
+    } else {
+        source->end = FC_SOURCE_FAILED;
+        if (!work->fault[0])
+            say(work, "%s", fc_err_text(err));
+    }
+    source->failures = err == FC_OK ? 0 : source->failures + 1;
+    if (err == FC_OK)
+        source->good_ms = source->ended_ms;
+    if (err != FC_OK || !work->gather.visit.unchanged) /* else what is known of it still holds */
+        snprintf(source->text, sizeof source->text, "%s", work->fault);
+    source->next_ms = fc_source_next_ms(source, source->ended_ms, work->gather.visit.retry_ms);
+}
+
+static enum fc_err write_report(struct work *work)
+{
+    const struct fc_source *source = work->source;
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_time(json, "started", source->started_ms);
+    fc_json_time(json, "ended", source->ended_ms);
+    fc_json_text(json, "result", fc_source_end_name(source->end));
+    fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
+    fc_json_uint(json, "bytes", work->gather.visit.bytes);
+    fc_json_uint(json, "pages_read", work->gather.visit.count);
+    fc_json_uint(json, "entries", source->counts.entries);
+    fc_json_uint(json, "kept", source->counts.kept);
+    fc_json_uint(json, "elsewhere", source->counts.elsewhere);
+    fc_json_uint(json, "held_back", source->counts.held_back);
+    fc_json_uint(json, "reduced", source->counts.reduced);
+    fc_import_report_json(json, &work->report);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &text);
+    if (err == FC_OK)
+        err = fc_source_add_report(&work->cli->home, source->name, fc_buf_span(&text));
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return err;
+}
+
+static enum fc_exit print(struct work *work, enum fc_err err)
+{
+    struct fc_source *source = work->source;
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    if (err != FC_OK)
+        return fc_source_refuse(work->cli, fc_source_url(source->catalogue, url), err, work->fault);
+    if (fc_source_warning(source, text) || fc_source_held_back(source, text))
+        fc_cli_warn(work->cli, "%s: %s", source->name, text);
+    fc_private_entries_print(&work->held_back, work->cli);
+    if (work->gather.visit.unchanged) {
+        fc_cli_note(work->cli, "%s: as it was", source->name);
+        return FC_EXIT_OK;
+    }
+    enum fc_exit status = fc_import_report_print(&work->report);
+    if (work->fault[0])
+        fc_cli_warn(work->cli, "%s: %s", source->name, work->fault);
+    return work->fault[0] && status == FC_EXIT_OK ? FC_EXIT_PARTLY : status;
+}
+
+/* -- all of it --------------------------------------------------------------------------------- */
+
+/* One process at a time. -1: another one is at it, or there is no folder. */
+static int lock(const struct work *work)
+{
+    char *path = fc_source_path(&work->cli->home, work->source->name, "lock");
+    int fd = path ? open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600) : -1;
+    free(path);
+    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+        close(fd);
+        return -1;
+    }
+    return fd;
+}
+
+/* Finds out what the anonymous crawl, which ended with `crawled`, did not get. A source that
+ * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
+static enum fc_err compare(struct work *work, enum fc_err crawled)
+{
+    struct fc_gather *gather = &work->gather;
+    bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
+    if (!refused && (crawled != FC_OK || gather->visit.unchanged))
+        return crawled;
+    char fault[FC_SOURCE_TEXT_BYTES] = "";
+    enum fc_err err = fc_private_entries_find(gather, !refused, work->credential, &work->held_back,
+                                              fault, sizeof fault);
+    if (err != FC_OK) {
+        fc_private_entries_finish(&work->held_back);
+        snprintf(refused ? work->fault : work->uncompared, FC_SOURCE_TEXT_BYTES, "%s",
+                 fault[0] ? fault : fc_err_text(err));
+        return refused ? err : FC_OK;
+    }
+    work->nothing_public =
+        refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
+    work->complete = refused ? crawled == FC_E_DENIED
+                             : !is_part(work) && !fc_catalogue_lacks_context(&gather->catalogue);
+    return FC_OK;
+}
+
+static enum fc_err crawl(struct work *work)
+{
+    const struct fc_source *source = work->source;
+    bool filtered = source->access == FC_SOURCE_FILTERED;
+    enum fc_err err =
+        fc_credential_read(source->token_file, &work->credential, work->fault, sizeof work->fault);
+    if (err == FC_OK && !work->credential && source->login[0]) {
+        work->credential = strdup(source->login);
+        err = work->credential ? FC_OK : FC_E_NOMEM;
+    }
+    if (err == FC_OK)
+        err = fc_private_entries_check_cache(work->gather.folder, filtered);
+    if (err != FC_OK)
+        return err;
+    work->gather.credential = filtered ? NULL : work->credential;
+    err = fc_gather_run(&work->gather, work->fault, sizeof work->fault);
+    if (err == FC_E_STALE && fc_visit_forget(&work->gather.visit) != FC_OK)
+        say(work, "what was got before cannot be removed from its folder");
+    return filtered ? compare(work, err) : err;
+}
+
+/* The cache goes too: pages that become public again must not count as unchanged. */
+static enum fc_err publish_nothing(struct work *work)
+{
+    enum fc_err err = fc_visit_forget(&work->gather.visit);
+    if (err == FC_OK)
+        err = bring_in(work);
+    if (err == FC_OK && !work->order->dry_run)
+        err = fc_harvested_write(&work->cli->home, work->source->name, &work->mine);
+    return err;
+}
+
+static enum fc_err do_it(struct work *work)
+{
+    struct fc_home *home = &work->cli->home;
+    if (!work->gather.kind) {
+        say(work, "this version knows no sources of its kind, \"%s\"", work->source->kind);
+        return FC_E_VERSION;
+    }
+    enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
+    if (err == FC_OK)
+        err = crawl(work);
+    if (err != FC_OK || work->gather.visit.unchanged)
+        return err;
+    if (work->nothing_public)
+        return publish_nothing(work);
+    if (!work->order->dry_run)
+        err = remember(work, false);
+    if (err == FC_OK)
+        err = bring_in(work);
+    if (err == FC_E_FORMAT)
+        return fc_gather_reject(&work->gather, err);
+    if (work->order->dry_run)
+        return err == FC_OK ? fc_visit_drop(&work->gather.visit) : err;
+    if (err == FC_OK && work->source->counts.kept == 0 && !is_part(work))
+        err = remember(work, true);
+    if (err == FC_OK)
+        err = fc_harvested_write(home, work->source->name, &work->now);
+    if (err == FC_OK && work->uncompared[0]) /* the next harvest must not count as unchanged */
+        return fc_visit_drop(&work->gather.visit);
+    return err == FC_OK ? fc_visit_done(&work->gather.visit) : err;
+}
+
+static void finish(struct work *work)
+{
+    if (work->report.publisher)
+        fc_publisher_close(&work->publisher);
+    fc_client_close(work->client);
+    fc_import_report_finish(&work->report);
+    fc_gather_finish(&work->gather);
+    fc_private_entries_finish(&work->held_back);
+    free(work->credential);
+    free(work->mine.list);
+    free(work->others.list);
+    free(work->now.list);
+}
+
+/* One that does not come to its end counts as failed, or it would begin again at once. */
+static enum fc_err write_begun(const struct fc_home *home, const struct fc_source *source)
+{
+    struct fc_source begun = *source;
+    begun.failures++;
+    begun.next_ms = fc_source_next_ms(&begun, source->started_ms, 0);
+    return fc_source_write_state(home, &begun);
+}
+
+enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
+                               const struct fc_harvest_order *order)
+{
+    struct work work = {.cli = cli, .source = source, .order = order};
+    work.report = (struct fc_import_report){
+        .cli = cli, .catalogue = &work.gather.catalogue, .name = source->name};
+    work.report.dry_run = order->dry_run;
+    char *folder = fc_source_path(&cli->home, source->name, ""), *contexts = NULL;
+    int fd = folder ? lock(&work) : -1;
+    if (fd < 0) {
+        fc_cli_warn(cli, "%s: another process is harvesting it", source->name);
+        free(folder);
+        return FC_EXIT_BUSY;
+    }
+    /* Its settings may have changed since the caller read them, --public among them. */
+    struct fc_source before;
+    if (fc_source_find(&cli->home, source->name, &before) == FC_OK)
+        *source = before;
+    else
+        before = *source;
+    work.gather = (struct fc_gather){.kind = fc_source_kind(source->kind),
+                                     .url = source->catalogue,
+                                     .folder = folder,
+                                     .any_address = source->any_address,
+                                     .anew = order->anew || order->dry_run,
+                                     .cli = cli};
+    if (fc_context_folder(cli, &contexts) == FC_OK)
+        work.gather.contexts = contexts;
+    source->started_ms = fc_clock_wall_ms();
+    source->counts.kept = 0;
+    enum fc_err err = order->dry_run ? FC_OK : write_begun(&cli->home, source);
+    err = err == FC_OK ? do_it(&work) : err;
+    if (!work.gather.visit.unchanged)
+        count(&work);
+    else
+        source->counts = before.counts;
+    conclude(&work, err);
+    enum fc_err kept = FC_OK;
+    if (!order->dry_run && (err != FC_OK || !work.gather.visit.unchanged))
+        kept = write_report(&work);
+    if (kept == FC_OK && !order->dry_run)
+        kept = fc_source_write_state(&cli->home, source);
+    enum fc_exit status = print(&work, err);
+    finish(&work);
+    free(folder);
+    free(contexts);
+    close(fd);
+    return kept == FC_OK || status != FC_EXIT_OK ? status
+                                                 : fc_cli_fail(cli, kept, "%s", source->name);
+}

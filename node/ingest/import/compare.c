@@ -1,0 +1,146 @@
+#include "node/ingest/import/compare.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { ITEMS = 256, BYTES = 1024 * 1024 }; /* that wait */
+
+struct item {
+    size_t key, document, document_len; /* where in the texts */
+    void *made;
+    enum fc_err held;
+    bool same;
+};
+struct fc_compare {
+    struct fc_compare_plan plan;
+    struct item items[ITEMS];
+    size_t count;
+    struct fc_buf texts;
+    struct fc_hash asked[ITEMS]; /* keys of which the feed may hold something, */
+    size_t asked_items[ITEMS];   /* and whose they are */
+    size_t asked_count;
+};
+
+enum fc_err fc_compare_create(const struct fc_compare_plan *plan, struct fc_compare **compare)
+{
+    *compare = calloc(1, sizeof **compare);
+    if (!*compare)
+        return FC_E_NOMEM;
+    (*compare)->plan = *plan;
+    return FC_OK;
+}
+
+static void clear(struct fc_compare *compare)
+{
+    for (size_t i = 0; i < compare->count; i++)
+        if (compare->items[i].made)
+            compare->plan.forget(compare->items[i].made);
+    compare->count = compare->asked_count = 0;
+    fc_buf_clear(&compare->texts);
+}
+
+void fc_compare_destroy(struct fc_compare *compare)
+{
+    if (!compare)
+        return;
+    clear(compare);
+    fc_buf_finish(&compare->texts);
+    free(compare);
+}
+
+static struct fc_span document_of(const struct fc_compare *compare, const struct item *item)
+{
+    return fc_span(compare->texts.data + item->document, item->document_len);
+}
+
+static void note(struct fc_compare *compare, struct item *item, enum fc_err code,
+                 struct fc_span content)
+{
+    item->held = code;
+    item->same = code == FC_OK && fc_span_eq(content, document_of(compare, item));
+}
+
+static enum fc_err take_held(void *ctx, size_t index, enum fc_err code, struct fc_span content)
+{
+    struct fc_compare *compare = ctx;
+    note(compare, &compare->items[compare->asked_items[index]], code, content);
+    return FC_OK;
+}
+
+static enum fc_err make_way(const struct fc_compare *compare)
+{
+    return compare->plan.before_asking ? compare->plan.before_asking(compare->plan.ctx) : FC_OK;
+}
+
+/* What went wrong is asked again alone: then the node's own words are at hand. */
+static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
+{
+    const struct fc_publisher *publisher = compare->plan.publisher;
+    struct fc_hash key_hash =
+        fc_key_hash(fc_span_str((const char *)compare->texts.data + item->key));
+    struct fc_buf content = {0};
+    if (item->held == FC_OK || item->held == FC_E_MISSING || item->held == FC_E_WITHHELD)
+        return FC_OK;
+    enum fc_err err = make_way(compare);
+    if (err != FC_OK)
+        return err;
+    err = fc_client_content(publisher->client, &publisher->participant, &key_hash, &content);
+    note(compare, item, err, fc_buf_span(&content));
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+enum fc_err fc_compare_flush(struct fc_compare *compare)
+{
+    const struct fc_publisher *publisher = compare->plan.publisher;
+    const struct fc_client_wanted wanted = {
+        .participant = &publisher->participant,
+        .key_hashes = compare->asked,
+        .count = compare->asked_count,
+        .ctx = compare,
+        .each = take_held,
+    };
+    enum fc_err err = wanted.count > 0 ? make_way(compare) : FC_OK;
+    if (err == FC_OK && wanted.count > 0)
+        err = fc_client_contents(publisher->client, &wanted);
+    for (size_t i = 0; i < compare->count && err == FC_OK; i++) {
+        struct item *item = &compare->items[i];
+        err = ask_again(compare, item);
+        const struct fc_compared compared = {
+            .key = (const char *)compare->texts.data + item->key,
+            .document = document_of(compare, item),
+            .made = item->made,
+            .held = item->held,
+            .same = item->same,
+        };
+        if (err == FC_OK) {
+            item->made = NULL;
+            err = compare->plan.each(compare->plan.ctx, &compared);
+        }
+    }
+    clear(compare);
+    return err;
+}
+
+enum fc_err fc_compare_add(struct fc_compare *compare, const char *key, struct fc_span document,
+                           void *made)
+{
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    const struct fc_harvest_keys *known = compare->plan.known;
+    struct item *item = &compare->items[compare->count++];
+    *item = (struct item){.key = compare->texts.len,
+                          .document = compare->texts.len + strlen(key) + 1,
+                          .document_len = document.len,
+                          .made = made,
+                          .held = FC_E_MISSING};
+    fc_buf_append(&compare->texts, key, strlen(key) + 1);
+    fc_buf_append(&compare->texts, document.data, document.len);
+    if (!known || fc_harvest_keys_have(known, &key_hash)) {
+        compare->asked_items[compare->asked_count] = compare->count - 1;
+        compare->asked[compare->asked_count++] = key_hash;
+    }
+    enum fc_err err = fc_buf_check(&compare->texts);
+    return err == FC_OK && (compare->count == ITEMS || compare->texts.len >= BYTES)
+               ? fc_compare_flush(compare)
+               : err;
+}

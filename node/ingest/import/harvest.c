@@ -1,0 +1,171 @@
+#include "node/ingest/import/harvest.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/ingest/import/harvest_gone.h"
+#include "node/ingest/import/harvesting.h"
+#include "store/record/part.h"
+
+/* What is gone. */
+
+static enum fc_err note_listed(struct fc_harvesting *run)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(run->rdf, &count);
+    const struct fc_dcat_lists lists = fc_dcat_lists_in(run->rdf);
+    run->listed = calloc(fc_rdf_term_count(run->rdf) / 8 + 1, 1);
+    for (size_t i = 0; i < count && run->listed; i++)
+        if (fc_dcat_lists(&lists, &all[i]))
+            run->listed[all[i].o / 8] |= (uint8_t)(1u << (all[i].o % 8));
+    return run->listed ? FC_OK : FC_E_NOMEM;
+}
+
+static bool is_still_there(const struct fc_harvesting *run, const char *key)
+{
+    fc_rdf_id id = fc_rdf_find_iri(run->rdf, key);
+    return fc_dcat_has(run->rdf, key) ||
+           (id != FC_RDF_NONE && (run->listed[id / 8] & (1u << (id % 8))));
+}
+
+static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
+{
+    struct fc_harvesting *run = ctx;
+    struct fc_client *client = run->harvest->publisher->client;
+    struct fc_buf content = {0};
+    if (fc_harvest_keys_add(&run->there, &entry->entry.key_hash) != FC_OK)
+        return FC_E_NOMEM;
+    if (fc_harvest_memory_see(run->memory, entry) != FC_OK)
+        return FC_E_NOMEM;
+    if (!fc_harvesting_has(run->harvest, entry->entry.key) ||
+        (run->harvest->mine && !fc_harvest_keys_have(run->harvest->mine, &entry->entry.key_hash)))
+        return FC_OK;
+    if (fc_part_is(entry->entry.key))
+        return fc_harvest_names_add(&run->parts, entry->entry.key);
+    char *key = (char *)fc_span_dup(entry->entry.key);
+    if (!key)
+        return FC_E_NOMEM;
+    bool still = is_still_there(run, key);
+    free(key);
+    if (still) {
+        run->counts->held++;
+        return fc_harvesting_note(run, &entry->entry.key_hash);
+    }
+    enum fc_err err =
+        fc_client_content(client, &entry->participant, &entry->entry.key_hash, &content);
+    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content))) {
+        run->counts->held++;
+        run->counts->gone++;
+        err = fc_harvest_names_add(&run->gone, entry->entry.key);
+    }
+    fc_buf_finish(&content);
+    return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+/* Whether nothing leads to a part any more: its dataset has others now, or is gone. One that could
+ * not be read this time keeps its own. */
+static enum fc_err is_left_over(const struct fc_harvesting *run, const char *part, bool keep,
+                                bool *is)
+{
+    struct fc_span whole = fc_part_whole(fc_span_str(part));
+    struct fc_hash part_hash = fc_key_hash(fc_span_str(part)), whole_hash = fc_key_hash(whole);
+    char *key = (char *)fc_span_dup(whole);
+    if (!key)
+        return FC_E_NOMEM;
+    *is = !fc_harvest_keys_have(&run->given, &part_hash) &&
+          (fc_harvest_keys_have(&run->given, &whole_hash) || (!keep && !is_still_there(run, key)));
+    free(key);
+    return FC_OK;
+}
+
+static enum fc_err delete_parts(struct fc_harvesting *run, bool keep)
+{
+    struct fc_harvest_names old = {0};
+    uint64_t deleted = 0;
+    enum fc_err err = FC_OK;
+    fc_harvest_keys_sort(&run->given);
+    for (size_t i = 0; i < run->parts.count && err == FC_OK; i++) {
+        struct fc_hash key_hash = fc_key_hash(fc_span_str(run->parts.list[i]));
+        bool is_old;
+        err = is_left_over(run, run->parts.list[i], keep, &is_old);
+        if (err == FC_OK)
+            err = is_old ? fc_harvest_names_add(&old, fc_span_str(run->parts.list[i]))
+                         : fc_harvesting_note(run, &key_hash);
+    }
+    if (err == FC_OK && old.count > 0 && !run->harvest->dry_run)
+        err = fc_harvest_delete(run->harvest->publisher, &old, &deleted);
+    fc_harvest_names_finish(&old);
+    return err;
+}
+
+/* What was not deleted is still this catalogue's. */
+static enum fc_err note_kept(struct fc_harvesting *run, bool keep)
+{
+    const struct fc_harvest *harvest = run->harvest;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < run->gone.count && keep && err == FC_OK; i++) {
+        struct fc_hash key_hash = fc_key_hash(fc_span_str(run->gone.list[i]));
+        err = fc_harvesting_note(run, &key_hash);
+    }
+    for (size_t i = 0; harvest->part && harvest->mine && i < harvest->mine->count && err == FC_OK;
+         i++)
+        err = fc_harvesting_note(run, &harvest->mine->list[i]);
+    if (harvest->now)
+        fc_harvest_keys_sort(harvest->now);
+    return err;
+}
+
+/* What the feed has, and of that what the catalogue has no longer. */
+static enum fc_err look_at_feed(struct fc_harvesting *run)
+{
+    const struct fc_publisher *publisher = run->harvest->publisher;
+    enum fc_err err =
+        fc_harvest_memory_open(&publisher->cli->home, &publisher->participant, &run->memory);
+    if (err == FC_OK)
+        err = fc_client_entries(publisher->client, &publisher->participant, look_at, run);
+    if (err != FC_OK && err != FC_E_MISSING) /* else nothing was published yet */
+        return err;
+    fc_harvest_keys_sort(&run->there);
+    fc_harvest_memory_seen(run->memory);
+    return FC_OK;
+}
+
+enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
+                           struct fc_harvest_counts *counts)
+{
+    struct fc_harvesting run = {.harvest = harvest, .rdf = rdf, .counts = counts};
+    struct fc_publisher *publisher = harvest->publisher;
+    *counts = (struct fc_harvest_counts){0};
+    run.total = fc_dcat_count(rdf);
+    enum fc_err err = note_listed(&run);
+    if (err == FC_OK && !harvest->part)
+        err = look_at_feed(&run);
+    bool keep = harvest->keep;
+    if (err == FC_OK && !fc_harvest_may_delete(harvest, counts)) {
+        if (!harvest->mine && !harvest->limited && counts->gone == counts->held)
+            err = fc_harvest_is_another(rdf, &run.gone, &counts->beside);
+        keep = counts->beside;
+        if (err == FC_OK && !keep)
+            err = FC_E_DENIED;
+    }
+    if (err == FC_OK)
+        err = fc_harvesting_put(&run);
+    if (err == FC_OK && run.memory && !harvest->dry_run)
+        fc_harvest_memory_save(run.memory);
+    if (err == FC_OK)
+        err = delete_parts(&run, keep);
+    if (err == FC_OK && !keep && harvest->dry_run)
+        counts->deleted = counts->gone;
+    else if (err == FC_OK && !keep)
+        err = fc_harvest_delete(publisher, &run.gone, &counts->deleted);
+    if (err == FC_OK)
+        err = note_kept(&run, keep);
+    fc_harvest_memory_close(run.memory);
+    fc_harvest_names_finish(&run.gone);
+    fc_harvest_names_finish(&run.parts);
+    free(run.given.list);
+    free(run.there.list);
+    free(run.listed);
+    return err;
+}

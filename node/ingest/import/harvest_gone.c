@@ -1,0 +1,76 @@
+#include "node/ingest/import/harvest_gone.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/split.h"
+
+bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_harvest_counts *counts)
+{
+    uint64_t gone = counts->gone, held = counts->held;
+    if (harvest->keep || gone == 0)
+        return true;
+    if (harvest->limited)
+        return harvest->percent ? gone * 100 <= held * harvest->deletes_max
+                                : gone <= harvest->deletes_max;
+    return gone < held &&
+           (gone <= FC_HARVEST_DELETES_FREE || gone * 100 <= held * FC_HARVEST_DELETES_PERCENT);
+}
+
+/* "data.example" of https://data.example/set/1, "urn:isbn" of urn:isbn:1. */
+static struct fc_span host_of(const char *iri)
+{
+    const char *mark = strstr(iri, "://"), *colon = strchr(iri, ':');
+    if (mark)
+        return fc_span(mark + 3, strcspn(mark + 3, "/?#"));
+    return fc_span(iri, colon ? (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/") : strlen(iri));
+}
+
+enum fc_err fc_harvest_is_another(const struct fc_rdf *rdf, const struct fc_harvest_names *gone,
+                                  bool *is)
+{
+    struct fc_rdf *hosts;
+    fc_rdf_id id;
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    enum fc_err err = fc_rdf_create(&hosts);
+    *is = fc_dcat_count(rdf) > 0;
+    for (size_t i = 0; i < gone->count && err == FC_OK; i++) {
+        struct fc_rdf_term host = {.kind = FC_RDF_LITERAL, .text = host_of(gone->list[i])};
+        err = fc_rdf_intern(hosts, &host, &id);
+    }
+    for (size_t i = 0; i < count && err == FC_OK && *is; i++) {
+        struct fc_rdf_term node = fc_rdf_term(rdf, all[i].s);
+        struct fc_rdf_term host = {.kind = FC_RDF_LITERAL,
+                                   .text = host_of((const char *)node.text.data)};
+        if (node.kind == FC_RDF_IRI && (i == 0 || all[i].s != all[i - 1].s) &&
+            fc_dcat_is_entry(rdf, all[i].s))
+            *is = fc_rdf_find(hosts, &host) == FC_RDF_NONE;
+    }
+    fc_rdf_destroy(hosts);
+    return err;
+}
+
+enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_harvest_names *keys,
+                              uint64_t *deleted)
+{
+    struct fc_op *ops = calloc(publisher->ops_max, sizeof *ops);
+    enum fc_err err = ops ? FC_OK : FC_E_NOMEM;
+    size_t at = 0;
+    while (err == FC_OK && at < keys->count) {
+        uint32_t count = 0, changed = 0;
+        size_t bytes = 0;
+        while (count < publisher->ops_max && at < keys->count && bytes < FC_OPS_BYTES_MAX / 2) {
+            struct fc_span key = fc_span_str(keys->list[at++]);
+            ops[count++] =
+                (struct fc_op){.kind = FC_OP_DELETE, .key = key, .key_hash = fc_key_hash(key)};
+            bytes += key.len + 64;
+        }
+        err = fc_publisher_send(publisher, ops, count, NULL, 0, &changed);
+        if (err == FC_OK)
+            *deleted += changed < count ? changed : count; /* parts are not counted */
+    }
+    free(ops);
+    return err;
+}

@@ -1,0 +1,53 @@
+#include "node/ingest/import/harvest_keys.h"
+
+#include <stdlib.h>
+
+#include "store/base/list.h"
+
+static int by_hash(const void *a, const void *b)
+{
+    return fc_hash_cmp(a, b);
+}
+
+void fc_harvest_keys_sort(struct fc_harvest_keys *keys)
+{
+    size_t kept = 0;
+    if (keys->count > 1)
+        qsort(keys->list, keys->count, sizeof *keys->list, by_hash);
+    for (size_t i = 0; i < keys->count; i++)
+        if (kept == 0 || !fc_hash_eq(&keys->list[i], &keys->list[kept - 1]))
+            keys->list[kept++] = keys->list[i];
+    keys->count = kept;
+}
+
+bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash)
+{
+    return keys && keys->count > 0 &&
+           bsearch(key_hash, keys->list, keys->count, sizeof *keys->list, by_hash);
+}
+
+enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys, const struct fc_hash *key_hash)
+{
+    if (!fc_list_room(keys->list, keys->count, keys->cap))
+        return FC_E_NOMEM;
+    keys->list[keys->count++] = *key_hash;
+    return FC_OK;
+}
+
+enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span key)
+{
+    if (!fc_list_room(names->list, names->count, names->cap))
+        return FC_E_NOMEM;
+    char *copy = (char *)fc_span_dup(key);
+    if (!copy)
+        return FC_E_NOMEM;
+    names->list[names->count++] = copy;
+    return FC_OK;
+}
+
+void fc_harvest_names_finish(struct fc_harvest_names *names)
+{
+    for (size_t i = 0; i < names->count; i++)
+        free(names->list[i]);
+    free(names->list);
+}

@@ -1,0 +1,26 @@
+/* Lists of entries, for catalogues that are brought into a feed. */
+#ifndef FC_NODE_INGEST_IMPORT_HARVEST_KEYS_H
+#define FC_NODE_INGEST_IMPORT_HARVEST_KEYS_H
+
+#include "store/base/crypto.h"
+
+/* By the hashes of their keys. */
+struct fc_harvest_keys {
+    struct fc_hash *list;
+    size_t count, cap;
+};
+FC_MUST_USE enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys,
+                                            const struct fc_hash *key_hash); /* FC_E_NOMEM */
+void fc_harvest_keys_sort(struct fc_harvest_keys *keys);                     /* each once */
+/* Of a sorted list; NULL has none. */
+bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash);
+
+/* By their keys. */
+struct fc_harvest_names {
+    char **list; /* owned */
+    size_t count, cap;
+};
+FC_MUST_USE enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span key);
+void fc_harvest_names_finish(struct fc_harvest_names *names);
+
+#endif

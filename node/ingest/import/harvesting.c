@@ -1,0 +1,298 @@
+#include "node/ingest/import/harvesting.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/origins.h"
+#include "node/formats/dcat_import/subject.h"
+#include "store/record/part.h"
+
+bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
+{
+    size_t len = harvest->prefix ? strlen(harvest->prefix) : 0;
+    return key.len >= len && (len == 0 || memcmp(key.data, harvest->prefix, len) == 0);
+}
+
+enum fc_err fc_harvesting_note(const struct fc_harvesting *run, const struct fc_hash *key_hash)
+{
+    return run->harvest->now ? fc_harvest_keys_add(run->harvest->now, key_hash) : FC_OK;
+}
+
+static void tell(struct fc_harvesting *run, const char *name, const char *text)
+{
+    run->counts->failed++;
+    run->harvest->fault(run->harvest->ctx, name, text);
+}
+
+/* Each fault has its turn: those of documents that came before this one are told first. */
+static void tell_in_turn(struct fc_harvesting *run, const char *name, const char *text)
+{
+    if (run->err == FC_OK)
+        run->err = fc_compare_flush(run->compare);
+    if (run->err == FC_OK)
+        tell(run, name, text);
+}
+
+static void split_fault(void *ctx, const char *name, const char *text)
+{
+    tell_in_turn(ctx, name, text);
+}
+
+/* It was counted when it was handed to the batch, and did not go in. Parts are not counted. */
+static void batch_fault(void *ctx, const char *iri, const char *text)
+{
+    struct fc_harvesting *run = ctx;
+    const struct fc_publisher *publisher = run->harvest->publisher;
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
+    struct fc_buf held = {0};
+    tell(run, iri, text); /* before the client says something else */
+    if (fc_part_is(fc_span_str(iri)))
+        return;
+    bool known = fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) !=
+                 FC_E_MISSING;
+    known ? run->counts->changed-- : run->counts->fresh--;
+    fc_buf_finish(&held);
+}
+
+/* What goes with a document that was made ahead. */
+struct reading {
+    struct fc_dcat_source source;
+    bool done;
+    struct fc_document about; /* what it says of itself, once it was read */
+    struct fc_document_fault fault;
+    enum fc_err err;
+};
+
+static void forget(void *made)
+{
+    struct reading *reading = made;
+    fc_document_finish(&reading->about);
+    free(reading);
+}
+
+/* Where all else lies that a document says. */
+static char *keep(struct fc_document *about, const char *text)
+{
+    size_t size = strlen(text) + 1;
+    char *kept = fc_arena_take(&about->arena, size);
+    return kept ? memcpy(kept, text, size) : NULL;
+}
+
+/* What it would say is known where it is plain. */
+static void read_document(struct reading *reading, const char *iri, struct fc_span document)
+{
+    reading->done = true;
+    if (!reading->source.plain) {
+        reading->err = fc_document_read(document, &reading->about, &reading->fault);
+        return;
+    }
+    reading->about.key = keep(&reading->about, iri);
+    reading->about.media_type = keep(&reading->about, FC_DCAT_DOCUMENT_TYPE);
+    reading->err = reading->about.key && reading->about.media_type ? FC_OK : FC_E_NOMEM;
+}
+
+/* One that is there already is not read unless it turns out to have changed. */
+static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
+                        const struct fc_dcat_source *source)
+{
+    const struct fc_harvesting *run = ctx;
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
+    struct reading *reading = calloc(1, sizeof *reading);
+    if (!reading)
+        return NULL;
+    reading->source = *source;
+    if (run->memory && !fc_harvest_keys_have(&run->there, &key_hash))
+        read_document(reading, iri, document);
+    return reading;
+}
+
+/* The document must be found under the IRI that it is known by. */
+static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *compared,
+                       const struct reading *reading)
+{
+    const char *iri = compared->key;
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
+    if (reading->err == FC_E_NOMEM)
+        return reading->err;
+    if (reading->err != FC_OK) {
+        tell(run, iri, reading->fault.text);
+        return FC_OK;
+    }
+    if (strcmp(reading->about.key, iri) != 0) {
+        tell(run, iri, "something else in its description would give it another key");
+        return FC_OK;
+    }
+    if (!fc_part_is(fc_span_str(iri)))
+        compared->held == FC_OK ? run->counts->changed++ : run->counts->fresh++;
+    enum fc_err err = run->harvest->dry_run
+                          ? FC_OK
+                          : fc_batch_add_read(run->batch, iri, compared->document, &reading->about);
+    if (err == FC_OK && run->memory && compared->made)
+        err = fc_harvest_memory_put(run->memory, &key_hash, &reading->source);
+    return err == FC_OK ? fc_harvesting_note(run, &key_hash) : err;
+}
+
+static enum fc_err leave(struct fc_harvesting *run, const char *iri, const struct reading *reading)
+{
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
+    run->counts->unchanged += !fc_part_is(fc_span_str(iri));
+    if (run->memory && reading)
+        fc_harvest_memory_same(run->memory, &key_hash, &reading->source);
+    return fc_harvesting_note(run, &key_hash);
+}
+
+static enum fc_err put_or_leave(void *ctx, const struct fc_compared *compared)
+{
+    struct fc_harvesting *run = ctx;
+    struct reading *reading = compared->made;
+    enum fc_err err;
+    if (compared->same) {
+        err = leave(run, compared->key, reading);
+    } else {
+        reading = reading ? reading : calloc(1, sizeof *reading);
+        if (reading && !reading->done)
+            read_document(reading, compared->key, compared->document);
+        err = reading ? put(run, compared, reading) : FC_E_NOMEM;
+    }
+    if (reading)
+        forget(reading);
+    return err;
+}
+
+/* Documents are sent while the next are made, over the one way that there is to the node. */
+static enum fc_err await_sent(void *ctx)
+{
+    const struct fc_harvesting *run = ctx;
+    return fc_batch_wait(run->batch);
+}
+
+/* As it goes into the feed, all of these or none; on the thread that sends. */
+static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
+                        const struct fc_content *contents, uint32_t content_count,
+                        uint32_t *changed)
+{
+    const struct fc_harvesting *run = ctx;
+    struct fc_publisher *publisher = run->harvest->publisher;
+    enum fc_err err = fc_publisher_send(publisher, ops, op_count, contents, content_count, changed);
+    for (uint32_t i = 0; i < op_count && err == FC_OK && run->memory && *changed > 0; i++)
+        err = fc_harvest_memory_signed(run->memory, &ops[i].key_hash, publisher->version);
+    return err;
+}
+
+/* Whether a source comes to the key of an entry that somebody has put there in another way: what
+ * was there of itself must not go with what comes from elsewhere. */
+static bool is_anothers(struct fc_harvesting *run, struct fc_span key)
+{
+    const struct fc_publisher *publisher = run->harvest->publisher;
+    struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_buf held = {0};
+    if (!run->harvest->mine || fc_harvest_keys_have(run->harvest->mine, &key_hash) ||
+        fc_dcat_origins_agree(run->rdf, key, fc_span("", 0))) /* it has been nowhere else */
+        return false;
+    run->err = await_sent(run);
+    bool is =
+        run->err == FC_OK &&
+        fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) == FC_OK &&
+        !fc_dcat_origins_agree(run->rdf, key, fc_buf_span(&held));
+    fc_buf_finish(&held);
+    return is;
+}
+
+/* Whether a document is this catalogue's to bring. */
+static bool is_ours(struct fc_harvesting *run, const char *iri)
+{
+    struct fc_span key = fc_span_str(iri), whole = fc_part_whole(key);
+    struct fc_hash whole_hash = fc_key_hash(whole.len > 0 ? whole : key);
+    if (fc_harvest_keys_have(run->harvest->others, &whole_hash) ||
+        is_anothers(run, whole.len > 0 ? whole : key)) {
+        run->counts->elsewhere += whole.len == 0;
+        return false;
+    }
+    if (fc_harvesting_has(run->harvest, key))
+        return true;
+    if (whole.len == 0)
+        tell_in_turn(run, iri, "does not begin with the prefix that was given");
+    return false;
+}
+
+/* An entry of the catalogue comes; whether it is one to bring. */
+static bool begin(struct fc_harvesting *run, const char *iri)
+{
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
+    run->done += !fc_part_is(fc_span_str(iri));
+    run->harvest->progress(run->harvest->ctx, run->done, run->total);
+    bool ours = run->err == FC_OK && is_ours(run, iri);
+    if (ours && run->err == FC_OK)
+        run->err = fc_harvest_keys_add(&run->given, &key_hash);
+    return ours && run->err == FC_OK;
+}
+
+static enum fc_err take_with(void *ctx, const char *iri, struct fc_span document, void *made)
+{
+    struct fc_harvesting *run = ctx;
+    if (begin(run, iri))
+        return fc_compare_add(run->compare, iri, document, made);
+    if (made)
+        forget(made);
+    return run->err;
+}
+
+static enum fc_err take(void *ctx, const char *iri, struct fc_span document)
+{
+    return take_with(ctx, iri, document, NULL);
+}
+
+static bool is_known(void *ctx, const char *iri, struct fc_dcat_source *source)
+{
+    const struct fc_harvesting *run = ctx;
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
+    return run->memory && fc_harvest_memory_knows(run->memory, &key_hash, source);
+}
+
+static enum fc_err take_known(void *ctx, const char *iri)
+{
+    struct fc_harvesting *run = ctx;
+    return begin(run, iri) ? leave(run, iri, NULL) : run->err;
+}
+
+static void tell_bare(void *ctx, const char *iri)
+{
+    struct fc_harvesting *run = ctx;
+    if (fc_harvesting_has(run->harvest, fc_span_str(iri)))
+        tell(run, iri, "is listed in the catalogue, which says nothing of it");
+}
+
+enum fc_err fc_harvesting_put(struct fc_harvesting *run)
+{
+    struct fc_batch_config config = {.ops_max = run->harvest->publisher->ops_max,
+                                     .ahead = true,
+                                     .publisher = run->harvest->publisher,
+                                     .ctx = run,
+                                     .send = send,
+                                     .fault = batch_fault};
+    const struct fc_dcat_split split = {run,       take,   split_fault, read_ahead,
+                                        take_with, forget, is_known,    take_known};
+    const struct fc_compare_plan plan = {.publisher = run->harvest->publisher,
+                                         .known = run->harvest->part ? NULL : &run->there,
+                                         .ctx = run,
+                                         .before_asking = await_sent,
+                                         .each = put_or_leave,
+                                         .forget = forget};
+    enum fc_err err = fc_batch_create(&config, &run->batch);
+    if (err == FC_OK)
+        err = fc_compare_create(&plan, &run->compare);
+    if (err == FC_OK)
+        err = fc_dcat_split(run->rdf, &split);
+    if (err == FC_OK)
+        err = run->err;
+    if (err == FC_OK)
+        err = fc_compare_flush(run->compare);
+    if (err == FC_OK)
+        err = fc_batch_flush(run->batch);
+    if (err == FC_OK && !run->harvest->part)
+        err = fc_dcat_listed_bare(run->rdf, tell_bare, run);
+    fc_compare_destroy(run->compare);
+    fc_batch_destroy(run->batch);
+    return err;
+}

@@ -1,0 +1,154 @@
+#include "node/ingest/import/import_report.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "node/control/render/record_text.h"
+#include "store/rdf/graph/fault.h"
+
+enum {
+    TOLD_EACH = 8, /* entries that are named for each reason */
+    REASONS_MAX = 64,
+};
+
+void fc_import_report_finish(struct fc_import_report *report)
+{
+    fc_faults_finish(&report->faults);
+}
+
+static void put_pages(struct fc_json *json, const struct fc_dcat_pages *pages)
+{
+    if (!pages->part) {
+        fc_json_null(json, "part");
+        return;
+    }
+    fc_json_object(json, "part");
+    fc_json_uint(json, "page", pages->page);
+    fc_json_uint(json, "pages", pages->pages);
+    fc_json_uint(json, "entries", pages->entries);
+    fc_json_uint(json, "total", pages->total);
+    fc_json_text(json, "next", pages->next);
+    fc_json_end(json);
+}
+
+void fc_import_report_json(struct fc_json *json, const struct fc_import_report *report)
+{
+    const struct fc_harvest_counts *counts = &report->counts;
+    fc_json_uint(json, "new", counts->fresh);
+    fc_json_uint(json, "changed", counts->changed);
+    fc_json_uint(json, "unchanged", counts->unchanged);
+    fc_json_uint(json, "deleted", counts->deleted);
+    fc_json_uint(json, "gone", counts->gone);
+    fc_faults_json(json, &report->faults, "entry");
+    fc_rdf_odds_json(json, &report->catalogue->odds);
+    put_pages(json, &report->catalogue->pages);
+}
+
+static enum fc_exit print_json(struct fc_import_report *report)
+{
+    struct fc_json *json = fc_json_create();
+    char version[FC_VERSION_TEXT_BYTES];
+    fc_version signed_version = report->publisher->version;
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &report->publisher->participant);
+    fc_json_text(json, "name", report->publisher->name);
+    fc_json_text(json, "version", signed_version ? fc_version_text(signed_version, version) : NULL);
+    fc_json_bool(json, "dry_run", report->dry_run);
+    fc_import_report_json(json, report);
+    fc_json_end(json);
+    return fc_cli_print_json(report->cli, json);
+}
+
+/* Entries by reason, so that one that holds for a thousand is told once. */
+static void print_faults(const struct fc_faults *faults, const char *full)
+{
+    struct {
+        const char *text;
+        uint64_t count;
+    } reasons[REASONS_MAX] = {{0}};
+    for (size_t i = 0; i < faults->count; i++) {
+        size_t at = 0;
+        if (fc_fault_is(&faults->list[i], full))
+            continue;
+        while (at < REASONS_MAX - 1 && reasons[at].text &&
+               strcmp(reasons[at].text, faults->list[i].text) != 0)
+            at++;
+        if (!reasons[at].text)
+            reasons[at].text = faults->list[i].text;
+        if (reasons[at].count++ < TOLD_EACH)
+            (void)fprintf(stderr, "%s: %s\n", faults->list[i].place, faults->list[i].text);
+    }
+    for (size_t i = 0; i < REASONS_MAX; i++)
+        if (reasons[i].count > TOLD_EACH)
+            (void)fprintf(stderr, "and %" PRIu64 " more: %s\n", reasons[i].count - TOLD_EACH,
+                          i < REASONS_MAX - 1 ? reasons[i].text : "for other reasons");
+    fc_faults_print_shared(faults, full);
+}
+
+static void print_pages(const struct fc_import_report *report)
+{
+    const struct fc_dcat_pages *pages = &report->catalogue->pages;
+    char which[64] = "", entries[96] = "", next[512] = "";
+    if (!pages->part || (report->keep && report->cli->quiet))
+        return;
+    if (pages->page > 0 && pages->pages > 0)
+        fc_rdf_format(which, sizeof which, "page %" PRIu64 " of %" PRIu64 ", ", pages->page,
+                      pages->pages);
+    if (pages->total > 0)
+        fc_rdf_format(entries, sizeof entries, "%" PRIu64 " of %" PRIu64 " entries", pages->entries,
+                      pages->total);
+    else
+        fc_rdf_format(entries, sizeof entries, "%" PRIu64 " entries", pages->entries);
+    if (pages->next)
+        fc_rdf_format(next, sizeof next, " (%s)", pages->next);
+    (void)fprintf(
+        stderr,
+        "%s: %s%s; get the other pages as well%s and import all in one go. Until then nothing "
+        "is deleted\n",
+        report->name, which, entries, next);
+}
+
+/* The next import of the first would take the second for what is gone from it. */
+static void print_beside(const struct fc_import_report *report)
+{
+    if (report->counts.beside)
+        (void)fprintf(
+            stderr,
+            "%s: has nothing in common with the %" PRIu64
+            " entries that were imported before, which stay as they are. Give each catalogue "
+            "its --prefix, and they will not delete each other's\n",
+            report->name, report->counts.held);
+}
+
+static void print_text(const struct fc_import_report *report)
+{
+    const struct fc_harvest_counts *counts = &report->counts;
+    char version[FC_VERSION_TEXT_BYTES];
+    printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
+           " deleted, %" PRIu64 " failed",
+           report->publisher->name, report->dry_run ? "would be: " : "", counts->fresh,
+           counts->changed, counts->unchanged, counts->deleted, counts->failed);
+    if (report->publisher->version)
+        printf("; version %s", fc_version_text(report->publisher->version, version));
+    (void)putchar('\n');
+    (void)fflush(stdout);
+    print_faults(&report->faults, report->publisher->full);
+    fc_rdf_odds_print(&report->catalogue->odds, !report->cli->quiet);
+    print_pages(report);
+    print_beside(report);
+}
+
+enum fc_exit fc_import_report_print(struct fc_import_report *report)
+{
+    const struct fc_harvest_counts *counts = &report->counts;
+    enum fc_exit status = FC_EXIT_OK;
+    if (report->cli->json)
+        status = print_json(report);
+    else
+        print_text(report);
+    bool whole = counts->failed == 0 && fc_rdf_odds_values(&report->catalogue->odds) == 0 &&
+                 (report->keep || !report->catalogue->pages.part);
+    if (status != FC_EXIT_OK || whole)
+        return status;
+    return counts->fresh + counts->changed + counts->unchanged > 0 ? FC_EXIT_PARTLY : FC_EXIT_USAGE;
+}

@@ -1,0 +1,54 @@
+/* Catalogues in DCAT, in any syntax, with their pages: what portals offer. */
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/dcat_import/catalogue.h"
+#include "node/ingest/crawl/media.h"
+#include "node/ingest/protocols/kinds.h"
+
+/* From the front page of a portal. */
+static const char *const places[] = {"catalog.ttl", /* CKAN, udata */
+                                     "catalog.rdf",
+                                     "catalog.jsonld",
+                                     "api/feed/dcat-ap/3.0.0.json", /* ArcGIS Hub */
+                                     "api/feed/dcat-ap/2.1.1.json",
+                                     "dcat/catalog.ttl", /* this program */
+                                     NULL};
+
+static bool is(const struct fc_source_page *page)
+{
+    struct fc_span body = page->body;
+    return fc_media_syntax(page->type, page->url, body) != 0 &&
+           (memmem(body.data, body.len, "ns/dcat", 7) || memmem(body.data, body.len, "dcat:", 5));
+}
+
+static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                             char *fault, size_t fault_bytes)
+{
+    struct fc_rdf_fault found = {0};
+    bool html = fc_media_is_html(page->type, page->body);
+    enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
+    if (html || !syntax) {
+        snprintf(fault, fault_bytes, "%s",
+                 html ? "it is a web page and no catalogue"
+                      : "it is in none of the forms that catalogues have");
+        return FC_E_FORMAT;
+    }
+    enum fc_err err = fc_catalogue_add(catalogue, page->url, syntax, page->body, page->url, &found);
+    if (err != FC_OK && found.line)
+        snprintf(fault, fault_bytes, "line %u: %s", found.line, found.text);
+    else if (err != FC_OK && found.text[0])
+        snprintf(fault, fault_bytes, "%s", found.text);
+    return err;
+}
+
+static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                 const struct fc_source_leads *leads)
+{
+    fc_dcat_pages_next(catalogue->rdf, leads->ctx, leads->add);
+    if (page->next[0])
+        leads->add(leads->ctx, page->next);
+}
+
+const struct fc_source_kind fc_dcat_kind = {
+    .name = "dcat", .places = places, .is = is, .read = read_page, .next = next};

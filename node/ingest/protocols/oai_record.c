@@ -1,0 +1,198 @@
+#include "node/ingest/protocols/oai_record.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/parse/xml_events.h"
+
+/* Only of a repository that has RDF is a record's root one of RDF's; namespaces that nobody needs
+ * are declared everywhere. */
+static bool is_rdf(struct fc_span metadata)
+{
+    static const char rdf[] = FC_RDF_NS;
+    size_t len = 1;
+    while (len < metadata.len && !memchr(" \t\r\n/>", metadata.data[len], 6))
+        len++;
+    bool dublin_core = len > 3 && memcmp(metadata.data + len - 3, ":dc", 3) == 0;
+    return !dublin_core && memmem(metadata.data, metadata.len, rdf, sizeof rdf - 1);
+}
+
+static enum fc_err tell(struct fc_catalogue *catalogue, const char *key, const char *why)
+{
+    (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str(key), fc_span_str(why));
+    return FC_OK;
+}
+
+/* -- RDF --------------------------------------------------------------------------------------- */
+
+/* Read by itself first: one that cannot be read would spoil the others' graph. */
+static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata)
+{
+    struct fc_catalogue alone = {.contexts = catalogue->contexts};
+    struct fc_rdf_fault fault = {0};
+    enum fc_err err = fc_catalogue_add(&alone, key, FC_RDF_XML, metadata, NULL, &fault);
+    fc_catalogue_finish(&alone);
+    if (err == FC_E_FORMAT || err == FC_E_BOUND)
+        return tell(catalogue, key, fault.text);
+    return err == FC_OK ? fc_catalogue_add(catalogue, key, FC_RDF_XML, metadata, NULL, &fault)
+                        : err;
+}
+
+/* -- Dublin Core ------------------------------------------------------------------------------- */
+
+enum form { TEXT, LINK, AGENT }; /* an address becomes a reference; someone who has a name */
+static const struct element {
+    const char *word, *property;
+    enum form form;
+} elements[] = {
+    {"title", FC_DCT "title", TEXT},          {"creator", FC_DCT "creator", AGENT},
+    {"subject", FC_DCAT "keyword", TEXT},     {"description", FC_DCT "description", TEXT},
+    {"publisher", FC_DCT "publisher", AGENT}, {"contributor", FC_DCT "contributor", AGENT},
+    {"date", FC_DCT "issued", TEXT},          {"type", FC_DCT "type", TEXT},
+    {"format", FC_DCT "format", TEXT},        {"identifier", FC_DCT "identifier", TEXT},
+    {"source", FC_DCT "source", LINK},        {"language", FC_DCT "language", TEXT},
+    {"relation", FC_DCT "relation", LINK},    {"coverage", FC_DCT "coverage", TEXT},
+    {"rights", FC_DCT "rights", LINK}};
+
+struct reading {
+    struct fc_rdf *rdf;
+    fc_rdf_id node;
+    const struct element *element; /* at hand; NULL: none */
+    char language[40];
+    struct fc_buf text;
+    bool dataset, landed;
+};
+
+static enum fc_err say(struct reading *r, fc_rdf_id s, const char *property,
+                       const struct fc_rdf_term *value)
+{
+    fc_rdf_id p, o;
+    enum fc_err err = fc_rdf_intern_iri(r->rdf, property, &p);
+    if (err == FC_OK)
+        err = fc_rdf_intern(r->rdf, value, &o);
+    return err == FC_OK ? fc_rdf_add_ids(r->rdf, s, p, o) : err;
+}
+
+static enum fc_err say_agent(struct reading *r, const char *property,
+                             const struct fc_rdf_term *name)
+{
+    char label[24];
+    fc_rdf_id agent;
+    const struct fc_rdf_term type = fc_rdf_iri(FC_FOAF "Agent");
+    snprintf(label, sizeof label, "oai/%u", fc_rdf_term_count(r->rdf));
+    const struct fc_rdf_term blank = fc_rdf_blank(label);
+    enum fc_err err = fc_rdf_intern(r->rdf, &blank, &agent);
+    if (err == FC_OK)
+        err = say(r, r->node, property, &blank);
+    if (err == FC_OK)
+        err = say(r, agent, FC_RDF_TYPE, &type);
+    return err == FC_OK ? say(r, agent, FC_FOAF "name", name) : err;
+}
+
+static bool is_address(const char *text)
+{
+    return (strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0) &&
+           fc_iri_ok(text);
+}
+
+static enum fc_err say_element(struct reading *r)
+{
+    const struct element *element = r->element;
+    struct fc_span text = fc_buf_span(&r->text);
+    while (text.len > 0 && memchr(" \t\r\n", text.data[0], 4))
+        text = fc_span(text.data + 1, text.len - 1);
+    while (text.len > 0 && memchr(" \t\r\n", text.data[text.len - 1], 4))
+        text.len--;
+    if (text.len == 0)
+        return FC_OK;
+    r->text.data[(size_t)(text.data - r->text.data) + text.len] = 0; /* there is room behind it */
+    const char *words = (const char *)text.data;
+    bool address = is_address(words);
+    struct fc_rdf_term value = {.kind = FC_RDF_LITERAL, .text = text};
+    if (element->form != AGENT && fc_rdf_language_ok(fc_span_str(r->language)))
+        value.language = fc_span_str(r->language);
+    if (element->form == AGENT)
+        return say_agent(r, element->property, &value);
+    r->dataset = r->dataset || (strcmp(element->word, "type") == 0 && strcasestr(words, "dataset"));
+    const struct fc_rdf_term link = fc_rdf_iri(words);
+    enum fc_err err =
+        say(r, r->node, element->property, address && element->form == LINK ? &link : &value);
+    if (err == FC_OK && address && !r->landed && strcmp(element->word, "identifier") == 0) {
+        r->landed = true;
+        err = say(r, r->node, FC_DCAT "landingPage", &link);
+    }
+    return err;
+}
+
+static enum fc_err start(void *ctx, const char *name, const char **attributes, struct fc_span tag)
+{
+    struct reading *r = ctx;
+    const char *colon = strchr(name, ':'), *word = colon ? colon + 1 : name;
+    (void)tag;
+    r->element = NULL;
+    r->language[0] = 0;
+    fc_buf_clear(&r->text);
+    for (size_t i = 0; i < sizeof elements / sizeof elements[0]; i++)
+        if (strcmp(word, elements[i].word) == 0)
+            r->element = &elements[i];
+    for (; attributes[0] && attributes[1]; attributes += 2)
+        if (strcmp(attributes[0], "xml:lang") == 0)
+            snprintf(r->language, sizeof r->language, "%s", attributes[1]);
+    return FC_OK;
+}
+
+static enum fc_err end(void *ctx, const char *name, struct fc_span tag)
+{
+    struct reading *r = ctx;
+    (void)name, (void)tag;
+    fc_buf_append(&r->text, "", 1);
+    r->text.len -= r->text.len > 0;
+    enum fc_err err = fc_buf_check(&r->text);
+    if (err == FC_OK && r->element)
+        err = say_element(r);
+    r->element = NULL;
+    return err;
+}
+
+static enum fc_err text(void *ctx, struct fc_span piece)
+{
+    struct reading *r = ctx;
+    if (r->element)
+        fc_buf_append(&r->text, piece.data, piece.len);
+    return fc_buf_check(&r->text);
+}
+
+static enum fc_err add_dublin_core(struct fc_catalogue *catalogue, const char *key,
+                                   struct fc_span metadata)
+{
+    struct reading r = {.rdf = catalogue->rdf};
+    const struct fc_xml_events events = {&r, start, end, text};
+    struct fc_rdf_fault fault = {0};
+    enum fc_err err = fc_rdf_intern_iri(r.rdf, key, &r.node);
+    if (err == FC_OK)
+        err = fc_xml_events_read(metadata, &events, &catalogue->odds, &fault);
+    if (err == FC_OK) {
+        const struct fc_rdf_term type =
+            fc_rdf_iri(r.dataset ? FC_DCAT "Dataset" : FC_DCAT "Resource");
+        err = say(&r, r.node, FC_RDF_TYPE, &type);
+    }
+    fc_buf_finish(&r.text);
+    return err == FC_E_FORMAT ? tell(catalogue, key, fault.text) : err;
+}
+
+enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key,
+                              struct fc_span metadata)
+{
+    fc_rdf_id id;
+    enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
+    if (err == FC_OK)
+        err = fc_rdf_intern_iri(catalogue->rdf, key, &id);
+    if (err != FC_OK)
+        return err;
+    key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data; /* for as long as odd values */
+    catalogue->odds.file = key;
+    return is_rdf(metadata) ? add_rdf(catalogue, key, metadata)
+                            : add_dublin_core(catalogue, key, metadata);
+}

@@ -1,0 +1,174 @@
+#include "node/ingest/protocols/offer_ids.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/formats/dsp/vocabulary.h"
+#include "store/base/list.h"
+#include "store/json/base64.h"
+#include "store/os/file.h"
+
+enum { FILE_BYTES_MAX = 512 * 1024 * 1024, UUID_CHARACTERS = 36 };
+
+struct ids { /* in order, which is that of what lasts of them */
+    struct fc_span *list;
+    size_t count, cap;
+};
+
+/* "MQ==:MQ==:" before a UUID in Base 64. */
+size_t fc_offer_id_lasts(struct fc_span id)
+{
+    const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : NULL;
+    const uint8_t *last = first ? memrchr(id.data, ':', id.len) : NULL;
+    struct fc_buf made_up = {0};
+    if (!last || last == first) /* three parts, and perhaps "urn:" before them */
+        return 0;
+    size_t lasts = (size_t)(last - id.data) + 1;
+    bool is = fc_base64_decode(fc_span(id.data + lasts, id.len - lasts), &made_up) == FC_OK &&
+              made_up.len == UUID_CHARACTERS && made_up.data[8] == '-' && made_up.data[23] == '-';
+    fc_buf_finish(&made_up);
+    return is ? lasts : 0;
+}
+
+static int by_bytes(const void *a, const void *b)
+{
+    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
+}
+
+static enum fc_err add(struct ids *ids, struct fc_span id)
+{
+    if (!fc_list_room(ids->list, ids->count, ids->cap))
+        return FC_E_NOMEM;
+    ids->list[ids->count++] = id;
+    return FC_OK;
+}
+
+static void sort(struct ids *ids)
+{
+    if (ids->count > 1)
+        qsort(ids->list, ids->count, sizeof *ids->list, by_bytes);
+}
+
+/* The id that begins like this one. */
+static const struct fc_span *find(const struct ids *ids, struct fc_span begins)
+{
+    size_t low = 0, high = ids->count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (fc_span_cmp(ids->list[middle], begins) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < ids->count && fc_span_begins(ids->list[low], begins) ? &ids->list[low] : NULL;
+}
+
+static char *path_of(const char *folder)
+{
+    char *path;
+    return asprintf(&path, "%s/offers", folder) < 0 ? NULL : path;
+}
+
+/* `ids` borrows from `text`. */
+static enum fc_err read_ids(const char *folder, struct fc_buf *text, struct ids *ids)
+{
+    char *path = path_of(folder);
+    enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
+    struct fc_span left = fc_buf_span(text);
+    while (err == FC_OK && left.len > 0) {
+        const uint8_t *end = memchr(left.data, '\n', left.len);
+        size_t len = end ? (size_t)(end - left.data) : left.len;
+        err = add(ids, fc_span(left.data, len));
+        left = fc_span(left.data + len + (end != NULL), left.len - len - (end != NULL));
+    }
+    sort(ids);
+    free(path);
+    return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
+}
+
+/* Another name for an offer's id; FC_RDF_NONE: it stays as it is. */
+static enum fc_err rename_one(struct fc_rdf *rdf, const struct ids *ids, fc_rdf_id id,
+                              fc_rdf_id *name)
+{
+    struct fc_span text = fc_rdf_term(rdf, id).text;
+    size_t lasts = fc_offer_id_lasts(text);
+    const struct fc_span *had = lasts ? find(ids, fc_span(text.data, lasts)) : NULL;
+    const struct fc_rdf_term term = {.kind = FC_RDF_LITERAL, .text = had ? *had : text};
+    return had ? fc_rdf_intern(rdf, &term, name) : FC_OK;
+}
+
+enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
+{
+    struct fc_buf text = {0};
+    struct ids ids = {.count = 0};
+    fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid"), terms = fc_rdf_term_count(rdf);
+    enum fc_err err = read_ids(folder, &text, &ids);
+    size_t count;
+    fc_rdf_all(rdf, &count);
+    /* New terms come behind those that are there, and are not renamed. */
+    fc_rdf_id *names = calloc((size_t)terms + count + 1, sizeof *names);
+    err = err == FC_OK && !names ? FC_E_NOMEM : err;
+    if (names)
+        memset(names, 0xff, ((size_t)terms + count + 1) * sizeof *names);
+    for (size_t i = 0; i < count && err == FC_OK && ids.count > 0; i++) {
+        const struct fc_rdf_triple triple = fc_rdf_all(rdf, &count)[i];
+        if (triple.p == uid)
+            err = rename_one(rdf, &ids, triple.o, &names[triple.o]);
+    }
+    if (err == FC_OK)
+        fc_rdf_rename(rdf, names);
+    free(names);
+    free(ids.list);
+    fc_buf_finish(&text);
+    return err;
+}
+
+static enum fc_err collect(const struct fc_rdf *rdf, struct ids *ids)
+{
+    fc_rdf_id uid = fc_rdf_find_iri(rdf, FC_ODRL "uid");
+    enum fc_err err = FC_OK;
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_span id = fc_rdf_term(rdf, all[i].o).text;
+        if (all[i].p == uid && fc_offer_id_lasts(id) > 0)
+            err = add(ids, id);
+    }
+    sort(ids);
+    return err;
+}
+
+static enum fc_err write_ids(const char *folder, const struct ids *ids, const struct ids *more)
+{
+    struct fc_buf text = {0};
+    char *path = path_of(folder);
+    for (size_t i = 0; i < ids->count + more->count; i++) {
+        const struct fc_span *id = i < ids->count ? &ids->list[i] : &more->list[i - ids->count];
+        if (i >= ids->count && find(ids, fc_span(id->data, fc_offer_id_lasts(*id))))
+            continue;
+        fc_buf_append(&text, id->data, id->len);
+        fc_buf_append(&text, "\n", 1);
+    }
+    enum fc_err err = path ? fc_buf_check(&text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&text), 0600, false);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_offer_ids_remember(const struct fc_rdf *rdf, const char *folder, bool whole)
+{
+    struct fc_buf text = {0};
+    struct ids ids = {.count = 0}, before = {.count = 0};
+    enum fc_err err = collect(rdf, &ids);
+    if (err == FC_OK && !whole)
+        err = read_ids(folder, &text, &before);
+    if (err == FC_OK)
+        err = write_ids(folder, &ids, &before);
+    free(ids.list);
+    free(before.list);
+    fc_buf_finish(&text);
+    return err;
+}

@@ -1,0 +1,303 @@
+#include "node/ingest/publish/batch.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/ingest/publish/fault_place.h"
+#include "node/ingest/publish/met_keys.h"
+#include "node/ingest/publish/shipment.h"
+#include "node/os/errand.h"
+#include "store/base/list.h"
+
+enum {
+    WINDOW_BYTES_MIN = 4 * FC_BATCH_DELTA_BYTES, /* of documents that are put in order together */
+    WINDOW_BYTES_MAX = 256 * 1024 * 1024,
+};
+
+/* Faults that are told later. */
+struct faults {
+    struct fault {
+        char *place, *text;
+    } * list;
+    size_t count, cap;
+};
+
+struct fc_batch {
+    struct fc_batch_config config;
+    struct fc_batch_counts counts;
+    struct fc_met_keys *met;
+    /* One window is gathered while the one before is sent. Each is as large as all before it: a
+     * delta then touches the fewer of the store's pages the more there are. What the feed held
+     * counts for less, since nothing is sent while the first is gathered. */
+    struct fc_spool *gathering, *sending;
+    size_t window_bytes;
+    uint64_t sent_bytes;     /* of the window that is sent, and of those before */
+    uint64_t added, settled; /* documents, and of how many it is known what became of them */
+    /* What is on its way until fc_batch_wait looks at what became of it: */
+    struct fc_errand errand;
+    bool under_way;
+    struct fc_shipment *shipment;
+    struct fc_shipment_outcome sent;
+    enum fc_err answer;
+    struct faults refused, met_meanwhile; /* told in this order */
+};
+
+static void faults_finish(struct faults *faults)
+{
+    for (size_t i = 0; i < faults->count; i++) {
+        free(faults->list[i].place);
+        free(faults->list[i].text);
+    }
+    free(faults->list);
+    *faults = (struct faults){0};
+}
+
+static size_t window_for(uint64_t bytes)
+{
+    return bytes < WINDOW_BYTES_MIN   ? WINDOW_BYTES_MIN
+           : bytes < WINDOW_BYTES_MAX ? (size_t)bytes
+                                      : WINDOW_BYTES_MAX;
+}
+
+enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batch **out)
+{
+    struct fc_batch *batch = calloc(1, sizeof *batch);
+    *out = batch;
+    if (!batch) {
+        return FC_E_NOMEM;
+    }
+    batch->config = *config;
+    batch->window_bytes = window_for(config->publisher ? config->publisher->held_bytes / 8 : 0);
+    if (fc_shipment_create(&batch->config, &batch->shipment) == FC_OK &&
+        fc_met_keys_create(&batch->met) == FC_OK && fc_spool_create(&batch->gathering) == FC_OK &&
+        fc_spool_create(&batch->sending) == FC_OK) {
+        return FC_OK;
+    }
+    fc_batch_destroy(batch);
+    *out = NULL;
+    return FC_E_NOMEM;
+}
+
+void fc_batch_destroy(struct fc_batch *batch)
+{
+    if (!batch) {
+        return;
+    }
+    fc_errand_await(&batch->errand);
+    fc_shipment_destroy(batch->shipment);
+    fc_spool_destroy(batch->gathering);
+    fc_spool_destroy(batch->sending);
+    fc_met_keys_destroy(batch->met);
+    faults_finish(&batch->refused);
+    faults_finish(&batch->met_meanwhile);
+    free(batch);
+}
+
+struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch)
+{
+    return batch->counts;
+}
+
+/* -- faults ------------------------------------------------------------------------------------ */
+
+static void tell(const struct fc_batch *batch, const char *place, const char *text)
+{
+    batch->config.fault(batch->config.ctx, place, text);
+}
+
+static void tell_all(const struct fc_batch *batch, struct faults *faults)
+{
+    for (size_t i = 0; i < faults->count; i++) {
+        tell(batch, faults->list[i].place, faults->list[i].text);
+    }
+    faults_finish(faults);
+}
+
+/* False without memory. */
+static bool keep_fault(struct faults *faults, const char *place, const char *text)
+{
+    struct fault kept = {strdup(place), strdup(text)};
+    if (kept.place && kept.text && fc_list_room(faults->list, faults->count, faults->cap)) {
+        faults->list[faults->count++] = kept;
+        return true;
+    }
+    free(kept.place);
+    free(kept.text);
+    return false;
+}
+
+/* After those of what was sent before; without memory, out of turn. */
+void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text)
+{
+    batch->counts.failed++;
+    if (!batch->under_way || !keep_fault(&batch->met_meanwhile, place, text)) {
+        tell(batch, place, text);
+    }
+}
+
+/* -- sending ----------------------------------------------------------------------------------- */
+
+/* A thread of its own has nobody to tell. */
+static void refuse(void *ctx, const char *place, const char *text)
+{
+    struct fc_batch *batch = ctx;
+    if (!batch->config.ahead) {
+        tell(batch, place, text);
+    } else if (!keep_fault(&batch->refused, place, text)) {
+        batch->answer = FC_E_NOMEM;
+    }
+}
+
+static void carry(void *ctx)
+{
+    struct fc_batch *batch = ctx;
+    const struct fc_shipment_faults faults = {batch, refuse};
+    enum fc_err err = fc_shipment_send(batch->shipment, batch->sending, &faults, &batch->sent);
+    batch->answer = err == FC_OK ? batch->answer : err;
+}
+
+/* What was added and will not be sent any more. */
+static void give_up(struct fc_batch *batch)
+{
+    batch->counts.failed += batch->added - batch->settled;
+    batch->settled = batch->added;
+    fc_spool_clear(batch->gathering);
+}
+
+enum fc_err fc_batch_wait(struct fc_batch *batch)
+{
+    const struct fc_batch_counts *sent = &batch->sent.counts;
+    if (!batch->under_way) {
+        return FC_OK;
+    }
+    fc_errand_await(&batch->errand);
+    batch->under_way = false;
+    batch->counts.published += sent->published;
+    batch->counts.unchanged += sent->unchanged;
+    batch->counts.failed += sent->failed;
+    batch->settled += batch->sent.settled;
+    tell_all(batch, &batch->refused);
+    tell_all(batch, &batch->met_meanwhile);
+    fc_spool_clear(batch->sending);
+    if (batch->answer != FC_OK) {
+        give_up(batch);
+    }
+    return batch->answer;
+}
+
+/* What was gathered is sent. */
+static enum fc_err turn(struct fc_batch *batch)
+{
+    struct fc_spool *empty = batch->sending;
+    enum fc_err err = fc_batch_wait(batch);
+    if (err != FC_OK) {
+        return err;
+    }
+    batch->sending = batch->gathering;
+    batch->gathering = empty;
+    fc_spool_sort(batch->sending);
+    batch->sent_bytes += fc_spool_bytes(batch->sending);
+    if (batch->sent_bytes > batch->window_bytes) {
+        batch->window_bytes = window_for(batch->sent_bytes);
+    }
+    batch->sent = (struct fc_shipment_outcome){0};
+    batch->answer = FC_OK;
+    batch->under_way = true;
+    if (batch->config.ahead) {
+        fc_errand_send(&batch->errand, carry, batch);
+        return FC_OK;
+    }
+    carry(batch);
+    return fc_batch_wait(batch);
+}
+
+enum fc_err fc_batch_flush(struct fc_batch *batch)
+{
+    enum fc_err err = turn(batch);
+    return err == FC_OK ? fc_batch_wait(batch) : err;
+}
+
+static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                          const struct fc_document *document)
+{
+    const struct fc_spooled item = {.number = batch->added,
+                                    .key_hash = fc_key_hash(fc_span_str(document->key)),
+                                    .place = place,
+                                    .key = document->key,
+                                    .media_type = document->media_type,
+                                    .bytes = bytes};
+    enum fc_err err = fc_spool_add(batch->gathering, &item);
+    if (err != FC_OK) {
+        return err;
+    }
+    batch->added++;
+    if (fc_spool_bytes(batch->gathering) >= batch->window_bytes) {
+        return turn(batch);
+    }
+    /* What ended the sending ends the reading. */
+    return fc_errand_is_back(&batch->errand) ? fc_batch_wait(batch) : FC_OK;
+}
+
+static void document_fault(struct fc_batch *batch, const char *place, enum fc_err err,
+                           const struct fc_document_fault *fault)
+{
+    char *where = fc_fault_place(place, fault);
+    fc_batch_fault(batch, where ? where : place, fault->text[0] ? fault->text : fc_err_text(err));
+    free(where);
+}
+
+static enum fc_err check_key(struct fc_batch *batch, const char *place,
+                             const struct fc_document *document, bool *good)
+{
+    const char *before = NULL;
+    *good = false;
+    if (!document->key || !*document->key || !document->media_type) {
+        fc_batch_fault(batch, place, fc_err_text(FC_E_SUBJECT));
+        return FC_OK;
+    }
+    if (strlen(document->key) > FC_KEY_BYTES_MAX) {
+        fc_batch_fault(batch, place, "its identifier is longer than 1,024 bytes");
+        return FC_OK;
+    }
+    enum fc_err err = fc_met_keys_add(batch->met, document->key, place, &before);
+    if (err == FC_OK && before) {
+        char *text = NULL;
+        if (asprintf(&text, "the same entry as %s: %s", before, document->key) < 0) {
+            return FC_E_NOMEM;
+        }
+        fc_batch_fault(batch, place, text);
+        free(text);
+        return FC_OK;
+    }
+    if (err == FC_OK && document->id_bytes > 0 && batch->config.publisher)
+        fc_cli_note(batch->config.publisher->cli,
+                    "%s: its identifier has %zu bytes, and a key %d at most: the entry's key is %s",
+                    place, document->id_bytes, FC_KEY_BYTES_MAX, document->key);
+    *good = err == FC_OK;
+    return err;
+}
+
+enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
+                              const struct fc_document *document)
+{
+    bool good = false;
+    enum fc_err err = check_key(batch, place, document, &good);
+    return err == FC_OK && good ? append(batch, place, bytes, document) : err;
+}
+
+enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_span bytes)
+{
+    struct fc_document document = {0};
+    struct fc_document_fault fault = {0};
+    enum fc_err err = fc_document_read(bytes, &document, &fault);
+    if (err == FC_E_NOMEM) {
+        return err;
+    }
+    if (err != FC_OK) {
+        document_fault(batch, place, err, &fault);
+        return FC_OK;
+    }
+    err = fc_batch_add_read(batch, place, bytes, &document);
+    fc_document_finish(&document);
+    return err;
+}

@@ -1,0 +1,54 @@
+/* Documents gathered into deltas: keys read, repeats found, split where a delta is full. */
+#ifndef FC_NODE_INGEST_PUBLISH_BATCH_H
+#define FC_NODE_INGEST_PUBLISH_BATCH_H
+
+#include "node/ingest/publish/publisher.h"
+#include "store/document/document.h"
+
+enum {
+    FC_BATCH_DELTA_BYTES = 6 * 1024 * 1024
+}; /* of documents, some 2 MB compressed: a delta still
+      travels as one push */
+
+struct fc_batch;
+
+/* What became of everything that was added. */
+struct fc_batch_counts {
+    uint64_t published; /* new or changed */
+    uint64_t unchanged;
+    uint64_t failed;
+};
+/* `send` signs a full batch and hands it on; `fault` is told of each document that did not go
+ * through. */
+struct fc_batch_config {
+    uint32_t ops_max;
+    bool ahead; /* a thread of its own sends while more is added: until fc_batch_wait or the flush
+                   the publisher, and what `send` uses, is nobody else's */
+    struct fc_publisher *publisher; /* where `send` and `explain` are NULL */
+    void *ctx;
+    enum fc_err (*send)(void *ctx, const struct fc_op *ops, uint32_t op_count,
+                        const struct fc_content *contents, uint32_t content_count,
+                        uint32_t *changed);
+    const char *(*explain)(void *ctx, enum fc_err err); /* why `send` failed, in words */
+    void (*fault)(void *ctx, const char *place, const char *text);
+};
+FC_MUST_USE enum fc_err fc_batch_create(const struct fc_batch_config *config,
+                                        struct fc_batch **batch);
+void fc_batch_destroy(struct fc_batch *batch); /* NULL is fine */
+/* Adds one document; a bad one is a fault and FC_OK. What ends the run is returned: FC_E_NOMEM, or
+ * an error of `send` that is not the documents' fault. */
+FC_MUST_USE enum fc_err fc_batch_add(struct fc_batch *batch, const char *place,
+                                     struct fc_span bytes);
+/* The same of one that was read already. */
+FC_MUST_USE enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place,
+                                          struct fc_span bytes, const struct fc_document *document);
+/* Until what is being sent has arrived, and its faults are told; errors as of fc_batch_add. What
+ * was added since stays. */
+FC_MUST_USE enum fc_err fc_batch_wait(struct fc_batch *batch);
+/* Sends what is left. */
+FC_MUST_USE enum fc_err fc_batch_flush(struct fc_batch *batch);
+struct fc_batch_counts fc_batch_counts(const struct fc_batch *batch);
+/* A fault that was found elsewhere counts, too. */
+void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text);
+
+#endif

@@ -1,0 +1,67 @@
+#include "node/ingest/publish/named_contexts.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/ingest/publish/context_folder.h"
+#include "store/json/view.h"
+#include "store/rdf/contexts/contexts.h"
+
+static void note_one(struct fc_named_contexts *contexts, const struct fc_json_view *address)
+{
+    if (address->kind != FC_JSON_TEXT)
+        return;
+    for (size_t i = 0; i < contexts->count; i++)
+        if (fc_span_eq(address->text, fc_span_str(contexts->named[i].address))) {
+            contexts->named[i].documents++;
+            return;
+        }
+    char *copy =
+        contexts->count < FC_NAMED_CONTEXTS_MAX ? (char *)fc_span_dup(address->text) : NULL;
+    if (copy) {
+        contexts->named[contexts->count].address = copy;
+        contexts->named[contexts->count++].documents = 1;
+    }
+}
+
+void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span document)
+{
+    const struct fc_json_view *top, *context = NULL;
+    struct fc_json_fault fault;
+    struct fc_arena arena = {0};
+    if (fc_json_view_read(&arena, document, NULL, &top, &fault) == FC_OK)
+        context = fc_json_view_get(top, "@context");
+    if (context && context->kind == FC_JSON_ARRAY)
+        for (const struct fc_json_view *one = context->first; one; one = one->next)
+            note_one(contexts, one);
+    else if (context)
+        note_one(contexts, context);
+    fc_arena_finish(&arena);
+}
+
+void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_cli *cli,
+                            struct fc_client *client, const struct fc_hash *participant)
+{
+    char *folder = NULL;
+    if (contexts->count == 0 || fc_context_folder(cli, &folder) != FC_OK)
+        return;
+    const struct fc_contexts known = {folder, fc_context_entry, client, *participant};
+    for (size_t i = 0; i < contexts->count; i++) {
+        const char *address = contexts->named[i].address;
+        uint64_t count = contexts->named[i].documents;
+        struct fc_buf text = {0};
+        if (fc_contexts_find(&known, fc_span_str(address), &text) == FC_E_MISSING)
+            fc_cli_note(cli,
+                        "the context %s is not known here: what only it explains in %" PRIu64
+                        " %s is found as text alone. You can publish it, with that address as @id",
+                        address, count, count == 1 ? "document" : "documents");
+        fc_buf_finish(&text);
+    }
+    free(folder);
+}
+
+void fc_named_contexts_finish(struct fc_named_contexts *contexts)
+{
+    while (contexts->count > 0)
+        free(contexts->named[--contexts->count].address);
+}

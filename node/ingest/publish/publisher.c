@@ -1,0 +1,424 @@
+#include "node/ingest/publish/publisher.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/control/cli/passphrase.h"
+#include "node/os/clock.h"
+#include "node/state/config/config.h"
+#include "node/state/home/ends.h"
+#include "store/base/date.h"
+
+static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)
+{
+    fc_cli_fail(cli, err, "%s", what);
+    return err;
+}
+
+enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_options *options,
+                                  char **path)
+{
+    struct fc_config *config = NULL;
+    char fault[200];
+    *path = NULL;
+    if (options->key_file) {
+        *path = strdup(options->key_file);
+        return *path ? FC_OK : fail(cli, FC_E_NOMEM, "cannot start");
+    }
+    enum fc_err err = FC_OK;
+    if (!options->as) {
+        err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+        if (err != FC_OK) {
+            fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
+                        fault[0] ? fault : fc_err_text(err));
+            cli->status = fc_cli_exit(err);
+            return err;
+        }
+    }
+    const char *name = options->as ? options->as : config->operator_name;
+    enum fc_exit status = fc_cli_key_path(cli, "feed", name, path);
+    fc_config_free(config);
+    return status == FC_EXIT_OK ? FC_OK : FC_E_ARG;
+}
+
+static bool is_key(const struct fc_home *home, const char *name)
+{
+    char *path = NULL;
+    bool is = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
+    free(path);
+    return is;
+}
+
+/* The file in keys/ with the feed key of a participant's certificate. */
+static enum fc_err find_key(struct fc_cli *cli, const struct fc_key *feed_key, char **path)
+{
+    char **names = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_home_keys(&cli->home, "feed", &names, &count);
+    for (size_t i = 0; i < count && err == FC_OK && !*path; i++) {
+        struct fc_keyfile key;
+        err = fc_home_key_path(&cli->home, "feed", names[i], path);
+        if (err == FC_OK &&
+            (fc_keyfile_read(*path, &key) != FC_OK || !fc_key_eq(&key.public_key, feed_key))) {
+            free(*path);
+            *path = NULL;
+        }
+    }
+    fc_home_names_free(names, count);
+    return err == FC_OK && !*path ? FC_E_MISSING : err;
+}
+
+/* Whoever names a participant, as `fedcat participants` lists them, means its key. */
+static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *client,
+                                      const char *name, char **path)
+{
+    struct fc_hash id;
+    struct fc_message_participant participant;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    enum fc_err err = fc_client_find_participant(cli, client, name, &id);
+    if (err != FC_OK) {
+        return err;
+    }
+    err = fc_client_participant(client, &id, &participant);
+    if (err == FC_OK) {
+        err = fc_record_parse(participant.certificate, &record);
+    }
+    if (err == FC_OK) {
+        err = fc_certificate_parse(&record, &certificate);
+    }
+    if (err == FC_OK) {
+        err = find_key(cli, &certificate.feed_key, path);
+    }
+    if (err == FC_E_MISSING) {
+        fc_cli_warn(cli, "the feed key of \"%s\" is not here; fedcat key list shows which are",
+                    name);
+        cli->status = FC_EXIT_MISSING;
+    } else if (err != FC_OK) {
+        fc_client_fail(cli, client, err, name);
+    }
+    return err;
+}
+
+static enum fc_err find_participant(struct fc_publisher *publisher)
+{
+    struct fc_cli *cli = publisher->cli;
+    struct fc_message_participant participant;
+    struct fc_record record;
+    struct fc_certificate certificate;
+    enum fc_err err = fc_client_by_feed_key(publisher->client, &publisher->feed_key, &participant);
+    if (err == FC_E_MISSING) {
+        char hex[65];
+        fc_hex(publisher->feed_key.b, 32, hex);
+        fc_cli_warn(cli,
+                    "no participant's certificate names the feed key %.16s...: it is not admitted "
+                    "(fedcat apply), was replaced (fedcat recover), or this node has not heard of "
+                    "it yet",
+                    hex);
+        cli->status = FC_EXIT_REFUSED;
+        return err;
+    }
+    if (err == FC_OK) {
+        err = fc_record_parse(participant.certificate, &record);
+    }
+    if (err == FC_OK) {
+        err = fc_certificate_parse(&record, &certificate);
+    }
+    if (err != FC_OK) {
+        fc_client_fail(cli, publisher->client, err, "participant");
+        return err;
+    }
+    uint64_t now_ms = fc_clock_wall_ms();
+    if (fc_ends_soon(certificate.not_after_ms, now_ms)) {
+        char text[FC_ENDS_TEXT_BYTES];
+        fc_cli_warn(cli, "the certificate of %.*s %s: governors renew it with fedcat review",
+                    (int)certificate.name.len, (const char *)certificate.name.data,
+                    fc_ends_text(certificate.not_after_ms, now_ms, text));
+    }
+    publisher->participant = participant.id;
+    publisher->held_bytes = participant.feed.bytes;
+    snprintf(publisher->name, sizeof publisher->name, "%.*s", (int)certificate.name.len,
+             (const char *)certificate.name.data);
+    publisher->ops_max = certificate.quota_ops && certificate.quota_ops < FC_OPS_MAX
+                             ? certificate.quota_ops
+                             : FC_OPS_MAX;
+    return FC_OK;
+}
+
+static enum fc_err open_own(struct fc_publisher *publisher, const char *path)
+{
+    struct fc_cli *cli = publisher->cli;
+    enum fc_exit status = FC_EXIT_OK;
+    enum fc_err err = fc_passphrase_open_key(cli, path, &publisher->key.key, &status);
+    if (err != FC_OK) {
+        cli->status = status;
+        return err;
+    }
+    err = fc_counter_open(path, &publisher->feed_key, &publisher->key.counter);
+    if (err == FC_E_COUNTER) {
+        fc_cli_warn(cli,
+                    "%s: its signing counter is not here, so it might sign what was signed before; "
+                    "a key that came without its counter is replaced with fedcat recover",
+                    path);
+        cli->status = FC_EXIT_REFUSED;
+    } else if (err != FC_OK) {
+        fc_cli_fail(cli, err, "%s", path);
+    }
+    return err;
+}
+
+enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_publisher_options *options, struct fc_publisher *out)
+{
+    struct fc_keyfile about;
+    char *path = NULL;
+    *out = (struct fc_publisher){.cli = cli, .client = client};
+    bool by_participant = !options->key_file && options->as && !is_key(&cli->home, options->as);
+    enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
+                                     : fc_publisher_key_path(cli, options, &path);
+    if (err == FC_OK) {
+        err = fc_keyfile_read(path, &about);
+        if (err == FC_OK && about.kind != FC_KEY_FEED) {
+            err = FC_E_ARG;
+            fc_cli_warn(cli, "%s: a %s key does not sign entries; a feed key does", path,
+                        fc_key_kind_name(about.kind));
+            cli->status = FC_EXIT_USAGE;
+        } else if (err != FC_OK) {
+            fc_cli_fail(cli, err, "%s", path);
+        }
+    }
+    if (err == FC_OK) {
+        out->feed_key = about.public_key;
+        err = find_participant(out);
+    }
+    if (err == FC_OK) {
+        out->own = options->key_file || about.sealed;
+        err = out->own ? open_own(out, path) : FC_OK;
+    }
+    free(path);
+    if (err != FC_OK) {
+        fc_publisher_close(out);
+    }
+    return err;
+}
+
+uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
+{
+    struct fc_message_participant participant;
+    if (publisher->version == 0 ||
+        fc_client_participant(publisher->client, &publisher->participant, &participant) != FC_OK) {
+        return 0;
+    }
+    return fc_held_back_until(participant.feed.time_ms, fc_clock_wall_ms());
+}
+
+void fc_publisher_close(struct fc_publisher *publisher)
+{
+    char until[FC_CLOCK_TEXT_BYTES];
+    uint64_t until_ms = fc_publisher_held_until(publisher);
+    if (until_ms) {
+        fc_cli_warn(publisher->cli,
+                    "others hold this feed back until %s: an earlier version was signed while the "
+                    "clock was ahead. Governors can let it start afresh; fedcat status says more",
+                    fc_date_text(until_ms, until));
+    }
+    if (publisher->own) {
+        fc_author_key_finish(&publisher->key);
+    }
+}
+
+static void pack_batch(const struct fc_publisher *publisher, const struct fc_op *ops,
+                       uint32_t op_count, const struct fc_content *contents, uint32_t content_count,
+                       struct fc_buf *out)
+{
+    fc_pack_array(out, 3);
+    fc_message_put_hash(out, &publisher->participant);
+    fc_pack_array(out, op_count);
+    for (uint32_t i = 0; i < op_count; i++) {
+        fc_message_put_op(out, &ops[i]);
+    }
+    fc_message_put_contents(out, contents, content_count);
+}
+
+static enum fc_err submit(struct fc_publisher *publisher, struct fc_span head_record,
+                          struct fc_span ops, const struct fc_content *contents, uint32_t count)
+{
+    struct fc_buf delta = {0}, arguments = {0};
+    enum fc_err err = fc_delta_write(head_record, ops, &delta);
+    if (err == FC_OK) {
+        fc_pack_array(&arguments, 2);
+        fc_pack_bin(&arguments, fc_buf_span(&delta));
+        fc_message_put_contents(&arguments, contents, count);
+        err = fc_client_call(publisher->client, FC_VERB_SUBMIT_DELTA, &arguments, NULL);
+    }
+    fc_buf_finish(&delta);
+    return err;
+}
+
+/* What was signed before and never arrived goes first. */
+static enum fc_err resume(struct fc_publisher *publisher)
+{
+    const struct fc_counter_state *last = fc_counter_state(publisher->key.counter);
+    struct fc_message_participant participant;
+    enum fc_err err =
+        fc_client_participant(publisher->client, &publisher->participant, &participant);
+    if (err != FC_OK || last->serial == 0 || participant.feed.version >= last->version ||
+        !fc_hash_eq(&last->participant, &publisher->participant)) {
+        return err;
+    }
+    err = submit(publisher, last->head_record, last->ops, last->contents, last->content_count);
+    /* Of an incarnation that is over: nothing is owed to it. */
+    return err == FC_E_STALE || err == FC_E_DENIED ? FC_OK : err;
+}
+
+static enum fc_err sign_here(struct fc_publisher *publisher, struct fc_span prepared,
+                             uint32_t *changed)
+{
+    struct fc_unpack in;
+    struct fc_content *contents = NULL;
+    struct fc_buf record = {0};
+    struct fc_ops ops;
+    uint32_t count = 0;
+    fc_unpack_init(&in, prepared);
+    fc_unpack_array(&in, 3, 3);
+    struct fc_span head_body = fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
+    struct fc_span delta_ops = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
+    enum fc_err err = fc_message_get_contents(&in, &contents, &count);
+    if (err == FC_OK) {
+        err = fc_unpack_end(&in);
+    }
+    if (err == FC_OK) {
+        err = fc_ops_init(&ops, delta_ops);
+    }
+    if (err == FC_OK) {
+        err = fc_author_sign_head(&publisher->key, head_body, delta_ops, contents, count, &record);
+    }
+    if (err == FC_OK) {
+        *changed = ops.count;
+        publisher->not_active += fc_ops_count_inactive(delta_ops);
+        publisher->version = fc_counter_state(publisher->key.counter)->version;
+        err = submit(publisher, fc_buf_span(&record), delta_ops, contents, count);
+    }
+    fc_buf_finish(&record);
+    free(contents);
+    return err;
+}
+
+static enum fc_err send_own(struct fc_publisher *publisher, struct fc_buf *batch, uint32_t *changed)
+{
+    struct fc_unpack in;
+    struct fc_buf prepared = {0};
+    enum fc_err err = resume(publisher);
+    if (err == FC_OK) {
+        err = fc_client_call(publisher->client, FC_VERB_PREPARE, batch, &in);
+    }
+    if (err == FC_E_KNOWN) {
+        return FC_OK;
+    }
+    if (err == FC_OK) {
+        fc_buf_append(&prepared, in.data, in.len);
+        err = fc_buf_check(&prepared);
+    }
+    if (err == FC_OK) {
+        err = sign_here(publisher, fc_buf_span(&prepared), changed);
+    }
+    fc_buf_finish(&prepared);
+    return err;
+}
+
+/* The operations that the node made of a batch are in the feed's history. Without them there is a
+ * hint less, and nothing else. */
+static void look_at_made(struct fc_publisher *publisher)
+{
+    struct fc_unpack in;
+    if (fc_client_history(publisher->client, &publisher->participant, publisher->version + 1, 1,
+                          &in) != FC_OK) {
+        return;
+    }
+    fc_unpack_array(&in, 1, 1);
+    fc_unpack_array(&in, 2, 2);
+    fc_unpack_bin(&in, FC_RECORD_BYTES_MAX);
+    struct fc_span made = fc_unpack_bin(&in, FC_OPS_BYTES_MAX);
+    if (in.err == FC_OK) {
+        publisher->not_active += fc_ops_count_inactive(made);
+    }
+}
+
+static enum fc_err send_by_node(struct fc_publisher *publisher, struct fc_buf *batch,
+                                uint32_t *changed)
+{
+    struct fc_unpack in;
+    enum fc_err err = fc_client_call(publisher->client, FC_VERB_AUTHOR, batch, &in);
+    if (err == FC_OK) {
+        fc_unpack_array(&in, 2, 2);
+        publisher->version = fc_unpack_uint(&in, UINT64_MAX);
+        *changed = (uint32_t)fc_unpack_uint(&in, FC_OPS_MAX);
+        err = fc_unpack_end(&in);
+    }
+    return err;
+}
+
+/* As governors gave it: "4 GiB". */
+static void say_bytes(uint64_t bytes, char *out, size_t size)
+{
+    static const struct {
+        uint64_t bytes;
+        const char *name;
+    } units[] = {{1u << 30, "GiB"}, {1000000000, "GB"}, {1u << 20, "MiB"},
+                 {1000000, "MB"},   {1u << 10, "KiB"},  {1, "bytes"}};
+    size_t unit = 0;
+    while (bytes == 0 ? units[unit].bytes > 1 : bytes % units[unit].bytes > 0)
+        unit++;
+    snprintf(out, size, "%" PRIu64 " %s", bytes / units[unit].bytes, units[unit].name);
+}
+
+/* Without its figures the error's own text has to do. */
+static void look_at_quota(struct fc_publisher *publisher, uint64_t size)
+{
+    struct fc_message_participant participant;
+    struct fc_record record;
+    struct fc_certificate about;
+    publisher->full[0] = '\0';
+    if (fc_client_participant(publisher->client, &publisher->participant, &participant) != FC_OK ||
+        fc_record_parse(participant.certificate, &record) != FC_OK ||
+        fc_certificate_parse(&record, &about) != FC_OK)
+        return;
+    bool bytes = participant.feed.bytes + size > about.quota_bytes;
+    char amount[32];
+    if (bytes)
+        say_bytes(about.quota_bytes, amount, sizeof amount);
+    else
+        snprintf(amount, sizeof amount, "%" PRIu64 " entries", about.quota_entries);
+    snprintf(publisher->full, sizeof publisher->full,
+             "the participant's quota of %s is full; governors raise it with fedcat admit "
+             "--quota-%s",
+             amount, bytes ? "bytes" : "entries");
+}
+
+const char *fc_publisher_explain(const struct fc_publisher *publisher, enum fc_err err)
+{
+    return err == FC_E_QUOTA && publisher->full[0] ? publisher->full
+                                                   : fc_client_explain(publisher->client, err);
+}
+
+enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op *ops,
+                              uint32_t op_count, const struct fc_content *contents,
+                              uint32_t content_count, uint32_t *changed)
+{
+    struct fc_buf batch = {0};
+    *changed = 0;
+    pack_batch(publisher, ops, op_count, contents, content_count, &batch);
+    enum fc_err err = publisher->own ? send_own(publisher, &batch, changed)
+                                     : send_by_node(publisher, &batch, changed);
+    if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0) {
+        look_at_made(publisher);
+    }
+    if (err == FC_E_QUOTA && op_count == 1) {
+        look_at_quota(publisher, ops->size);
+    }
+    fc_buf_finish(&batch);
+    return err;
+}

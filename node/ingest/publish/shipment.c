@@ -1,0 +1,159 @@
+#include "node/ingest/publish/shipment.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,
+    OP_OVERHEAD = 64, /* what an op takes beside its texts */
+};
+
+struct fc_shipment {
+    const struct fc_batch_config *config;
+    const struct fc_shipment_faults *faults;
+    struct fc_shipment_outcome *outcome;
+    /* Of the delta at hand, each with room for ops_max: */
+    struct fc_spooled *items;
+    struct fc_op *ops;
+    struct fc_content *contents;
+    uint32_t count;
+};
+
+enum fc_err fc_shipment_create(const struct fc_batch_config *config, struct fc_shipment **out)
+{
+    struct fc_shipment *shipment = calloc(1, sizeof *shipment);
+    *out = shipment;
+    if (!shipment) {
+        return FC_E_NOMEM;
+    }
+    shipment->config = config;
+    shipment->items = calloc(config->ops_max, sizeof *shipment->items);
+    shipment->ops = calloc(config->ops_max, sizeof *shipment->ops);
+    shipment->contents = calloc(config->ops_max, sizeof *shipment->contents);
+    if (shipment->items && shipment->ops && shipment->contents) {
+        return FC_OK;
+    }
+    fc_shipment_destroy(shipment);
+    *out = NULL;
+    return FC_E_NOMEM;
+}
+
+void fc_shipment_destroy(struct fc_shipment *shipment)
+{
+    if (!shipment) {
+        return;
+    }
+    free(shipment->items);
+    free(shipment->ops);
+    free(shipment->contents);
+    free(shipment);
+}
+
+/* A fault of these documents, not of the node, the disk or the way there. */
+static bool is_theirs(enum fc_err err)
+{
+    return err == FC_E_QUOTA || err == FC_E_BOUND || err == FC_E_FORMAT || err == FC_E_ARG;
+}
+
+static enum fc_err send_some(const struct fc_shipment *shipment, uint32_t from, uint32_t count,
+                             uint32_t *changed)
+{
+    const struct fc_batch_config *config = shipment->config;
+    const struct fc_op *ops = shipment->ops + from;
+    const struct fc_content *contents = shipment->contents + from;
+    return config->send
+               ? config->send(config->ctx, ops, count, contents, count, changed)
+               : fc_publisher_send(config->publisher, ops, count, contents, count, changed);
+}
+
+static const char *explain(const struct fc_shipment *shipment, enum fc_err err)
+{
+    const struct fc_batch_config *config = shipment->config;
+    return config->explain ? config->explain(config->ctx, err)
+                           : fc_publisher_explain(config->publisher, err);
+}
+
+static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint32_t to, bool *full)
+{
+    struct fc_batch_counts *counts = &shipment->outcome->counts;
+    uint32_t changed = 0, count = to - from;
+    enum fc_err err = *full ? FC_E_QUOTA : send_some(shipment, from, count, &changed);
+    if (err == FC_OK) {
+        shipment->outcome->settled += count;
+        counts->published += changed;
+        counts->unchanged += changed < count ? count - changed : 0;
+        return FC_OK;
+    }
+    if (!is_theirs(err)) {
+        return err;
+    }
+    if (count == 1 || *full) {
+        /* One more entry than the quota allows: the rest need not be tried one by one. */
+        *full = *full || err == FC_E_QUOTA;
+        shipment->outcome->settled += count;
+        counts->failed += count;
+        for (uint32_t i = from; i < to; i++) {
+            shipment->faults->tell(shipment->faults->ctx, shipment->items[i].place,
+                                   explain(shipment, err));
+        }
+        return FC_OK;
+    }
+    err = send_range(shipment, from, from + count / 2, full);
+    return err == FC_OK ? send_range(shipment, from + count / 2, to, full) : err;
+}
+
+static int compare_numbers(const void *a, const void *b)
+{
+    const struct fc_spooled *left = a, *right = b;
+    return left->number < right->number ? -1 : left->number > right->number;
+}
+
+/* The next delta: entries that lie side by side, told of in the order of the input. */
+static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
+{
+    struct fc_spooled *item = shipment->items;
+    size_t content_bytes = 0, op_bytes = 0;
+    shipment->count = 0;
+    for (; shipment->count < shipment->config->ops_max && fc_spool_front(spool, item); item++) {
+        content_bytes += item->bytes.len;
+        op_bytes += strlen(item->key) + strlen(item->media_type) + OP_OVERHEAD;
+        if (shipment->count > 0 &&
+            (content_bytes > FC_BATCH_DELTA_BYTES || op_bytes > OPS_BYTES_DELTA)) {
+            break;
+        }
+        fc_spool_take(spool);
+        shipment->count++;
+    }
+    if (shipment->count > 0) {
+        qsort(shipment->items, shipment->count, sizeof *shipment->items, compare_numbers);
+    }
+    for (uint32_t i = 0; i < shipment->count; i++) {
+        item = &shipment->items[i];
+        shipment->ops[i] = (struct fc_op){
+            .kind = FC_OP_PUT,
+            .key = fc_span_str(item->key),
+            .key_hash = item->key_hash,
+            .media_type = fc_span_str(item->media_type),
+            .size = item->bytes.len,
+            .status = FC_STATUS_ACTIVE,
+        };
+        shipment->contents[i] =
+            (struct fc_content){.key_hash = item->key_hash, .bytes = item->bytes};
+    }
+}
+
+enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
+                             const struct fc_shipment_faults *faults,
+                             struct fc_shipment_outcome *outcome)
+{
+    enum fc_err err = FC_OK;
+    shipment->faults = faults;
+    shipment->outcome = outcome;
+    take_items(shipment, spool);
+    while (err == FC_OK && shipment->count > 0) {
+        bool full = false;
+        err = send_range(shipment, 0, shipment->count, &full);
+        take_items(shipment, spool);
+    }
+    return err;
+}

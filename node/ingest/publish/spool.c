@@ -1,0 +1,176 @@
+#include "node/ingest/publish/spool.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/base/list.h"
+#include "store/os/large.h"
+
+/* The first blocks are memory, and small; what is more may rest in files (store/os/large.h). */
+enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 8, BLOCK_BYTES_LARGE = 2 * FC_LARGE_BYTES };
+
+/* Where a document lies: a `struct head`, its three texts, its bytes. */
+struct row {
+    uint64_t order; /* how its key's hash begins */
+    uint32_t block, at;
+};
+struct head {
+    uint64_t number;
+    struct fc_hash key_hash;
+    size_t len;
+};
+
+struct block {
+    uint8_t *bytes;
+    size_t len, cap;
+};
+struct fc_spool {
+    struct block *blocks; /* kept while the spool is */
+    size_t block_count, block_cap;
+    size_t filling; /* which of them */
+    size_t bytes;   /* in all */
+    struct row *rows;
+    size_t count, cap, next;
+};
+
+enum fc_err fc_spool_create(struct fc_spool **spool)
+{
+    *spool = calloc(1, sizeof **spool);
+    return *spool ? FC_OK : FC_E_NOMEM;
+}
+
+void fc_spool_destroy(struct fc_spool *spool)
+{
+    if (!spool) {
+        return;
+    }
+    for (size_t i = 0; i < spool->block_count; i++) {
+        fc_large_give(spool->blocks[i].bytes, spool->blocks[i].cap);
+    }
+    free(spool->blocks);
+    fc_large_give(spool->rows, spool->cap * sizeof *spool->rows);
+    free(spool);
+}
+
+/* A block with so much room; NULL: no memory. One document may be larger than others are. */
+static struct block *find_room(struct fc_spool *spool, size_t len)
+{
+    while (spool->filling < spool->block_count &&
+           spool->blocks[spool->filling].cap - spool->blocks[spool->filling].len < len) {
+        spool->filling++;
+    }
+    if (spool->filling < spool->block_count) {
+        return &spool->blocks[spool->filling];
+    }
+    struct block block = {.cap =
+                              spool->block_count < BLOCKS_SMALL ? BLOCK_BYTES : BLOCK_BYTES_LARGE};
+    block.cap = len > block.cap ? len : block.cap;
+    if (!fc_list_room(spool->blocks, spool->block_count, spool->block_cap)) {
+        return NULL;
+    }
+    block.bytes = fc_large_take(block.cap);
+    if (!block.bytes) {
+        return NULL;
+    }
+    spool->blocks[spool->block_count] = block;
+    return &spool->blocks[spool->block_count++];
+}
+
+static void add(struct block *block, const void *bytes, size_t len)
+{
+    if (len > 0) {
+        memcpy(block->bytes + block->len, bytes, len);
+    }
+    block->len += len;
+}
+
+enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document)
+{
+    const char *const texts[] = {document->place, document->key, document->media_type};
+    const struct head head = {document->number, document->key_hash, document->bytes.len};
+    size_t lens[3], len = sizeof head + document->bytes.len;
+    assert(spool->next == 0);
+    for (size_t i = 0; i < 3; i++) {
+        lens[i] = strlen(texts[i]) + 1;
+        len += lens[i];
+    }
+    struct block *block = find_room(spool, len);
+    if (!block || !fc_large_room(spool->rows, spool->count, spool->cap)) {
+        return FC_E_NOMEM;
+    }
+    spool->rows[spool->count++] = (struct row){
+        fc_get_be64(document->key_hash.b), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
+    add(block, &head, sizeof head);
+    for (size_t i = 0; i < 3; i++) {
+        add(block, texts[i], lens[i]);
+    }
+    add(block, document->bytes.data, document->bytes.len);
+    spool->bytes += len;
+    return FC_OK;
+}
+
+size_t fc_spool_bytes(const struct fc_spool *spool)
+{
+    return spool->bytes;
+}
+
+static int compare(const void *a, const void *b)
+{
+    const struct row *left = a, *right = b;
+    if (left->order != right->order) {
+        return left->order < right->order ? -1 : 1;
+    }
+    if (left->block != right->block) {
+        return left->block < right->block ? -1 : 1;
+    }
+    return left->at < right->at ? -1 : left->at > right->at;
+}
+
+void fc_spool_sort(struct fc_spool *spool)
+{
+    if (spool->count > 0) {
+        qsort(spool->rows, spool->count, sizeof *spool->rows, compare);
+    }
+}
+
+static const char *take_text(const uint8_t **at)
+{
+    const char *text = (const char *)*at;
+    *at += strlen(text) + 1;
+    return text;
+}
+
+bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out)
+{
+    struct head head;
+    if (spool->next == spool->count) {
+        return false;
+    }
+    const struct row *row = &spool->rows[spool->next];
+    const uint8_t *at = spool->blocks[row->block].bytes + row->at;
+    memcpy(&head, at, sizeof head);
+    at += sizeof head;
+    out->number = head.number;
+    out->key_hash = head.key_hash;
+    out->place = take_text(&at);
+    out->key = take_text(&at);
+    out->media_type = take_text(&at);
+    out->bytes = fc_span(at, head.len);
+    return true;
+}
+
+void fc_spool_take(struct fc_spool *spool)
+{
+    assert(spool->next < spool->count);
+    spool->next++;
+}
+
+void fc_spool_clear(struct fc_spool *spool)
+{
+    for (size_t i = 0; i < spool->block_count; i++) {
+        spool->blocks[i].len = 0;
+    }
+    spool->filling = spool->bytes = 0;
+    spool->count = spool->next = 0;
+}

@@ -1,0 +1,477 @@
+#include "node/os/fetch.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <curl/curl.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/socket.h>
+
+#include "node/os/address.h"
+#include "node/os/clock.h"
+#include "store/os/file.h"
+
+enum { REDIRECTS_MAX = 5, CONNECT_MS = 15 * 1000, STALL_BYTES = 16 };
+
+struct fc_fetch {
+    CURL *curl;
+    struct curl_slist *headers;
+    size_t bytes_max;
+    uint64_t timeout_ms;
+    bool public_redirects; /* they are followed here, not by the library */
+    struct fc_buf *out;
+    FILE *file;     /* in its place; NULL: none */
+    uint64_t most;  /* bytes of this answer */
+    uint64_t taken; /* of them */
+    int unwritten;  /* errno of what the file did not take */
+    bool too_large;
+    bool refused; /* the last address, as one that is not asked */
+    char error[CURL_ERROR_SIZE];
+};
+
+static size_t take(char *bytes, size_t size, size_t count, void *ctx)
+{
+    struct fc_fetch *fetch = ctx;
+    size_t len = size * count;
+    fetch->too_large = len > fetch->most - fetch->taken;
+    if (fetch->too_large) {
+        return 0;
+    }
+    fetch->taken += len;
+    if (fetch->file) {
+        errno = EIO;
+        fetch->unwritten = fwrite(bytes, 1, len, fetch->file) == len ? 0 : errno;
+        return fetch->unwritten ? 0 : len;
+    }
+    fc_buf_append(fetch->out, bytes, len);
+    return fetch->out->failed ? 0 : len;
+}
+
+/* Each address of a name is asked for here before it is connected to. */
+static curl_socket_t open_socket(void *ctx, curlsocktype purpose, struct curl_sockaddr *address)
+{
+    struct fc_fetch *fetch = ctx;
+    (void)purpose;
+    fetch->refused = !fc_address_is_public(&address->addr);
+    if (fetch->refused) {
+        return CURL_SOCKET_BAD;
+    }
+    return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+}
+
+static bool keep_public(struct fc_fetch *fetch, bool on)
+{
+    CURL *curl = fetch->curl;
+    return !curl_easy_setopt(curl, CURLOPT_NOPROXY, on ? "*" : NULL) &&
+           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, on ? open_socket : NULL) &&
+           !curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, fetch);
+}
+
+static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
+{
+    char accept[256];
+    CURL *curl = fetch->curl;
+    snprintf(accept, sizeof accept, "Accept: %s", setup->accept);
+    fetch->headers = curl_slist_append(NULL, accept);
+    return fetch->headers && !curl_easy_setopt(curl, CURLOPT_HTTPHEADER, fetch->headers) &&
+           !curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https") &&
+           !curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L) &&
+           !curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)setup->timeout_ms) &&
+           !curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)CONNECT_MS) &&
+           !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)(setup->stall_ms / 1000)) &&
+           !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)STALL_BYTES) &&
+           !curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, fetch->public_redirects ? 0L : 1L) &&
+           !curl_easy_setopt(curl, CURLOPT_MAXREDIRS, (long)REDIRECTS_MAX) &&
+           !curl_easy_setopt(curl, CURLOPT_ACCEPT_ENCODING, "") &&
+           !curl_easy_setopt(curl, CURLOPT_USERAGENT, "fedcat/" FEDCAT_VERSION) &&
+           !curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, fetch->error) &&
+           !curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take) &&
+           !curl_easy_setopt(curl, CURLOPT_WRITEDATA, fetch);
+}
+
+enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch **out)
+{
+    struct fc_fetch *fetch = calloc(1, sizeof *fetch);
+    *out = NULL;
+    if (!fetch) {
+        return FC_E_NOMEM;
+    }
+    if (curl_global_init(CURL_GLOBAL_DEFAULT) != 0) {
+        free(fetch);
+        return FC_E_NOMEM;
+    }
+    fetch->bytes_max = setup->bytes_max;
+    fetch->timeout_ms = setup->timeout_ms;
+    fetch->public_redirects = setup->public_redirects && !setup->public_only;
+    fetch->curl = curl_easy_init();
+    if (!fetch->curl || !set_up(fetch, setup) ||
+        (setup->public_only && !keep_public(fetch, true))) {
+        fc_fetch_destroy(fetch);
+        return FC_E_NOMEM;
+    }
+    *out = fetch;
+    return FC_OK;
+}
+
+void fc_fetch_destroy(struct fc_fetch *fetch)
+{
+    if (fetch) {
+        curl_easy_cleanup(fetch->curl);
+        curl_slist_free_all(fetch->headers);
+        curl_global_cleanup();
+        free(fetch);
+    }
+}
+
+/* What became of an answer that did not come whole. */
+static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *fault,
+                           size_t fault_bytes)
+{
+    const char *why = fetch->error[0] ? fetch->error : curl_easy_strerror(result);
+    if (fetch->too_large) {
+        snprintf(fault, fault_bytes, "the answer is larger than %" PRIu64 " bytes", fetch->most);
+        return FC_E_BOUND;
+    }
+    if (fetch->unwritten) {
+        snprintf(fault, fault_bytes, "the answer cannot be written to the disk: %s",
+                 strerror(fetch->unwritten));
+        return fc_file_error(fetch->unwritten);
+    }
+    if (fetch->refused) {
+        snprintf(fault, fault_bytes, "its address is of this machine or a private network");
+        return FC_E_DENIED;
+    }
+    if (fetch->taken > 0) {
+        snprintf(fault, fault_bytes, "the answer broke off after %" PRIu64 " bytes: %s",
+                 fetch->taken, why);
+        return FC_E_IO;
+    }
+    snprintf(fault, fault_bytes, "%s", why);
+    return result == CURLE_URL_MALFORMAT || result == CURLE_UNSUPPORTED_PROTOCOL ? FC_E_ARG
+                                                                                 : FC_E_IO;
+}
+
+static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
+                            size_t fault_bytes)
+{
+    bool secure = strncmp(url, "https:", 6) == 0;
+    long code = 0;
+    *status = 0;
+    fault[0] = 0;
+    fetch->taken = 0;
+    fetch->unwritten = 0;
+    fetch->too_large = false;
+    fetch->refused = false;
+    fetch->error[0] = 0;
+    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url) ||
+        curl_easy_setopt(fetch->curl, CURLOPT_REDIR_PROTOCOLS_STR,
+                         secure ? "https" : "http,https")) {
+        return FC_E_NOMEM;
+    }
+    CURLcode result = curl_easy_perform(fetch->curl);
+    curl_easy_getinfo(fetch->curl, CURLINFO_RESPONSE_CODE, &code);
+    *status = code > 0 ? (unsigned)code : 0;
+    if ((fetch->out && fetch->out->failed) || result == CURLE_OUT_OF_MEMORY) {
+        return FC_E_NOMEM;
+    }
+    return result == CURLE_OK ? FC_OK : explain(fetch, result, fault, fault_bytes);
+}
+
+/* -- redirects of a server that may be private ------------------------------------------------- */
+
+struct origin {
+    char *scheme, *host, *port;
+};
+
+static bool origin_read(const char *text, struct origin *origin)
+{
+    CURLU *url = curl_url();
+    bool read = url && !curl_url_set(url, CURLUPART_URL, text, 0) &&
+                !curl_url_get(url, CURLUPART_SCHEME, &origin->scheme, 0) &&
+                !curl_url_get(url, CURLUPART_HOST, &origin->host, 0) &&
+                !curl_url_get(url, CURLUPART_PORT, &origin->port, CURLU_DEFAULT_PORT);
+    curl_url_cleanup(url);
+    return read;
+}
+
+static void origin_finish(struct origin *origin)
+{
+    curl_free(origin->scheme);
+    curl_free(origin->host);
+    curl_free(origin->port);
+}
+
+/* The same host and port, or the usual upgrade of that host to https. */
+static bool is_same_server(const char *first, const char *next)
+{
+    struct origin from = {NULL, NULL, NULL}, to = from;
+    bool same = origin_read(first, &from) && origin_read(next, &to) &&
+                strcasecmp(from.host, to.host) == 0 &&
+                (strcmp(from.port, to.port) == 0 ||
+                 (strcmp(from.port, "80") == 0 && strcmp(to.port, "443") == 0 &&
+                  strcmp(to.scheme, "https") == 0));
+    origin_finish(&from);
+    origin_finish(&to);
+    return same;
+}
+
+/* Replaces `url` with the target of the last response's redirect; "" if it was none. */
+static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops,
+                                 char url[FC_FETCH_URL_BYTES], char *fault, size_t fault_bytes)
+{
+    const char *target = NULL;
+    bool secure = strncasecmp(url, "https:", 6) == 0;
+    url[0] = 0;
+    if (curl_easy_getinfo(fetch->curl, CURLINFO_REDIRECT_URL, &target) || !target) {
+        return FC_OK;
+    }
+    if (hops == REDIRECTS_MAX) {
+        snprintf(fault, fault_bytes, "it redirects more than %d times", REDIRECTS_MAX);
+        return FC_E_IO;
+    }
+    if (strlen(target) >= FC_FETCH_URL_BYTES || (secure && strncasecmp(target, "https:", 6) != 0)) {
+        snprintf(fault, fault_bytes,
+                 "it redirects from https to another scheme, or to a URL of %d bytes or more",
+                 FC_FETCH_URL_BYTES);
+        return FC_E_ARG;
+    }
+    memcpy(url, target, strlen(target) + 1);
+    return FC_OK;
+}
+
+static enum fc_err follow_redirects(struct fc_fetch *fetch, const char *first, unsigned *status,
+                                    char *fault, size_t fault_bytes)
+{
+    char next[FC_FETCH_URL_BYTES];
+    size_t start = fetch->out->len;
+    uint64_t until_ms = fc_clock_mono_us() / 1000 + fetch->timeout_ms;
+    enum fc_err err = FC_OK;
+    snprintf(next, sizeof next, "%s", first);
+    for (unsigned hops = 0; err == FC_OK && (hops == 0 || next[0]); hops++) {
+        uint64_t now_ms = fc_clock_mono_us() / 1000;
+        long left_ms = until_ms > now_ms ? (long)(until_ms - now_ms) : 1;
+        if (!keep_public(fetch, hops > 0 && !is_same_server(first, next)) ||
+            curl_easy_setopt(fetch->curl, CURLOPT_TIMEOUT_MS, fetch->timeout_ms ? left_ms : 0L)) {
+            return FC_E_NOMEM;
+        }
+        fetch->out->len = start;
+        err = transfer(fetch, hops == 0 ? first : next, status, fault, fault_bytes);
+        if (err == FC_E_DENIED) {
+            snprintf(fault, fault_bytes,
+                     "it redirects to %.80s, which is on this machine or in a private network",
+                     next);
+        } else if (err == FC_OK) {
+            err = take_redirect(fetch, hops, next, fault, fault_bytes);
+        }
+    }
+    return err;
+}
+
+/* -- requests ---------------------------------------------------------------------------------- */
+
+static enum fc_err perform(struct fc_fetch *fetch, const char *url, unsigned *status, char *fault,
+                           size_t fault_bytes)
+{
+    return fetch->public_redirects ? follow_redirects(fetch, url, status, fault, fault_bytes)
+                                   : transfer(fetch, url, status, fault, fault_bytes);
+}
+
+enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
+                         unsigned *status, char *fault, size_t fault_bytes)
+{
+    fetch->out = out;
+    fetch->file = NULL;
+    fetch->most = fetch->bytes_max;
+    return perform(fetch, url, status, fault, fault_bytes);
+}
+
+/* Back to a request without a body. */
+static bool make_plain(const struct fc_fetch *fetch)
+{
+    return !curl_easy_setopt(fetch->curl, CURLOPT_HTTPGET, 1L) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->headers);
+}
+
+static bool set_body(const struct fc_fetch *fetch, struct fc_span body)
+{
+    return !curl_easy_setopt(fetch->curl, CURLOPT_POSTREDIR, CURL_REDIR_POST_ALL) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body.len) &&
+           !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDS, body.data);
+}
+
+enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
+                          struct fc_span body, struct fc_buf *out, unsigned *status, char *fault,
+                          size_t fault_bytes)
+{
+    char line[256];
+    snprintf(line, sizeof line, "Content-Type: %s", type);
+    struct curl_slist headers = {.data = line, .next = fetch->headers};
+    enum fc_err err = FC_E_NOMEM;
+    *status = 0;
+    fault[0] = 0;
+    if (!curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, &headers) && set_body(fetch, body)) {
+        err = fc_fetch_get(fetch, url, out, status, fault, fault_bytes);
+    }
+    return make_plain(fetch) ? err : FC_E_NOMEM;
+}
+
+/* -- heads ------------------------------------------------------------------------------------- */
+
+bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES])
+{
+    CURLU *url = curl_url();
+    char *whole = NULL;
+    bool is = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
+              !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
+              !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
+              !curl_url_get(url, CURLUPART_URL, &whole, 0) && strlen(whole) < FC_FETCH_URL_BYTES;
+    out[0] = 0;
+    if (is) {
+        memcpy(out, whole, strlen(whole) + 1);
+    }
+    curl_free(whole);
+    curl_url_cleanup(url);
+    return is;
+}
+
+static void keep(char *out, size_t size, const char *text)
+{
+    size_t len = text ? strlen(text) : 0;
+    len = len < size ? len : 0;
+    memcpy(out, text ? text : "", len);
+    out[len] = 0;
+}
+
+static void read_header(CURL *curl, const char *name, char *out, size_t size)
+{
+    struct curl_header *header;
+    bool is = curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
+    keep(out, size, is ? header->value : NULL);
+}
+
+/* Whether the parameters of a link, up to `end`, say rel=next, perhaps among others. */
+static bool leads_on(const char *at, const char *end)
+{
+    for (; at < end; at++) {
+        size_t quoted = at[0] == ';' ? strspn(at + 1, " \t") + 1 : 0;
+        if (quoted && strncasecmp(at + quoted, "rel=", 4) == 0) {
+            const char *value = at + quoted + 4;
+            size_t len = value[0] == '"' ? strcspn(value + 1, "\"") + 1 : strcspn(value, ";, ");
+            const char *found = memmem(value, len, "next", 4);
+            return found && !isalnum((unsigned char)found[4]) && !isalnum((unsigned char)found[-1]);
+        }
+    }
+    return false;
+}
+
+/* Link: <page?n=2>; rel="next", <page?n=9>; rel="last" */
+static void read_links(const char *value, struct fc_fetch_head *head)
+{
+    const char *open = strchr(value, '<');
+    while (open && !head->next[0]) {
+        const char *close = strchr(open, '>'), *end = close ? strchr(close, '<') : NULL;
+        char address[FC_FETCH_URL_BYTES];
+        if (!close) {
+            return;
+        }
+        end = end ? end : close + strlen(close);
+        if (leads_on(close, end) && (size_t)(close - open) < sizeof address) {
+            memcpy(address, open + 1, (size_t)(close - open) - 1);
+            address[close - open - 1] = 0;
+            (void)fc_fetch_resolve(head->url, address, head->next);
+        }
+        open = strchr(close, '<');
+    }
+}
+
+static void read_head(CURL *curl, struct fc_fetch_head *head)
+{
+    const char *url = NULL, *type = NULL;
+    char caching[256];
+    curl_off_t retry_s = 0;
+    struct curl_header *link;
+    curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url);
+    curl_easy_getinfo(curl, CURLINFO_CONTENT_TYPE, &type);
+    curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &retry_s);
+    keep(head->url, sizeof head->url, url);
+    keep(head->type, sizeof head->type, type);
+    head->type[strcspn(head->type, "; \t")] = 0;
+    for (char *at = head->type; *at; at++) {
+        *at = (char)tolower((unsigned char)*at);
+    }
+    read_header(curl, "ETag", head->etag, sizeof head->etag);
+    read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
+    read_header(curl, "Cache-Control", caching, sizeof caching);
+    head->final = strcasestr(caching, "immutable") != NULL;
+    head->retry_ms = retry_s > 0 ? (uint64_t)retry_s * 1000 : 0;
+    for (size_t i = 0;
+         !head->next[0] && curl_easy_header(curl, "Link", i, CURLH_HEADER, -1, &link) == CURLHE_OK;
+         i++) {
+        read_links(link->value, head);
+    }
+}
+
+/* Appends a header unless it says nothing. False: there is no memory. */
+static bool put_header(struct curl_slist **headers, const char *name, const char *value)
+{
+    char *line = NULL;
+    if (!value || !value[0]) {
+        return true;
+    }
+    struct curl_slist *more =
+        asprintf(&line, "%s: %s", name, value) < 0 ? NULL : curl_slist_append(*headers, line);
+    *headers = more ? more : *headers;
+    free(line);
+    return more != NULL;
+}
+
+static bool put_headers(struct curl_slist **headers, const struct fc_fetch_request *request)
+{
+    const struct fc_fetch_head *known = request->known;
+    bool tagged = known && known->etag[0];
+    return put_header(headers, "If-None-Match", tagged ? known->etag : NULL) &&
+           put_header(headers, "If-Modified-Since", known && !tagged ? known->modified : NULL) &&
+           put_header(headers, "Content-Type", request->type) &&
+           put_header(headers, "Authorization", request->authorization);
+}
+
+enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
+                         struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
+                         char *fault, size_t fault_bytes)
+{
+    assert(!fetch->public_redirects || (!request->authorization && !request->file));
+    struct curl_slist *headers = curl_slist_append(NULL, fetch->headers->data);
+    enum fc_err err = FC_E_NOMEM;
+    *head = (struct fc_fetch_head){.retry_ms = 0};
+    *status = 0;
+    fault[0] = 0;
+    if (headers && put_headers(&headers, request) &&
+        !curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, headers) &&
+        (!request->type || set_body(fetch, request->body))) {
+        fetch->out = request->file ? NULL : out;
+        fetch->file = request->file;
+        fetch->most = request->bytes_max ? request->bytes_max : fetch->bytes_max;
+        err = perform(fetch, request->url, status, fault, fault_bytes);
+    }
+    if (*status > 0) {
+        read_head(fetch->curl, head);
+    }
+    if (!make_plain(fetch)) {
+        err = FC_E_NOMEM;
+    }
+    curl_slist_free_all(headers);
+    return err;
+}
+
+enum fc_err fc_fetch_get_newer(struct fc_fetch *fetch, const char *url,
+                               const struct fc_fetch_head *known, struct fc_buf *out,
+                               struct fc_fetch_head *head, unsigned *status, char *fault,
+                               size_t fault_bytes)
+{
+    const struct fc_fetch_request request = {.url = url, .known = known};
+    return fc_fetch_ask(fetch, &request, out, head, status, fault, fault_bytes);
+}

@@ -1,0 +1,71 @@
+/* Getting things over HTTP: one request at a time, bounded in size and time. */
+#ifndef FC_NODE_OS_FETCH_H
+#define FC_NODE_OS_FETCH_H
+
+#include <stdio.h>
+
+#include "store/base/bytes.h"
+
+struct fc_fetch_setup {
+    uint64_t timeout_ms; /* for one request, redirects included */
+    uint64_t stall_ms;   /* an answer of which nothing comes for so long has ended; 0: no end */
+    size_t bytes_max;    /* of an answer, unpacked */
+    const char *accept;  /* media types */
+    /* Addresses come from others: only those of the Internet are asked (node/os/address.h),
+     * also behind a name or a redirect, and no proxy, which would ask in our place. */
+    bool public_only;
+    /* The URL comes from the operator and may be private, but its server chooses the redirects:
+     * those to another host or port are treated as with `public_only`. Not for fc_fetch_ask with a
+     * credential or a file. */
+    bool public_redirects;
+};
+struct fc_fetch;
+FC_MUST_USE enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup,
+                                        struct fc_fetch **fetch);
+void fc_fetch_destroy(struct fc_fetch *fetch); /* NULL is fine */
+
+/* http and https; up to five redirects, of https to https only. Appends the body, whatever the
+ * status. FC_E_BOUND: larger than allowed; FC_E_IO: no answer; FC_E_ARG: no URL to ask;
+ * FC_E_DENIED: an address that is not asked; `fault` is a sentence. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
+                                     unsigned *status, char *fault, size_t fault_bytes);
+/* The same with a body of a media type, which a redirect takes along. */
+FC_MUST_USE enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
+                                      struct fc_span body, struct fc_buf *out, unsigned *status,
+                                      char *fault, size_t fault_bytes);
+
+/* What an answer's head says; a text is empty where it says nothing, or too much. */
+enum { FC_FETCH_URL_BYTES = 2048 };
+struct fc_fetch_head {
+    char url[FC_FETCH_URL_BYTES];  /* that answered, behind redirects */
+    char next[FC_FETCH_URL_BYTES]; /* of a Link to what comes next */
+    char type[128];                /* "text/turtle", without parameters, in small letters */
+    char etag[256], modified[64];  /* by which it is asked whether anything is new */
+    bool final;                    /* it is never going to change (RFC 8246) */
+    uint64_t retry_ms;             /* after which to ask again; 0: it does not say */
+};
+struct fc_fetch_request {
+    const char *url;
+    /* The head that came with what is held; where that still stands the status is 304, without a
+     * body. NULL: nothing is held. */
+    const struct fc_fetch_head *known;
+    const char *authorization; /* the value of that header, which no other host gets; NULL: none */
+    const char *type;          /* of a body that is posted; NULL: there is none */
+    struct fc_span body;
+    FILE *file;         /* gets the answer as it arrives; NULL: it is appended to the buffer */
+    uint64_t bytes_max; /* of this answer, unpacked; 0: as of all */
+};
+/* fc_fetch_get and fc_fetch_post that tell the head as well. With a file `out` may be NULL, and
+ * FC_E_FULL: there is no more room on its disk. */
+FC_MUST_USE enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
+                                     struct fc_buf *out, struct fc_fetch_head *head,
+                                     unsigned *status, char *fault, size_t fault_bytes);
+/* The same without a credential or a body. */
+FC_MUST_USE enum fc_err fc_fetch_get_newer(struct fc_fetch *fetch, const char *url,
+                                           const struct fc_fetch_head *known, struct fc_buf *out,
+                                           struct fc_fetch_head *head, unsigned *status,
+                                           char *fault, size_t fault_bytes);
+/* An address that stands in a text from `base`, made whole. False: it is none, or too long. */
+bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES]);
+
+#endif

@@ -1,0 +1,14 @@
+/* gzip (RFC 1952), for clients that know nothing better, and as others' lists have it; zlib
+ * underneath. */
+#ifndef FC_NODE_OS_GZIP_H
+#define FC_NODE_OS_GZIP_H
+
+#include "store/base/bytes.h"
+
+/* Appends `plain` compressed, fast level. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_gzip_pack(struct fc_span plain, struct fc_buf *out);
+/* Appends what it says. FC_E_FORMAT: it is none; FC_E_BOUND: it says more than `plain_max` bytes;
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_gzip_unpack(struct fc_span packed, size_t plain_max, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,67 @@
+#include "node/os/terminal.h"
+
+/* How many bytes the UTF-8 character at `at` has; 0 where it is broken or a control character. */
+static size_t printable(const uint8_t *at, size_t left)
+{
+    if (at[0] < 0x80) {
+        return at[0] >= 0x20 && at[0] != 0x7f ? 1 : 0;
+    }
+    size_t len = at[0] >= 0xf0 ? 4 : at[0] >= 0xe0 ? 3 : 2;
+    if (at[0] < 0xc2 || at[0] > 0xf4 || len > left || (at[0] == 0xc2 && at[1] < 0xa0)) {
+        return 0;
+    }
+    for (size_t i = 1; i < len; i++) {
+        if ((at[i] & 0xc0) != 0x80) {
+            return 0;
+        }
+    }
+    return len;
+}
+
+/* U+202A to U+202E, U+2066 to U+2069: the text behind one would be shown in another order. */
+static bool turns(const uint8_t *at, size_t len)
+{
+    return len == 3 && at[0] == 0xe2 &&
+           ((at[1] == 0x80 && at[2] >= 0xaa && at[2] <= 0xae) ||
+            (at[1] == 0x81 && at[2] >= 0xa6 && at[2] <= 0xa9));
+}
+
+/* Whether a text has more than so many characters to show. */
+static bool is_longer(struct fc_span text, unsigned columns)
+{
+    unsigned count = 0;
+    for (size_t at = 0, len; at < text.len && count <= columns; at += len ? len : 1) {
+        len = printable(text.data + at, text.len - at);
+        count += !turns(text.data + at, len);
+    }
+    return count > columns;
+}
+
+void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
+{
+    enum { CUT_VISIBLY = 4 }; /* columns: in fewer are codes */
+    unsigned shown = 0;
+    size_t at = 0;
+    bool cut = columns >= CUT_VISIBLY && is_longer(text, columns);
+    while (at < text.len && shown + cut < columns) {
+        size_t len = printable(text.data + at, text.len - at);
+        if (turns(text.data + at, len)) {
+            at += len;
+            continue;
+        }
+        if (len) {
+            fwrite(text.data + at, 1, len, out);
+        } else {
+            fputc('?', out);
+        }
+        at += len ? len : 1;
+        shown++;
+    }
+    if (cut) {
+        fputs("\xe2\x80\xa6", out);
+        shown++;
+    }
+    for (; pad && shown < columns; shown++) {
+        fputc(' ', out);
+    }
+}

@@ -1,0 +1,74 @@
+#include "node/state/config/config_form.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/os/network.h"
+#include "node/state/config/config.h"
+#include "node/state/home/home.h"
+#include "store/base/text.h"
+
+static bool can_be_dialled(const char *text)
+{
+    static const char *const wildcards[] = {"tcp://0.0.0.0:", "tcp://[::]:"};
+    for (size_t i = 0; i < sizeof wildcards / sizeof wildcards[0]; i++) {
+        if (strncmp(text, wildcards[i], strlen(wildcards[i])) == 0) {
+            return false;
+        }
+    }
+    return fc_endpoint_valid(fc_span_str(text));
+}
+
+static bool is_network(const char *text)
+{
+    struct fc_network network;
+    return fc_network_read(text, &network);
+}
+
+/* Browsers write them without a slash at the end (RFC 6454, 6.2), people with one as well. */
+static bool is_origin(const char *text)
+{
+    static const char scheme[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
+    static const char *const words[] = {"*", "none", "null"};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (strcmp(text, words[i]) == 0) {
+            return true;
+        }
+    }
+    size_t len = strspn(text, scheme);
+    if (len == 0 || strncmp(text + len, "://", 3) != 0) {
+        return false;
+    }
+    const char *host = text + len + 3, *end = host + strcspn(host, "/?#@ ");
+    return end > host && (*end == 0 || strcmp(end, "/") == 0);
+}
+
+/* A port is a number or a service's name (/etc/services); the resolver takes the last sixteen bits
+ * of any number. */
+static bool is_address(const char *text)
+{
+    const char *port = strrchr(text, ':');
+    if (!port || !isdigit((unsigned char)port[1])) {
+        return port && isalpha((unsigned char)port[1]);
+    }
+    size_t digits = strspn(++port, "0123456789");
+    return port[digits] == 0 && digits <= 5 && strtoul(port, NULL, 10) <= 65535;
+}
+
+static bool is_region(const char *text)
+{
+    return fc_text_valid(fc_span_str(text), 0, FC_TEXT_BYTES_MAX);
+}
+
+const struct fc_config_form
+    fc_config_form_listen = {fc_config_endpoint_fits, "no endpoint", "tcp://host:7400"},
+    fc_config_form_announce = {can_be_dialled, "no endpoint that others can dial",
+                               "tcp://node.example:7400"},
+    fc_config_form_network = {is_network, "no address or network", "192.0.2.7"},
+    fc_config_form_origin = {is_origin, "no origin", "https://catalogue.example"},
+    fc_config_form_address = {is_address, "no address with a port", "127.0.0.1:7480"},
+    fc_config_form_url = {fc_config_url_fits, "no address of http or https",
+                          "https://data.example/catalogue/"},
+    fc_config_form_region = {is_region, "no text without control characters", "DE"},
+    fc_config_form_key = {fc_home_name_fits, "no name for a key", "operator"};

@@ -1,0 +1,15 @@
+/* What the texts in fedcat.yaml have to look like. */
+#ifndef FC_NODE_STATE_CONFIG_CONFIG_FORM_H
+#define FC_NODE_STATE_CONFIG_CONFIG_FORM_H
+
+#include <stdbool.h>
+
+struct fc_config_form {
+    bool (*fits)(const char *text);
+    const char *noun, *like; /* for a message: "no endpoint", "tcp://host:7400" */
+};
+extern const struct fc_config_form fc_config_form_listen, fc_config_form_announce,
+    fc_config_form_network, fc_config_form_origin, fc_config_form_address, fc_config_form_url,
+    fc_config_form_region, fc_config_form_key;
+
+#endif

@@ -1,0 +1,60 @@
+#include "node/state/sources/login.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/json/base64.h"
+
+struct fc_span fc_login_in(const char *url)
+{
+    const char *scheme_end = strstr(url, "://");
+    const char *authority = scheme_end ? scheme_end + 3 : url;
+    const char *at = memrchr(authority, '@', strcspn(authority, "/?#"));
+    return at ? fc_span(authority, (size_t)(at - authority)) : fc_span(NULL, 0);
+}
+
+void fc_login_remove(char *url)
+{
+    struct fc_span login = fc_login_in(url);
+    if (login.data) {
+        char *start = url + ((const char *)login.data - url);
+        memmove(start, start + login.len + 1, strlen(start + login.len + 1) + 1);
+    }
+}
+
+/* "user:password", percent-decoded, with the colon even if there is no password (RFC 7617). */
+static void decode(struct fc_span login, struct fc_buf *out)
+{
+    for (size_t i = 0; i < login.len; i++) {
+        uint8_t byte = login.data[i];
+        if (byte == '%' && i + 2 < login.len && isxdigit(login.data[i + 1]) &&
+            isxdigit(login.data[i + 2])) {
+            const char digits[] = {(char)login.data[i + 1], (char)login.data[i + 2], '\0'};
+            byte = (uint8_t)strtoul(digits, NULL, 16);
+            i += 2;
+        }
+        fc_buf_append(out, &byte, 1);
+    }
+    if (!memchr(login.data, ':', login.len))
+        fc_buf_append(out, ":", 1);
+}
+
+enum fc_err fc_login_take(char *url, char header[FC_LOGIN_BYTES])
+{
+    struct fc_span login = fc_login_in(url);
+    struct fc_buf plain = {0}, encoded = {0};
+    if (!login.data)
+        return FC_OK;
+    decode(login, &plain);
+    fc_base64_encode(fc_buf_span(&plain), &encoded);
+    enum fc_err err = plain.failed || encoded.failed ? FC_E_NOMEM : FC_OK;
+    if (err == FC_OK && snprintf(header, FC_LOGIN_BYTES, "Basic %.*s", (int)encoded.len,
+                                 (const char *)encoded.data) >= FC_LOGIN_BYTES)
+        err = FC_E_BOUND;
+    fc_buf_finish(&plain);
+    fc_buf_finish(&encoded);
+    fc_login_remove(url);
+    return err;
+}

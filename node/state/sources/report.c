@@ -1,0 +1,68 @@
+/* What the last harvests of a source brought: the newest with all that was wrong, those before it
+ * with their counts. */
+#include <stdlib.h>
+
+#include "node/state/sources/source.h"
+#include "store/os/file.h"
+
+enum { REPORT_BYTES_MAX = 16 * 1024 * 1024 };
+
+enum fc_err fc_source_report(const struct fc_home *home, const char *name, struct fc_buf *out)
+{
+    char *path = fc_source_path(home, name, "report.json");
+    enum fc_err err = path ? fc_file_read(path, REPORT_BYTES_MAX, out) : FC_E_NOMEM;
+    free(path);
+    return err;
+}
+
+/* A harvest without its lists. */
+static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *harvest)
+{
+    const struct fc_json_value *value;
+    const char *key;
+    void *cursor = NULL;
+    enum fc_err err = FC_OK;
+    fc_json_object(json, NULL);
+    while (err == FC_OK && (key = fc_json_next(harvest, &cursor, &value))) {
+        struct fc_buf text = {0};
+        if (fc_json_kind(value) != FC_JSON_ARRAY) {
+            err = fc_json_dump(value, &text);
+            fc_json_made(json, key, fc_buf_span(&text));
+        }
+        fc_buf_finish(&text);
+    }
+    fc_json_end(json);
+    return err;
+}
+
+enum fc_err fc_source_add_report(const struct fc_home *home, const char *name,
+                                 struct fc_span harvest)
+{
+    struct fc_buf before = {0}, after = {0};
+    struct fc_json_value *value = NULL;
+    char *path = fc_source_path(home, name, "report.json");
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = fc_source_report(home, name, &before);
+    if (err == FC_OK && fc_json_parse(fc_buf_span(&before), &value, NULL) == FC_E_NOMEM)
+        err = FC_E_NOMEM;
+    else if (err == FC_E_MISSING || err == FC_E_BOUND)
+        err = FC_OK;
+    const struct fc_json_value *list = fc_json_get(value, "harvests");
+    fc_json_object(json, NULL);
+    fc_json_array(json, "harvests");
+    fc_json_made(json, NULL, harvest);
+    for (size_t i = 0; i < fc_json_count(list) && i < FC_SOURCE_REPORTS - 1 && err == FC_OK; i++)
+        err = put_counts(json, fc_json_at(list, i));
+    fc_json_end(json);
+    fc_json_end(json);
+    if (err == FC_OK)
+        err = fc_json_write(json, &after);
+    if (err == FC_OK)
+        err = path ? fc_file_write(path, fc_buf_span(&after), 0600, false) : FC_E_NOMEM;
+    fc_json_free(value);
+    fc_json_destroy(json);
+    fc_buf_finish(&before);
+    fc_buf_finish(&after);
+    free(path);
+    return err;
+}

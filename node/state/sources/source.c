@@ -1,0 +1,442 @@
+#include "node/state/sources/source.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "store/base/list.h"
+#include "store/os/file.h"
+
+enum {
+    FILE_BYTES_MAX = 64 * 1024,
+    RETRY_MS = 5 * 60 * 1000, /* after the first failure; then twice as long each time */
+    RARELY_MS = 24 * 60 * 60 * 1000,
+};
+
+static const char *const ends[] = {
+#define END_NAME(id, name) name,
+    FC_SOURCE_END_TABLE(END_NAME)
+#undef END_NAME
+};
+
+static const char *const accesses[] = {
+#define ACCESS_NAME(id, name) name,
+    FC_SOURCE_ACCESS_TABLE(ACCESS_NAME)
+#undef ACCESS_NAME
+};
+
+const char *fc_source_end_name(enum fc_source_end end)
+{
+    return ends[end];
+}
+
+static enum fc_source_end end_of(const char *name)
+{
+    for (size_t i = 0; name && i < sizeof ends / sizeof ends[0]; i++)
+        if (strcmp(name, ends[i]) == 0)
+            return (enum fc_source_end)i;
+    return FC_SOURCE_NEVER;
+}
+
+char *fc_source_path(const struct fc_home *home, const char *name, const char *file)
+{
+    char *path;
+    return asprintf(&path, "%s/sources/%s/%s", home->path, name, file) < 0 ? NULL : path;
+}
+
+/* -- files ------------------------------------------------------------------------------------- */
+
+static enum fc_err write_json(const struct fc_home *home, const char *name, const char *file,
+                              struct fc_json *json)
+{
+    struct fc_buf text = {0};
+    char *path = fc_source_path(home, name, file);
+    enum fc_err err = fc_json_write(json, &text);
+    if (err == FC_OK)
+        err = path ? fc_file_write(path, fc_buf_span(&text), 0600, false) : FC_E_NOMEM;
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    free(path);
+    return err;
+}
+
+/* NULL in `*value`, and FC_OK, where there is no such file. */
+static enum fc_err read_json(const struct fc_home *home, const char *name, const char *file,
+                             struct fc_json_value **value)
+{
+    struct fc_buf text = {0};
+    char *path = fc_source_path(home, name, file);
+    *value = NULL;
+    enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, &text) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_json_parse(fc_buf_span(&text), value, NULL);
+    fc_buf_finish(&text);
+    free(path);
+    return err == FC_E_MISSING ? FC_OK : err == FC_E_JSON || err == FC_E_BOUND ? FC_E_FORMAT : err;
+}
+
+static bool get_text(const struct fc_json_value *value, const char *key, char *out, size_t size)
+{
+    const char *text = fc_json_get_text(value, key);
+    bool fits = text && strlen(text) < size;
+    snprintf(out, size, "%s", fits ? text : "");
+    return fits;
+}
+
+static void get_number(const struct fc_json_value *value, const char *key, uint64_t *out)
+{
+    if (fc_json_get_uint(value, key, out) != FC_OK)
+        *out = 0;
+}
+
+/* What was asked for. */
+
+static enum fc_err make_folder(const struct fc_home *home, const char *name, bool fresh)
+{
+    char *all = fc_home_path(home, "sources"), *own = fc_source_path(home, name, "");
+    enum fc_err err = all && own ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && mkdir(all, 0700) != 0 && errno != EEXIST)
+        err = fc_file_error(errno);
+    if (err == FC_OK && mkdir(own, 0700) != 0 && (fresh || errno != EEXIST))
+        err = fc_file_error(errno);
+    free(all);
+    free(own);
+    return err;
+}
+
+static enum fc_err count_sources(const struct fc_home *home, size_t *count)
+{
+    struct fc_source *list;
+    enum fc_err err = fc_source_list(home, &list, count);
+    free(list);
+    return err;
+}
+
+enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source, bool fresh)
+{
+    size_t count = 0;
+    if (!fc_home_name_fits(source->name) || !source->url[0])
+        return FC_E_ARG;
+    enum fc_err err = fresh ? count_sources(home, &count) : FC_OK;
+    if (err == FC_OK && count >= FC_SOURCES_MAX)
+        err = FC_E_BOUND;
+    if (err == FC_OK)
+        err = make_folder(home, source->name, fresh);
+    if (err != FC_OK)
+        return err;
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "url", source->url);
+    fc_json_text(json, "catalogue", source->catalogue);
+    fc_json_text(json, "kind", source->kind);
+    fc_json_text(json, "as", source->as);
+    fc_json_uint(json, "every_ms", source->every_ms);
+    fc_json_bool(json, "paused", source->paused);
+    fc_json_bool(json, "any_address", source->any_address);
+    /* Earlier releases publish all that "token_file" gives access to: they must not find it. */
+    bool filtered = source->access == FC_SOURCE_FILTERED;
+    fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
+    fc_json_text(json, "login", source->login);
+    fc_json_bool(json, "public", source->access == FC_SOURCE_PUBLIC);
+    fc_json_end(json);
+    return write_json(home, source->name, "source.json", json);
+}
+
+static void read_credential(const struct fc_json_value *value, struct fc_source *source)
+{
+    (void)get_text(value, "login", source->login, sizeof source->login);
+    (void)get_text(value, "token_file", source->token_file, sizeof source->token_file);
+    bool published = source->token_file[0] || fc_login_in(source->catalogue).data;
+    if (!source->token_file[0])
+        (void)get_text(value, "private_token_file", source->token_file, sizeof source->token_file);
+    if (!published && !source->token_file[0] && !source->login[0])
+        source->access = FC_SOURCE_ANONYMOUS;
+    else if (fc_json_as_bool(fc_json_get(value, "public")))
+        source->access = FC_SOURCE_PUBLIC;
+    else
+        source->access = published ? FC_SOURCE_UNCONFIRMED : FC_SOURCE_FILTERED;
+}
+
+static enum fc_err read_source(const struct fc_home *home, struct fc_source *source)
+{
+    struct fc_json_value *value;
+    enum fc_err err = read_json(home, source->name, "source.json", &value);
+    if (err == FC_OK && !value)
+        err = FC_E_MISSING;
+    if (err == FC_OK && !get_text(value, "url", source->url, sizeof source->url))
+        err = FC_E_FORMAT;
+    if (!get_text(value, "catalogue", source->catalogue, sizeof source->catalogue))
+        memcpy(source->catalogue, source->url, sizeof source->catalogue);
+    (void)get_text(value, "kind", source->kind, sizeof source->kind);
+    read_credential(value, source);
+    (void)get_text(value, "as", source->as, sizeof source->as);
+    get_number(value, "every_ms", &source->every_ms);
+    source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
+    source->any_address = fc_json_as_bool(fc_json_get(value, "any_address"));
+    if (source->every_ms < FC_SOURCE_EVERY_MS_MIN)
+        source->every_ms = FC_SOURCE_EVERY_MS;
+    fc_json_free(value);
+    return err;
+}
+
+/* Where it stands. */
+
+enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_source *source)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_uint(json, "started_ms", source->started_ms);
+    fc_json_uint(json, "ended_ms", source->ended_ms);
+    fc_json_uint(json, "good_ms", source->good_ms);
+    fc_json_uint(json, "next_ms", source->next_ms);
+    fc_json_uint(json, "failures", source->failures);
+    fc_json_text(json, "end", fc_source_end_name(source->end));
+    fc_json_text(json, "text", source->text);
+#define PUT_COUNT(id, name) fc_json_uint(json, name, source->counts.id);
+    FC_SOURCE_COUNT_TABLE(PUT_COUNT)
+#undef PUT_COUNT
+    fc_json_end(json);
+    return write_json(home, source->name, "state.json", json);
+}
+
+static enum fc_err read_state(const struct fc_home *home, struct fc_source *source)
+{
+    struct fc_json_value *value;
+    enum fc_err err = read_json(home, source->name, "state.json", &value);
+    get_number(value, "started_ms", &source->started_ms);
+    get_number(value, "ended_ms", &source->ended_ms);
+    get_number(value, "good_ms", &source->good_ms);
+    get_number(value, "next_ms", &source->next_ms);
+    get_number(value, "failures", &source->failures);
+    (void)get_text(value, "text", source->text, sizeof source->text);
+    source->end = end_of(fc_json_get_text(value, "end"));
+#define GET_COUNT(id, name) get_number(value, name, &source->counts.id);
+    FC_SOURCE_COUNT_TABLE(GET_COUNT)
+#undef GET_COUNT
+    fc_json_free(value);
+    return err == FC_E_FORMAT ? FC_OK : err; /* then it is harvested anew */
+}
+
+/* -- lists ------------------------------------------------------------------------------------- */
+
+static enum fc_err read_one(const struct fc_home *home, const char *name, struct fc_source *source)
+{
+    *source = (struct fc_source){.paused = false};
+    if (!fc_home_name_fits(name))
+        return FC_E_MISSING;
+    snprintf(source->name, sizeof source->name, "%s", name);
+    enum fc_err err = read_source(home, source);
+    return err == FC_OK ? read_state(home, source) : err;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(((const struct fc_source *)a)->name, ((const struct fc_source *)b)->name);
+}
+
+enum fc_err fc_source_list(const struct fc_home *home, struct fc_source **sources, size_t *count)
+{
+    char *path = fc_home_path(home, "sources");
+    DIR *folder = path ? opendir(path) : NULL;
+    enum fc_err err = !path ? FC_E_NOMEM : folder || errno == ENOENT ? FC_OK : FC_E_IO;
+    struct fc_source *list = NULL;
+    size_t cap = 0;
+    *count = 0;
+    for (struct dirent *at; folder && err == FC_OK && (at = readdir(folder));) {
+        if (!fc_list_room(list, *count, cap)) {
+            err = FC_E_NOMEM;
+            break;
+        }
+        enum fc_err read = read_one(home, at->d_name, &list[*count]);
+        *count += read == FC_OK;
+        err = read == FC_E_NOMEM ? read : FC_OK;
+    }
+    if (folder)
+        closedir(folder);
+    free(path);
+    if (err != FC_OK) {
+        free(list);
+        list = NULL;
+        *count = 0;
+    } else if (*count > 1) {
+        qsort(list, *count, sizeof *list, by_name);
+    }
+    *sources = list;
+    return err;
+}
+
+static bool is_same_url(const char *a, const char *b)
+{
+    char left[FC_SOURCE_URL_BYTES_MAX + 1], right[FC_SOURCE_URL_BYTES_MAX + 1];
+    return strlen(b) < sizeof right && strcmp(fc_source_url(a, left), fc_source_url(b, right)) == 0;
+}
+
+enum fc_err fc_source_find(const struct fc_home *home, const char *text, struct fc_source *source)
+{
+    struct fc_source *list;
+    size_t count;
+    enum fc_err err = read_one(home, text, source);
+    if (err != FC_E_MISSING)
+        return err;
+    err = fc_source_list(home, &list, &count);
+    if (err != FC_OK)
+        return err;
+    err = FC_E_MISSING;
+    for (size_t i = 0; i < count && err != FC_OK; i++)
+        if (is_same_url(list[i].url, text) || is_same_url(list[i].catalogue, text)) {
+            *source = list[i];
+            err = FC_OK;
+        }
+    free(list);
+    return err;
+}
+
+static enum fc_err empty_folder(const char *path)
+{
+    DIR *folder = opendir(path);
+    enum fc_err err = folder || errno == ENOENT ? FC_OK : FC_E_IO;
+    for (struct dirent *at; folder && err == FC_OK && (at = readdir(folder));) {
+        if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0)
+            continue;
+        if (unlinkat(dirfd(folder), at->d_name, 0) != 0 && errno != EISDIR && errno != EPERM)
+            err = fc_file_error(errno);
+    }
+    if (folder)
+        closedir(folder);
+    return err;
+}
+
+enum fc_err fc_source_remove(const struct fc_home *home, const char *name)
+{
+    char *own = fc_source_path(home, name, ""), *pages = fc_source_path(home, name, "pages");
+    enum fc_err err = own && pages ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && access(own, F_OK) != 0)
+        err = FC_E_MISSING;
+    if (err == FC_OK)
+        err = empty_folder(pages);
+    if (err == FC_OK && rmdir(pages) != 0 && errno != ENOENT)
+        err = fc_file_error(errno);
+    if (err == FC_OK)
+        err = empty_folder(own);
+    if (err == FC_OK && rmdir(own) != 0)
+        err = fc_file_error(errno);
+    free(own);
+    free(pages);
+    return err;
+}
+
+/* -- names and times --------------------------------------------------------------------------- */
+
+struct fc_span fc_source_host(const char *url)
+{
+    const char *mark = strstr(url, "://"), *from = mark ? mark + 3 : url;
+    size_t len = strcspn(from, "/?#");
+    const char *at = memrchr(from, '@', len);
+    from = at ? at + 1 : from;
+    return fc_span(from, from[0] == '[' ? strcspn(from, "]") : strcspn(from, ":/?#"));
+}
+
+enum fc_err fc_source_name(const struct fc_home *home, const char *url,
+                           char name[FC_HOME_NAME_BYTES_MAX + 1])
+{
+    enum { ROOM = 6 }; /* for "-10000" */
+    char start[FC_HOME_NAME_BYTES_MAX + 1 - ROOM] = "";
+    struct fc_span host = fc_source_host(url);
+    struct fc_source known;
+    size_t len = 0;
+    for (size_t i = 0; i < host.len && len < sizeof start - 1; i++) {
+        char byte = (char)host.data[i];
+        start[len] = byte;
+        start[len + 1] = 0;
+        if (fc_home_name_fits(start))
+            len++;
+        else
+            start[len] = 0;
+    }
+    if (len == 0)
+        strcpy(start, "source");
+    enum fc_err err = FC_OK;
+    for (unsigned i = 1; i <= FC_SOURCES_MAX && err == FC_OK; i++) {
+        snprintf(name, FC_HOME_NAME_BYTES_MAX + 1, i == 1 ? "%s" : "%s-%u", start, i);
+        err = read_one(home, name, &known);
+    }
+    return err == FC_E_MISSING ? FC_OK : err == FC_OK ? FC_E_BOUND : err;
+}
+
+uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms)
+{
+    uint64_t wait_ms = source->every_ms;
+    if (source->failures > 0) {
+        uint64_t doublings = source->failures - 1 < 20 ? source->failures - 1 : 20;
+        uint64_t longest_ms = source->every_ms > RARELY_MS ? source->every_ms : RARELY_MS;
+        wait_ms = (uint64_t)RETRY_MS << doublings;
+        if (doublings == 0 && wait_ms > source->every_ms)
+            wait_ms = source->every_ms;
+        if (wait_ms > longest_ms)
+            wait_ms = longest_ms;
+    }
+    return now_ms + (retry_ms > wait_ms && retry_ms < RARELY_MS ? retry_ms : wait_ms);
+}
+
+/* -- for others -------------------------------------------------------------------------------- */
+
+const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
+{
+    snprintf(out, FC_SOURCE_URL_BYTES_MAX + 1, "%s", url);
+    fc_login_remove(out);
+    return out;
+}
+
+const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+{
+    snprintf(out, FC_SOURCE_TEXT_BYTES,
+             "everything that its token or password gives access to is published to everyone. "
+             "Confirm that with \"fedcat source add %s --public\", or publish only what it shows "
+             "without them with \"fedcat source add %s --no-public\"",
+             source->name, source->name);
+    return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
+}
+
+const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
+{
+    const struct fc_source_counts *counts = &source->counts;
+    char details[64] = "";
+    if (counts->reduced > 0)
+        snprintf(details, sizeof details, " and details of %" PRIu64 " %s", counts->reduced,
+                 counts->reduced == 1 ? "other" : "others");
+    snprintf(
+        out, FC_SOURCE_TEXT_BYTES,
+        "held back %" PRIu64 " %s%s, which it shows only with the token or password. To publish "
+        "everything to everyone: fedcat source add %s --public",
+        counts->held_back, counts->held_back == 1 ? "entry" : "entries", details, source->name);
+    return source->access == FC_SOURCE_FILTERED && counts->held_back + counts->reduced > 0 ? out
+                                                                                           : NULL;
+}
+
+void fc_source_json(struct fc_json *json, const char *key, const struct fc_source *source)
+{
+    char url[FC_SOURCE_URL_BYTES_MAX + 1], warning[FC_SOURCE_TEXT_BYTES];
+    fc_json_object(json, key);
+    fc_json_text(json, "name", source->name);
+    fc_json_text(json, "url", fc_source_url(source->url, url));
+    fc_json_text(json, "catalogue", fc_source_url(source->catalogue, url));
+    fc_json_text(json, "access", accesses[source->access]);
+    fc_json_text(json, "warning", fc_source_warning(source, warning));
+    fc_json_text(json, "as", source->as[0] ? source->as : NULL);
+    fc_json_uint(json, "every_seconds", source->every_ms / 1000);
+    fc_json_bool(json, "paused", source->paused);
+    fc_json_text(json, "result", fc_source_end_name(source->end));
+    fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
+    fc_json_uint(json, "failures", source->failures);
+    fc_json_time(json, "last", source->ended_ms);
+    fc_json_time(json, "good", source->good_ms);
+    fc_json_time(json, "next", source->paused ? 0 : source->next_ms);
+#define SHOW_COUNT(id, name) fc_json_uint(json, name, source->counts.id);
+    FC_SOURCE_COUNT_TABLE(SHOW_COUNT)
+#undef SHOW_COUNT
+    fc_json_end(json);
+}

@@ -1,0 +1,553 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/base/slot_hash.h"
+#include "store/document/rules.h"
+#include "store/document/text.h"
+#include "store/index/analyser/analyser.h"
+#include "store/index/thesaurus/concepts.h"
+#include "store/index/thesaurus/language.h"
+
+enum { MORE_MAX = 512 }; /* items beside terms of text: facets and the key's words */
+_Static_assert(FC_INDEX_TERMS_MAX + MORE_MAX < FC_INDEX_SLOTS / 2,
+               "the table of terms stays loose");
+
+enum fc_err fc_analyser_create(struct fc_analyser **out)
+{
+    struct fc_analyser *analyser = calloc(1, sizeof *analyser);
+    *out = analyser;
+    if (!analyser)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_stemmer_create(&analyser->stemmer);
+    if (err == FC_OK)
+        err = fc_codec_create(&analyser->codec);
+    if (err != FC_OK) {
+        fc_analyser_destroy(analyser);
+        *out = NULL;
+    }
+    return err;
+}
+
+void fc_analyser_destroy(struct fc_analyser *analyser)
+{
+    if (!analyser)
+        return;
+    fc_stemmer_destroy(analyser->stemmer);
+    fc_codec_destroy(analyser->codec);
+    fc_buf_finish(&analyser->terms);
+    fc_buf_finish(&analyser->words);
+    fc_buf_finish(&analyser->plain);
+    fc_buf_finish(&analyser->unsaid);
+    free(analyser);
+}
+
+/* -- terms of one document --------------------------------------------------------------------- */
+
+static void append(struct fc_buf *out, uint8_t tag, struct fc_span bytes)
+{
+    uint8_t *to = fc_buf_extend(out, 2 + bytes.len);
+    if (!to)
+        return;
+    to[0] = tag;
+    to[1] = (uint8_t)bytes.len;
+    if (bytes.len > 0)
+        memcpy(to + 2, bytes.data, bytes.len);
+}
+
+static uint32_t hash_of(uint8_t tag, struct fc_span bytes)
+{
+    return fc_slot_hash(0x9e3779b97f4a7c15u * (tag + 1u), bytes);
+}
+
+/* Of a word or another term: tier, language, length, bytes. */
+static void hand_on(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                    struct fc_span word)
+{
+    const uint8_t head[3] = {(uint8_t)tier, (uint8_t)language, (uint8_t)word.len};
+    if (word.len == 0)
+        return;
+    uint8_t *to = fc_buf_extend(&analyser->words, sizeof head + word.len);
+    if (!to)
+        return;
+    memcpy(to, head, sizeof head);
+    memcpy(to + sizeof head, word.data, word.len);
+    analyser->word_count++;
+}
+
+/* The same of a word that was just read; as much is copied as it might have. */
+static void hand_on_word(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                         const struct fc_word *word)
+{
+    enum { HEAD = 3, MOST = HEAD + FC_WORD_BYTES_MAX };
+    struct fc_buf *words = &analyser->words;
+    if (words->cap - words->len < MOST) {
+        if (!fc_buf_extend(words, MOST))
+            return;
+        words->len -= MOST;
+    }
+    uint8_t *to = words->data + words->len;
+    to[0] = (uint8_t)tier;
+    to[1] = (uint8_t)language;
+    to[2] = (uint8_t)word->len;
+    memcpy(to + HEAD, word->text, FC_WORD_BYTES_MAX);
+    words->len += HEAD + word->len;
+    analyser->word_count++;
+}
+
+bool fc_analysed_word_next(struct fc_span *words, struct fc_analysed_word *word)
+{
+    if (words->len < 3)
+        return false;
+    const uint8_t *head = words->data;
+    *word = (struct fc_analysed_word){(enum fc_document_tier)head[0], (int8_t)head[1],
+                                      fc_span(head + 3, head[2])};
+    *words = fc_span(head + 3 + head[2], words->len - 3 - head[2]);
+    return true;
+}
+
+/* A word that was handed on may bring others. */
+static bool are_too_many(const struct fc_analyser *analyser)
+{
+    return analyser->term_count + (1 + FC_WORD_TERMS_MAX) * analyser->word_count >=
+           FC_INDEX_TERMS_MAX;
+}
+
+/* Appends an item unless the document has it. */
+static void add_item(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)
+{
+    struct fc_buf *terms = &analyser->terms;
+    if (tag < FC_TIERS && analyser->apart) {
+        hand_on(analyser, (enum fc_document_tier)tag, -1, bytes);
+        return;
+    }
+    uint32_t last = analyser->slot_count - 1, at = hash_of(tag, bytes) & last;
+    if (bytes.len == 0 || analyser->term_count >= FC_INDEX_TERMS_MAX + MORE_MAX)
+        return;
+    for (; analyser->slots[at].stamp == analyser->stamp; at = (at + 1) & last) {
+        const uint8_t *there = terms->data + analyser->slots[at].offset;
+        if (there[0] == tag && there[1] == bytes.len &&
+            memcmp(there + 2, bytes.data, bytes.len) == 0)
+            return;
+    }
+    analyser->slots[at] = (struct fc_index_slot){analyser->stamp, (uint32_t)terms->len};
+    analyser->term_count++;
+    append(terms, tag, bytes);
+    if (terms->failed)
+        analyser->term_count =
+            FC_INDEX_TERMS_MAX + MORE_MAX; /* nothing stands where the slot points */
+}
+
+/* A word that is too long to be known. */
+static void add_long_word(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                          struct fc_span word)
+{
+    struct fc_word_terms more;
+    add_item(analyser, (uint8_t)tier, word);
+    size_t count = fc_word_terms(analyser->stemmer, language, word, &more);
+    for (size_t i = 0; i < count; i++)
+        add_item(analyser, (uint8_t)tier, fc_span(more.text[i], more.len[i]));
+}
+
+static void add_word(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                     struct fc_span word)
+{
+    struct fc_word_known *known =
+        fc_word_know(&analyser->words_known, analyser->stemmer, language, word);
+    const char *text = known ? known->text : NULL;
+    if (!known) {
+        add_long_word(analyser, tier, language, word);
+        return;
+    }
+    if (known->stamp != analyser->stamp)
+        known->tiers = 0;
+    if (known->tiers & 1u << tier)
+        return; /* the document has all of it */
+    known->stamp = analyser->stamp;
+    known->tiers |= (uint8_t)(1u << tier);
+    for (size_t i = 0; i <= known->count; text += known->len[i++])
+        add_item(analyser, (uint8_t)tier, fc_span(text, known->len[i]));
+}
+
+static void add_words(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                      struct fc_span text)
+{
+    struct fc_word_reader reader = fc_word_reader(text);
+    struct fc_word word;
+    if (language >= 0)
+        analyser->languages |= 1u << language;
+    while (fc_word_next(&reader, &word) && !are_too_many(analyser)) {
+        if (analyser->apart)
+            hand_on_word(analyser, tier, language, &word);
+        else
+            add_word(analyser, tier, language, fc_span(word.text, word.len));
+    }
+}
+
+/* -- texts whose language is not said ---------------------------------------------------------- */
+
+struct unsaid {
+    enum fc_document_tier tier;
+    size_t len;
+};
+
+static void put_off(struct fc_analyser *analyser, const struct fc_document_text *text)
+{
+    const struct unsaid unsaid = {text->tier, text->text.len};
+    uint8_t *to = fc_buf_extend(&analyser->unsaid, sizeof unsaid + unsaid.len);
+    if (!to)
+        return;
+    memcpy(to, &unsaid, sizeof unsaid);
+    if (unsaid.len > 0)
+        memcpy(to + sizeof unsaid, text->text.data, unsaid.len);
+}
+
+static bool next_unsaid(struct fc_span *rest, struct unsaid *unsaid, struct fc_span *text)
+{
+    if (rest->len < sizeof *unsaid)
+        return false;
+    memcpy(unsaid, rest->data, sizeof *unsaid);
+    *text = fc_span(rest->data + sizeof *unsaid, unsaid->len);
+    *rest = fc_span(text->data + text->len, rest->len - sizeof *unsaid - text->len);
+    return true;
+}
+
+/* Once all of them are known: a name alone says little. */
+static void add_unsaid(struct fc_analyser *analyser)
+{
+    struct fc_language_guess guess = {0};
+    struct fc_span rest = fc_buf_span(&analyser->unsaid), text;
+    struct unsaid unsaid;
+    while (next_unsaid(&rest, &unsaid, &text))
+        if (unsaid.tier != FC_TIER_PROVIDER)
+            fc_language_guess_add(&guess, text);
+    int language = fc_language_guess_end(&guess);
+    rest = fc_buf_span(&analyser->unsaid);
+    while (next_unsaid(&rest, &unsaid, &text))
+        add_words(analyser, unsaid.tier, language, text);
+}
+
+static void add_languages(struct fc_analyser *analyser)
+{
+    for (uint32_t left = analyser->languages; left; left &= left - 1) {
+        const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + __builtin_ctz(left))};
+        add_item(analyser, FC_TIER_TEXT, fc_span(term, sizeof term));
+    }
+}
+
+/* -- texts ------------------------------------------------------------------------------------- */
+
+struct context {
+    struct fc_analyser *analyser;
+    const struct fc_document *document;
+};
+
+static bool is_upper(uint8_t c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+/* Where a word begins within a run of letters: "participantOVH", "OVHCloud". */
+static bool begins_word(struct fc_span text, size_t at)
+{
+    uint8_t before = text.data[at - 1], c = text.data[at];
+    uint8_t next = at + 1 < text.len ? text.data[at + 1] : '\0';
+    if (!is_upper(c))
+        return false;
+    return (before >= 'a' && before <= 'z') || (is_upper(before) && next >= 'a' && next <= 'z');
+}
+
+/* Words of an identifier that only capitals part. */
+static void add_parts(struct fc_analyser *analyser, enum fc_document_tier tier, struct fc_span text)
+{
+    size_t start = 0;
+    for (size_t at = 1; at < text.len; at++)
+        if (begins_word(text, at)) {
+            add_words(analyser, tier, -1, fc_span(text.data + start, at - start));
+            start = at;
+        }
+    if (start > 0)
+        add_words(analyser, tier, -1, fc_span(text.data + start, text.len - start));
+}
+
+static void add_text(void *ctx, const struct fc_document_text *text)
+{
+    const struct context *context = ctx;
+    const char *language = text->language ? text->language : context->document->language;
+    if (language)
+        add_words(context->analyser, text->tier, fc_stem_language(language), text->text);
+    else
+        put_off(context->analyser, text);
+    if (text->tier == FC_TIER_PROVIDER && memchr(text->text.data, ':', text->text.len))
+        add_parts(context->analyser, text->tier, text->text);
+}
+
+static void add_facet(struct fc_analyser *analyser, enum fc_facet facet, const char *text)
+{
+    char value[FC_INDEX_VALUE_BYTES];
+    if (!text || analyser->facets[facet] == FC_INDEX_FACETS_MAX)
+        return;
+    if (fc_iri_ok(text))
+        text = fc_iri_local(text);
+    size_t len = fc_facet_values_get(&analyser->values, facet, fc_span_str(text), value);
+    uint32_t before = analyser->term_count;
+    add_item(analyser, (uint8_t)(FC_TAG_FACET + facet), fc_span(value, len));
+    analyser->facets[facet] += analyser->term_count - before;
+}
+
+static struct fc_span cut(const char *text, size_t max)
+{
+    size_t len = strlen(text);
+    if (len > max)
+        for (len = max; len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80;)
+            len--;
+    return fc_span(text, len);
+}
+
+static void add_equal(struct fc_analyser *analyser, struct fc_span value)
+{
+    uint8_t term[FC_INDEX_EQUAL_BYTES];
+    fc_index_equal_term(value, term);
+    add_item(analyser, FC_TIER_PROVIDER, fc_span(term, sizeof term));
+}
+
+static void add_provider(struct fc_analyser *analyser, const struct fc_document *document)
+{
+    static const uint8_t nobody = FC_TERM_NOBODY;
+    const char *both[] = {document->provider, document->provider_name};
+    bool counted = false;
+    for (size_t i = 0; i < 2; i++) {
+        if (!both[i] || both[i][0] == '\0')
+            continue;
+        struct fc_span value = cut(both[i], FC_INDEX_PROVIDER_BYTES);
+        add_equal(analyser, fc_span_str(both[i]));
+        if (value.len < strlen(both[i]))
+            add_equal(analyser, value); /* what the facet offers to filter by */
+        if (!counted)
+            append(&analyser->terms, FC_TAG_PROVIDER, value);
+        counted = true;
+    }
+    if (!counted && fc_document_is_offer(fc_span_str(document->kind)))
+        add_item(analyser, FC_TIER_PROVIDER, fc_span(&nobody, 1));
+}
+
+static void add_place(struct fc_analyser *analyser, struct fc_span iri, const char *country)
+{
+    uint8_t term[FC_INDEX_PLACE_BYTES];
+    char value[FC_INDEX_VALUE_BYTES];
+    size_t len = 0;
+    fc_index_equal_term(iri, term);
+    term[0] = FC_TERM_PLACE;
+    if (country)
+        len = fc_index_facet_value(FC_FACET_COUNTRY, fc_span_str(country), value);
+    if (len > sizeof term - FC_INDEX_EQUAL_BYTES)
+        len = 0;
+    memcpy(term + FC_INDEX_EQUAL_BYTES, value, len);
+    add_item(analyser, FC_TIER_TEXT, fc_span(term, FC_INDEX_EQUAL_BYTES + len));
+}
+
+/* Under which identifiers others may name a participant as their provider. */
+static void add_places(struct fc_analyser *analyser, const struct fc_document *document,
+                       struct fc_span key)
+{
+    const char *subject = document->subject;
+    if (strcmp(document->kind, "participant") != 0)
+        return;
+    add_place(analyser, key, document->country);
+    if (!subject)
+        return;
+    add_place(analyser, fc_span_str(subject), document->country);
+    const char *fragment = strchr(subject, '#');
+    if (fragment && fragment > subject)
+        add_place(analyser, fc_span(subject, (size_t)(fragment - subject)), document->country);
+}
+
+static uint32_t day_of(const char *text)
+{
+    int32_t day;
+    return text && fc_index_day(fc_span_str(text), &day) ? (uint32_t)(day + FC_DAY_ZERO) : 0;
+}
+
+static void add_facets(struct fc_analyser *analyser, const struct fc_document *document)
+{
+    const struct {
+        enum fc_facet facet;
+        char *const *texts;
+        uint32_t count;
+    } facets[] = {
+#define ONE(member)                        &document->member, 1
+#define MANY(member)                       document->member##s, document->member##_count
+#define FACET(id, name, other, found, ...) {FC_FACET_##id, found},
+        FC_FACET_DOCUMENT_TABLE(FACET)
+#undef FACET
+#undef MANY
+#undef ONE
+    };
+    for (size_t i = 0; i < sizeof facets / sizeof facets[0]; i++)
+        for (uint32_t k = 0; k < facets[i].count; k++)
+            add_facet(analyser, facets[i].facet, facets[i].texts[k]);
+}
+
+/* In one line, as much as there is room for. */
+static size_t copy_line(struct fc_span text, char *out, size_t max)
+{
+    size_t len = 0, size;
+    bool gap = false;
+    for (size_t pos = 0; pos < text.len; pos += size) {
+        size_t blank = fc_blank_at(text, pos);
+        size = blank ? blank : 1;
+        while (!blank && pos + size < text.len && (text.data[pos + size] & 0xc0) == 0x80)
+            size++;
+        if (!blank && len + gap + size > max)
+            break;
+        if (!blank && gap)
+            out[len++] = ' ';
+        if (!blank)
+            memcpy(out + len, text.data + pos, size);
+        len += blank ? 0 : size;
+        gap = blank ? len > 0 : false;
+    }
+    return len;
+}
+
+/* Folded; and as it is written, unless that says no more but for its capitals. */
+static void add_name(struct fc_analyser *analyser, struct fc_span name)
+{
+    char text[FC_INDEX_WRITTEN_BYTES];
+    bool plain = name.len <= FC_INDEX_NAME_BYTES;
+    for (size_t i = 0; i < name.len && plain; i++)
+        plain = name.data[i] < 0x80;
+    append(&analyser->terms, FC_TAG_NAME, fc_span(text, fc_fold(name, text, FC_INDEX_NAME_BYTES)));
+    size_t len = plain ? 0 : copy_line(name, text, sizeof text);
+    if (len > 0)
+        append(&analyser->terms, FC_TAG_WRITTEN_NAME, fc_span(text, len));
+}
+
+static void add_document(struct fc_analyser *analyser, const struct fc_document *document,
+                         struct fc_terms *head)
+{
+    add_facets(analyser, document);
+    add_provider(analyser, document);
+    add_name(analyser, fc_span_str(document->name ? document->name : ""));
+    head->from = day_of(document->valid_from);
+    head->until = day_of(document->valid_until);
+}
+
+/* The entry's key, without its scheme. */
+static void add_key(struct fc_analyser *analyser, struct fc_span key)
+{
+    for (size_t i = 0; i + 3 < key.len; i++)
+        if (memcmp(key.data + i, "://", 3) == 0) {
+            key = fc_span(key.data + i + 3, key.len - i - 3);
+            break;
+        }
+    add_words(analyser, FC_TIER_TEXT, -1, key);
+    add_parts(analyser, FC_TIER_TEXT, key);
+}
+
+/* As many slots as a text of this size may have terms, twice: a small table stays in the cache. */
+static uint32_t slots_for(size_t bytes)
+{
+    uint32_t count = 16 * 1024;
+    while (count < FC_INDEX_SLOTS && count < 2 * bytes + 8 * 1024)
+        count *= 2;
+    return count;
+}
+
+enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
+                       const struct fc_entry *entry, struct fc_span plain)
+{
+    struct fc_document document;
+    struct fc_terms head = {
+        .generation = generation, .version = entry->version, .status = entry->status};
+    uint8_t bytes[FC_TERMS_HEAD] = {0};
+    if (++analyser->stamp == 0) {
+        memset(analyser->slots, 0, sizeof analyser->slots);
+        memset(&analyser->words_known, 0, sizeof analyser->words_known);
+        analyser->stamp = 1;
+    }
+    analyser->slot_count = slots_for(plain.len);
+    analyser->term_count = analyser->word_count = analyser->languages = 0;
+    memset(analyser->facets, 0, sizeof analyser->facets);
+    fc_buf_clear(&analyser->terms);
+    fc_buf_clear(&analyser->words);
+    fc_buf_clear(&analyser->unsaid);
+    fc_buf_append(&analyser->terms, bytes, sizeof bytes);
+    struct context context = {.analyser = analyser, .document = &document};
+    enum fc_err err =
+        plain.data ? fc_document_index(plain, &document, add_text, &context) : FC_E_JSON;
+    if (err == FC_OK) {
+        add_unsaid(analyser);
+        add_languages(analyser);
+        add_document(analyser, &document, &head);
+        add_places(analyser, &document, entry->key);
+        fc_document_finish(&document);
+    } else
+        append(&analyser->terms, FC_TAG_NAME, (struct fc_span){0}); /* sorted by, all the same */
+    if (err == FC_E_NOMEM || analyser->terms.failed || analyser->unsaid.failed)
+        return FC_E_NOMEM;
+    add_key(analyser, entry->key);
+    if (analyser->terms.failed || analyser->words.failed)
+        return FC_E_NOMEM;
+    fc_terms_head(bytes, &head);
+    memcpy(analyser->terms.data, bytes, sizeof bytes);
+    return FC_OK;
+}
+
+/* NULL data: there is none, or it is damaged. */
+static enum fc_err unpack(struct fc_analyser *analyser, const struct fc_entry *entry,
+                          struct fc_span frame, struct fc_span *plain)
+{
+    *plain = (struct fc_span){0};
+    if (frame.len == 0)
+        return FC_OK;
+    fc_buf_clear(&analyser->plain);
+    enum fc_err err =
+        fc_content_unpack(analyser->codec, frame, (size_t)entry->size, &analyser->plain);
+    if (err == FC_OK && analyser->plain.len > 0)
+        *plain = fc_buf_span(&analyser->plain);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
+                             const struct fc_entry *entry, struct fc_span frame)
+{
+    struct fc_span plain;
+    enum fc_err err = unpack(analyser, entry, frame, &plain);
+    return err == FC_OK ? fc_analyse(analyser, generation, entry, plain) : err;
+}
+
+/* Of what was said in one piece. */
+static enum fc_err take_apart(struct fc_analyser *analyser)
+{
+    struct fc_buf *terms = &analyser->terms;
+    struct fc_span items = fc_span(terms->data + FC_TERMS_HEAD, terms->len - FC_TERMS_HEAD), bytes;
+    size_t len = FC_TERMS_HEAD;
+    uint8_t tag;
+    while (fc_terms_next(&items, &tag, &bytes)) {
+        if (tag < FC_TIERS) {
+            hand_on(analyser, (enum fc_document_tier)tag, -1, bytes);
+            continue;
+        }
+        memmove(terms->data + len, bytes.data - 2, bytes.len + 2);
+        len += bytes.len + 2;
+    }
+    terms->len = len;
+    return fc_buf_check(&analyser->words);
+}
+
+enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
+                             const struct fc_entry *entry, struct fc_span frame)
+{
+    struct fc_span plain;
+    enum fc_err err = unpack(analyser, entry, frame, &plain);
+    if (err != FC_OK)
+        return err;
+    analyser->apart = true;
+    err = fc_analyse(analyser, generation, entry, plain);
+    analyser->apart = false;
+    if (err != FC_OK || !are_too_many(analyser))
+        return err;
+    /* So many that some may be one too many: which, is known when they are said one by one. */
+    err = fc_analyse(analyser, generation, entry, plain);
+    return err == FC_OK ? take_apart(analyser) : err;
+}

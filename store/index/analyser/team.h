@@ -1,0 +1,41 @@
+/* Works out what many entries say, on all cores: entries go in one after another and come out
+ * in the same order, while the caller's own thread reads the next ones or keeps the last.
+ *
+ * A few are worked out by the caller alone. */
+#ifndef FC_STORE_INDEX_ANALYSER_TEAM_H
+#define FC_STORE_INDEX_ANALYSER_TEAM_H
+
+#include "store/index/analyser/analyser.h"
+
+struct fc_team;
+/* `threads` at most, the caller's among them; 0: one for each online core. `own` is the caller's
+ * and outlives the team. NULL without memory. */
+struct fc_team *fc_team_create(uint32_t threads, struct fc_analyser *own);
+void fc_team_destroy(struct fc_team *team); /* NULL is fine; what is within is lost */
+
+struct fc_team_entry {
+    uint32_t doc, generation;
+    struct fc_hash key_hash;
+    struct fc_span row;   /* as fc_entry_parse takes it */
+    struct fc_span frame; /* of its content; empty: there is none */
+    struct fc_span plain; /* or what that holds, from who has it */
+    size_t size;          /* of the content, plain */
+    bool goes;            /* its terms are wanted whole, to take it out by */
+};
+bool fc_team_full(const struct fc_team *team); /* take until it is not */
+/* Copies; it is not full. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry);
+
+struct fc_team_terms {
+    uint32_t doc, generation;
+    struct fc_hash key_hash;
+    uint32_t languages;
+    bool goes;
+    struct fc_span row;
+    struct fc_span terms, words; /* as of fc_analyse_apart, or _frame; all until the next call */
+};
+/* Of the entry that was put first among those within; waits for it. FC_E_MISSING: there is none;
+ * FC_E_NOMEM; FC_E_CORRUPT for a row that is none. */
+FC_MUST_USE enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms);
+
+#endif

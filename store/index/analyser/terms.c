@@ -1,0 +1,33 @@
+#include "store/index/analyser/terms.h"
+
+void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms)
+{
+    fc_put_be32(out, terms->generation);
+    fc_put_be64(out + 4, terms->version);
+    out[12] = (uint8_t)terms->status;
+    fc_put_be32(out + 13, terms->from);
+    fc_put_be32(out + 17, terms->until);
+}
+
+enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out)
+{
+    if (row.len < FC_TERMS_HEAD)
+        return FC_E_CORRUPT;
+    out->generation = fc_get_be32(row.data);
+    out->version = fc_get_be64(row.data + 4);
+    out->status = (enum fc_status)row.data[12];
+    out->from = fc_get_be32(row.data + 13);
+    out->until = fc_get_be32(row.data + 17);
+    out->items = fc_span(row.data + FC_TERMS_HEAD, row.len - FC_TERMS_HEAD);
+    return FC_OK;
+}
+
+bool fc_terms_next(struct fc_span *items, uint8_t *tag, struct fc_span *bytes)
+{
+    if (items->len < 2 || items->len - 2 < items->data[1])
+        return false;
+    *tag = items->data[0];
+    *bytes = fc_span(items->data + 2, items->data[1]);
+    *items = fc_span(items->data + 2 + bytes->len, items->len - 2 - bytes->len);
+    return true;
+}

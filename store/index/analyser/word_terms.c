@@ -1,0 +1,82 @@
+#include "store/index/analyser/word_terms.h"
+
+#include <string.h>
+
+#include "store/index/thesaurus/concepts.h"
+
+static size_t put(struct fc_word_terms *out, size_t count, struct fc_span stem, bool part)
+{
+    if (stem.len == 0 || stem.len + part > sizeof out->text[0])
+        return count;
+    memcpy(out->text[count], stem.data, stem.len);
+    if (part)
+        out->text[count][stem.len] = FC_TERM_PART;
+    out->len[count] = (uint8_t)(stem.len + part);
+    return count + 1;
+}
+
+size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                     struct fc_word_terms *out)
+{
+    struct fc_span parts[FC_COMPOUND_PARTS_MAX];
+    if (language >= 0 && fc_small_word(word) & 1u << language)
+        return 0; /* the stem of "para" is that of "Paris" */
+    struct fc_span stem = fc_stem(stemmer, language, word);
+    size_t count = fc_span_eq(stem, word) ? 0 : put(out, 0, stem, false);
+    size_t part_count = fc_compound_parts(stemmer, language, word, parts);
+    for (size_t i = 0; i < part_count; i++)
+        count = put(out, count, fc_stem(stemmer, language, parts[i]), true);
+    return count;
+}
+
+uint32_t fc_word_terms_max(int language, size_t len)
+{
+    return len >= FC_COMPOUND_BYTES_MIN && fc_language_compounds(language) ? FC_WORD_TERMS_MAX : 1;
+}
+
+static uint32_t hash_of(int language, struct fc_span word)
+{
+    uint64_t hash = (uint64_t)word.len << 8 | (uint8_t)language;
+    size_t at = 0;
+    for (; word.len - at > 8; at += 8) {
+        hash = (hash ^ fc_bytes_word(word.data + at, 8)) * 0x9e3779b97f4a7c15u;
+        hash ^= hash >> 29;
+    }
+    hash = (hash ^ fc_bytes_word(word.data + at, word.len - at)) * 0x9e3779b97f4a7c15u;
+    return (uint32_t)(hash >> 32);
+}
+
+static bool keep(struct fc_word_known *slot, struct fc_span word, const struct fc_word_terms *terms)
+{
+    size_t len = word.len;
+    for (size_t i = 0; i < slot->count; i++)
+        len += terms->len[i];
+    if (len > sizeof slot->text)
+        return false;
+    memcpy(slot->text, word.data, word.len);
+    slot->len[0] = (uint8_t)word.len;
+    len = word.len;
+    for (size_t i = 0; i < slot->count; i++) {
+        memcpy(slot->text + len, terms->text[i], terms->len[i]);
+        slot->len[1 + i] = terms->len[i];
+        len += terms->len[i];
+    }
+    return true;
+}
+
+struct fc_word_known *fc_word_know(struct fc_words_known *known, struct fc_stemmer *stemmer,
+                                   int language, struct fc_span word)
+{
+    struct fc_word_terms terms = {0};
+    uint32_t hash = hash_of(language, word);
+    struct fc_word_known *slot = &known->words[hash % FC_WORDS_KNOWN];
+    if (slot->hash == hash && slot->language == language && slot->len[0] == word.len &&
+        memcmp(slot->text, word.data, word.len) == 0)
+        return slot;
+    *slot = (struct fc_word_known){.hash = hash, .language = (int8_t)language};
+    slot->count = (uint8_t)fc_word_terms(stemmer, language, word, &terms);
+    if (keep(slot, word, &terms))
+        return slot;
+    *slot = (struct fc_word_known){0};
+    return NULL;
+}

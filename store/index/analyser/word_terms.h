@@ -1,0 +1,40 @@
+/* What a word of a text is found by beside itself: its stem, and the stems of a compound's parts.
+ */
+#ifndef FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
+#define FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
+
+#include "store/index/thesaurus/compounds.h"
+#include "store/text/words.h"
+
+/* Behind the stem of a part, "haus" of "Parkhaus": who wants the very word does not mean it. */
+enum { FC_TERM_PART = 1 };
+
+enum { FC_WORD_TERMS_MAX = 1 + FC_COMPOUND_PARTS_MAX };
+struct fc_word_terms {
+    uint8_t len[FC_WORD_TERMS_MAX];
+    char text[FC_WORD_TERMS_MAX][FC_WORD_BYTES_MAX + 1];
+};
+/* Of a folded word; returns how many. */
+size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                     struct fc_word_terms *out);
+/* The most that a word may come to, from its length. */
+uint32_t fc_word_terms_max(int language, size_t len);
+
+/* Words with their terms as they were worked out: texts say the same ones over and over. */
+enum { FC_WORDS_KNOWN = 8 * 1024, FC_KNOWN_WORD_BYTES = 48 };
+struct fc_word_known {
+    uint32_t hash;
+    int8_t language;
+    uint8_t count, len[1 + FC_WORD_TERMS_MAX]; /* of the word, and of each of its terms */
+    uint8_t tiers; /* of the document `stamp` that have it, a bit each: their keeper's own */
+    uint32_t stamp;
+    char text[FC_KNOWN_WORD_BYTES]; /* one behind the other */
+};
+struct fc_words_known { /* all zero: none */
+    struct fc_word_known words[FC_WORDS_KNOWN];
+};
+/* NULL: it is too long to be kept. */
+struct fc_word_known *fc_word_know(struct fc_words_known *known, struct fc_stemmer *stemmer,
+                                   int language, struct fc_span word);
+
+#endif

@@ -1,0 +1,79 @@
+#include "store/index/postings/doc_pages.h"
+
+#include <string.h>
+
+/* A page without documents goes. */
+enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index)
+{
+    static const uint8_t none[FC_DOC_PAGE_BYTES];
+    if (!pages->open)
+        return FC_OK;
+    struct fc_index_key key = fc_index_key_doc(FC_INDEX_DOCS, pages->number);
+    pages->open = false;
+    if (memcmp(pages->page, none, sizeof none) != 0)
+        return fc_index_row_put(index, &key, fc_span(pages->page, sizeof pages->page));
+    return pages->held ? fc_index_row_del(index, &key) : FC_OK;
+}
+
+static enum fc_err turn_to(struct fc_doc_pages *pages, struct fc_index *index, uint32_t doc)
+{
+    if (pages->open && pages->number == doc / FC_DOC_PAGE)
+        return FC_OK;
+    struct fc_index_key key = fc_index_key_page(doc);
+    struct fc_span row;
+    enum fc_err err = fc_doc_pages_close(pages, index);
+    if (err != FC_OK)
+        return err;
+    err = fc_index_row_get(index->txn, &key, &row);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    pages->held = err == FC_OK;
+    if (pages->held && row.len != sizeof pages->page)
+        return FC_E_CORRUPT;
+    if (pages->held)
+        memcpy(pages->page, row.data, sizeof pages->page);
+    else
+        memset(pages->page, 0, sizeof pages->page);
+    pages->number = doc / FC_DOC_PAGE;
+    pages->open = true;
+    return FC_OK;
+}
+
+enum fc_err fc_doc_pages_add(struct fc_doc_pages *pages, struct fc_index *index,
+                             uint32_t generation, uint32_t doc, const struct fc_hash *key_hash,
+                             struct fc_span terms)
+{
+    struct fc_index_key by_entry = fc_index_key_entry(generation, key_hash);
+    struct fc_index_key by_number = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
+    struct fc_index_doc row = {.generation = generation, .key_hash = *key_hash};
+    struct fc_span bytes, written = {0};
+    uint8_t tag, number[4];
+    fc_put_be32(number, doc);
+    struct fc_span items = fc_span(terms.data + FC_TERMS_HEAD, terms.len - FC_TERMS_HEAD);
+    while (fc_terms_next(&items, &tag, &bytes)) {
+        if (tag == FC_TAG_NAME && bytes.len <= FC_INDEX_NAME_BYTES)
+            row.name = bytes;
+        if (tag == FC_TAG_WRITTEN_NAME)
+            written = bytes;
+    }
+    row.written = written.len > 0;
+    enum fc_err err = fc_index_row_put(index, &by_entry, fc_span(number, sizeof number));
+    if (err == FC_OK && row.written)
+        err = fc_index_row_put(index, &by_number, written);
+    if (err == FC_OK)
+        err = turn_to(pages, index, doc);
+    if (err == FC_OK)
+        fc_index_doc_write(pages->page, doc, &row);
+    return err;
+}
+
+enum fc_err fc_doc_pages_remove(struct fc_doc_pages *pages, struct fc_index *index, uint32_t doc)
+{
+    struct fc_index_key name = fc_index_key_doc(FC_INDEX_WRITTEN_NAME, doc);
+    enum fc_err err = fc_index_row_del(index, &name);
+    if (err == FC_OK)
+        err = turn_to(pages, index, doc);
+    if (err == FC_OK)
+        fc_index_doc_write(pages->page, doc, NULL);
+    return err;
+}

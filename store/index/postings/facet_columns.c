@@ -1,0 +1,277 @@
+#include "store/index/postings/facet_columns.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "store/index/postings/merge_priv.h"
+
+enum { UNIT = 8, LIST_UNITS = (4 + 4 * FC_INDEX_FACETS_MAX + UNIT - 1) / UNIT };
+/* Facets of documents, of several values each; a provider and a participant of one. */
+_Static_assert(FC_FACET_COLUMNS_DOCS *(FC_FACET_STATE *LIST_UNITS + 2) <= FC_FACET_COLUMNS_FAR,
+               "every list has a place");
+
+struct fc_index_key fc_facet_columns_key(uint32_t doc)
+{
+    return fc_index_key_doc(FC_INDEX_FACET_COLUMNS, doc / FC_FACET_COLUMNS_DOCS);
+}
+
+bool fc_facet_columns_valid(struct fc_span row)
+{
+    return row.len >= FC_FACET_COLUMNS_BYTES && (row.len - FC_FACET_COLUMNS_BYTES) % UNIT == 0;
+}
+
+enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code, struct fc_span *numbers)
+{
+    size_t at = FC_FACET_COLUMNS_BYTES + (size_t)UNIT * (code & (FC_FACET_COLUMNS_FAR - 1));
+    if (code < FC_FACET_COLUMNS_FAR || at + 4 > row.len)
+        return FC_E_CORRUPT;
+    uint32_t count = fc_facet_columns_number(fc_span(row.data + at, 4), 0);
+    if (count == 0 || count > FC_INDEX_FACETS_MAX || (size_t)4 * count > row.len - at - 4)
+        return FC_E_CORRUPT;
+    *numbers = fc_span(row.data + at + 4, (size_t)4 * count);
+    return FC_OK;
+}
+
+static void put32(uint8_t *to, uint32_t value)
+{
+    for (unsigned i = 0; i < 4; i++)
+        to[i] = (uint8_t)(value >> 8 * i);
+}
+
+static void set_code(struct fc_buf *page, uint32_t place, unsigned facet, uint32_t code)
+{
+    uint8_t *at = page->data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * place + 2 * facet;
+    at[0] = (uint8_t)code;
+    at[1] = (uint8_t)(code >> 8);
+}
+
+enum fc_err fc_facet_columns_clear(struct fc_buf *page)
+{
+    static const uint8_t none[FC_FACET_COLUMNS_BYTES];
+    fc_buf_clear(page);
+    fc_buf_append(page, none, sizeof none);
+    return fc_buf_check(page);
+}
+
+enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
+                                 const uint32_t *numbers, size_t count)
+{
+    uint8_t list[UNIT * LIST_UNITS] = {0};
+    assert(place < FC_FACET_COLUMNS_DOCS && facet < FC_FACETS && count <= FC_INDEX_FACETS_MAX);
+    if (count == 0 || (count == 1 && numbers[0] < FC_FACET_COLUMNS_FAR)) {
+        set_code(page, place, facet, count ? numbers[0] : 0);
+        return FC_OK;
+    }
+    size_t at = (page->len - FC_FACET_COLUMNS_BYTES) / UNIT;
+    assert(at < FC_FACET_COLUMNS_FAR);
+    put32(list, (uint32_t)count);
+    for (size_t i = 0; i < count; i++)
+        put32(list + 4 + 4 * i, numbers[i]);
+    fc_buf_append(page, list, (4 + 4 * count + UNIT - 1) / UNIT * UNIT);
+    if (page->failed)
+        return FC_E_NOMEM;
+    set_code(page, place, facet, FC_FACET_COLUMNS_FAR | (uint32_t)at);
+    return FC_OK;
+}
+
+/* -- merging ----------------------------------------------------------------------------------- */
+
+/* What those documents have that do not change. */
+static enum fc_err keep(struct fc_buf *page, struct fc_span old, const bool *changed)
+{
+    enum fc_err err = fc_facet_columns_valid(old) ? FC_OK : FC_E_CORRUPT;
+    for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS && err == FC_OK; place++) {
+        const uint8_t *doc = old.data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * place;
+        for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK && !changed[place]; facet++) {
+            uint32_t code = fc_facet_columns_code(doc, facet), numbers[FC_INDEX_FACETS_MAX];
+            struct fc_span list;
+            if (code < FC_FACET_COLUMNS_FAR) {
+                set_code(page, place, facet, code);
+                continue;
+            }
+            err = fc_facet_columns_list(old, code, &list);
+            for (size_t i = 0; err == FC_OK && i < list.len / 4; i++)
+                numbers[i] = fc_facet_columns_number(list, i);
+            if (err == FC_OK)
+                err = fc_facet_columns_set(page, place, facet, numbers, list.len / 4);
+        }
+    }
+    return err;
+}
+
+static enum fc_err set_doc(const struct fc_merge *merge, const struct fc_merge_doc *doc,
+                           struct fc_buf *page)
+{
+    uint32_t numbers[FC_FACETS][FC_INDEX_FACETS_MAX] = {{0}}, counts[FC_FACETS] = {0};
+    enum fc_err err = FC_OK;
+    for (uint32_t i = doc->first; i < doc->first + doc->count; i++) {
+        const struct fc_merge_target *target = &merge->targets[merge->items[i]];
+        unsigned facet = target->tag - FC_TAG_FACET;
+        if (target->tag >= FC_TAG_FACET && facet < FC_FACET_PROVIDER && target->number > 0 &&
+            counts[facet] < FC_INDEX_FACETS_MAX)
+            numbers[facet][counts[facet]++] = target->number;
+    }
+    if (doc->provider)
+        numbers[FC_FACET_PROVIDER][counts[FC_FACET_PROVIDER]++] =
+            merge->targets[doc->provider - 1].number;
+    numbers[FC_FACET_PARTICIPANT][counts[FC_FACET_PARTICIPANT]++] = doc->generation;
+    for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++)
+        err = fc_facet_columns_set(page, doc->doc % FC_FACET_COLUMNS_DOCS, facet, numbers[facet],
+                                   counts[facet]);
+    return err;
+}
+
+static enum fc_err write_page(struct fc_merge *merge, const struct fc_merge_doc *docs, size_t count)
+{
+    struct fc_txn *txn = merge->index->txn;
+    struct fc_buf *page = &merge->index->value;
+    struct fc_index_key key = fc_facet_columns_key(docs[0].doc);
+    struct fc_span old;
+    bool changed[FC_FACET_COLUMNS_DOCS] = {0};
+    for (size_t i = 0; i < count; i++)
+        changed[docs[i].doc % FC_FACET_COLUMNS_DOCS] = true;
+    enum fc_err cleared = fc_facet_columns_clear(page);
+    if (cleared != FC_OK)
+        return cleared;
+    enum fc_err err = fc_index_row_get(txn, &key, &old);
+    if (err == FC_OK)
+        err = keep(page, old, changed);
+    else if (err == FC_E_MISSING)
+        err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if (docs[i].in)
+            err = set_doc(merge, &docs[i], page);
+    return err == FC_OK ? fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_buf_span(page))
+                        : err;
+}
+
+enum fc_err fc_merge_write_facet_columns(struct fc_merge *merge, const struct fc_merge_doc *docs,
+                                         size_t count)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0, end; i < count && err == FC_OK; i = end) {
+        for (end = i + 1; end < count && docs[end].doc / FC_FACET_COLUMNS_DOCS ==
+                                             docs[i].doc / FC_FACET_COLUMNS_DOCS;)
+            end++;
+        err = write_page(merge, docs + i, end - i);
+    }
+    return err;
+}
+
+/* 0: no state has it. */
+static uint32_t value_of_state(struct fc_span name)
+{
+    for (uint32_t status = FC_STATUS_ACTIVE; status <= FC_STATUS_REVOKED; status++)
+        if (fc_span_eq(name, fc_span_str(fc_status_name((enum fc_status)status))))
+            return status;
+    return 0;
+}
+
+enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint32_t doc, enum fc_status status)
+{
+    struct fc_buf *page = &index->value;
+    struct fc_index_key key = fc_facet_columns_key(doc);
+    const char *name = fc_status_name(status);
+    struct fc_span old;
+    enum fc_err err = fc_index_row_get(index->txn, &key, &old);
+    if (err != FC_OK || !fc_facet_columns_valid(old))
+        return err == FC_OK || err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    fc_buf_clear(page);
+    fc_buf_append(page, old.data, old.len);
+    if (page->failed)
+        return FC_E_NOMEM;
+    set_code(page, doc % FC_FACET_COLUMNS_DOCS, FC_FACET_STATE,
+             value_of_state(fc_span_str(name ? name : "")));
+    return fc_index_row_put(index, &key, fc_buf_span(page));
+}
+
+/* -- values' numbers ----------------------------------------------------------------------------*/
+
+static struct fc_index_key value_key(uint8_t kind, unsigned facet, const void *data, size_t len)
+{
+    struct fc_index_key key;
+    assert(len + 2 <= sizeof key.b);
+    key.b[0] = kind;
+    key.b[1] = (uint8_t)facet;
+    if (len > 0)
+        memcpy(key.b + 2, data, len);
+    key.len = 2 + len;
+    return key;
+}
+
+static struct fc_index_key key_of_value(unsigned facet, struct fc_span value)
+{
+    return value_key(FC_INDEX_VALUE, facet, value.data, value.len);
+}
+
+struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number)
+{
+    uint8_t bytes[4];
+    fc_put_be32(bytes, number);
+    return value_key(FC_INDEX_VALUE_NUMBER, facet, bytes, sizeof bytes);
+}
+
+/* One more than the last that is given. */
+static enum fc_err next_number(struct fc_index *index, unsigned facet, uint32_t *number)
+{
+    struct fc_index_key after = value_key(FC_INDEX_VALUE_NUMBER, facet + 1, NULL, 0);
+    struct fc_kv_cursor *cursor = NULL;
+    struct fc_span key, value;
+    *number = 1;
+    enum fc_err err = fc_kv_cursor_open(index->txn, FC_TABLE_INDEX, &cursor);
+    if (err != FC_OK)
+        return err;
+    err = fc_kv_seek_before(cursor, fc_index_span(&after), &key, &value);
+    if (err == FC_OK && key.len == 6 && key.data[0] == FC_INDEX_VALUE_NUMBER &&
+        key.data[1] == facet)
+        *number = fc_get_be32(key.data + 2) + 1;
+    fc_kv_cursor_close(cursor);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err drop_value(struct fc_txn *txn, const struct fc_index_key *key, unsigned facet,
+                              uint32_t number)
+{
+    struct fc_index_key by_number = fc_value_key_number(facet, number);
+    enum fc_err err = fc_kv_del(txn, FC_TABLE_INDEX, fc_index_span(key));
+    if (err == FC_OK)
+        err = fc_kv_del(txn, FC_TABLE_INDEX, fc_index_span(&by_number));
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value, bool had,
+                          bool has, uint32_t *number)
+{
+    struct fc_txn *txn = index->txn;
+    struct fc_index_key key = key_of_value(facet, value);
+    struct fc_span row;
+    uint8_t out[8];
+    uint32_t rows = 0;
+    if (facet == FC_FACET_STATE) {
+        *number = value_of_state(value);
+        return FC_OK;
+    }
+    enum fc_err err = fc_index_row_get(txn, &key, &row);
+    bool known = err == FC_OK;
+    if ((known && row.len != sizeof out) || (err == FC_E_MISSING && had))
+        return FC_E_CORRUPT;
+    if (known) {
+        *number = fc_get_be32(row.data);
+        rows = fc_get_be32(row.data + 4);
+    } else if (err != FC_E_MISSING || !has) {
+        return err == FC_E_MISSING ? FC_OK : err;
+    } else if ((err = next_number(index, facet, number)) != FC_OK) {
+        return err;
+    }
+    if (had == has)
+        return FC_OK;
+    rows = has ? rows + 1 : rows - (rows > 0);
+    if (rows == 0)
+        return drop_value(txn, &key, facet, *number);
+    fc_put_be32(out, *number);
+    fc_put_be32(out + 4, rows);
+    err = fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_span(out, sizeof out));
+    struct fc_index_key by_number = fc_value_key_number(facet, *number);
+    return err == FC_OK && !known ? fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&by_number), value)
+                                  : err;
+}

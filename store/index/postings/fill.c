@@ -1,0 +1,191 @@
+/* An index that is made again: the rows of before go, then the entries of all feeds come, a part at
+ * a time. A feed's generation is held from the start, and has a mark up to which its entries are
+ * indexed: those above wait, like a load's, and all else about them is as ever. So entries may
+ * come, change and go between two parts, and nothing has to be done when it ends. */
+#include "store/index/postings/fill.h"
+
+#include <stdlib.h>
+
+#include "store/index/postings/bulk.h"
+#include "store/index/postings/merge_priv.h"
+#include "store/index/postings/word_prefixes.h"
+
+/* One that is to be asked has the table to itself. */
+static bool is_anothers(const struct fc_index *index, struct fc_span key)
+{
+    return index->role != FC_INDEX_ASKED && !index->other_side &&
+           key.data[0] >= FC_INDEX_OTHER_SIDE;
+}
+
+enum fc_err fc_index_clear(struct fc_index *index, uint32_t rows_max, bool *more)
+{
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
+    uint32_t left = rows_max;
+    for (; left > 0 && fc_kv_scan_next(&scan) && !is_anothers(index, scan.key); left--)
+        if (!(scan.key.len == 1 && scan.key.data[0] == FC_INDEX_INFO))
+            fc_kv_scan_del(&scan);
+    *more = left == 0;
+    index->stale = index->changed = true; /* so no version takes what is left for an index */
+    return fc_kv_scan_end(&scan);
+}
+
+enum fc_err fc_index_fill_begin(struct fc_index *index, uint64_t epoch)
+{
+    enum fc_err err = fc_index_reset(index, epoch, true);
+    index->filling = true;
+    return err;
+}
+
+enum fc_err fc_index_fill_feed(struct fc_index *index, uint32_t generation,
+                               const struct fc_hash *participant, const struct fc_ledger *ledger,
+                               bool aside)
+{
+    struct fc_index_generation row = {
+        .participant = *participant, .state = FC_GENERATION_HELD, .filling = true};
+    fc_index_judge(ledger, aside, &row);
+    return fc_index_generation_put(index, generation, &row);
+}
+
+enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
+                               const struct fc_hash *participant, uint64_t entries)
+{
+    uint32_t room = UINT32_MAX - index->staged;
+    index->staged += entries < room ? (uint32_t)entries : room;
+    return fc_index_generation_new(index, generation, participant);
+}
+
+/* The next generation that is not through; FC_E_MISSING: all are. */
+static enum fc_err next_filling(struct fc_index *index)
+{
+    struct fc_index_key from = fc_index_key_doc(FC_INDEX_GENERATION, index->filled_below);
+    struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), 1);
+    struct fc_index_generation row = {.filling = false};
+    while (!row.filling && fc_kv_scan_next(&scan)) {
+        index->filled_below = fc_get_be32(scan.key.data + 1);
+        scan.err = fc_index_generation_parse(scan.value, &row);
+    }
+    enum fc_err err = fc_kv_scan_end(&scan);
+    return err == FC_OK && !row.filling ? FC_E_MISSING : err;
+}
+
+static enum fc_err add_feeds(struct fc_index *index, struct fc_bulk *bulk, uint32_t left)
+{
+    enum fc_err err = FC_OK;
+    for (bool done = true; err == FC_OK && done && left > 0;) {
+        uint32_t added;
+        err = next_filling(index);
+        if (err == FC_OK)
+            err = fc_bulk_add(bulk, index->filled_below, left, &added, &done);
+        if (err == FC_OK)
+            left -= added;
+    }
+    return err;
+}
+
+/* -- words are held back ----------------------------------------------------------------------- */
+
+/* What is gathered over several parts and written when a chunk of documents is full: each part
+ * would else write most rows of words once more. It is lost with the process, and then recalled
+ * from the documents between held_from and held_to. */
+struct filler {
+    struct fc_bulk *bulk;
+    uint32_t has_below; /* of the documents that are held back */
+    enum { GATHERING, CLOSING, WRITING } doing;
+};
+enum { WORDS_PER_ENTRY = 16 }; /* that take as long to write as an entry to gather, about */
+
+static void filler_destroy(void *data)
+{
+    struct filler *filler = data;
+    fc_bulk_destroy(filler->bulk);
+    free(filler);
+}
+
+static enum fc_err take_filler(struct fc_index *index, struct filler **out)
+{
+    *out = index->filler;
+    if (*out)
+        return FC_OK;
+    struct filler *filler = calloc(1, sizeof *filler);
+    enum fc_err err = filler ? fc_bulk_create(index, &filler->bulk) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        free(filler);
+        return err;
+    }
+    filler->has_below = index->held_from;
+    index->filler = *out = filler;
+    index->filler_destroy = filler_destroy;
+    return FC_OK;
+}
+
+static enum fc_err finish(struct fc_index *index, uint32_t rows)
+{
+    bool more = false;
+    enum fc_err err = fc_index_merge_purged(index, rows, &more);
+    if (err != FC_OK || more)
+        return err;
+    index->purges = 0;
+    index->filling = false;
+    return FC_OK;
+}
+
+static enum fc_err gather(struct fc_index *index, struct filler *filler, uint32_t entries_max)
+{
+    uint32_t first = index->next_doc;
+    enum fc_err err = add_feeds(index, filler->bulk, entries_max);
+    bool through = err == FC_E_MISSING;
+    if (err == FC_OK || through)
+        err = fc_bulk_write_documents(filler->bulk);
+    if (err != FC_OK)
+        return err;
+    if (index->next_doc > first) {
+        index->held_from = index->held_from < index->held_to ? index->held_from : first;
+        index->held_to = filler->has_below = index->next_doc;
+    }
+    bool full = fc_bulk_full(filler->bulk) || index->held_to - index->held_from >= index->held_max;
+    if (index->held_from < index->held_to)
+        filler->doing = through || full ? CLOSING : GATHERING;
+    else if (through)
+        err = finish(index, entries_max);
+    return err;
+}
+
+static enum fc_err write_words(struct fc_index *index, struct filler *filler, uint32_t words_max)
+{
+    uint32_t chunk = index->held_from >> FC_DOCS_CHUNK_BITS;
+    bool more;
+    enum fc_err err = fc_bulk_words_write(filler->bulk, words_max, &more);
+    if (err != FC_OK || more)
+        return err;
+    index->held_from = index->held_to = 0;
+    filler->doing = GATHERING;
+    return fc_word_prefixes_settle(index, chunk);
+}
+
+static enum fc_err do_part(struct fc_index *index, struct filler *filler, uint32_t entries_max)
+{
+    if (filler->has_below < index->held_to)
+        return fc_bulk_recall(filler->bulk, &filler->has_below, index->held_to, entries_max);
+    switch (filler->doing) {
+    case GATHERING:
+        return gather(index, filler, entries_max);
+    case CLOSING:
+        filler->doing = WRITING;
+        return fc_bulk_words_begin(filler->bulk);
+    case WRITING:
+        return write_words(index, filler, entries_max * WORDS_PER_ENTRY);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_index_fill(struct fc_index *index, uint32_t entries_max)
+{
+    struct filler *filler;
+    enum fc_err err = take_filler(index, &filler);
+    index->changed = index->filler_ahead = true;
+    if (err == FC_OK)
+        err = do_part(index, filler, entries_max);
+    if (err != FC_OK || !index->filling)
+        fc_index_drop_filler(index);
+    return err;
+}

@@ -1,0 +1,338 @@
+/* Generations in the index: what of them is found, and when what was loaded is indexed. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/index/analyser/early.h"
+#include "store/index/postings/bulk.h"
+#include "store/record/part.h"
+
+enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
+                                    const struct fc_hash *participant)
+{
+    const struct fc_index_generation row = {.participant = *participant};
+    return fc_index_idle(index) ? FC_OK : fc_index_generation_put(index, generation, &row);
+}
+
+void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_generation *row)
+{
+    struct fc_participant who;
+    row->contested = false;
+    row->seen_max = 0;
+    if (aside || fc_ledger_participant(ledger, &row->participant, &who) != FC_OK)
+        return;
+    row->contested = who.contested || who.recovery_frozen || who.revocation;
+    row->seen_max = UINT64_MAX;
+    if (who.revocation)
+        row->seen_max = who.revocation->revocation.mode == FC_REVOKE_REMOVE
+                            ? 0
+                            : who.revocation->revocation.last_valid;
+}
+
+/* Takes the documents of later versions than `seen_max` out of `docs`. */
+static enum fc_err hide_later(struct fc_index *index, uint32_t generation, fc_version seen_max,
+                              struct fc_docs *docs)
+{
+    static const struct fc_hash first;
+    if (seen_max == UINT64_MAX)
+        return FC_OK;
+    struct fc_version_key from = fc_version_key(generation, seen_max + 1, &first);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(index->txn, FC_TABLE_BYVER, fc_span(from.b, sizeof from.b), 4);
+    while (fc_kv_scan_next(&scan)) {
+        struct fc_hash key_hash;
+        uint32_t doc;
+        memcpy(key_hash.b, scan.key.data + 12, sizeof key_hash.b);
+        scan.err = fc_index_doc_find(index->txn, generation, &key_hash, &doc);
+        if (scan.err == FC_OK)
+            fc_docs_remove(docs, doc);
+        else if (scan.err == FC_E_MISSING)
+            scan.err = FC_OK;
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+/* Makes those documents of a generation that are in `members` the ones of it in a set. */
+static enum fc_err set_members(struct fc_index *index, enum fc_docs_set set,
+                               const struct fc_docs *all, const struct fc_docs *members)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; err == FC_OK; chunk++) {
+        chunk = fc_docs_chunk(all, chunk);
+        if (chunk == UINT32_MAX)
+            break;
+        uint32_t *list = malloc(FC_DOCS_CHUNK * sizeof *list);
+        struct fc_docs *before = list ? fc_docs_create() : NULL;
+        struct fc_index_key key = fc_index_key_set(set, chunk);
+        err = before ? fc_index_docs_get(index->txn, &key, chunk, before) : FC_E_NOMEM;
+        if (err == FC_OK) {
+            fc_docs_minus(before, all);
+            size_t count = fc_docs_up(members, chunk << FC_DOCS_CHUNK_BITS, list, FC_DOCS_CHUNK);
+            while (count > 0 && list[count - 1] >> FC_DOCS_CHUNK_BITS != chunk)
+                count--;
+            fc_docs_add_many(before, list, count);
+            err = fc_index_docs_put(index, &key, chunk, before);
+        }
+        fc_docs_destroy(before);
+        free(list);
+    }
+    return err;
+}
+
+static enum fc_err show(struct fc_index *index, uint32_t generation,
+                        const struct fc_index_generation *row)
+{
+    struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
+    struct fc_docs *all = fc_docs_create(), *seen = NULL;
+    bool held = row->state == FC_GENERATION_HELD;
+    enum fc_err err = all ? fc_index_docs_all(index->txn, fc_index_span(&prefix), all) : FC_E_NOMEM;
+    if (err == FC_OK) {
+        seen = held && row->seen_max > 0 ? fc_docs_copy(all) : fc_docs_create();
+        err = seen ? FC_OK : FC_E_NOMEM;
+    }
+    if (err == FC_OK && fc_docs_count(seen) > 0)
+        err = hide_later(index, generation, row->seen_max, seen);
+    if (err == FC_OK)
+        err = set_members(index, FC_SET_SEEN, all, seen);
+    if (err == FC_OK)
+        err = set_members(index, FC_SET_CONTESTED, all, held && row->contested ? all : NULL);
+    fc_docs_destroy(all);
+    fc_docs_destroy(seen);
+    return err;
+}
+
+static enum fc_err change(struct fc_index *index, uint32_t generation,
+                          const struct fc_index_generation *row)
+{
+    enum fc_err err = fc_index_generation_put(index, generation, row);
+    return err == FC_OK ? show(index, generation, row) : err;
+}
+
+/* -- what was loaded --------------------------------------------------------------------------- */
+
+enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
+                                const struct fc_entry *entry, struct fc_span plain)
+{
+    if (fc_index_idle(index) || fc_part_is(entry->key))
+        return FC_OK;
+    if (!index->early)
+        index->early = fc_early_create(index->analyser);
+    return index->early ? fc_early_put(index->early, generation, entry, plain) : FC_E_NOMEM;
+}
+
+void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
+{
+    if (!index || !index->early)
+        return;
+    fc_early_forget(index->early, generation);
+    if (!fc_early_is_idle(index->early))
+        return;
+    fc_early_destroy(index->early);
+    index->early = NULL;
+}
+
+/* All that waits in a generation; what is more than there is room for is written. */
+static enum fc_err add_all(struct fc_bulk *bulk, uint32_t generation)
+{
+    uint32_t added;
+    bool done = false;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && !done) {
+        err = fc_bulk_add(bulk, generation, UINT32_MAX, &added, &done);
+        if (err == FC_OK && fc_bulk_full(bulk))
+            err = fc_bulk_write(bulk);
+    }
+    return err;
+}
+
+static enum fc_err index_rest(struct fc_index *index, uint32_t generation)
+{
+    struct fc_bulk *bulk = NULL;
+    enum fc_err err = fc_bulk_create(index, &bulk);
+    if (err == FC_OK)
+        err = add_all(bulk, generation);
+    if (err == FC_OK)
+        err = fc_bulk_write(bulk);
+    fc_bulk_destroy(bulk);
+    return err;
+}
+
+/* Of a small feed what waits is made rows of its own, which one merge takes in with others'. */
+enum { FEW = 256 };
+
+static enum fc_err add_rest(struct fc_index *index, uint32_t generation, const struct fc_hash *upto)
+{
+    struct fc_entry_key from = fc_entry_key(generation, upto);
+    struct fc_buf hold = {0};
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(index->txn, FC_TABLE_ENTRY, fc_span(from.b, sizeof from.b), 4);
+    while (fc_kv_scan_next(&scan)) {
+        struct fc_entry entry;
+        struct fc_hash key_hash;
+        struct fc_span frame;
+        memcpy(key_hash.b, scan.key.data + 4, sizeof key_hash.b);
+        if (fc_hash_eq(&key_hash, upto))
+            continue;
+        fc_buf_clear(&hold);
+        scan.err = fc_entry_get(index->txn, generation, &key_hash, &hold, &entry);
+        if (scan.err == FC_OK)
+            scan.err = fc_entry_frame(index->txn, generation, &entry, &frame);
+        if (scan.err == FC_OK)
+            scan.err = fc_index_put(index, generation, NULL, &entry,
+                                    (struct fc_index_content){.frame = frame});
+    }
+    fc_buf_finish(&hold);
+    return fc_kv_scan_end(&scan);
+}
+
+/* Loads come side by side, and end soon after one another: what all of them have by now is written
+ * together. */
+enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)(void *ctx),
+                                        void *ctx)
+{
+    struct fc_bulk *bulk = NULL;
+    uint32_t generation;
+    if (fc_index_idle(index) || index->staged <= FEW)
+        return FC_OK;
+    enum fc_err err = fc_bulk_create(index, &bulk);
+    while (err == FC_OK && (generation = next(ctx)) > 0)
+        err = add_all(bulk, generation);
+    if (err == FC_OK)
+        err = fc_bulk_write(bulk);
+    fc_bulk_destroy(bulk);
+    return err;
+}
+
+/* Loads fill chunks: so a large one writes each row of the index once. */
+enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx), void *ctx)
+{
+    struct fc_bulk *bulk = NULL;
+    uint32_t generation, added;
+    bool done;
+    if (fc_index_idle(index))
+        return FC_OK;
+    uint32_t room = FC_DOCS_CHUNK - index->next_doc % FC_DOCS_CHUNK;
+    if (index->staged < room)
+        return FC_OK;
+    enum fc_err err = fc_bulk_create(index, &bulk);
+    while (err == FC_OK && room > 0 && (generation = next(ctx)) > 0) {
+        err = fc_bulk_add(bulk, generation, room, &added, &done);
+        room -= added;
+    }
+    if (err == FC_OK)
+        err = fc_bulk_write(bulk);
+    fc_bulk_destroy(bulk);
+    /* What was counted and is no longer there, of loads that were given up, is no reason to look
+     * again at every commit. */
+    if (room > 0)
+        index->staged = 0;
+    return err;
+}
+
+/* -- what becomes of them ---------------------------------------------------------------------- */
+
+enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation,
+                                     const struct fc_ledger *ledger)
+{
+    struct fc_index_generation row;
+    if (fc_index_idle(index))
+        return FC_OK;
+    /* What was staged is merged before it can be found: searches do not read those rows. */
+    enum fc_err err = fc_index_merge_staged(index);
+    bool few = index->staged <= FEW;
+    if (err == FC_OK && !few)
+        err = index_rest(index, generation);
+    if (err == FC_OK)
+        err = fc_index_generation_get(index->txn, generation, &row);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    struct fc_hash upto = row.upto;
+    row.state = FC_GENERATION_HELD;
+    fc_index_judge(ledger, false, &row);
+    err = change(index, generation, &row);
+    return err == FC_OK && few ? add_rest(index, generation, &upto) : err;
+}
+
+enum fc_err fc_index_generation_drop(struct fc_index *index, uint32_t generation)
+{
+    struct fc_index_generation row;
+    if (fc_index_idle(index))
+        return FC_OK;
+    enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (row.state != FC_GENERATION_HELD)
+        return FC_OK;
+    row.state = FC_GENERATION_DROPPED;
+    row.filling = false;
+    return change(index, generation, &row);
+}
+
+enum fc_err fc_index_settle(struct fc_index *index, uint32_t generation,
+                            const struct fc_ledger *ledger, bool aside)
+{
+    struct fc_index_generation row;
+    if (fc_index_idle(index))
+        return FC_OK;
+    enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    const struct fc_index_generation before = row;
+    fc_index_judge(ledger, aside, &row);
+    if (row.contested == before.contested && row.seen_max == before.seen_max)
+        return FC_OK;
+    return change(index, generation, &row);
+}
+
+/* -- tidying ----------------------------------------------------------------------------------- */
+
+/* The next entry of a generation that is indexed; FC_E_MISSING. */
+static enum fc_err next_entry(struct fc_index *index, uint32_t generation, struct fc_hash *key_hash)
+{
+    static const struct fc_hash first;
+    struct fc_index_key from = fc_index_key_entry(generation, &first);
+    struct fc_kv_scan scan = fc_kv_scan_from(index->txn, FC_TABLE_INDEX, fc_index_span(&from), 5);
+    if (fc_kv_scan_next(&scan))
+        memcpy(key_hash->b, scan.key.data + 5, sizeof key_hash->b);
+    else if (scan.err == FC_OK)
+        scan.err = FC_E_MISSING;
+    return fc_kv_scan_end(&scan);
+}
+
+static enum fc_err delete_generation(struct fc_index *index, uint32_t generation)
+{
+    struct fc_index_key row = fc_index_key_doc(FC_INDEX_GENERATION, generation);
+    enum fc_err err = fc_index_row_del(index, &row);
+    for (uint32_t chunk = 0; err == FC_OK && chunk <= index->next_doc >> FC_DOCS_CHUNK_BITS;
+         chunk++) {
+        struct fc_index_key key = fc_index_key_generation(generation, chunk);
+        err = fc_index_row_del(index, &key);
+    }
+    return err;
+}
+
+enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation, uint32_t *left)
+{
+    struct fc_buf hold = {0};
+    enum fc_err err = FC_OK;
+    if (fc_index_idle(index))
+        return FC_OK;
+    while (err == FC_OK && *left > 0) {
+        struct fc_hash key_hash;
+        struct fc_entry entry;
+        err = next_entry(index, generation, &key_hash);
+        if (err != FC_OK)
+            break;
+        fc_buf_clear(&hold);
+        err = fc_entry_get(index->txn, generation, &key_hash, &hold, &entry);
+        if (err == FC_E_MISSING)
+            err = FC_E_CORRUPT;
+        if (err == FC_OK)
+            err = fc_index_remove(index, generation, &entry);
+        (*left)--;
+    }
+    fc_buf_finish(&hold);
+    /* Rows PURGED still speak of the generation, which they need not be asked about. */
+    if (err == FC_E_MISSING)
+        err = delete_generation(index, generation);
+    return err;
+}

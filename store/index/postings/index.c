@@ -1,0 +1,288 @@
+#include "store/index/postings/index.h"
+
+#include <stdlib.h>
+
+#include "store/index/analyser/early.h"
+#include "store/index/postings/changes.h"
+#include "store/index/postings/doc_pages.h"
+#include "store/index/postings/facet_columns.h"
+#include "store/index/postings/word_prefixes.h"
+#include "store/index/thesaurus/concepts.h"
+#include "store/record/part.h"
+
+static uint32_t fingerprint(struct fc_stemmer *stemmer)
+{
+    const uint32_t parts[] = {FC_INDEX_LAYOUT, FC_FACETS, fc_concepts_sum(),
+                              fc_stemmer_fingerprint(stemmer), fc_words_fingerprint()};
+    uint32_t sum = 0;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        sum = (sum ^ parts[i]) * 0x01000193u;
+    return sum;
+}
+
+enum fc_err fc_index_create(struct fc_index **out)
+{
+    struct fc_index *index = calloc(1, sizeof *index);
+    *out = index;
+    if (!index)
+        return FC_E_NOMEM;
+    index->stale = true;
+    index->word_prefixes_after = FC_WORD_PREFIXES_AFTER;
+    index->held_max = FC_INDEX_HELD_MAX;
+    index->changes_min = FC_INDEX_CHANGES_MIN;
+    index->purges_max = FC_INDEX_PURGES_MAX;
+    enum fc_err err = fc_analyser_create(&index->analyser);
+    if (err != FC_OK) {
+        fc_index_destroy(index);
+        *out = NULL;
+        return err;
+    }
+    index->version = fingerprint(index->analyser->stemmer);
+    return FC_OK;
+}
+
+uint32_t fc_index_version(const struct fc_index *index)
+{
+    return index->version;
+}
+
+void fc_index_destroy(struct fc_index *index)
+{
+    if (!index)
+        return;
+    fc_index_drop_filler(index);
+    fc_changes_destroy(index->changes);
+    fc_early_destroy(index->early);
+    fc_analyser_destroy(index->analyser);
+    fc_buf_finish(&index->value);
+    free(index);
+}
+
+void fc_index_enter(struct fc_index *index, struct fc_txn *txn)
+{
+    fc_index_changes_forget(index);
+    if (!index)
+        return;
+    index->whole = txn;
+    index->txn = fc_index_view(index, txn, &index->side);
+}
+
+bool fc_index_changed(const struct fc_index *index)
+{
+    return index && index->changed;
+}
+
+void fc_index_committed(struct fc_index *index)
+{
+    if (index)
+        index->changed = index->filler_ahead = false;
+}
+
+enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete)
+{
+    index->epoch = epoch;
+    index->next_doc = index->pending = index->staged = index->purges = index->languages = 0;
+    index->filled_below = index->held_from = index->held_to = 0;
+    fc_index_drop_filler(index);
+    index->stale = !complete;
+    index->filling = false;
+    index->changed = true;
+    return fc_index_write(index);
+}
+
+/* -- documents --------------------------------------------------------------------------------- */
+
+static enum fc_err add_document(struct fc_index *index, uint32_t generation,
+                                const struct fc_entry *entry, struct fc_span frame)
+{
+    struct fc_analyser *analyser = index->analyser;
+    struct fc_doc_pages pages = {.open = false};
+    struct fc_index_generation row;
+    enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
+    bool held = err == FC_OK && row.state == FC_GENERATION_HELD;
+    if (err == FC_OK && fc_index_waits(&row, &entry->key_hash)) {
+        index->staged += !held;
+        index->changed = true;
+        return FC_OK;
+    }
+    if (err == FC_OK)
+        err = fc_analyse_frame(analyser, generation, entry, frame);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    if (index->next_doc == UINT32_MAX)
+        return FC_E_BOUND;
+    struct fc_span terms = fc_buf_span(&analyser->terms);
+    struct fc_index_key waits =
+        fc_index_key_doc(held ? FC_INDEX_PENDING : FC_INDEX_STAGED, index->next_doc);
+    err = fc_doc_pages_add(&pages, index, generation, index->next_doc, &entry->key_hash, terms);
+    if (err == FC_OK)
+        err = fc_doc_pages_close(&pages, index);
+    if (err == FC_OK)
+        err = fc_index_row_put(index, &waits, terms);
+    index->languages |= analyser->languages;
+    index->next_doc++;
+    index->pending += held;
+    index->staged += !held;
+    index->changed = true;
+    return err;
+}
+
+/* The rows that still wait to be merged go at once. FC_E_MISSING: it was merged. */
+static enum fc_err remove_pending(struct fc_index *index, uint32_t doc)
+{
+    static const uint8_t kinds[] = {FC_INDEX_PENDING, FC_INDEX_STAGED};
+    enum fc_err err = FC_E_MISSING;
+    for (size_t i = 0; i < sizeof kinds && err == FC_E_MISSING; i++) {
+        struct fc_index_key key = fc_index_key_doc(kinds[i], doc);
+        err = fc_kv_del(index->txn, FC_TABLE_INDEX, fc_index_span(&key));
+    }
+    return err;
+}
+
+/* What it said is worked out again, for the merge to take it out of the bitmaps. */
+static enum fc_err purge(struct fc_index *index, uint32_t generation, uint32_t doc,
+                         const struct fc_entry *old)
+{
+    struct fc_span frame;
+    enum fc_err err = fc_entry_frame(index->txn, generation, old, &frame);
+    if (err == FC_OK)
+        err = fc_analyse_frame(index->analyser, generation, old, frame);
+    if (err == FC_OK)
+        err = fc_index_purge_later(index, doc, fc_buf_span(&index->analyser->terms));
+    return err == FC_OK ? fc_index_docs_hide(index, generation, &doc, 1) : err;
+}
+
+/* All but its row ENTRY. `*had`: there is one. */
+static enum fc_err take_out(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
+                            bool *had)
+{
+    struct fc_doc_pages pages = {.open = false};
+    uint32_t doc;
+    enum fc_err err = fc_index_doc_find(index->txn, generation, &old->key_hash, &doc);
+    *had = err == FC_OK;
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    err = remove_pending(index, doc);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    bool merged = err == FC_E_MISSING;
+    if (index->changes)
+        return fc_changes_remove(index->changes, old, doc, merged);
+    err = merged ? purge(index, generation, doc, old) : FC_OK;
+    if (err == FC_OK)
+        err = fc_doc_pages_remove(&pages, index, doc);
+    return err == FC_OK ? fc_doc_pages_close(&pages, index) : err;
+}
+
+enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation, const struct fc_entry *old)
+{
+    struct fc_index_key by_entry = fc_index_key_entry(generation, &old->key_hash);
+    bool had = false;
+    enum fc_err err = fc_index_idle(index) ? FC_OK : take_out(index, generation, old, &had);
+    return err == FC_OK && had ? fc_index_row_del(index, &by_entry) : err;
+}
+
+/* -- a change of status alone ------------------------------------------------------------------ */
+
+static enum fc_err touch_pending(struct fc_index *index, uint8_t kind, uint32_t doc,
+                                 const struct fc_entry *entry)
+{
+    struct fc_buf *terms = &index->analyser->terms;
+    struct fc_index_key key = fc_index_key_doc(kind, doc);
+    struct fc_terms head;
+    struct fc_span row;
+    enum fc_err err = fc_index_row_get(index->txn, &key, &row);
+    if (err == FC_OK)
+        err = fc_terms_parse(row, &head);
+    if (err != FC_OK)
+        return err;
+    fc_buf_clear(terms);
+    fc_buf_append(terms, row.data, row.len);
+    if (terms->failed)
+        return FC_E_NOMEM;
+    head.version = entry->version;
+    head.status = entry->status;
+    fc_terms_head(terms->data, &head);
+    return fc_index_row_put(index, &key, fc_buf_span(terms));
+}
+
+static enum fc_err set_status(struct fc_index *index, uint32_t doc, enum fc_status status, bool on)
+{
+    const char *name = fc_status_name(status);
+    struct fc_index_key key = fc_index_key_item(
+        FC_TAG_FACET + FC_FACET_STATE, doc >> FC_DOCS_CHUNK_BITS, fc_span_str(name ? name : ""));
+    return fc_index_docs_patch(index, &key, &doc, 1, on);
+}
+
+static enum fc_err touch(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
+                         const struct fc_entry *entry)
+{
+    struct fc_index_generation row;
+    uint32_t doc;
+    enum fc_err err = fc_index_doc_find(index->txn, generation, &entry->key_hash, &doc);
+    if (err != FC_OK) /* it waits */
+        return err == FC_E_MISSING ? FC_OK : err;
+    err = touch_pending(index, FC_INDEX_PENDING, doc, entry);
+    if (err == FC_E_MISSING)
+        err = touch_pending(index, FC_INDEX_STAGED, doc, entry);
+    if (err != FC_E_MISSING)
+        return err;
+    err = set_status(index, doc, old->status, false);
+    if (err == FC_OK)
+        err = set_status(index, doc, entry->status, true);
+    if (err == FC_OK)
+        err = fc_facet_columns_put_state(index, doc, entry->status);
+    if (err == FC_OK)
+        err = fc_index_generation_get(index->txn, generation, &row);
+    if (err != FC_OK)
+        return err;
+    struct fc_index_key seen = fc_index_key_set(FC_SET_SEEN, doc >> FC_DOCS_CHUNK_BITS);
+    return fc_index_docs_patch(index, &seen, &doc, 1, fc_index_seen(&row, entry->version));
+}
+
+enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
+                         const struct fc_entry *entry, struct fc_index_content content)
+{
+    bool had;
+    if (fc_index_idle(index) || fc_part_is(entry->key))
+        return FC_OK;
+    if (content.keeps && !content.frame.data)
+        return touch(index, generation, old, entry);
+    if (entry->state != FC_CONTENT_PRESENT)
+        content = (struct fc_index_content){0};
+    enum fc_err err = FC_OK;
+    if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
+        err = old ? take_out(index, generation, old, &had) : FC_OK;
+        return err == FC_OK ? fc_changes_add(index->changes, entry, &content) : err;
+    }
+    err = old ? fc_index_remove(index, generation, old) : FC_OK;
+    return err == FC_OK ? add_document(index, generation, entry, content.frame) : err;
+}
+
+/* -- many at once ------------------------------------------------------------------------------ */
+
+enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation, size_t count)
+{
+    struct fc_index_generation row;
+    if (fc_index_idle(index) || index->filling || count < index->changes_min)
+        return FC_OK;
+    enum fc_err err = fc_index_generation_get(index->txn, generation, &row);
+    if (err != FC_OK || row.state != FC_GENERATION_HELD)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    return fc_changes_create(index, generation, &index->changes);
+}
+
+enum fc_err fc_index_changes_write(struct fc_index *index)
+{
+    enum fc_err err = index && index->changes ? fc_changes_write(index->changes) : FC_OK;
+    fc_index_changes_forget(index);
+    return err;
+}
+
+void fc_index_changes_forget(struct fc_index *index)
+{
+    if (!index)
+        return;
+    fc_changes_destroy(index->changes);
+    index->changes = NULL;
+}

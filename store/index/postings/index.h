@@ -1,0 +1,118 @@
+/* The search index: terms by field, facets and columns of every entry of a replica, written in the
+ * same transaction as the entries, so that it is never behind them and never says otherwise.
+ *
+ * A document is an entry under a number. What an entry says is worked out when it is put and kept
+ * as one row; rows are merged into the bitmaps some at a time, at commits. Until then searches
+ * read the rows themselves. A generation that is being loaded is indexed as it comes and seen when
+ * it is flipped. Nothing of it is signed; it can be made again from the entries at any time.
+ *
+ * Functions marked [w] write in the transaction that was entered, and do nothing with an index that
+ * is NULL or must be made again. Errors are the store's; those of the content indexed are none:
+ * what cannot be read is found by its key alone. */
+#ifndef FC_STORE_INDEX_POSTINGS_INDEX_H
+#define FC_STORE_INDEX_POSTINGS_INDEX_H
+
+#include "store/index/analyser/terms.h"
+#include "store/kv/core/kv.h"
+#include "store/ledger/ledger.h"
+#include "store/record/entry.h"
+
+enum {
+    FC_INDEX_LAYOUT = 15,       /* and extraction; see fc_index_version */
+    FC_INDEX_PENDING_MAX = 256, /* rows that searches read before they are merged */
+    FC_INDEX_CHANGES_MIN = FC_INDEX_PENDING_MAX + 1, /* that are written together */
+    FC_INDEX_PURGES_MAX = 128 * 1024, /* deleted documents, before commits take them out */
+    FC_INDEX_HELD_MAX = 16384, /* whose words are gathered while it is made again: to put these in
+                                  order is the longest step */
+};
+
+struct fc_index;
+FC_MUST_USE enum fc_err fc_index_create(struct fc_index **index);
+void fc_index_destroy(struct fc_index *index); /* NULL is fine */
+
+/* A fingerprint of all that shapes it: the layout, the facets, the table of concepts, and the
+ * libraries that fold and stem words. An index with another one is rebuilt. Nothing of ICU's
+ * collation is stored, and bitmaps are stored in Roaring's portable format, so neither counts. */
+uint32_t fc_index_version(const struct fc_index *index);
+
+/* The transaction that it writes in from here on; NULL: none is open. */
+void fc_index_enter(struct fc_index *index, struct fc_txn *txn);
+
+/* What the replica tells it, each before the row in question changes. [w] */
+struct fc_index_content {
+    struct fc_span frame; /* as it is kept; NULL data: none comes with the entry */
+    struct fc_span plain; /* what that holds, from who has it at hand; else empty */
+    bool keeps;           /* the entry had one, which stays unless another comes */
+};
+/* `entry` takes the place of `old` (NULL: there was none). */
+FC_MUST_USE enum fc_err fc_index_put(struct fc_index *index, uint32_t generation,
+                                     const struct fc_entry *old, const struct fc_entry *entry,
+                                     struct fc_index_content content);
+FC_MUST_USE enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation,
+                                        const struct fc_entry *old);
+/* So many entries of a generation are about to be put or removed, each of them once, and nothing
+ * else is told until the end. If they are many they are gathered (store/index/postings/changes.h):
+ * then they are not all in the index before they are written, and are to be forgotten when what was
+ * written meanwhile is taken back. */
+FC_MUST_USE enum fc_err fc_index_changes_begin(struct fc_index *index, uint32_t generation,
+                                               size_t count);
+FC_MUST_USE enum fc_err fc_index_changes_write(struct fc_index *index);
+void fc_index_changes_forget(struct fc_index *index);
+/* A generation: made for a load, held by its feed, dropped; its rows about to be deleted. */
+FC_MUST_USE enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
+                                                const struct fc_hash *participant);
+/* An entry of a large load was staged: what it says is worked out while others come, on all cores.
+ * `plain` is its content, empty when it is not here. To be told when the load has ended, whatever
+ * became of it. */
+FC_MUST_USE enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
+                                            const struct fc_entry *entry, struct fc_span plain);
+void fc_index_forget_ahead(struct fc_index *index, uint32_t generation);
+/* All entries of a load have come: most are indexed now, outside of what may be taken back, with
+ * those of the other loads; `next` gives one generation after another, and 0 at the end. */
+FC_MUST_USE enum fc_err fc_index_generation_through(struct fc_index *index,
+                                                    uint32_t (*next)(void *ctx), void *ctx);
+FC_MUST_USE enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation,
+                                                 const struct fc_ledger *ledger);
+FC_MUST_USE enum fc_err fc_index_generation_drop(struct fc_index *index, uint32_t generation);
+FC_MUST_USE enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation,
+                                                 uint32_t *left);
+/* [w] The ledger says something else of who owns a held generation: frozen, contested, no member;
+ * or its feed was set aside, or is so no more. */
+FC_MUST_USE enum fc_err fc_index_settle(struct fc_index *index, uint32_t generation,
+                                        const struct fc_ledger *ledger, bool aside);
+
+/* [w] Merges what has waited long enough; everything with `all`. */
+FC_MUST_USE enum fc_err fc_index_merge(struct fc_index *index, bool all);
+/* [w] Merges all that searches read one by one, and takes `rows_max` deleted documents out.
+ * `*more`: some of those are left. */
+FC_MUST_USE enum fc_err fc_index_tidy(struct fc_index *index, uint32_t rows_max, bool *more);
+/* [w] The same of rows of generations that are not held yet. */
+FC_MUST_USE enum fc_err fc_index_merge_staged(struct fc_index *index);
+/* [w] Indexes entries of generations that are being loaded, if there are enough; `next` gives one
+ * after another, and 0 at the end. */
+FC_MUST_USE enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
+                                        void *ctx);
+
+/* Reads what the store holds of it, also back from memory after a transaction was lost. `arrivals`
+ * is the replica's arrival index: an index that was last written at another one has missed changes
+ * by a program of another version, and is rebuilt. */
+FC_MUST_USE enum fc_err fc_index_open(struct fc_index *index, struct fc_txn *txn,
+                                      uint64_t arrivals);
+/* The same of one beside `asked`: being made in its place, or left over. FC_E_MISSING: there is
+ * none; with `second` NULL that is all that is looked at. */
+FC_MUST_USE enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index *asked,
+                                             struct fc_txn *txn);
+/* Before every commit: the arrival index that it will have. NULL is fine. */
+void fc_index_reach(struct fc_index *index, uint64_t arrivals);
+/* Before a commit that changes it, and after one that succeeded. */
+FC_MUST_USE enum fc_err fc_index_write(struct fc_index *index);
+bool fc_index_changed(const struct fc_index *index); /* since the last commit; NULL: no */
+void fc_index_committed(struct fc_index *index);
+/* [w] An empty index for an empty store, or none in place of one that must not be trusted. `epoch`
+ * tells it from all others. */
+FC_MUST_USE enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete);
+
+/* For a replica that keeps none: what the store has would fall behind. Of a second one as well. */
+FC_MUST_USE enum fc_err fc_index_forget(struct fc_txn *txn);
+
+#endif

@@ -1,0 +1,26 @@
+/* Writing what a lexicon has gathered of a chunk: a row for each term of each field, and the
+ * dictionary, which counts the rows of a word. */
+#ifndef FC_STORE_INDEX_POSTINGS_POSTINGS_H
+#define FC_STORE_INDEX_POSTINGS_POSTINGS_H
+
+#include "store/index/postings/lexicon.h"
+#include "store/index/postings/priv.h"
+
+struct fc_postings {
+    struct fc_index *index;
+    struct fc_lexicon *lexicon;
+    uint32_t chunk;
+    uint32_t at[FC_TIERS]; /* the next row of each field, with _some */
+    struct fc_buf hold;
+};
+/* [w] All of it at once, in the order of the keys. */
+FC_MUST_USE enum fc_err fc_postings_write(struct fc_postings *postings);
+
+/* The same over several transactions. Each word is written with all its rows and its place in the
+ * dictionary, so to begin anew changes nothing of what is there. */
+FC_MUST_USE enum fc_err fc_postings_begin(struct fc_postings *postings);
+/* [w] `*more`: words are left. */
+FC_MUST_USE enum fc_err fc_postings_write_some(struct fc_postings *postings, uint32_t words_max,
+                                               bool *more);
+
+#endif

@@ -1,0 +1,559 @@
+/* Makes the table of concepts of what people wrote in store/index/thesaurus/words/. Part of the
+ * build:
+ *
+ *     fc-concepts TABLE small.yaml WORDS.yaml...
+ *
+ * The first file has words without a meaning of their own, which phrases are found without. Each
+ * other is a field. Its lines are "concept:" at the margin and, further in, "xx: a word, another"
+ * for each language; "see: concept, concept" names what is close. `?` before a word says that it
+ * means other things as well. Whatever is wrong is told with its line, and ends the build. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/document/country.h"
+#include "store/document/stem.h"
+#include "store/index/thesaurus/concepts.h"
+#include "store/index/thesaurus/table.h"
+#include "store/text/theme.h"
+#include "store/text/value_name.h"
+#include "store/text/words.h"
+
+/* What the numbers of the table hold, see store/index/thesaurus/table.h. */
+enum {
+    CONCEPTS_MAX = 16 * 1024,
+    WORDS_MAX = 512 * 1024,
+    CONCEPT_WORDS_MAX = UINT8_MAX,
+    LINE_MAX = 4096,
+    TEXTS_MAX = 1 << 20
+};
+
+static const char *const official[] = {"bg", "cs", "da", "de", "el", "en", "es", "et",
+                                       "fi", "fr", "ga", "hr", "hu", "it", "lt", "lv",
+                                       "mt", "nl", "pl", "pt", "ro", "sk", "sl", "sv"};
+enum { OFFICIAL = sizeof official / sizeof official[0] };
+
+struct concept {
+    uint32_t name, first, count, file, line;
+    uint32_t languages;
+    char *see;
+};
+struct word {
+    uint64_t hash, terms; /* of its stems, and of what documents are looked up by */
+    uint32_t text, concept, language, line;
+    bool loose;
+};
+struct form {
+    uint32_t text, languages, small;
+};
+struct table {
+    struct concept *concepts;
+    struct word *words;
+    struct form *forms;
+    uint32_t *stems, *kept;
+    uint32_t concept_count, word_count, slots, stem_slots;
+    struct fc_buf texts;
+    struct fc_stemmer *stemmer;
+    char *const *files;
+    uint32_t file, line, faults;
+};
+
+static void fault(struct table *table, uint32_t file, uint32_t line, const char *what,
+                  const char *about)
+{
+    if (table->faults++ < 100)
+        fprintf(stderr, "%s:%u: %s%s\n", table->files[file], line, what, about);
+}
+
+static void need(const void *memory)
+{
+    if (memory)
+        return;
+    fputs("fc-concepts: there is not enough memory\n", stderr);
+    exit(1);
+}
+
+/* -- texts ------------------------------------------------------------------------------------- */
+
+static struct fc_span text_of(const struct table *table, uint32_t place)
+{
+    return fc_span(table->texts.data + place + 1, table->texts.data[place]);
+}
+
+/* Once each: many languages have the same words. */
+static uint32_t keep(struct table *table, struct fc_span text)
+{
+    uint32_t place = (uint32_t)table->texts.len;
+    uint32_t slot = fc_concept_slot(fc_concept_hash(text), TEXTS_MAX);
+    for (; table->kept[slot]; slot = (slot + 1) & (TEXTS_MAX - 1))
+        if (fc_span_eq(text_of(table, table->kept[slot] - 1), text))
+            return table->kept[slot] - 1;
+    table->kept[slot] = place + 1;
+    const uint8_t len = (uint8_t)text.len;
+    fc_buf_append(&table->texts, &len, 1);
+    if (len > 0)
+        fc_buf_append(&table->texts, text.data, len);
+    need(table->texts.failed ? NULL : table->texts.data);
+    return place;
+}
+
+static char *trim(char *text)
+{
+    text += strspn(text, " ");
+    size_t len = strlen(text);
+    while (len > 0 && strchr(" \r\n", text[len - 1]))
+        text[--len] = '\0';
+    return text;
+}
+
+/* -- words ------------------------------------------------------------------------------------- */
+
+static struct form *form_of(struct table *table, struct fc_span word)
+{
+    uint32_t slot = fc_concept_slot(fc_concept_hash(word), table->slots);
+    while (table->forms[slot].text &&
+           !fc_span_eq(text_of(table, table->forms[slot].text - 1), word))
+        slot = (slot + 1) & (table->slots - 1);
+    if (!table->forms[slot].text)
+        table->forms[slot].text = keep(table, word) + 1;
+    return &table->forms[slot];
+}
+
+static bool is_small_word(void *ctx, struct fc_span word, int language)
+{
+    return form_of(ctx, word)->small & 1u << language;
+}
+
+static void add_small(struct table *table, int language, const char *text)
+{
+    struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
+    struct fc_word word;
+    while (fc_word_next(&reader, &word))
+        form_of(table, fc_span(word.text, word.len))->small |= 1u << language;
+}
+
+/* Also those of phrases: they are words of that language. */
+static void add_forms(struct table *table, int language, const char *text)
+{
+    struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
+    struct fc_word word;
+    while (fc_word_next(&reader, &word)) {
+        struct form *form = form_of(table, fc_span(word.text, word.len));
+        if (!(form->small & 1u << language))
+            form->languages |= 1u << language;
+    }
+}
+
+static void add_word(struct table *table, struct concept *concept, int language, char *text)
+{
+    struct fc_phrase_stems stems, terms;
+    bool loose = text[0] == '?';
+    text = trim(text + loose);
+    fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_STEMS, is_small_word,
+                    table, &stems);
+    fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_TERMS, is_small_word,
+                    table, &terms);
+    if (stems.words == 0 || stems.words > FC_CONCEPT_WORDS_MAX || strlen(text) > UINT8_MAX) {
+        fault(table, table->file, table->line, "a word or up to five are wanted, not: ", text);
+        return;
+    }
+    add_forms(table, language, text);
+    uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
+    for (uint32_t i = concept->first; i < table->word_count; i++)
+        if (table->words[i].language == (uint32_t)language && table->words[i].terms == looked_up)
+            return; /* another form of it */
+    if (table->word_count == WORDS_MAX || concept->count == CONCEPT_WORDS_MAX) {
+        fault(table, table->file, table->line, "there is no room for more words: ", text);
+        return;
+    }
+    table->words[table->word_count++] = (struct word){
+        .text = keep(table, fc_span_str(text)),
+        .hash = fc_concept_hash(fc_span(stems.text, stems.len)),
+        .terms = looked_up,
+        .concept = (uint32_t)(concept - table->concepts),
+        .language = (uint32_t)language,
+        .line = table->line,
+        .loose = loose,
+    };
+    concept->count++;
+}
+
+/* -- files ------------------------------------------------------------------------------------- */
+
+static bool holds_small(const struct table *table, const struct concept *concept)
+{
+    return fc_span_eq(text_of(table, concept->name), fc_span_str("small words"));
+}
+
+static int official_language(const char *code)
+{
+    for (size_t i = 0; i < OFFICIAL; i++)
+        if (strcmp(official[i], code) == 0)
+            return fc_stem_language(code);
+    return -1;
+}
+
+static void read_value(struct table *table, struct concept *concept, const char *name, char *value)
+{
+    int language = official_language(name);
+    if (strcmp(name, "see") == 0) {
+        need(concept->see = strdup(value));
+        return;
+    }
+    if (language < 0) {
+        fault(table, table->file, table->line, "this is no official language of the EU: ", name);
+        return;
+    }
+    concept->languages |= 1u << language;
+    if (holds_small(table, concept)) {
+        add_small(table, language, value);
+        return;
+    }
+    for (char *rest = value, *word; (word = strsep(&rest, ","));)
+        add_word(table, concept, language, trim(word));
+}
+
+static struct concept *begin_concept(struct table *table, const char *name)
+{
+    if (table->concept_count == CONCEPTS_MAX)
+        need(NULL);
+    for (uint32_t i = 0; i < table->concept_count; i++)
+        if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
+            fault(table, table->file, table->line, "this concept stands twice: ", name);
+    struct concept *concept = &table->concepts[table->concept_count++];
+    *concept = (struct concept){.name = keep(table, fc_span_str(name)),
+                                .first = table->word_count,
+                                .file = table->file,
+                                .line = table->line};
+    return concept;
+}
+
+static void read_line(struct table *table, struct concept **concept, char *line)
+{
+    bool inside = line[0] == ' ';
+    char *name = trim(line), *colon = strchr(name, ':');
+    if (name[0] == '\0' || name[0] == '#')
+        return;
+    if (!colon || (inside && !*concept) || (!inside && colon[1] != '\0')) {
+        fault(table, table->file, table->line, "this is no line of a concept: ", name);
+        return;
+    }
+    *colon = '\0';
+    if (inside)
+        read_value(table, *concept, name, trim(colon + 1));
+    else
+    *concept = begin_concept(table, name);
+}
+
+static void read_file(struct table *table, uint32_t file)
+{
+    char line[LINE_MAX];
+    struct concept *concept = NULL;
+    FILE *in = fopen(table->files[file], "r");
+    if (!in) {
+        perror(table->files[file]);
+        exit(1);
+    }
+    table->file = file;
+    for (table->line = 1; fgets(line, sizeof line, in); table->line++)
+        read_line(table, &concept, line);
+    fclose(in);
+}
+
+/* -- what holds for all of them ---------------------------------------------------------------- */
+
+static void check_languages(struct table *table, const struct concept *concept)
+{
+    for (size_t i = 0; i < OFFICIAL; i++)
+        if (!(concept->languages & 1u << fc_stem_language(official[i])))
+            fault(table, concept->file, concept->line, "this concept has no word in ", official[i]);
+}
+
+static bool is_same(struct fc_span a, struct fc_span b)
+{
+    char one[UINT8_MAX], other[UINT8_MAX];
+    return fc_span_eq(fc_span(one, fc_fold(a, one, sizeof one)),
+                      fc_span(other, fc_fold(b, other, sizeof other)));
+}
+
+/* One word of one language means one thing, or says that it does not. */
+static void check_words(struct table *table, const struct word *word, const struct word *other)
+{
+    char text[2 * UINT8_MAX];
+    if (other->language != word->language || other->concept == word->concept ||
+        (word->loose && other->loose) ||
+        !is_same(text_of(table, word->text), text_of(table, other->text)))
+        return;
+    struct fc_span said = text_of(table, word->text);
+    struct fc_span there = text_of(table, table->concepts[other->concept].name);
+    snprintf(text, sizeof text, "%.*s, which is also in \"%.*s\"", (int)said.len,
+             (const char *)said.data, (int)there.len, (const char *)there.data);
+    fault(table, table->concepts[word->concept].file, word->line,
+          "write ? before it in both, or keep it in one: ", text);
+}
+
+/* A quarter of them free. */
+static uint32_t slots_for(uint32_t count)
+{
+    return 4 * count / 3 + 1;
+}
+
+static void place_words(struct table *table)
+{
+    table->stem_slots = slots_for(table->word_count);
+    need(table->stems = calloc(table->stem_slots, sizeof *table->stems));
+    for (uint32_t i = 0; i < table->word_count; i++) {
+        const struct word *word = &table->words[i];
+        uint32_t slot = fc_concept_slot(word->hash, table->stem_slots);
+        for (; table->stems[slot] > 0; slot = (slot + 1) % table->stem_slots)
+            if (table->words[table->stems[slot] - 1].hash == word->hash)
+                check_words(table, word, &table->words[table->stems[slot] - 1]);
+        table->stems[slot] = i + 1;
+    }
+}
+
+static uint16_t find_concept(struct table *table, const struct concept *from, const char *name)
+{
+    for (uint32_t i = 0; i < table->concept_count; i++)
+        if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
+            return (uint16_t)i;
+    fault(table, from->file, from->line, "see names no concept: ", name);
+    return FC_CONCEPT_NONE;
+}
+
+/* -- writing ----------------------------------------------------------------------------------- */
+
+static void put(struct fc_buf *out, uint32_t value, size_t size)
+{
+    uint8_t bytes[4];
+    fc_put_be32(bytes, value);
+    fc_buf_append(out, bytes + 4 - size, size);
+}
+
+static void put_concept(struct table *table, const struct concept *concept, struct fc_buf *out)
+{
+    size_t near = 0;
+    put(out, concept->name, 3);
+    put(out, concept->first, 3);
+    put(out, concept->count, 1);
+    put(out, concept->file, 1);
+    for (char *rest = concept->see, *name; rest && (name = strsep(&rest, ","));)
+        if (near < FC_CONCEPT_NEAR_MAX && ++near)
+            put(out, find_concept(table, concept, trim(name)), 2);
+    for (; near < FC_CONCEPT_NEAR_MAX; near++)
+        put(out, FC_CONCEPT_NONE, 2);
+}
+
+static uint32_t languages_of(const struct form *form, bool small)
+{
+    return small ? form->small : form->languages;
+}
+
+static void put_forms(const struct table *table, bool small, struct fc_buf *out, uint32_t *slots)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < table->slots; i++)
+        count += table->forms[i].text && languages_of(&table->forms[i], small);
+    /* Every word of every text is looked for, and most are not there: that ends at a free slot. */
+    *slots = (small ? 4 : 2) * count + 1;
+    uint32_t(*rows)[2] = calloc(*slots, sizeof *rows);
+    need(rows);
+    for (uint32_t i = 0; i < table->slots; i++) {
+        const struct form *form = &table->forms[i];
+        if (!form->text || !languages_of(form, small))
+            continue;
+        uint64_t hash = fc_concept_hash(text_of(table, form->text - 1));
+        uint32_t slot = fc_concept_slot(hash, *slots), mark = fc_concept_mark(hash);
+        while (rows[slot][0] && rows[slot][0] != mark)
+            slot = (slot + 1) % *slots;
+        rows[slot][0] = mark;
+        rows[slot][1] |= languages_of(form, small);
+    }
+    for (uint32_t i = 0; i < *slots; i++) {
+        put(out, rows[i][0], 4);
+        put(out, rows[i][1], 4);
+    }
+    free(rows);
+}
+
+/* -- names of values --------------------------------------------------------------------------- */
+
+struct names {
+    uint32_t *marks, slots, count;
+};
+
+/* Names between bars; with no slots they are counted. */
+static void put_names(struct names *names, const char *list)
+{
+    for (const char *end; list[0] && (end = strchr(list + 1, '|')); list = end) {
+        names->count++;
+        if (names->slots == 0)
+            continue;
+        uint64_t hash = fc_concept_hash_words(fc_span(list + 1, (size_t)(end - list - 1)));
+        uint32_t slot = fc_concept_slot(hash, names->slots);
+        while (names->marks[slot])
+            slot = (slot + 1) % names->slots;
+        names->marks[slot] = fc_concept_mark(hash);
+    }
+}
+
+static void put_all_names(struct names *names)
+{
+    const char *list, *code;
+    char text[16];
+    for (size_t i = 0; (list = fc_country_names(i)); i++)
+        put_names(names, list);
+    for (size_t i = 0; fc_theme_names(i, &code, &list); i++) {
+        snprintf(text, sizeof text, "|%s|", code);
+        put_names(names, text);
+        put_names(names, list);
+    }
+    for (size_t i = 0; (list = fc_value_names(i)); i++)
+        put_names(names, list);
+}
+
+static uint32_t write_names(struct fc_buf *out)
+{
+    struct names names = {0};
+    put_all_names(&names);
+    names.slots = slots_for(names.count);
+    need(names.marks = calloc(names.slots, sizeof *names.marks));
+    put_all_names(&names);
+    for (uint32_t i = 0; i < names.slots; i++)
+        put(out, names.marks[i], 4);
+    free(names.marks);
+    return names.slots;
+}
+
+/* -- the whole --------------------------------------------------------------------------------- */
+
+/* Texts that rows name, and no others. */
+static void put_texts(struct table *table, struct fc_buf *out)
+{
+    struct fc_buf texts = table->texts;
+    table->texts = (struct fc_buf){0};
+    memset(table->kept, 0, TEXTS_MAX * sizeof *table->kept);
+    for (uint32_t i = 0; i < table->concept_count + table->word_count; i++) {
+        uint32_t *place = i < table->concept_count ? &table->concepts[i].name
+                                                   : &table->words[i - table->concept_count].text;
+        *place = keep(table, fc_span(texts.data + *place + 1, texts.data[*place]));
+    }
+    fc_buf_append(out, table->texts.data, table->texts.len);
+    fc_buf_finish(&texts);
+}
+
+static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[FC_CONCEPTS_TEXTS])
+{
+    struct fc_buf texts = {0}, forms = {0}, small = {0};
+    counts[FC_CONCEPTS_ROWS] = table->concept_count;
+    counts[FC_CONCEPTS_WORDS] = table->word_count;
+    counts[FC_CONCEPTS_STEMS] = table->stem_slots;
+    put_forms(table, false, &forms, &counts[FC_CONCEPTS_FORMS]);
+    put_forms(table, true, &small, &counts[FC_CONCEPTS_SMALL]);
+    put_texts(table, &texts);
+    for (uint32_t i = 0; i < table->concept_count; i++)
+        put_concept(table, &table->concepts[i], out);
+    for (uint32_t i = 0; i < table->word_count; i++) {
+        const struct word *word = &table->words[i];
+        put(out, word->text, 3);
+        put(out, word->concept, 2);
+        put(out, word->language | (uint32_t)word->loose << 7, 1);
+    }
+    for (uint32_t i = 0; i < table->stem_slots; i++) {
+        put(out, table->stems[i], 3);
+        put(out, table->stems[i] ? fc_concept_mark(table->words[table->stems[i] - 1].hash) : 0, 1);
+    }
+    fc_buf_append(out, forms.data, forms.len);
+    fc_buf_append(out, small.data, small.len);
+    counts[FC_CONCEPTS_NAMES] = write_names(out);
+    fc_buf_append(out, texts.data, texts.len);
+    need(out->failed || forms.failed || small.failed || texts.failed ? NULL : out->data);
+    fc_buf_finish(&forms);
+    fc_buf_finish(&small);
+    fc_buf_finish(&texts);
+}
+
+static bool write_file(const char *path, struct fc_span bytes)
+{
+    FILE *to = fopen(path, "wb");
+    bool written = to && fwrite(bytes.data, 1, bytes.len, to) == bytes.len;
+    written = to && fclose(to) == 0 && written;
+    if (!written)
+        perror(path);
+    return written;
+}
+
+/* "#define NAME {1, 2}" */
+static size_t define(char *text, size_t size, const char *name, const uint32_t *list, size_t count)
+{
+    size_t len = (size_t)snprintf(text, size, "#define %s", name);
+    for (size_t i = 0; i < count; i++)
+        len += (size_t)snprintf(text + len, size - len, "%s%" PRIu32, i ? ", " : " {", list[i]);
+    return len + (size_t)snprintf(text + len, size - len, "}\n");
+}
+
+static bool write_header(const char *table, struct fc_span bytes, uint32_t stemmer,
+                         const uint32_t counts[FC_CONCEPTS_TEXTS])
+{
+    static const uint32_t sizes[] = FC_CONCEPTS_SIZES;
+    uint32_t starts[FC_CONCEPTS_TEXTS + 1] = {0};
+    char path[4096], text[1024];
+    uint64_t sum = 0xcbf29ce484222325u;
+    for (size_t i = 0; i < bytes.len; i++)
+        sum = (sum ^ bytes.data[i]) * 0x100000001b3u;
+    for (size_t i = 0; i < FC_CONCEPTS_TEXTS; i++)
+        starts[i + 1] = starts[i] + sizes[i] * counts[i];
+    snprintf(path, sizeof path, "%s.h", table);
+    size_t len = (size_t)snprintf(text, sizeof text,
+                                  "#define FC_CONCEPTS_TABLE_SUM \"%016" PRIx64 "\"\n"
+                                  "#define FC_CONCEPTS_SUM 0x%08" PRIx32 "u\n"
+                                  "#define FC_CONCEPTS_STEMMER 0x%08" PRIx32 "u\n",
+                                  sum, (uint32_t)(sum ^ sum >> 32), stemmer);
+    len += define(text + len, sizeof text - len, "FC_CONCEPTS_COUNTS", counts, FC_CONCEPTS_TEXTS);
+    len +=
+        define(text + len, sizeof text - len, "FC_CONCEPTS_STARTS", starts, FC_CONCEPTS_TEXTS + 1);
+    return write_file(path, fc_span(text, len));
+}
+
+static void finish(struct table *table)
+{
+    for (uint32_t i = 0; i < table->concept_count; i++)
+        free(table->concepts[i].see);
+    fc_stemmer_destroy(table->stemmer);
+    fc_buf_finish(&table->texts);
+    free(table->concepts);
+    free(table->words);
+    free(table->forms);
+    free(table->stems);
+    free(table->kept);
+}
+
+int main(int argc, char **argv)
+{
+    struct table table = {.files = argv + 2, .slots = 256 * 1024};
+    struct fc_buf out = {0};
+    uint32_t counts[FC_CONCEPTS_TEXTS];
+    if (argc < 3) {
+        fputs("usage: fc-concepts TABLE small.yaml WORDS.yaml...\n", stderr);
+        return 2;
+    }
+    need(table.concepts = calloc(CONCEPTS_MAX, sizeof *table.concepts));
+    need(table.words = calloc(WORDS_MAX, sizeof *table.words));
+    need(table.kept = calloc(TEXTS_MAX, sizeof *table.kept));
+    need(table.forms = calloc(table.slots, sizeof *table.forms));
+    need(fc_stemmer_create(&table.stemmer) == FC_OK ? table.stemmer : NULL);
+    (void)keep(&table, (struct fc_span){0}); /* at 0: nothing */
+    for (uint32_t file = 0; (int)file < argc - 2; file++)
+        read_file(&table, file);
+    for (uint32_t i = 0; i < table.concept_count; i++)
+        check_languages(&table, &table.concepts[i]);
+    place_words(&table);
+    put_table(&table, &out, counts);
+    bool written =
+        table.faults == 0 && write_file(argv[1], fc_buf_span(&out)) &&
+        write_header(argv[1], fc_buf_span(&out), fc_stemmer_fingerprint(table.stemmer), counts);
+    fc_buf_finish(&out);
+    finish(&table);
+    return written ? 0 : 1;
+}

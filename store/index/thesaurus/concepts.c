@@ -1,0 +1,236 @@
+#include "store/index/thesaurus/concepts.h"
+
+#include "store/index/thesaurus/table.h"
+
+/* The build names the table, as it does for store/base/dictionary.c, and a header with its measures
+ * and its sum: the same text with another table must not look like the same source to a compiler
+ * cache. */
+#include FC_CONCEPTS_HEADER
+__asm__("# " FC_CONCEPTS_TABLE_SUM "\n"
+        ".pushsection .rodata\n"
+        ".balign 16\n"
+        "fc_concepts_table:\n"
+        ".incbin \"" FC_CONCEPTS_TABLE "\"\n"
+        ".popsection\n"
+        ".globl fc_concepts_table\n");
+
+extern const uint8_t fc_concepts_table[];
+
+static uint16_t number16(const uint8_t *row)
+{
+    return (uint16_t)(row[0] << 8 | row[1]);
+}
+
+/* -- parts of the table ------------------------------------------------------------------------ */
+
+static inline uint32_t count_of(enum fc_concepts_part part)
+{
+    static const uint32_t counts[] = FC_CONCEPTS_COUNTS;
+    return counts[part];
+}
+
+static inline const uint8_t *row_of(enum fc_concepts_part part, uint32_t number)
+{
+    static const uint32_t sizes[] = FC_CONCEPTS_SIZES, starts[] = FC_CONCEPTS_STARTS;
+    return fc_concepts_table + starts[part] + (size_t)sizes[part] * number;
+}
+
+static struct fc_span text_at(const uint8_t *place)
+{
+    const uint8_t *text = row_of(FC_CONCEPTS_TEXTS, fc_concept_number(place));
+    return fc_span(text + 1, text[0]);
+}
+
+/* -- concepts ---------------------------------------------------------------------------------- */
+
+uint32_t fc_concepts_sum(void)
+{
+    return FC_CONCEPTS_SUM;
+}
+
+bool fc_concepts_fit(struct fc_stemmer *stemmer)
+{
+    return fc_stemmer_fingerprint(stemmer) == FC_CONCEPTS_STEMMER;
+}
+
+uint16_t fc_concept_count(void)
+{
+    return (uint16_t)count_of(FC_CONCEPTS_ROWS);
+}
+
+struct fc_concept fc_concept(uint16_t concept)
+{
+    const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
+    struct fc_concept out = {.name = text_at(row), .field = row[7]};
+    for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
+        out.near[i] = number16(row + 8 + 2 * i);
+    return out;
+}
+
+static void read_word(uint32_t number, struct fc_concept_word *out)
+{
+    const uint8_t *row = row_of(FC_CONCEPTS_WORDS, number);
+    *out = (struct fc_concept_word){.text = text_at(row),
+                                    .concept = number16(row + 3),
+                                    .language = row[5] & 0x7f,
+                                    .loose = row[5] >> 7};
+}
+
+bool fc_concept_word(uint16_t concept, uint32_t number, struct fc_concept_word *out)
+{
+    const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
+    if (number >= row[6])
+        return false;
+    read_word(fc_concept_number(row + 3) + number, out);
+    return true;
+}
+
+static bool is_small(void *ctx, struct fc_span word, int language)
+{
+    (void)ctx;
+    return fc_small_word(word) & 1u << language;
+}
+
+void fc_concept_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
+                      struct fc_phrase_stems *out)
+{
+    fc_phrase_stems(stemmer, language, text, FC_PHRASE_STEMS, is_small, NULL, out);
+}
+
+void fc_concept_terms(struct fc_stemmer *stemmer, int language, struct fc_span text,
+                      struct fc_phrase_stems *out)
+{
+    fc_phrase_stems(stemmer, language, text, FC_PHRASE_TERMS, is_small, NULL, out);
+}
+
+bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span stems, uint32_t *at,
+                     struct fc_concept_word *out)
+{
+    uint64_t hash = fc_concept_hash(stems);
+    uint32_t slots = count_of(FC_CONCEPTS_STEMS), first = fc_concept_slot(hash, slots), word;
+    const uint8_t *row;
+    for (;
+         (word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, (first + *at) % slots))) > 0;) {
+        struct fc_phrase_stems found;
+        (*at)++;
+        if (row[3] != (uint8_t)fc_concept_mark(hash))
+            continue;
+        read_word(word - 1, out);
+        if (out->language != language)
+            continue;
+        fc_concept_stems(stemmer, language, out->text, &found);
+        if (fc_span_eq(fc_span(found.text, found.len), stems))
+            return true;
+    }
+    return false;
+}
+
+static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
+{
+    hash = first ? FC_CONCEPT_HASH_BEGIN : fc_concept_hash_add(hash, ' ');
+    for (size_t i = 0; i < stem.len; i++)
+        hash = fc_concept_hash_add(hash, stem.data[i]);
+    return hash;
+}
+
+void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem, bool small)
+{
+    phrase->whole = add_stem(phrase->whole, stem, phrase->small + phrase->others == 0);
+    if (!small)
+        phrase->kept = add_stem(phrase->kept, stem, phrase->others == 0);
+    phrase->small += small;
+    phrase->others += !small;
+}
+
+/* As store/index/thesaurus/phrase.c puts stems together. */
+bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int language)
+{
+    bool whole = phrase->small > 0 && phrase->others < 2;
+    uint64_t hash = fc_concept_hash_end(whole ? phrase->whole : phrase->kept);
+    uint32_t slots = count_of(FC_CONCEPTS_STEMS), slot = fc_concept_slot(hash, slots), word;
+    const uint8_t *row;
+    while ((word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, slot))) > 0) {
+        if (row[3] == (uint8_t)fc_concept_mark(hash) &&
+            (row_of(FC_CONCEPTS_WORDS, word - 1)[5] & 0x7f) == (uint8_t)language)
+            return true;
+        slot = slot + 1 < slots ? slot + 1 : 0;
+    }
+    return false;
+}
+
+static bool leads_to(const struct fc_concept *from, uint16_t to)
+{
+    for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
+        if (from->near[i] == to && to != FC_CONCEPT_NONE)
+            return true;
+    return false;
+}
+
+bool fc_concepts_are_near(uint16_t a, uint16_t b)
+{
+    struct fc_concept one = fc_concept(a), other = fc_concept(b);
+    bool near = leads_to(&one, b) || leads_to(&other, a);
+    for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
+        near = near || leads_to(&other, one.near[i]);
+    return near;
+}
+
+/* -- single words ------------------------------------------------------------------------------ */
+
+static inline uint32_t languages_of(enum fc_concepts_part part, uint64_t hash)
+{
+    uint32_t slots = count_of(part), slot = fc_concept_slot(hash, slots), there;
+    for (const uint8_t *row; (there = fc_concept_number4(row = row_of(part, slot))) > 0;
+         slot = slot + 1 < slots ? slot + 1 : 0)
+        if (there == fc_concept_mark(hash))
+            return fc_concept_number4(row + 4);
+    return 0;
+}
+
+uint64_t fc_known_word_ask(struct fc_span word)
+{
+    uint64_t hash = fc_concept_hash(word);
+    __builtin_prefetch(
+        row_of(FC_CONCEPTS_FORMS, fc_concept_slot(hash, count_of(FC_CONCEPTS_FORMS))));
+    __builtin_prefetch(
+        row_of(FC_CONCEPTS_SMALL, fc_concept_slot(hash, count_of(FC_CONCEPTS_SMALL))));
+    return hash;
+}
+
+struct fc_known_word fc_known_word_take(uint64_t asked)
+{
+    return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, asked),
+                                  languages_of(FC_CONCEPTS_SMALL, asked)};
+}
+
+struct fc_known_word fc_known_word(struct fc_span word)
+{
+    return fc_known_word_take(fc_concept_hash(word));
+}
+
+uint32_t fc_small_word(struct fc_span word)
+{
+    return languages_of(FC_CONCEPTS_SMALL, fc_concept_hash(word));
+}
+
+void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[])
+{
+    uint64_t hash = FC_CONCEPT_HASH_BEGIN;
+    for (size_t len = 1; len <= to; len++) {
+        hash = fc_concept_hash_add(hash, word.data[len - 1]);
+        if (len >= from)
+            languages[len] = languages_of(FC_CONCEPTS_FORMS, fc_concept_hash_end(hash));
+    }
+}
+
+bool fc_may_be_named(struct fc_span text)
+{
+    uint64_t hash = fc_concept_hash_words(text);
+    uint32_t slots = count_of(FC_CONCEPTS_NAMES), there;
+    for (uint32_t slot = fc_concept_slot(hash, slots);
+         (there = fc_concept_number4(row_of(FC_CONCEPTS_NAMES, slot))) > 0;
+         slot = slot + 1 < slots ? slot + 1 : 0)
+        if (there == fc_concept_mark(hash))
+            return true;
+    return false;
+}

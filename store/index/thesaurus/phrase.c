@@ -1,0 +1,60 @@
+#include "store/index/thesaurus/phrase.h"
+
+#include <string.h>
+
+#include "store/text/words.h"
+
+static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
+{
+    size_t gap = out->words > 0;
+    if (out->len + gap + stem.len > FC_PHRASE_BYTES_MAX)
+        return false;
+    if (gap)
+        out->text[out->len] = ' ';
+    memcpy(out->text + out->len + gap, stem.data, stem.len);
+    out->len = (uint8_t)(out->len + gap + stem.len);
+    out->words++;
+    return true;
+}
+
+static size_t letters(struct fc_span word)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < word.len; i++)
+        count += (word.data[i] & 0xc0) != 0x80;
+    return count;
+}
+
+static bool says_too_little(struct fc_span stem, struct fc_span word)
+{
+    enum { LETTERS = 3, LOST = 2 };
+    return letters(stem) <= LETTERS && letters(word) >= letters(stem) + LOST;
+}
+
+void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
+                     enum fc_phrase_form form,
+                     bool (*is_small)(void *ctx, struct fc_span word, int language), void *ctx,
+                     struct fc_phrase_stems *out)
+{
+    for (int all = 0; all < 2; all++) {
+        struct fc_word_reader reader = fc_word_reader(text);
+        struct fc_word word;
+        size_t left_out = 0;
+        bool fits = true;
+        out->words = out->len = 0;
+        while (fits && fc_word_next(&reader, &word)) {
+            struct fc_span folded = fc_span(word.text, word.len);
+            if (!all && is_small(ctx, folded, language)) {
+                left_out++;
+                continue;
+            }
+            struct fc_span stem = fc_stem(stemmer, language, folded);
+            bool whole = form == FC_PHRASE_TERMS && says_too_little(stem, folded);
+            fits = add_stem(out, whole ? folded : stem);
+        }
+        if (!fits)
+            out->words = 0;
+        if (!fits || left_out == 0 || out->words > 1)
+            return;
+    }
+}

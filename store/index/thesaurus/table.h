@@ -1,0 +1,78 @@
+/* The table of concepts as the build makes it and the program reads it: numbers of big-endian
+ * bytes, then texts, each behind a byte with its length. Places of texts count from the first. What
+ * words are found by is not in it but worked out again: their hashes lead to the few that it may
+ * be. How many rows each part has, and where they begin, is in a header that the build writes
+ * beside it: what a compiler knows need not be read for each word. */
+#ifndef FC_STORE_INDEX_THESAURUS_TABLE_H
+#define FC_STORE_INDEX_THESAURUS_TABLE_H
+
+#include "store/base/bytes.h"
+#include "store/text/words.h"
+
+enum fc_concepts_part {
+    FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field (1), near (4 times 2) */
+    FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bit, loose (1) */
+    FC_CONCEPTS_STEMS, /* by hash: word + 1, or 0 (3), the last byte of its mark (1) */
+    FC_CONCEPTS_FORMS, /* by hash: its mark, or 0 (4), languages that have it (4) */
+    FC_CONCEPTS_SMALL, /* the same of those in which it has no meaning of its own */
+    FC_CONCEPTS_NAMES, /* by hash: the mark of a name of a country, theme..., or 0 (4) */
+    FC_CONCEPTS_TEXTS,
+};
+#define FC_CONCEPTS_SIZES                                                                          \
+    {                                                                                              \
+        16, 6, 4, 8, 8, 4, 1                                                                       \
+    }
+
+/* A hash of what comes byte by byte (FNV-1a, mixed at its end). One half says where a row stands or
+ * follows, the other is kept to tell it from its neighbours: together they take another text for it
+ * once in a billion, where one half alone would once in 20,000. */
+#define FC_CONCEPT_HASH_BEGIN 0xcbf29ce484222325u
+static inline uint64_t fc_concept_hash_add(uint64_t hash, uint8_t byte)
+{
+    return (hash ^ byte) * 0x100000001b3u;
+}
+static inline uint64_t fc_concept_hash_end(uint64_t hash)
+{
+    hash = (hash ^ hash >> 32) * 0xff51afd7ed558ccdu;
+    return hash ^ hash >> 29;
+}
+static inline uint64_t fc_concept_hash(struct fc_span text)
+{
+    uint64_t hash = FC_CONCEPT_HASH_BEGIN;
+    for (size_t i = 0; i < text.len; i++)
+        hash = fc_concept_hash_add(hash, text.data[i]);
+    return fc_concept_hash_end(hash);
+}
+static inline uint32_t fc_concept_slot(uint64_t hash, uint32_t slots)
+{
+    return (uint32_t)(hash >> 32) % slots;
+}
+static inline uint32_t fc_concept_mark(uint64_t hash) /* never 0, which is a free slot's */
+{
+    return (uint32_t)hash ? (uint32_t)hash : 1;
+}
+/* Of a text's words, a blank between them, whatever stands there. */
+static inline uint64_t fc_concept_hash_words(struct fc_span text)
+{
+    struct fc_word_reader reader = fc_word_reader(text);
+    struct fc_word word;
+    uint64_t hash = FC_CONCEPT_HASH_BEGIN;
+    for (bool first = true; fc_word_next(&reader, &word); first = false) {
+        if (!first)
+            hash = fc_concept_hash_add(hash, ' ');
+        for (size_t i = 0; i < word.len; i++)
+            hash = fc_concept_hash_add(hash, (uint8_t)word.text[i]);
+    }
+    return fc_concept_hash_end(hash);
+}
+
+static inline uint32_t fc_concept_number(const uint8_t *bytes) /* of 3 */
+{
+    return (uint32_t)bytes[0] << 16 | (uint32_t)bytes[1] << 8 | bytes[2];
+}
+static inline uint32_t fc_concept_number4(const uint8_t *bytes) /* of 4 */
+{
+    return (uint32_t)bytes[0] << 24 | fc_concept_number(bytes + 1);
+}
+
+#endif

@@ -1,0 +1,353 @@
+#include "store/kv/journal/journal.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "store/kv/journal/syncer.h"
+
+/* The file grows by zeros: a sync has least to do where blocks were written before. */
+enum { GROWTH_BYTES = 128 * 1024 };
+/* With less on the disk, commits go without: a store cannot be opened while there is no room to do
+ * them again. */
+enum { FREE_BYTES_LEAST = 64 * 1024 * 1024 };
+
+struct commit {
+    struct fc_journal_state state;
+    void *held;     /* NULL: it is too late for that, and this one never becomes a base */
+    size_t at, len; /* of its record in the file */
+};
+
+struct fc_journal {
+    struct fc_journal_store store;
+    struct fc_syncer syncer;
+    int fd; /* -1: there is no file */
+    size_t file_bytes;
+    enum fc_journal_mark mark; /* the highest that the store's file may carry */
+    /* The base that the latest record names, and all commits after it. None: the store's last
+     * commit was synced by itself. */
+    struct commit commits[FC_JOURNAL_COMMITS_MAX + 1];
+    uint32_t count;
+    struct commit next; /* between begin and end; `len` is 0 where it is not noted */
+    uint32_t next_base; /* which of the commits its record names */
+    bool in_doubt;      /* the record of `next` may be on the disk, and it was not committed */
+    bool wary;          /* a commit failed: the next goes without */
+    int failure;        /* of a sync, or to remove the file: what is on the disk is not known */
+    struct fc_buf blocks;
+};
+
+/* the file */
+
+static char *path_in(const char *dir)
+{
+    char *path = NULL;
+    return asprintf(&path, "%s/journal", dir) < 0 ? NULL : path;
+}
+
+static int open_in(const char *dir, int flags, int *fd)
+{
+    char *path = path_in(dir);
+    *fd = path ? open(path, flags | O_CLOEXEC | O_NOFOLLOW, 0600) : -1;
+    int rc = *fd < 0 ? errno : 0;
+    free(path);
+    return rc;
+}
+
+static int write_synced(int fd, struct fc_span bytes, size_t at)
+{
+    for (size_t done = 0; done < bytes.len;) {
+        ssize_t wrote = pwrite(fd, bytes.data + done, bytes.len - done, (off_t)(at + done));
+        if (wrote < 0 && errno != EINTR)
+            return errno;
+        done += wrote > 0 ? (size_t)wrote : 0;
+    }
+    return fdatasync(fd) == 0 ? 0 : errno;
+}
+
+static int write_zeros(int fd, size_t at, size_t len)
+{
+    uint8_t *zeros = calloc(1, len);
+    int rc = zeros ? write_synced(fd, fc_span(zeros, len), at) : ENOMEM;
+    free(zeros);
+    return rc;
+}
+
+/* Only while the syncer has no work: a failed sync is reported to one caller alone. */
+static int set_mark(struct fc_journal *journal, enum fc_journal_mark mark, bool sync)
+{
+    int rc = journal->store.mark(journal->store.fd, mark);
+    if (rc == 0 && sync && fdatasync(journal->store.fd) != 0)
+        rc = errno;
+    if (rc == 0 || mark > journal->mark)
+        journal->mark = mark;
+    if (rc != 0)
+        journal->failure = rc;
+    return rc;
+}
+
+/* The sync also covers a store that was copied here a moment ago, and is to be a base. */
+static int make_file(struct fc_journal *journal)
+{
+    if (set_mark(journal, FC_JOURNAL_IDLE, true) != 0)
+        return journal->failure;
+    int dir = open(journal->store.dir, O_RDONLY | O_CLOEXEC), fd = -1;
+    int rc = dir < 0 ? errno : open_in(journal->store.dir, O_RDWR | O_CREAT, &fd);
+    if (rc == 0 && fsync(dir) != 0) {
+        rc = errno;
+        close(fd);
+    }
+    if (dir >= 0)
+        close(dir);
+    journal->fd = rc == 0 ? fd : -1;
+    journal->file_bytes = 0;
+    return rc;
+}
+
+static bool make_room(struct fc_journal *journal, size_t end)
+{
+    struct statvfs disk;
+    if (fstatvfs(journal->store.fd, &disk) != 0 ||
+        (uint64_t)disk.f_bavail * disk.f_frsize < FREE_BYTES_LEAST)
+        return false;
+    if (end > FC_JOURNAL_FILE_BYTES_MAX || (journal->fd < 0 && make_file(journal) != 0))
+        return false;
+    if (end <= journal->file_bytes)
+        return true;
+    size_t bytes = (end + GROWTH_BYTES - 1) / GROWTH_BYTES * GROWTH_BYTES;
+    if (write_zeros(journal->fd, journal->file_bytes, bytes - journal->file_bytes) != 0)
+        return false;
+    journal->file_bytes = bytes;
+    return true;
+}
+
+static int read_whole(int fd, struct fc_buf *file)
+{
+    struct stat stat;
+    if (fstat(fd, &stat) != 0)
+        return errno;
+    size_t len =
+        stat.st_size < FC_JOURNAL_FILE_BYTES_MAX ? (size_t)stat.st_size : FC_JOURNAL_FILE_BYTES_MAX;
+    if (len > 0 && !fc_buf_extend(file, len))
+        return ENOMEM;
+    for (size_t done = 0; done < len;) {
+        ssize_t got = pread(fd, file->data + done, len - done, (off_t)done);
+        if (got == 0 || (got < 0 && errno != EINTR))
+            return got == 0 ? EIO : errno;
+        done += got > 0 ? (size_t)got : 0;
+    }
+    return 0;
+}
+
+int fc_journal_read(const char *dir, struct fc_journal_left *left)
+{
+    struct fc_buf file = {0};
+    int fd;
+    *left = (struct fc_journal_left){0};
+    int rc = open_in(dir, O_RDONLY, &fd);
+    if (rc != 0)
+        return rc == ENOENT ? 0 : rc;
+    rc = read_whole(fd, &file);
+    close(fd);
+    if (rc == 0 && fc_journal_records_read(fc_buf_span(&file), left) != FC_OK)
+        rc = ENOMEM;
+    fc_buf_finish(&file);
+    return rc;
+}
+
+/* Its name may come back after a power cut, its records must not. */
+int fc_journal_remove(const char *dir)
+{
+    int fd;
+    int rc = open_in(dir, O_WRONLY, &fd);
+    if (rc != 0)
+        return rc == ENOENT ? 0 : rc;
+    if (ftruncate(fd, 0) != 0 || fsync(fd) != 0)
+        rc = errno;
+    close(fd);
+    char *path = rc == 0 ? path_in(dir) : NULL;
+    if (path)
+        unlink(path);
+    free(path);
+    return rc;
+}
+
+/* commits */
+
+struct fc_journal *fc_journal_create(const struct fc_journal_store *store)
+{
+    struct fc_journal *journal = calloc(1, sizeof *journal);
+    if (!journal)
+        return NULL;
+    journal->store = *store;
+    journal->fd = -1;
+    fc_syncer_init(&journal->syncer, store->fd);
+    return journal;
+}
+
+/* The first `count` commits. */
+static void forget(struct fc_journal *journal, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (journal->commits[i].held)
+            journal->store.release(journal->commits[i].held);
+    journal->count -= count;
+    memmove(journal->commits, journal->commits + count, journal->count * sizeof *journal->commits);
+}
+
+void fc_journal_destroy(struct fc_journal *journal)
+{
+    if (!journal)
+        return;
+    fc_syncer_finish(&journal->syncer);
+    forget(journal, journal->count);
+    if (journal->fd >= 0)
+        close(journal->fd);
+    fc_buf_finish(&journal->blocks);
+    free(journal);
+}
+
+static int hold(const struct fc_journal *journal, struct commit *commit)
+{
+    int rc = journal->store.hold(journal->store.ctx, &commit->state, &commit->held);
+    if (rc != 0)
+        commit->held = NULL;
+    return rc;
+}
+
+/* The latest commit that is whole on the disk. */
+static uint32_t best_base(const struct fc_journal *journal)
+{
+    uint64_t synced = fc_syncer_synced(&journal->syncer);
+    uint32_t base = journal->count - 1;
+    while (base > 0 &&
+           (!journal->commits[base].held || journal->commits[base].state.number > synced))
+        base--;
+    return base;
+}
+
+/* The first place where `len` bytes touch no record that the latest one needs. */
+static size_t find_place(const struct fc_journal *journal, size_t len)
+{
+    size_t at = 0;
+    for (uint32_t i = 1; i < journal->count; i++) {
+        const struct commit *commit = &journal->commits[i];
+        if (at < commit->at + commit->len && commit->at < at + len) {
+            at = commit->at + commit->len;
+            i = 0; /* and all of them again */
+        }
+    }
+    return at;
+}
+
+/* Puts the next commit's record together, and finds it a place. False: it goes without. */
+static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
+{
+    if (changes->failed || journal->wary)
+        return false;
+    if (journal->count == 0 && hold(journal, &journal->commits[0]) != 0)
+        return false;
+    journal->count += journal->count == 0;
+    journal->next_base = best_base(journal);
+    if (journal->count - journal->next_base > FC_JOURNAL_COMMITS_MAX)
+        return false;
+    uint64_t number = journal->commits[0].state.number + journal->count;
+    fc_buf_clear(&journal->blocks);
+    fc_journal_record_write(number, &journal->commits[journal->next_base].state,
+                            fc_buf_span(changes), &journal->blocks);
+    size_t at = find_place(journal, journal->blocks.len);
+    if (journal->blocks.failed || !make_room(journal, at + journal->blocks.len))
+        return false;
+    journal->next = (struct commit){.state.number = number, .at = at, .len = journal->blocks.len};
+    return true;
+}
+
+/* Else a crash would commit what was said to have failed, in place of what came after it. The only
+ * record is not erased but marked as not needed: a needed journal without records is damaged. */
+static void end_doubt(struct fc_journal *journal)
+{
+    if (!journal->in_doubt)
+        return;
+    int rc = journal->count > 1 ? write_zeros(journal->fd, journal->next.at, FC_JOURNAL_BLOCK_BYTES)
+                                : set_mark(journal, FC_JOURNAL_IDLE, true);
+    journal->in_doubt = rc != 0;
+}
+
+int fc_journal_settle(struct fc_journal *journal)
+{
+    end_doubt(journal);
+    int rc = fc_syncer_catch_up(&journal->syncer);
+    /* Also if it is idle already: that mark may not have been synced. */
+    if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
+        rc = set_mark(journal, FC_JOURNAL_IDLE, true);
+    if (rc == 0)
+        rc = journal->failure = fc_journal_remove(journal->store.dir);
+    if (rc == 0 && journal->mark != FC_JOURNAL_NONE)
+        rc = set_mark(journal, FC_JOURNAL_NONE, true);
+    if (rc != 0)
+        return rc;
+    if (journal->fd >= 0)
+        close(journal->fd);
+    journal->fd = -1;
+    journal->in_doubt = false;
+    forget(journal, journal->count);
+    return 0;
+}
+
+static int failure(const struct fc_journal *journal)
+{
+    return journal->failure ? journal->failure : fc_syncer_failure(&journal->syncer);
+}
+
+/* Before a commit that has no record. Were the store's own sync to fail, it would take the pages of
+ * earlier commits with it. That sync makes the mark durable before the commit is. */
+static int step_aside(struct fc_journal *journal)
+{
+    int rc = journal->failure ? journal->failure : fc_syncer_catch_up(&journal->syncer);
+    if (rc == 0 && journal->mark == FC_JOURNAL_NEEDED)
+        rc = set_mark(journal, FC_JOURNAL_IDLE, false);
+    return rc;
+}
+
+int fc_journal_begin(struct fc_journal *journal, const struct fc_buf *changes, bool *noted)
+{
+    *noted = false;
+    int rc = journal->in_doubt ? fc_journal_settle(journal) : failure(journal);
+    if (rc != 0)
+        return rc;
+    journal->next = (struct commit){0};
+    if (!plan(journal, changes))
+        return step_aside(journal);
+    rc = write_synced(journal->fd, fc_buf_span(&journal->blocks), journal->next.at);
+    if (rc == 0 && journal->mark != FC_JOURNAL_NEEDED)
+        rc = set_mark(journal, FC_JOURNAL_NEEDED, true);
+    if (rc != 0)
+        fc_journal_end(journal, false);
+    *noted = rc == 0;
+    return rc;
+}
+
+void fc_journal_end(struct fc_journal *journal, bool committed)
+{
+    bool noted = journal->next.len > 0;
+    journal->wary = !committed;
+    if (!committed) { /* on a full disk, the pages that are held may be all the room there is */
+        journal->in_doubt = noted;
+        (void)!fc_journal_settle(journal); /* or before the next commit */
+        return;
+    }
+    forget(journal, noted ? journal->next_base : journal->count);
+    if (!noted)
+        return;
+    (void)hold(journal, &journal->next); /* the base holds its pages as well */
+    journal->commits[journal->count++] = journal->next;
+    fc_syncer_written(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
+}
+
+bool fc_journal_failed(const struct fc_journal *journal)
+{
+    return failure(journal) != 0 && !journal->in_doubt;
+}

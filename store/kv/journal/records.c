@@ -1,0 +1,137 @@
+#include "store/kv/journal/records.h"
+
+#include "store/base/crypto.h"
+
+enum {
+    FRONT_BYTES = 16,
+    ROOM_BYTES = FC_JOURNAL_BLOCK_BYTES - FRONT_BYTES,
+    AT_NUMBER = sizeof(struct fc_hash),
+    AT_BASE = AT_NUMBER + 8,
+    AT_HEAD = AT_BASE + 8,
+    AT_CHANGES = AT_HEAD + FC_JOURNAL_HEAD_BYTES,
+};
+
+static struct fc_hash checksum(const uint8_t *start, struct fc_span changes)
+{
+    return fc_hash2("fedcat.journal.1", fc_span(start + AT_NUMBER, AT_CHANGES - AT_NUMBER),
+                    changes);
+}
+
+static size_t least(size_t a, size_t b)
+{
+    return a < b ? a : b;
+}
+
+void fc_journal_record_write(uint64_t number, const struct fc_journal_state *base,
+                             struct fc_span changes, struct fc_buf *blocks)
+{
+    uint8_t start[AT_CHANGES];
+    fc_put_be64(start + AT_NUMBER, number);
+    fc_put_be64(start + AT_BASE, base->number);
+    memcpy(start + AT_HEAD, base->head, sizeof base->head);
+    struct fc_hash sum = checksum(start, changes);
+    memcpy(start, sum.b, sizeof sum.b);
+    size_t done = 0;
+    for (uint32_t place = 0; place == 0 || done < changes.len; place++) {
+        uint8_t *block = fc_buf_extend(blocks, FC_JOURNAL_BLOCK_BYTES);
+        if (!block)
+            return;
+        fc_put_be64(block, number);
+        fc_put_be32(block + 8, place);
+        fc_put_be32(block + 12, (uint32_t)(sizeof start + changes.len));
+        size_t used = place == 0 ? sizeof start : 0;
+        size_t part = least(ROOM_BYTES - used, changes.len - done);
+        memcpy(block + FRONT_BYTES, start, used);
+        if (part > 0)
+            memcpy(block + FRONT_BYTES + used, changes.data + done, part);
+        memset(block + FRONT_BYTES + used + part, 0, ROOM_BYTES - used - part);
+        done += part;
+    }
+}
+
+/* The record that begins at `at`, put together. FC_E_MISSING: none does, or it is not whole. */
+static enum fc_err read_record(struct fc_span file, size_t at, struct fc_buf *record)
+{
+    uint64_t number = fc_get_be64(file.data + at);
+    size_t len = fc_get_be32(file.data + at + 12);
+    fc_buf_clear(record);
+    for (uint32_t place = 0; record->len < len; place++, at += FC_JOURNAL_BLOCK_BYTES) {
+        if (file.len - at < FC_JOURNAL_BLOCK_BYTES || fc_get_be32(file.data + at + 8) != place)
+            return FC_E_MISSING;
+        fc_buf_append(record, file.data + at + FRONT_BYTES, least(ROOM_BYTES, len - record->len));
+        if (record->failed)
+            return FC_E_NOMEM;
+    }
+    if (len < AT_CHANGES || fc_get_be64(record->data + AT_NUMBER) != number)
+        return FC_E_MISSING;
+    struct fc_hash sum =
+        checksum(record->data, fc_span(record->data + AT_CHANGES, len - AT_CHANGES));
+    return memcmp(sum.b, record->data, sizeof sum.b) == 0 ? FC_OK : FC_E_MISSING;
+}
+
+static void take_latest(const struct fc_buf *record, struct fc_journal_left *left)
+{
+    left->last = fc_get_be64(record->data + AT_NUMBER);
+    left->base.number = fc_get_be64(record->data + AT_BASE);
+    memcpy(left->base.head, record->data + AT_HEAD, sizeof left->base.head);
+}
+
+static enum fc_err find_latest(struct fc_span file, struct fc_buf *record,
+                               struct fc_journal_left *left)
+{
+    for (size_t at = 0; file.len - at >= FC_JOURNAL_BLOCK_BYTES; at += FC_JOURNAL_BLOCK_BYTES) {
+        if (fc_get_be64(file.data + at) <= left->last)
+            continue;
+        enum fc_err err = read_record(file, at, record);
+        if (err == FC_OK)
+            take_latest(record, left);
+        else if (err != FC_E_MISSING)
+            return err;
+    }
+    return FC_OK;
+}
+
+static enum fc_err gather(struct fc_span file, struct fc_buf *record, struct fc_journal_left *left)
+{
+    bool found[FC_JOURNAL_COMMITS_MAX] = {false};
+    uint32_t count = 0;
+    for (size_t at = 0; file.len - at >= FC_JOURNAL_BLOCK_BYTES; at += FC_JOURNAL_BLOCK_BYTES) {
+        uint64_t number = fc_get_be64(file.data + at), index = number - left->base.number - 1;
+        if (number <= left->base.number || number > left->last || found[index])
+            continue;
+        enum fc_err err = read_record(file, at, record);
+        if (err == FC_E_MISSING)
+            continue;
+        if (err == FC_OK) {
+            fc_buf_append(&left->changes[index], record->data + AT_CHANGES,
+                          record->len - AT_CHANGES);
+            err = fc_buf_check(&left->changes[index]);
+        }
+        if (err != FC_OK)
+            return err;
+        found[index] = true;
+        count++;
+    }
+    while (left->intact < FC_JOURNAL_COMMITS_MAX && found[left->intact])
+        left->intact++;
+    left->count = count == left->last - left->base.number ? count : 0;
+    return FC_OK;
+}
+
+enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *left)
+{
+    struct fc_buf record = {0};
+    *left = (struct fc_journal_left){0};
+    enum fc_err err = find_latest(file, &record, left);
+    if (err == FC_OK && left->last > left->base.number &&
+        left->last - left->base.number <= FC_JOURNAL_COMMITS_MAX)
+        err = gather(file, &record, left);
+    fc_buf_finish(&record);
+    return err;
+}
+
+void fc_journal_left_finish(struct fc_journal_left *left)
+{
+    for (size_t i = 0; i < FC_JOURNAL_COMMITS_MAX; i++)
+        fc_buf_finish(&left->changes[i]);
+}

@@ -1,0 +1,100 @@
+#include "store/kv/journal/syncer.h"
+
+#include <errno.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { MOMENT_NS = 3 * 1000 * 1000, MANY_COMMITS = 16 };
+
+void fc_syncer_init(struct fc_syncer *syncer, int fd)
+{
+    *syncer = (struct fc_syncer){.fd = fd,
+                                 .syncing = PTHREAD_MUTEX_INITIALIZER,
+                                 .mutex = PTHREAD_MUTEX_INITIALIZER,
+                                 .wake = PTHREAD_COND_INITIALIZER};
+}
+
+static void wake(struct fc_syncer *syncer)
+{
+    pthread_mutex_lock(&syncer->mutex);
+    pthread_cond_signal(&syncer->wake);
+    pthread_mutex_unlock(&syncer->mutex);
+}
+
+void fc_syncer_finish(struct fc_syncer *syncer)
+{
+    syncer->ending = true;
+    wake(syncer);
+    if (syncer->running)
+        pthread_join(syncer->thread, NULL);
+    pthread_cond_destroy(&syncer->wake);
+    pthread_mutex_destroy(&syncer->mutex);
+    pthread_mutex_destroy(&syncer->syncing);
+}
+
+static bool has_work(const struct fc_syncer *syncer)
+{
+    return syncer->synced < syncer->written && !syncer->failure;
+}
+
+int fc_syncer_catch_up(struct fc_syncer *syncer)
+{
+    pthread_mutex_lock(&syncer->syncing);
+    if (has_work(syncer)) {
+        uint64_t written = syncer->written;
+        if (fdatasync(syncer->fd) == 0)
+            syncer->synced = written;
+        else
+            syncer->failure = errno;
+    }
+    pthread_mutex_unlock(&syncer->syncing);
+    return syncer->failure;
+}
+
+/* False when the thread is to end. */
+static bool await_work(struct fc_syncer *syncer)
+{
+    pthread_mutex_lock(&syncer->mutex);
+    while (!syncer->ending && !has_work(syncer))
+        pthread_cond_wait(&syncer->wake, &syncer->mutex);
+    pthread_mutex_unlock(&syncer->mutex);
+    return !syncer->ending;
+}
+
+static void *run(void *arg)
+{
+    const struct timespec moment = {.tv_nsec = MOMENT_NS};
+    struct fc_syncer *syncer = arg;
+    while (await_work(syncer)) {
+        uint64_t before = syncer->written;
+        bool many = before >= syncer->synced + MANY_COMMITS;
+        if (!many)
+            nanosleep(&moment, NULL);
+        if (!syncer->ending && (many || syncer->written == before))
+            (void)fc_syncer_catch_up(syncer);
+    }
+    return NULL;
+}
+
+void fc_syncer_written(struct fc_syncer *syncer, uint64_t number)
+{
+    if (syncer->synced == syncer->written) /* any commits between were synced by themselves */
+        syncer->synced = number - 1;
+    syncer->written = number;
+    if (!syncer->running)
+        syncer->running = pthread_create(&syncer->thread, NULL, run, syncer) == 0;
+    if (syncer->running)
+        wake(syncer);
+    else
+        (void)fc_syncer_catch_up(syncer);
+}
+
+uint64_t fc_syncer_synced(const struct fc_syncer *syncer)
+{
+    return syncer->synced;
+}
+
+int fc_syncer_failure(const struct fc_syncer *syncer)
+{
+    return syncer->failure;
+}

@@ -1,0 +1,89 @@
+/* The pages of LMDB's trees, for the files here that read them without the library. The format is
+ * LMDB 0.9's (data version 1) with 64-bit words of the machine's own order. */
+#ifndef FC_STORE_KV_LMDB_FORMAT_H
+#define FC_STORE_KV_LMDB_FORMAT_H
+
+#include <string.h>
+
+#include "store/base/bytes.h"
+
+enum { HEADER_BYTES = 16, DEPTH_MAX = 32 };
+#define NO_PAGE UINT64_MAX
+
+/* Laid out as in the file. */
+struct page_header {
+    uint64_t number;
+    uint16_t pad;
+    uint16_t flags;
+    union {
+        struct {
+            uint16_t lower; /* end of the slots */
+            uint16_t upper; /* start of the nodes */
+        } room;
+        uint32_t pages; /* of an overflow run */
+    } u;
+};
+enum { PAGE_BRANCH = 1, PAGE_LEAF = 2, PAGE_OVERFLOW = 4, PAGE_META = 8 };
+
+struct node_header {
+    uint16_t low; /* of the data's size, or of the child's page number */
+    uint16_t high;
+    uint16_t flags; /* and the top of that number in a branch */
+    uint16_t key_len;
+};
+enum { NODE_BIG = 1, NODE_TABLE = 2 };
+/* How a table's keys are compared and its values kept; above are flags of the environment. */
+enum { TABLE_KIND = 0x7f, TABLE_INTEGER_KEYS = 8 };
+
+struct table {
+    uint32_t pad; /* of the first table: the page size */
+    uint16_t flags;
+    uint16_t depth;
+    uint64_t branches;
+    uint64_t leaves;
+    uint64_t overflows;
+    uint64_t rows;
+    uint64_t root;
+};
+
+_Static_assert(sizeof(struct page_header) == HEADER_BYTES && sizeof(struct node_header) == 8 &&
+                   sizeof(struct table) == 48,
+               "as in the file");
+
+struct node {
+    struct fc_span key;
+    uint16_t flags;
+    uint64_t child;
+    uint32_t data_len;
+    struct fc_span data; /* what is in the page of it: all, or a page number */
+};
+
+/* The slot of `index` is within the page. FC_E_CORRUPT. */
+static inline enum fc_err node_at(const uint8_t *page, uint32_t page_bytes,
+                                  const struct page_header *header, unsigned index,
+                                  struct node *node)
+{
+    uint16_t offset;
+    struct node_header raw;
+    memcpy(&offset, page + HEADER_BYTES + 2 * index, sizeof offset);
+    if (offset % 2 || offset < header->u.room.upper || offset > page_bytes - sizeof raw)
+        return FC_E_CORRUPT;
+    memcpy(&raw, page + offset, sizeof raw);
+    size_t left = page_bytes - offset - sizeof raw;
+    if (raw.key_len > left)
+        return FC_E_CORRUPT;
+    node->key = fc_span(page + offset + sizeof raw, raw.key_len);
+    node->flags = raw.flags;
+    node->data_len = raw.low | (uint32_t)raw.high << 16;
+    node->child = node->data_len | (uint64_t)raw.flags << 32;
+    node->data = fc_span(NULL, 0);
+    if (header->flags == PAGE_BRANCH)
+        return FC_OK;
+    size_t held = raw.flags & NODE_BIG ? sizeof(uint64_t) : node->data_len;
+    if (raw.flags & ~(NODE_BIG | NODE_TABLE) || held > left - raw.key_len)
+        return FC_E_CORRUPT;
+    node->data = fc_span(node->key.data + raw.key_len, held);
+    return FC_OK;
+}
+
+#endif

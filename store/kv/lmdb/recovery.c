@@ -1,0 +1,174 @@
+#include "store/kv/lmdb/recovery.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "store/kv/journal/changes.h"
+#include "store/kv/lmdb/files.h"
+#include "store/kv/lmdb/pages.h"
+
+static enum fc_err sync_data(const struct fc_lmdb_recovery *recovery)
+{
+    return fdatasync(recovery->fd) == 0 ? FC_OK : fc_lmdb_errno(errno);
+}
+
+static enum fc_err set_mark(const struct fc_lmdb_recovery *recovery, enum fc_journal_mark mark)
+{
+    enum fc_err err = fc_lmdb_errno(fc_lmdb_pages_mark(recovery->fd, mark));
+    return err ? err : sync_data(recovery);
+}
+
+enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery)
+{
+    return fc_lmdb_errno(fc_lmdb_pages_mark(recovery->fd, FC_JOURNAL_NONE));
+}
+
+enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery)
+{
+    return set_mark(recovery, FC_JOURNAL_NEEDED);
+}
+
+static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journal_state *newest)
+{
+    char *path = fc_lmdb_path(recovery->dir, FC_LMDB_DATA);
+    if (!path)
+        return FC_E_NOMEM;
+    recovery->fd = open(path, O_RDWR | O_CLOEXEC);
+    enum fc_err err = recovery->fd < 0 ? fc_lmdb_errno(errno) : FC_OK;
+    free(path);
+    if (!err)
+        err = fc_lmdb_pages_marked(recovery->fd, &recovery->mark);
+    if (!err)
+        err = fc_lmdb_pages_head(recovery->fd, &newest->number, newest->head);
+    return err ? err : fc_lmdb_errno(fc_journal_read(recovery->dir, &recovery->left));
+}
+
+/* Whether the journal's latest record reaches the data file's newest commit. */
+static bool covers(const struct fc_journal_left *left, uint64_t newest)
+{
+    return left->last > 0 && newest >= left->base.number && newest <= left->last;
+}
+
+/* An unmarked file beyond the journal ended with a commit that was synced by itself. One before the
+ * base is not the file that the journal was kept for. */
+static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newest)
+{
+    return recovery->mark == FC_JOURNAL_NEEDED ||
+           (recovery->mark == FC_JOURNAL_NONE && covers(&recovery->left, newest));
+}
+
+static enum fc_err return_to_base(struct fc_lmdb_recovery *recovery)
+{
+    enum fc_err err = fc_lmdb_recovery_mark(recovery);
+    recovery->mark = FC_JOURNAL_NEEDED;
+    recovery->redo = recovery->left.intact;
+    if (!err)
+        err = fc_lmdb_pages_return(recovery->fd, recovery->left.base.head, recovery->redo > 0);
+    return err ? err : sync_data(recovery);
+}
+
+/* -- repair ------------------------------------------------------------------------------------ */
+
+/* The base of a journal whose end is there is known to be complete, while the newest commit may
+ * consist of any mixture of pages. Without that end, later commits may have reused the base's
+ * pages, and the newest commit is the better candidate. Either must pass a check of all pages. */
+static enum fc_err choose_commit(const struct fc_lmdb_recovery *recovery,
+                                 const struct fc_journal_state *newest, bool *to_base)
+{
+    const struct fc_journal_left *left = &recovery->left;
+    *to_base = covers(left, newest->number);
+    enum fc_err err = fc_lmdb_pages_check_head(
+        recovery->fd, *to_base ? left->base.head : newest->head, FC_LMDB_PAGES_ALL);
+    if (err != FC_E_CORRUPT || left->last == 0 || left->base.number > newest->number)
+        return err;
+    *to_base = !*to_base;
+    return fc_lmdb_pages_check_head(recovery->fd, *to_base ? left->base.head : newest->head,
+                                    FC_LMDB_PAGES_ALL);
+}
+
+static void report_lost_changes(const struct fc_journal_left *left,
+                                const struct fc_lmdb_damage *damage)
+{
+    for (uint32_t i = 0; i < FC_JOURNAL_COMMITS_MAX && damage->lost_change; i++) {
+        struct fc_span changes = fc_buf_span(&left->changes[i]);
+        struct fc_journal_change change;
+        if (left->base.number + i < damage->kept)
+            continue;
+        while (fc_journal_change_take(&changes, &change) && change.table < FC_TABLE_COUNT)
+            damage->lost_change(damage->ctx, (enum fc_table)change.table, change.key);
+    }
+}
+
+static enum fc_err repair(struct fc_lmdb_recovery *recovery, const struct fc_journal_state *newest,
+                          struct fc_lmdb_damage *damage)
+{
+    const struct fc_journal_left *left = &recovery->left;
+    bool to_base = false;
+    enum fc_err err = choose_commit(recovery, newest, &to_base);
+    if (!err)
+        err = fc_lmdb_flag_set(recovery->dir, FC_LMDB_REPAIR, true);
+    if (err)
+        return err;
+    damage->counted = covers(left, newest->number);
+    damage->kept = to_base ? left->base.number + left->intact : newest->number;
+    damage->lost = (left->last > newest->number ? left->last : newest->number) - damage->kept;
+    report_lost_changes(left, damage);
+    return to_base ? return_to_base(recovery) : FC_OK;
+}
+
+enum fc_err fc_lmdb_repair_end(const char *dir)
+{
+    return fc_lmdb_flag_set(dir, FC_LMDB_REPAIR, false);
+}
+
+/* -- recovery ---------------------------------------------------------------------------------- */
+
+enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
+                                   struct fc_lmdb_damage *damage)
+{
+    const struct fc_journal_left *left = &recovery->left;
+    struct fc_lmdb_damage unreported = {0};
+    struct fc_journal_state newest = {0};
+    *recovery = (struct fc_lmdb_recovery){.dir = dir, .fd = -1};
+    damage = damage ? damage : &unreported;
+    enum fc_err err = read_files(recovery, &newest);
+    if (!err)
+        err = fc_lmdb_flag_get(dir, FC_LMDB_REPAIR, &damage->resumed);
+    if (err)
+        return err;
+    bool needed = needs_journal(recovery, newest.number);
+    bool usable = needed && covers(left, newest.number) && left->count > 0;
+    if (usable) /* an older program may have written over the base of an unmarked file */
+        err = fc_lmdb_pages_check_head(recovery->fd, left->base.head, FC_LMDB_PAGES_HEAD);
+    if (err && err != FC_E_CORRUPT)
+        return err;
+    bool damaged = needed && (!usable || err);
+    damage->found = damaged || damage->resumed;
+    if (damage->found && !damage->repair)
+        return FC_E_CORRUPT;
+    if (damaged)
+        return repair(recovery, &newest, damage);
+    damage->kept = needed ? left->last : newest.number;
+    return needed ? return_to_base(recovery) : FC_OK;
+}
+
+enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery)
+{
+    bool marked = recovery->mark != FC_JOURNAL_NONE;
+    /* Even without a replay: a commit may have been the last thing that a process did. */
+    enum fc_err err = marked || recovery->left.last > 0 ? sync_data(recovery) : FC_OK;
+    if (!err && marked)
+        err = set_mark(recovery, FC_JOURNAL_IDLE);
+    if (!err)
+        err = fc_lmdb_errno(fc_journal_remove(recovery->dir));
+    return !err && marked ? set_mark(recovery, FC_JOURNAL_NONE) : err;
+}
+
+void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery)
+{
+    if (recovery->fd >= 0)
+        close(recovery->fd);
+    fc_journal_left_finish(&recovery->left);
+}

@@ -1,0 +1,48 @@
+/* Crash recovery: decides from the data file's mark and the journal which commit a store returns
+ * to and which records are replayed, and repairs a store whose journal is damaged. The replay needs
+ * the library, so it is in store/kv/lmdb/lmdb.c. Every step may be interrupted. */
+#ifndef FC_STORE_KV_LMDB_RECOVERY_H
+#define FC_STORE_KV_LMDB_RECOVERY_H
+
+#include "store/kv/core/kv.h"
+#include "store/kv/journal/journal.h"
+
+/* A journal is damaged when it lacks a record that the data file needs. Such a store does not open
+ * (FC_E_CORRUPT) without `repair`. With it, the store returns to its last good commit; if there is
+ * none the error is the same, and nothing is changed. */
+struct fc_lmdb_damage {
+    bool repair;
+    /* NULL, or called for each change of the lost commits that can still be read. */
+    void (*lost_change)(void *ctx, enum fc_table table, struct fc_span key);
+    void *ctx;
+
+    /* Results. */
+    bool found;
+    bool resumed;  /* an earlier repair was interrupted; what that one dropped is not counted */
+    bool counted;  /* else the journal's end is gone, and more commits may have been lost */
+    uint64_t kept; /* number of the last good commit */
+    uint64_t lost; /* commits after it */
+};
+/* Ends a repair. Until then the store opens with `repair` only, so that whatever else a rollback
+ * requires of the caller cannot be skipped by a crash. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_lmdb_repair_end(const char *dir);
+
+struct fc_lmdb_recovery {
+    const char *dir;
+    int fd; /* of the data file */
+    enum fc_journal_mark mark;
+    struct fc_journal_left left;
+    uint32_t redo; /* how many of its records the caller has to replay */
+};
+/* Returns the data file to the commit from which the replay starts. `damage` may be NULL. Finish
+ * `recovery` in either case. FC_E_CORRUPT, FC_E_VERSION, FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_lmdb_recovery_begin(struct fc_lmdb_recovery *recovery, const char *dir,
+                                               struct fc_lmdb_damage *damage);
+/* Before and after the library opens the file for the replay: it refuses a marked one. */
+FC_MUST_USE enum fc_err fc_lmdb_recovery_unmark(const struct fc_lmdb_recovery *recovery);
+FC_MUST_USE enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery);
+/* Syncs the data file, then removes the journal and the mark. */
+FC_MUST_USE enum fc_err fc_lmdb_recovery_end(struct fc_lmdb_recovery *recovery);
+void fc_lmdb_recovery_finish(struct fc_lmdb_recovery *recovery);
+
+#endif

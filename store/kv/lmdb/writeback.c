@@ -1,0 +1,32 @@
+#include "store/kv/lmdb/writeback.h"
+
+#include <fcntl.h>
+#include <time.h>
+
+/* Without waiting for anything, so that faults are left for the library's sync to find. */
+static void *hand_on(void *arg)
+{
+    const struct timespec pause = {.tv_nsec = 2 * 1000 * 1000};
+    struct fc_lmdb_writeback *writeback = arg;
+    while (!atomic_load(&writeback->ending)) {
+        nanosleep(&pause, NULL);
+        if (sync_file_range(writeback->fd, 0, 0, SYNC_FILE_RANGE_WRITE) != 0)
+            break;
+    }
+    return NULL;
+}
+
+void fc_lmdb_writeback_begin(struct fc_lmdb_writeback *writeback, int fd)
+{
+    writeback->fd = fd;
+    atomic_store(&writeback->ending, false);
+    writeback->running = pthread_create(&writeback->thread, NULL, hand_on, writeback) == 0;
+}
+
+void fc_lmdb_writeback_end(struct fc_lmdb_writeback *writeback)
+{
+    atomic_store(&writeback->ending, true);
+    if (writeback->running)
+        pthread_join(writeback->thread, NULL);
+    writeback->running = false;
+}

@@ -1,0 +1,67 @@
+#include "store/rdf/contexts/contexts.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/os/file.h"
+#include "store/rdf/contexts/published.h"
+
+/* The part of an address that names a file: without its scheme, a fragment and a slash at its end.
+ * Empty when it is no address, or would lead out of the folder. */
+static struct fc_span path_of(struct fc_span address)
+{
+    static const char *const schemes[] = {"https://", "http://"};
+    struct fc_span path = fc_span("", 0);
+    for (size_t i = 0; i < 2; i++)
+        if (fc_span_begins(address, fc_span_str(schemes[i])))
+            path = fc_span(address.data + strlen(schemes[i]), address.len - strlen(schemes[i]));
+    const uint8_t *fragment = path.len ? memchr(path.data, '#', path.len) : NULL;
+    if (fragment)
+        path.len = (size_t)(fragment - path.data);
+    while (path.len > 0 && path.data[path.len - 1] == '/')
+        path.len--;
+    bool out = path.len == 0 || path.data[0] == '.' || memchr(path.data, 0, path.len) ||
+               memmem(path.data, path.len, "/.", 2);
+    return out ? fc_span("", 0) : path;
+}
+
+static enum fc_err find_file(const char *folder, struct fc_span address, struct fc_buf *out)
+{
+    static const char *const endings[] = {"", ".jsonld", ".json"};
+    struct fc_span path = path_of(address);
+    size_t before = out->len;
+    for (size_t i = 0; path.len > 0 && i < sizeof endings / sizeof endings[0]; i++) {
+        char name[1024];
+        int len = snprintf(name, sizeof name, "%s/%.*s%s", folder, (int)path.len,
+                           (const char *)path.data, endings[i]);
+        if (len < 0 || (size_t)len >= sizeof name)
+            return FC_E_MISSING;
+        enum fc_err err = fc_file_read(name, FC_CONTEXT_BYTES_MAX, out);
+        if (err == FC_OK || err == FC_E_NOMEM)
+            return err;
+        out->len = before;
+    }
+    return FC_E_MISSING;
+}
+
+static enum fc_err find_entry(const struct fc_contexts *contexts, struct fc_span address,
+                              struct fc_buf *out)
+{
+    size_t before = out->len;
+    enum fc_err err = contexts->entry(contexts->ctx, &contexts->publisher, address, out);
+    if (err == FC_OK || err == FC_E_NOMEM)
+        return err;
+    out->len = before;
+    return FC_E_MISSING;
+}
+
+enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span address,
+                             struct fc_buf *out)
+{
+    enum fc_err err = fc_context_published(address, false, out);
+    if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0])
+        err = find_file(contexts->folder, address, out);
+    if (err == FC_E_MISSING && contexts && contexts->entry)
+        err = find_entry(contexts, address, out);
+    return err;
+}

@@ -1,0 +1,63 @@
+#include "store/rdf/graph/characters.h"
+
+#define ADDRESS (FC_BYTE_IRI | FC_BYTE_PLAIN)
+#define NAME    (FC_BYTE_NAME | ADDRESS)
+const uint8_t fc_byte_class[256] = {['!'] = ADDRESS,
+                                    ['#' ... '$'] = ADDRESS,
+                                    ['%'] = FC_BYTE_IRI,
+                                    ['&' ... ','] = ADDRESS,
+                                    ['-'] = NAME,
+                                    ['.' ... '/'] = ADDRESS,
+                                    ['0' ... '9'] = NAME,
+                                    [':' ... ';'] = ADDRESS,
+                                    ['='] = ADDRESS,
+                                    ['?' ... '@'] = ADDRESS,
+                                    ['A' ... 'Z'] = NAME,
+                                    ['['] = ADDRESS,
+                                    [']'] = ADDRESS,
+                                    ['_'] = NAME,
+                                    ['a' ... 'z'] = NAME,
+                                    ['~'] = ADDRESS,
+                                    [0x80 ... 0xff] = ADDRESS};
+
+uint32_t fc_rdf_code(struct fc_span text, unsigned *len)
+{
+    *len = 1;
+    if (text.len == 0)
+        return 0;
+    if (text.data[0] < 0x80)
+        return text.data[0];
+    *len = text.data[0] >= 0xf0 ? 4 : text.data[0] >= 0xe0 ? 3 : 2;
+    uint32_t code = text.data[0] & (0x7fu >> *len);
+    for (unsigned i = 1; i < *len; i++)
+        code = code << 6 | (text.data[i] & 0x3fu);
+    return code;
+}
+
+void fc_rdf_put_code(struct fc_buf *out, uint32_t code)
+{
+    static const uint8_t lead[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    uint8_t bytes[4] = {(uint8_t)code};
+    size_t len = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+    for (size_t i = len; len > 1 && i-- > 0; code >>= 6)
+        bytes[i] = (uint8_t)(i > 0 ? 0x80 | (code & 0x3f) : lead[len] | code);
+    fc_buf_append(out, bytes, len);
+}
+
+bool fc_rdf_begins_name(uint32_t code)
+{
+    static const uint32_t ranges[][2] = {
+        {'A', 'Z'},       {'a', 'z'},       {0xc0, 0xd6},     {0xd8, 0xf6},      {0xf8, 0x2ff},
+        {0x370, 0x37d},   {0x37f, 0x1fff},  {0x200c, 0x200d}, {0x2070, 0x218f},  {0x2c00, 0x2fef},
+        {0x3001, 0xd7ff}, {0xf900, 0xfdcf}, {0xfdf0, 0xfffd}, {0x10000, 0xeffff}};
+    for (size_t i = 0; i < sizeof ranges / sizeof ranges[0]; i++)
+        if (code <= ranges[i][1])
+            return code >= ranges[i][0];
+    return false;
+}
+
+bool fc_rdf_in_name(uint32_t code)
+{
+    return fc_rdf_begins_name(code) || (code >= '0' && code <= '9') || code == '_' || code == '-' ||
+           code == 0xb7 || (code >= 0x300 && code <= 0x36f) || code == 0x203f || code == 0x2040;
+}

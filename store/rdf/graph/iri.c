@@ -1,0 +1,201 @@
+#include "store/rdf/graph/iri.h"
+
+#include <string.h>
+#include <strings.h>
+
+static bool is_letter(uint8_t c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+static bool is_hex(uint8_t c)
+{
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
+}
+
+/* How long the scheme is, with its colon; 0: there is none. */
+static size_t scheme_len(struct fc_span text)
+{
+    size_t len = 0;
+    while (len < text.len &&
+           (is_letter(text.data[len]) ||
+            (len > 0 &&
+             ((text.data[len] >= '0' && text.data[len] <= '9') || strchr("+-.", text.data[len])) &&
+             text.data[len])))
+        len++;
+    return len > 0 && len < text.len && text.data[len] == ':' ? len + 1 : 0;
+}
+
+bool fc_iri_is_absolute(struct fc_span text)
+{
+    return scheme_len(text) > 0;
+}
+
+/* The parts of a reference, each with the mark it begins with; one that is absent is empty. */
+struct parts {
+    struct fc_span scheme, authority, path, query, fragment;
+};
+
+/* Takes from the front of `rest` up to the first of the characters in `ends`. */
+static struct fc_span take_until(struct fc_span *rest, const char *ends)
+{
+    size_t len = 0;
+    while (len < rest->len && !(rest->data[len] && strchr(ends, rest->data[len])))
+        len++;
+    struct fc_span taken = fc_span(rest->data, len);
+    *rest = fc_span(rest->data + len, rest->len - len);
+    return taken;
+}
+
+static struct parts split(struct fc_span text)
+{
+    if (text.len == 0)
+        text = fc_span("", 0);
+    struct parts parts = {.scheme = fc_span(text.data, scheme_len(text))};
+    text = fc_span(text.data + parts.scheme.len, text.len - parts.scheme.len);
+    if (text.len >= 2 && memcmp(text.data, "//", 2) == 0) {
+        struct fc_span rest = fc_span(text.data + 2, text.len - 2);
+        parts.authority = fc_span(text.data, 2 + take_until(&rest, "/?#").len);
+        text = rest;
+    }
+    parts.path = take_until(&text, "?#");
+    parts.query = take_until(&text, "#");
+    parts.fragment = text;
+    return parts;
+}
+
+static void append(struct fc_buf *out, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_buf_append(out, text.data, text.len);
+}
+
+/* Appends a path without its "." and "..": section 5.2.4. What is before `start` is not its own. */
+static void append_path(struct fc_buf *out, struct fc_span path)
+{
+    size_t start = out->len;
+    while (path.len > 0) {
+        struct fc_span rest = fc_span(path.data + 1, path.len - 1);
+        bool slash = path.data[0] == '/';
+        struct fc_span segment = slash ? rest : path;
+        segment = take_until(&segment, "/");
+        bool here = segment.len == 1 && segment.data[0] == '.';
+        bool up = segment.len == 2 && memcmp(segment.data, "..", 2) == 0;
+        size_t len = segment.len + slash;
+        bool last = len == path.len;
+        if (up && slash)
+            while (out->len > start && out->data[--out->len] != '/')
+                ;
+        if (!here && !up)
+            append(out, fc_span(path.data, len));
+        else if (last && slash)
+            fc_buf_append(out, "/", 1);
+        path = fc_span(path.data + len, path.len - len);
+        if ((here || up) && !slash && path.len > 0) /* "./a" is "a" */
+            path = fc_span(path.data + 1, path.len - 1);
+    }
+}
+
+/* The base's path to its last slash, and the reference behind it: section 5.2.3. */
+static void append_merged(struct fc_buf *out, const struct parts *base, struct fc_span path)
+{
+    struct fc_buf merged = {0};
+    size_t len = base->path.len;
+    while (len > 0 && base->path.data[len - 1] != '/')
+        len--;
+    if (base->path.len == 0 && base->authority.len > 0)
+        fc_buf_append(&merged, "/", 1);
+    append(&merged, fc_span(base->path.data, len));
+    append(&merged, path);
+    if (merged.failed)
+        out->failed = true;
+    else
+        append_path(out, fc_buf_span(&merged));
+    fc_buf_finish(&merged);
+}
+
+void fc_iri_resolve(struct fc_span base_text, struct fc_span reference, struct fc_buf *out)
+{
+    struct parts base = split(base_text), given = split(reference);
+    if (given.scheme.len > 0) {
+        append(out, reference);
+        return;
+    }
+    append(out, base.scheme);
+    append(out, given.authority.len > 0 ? given.authority : base.authority);
+    if (given.authority.len > 0 || (given.path.len > 0 && given.path.data[0] == '/'))
+        append_path(out, given.path);
+    else if (given.path.len > 0)
+        append_merged(out, &base, given.path);
+    else
+        append(out, base.path);
+    bool same = given.path.len + given.authority.len + given.query.len == 0;
+    append(out, same ? base.query : given.query);
+    append(out, given.fragment);
+}
+
+static bool is_space(uint8_t c)
+{
+    return c <= ' ';
+}
+
+/* Without white space around it, and without the marks that are put around an address in texts. */
+static struct fc_span unwrap(struct fc_span text)
+{
+    while (text.len > 0 && (is_space(text.data[0]) || text.data[0] == '<'))
+        text = fc_span(text.data + 1, text.len - 1);
+    while (text.len > 0 && (is_space(text.data[text.len - 1]) || text.data[text.len - 1] == '>'))
+        text.len--;
+    if (text.len > 1 && text.data[0] == '"' && text.data[text.len - 1] == '"')
+        return unwrap(fc_span(text.data + 1, text.len - 2));
+    return text;
+}
+
+void fc_iri_mend(struct fc_span text, struct fc_buf *out)
+{
+    text = unwrap(text);
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.data[i];
+        bool percent =
+            c == '%' && !(i + 2 < text.len && is_hex(text.data[i + 1]) && is_hex(text.data[i + 2]));
+        static const char digits[] = "0123456789ABCDEF";
+        if (c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c) && !percent) {
+            fc_buf_append(out, &c, 1);
+            continue;
+        }
+        /* XML makes a space of every white space in an attribute: so it is the same everywhere. */
+        c = is_space(c) ? ' ' : c;
+        const char escaped[] = {'%', digits[c >> 4], digits[c & 15]};
+        fc_buf_append(out, escaped, sizeof escaped);
+    }
+}
+
+static bool has(struct fc_span text, const char *any)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] && strchr(any, text.data[i]))
+            return true;
+    return false;
+}
+
+static const char *left_out(struct fc_span text)
+{
+    const uint8_t *at = text.len > 0 ? memchr(text.data, '@', text.len) : NULL;
+    struct fc_span behind = at ? fc_span(at + 1, text.len - (size_t)(at + 1 - text.data)) : text;
+    if (has(text, " :<>\"") || !has(behind, "."))
+        return NULL;
+    if (at)
+        return at > text.data && !has(text, "/?#") && !has(behind, "@") ? "mailto:" : NULL;
+    return text.len > 4 && strncasecmp((const char *)text.data, "www.", 4) == 0 ? "http://" : NULL;
+}
+
+bool fc_iri_typed(struct fc_span text, struct fc_buf *out)
+{
+    text = unwrap(text);
+    const char *scheme = left_out(text);
+    if (!scheme)
+        return false;
+    fc_buf_append(out, scheme, strlen(scheme));
+    fc_buf_append(out, text.data, text.len);
+    return true;
+}

@@ -1,0 +1,117 @@
+#include "store/rdf/graph/nquads.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/rdf/graph/characters.h"
+
+static void put_text(struct fc_buf *out, struct fc_span text)
+{
+    static const char escaped[] = "\b\t\n\f\r\"\\", names[] = "btnfr\"\\";
+    const uint8_t *end = text.data + text.len, *from = text.data;
+    for (const uint8_t *at = from; at < end; at++) {
+        if (*at >= ' ' && *at != '"' && *at != '\\' && *at != 0x7f)
+            continue;
+        const char *found = *at ? strchr(escaped, *at) : NULL;
+        char escape[8];
+        snprintf(escape, sizeof escape, "\\u%04X", *at);
+        if (found)
+            snprintf(escape, sizeof escape, "\\%c", names[found - escaped]);
+        fc_buf_append(out, from, (size_t)(at - from));
+        fc_buf_append(out, escape, strlen(escape));
+        from = at + 1;
+    }
+    if (end > from)
+        fc_buf_append(out, from, (size_t)(end - from));
+}
+
+static void put_iri(struct fc_buf *out, struct fc_span iri)
+{
+    fc_buf_append(out, "<", 1);
+    fc_buf_append(out, iri.data, iri.len);
+    fc_buf_append(out, ">", 1);
+}
+
+void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
+{
+    switch (term->kind) {
+    case FC_RDF_IRI:
+        put_iri(out, term->text);
+        break;
+    case FC_RDF_BLANK:
+        fc_buf_append(out, "_:", 2);
+        fc_buf_append(out, term->text.data, term->text.len);
+        break;
+    case FC_RDF_LITERAL:
+        fc_buf_append(out, "\"", 1);
+        put_text(out, term->text);
+        fc_buf_append(out, "\"", 1);
+        if (term->language.len > 0) {
+            fc_buf_append(out, "@", 1);
+            fc_buf_append(out, term->language.data, term->language.len);
+        } else if (term->datatype.len > 0) {
+            fc_buf_append(out, "^^", 2);
+            put_iri(out, term->datatype);
+        }
+        break;
+    }
+}
+
+/* Other characters, and what begins like this, are written as numbers. */
+#define CODED "x-"
+
+static bool is_plain(struct fc_span label)
+{
+    for (size_t i = 0; i < label.len; i++) {
+        uint8_t c = label.data[i];
+        if (!fc_ascii_letter(c) && !fc_ascii_digit(c) && c != '_' && (c != '-' || i == 0))
+            return false;
+    }
+    return !fc_span_begins(label, fc_span_str(CODED));
+}
+
+static void put_any(struct fc_buf *out, const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    struct fc_rdf_term term = fc_rdf_term(rdf, id);
+    if (term.kind != FC_RDF_BLANK || is_plain(term.text)) {
+        fc_nquads_put(out, &term);
+    } else {
+        fc_buf_append(out, "_:" CODED, 4);
+        for (size_t i = 0; i < term.text.len; i++) {
+            char hex[3];
+            fc_hex(&term.text.data[i], 1, hex);
+            fc_buf_append(out, hex, 2);
+        }
+    }
+    fc_buf_append(out, " ", 1);
+}
+
+/* `graph`: FC_RDF_NONE: none is written. */
+static enum fc_err print(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple,
+                         fc_rdf_id graph, struct fc_buf *line, FILE *out)
+{
+    fc_buf_clear(line);
+    put_any(line, rdf, triple->s);
+    put_any(line, rdf, triple->p);
+    put_any(line, rdf, triple->o);
+    if (graph != FC_RDF_NONE)
+        put_any(line, rdf, graph);
+    fc_buf_append(line, ".\n", 2);
+    enum fc_err err = fc_buf_check(line);
+    return err == FC_OK && fwrite(line->data, 1, line->len, out) != line->len ? FC_E_IO : err;
+}
+
+enum fc_err fc_nquads_print(const struct fc_rdf *rdf, bool graphs, FILE *out)
+{
+    size_t count, named_count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_quad *named = fc_rdf_named(rdf, &named_count);
+    struct fc_buf line = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = print(rdf, &all[i], FC_RDF_NONE, &line, out);
+    for (size_t i = 0; i < named_count && err == FC_OK; i++)
+        err = print(rdf, &named[i].triple, graphs ? named[i].graph : FC_RDF_NONE, &line, out);
+    fc_buf_finish(&line);
+    return err;
+}

@@ -1,0 +1,144 @@
+/* IRI expansion (API, 5.2). Where a context is being taken in, term.c first defines what a text
+ * depends on; from then on both are the same. */
+#include <string.h>
+
+#include "store/rdf/graph/iri.h"
+#include "store/rdf/jsonld/inside.h"
+
+/* Whether a term is a prefix, if only because whoever wrote it meant one. */
+static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct fc_ld_term *term,
+                             bool *is)
+{
+    *is = term && term->prefix && term->iri.text.data;
+    if (!term || !term->namespace || !ld->options.odd || ld->into == &ld->shared)
+        return FC_OK;
+    const struct fc_ld_odd odd = {FC_LD_PREFIX, name, name.data,
+                                  "its definition does not say that it is a prefix: read as one",
+                                  term->iri.text};
+    *is = true;
+    return ld->options.odd(ld->options.ctx, &odd);
+}
+
+/* "ex:a" by the prefix "ex"; whole texts of IRIs and blank nodes stay as they are. */
+static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context *context,
+                                   struct fc_span text, struct fc_ld_iri *iri)
+{
+    size_t len = fc_ld_prefix_len(text);
+    struct fc_span prefix = fc_span(text.data, len);
+    struct fc_span suffix = fc_span(text.data + len + 1, text.len - len - 1);
+    if (fc_ld_is_blank(text) || (suffix.len >= 2 && memcmp(suffix.data, "//", 2) == 0)) {
+        iri->text = text;
+        return FC_OK;
+    }
+    const struct fc_ld_term *term = fc_ld_term_find(ld, context, prefix, fc_json_view_hash(prefix));
+    bool is;
+    enum fc_err err = is_prefix(ld, prefix, term, &is);
+    if (err == FC_OK && is)
+        return fc_ld_join(ld, term->iri.text, suffix, &iri->text);
+    if (fc_ld_is_iri(text))
+        iri->text = text;
+    return err;
+}
+
+static enum fc_err expand_word(struct fc_ld *ld, const struct fc_ld_context *context,
+                               struct fc_span name, const struct fc_ld_term *term,
+                               struct fc_ld_iri *iri, bool *relative)
+{
+    enum fc_err err = FC_OK;
+    *relative = false;
+    *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(name)};
+    if (iri->keyword || fc_ld_like_keyword(name))
+        return FC_OK;
+    if (term) {
+        *iri = term->iri;
+        return FC_OK;
+    }
+    if (fc_ld_prefix_len(name) > 0)
+        err = expand_prefixed(ld, context, name, iri);
+    if (err != FC_OK || iri->text.data)
+        return err;
+    if (context->vocab.data)
+        return fc_ld_join(ld, context->vocab, name, &iri->text);
+    iri->text = name;
+    *relative = true;
+    return FC_OK;
+}
+
+enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                              uint32_t hash, struct fc_ld_iri *iri, bool *relative)
+{
+    struct fc_ld_word *word;
+    if (!context->ready)
+        return expand_word(ld, context, name, fc_ld_term_find(ld, context, name, hash), iri,
+                           relative);
+    enum fc_err err = fc_ld_expand_key(ld, context, name, hash, &word);
+    if (err == FC_OK) {
+        *iri = word->iri;
+        *relative = word->relative;
+    }
+    return err;
+}
+
+enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                             uint32_t hash, struct fc_ld_word **out)
+{
+    enum fc_err err = fc_ld_word(ld, context, name, hash, out);
+    struct fc_ld_word *word = *out;
+    if (err != FC_OK || word->expanded)
+        return err;
+    err = expand_word(ld, context, name, word->term, &word->iri, &word->relative);
+    word->expanded = err == FC_OK;
+    if (err != FC_OK || !word->iri.text.data)
+        return err;
+    word->iri_hash = fc_json_view_hash(word->iri.text);
+    word->property = memchr(word->iri.text.data, ':', word->iri.text.len) &&
+                     !(word->relative && ld->options.odd);
+    return FC_OK;
+}
+
+enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
+                          const uint8_t *at, struct fc_span *out)
+{
+    enum fc_err err = FC_OK;
+    *out = text;
+    fc_buf_clear(&ld->buf);
+    if (ld->options.resolve)
+        err = ld->options.resolve(ld->options.ctx, base, text, at, &ld->buf);
+    else if (base.len > 0)
+        fc_iri_resolve(base, text, &ld->buf);
+    else
+        return FC_OK;
+    if (err == FC_OK)
+        err = fc_buf_check(&ld->buf);
+    struct fc_span full = fc_buf_span(&ld->buf);
+    if (err != FC_OK || !full.data || (text.data && fc_span_eq(full, text)))
+        return err; /* it stays where it is */
+    return fc_ld_join(ld, full, fc_span("", 0), out);
+}
+
+/* Without `vocab`, of all terms only those for keywords count. */
+static enum fc_err expand_reference(struct fc_ld *ld, const struct fc_ld_context *context,
+                                    struct fc_span text, struct fc_ld_iri *iri)
+{
+    const struct fc_ld_term *term = NULL;
+    *iri = (struct fc_ld_iri){.keyword = fc_ld_keyword(text)};
+    if (text.len <= context->aliases && !iri->keyword)
+        term = fc_ld_term_find(ld, context, text, fc_json_view_hash(text));
+    if (term)
+        iri->keyword = term->iri.keyword;
+    return !iri->keyword && fc_ld_prefix_len(text) > 0 ? expand_prefixed(ld, context, text, iri)
+                                                       : FC_OK;
+}
+
+enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span text,
+                            const uint8_t *at, unsigned how, struct fc_ld_iri *iri)
+{
+    bool relative = true;
+    enum fc_err err =
+        how & FC_LD_AS_WORD
+            ? fc_ld_expand_name(ld, context, text, fc_json_view_hash(text), iri, &relative)
+            : expand_reference(ld, context, text, iri);
+    if (!(how & FC_LD_AS_WORD))
+        relative = !iri->keyword && !iri->text.data && !fc_ld_like_keyword(text);
+    return err == FC_OK && relative ? fc_ld_resolve(ld, context->base, text, at, &iri->text) : err;
+}

@@ -1,0 +1,82 @@
+/* Values as literals of RDF (API, 8.2.2), in their canonical lexical forms (8.6). */
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/json/jcs.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/jsonld/inside.h"
+
+enum { NUMBER_BYTES = 64 };
+
+/* One digit, a point, and up to fifteen more without zeros at their end. */
+static void write_double(double value, char out[NUMBER_BYTES])
+{
+    char text[NUMBER_BYTES];
+    if (!isfinite(value)) {
+        snprintf(out, NUMBER_BYTES, "%sINF", value < 0 ? "-" : "");
+        return;
+    }
+    snprintf(text, sizeof text, "%.15E", value == 0 ? 0.0 : value);
+    char *mark = strchr(text, 'E'), *end = mark;
+    while (end[-1] == '0' && end[-2] != '.')
+        end--;
+    snprintf(out, NUMBER_BYTES, "%.*sE%d", (int)(end - text), text, atoi(mark + 1));
+}
+
+/* Returns its datatype. Integers keep all their digits, however many a double would hold. */
+static const char *write_number(const struct fc_json_view *value, bool as_double,
+                                char out[NUMBER_BYTES])
+{
+    enum { DIGITS_MAX = 21 };
+    double real = fc_json_view_real(value);
+    bool negative = value->text.data[0] == '-';
+    if (as_double || real != floor(real) || fabs(real) >= 1e21) {
+        write_double(real, out);
+        return FC_XSD "double";
+    }
+    if (value->kind == FC_JSON_INT && real != 0 && value->text.len - negative <= DIGITS_MAX)
+        snprintf(out, NUMBER_BYTES, "%.*s", (int)value->text.len, (const char *)value->text.data);
+    else
+        snprintf(out, NUMBER_BYTES, "%.0f", real == 0 ? 0.0 : real);
+    return FC_XSD "integer";
+}
+
+static enum fc_err write_json(struct fc_ld *ld, const struct fc_json_view *value,
+                              struct fc_rdf_term *term)
+{
+    char fault[NUMBER_BYTES * 2];
+    fc_buf_clear(&ld->buf);
+    enum fc_err err = fc_jcs_write_view(value, &ld->buf, fault, sizeof fault);
+    if (err == FC_E_FORMAT)
+        return fc_ld_odd(ld, FC_LD_JSON_LITERAL, fc_ld_named(value), value->at, fault);
+    term->datatype = fc_span_str(FC_RDF_NS "JSON");
+    return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &term->text) : err;
+}
+
+enum fc_err fc_ld_literal(struct fc_ld *ld, const struct fc_ld_item *item, struct fc_rdf_term *term)
+{
+    const struct fc_json_view *value = item->value;
+    struct fc_span type = item->type;
+    const char *native = NULL;
+    *term = (struct fc_rdf_term){.kind = FC_RDF_LITERAL};
+    if (type.data && fc_span_eq(type, fc_span_str("@json")))
+        return write_json(ld, value, term);
+    if (value->kind == FC_JSON_TEXT) {
+        term->text = value->text;
+        term->language = item->language;
+    } else if (value->kind == FC_JSON_BOOL) {
+        term->text = fc_span_str(value->truth ? "true" : "false");
+        native = FC_XSD "boolean";
+    } else if (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL) {
+        bool whole = !type.data || !fc_span_eq(type, fc_span_str(FC_XSD "double"));
+        char *number = fc_arena_take(ld->into, NUMBER_BYTES);
+        if (!number)
+            return fc_ld_no_memory(ld);
+        native = write_number(value, !whole, number);
+        term->text = fc_span_str(number);
+    }
+    term->datatype = type.data ? type : native ? fc_span_str(native) : fc_span("", 0);
+    return FC_OK;
+}

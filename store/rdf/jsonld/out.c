@@ -1,0 +1,127 @@
+/* JSON that is put together member by member. */
+#include <string.h>
+
+#include "store/json/inside.h"
+#include "store/rdf/jsonld/compact.h"
+
+struct fc_ld_out *fc_ld_out_new(struct fc_ld *ld, enum fc_ld_out_kind kind)
+{
+    struct fc_ld_out *out = fc_ld_new(ld, sizeof *out);
+    if (out)
+        out->kind = kind;
+    return out;
+}
+
+struct fc_ld_out *fc_ld_out_text(struct fc_ld *ld, struct fc_span text)
+{
+    struct fc_ld_out *out = fc_ld_out_new(ld, FC_LD_OUT_TEXT);
+    if (out)
+        out->text = text;
+    return out;
+}
+
+struct fc_ld_out *fc_ld_out_get(const struct fc_ld_out *object, struct fc_span name)
+{
+    struct fc_ld_out *member = object->kind == FC_LD_OUT_OBJECT ? object->first : NULL;
+    while (member && !fc_span_eq(member->name, name))
+        member = member->next;
+    return member;
+}
+
+void fc_ld_out_append(struct fc_ld_out *array, struct fc_ld_out *item)
+{
+    item->next = NULL;
+    if (array->last)
+        array->last->next = item;
+    else
+        array->first = item;
+    array->last = item;
+    array->count++;
+}
+
+void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name)
+{
+    struct fc_ld_out *kept = object->first;
+    object->first = object->last = NULL;
+    object->count = 0;
+    for (struct fc_ld_out *next; kept; kept = next) {
+        next = kept->next;
+        if (!fc_span_eq(kept->name, name))
+            fc_ld_out_append(object, kept);
+    }
+}
+
+void fc_ld_out_set(struct fc_ld_out *object, struct fc_span name, struct fc_ld_out *value)
+{
+    if (fc_ld_out_get(object, name))
+        fc_ld_out_remove(object, name);
+    value->name = name;
+    fc_ld_out_append(object, value);
+}
+
+enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_span name,
+                          struct fc_ld_out *value, bool array)
+{
+    struct fc_ld_out *there = fc_ld_out_get(object, name);
+    enum fc_err err = fc_ld_spend(ld, 1 + object->count / 8);
+    if (err != FC_OK)
+        return err;
+    if (!there && value->kind != FC_LD_OUT_ARRAY && !array) {
+        fc_ld_out_set(object, name, value);
+        return FC_OK;
+    }
+    if (!there || there->kind != FC_LD_OUT_ARRAY) {
+        struct fc_ld_out *list = fc_ld_out_new(ld, FC_LD_OUT_ARRAY);
+        struct fc_ld_out *first = there ? fc_ld_new(ld, sizeof *first) : NULL;
+        if (!list || (there && !first))
+            return fc_ld_no_memory(ld);
+        if (there) { /* it leaves its place in the object to the list */
+            *first = *there;
+            list->next = there->next;
+            list->name = name;
+            *there = *list;
+            fc_ld_out_append(there, first);
+        } else {
+            fc_ld_out_set(object, name, list);
+            there = list;
+        }
+    }
+    if (value->kind != FC_LD_OUT_ARRAY) {
+        fc_ld_out_append(there, value);
+        return FC_OK;
+    }
+    for (struct fc_ld_out *item = value->first, *next; item; item = next) {
+        next = item->next;
+        fc_ld_out_append(there, item);
+    }
+    return FC_OK;
+}
+
+static void put(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out)
+{
+    bool object = value->kind == FC_LD_OUT_OBJECT;
+    if (value->kind == FC_LD_OUT_TEXT) {
+        fc_json_quote(value->text, out);
+        return;
+    }
+    if (value->kind == FC_LD_OUT_VIEW) {
+        fc_json_view_write(value->view, out);
+        return;
+    }
+    put(out, object ? "{" : "[");
+    for (const struct fc_ld_out *item = value->first; item; item = item->next) {
+        if (item != value->first)
+            put(out, ",");
+        if (object) {
+            fc_json_quote(item->name, out);
+            put(out, ":");
+        }
+        fc_ld_out_write(item, out);
+    }
+    put(out, object ? "}" : "]");
+}

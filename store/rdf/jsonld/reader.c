@@ -1,0 +1,161 @@
+/* What all steps share: memory, bounds, and telling what is wrong. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/os/large.h"
+#include "store/rdf/jsonld/inside.h"
+
+const char *fc_ld_code_text(enum fc_ld_code code)
+{
+    static const char *const texts[] = {[FC_LD_NO_FAULT] = "",
+#define FC_LD_CODE_ROW(name, text) [FC_LD_##name] = (text),
+                                        FC_LD_CODE_TABLE(FC_LD_CODE_ROW)
+#undef FC_LD_CODE_ROW
+    };
+    return texts[code];
+}
+
+enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **out)
+{
+    struct fc_ld *ld = calloc(1, sizeof *ld);
+    *out = ld;
+    if (!ld)
+        return FC_E_NOMEM;
+    ld->options = *options;
+    ld->shared.bound = FC_LD_MEMORY;
+    ld->into = &ld->shared;
+    ld->nothing = fc_ld_new(ld, sizeof *ld->nothing);
+    if (!ld->nothing) {
+        fc_ld_destroy(ld);
+        *out = NULL;
+        return FC_E_NOMEM;
+    }
+    if (options->base.len > 0)
+        ld->nothing->base = options->base;
+    ld->into = &ld->arena;
+    ld->arena.source = &fc_large_source; /* a document that has no parts may be large */
+    return FC_OK;
+}
+
+void fc_ld_destroy(struct fc_ld *ld)
+{
+    if (!ld)
+        return;
+    fc_arena_finish(&ld->shared);
+    fc_arena_finish(&ld->arena);
+    fc_buf_finish(&ld->buf);
+    free(ld);
+}
+
+const struct fc_ld_fault *fc_ld_fault(const struct fc_ld *ld)
+{
+    return &ld->fault;
+}
+
+/* -- texts ------------------------------------------------------------------------------------- */
+
+void fc_ld_start(struct fc_ld *ld, struct fc_span text)
+{
+    fc_arena_clear(&ld->arena);
+    ld->arena.bound = FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * text.len;
+    ld->into = &ld->arena;
+    ld->steps = FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * text.len;
+    ld->text = text;
+    ld->blanks = 0;
+    ld->fault = (struct fc_ld_fault){0};
+}
+
+enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t *used,
+                       const struct fc_json_view **view)
+{
+    struct fc_json_fault said;
+    unsigned line, column;
+    enum fc_err err = fc_json_view_read(&ld->arena, text, used, view, &said);
+    if (err == FC_OK)
+        return FC_OK;
+    fc_json_view_place(ld->text, text.data, &line, &column);
+    line -= line > 0;
+    column -= column > 0;
+    ld->fault.line = said.line + line;
+    ld->fault.column = said.line > 1 ? said.column : said.column + column;
+    memcpy(ld->fault.text, said.text, sizeof said.text);
+    return said.text[0] ? FC_E_FORMAT : fc_ld_no_memory(ld);
+}
+
+/* -- memory and steps -------------------------------------------------------------------------- */
+
+void fc_ld_say_bound(struct fc_ld *ld)
+{
+    bool memory = ld->into->full;
+    if (!ld->fault.text[0])
+        snprintf(ld->fault.text, sizeof ld->fault.text,
+                 "its contexts and short names stand for far more than it says (the limit is %d %s "
+                 "plus %d for each byte): write it with fewer of them, or split it",
+                 memory ? FC_LD_MEMORY : FC_LD_STEPS, memory ? "bytes of memory" : "steps",
+                 memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
+}
+
+void *fc_ld_new(struct fc_ld *ld, size_t size)
+{
+    void *taken = fc_arena_take(ld->into, size);
+    return taken ? memset(taken, 0, size) : NULL;
+}
+
+enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
+{
+    enum fc_err err = fc_ld_spend(ld, 1 + (a.len + b.len) / 4);
+    uint8_t *joined = err == FC_OK ? fc_arena_take(ld->into, a.len + b.len + 1) : NULL;
+    if (!joined)
+        return err != FC_OK ? err : fc_ld_no_memory(ld);
+    if (a.len > 0)
+        memcpy(joined, a.data, a.len);
+    if (b.len > 0)
+        memcpy(joined + a.len, b.data, b.len);
+    *out = fc_span(joined, a.len + b.len);
+    return FC_OK;
+}
+
+/* -- telling ----------------------------------------------------------------------------------- */
+
+enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                         const uint8_t *at, const char *text)
+{
+    struct fc_ld_fault *fault = &ld->fault;
+    size_t len = name.len;
+    while (len > 80 || (len < name.len && len > 0 && (name.data[len] & 0xc0) == 0x80))
+        len--;
+    *fault = (struct fc_ld_fault){.code = code};
+    snprintf(fault->text, sizeof fault->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
+             len < name.len ? "…" : "", text);
+    if (at && at >= ld->text.data && at <= ld->text.data + ld->text.len)
+        fc_json_view_place(ld->text, at, &fault->line, &fault->column);
+    return FC_E_FORMAT;
+}
+
+enum fc_err fc_ld_odd(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
+                      const uint8_t *at, const char *text)
+{
+    bool here = at && at >= ld->text.data && at <= ld->text.data + ld->text.len;
+    const struct fc_ld_odd odd = {code, name, here ? at : NULL, text, fc_span("", 0)};
+    if (ld->options.odd)
+        return ld->options.odd(ld->options.ctx, &odd);
+    return code == FC_LD_KEY || code == FC_LD_ALONE ? FC_OK
+                                                    : fc_ld_refuse(ld, code, name, at, text);
+}
+
+struct fc_span fc_ld_named(const struct fc_json_view *value)
+{
+    if (value->name.data)
+        return value->name;
+    return value->kind == FC_JSON_TEXT ? value->text : fc_span("", 0);
+}
+
+const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct fc_json_view *one)
+{
+    if (value->kind == FC_JSON_ARRAY)
+        return value->first;
+    *one = *value;
+    one->next = NULL;
+    return one;
+}

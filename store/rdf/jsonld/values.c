@@ -1,0 +1,192 @@
+/* Values that stand for themselves, and what becomes of the keys of maps. */
+#include <string.h>
+
+#include "store/rdf/jsonld/inside.h"
+
+bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value)
+{
+    return term && value->kind == FC_JSON_TEXT &&
+           (term->type.keyword == FC_LD_AT_ID || term->type.keyword == FC_LD_AT_VOCAB);
+}
+
+enum fc_err fc_ld_reference(struct fc_ld *ld, struct fc_ld_context *context,
+                            const struct fc_ld_term *term, const struct fc_json_view *value,
+                            struct fc_span *id)
+{
+    struct fc_ld_iri iri = {0};
+    unsigned how = term->type.keyword == FC_LD_AT_VOCAB ? FC_LD_AS_WORD : 0;
+    enum fc_err err = fc_ld_expand_id(ld, context, value->text, value->at, how, &iri);
+    *id = iri.text;
+    return err;
+}
+
+void fc_ld_literal_value(const struct fc_ld_context *context, const struct fc_ld_term *term,
+                         const struct fc_json_view *value, struct fc_ld_item *item)
+{
+    static const struct fc_ld_term plain = {0};
+    bool says = value->kind == FC_JSON_TEXT && !(term && term->type.text.data);
+    if (!term)
+        term = &plain;
+    item->kind = FC_LD_VALUE;
+    item->at = value->at;
+    item->value = value;
+    item->type = term->type.text;
+    item->language = term->has_language ? term->language : context->language;
+    item->direction = term->has_direction ? term->direction : context->direction;
+    if (!says) {
+        item->language = fc_span(NULL, 0);
+        item->direction = FC_LD_UNSAID;
+    }
+}
+
+enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
+                        const struct fc_ld_term *term, const struct fc_json_view *value,
+                        struct fc_ld_item **out)
+{
+    bool reference = fc_ld_names_node(term, value);
+    struct fc_ld_item *item = *out =
+        fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, value->at);
+    if (!item)
+        return fc_ld_no_memory(ld);
+    if (!reference) {
+        fc_ld_literal_value(context, term, value, item);
+        return FC_OK;
+    }
+    item->has_id = true;
+    return fc_ld_reference(ld, context, term, value, &item->id);
+}
+
+/* -- texts by language ------------------------------------------------------------------------- */
+
+/* People also write the value itself there: {"@value": "T", "@language": "en"}. */
+bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map)
+{
+    for (const struct fc_json_view *m = map->first; m && ld->options.odd; m = m->next) {
+        enum fc_ld_keyword keyword = fc_ld_keyword(m->name);
+        if (keyword && keyword != FC_LD_AT_NONE)
+            return false;
+    }
+    return map->kind == FC_JSON_OBJECT;
+}
+
+enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
+                               const struct fc_ld_term *term, const struct fc_json_view *map,
+                               struct fc_ld_items *items)
+{
+    enum fc_err err = FC_OK;
+    for (const struct fc_json_view *m = map->first; m && err == FC_OK; m = m->next) {
+        struct fc_json_view one;
+        struct fc_ld_word *word;
+        err = fc_ld_expand_key(ld, context, m->name, m->hash, &word);
+        for (const struct fc_json_view *v = fc_ld_listed(m, &one); v && err == FC_OK; v = v->next) {
+            if (v->kind == FC_JSON_NULL)
+                continue;
+            if (v->kind != FC_JSON_TEXT) {
+                err = fc_ld_odd(ld, FC_LD_LANGUAGE_MAP_VALUE, m->name, v->at,
+                                "something else than a text under a language: left out");
+                continue;
+            }
+            struct fc_ld_item *item = fc_ld_item(ld, FC_LD_VALUE, v->at);
+            if (!item)
+                return fc_ld_no_memory(ld);
+            item->value = v == &one ? m : v;
+            if (word->iri.keyword != FC_LD_AT_NONE)
+                item->language = m->name;
+            item->direction = term->has_direction ? term->direction : context->direction;
+            fc_ld_append(items, item);
+        }
+    }
+    return err;
+}
+
+/* -- keys of maps ------------------------------------------------------------------------------ */
+
+static bool is_graph(const struct fc_ld_item *item)
+{
+    return item->kind == FC_LD_NODE && item->has_graph && !item->types && !item->reverse &&
+           !item->included.first && item->properties.count == 0;
+}
+
+static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
+{
+    struct fc_ld_item *graph = fc_ld_item(ld, FC_LD_NODE, (*item)->at);
+    if (!graph)
+        return fc_ld_no_memory(ld);
+    (*item)->next = NULL;
+    graph->has_graph = true;
+    fc_ld_append(&graph->graph, *item);
+    *item = graph;
+    return FC_OK;
+}
+
+/* The key as a value of the property that @index names. */
+static enum fc_err take_property(struct fc_ld *ld, struct fc_ld_context *context,
+                                 struct fc_span index, const struct fc_json_view *key,
+                                 struct fc_ld_item *item)
+{
+    struct fc_ld_word *word;
+    struct fc_ld_property *property;
+    struct fc_ld_item *value;
+    struct fc_json_view *text = fc_ld_new(ld, sizeof *text);
+    if (!text)
+        return fc_ld_no_memory(ld);
+    *text = (struct fc_json_view){.at = key->at, .kind = FC_JSON_TEXT, .text = key->name};
+    if (item->kind != FC_LD_NODE)
+        return fc_ld_odd(ld, FC_LD_VALUE_OBJECT, key->name, key->at,
+                         "no node, and so it cannot be told by its key: left out");
+    enum fc_err err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &word);
+    if (err == FC_OK)
+        err = fc_ld_value(ld, context, word->term, text, &value);
+    if (err == FC_OK)
+        err = fc_ld_property(ld, &item->properties, word->iri.text, word->iri_hash, key->at,
+                             &property);
+    if (err != FC_OK)
+        return err;
+    value->next = property->items.first;
+    property->items.first = value;
+    if (!property->items.last)
+        property->items.last = value;
+    return FC_OK;
+}
+
+static enum fc_err take_type(struct fc_ld *ld, struct fc_ld_context *context,
+                             const struct fc_json_view *key, struct fc_ld_item *item)
+{
+    struct fc_ld_iri iri;
+    struct fc_ld_name *type = fc_ld_new(ld, sizeof *type);
+    enum fc_err err = type ? fc_ld_expand_id(ld, context, key->name, key->at, FC_LD_AS_WORD, &iri)
+                           : fc_ld_no_memory(ld);
+    if (err != FC_OK)
+        return err;
+    *type = (struct fc_ld_name){item->types, iri.text, key->at};
+    item->types = type;
+    return FC_OK;
+}
+
+enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
+                           const struct fc_ld_term *term, const struct fc_json_view *key,
+                           struct fc_ld_item **at)
+{
+    struct fc_ld_word *word;
+    struct fc_ld_iri iri;
+    enum fc_err err = fc_ld_expand_key(ld, context, key->name, key->hash, &word);
+    if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_GRAPH)) && !is_graph(*at))
+        err = wrap_in_graph(ld, at);
+    struct fc_ld_item *item = *at;
+    if (err != FC_OK || word->iri.keyword == FC_LD_AT_NONE)
+        return err;
+    if ((term->container & FC_LD_BIT(FC_LD_AT_INDEX)) && term->index.data)
+        return take_property(ld, context, term->index, key, item);
+    if (term->container & FC_LD_BIT(FC_LD_AT_INDEX)) {
+        item->index = item->index.data ? item->index : key->name;
+    } else if (item->kind != FC_LD_NODE) {
+        return FC_OK;
+    } else if (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) {
+        return take_type(ld, context, key, item);
+    } else if (!item->has_id) {
+        err = fc_ld_expand_id(ld, context, key->name, key->at, 0, &iri);
+        item->id = iri.text;
+        item->has_id = true;
+    }
+    return err;
+}

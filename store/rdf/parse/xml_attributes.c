@@ -1,0 +1,96 @@
+#include "store/rdf/parse/xml_attributes.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/list.h"
+#include "store/rdf/graph/names.h"
+
+enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name, const char *what)
+{
+    return fc_rdf_odd(reader, FC_RDF_ODD_PLACE, fc_span_str(name), fc_span_str(what));
+}
+
+enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
+                             const char *name, bool element, const char **ns, struct fc_span *local)
+{
+    struct fc_span prefix;
+    *local = fc_xml_local(name, &prefix);
+    *ns = prefix.len > 0 || element ? fc_xml_names_find(names, prefix) : NULL;
+    if (*ns && **ns)
+        return FC_OK;
+    *ns = NULL;
+    if (prefix.len == 0)
+        return fc_xml_odd(reader, name, "it is in no namespace: left out");
+    *ns = fc_rdf_namespace(name, prefix.len);
+    return fc_rdf_odd(reader, *ns ? FC_RDF_ODD_KNOWN_PREFIX : FC_RDF_ODD_NO_PREFIX,
+                      fc_span(name, prefix.len + 1), *ns ? fc_span_str(*ns) : fc_span("", 0));
+}
+
+bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word)
+{
+    return strcmp(ns, FC_RDF_NS) == 0 && fc_span_eq(local, fc_span_str(word));
+}
+
+bool fc_xml_is_grammar(const char *ns, struct fc_span local)
+{
+    static const char *const words[] = {
+        "RDF",      "ID",     "about",    "bagID",     "parseType",
+        "resource", "nodeID", "datatype", "aboutEach", "aboutEachPrefix"};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (fc_xml_is_rdf(ns, local, words[i]))
+            return true;
+    return false;
+}
+
+static enum fc_err keep_attribute(struct fc_xml_attributes *a, const char *ns, struct fc_span local,
+                                  const char *value)
+{
+    if (!fc_list_room_of(a->said, a->count))
+        return FC_E_NOMEM;
+    a->said[a->count++] = (struct fc_xml_attribute){ns, value, local};
+    return FC_OK;
+}
+
+static enum fc_err sort_attribute(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
+                                  const char *name, const char *value, struct fc_xml_attributes *a)
+{
+    const struct {
+        const char *name, **place;
+        bool bare; /* old files write it without a prefix */
+    } known[] = {{"ID", &a->id, true},
+                 {"about", &a->about, true},
+                 {"nodeID", &a->node_id, false},
+                 {"resource", &a->resource, true},
+                 {"datatype", &a->datatype, false},
+                 {"parseType", &a->parse_type, true}};
+    const char *ns = FC_RDF_NS;
+    struct fc_span local = fc_span_str(name);
+    bool bare = strcmp(name, "type") == 0;
+    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+        bare = bare || (known[i].bare && strcmp(known[i].name, name) == 0);
+    enum fc_err err = bare ? FC_OK : fc_xml_namespace(reader, names, name, false, &ns, &local);
+    if (err != FC_OK || !ns)
+        return err;
+    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+        if (fc_xml_is_rdf(ns, local, known[i].name)) {
+            *known[i].place = value;
+            return FC_OK;
+        }
+    if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "Description") ||
+        fc_xml_is_rdf(ns, local, "li"))
+        return fc_xml_odd(reader, name, "it is no property: left out");
+    return keep_attribute(a, ns, local, value);
+}
+
+/* xmlns and what begins with "xml" are not for RDF. */
+enum fc_err fc_xml_attributes_sort(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
+                                   const char **given, struct fc_xml_attributes *a)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; given[i] && err == FC_OK; i += 2)
+        if (strncasecmp(given[i], "xml", 3) != 0)
+            err = sort_attribute(reader, names, given[i], given[i + 1], a);
+    return err;
+}

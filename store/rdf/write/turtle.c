@@ -1,0 +1,407 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/rdf/graph/blank.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/write/write.h"
+
+struct fc_rdf_turtle {
+    FILE *out;
+    struct fc_buf text;               /* of the graph at hand */
+    struct fc_buf subject, predicate; /* of the last statement, which others may go on with */
+    bool open;                        /* there is such a statement */
+    bool ended;                       /* the last one has its full stop */
+    uint32_t graphs;
+    bool trig;
+};
+
+/* What is written of a graph. */
+struct writing {
+    struct fc_buf *out;
+    const struct fc_rdf *rdf;
+    const uint32_t *names; /* of blank nodes */
+    uint32_t graph;
+};
+
+/* -- terms ------------------------------------------------------------------------------------- */
+
+static void put(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+static void put_span(struct fc_buf *out, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_buf_append(out, text.data, text.len);
+}
+
+static bool is_word(struct fc_span text)
+{
+    size_t i = 0;
+    while (i < text.len && ((text.data[i] >= '0' && text.data[i] <= '9') ||
+                            ((text.data[i] | 0x20) >= 'a' && (text.data[i] | 0x20) <= 'z')))
+        i++;
+    return i == text.len;
+}
+
+/* Its prefix, also for a namespace itself: "dct:". */
+static const struct fc_rdf_prefix *prefix_of(struct fc_span iri, size_t *local)
+{
+    const struct fc_rdf_prefix *prefix = fc_rdf_prefix_of(iri, local);
+    if (prefix || (iri.data[iri.len - 1] != '/' && iri.data[iri.len - 1] != '#'))
+        return prefix;
+    *local = iri.len;
+    for (prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
+        if (fc_span_eq(iri, fc_span_str(prefix->ns)))
+            return prefix;
+    return NULL;
+}
+
+/* No IRI has a character that needs to be escaped. */
+static void put_iri(struct fc_buf *out, struct fc_span iri)
+{
+    size_t local;
+    const struct fc_rdf_prefix *prefix = prefix_of(iri, &local);
+    struct fc_span name = prefix ? fc_span(iri.data + local, iri.len - local) : iri;
+    if (prefix && is_word(name)) {
+        put(out, prefix->prefix);
+        put(out, ":");
+        put_span(out, name);
+    } else {
+        put(out, "<");
+        put_span(out, iri);
+        put(out, ">");
+    }
+}
+
+static void put_predicate(struct fc_buf *out, struct fc_span iri)
+{
+    static const char type[] = FC_RDF_TYPE;
+    if (fc_span_eq(iri, fc_span(type, sizeof type - 1)))
+        put(out, "a");
+    else
+        put_iri(out, iri);
+}
+
+enum { LABEL_BYTES = 32 };
+
+/* An IRI, or a blank node by its name. */
+static struct fc_span name_of(const struct writing *w, fc_rdf_id id, char label[LABEL_BYTES])
+{
+    if (fc_rdf_kind(w->rdf, id) != FC_RDF_BLANK)
+        return fc_rdf_term(w->rdf, id).text;
+    snprintf(label, LABEL_BYTES, "_:g%ub%u", w->graph, w->names[id]);
+    return fc_span_str(label);
+}
+
+/* Where a node may stand, rdf:nil is an empty list. */
+static void put_node(const struct writing *w, fc_rdf_id id)
+{
+    static const char nil[] = FC_RDF_NS "nil";
+    char label[LABEL_BYTES];
+    struct fc_span name = name_of(w, id, label);
+    if (fc_span_eq(name, fc_span(nil, sizeof nil - 1)))
+        put(w->out, "()");
+    else if (name.data[0] == '_')
+        put_span(w->out, name);
+    else
+        put_iri(w->out, name);
+}
+
+/* -- literals ---------------------------------------------------------------------------------- */
+
+static size_t digits(const char *text)
+{
+    return strspn(text, "0123456789");
+}
+
+/* Whether Turtle's grammar takes a bare text for a value of this type. */
+static bool reads_bare(const char *text, struct fc_span datatype)
+{
+    const char *type = (const char *)datatype.data + sizeof FC_XSD - 1;
+    const char *number = text + (*text == '+' || *text == '-');
+    if (datatype.len < sizeof FC_XSD || memcmp(datatype.data, FC_XSD, sizeof FC_XSD - 1) != 0)
+        return false;
+    if (strcmp(type, "boolean") == 0)
+        return strcmp(text, "true") == 0 || strcmp(text, "false") == 0;
+    bool integer = strcmp(type, "integer") == 0;
+    if (!integer && strcmp(type, "decimal") != 0)
+        return false;
+    size_t whole = digits(number);
+    if (integer)
+        return whole > 0 && number[whole] == '\0';
+    size_t rest = number[whole] == '.' ? digits(number + whole + 1) : 0;
+    return rest > 0 && number[whole + 1 + rest] == '\0';
+}
+
+/* A character that is not written as it is; in a text of several lines some are. */
+static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
+{
+    char code[8];
+    if (lines && character && strchr("\n\r\t\f", character))
+        fc_buf_append(out, &character, 1);
+    else if (character == '\\')
+        put(out, "\\\\");
+    else if (character == '\b')
+        put(out, "\\b");
+    else if (character == '\t')
+        put(out, "\\t");
+    else if (character == '\f')
+        put(out, "\\f");
+    else {
+        snprintf(code, sizeof code, "\\u%04X", character);
+        put(out, code);
+    }
+}
+
+/* Between three quotes, in a text of several lines, there may be two in a row, but not at its end.
+ */
+static void put_text(struct fc_buf *out, struct fc_span text, bool lines)
+{
+    size_t quotes = 0, i = 0;
+    while (i < text.len) {
+        size_t from = i;
+        while (i < text.len && text.data[i] >= ' ' && text.data[i] != '"' && text.data[i] != '\\' &&
+               text.data[i] != 0x7f)
+            i++;
+        put_span(out, fc_span(text.data + from, i - from));
+        if (i == text.len)
+            break;
+        uint8_t character = text.data[i++];
+        quotes = character != '"' ? 0 : i - 1 > from ? 1 : quotes + 1;
+        if (character == '"')
+            put(out, quotes >= 3 || i == text.len ? "\\\"" : "\"");
+        else
+            put_escaped(out, character, lines);
+    }
+}
+
+static void put_literal(struct fc_buf *out, const struct fc_rdf_term *literal)
+{
+    struct fc_span text = literal->text;
+    bool lines =
+        text.len > 0 && (memchr(text.data, '"', text.len) || memchr(text.data, '\n', text.len) ||
+                         memchr(text.data, '\r', text.len));
+    if (literal->datatype.len > 0 && reads_bare((const char *)text.data, literal->datatype)) {
+        put_span(out, text);
+        return;
+    }
+    put(out, lines ? "\"\"\"" : "\"");
+    put_text(out, text, lines);
+    put(out, lines ? "\"\"\"" : "\"");
+    if (literal->language.len > 0) {
+        put(out, "@");
+        put_span(out, literal->language);
+    } else if (literal->datatype.len > 0) {
+        put(out, "^^");
+        put_iri(out, literal->datatype);
+    }
+}
+
+/* -- statements -------------------------------------------------------------------------------- */
+
+static void put_object(const struct writing *w, fc_rdf_id id)
+{
+    struct fc_rdf_term term = fc_rdf_term(w->rdf, id);
+    if (term.kind == FC_RDF_LITERAL)
+        put_literal(w->out, &term);
+    else
+        put_node(w, id);
+}
+
+/* A statement behind another, with which it has so much in common. */
+static void put_statement(const struct writing *w, const struct fc_rdf_triple *triple, bool subject,
+                          bool predicate)
+{
+    if (!subject) {
+        put_node(w, triple->s);
+        put(w->out, "\n\t");
+    } else {
+        put(w->out, predicate ? " ,\n\t\t" : " ;\n\t");
+    }
+    if (!subject || !predicate) {
+        put_predicate(w->out, fc_rdf_term(w->rdf, triple->p).text);
+        put(w->out, " ");
+    }
+    put_object(w, triple->o);
+}
+
+static void put_statements(const struct writing *w, const struct fc_rdf_triple *triples,
+                           size_t count)
+{
+    for (size_t i = 1; i < count; i++) {
+        bool subject = triples[i].s == triples[i - 1].s;
+        if (!subject)
+            put(w->out, " .\n\n");
+        put_statement(w, &triples[i], subject, triples[i].p == triples[i - 1].p);
+    }
+}
+
+/* -- graphs ------------------------------------------------------------------------------------ */
+
+static enum fc_err hand_on(struct fc_rdf_turtle *turtle)
+{
+    struct fc_span text = fc_buf_span(&turtle->text);
+    enum fc_err err = fc_buf_check(&turtle->text);
+    if (err == FC_OK && text.len > 0 && fwrite(text.data, 1, text.len, turtle->out) != text.len)
+        err = FC_E_IO;
+    fc_buf_clear(&turtle->text);
+    return err;
+}
+
+static bool goes_on(const struct writing *w, const struct fc_buf *last, fc_rdf_id id)
+{
+    char label[LABEL_BYTES];
+    return fc_span_eq(fc_buf_span(last), name_of(w, id, label));
+}
+
+static void remember(const struct writing *w, struct fc_buf *last, fc_rdf_id id)
+{
+    char label[LABEL_BYTES];
+    fc_buf_clear(last);
+    put_span(last, name_of(w, id, label));
+}
+
+static void put_run(struct fc_rdf_turtle *turtle, const struct writing *w,
+                    const struct fc_rdf_triple *triples, size_t count)
+{
+    if (count == 0)
+        return;
+    const struct fc_rdf_triple *last = &triples[count - 1];
+    bool subject = turtle->open && goes_on(w, &turtle->subject, triples->s);
+    if (!subject)
+        put(w->out, turtle->open ? " .\n\n" : turtle->ended ? " " : "\n");
+    put_statement(w, triples, subject, subject && goes_on(w, &turtle->predicate, triples->p));
+    put_statements(w, triples, count);
+    remember(w, &turtle->subject, last->s);
+    remember(w, &turtle->predicate, last->p);
+    turtle->open = true;
+}
+
+static void end_statement(struct fc_rdf_turtle *turtle)
+{
+    if (turtle->open)
+        put(&turtle->text, " .\n\n");
+    turtle->ended = turtle->ended || turtle->open;
+    turtle->open = false;
+}
+
+static void put_graph(struct fc_rdf_turtle *turtle, const struct writing *w,
+                      const struct fc_rdf_quad *quads, size_t count)
+{
+    char label[LABEL_BYTES];
+    struct fc_span name = name_of(w, quads->graph, label);
+    bool blank = name.data[0] == '_';
+    end_statement(turtle);
+    put(w->out, blank ? "\n" : "\n<");
+    put_span(w->out, name);
+    put(w->out, blank ? " {\n" : "> {\n");
+    for (size_t i = 0; i < count; i++)
+        put_run(turtle, w, &quads[i].triple, 1);
+    end_statement(turtle);
+    put(w->out, "}\n");
+}
+
+enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    uint32_t *names = NULL;
+    enum fc_err err = fc_rdf_blank_names(rdf, &names, NULL);
+    if (err != FC_OK)
+        return err;
+    const struct writing w = {&turtle->text, rdf, names, turtle->graphs++};
+    put_run(turtle, &w, all, count);
+    const struct fc_rdf_quad *named = fc_rdf_named(rdf, &count);
+    for (size_t i = 0, end; i < count && turtle->trig; i = end) {
+        for (end = i + 1; end < count && named[end].graph == named[i].graph;)
+            end++;
+        put_graph(turtle, &w, named + i, end - i);
+    }
+    free(names);
+    return hand_on(turtle);
+}
+
+enum fc_err fc_rdf_turtle_write(const struct fc_rdf *rdf, uint32_t number, struct fc_buf *text)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    uint32_t *names = NULL;
+    enum fc_err err = fc_rdf_blank_names(rdf, &names, NULL);
+    const struct writing w = {text, rdf, names, number};
+    if (err == FC_OK && count > 0) {
+        put_statement(&w, all, false, false);
+        put_statements(&w, all, count);
+    }
+    free(names);
+    return err == FC_OK ? fc_buf_check(text) : err;
+}
+
+/* An IRI; which blank node it was matters to no other graph. */
+static void remember_term(struct fc_buf *last, const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    struct fc_rdf_term term = fc_rdf_term(rdf, id);
+    fc_buf_clear(last);
+    put_span(last, term.kind == FC_RDF_BLANK ? fc_span_str("_:") : term.text);
+}
+
+enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf,
+                                      struct fc_span text)
+{
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    if (count == 0 || !turtle->open ||
+        fc_span_eq(fc_buf_span(&turtle->subject), fc_rdf_term(rdf, all->s).text))
+        return fc_rdf_turtle_add(turtle, rdf); /* it goes on with the last statement */
+    put(&turtle->text, " .\n\n");
+    enum fc_err err = hand_on(turtle);
+    if (err == FC_OK && fwrite(text.data, 1, text.len, turtle->out) != text.len)
+        err = FC_E_IO;
+    remember_term(&turtle->subject, rdf, all[count - 1].s);
+    remember_term(&turtle->predicate, rdf, all[count - 1].p);
+    turtle->graphs++;
+    return err;
+}
+
+enum fc_err fc_rdf_turtle_end(struct fc_rdf_turtle *turtle)
+{
+    end_statement(turtle);
+    return hand_on(turtle);
+}
+
+/* -- beginning --------------------------------------------------------------------------------- */
+
+enum fc_err fc_rdf_turtle_create(FILE *out, struct fc_rdf_turtle **turtle)
+{
+    *turtle = calloc(1, sizeof **turtle);
+    if (!*turtle)
+        return FC_E_NOMEM;
+    (*turtle)->out = out;
+    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++) {
+        put(&(*turtle)->text, "@prefix ");
+        put(&(*turtle)->text, prefix->prefix);
+        put(&(*turtle)->text, ": <");
+        put(&(*turtle)->text, prefix->ns);
+        put(&(*turtle)->text, "> .\n");
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_rdf_trig_create(FILE *out, struct fc_rdf_turtle **turtle)
+{
+    enum fc_err err = fc_rdf_turtle_create(out, turtle);
+    if (err == FC_OK)
+        (*turtle)->trig = true;
+    return err;
+}
+
+void fc_rdf_turtle_destroy(struct fc_rdf_turtle *turtle)
+{
+    if (!turtle)
+        return;
+    fc_buf_finish(&turtle->text);
+    fc_buf_finish(&turtle->subject);
+    fc_buf_finish(&turtle->predicate);
+    free(turtle);
+}

@@ -1,0 +1,50 @@
+/* Statements written out: Turtle and TriG, JSON-LD with one fixed context of prefixes, RDF/XML. */
+#ifndef FC_STORE_RDF_WRITE_WRITE_H
+#define FC_STORE_RDF_WRITE_WRITE_H
+
+#include <stdio.h>
+
+#include "store/json/json.h"
+#include "store/rdf/graph/rdf.h"
+
+struct fc_rdf_odds; /* store/rdf/graph/odd.h */
+
+/* Turtle, in pieces: a graph after another, their blank nodes kept apart. */
+struct fc_rdf_turtle;
+FC_MUST_USE enum fc_err fc_rdf_turtle_create(FILE *out, struct fc_rdf_turtle **turtle);
+/* The same with graphs that have names. */
+FC_MUST_USE enum fc_err fc_rdf_trig_create(FILE *out, struct fc_rdf_turtle **turtle);
+/* Writes a sorted graph. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf);
+/* The same in two steps, the first of which any thread can do: the text of a graph without names
+ * that comes after `number` others, and then that. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rdf_turtle_write(const struct fc_rdf *rdf, uint32_t number,
+                                            struct fc_buf *text);
+FC_MUST_USE enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle,
+                                                  const struct fc_rdf *rdf, struct fc_span text);
+/* Ends the text; FC_E_IO when any of it could not be written. */
+FC_MUST_USE enum fc_err fc_rdf_turtle_end(struct fc_rdf_turtle *turtle);
+void fc_rdf_turtle_destroy(struct fc_rdf_turtle *turtle); /* NULL is fine */
+
+/* JSON-LD. The context goes into an open object as "@context". */
+void fc_rdf_json_context(struct fc_json *json);
+/* Each subject of a sorted graph as a node, one value of an open array: `first` before all others,
+ * then IRIs by text, then blank nodes. Blank nodes are named after their place in the graph, with
+ * `label` before a number, whatever they were called: the same statements give the same text. Only
+ * a graph of blank nodes alike in all that surrounds them and yet not alike can be named in two
+ * ways. `work` grows as fc_rdf_blank_names says. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rdf_json_nodes(struct fc_json *json, const struct fc_rdf *rdf,
+                                          fc_rdf_id first, const char *label, uint64_t *work);
+/* A document of its own, with those of named graphs, each in an object {"@id": "...", "@graph":
+ * [...]}; indented. However large it is, no more of it is held than a node. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rdf_json_print(const struct fc_rdf *rdf, FILE *out);
+/* How every text begins that is made of these two: {"@context":{...},"@graph":[ */
+FC_MUST_USE enum fc_err fc_rdf_json_head(struct fc_buf *out);
+/* Whether a text begins so, and where what is behind it begins. */
+bool fc_rdf_json_begins(struct fc_span text, size_t *len);
+
+/* RDF/XML of a sorted graph; what it cannot say is left out and told. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf,
+                                         struct fc_rdf_odds *odds);
+
+#endif

@@ -1,0 +1,185 @@
+/* Statements as RDF/XML. It has no way to write some of them: a property needs a name that is one
+ * of XML, and a text may have no control characters. */
+#include <stdio.h>
+#include <string.h>
+
+#include "store/rdf/graph/characters.h"
+#include "store/rdf/graph/names.h"
+#include "store/rdf/graph/odd.h"
+#include "store/rdf/write/write.h"
+
+struct writing {
+    const struct fc_rdf *rdf;
+    struct fc_rdf_odds *odds;
+    struct fc_buf text;
+};
+
+static void put(struct writing *w, const char *text)
+{
+    fc_buf_append(&w->text, text, strlen(text));
+}
+
+static void put_escaped(struct writing *w, struct fc_span text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.data[i];
+        char reference[8];
+        snprintf(reference, sizeof reference, "&#%u;", c);
+        if (c == '&')
+            put(w, "&amp;");
+        else if (c == '\r' || c == '<' || c == '>' || c == '"')
+            put(w, reference);
+        else
+            fc_buf_append(&w->text, &text.data[i], 1);
+    }
+}
+
+/* The end of an IRI that can stand behind a prefix; empty when none can. */
+static struct fc_span local_of(struct fc_span iri)
+{
+    size_t at = iri.len;
+    while (at > 0 && (fc_ascii_letter(iri.data[at - 1]) || fc_ascii_digit(iri.data[at - 1]) ||
+                      strchr("-._", iri.data[at - 1])))
+        at--;
+    while (at < iri.len && !fc_ascii_letter(iri.data[at]) && iri.data[at] != '_')
+        at++;
+    return fc_span(iri.data + at, iri.len - at);
+}
+
+/* Words of rdf: that say something else as the name of an element. */
+static bool is_grammar(struct fc_span iri)
+{
+    static const char *const words[] = {"RDF",       "ID",     "about",    "parseType",
+                                        "resource",  "nodeID", "datatype", "Description",
+                                        "aboutEach", "li",     "bagID",    "aboutEachPrefix"};
+    struct fc_span ns = fc_span_str(FC_RDF_NS);
+    if (!fc_span_begins(iri, ns))
+        return false;
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (fc_span_eq(fc_span(iri.data + ns.len, iri.len - ns.len), fc_span_str(words[i])))
+            return true;
+    return false;
+}
+
+static bool is_text(struct fc_span text)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if ((text.data[i] < ' ' && !strchr("\t\n\r", text.data[i])) ||
+            (text.data[i] == 0xef && text.len - i > 2 && text.data[i + 1] == 0xbf &&
+             text.data[i + 2] >= 0xbe)) /* U+FFFE, U+FFFF */
+            return false;
+    return true;
+}
+
+static void leave_out(struct writing *w, struct fc_span what, const char *why)
+{
+    (void)fc_rdf_odds_add(w->odds, FC_RDF_ODD_PLACE, what, fc_span_str(why));
+}
+
+/* ` rdf:about="https://..."`, or ` rdf:nodeID="b7"`. */
+static void put_reference(struct writing *w, fc_rdf_id id, const char *attribute)
+{
+    struct fc_rdf_term term = fc_rdf_term(w->rdf, id);
+    char label[32];
+    put(w, term.kind == FC_RDF_BLANK ? " rdf:nodeID=\"" : attribute);
+    if (term.kind == FC_RDF_BLANK)
+        snprintf(label, sizeof label, "b%u", id);
+    put_escaped(w, term.kind == FC_RDF_BLANK ? fc_span_str(label) : term.text);
+    put(w, "\"");
+}
+
+/* The prefix of our table for a namespace; NULL. */
+static const char *prefix_of(struct fc_span ns)
+{
+    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
+        if (fc_span_eq(ns, fc_span_str(prefix->ns)))
+            return prefix->prefix;
+    return NULL;
+}
+
+static void put_value(struct writing *w, fc_rdf_id id)
+{
+    struct fc_rdf_term object = fc_rdf_term(w->rdf, id);
+    if (object.kind != FC_RDF_LITERAL) {
+        put_reference(w, id, " rdf:resource=\"");
+        put(w, "/>\n");
+        return;
+    }
+    if (object.language.len + object.datatype.len > 0) {
+        put(w, object.language.len > 0 ? " xml:lang=\"" : " rdf:datatype=\"");
+        put_escaped(w, object.language.len > 0 ? object.language : object.datatype);
+        put(w, "\"");
+    }
+    put(w, ">");
+    put_escaped(w, object.text);
+}
+
+static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
+{
+    struct fc_span iri = fc_rdf_term(w->rdf, triple->p).text, local = local_of(iri);
+    struct fc_span ns = fc_span(iri.data, iri.len - local.len);
+    struct fc_rdf_term object = fc_rdf_term(w->rdf, triple->o);
+    const char *prefix = prefix_of(ns);
+    if (local.len == 0 || ns.len == 0 || is_grammar(iri)) {
+        leave_out(w, iri, "RDF/XML has no way to write this property: left out");
+        return;
+    }
+    if (!is_text(object.text)) {
+        leave_out(w, object.text, "has a character that XML has not: left out");
+        return;
+    }
+    put(w, "    <");
+    put(w, prefix ? prefix : "ns");
+    put(w, ":");
+    fc_buf_append(&w->text, local.data, local.len);
+    if (!prefix) {
+        put(w, " xmlns:ns=\"");
+        put_escaped(w, ns);
+        put(w, "\"");
+    }
+    put_value(w, triple->o);
+    if (object.kind != FC_RDF_LITERAL)
+        return;
+    put(w, "</");
+    put(w, prefix ? prefix : "ns");
+    put(w, ":");
+    fc_buf_append(&w->text, local.data, local.len);
+    put(w, ">\n");
+}
+
+enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_odds *odds)
+{
+    struct writing w = {.rdf = rdf, .odds = odds};
+    size_t count;
+    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    enum fc_err err = FC_OK;
+    put(&w, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<rdf:RDF");
+    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++) {
+        put(&w, "\n    xmlns:");
+        put(&w, prefix->prefix);
+        put(&w, "=\"");
+        put(&w, prefix->ns);
+        put(&w, "\"");
+    }
+    put(&w, ">\n");
+    for (size_t i = 0; i <= count && err == FC_OK; i++) {
+        if (i > 0 && (i == count || all[i].s != all[i - 1].s))
+            put(&w, "</rdf:Description>\n");
+        if (i == count)
+            put(&w, "</rdf:RDF>\n");
+        err = fc_buf_check(&w.text);
+        if (err == FC_OK && fwrite(w.text.data, 1, w.text.len, out) != w.text.len)
+            err = FC_E_IO;
+        fc_buf_clear(&w.text);
+        if (i == count || err != FC_OK)
+            break;
+        if (i == 0 || all[i].s != all[i - 1].s) {
+            put(&w, "<rdf:Description");
+            put_reference(&w, all[i].s, " rdf:about=\"");
+            put(&w, ">\n");
+        }
+        put_property(&w, &all[i]);
+    }
+    fc_buf_finish(&w.text);
+    return err;
+}

@@ -1,0 +1,287 @@
+#include <string.h>
+
+#include "store/base/pack.h"
+#include "store/document/country.h"
+#include "store/document/rules.h"
+#include "store/index/postings/priv.h"
+#include "store/search/parse/fields.h"
+#include "store/search/parse/shown_names.h"
+#include "store/text/value_name.h"
+#include "store/text/words.h"
+
+#define FIELD_NAME(id, name, ...)         [FC_QUERY_##id] = name,
+#define FIELD_OTHER(id, name, other, ...) {other, FC_QUERY_##id},
+#define FACET_FIELD(id, ...)              [FC_FACET_##id] = FC_QUERY_##id,
+static const char *const names[FC_QUERY_FIELDS] = {[FC_QUERY_ANY] = "",
+                                                   [FC_QUERY_NAME] = "name",
+                                                   [FC_QUERY_KEYWORD] = "keyword",
+                                                   [FC_QUERY_DESCRIPTION] = "description",
+                                                   [FC_QUERY_VALID_FROM] = "valid-from",
+                                                   [FC_QUERY_VALID_UNTIL] = "valid-until",
+                                                   [FC_QUERY_KEY] = "key",
+                                                   FC_FACET_TABLE(FIELD_NAME)};
+static const struct {
+    const char *name; /* empty: there is none */
+    enum fc_query_field field;
+} aliases[] = {{"text", FC_QUERY_DESCRIPTION},
+               {"title", FC_QUERY_NAME},
+               {"id", FC_QUERY_KEY},
+               FC_FACET_TABLE(FIELD_OTHER)};
+static const enum fc_query_field facets[FC_FACETS] = {FC_FACET_TABLE(FACET_FIELD)};
+
+const char *fc_query_field_name(enum fc_query_field field)
+{
+    return names[field];
+}
+
+const char *fc_facet_name(enum fc_facet facet)
+{
+    return names[facets[facet]];
+}
+
+const char *fc_query_note_name(enum fc_query_note note)
+{
+#define NOTE_NAME(id, name) name,
+    static const char *const notes[] = {FC_QUERY_NOTE_TABLE(NOTE_NAME)};
+#undef NOTE_NAME
+    return notes[note];
+}
+
+enum fc_query_field fc_facet_field(enum fc_facet facet)
+{
+    return facets[facet];
+}
+
+static uint8_t plain(uint8_t c)
+{
+    if (c == '_' || c == ' ')
+        return '-';
+    return c >= 'A' && c <= 'Z' ? (uint8_t)(c | 0x20) : c;
+}
+
+static bool same(struct fc_span text, const char *name)
+{
+    if (text.len != strlen(name))
+        return false;
+    for (size_t i = 0; i < text.len; i++)
+        if (plain(text.data[i]) != plain((uint8_t)name[i]))
+            return false;
+    return true;
+}
+
+static const char *const kinds[] = {
+    "service",    "data service", "dataset", "participant", "resource",
+    "compliance", "credential",   "did",     "other",       NULL};
+static const char *const states[] = {"active", "deprecated", "ended", "revoked", "contested", NULL};
+
+/* As people call it in their languages; countries and themes the index knows itself. */
+static const char *named_value(enum fc_query_field field, struct fc_span value)
+{
+    enum { CODE_MAX = 3 };
+    char code[CODE_MAX + 1] = "";
+    if (field == FC_QUERY_KIND)
+        return fc_kind_named(value);
+    if (field == FC_QUERY_STATE)
+        return fc_state_named(value);
+    if (field != FC_QUERY_LANGUAGE)
+        return NULL;
+    if (value.len <= CODE_MAX)
+        memcpy(code, value.data, value.len);
+    const char *coded = fc_document_language(code);
+    return coded ? coded : fc_language_named(value);
+}
+
+bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_span *known)
+{
+    const char *const *list = field == FC_QUERY_KIND    ? kinds
+                              : field == FC_QUERY_STATE ? states
+                                                        : NULL;
+    *known = value;
+    for (size_t i = 0; list && list[i]; i++)
+        if (same(value, list[i])) {
+            *known = fc_span_str(list[i]);
+            return true;
+        }
+    if (field == FC_QUERY_COUNTRY)
+        return fc_country_find(value) != NULL;
+    const char *named = named_value(field, value);
+    if (named)
+        *known = fc_span_str(named);
+    return !list || named;
+}
+
+const char *fc_query_values(enum fc_query_field field)
+{
+    if (field == FC_QUERY_KIND)
+        return "service, data-service, dataset, participant, resource, compliance, credential, "
+               "did, other";
+    if (field == FC_QUERY_COUNTRY)
+        return "FR, DE, ..., Italia, Polska";
+    return field == FC_QUERY_STATE ? "active, deprecated, ended, revoked, contested" : NULL;
+}
+
+uint32_t fc_query_character(struct fc_span text, uint16_t at)
+{
+    uint32_t count = 0;
+    for (size_t i = 0; i < at && i < text.len; i++)
+        count += (text.data[i] & 0xc0) != 0x80;
+    return count;
+}
+
+enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field)
+{
+    for (unsigned i = FC_QUERY_NAME; i < FC_QUERY_FIELDS; i++)
+        if (same(name, names[i])) {
+            *field = (enum fc_query_field)i;
+            return FC_OK;
+        }
+    for (size_t i = 0; i < sizeof aliases / sizeof aliases[0]; i++)
+        if (aliases[i].name[0] && same(name, aliases[i].name)) {
+            *field = aliases[i].field;
+            return FC_OK;
+        }
+    return FC_E_MISSING;
+}
+
+const char *fc_query_field_near(struct fc_span name)
+{
+    enum { SHORTEST = 4, LONG = 8, LONGEST = 20 };
+    unsigned max = name.len >= LONG ? 2 : 1;
+    uint8_t folded[LONGEST];
+    const char *near = NULL;
+    if (name.len < SHORTEST || name.len > LONGEST)
+        return NULL;
+    for (size_t i = 0; i < name.len; i++)
+        folded[i] = plain(name.data[i]);
+    for (unsigned i = FC_QUERY_NAME; i < FC_QUERY_FIELDS && !near; i++)
+        if (fc_word_edits(fc_span(folded, name.len), fc_span_str(names[i]), max) <= max)
+            near = names[i];
+    return near;
+}
+
+bool fc_query_is_text(enum fc_query_field field)
+{
+    return field <= FC_QUERY_DESCRIPTION;
+}
+
+bool fc_query_is_day(enum fc_query_field field)
+{
+    return field == FC_QUERY_VALID_FROM || field == FC_QUERY_VALID_UNTIL;
+}
+
+bool fc_query_takes(enum fc_query_field field, enum fc_query_match match)
+{
+    if (fc_query_is_day(field))
+        return match == FC_QUERY_RANGE;
+    if (fc_query_is_text(field))
+        return match != FC_QUERY_RANGE &&
+               (match != FC_QUERY_EQUAL || field == FC_QUERY_PROVIDER || field == FC_QUERY_NAME);
+    if (field == FC_QUERY_PARTICIPANT)
+        return match == FC_QUERY_EQUAL || match == FC_QUERY_WORD;
+    return match == FC_QUERY_EQUAL;
+}
+
+/* -- building ---------------------------------------------------------------------------------- */
+
+void fc_query_init(struct fc_query *query)
+{
+    memset(query, 0, sizeof *query);
+    query->limit = 20;
+    query->snippets = true;
+}
+
+enum fc_err fc_query_clause(struct fc_query *query, bool negated)
+{
+    if (query->clause_count == FC_QUERY_CLAUSES_MAX)
+        return FC_E_BOUND;
+    query->clauses[query->clause_count++] =
+        (struct fc_query_clause){.first = query->term_count, .negated = negated};
+    return FC_OK;
+}
+
+enum fc_err fc_query_choice(struct fc_query *query)
+{
+    enum fc_err err = fc_query_clause(query, false);
+    if (err == FC_OK)
+        query->clauses[query->clause_count - 1].chosen = true;
+    return err;
+}
+
+static enum fc_err add(struct fc_query *query, const struct fc_query_term *term)
+{
+    if (query->clause_count == 0)
+        return FC_E_ARG;
+    if (query->term_count == FC_QUERY_TERMS_MAX)
+        return FC_E_BOUND;
+    query->terms[query->term_count++] = *term;
+    query->clauses[query->clause_count - 1].count++;
+    return FC_OK;
+}
+
+bool fc_query_has_word(struct fc_span value)
+{
+    struct fc_word_reader reader = fc_word_reader(value);
+    struct fc_word word;
+    return fc_word_next(&reader, &word);
+}
+
+bool fc_query_is_id(struct fc_span text)
+{
+    for (size_t i = 0; i < text.len; i++)
+        if (!memchr("0123456789abcdefABCDEF", text.data[i], 22))
+            return false;
+    return text.len >= 8 && text.len <= 64;
+}
+
+enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span value)
+{
+    return field == FC_QUERY_PARTICIPANT && !fc_query_is_id(value) ? FC_QUERY_WORD : FC_QUERY_EQUAL;
+}
+
+enum fc_err fc_query_term(struct fc_query *query, enum fc_query_field field,
+                          enum fc_query_match match, struct fc_span value)
+{
+    if (!fc_query_takes(field, match) || match == FC_QUERY_RANGE || value.len == 0 ||
+        !fc_utf8_valid(value))
+        return FC_E_ARG;
+    if (value.len > (size_t)FC_QUERY_TEXT_BYTES_MAX - query->text_len)
+        return FC_E_BOUND;
+    const struct fc_query_term term = {
+        .field = field, .match = match, .at = query->text_len, .len = (uint16_t)value.len};
+    enum fc_err err = add(query, &term);
+    if (err != FC_OK)
+        return err;
+    memcpy(query->text + query->text_len, value.data, value.len);
+    query->text_len = (uint16_t)(query->text_len + value.len);
+    return FC_OK;
+}
+
+enum fc_err fc_query_decline(struct fc_query *query, struct fc_span word)
+{
+    if (word.len == 0 || !fc_utf8_valid(word))
+        return FC_E_ARG;
+    if (query->declined_count == FC_QUERY_DECLINED_MAX ||
+        word.len > (size_t)FC_QUERY_TEXT_BYTES_MAX - query->text_len)
+        return FC_E_BOUND;
+    query->declined[query->declined_count].at = query->text_len;
+    query->declined[query->declined_count++].len = (uint16_t)word.len;
+    memcpy(query->text + query->text_len, word.data, word.len);
+    query->text_len = (uint16_t)(query->text_len + word.len);
+    return FC_OK;
+}
+
+void fc_query_demand(struct fc_query *query)
+{
+    for (uint16_t i = 0; i < query->clause_count; i++)
+        query->clauses[i].typed = false;
+}
+
+enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field, int32_t low_day,
+                           int32_t high_day)
+{
+    if (!fc_query_is_day(field))
+        return FC_E_ARG;
+    const struct fc_query_term term = {
+        .field = field, .match = FC_QUERY_RANGE, .low = low_day, .high = high_day};
+    return add(query, &term);
+}

@@ -1,0 +1,488 @@
+/* What people type or paste. What has a meaning in a query has it (docs/searching.md); all else is
+ * text, so that a title copied from anywhere is no error. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "store/base/pack.h"
+#include "store/index/postings/priv.h"
+#include "store/search/parse/days.h"
+#include "store/search/parse/fields.h"
+#include "store/search/parse/shown_names.h"
+
+struct parser {
+    struct fc_query *query;
+    struct fc_span text;
+    size_t pos;
+    struct fc_query_fault *fault;
+    bool open, negated; /* the clause at hand: it has terms; none of them may hold */
+    bool demands;       /* AND stood before it */
+    uint16_t first;     /* clause of this text */
+    bool sorted;        /* an order was asked for */
+    bool narrows;       /* more was asked than to have words, which a title may do by chance */
+    bool full;          /* nothing more goes in */
+    size_t terms_max, bytes_max; /* of the query, while this text is read */
+    size_t end;                  /* of what was typed, without what a page adds while one types */
+};
+
+/* The first thing that is to be told stands. */
+__attribute__((format(printf, 6, 7))) static void note(struct parser *p, size_t at, size_t len,
+                                                       enum fc_query_note what, const char *meant,
+                                                       const char *format, ...)
+{
+    if (!p->fault || p->fault->text[0] != '\0')
+        return;
+    va_list list;
+    va_start(list, format);
+    vsnprintf(p->fault->text, sizeof p->fault->text, format, list);
+    va_end(list);
+    p->fault->note = what;
+    p->fault->meant = meant;
+    p->fault->at = (uint16_t)(at < UINT16_MAX ? at : UINT16_MAX);
+    p->fault->len = (uint16_t)(len < UINT16_MAX ? len : UINT16_MAX);
+}
+
+static int peek(const struct parser *p, size_t ahead)
+{
+    return p->pos + ahead < p->text.len ? p->text.data[p->pos + ahead] : -1;
+}
+
+static bool at_end(const struct parser *p, size_t ahead)
+{
+    return peek(p, ahead) < 0 || fc_blank_at(p->text, p->pos + ahead) > 0;
+}
+
+static void skip_blanks(struct parser *p)
+{
+    size_t size;
+    while ((size = fc_blank_at(p->text, p->pos)) > 0 || (size = fc_unseen_at(p->text, p->pos)) > 0)
+        p->pos += size;
+}
+
+/* -- terms ------------------------------------------------------------------------------------- */
+
+static void fill_up(struct parser *p, size_t at)
+{
+    p->full = true;
+    note(p, at, 0, FC_QUERY_NOTE_LONG, NULL,
+         "this is long: only what stands before character %u of it is looked for",
+         fc_query_character(p->text, at) + 1u);
+}
+
+/* A clause is there once something goes into it. */
+static bool begin_term(struct parser *p, size_t bytes, size_t at)
+{
+    if (!p->full &&
+        (p->query->term_count >= p->terms_max || p->query->text_len + bytes > p->bytes_max ||
+         (!p->open && fc_query_clause(p->query, p->negated) != FC_OK)))
+        fill_up(p, at);
+    return !p->full;
+}
+
+static bool end_term(struct parser *p, enum fc_err err, size_t at)
+{
+    p->query->clause_count -= err != FC_OK && !p->open;
+    p->open = p->open || err == FC_OK;
+    if (err == FC_E_BOUND)
+        fill_up(p, at);
+    return err == FC_OK;
+}
+
+static bool add(struct parser *p, enum fc_query_field field, enum fc_query_match match,
+                struct fc_span value, size_t at)
+{
+    if (value.len == 0 || (match != FC_QUERY_EQUAL && !fc_query_has_word(value)) ||
+        !begin_term(p, value.len, at))
+        return false;
+    p->narrows = p->narrows || p->negated || field != FC_QUERY_ANY;
+    return end_term(p, fc_query_term(p->query, field, match, value), at);
+}
+
+/* Up to a blank, or in a list up to a comma. */
+static struct fc_span bare(struct parser *p, bool list)
+{
+    size_t start = p->pos, end = p->pos;
+    while (!at_end(p, 0) && !(list && peek(p, 0) == ',')) {
+        size_t unseen = fc_unseen_at(p->text, p->pos);
+        p->pos += unseen ? unseen : 1;
+        end = unseen ? end : p->pos;
+    }
+    return fc_span(p->text.data + start, end - start);
+}
+
+/* What stands in quotes at `pos`; false: they are not closed, and so a sign like others. */
+static bool quoted(struct parser *p, struct fc_span *value)
+{
+    const uint8_t *from = p->text.data + p->pos + 1;
+    const uint8_t *to = peek(p, 0) == '"' ? memchr(from, '"', p->text.len - p->pos - 1) : NULL;
+    if (!to)
+        return false;
+    *value = fc_span(from, (size_t)(to - from));
+    p->pos += value->len + 2;
+    return true;
+}
+
+/* -- days -------------------------------------------------------------------------------------- */
+
+/* "a..b", each as below. */
+static bool read_span(struct fc_span value, int32_t *low, int32_t *high)
+{
+    int32_t inner;
+    for (size_t i = 1; i + 2 < value.len; i++)
+        if (memcmp(value.data + i, "..", 2) == 0)
+            return fc_days_read(fc_span(value.data, i), low, &inner) &&
+                   fc_days_read(fc_span(value.data + i + 2, value.len - i - 2), &inner, high);
+    return false;
+}
+
+/* ">=2026-01-01", "<2027", "31.12.2026". */
+static bool read_bound(struct fc_span value, int32_t *low, int32_t *high)
+{
+    size_t sign = 0;
+    int32_t first, last;
+    while (sign < value.len && sign < 2 && memchr("<>=", value.data[sign], 3))
+        sign++;
+    if (!fc_days_read(fc_span(value.data + sign, value.len - sign), &first, &last))
+        return false;
+    bool equal = sign == 2 && value.data[1] == '=';
+    bool above = sign > 0 && value.data[0] == '>', below = sign > 0 && value.data[0] == '<';
+    if (!below)
+        *low = above && !equal ? last + 1 : first;
+    if (!above)
+        *high = below && !equal ? first - 1 : last;
+    return true;
+}
+
+static bool days(struct parser *p, enum fc_query_field field)
+{
+    size_t at = p->pos;
+    struct fc_span value = bare(p, false);
+    int32_t low = INT32_MIN / 2, high = INT32_MAX / 2;
+    bool good = read_span(value, &low, &high) || read_bound(value, &low, &high);
+    if (!good) {
+        note(p, at, value.len, FC_QUERY_NOTE_DATE, NULL,
+             "a date is written 2026-12-31, with <, <=, > or >= before it, or a..b");
+        return false;
+    }
+    p->narrows = true;
+    return begin_term(p, 0, at) && end_term(p, fc_query_range(p->query, field, low, high), at);
+}
+
+/* -- addresses --------------------------------------------------------------------------------- */
+
+/* The last part of an address that is 64 digits, as those of entries and participants have. */
+static struct fc_span hash_in(struct fc_span address)
+{
+    struct fc_span found = {0};
+    for (size_t start = 0, end = 0; end <= address.len; end++) {
+        if (end < address.len && !memchr("/?#&=", address.data[end], 5))
+            continue;
+        struct fc_span part = fc_span(address.data + start, end - start);
+        if (part.len == 64 && fc_query_is_id(part))
+            found = part;
+        start = end + 1;
+    }
+    return found;
+}
+
+/* Past "https://", which the index leaves out of keys. */
+static struct fc_span without_scheme(struct fc_span word)
+{
+    for (size_t i = 0; i + 3 < word.len; i++)
+        if (memcmp(word.data + i, "://", 3) == 0)
+            return fc_span(word.data + i + 3, word.len - i - 3);
+    return word;
+}
+
+/* -- text -------------------------------------------------------------------------------------- */
+
+/* Of a long one as many whole words as there is room for. */
+static bool add_text(struct parser *p, enum fc_query_field field, enum fc_query_match match,
+                     struct fc_span value, size_t at)
+{
+    enum { LONGEST = 4 }; /* a character, which may be cut */
+    size_t room = p->bytes_max - p->query->text_len, len = 0;
+    struct fc_word_reader reader = fc_word_reader(fc_span(value.data, room));
+    struct fc_word word;
+    if (value.len <= room)
+        return add(p, field, match, value, at);
+    while (fc_word_next(&reader, &word) && word.end + LONGEST < room)
+        len = word.end;
+    bool added = add(p, field, match, fc_span(value.data, len), at);
+    fill_up(p, at + len);
+    return added;
+}
+
+/* A word, words in quotes, what begins so, what is nearly so. */
+static bool text_value(struct parser *p, enum fc_query_field field)
+{
+    size_t at = p->pos;
+    struct fc_span value;
+    if (quoted(p, &value))
+        return add_text(p, field, FC_QUERY_PHRASE, value, at);
+    value = bare(p, false);
+    enum fc_query_match match = FC_QUERY_WORD;
+    if (value.len > 1 && value.data[value.len - 1] == '*')
+        match = FC_QUERY_PREFIX;
+    if (value.len > 1 && value.data[value.len - 1] == '~')
+        match = FC_QUERY_TYPO;
+    value.len -= match != FC_QUERY_WORD;
+    /* A title that looks like an address is not among the words of its document. */
+    p->narrows = p->narrows || memchr(value.data, ':', value.len);
+    if (field == FC_QUERY_PROVIDER && match == FC_QUERY_WORD && memchr(value.data, ':', value.len))
+        match = FC_QUERY_EQUAL; /* an IRI */
+    struct fc_span address = without_scheme(value), hash = hash_in(address);
+    if (field != FC_QUERY_ANY || address.len == value.len)
+        return add_text(p, field, match, value, at);
+    p->demands = true;
+    const uint8_t *fragment = memchr(value.data, '#', value.len);
+    bool added = add_text(p, field, match, address, at);
+    if (added && hash.len > 0) /* of this node's page or interface */
+        (void)(add(p, FC_QUERY_KEY, FC_QUERY_EQUAL, hash, at) &&
+               add(p, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, hash, at));
+    if (added && fragment) /* of a subject: the entry's key is often the same without */
+        (void)add(p, FC_QUERY_KEY, FC_QUERY_EQUAL,
+                  fc_span(value.data, (size_t)(fragment - value.data)), at);
+    return added;
+}
+
+/* -- fields ------------------------------------------------------------------------------------ */
+
+static bool sorts_by(struct parser *p)
+{
+    static const struct {
+        const char *name;
+        enum fc_query_sort sort;
+    } sorts[] = {{"best", FC_QUERY_BEST},
+                 {"newest", FC_QUERY_NEWEST},
+                 {"oldest", FC_QUERY_OLDEST},
+                 {"name", FC_QUERY_NAME_UP},
+                 {"-name", FC_QUERY_NAME_DOWN}};
+    size_t at = p->pos;
+    if (!fc_span_begins(fc_span(p->text.data + at, p->text.len - at), fc_span_str("sort:")) ||
+        at_end(p, 5))
+        return false;
+    p->pos += 5;
+    struct fc_span value = bare(p, false);
+    for (size_t i = 0; i < sizeof sorts / sizeof sorts[0]; i++)
+        if (fc_span_eq(value, fc_span_str(sorts[i].name))) {
+            p->query->sort = sorts[i].sort;
+            p->sorted = true;
+            return true;
+        }
+    note(p, at + 5, value.len, FC_QUERY_NOTE_SORT, NULL,
+         "sort: takes best, newest, oldest, name or -name");
+    p->pos = at;
+    return false;
+}
+
+/* One of several values: country:FR,DE or theme:"green energy",health */
+static bool value_list(struct parser *p, enum fc_query_field field)
+{
+    bool any = false;
+    do {
+        size_t at = p->pos;
+        struct fc_span value, known;
+        if (!quoted(p, &value))
+            value = bare(p, field != FC_QUERY_KEY);
+        if (value.len == 0)
+            note(p, at, 0, FC_QUERY_NOTE_LIST, fc_query_field_name(field),
+                 "%s: takes several values with a comma, and no blank, between them",
+                 fc_query_field_name(field));
+        else if (!fc_query_value(field, value, &known))
+            note(p, at, value.len, FC_QUERY_NOTE_VALUE, fc_query_values(field), "%s: is one of %s",
+                 fc_query_field_name(field), fc_query_values(field));
+        else if (add(p, field, fc_query_match_of(field, known), known, at))
+            any = true;
+    } while (field != FC_QUERY_KEY && peek(p, 0) == ',' && p->pos++ < p->text.len);
+    return any;
+}
+
+/* "field:" at `pos`, with a value behind it; past the colon after. Another word before a colon is
+ * text, as in "ISO 27001:2022", and told only where it looks like a field that was mistyped. */
+static bool field_name(struct parser *p, enum fc_query_field *field)
+{
+    size_t len = 0;
+    while (!at_end(p, len) && peek(p, len) != ':' && peek(p, len) != '"')
+        len++;
+    if (len == 0 || peek(p, len) != ':')
+        return false;
+    struct fc_span name = fc_span(p->text.data + p->pos, len);
+    const char *meant;
+    if (fc_query_field_find(name, field) != FC_OK && fc_field_named(name, field) != FC_OK) {
+        if (!at_end(p, len + 1) && (meant = fc_query_field_near(name)))
+            note(p, p->pos, len, FC_QUERY_NOTE_FIELD, meant,
+                 "there is no field \"%.*s\", only \"%s\": this is looked for as text", (int)len,
+                 (const char *)name.data, meant);
+        return false;
+    }
+    if (at_end(p, len + 1)) {
+        note(p, p->pos, len + 1, FC_QUERY_NOTE_BLANK, NULL,
+             "a field's value follows its colon without a blank: this is looked for as text");
+        return false;
+    }
+    p->pos += len + 1;
+    return true;
+}
+
+static void alternative(struct parser *p)
+{
+    size_t start = p->pos;
+    enum fc_query_field field;
+    if (field_name(p, &field)) {
+        if (fc_query_is_day(field)    ? days(p, field)
+            : fc_query_is_text(field) ? text_value(p, field)
+                                      : value_list(p, field))
+            return;
+        p->pos = start;
+    }
+    (void)text_value(p, FC_QUERY_ANY);
+}
+
+/* -- clauses ----------------------------------------------------------------------------------- */
+
+/* One of the words in capitals that say how others stand to one another; past it after. */
+static bool skip_word(struct parser *p, const char *word)
+{
+    size_t len = 0;
+    for (; word[len]; len++)
+        if (peek(p, len) != word[len])
+            return false;
+    if (!at_end(p, len))
+        return false;
+    p->pos += len;
+    skip_blanks(p);
+    return true;
+}
+
+static bool at_operand(const struct parser *p)
+{
+    struct parser ahead = *p;
+    return p->pos < p->text.len && !skip_word(&ahead, "AND") && !skip_word(&ahead, "OR") &&
+           !skip_word(&ahead, "NOT");
+}
+
+/* Words in quotes are looked up in the texts, which is not done for one of several. */
+static void loosen_phrases(struct parser *p, size_t at)
+{
+    const struct fc_query_clause *clause = &p->query->clauses[p->query->clause_count - 1];
+    for (uint16_t i = 0; clause->count > 1 && i < clause->count; i++) {
+        struct fc_query_term *term = &p->query->terms[clause->first + i];
+        if (term->match != FC_QUERY_PHRASE)
+            continue;
+        term->match = FC_QUERY_EXACT;
+        if (memchr(p->query->text + term->at, ' ', term->len))
+            note(p, at, p->pos - at, FC_QUERY_NOTE_APART, NULL,
+                 "beside OR, words in quotes are also found where they stand apart");
+    }
+}
+
+/* "storage OR storage*", as the page asks while the last word is being typed. */
+static bool goes_on(const struct parser *p, size_t start, size_t or, size_t next)
+{
+    size_t len = or -start;
+    return p->pos == p->text.len && p->pos - next == len + 1 && p->text.data[p->pos - 1] == '*' &&
+           memcmp(p->text.data + start, p->text.data + next, len) == 0;
+}
+
+/* A bare word, perhaps with its beginning while it is typed; one beside AND has to be there. */
+static bool is_typed(const struct parser *p, const struct fc_query_clause *clause, bool goes_on)
+{
+    const struct fc_query_term *term = &p->query->terms[clause->first];
+    return clause->count == (goes_on ? 2 : 1) && !clause->negated && !p->demands &&
+           term->field == FC_QUERY_ANY && term->match == FC_QUERY_WORD;
+}
+
+static void clause(struct parser *p)
+{
+    if (skip_word(p, "OR")) /* there is one word */
+        return;
+    if (skip_word(p, "AND")) {
+        if (p->query->clause_count > p->first)
+            p->query->clauses[p->query->clause_count - 1].typed = false;
+        p->demands = true;
+        return;
+    }
+    size_t start = p->pos;
+    p->open = false;
+    p->negated = skip_word(p, "NOT");
+    if (!p->negated && peek(p, 0) == '-' && !at_end(p, 1)) {
+        p->negated = true;
+        p->pos++;
+    }
+    if (!at_operand(p) || (!p->negated && sorts_by(p)))
+        return;
+    size_t last = p->pos;
+    bool whole = true;
+    alternative(p);
+    for (size_t end = p->pos; skip_blanks(p), skip_word(p, "OR"); end = p->pos) {
+        size_t next = p->pos;
+        if (!at_operand(p)) {
+            if (p->pos < p->text.len)
+                note(p, next, 3, FC_QUERY_NOTE_OR, NULL,
+                     "OR stands between two words: it is left out here");
+            break;
+        }
+        alternative(p);
+        if (goes_on(p, last, end, next)) {
+            p->end = end;
+            whole = false;
+        }
+        last = next;
+    }
+    if (p->open) {
+        struct fc_query_clause *made = &p->query->clauses[p->query->clause_count - 1];
+        loosen_phrases(p, start);
+        made->typed = is_typed(p, made, !whole);
+    }
+    p->demands = false;
+}
+
+/* What was typed may be a title in which a word has a meaning here: "Stadtplan -Nord". Its entry is
+ * found as well; and where there is no word at all, only that. */
+static void add_title(struct parser *p, size_t start, uint16_t clauses)
+{
+    size_t len = p->end - start;
+    bool any = p->query->clause_count > clauses;
+    if (len == 0 || len > FC_QUERY_TYPED_BYTES_MAX || (any ? !p->narrows : p->sorted))
+        return;
+    struct fc_span title = fc_span(p->text.data + start, len);
+    if (!any)
+        note(p, start, title.len, FC_QUERY_NOTE_EMPTY, NULL,
+             "there is no letter or digit in this to look for");
+    if (fc_query_clause(p->query, false) != FC_OK)
+        return;
+    if (fc_query_term(p->query, FC_QUERY_NAME, FC_QUERY_EQUAL, title) == FC_OK)
+        p->query->clauses[p->query->clause_count - 1].instead = any;
+    else
+        p->query->clause_count--;
+}
+
+enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
+                           struct fc_query_fault *fault)
+{
+    struct parser p = {
+        .query = query,
+        .text = text,
+        .fault = fault,
+        .terms_max = query->term_count + (size_t)FC_QUERY_TYPED_TERMS_MAX,
+        .bytes_max = query->text_len + (size_t)FC_QUERY_TYPED_BYTES_MAX,
+        .end = text.len,
+        .first = query->clause_count,
+    };
+    uint16_t clauses = query->clause_count;
+    if (fault)
+        *fault = (struct fc_query_fault){0};
+    if (!fc_utf8_valid(text)) {
+        note(&p, 0, 0, FC_QUERY_NOTE_ENCODING, NULL, "this is not UTF-8 text");
+        return FC_E_FORMAT;
+    }
+    skip_blanks(&p);
+    size_t start = p.pos;
+    while (p.pos < text.len && !p.full) {
+        clause(&p);
+        skip_blanks(&p);
+    }
+    add_title(&p, start, clauses);
+    return FC_OK;
+}

@@ -1,0 +1,81 @@
+#include "store/search/read/by_name.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/search/read/name_order.h"
+
+enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_cursor *cursor)
+{
+    struct fc_span name;
+    enum fc_err err = fc_run_written_name(run, doc, &name);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    *cursor = (struct fc_name_cursor){.given = true, .doc = doc};
+    cursor->len = name.len < sizeof cursor->name ? name.len : sizeof cursor->name;
+    while (cursor->len < name.len && cursor->len > 0 && (name.data[cursor->len] & 0xc0) == 0x80)
+        cursor->len--;
+    if (cursor->len > 0)
+        memcpy(cursor->name, name.data, cursor->len);
+    return FC_OK;
+}
+
+/* How many of the documents come before the cursor's, which has its name for as long as it is
+ * there. */
+static enum fc_err find_place(struct fc_run *run, const struct fc_collation *collation,
+                              const struct fc_name_cursor *cursor, const uint32_t *docs,
+                              size_t count, size_t *before)
+{
+    struct fc_span name;
+    enum fc_err err = fc_run_written_name(run, cursor->doc, &name);
+    if (err == FC_E_MISSING) {
+        name = fc_span(cursor->name, cursor->len);
+        err = FC_OK;
+    }
+    return err == FC_OK
+               ? fc_run_place_by_name(run, collation, docs, count, name, cursor->doc, before)
+               : err;
+}
+
+static uint32_t take(const struct fc_run *run, const struct fc_name_cursor *cursor,
+                     const uint32_t *docs, size_t count, size_t before, uint32_t wanted,
+                     struct fc_ranked *list)
+{
+    uint32_t taken = 0;
+    if (run->query->sort == FC_QUERY_NAME_DOWN) {
+        for (size_t i = cursor->given ? before : count; i-- > 0 && taken < wanted;)
+            if (fc_docs_has(run->found, docs[i]))
+                list[taken++] = (struct fc_ranked){0, docs[i]};
+        return taken;
+    }
+    for (size_t i = cursor->given ? before : 0; i < count && taken < wanted; i++)
+        if (fc_docs_has(run->found, docs[i]) && !(cursor->given && docs[i] == cursor->doc))
+            list[taken++] = (struct fc_ranked){0, docs[i]};
+    return taken;
+}
+
+enum fc_err fc_run_by_name(struct fc_run *run, const struct fc_name_cursor *cursor, uint32_t wanted,
+                           struct fc_ranked *list, uint32_t *count)
+{
+    const struct fc_query_memory *memory = run->memory;
+    bool few = fc_docs_count(run->found) <= memory->names_read_max;
+    if (!few && fc_docs_count(run->seen) > memory->names_kept_max)
+        return fc_run_by_folded_name(run, cursor, wanted, list, count);
+    struct fc_collation *collation;
+    uint32_t *read = NULL;
+    const uint32_t *docs = NULL;
+    size_t total = 0, before = 0;
+    enum fc_err err = fc_collation_create(run->query->language, &collation);
+    if (err == FC_OK && few) {
+        err = fc_run_sort_names(run, collation, run->found, &read, &total);
+        docs = read;
+    } else if (err == FC_OK) {
+        err = fc_run_name_order(run, collation, &docs, &total);
+    }
+    if (err == FC_OK && cursor->given)
+        err = find_place(run, collation, cursor, docs, total, &before);
+    *count = err == FC_OK ? take(run, cursor, docs, total, before, wanted, list) : 0;
+    free(read);
+    fc_collation_destroy(collation);
+    return err;
+}

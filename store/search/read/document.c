@@ -1,0 +1,200 @@
+/* What a document that was found says: read once, and kept for the next search. */
+#include <string.h>
+
+#include "store/search/read/run.h"
+
+/* -- reading from the store -------------------------------------------------------------------- */
+
+struct wanted {
+    struct fc_run *run;
+    const uint32_t *docs;
+};
+
+static struct fc_span page_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    struct fc_index_key key = fc_index_key_page(((const struct wanted *)ctx)->docs[index]);
+    return fc_span(memcpy(room, key.b, key.len), key.len);
+}
+
+static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    const struct wanted *wanted = ctx;
+    struct fc_index_doc place;
+    if (fc_run_doc(wanted->run, wanted->docs[index], &place) != FC_OK)
+        return (struct fc_span){0}; /* whoever reads it is told */
+    struct fc_entry_key key = fc_entry_key(place.generation, &place.key_hash);
+    return fc_span(memcpy(room, key.b, sizeof key.b), sizeof key.b);
+}
+
+void fc_run_prefetch_docs(struct fc_run *run, const uint32_t *docs, size_t count, bool contents)
+{
+    const struct wanted wanted = {run, docs};
+    const struct fc_kv_keys pages = {count, &wanted, page_key};
+    const struct fc_kv_keys entries = {count, &wanted, entry_key};
+    fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &pages);
+    fc_kv_prefetch(run->txn, FC_TABLE_ENTRY, &entries);
+    if (contents)
+        fc_kv_prefetch(run->txn, FC_TABLE_CONTENT, &entries);
+}
+
+enum fc_err fc_run_entry(struct fc_run *run, const struct fc_index_doc *place,
+                         struct fc_entry *entry)
+{
+    struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
+    struct fc_span row;
+    enum fc_err err = fc_kv_get(run->txn, FC_TABLE_ENTRY, fc_span(key.b, sizeof key.b), &row);
+    return err == FC_OK ? fc_entry_parse(&place->key_hash, row, entry) : err;
+}
+
+static enum fc_err read_content(struct fc_run *run, const struct fc_index_doc *place,
+                                const struct fc_entry *entry, struct fc_buf *plain)
+{
+    struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
+    struct fc_codec *codec;
+    struct fc_span frame;
+    fc_buf_clear(plain);
+    enum fc_err err = fc_replica_codec(run->replica, &codec);
+    if (err != FC_OK || entry->state != FC_CONTENT_PRESENT)
+        return err;
+    err = fc_kv_get(run->txn, FC_TABLE_CONTENT, fc_span(key.b, sizeof key.b), &frame);
+    if (err == FC_OK)
+        err = fc_content_unpack(codec, frame, (size_t)entry->size, plain);
+    if (err == FC_E_NOMEM)
+        return err;
+    if (err != FC_OK) /* a content that is damaged: fc_replica_verify reports it */
+        fc_buf_clear(plain);
+    return FC_OK;
+}
+
+enum fc_err fc_run_content(struct fc_run *run, uint32_t doc, struct fc_buf *plain)
+{
+    struct fc_index_doc place;
+    struct fc_entry entry;
+    enum fc_err err = fc_run_doc(run, doc, &place);
+    if (err == FC_OK)
+        err = fc_run_entry(run, &place, &entry);
+    if (err == FC_OK)
+        err = read_content(run, &place, &entry, plain);
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+enum fc_err fc_run_cached_hit(struct fc_run *run, const struct fc_index_doc *place,
+                              const struct fc_entry *entry, struct fc_buf *plain,
+                              const struct fc_cached_hit **cached)
+{
+    struct fc_query_memory *memory = run->memory;
+    *cached = NULL;
+    if (entry->state != FC_CONTENT_PRESENT)
+        return FC_OK;
+    if (!memory->cache)
+        memory->cache = fc_hit_cache_create();
+    if (!memory->cache)
+        return FC_E_NOMEM;
+    *cached = fc_hit_cache_find(memory->cache, &entry->commitment);
+    enum fc_err err = *cached ? FC_OK : read_content(run, place, entry, plain);
+    if (err == FC_OK && !*cached && plain->len > 0)
+        err = fc_hit_cache_read(memory->cache, &entry->commitment, fc_buf_span(plain), cached);
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+/* What one document says; `plain` holds it, if it is not kept elsewhere. */
+static enum fc_err hit_at(struct fc_run *run, uint32_t doc, struct fc_buf *plain,
+                          const struct fc_cached_hit **cached)
+{
+    struct fc_index_doc place;
+    struct fc_entry entry;
+    *cached = NULL;
+    enum fc_err err = fc_run_doc(run, doc, &place);
+    if (err == FC_OK)
+        err = fc_run_entry(run, &place, &entry);
+    if (err == FC_OK)
+        err = fc_run_cached_hit(run, &place, &entry, plain, cached);
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+/* -- its name ---------------------------------------------------------------------------------- */
+
+/* What turns the direction of text around, also of what stands behind it: U+202A to U+202E and
+ * U+2066 to U+2069 (Unicode Standard Annex 9). */
+static bool turns(struct fc_span text, size_t at)
+{
+    const uint8_t *c = text.data + at;
+    if (text.len - at < 3 || c[0] != 0xe2)
+        return false;
+    return (c[1] == 0x80 && c[2] >= 0xaa && c[2] <= 0xae) ||
+           (c[1] == 0x81 && c[2] >= 0xa6 && c[2] <= 0xa9);
+}
+
+/* How many bytes at the beginning are of ASCII and one line already, up to the end of a word. */
+static size_t plain_line(struct fc_span text, size_t max)
+{
+    size_t len = 0;
+    uint8_t last = ' ';
+    for (max = text.len < max ? text.len : max; len < max; last = text.data[len++])
+        if (((uint8_t)(text.data[len] - ' ') >= 0x7f - ' ') | ((text.data[len] | last) == ' '))
+            break;
+    while (len > 0 && text.data[--len] != ' ') {
+    }
+    return len;
+}
+
+/* One line without controls, of at most `max` bytes, cut between words: what people copy of it is
+ * found again. Where there are none, between characters. */
+static struct fc_span one_line(struct fc_run *run, struct fc_span text, size_t max)
+{
+    uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);
+    size_t len = plain_line(text, max), words = 0;
+    bool gap = false;
+    if (out && len > 0)
+        memcpy(out, text.data, len);
+    for (size_t i = len; out && i < text.len;) {
+        uint8_t byte = text.data[i];
+        size_t size = byte < 0x80 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
+        bool control = byte <= ' ' || byte == 0x7f ||
+                       (byte == 0xc2 && i + 1 < text.len && text.data[i + 1] < 0xa0);
+        if (size > text.len - i)
+            break;
+        if (control) {
+            gap = len > 0;
+        } else if (!turns(text, i)) {
+            if (gap)
+                words = len;
+            if (len + gap + size > max)
+                return fc_span(out, words > 0 ? words : len);
+            if (gap)
+                out[len++] = ' ';
+            memcpy(out + len, text.data + i, size);
+            len += size;
+            gap = false;
+        }
+        i += size;
+    }
+    return fc_span(out, out ? len : 0);
+}
+
+struct fc_span fc_run_one_line(struct fc_run *run, struct fc_span text)
+{
+    return text.data ? one_line(run, text, FC_QUERY_SNIPPET_BYTES) : (struct fc_span){0};
+}
+
+enum fc_err fc_run_name(struct fc_run *run, uint32_t doc, struct fc_span *name)
+{
+    struct fc_buf plain = {0};
+    const struct fc_cached_hit *cached;
+    enum fc_err err = hit_at(run, doc, &plain, &cached);
+    *name = err == FC_OK && cached ? fc_run_one_line(run, cached->name) : (struct fc_span){0};
+    fc_buf_finish(&plain);
+    return err;
+}
+
+enum fc_err fc_run_is_named(struct fc_run *run, uint32_t doc, struct fc_span folded, bool *is)
+{
+    char name[FC_QUERY_TEXT_BYTES_MAX + 1];
+    struct fc_buf plain = {0};
+    const struct fc_cached_hit *cached;
+    enum fc_err err = hit_at(run, doc, &plain, &cached);
+    *is = err == FC_OK && cached && cached->name.data &&
+          fc_span_eq(fc_span(name, fc_fold(cached->name, name, sizeof name)), folded);
+    fc_buf_finish(&plain);
+    return err;
+}

@@ -1,0 +1,96 @@
+/* The memory of a result: blocks that go with it. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/search/read/run.h"
+
+struct block {
+    struct block *next;
+    size_t used, size;
+};
+struct owned { /* what a result is allocated as */
+    struct fc_query_result result;
+    struct block *blocks;
+};
+enum { BLOCK_BYTES = 16 * 1024 };
+
+struct fc_query_result *fc_run_result(void)
+{
+    struct owned *owned = calloc(1, sizeof *owned);
+    return owned ? &owned->result : NULL;
+}
+
+void *fc_run_take(struct fc_run *run, size_t size)
+{
+    struct owned *owned = (struct owned *)run->result;
+    struct block *block = owned->blocks;
+    size = (size + 15) / 16 * 16;
+    if (!block || block->size - block->used < size) {
+        size_t head = (sizeof *block + 15) / 16 * 16;
+        size_t room = head + size > BLOCK_BYTES ? head + size : (size_t)BLOCK_BYTES;
+        block = malloc(room);
+        if (!block) {
+            run->err = FC_E_NOMEM;
+            return NULL;
+        }
+        *block = (struct block){.next = owned->blocks, .used = head, .size = room};
+        owned->blocks = block;
+    }
+    void *taken = (uint8_t *)block + block->used;
+    block->used += size;
+    return taken;
+}
+
+struct fc_span fc_run_keep(struct fc_run *run, struct fc_span bytes)
+{
+    uint8_t *copy = bytes.len ? fc_run_take(run, bytes.len) : NULL;
+    if (!copy)
+        return (struct fc_span){0};
+    memcpy(copy, bytes.data, bytes.len);
+    return fc_span(copy, bytes.len);
+}
+
+void fc_run_also(struct fc_run *run, struct fc_span typed, struct fc_span word,
+                 const char *language)
+{
+    struct fc_query_result *result = run->result;
+    char one[UINT8_MAX], other[UINT8_MAX];
+    if (!result->also)
+        result->also = fc_run_take(run, FC_QUERY_ALSO_MAX * sizeof *result->also);
+    if (!result->also || result->also_count == FC_QUERY_ALSO_MAX ||
+        fc_span_eq(fc_span(one, fc_fold(typed, one, sizeof one)),
+                   fc_span(other, fc_fold(word, other, sizeof other))))
+        return;
+    for (uint32_t i = 0; i < result->also_count; i++)
+        if (fc_span_eq(result->also[i].typed, typed) && fc_span_eq(result->also[i].word, word))
+            return; /* in another language */
+    result->also[result->also_count++] =
+        (struct fc_query_also){typed, fc_run_keep(run, word), language};
+}
+
+void fc_query_result_destroy(struct fc_query_result *result)
+{
+    struct owned *owned = (struct owned *)result;
+    if (!owned)
+        return;
+    for (struct block *block = owned->blocks, *next; block; block = next) {
+        next = block->next;
+        free(block);
+    }
+    free(owned);
+}
+
+const char *fc_query_source_name(enum fc_query_source source)
+{
+    switch (source) {
+    case FC_SAID_NOWHERE:
+        return NULL;
+    case FC_SAID_DOCUMENT:
+        return "document";
+    case FC_SAID_PROVIDER:
+        return "provider";
+    case FC_SAID_MEMBER:
+        return "certificate";
+    }
+    return NULL;
+}

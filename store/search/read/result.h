@@ -1,0 +1,86 @@
+/* What a search answers, and the memory that lives as long. */
+#ifndef FC_STORE_SEARCH_READ_RESULT_H
+#define FC_STORE_SEARCH_READ_RESULT_H
+
+#include "store/document/document.h"
+#include "store/replica/replica.h"
+#include "store/search/parse/question.h"
+
+struct fc_query_mark { /* what matched, in a text of the hit */
+    uint16_t at, len;
+};
+struct fc_query_text {
+    struct fc_span text; /* UTF-8, one line, no controls, nothing that turns its direction */
+    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag; empty: it is not said */
+    struct fc_query_mark marks[FC_QUERY_MARKS_MAX];
+    uint32_t mark_count;
+};
+enum fc_query_source { /* who says so */
+                       FC_SAID_NOWHERE,
+                       FC_SAID_DOCUMENT, /* the entry's own document */
+                       FC_SAID_PROVIDER, /* the provider's own entry, or certificate */
+                       FC_SAID_MEMBER,   /* the certificate of the participant that published it */
+};
+const char *fc_query_source_name(enum fc_query_source source); /* NULL: nowhere */
+enum { FC_QUERY_OTHERS_MAX = 31 };
+struct fc_query_origin { /* an entry, and who published it */
+    struct fc_hash participant, key_hash;
+    struct fc_span key, member;
+};
+struct fc_query_hit {
+    struct fc_hash participant, key_hash;
+    struct fc_span member; /* the participant's legal name */
+    struct fc_span key;
+    fc_version version;
+    enum fc_status status;
+    enum fc_content_state content;
+    bool contested;
+    uint64_t time_ms;     /* the participant's, signed: the feed is known as of then */
+    uint64_t accepted_ms; /* this node's clock when it took that in */
+    uint32_t score;       /* comparable within one result */
+    bool partial;         /* has some of the words that were typed: not counted in the total */
+    /* With snippets; empty where the document says nothing. */
+    struct fc_query_text name, snippet;
+    struct fc_span kind, provider, country; /* of the provider its name, else what it goes by */
+    enum fc_query_source provider_from, country_from;
+    /* Who the provider is by its own word: its entry, or a participant with a zero key. All zero:
+     * it is not known here. */
+    struct fc_hash provider_participant, provider_key_hash;
+    uint64_t valid_until_ms; /* as the document or its credential says; 0: neither does */
+    const struct fc_document_fact *facts; /* what decides (store/document/facts.h) */
+    uint32_t fact_count;
+    const struct fc_query_origin *others; /* of whom one can have the same; with `together` alone */
+    uint32_t other_count;
+};
+struct fc_query_value {
+    struct fc_span value; /* what EQUAL takes */
+    struct fc_span name;  /* for people; of a participant its legal name */
+    uint64_t count;
+};
+struct fc_query_facet {
+    enum fc_facet facet;
+    struct fc_query_value *values; /* most frequent first, then by value */
+    uint32_t value_count;
+    uint64_t others; /* distinct values that are not listed */
+};
+struct fc_query_also { /* how else a word was looked for, where something has it */
+    struct fc_span typed, word;
+    const char *language; /* ISO 639-1, of `word`; "" where it is what was perhaps meant */
+};
+struct fc_query_result {
+    uint64_t total;    /* entries that match, exact unless `at_most` */
+    bool at_most;      /* a phrase was too frequent to be looked up in every text that has its
+                          words */
+    uint64_t entries;  /* that can be found at all */
+    uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
+    struct fc_query_hit *hits;
+    uint32_t hit_count;
+    struct fc_query_facet facets[FC_FACETS];
+    uint32_t facet_count;
+    struct fc_query_also *also;
+    uint32_t also_count;
+    struct fc_span next; /* cursor of the next page; empty: this was the last */
+};
+void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
+
+#endif

@@ -1,0 +1,172 @@
+/* Rows of the index, and of what waits to be merged into it, as searches ask for them. */
+#include <string.h>
+
+#include "store/search/read/unmerged.h"
+
+enum fc_err fc_run_get(struct fc_run *run, const struct fc_index_key *key, struct fc_span *row)
+{
+    struct fc_span found;
+    enum fc_err err = fc_kv_seek(run->cursor, fc_index_span(key), &found, row);
+    return err == FC_OK && !fc_span_eq(found, fc_index_span(key)) ? FC_E_MISSING : err;
+}
+
+enum fc_err fc_run_row(struct fc_run *run, uint32_t doc, struct fc_span *row)
+{
+    struct fc_index_key key = fc_index_key_page(doc);
+    return fc_run_get(run, &key, row);
+}
+
+enum fc_err fc_run_doc(struct fc_run *run, uint32_t doc, struct fc_index_doc *out)
+{
+    struct fc_span row;
+    enum fc_err err = fc_run_row(run, doc, &row);
+    return err == FC_OK ? fc_index_doc_parse(row, doc, out) : err;
+}
+
+/* Adds documents whose rows wait that say an item, or one that begins so. */
+void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool prefix,
+                    struct fc_docs *docs)
+{
+    const struct fc_unmerged_items *all =
+        prefix || run->pending_count == 0 ? NULL : fc_run_unmerged(run);
+    if (all) {
+        fc_unmerged_find(run, all, tag, item, docs);
+        return;
+    }
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        struct fc_span items = run->pending[i].terms.items, bytes;
+        uint8_t other;
+        while (fc_terms_next(&items, &other, &bytes)) {
+            if (other != tag || (prefix ? !fc_span_begins(bytes, item) : !fc_span_eq(bytes, item)))
+                continue;
+            fc_docs_add(docs, run->pending[i].doc);
+            break;
+        }
+    }
+}
+
+/* What one chunk has of an item; nothing when it has no row of it. */
+enum fc_err fc_run_item_chunk(struct fc_run *run, uint8_t tag, uint32_t chunk, struct fc_span item,
+                              struct fc_docs *docs)
+{
+    struct fc_index_key key = fc_index_key_item(tag, chunk, item);
+    struct fc_span row;
+    enum fc_err err = fc_run_get(run, &key, &row);
+    if (err == FC_OK)
+        err = fc_docs_unpack(docs, chunk, row);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+struct item {
+    uint8_t tag;
+    struct fc_span bytes;
+    uint64_t chunks;
+};
+
+static struct fc_span item_key(const void *ctx, size_t chunk, uint8_t room[FC_KV_KEY_BYTES_MAX])
+{
+    const struct item *item = ctx;
+    if (!(item->chunks & fc_word_chunk((uint32_t)chunk)))
+        return (struct fc_span){0};
+    struct fc_index_key key = fc_index_key_item(item->tag, (uint32_t)chunk, item->bytes);
+    return fc_span(memcpy(room, key.b, key.len), key.len);
+}
+
+void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, uint64_t chunks)
+{
+    const struct item wanted = {tag, item, chunks};
+    fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &(struct fc_kv_keys){run->chunks, &wanted, item_key});
+}
+
+enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, struct fc_docs *docs)
+{
+    enum fc_err err = FC_OK;
+    fc_run_prefetch_item(run, tag, item, UINT64_MAX);
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
+        err = fc_run_item_chunk(run, tag, chunk, item, docs);
+    fc_run_pending(run, tag, item, false, docs);
+    return err;
+}
+
+/* All rows of one chunk whose keys begin so. */
+enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_index_key from,
+                                struct fc_docs *docs)
+{
+    struct fc_docs_bits bits;
+    bool any = false;
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
+    while (fc_kv_scan_next(&scan)) {
+        if (!any)
+            memset(&bits, 0, sizeof bits);
+        any = true;
+        scan.err = fc_docs_bits_add(&bits, scan.value);
+    }
+    enum fc_err err = fc_kv_scan_end(&scan);
+    return err == FC_OK && any ? fc_docs_take(docs, chunk, &bits) : err;
+}
+
+enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation, struct fc_docs *docs)
+{
+    struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
+    for (uint32_t i = 0; i < run->pending_count; i++)
+        if (run->pending[i].terms.generation == generation)
+            fc_docs_add(docs, run->pending[i].doc);
+    return fc_index_docs_all(run->txn, fc_index_span(&prefix), docs);
+}
+
+/* Read once for a commit; where that may still change, once for a search. */
+static struct fc_docs **spoken_of(struct fc_run *run, int language)
+{
+    struct fc_query_memory *memory = run->memory;
+    if (run->number == 0)
+        return &run->spoken[language];
+    for (unsigned i = 0; memory->spoken_number != run->number && i < FC_STEM_LANGUAGES; i++) {
+        fc_docs_destroy(memory->spoken[i]);
+        memory->spoken[i] = NULL;
+    }
+    memory->spoken_number = run->number;
+    return &memory->spoken[language];
+}
+
+enum fc_err fc_run_spoken(struct fc_run *run, int language, const struct fc_docs **docs)
+{
+    const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
+    struct fc_docs **kept = spoken_of(run, language), *read = NULL;
+    enum fc_err err = FC_OK;
+    if (!*kept) {
+        read = fc_docs_create();
+        err = read ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), read) : FC_E_NOMEM;
+    }
+    if (err == FC_OK && read)
+        *kept = read;
+    else
+        fc_docs_destroy(read);
+    *docs = *kept;
+    return err;
+}
+
+/* Most documents have texts in one language: the first that has most of them leaves few to look at.
+ */
+enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages, struct fc_docs *docs,
+                              struct fc_docs *to)
+{
+    enum fc_err err = FC_OK;
+    while (languages && err == FC_OK && fc_docs_count(docs) > 0) {
+        const struct fc_docs *spoken = NULL;
+        err = fc_run_spoken(run, __builtin_ctz(languages), &spoken);
+        if (err == FC_OK && fc_docs_count_and(docs, spoken) == fc_docs_count(docs)) {
+            fc_docs_or(to, docs);
+            return FC_OK;
+        }
+        struct fc_docs *both = err == FC_OK ? fc_docs_and_of(docs, spoken) : NULL;
+        if (err == FC_OK && !both)
+            err = FC_E_NOMEM;
+        if (both && fc_docs_count(both) > 0) {
+            fc_docs_minus(docs, both);
+            fc_docs_or(to, both);
+        }
+        fc_docs_destroy(both);
+        languages &= languages - 1;
+    }
+    return err;
+}

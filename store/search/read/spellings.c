@@ -1,0 +1,161 @@
+#include "store/search/read/spellings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/document/text.h"
+
+enum {
+    DOCUMENTS = 8, /* that are asked, the newest */
+    COMMITS = 1000,
+    SLOTS = 256,
+    NEAR = 8,         /* slots that a value may be in */
+    NAME_BYTES = 128, /* longer ones are shown as they are counted */
+};
+
+struct slot {
+    uint64_t number; /* of the commit that was asked; 0: empty */
+    enum fc_facet facet;
+    uint8_t value_len, name_len;
+    char value[FC_INDEX_VALUE_BYTES], name[NAME_BYTES];
+};
+struct fc_spellings {
+    struct slot slots[SLOTS];
+};
+
+void fc_spellings_destroy(struct fc_spellings *spellings)
+{
+    free(spellings);
+}
+
+static bool is_of(const struct slot *slot, enum fc_facet facet, struct fc_span value)
+{
+    return slot->number > 0 && slot->facet == facet &&
+           fc_span_eq(fc_span(slot->value, slot->value_len), value);
+}
+
+/* Where a value is, else the slot that was filled longest ago among its own. */
+static struct slot *slot_of(struct fc_spellings *spellings, enum fc_facet facet,
+                            struct fc_span value)
+{
+    uint32_t first = 0x811c9dc5u ^ (uint32_t)facet;
+    for (size_t i = 0; i < value.len; i++)
+        first = (first ^ value.data[i]) * 0x01000193u;
+    struct slot *oldest = &spellings->slots[first % SLOTS];
+    for (uint32_t i = 0; i < NEAR; i++) {
+        struct slot *slot = &spellings->slots[(first + i) % SLOTS];
+        if (is_of(slot, facet, value))
+            return slot;
+        oldest = slot->number < oldest->number ? slot : oldest;
+    }
+    return oldest;
+}
+
+/* -- what documents say ------------------------------------------------------------------------ */
+
+struct votes {
+    char names[DOCUMENTS][NAME_BYTES];
+    uint32_t count;
+};
+
+/* Adds the one among a document's texts that is counted as `value`. */
+static void add_vote(enum fc_facet facet, struct fc_span value, char *const *texts, uint32_t count,
+                     struct votes *votes)
+{
+    char counted[FC_INDEX_VALUE_BYTES];
+    for (uint32_t i = 0; i < count; i++) {
+        const char *text = fc_iri_ok(texts[i]) ? fc_iri_local(texts[i]) : texts[i];
+        size_t len = fc_index_facet_value(facet, fc_span_str(text), counted);
+        size_t size = strlen(text) + 1;
+        if (size > NAME_BYTES || !fc_span_eq(fc_span(counted, len), value))
+            continue;
+        memcpy(votes->names[votes->count++], text, size);
+        return;
+    }
+}
+
+static enum fc_err ask_document(struct fc_run *run, uint32_t doc, enum fc_facet facet,
+                                struct fc_span value, struct votes *votes)
+{
+    struct fc_buf plain = {0};
+    struct fc_document document = {0};
+    enum fc_err err = fc_run_content(run, doc, &plain);
+    if (err == FC_OK && plain.len > 0 &&
+        fc_document_index(fc_buf_span(&plain), &document, NULL, NULL) == FC_OK)
+        add_vote(facet, value, facet == FC_FACET_LABEL ? document.labels : document.themes,
+                 facet == FC_FACET_LABEL ? document.label_count : document.theme_count, votes);
+    fc_document_finish(&document);
+    fc_buf_finish(&plain);
+    return err;
+}
+
+/* The most frequent; of equally frequent ones that of the newest document. NULL: there is none. */
+static const char *commonest(const struct votes *votes)
+{
+    uint32_t best = 0, most = 0;
+    for (uint32_t i = 0; i < votes->count; i++) {
+        uint32_t same = 0;
+        for (uint32_t k = i; k < votes->count; k++)
+            same += strcmp(votes->names[i], votes->names[k]) == 0;
+        best = same > most ? i : best;
+        most = same > most ? same : most;
+    }
+    return votes->count > 0 ? votes->names[best] : NULL;
+}
+
+static enum fc_err ask(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+                       struct votes *votes)
+{
+    uint32_t list[DOCUMENTS];
+    struct fc_docs *docs = fc_docs_create();
+    enum fc_err err =
+        docs ? fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs) : FC_E_NOMEM;
+    size_t count = 0;
+    if (err == FC_OK) {
+        fc_docs_and(docs, run->seen);
+        count = fc_docs_down(docs, UINT32_MAX, list, DOCUMENTS);
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = ask_document(run, list[i], facet, value, votes);
+    fc_docs_destroy(docs);
+    return err;
+}
+
+/* -- and is kept ------------------------------------------------------------------------------- */
+
+static void keep(struct fc_run *run, enum fc_facet facet, struct fc_span value, struct fc_span name)
+{
+    if (run->number == 0)
+        return;
+    struct slot *slot = slot_of(run->memory->spellings, facet, value);
+    *slot = (struct slot){.number = run->number,
+                          .facet = facet,
+                          .value_len = (uint8_t)value.len,
+                          .name_len = (uint8_t)name.len};
+    memcpy(slot->value, value.data, value.len);
+    memcpy(slot->name, name.data, name.len);
+}
+
+enum fc_err fc_run_spelled(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+                           struct fc_span *name)
+{
+    struct fc_query_memory *memory = run->memory;
+    struct votes votes = {.count = 0};
+    *name = value;
+    if (value.len == 0 || value.len > FC_INDEX_VALUE_BYTES)
+        return FC_OK;
+    if (!memory->spellings && !(memory->spellings = calloc(1, sizeof *memory->spellings)))
+        return FC_E_NOMEM;
+    const struct slot *slot = slot_of(memory->spellings, facet, value);
+    if (is_of(slot, facet, value) && run->number - slot->number < COMMITS) {
+        *name = fc_run_keep(run, fc_span(slot->name, slot->name_len));
+        return run->err;
+    }
+    enum fc_err err = ask(run, facet, value, &votes);
+    const char *written = commonest(&votes);
+    if (err == FC_OK && written)
+        *name = fc_run_keep(run, fc_span_str(written));
+    if (err == FC_OK && run->err == FC_OK)
+        keep(run, facet, value, *name);
+    return err == FC_OK ? run->err : err;
+}

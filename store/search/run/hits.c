@@ -1,0 +1,433 @@
+#include <string.h>
+#include <strings.h>
+
+#include "store/document/rules.h"
+#include "store/document/stem.h"
+#include "store/search/read/members.h"
+#include "store/search/read/places.h"
+#include "store/search/run/priv.h"
+
+/* -- words that match -------------------------------------------------------------------------- */
+
+static bool is_form(const struct fc_run *run, const char *text, size_t len)
+{
+    for (uint32_t i = 0; i < run->form_count; i++) {
+        const struct fc_form *form = &run->forms[i];
+        if (form->prefix ? len >= form->len : len == form->len)
+            if (memcmp(text, form->text, form->len) == 0)
+                return true;
+    }
+    return false;
+}
+
+/* A word as it stands matches by itself or by its stem. */
+static bool matches(const struct fc_run *run, int language, const struct fc_word *word)
+{
+    if (fc_stem_keeps_first(language) && !run->firsts[(uint8_t)word->text[0]])
+        return false;
+    if (is_form(run, word->text, word->len))
+        return true;
+    struct fc_span stem =
+        fc_stem(run->index->analyser->stemmer, language, fc_span(word->text, word->len));
+    return is_form(run, (const char *)stem.data, stem.len);
+}
+
+/* What words of ASCII are made of. */
+static bool is_plain(uint8_t c)
+{
+    static const bool plain[256] = {
+        ['0' ... '9'] = true, ['A' ... 'Z'] = true, ['a' ... 'z'] = true};
+    return plain[c];
+}
+
+/* Passes over words that cannot match for their first letter; of ASCII alone, which need no
+ * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
+static void pass_over(const struct fc_run *run, int language, struct fc_word_reader *reader)
+{
+    const uint8_t *text = reader->text.data;
+    size_t pos = reader->pos, len = reader->text.len;
+    unsigned between = 1;
+    if (!fc_stem_keeps_first(language))
+        return;
+    for (; pos < len && !((text[pos] >> 7) | (between & run->firsts[text[pos]])); pos++)
+        between = !is_plain(text[pos]);
+    while (pos < len && pos > reader->pos && is_plain(text[pos - 1]))
+        pos--; /* it goes on, perhaps */
+    reader->pos = pos;
+}
+
+/* The next word that matches. */
+static bool next_match(const struct fc_run *run, int language, struct fc_word_reader *reader,
+                       struct fc_word *word)
+{
+    for (;;) {
+        pass_over(run, language, reader);
+        if (!fc_word_next(reader, word))
+            return false;
+        if (matches(run, language, word))
+            return true;
+    }
+}
+
+/* -- a text with its marks --------------------------------------------------------------------- */
+
+static void mark(struct fc_run *run, int language, struct fc_query_text *out)
+{
+    struct fc_word_reader reader = fc_word_reader(out->text);
+    struct fc_word word;
+    while (out->mark_count < FC_QUERY_MARKS_MAX && next_match(run, language, &reader, &word))
+        out->marks[out->mark_count++] =
+            (struct fc_query_mark){(uint16_t)word.at, (uint16_t)(word.end - word.at)};
+}
+
+/* Where a piece of about FC_QUERY_SNIPPET_BYTES begins that has the most matches. */
+struct piece {
+    size_t at;
+    uint32_t hits;
+};
+
+static struct piece best_piece(struct fc_run *run, int language, struct fc_span text)
+{
+    struct fc_word_reader reader = fc_word_reader(text);
+    struct fc_word word;
+    size_t places[64];
+    uint32_t count = 0;
+    struct piece best = {0};
+    while (count < 64 && next_match(run, language, &reader, &word))
+        places[count++] = word.at;
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t hits = 0;
+        while (i + hits < count && places[i + hits] < places[i] + FC_QUERY_SNIPPET_BYTES)
+            hits++;
+        if (hits > best.hits)
+            best = (struct piece){places[i], hits};
+    }
+    return best;
+}
+
+/* Some words before the place, from the beginning of one. */
+static size_t before(struct fc_span text, size_t at)
+{
+    size_t start = at > FC_QUERY_SNIPPET_BYTES / 4 ? at - FC_QUERY_SNIPPET_BYTES / 4 : 0;
+    while (start > 0 && start < at && text.data[start - 1] != ' ')
+        start++;
+    while (start < at && (text.data[start] & 0xc0) == 0x80)
+        start++;
+    return start;
+}
+
+static bool is_described(const struct fc_cached_hit *cached)
+{
+    for (uint32_t i = 0; i < cached->text_count; i++)
+        if (cached->texts[i].tier == FC_TIER_TEXT)
+            return true;
+    return false;
+}
+
+static bool is_read(const struct fc_run *run, const char *tag)
+{
+    const char *wanted = run->query->language;
+    size_t len = strcspn(wanted, "-");
+    return len > 0 && strncasecmp(wanted, tag, len) == 0 && (tag[len] == '\0' || tag[len] == '-');
+}
+
+/* The text to show, and the best place in it; NULL: there is none. A description goes before
+ * another text that matches as often, one in the reader's language before others, and is shown if
+ * nothing matches. Who provides is shown beside it, and is no description. */
+static const struct fc_cached_text *best_text(struct fc_run *run,
+                                              const struct fc_cached_hit *cached,
+                                              struct piece *place)
+{
+    const struct fc_cached_text *best = NULL;
+    uint32_t best_rank = 0;
+    bool has_description = is_described(cached);
+    for (uint32_t i = 0; i < cached->text_count; i++) {
+        const struct fc_cached_text *text = &cached->texts[i];
+        bool described = text->tier == FC_TIER_TEXT;
+        if (has_description && (text->tier == FC_TIER_PROVIDER ||
+                                (!described && text->text.len < FC_QUERY_SNIPPET_BYTES / 4)))
+            continue; /* a keyword alone says less than a description */
+        struct piece piece = best_piece(run, text->language, text->text);
+        if (!described && piece.hits == 0)
+            continue;
+        uint32_t rank = 4 * piece.hits + 2 * described + is_read(run, text->tag);
+        if (best && rank <= best_rank)
+            continue;
+        best = text;
+        best_rank = rank;
+        *place = piece;
+    }
+    return best;
+}
+
+static void put_name(struct fc_run *run, const struct fc_cached_hit *cached,
+                     struct fc_query_text *out)
+{
+    const struct fc_document_fact *name = NULL;
+    for (uint32_t i = 0; i < cached->fact_count; i++) {
+        const struct fc_document_fact *fact = &cached->facts[i];
+        bool shown =
+            fact->field == FC_FACT_NAMES && fc_span_eq(fc_span_str(fact->text), cached->name);
+        if (shown || (fact->field == FC_FACT_NAMES && is_read(run, fact->language)))
+            name = fact;
+        if (name && is_read(run, name->language))
+            break;
+    }
+    out->text = fc_run_one_line(run, name ? fc_span_str(name->text) : cached->name);
+    if (name)
+        memcpy(out->language, name->language, sizeof out->language);
+    mark(run, name ? fc_stem_language(name->language) : cached->language, out);
+}
+
+/* What decides; names are shown already. */
+static void put_facts(struct fc_run *run, const struct fc_cached_hit *cached,
+                      struct fc_query_hit *hit)
+{
+    struct fc_document_fact *facts = fc_run_take(run, (cached->fact_count + 1) * sizeof *facts);
+    for (uint32_t i = 0; facts && i < cached->fact_count; i++) {
+        const struct fc_document_fact *fact = &cached->facts[i];
+        if (fact->field == FC_FACT_NAMES)
+            continue;
+        struct fc_span text = fc_run_keep(run, fc_span(fact->text, strlen(fact->text) + 1));
+        if (!text.data)
+            return;
+        facts[hit->fact_count] = *fact;
+        facts[hit->fact_count++].text = (char *)(uintptr_t)text.data;
+    }
+    hit->facts = facts;
+}
+
+static void describe(struct fc_run *run, const struct fc_cached_hit *cached,
+                     struct fc_query_hit *hit)
+{
+    struct piece piece = {0};
+    const struct fc_cached_text *text = best_text(run, cached, &piece);
+    put_name(run, cached, &hit->name);
+    put_facts(run, cached, hit);
+    if (text) {
+        size_t start = before(text->text, piece.at), rest = text->text.len - start;
+        if (rest > (size_t)2 * FC_QUERY_SNIPPET_BYTES)
+            rest = (size_t)2 * FC_QUERY_SNIPPET_BYTES;
+        hit->snippet.text = fc_run_one_line(run, fc_span(text->text.data + start, rest));
+        memcpy(hit->snippet.language, text->tag, sizeof text->tag);
+        mark(run, text->language, &hit->snippet);
+    }
+    hit->valid_until_ms = cached->valid_until_ms;
+    hit->kind = fc_run_one_line(run, cached->kind);
+    hit->provider =
+        fc_run_one_line(run, cached->provider_name.data ? cached->provider_name : cached->provider);
+    hit->country = fc_run_one_line(run, cached->country);
+    hit->provider_from = hit->provider.len > 0 ? FC_SAID_DOCUMENT : FC_SAID_NOWHERE;
+    hit->country_from = hit->country.len > 0 ? FC_SAID_DOCUMENT : FC_SAID_NOWHERE;
+}
+
+/* -- what others say of it --------------------------------------------------------------------- */
+
+static enum fc_err find_own_word(struct fc_run *run, const struct fc_provider_place *place,
+                                 struct fc_query_hit *hit)
+{
+    struct fc_index_generation of;
+    struct fc_index_doc row;
+    struct fc_participant who;
+    if (place->certified) {
+        fc_ledger_participant_at(run->replica->ledger, place->generation, &who);
+        hit->provider_participant = who.id;
+        return FC_OK;
+    }
+    enum fc_err err = fc_run_doc(run, place->doc, &row);
+    if (err == FC_OK)
+        err = fc_index_generation_get(run->txn, row.generation, &of);
+    if (err == FC_OK) {
+        hit->provider_participant = of.participant;
+        hit->provider_key_hash = row.key_hash;
+    }
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+/* The provider's name by its own entry, where the document has an identifier alone. */
+static enum fc_err name_provider(struct fc_run *run, uint32_t generation, struct fc_span provider,
+                                 bool named, struct fc_query_hit *hit)
+{
+    const struct fc_provider_place *place;
+    struct fc_span name = {0};
+    enum fc_err err = fc_run_place(run, provider, generation, &place);
+    if (err == FC_OK && place)
+        err = find_own_word(run, place, hit);
+    if (err == FC_OK && place && !named)
+        err = fc_run_place_name(run, place, &name);
+    if (err == FC_OK && name.len > 0) {
+        hit->provider = name;
+        hit->provider_from = FC_SAID_PROVIDER;
+    }
+    return err;
+}
+
+struct page { /* hits of one feed often follow one another: what it is, is read once */
+    struct fc_buf plain;
+    uint32_t generation;
+    bool known;
+    struct fc_index_generation of;
+    struct fc_feed feed;
+    struct fc_participant who;
+    bool is_member;
+};
+
+static enum fc_err find_country(struct fc_run *run, const struct page *page,
+                                struct fc_span provider, struct fc_query_hit *hit)
+{
+    enum fc_err err = fc_run_place_country(run, provider, page->generation, &hit->country);
+    hit->country_from = hit->country.len > 0 ? FC_SAID_PROVIDER : FC_SAID_NOWHERE;
+    if (err != FC_OK || hit->country.len > 0 || !page->is_member)
+        return err;
+    hit->country = fc_run_one_line(run, page->who.certificate->certificate.country);
+    hit->country_from = hit->country.len > 0 ? FC_SAID_MEMBER : FC_SAID_NOWHERE;
+    return run->err;
+}
+
+/* Of an offer that names nobody, who published it. */
+static enum fc_err find_provider(struct fc_run *run, const struct page *page,
+                                 struct fc_span provider, bool named, struct fc_query_hit *hit)
+{
+    if (provider.len > 0)
+        return name_provider(run, page->generation, provider, named, hit);
+    if (named || !page->is_member || !fc_document_is_offer(hit->kind))
+        return FC_OK;
+    hit->provider = fc_run_one_line(run, page->who.certificate->certificate.name);
+    hit->provider_from = hit->provider.len > 0 ? FC_SAID_MEMBER : FC_SAID_NOWHERE;
+    return run->err;
+}
+
+static enum fc_err know_feed(struct fc_run *run, struct page *page, uint32_t generation)
+{
+    if (page->known && page->generation == generation)
+        return FC_OK;
+    enum fc_err err = fc_index_generation_get(run->txn, generation, &page->of);
+    if (err == FC_OK)
+        err = fc_replica_feed(run->replica, &page->of.participant, &page->feed);
+    page->is_member =
+        err == FC_OK &&
+        fc_ledger_participant(run->replica->ledger, &page->of.participant, &page->who) == FC_OK;
+    page->generation = generation;
+    page->known = err == FC_OK;
+    return err;
+}
+
+/* What the document says, if its content is here and can be read, and what follows from it. */
+static enum fc_err tell(struct fc_run *run, const struct fc_index_doc *place,
+                        const struct fc_entry *entry, struct page *page, struct fc_query_hit *hit)
+{
+    const struct fc_cached_hit *cached;
+    enum fc_err err = fc_run_cached_hit(run, place, entry, &page->plain, &cached);
+    if (err != FC_OK || !cached)
+        return err;
+    describe(run, cached, hit);
+    bool named = cached->provider_name.data != NULL;
+    struct fc_span provider =
+        cached->provider.data ? fc_run_keep(run, cached->provider) : (struct fc_span){0};
+    err = find_provider(run, page, provider, named, hit);
+    if (err == FC_OK && hit->country.len == 0 && hit->kind.len > 0)
+        err = find_country(run, page, provider, hit);
+    return err == FC_OK ? run->err : err;
+}
+
+static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked, struct fc_span row,
+                            struct fc_query_hit *hit, struct page *page)
+{
+    struct fc_index_doc place;
+    struct fc_entry entry;
+    enum fc_err err = fc_index_doc_parse(row, ranked->doc, &place);
+    if (err == FC_OK)
+        err = know_feed(run, page, place.generation);
+    if (err == FC_OK)
+        err = fc_run_entry(run, &place, &entry);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    *hit = (struct fc_query_hit){.participant = page->of.participant,
+                                 .key_hash = place.key_hash,
+                                 .key = fc_run_keep(run, entry.key),
+                                 .version = entry.version,
+                                 .status = entry.status,
+                                 .content = entry.state,
+                                 .contested = page->of.contested,
+                                 .time_ms = page->feed.time_ms,
+                                 .accepted_ms = page->feed.accepted_ms,
+                                 .score = ranked->score,
+                                 .others = hit->others,
+                                 .other_count = hit->other_count};
+    if (page->is_member)
+        hit->member = fc_run_keep(run, page->who.certificate->certificate.name);
+    if (run->result->as_of_ms == 0 || hit->time_ms < run->result->as_of_ms)
+        run->result->as_of_ms = hit->time_ms;
+    return run->query->snippets ? tell(run, &place, &entry, page, hit) : FC_OK;
+}
+
+/* Documents stand far apart: all are on their way before the first is waited for. */
+static enum fc_err find_rows(struct fc_run *run, const struct fc_ranked *ranked, uint32_t count,
+                             struct fc_span *rows)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        err = fc_run_row(run, ranked[i].doc, &rows[i]);
+        if (err == FC_OK)
+            fc_index_doc_prefetch(rows[i], ranked[i].doc);
+    }
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
+/* How often what matched stands side by side. */
+static uint32_t side_by_side(const struct fc_query_text *text)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 1; i < text->mark_count; i++)
+        count += text->marks[i].at <= text->marks[i - 1].at + text->marks[i - 1].len + 1u;
+    return count;
+}
+
+static bool goes_before(const struct fc_query_hit *a, const struct fc_query_hit *b)
+{
+    return a->score == b->score && a->partial == b->partial &&
+           2 * side_by_side(&a->name) + side_by_side(&a->snippet) >
+               2 * side_by_side(&b->name) + side_by_side(&b->snippet);
+}
+
+/* Hits of a page that are equal otherwise: those whose words stand together come first. */
+static void order_by_closeness(struct fc_query_hit *hits, uint32_t count)
+{
+    for (uint32_t i = 1; i < count; i++)
+        for (uint32_t k = i; k > 0 && goes_before(&hits[k], &hits[k - 1]); k--) {
+            struct fc_query_hit hit = hits[k];
+            hits[k] = hits[k - 1];
+            hits[k - 1] = hit;
+        }
+}
+
+enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t count)
+{
+    struct page page = {0};
+    if (count == 0)
+        return FC_OK;
+    struct fc_query_hit *hits = fc_run_take(run, count * sizeof *hits);
+    struct fc_span *rows = fc_run_take(run, count * sizeof *rows);
+    uint32_t *docs = fc_run_take(run, count * sizeof *docs);
+    if (!hits || !rows || !docs)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < count; i++)
+        docs[i] = ranked[i].doc;
+    fc_run_prefetch_docs(run, docs, count, run->query->snippets);
+    memset(hits, 0, count * sizeof *hits);
+    enum fc_err err = run->query->together && run->query->snippets
+                          ? fc_run_together(run, ranked, &count, hits)
+                          : FC_OK;
+    if (err == FC_OK)
+        err = find_rows(run, ranked, count, rows);
+    for (uint32_t i = 0; i < count && err == FC_OK; i++)
+        err = fill_hit(run, &ranked[i], rows[i], &hits[i], &page);
+    for (uint32_t i = run->whole; i < count && err == FC_OK; i++)
+        hits[i].partial = true;
+    if (run->query->sort == FC_QUERY_BEST && run->unit_count > 1)
+        order_by_closeness(hits, count);
+    run->result->hits = hits;
+    run->result->hit_count = count;
+    fc_buf_finish(&page.plain);
+    return err;
+}

@@ -1,0 +1,66 @@
+/* What the query's sources share: each step of a search. */
+#ifndef FC_STORE_SEARCH_RUN_PRIV_H
+#define FC_STORE_SEARCH_RUN_PRIV_H
+
+#include "store/search/parse/fields.h"
+#include "store/search/read/run.h"
+#include "store/search/run/query.h"
+
+/* The documents that hold a term. With `unit`, of a term of text, also where, to rank by. */
+FC_MUST_USE enum fc_err fc_run_term(struct fc_run *run, const struct fc_query_term *term,
+                                    struct fc_unit *unit, struct fc_docs **docs);
+/* The same of a term of text. After an error `*docs` is still the caller's. */
+FC_MUST_USE enum fc_err fc_run_words(struct fc_run *run, const struct fc_query_term *term,
+                                     struct fc_unit *unit, struct fc_docs **docs);
+/* Where one word stands, in any field, added to the first places of `unit`; `typed` is how it was
+ * written. WORD or PREFIX. */
+FC_MUST_USE enum fc_err fc_run_word(struct fc_run *run, enum fc_query_match match,
+                                    const struct fc_word *word, struct fc_span typed,
+                                    struct fc_unit *unit);
+/* The same of those that a name which was typed puts them under: a country, a theme. */
+FC_MUST_USE enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t concept,
+                                     struct fc_unit *unit);
+/* Documents with a value of a field that is a facet. */
+FC_MUST_USE enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field,
+                                     struct fc_span value, struct fc_docs *docs);
+/* Words of a search box: narrows run->found to what has them all, or what means the same. */
+FC_MUST_USE enum fc_err fc_run_typed(struct fc_run *run);
+/* Adds to the places of `unit` behind the first FC_TIERS what says a concept in any language; with
+ * `typed`, what was typed for it, the answer names the words. */
+FC_MUST_USE enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span typed,
+                                       struct fc_unit *unit);
+/* Puts what is close to the units' concepts into their last places. */
+FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run);
+/* A word that no document has: the nearest that some have, folded. 0: there is none. `languages`:
+ * those that it may be in, where anything tells. */
+FC_MUST_USE enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word,
+                                         uint32_t languages, char out[FC_WORD_BYTES_MAX],
+                                         size_t *len);
+/* A word that is perhaps two, "iso27001": where the second begins. 0: it is not. */
+FC_MUST_USE enum fc_err fc_run_cut(struct fc_run *run, struct fc_span word, size_t *at);
+/* Where a word is: FC_OK with no rows where it is nowhere. */
+FC_MUST_USE enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span word,
+                                           struct fc_word_places *places);
+/* A word that may stand in a hit's text, to be marked there. */
+void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix);
+void fc_unit_finish(struct fc_unit *unit);
+/* Adds what `more` has, which is empty then. */
+void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more);
+/* Lets a word rank; the unit's documents are taken over, or freed. */
+void fc_run_take_unit(struct fc_run *run, struct fc_unit *unit);
+uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs);
+/* Documents whose name is this one, sign for sign; case, accents and blanks do not matter. */
+FC_MUST_USE enum fc_err fc_run_titled(struct fc_run *run, const struct fc_query_term *term,
+                                      struct fc_docs *docs);
+/* Takes those out that have a phrase's words but not the phrase. */
+FC_MUST_USE enum fc_err fc_run_phrases(struct fc_run *run);
+/* The page: documents in order, with scores, and the cursor of the next. */
+FC_MUST_USE enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *count,
+                                    struct fc_buf *next);
+FC_MUST_USE enum fc_err fc_run_facets(struct fc_run *run);
+/* Takes documents out of the page that are shown with others, which the hits name then. */
+FC_MUST_USE enum fc_err fc_run_together(struct fc_run *run, struct fc_ranked *page, uint32_t *count,
+                                        struct fc_query_hit *hits);
+FC_MUST_USE enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *page, uint32_t count);
+
+#endif

@@ -1,0 +1,402 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/search/read/by_name.h"
+#include "store/search/run/priv.h"
+
+/* How much a word counts by where it stands: that a document has it at all counts most, so that
+ * those with more of the words come first; then the place, then whether it is the word itself. */
+static const uint32_t place_weights[FC_PLACES] = {
+    [FC_TIER_NAME] = 24,
+    [FC_TIER_KEYWORD] = 17,
+    [FC_TIER_PROVIDER] = 16,
+    [FC_TIER_TEXT] = 13,
+    [FC_TIERS + FC_TIER_NAME] = 20,
+    [FC_TIERS + FC_TIER_KEYWORD] = 16,
+    [FC_TIERS + FC_TIER_PROVIDER] = 14,
+    [FC_TIERS + FC_TIER_TEXT] = 12,
+    [FC_PLACE_NEAR] = 8,
+};
+
+/* Where a page begins: behind what was shown last. The words' weights travel along, so that what
+ * has not changed keeps its score, and its place, while the catalogue changes. */
+struct cursor {
+    bool given;
+    uint32_t score, doc;
+    uint32_t weights[FC_UNITS_MAX];
+    struct fc_name_cursor name; /* instead of all that, in a search by name */
+};
+enum { CURSOR_HEAD = 26, CURSOR_BYTES_MAX = CURSOR_HEAD + FC_CURSOR_NAME_BYTES };
+_Static_assert(CURSOR_HEAD + 2 * FC_UNITS_MAX <= CURSOR_BYTES_MAX, "weights fit");
+_Static_assert(2 * CURSOR_BYTES_MAX <= FC_QUERY_CURSOR_BYTES_MAX, "a cursor fits");
+
+/* What a cursor belongs to: the same question in the same order. */
+static uint64_t identify(const struct fc_query *query)
+{
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.query.1");
+    fc_hasher_add(&hasher, fc_span(query->text, query->text_len));
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        const uint8_t bytes[3] = {
+            (uint8_t)clause->count,
+            (uint8_t)(clause->negated | clause->chosen << 1 | clause->instead << 2),
+            (uint8_t)query->sort};
+        fc_hasher_add(&hasher, fc_span(bytes, sizeof bytes));
+    }
+    for (uint16_t i = 0; i < query->term_count; i++) {
+        const struct fc_query_term *term = &query->terms[i];
+        uint8_t bytes[14] = {(uint8_t)term->field, (uint8_t)term->match, (uint8_t)(term->len >> 8),
+                             (uint8_t)term->len};
+        fc_put_be32(bytes + 4, (uint32_t)term->low);
+        fc_put_be32(bytes + 8, (uint32_t)term->high);
+        fc_hasher_add(&hasher, fc_span(bytes, sizeof bytes));
+    }
+    struct fc_hash hash = fc_hasher_end(&hasher);
+    return fc_get_be64(hash.b);
+}
+
+static bool by_name(enum fc_query_sort sort)
+{
+    return sort == FC_QUERY_NAME_UP || sort == FC_QUERY_NAME_DOWN;
+}
+
+static enum fc_err write_cursor(const struct fc_run *run, const struct cursor *cursor,
+                                struct fc_buf *out)
+{
+    uint8_t bytes[CURSOR_BYTES_MAX];
+    char text[2 * CURSOR_BYTES_MAX + 1];
+    size_t len = CURSOR_HEAD;
+    bytes[0] = 1;
+    bytes[1] = (uint8_t)(by_name(run->query->sort) ? cursor->name.len : run->unit_count);
+    fc_put_be64(bytes + 2, run->index->epoch);
+    fc_put_be64(bytes + 10, identify(run->query));
+    fc_put_be32(bytes + 18, cursor->score);
+    fc_put_be32(bytes + 22, cursor->doc);
+    if (by_name(run->query->sort)) {
+        memcpy(bytes + len, cursor->name.name, cursor->name.len);
+        len += cursor->name.len;
+    }
+    for (uint32_t i = 0; !by_name(run->query->sort) && i < run->unit_count; i++) {
+        bytes[len++] = (uint8_t)(run->units[i].weight >> 8);
+        bytes[len++] = (uint8_t)run->units[i].weight;
+    }
+    fc_hex(bytes, len, text);
+    fc_buf_append(out, text, 2 * len);
+    return fc_buf_check(out);
+}
+
+static enum fc_err read_cursor(struct fc_run *run, struct cursor *cursor)
+{
+    uint8_t bytes[CURSOR_BYTES_MAX];
+    char text[2 * CURSOR_BYTES_MAX + 1];
+    size_t len = run->query->cursor.len / 2;
+    *cursor = (struct cursor){.score = UINT32_MAX, .doc = UINT32_MAX};
+    if (run->query->cursor.len == 0)
+        return FC_OK;
+    if (len > sizeof bytes || len < CURSOR_HEAD || run->query->cursor.len % 2 != 0)
+        return FC_E_FORMAT;
+    memcpy(text, run->query->cursor.data, 2 * len);
+    text[2 * len] = '\0';
+    size_t tail = len - CURSOR_HEAD;
+    if (fc_unhex(text, bytes, len) != FC_OK || bytes[0] != 1)
+        return FC_E_FORMAT;
+    if (fc_get_be64(bytes + 2) != run->index->epoch ||
+        fc_get_be64(bytes + 10) != identify(run->query) ||
+        tail != (by_name(run->query->sort) ? bytes[1] : 2u * run->unit_count))
+        return FC_E_STALE;
+    cursor->given = true;
+    cursor->score = fc_get_be32(bytes + 18);
+    cursor->doc = fc_get_be32(bytes + 22);
+    if (by_name(run->query->sort)) {
+        cursor->name = (struct fc_name_cursor){.given = true, .doc = cursor->doc, .len = tail};
+        memcpy(cursor->name.name, bytes + CURSOR_HEAD, tail);
+        return FC_OK;
+    }
+    for (uint32_t i = 0; i < run->unit_count; i++)
+        run->units[i].weight =
+            (uint32_t)bytes[CURSOR_HEAD + 2 * i] << 8 | bytes[CURSOR_HEAD + 2 * i + 1];
+    return FC_OK;
+}
+
+/* -- by score ---------------------------------------------------------------------------------- */
+
+struct ranking {
+    struct fc_run *run;
+    const struct cursor *cursor;
+    struct fc_ranked *list; /* the best so far, and up to as many again */
+    uint32_t count, wanted;
+    uint32_t least;                  /* what a document must have to come in */
+    uint32_t best[FC_UNITS_MAX + 1]; /* that units from here on can add */
+    uint32_t *docs;                  /* scratch, `wanted` of them */
+};
+
+static int compare_ranked(const void *a, const void *b)
+{
+    const struct fc_ranked *left = a, *right = b;
+    if (left->score != right->score)
+        return left->score > right->score ? -1 : 1;
+    return left->doc > right->doc ? -1 : left->doc < right->doc;
+}
+
+/* All documents of a set have this score. */
+static void rank_set(struct ranking *ranking, const struct fc_docs *docs, uint32_t score)
+{
+    uint32_t below = score < ranking->cursor->score ? UINT32_MAX : ranking->cursor->doc;
+    if (score > ranking->cursor->score)
+        return;
+    size_t count = fc_docs_down(docs, below, ranking->docs, ranking->wanted);
+    for (size_t i = 0; i < count; i++)
+        ranking->list[ranking->count++] = (struct fc_ranked){score, ranking->docs[i]};
+    if (ranking->count <= ranking->wanted)
+        return;
+    qsort(ranking->list, ranking->count, sizeof *ranking->list, compare_ranked);
+    ranking->count = ranking->wanted;
+    ranking->least = ranking->list[ranking->wanted - 1].score;
+}
+
+/* Whether all that is found, and has a word in no better place, has it in this one. */
+static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, unsigned place)
+{
+    while (++place < FC_PLACES)
+        if (fc_docs_count(unit->tiers[place]) > 0)
+            return false;
+    return unit->needed && !run->widened;
+}
+
+/* Divides a set by where the next word stands in its documents, the best places first. */
+static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t unit,
+                        uint32_t score)
+{
+    struct fc_run *run = ranking->run;
+    enum fc_err err = FC_OK;
+    if (score + ranking->best[unit] < ranking->least || fc_docs_count(docs) == 0)
+        return FC_OK;
+    if (unit == run->unit_count) {
+        rank_set(ranking, docs, score);
+        return FC_OK;
+    }
+    for (unsigned tier = 0; tier < FC_PLACES && err == FC_OK; tier++) {
+        const struct fc_docs *having = run->units[unit].tiers[tier];
+        if (!having)
+            continue;
+        uint32_t more = run->units[unit].weight * place_weights[tier];
+        if (is_last_place(run, &run->units[unit], tier))
+            return rank(ranking, docs, unit + 1, score + more);
+        struct fc_docs *part = fc_docs_and_of(docs, having);
+        if (!part)
+            return FC_E_NOMEM;
+        bool all = fc_docs_count(part) == fc_docs_count(docs);
+        if (!all)
+            fc_docs_minus(docs, part);
+        err = rank(ranking, part, unit + 1, score + more);
+        fc_docs_destroy(part);
+        if (all)
+            return err;
+    }
+    /* Found by another word of the same clause, which does not rank. */
+    return err == FC_OK ? rank(ranking, docs, unit + 1, score) : err;
+}
+
+/* Of few documents each is given its score. */
+enum { SCORED_MAX = 2048 };
+struct scoring {
+    uint32_t docs[SCORED_MAX], scores[SCORED_MAX], having[SCORED_MAX];
+    uint8_t units[SCORED_MAX]; /* that a document has its weight of */
+    size_t count;
+};
+
+static enum fc_err score_tier(struct scoring *scoring, const struct fc_run *run, uint32_t unit,
+                              unsigned tier)
+{
+    uint32_t weight = run->units[unit].weight * place_weights[tier];
+    struct fc_docs *both = fc_docs_and_of(run->found, run->units[unit].tiers[tier]);
+    if (!both)
+        return FC_E_NOMEM;
+    size_t having = fc_docs_up(both, 0, scoring->having, SCORED_MAX);
+    for (size_t i = 0, at = 0; i < having; i++) {
+        while (scoring->docs[at] < scoring->having[i])
+            at++;
+        if (scoring->units[at] <= unit) {
+            scoring->units[at] = (uint8_t)(unit + 1);
+            scoring->scores[at] += weight;
+        }
+    }
+    fc_docs_destroy(both);
+    return FC_OK;
+}
+
+/* The best `wanted` behind the cursor, in no order; as many again fit the list. */
+static uint32_t choose(const struct scoring *scoring, const struct cursor *cursor, uint32_t wanted,
+                       struct fc_ranked *list)
+{
+    uint32_t count = 0, least = 0;
+    for (size_t i = scoring->count; i-- > 0;) { /* the newest of a score come first */
+        struct fc_ranked ranked = {scoring->scores[i], scoring->docs[i]};
+        if (ranked.score > cursor->score ||
+            (ranked.score == cursor->score && ranked.doc >= cursor->doc) ||
+            (count >= wanted && ranked.score <= least))
+            continue;
+        list[count++] = ranked;
+        if (count < 2 * wanted && count != wanted)
+            continue;
+        qsort(list, count, sizeof *list, compare_ranked);
+        count = wanted;
+        least = list[wanted - 1].score;
+    }
+    return count;
+}
+
+static enum fc_err page_scored(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
+                               struct fc_ranked *list, uint32_t *count)
+{
+    struct scoring scoring; /* of which the most is not used: not cleared */
+    enum fc_err err = FC_OK;
+    scoring.count = fc_docs_up(run->found, 0, scoring.docs, SCORED_MAX);
+    memset(scoring.scores, 0, scoring.count * sizeof *scoring.scores);
+    memset(scoring.units, 0, scoring.count * sizeof *scoring.units);
+    for (uint32_t unit = 0; unit < run->unit_count && err == FC_OK; unit++)
+        for (unsigned tier = 0; tier < FC_PLACES && err == FC_OK; tier++)
+            if (run->units[unit].tiers[tier])
+                err = score_tier(&scoring, run, unit, tier);
+    if (err == FC_OK) {
+        uint32_t chosen = choose(&scoring, cursor, wanted, list);
+        qsort(list, chosen, sizeof *list, compare_ranked);
+        *count = chosen < wanted ? chosen : wanted;
+    }
+    return err;
+}
+
+static enum fc_err page_best(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
+                             struct fc_ranked *list, uint32_t *count)
+{
+    if (fc_docs_count(run->found) <= SCORED_MAX)
+        return page_scored(run, cursor, wanted, list, count);
+    struct ranking ranking = {.run = run, .cursor = cursor, .list = list, .wanted = wanted};
+    struct fc_docs *docs = fc_docs_copy(run->found);
+    ranking.docs = malloc(wanted * sizeof *ranking.docs);
+    enum fc_err err = docs && ranking.docs ? FC_OK : FC_E_NOMEM;
+    for (uint32_t i = run->unit_count; i-- > 0;) {
+        uint32_t most = 0;
+        for (unsigned tier = 0; tier < FC_PLACES; tier++)
+            if (run->units[i].tiers[tier] && place_weights[tier] > most)
+                most = place_weights[tier];
+        ranking.best[i] = ranking.best[i + 1] + run->units[i].weight * most;
+    }
+    if (err == FC_OK)
+        err = rank(&ranking, docs, 0, 0);
+    qsort(list, ranking.count, sizeof *list, compare_ranked);
+    *count = ranking.count;
+    free(ranking.docs);
+    fc_docs_destroy(docs);
+    return err;
+}
+
+/* -- by arrival -------------------------------------------------------------------------------- */
+
+static enum fc_err page_arrival(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
+                                struct fc_ranked *list, uint32_t *count)
+{
+    uint32_t *docs = malloc(wanted * sizeof *docs);
+    if (!docs)
+        return FC_E_NOMEM;
+    size_t found = run->query->sort == FC_QUERY_NEWEST
+                       ? fc_docs_down(run->found, cursor->doc, docs, wanted)
+                       : fc_docs_up(run->found, cursor->given ? cursor->doc + 1 : 0, docs, wanted);
+    for (size_t i = 0; i < found; i++)
+        list[i] = (struct fc_ranked){0, docs[i]};
+    *count = (uint32_t)found;
+    free(docs);
+    return FC_OK;
+}
+
+/* -- the page ---------------------------------------------------------------------------------- */
+
+static enum fc_err find_page(struct fc_run *run, const struct cursor *cursor, uint32_t wanted,
+                             struct fc_ranked *list, uint32_t *count)
+{
+    switch (run->query->sort) {
+    case FC_QUERY_BEST:
+        return page_best(run, cursor, wanted, list, count);
+    case FC_QUERY_NEWEST:
+    case FC_QUERY_OLDEST:
+        return page_arrival(run, cursor, wanted, list, count);
+    case FC_QUERY_NAME_UP:
+    case FC_QUERY_NAME_DOWN:
+        return fc_run_by_name(run, &cursor->name, wanted, list, count);
+    }
+    return FC_E_ARG;
+}
+
+static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
+                               struct fc_buf *next)
+{
+    struct cursor cursor = {.score = last->score, .doc = last->doc};
+    enum fc_err err =
+        by_name(run->query->sort) ? fc_run_name_cursor(run, last->doc, &cursor.name) : FC_OK;
+    return err == FC_OK ? write_cursor(run, &cursor, next) : err;
+}
+
+/* What most entries have, such as being a service, brings none of them nearer. */
+static bool tells_apart(const struct fc_run *run, const struct fc_docs *docs)
+{
+    return 2 * fc_docs_count_and(docs, run->seen) <= fc_docs_count(run->seen);
+}
+
+/* What has some of the words, where nothing has them all any more. */
+static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked *list,
+                           uint32_t *count)
+{
+    const struct cursor first = {.score = UINT32_MAX, .doc = UINT32_MAX};
+    struct fc_docs *found = run->found, *some = fc_docs_create();
+    *count = 0;
+    if (!some)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_run_near(run);
+    for (uint32_t i = 0; i < run->need_count; i++)
+        if (tells_apart(run, run->needs[i]))
+            fc_docs_or(some, run->needs[i]);
+    for (uint32_t i = 0; i < run->unit_count; i++)
+        if (run->units[i].tiers[FC_PLACE_NEAR])
+            fc_docs_or(some, run->units[i].tiers[FC_PLACE_NEAR]);
+    fc_docs_and(some, run->base);
+    fc_docs_minus(some, found);
+    run->found = some;
+    run->widened = true;
+    if (err == FC_OK)
+        err = page_best(run, &first, wanted, list, count);
+    run->found = found;
+    fc_docs_destroy(some);
+    return err;
+}
+
+enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *count,
+                        struct fc_buf *next)
+{
+    uint32_t limit = run->query->limit, offset = run->query->offset, wanted = limit + offset + 1;
+    struct cursor cursor;
+    *count = 0;
+    *page = NULL;
+    enum fc_err err = read_cursor(run, &cursor);
+    if (err != FC_OK || limit == 0)
+        return err;
+    *page = calloc(2 * (size_t)wanted, sizeof **page);
+    if (!*page)
+        return FC_E_NOMEM;
+    err = find_page(run, &cursor, wanted, *page, count);
+    if (err == FC_OK && *count == wanted) {
+        *count = wanted - 1;
+        err = next_cursor(run, &(*page)[*count - 1], next);
+    }
+    uint32_t skipped = offset < *count ? offset : *count;
+    bool last = *count < wanted - 1 && (*count > skipped || skipped + cursor.given == 0);
+    *count -= skipped;
+    memmove(*page, *page + skipped, *count * sizeof **page);
+    run->whole = *count;
+    if (err == FC_OK && last && run->base && run->query->sort == FC_QUERY_BEST) {
+        uint32_t more = 0;
+        err = fill_up(run, limit - *count, *page + *count, &more);
+        *count += more;
+    }
+    return err;
+}

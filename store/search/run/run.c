@@ -1,0 +1,347 @@
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/search/read/by_name.h"
+#include "store/search/read/members.h"
+#include "store/search/read/name_order.h"
+#include "store/search/read/places.h"
+#include "store/search/read/spellings.h"
+#include "store/search/read/unmerged.h"
+#include "store/search/read/values.h"
+#include "store/search/run/priv.h"
+
+static enum fc_err add_pending(struct fc_run *run, uint32_t doc, struct fc_span row)
+{
+    struct fc_index_generation generation;
+    struct fc_unmerged *pending = &run->pending[run->pending_count];
+    enum fc_err err = fc_terms_parse(row, &pending->terms);
+    if (err == FC_OK)
+        err = fc_index_generation_get(run->txn, pending->terms.generation, &generation);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    if (!fc_index_seen(&generation, pending->terms.version))
+        return FC_OK;
+    pending->doc = doc;
+    pending->contested = generation.contested;
+    fc_docs_add(run->seen, doc);
+    run->pending_count++;
+    return FC_OK;
+}
+
+static enum fc_err read_pending(struct fc_run *run)
+{
+    static const uint8_t kind = FC_INDEX_PENDING;
+    uint32_t cap = 0;
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(&kind, 1));
+    while (fc_kv_scan_next(&scan) && scan.key.len == 5) {
+        if (run->pending_count == cap) {
+            cap = cap ? 2 * cap : FC_INDEX_PENDING_MAX;
+            struct fc_unmerged *more = realloc(run->pending, cap * sizeof *more);
+            if (!more)
+                return FC_E_NOMEM;
+            run->pending = more;
+        }
+        scan.err = add_pending(run, fc_get_be32(scan.key.data + 1), scan.value);
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+static enum fc_err read_seen(struct fc_run *run)
+{
+    const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_SEEN};
+    run->seen = fc_docs_create();
+    if (!run->seen)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_index_docs_read(run->cursor, fc_span(prefix, sizeof prefix), run->seen);
+    return err == FC_OK ? read_pending(run) : err;
+}
+
+/* -- clauses ----------------------------------------------------------------------------------- */
+
+/* Several words in quotes: whether they follow one another is for the texts to say. */
+static bool is_phrase(const struct fc_query *query, const struct fc_query_term *term)
+{
+    struct fc_word_reader reader = fc_word_reader(fc_span(query->text + term->at, term->len));
+    struct fc_word word;
+    return term->match == FC_QUERY_PHRASE && fc_word_next(&reader, &word) &&
+           fc_word_next(&reader, &word);
+}
+
+/* Documents that hold one of a clause's terms. */
+static enum fc_err clause_docs(struct fc_run *run, const struct fc_query_clause *clause,
+                               struct fc_unit *unit, struct fc_docs **docs)
+{
+    enum fc_err err = FC_OK;
+    uint32_t forms = run->form_count;
+    for (uint16_t i = 0; i < clause->count && err == FC_OK; i++) {
+        uint16_t number = (uint16_t)(clause->first + i);
+        struct fc_unit more = {0};
+        struct fc_docs *term = NULL;
+        err = fc_run_term(run, &run->query->terms[number], clause->negated ? NULL : &more, &term);
+        if (i == 0) {
+            *docs = term;
+        } else {
+            fc_docs_or(*docs, term);
+            fc_docs_destroy(term);
+        }
+        fc_unit_merge(unit, &more);
+        if (is_phrase(run->query, &run->query->terms[number]))
+            run->phrases[run->phrase_count++] = (struct fc_phrase){number, clause->negated};
+    }
+    if (clause->negated)
+        run->form_count = forms;
+    if (err == FC_OK && !*docs)
+        *docs = fc_docs_create();
+    return err == FC_OK && !*docs ? FC_E_NOMEM : err;
+}
+
+static enum fc_facet facet_of(const struct fc_run *run, const struct fc_query_clause *clause)
+{
+    unsigned facet = 0;
+    enum fc_query_field field = run->query->terms[clause->first].field;
+    while (facet < FC_FACETS - 1 && fc_facet_field((enum fc_facet)facet) != field)
+        facet++;
+    return (enum fc_facet)facet;
+}
+
+/* What was chosen from a facet's values narrows down all but the counts of that facet. */
+static enum fc_err apply_choice(struct fc_run *run, const struct fc_query_clause *clause)
+{
+    struct fc_unit unit = {0};
+    struct fc_docs **chosen = &run->chosen[facet_of(run, clause)], *docs = NULL;
+    enum fc_err err = clause_docs(run, clause, &unit, &docs);
+    if (err == FC_OK && !run->open && !(run->open = fc_docs_copy(run->found)))
+        err = FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_docs_and(run->found, docs);
+    if (err == FC_OK && run->base)
+        fc_docs_and(run->base, docs);
+    if (err == FC_OK && *chosen)
+        fc_docs_and(*chosen, docs);
+    if (err == FC_OK && !*chosen) {
+        *chosen = docs;
+        docs = NULL;
+    }
+    fc_unit_finish(&unit);
+    fc_docs_destroy(docs);
+    return err;
+}
+
+static enum fc_err apply_clause(struct fc_run *run, const struct fc_query_clause *clause)
+{
+    struct fc_unit unit = {.concept = FC_CONCEPT_NONE};
+    struct fc_docs *docs = NULL;
+    uint32_t phrases = run->phrase_count;
+    enum fc_err err = clause_docs(run, clause, &unit, &docs);
+    if (err == FC_OK && clause->negated && run->phrase_count == phrases)
+        fc_docs_minus(run->found, docs);
+    if (err == FC_OK && !clause->negated) {
+        unit.weight = fc_run_rarity(run, docs);
+        fc_docs_and(run->found, docs);
+        fc_run_take_unit(run, &unit);
+    }
+    fc_unit_finish(&unit);
+    fc_docs_destroy(docs);
+    return err;
+}
+
+/* Phrases are looked for in what the clauses before it have found, not in what this one adds. */
+static enum fc_err apply_instead(struct fc_run *run, const struct fc_query_clause *clause)
+{
+    struct fc_unit unit = {0};
+    struct fc_docs *docs = NULL;
+    enum fc_err err = clause_docs(run, clause, &unit, &docs);
+    if (err == FC_OK)
+        fc_docs_and(docs, run->seen);
+    if (err == FC_OK && fc_docs_count(docs) > 0) {
+        err = run->phrase_count > 0 ? fc_run_phrases(run) : FC_OK;
+        run->phrase_count = 0;
+        fc_docs_or(run->found, docs);
+        run->widened = true;
+    }
+    fc_unit_finish(&unit);
+    fc_docs_destroy(docs);
+    return err;
+}
+
+static enum fc_err find(struct fc_run *run)
+{
+    run->found = fc_docs_copy(run->seen);
+    enum fc_err err = run->found ? FC_OK : FC_E_NOMEM;
+    bool typed = false;
+    for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++) {
+        const struct fc_query_clause *clause = &run->query->clauses[i];
+        if (clause->instead && !typed) {
+            err = fc_run_typed(run);
+            typed = true;
+        }
+        if (err == FC_OK && !clause->chosen && !clause->typed)
+            err = clause->instead ? apply_instead(run, clause) : apply_clause(run, clause);
+    }
+    if (err == FC_OK && !typed)
+        err = fc_run_typed(run);
+    for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++)
+        if (run->query->clauses[i].chosen)
+            err = apply_choice(run, &run->query->clauses[i]);
+    return err == FC_OK && run->phrase_count > 0 ? fc_run_phrases(run) : err;
+}
+
+/* -- the whole --------------------------------------------------------------------------------- */
+
+/* Values of one facet, and not negated. */
+static bool is_choice(const struct fc_query *query, const struct fc_query_clause *clause)
+{
+    bool good = false;
+    enum fc_query_field field = query->terms[clause->first].field;
+    for (unsigned facet = 0; facet < FC_FACETS; facet++)
+        good = good || fc_facet_field((enum fc_facet)facet) == field;
+    for (uint16_t i = 0; i < clause->count; i++) {
+        const struct fc_query_term *term = &query->terms[clause->first + i];
+        good = good && term->field == field &&
+               (term->match == FC_QUERY_EQUAL || !fc_query_is_text(field));
+    }
+    return good && clause->count > 0 && !clause->negated;
+}
+
+static enum fc_err check(const struct fc_query *query)
+{
+    if (query->limit > FC_QUERY_LIMIT_MAX || query->offset > FC_QUERY_OFFSET_MAX ||
+        query->facet_values > FC_QUERY_FACET_VALUES_MAX ||
+        query->cursor.len > FC_QUERY_CURSOR_BYTES_MAX ||
+        query->text_len > FC_QUERY_TEXT_BYTES_MAX || query->term_count > FC_QUERY_TERMS_MAX ||
+        query->clause_count > FC_QUERY_CLAUSES_MAX)
+        return FC_E_BOUND;
+    if ((query->facets & ~(uint32_t)FC_FACETS_ALL) || (query->offset > 0 && query->cursor.len > 0))
+        return FC_E_ARG;
+    for (uint16_t i = 0; i < query->term_count; i++)
+        if (query->terms[i].at + query->terms[i].len > query->text_len ||
+            !fc_query_takes(query->terms[i].field, query->terms[i].match))
+            return FC_E_ARG;
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        if (clause->first + clause->count > query->term_count)
+            return FC_E_ARG;
+        if (clause->chosen && !is_choice(query, clause))
+            return FC_E_ARG;
+        for (uint16_t k = 0; clause->count > 1 && k < clause->count; k++)
+            if (is_phrase(query, &query->terms[clause->first + k]))
+                return FC_E_ARG;
+    }
+    return FC_OK;
+}
+
+static enum fc_err answer(struct fc_run *run)
+{
+    struct fc_ranked *page = NULL;
+    struct fc_buf next = {0};
+    uint32_t count = 0;
+    enum fc_err err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &run->cursor);
+    if (err == FC_OK)
+        err = read_seen(run);
+    if (err == FC_OK)
+        err = find(run);
+    if (err == FC_OK) {
+        run->result->total = fc_docs_count(run->found);
+        run->result->entries = fc_docs_count(run->seen);
+        err = fc_run_page(run, &page, &count, &next);
+    }
+    if (err == FC_OK)
+        err = fc_run_hits(run, page, count);
+    if (err == FC_OK && run->query->facets)
+        err = fc_run_facets(run);
+    if (err == FC_OK)
+        run->result->next = fc_run_keep(run, fc_buf_span(&next));
+    free(page);
+    fc_buf_finish(&next);
+    return err == FC_OK ? run->err : err;
+}
+
+static void finish(struct fc_run *run)
+{
+    for (uint32_t i = 0; i < run->unit_count; i++)
+        fc_unit_finish(&run->units[i]);
+    for (uint32_t i = 0; i < run->need_count; i++)
+        fc_docs_destroy(run->needs[i]);
+    for (unsigned i = 0; i < FC_STEM_LANGUAGES; i++)
+        fc_docs_destroy(run->spoken[i]);
+    fc_docs_destroy(run->base);
+    fc_docs_destroy(run->seen);
+    fc_docs_destroy(run->found);
+    fc_docs_destroy(run->open);
+    fc_docs_destroy(run->nobodys);
+    for (unsigned facet = 0; facet < FC_FACETS; facet++)
+        fc_docs_destroy(run->chosen[facet]);
+    if (run->cursor)
+        fc_kv_cursor_close(run->cursor);
+    free(run->pending);
+    fc_unmerged_items_destroy(run->unmerged);
+    free(run);
+}
+
+static void memory_destroy(void *kept)
+{
+    struct fc_query_memory *memory = kept;
+    fc_hit_cache_destroy(memory->cache);
+    fc_places_destroy(memory->places);
+    fc_values_destroy(memory->values);
+    fc_members_destroy(memory->members);
+    fc_concept_cache_destroy(memory->concepts);
+    fc_name_orders_destroy(memory->orders);
+    fc_unmerged_items_destroy(memory->unmerged);
+    fc_spellings_destroy(memory->spellings);
+    for (unsigned i = 0; i < FC_STEM_LANGUAGES; i++)
+        fc_docs_destroy(memory->spoken[i]);
+    free(memory);
+}
+
+/* What earlier searches of this replica have left. */
+static struct fc_query_memory *memory_of(struct fc_replica *replica)
+{
+    struct fc_query_memory *memory = replica->searches.data;
+    if (memory || !(memory = calloc(1, sizeof *memory)))
+        return memory;
+    memory->names_read_max = FC_NAMES_READ_MAX;
+    memory->names_kept_max = FC_NAME_ORDER_DOCS_MAX;
+    replica->searches.data = memory;
+    replica->searches.destroy = memory_destroy;
+    return memory;
+}
+
+enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
+                         struct fc_query_result **result)
+{
+    struct fc_replica_read read;
+    *result = NULL;
+    enum fc_err err = check(query);
+    if (err == FC_OK && fc_replica_index_state(replica) != FC_INDEX_READY)
+        err = FC_E_MISSING;
+    if (err != FC_OK)
+        return err;
+    struct fc_run *run = malloc(sizeof *run);
+    struct fc_query_result *found = fc_run_result();
+    struct fc_query_memory *memory = memory_of(replica);
+    err = run && found && memory ? fc_replica_read_begin(replica, &read) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        free(run);
+        fc_query_result_destroy(found);
+        return err;
+    }
+    memset(run, 0, offsetof(struct fc_run, forms));
+    run->replica = replica;
+    run->index = replica->index;
+    run->memory = memory;
+    run->query = query;
+    run->txn = fc_index_view(replica->index, read.txn, &run->side);
+    run->number = read.own || replica->at_commit ? fc_kv_txn_number(read.txn) : 0;
+    run->chunks = (replica->index->next_doc >> FC_DOCS_CHUNK_BITS) + 1;
+    run->result = found;
+    err = answer(run);
+    finish(run);
+    fc_replica_read_end(&read);
+    if (err != FC_OK)
+        fc_query_result_destroy(found);
+    else
+        *result = found;
+    return err;
+}

@@ -1,0 +1,304 @@
+/* A word that nobody has: what was perhaps meant. */
+#include <string.h>
+
+#include "store/search/read/unmerged.h"
+#include "store/search/run/priv.h"
+
+enum { SHORTEST = 4, LONG = 8, LETTER_MAX = 4 };
+
+/* Letters that may be missing or wrong, by the script that a word begins in. */
+static const char *const alphabets[] = {
+    "abcdefghijklmnopqrstuvwxyz",
+    "αβγδεζηθικλμνξοπρστυφχψω",
+    "абвгдежзиклмнопрстуфхцчшщъьюя",
+};
+
+struct respelling {
+    struct fc_run *run;
+    struct fc_span word;
+    uint32_t languages; /* that it may be in, where anything tells */
+    size_t begun;       /* bytes of it that some word of documents begins with */
+    char *out;
+    size_t len;
+    uint32_t best;
+};
+
+/* With a letter changed a short word is soon another one, and names are short: "Kiel" is no "Kiez",
+ * and "Lyon" no Finnish "työn". So it has to begin alike, and be one that is there or of a
+ * language that may be meant. */
+static bool may_be_meant(const struct respelling *r, struct fc_span word, uint32_t rows,
+                         uint32_t languages)
+{
+    enum { SHORT = 6 };
+    return r->word.len >= SHORT ||
+           (word.data[0] == r->word.data[0] && (rows > 0 || languages & r->languages));
+}
+
+/* More for what stands in more places, and for what catalogues are about. */
+static void weigh(struct respelling *r, struct fc_span word, uint32_t rows)
+{
+    struct fc_known_word known = fc_known_word(word);
+    uint32_t weight = 2 * rows + (known.languages ? 1000 : 0);
+    if (known.small || weight <= r->best || !may_be_meant(r, word, rows, known.languages))
+        return;
+    memcpy(r->out, word.data, word.len);
+    r->len = word.len;
+    r->best = weight;
+}
+
+/* A word that begins with `same` bytes of the one that was typed. */
+static enum fc_err try_word(struct respelling *r, struct fc_span word, size_t same)
+{
+    struct fc_word_places places = {0};
+    if (word.len < SHORTEST - 1 || word.len > FC_WORD_BYTES_MAX)
+        return FC_OK;
+    enum fc_err err = same <= r->begun ? fc_run_word_places(r->run, word, &places) : FC_OK;
+    if (err == FC_OK)
+        weigh(r, word, places.rows + fc_run_waits(r->run, word));
+    return err;
+}
+
+static size_t shared_bytes(struct fc_span a, struct fc_span b)
+{
+    size_t shared = 0;
+    while (shared < a.len && shared < b.len && a.data[shared] == b.data[shared])
+        shared++;
+    return shared;
+}
+
+/* By the words on either side of where it would stand. */
+static enum fc_err find_begun(struct respelling *r)
+{
+    struct fc_index_key key = fc_index_key_word(r->word);
+    struct fc_span at = fc_index_span(&key), found, row;
+    size_t head = at.len - r->word.len, most = head;
+    for (int side = 0; side < 2; side++) {
+        enum fc_err err = side ? fc_kv_seek_before(r->run->cursor, at, &found, &row)
+                               : fc_kv_seek(r->run->cursor, at, &found, &row);
+        if (err != FC_OK && err != FC_E_MISSING)
+            return err;
+        size_t shared = err == FC_OK ? shared_bytes(at, found) : 0;
+        most = shared > most ? shared : most;
+    }
+    r->begun = most - head;
+    return FC_OK;
+}
+
+static size_t letter(const char *text)
+{
+    size_t len = 1;
+    while (((unsigned char)text[len] & 0xc0) == 0x80)
+        len++;
+    return len;
+}
+
+static size_t letter_at(struct fc_span word, size_t at)
+{
+    size_t end = at + 1;
+    while (end < word.len && (word.data[end] & 0xc0) == 0x80)
+        end++;
+    return end - at;
+}
+
+static const char *alphabet_of(struct fc_span word)
+{
+    uint8_t first = word.data[0];
+    return alphabets[first < 0x80 ? 0 : first < 0xd0 ? 1 : 2];
+}
+
+/* The word with `from..to` replaced. */
+static enum fc_err try_with(struct respelling *r, size_t from, size_t to, const char *text,
+                            size_t len)
+{
+    char made[FC_WORD_BYTES_MAX + 2 * LETTER_MAX];
+    memcpy(made, r->word.data, from);
+    memcpy(made + from, text, len);
+    memcpy(made + from + len, r->word.data + to, r->word.len - to);
+    return try_word(r, fc_span(made, r->word.len - (to - from) + len), from);
+}
+
+/* All words one letter away: one too many, two that changed places, one missing, another. */
+static enum fc_err try_edits(struct respelling *r)
+{
+    const char *word = (const char *)r->word.data, *alphabet = alphabet_of(r->word);
+    char swapped[2 * LETTER_MAX];
+    enum fc_err err = FC_OK;
+    for (size_t at = 0, size; at <= r->word.len && err == FC_OK; at += size) {
+        bool end = at == r->word.len;
+        size = end ? 1 : letter_at(r->word, at);
+        size_t next = at + size < r->word.len ? letter_at(r->word, at + size) : 0;
+        if (!end)
+            err = try_with(r, at, at + size, "", 0);
+        if (err == FC_OK && !end && next > 0 && size + next <= sizeof swapped) {
+            memcpy(swapped, word + at + size, next);
+            memcpy(swapped + next, word + at, size);
+            err = try_with(r, at, at + size + next, swapped, size + next);
+        }
+        for (const char *c = alphabet; *c && err == FC_OK; c += letter(c)) {
+            err = try_with(r, at, at, c, letter(c));
+            if (err == FC_OK && !end)
+                err = try_with(r, at, at + size, c, letter(c));
+        }
+    }
+    return err;
+}
+
+/* -- two letters away -------------------------------------------------------------------------- */
+
+static bool is_digit(uint8_t c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static bool has_digit(struct fc_span word)
+{
+    for (size_t i = 0; i < word.len; i++)
+        if (is_digit(word.data[i]))
+            return true;
+    return false;
+}
+
+/* Going through the words of documents in order: of each, a row for every letter says how far it is
+ * from the beginnings of the word that was typed, and the next word has the first rows in common
+ * (Levenshtein, with neighbours swapped as one, as of fc_word_edits). */
+struct closeness {
+    struct fc_span word;
+    uint8_t rows[FC_WORD_BYTES_MAX + 1][FC_WORD_BYTES_MAX + 1];
+    uint8_t text[FC_WORD_BYTES_MAX]; /* that the rows are of */
+    size_t count;                    /* of them */
+};
+enum { FAR = 2 }; /* edits; what is further is another word */
+
+/* The row of one more letter; false: nothing that begins so is close. */
+static bool add_letter(struct closeness *closeness, uint8_t c)
+{
+    struct fc_span word = closeness->word;
+    size_t i = ++closeness->count;
+    uint8_t *row = closeness->rows[i], *above = closeness->rows[i - 1], least;
+    closeness->text[i - 1] = c;
+    least = row[0] = (uint8_t)i;
+    for (size_t j = 1; j <= word.len; j++) {
+        unsigned cost = above[j - 1] + (c != word.data[j - 1]);
+        cost = above[j] + 1u < cost ? above[j] + 1u : cost;
+        cost = row[j - 1] + 1u < cost ? row[j - 1] + 1u : cost;
+        if (i > 1 && j > 1 && c == word.data[j - 2] && closeness->text[i - 2] == word.data[j - 1] &&
+            closeness->rows[i - 2][j - 2] + 1u < cost)
+            cost = closeness->rows[i - 2][j - 2] + 1u;
+        row[j] = (uint8_t)cost;
+        least = row[j] < least ? row[j] : least;
+    }
+    return least <= FAR;
+}
+
+/* Whether a word is close. `*away`: how many of its bytes alone say that it is not, so that no
+ * other is that begins with them; or 0. A word with digits is a name or a number, and meant by
+ * nobody who typed none; one that ends in FC_TERM_PART is none. */
+static bool is_close(struct closeness *closeness, struct fc_span known, size_t *away)
+{
+    closeness->count = shared_bytes(known, fc_span(closeness->text, closeness->count));
+    for (size_t i = closeness->count; i < known.len; i++) {
+        uint8_t c = known.data[i];
+        if (i < FC_WORD_BYTES_MAX && c >= ' ' && !is_digit(c) && add_letter(closeness, c))
+            continue;
+        closeness->count = i;
+        *away = i + 1;
+        return false;
+    }
+    *away = 0;
+    return closeness->rows[known.len][closeness->word.len] <= FAR;
+}
+
+/* Where words go on that begin otherwise. Of digits all are left out at once. */
+static struct fc_index_key behind(struct fc_span known, size_t len)
+{
+    struct fc_index_key key = fc_index_key_word(fc_span(known.data, len));
+    uint8_t *last = &key.b[key.len - 1];
+    *last = is_digit(*last) ? '9' + 1 : (uint8_t)(*last + 1);
+    return key;
+}
+
+/* Words of documents two letters away; the first letter is taken to be right. Beginnings that lead
+ * away are passed over: many words are numbers and hashes. */
+static enum fc_err try_dictionary(struct respelling *r)
+{
+    enum { STEPS = 4 }; /* that take no longer than to look for where it goes on */
+    struct fc_index_key from = fc_index_key_word(fc_span(r->word.data, 1));
+    struct closeness closeness = {.word = r->word};
+    struct fc_span key, row;
+    size_t steps = 0;
+    for (size_t j = 0; j <= r->word.len; j++)
+        closeness.rows[0][j] = (uint8_t)j;
+    enum fc_err err = fc_kv_seek(r->run->cursor, fc_index_span(&from), &key, &row);
+    while (err == FC_OK && fc_span_begins(key, fc_span(from.b, 2))) {
+        struct fc_word_places places;
+        struct fc_span known = fc_span(key.data + 1, key.len - 1);
+        size_t away;
+        bool close = is_close(&closeness, known, &away);
+        if (close)
+            err = fc_word_places_parse(row, &places);
+        if (close && err == FC_OK)
+            weigh(r, known, places.rows);
+        steps = away > 0 ? steps + 1 : 0;
+        if (err == FC_OK && steps > STEPS) {
+            struct fc_index_key next = behind(known, away);
+            err = fc_kv_seek(r->run->cursor, fc_index_span(&next), &key, &row);
+            steps = 0;
+        } else if (err == FC_OK) {
+            err = fc_kv_next(r->run->cursor, &key, &row);
+        }
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word, uint32_t languages,
+                             char out[FC_WORD_BYTES_MAX], size_t *len)
+{
+    struct respelling respelling = {.run = run, .word = word, .languages = languages, .out = out};
+    *len = 0;
+    if (word.len < SHORTEST || word.len > FC_WORD_BYTES_MAX)
+        return FC_OK;
+    enum fc_err err = find_begun(&respelling);
+    if (err == FC_OK)
+        err = try_edits(&respelling);
+    if (err == FC_OK && respelling.len == 0 && word.len >= LONG && !has_digit(word))
+        err = try_dictionary(&respelling);
+    *len = respelling.len;
+    return err;
+}
+
+/* -- words that were written together ---------------------------------------------------------- */
+
+/* What both halves stand for at least, of one cut. */
+static enum fc_err weigh_cut(struct fc_run *run, struct fc_span word, size_t at, uint32_t *weight)
+{
+    struct fc_span halves[] = {fc_span(word.data, at), fc_span(word.data + at, word.len - at)};
+    enum fc_err err = FC_OK;
+    *weight = UINT32_MAX;
+    for (int i = 0; i < 2 && err == FC_OK; i++) {
+        struct fc_word_places places;
+        err = fc_run_word_places(run, halves[i], &places);
+        uint32_t known = fc_known_word(halves[i]).languages ? 8 : 0;
+        uint32_t there = places.rows + known;
+        *weight = there < *weight ? there : *weight;
+    }
+    return err;
+}
+
+enum fc_err fc_run_cut(struct fc_run *run, struct fc_span word, size_t *at)
+{
+    enum { PART_MIN = 3 };
+    uint32_t best = 0, weight;
+    enum fc_err err = FC_OK;
+    *at = 0;
+    for (size_t i = 1; i < word.len && err == FC_OK; i++) {
+        bool sort = is_digit(word.data[i]) != is_digit(word.data[i - 1]);
+        if ((word.data[i] & 0xc0) == 0x80 || (!sort && (i < PART_MIN || word.len - i < PART_MIN)))
+            continue;
+        err = weigh_cut(run, word, i, &weight);
+        if (err == FC_OK && weight > 0 && weight + (sort ? 100 : 0) > best) {
+            best = weight + (sort ? 100 : 0);
+            *at = i;
+        }
+    }
+    return err;
+}

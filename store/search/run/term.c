@@ -1,0 +1,212 @@
+/* Documents that hold one term. */
+#include <string.h>
+
+#include "store/search/read/places.h"
+#include "store/search/run/priv.h"
+
+static enum fc_err equal_provider(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
+{
+    uint8_t item[FC_INDEX_EQUAL_BYTES];
+    fc_index_equal_term(value, item);
+    return fc_run_item(run, FC_TIER_PROVIDER, fc_span(item, sizeof item), docs);
+}
+
+static enum fc_err contested_docs(struct fc_run *run, struct fc_docs *docs)
+{
+    const uint8_t prefix[2] = {FC_INDEX_SET, FC_SET_CONTESTED};
+    for (uint32_t i = 0; i < run->pending_count; i++)
+        if (run->pending[i].contested)
+            fc_docs_add(docs, run->pending[i].doc);
+    return fc_index_docs_all(run->txn, fc_span(prefix, sizeof prefix), docs);
+}
+
+static enum fc_err facet_docs(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+                              struct fc_docs *docs)
+{
+    char kept[FC_INDEX_VALUE_BYTES];
+    struct fc_span item = fc_span(kept, fc_index_facet_value(facet, value, kept));
+    if (item.len == 0)
+        return FC_OK;
+    if (facet == FC_FACET_STATE && fc_span_eq(item, fc_span_str("contested")))
+        return contested_docs(run, docs);
+    for (uint32_t i = 0; facet == FC_FACET_STATE && i < run->pending_count; i++) {
+        const char *name = fc_status_name(run->pending[i].terms.status);
+        if (name && fc_span_eq(item, fc_span_str(name)))
+            fc_docs_add(docs, run->pending[i].doc);
+    }
+    return fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), item, docs);
+}
+
+/* Also those that are there because their provider is, or who published them. */
+static enum fc_err country_docs(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
+{
+    const struct fc_located *list;
+    char kept[FC_INDEX_VALUE_BYTES];
+    uint32_t count;
+    size_t len = fc_index_facet_value(FC_FACET_COUNTRY, value, kept);
+    enum fc_err err = facet_docs(run, FC_FACET_COUNTRY, value, docs);
+    if (err == FC_OK)
+        err = fc_run_located(run, &list, &count);
+    for (uint32_t i = 0; err == FC_OK && i < count; i++)
+        if (fc_span_eq(fc_span_str(list[i].country), fc_span(kept, len)))
+            fc_docs_or(docs, list[i].docs);
+    return err;
+}
+
+static enum fc_err document_facet_docs(struct fc_run *run, enum fc_facet facet,
+                                       struct fc_span value, struct fc_docs *docs)
+{
+    return facet == FC_FACET_COUNTRY ? country_docs(run, value, docs)
+                                     : facet_docs(run, facet, value, docs);
+}
+
+static enum fc_err range_docs(struct fc_run *run, enum fc_column column,
+                              const struct fc_query_term *term, struct fc_docs *docs)
+{
+    int64_t low = (int64_t)term->low + FC_DAY_ZERO, high = (int64_t)term->high + FC_DAY_ZERO;
+    struct fc_index_key from = fc_index_key_column(column, 0);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(run->txn, FC_TABLE_INDEX, fc_index_span(&from), from.len - 4);
+    while (fc_kv_scan_next(&scan)) {
+        uint32_t base = fc_get_be32(scan.key.data + 2) * FC_COLUMN_PAGE;
+        for (uint32_t i = 0; i < scan.value.len / 4; i++) {
+            uint32_t day = fc_get_be32(scan.value.data + 4 * i);
+            if (day > 0 && day >= low && day <= high)
+                fc_docs_add(docs, base + i);
+        }
+    }
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        const struct fc_terms *terms = &run->pending[i].terms;
+        uint32_t day = column == FC_COLUMN_FROM ? terms->from : terms->until;
+        if (day > 0 && day >= low && day <= high)
+            fc_docs_add(docs, run->pending[i].doc);
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+/* -- feeds ------------------------------------------------------------------------------------- */
+
+struct members {
+    struct fc_run *run;
+    const struct fc_query_term *term;
+    struct fc_docs *docs;
+};
+
+static bool words_in(struct fc_span words, struct fc_span text)
+{
+    struct fc_word_reader wanted = fc_word_reader(words);
+    struct fc_word word, other;
+    while (fc_word_next(&wanted, &word)) {
+        struct fc_word_reader reader = fc_word_reader(text);
+        bool found = false;
+        while (!found && fc_word_next(&reader, &other))
+            found = other.len == word.len && memcmp(other.text, word.text, word.len) == 0;
+        if (!found)
+            return false;
+    }
+    return true;
+}
+
+static bool is_meant(const struct members *members, const struct fc_hash *participant)
+{
+    struct fc_span value = fc_run_value(members->run, members->term);
+    struct fc_participant who;
+    char id[65];
+    fc_hex(participant->b, sizeof participant->b, id);
+    if (members->term->match == FC_QUERY_EQUAL)
+        return value.len >= 8 && value.len <= 64 &&
+               strncasecmp((const char *)value.data, id, value.len) == 0;
+    return fc_ledger_participant(members->run->replica->ledger, participant, &who) == FC_OK &&
+           words_in(value, who.certificate->certificate.name);
+}
+
+/* A key, or its hash in 64 digits, which is no key: those are IRIs. */
+static struct fc_hash meant_key(struct fc_span value)
+{
+    char digits[2 * sizeof(struct fc_hash) + 1];
+    struct fc_hash terms;
+    if (value.len == sizeof digits - 1) {
+        memcpy(digits, value.data, value.len);
+        digits[value.len] = '\0';
+        if (fc_unhex(digits, terms.b, sizeof terms.b) == FC_OK)
+            return terms;
+    }
+    return fc_key_hash(value);
+}
+
+static enum fc_err each_feed(void *ctx, const struct fc_replica_row *row)
+{
+    struct members *members = ctx;
+    struct fc_run *run = members->run;
+    if (members->term->field == FC_QUERY_PARTICIPANT)
+        return is_meant(members, &row->feed.participant)
+                   ? fc_run_generation(run, row->feed.generation, members->docs)
+                   : FC_OK;
+    struct fc_hash key_hash = meant_key(fc_run_value(run, members->term));
+    uint32_t doc;
+    enum fc_err err = fc_index_doc_find(run->txn, row->feed.generation, &key_hash, &doc);
+    if (err == FC_OK)
+        fc_docs_add(members->docs, doc);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* -- all kinds --------------------------------------------------------------------------------- */
+
+enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field, struct fc_span value,
+                         struct fc_docs *docs)
+{
+    unsigned facet = 0;
+    while (facet < FC_FACETS - 1 && fc_facet_field((enum fc_facet)facet) != field)
+        facet++;
+    return document_facet_docs(run, (enum fc_facet)facet, value, docs);
+}
+
+static enum fc_err value_docs(struct fc_run *run, const struct fc_query_term *term,
+                              struct fc_docs *docs)
+{
+    struct members members = {run, term, docs};
+    struct fc_span value = fc_run_value(run, term);
+    switch (term->field) {
+    case FC_QUERY_PROVIDER:
+        return equal_provider(run, value, docs);
+    case FC_QUERY_VALID_FROM:
+        return range_docs(run, FC_COLUMN_FROM, term, docs);
+    case FC_QUERY_VALID_UNTIL:
+        return range_docs(run, FC_COLUMN_UNTIL, term, docs);
+    case FC_QUERY_PARTICIPANT:
+    case FC_QUERY_KEY:
+        return fc_replica_rows_each(run->replica, each_feed, &members);
+#define FACET_CASE(id, ...)                                                                        \
+    case FC_QUERY_##id:                                                                            \
+        return document_facet_docs(run, FC_FACET_##id, value, docs);
+        FC_FACET_DOCUMENT_TABLE(FACET_CASE)
+#undef FACET_CASE
+    case FC_QUERY_STATE:
+        return facet_docs(run, FC_FACET_STATE, value, docs);
+    case FC_QUERY_NAME:
+        return fc_run_titled(run, term, docs);
+    case FC_QUERY_ANY:
+    case FC_QUERY_KEYWORD:
+    case FC_QUERY_DESCRIPTION:
+        break;
+    }
+    return FC_E_ARG;
+}
+
+enum fc_err fc_run_term(struct fc_run *run, const struct fc_query_term *term, struct fc_unit *unit,
+                        struct fc_docs **docs)
+{
+    enum fc_err err;
+    *docs = NULL;
+    if (fc_query_is_text(term->field) && term->match != FC_QUERY_EQUAL) {
+        err = fc_run_words(run, term, unit, docs);
+    } else {
+        *docs = fc_docs_create();
+        err = *docs ? value_docs(run, term, *docs) : FC_E_NOMEM;
+    }
+    if (err != FC_OK) {
+        fc_docs_destroy(*docs);
+        *docs = NULL;
+    }
+    return err;
+}

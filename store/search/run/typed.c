@@ -1,0 +1,321 @@
+/* The words of a search box. Each has to be found, in any language, but for small words; a compound
+ * may be found by its parts, and what nobody has is looked for as it was perhaps meant. */
+#include <string.h>
+
+#include "store/index/thesaurus/compounds.h"
+#include "store/index/thesaurus/language.h"
+#include "store/search/read/members.h"
+#include "store/search/read/unmerged.h"
+#include "store/search/run/priv.h"
+
+struct typed_word {
+    struct fc_span text;  /* as it was typed */
+    struct fc_word whole; /* folded; of a part the compound */
+    uint16_t prefix;      /* a term that it may begin with, while it is being typed; or 0 */
+    bool part, respelled;
+    bool field; /* perhaps one that was mistyped, which a note tells */
+};
+struct typed {
+    struct fc_run *run;
+    struct fc_stemmer *stemmer;
+    struct fc_sense_word senses[FC_SENSE_WORDS_MAX];
+    struct typed_word words[FC_SENSE_WORDS_MAX];
+    size_t count;
+    uint32_t languages; /* that it may be in */
+    bool alone;         /* one word, and nobody knows it: it may be a name */
+};
+
+static struct fc_span folded(const struct fc_word *word)
+{
+    return fc_span(word->text, word->len);
+}
+
+static void set_word(struct fc_word *word, struct fc_span text)
+{
+    *word = (struct fc_word){.len = text.len};
+    memcpy(word->text, text.data, text.len);
+}
+
+/* -- what was typed ---------------------------------------------------------------------------- */
+
+/* Whether any document, name or concept has the word in some form. */
+static enum fc_err is_anywhere(struct typed *typed, struct fc_span word, bool *is)
+{
+    const struct fc_member_word *members;
+    struct fc_word_places places;
+    uint32_t count = 0;
+    struct fc_known_word known = fc_known_word(word);
+    enum fc_err err = fc_run_word_places(typed->run, word, &places);
+    *is = places.rows > 0 || known.languages || known.small || fc_run_waits(typed->run, word);
+    for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK && !*is; language++) {
+        struct fc_concept_word found;
+        char text[FC_WORD_BYTES_MAX];
+        uint32_t at = 0;
+        struct fc_span stem = fc_stem(typed->stemmer, language, word);
+        if (stem.len > sizeof text)
+            continue;
+        memcpy(text, stem.data, stem.len); /* what follows stems other words */
+        stem = fc_span(text, stem.len);
+        if (!fc_span_eq(stem, word))
+            err = fc_run_word_places(typed->run, stem, &places);
+        *is = places.rows > 0 || fc_run_waits(typed->run, stem) ||
+              fc_concept_find(typed->stemmer, language, stem, &at, &found);
+    }
+    if (err == FC_OK && !*is)
+        err = fc_run_member_words(typed->run, word, &members, &count);
+    *is = *is || count > 0;
+    return err;
+}
+
+/* Whether any document has a word that begins so: it may still be typed. */
+static enum fc_err begins_any(struct typed *typed, struct fc_span word, bool *does)
+{
+    struct fc_index_key key = fc_index_key_word(word);
+    struct fc_span found, row;
+    enum fc_err err = fc_kv_seek(typed->run->cursor, fc_index_span(&key), &found, &row);
+    *does = err == FC_OK && fc_span_begins(found, fc_index_span(&key));
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static void add_word(struct typed *typed, const struct fc_word *word, const struct typed_word *how)
+{
+    if (typed->count == FC_SENSE_WORDS_MAX)
+        return;
+    typed->senses[typed->count] = (struct fc_sense_word){.word = *word};
+    typed->words[typed->count++] = *how;
+}
+
+/* In the language of the query; false: it is no compound there. */
+static bool add_parts(struct typed *typed, const struct fc_word *word, struct typed_word *how)
+{
+    struct fc_span parts[FC_COMPOUND_PARTS_MAX];
+    size_t count = 0;
+    if (fc_known_word(folded(word)).languages)
+        return false;
+    for (int language = 0; language < FC_STEM_LANGUAGES && count == 0; language++)
+        if (typed->languages & 1u << language)
+            count = fc_compound_parts(typed->stemmer, language, folded(word), parts);
+    how->part = count > 0;
+    for (size_t i = 0; i < count; i++) {
+        struct fc_word part;
+        set_word(&part, parts[i]);
+        add_word(typed, &part, how);
+    }
+    return count > 0;
+}
+
+static enum fc_err read_word(struct typed *typed, const struct fc_word *word,
+                             struct typed_word *how)
+{
+    char meant[FC_WORD_BYTES_MAX];
+    struct fc_word other;
+    size_t len = 0, cut = 0;
+    bool is = true;
+    how->whole = *word;
+    if (how->field && !fc_known_word(folded(word)).languages)
+        return FC_OK;
+    if (add_parts(typed, word, how))
+        return FC_OK;
+    enum fc_err err = how->prefix ? begins_any(typed, folded(word), &is) : FC_OK;
+    if (err == FC_OK && !(how->prefix && is))
+        err = is_anywhere(typed, folded(word), &is);
+    if (!is)
+        how->prefix = 0;
+    if (err == FC_OK && !is)
+        err = fc_run_cut(typed->run, folded(word), &cut);
+    if (err == FC_OK && cut > 0) {
+        how->respelled = true;
+        set_word(&other, fc_span(word->text, cut));
+        add_word(typed, &other, how);
+        set_word(&other, fc_span(word->text + cut, word->len - cut));
+        add_word(typed, &other, how);
+        return FC_OK;
+    }
+    if (err == FC_OK && !is)
+        err = fc_run_respelled(typed->run, folded(word), typed->alone ? 0 : typed->languages, meant,
+                               &len);
+    how->respelled = len > 0;
+    if (len > 0)
+        set_word(&other, fc_span(meant, len));
+    if (len > 0)
+        fc_run_also(typed->run, how->text, fc_span(meant, len), "");
+    add_word(typed, len > 0 ? &other : word, how);
+    return err;
+}
+
+/* Whose language to prefer where words leave it open; -1: not known. */
+static int reader_of(const struct fc_query *query)
+{
+    return query->language[0] ? fc_stem_language(query->language) : -1;
+}
+
+/* All of them where nothing tells. */
+static void find_languages(struct typed *typed)
+{
+    const struct fc_query *query = typed->run->query;
+    struct fc_language_guess guess = {0};
+    int own = reader_of(query);
+    uint32_t most = 0, languages = own < 0 ? 0 : 1u << own, words = 0;
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_term *term = &query->terms[query->clauses[i].first];
+        words += query->clauses[i].typed;
+        if (query->clauses[i].typed)
+            fc_language_guess_add(&guess, fc_span(query->text + term->at, term->len));
+    }
+    for (int i = 0; i < FC_STEM_LANGUAGES; i++)
+        most = guess.scores[i] > most ? guess.scores[i] : most;
+    for (int i = 0; i < FC_STEM_LANGUAGES; i++)
+        if (2 * guess.scores[i] >= most)
+            languages |= 1u << i;
+    typed->languages = languages;
+    typed->alone = words == 1 && most == 0;
+}
+
+static enum fc_err read_words(struct typed *typed)
+{
+    const struct fc_query *query = typed->run->query;
+    enum fc_err err = FC_OK;
+    find_languages(typed);
+    for (uint16_t i = 0; i < query->clause_count && err == FC_OK; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        if (!clause->typed)
+            continue;
+        const struct fc_query_term *term = &query->terms[clause->first];
+        struct fc_span value = fc_span(query->text + term->at, term->len);
+        struct fc_word_reader reader = fc_word_reader(value);
+        struct fc_word word;
+        while (err == FC_OK && fc_word_next(&reader, &word)) {
+            struct typed_word how = {.text = fc_span(value.data + word.at, word.end - word.at),
+                                     .prefix =
+                                         clause->count > 1 ? (uint16_t)(clause->first + 1) : 0};
+            how.field = word.end < value.len && value.data[word.end] == ':' &&
+                        fc_query_field_near(how.text);
+            err = read_word(typed, &word, &how);
+        }
+    }
+    return err;
+}
+
+/* -- where it is ------------------------------------------------------------------------------- */
+
+/* Behind what was typed itself. */
+static void put_behind(struct fc_unit *unit)
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        struct fc_docs **behind = &unit->tiers[FC_TIERS + tier];
+        if (!*behind) {
+            *behind = unit->tiers[tier];
+        } else {
+            fc_docs_or(*behind, unit->tiers[tier]);
+            fc_docs_destroy(unit->tiers[tier]);
+        }
+        unit->tiers[tier] = NULL;
+    }
+}
+
+static enum fc_err copy_behind(const struct fc_unit *from, struct fc_unit *to)
+{
+    for (unsigned place = FC_TIERS; place < FC_PLACE_NEAR; place++)
+        if (from->tiers[place] && !(to->tiers[place] = fc_docs_copy(from->tiers[place])))
+            return FC_E_NOMEM;
+    return FC_OK;
+}
+
+/* All words that are one concept, as they were typed. */
+static struct fc_span typed_text(struct typed *typed, size_t from)
+{
+    char text[UINT8_MAX];
+    size_t len = 0;
+    for (size_t i = from; i < typed->count && (i == from || typed->senses[i].first > 0); i++) {
+        struct fc_span word = typed->words[i].text;
+        if (i > from && word.data == typed->words[i - 1].text.data)
+            continue; /* another part of it */
+        if (len + word.len + 1 > sizeof text)
+            break;
+        if (len > 0)
+            text[len++] = ' ';
+        memcpy(text + len, word.data, word.len);
+        len += word.len;
+    }
+    return fc_run_keep(typed->run, fc_span(text, len));
+}
+
+static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit)
+{
+    const struct typed_word *how = &typed->words[i];
+    const struct fc_word *word = &typed->senses[i].word;
+    struct fc_run *run = typed->run;
+    enum fc_err err = fc_run_word(run, FC_QUERY_WORD, word,
+                                  how->part || how->respelled ? folded(word) : how->text, unit);
+    if (err == FC_OK && (how->part || how->respelled))
+        put_behind(unit);
+    if (err == FC_OK && how->part)
+        err = fc_run_word(run, FC_QUERY_WORD, &how->whole, how->text, unit);
+    if (err == FC_OK && how->prefix)
+        err = fc_run_word(run, FC_QUERY_PREFIX, &how->whole, how->text, unit);
+    return err;
+}
+
+/* How many words are one concept: together they count as one and a half. */
+static uint32_t words_together(const struct typed *typed, size_t i)
+{
+    uint32_t count = 1;
+    for (i -= typed->senses[i].first; i + 1 < typed->count && typed->senses[i + 1].first > 0; i++)
+        count += !typed->senses[i + 1].small;
+    return count;
+}
+
+static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_unit *unit)
+{
+    struct fc_docs *docs = fc_docs_create();
+    if (!docs)
+        return FC_E_NOMEM;
+    run->needs[run->need_count++] = docs;
+    for (unsigned place = 0; place < FC_PLACES; place++)
+        if (unit->tiers[place])
+            fc_docs_or(docs, unit->tiers[place]);
+    unit->weight = fc_run_rarity(run, docs);
+    if (together > 1)
+        unit->weight = 3 * unit->weight / (2 * together);
+    fc_docs_and(run->found, docs);
+    unit->needed = true;
+    fc_run_take_unit(run, unit);
+    return FC_OK;
+}
+
+enum fc_err fc_run_typed(struct fc_run *run)
+{
+    struct typed typed = {.run = run, .stemmer = run->index->analyser->stemmer};
+    struct fc_unit before = {0};
+    enum fc_err err = read_words(&typed);
+    if (err != FC_OK || typed.count == 0)
+        return err;
+    run->base = fc_docs_copy(run->found);
+    if (!run->base)
+        return FC_E_NOMEM;
+    fc_senses(typed.stemmer, reader_of(run->query), typed.senses, typed.count);
+    for (size_t i = 0; i < typed.count && err == FC_OK; i++) {
+        const struct fc_sense_word *sense = &typed.senses[i];
+        struct fc_unit unit = {0};
+        if (sense->small)
+            continue;
+        if (sense->first == 0)
+            fc_unit_finish(&before);
+        if (sense->first == 0)
+            err = fc_run_named(run,
+                               typed.words[i].part ? folded(&sense->word) : typed_text(&typed, i),
+                               sense->concept, &before);
+        if (err == FC_OK && sense->first == 0 && sense->concept != FC_CONCEPT_NONE)
+            err = fc_run_concept(run, sense->concept, typed_text(&typed, i), &before);
+        if (err == FC_OK)
+            err = copy_behind(&before, &unit);
+        unit.concept = sense->concept;
+        if (err == FC_OK)
+            err = find_word(&typed, i, &unit);
+        if (err == FC_OK)
+            err = take_need(run, words_together(&typed, i), &unit);
+        fc_unit_finish(&unit);
+    }
+    fc_unit_finish(&before);
+    return err;
+}

@@ -1,0 +1,80 @@
+/* Words that rank: where documents have each of them. */
+#include "store/search/run/priv.h"
+
+void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more)
+{
+    for (unsigned tier = 0; tier < FC_PLACES; tier++) {
+        if (!unit->tiers[tier]) {
+            unit->tiers[tier] = more->tiers[tier];
+        } else {
+            fc_docs_or(unit->tiers[tier], more->tiers[tier]);
+            fc_docs_destroy(more->tiers[tier]);
+        }
+        more->tiers[tier] = NULL;
+    }
+}
+
+/* 16 times the binary logarithm, rounded down. */
+static uint32_t log16(uint64_t value)
+{
+    uint32_t whole = 63 - (uint32_t)__builtin_clzll(value | 1), fraction = 0;
+    uint64_t mantissa = whole >= 31 ? value >> (whole - 31) : value << (31 - whole);
+    for (unsigned bit = 0; bit < 4; bit++) {
+        mantissa = mantissa * mantissa >> 31;
+        fraction <<= 1;
+        if (mantissa >> 32) {
+            fraction |= 1;
+            mantissa >>= 1;
+        }
+    }
+    return 16 * whole + fraction;
+}
+
+uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs)
+{
+    uint64_t all = fc_docs_count(run->seen), having = fc_docs_count_and(docs, run->seen);
+    uint32_t weight = log16(1 + all / (having + 1));
+    return weight > 1000 ? 1000 : weight;
+}
+
+/* A rarer word takes the place of the most frequent one when there is no room. */
+static void take_place(struct fc_run *run, struct fc_unit *unit)
+{
+    uint32_t place = run->unit_count;
+    if (place == FC_UNITS_MAX) {
+        place = 0;
+        for (uint32_t i = 1; i < FC_UNITS_MAX; i++)
+            if (run->units[i].weight < run->units[place].weight)
+                place = i;
+        if (run->units[place].weight >= unit->weight)
+            return;
+        for (unsigned tier = 0; tier < FC_PLACES; tier++)
+            fc_docs_destroy(run->units[place].tiers[tier]);
+    } else {
+        run->unit_count++;
+    }
+    run->units[place] = *unit;
+    *unit = (struct fc_unit){0};
+}
+
+void fc_unit_finish(struct fc_unit *unit)
+{
+    for (unsigned tier = 0; tier < FC_PLACES; tier++)
+        fc_docs_destroy(unit->tiers[tier]);
+    *unit = (struct fc_unit){0};
+}
+
+static bool has_tiers(const struct fc_unit *unit)
+{
+    for (unsigned tier = 0; tier < FC_PLACES; tier++)
+        if (unit->tiers[tier])
+            return true;
+    return false;
+}
+
+void fc_run_take_unit(struct fc_run *run, struct fc_unit *unit)
+{
+    if (has_tiers(unit))
+        take_place(run, unit);
+    fc_unit_finish(unit);
+}

@@ -1,0 +1,143 @@
+/* What waits for governors, looked through by two of three; certificates that end. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/state/home/ends.h"
+#include "tests/support/command.h"
+
+static int setup(void **state)
+{
+    static struct command_shell shell;
+    command_shell_init(&shell);
+    command_shell_found(&shell);
+    *state = &shell;
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    command_shell_finish(*state);
+    return 0;
+}
+
+#define DAY_MS ((uint64_t)24 * 3600 * 1000)
+
+static void an_end_is_told_a_month_before(void **state)
+{
+    const uint64_t now_ms = 1000 * DAY_MS;
+    char text[FC_ENDS_TEXT_BYTES];
+    (void)state;
+    assert_false(fc_ends_soon(now_ms + 30 * DAY_MS + 1, now_ms));
+    assert_true(fc_ends_soon(now_ms + 30 * DAY_MS, now_ms));
+    assert_true(fc_ends_soon(now_ms - 1, now_ms));
+    assert_string_equal(fc_ends_text(now_ms + 12 * DAY_MS, now_ms, text), "ends in 12 d");
+    assert_string_equal(fc_ends_text(now_ms - 3 * DAY_MS, now_ms, text), "ended 3 d ago");
+}
+
+#define HOSTED                                                                                     \
+    "apply --node-key none --country FR --url https://h.example --keys alpha --name Alpha "        \
+    "--out alpha.fcr"
+
+static void two_governors_sign_one_after_the_other(void **state)
+{
+    static const struct command_case cases[] = {
+        {"key new feed alpha", 0, "", NULL},
+        {"key new recovery alpha", 0, "", NULL},
+        {HOSTED, 0, "", NULL},
+        {"review", 0, "0 to look at", NULL},
+        {"review --yes", FC_EXIT_USAGE, "", "name yours with --key"},
+        {"review none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
+        {"review alpha.fcr --key alice.key", 0, "admit until ", "--yes for all"},
+        {"review alpha.fcr --key alice.key --only 00000000", FC_EXIT_MISSING, "",
+         "nothing of that id"},
+        {"review alpha.fcr --key alice.key --yes", 0, "1 need more signatures: send ", NULL},
+        {"participants", 0, "Nimbus", NULL},
+        /* once is enough */
+        {"review --key alice.key --yes", 0, "signed by 1 of 2, also by you", NULL},
+        {"review --json", 0, "\"signatures\":1,\"needed\":2,\"signed\":false,\"complete\":false",
+         NULL},
+        {"review --key bruno.key --yes", 0, "1 complete and handed in", NULL},
+        {"participants", 0, "Alpha", NULL},
+        {"review", 0, "0 to look at", NULL},
+        /* what others wrote */
+        {"revoke Alpha --remove --reason 'left us' --key alice.key --out gone.fcr", 0, "1 of 2",
+         ""},
+        {"charter rotate --name Next --key alice.key --out next.fcr", 0, "1 of 2", ""},
+        {"review gone.fcr next.fcr --key carla.key --yes", 0, "remove all entries of Alpha", NULL},
+        {"charter show", 0, "charter 2 of Next", NULL},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void who_has_no_node_signs_a_file(void **state)
+{
+    static const struct command_case cases[] = {
+        {"review app.fcr --key alice.key --yes --out half.fcr", 0, "send half.fcr to", NULL},
+        {"--home away review half.fcr --records charter.fcr --key bruno.key --yes", FC_EXIT_USAGE,
+         "", "goes with FILE and --out"},
+        {"--home away review half.fcr --records charter.fcr --key bruno.key --yes --out back.fcr",
+         0, "1 in back.fcr: send it back", NULL},
+        {"review back.fcr", 0, "1 complete and handed in", NULL},
+    };
+    COMMANDS_HOLD(*state, cases);
+}
+
+static void the_passphrase_is_asked_for_once(void **state)
+{
+    static const char *const made[] = {"correct horse\n", "correct horse\n", NULL};
+    static const char *const typed[] = {"9\n", "1 2\n", "correct horse\n", NULL};
+    struct command_shell *shell = *state;
+    static const struct command_case before[] = {
+        {"charter rotate --add Dora,ES,dora.key --key alice.key --key bruno.key --key carla.key "
+         "--submit --out next.fcr",
+         0, "3 of 3", ""},
+        {"key new feed alpha", 0, "", NULL},
+        {"key new recovery alpha", 0, "", NULL},
+        {HOSTED, 0, "", NULL},
+    };
+    assert_int_equal(command_typed(shell, "key new governor --seal --out dora.key", made), 0);
+    COMMANDS_HOLD(shell, before);
+    assert_int_equal(command_typed(shell, "review alpha.fcr app.fcr --key dora.key", typed), 0);
+    assert_non_null(strstr(shell->out, "2 need more signatures"));
+}
+
+static void what_ends_is_told_and_renewed(void **state)
+{
+    struct command_shell *shell = *state;
+    command_file(shell, "offer.json", "{\"id\":\"https://x.example/1\"}");
+    static const struct command_case cases[] = {
+        {"status --json", 0, "\"certificates_ending_count\":0,\"certificates_ending\":[]", NULL},
+        {"publish offer.json --quiet", 0, "Nimbus Cloud: ", NULL},
+        {"admit app.fcr --days 12 --key alice.key --key bruno.key --submit --quiet --out soon.fcr",
+         0, "2 of 2", NULL},
+        {"status", 0, "Nimbus Cloud: the certificate ends in 1", NULL},
+        {"status --json", 0, "\"certificates_ending_count\":1", NULL},
+        {"publish offer.json --quiet", 0,
+         "Nimbus Cloud: ", "the certificate of Nimbus Cloud ends in 1"},
+        {"review --key alice.key --key bruno.key --yes", 0, "renew until ", NULL},
+        {"status --json", 0, "\"certificates_ending_count\":0", NULL},
+        {"publish offer.json --quiet", 0, "Nimbus Cloud: ", NULL},
+    };
+    COMMANDS_HOLD(shell, cases);
+}
+
+int main(void)
+{
+#define EACH(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_end_is_told_a_month_before),
+        EACH(two_governors_sign_one_after_the_other),
+        EACH(who_has_no_node_signs_a_file),
+        EACH(the_passphrase_is_asked_for_once),
+        EACH(what_ends_is_told_and_renewed),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,130 @@
+/* Passphrases typed at a terminal, and read from files as editors save them. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "node/control/cli/cli.h"
+#include "tests/support/command.h"
+#include "tests/support/tempdir.h"
+
+static int setup(void **state)
+{
+    static struct command_shell shell;
+    command_shell_init(&shell);
+    *state = &shell;
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    command_shell_finish(*state);
+    return 0;
+}
+
+#define MAKE "key new governor --seal --out "
+#define USE                                                                                        \
+    "federation new --name F --governor Alice,FR,a.key --out f.fcr --key a.key --passphrase-file "
+
+static void typed_at_a_terminal(void **state)
+{
+    struct command_shell *shell = *state;
+    static const char *const twice[] = {"secret\n", "secret\n", NULL};
+    static const char *const other[] = {"secret\n", "secert\n", NULL};
+    static const char *const empty[] = {"\n", "\n", NULL};
+    static const struct command_case cases[] = {
+        {"key show a.key", 0, "sealed", NULL},
+        {"key show b.key", FC_EXIT_MISSING, NULL, "not found"},
+        {USE "right.txt", 0, "complete", NULL},
+        {USE "wrong.txt", FC_EXIT_FAILED, NULL, "a.key: wrong passphrase in wrong.txt"},
+    };
+    assert_int_equal(command_typed(shell, MAKE "a.key", twice), 0);
+    assert_null(strstr(shell->out, "secret")); /* nobody sees it */
+    assert_int_equal(command_typed(shell, MAKE "b.key", other), FC_EXIT_FAILED);
+    assert_non_null(strstr(shell->out, "the second passphrase differs from the first"));
+    assert_int_equal(command_typed(shell, MAKE "b.key", empty), FC_EXIT_FAILED);
+    assert_non_null(strstr(shell->out, "nothing was typed"));
+    command_file(shell, "right.txt", "secret\n");
+    command_file(shell, "wrong.txt", "Secret\n");
+    COMMANDS_HOLD(shell, cases);
+}
+
+/* Another passphrase for a key: the old one is looked at first, and each fault is told as it is. */
+static void sealed_anew(void **state)
+{
+    struct command_shell *shell = *state;
+    static const struct {
+        const char *typed[4];
+        int status;
+        const char *says;
+    } cases[] = {
+        {{"secert\n"}, FC_EXIT_FAILED, "a.key: wrong passphrase"},
+        {{"secret\n", "next\n", "nxet\n"}, FC_EXIT_FAILED, "differs from the first"},
+        {{"secret\n", "\n"}, FC_EXIT_FAILED, "nothing was typed"},
+        {{"secret\n", "next\n", "next\n"}, 0, NULL},
+        {{"secret\n"}, FC_EXIT_FAILED, "a.key: wrong passphrase"},
+    };
+    command_file(shell, "secret.txt", "secret\n");
+    assert_int_equal(command_run(shell, NULL, MAKE "a.key --passphrase-file secret.txt"), 0);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_int_equal(command_typed(shell, "key seal a.key", cases[i].typed), cases[i].status);
+        if (cases[i].says) {
+            assert_non_null(strstr(shell->out, cases[i].says));
+        }
+    }
+}
+
+/* Whoever gives up gets back a terminal that shows what he types. */
+static void given_up(void **state)
+{
+    static const char *const interrupt[] = {"\x03", NULL}, *const later[] = {"secret\n", "\x03",
+                                                                             NULL};
+    assert_int_equal(command_typed(*state, MAKE "c.key", interrupt), 128 + SIGINT);
+    assert_int_equal(command_typed(*state, MAKE "c.key", later), 128 + SIGINT);
+    assert_int_equal(command_run(*state, NULL, "key show c.key"), FC_EXIT_MISSING);
+}
+
+/* The same passphrase however its line ends. */
+static void from_a_file(void **state)
+{
+    static const char *const texts[] = {"secret", "secret\n", "secret\r\n", "secret\nmore\n"};
+    command_file(*state, "first.txt", "secret\n");
+    assert_int_equal(command_run(*state, NULL, MAKE "a.key --passphrase-file first.txt"), 0);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        command_file(*state, "again.txt", texts[i]);
+        assert_int_equal(command_run(*state, NULL, USE "again.txt"), 0);
+    }
+    static const struct command_case cases[] = {
+        {MAKE "b.key --passphrase-file empty.txt", FC_EXIT_FAILED, NULL,
+         "empty.txt: its first line is empty"},
+        {MAKE "b.key --passphrase-file none.txt", FC_EXIT_MISSING, NULL, "none.txt: not found"},
+        {MAKE "b.key --passphrase-file open.txt", FC_EXIT_FAILED, NULL,
+         "open.txt: file permissions"},
+        {USE "open.txt", FC_EXIT_FAILED, NULL, "passphrase's file open.txt: file permissions"},
+        {MAKE "b.key", FC_EXIT_FAILED, NULL, "--passphrase-file"},
+    };
+    char *open_to_all = tempdir_path(((struct command_shell *)*state)->dir, "open.txt");
+    command_file(*state, "empty.txt", "\n");
+    command_file(*state, "open.txt", "secret\n");
+    assert_int_equal(chmod(open_to_all, 0644), 0);
+    free(open_to_all);
+    COMMANDS_HOLD(*state, cases);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(typed_at_a_terminal, setup, teardown),
+        cmocka_unit_test_setup_teardown(sealed_anew, setup, teardown),
+        cmocka_unit_test_setup_teardown(given_up, setup, teardown),
+        cmocka_unit_test_setup_teardown(from_a_file, setup, teardown),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

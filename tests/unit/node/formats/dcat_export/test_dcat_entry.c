@@ -1,0 +1,84 @@
+/* What credentials say, told in DCAT: the fields that harvesters look for. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "node/formats/dcat_export/entry.h"
+#include "store/rdf/graph/names.h"
+
+/* A credential of one subject. */
+#define VC(type, members)                                                                          \
+    "{\"@context\":[\"https://www.w3.org/ns/credentials/v2\"],\"id\":\"https://x.example/1\","     \
+    "\"type\":[\"VerifiableCredential\"],\"credentialSubject\":{\"id\":\"https://x.example/1#s\"," \
+    "\"type\":\"" type "\"," members "}}"
+
+static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
+{
+    return id == FC_RDF_NONE ? "" : (const char *)fc_rdf_term(rdf, id).text.data;
+}
+
+/* What stands at the end of a path of one or two properties. */
+static const char *at(const struct fc_rdf *rdf, const char *first, const char *second)
+{
+    fc_rdf_id id = fc_rdf_object(rdf, fc_rdf_find_iri(rdf, "https://x.example/1"), first);
+    return text_of(rdf, second && id != FC_RDF_NONE ? fc_rdf_object(rdf, id, second) : id);
+}
+
+static void fields_become_statements(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *content, *first, *second, *value;
+    } rows[] = {
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\""), FC_DCT "title", NULL, "Disks"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\""), FC_RDF_TYPE, NULL, FC_DCAT "Resource"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:endpoint\":{\"gx:endpointURL\":"
+                                  "\"https://x.example/api\"}"),
+         FC_DCAT "endpointURL", NULL, "https://x.example/api"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:endpoint\":{\"gx:endpointURL\":"
+                                  "\"https://x.example/api\"}"),
+         FC_RDF_TYPE, NULL, FC_DCAT "DataService"},
+        {VC("gx:ServiceOffering",
+            "\"gx:name\":\"Disks\",\"gx:providedBy\":{\"id\":\"https://p.example/\"}"),
+         FC_DCT "publisher", NULL, "https://p.example/"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:keyword\":[\"raid\"]"),
+         FC_DCAT "keyword", NULL, "raid"},
+        {VC("gx:ServiceOffering", "\"gx:name\":\"Disks\",\"gx:license\":\"https://l.example/1\""),
+         FC_DCT "license", NULL, "https://l.example/1"},
+        {VC("gx:DataProduct", "\"gx:name\":\"Maps\",\"gx:license\":\"https://l.example/1\","
+                              "\"gx:accessURL\":\"https://x.example/get\""),
+         FC_DCAT "distribution", FC_DCAT "accessURL", "https://x.example/get"},
+        {VC("gx:DataProduct", "\"gx:name\":\"Maps\",\"gx:license\":\"https://l.example/1\","
+                              "\"gx:accessURL\":\"https://x.example/get\""),
+         FC_DCAT "distribution", FC_DCT "license", "https://l.example/1"},
+        {VC("gx:LegalPerson", "\"gx:legalName\":\"Nimbus\""), FC_FOAF "name", NULL, "Nimbus"},
+        {VC("gx:LegalPerson", "\"gx:legalName\":\"Nimbus\""), FC_RDF_TYPE, NULL, FC_FOAF "Agent"},
+        {"no document", FC_RDF_TYPE, NULL, FC_DCAT "Resource"},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct fc_dcat_entry entry = {.key = fc_span_str("https://x.example/1"),
+                                            .content = fc_span_str(rows[i].content)};
+        struct fc_rdf *rdf;
+        assert_int_equal(fc_rdf_create(&rdf), FC_OK);
+        assert_int_equal(fc_dcat_entry_describe(rdf, &entry, NULL), FC_OK);
+        fc_rdf_sort(rdf);
+        const char *is = at(rdf, rows[i].first, rows[i].second);
+        if (strcmp(is, rows[i].value) != 0) {
+            fail_msg("%s\n%s is \"%s\", not %s", rows[i].content, rows[i].first, is, rows[i].value);
+        }
+        fc_rdf_destroy(rdf);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(fields_become_statements),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,77 @@
+/* What is written of facets outside of C is what their table says. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "store/index/analyser/facets.h"
+#include "tests/support/golden.h"
+
+#define PARAMETER(id, name, ...)                                                                   \
+    "          {\n"                                                                                \
+    "            \"name\": \"" name "\",\n"                                                        \
+    "            \"in\": \"query\",\n"                                                             \
+    "            \"required\": false,\n"                                                           \
+    "            \"description\": \"Only entries that have one of these values; as `facets` "      \
+    "tells them, or as people call them: `DE`, `Germany` and `Allemagne` are one. The facet "      \
+    "itself is counted as though nothing were chosen.\",\n"                                        \
+    "            \"schema\": {\n"                                                                  \
+    "              \"type\": \"array\",\n"                                                         \
+    "              \"items\": {\n"                                                                 \
+    "                \"type\": \"string\"\n"                                                       \
+    "              }\n"                                                                            \
+    "            },\n"                                                                             \
+    "            \"explode\": true\n"                                                              \
+    "          },\n"
+#define CHOSEN(id, name, ...)                                                                      \
+    ",\n              \"" name "\": {\n"                                                           \
+    "                \"type\": \"array\",\n"                                                       \
+    "                \"minItems\": 1,\n"                                                           \
+    "                \"items\": {\n"                                                               \
+    "                  \"type\": \"string\"\n"                                                     \
+    "                }\n"                                                                          \
+    "              }"
+#define COUNTED(id, name, ...)              "                \"" name "\",\n"
+#define FIELD(id, name, ...)                "                  \"" name "\",\n"
+#define IN_TEXT(id, name, ...)              ", `" name "`"
+#define ROW(id, name, other, found, values) "| `" name "` | " other " | " values " |\n"
+
+/* What stands between two pieces of a file. */
+static const struct {
+    const char *path, *before, *text, *after;
+} places[] = {
+    {"node/http/v1/openapi.json",
+     "as a person types or pastes it.\",\n            \"schema\": {\n"
+     "              \"type\": \"string\"\n            }\n          },\n",
+     FC_FACET_TABLE(PARAMETER), "          {\n            \"name\": \"facets\","},
+    {"node/http/v1/openapi.json",
+     "\"chosen\": {\n            \"type\": \"object\",\n            \"properties\": {",
+     &FC_FACET_TABLE(CHOSEN)[1], "\n            },\n            \"additionalProperties\""},
+    {"node/http/v1/openapi.json",
+     "\"facets\": {\n            \"type\": \"array\",\n            \"items\": {\n"
+     "              \"type\": \"string\",\n              \"enum\": [\n",
+     FC_FACET_TABLE(COUNTED), "                \"all\"\n"},
+    {"node/http/v1/openapi.json",
+     "                  \"provider\",\n                  \"description\",\n",
+     FC_FACET_DOCUMENT_TABLE(FIELD), "                  \"state\",\n"},
+    {"docs/api.md", "or left out, that may have meant more |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
+     " | one of the values given"},
+    {"docs/searching.md", "| field | or | its values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
+     "\n`key` takes"},
+};
+
+static void texts_follow_the_table(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++)
+        assert_true(
+            fc_golden_between(places[i].path, places[i].before, places[i].text, places[i].after));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(texts_follow_the_table)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

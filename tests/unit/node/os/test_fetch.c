@@ -1,0 +1,358 @@
+/* Getting things over HTTP from a server of our own, which answers as servers do on bad days. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <arpa/inet.h>
+#include <netinet/in.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "node/os/fetch.h"
+#include "node/os/gzip.h"
+
+enum { BYTES_MAX = 1000 };
+
+struct server {
+    int fd;
+    unsigned port;
+    atomic_uint asked;
+    pthread_t thread;
+    char request[2048]; /* the last one */
+};
+
+static void say(int fd, const char *head, const void *body, size_t len)
+{
+    char text[512];
+    int size = snprintf(text, sizeof text, "HTTP/1.1 %s\r\nConnection: close\r\n", head);
+    ssize_t sent = send(fd, text, (size_t)size, MSG_NOSIGNAL);
+    size = snprintf(text, sizeof text, "Content-Length: %zu\r\n\r\n", len);
+    sent += send(fd, text, (size_t)size, MSG_NOSIGNAL);
+    sent += send(fd, body, len, MSG_NOSIGNAL);
+    (void)sent; /* who asked may have gone */
+}
+
+static void say_much(int fd)
+{
+    static const uint8_t zeros[BYTES_MAX + 1];
+    struct fc_buf packed = {0};
+    if (fc_gzip_pack(fc_span(zeros, sizeof zeros), &packed) == FC_OK) {
+        say(fd, "200 OK\r\nContent-Encoding: gzip", packed.data, packed.len);
+    }
+    fc_buf_finish(&packed);
+}
+
+/* "/size/N", "/redirect/N": N times, "/packed": too much once it is unpacked, "/cut" and "/none".
+ */
+static void answer(int fd, const char *path)
+{
+    static const char body[BYTES_MAX + 1];
+    static const char cut[] = "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nfour";
+    char head[80];
+    unsigned long number = strtoul(path + strcspn(path, "0123456789 "), NULL, 10);
+    if (strncmp(path, "/size/", 6) == 0) {
+        say(fd, "200 OK", body, number);
+    } else if (strncmp(path, "/redirect/0", 11) == 0) {
+        say(fd, "404 Not Found", "gone", 4);
+    } else if (strncmp(path, "/redirect/", 10) == 0) {
+        snprintf(head, sizeof head, "302 Found\r\nLocation: /redirect/%lu", number - 1);
+        say(fd, head, "", 0);
+    } else if (strncmp(path, "/away", 5) == 0) { /* to this server by another name */
+        const char *host = strstr(path, "Host: 127.0.0.1:");
+        snprintf(head, sizeof head, "302 Found\r\nLocation: http://localhost:%lu/head",
+                 host ? strtoul(host + 16, NULL, 10) : 0);
+        say(fd, head, "", 0);
+    } else if (strncmp(path, "/file", 5) == 0) {
+        say(fd, "302 Found\r\nLocation: file:///etc/hostname", "", 0);
+    } else if (strncmp(path, "/packed", 7) == 0) {
+        say_much(fd);
+    } else if (strncmp(path, "/head", 5) == 0) {
+        say(fd,
+            "200 OK\r\nContent-Type: Text/Turtle; charset=utf-8\r\nETag: \"a\"\r\n"
+            "Link: </first>; rel=\"first\", <?page=2>; title=\"a; b\"; rel=\"next last\"\r\n"
+            "Last-Modified: Sun, 06 Nov 1994 08:49:37 GMT\r\nRetry-After: 120",
+            "body", 4);
+    } else if (strncmp(path, "/cut", 4) == 0) {
+        ssize_t sent = send(fd, cut, sizeof cut - 1, MSG_NOSIGNAL);
+        (void)sent;
+    }
+}
+
+static void *serve(void *ctx)
+{
+    struct server *server = ctx;
+    for (int fd; (fd = accept(server->fd, NULL, NULL)) >= 0; close(fd)) {
+        ssize_t len = recv(fd, server->request, sizeof server->request - 1, 0);
+        server->request[len > 0 ? len : 0] = 0;
+        atomic_fetch_add(&server->asked, 1);
+        answer(fd, server->request + strcspn(server->request, " ") + 1);
+    }
+    return NULL;
+}
+
+static int setup(void **state)
+{
+    static struct server servers[6], *next = servers; /* one for each test that wants one */
+    struct server *server = next++;
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    socklen_t len = sizeof at;
+    setenv("no_proxy", "*", 1);
+    server->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (bind(server->fd, (struct sockaddr *)&at, sizeof at) != 0 || listen(server->fd, 8) != 0 ||
+        getsockname(server->fd, (struct sockaddr *)&at, &len) != 0) {
+        return -1;
+    }
+    server->port = ntohs(at.sin_port);
+    *state = server;
+    return pthread_create(&server->thread, NULL, serve, server);
+}
+
+static int teardown(void **state)
+{
+    struct server *server = *state;
+    shutdown(server->fd, SHUT_RDWR); /* which ends accept() */
+    pthread_join(server->thread, NULL);
+    close(server->fd);
+    return 0;
+}
+
+static struct fc_fetch *fetcher(uint64_t timeout_ms, bool public_only)
+{
+    const struct fc_fetch_setup wanted = {.timeout_ms = timeout_ms,
+                                          .bytes_max = BYTES_MAX,
+                                          .accept = "text/turtle",
+                                          .public_only = public_only};
+    struct fc_fetch *fetch;
+    assert_int_equal(fc_fetch_create(&wanted, &fetch), FC_OK);
+    return fetch;
+}
+
+static void each_answer_has_its_code(void **state)
+{
+    struct server *server = *state;
+    static const struct {
+        const char *path;
+        enum fc_err err;
+        unsigned status;
+        size_t len;
+    } rows[] = {
+        {"/size/0", FC_OK, 200, 0},         {"/size/1000", FC_OK, 200, BYTES_MAX},
+        {"/size/1001", FC_E_BOUND, 200, 0}, {"/packed", FC_E_BOUND, 200, 0},
+        {"/redirect/5", FC_OK, 404, 4}, /* its body is an answer, too */
+        {"/redirect/6", FC_E_IO, 302, 0},   {"/file", FC_E_ARG, 302, 0},
+        {"/cut", FC_E_IO, 200, 0},          {"/none", FC_E_IO, 0, 0},
+        {"/size/1", FC_OK, 200, 1}, /* nothing before it is left */
+    };
+    struct fc_fetch *fetch = fetcher(5000, false);
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char url[80], fault[200];
+        unsigned status;
+        struct fc_buf out = {0};
+        fc_buf_append(&out, "before", 6);
+        snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, rows[i].path);
+        enum fc_err err = fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault);
+        if (err != rows[i].err || status != rows[i].status) {
+            fail_msg("%s: %d, status %u, %s", rows[i].path, err, status, fault);
+        }
+        assert_int_equal(fault[0] == 0, err == FC_OK);
+        assert_memory_equal(out.data, "before", 6);
+        if (err == FC_OK) {
+            assert_int_equal(out.len, 6 + rows[i].len);
+        }
+        fc_buf_finish(&out);
+    }
+    assert_non_null(strstr(server->request, "\r\nAccept: text/turtle\r\n"));
+    assert_non_null(strstr(server->request, "\r\nUser-Agent: fedcat/"));
+    fc_fetch_destroy(fetch);
+}
+
+static void what_is_handed_in_goes_with_its_type(void **state)
+{
+    struct server *server = *state;
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_buf out = {0};
+    char url[80], fault[200];
+    unsigned status;
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/redirect/1", server->port);
+    assert_int_equal(fc_fetch_post(fetch, url, "text/x-test", fc_span_str("handed in"), &out,
+                                   &status, fault, sizeof fault),
+                     FC_OK);
+    assert_int_equal(status, 404);
+    assert_memory_equal(server->request, "POST /redirect/0 ", 17);
+    assert_non_null(strstr(server->request, "\r\nContent-Type: text/x-test\r\n"));
+    assert_non_null(strstr(server->request, "\r\n\r\nhanded in"));
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
+    assert_memory_equal(server->request, "GET /redirect/0 ", 16);
+    assert_null(strstr(server->request, "text/x-test"));
+    fc_buf_finish(&out);
+    fc_fetch_destroy(fetch);
+}
+
+/* Whoever a redirect leads to is not shown what the host at hand wants to see. */
+static void a_credential_stays_with_its_host(void **state)
+{
+    struct server *server = *state;
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_fetch_head head;
+    struct fc_buf out = {0};
+    char url[80], fault[200];
+    unsigned status;
+    const struct fc_fetch_request request = {.url = url,
+                                             .authorization = "Bearer secret",
+                                             .type = "text/x-test",
+                                             .body = fc_span_str("asked")};
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/head", server->port);
+    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, fault, sizeof fault),
+                     FC_OK);
+    assert_memory_equal(server->request, "POST /head ", 11);
+    assert_non_null(strstr(server->request, "\r\nAuthorization: Bearer secret\r\n"));
+    assert_non_null(strstr(server->request, "\r\n\r\nasked"));
+    assert_string_equal(head.type, "text/turtle");
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/away", server->port);
+    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, fault, sizeof fault),
+                     FC_OK);
+    assert_non_null(strstr(server->request, "\r\nHost: localhost:"));
+    assert_null(strstr(server->request, "secret"));
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
+    assert_null(strstr(server->request, "secret"));
+    fc_buf_finish(&out);
+    fc_fetch_destroy(fetch);
+}
+
+/* What is held is told by its tag, else by its date. */
+static void heads_say_more(void **state)
+{
+    struct server *server = *state;
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_fetch_head head, known = {.etag = "\"a\"", .modified = "yesterday"};
+    struct fc_buf out = {0};
+    char url[80], next[100], fault[200];
+    unsigned status;
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/head", server->port);
+    snprintf(next, sizeof next, "%s?page=2", url);
+    assert_int_equal(
+        fc_fetch_get_newer(fetch, url, NULL, &out, &head, &status, fault, sizeof fault), FC_OK);
+    assert_string_equal(head.url, url);
+    assert_string_equal(head.next, next);
+    assert_string_equal(head.type, "text/turtle");
+    assert_string_equal(head.etag, "\"a\"");
+    assert_string_equal(head.modified, "Sun, 06 Nov 1994 08:49:37 GMT");
+    assert_int_equal(head.retry_ms, 120000);
+    assert_null(strstr(server->request, "\r\nIf-"));
+    assert_int_equal(
+        fc_fetch_get_newer(fetch, url, &known, &out, &head, &status, fault, sizeof fault), FC_OK);
+    assert_non_null(strstr(server->request, "\r\nIf-None-Match: \"a\"\r\n"));
+    known.etag[0] = 0;
+    assert_int_equal(
+        fc_fetch_get_newer(fetch, url, &known, &out, &head, &status, fault, sizeof fault), FC_OK);
+    assert_non_null(strstr(server->request, "\r\nIf-Modified-Since: yesterday\r\n"));
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_OK);
+    assert_null(strstr(server->request, "\r\nIf-"));
+    fc_buf_finish(&out);
+    fc_fetch_destroy(fetch);
+}
+
+/* As it arrives; a disk that is full is told, and is no reason to ask once more. */
+static void an_answer_goes_into_a_file(void **state)
+{
+    struct server *server = *state;
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_fetch_head head;
+    char url[80], fault[200];
+    unsigned status;
+    FILE *file = tmpfile(), *full = fopen("/dev/full", "we");
+    struct fc_fetch_request request = {.url = url, .file = file};
+    assert_non_null(file);
+    assert_non_null(full);
+    assert_int_equal(setvbuf(full, NULL, _IONBF, 0), 0);
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/size/900", server->port);
+    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
+                     FC_OK);
+    assert_int_equal(ftell(file), 900);
+    request.bytes_max = 899;
+    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
+                     FC_E_BOUND);
+    assert_string_equal(fault, "the answer is larger than 899 bytes");
+    request = (struct fc_fetch_request){.url = url, .file = full};
+    assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
+                     FC_E_FULL);
+    assert_string_equal(fault, "the answer cannot be written to the disk: No space left on device");
+    (void)fclose(file);
+    (void)fclose(full);
+    fc_fetch_destroy(fetch);
+}
+
+static void what_is_no_address_is_not_asked(void **state)
+{
+    (void)state;
+    static const char *const urls[] = {"", "http://", "file:///etc/hostname", "http://a b/"};
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_buf out = {0};
+    for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++) {
+        char fault[200];
+        unsigned status;
+        assert_int_equal(fc_fetch_get(fetch, urls[i], &out, &status, fault, sizeof fault),
+                         FC_E_ARG);
+        assert_true(fault[0] != 0);
+    }
+    assert_int_equal(out.len, 0);
+    fc_fetch_destroy(fetch);
+    fc_fetch_destroy(NULL);
+}
+
+/* The server of this machine is there, but is not for strangers to have asked. */
+static void private_addresses_are_denied(void **state)
+{
+    struct server *server = *state;
+    struct fc_fetch *fetch = fetcher(5000, true);
+    struct fc_buf out = {0};
+    char url[80], fault[200];
+    unsigned status;
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/size/1", server->port);
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_E_DENIED);
+    assert_int_equal(atomic_load(&server->asked), 0);
+    fc_fetch_destroy(fetch);
+}
+
+static void waiting_has_an_end(void **state)
+{
+    (void)state;
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    socklen_t len = sizeof at;
+    int silent = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    assert_int_equal(bind(silent, (struct sockaddr *)&at, sizeof at), 0);
+    assert_int_equal(listen(silent, 1), 0);
+    assert_int_equal(getsockname(silent, (struct sockaddr *)&at, &len), 0);
+    struct fc_fetch *fetch = fetcher(50, false);
+    struct fc_buf out = {0};
+    char url[80], fault[200];
+    unsigned status;
+    snprintf(url, sizeof url, "http://127.0.0.1:%u/", ntohs(at.sin_port));
+    assert_int_equal(fc_fetch_get(fetch, url, &out, &status, fault, sizeof fault), FC_E_IO);
+    assert_int_equal(status, 0);
+    fc_fetch_destroy(fetch);
+    close(silent);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(each_answer_has_its_code, setup, teardown),
+        cmocka_unit_test_setup_teardown(what_is_handed_in_goes_with_its_type, setup, teardown),
+        cmocka_unit_test_setup_teardown(heads_say_more, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_credential_stays_with_its_host, setup, teardown),
+        cmocka_unit_test_setup_teardown(an_answer_goes_into_a_file, setup, teardown),
+        cmocka_unit_test(what_is_no_address_is_not_asked),
+        cmocka_unit_test_setup_teardown(private_addresses_are_denied, setup, teardown),
+        cmocka_unit_test(waiting_has_an_end),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

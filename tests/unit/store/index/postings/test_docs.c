@@ -1,0 +1,95 @@
+/* Values of sets are patched as they lie, in each of their forms: held against the library's sets.
+ */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "store/index/postings/docs.h"
+#include "tests/support/rng.h"
+
+enum { CHUNK = 3, BASE = CHUNK << FC_DOCS_CHUNK_BITS, MOST = 9000 };
+
+/* Few or many, scattered or in runs, mostly in order; often at the ends of the chunk. */
+static size_t draw(uint64_t *rng, uint32_t list[MOST])
+{
+    static const uint32_t sizes[] = {1, 4, 300, MOST}, steps[] = {1, 2, 14};
+    size_t wanted = test_rng_below(rng, sizes[test_rng_below(rng, 4)] + 1), count = 0;
+    uint32_t step = steps[test_rng_below(rng, 3)], where = (uint32_t)test_rng_below(rng, 3);
+    uint32_t low = where == 0   ? 0
+                   : where == 1 ? FC_DOCS_CHUNK - (uint32_t)wanted
+                                : (uint32_t)test_rng_below(rng, FC_DOCS_CHUNK);
+    for (; count < wanted && low < FC_DOCS_CHUNK; low += 1 + (uint32_t)test_rng_below(rng, step))
+        list[count++] = BASE + low;
+    if (count > 1 && test_rng_below(rng, 8) == 0) {
+        uint32_t first = list[0];
+        list[0] = list[count - 1];
+        list[count - 1] = first;
+    }
+    return count;
+}
+
+static void check(struct fc_span value, const struct fc_docs *model)
+{
+    struct fc_docs *read = fc_docs_create();
+    if (value.len > 0)
+        assert_int_equal(fc_docs_unpack(read, CHUNK, value), FC_OK);
+    assert_int_equal(fc_docs_count(read), fc_docs_count(model));
+    assert_int_equal(fc_docs_count_and(read, model), fc_docs_count(model));
+    fc_docs_destroy(read);
+}
+
+static void patches_come_to_what_sets_do(void **state)
+{
+    static uint32_t in[MOST], out[MOST];
+    unsigned forms[UINT8_MAX + 1] = {0};
+    uint64_t rng = 1;
+    (void)state;
+    for (unsigned round = 0; round < 300; round++) {
+        struct fc_docs *model = fc_docs_create();
+        struct fc_buf value = {0};
+        for (unsigned i = 0; i < 6; i++) {
+            struct fc_buf next = {0};
+            size_t in_count = test_rng_below(&rng, 3) ? draw(&rng, in) : 0;
+            size_t out_count = test_rng_below(&rng, 3) ? draw(&rng, out) : 0;
+            assert_int_equal(
+                fc_docs_patch(CHUNK, fc_buf_span(&value), out, out_count, in, in_count, &next),
+                FC_OK);
+            for (size_t k = 0; k < out_count; k++)
+                fc_docs_remove(model, out[k]);
+            fc_docs_add_many(model, in, in_count);
+            fc_buf_finish(&value);
+            value = next;
+            check(fc_buf_span(&value), model);
+            forms[value.len > 0 ? value.data[0] : 0]++;
+        }
+        fc_buf_finish(&value);
+        fc_docs_destroy(model);
+    }
+    assert_true(forms[0] > 20 && forms['A'] > 20 && forms['B'] > 20 && forms['R'] > 20);
+}
+
+static void damage_is_not_patched(void **state)
+{
+    static const uint8_t falls[] = {'A', 9, 0, 3, 0}, short_bits[] = {'B', 1, 2, 3};
+    const uint32_t doc = BASE + 3;
+    struct fc_buf out = {0};
+    (void)state;
+    assert_int_equal(fc_docs_patch(CHUNK, fc_span(falls, sizeof falls), &doc, 1, NULL, 0, &out),
+                     FC_E_CORRUPT);
+    assert_int_equal(
+        fc_docs_patch(CHUNK, fc_span(short_bits, sizeof short_bits), NULL, 0, &doc, 1, &out),
+        FC_E_CORRUPT);
+    fc_buf_finish(&out);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(patches_come_to_what_sets_do),
+        cmocka_unit_test(damage_is_not_patched),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

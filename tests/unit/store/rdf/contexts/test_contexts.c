@@ -1,0 +1,108 @@
+/* Where contexts are found, and in which order. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "store/rdf/contexts/contexts.h"
+#include "tests/support/tempdir.h"
+
+static char folder[256];
+
+static void save(const char *name, const char *text)
+{
+    char path[512];
+    snprintf(path, sizeof path, "%s/%s", folder, name);
+    for (char *slash = path + strlen(folder) + 1; (slash = strchr(slash, '/')); slash++) {
+        *slash = '\0';
+        (void)mkdir(path, 0700);
+        *slash = '/';
+    }
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    assert_true(fputs(text, file) >= 0);
+    assert_int_equal(fclose(file), 0);
+}
+
+/* One participant has published a context. */
+static enum fc_err entry(void *ctx, const struct fc_hash *publisher, struct fc_span key,
+                         struct fc_buf *content)
+{
+    const struct fc_hash *who = ctx;
+    fc_buf_append(content, "rest", 4); /* of a content that then cannot be read whole */
+    if (memcmp(who, publisher, sizeof *who) != 0 ||
+        !fc_span_eq(key, fc_span_str("https://firma.example/own")))
+        return FC_E_MISSING;
+    content->len -= 4;
+    fc_buf_append(content, "entry", 5);
+    return fc_buf_check(content);
+}
+
+static void expect(const struct fc_contexts *contexts, const char *address, const char *text)
+{
+    struct fc_buf out = {0};
+    enum fc_err err = fc_contexts_find(contexts, fc_span_str(address), &out);
+    assert_int_equal(err, text ? FC_OK : FC_E_MISSING);
+    fc_buf_append(&out, "", 1);
+    if (!strstr((char *)out.data, text ? text : ""))
+        fail_msg("%s: %s", address, (char *)out.data);
+    assert_true(text || out.len == 1);
+    fc_buf_finish(&out);
+}
+
+static void test_folder(void **state)
+{
+    (void)state;
+    const struct fc_contexts contexts = {.folder = folder};
+    save("data.example/terms/v1", "one");
+    save("data.example/terms/v2.jsonld", "two");
+    save("data.example/query?v=3", "three");
+    save("www.w3.org/ns/credentials/v2", "four");
+    save("secret", "five");
+    expect(&contexts, "https://data.example/terms/v1", "one");
+    expect(&contexts, "http://data.example/terms/v1#", "one");
+    expect(&contexts, "https://data.example/terms/v2", "two");
+    expect(&contexts, "https://data.example/terms/v2.jsonld", "two");
+    expect(&contexts, "https://data.example/query?v=3", "three");
+    expect(&contexts, "https://data.example/terms", NULL); /* a folder */
+    expect(&contexts, "https://www.w3.org/ns/credentials/v2", "BitstringStatusList");
+    expect(&contexts, "https://data.example/../secret", NULL);
+    expect(&contexts, "https://../../etc/passwd", NULL);
+    expect(&contexts, "file:///etc/passwd", NULL);
+    expect(&contexts, "https://", NULL);
+    expect(NULL, "https://data.example/terms/v1", NULL);
+}
+
+static void test_publisher(void **state)
+{
+    (void)state;
+    struct fc_hash one = {{1}};
+    struct fc_contexts contexts = {folder, entry, &one, {{1}}};
+    expect(&contexts, "https://firma.example/own", "entry");
+    expect(&contexts, "https://www.w3.org/ns/did/v1", "alsoKnownAs");
+    contexts.publisher.b[0] = 2; /* another one's document */
+    expect(&contexts, "https://firma.example/own", NULL);
+    save("firma.example/own", "file");
+    contexts.publisher.b[0] = 1;
+    expect(&contexts, "https://firma.example/own", "file");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_folder),
+        cmocka_unit_test(test_publisher),
+    };
+    char *made = tempdir_create();
+    snprintf(folder, sizeof folder, "%s", made);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    tempdir_destroy(made);
+    return failed;
+}

@@ -1,0 +1,149 @@
+/* Contexts in the program: each can be used, and says what its publisher does. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/json/jcs.h"
+#include "store/os/file.h"
+#include "store/rdf/contexts/published.h"
+#include "store/rdf/jsonld/jsonld.h"
+#include "tests/support/data.h"
+
+#define TABLE FEDCAT_SOURCE_DIR "/store/rdf/contexts/published.table"
+
+static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
+{
+    (void)ctx;
+    return fc_context_published(address, false, text);
+}
+
+/* What a property or type means under a context; "" when it means nothing. */
+static const char *meaning(const char *address, const char *text)
+{
+    static char iri[200];
+    char document[400];
+    struct fc_ld *ld;
+    const struct fc_ld_items *items;
+    const struct fc_ld_options options = {.load = load};
+    snprintf(document, sizeof document, "{\"@context\":\"%s\",\"%s\":\"urn:x\",\"@id\":\"urn:s\"}",
+             address, text);
+    iri[0] = '\0';
+    assert_int_equal(fc_ld_create(&options, &ld), FC_OK);
+    enum fc_err err = fc_ld_expand(ld, fc_span_str(document), NULL, &items);
+    if (err != FC_OK)
+        fail_msg("%s: %s", address, fc_ld_fault(ld)->text);
+    const struct fc_ld_property *first = items->first ? items->first->properties.first : NULL;
+    if (first)
+        snprintf(iri, sizeof iri, "%.*s", (int)first->iri.len, (const char *)first->iri.data);
+    fc_ld_destroy(ld);
+    return iri;
+}
+
+/* Strictly, so that a term which is none, or a context that it needs and lacks, shows. */
+static void test_all_can_be_used(void **state)
+{
+    (void)state;
+    struct fc_buf table = {0};
+    size_t count = 0;
+    assert_int_equal(fc_file_read(TABLE, 1 << 20, &table), FC_OK);
+    fc_buf_append(&table, "", 1);
+    for (char *line = strtok((char *)table.data, "\n"); line; line = strtok(NULL, "\n")) {
+        char address[200];
+        if (line[0] < '0' || line[0] > '9')
+            continue;
+        line += strspn(line, "0123456789 ~");
+        snprintf(address, sizeof address, "%s", line); /* a star fits itself */
+        meaning(address, "urn:p");
+        count++;
+    }
+    assert_true(count > 40);
+    fc_buf_finish(&table);
+}
+
+static void test_terms_mean_what_they_should(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *address, *text, *iri;
+    } cases[] = {
+        {"https://www.w3.org/ns/credentials/v2", "name", "https://schema.org/name"},
+        {"https://www.w3.org/ns/did/v1", "alsoKnownAs",
+         "https://www.w3.org/ns/activitystreams#alsoKnownAs"},
+        {"https://w3id.org/security/v2", "proofPurpose", "https://w3id.org/security#proofPurpose"},
+        {"https://w3id.org/gaia-x/2411#", "legalAddress",
+         "https://w3id.org/gaia-x/2411#legalAddress"},
+        {"https://w3id.org/gaia-x/2511#", "legalAddress",
+         "https://w3id.org/gaia-x/2511#legalAddress"},
+        {"https://w3id.org/gaia-x/development#", "name", "https://schema.org/name"},
+        {"https://semiceu.github.io/DCAT-AP/releases/3.0.0/context/dcat-ap.jsonld", "title",
+         "http://purl.org/dc/terms/title"},
+        {"http://www.w3.org/ns/odrl.jsonld", "permission",
+         "http://www.w3.org/ns/odrl/2/permission"},
+        {"https://schema.org", "license", "http://schema.org/license"},
+        {"http://schema.org/", "unheardOf", "http://schema.org/unheardOf"},
+        {"https://www.w3.org/ns/activitystreams", "published",
+         "https://www.w3.org/ns/activitystreams#published"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        assert_string_equal(meaning(cases[i].address, cases[i].text), cases[i].iri);
+}
+
+/* Signatures need the published words and no others. */
+static void test_near_ones_are_not_exact(void **state)
+{
+    (void)state;
+    struct fc_buf out = {0};
+    struct fc_span schema = fc_span_str("https://schema.org/"), none = fc_span_str("https://x/");
+    assert_int_equal(fc_context_published(schema, true, &out), FC_E_MISSING);
+    assert_int_equal(fc_context_published(schema, false, &out), FC_OK);
+    assert_int_equal(fc_context_published(none, false, &out), FC_E_MISSING);
+    assert_int_equal(fc_context_published(fc_span_str(""), false, &out), FC_E_MISSING);
+    assert_int_equal(
+        fc_context_published(fc_span_str("https://www.w3.org/ns/credentials/v2"), true, &out),
+        FC_OK);
+    fc_buf_finish(&out);
+}
+
+static void test_the_same_as_published(void **state)
+{
+    (void)state;
+    static const char *const pairs[][2] = {
+        {"https://w3id.org/dspace/2025/1/context.jsonld", "dspace.jsonld"},
+        {"https://w3id.org/dspace/2025/1/odrl-profile.jsonld", "odrl.jsonld"},
+    };
+    for (size_t i = 0; i < 2; i++) {
+        struct fc_buf published = {0}, ours = {0}, texts[2] = {{0}, {0}};
+        char fault[200];
+        const char *path = data_path("dsp-2025-1/context/%s", pairs[i][1]);
+        assert_int_equal(fc_file_read(path, 1 << 20, &published), FC_OK);
+        assert_int_equal(fc_context_published(fc_span_str(pairs[i][0]), true, &ours), FC_OK);
+        assert_int_equal(fc_jcs_write(fc_buf_span(&published), &texts[0], fault, sizeof fault),
+                         FC_OK);
+        assert_int_equal(fc_jcs_write(fc_buf_span(&ours), &texts[1], fault, sizeof fault), FC_OK);
+        fc_buf_append(&texts[0], "", 1);
+        fc_buf_append(&texts[1], "", 1);
+        assert_string_equal((char *)texts[0].data, (char *)texts[1].data);
+        fc_buf_finish(&published);
+        fc_buf_finish(&ours);
+        fc_buf_finish(&texts[0]);
+        fc_buf_finish(&texts[1]);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_all_can_be_used),
+        cmocka_unit_test(test_terms_mean_what_they_should),
+        cmocka_unit_test(test_near_ones_are_not_exact),
+        cmocka_unit_test(test_the_same_as_published),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

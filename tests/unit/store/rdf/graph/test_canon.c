@@ -1,0 +1,227 @@
+/* The canonical form of statements, against W3C's tests of it (RDFC-1.0). */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "net/wire/rng.h"
+#include "store/json/json.h"
+#include "store/os/file.h"
+#include "store/rdf/graph/canon.h"
+#include "store/rdf/parse/read.h"
+#include "tests/support/data.h"
+
+enum { TEXT_MAX = 4 * 1024 * 1024 };
+
+static struct fc_rdf *read_nquads(struct fc_span text)
+{
+    struct fc_rdf *rdf;
+    struct fc_rdf_fault fault;
+    assert_int_equal(fc_rdf_create(&rdf), FC_OK);
+    if (fc_rdf_read(rdf, FC_RDF_NQUADS, text, NULL, NULL, &fault) != FC_OK)
+        fail_msg("%u: %s", fault.line, fault.text);
+    fc_rdf_sort(rdf);
+    return rdf;
+}
+
+/* A zero byte is no text to us, as everywhere: it is cut out of the one test that has it. */
+static void cut(struct fc_buf *text, const char *what)
+{
+    uint8_t *at;
+    while ((at = memmem(text->data, text->len, what, strlen(what)))) {
+        uint8_t *behind = at + strlen(what);
+        memmove(at, behind, (size_t)(text->data + text->len - behind));
+        text->len -= strlen(what);
+    }
+}
+
+static void read_file(const char *name, struct fc_buf *bytes)
+{
+    char path[1024];
+    fc_rdf_format(path, sizeof path, "%s/%s", data_path("w3c/rdf-canon"), name);
+    if (fc_file_read(path, TEXT_MAX, bytes) != FC_OK)
+        fail_msg("%s cannot be read", path);
+    cut(bytes, "\\u0000");
+    cut(bytes, "\\U00000000");
+}
+
+static const char *text_of(const struct fc_json_value *value, const char *key)
+{
+    const char *text = fc_json_get_text(value, key);
+    return text ? text : "";
+}
+
+/* {"e0":"c14n0"}: each label that was given, and what became of it. */
+static bool maps(const struct fc_rdf *rdf, const uint32_t *labels, struct fc_span wanted)
+{
+    struct fc_json_value *map;
+    size_t named = 0;
+    bool same = true;
+    assert_int_equal(fc_json_parse(wanted, &map, NULL), FC_OK);
+    for (uint32_t i = 0; i < fc_rdf_term_count(rdf); i++) {
+        char label[16];
+        if (labels[i] == UINT32_MAX)
+            continue;
+        fc_rdf_format(label, sizeof label, "c14n%u", labels[i]);
+        same =
+            same && strcmp(text_of(map, (const char *)fc_rdf_term(rdf, i).text.data), label) == 0;
+        named++;
+    }
+    for (const uint8_t *c = wanted.data; c < wanted.data + wanted.len; c++)
+        named -= *c == ':';
+    fc_json_free(map);
+    return same && named == 0;
+}
+
+/* What is wrong; NULL: nothing. */
+static const char *fail_of(const struct fc_json_value *test)
+{
+    const char *type = text_of(test, "type"), *failure = NULL;
+    struct fc_buf action = {0}, result = {0}, is = {0};
+    uint32_t *labels = NULL;
+    bool sha384 = strcmp(text_of(test, "hashAlgorithm"), "SHA384") == 0;
+    read_file(text_of(test, "action"), &action);
+    struct fc_rdf *rdf = read_nquads(fc_buf_span(&action));
+    enum fc_err err =
+        fc_canon(rdf, sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256, FC_CANON_WORK, &is, &labels);
+    if (strcmp(type, "rdfc:RDFC10NegativeEvalTest") == 0) {
+        failure = err == FC_E_BOUND ? NULL : "has no bound";
+    } else if (err != FC_OK) {
+        failure = fc_err_name(err);
+    } else {
+        read_file(text_of(test, "result"), &result);
+        bool same = strcmp(type, "rdfc:RDFC10MapTest") == 0
+                        ? maps(rdf, labels, fc_buf_span(&result))
+                        : fc_span_eq(fc_buf_span(&is), fc_buf_span(&result));
+        failure = same ? NULL : "comes out otherwise";
+    }
+    free(labels);
+    fc_buf_finish(&action);
+    fc_buf_finish(&result);
+    fc_buf_finish(&is);
+    fc_rdf_destroy(rdf);
+    return failure;
+}
+
+static void w3c(void **state)
+{
+    struct fc_buf text = {0};
+    struct fc_json_value *manifest;
+    unsigned failed = 0;
+    (void)state;
+    assert_int_equal(fc_file_read(data_path("w3c/rdf-canon/manifest.jsonld"), TEXT_MAX, &text),
+                     FC_OK);
+    assert_int_equal(fc_json_parse(fc_buf_span(&text), &manifest, NULL), FC_OK);
+    const struct fc_json_value *entries = fc_json_get(manifest, "entries");
+    for (size_t i = 0; i < fc_json_count(entries); i++) {
+        const struct fc_json_value *test = fc_json_at(entries, i);
+        const char *failure = fail_of(test);
+        if (failure)
+            print_error("%s: %s\n", text_of(test, "id"), failure);
+        failed += failure != NULL;
+    }
+    assert_true(fc_json_count(entries) > 60);
+    assert_int_equal(failed, 0);
+    fc_json_free(manifest);
+    fc_buf_finish(&text);
+}
+
+/* Random statements about few nodes, most of them blank and alike: as text, in any order and with
+ * other labels. */
+enum { STATEMENTS = 12, NODES = 6, TEXTS = 1000 };
+
+static void write_shuffled(struct fc_rng *rng, const uint8_t parts[STATEMENTS][4],
+                           struct fc_buf *out)
+{
+    size_t order[STATEMENTS];
+    unsigned mask = (unsigned)fc_rng_below(rng, 1000);
+    for (size_t i = 0; i < STATEMENTS; i++) {
+        size_t at = fc_rng_below(rng, i + 1);
+        order[i] = order[at];
+        order[at] = i;
+    }
+    for (size_t i = 0; i < STATEMENTS; i++) {
+        const uint8_t *part = parts[order[i]]; /* subject, property, object, graph */
+        char object[32] = "<u:o>", graph[32] = "", line[128];
+        if (part[2] < NODES)
+            fc_rdf_format(object, sizeof object, "_:x%u", part[2] ^ mask);
+        if (part[3] < 2)
+            fc_rdf_format(graph, sizeof graph, "_:x%u", part[3] ^ mask);
+        fc_rdf_format(line, sizeof line, "_:x%u <u:p%u> %s %s .\n", part[0] ^ mask, part[1], object,
+                      graph);
+        fc_buf_append(out, line, strlen(line));
+    }
+}
+
+static void canonical(const struct fc_buf *text, struct fc_buf *out)
+{
+    struct fc_rdf *rdf = read_nquads(fc_buf_span(text));
+    assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, out, NULL), FC_OK);
+    fc_rdf_destroy(rdf);
+}
+
+static void order_and_labels_do_not_matter(void **state)
+{
+    static const uint8_t seed[32] = {7};
+    struct fc_rng rng;
+    (void)state;
+    fc_rng_init(&rng, seed);
+    for (unsigned i = 0; i < TEXTS; i++) {
+        struct fc_buf one = {0}, other = {0}, left = {0}, right = {0}, again = {0};
+        uint8_t parts[STATEMENTS][4];
+        for (size_t k = 0; k < STATEMENTS; k++) {
+            parts[k][0] = (uint8_t)fc_rng_below(&rng, NODES);
+            parts[k][1] = (uint8_t)fc_rng_below(&rng, 2);
+            parts[k][2] = (uint8_t)fc_rng_below(&rng, NODES + 1);
+            parts[k][3] = (uint8_t)fc_rng_below(&rng, 4);
+        }
+        write_shuffled(&rng, parts, &one);
+        write_shuffled(&rng, parts, &other);
+        canonical(&one, &left);
+        canonical(&other, &right);
+        canonical(&left, &again);
+        if (!fc_span_eq(fc_buf_span(&left), fc_buf_span(&right)) ||
+            !fc_span_eq(fc_buf_span(&left), fc_buf_span(&again)))
+            fail_msg("%.*s\nis %.*s", (int)one.len, (char *)one.data, (int)left.len,
+                     (char *)left.data);
+        fc_buf_finish(&one);
+        fc_buf_finish(&other);
+        fc_buf_finish(&left);
+        fc_buf_finish(&right);
+        fc_buf_finish(&again);
+    }
+}
+
+/* A ring of nodes that are all alike: each leads to the next, without end. */
+static void work_has_a_bound(void **state)
+{
+    static const size_t lengths[] = {100, 100000};
+    (void)state;
+    for (size_t i = 0; i < 2; i++) {
+        struct fc_buf text = {0}, out = {0};
+        for (size_t k = 0; k < lengths[i]; k++) {
+            char line[64];
+            fc_rdf_format(line, sizeof line, "_:n%zu <u:next> _:n%zu .\n", k, (k + 1) % lengths[i]);
+            fc_buf_append(&text, line, strlen(line));
+        }
+        struct fc_rdf *rdf = read_nquads(fc_buf_span(&text));
+        assert_int_equal(fc_canon(rdf, FC_CANON_SHA256, FC_CANON_WORK, &out, NULL),
+                         i == 0 ? FC_OK : FC_E_BOUND);
+        fc_rdf_destroy(rdf);
+        fc_buf_finish(&text);
+        fc_buf_finish(&out);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(w3c),
+        cmocka_unit_test(order_and_labels_do_not_matter),
+        cmocka_unit_test(work_has_a_bound),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
