@@ -1,7 +1,7 @@
 /* The state of one core, for the files of session, exchange and core, and for nothing else. What
  * the parts do with it is in their own headers: a file calls only those below it. */
-#ifndef FC_NET_INSIDE_H
-#define FC_NET_INSIDE_H
+#ifndef FC_NET_SESSION_INSIDE_H
+#define FC_NET_SESSION_INSIDE_H
 
 #include "net/session/audit.h"
 #include "net/session/config.h"

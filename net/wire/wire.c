@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/members.h"
+#include "store/base/field_table.h"
 
 /* -- members ----------------------------------------------------------------------------------- */
 
@@ -14,13 +14,13 @@ static const struct fc_member mark_members[] = {
 
 static void put_mark(struct fc_buf *out, const void *member)
 {
-    fc_members_put(out, mark_members, member);
+    fc_fields_put(out, mark_members, member);
 }
 
 static void get_mark(struct fc_unpack *in, void *member)
 {
     const struct fc_wire_mark *got = member;
-    fc_members_get(in, mark_members, member);
+    fc_fields_get(in, mark_members, member);
     if (got->prev > got->index)
         fc_unpack_fail(in, FC_E_FORMAT);
 }
@@ -272,7 +272,7 @@ _Static_assert(KINDS == FC_WIRE_REST + 1, "a row for each kind");
 /* The kind is the first of them. */
 static uint32_t count_values(enum fc_wire_kind kind)
 {
-    return 1 + fc_members_count(kinds[kind].members) + (kinds[kind].item != NULL);
+    return 1 + fc_fields_count(kinds[kind].members) + (kinds[kind].item != NULL);
 }
 
 static void get_list(struct fc_unpack *in, enum fc_wire_kind kind, struct fc_wire_list *out)
@@ -296,7 +296,7 @@ enum fc_err fc_wire_encode(const struct fc_wire *message, struct fc_buf *out)
     size_t start = out->len;
     fc_pack_array(out, count_values(message->kind));
     fc_pack_uint(out, message->kind);
-    fc_members_put(out, kinds[message->kind].members, message);
+    fc_fields_put(out, kinds[message->kind].members, message);
     if (kinds[message->kind].item) {
         const struct fc_wire_list *list =
             (const void *)((const uint8_t *)message + kinds[message->kind].list);
@@ -333,7 +333,7 @@ enum fc_err fc_wire_decode(struct fc_span bytes, struct fc_wire *out)
     if (count != count_values((enum fc_wire_kind)kind))
         return FC_E_FORMAT;
     out->kind = (enum fc_wire_kind)kind;
-    fc_members_get(&in, kinds[kind].members, out);
+    fc_fields_get(&in, kinds[kind].members, out);
     if (in.err == FC_OK && kinds[kind].fits && !kinds[kind].fits(out))
         return FC_E_FORMAT;
     if (kinds[kind].item)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
-#include "store/base/members.h"
+#include "store/base/field_table.h"
 #include "store/record/record.h"
 
 /* -- messages -----------------------------------------------------------------------------------

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "store/changelog/priv.h"
+#include "store/changelog/internal.h"
 #include "store/record/part.h"
 
 enum {

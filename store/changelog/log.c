@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "store/base/members.h"
-#include "store/changelog/priv.h"
+#include "store/base/field_table.h"
+#include "store/changelog/internal.h"
 
 enum {
     PART_ACTIVITIES = 100,
@@ -70,7 +70,7 @@ static enum fc_err put_members(struct fc_activity_log *log, struct fc_activity_k
                                const struct fc_member *members, const void *object)
 {
     fc_buf_clear(&log->row);
-    fc_members_pack(&log->row, members, object);
+    fc_fields_pack(&log->row, members, object);
     return log->row.failed ? FC_E_NOMEM : put(log, key, fc_buf_span(&log->row));
 }
 
@@ -84,7 +84,7 @@ enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *m
     if (err != FC_OK)
         return err;
     fc_unpack_init(&in, row);
-    fc_members_unpack(&in, mark_members, mark);
+    fc_fields_unpack(&in, mark_members, mark);
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
 }
 
@@ -93,7 +93,7 @@ enum fc_err fc_activity_mark_write(struct fc_activity_log *log)
     struct fc_activity_key key = fc_activity_key('m', (struct fc_span){0});
     struct fc_span held;
     fc_buf_clear(&log->row);
-    fc_members_pack(&log->row, mark_members, &log->mark);
+    fc_fields_pack(&log->row, mark_members, &log->mark);
     if (log->row.failed)
         return FC_E_NOMEM;
     enum fc_err err =
@@ -109,7 +109,7 @@ static enum fc_err last_parse(const struct fc_hash *key_hash, struct fc_span row
     struct fc_unpack in;
     *last = (struct fc_activity_last){.activity.key_hash = *key_hash};
     fc_unpack_init(&in, row);
-    fc_members_unpack(&in, last_members, last);
+    fc_fields_unpack(&in, last_members, last);
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
 }
 

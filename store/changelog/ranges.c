@@ -1,5 +1,5 @@
 /* Parts and volumes: where they begin, and where nothing is left in them. */
-#include "store/changelog/priv.h"
+#include "store/changelog/internal.h"
 
 static char letter(enum fc_activity_level level)
 {

@@ -5,7 +5,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "store/base/sixteen.h"
+#include "store/base/simd.h"
 
 static int sextet(uint8_t c)
 {
@@ -134,10 +134,10 @@ static bool is_barred(uint8_t c)
 /* The same of sixteen bytes, of which there are no zeros: whether any is. */
 static bool are_barred(const char *bytes)
 {
-    const fc_sixteen some = fc_sixteen_at(bytes);
-    return fc_sixteen_first((fc_sixteen)((some <= ' ') | (some == '"') | (some == '<') |
-                                         (some == '>') | (some == '\\') | (some == '^') |
-                                         (some == '`') | (some - '{' < 3) | (some == 0x7f))) < 16;
+    const fc_simd some = fc_simd_at(bytes);
+    return fc_simd_first((fc_simd)((some <= ' ') | (some == '"') | (some == '<') | (some == '>') |
+                                   (some == '\\') | (some == '^') | (some == '`') |
+                                   (some - '{' < 3) | (some == 0x7f))) < 16;
 }
 
 bool fc_iri_ok(const char *text)

@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "store/base/pack.h"
-#include "store/base/sixteen.h"
+#include "store/base/simd.h"
 #include "store/document/tree_priv.h"
 
 enum {
-    DIGITS_MAX = 64,           /* a longer number says nothing that is asked for */
-    WHOLE_DIGITS = 20,         /* fewer fit an integer */
-    STEP = sizeof(fc_sixteen), /* so many zeros follow the text */
+    DIGITS_MAX = 64,        /* a longer number says nothing that is asked for */
+    WHOLE_DIGITS = 20,      /* fewer fit an integer */
+    STEP = sizeof(fc_simd), /* so many zeros follow the text */
 };
 
 struct reading {
@@ -56,9 +56,9 @@ bool fc_tree_list_items(struct fc_tree *array, struct fc_arena *arena)
 static char *end_of_text(char *at)
 {
     for (;; at += STEP) {
-        fc_sixteen some = fc_sixteen_at(at);
-        unsigned end = fc_sixteen_first(
-            (fc_sixteen)((some == '"') | (some == '\\') | (some < (fc_sixteen){0} + ' ')));
+        fc_simd some = fc_simd_at(at);
+        unsigned end =
+            fc_simd_first((fc_simd)((some == '"') | (some == '\\') | (some < (fc_simd){0} + ' ')));
         if (end < STEP)
             return at + end;
     }

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/sixteen.h"
+#include "store/base/simd.h"
 
 #include "store/base/pack.h"
 
@@ -38,8 +38,8 @@ static bool take(struct reading *r, uint8_t c)
 /* From its quote on. */
 static bool read_text(struct reading *r)
 {
-    const uint8_t *at = fc_sixteen_skip_plain(r->at + 1, r->end);
-    for (; at < r->end && *at != '"' && *at >= ' '; at = fc_sixteen_skip_plain(at + 1, r->end))
+    const uint8_t *at = fc_simd_skip_plain(r->at + 1, r->end);
+    for (; at < r->end && *at != '"' && *at >= ' '; at = fc_simd_skip_plain(at + 1, r->end))
         if (*at == '\\' && (++at == r->end || !*at || !strchr("\"\\/bfnrt", *at)))
             return false;
     r->at = at + 1;

@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "store/memo/priv.h"
+#include "store/memo/internal.h"
 
 enum fc_err fc_shared_create(struct fc_verifier verifier, struct fc_shared **out)
 {

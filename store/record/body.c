@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/members.h"
+#include "store/base/field_table.h"
 
 static void *at(void *object, size_t offset)
 {

@@ -2,14 +2,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/replica/ahead.h"
+#include "store/replica/precheck.h"
 
 /* -- operations -------------------------------------------------------------------------------- */
 
 /* The frame to keep of a content that came along; none when it is not what was signed. */
 static enum fc_err take_content(struct fc_change *change, const struct fc_content *content,
-                                const struct fc_ahead_content *ahead, const struct fc_entry *entry,
-                                struct fc_span *frame)
+                                const struct fc_precheck_content *ahead,
+                                const struct fc_entry *entry, struct fc_span *frame)
 {
     enum fc_err err = FC_OK;
     *frame = content->bytes;
@@ -30,7 +30,7 @@ static enum fc_err take_content(struct fc_change *change, const struct fc_conten
 /* What a put leaves of its content: given here, kept from before, withheld, or still to come. */
 static enum fc_err settle_content(struct fc_change *change, const struct fc_entry *old,
                                   const struct fc_content *content,
-                                  const struct fc_ahead_content *ahead, struct fc_entry *entry,
+                                  const struct fc_precheck_content *ahead, struct fc_entry *entry,
                                   struct fc_span *frame)
 {
     struct fc_replica *replica = change->replica;
@@ -65,7 +65,7 @@ static struct fc_span plain_of(const struct fc_change *change, const struct fc_h
 
 static enum fc_err apply_put(struct fc_change *change, const struct fc_op *op,
                              const struct fc_entry *old, const struct fc_content *content,
-                             const struct fc_ahead_content *ahead)
+                             const struct fc_precheck_content *ahead)
 {
     struct fc_entry entry = {.key_hash = op->key_hash,
                              .version = change->version,
@@ -113,8 +113,8 @@ static enum fc_err apply_op(struct fc_change *change, const struct fc_op *op)
         op->kind == FC_OP_PUT
             ? fc_contents_find(change->contents, change->content_count, &op->key_hash)
             : NULL;
-    const struct fc_ahead_content *ahead =
-        content && change->ahead ? fc_ahead_take(change->ahead) : NULL;
+    const struct fc_precheck_content *ahead =
+        content && change->ahead ? fc_precheck_take(change->ahead) : NULL;
     enum fc_err err = look_up(change, &op->key_hash, &held, &old);
     if (err != FC_OK)
         return err;
@@ -137,12 +137,12 @@ static enum fc_err apply_ops(struct fc_change *change, struct fc_ops ops, struct
     struct fc_op op;
     enum fc_err err =
         fc_index_changes_begin(change->replica->index, change->row->feed.generation, ops.count);
-    change->ahead = change->trusted ? NULL : fc_ahead_begin(change, ops);
+    change->ahead = change->trusted ? NULL : fc_precheck_begin(change, ops);
     while (err == FC_OK && fc_ops_next(&ops, &op)) {
         *keys++ = op.key_hash;
         err = apply_op(change, &op);
     }
-    fc_ahead_end(change->ahead);
+    fc_precheck_end(change->ahead);
     change->ahead = NULL;
     return err;
 }

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
-#include "store/replica/ahead.h"
+#include "store/replica/precheck.h"
 
 /* -- loads of a replica ------------------------------------------------------------------------ */
 
@@ -252,11 +252,11 @@ static enum fc_err gather_item(struct fc_load *load, const struct fc_item *item,
 }
 
 /* Sets what an item's content commits to, and makes its frame the one to keep. */
-static enum fc_err open_item(struct fc_load *load, struct fc_ahead *ahead, struct fc_item *item,
+static enum fc_err open_item(struct fc_load *load, struct fc_precheck *ahead, struct fc_item *item,
                              struct fc_span *frame)
 {
     if (ahead) {
-        const struct fc_ahead_content *content = fc_ahead_take(ahead);
+        const struct fc_precheck_content *content = fc_precheck_take(ahead);
         item->commitment = content->commitment;
         load->plain = content->plain;
         *frame = content->frame;
@@ -277,7 +277,7 @@ enum fc_err fc_load_add(struct fc_load *load, struct fc_span items, struct fc_sp
     struct fc_unpack in;
     struct fc_item item;
     struct fc_span frame;
-    struct fc_ahead *ahead = fc_ahead_begin_block(load->replica, items, frames);
+    struct fc_precheck *ahead = fc_precheck_begin_block(load->replica, items, frames);
     enum fc_err err = FC_OK;
     fc_unpack_init(&in, items);
     while (err == FC_OK && in.pos < in.len) {
@@ -290,7 +290,7 @@ enum fc_err fc_load_add(struct fc_load *load, struct fc_span items, struct fc_sp
             err = load->mode == FC_LOAD_WHOLE ? stage_item(load, &item, frame)
                                               : gather_item(load, &item, frame);
     }
-    fc_ahead_end(ahead);
+    fc_precheck_end(ahead);
     return err == FC_OK && frames.len > 0 ? FC_E_FORMAT : err;
 }
 

@@ -44,22 +44,22 @@ static void pack(struct fc_packing *packing, struct fc_codec *codec)
     packing->err = fc_content_pack(codec, packing->plain, &packing->frame);
 }
 
-static size_t work(struct fc_helpers_job *job, struct fc_codec *codec)
+static size_t work(struct fc_workers_job *job, struct fc_codec *codec)
 {
     struct fc_packing *packing = (struct fc_packing *)(void *)job;
     pack(packing, codec);
     return 0; /* all are kept until the delta is signed, however many are taken */
 }
 
-static void pack_together(struct fc_crew *crew, struct fc_packing *packings, uint32_t count)
+static void pack_together(struct fc_thread_pool *crew, struct fc_packing *packings, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
-        if (fc_crew_full(crew))
-            fc_crew_take(crew);
+        if (fc_thread_pool_full(crew))
+            fc_thread_pool_take(crew);
         packings[i].job.work = work;
-        fc_crew_put(crew, &packings[i]);
+        fc_thread_pool_put(crew, &packings[i]);
     }
-    while (fc_crew_take(crew)) {
+    while (fc_thread_pool_take(crew)) {
     }
 }
 
@@ -68,7 +68,8 @@ void fc_packing_run(struct fc_packing *packings, uint32_t count)
     struct fc_codec *codec = NULL;
     if (count == 0)
         return;
-    struct fc_crew *crew = packings->salt_secret ? fc_helpers_call(packings->replica, count) : NULL;
+    struct fc_thread_pool *crew =
+        packings->salt_secret ? fc_workers_call(packings->replica, count) : NULL;
     if (crew) {
         pack_together(crew, packings, count);
         return;

@@ -3,10 +3,10 @@
 #ifndef FC_STORE_REPLICA_PACKING_H
 #define FC_STORE_REPLICA_PACKING_H
 
-#include "store/replica/helpers.h"
+#include "store/replica/workers.h"
 
 struct fc_packing {
-    struct fc_helpers_job job;
+    struct fc_workers_job job;
     struct fc_replica *replica;
     const struct fc_hash *salt_secret; /* as of struct fc_author */
     struct fc_hash key_hash;

@@ -5,7 +5,7 @@
 #include "store/index/postings/priv.h"
 #include "store/kv/core/scan.h"
 #include "store/kv/core/undo.h"
-#include "store/memo/priv.h"
+#include "store/memo/internal.h"
 #include "store/proof/item.h"
 #include "store/replica/replica.h"
 
@@ -58,7 +58,7 @@ struct fc_replica {
     struct fc_index *second;          /* store/replica/indexes.h; or NULL */
     struct fc_replica_guest searches; /* store/search/run */
     struct fc_replica_guest kept;     /* of whoever asks (fc_replica_keep) */
-    struct fc_replica_guest helpers;  /* store/replica/helpers.c */
+    struct fc_replica_guest helpers;  /* store/replica/workers.c */
     bool alone;                       /* has none: it is one of many in a simulation */
     bool at_commit;                   /* a reader's: `txn` sees one and does not write */
     bool index_forget; /* the store may have one that this replica does not keep up */
@@ -282,7 +282,7 @@ struct fc_change {
     uint32_t content_count, used, bad;
     const struct fc_content *const *plain; /* what they were packed from, if they were */
     uint32_t plain_count;
-    struct fc_ahead *ahead; /* or NULL */
+    struct fc_precheck *ahead; /* or NULL */
     struct fc_buf hold;
 };
 /* Applies the ops to rows and tree; FC_E_FORMAT when one is for a key that is not there. */

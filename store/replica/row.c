@@ -1,7 +1,7 @@
 /* Rows of table FEED. */
 #include <string.h>
 
-#include "store/base/members.h"
+#include "store/base/field_table.h"
 #include "store/replica/priv.h"
 
 enum { MARK_DAMAGED = 1, MARK_ASIDE = 2 };
@@ -28,7 +28,7 @@ void fc_replica_row_write(const struct fc_replica_row *row, struct fc_buf *out)
     struct fc_replica_row marked = *row;
     marked.marks =
         (uint16_t)((row->feed.damaged ? MARK_DAMAGED : 0) | (row->feed.aside ? MARK_ASIDE : 0));
-    fc_members_pack(out, members, &marked);
+    fc_fields_pack(out, members, &marked);
 }
 
 enum fc_err fc_replica_row_parse(const struct fc_hash *participant, struct fc_span value,
@@ -37,7 +37,7 @@ enum fc_err fc_replica_row_parse(const struct fc_hash *participant, struct fc_sp
     struct fc_unpack in;
     *out = (struct fc_replica_row){.feed.participant = *participant};
     fc_unpack_init(&in, value);
-    fc_members_unpack(&in, members, out);
+    fc_fields_unpack(&in, members, out);
     out->feed.damaged = out->marks & MARK_DAMAGED;
     out->feed.aside = out->marks & MARK_ASIDE;
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
-#include "store/base/sixteen.h"
+#include "store/base/simd.h"
 
 enum { FOLD_MAX = 32 }; /* code points that one may become */
 
@@ -145,11 +145,11 @@ static bool take(struct fc_word_reader *reader, struct fc_word *word, bool *full
  * folded, and what follows. */
 static size_t fold_sixteen(const uint8_t *bytes, char out[16])
 {
-    const fc_sixteen some = fc_sixteen_at(bytes), small = some | 0x20; /* digits have that bit */
-    const fc_sixteen letters = (fc_sixteen)(small - 'a' < (fc_sixteen){0} + 26);
-    const fc_sixteen digits = (fc_sixteen)(some - '0' < (fc_sixteen){0} + 10);
+    const fc_simd some = fc_simd_at(bytes), small = some | 0x20; /* digits have that bit */
+    const fc_simd letters = (fc_simd)(small - 'a' < (fc_simd){0} + 26);
+    const fc_simd digits = (fc_simd)(some - '0' < (fc_simd){0} + 10);
     memcpy(out, &small, sizeof small);
-    return fc_sixteen_first(~(letters | digits));
+    return fc_simd_first(~(letters | digits));
 }
 
 /* Most words are of ASCII: what a word begins with of that, after what divides it from the last. */

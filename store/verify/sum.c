@@ -490,7 +490,7 @@ static enum fc_err audit(struct auditing *auditing)
 enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums *sums)
 {
     struct fc_replica_read read;
-    struct fc_kv_side side;
+    struct fc_kv_prefix_view side;
     struct auditing auditing = {.sums = sums};
     *sums = (struct fc_index_sums){0};
     if (fc_replica_index_state(replica) != FC_INDEX_READY)

@@ -10,8 +10,8 @@
 #include <yajl/yajl_parse.h>
 
 #include "node/formats/vc_proofs/graph.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/nquads.h"
-#include "store/rdf/graph/odd.h"
 #include "store/rdf/parse/read.h"
 #include "tests/bench/bench.h"
 
@@ -78,12 +78,12 @@ static struct fc_rdf *read_text(enum fc_rdf_syntax syntax, struct fc_span text)
 {
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault;
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     bench_check(fc_rdf_create(&rdf), "a graph");
     enum fc_err err = fc_rdf_read(rdf, syntax, text, NULL, &odds, &fault);
-    if (err != FC_OK || fc_rdf_odds_values(&odds) > 0)
+    if (err != FC_OK || fc_rdf_diagnostics_values(&odds) > 0)
         bench_die("line %u: %s", fault.line, fault.text);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     return rdf;
 }
 

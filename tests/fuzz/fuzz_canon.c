@@ -2,7 +2,7 @@
  * canonical form, and says the same in every form that we write. */
 #include <stdlib.h>
 
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 #include "tests/support/rdf_forms.h"
 
@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fc_rdf_fault fault;
     if (size == 0)
         return 0;
-    struct fc_rdf_odds odds = {.lines_alone = data[0] & 4};
+    struct fc_rdf_diagnostics odds = {.lines_alone = data[0] & 4};
     if (fc_rdf_create(&rdf) != FC_OK)
         abort();
     enum fc_err err =
@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     fc_rdf_sort(rdf);
     if (err == FC_OK && fc_test_rdf_forms(rdf))
         abort();
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     fc_rdf_destroy(rdf);
     return 0;
 }

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "node/formats/vc_proofs/standing.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,7 +10,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/dcat_import/subject.h"
 #include "store/document/document.h"
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "store/record/part.h"
@@ -25,7 +25,7 @@ static void require(int condition)
 }
 
 static struct fc_rdf *read_with(enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
-                                struct fc_rdf_odds *odds)
+                                struct fc_rdf_diagnostics *odds)
 {
     struct fc_rdf *rdf = NULL;
     struct fc_rdf_fault fault;
@@ -49,19 +49,19 @@ static struct fc_rdf *read(enum fc_rdf_syntax syntax, struct fc_span bytes)
 /* As an import reads it. What is well formed says the same there. */
 static struct fc_rdf *read_written(enum fc_rdf_syntax syntax, struct fc_span bytes, bool base)
 {
-    struct fc_rdf_odds odds = {.file = "input"};
+    struct fc_rdf_diagnostics odds = {.file = "input"};
     struct fc_dcat_pages pages;
     struct fc_json *json = fc_json_create();
     struct fc_buf text = {0};
     struct fc_rdf *rdf =
         read_with(syntax, bytes, base ? "https://base.example/a/b?c#d" : NULL, &odds);
     fc_json_object(json, NULL);
-    fc_rdf_odds_json(json, &odds);
+    fc_rdf_diagnostics_json(json, &odds);
     fc_json_end(json);
     require(fc_json_write(json, &text) == FC_OK);
     fc_json_destroy(json);
     fc_buf_finish(&text);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     if (rdf) {
         require(fc_dcat_listed_classes(rdf) == FC_OK);
         fc_dcat_pages_read(rdf, &pages);

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 
 #include "store/rdf/graph/canon.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/nquads.h"
-#include "store/rdf/graph/odd.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 
@@ -35,13 +35,13 @@ static enum fc_err write_nquads(FILE *out, const struct fc_rdf *rdf)
 /* Of the default graph; of what it cannot say nothing is written. */
 static enum fc_err write_xml(FILE *out, const struct fc_rdf *rdf)
 {
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     size_t named;
     enum fc_err err = fc_rdf_write_xml(out, rdf, &odds);
     (void)fc_rdf_named(rdf, &named);
-    if (err == FC_OK && (named > 0 || fc_rdf_odds_values(&odds) > 0))
+    if (err == FC_OK && (named > 0 || fc_rdf_diagnostics_values(&odds) > 0))
         err = FC_E_MISSING;
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     return err;
 }
 

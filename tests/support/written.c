@@ -5,7 +5,7 @@
 
 #include "node/formats/dcat_export/written.h"
 #include "store/document/document.h"
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 
 static struct fc_rdf *create(void)
@@ -20,10 +20,10 @@ static struct fc_rdf *read_json_ld(struct fc_span document)
 {
     static const struct fc_rdf_from from = {0};
     struct fc_rdf *rdf = create();
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf_fault fault;
     enum fc_err err = fc_rdf_read_from(rdf, FC_RDF_JSON_LD, document, &from, &odds, &fault);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     if (err == FC_OK && fc_rdf_join_graphs(rdf) == FC_OK) {
         fc_rdf_sort(rdf);
         return rdf;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/crew.h"
+#include "store/base/thread_pool.h"
 
 enum {
     JOBS = 128,
@@ -18,7 +18,7 @@ struct job {
 };
 struct fc_export_line {
     struct fc_export_line_plan plan;
-    struct fc_crew *crew;
+    struct fc_thread_pool *crew;
     struct job jobs[JOBS];
     size_t added, given;
     size_t bytes; /* of those between */
@@ -60,13 +60,13 @@ static void clear(struct fc_export_line *line, struct job *job)
 static enum fc_err move_next(struct fc_export_line *line)
 {
     const struct fc_export_line_plan *plan = &line->plan;
-    struct job *job = fc_crew_take(line->crew);
+    struct job *job = fc_thread_pool_take(line->crew);
     enum fc_err err = job->made ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && plan->settle && !job->settled) {
         err = plan->settle(plan->ctx, &job->document, job->made);
         job->settled = true;
         if (err == FC_OK) {
-            fc_crew_put(line->crew, job);
+            fc_thread_pool_put(line->crew, job);
             return FC_OK;
         }
     }
@@ -108,7 +108,7 @@ enum fc_err fc_export_line_add(struct fc_export_line *line, const struct fc_mess
     job->document.content = keep(&at, content);
     line->added++;
     line->bytes += content.len;
-    fc_crew_put(line->crew, job);
+    fc_thread_pool_put(line->crew, job);
     return FC_OK;
 }
 
@@ -128,12 +128,12 @@ enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
     if (!line)
         return FC_E_NOMEM;
     line->plan = *plan;
-    const struct fc_crew_plan crew = {.ctx = line,
-                                      .bytes_max = SIZE_MAX, /* that is seen to here */
-                                      .equip = equip,
-                                      .put_away = put_away,
-                                      .work = work};
-    enum fc_err err = fc_crew_create(&crew, &line->crew);
+    const struct fc_thread_pool_plan crew = {.ctx = line,
+                                             .bytes_max = SIZE_MAX, /* that is seen to here */
+                                             .equip = equip,
+                                             .put_away = put_away,
+                                             .work = work};
+    enum fc_err err = fc_thread_pool_create(&crew, &line->crew);
     if (err != FC_OK) {
         free(line);
         *out = NULL;
@@ -145,7 +145,7 @@ void fc_export_line_destroy(struct fc_export_line *line)
 {
     if (!line)
         return;
-    fc_crew_destroy(line->crew);
+    fc_thread_pool_destroy(line->crew);
     for (size_t i = 0; i < JOBS; i++)
         clear(line, &line->jobs[i]);
     free(line);

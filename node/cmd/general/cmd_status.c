@@ -8,7 +8,7 @@
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "node/state/home/ends.h"
+#include "node/state/home/expiry.h"
 #include "store/base/date.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
@@ -95,13 +95,13 @@ static void witnesses_text(const struct fc_message_status *status)
 /* Who is hosted here and has to be renewed. */
 static void endings_text(const struct fc_cli *cli, const struct fc_message_status *status)
 {
-    char text[FC_ENDS_TEXT_BYTES];
+    char text[FC_EXPIRY_TEXT_BYTES];
     for (uint32_t i = 0; i < status->ending_count; i++) {
         const struct fc_message_ending *ending = &status->endings[i];
         printf("%s%s", i == 0 ? fc_cli_red(cli) : "", i == 0 ? "renew       " : "            ");
         printf("%s", i == 0 ? fc_cli_plain(cli) : "");
         fc_terminal_put(stdout, ending->name, 60, false);
-        printf(": the certificate %s\n", fc_ends_text(ending->until_ms, status->now_ms, text));
+        printf(": the certificate %s\n", fc_expiry_text(ending->until_ms, status->now_ms, text));
     }
     if (status->ending_total > status->ending_count) {
         printf("            and %" PRIu64 " others\n", status->ending_total - status->ending_count);

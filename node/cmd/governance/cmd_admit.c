@@ -1,6 +1,6 @@
 #include "node/cmd/quorum/admission.h"
-#include "node/cmd/quorum/brief.h"
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/summary.h"
 #include "node/control/cli/cli.h"
 
 /* `admit`: a governor turns applications into certificates. */
@@ -45,7 +45,7 @@ static void show(const struct fc_cli *cli, const struct fc_record_file *file, si
         if (file->records[i].type == FC_RECORD_APPLICATION && count == 1)
             fc_record_print(&file->records[i], NULL, stderr);
         else if (file->records[i].type == FC_RECORD_APPLICATION)
-            fc_brief_print(&file->records[i], NULL, stderr);
+            fc_summary_print(&file->records[i], NULL, stderr);
     }
 }
 

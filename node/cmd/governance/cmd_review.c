@@ -3,13 +3,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/quorum/brief.h"
 #include "node/cmd/quorum/outcome.h"
 #include "node/cmd/quorum/own_keys.h"
 #include "node/cmd/quorum/review.h"
 #include "node/cmd/quorum/signing.h"
-#include "node/control/cli/ask.h"
+#include "node/cmd/quorum/summary.h"
 #include "node/control/cli/passphrase.h"
+#include "node/control/cli/prompt.h"
 
 enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
 
@@ -60,7 +60,7 @@ static void show(const struct fc_review *review, const struct fc_ledger *ledger)
         const struct fc_review_item *item = &review->items[i];
         fc_hex(item->id.b, 32, hex);
         printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, hex);
-        fc_brief_print(&item->parsed, ledger, stdout);
+        fc_summary_print(&item->parsed, ledger, stdout);
         if (item->tally.have > 0)
             printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
                    item->signed_here ? ", also by you" : "");

@@ -6,7 +6,7 @@
 #include "node/ingest/publish/context_folder.h"
 #include "store/document/text.h"
 #include "store/os/file.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/canon.h"
 #include "store/rdf/graph/nquads.h"
@@ -77,7 +77,7 @@ struct work {
     FILE *in;
     FILE *out;           /* standard output; with --strict what goes there once all was right */
     struct fc_buf begun; /* what was read of it to see what it is */
-    struct fc_rdf_odds odds;
+    struct fc_rdf_diagnostics odds;
     struct fc_rdf_fault fault;
     bool any;       /* statements were written */
     bool unwritten; /* what went wrong did so there */
@@ -122,15 +122,15 @@ static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
     const struct fc_rdf_quad *quads = fc_rdf_named(rdf, &named);
     enum form form = work->input->form ? work->input->form : named > 0 ? TRIG : TURTLE;
     fc_rdf_all(rdf, &count);
-    if (count + named == 0 && (work->fault.text[0] || fc_rdf_odds_values(&work->odds) > 0))
+    if (count + named == 0 && (work->fault.text[0] || fc_rdf_diagnostics_values(&work->odds) > 0))
         return FC_OK; /* nothing could be read: then nothing is written, no head either */
     work->any = work->any || count + named > 0;
     if (named > 0 && !forms[form].graphs) {
         char what[96];
         fc_rdf_format(what, sizeof what, "%s names no graphs: written without (trig and nquads do)",
                       forms[form].name);
-        (void)fc_rdf_odds_add(&work->odds, FC_RDF_ODD_PLACE, fc_rdf_term(rdf, quads->graph).text,
-                              fc_span_str(what));
+        (void)fc_rdf_diagnostics_add(&work->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_rdf_term(rdf, quads->graph).text, fc_span_str(what));
         enum fc_err err = fc_rdf_join_graphs(rdf);
         if (err != FC_OK)
             return err;
@@ -176,17 +176,17 @@ static enum fc_err begin(struct work *work)
 static enum fc_err convert_whole(struct work *work, enum fc_rdf_syntax syntax)
 {
     struct fc_rdf *rdf = NULL;
-    struct fc_large_text text = {0};
+    struct fc_spill_text text = {0};
     const struct fc_rdf_from from = {work->input->base, &work->contexts};
-    enum fc_err err = fc_large_text_add(&text, fc_buf_span(&work->begun));
+    enum fc_err err = fc_spill_text_add(&text, fc_buf_span(&work->begun));
     if (err == FC_OK)
-        err = fc_large_text_read(&text, work->in);
+        err = fc_spill_text_read(&text, work->in);
     if (err == FC_OK)
         err = fc_rdf_create(&rdf);
     if (err == FC_OK)
         err = (work->input->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
-            rdf, syntax, fc_large_text_span(&text), &from, &work->odds, &work->fault);
-    fc_large_text_finish(&text); /* before more memory is taken to write */
+            rdf, syntax, fc_spill_text_span(&text), &from, &work->odds, &work->fault);
+    fc_spill_text_finish(&text); /* before more memory is taken to write */
     if (err == FC_OK || (!work->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
         enum fc_err written = write_piece(work, rdf);
         err = err == FC_OK || work->unwritten ? written : err;
@@ -233,7 +233,7 @@ static enum fc_err convert_strictly(struct work *work)
     work->out = tmpfile();
     enum fc_err err = work->out ? convert(work) : FC_E_IO;
     work->unwritten = work->unwritten || !work->out;
-    if (err == FC_OK && !fc_rdf_odds_any(&work->odds)) {
+    if (err == FC_OK && !fc_rdf_diagnostics_any(&work->odds)) {
         err = let_out(work->out);
         work->unwritten = err != FC_OK;
     }
@@ -248,8 +248,8 @@ static enum fc_exit report(struct work *work, enum fc_err err)
                        : work->unwritten ? "standard output"
                                          : work->input->path;
     const struct fc_rdf_fault *fault = &work->fault;
-    bool refused = work->input->strict && fc_rdf_odds_any(&work->odds);
-    fc_rdf_odds_print(&work->odds, refused || !work->cli->quiet);
+    bool refused = work->input->strict && fc_rdf_diagnostics_any(&work->odds);
+    fc_rdf_diagnostics_print(&work->odds, refused || !work->cli->quiet);
     if (work->unwritten || (err != FC_OK && !fault->text[0] && !refused))
         return fc_cli_fail(work->cli, err, "%s", path);
     if (err != FC_OK && fault->line > 0)
@@ -260,7 +260,7 @@ static enum fc_exit report(struct work *work, enum fc_err err)
         fc_cli_warn(work->cli, "%s: nothing was written; mend that, or leave out --strict", path);
         return FC_EXIT_FAILED;
     }
-    if (err == FC_OK && fc_rdf_odds_values(&work->odds) == 0)
+    if (err == FC_OK && fc_rdf_diagnostics_values(&work->odds) == 0)
         return FC_EXIT_OK;
     return work->any ? FC_EXIT_PARTLY : FC_EXIT_FAILED;
 }
@@ -290,7 +290,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (work.in && !standard)
         (void)fclose(work.in);
     fc_buf_finish(&work.begun);
-    fc_rdf_odds_finish(&work.odds);
+    fc_rdf_diagnostics_finish(&work.odds);
     free(folder);
     return status;
 }

@@ -9,7 +9,7 @@
 #include "node/os/number.h"
 #include "store/base/list.h"
 #include "store/document/text.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 
 struct input {
     struct fc_publisher_options key;
@@ -87,7 +87,7 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
         return FC_EXIT_USAGE;
     }
     if (err == FC_E_FORMAT && input->strict) {
-        fc_rdf_odds_print(&work->catalogue.odds, true);
+        fc_rdf_diagnostics_print(&work->catalogue.odds, true);
         if (fault.text[0])
             (void)fail_at(cli, path, &fault);
         fc_cli_warn(cli, "%s: nothing was imported; mend that, or leave out --strict", path);
@@ -104,18 +104,18 @@ static enum fc_exit read_catalogue(struct work *work, const struct input *input)
     struct fc_cli *cli = work->report.cli;
     enum fc_exit status = FC_EXIT_OK;
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
-        struct fc_large_text text = {0};
-        enum fc_err err = fc_large_text_load(&text, input->paths[i]);
-        status = err == FC_OK ? parse_bytes(work, input, input->paths[i], fc_large_text_span(&text))
+        struct fc_spill_text text = {0};
+        enum fc_err err = fc_spill_text_load(&text, input->paths[i]);
+        status = err == FC_OK ? parse_bytes(work, input, input->paths[i], fc_spill_text_span(&text))
                               : fc_cli_fail(cli, err, "%s", input->paths[i]);
-        fc_large_text_finish(&text);
+        fc_spill_text_finish(&text);
     }
     if (status != FC_EXIT_OK)
         return status;
     enum fc_err err = fc_catalogue_close(&work->catalogue);
     if (err == FC_OK && fc_catalogue_lacks_context(&work->catalogue) &&
         fc_dcat_count(work->catalogue.rdf) == 0) {
-        fc_rdf_odds_print(&work->catalogue.odds, false);
+        fc_rdf_diagnostics_print(&work->catalogue.odds, false);
         return FC_EXIT_USAGE;
     }
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->paths[0]);

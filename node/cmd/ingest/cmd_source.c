@@ -5,7 +5,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/harvest/find.h"
+#include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/os/clock.h"
@@ -235,7 +235,7 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const
     if (status != FC_EXIT_OK)
         return status;
     find.credential = token ? token : source.login[0] ? source.login : NULL;
-    enum fc_err err = fc_find_catalogue(&find);
+    enum fc_err err = fc_discover_catalogue(&find);
     if (err != FC_OK)
         return fc_source_refuse(cli, source.url, err, find.fault);
     if (strlen(find.found) >= sizeof source.catalogue)

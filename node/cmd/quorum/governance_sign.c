@@ -1,9 +1,9 @@
 /* Files that gather signatures: who signed, how many are still missing, what to do next. */
 #include <stdlib.h>
 
-#include "node/cmd/quorum/brief.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/signing.h"
+#include "node/cmd/quorum/summary.h"
 #include "node/cmd/quorum/tally.h"
 #include "store/os/file.h"
 
@@ -311,7 +311,7 @@ static void show_chosen(const struct fc_cli *cli, const struct batch *batch,
         if (batch->chosen[i] && batch->chosen_count == 1)
             fc_record_print(&batch->file.records[i], ledger, stderr);
         else if (batch->chosen[i])
-            fc_brief_print(&batch->file.records[i], ledger, stderr);
+            fc_summary_print(&batch->file.records[i], ledger, stderr);
     }
 }
 

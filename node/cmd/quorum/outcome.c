@@ -1,7 +1,7 @@
 #include "node/cmd/quorum/outcome.h"
 
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/quorum/member.h"
+#include "node/cmd/quorum/member_client.h"
 #include "node/state/home/applications.h"
 #include "store/os/file.h"
 

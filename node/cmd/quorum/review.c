@@ -9,7 +9,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
-#include "node/state/home/ends.h"
+#include "node/state/home/expiry.h"
 #include "store/base/list.h"
 
 static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
@@ -229,7 +229,7 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
         fc_ledger_participant_at(ledger, i, &one);
         struct fc_review_item item = {.id = one.id, .what = "renewal"};
         if (one.revocation || is_there(review, &one.id, false) ||
-            !fc_ends_soon(one.certificate->certificate.not_after_ms, now_ms))
+            !fc_expiry_soon(one.certificate->certificate.not_after_ms, now_ms))
             continue;
         status = fc_admission_renewal(cli, &one, ledger, &terms, &item.record);
         if (status == FC_EXIT_OK)

@@ -32,7 +32,7 @@ enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *
  * together. FC_EXIT_MISSING without a word when there is no such file. */
 enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
                             struct fc_review *review);
-/* Renewals of certificates that end soon (fc_ends_soon), of which nothing is there yet. */
+/* Renewals of certificates that end soon (fc_expiry_soon), of which nothing is there yet. */
 enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
                               struct fc_review *review);
 

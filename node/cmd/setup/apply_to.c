@@ -3,11 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/quorum/brief.h"
 #include "node/cmd/quorum/governance.h"
-#include "node/cmd/quorum/member.h"
+#include "node/cmd/quorum/member_client.h"
+#include "node/cmd/quorum/summary.h"
 #include "node/cmd/setup/enter.h"
-#include "node/cmd/setup/next.h"
+#include "node/cmd/setup/next_steps.h"
 #include "node/control/cli/passphrase.h"
 #include "node/os/terminal.h"
 #include "node/state/home/record_file.h"
@@ -148,7 +148,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_apply_to *input,
             printf("Handed in at %s, for its governors to sign:\n", input->source);
         else
             printf("Send %s to a governor, who runs fedcat admit with it:\n", path);
-        fc_brief_print(&record, NULL, stdout);
+        fc_summary_print(&record, NULL, stdout);
         puts("They ask you for these keys, to know that it was you.");
         fc_next_start(cli, fc_enter_runs(cli));
         puts("      It takes the certificate by itself once they have signed, and goes on;\n"

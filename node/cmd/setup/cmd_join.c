@@ -1,7 +1,7 @@
 /* `join` takes a node into a federation's reach; `bootstrap` writes what others join with. */
 #include <string.h>
 
-#include "node/cmd/quorum/member.h"
+#include "node/cmd/quorum/member_client.h"
 #include "node/cmd/setup/apply_to.h"
 #include "node/cmd/setup/enter.h"
 #include "node/control/cli/cli.h"

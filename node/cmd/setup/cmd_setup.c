@@ -8,7 +8,7 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/setup/draft.h"
 #include "node/cmd/setup/enter.h"
-#include "node/cmd/setup/next.h"
+#include "node/cmd/setup/next_steps.h"
 #include "node/cmd/setup/operator.h"
 #include "node/control/cli/passphrase.h"
 

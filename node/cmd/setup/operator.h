@@ -4,7 +4,7 @@
 #define FC_NODE_CMD_SETUP_OPERATOR_H
 
 #include "node/cmd/setup/new_node.h"
-#include "node/control/cli/ask.h"
+#include "node/control/cli/prompt.h"
 
 /* FC_OPERATOR_OPTIONS in a command's table, where its `struct input` has this as `operator`. */
 struct fc_operator {

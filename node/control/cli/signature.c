@@ -4,9 +4,9 @@
 
 #include "node/control/render/show.h"
 #include "node/formats/vc_jwt/did_choice.h"
+#include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
 #include "node/formats/vc_proofs/roots.h"
-#include "node/formats/vc_proofs/standing.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/config/config.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/members.h"
+#include "store/base/field_table.h"
 
 #define MEMBER(kind, member, max) FC_MEMBER_OF(kind, struct OF, member, max)
 #define NUMBER(member, max)       MEMBER(FC_MEMBER_UINT, member, max)
@@ -66,13 +66,13 @@ static const struct fc_member participant[] = {FIXED(id),
 
 void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in)
 {
-    fc_members_pack(out, participant, in);
+    fc_fields_pack(out, participant, in);
 }
 
 void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out)
 {
     *out = (struct fc_message_participant){0};
-    fc_members_unpack(in, participant, out);
+    fc_fields_unpack(in, participant, out);
     out->feed.participant = out->id;
 }
 
@@ -92,13 +92,13 @@ static const struct fc_member entry[] = {FIXED(participant),
 
 void fc_message_put_entry(struct fc_buf *out, const struct fc_message_entry *in)
 {
-    fc_members_pack(out, entry, in);
+    fc_fields_pack(out, entry, in);
 }
 
 void fc_message_get_entry(struct fc_unpack *in, struct fc_message_entry *out)
 {
     *out = (struct fc_message_entry){0};
-    fc_members_unpack(in, entry, out);
+    fc_fields_unpack(in, entry, out);
 }
 
 void fc_message_put_condition(struct fc_buf *out, const struct fc_message_condition *in)
@@ -130,13 +130,13 @@ static const struct fc_member op[] = {NUMBER(kind, FC_OP_DELETE),
 
 void fc_message_put_op(struct fc_buf *out, const struct fc_op *in)
 {
-    fc_members_pack(out, op, in);
+    fc_fields_pack(out, op, in);
 }
 
 void fc_message_get_op(struct fc_unpack *in, struct fc_op *out)
 {
     *out = (struct fc_op){0};
-    fc_members_unpack(in, op, out);
+    fc_fields_unpack(in, op, out);
     out->key_hash = fc_key_hash(out->key);
     if (out->kind == 0 || out->key.len == 0) {
         fc_unpack_fail(in, FC_E_FORMAT);
@@ -152,7 +152,7 @@ void fc_message_put_contents(struct fc_buf *out, const struct fc_content *conten
 {
     fc_pack_array(out, count);
     for (uint32_t i = 0; i < count; i++) {
-        fc_members_pack(out, content, &contents[i]);
+        fc_fields_pack(out, content, &contents[i]);
     }
 }
 
@@ -166,7 +166,7 @@ enum fc_err fc_message_get_contents(struct fc_unpack *in, struct fc_content **co
         return FC_E_NOMEM;
     }
     for (uint32_t i = 0; i < *count && in->err == FC_OK; i++) {
-        fc_members_unpack(in, content, &(*contents)[i]);
+        fc_fields_unpack(in, content, &(*contents)[i]);
     }
     return FC_OK;
 }
@@ -191,13 +191,13 @@ static const struct fc_member peer[] = {FIXED(info.key),
 
 void fc_message_put_peer(struct fc_buf *out, const struct fc_message_peer *in)
 {
-    fc_members_pack(out, peer, in);
+    fc_fields_pack(out, peer, in);
 }
 
 void fc_message_get_peer(struct fc_unpack *in, struct fc_message_peer *out)
 {
     *out = (struct fc_message_peer){0};
-    fc_members_unpack(in, peer, out);
+    fc_fields_unpack(in, peer, out);
 }
 
 #define OF fc_message_witness
@@ -217,7 +217,7 @@ static void put_witnesses(struct fc_buf *out, const void *member)
     const struct fc_message_status *status = member;
     fc_pack_array(out, status->witness_count);
     for (uint32_t i = 0; i < status->witness_count; i++) {
-        fc_members_pack(out, witness, &status->witnesses[i]);
+        fc_fields_pack(out, witness, &status->witnesses[i]);
     }
 }
 
@@ -226,7 +226,7 @@ static void get_witnesses(struct fc_unpack *in, void *member)
     struct fc_message_status *status = member;
     status->witness_count = fc_unpack_array(in, 0, FC_MESSAGE_WITNESSES_MAX);
     for (uint32_t i = 0; i < status->witness_count; i++) {
-        fc_members_unpack(in, witness, &status->witnesses[i]);
+        fc_fields_unpack(in, witness, &status->witnesses[i]);
     }
 }
 
@@ -240,7 +240,7 @@ static void put_endings(struct fc_buf *out, const void *member)
     const struct fc_message_status *status = member;
     fc_pack_array(out, status->ending_count);
     for (uint32_t i = 0; i < status->ending_count; i++) {
-        fc_members_pack(out, ending, &status->endings[i]);
+        fc_fields_pack(out, ending, &status->endings[i]);
     }
 }
 
@@ -249,7 +249,7 @@ static void get_endings(struct fc_unpack *in, void *member)
     struct fc_message_status *status = member;
     status->ending_count = fc_unpack_array(in, 0, FC_MESSAGE_ENDINGS_MAX);
     for (uint32_t i = 0; i < status->ending_count; i++) {
-        fc_members_unpack(in, ending, &status->endings[i]);
+        fc_fields_unpack(in, ending, &status->endings[i]);
     }
 }
 
@@ -322,11 +322,11 @@ static const struct fc_member status[] = {TEXT(version, FC_TEXT_BYTES_MAX),
 
 void fc_message_put_status(struct fc_buf *out, const struct fc_message_status *in)
 {
-    fc_members_pack(out, status, in);
+    fc_fields_pack(out, status, in);
 }
 
 void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out)
 {
     *out = (struct fc_message_status){0};
-    fc_members_unpack(in, status, out);
+    fc_fields_unpack(in, status, out);
 }

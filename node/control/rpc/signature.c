@@ -2,10 +2,10 @@
 
 #include <string.h>
 
-#include "node/control/rpc/standings.h"
+#include "node/control/rpc/status_cache.h"
 #include "node/formats/vc_jwt/did_choice.h"
+#include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "node/formats/vc_proofs/standing.h"
 #include "store/document/rules.h"
 #include "store/search/run/query.h"
 
@@ -148,18 +148,18 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, const struct fc_que
     const struct fc_standing_source source = {replica, find_entries, &resolver, now_ms};
     struct fc_standing_lists *lists = fc_standing_create(&source);
     enum fc_err err = lists ? FC_OK : FC_E_NOMEM;
-    struct fc_standings *known = fc_standings_of(replica, now_ms);
+    struct fc_status_cache *known = fc_status_cache_of(replica, now_ms);
     for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
         const struct fc_query_hit *hit = &result->hits[i];
         states[i] = FC_STANDING_NONE;
-        if (!names_list(hit) || fc_standings_find(known, hit, &states[i])) {
+        if (!names_list(hit) || fc_status_cache_find(known, hit, &states[i])) {
             continue;
         }
         struct fc_standing standing;
         err = judge_hit(replica, lists, hit, now_ms, &standing);
         states[i] = standing.state;
         if (err == FC_OK) {
-            fc_standings_put(known, hit, states[i]);
+            fc_status_cache_put(known, hit, states[i]);
         }
     }
     fc_standing_destroy(lists);

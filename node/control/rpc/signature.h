@@ -4,7 +4,7 @@
 #define FC_NODE_CONTROL_RPC_SIGNATURE_H
 
 #include "node/formats/vc_jwt/credential.h"
-#include "node/formats/vc_proofs/standing.h"
+#include "node/formats/vc_proofs/credential_status.h"
 #include "store/replica/replica.h"
 
 struct fc_query_result;

@@ -1,6 +1,6 @@
 /* What a node knows of itself and its peers. */
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/ending.h"
+#include "node/control/rpc/expiring.h"
 #include "node/control/rpc/snapshot.h"
 
 struct sums {

@@ -89,8 +89,8 @@ enum fc_err fc_service_backup(struct fc_call *call)
     return err;
 }
 
-/* A running node's copies leave on threads of their own (node/daemon/loop/aside.h); this answers
- * when those are all taken. */
+/* A running node's copies leave on threads of their own (node/daemon/loop/background_job.h); this
+ * answers when those are all taken. */
 enum fc_err fc_service_copy(struct fc_call *call)
 {
     say(call, "other copies of the store are under way");

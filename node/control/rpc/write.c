@@ -9,7 +9,7 @@
 #include "node/control/rpc/parts.h"
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
-#include "node/state/home/ends.h"
+#include "node/state/home/expiry.h"
 #include "store/base/date.h"
 
 static void say(struct fc_call *call, const char *text)
@@ -33,7 +33,7 @@ __attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call,
 /* What a publisher should hear although it went well. In ASCII: it may become a header of HTTP. */
 static void say_standing(struct fc_call *call, const struct fc_hash *participant)
 {
-    char text[FC_CLOCK_TEXT_BYTES + FC_ENDS_TEXT_BYTES];
+    char text[FC_CLOCK_TEXT_BYTES + FC_EXPIRY_TEXT_BYTES];
     struct fc_participant owner;
     struct fc_feed feed;
     uint64_t held_ms = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK
@@ -46,9 +46,9 @@ static void say_standing(struct fc_call *call, const struct fc_hash *participant
                  fc_date_text(held_ms, text));
     }
     if (fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner) == FC_OK &&
-        fc_ends_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {
+        fc_expiry_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {
         say_also(call, "the participant's certificate %s: governors renew it",
-                 fc_ends_text(owner.certificate->certificate.not_after_ms, call->now_ms, text));
+                 fc_expiry_text(owner.certificate->certificate.not_after_ms, call->now_ms, text));
     }
 }
 

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "node/control/render/show.h"
-#include "node/daemon/loop/ahead.h"
+#include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
 #include "node/daemon/loop/notify.h"
 #include "node/daemon/loop/steps.h"
@@ -92,7 +92,7 @@ static bool run_batch(struct fc_daemon *d)
 {
     bool full = false;
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
-    enum fc_err err = fc_ahead_settle(d);
+    enum fc_err err = fc_early_send_settle(d);
     if (err == FC_OK) {
         err = fc_kv_reserve(fc_replica_kv(d->replica), BATCH_ROOM_BYTES);
     }
@@ -162,15 +162,16 @@ static void plan_tidying(struct fc_daemon *d)
 }
 
 /* What can wait makes way for what others wait for. */
-static enum fc_telling_beside what_else(const struct fc_daemon *d, uint64_t now_us)
+static enum fc_changelog_writer_beside what_else(const struct fc_daemon *d, uint64_t now_us)
 {
-    if (fc_aside_busy(d->aside)) {
-        return FC_TELLING_BESIDE_READ;
+    if (fc_background_job_busy(d->aside)) {
+        return FC_CHANGELOG_WRITER_BESIDE_READ;
     }
     if (now_us < d->bulk_us) {
-        return FC_TELLING_BESIDE_BULK;
+        return FC_CHANGELOG_WRITER_BESIDE_BULK;
     }
-    return now_us < d->news_us + NEWS_MS * 1000ull ? FC_TELLING_BESIDE_NEWS : FC_TELLING_ALONE;
+    return now_us < d->news_us + NEWS_MS * 1000ull ? FC_CHANGELOG_WRITER_BESIDE_NEWS
+                                                   : FC_CHANGELOG_WRITER_ALONE;
 }
 
 /* -- time ------------------------------------------------------------------------------------- */
@@ -190,7 +191,7 @@ static void settle(struct fc_daemon *d)
         d->timekeeping.next_us = 0; /* before anything is signed */
     }
     fc_timekeeping_run(&d->timekeeping, fc_clock_mono_us());
-    if (fc_troubles_run(&d->troubles, fc_clock_mono_us())) {
+    if (fc_alerts_run(&d->troubles, fc_clock_mono_us())) {
         fc_daemon_note_success(d);
     }
 }
@@ -271,7 +272,7 @@ static int wait_ms(struct fc_daemon *d, bool more)
         deadline_us = d->tidy_us;
     }
     deadline_us = indexing_us < deadline_us ? indexing_us : deadline_us;
-    uint64_t telling_us = d->front.http ? fc_telling_due_us(&d->telling) : UINT64_MAX;
+    uint64_t telling_us = d->front.http ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
     deadline_us = telling_us < deadline_us ? telling_us : deadline_us;
     deadline_us = d->untold && d->snapshot_us < deadline_us ? d->snapshot_us : deadline_us;
     if (deadline_us <= now_us) {
@@ -338,9 +339,10 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
             fc_daemon_note_failure(d, err);
             d->lost = true;
         }
-        fc_indexing_run(&d->indexing, fc_clock_mono_us(), fc_aside_busy(d->aside));
+        fc_indexing_run(&d->indexing, fc_clock_mono_us(), fc_background_job_busy(d->aside));
         if (d->front.http) { /* else nobody can ask */
-            fc_telling_run(&d->telling, fc_clock_mono_us(), what_else(d, fc_clock_mono_us()));
+            fc_changelog_writer_run(&d->telling, fc_clock_mono_us(),
+                                    what_else(d, fc_clock_mono_us()));
         }
     }
     tell_http(d);

@@ -7,14 +7,14 @@
 #include "net/transport/transport.h"
 #include "net/transport/verify_pool.h"
 #include "node/control/rpc/snapshot.h"
-#include "node/daemon/loop/aside.h"
+#include "node/daemon/loop/background_job.h"
 #include "node/daemon/loop/clients.h"
 #include "node/daemon/loop/daemon.h"
+#include "node/daemon/tasks/alerts.h"
+#include "node/daemon/tasks/changelog_writer.h"
 #include "node/daemon/tasks/harvests.h"
 #include "node/daemon/tasks/indexing.h"
-#include "node/daemon/tasks/telling.h"
 #include "node/daemon/tasks/timekeeping.h"
-#include "node/daemon/tasks/troubles.h"
 #include "node/daemon/tasks/upkeep.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/server.h"
@@ -44,7 +44,7 @@ struct fc_daemon {
     struct fc_transport *transport;
     struct fc_core *core;
     struct fc_clients *clients;
-    struct fc_aside *aside;
+    struct fc_background_job *aside;
     struct fc_harvests *harvests;
     struct fc_readers *readers;
     struct fc_front front;
@@ -59,9 +59,9 @@ struct fc_daemon {
     bool untold;                        /* something may have changed since the last */
     struct fc_upkeep upkeep;
     struct fc_timekeeping timekeeping;
-    struct fc_troubles troubles;
+    struct fc_alerts troubles;
     struct fc_indexing indexing;
-    struct fc_telling telling;
+    struct fc_changelog_writer telling;
     struct fc_effects effects;
     struct fc_bootfile boot;
     const char *announced[FC_ENDPOINTS_MAX];
@@ -77,7 +77,8 @@ struct fc_daemon {
     struct fc_key *failed_dials; /* to be told to the core */
     size_t failed_count, failed_cap;
     bool lost; /* the core is to be told that a transaction was lost */
-    bool led;  /* peers heard of an arrival that is not in the store: node/daemon/loop/ahead.h */
+    bool
+        led; /* peers heard of an arrival that is not in the store: node/daemon/loop/early_send.h */
     uint64_t backoff_ms; /* 0: the store takes writes */
     uint64_t resume_us;  /* when to try writing again */
     uint64_t started_us;

@@ -11,7 +11,7 @@
 #include "net/view/registry.h"
 #include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
-#include "node/daemon/loop/ahead.h"
+#include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
@@ -164,7 +164,7 @@ static enum fc_err open_core(struct fc_daemon *d)
 static bool take_aside(void *ctx, struct fc_span request, int fd)
 {
     const struct fc_daemon *d = ctx;
-    return fc_aside_take(d->aside, request, fd);
+    return fc_background_job_take(d->aside, request, fd);
 }
 
 static enum fc_err open_clients(struct fc_daemon *d)
@@ -177,7 +177,7 @@ static enum fc_err open_clients(struct fc_daemon *d)
         err = fc_snapshots_create(&d->snapshots);
     }
     if (err == FC_OK) {
-        err = fc_aside_create(&d->service, d->readers, &d->aside);
+        err = fc_background_job_create(&d->service, d->readers, &d->aside);
     }
     if (err == FC_OK) {
         err = fc_clients_create(&config, &d->clients);
@@ -237,16 +237,16 @@ static enum fc_err start(struct fc_daemon *d)
     d->service.started_ms = fc_clock_wall_ms();
     d->started_us = fc_clock_mono_us();
     d->untidy = true; /* loads that a crash cut off */
-    fc_ahead_look_back(d);
+    fc_early_send_look_back(d);
     fc_daemon_announce(d);
     d->timekeeping = (struct fc_timekeeping){
         .service = &d->service,
         .log = &d->log,
         .checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000,
     };
-    d->troubles = (struct fc_troubles){.service = &d->service, .log = &d->log};
+    d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
-    d->telling = (struct fc_telling){.replica = d->replica, .log = &d->log};
+    d->telling = (struct fc_changelog_writer){.replica = d->replica, .log = &d->log};
     fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
     err = open_clients(d);
     return err == FC_OK ? open_http(d) : err;
@@ -258,7 +258,7 @@ static void finish(struct fc_daemon *d)
     fc_daemon_leave(d);
     fc_front_close(&d->front);
     fc_clients_destroy(d->clients);
-    fc_aside_destroy(d->aside);
+    fc_background_job_destroy(d->aside);
     fc_snapshots_destroy(d->snapshots);
     fc_upkeep_finish(&d->upkeep);
     fc_author_places_finish(&d->key_places);

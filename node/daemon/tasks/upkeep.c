@@ -3,12 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/rpc/ending.h"
+#include "node/control/rpc/expiring.h"
 #include "node/control/rpc/message.h"
 #include "node/daemon/tasks/timekeeping.h"
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
-#include "node/state/home/ends.h"
+#include "node/state/home/expiry.h"
 #include "node/state/home/keyfile.h"
 #include "store/replica/checkpoint.h"
 
@@ -35,7 +35,7 @@ void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
 
 void fc_upkeep_finish(struct fc_upkeep *upkeep)
 {
-    fc_beating_finish(&upkeep->beating);
+    fc_heartbeats_finish(&upkeep->beating);
 }
 
 static bool store_failed(enum fc_err err)
@@ -233,7 +233,7 @@ static enum fc_err keep_checkpoints(struct fc_upkeep *upkeep, uint64_t now_ms)
 static void tell_endings(struct fc_upkeep *upkeep, uint64_t now_ms)
 {
     struct fc_message_ending endings[FC_MESSAGE_ENDINGS_MAX];
-    char text[FC_ENDS_TEXT_BYTES];
+    char text[FC_EXPIRY_TEXT_BYTES];
     if (now_ms < upkeep->ending_next_ms) {
         return;
     }
@@ -242,7 +242,7 @@ static void tell_endings(struct fc_upkeep *upkeep, uint64_t now_ms)
         fc_log_say(upkeep->log, FC_LOG_WARNING,
                    "the certificate of %.*s %s: governors renew it with fedcat review",
                    (int)endings[i].name.len, (const char *)endings[i].name.data,
-                   fc_ends_text(endings[i].until_ms, now_ms, text));
+                   fc_expiry_text(endings[i].until_ms, now_ms, text));
     }
     /* one that is admitted with few days left is told within the hour */
     upkeep->ending_next_ms = now_ms + (total > 0 ? ENDING_MS : ENDING_MS / 24);
@@ -261,7 +261,7 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
     tell_endings(upkeep, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
     if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
-        err = fc_beating_run(&upkeep->beating, now_ms);
+        err = fc_heartbeats_run(&upkeep->beating, now_ms);
     }
     if (err == FC_OK && settled &&
         fc_timekeeping_may_witness(upkeep->service, fc_clock_mono_us())) {

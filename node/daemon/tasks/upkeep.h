@@ -3,7 +3,7 @@
 #ifndef FC_NODE_DAEMON_TASKS_UPKEEP_H
 #define FC_NODE_DAEMON_TASKS_UPKEEP_H
 
-#include "node/daemon/tasks/beating.h"
+#include "node/daemon/tasks/heartbeat.h"
 #include "node/state/config/config.h"
 #include "node/state/config/log.h"
 
@@ -11,7 +11,7 @@ struct fc_upkeep {
     struct fc_service *service;
     const struct fc_config *config;
     const struct fc_log *log;
-    struct fc_beating beating;
+    struct fc_heartbeats beating;
     uint64_t start_ms, next_ms, descriptor_next_ms;
     uint64_t checkpoint_due_ms; /* 0: to be worked out */
     uint64_t ending_next_ms;    /* when certificates that end are told again */

@@ -7,8 +7,8 @@
 #include "node/formats/dcat_export/written.h"
 #include "store/document/document.h"
 #include "store/document/text.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/graph/odd.h"
 #include "store/rdf/parse/read.h"
 
 static struct fc_rdf_term node(const char *name)
@@ -102,7 +102,7 @@ static enum fc_err read_dcat(struct fc_rdf *rdf, const struct fc_dcat_entry *ent
 {
     const struct fc_rdf_from from = {.contexts = contexts};
     struct fc_rdf *read = NULL;
-    struct fc_rdf_odds odds = {0}; /* one odd value costs that value */
+    struct fc_rdf_diagnostics odds = {0}; /* one odd value costs that value */
     struct fc_rdf_fault fault;
     size_t count, own_count = 0;
     *done = false;
@@ -131,7 +131,7 @@ static enum fc_err read_dcat(struct fc_rdf *rdf, const struct fc_dcat_entry *ent
             err = complete(rdf, read, key, document);
         *done = err == FC_OK && own_count > 0;
     }
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     fc_rdf_destroy(read);
     return lenient(err);
 }

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "store/base/list.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/graph/odd.h"
 #include "store/rdf/parse/read.h"
 #include "store/record/part.h"
 
@@ -35,10 +35,10 @@ static enum fc_err list_parts(const struct fc_rdf *rdf, struct fc_span key, stru
 static enum fc_err read_part(struct fc_rdf *rdf, struct fc_span document)
 {
     const struct fc_rdf_from from = {0}; /* it has its context with it */
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf_fault fault;
     enum fc_err err = fc_rdf_read_from(rdf, FC_RDF_JSON_LD, document, &from, &odds, &fault);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 

@@ -308,7 +308,7 @@ static unsigned no_line(void *ctx, struct fc_span text)
 enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct fc_span document,
                                  bool *read)
 {
-    struct fc_rdf_odds odds = {0}; /* one odd value costs that value */
+    struct fc_rdf_diagnostics odds = {0}; /* one odd value costs that value */
     struct fc_rdf_fault fault = {0};
     struct reading r = {.end = document.data + document.len};
     size_t head;
@@ -325,7 +325,7 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
     fc_rdf_trust_text(rdf, fc_span("", 0));
     fc_buf_finish(&r.text);
     fc_buf_finish(&r.extra);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     if (r.err == FC_E_NOMEM)
         return r.err;
     if (!*read)

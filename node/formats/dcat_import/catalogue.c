@@ -1,8 +1,8 @@
 #include "node/formats/dcat_import/catalogue.h"
 
 #include "node/formats/dcat_import/listed.h"
+#include "node/formats/dcat_import/subcatalogues.h"
 #include "node/formats/dcat_import/unnamed.h"
-#include "node/formats/dcat_import/within.h"
 
 enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                              enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
@@ -34,17 +34,17 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
     if (err == FC_OK)
         err = fc_dcat_unnamed(catalogue->rdf);
     fc_dcat_pages_read(catalogue->rdf, &catalogue->pages);
-    return err == FC_OK ? fc_dcat_within(catalogue->rdf) : err;
+    return err == FC_OK ? fc_dcat_subcatalogues(catalogue->rdf) : err;
 }
 
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue)
 {
-    return catalogue->odds.kept[FC_RDF_ODD_CONTEXT][0].count > 0;
+    return catalogue->odds.kept[FC_RDF_DIAGNOSTIC_CONTEXT][0].count > 0;
 }
 
 void fc_catalogue_finish(struct fc_catalogue *catalogue)
 {
     fc_rdf_destroy(catalogue->rdf);
-    fc_rdf_odds_finish(&catalogue->odds);
+    fc_rdf_diagnostics_finish(&catalogue->odds);
     *catalogue = (struct fc_catalogue){.rdf = NULL};
 }

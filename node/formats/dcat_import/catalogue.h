@@ -4,14 +4,14 @@
 
 #include "node/formats/dcat_import/pages.h"
 #include "store/rdf/contexts/contexts.h"
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 
 struct fc_catalogue {            /* all zero is empty */
     struct fc_contexts contexts; /* set before the first page is added */
     bool strict; /* so is this: a page of which anything would be mended or left out is refused */
     struct fc_rdf *rdf;
-    struct fc_rdf_odds odds; /* values that were mended or left out */
+    struct fc_rdf_diagnostics odds; /* values that were mended or left out */
     struct fc_dcat_pages pages;
 };
 /* Adds a page. `syntax` 0: as its name or its beginning say; FC_E_ARG where neither does. `name`

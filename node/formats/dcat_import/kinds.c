@@ -1,6 +1,6 @@
 #include "node/formats/dcat_import/kinds.h"
 
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 #include "store/record/part.h"
 
@@ -53,7 +53,7 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
         kind |= o == names->record ? FC_DCAT_IS_RECORD : 0;
         kind |= is_one(names->concepts, 2, o) ? FC_DCAT_IS_CONCEPT : 0;
     }
-    if (catalogue) /* one may be in another (node/formats/dcat_import/within.h) */
+    if (catalogue) /* one may be in another (node/formats/dcat_import/subcatalogues.h) */
         return kind | FC_DCAT_IS_CATALOGUE | (within ? FC_DCAT_IS_ENTRY : 0) |
                (lists ? FC_DCAT_IS_FRAME : 0);
     if (entry && !fc_part_is(fc_rdf_term(rdf, of->s).text)) /* that is in another */
@@ -66,7 +66,7 @@ uint8_t *fc_dcat_kinds(const struct fc_rdf *rdf)
     struct fc_dcat_names names;
     size_t count, run;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
-    uint8_t *kinds = fc_large_take((size_t)fc_rdf_term_count(rdf) + 1);
+    uint8_t *kinds = fc_spill_alloc((size_t)fc_rdf_term_count(rdf) + 1);
     fc_dcat_names_find(rdf, &names);
     for (size_t i = 0; i < count && kinds; i += run) {
         for (run = 1; i + run < count && all[i + run].s == all[i].s;)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 #include "store/record/part.h"
 
@@ -12,9 +12,10 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
 {
     static const char *const entries[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
                                           FC_DCAT "DatasetSeries", FC_DCAT "Resource"};
-    if (fc_rdf_has_type(rdf, id,
-                        FC_DCAT
-                        "Catalog")) /* one may be in another (node/formats/dcat_import/within.h) */
+    if (fc_rdf_has_type(
+            rdf, id,
+            FC_DCAT
+            "Catalog")) /* one may be in another (node/formats/dcat_import/subcatalogues.h) */
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))
@@ -106,7 +107,7 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
     uint32_t terms = fc_rdf_term_count(rdf);
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     size_t names_bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
-    fc_rdf_id *names = fc_large_take(names_bytes), id;
+    fc_rdf_id *names = fc_spill_alloc(names_bytes), id;
     enum fc_err err = names ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < terms && names; i++)
         names[i] = FC_RDF_NONE;
@@ -129,7 +130,7 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
         fc_rdf_rename(rdf, names);
         fc_rdf_sort(rdf);
     }
-    fc_large_give(names, names_bytes);
+    fc_spill_free(names, names_bytes);
     return err;
 }
 

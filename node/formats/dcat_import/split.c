@@ -8,10 +8,10 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/parts.h"
 #include "node/formats/dcat_import/subject.h"
-#include "store/base/crew.h"
 #include "store/base/limits.h"
 #include "store/base/list.h"
-#include "store/os/large.h"
+#include "store/base/thread_pool.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 
@@ -43,7 +43,7 @@ struct splitting {
     struct fc_dcat_cut cut;    /* what was done in order; of parts */
     atomic_uint_fast64_t work; /* of all that is done, in whatever order */
     struct tools *late;        /* for what was not made ahead; NULL: nothing yet */
-    struct job jobs[FC_CREW_JOBS];
+    struct job jobs[FC_THREAD_POOL_JOBS];
 };
 
 /* -- making documents, on any thread ----------------------------------------------------------- */
@@ -200,28 +200,28 @@ static enum fc_err make_late(struct splitting *all, struct job *job)
 
 static enum fc_err give_all(struct splitting *all, const fc_rdf_id *entries, size_t count)
 {
-    const struct fc_crew_plan plan = {.ctx = all,
-                                      .bytes_max = AHEAD_BYTES_MAX,
-                                      .equip = equip,
-                                      .put_away = put_away,
-                                      .work = make_ahead};
-    struct fc_crew *crew = NULL;
+    const struct fc_thread_pool_plan plan = {.ctx = all,
+                                             .bytes_max = AHEAD_BYTES_MAX,
+                                             .equip = equip,
+                                             .put_away = put_away,
+                                             .work = make_ahead};
+    struct fc_thread_pool *crew = NULL;
     size_t put = 0;
-    enum fc_err err = fc_crew_create(&plan, &crew);
+    enum fc_err err = fc_thread_pool_create(&plan, &crew);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        for (; put < count && !fc_crew_full(crew); put++) {
-            struct job *job = &all->jobs[put % FC_CREW_JOBS];
+        for (; put < count && !fc_thread_pool_full(crew); put++) {
+            struct job *job = &all->jobs[put % FC_THREAD_POOL_JOBS];
             job->entry = entries[put];
-            fc_crew_put(crew, job);
+            fc_thread_pool_put(crew, job);
         }
-        struct job *job = fc_crew_take(crew);
+        struct job *job = fc_thread_pool_take(crew);
         err = make_late(all, job);
         if (err == FC_OK)
             err = give(all, job);
         clear(all->split, job);
     }
-    fc_crew_destroy(crew);
-    for (size_t i = 0; i < FC_CREW_JOBS; i++)
+    fc_thread_pool_destroy(crew);
+    for (size_t i = 0; i < FC_THREAD_POOL_JOBS; i++)
         clear(all->split, &all->jobs[i]);
     if (all->late)
         put_away(all, all->late);
@@ -305,7 +305,7 @@ enum fc_err fc_dcat_split(const struct fc_rdf *rdf, const struct fc_dcat_split *
     if (all)
         fc_dcat_cut_finish(&all->cut);
     free(all);
-    fc_large_give(kinds, (size_t)fc_rdf_term_count(rdf) + 1);
+    fc_spill_free(kinds, (size_t)fc_rdf_term_count(rdf) + 1);
     return err;
 }
 

@@ -7,7 +7,7 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
 #include "store/base/crypto.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/names.h"
 
 enum { DEPTH = 4, ALIKE_MAX = 1000 };
@@ -130,9 +130,9 @@ enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf)
     uint32_t terms = fc_rdf_term_count(rdf);
     size_t bytes = ((size_t)terms + 1) * sizeof(fc_rdf_id);
     struct naming naming = {.rdf = rdf,
-                            .names = fc_large_take(bytes),
-                            .catalogues = fc_large_take(bytes),
-                            .owned = fc_large_take((size_t)terms + 1)};
+                            .names = fc_spill_alloc(bytes),
+                            .catalogues = fc_spill_alloc(bytes),
+                            .owned = fc_spill_alloc((size_t)terms + 1)};
     enum fc_err err = naming.names && naming.catalogues && naming.owned ? FC_OK : FC_E_NOMEM;
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
@@ -151,8 +151,8 @@ enum fc_err fc_dcat_unnamed(struct fc_rdf *rdf)
         fc_rdf_rename(rdf, naming.names);
         fc_rdf_sort(rdf);
     }
-    fc_large_give(naming.names, bytes);
-    fc_large_give(naming.catalogues, bytes);
-    fc_large_give(naming.owned, (size_t)terms + 1);
+    fc_spill_free(naming.names, bytes);
+    fc_spill_free(naming.catalogues, bytes);
+    fc_spill_free(naming.owned, (size_t)terms + 1);
     return err;
 }

@@ -158,7 +158,8 @@ struct fc_credential {
     uint64_t valid_from_ms, valid_until_ms;
     enum fc_credential_period period; /* by the reader's clock */
     uint32_t tokens;                  /* JWTs, and objects with proofs, that were looked at */
-    struct fc_standing standing;      /* for who asks lists (node/formats/vc_proofs/standing.h) */
+    struct fc_standing
+        standing; /* for who asks lists (node/formats/vc_proofs/credential_status.h) */
 };
 
 /* What who asks for a presentation told its signer to put in; NULL: nothing. */

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/verdict.h"
-#include "node/formats/vc_proofs/inside.h"
+#include "node/formats/vc_proofs/internal.h"
 #include "store/document/text.h"
 #include "store/document/tree.h"
 

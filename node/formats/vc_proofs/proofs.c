@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/verdict.h"
-#include "node/formats/vc_proofs/inside.h"
+#include "node/formats/vc_proofs/internal.h"
 
 enum { MEMORY_MAX = 64 * 1024 * 1024 };
 

@@ -1,9 +1,9 @@
 /* A list in which an issuer marks the credentials that it took back, found among the entries and
- * checked (node/formats/vc_proofs/standing.h says when it counts). */
+ * checked (node/formats/vc_proofs/credential_status.h says when it counts). */
 #ifndef FC_NODE_FORMATS_VC_PROOFS_STATUS_LIST_H
 #define FC_NODE_FORMATS_VC_PROOFS_STATUS_LIST_H
 
-#include "node/formats/vc_proofs/standing.h"
+#include "node/formats/vc_proofs/credential_status.h"
 
 struct fc_status_list {
     enum fc_standing_gap gap; /* why there is none that counts; 0: there is one */

@@ -1,6 +1,6 @@
 #include "node/formats/vc_proofs/edit.h"
 #include "node/formats/vc_proofs/graph.h"
-#include "node/formats/vc_proofs/inside.h"
+#include "node/formats/vc_proofs/internal.h"
 #include "store/base/crypto.h"
 #include "store/base/sha384.h"
 #include "store/json/jcs.h"

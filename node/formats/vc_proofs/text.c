@@ -1,6 +1,6 @@
 #include <string.h>
 
-#include "node/formats/vc_proofs/inside.h"
+#include "node/formats/vc_proofs/internal.h"
 
 const char *fc_proofs_text(struct fc_proofs *of, const struct fc_json_view *value)
 {

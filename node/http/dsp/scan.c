@@ -6,7 +6,7 @@
 
 #include "node/control/rpc/precedence.h"
 #include "node/formats/dsp/upstream.h"
-#include "node/http/dsp/look.h"
+#include "node/http/dsp/entry_dataset.h"
 #include "node/os/clock.h"
 
 void fc_dsp_scan_finish(struct fc_dsp_scan *scan)

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/http/dsp/look.h"
+#include "node/http/dsp/entry_dataset.h"
 #include "node/http/dsp/policy_names.h"
 
 enum { LOOKS_MAX = 64 }; /* at entries that had a policy once, for one that still has it */

@@ -4,8 +4,8 @@
 #include "node/control/render/show.h"
 #include "node/http/dsp/negotiation.h"
 #include "node/http/html/facts.h"
-#include "node/http/html/linked.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/schema_org.h"
 #include "node/http/html/times.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/names.h"
@@ -211,7 +211,7 @@ static void put_entry(struct shown *shown, bool hidden)
     }
     if (shown->about) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
-        const struct fc_linked linked = {
+        const struct fc_schema_org linked = {
             .about = shown->about,
             .provider = provider.len ? provider : shown->member,
             .catalogue = page->catalogue,
@@ -222,7 +222,7 @@ static void put_entry(struct shown *shown, bool hidden)
         };
         fc_page_facts(page, shown->about, provider);
         put_negotiation(shown);
-        fc_linked_put(&linked, &page->head);
+        fc_schema_org_put(&linked, &page->head);
         fc_markup(&page->main, page->words,
                   "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",
                   page->root, id, path + strlen(path) - 64);

@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_HTML_FACTS_H
 #define FC_NODE_HTTP_HTML_FACTS_H
 
-#include "node/http/html/frame.h"
+#include "node/http/html/layout.h"
 #include "store/json/json.h"
 
 /* `about`: as fc_show_document_json has it; `provider`: its name, may be empty. Appends to the

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/html/asked.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/search_params.h"
 #include "node/http/html/times.h"
 #include "node/http/i18n/date.h"
 #include "node/http/server/text.h"
@@ -287,7 +287,7 @@ static bool run(struct feed *feed)
         !fc_search_values(call)) {
         return false;
     }
-    if (!fc_asked_read(call, &query, &feed->query)) {
+    if (!fc_search_params_read(call, &query, &feed->query)) {
         fc_http_fail(call, 400, "QUERY",
                      "This search asks for too much at once, or for nothing in "
                      "a field that it names.");

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/html/asked.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/search_params.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/names.h"
 #include "node/http/server/text.h"
@@ -172,7 +172,7 @@ void fc_page_search(struct fc_http_call *call)
     }
     fc_page_begin(call, &page);
     fc_query_init(&query);
-    bool good = fc_asked_read(call, &query, &page.feed), any = page.feed.len > 0;
+    bool good = fc_search_params_read(call, &query, &page.feed), any = page.feed.len > 0;
     (void)fc_http_query(call, "q", &text);
     set_text(&page.path, any ? "/search?" : "/");
     fc_buf_append(&page.path, page.feed.data, page.feed.len);

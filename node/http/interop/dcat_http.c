@@ -7,8 +7,8 @@
 #include "node/control/rpc/feed_times.h"
 #include "node/formats/dcat_export/export.h"
 #include "node/formats/dcat_import/origins.h"
-#include "node/http/interop/counted.h"
 #include "node/http/interop/dcat_others.h"
+#include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/http.h"
 #include "node/http/server/text.h"
@@ -314,7 +314,7 @@ static bool is_counted(struct page *page, struct fc_interop *interop)
     if (page->placed)
         return false;
     bool known = page->resumed && fc_interop_dcat_items(interop, &items);
-    if (!known && fc_counted_whole(page->replica, shown, &items) != FC_OK)
+    if (!known && fc_entry_count_whole(page->replica, shown, &items) != FC_OK)
         return false;
     page->items = items;
     fc_interop_set_dcat_items(interop, items);

@@ -181,8 +181,9 @@ void fc_http_etag(struct fc_http_call *call, const char *tag);
 bool fc_http_spared(struct fc_http_call *call);
 /* For a GET whose answer is dear to make, has no ETag, and follows from the last commit, the target
  * and Accept-Language alone. True: the call has been answered, with what others were told who asked
- * the same in the last seconds (node/http/limits/answers.h). False: the handler goes on, and may be
- * spared that next time. `media_type` is that of its 200; headers are for it to set either way. */
+ * the same in the last seconds (node/http/limits/response_cache.h). False: the handler goes on, and
+ * may be spared that next time. `media_type` is that of its 200; headers are for it to set either
+ * way. */
 bool fc_http_again(struct fc_http_call *call, const char *media_type);
 /* The client holds the answer, as something else than its ETag says: a date. */
 void fc_http_held(struct fc_http_call *call);

@@ -4,10 +4,10 @@
 #define FC_NODE_HTTP_SERVER_INSIDE_H
 
 #include "node/http/limits/address.h"
-#include "node/http/limits/answers.h"
 #include "node/http/limits/memory.h"
 #include "node/http/limits/queue.h"
 #include "node/http/limits/rate.h"
+#include "node/http/limits/response_cache.h"
 #include "node/http/limits/waiters.h"
 #include "node/http/limits/watch.h"
 #include "node/http/server/http.h"
@@ -24,7 +24,7 @@ struct fc_http {
     struct fc_http_loops *loops;
     int listening; /* the socket, or -1 */
     struct fc_http_toolbox *toolbox;
-    struct fc_answers *answers;
+    struct fc_response_cache *answers;
     struct fc_http_queue *queue;
     struct fc_http_waiters *waiters;
     struct fc_http_rate *rate, *share; /* of requests; of what strangers may leave here */
@@ -168,7 +168,7 @@ void fc_http_call_answered(struct fc_http_call *call);
 /* Gives back the view of the replica, and what works on it. */
 void fc_http_call_leave(struct fc_http_call *call);
 
-/* node/http/server/again.c: of an answer that is finished, where that was asked for. */
+/* node/http/server/cached_response.c: of an answer that is finished, where that was asked for. */
 void fc_http_again_keep(const struct fc_http_call *call);
 
 /* node/http/server/reply.c: chooses a coding for the answer and sets the headers that follow from

@@ -54,7 +54,7 @@ static void beat(void *ctx, uint64_t now_us)
     if (now_us - http->swept_us >= 500000) {
         http->swept_us = now_us;
         sweep(http, now_us, (uint64_t)http->setup.config->request_seconds * 1000000);
-        (void)fc_answers_expire(http->answers, now_us);
+        (void)fc_response_cache_expire(http->answers, now_us);
     }
 }
 
@@ -102,7 +102,7 @@ static enum fc_err make_parts(struct fc_http *http)
         err = fc_watches_create(&http->watches);
     }
     if (err == FC_OK) {
-        err = fc_answers_create(&http->answers);
+        err = fc_response_cache_create(&http->answers);
     }
     if (err == FC_OK) {
         err = fc_http_queue_create(fc_http_link_wake, &http->queue);
@@ -181,7 +181,7 @@ void fc_http_destroy(struct fc_http *http)
     fc_http_link_end(http);
     fc_http_waiters_destroy(http->waiters);
     fc_http_queue_destroy(http->queue);
-    fc_answers_destroy(http->answers);
+    fc_response_cache_destroy(http->answers);
     fc_toolbox_destroy(http->toolbox);
     fc_http_rate_destroy(http->rate);
     fc_http_rate_destroy(http->share);

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/interop/counted.h"
+#include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/xfsc/xfsc.h"
 #include "node/os/clock.h"
@@ -284,7 +284,7 @@ static void begin_scan(struct fc_http_call *call, struct listing *listing)
     uint8_t statuses = (uint8_t)listing->statuses;
     if (listing->by_id || listing->by_hash || listing->by_issuer || listing->by_validator ||
         listing->uploaded.given || listing->changed.given ||
-        fc_counted(listing->replica, listing->statuses, &listing->count) != FC_OK) {
+        fc_entry_count(listing->replica, listing->statuses, &listing->count) != FC_OK) {
         return;
     }
     listing->counted = true;

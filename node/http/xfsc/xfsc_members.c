@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/control/rpc/precedence.h"
-#include "node/http/interop/counted.h"
+#include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/xfsc/xfsc.h"
@@ -170,7 +170,7 @@ static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *lim
 static bool waits(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
 {
     uint64_t count;
-    enum fc_err err = fc_counted(replica, 0, &count);
+    enum fc_err err = fc_entry_count(replica, 0, &count);
     return err != FC_OK && fc_xfsc_waits(call, replica, SELVES_MS_MAX, again, &err);
 }
 

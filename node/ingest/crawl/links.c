@@ -22,7 +22,7 @@ static bool is_same_path(const char *a, const char *b)
     return len == strcspn(b, "?#") && memcmp(a, b, len) == 0;
 }
 
-enum fc_err fc_links_add(struct fc_visit_page *page, const char *from, const char *address)
+enum fc_err fc_links_add(struct fc_crawl_page *page, const char *from, const char *address)
 {
     char whole[FC_FETCH_URL_BYTES];
     const char *here = path_in(from);

@@ -40,10 +40,10 @@ uint64_t fc_page_file_room(const char *folder)
     return known ? (uint64_t)disk.f_bavail * disk.f_frsize / 2 + 1 : UINT64_MAX;
 }
 
-enum fc_err fc_page_file_read(const char *folder, unsigned file, struct fc_large_text *body)
+enum fc_err fc_page_file_read(const char *folder, unsigned file, struct fc_spill_text *body)
 {
     char *path = path_of(folder, file);
-    enum fc_err err = path ? fc_large_text_map(body, path) : FC_E_NOMEM;
+    enum fc_err err = path ? fc_spill_text_map(body, path) : FC_E_NOMEM;
     free(path);
     return err;
 }
@@ -70,7 +70,7 @@ static int by_number(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
-enum fc_err fc_page_files_keep(const char *folder, const struct fc_visit_page *pages, size_t count)
+enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *pages, size_t count)
 {
     char *path;
     if (asprintf(&path, "%s/pages", folder) < 0)

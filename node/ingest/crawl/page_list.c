@@ -15,7 +15,7 @@ enum { LIST_BYTES_MAX = 256 * 1024 * 1024 };
 
 /* -- one page ---------------------------------------------------------------------------------- */
 
-static void free_page(struct fc_visit_page *page)
+static void free_page(struct fc_crawl_page *page)
 {
     free(page->url);
     free(page->type);
@@ -26,7 +26,7 @@ static void free_page(struct fc_visit_page *page)
     free(page->links);
 }
 
-void fc_page_list_free(struct fc_visit_page *pages, size_t count)
+void fc_page_list_free(struct fc_crawl_page *pages, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         free_page(&pages[i]);
@@ -41,7 +41,7 @@ static enum fc_err set_text(char **place, const char *text)
     return copy ? FC_OK : FC_E_NOMEM;
 }
 
-enum fc_err fc_page_list_copy(struct fc_visit_page *page, const char *type, const char *etag,
+enum fc_err fc_page_list_copy(struct fc_crawl_page *page, const char *type, const char *etag,
                               const char *modified)
 {
     enum fc_err err = set_text(&page->type, type);
@@ -50,7 +50,7 @@ enum fc_err fc_page_list_copy(struct fc_visit_page *page, const char *type, cons
     return err == FC_OK ? set_text(&page->modified, modified) : err;
 }
 
-enum fc_err fc_page_list_link(struct fc_visit_page *page, const char *url)
+enum fc_err fc_page_list_link(struct fc_crawl_page *page, const char *url)
 {
     for (size_t i = 0; i < page->link_count; i++)
         if (strcmp(page->links[i], url) == 0)
@@ -61,10 +61,10 @@ enum fc_err fc_page_list_link(struct fc_visit_page *page, const char *url)
     return page->links[page->link_count] ? (page->link_count++, FC_OK) : FC_E_NOMEM;
 }
 
-enum fc_err fc_page_list_add(struct fc_visit_page **pages, size_t *count, size_t *cap,
+enum fc_err fc_page_list_add(struct fc_crawl_page **pages, size_t *count, size_t *cap,
                              const char *url)
 {
-    struct fc_visit_page page = {.file = 0};
+    struct fc_crawl_page page = {.file = 0};
     enum fc_err err = set_text(&page.url, url);
     if (err == FC_OK)
         err = fc_page_list_copy(&page, "", "", "");
@@ -91,7 +91,7 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
     else if (err == FC_E_JSON) /* cut off by a crash */
         err = FC_OK;
     if (err == FC_OK && url) {
-        struct fc_visit_page *page = &list->pages[list->count - 1];
+        struct fc_crawl_page *page = &list->pages[list->count - 1];
         const struct fc_json_value *links = fc_json_get(value, "links");
         err =
             fc_page_list_copy(page, fc_json_get_text(value, "type"),
@@ -110,7 +110,7 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
 
 static int by_url(const void *a, const void *b)
 {
-    return strcmp(((const struct fc_visit_page *)a)->url, ((const struct fc_visit_page *)b)->url);
+    return strcmp(((const struct fc_crawl_page *)a)->url, ((const struct fc_crawl_page *)b)->url);
 }
 
 static char *path_of(const char *folder, const char *file)
@@ -145,16 +145,16 @@ void fc_page_list_finish(struct fc_page_list *list)
     *list = (struct fc_page_list){.count = 0};
 }
 
-const struct fc_visit_page *fc_page_list_find(const struct fc_page_list *list, const char *url)
+const struct fc_crawl_page *fc_page_list_find(const struct fc_page_list *list, const char *url)
 {
-    const struct fc_visit_page like = {.url = (char *)(uintptr_t)url};
+    const struct fc_crawl_page like = {.url = (char *)(uintptr_t)url};
     return list->count == 0 ? NULL
                             : bsearch(&like, list->pages, list->count, sizeof *list->pages, by_url);
 }
 
 /* -- writing ----------------------------------------------------------------------------------- */
 
-static enum fc_err put_line(const struct fc_visit_page *page, struct fc_buf *out)
+static enum fc_err put_line(const struct fc_crawl_page *page, struct fc_buf *out)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -176,7 +176,7 @@ static enum fc_err put_line(const struct fc_visit_page *page, struct fc_buf *out
 }
 
 enum fc_err fc_page_list_note(const char *folder, const char *file,
-                              const struct fc_visit_page *page)
+                              const struct fc_crawl_page *page)
 {
     struct fc_buf line = {0};
     char *path = path_of(folder, file);
@@ -192,7 +192,7 @@ enum fc_err fc_page_list_note(const char *folder, const char *file,
 }
 
 enum fc_err fc_page_list_write(const char *folder, const char *file,
-                               const struct fc_visit_page *pages, size_t count)
+                               const struct fc_crawl_page *pages, size_t count)
 {
     struct fc_buf text = {0};
     char *path = path_of(folder, file);

@@ -7,8 +7,8 @@
 #include "node/control/cli/faults.h"
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/ingest/harvest/find.h"
-#include "node/ingest/harvest/gather.h"
+#include "node/ingest/harvest/discover.h"
+#include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/protocols/newest.h"
 #include "store/record/part.h"
@@ -38,11 +38,11 @@ static void keep_bare(void *ctx, const char *iri)
     keep_fault(ctx, iri, "is listed in the catalogue, which says nothing of it");
 }
 
-static enum fc_exit print(struct checking *checking, const struct fc_gather *gather)
+static enum fc_exit print(struct checking *checking, const struct fc_download *gather)
 {
     struct fc_cli *cli = checking->cli;
-    const struct fc_rdf_odds *odds = &gather->catalogue.odds;
-    bool whole = checking->faults.count == 0 && fc_rdf_odds_values(odds) == 0 &&
+    const struct fc_rdf_diagnostics *odds = &gather->catalogue.odds;
+    bool whole = checking->faults.count == 0 && fc_rdf_diagnostics_values(odds) == 0 &&
                  !gather->visit.missing[0] && checking->entries > 0;
     if (cli->json) {
         struct fc_json *json = fc_json_create();
@@ -53,7 +53,7 @@ static enum fc_exit print(struct checking *checking, const struct fc_gather *gat
         fc_json_uint(json, "entries", checking->entries);
         fc_json_text(json, "missing", gather->visit.missing[0] ? gather->visit.missing : NULL);
         fc_faults_json(json, &checking->faults, "entry");
-        fc_rdf_odds_json(json, odds);
+        fc_rdf_diagnostics_json(json, odds);
         fc_json_end(json);
         enum fc_exit status = fc_cli_print_json(cli, json);
         return status != FC_EXIT_OK || whole ? status : FC_EXIT_PARTLY;
@@ -63,17 +63,17 @@ static enum fc_exit print(struct checking *checking, const struct fc_gather *gat
            gather->visit.count == 1 ? "" : "s", gather->visit.bytes);
     (void)fflush(stdout);
     fc_faults_print(&checking->faults, NULL);
-    fc_rdf_odds_print(odds, !cli->quiet);
+    fc_rdf_diagnostics_print(odds, !cli->quiet);
     if (gather->visit.missing[0])
         fc_cli_warn(cli, "a page is missing: %s", gather->visit.missing);
     return whole ? FC_EXIT_OK : FC_EXIT_PARTLY;
 }
 
-static enum fc_err look_into(struct checking *checking, struct fc_gather *gather, char *fault,
+static enum fc_err look_into(struct checking *checking, struct fc_download *gather, char *fault,
                              size_t fault_bytes)
 {
     const struct fc_dcat_split split = {checking, count_entry, keep_fault};
-    enum fc_err err = fc_gather_run(gather, fault, fault_bytes);
+    enum fc_err err = fc_download_run(gather, fault, fault_bytes);
     if (err == FC_OK && gather->kind->documents)
         return fc_newest_each(gather->catalogue.rdf, checking, count_entry);
     if (err == FC_OK)
@@ -89,23 +89,23 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
     struct checking checking = {.cli = cli};
     char folder[PATH_MAX];
     struct fc_find find = {.url = url, .any_address = any_address, .credential = credential};
-    enum fc_err err = fc_find_catalogue(&find);
-    struct fc_gather gather = {.kind = find.kind,
-                               .url = find.found,
-                               .folder = folder,
-                               .credential = credential,
-                               .any_address = any_address,
-                               .anew = true,
-                               .cli = cli};
+    enum fc_err err = fc_discover_catalogue(&find);
+    struct fc_download gather = {.kind = find.kind,
+                                 .url = find.found,
+                                 .folder = folder,
+                                 .credential = credential,
+                                 .any_address = any_address,
+                                 .anew = true,
+                                 .cli = cli};
     if (err != FC_OK)
         return fc_source_refuse(cli, url, err, find.fault);
-    if (fc_gather_folder_create(folder) != FC_OK)
+    if (fc_download_folder_create(folder) != FC_OK)
         return fc_cli_fail(cli, FC_E_IO, "%s", folder);
     err = look_into(&checking, &gather, find.fault, sizeof find.fault);
     enum fc_exit status = err == FC_OK ? print(&checking, &gather)
                                        : fc_source_refuse(cli, find.found, err, find.fault);
-    fc_gather_folder_remove(folder);
-    fc_gather_finish(&gather);
+    fc_download_folder_remove(folder);
+    fc_download_finish(&gather);
     fc_faults_finish(&checking.faults);
     return status;
 }

@@ -62,7 +62,7 @@ static void ignore_fault(void *ctx, const char *name, const char *text)
     (void)text;
 }
 
-static enum fc_err each_entry(const struct fc_gather *gather, struct comparison *comparison,
+static enum fc_err each_entry(const struct fc_download *gather, struct comparison *comparison,
                               enum fc_err (*each)(void *ctx, const char *key,
                                                   struct fc_span document))
 {
@@ -71,21 +71,21 @@ static enum fc_err each_entry(const struct fc_gather *gather, struct comparison 
                                    : fc_dcat_split(gather->catalogue.rdf, &split);
 }
 
-enum fc_err fc_private_entries_find(const struct fc_gather *anonymous, bool shown,
+enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                     const char *credential, struct fc_private_entries *out,
                                     char *fault, size_t fault_bytes)
 {
     char folder[PATH_MAX];
     struct comparison comparison = {.out = out};
-    struct fc_gather full = {.kind = anonymous->kind,
-                             .url = anonymous->url,
-                             .folder = folder,
-                             .credential = credential,
-                             .any_address = anonymous->any_address,
-                             .anew = true,
-                             .cli = anonymous->cli,
-                             .contexts = anonymous->contexts};
-    enum fc_err err = fc_gather_folder_create(folder);
+    struct fc_download full = {.kind = anonymous->kind,
+                               .url = anonymous->url,
+                               .folder = folder,
+                               .credential = credential,
+                               .any_address = anonymous->any_address,
+                               .anew = true,
+                               .cli = anonymous->cli,
+                               .contexts = anonymous->contexts};
+    enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
         (void)snprintf(fault, fault_bytes, "cannot create %s: set TMPDIR to a writable folder",
                        folder);
@@ -99,11 +99,11 @@ enum fc_err fc_private_entries_find(const struct fc_gather *anonymous, bool show
     fc_harvest_keys_sort(&comparison.keys);
     fc_harvest_keys_sort(&comparison.versions);
     if (err == FC_OK)
-        err = fc_gather_run(&full, fault, fault_bytes);
+        err = fc_download_run(&full, fault, fault_bytes);
     if (err == FC_OK && !full.visit.unchanged)
         err = each_entry(&full, &comparison, compare);
-    fc_gather_finish(&full);
-    fc_gather_folder_remove(folder);
+    fc_download_finish(&full);
+    fc_download_folder_remove(folder);
     free(comparison.keys.list);
     free(comparison.versions.list);
     return err;
@@ -134,12 +134,12 @@ void fc_private_entries_finish(struct fc_private_entries *held_back)
 
 enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous)
 {
-    const struct fc_visit cache = {.folder = folder};
+    const struct fc_crawl cache = {.folder = folder};
     char *marker = NULL;
     if (asprintf(&marker, "%s/anonymous", folder) < 0)
         return FC_E_NOMEM;
     bool changed = anonymous != (access(marker, F_OK) == 0);
-    enum fc_err err = changed ? fc_visit_forget(&cache) : FC_OK;
+    enum fc_err err = changed ? fc_crawl_forget(&cache) : FC_OK;
     if (err == FC_OK && changed && anonymous)
         err = fc_file_write(marker, fc_span_str(""), 0600, false);
     else if (err == FC_OK && changed && unlink(marker) != 0)

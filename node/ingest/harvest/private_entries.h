@@ -3,7 +3,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 #define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 
-#include "node/ingest/harvest/gather.h"
+#include "node/ingest/harvest/download.h"
 #include "node/ingest/import/harvest_keys.h"
 
 struct fc_private_entries {          /* all zero is empty */
@@ -14,8 +14,8 @@ struct fc_private_entries {          /* all zero is empty */
 };
 /* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares.
  * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as of
- * fc_gather_run. Finish `out` in any case. */
-FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_gather *anonymous, bool shown,
+ * fc_download_run. Finish `out` in any case. */
+FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                                 const char *credential,
                                                 struct fc_private_entries *out, char *fault,
                                                 size_t fault_bytes);

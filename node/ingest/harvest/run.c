@@ -13,7 +13,7 @@
 #include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/credential.h"
-#include "node/ingest/harvest/gather.h"
+#include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/harvested.h"
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/import/harvest_gone.h"
@@ -28,7 +28,7 @@ struct work {
     struct fc_cli *cli;
     struct fc_source *source;
     const struct fc_harvest_order *order;
-    struct fc_gather gather;
+    struct fc_download gather;
     char *credential; /* NULL: none */
     struct fc_client *client;
     struct fc_publisher publisher;
@@ -59,7 +59,7 @@ static bool is_part(const struct work *work)
 
 static enum fc_err remember(const struct work *work, bool whole)
 {
-    const struct fc_gather *gather = &work->gather;
+    const struct fc_download *gather = &work->gather;
     return gather->kind->remember
                ? gather->kind->remember(&gather->catalogue, gather->folder, whole)
                : FC_OK;
@@ -82,7 +82,7 @@ static void show_entries(void *ctx, uint64_t done, uint64_t total)
 
 static enum fc_err harvest(struct work *work)
 {
-    const struct fc_source_kind *kind = work->gather.kind;
+    const struct fc_harvester *kind = work->gather.kind;
     enum fc_err (*const bring)(const struct fc_harvest *, const struct fc_rdf *,
                                struct fc_harvest_counts *) =
         kind->documents ? fc_signed_run : fc_harvest_run;
@@ -192,18 +192,18 @@ static void count(struct work *work)
     struct fc_source_counts *to = &work->source->counts;
     const struct fc_harvest_counts *from = &work->report.counts;
     uint64_t kept = to->kept;
-    *to = (struct fc_source_counts){.entries = from->fresh + from->changed + from->unchanged +
-                                               from->elsewhere + from->failed,
-                                    .fresh = from->fresh,
-                                    .changed = from->changed,
-                                    .unchanged = from->unchanged,
-                                    .deleted = from->deleted,
-                                    .kept = kept,
-                                    .elsewhere = from->elsewhere,
-                                    .failed = from->failed,
-                                    .values = fc_rdf_odds_values(&work->gather.catalogue.odds),
-                                    .held_back = work->held_back.entries,
-                                    .reduced = work->held_back.reduced.count};
+    *to = (struct fc_source_counts){
+        .entries = from->fresh + from->changed + from->unchanged + from->elsewhere + from->failed,
+        .fresh = from->fresh,
+        .changed = from->changed,
+        .unchanged = from->unchanged,
+        .deleted = from->deleted,
+        .kept = kept,
+        .elsewhere = from->elsewhere,
+        .failed = from->failed,
+        .values = fc_rdf_diagnostics_values(&work->gather.catalogue.odds),
+        .held_back = work->held_back.entries,
+        .reduced = work->held_back.reduced.count};
 }
 
 /* The one thing that its operator may have to see to. */
@@ -320,7 +320,7 @@ static int lock(const struct work *work)
  * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
 static enum fc_err compare(struct work *work, enum fc_err crawled)
 {
-    struct fc_gather *gather = &work->gather;
+    struct fc_download *gather = &work->gather;
     bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
     if (!refused && (crawled != FC_OK || gather->visit.unchanged))
         return crawled;
@@ -355,8 +355,8 @@ static enum fc_err crawl(struct work *work)
     if (err != FC_OK)
         return err;
     work->gather.credential = filtered ? NULL : work->credential;
-    err = fc_gather_run(&work->gather, work->fault, sizeof work->fault);
-    if (err == FC_E_STALE && fc_visit_forget(&work->gather.visit) != FC_OK)
+    err = fc_download_run(&work->gather, work->fault, sizeof work->fault);
+    if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
         say(work, "what was got before cannot be removed from its folder");
     return filtered ? compare(work, err) : err;
 }
@@ -364,7 +364,7 @@ static enum fc_err crawl(struct work *work)
 /* The cache goes too: pages that become public again must not count as unchanged. */
 static enum fc_err publish_nothing(struct work *work)
 {
-    enum fc_err err = fc_visit_forget(&work->gather.visit);
+    enum fc_err err = fc_crawl_forget(&work->gather.visit);
     if (err == FC_OK)
         err = bring_in(work);
     if (err == FC_OK && !work->order->dry_run)
@@ -391,16 +391,16 @@ static enum fc_err do_it(struct work *work)
     if (err == FC_OK)
         err = bring_in(work);
     if (err == FC_E_FORMAT)
-        return fc_gather_reject(&work->gather, err);
+        return fc_download_reject(&work->gather, err);
     if (work->order->dry_run)
-        return err == FC_OK ? fc_visit_drop(&work->gather.visit) : err;
+        return err == FC_OK ? fc_crawl_drop(&work->gather.visit) : err;
     if (err == FC_OK && work->source->counts.kept == 0 && !is_part(work))
         err = remember(work, true);
     if (err == FC_OK)
         err = fc_harvested_write(home, work->source->name, &work->now);
     if (err == FC_OK && work->uncompared[0]) /* the next harvest must not count as unchanged */
-        return fc_visit_drop(&work->gather.visit);
-    return err == FC_OK ? fc_visit_done(&work->gather.visit) : err;
+        return fc_crawl_drop(&work->gather.visit);
+    return err == FC_OK ? fc_crawl_done(&work->gather.visit) : err;
 }
 
 static void finish(struct work *work)
@@ -409,7 +409,7 @@ static void finish(struct work *work)
         fc_publisher_close(&work->publisher);
     fc_client_close(work->client);
     fc_import_report_finish(&work->report);
-    fc_gather_finish(&work->gather);
+    fc_download_finish(&work->gather);
     fc_private_entries_finish(&work->held_back);
     free(work->credential);
     free(work->mine.list);
@@ -446,12 +446,12 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
         *source = before;
     else
         before = *source;
-    work.gather = (struct fc_gather){.kind = fc_source_kind(source->kind),
-                                     .url = source->catalogue,
-                                     .folder = folder,
-                                     .any_address = source->any_address,
-                                     .anew = order->anew || order->dry_run,
-                                     .cli = cli};
+    work.gather = (struct fc_download){.kind = fc_harvester(source->kind),
+                                       .url = source->catalogue,
+                                       .folder = folder,
+                                       .any_address = source->any_address,
+                                       .anew = order->anew || order->dry_run,
+                                       .cli = cli};
     if (fc_context_folder(cli, &contexts) == FC_OK)
         work.gather.contexts = contexts;
     source->started_ms = fc_clock_wall_ms();

@@ -21,7 +21,7 @@ FC_MUST_USE enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source 
 /* What an address has to offer, before it becomes a source; needs no node. */
 FC_MUST_USE enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_address,
                                          const char *credential);
-/* Says why an address is of no use (node/ingest/harvest/find.h); returns the status for it. */
+/* Says why an address is of no use (node/ingest/harvest/discover.h); returns the status for it. */
 enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err err,
                               const char *fault);
 

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 #include "store/os/file.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 
 struct name {
     uint8_t b[16]; /* as much of a hash as tells them apart */
@@ -26,7 +26,7 @@ struct rows {
 struct fc_harvest_memory {
     char *folder, *path;
     struct fc_hash head; /* whose file it is, and whose documents are in it */
-    struct fc_large_text before;
+    struct fc_spill_text before;
     struct rows there; /* an entry each, in order of their keys */
     struct rows put;   /* without their versions, */
     struct rows signed_as;
@@ -48,7 +48,7 @@ static int by_key(const void *a, const void *b)
 
 static enum fc_err add(struct rows *rows, const struct row *row)
 {
-    if (!fc_large_room(rows->list, rows->count, rows->cap))
+    if (!fc_spill_room(rows->list, rows->count, rows->cap))
         return FC_E_NOMEM;
     rows->list[rows->count++] = *row;
     return FC_OK;
@@ -86,7 +86,7 @@ enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_h
     memory->folder = fc_home_path(home, "imports");
     memory->path = fc_home_path(home, name);
     enum fc_err err = memory->folder && memory->path
-                          ? fc_large_text_load(&memory->before, memory->path)
+                          ? fc_spill_text_load(&memory->before, memory->path)
                           : FC_E_NOMEM;
     if (err == FC_E_NOMEM) {
         fc_harvest_memory_close(memory);
@@ -95,20 +95,20 @@ enum fc_err fc_harvest_memory_open(const struct fc_home *home, const struct fc_h
     }
     if (err != FC_OK || memory->before.len % sizeof(struct row) != sizeof memory->head ||
         memcmp(memory->before.bytes, &memory->head, sizeof memory->head) != 0)
-        fc_large_text_finish(&memory->before);
+        fc_spill_text_finish(&memory->before);
     return FC_OK;
 }
 
 static void give_rows(struct rows *rows)
 {
-    fc_large_give(rows->list, rows->cap * sizeof *rows->list);
+    fc_spill_free(rows->list, rows->cap * sizeof *rows->list);
 }
 
 void fc_harvest_memory_close(struct fc_harvest_memory *memory)
 {
     if (!memory)
         return;
-    fc_large_text_finish(&memory->before);
+    fc_spill_text_finish(&memory->before);
     give_rows(&memory->there);
     give_rows(&memory->put);
     give_rows(&memory->signed_as);
@@ -196,7 +196,7 @@ void fc_harvest_memory_seen(struct fc_harvest_memory *memory)
         i += order <= 0;
         before += order >= 0 ? sizeof row : 0;
     }
-    fc_large_text_finish(&memory->before);
+    fc_spill_text_finish(&memory->before);
 }
 
 bool fc_harvest_memory_knows(const struct fc_harvest_memory *memory, const struct fc_hash *key_hash,

@@ -40,7 +40,7 @@ void fc_import_report_json(struct fc_json *json, const struct fc_import_report *
     fc_json_uint(json, "deleted", counts->deleted);
     fc_json_uint(json, "gone", counts->gone);
     fc_faults_json(json, &report->faults, "entry");
-    fc_rdf_odds_json(json, &report->catalogue->odds);
+    fc_rdf_diagnostics_json(json, &report->catalogue->odds);
     put_pages(json, &report->catalogue->pages);
 }
 
@@ -133,7 +133,7 @@ static void print_text(const struct fc_import_report *report)
     (void)putchar('\n');
     (void)fflush(stdout);
     print_faults(&report->faults, report->publisher->full);
-    fc_rdf_odds_print(&report->catalogue->odds, !report->cli->quiet);
+    fc_rdf_diagnostics_print(&report->catalogue->odds, !report->cli->quiet);
     print_pages(report);
     print_beside(report);
 }
@@ -146,7 +146,7 @@ enum fc_exit fc_import_report_print(struct fc_import_report *report)
         status = print_json(report);
     else
         print_text(report);
-    bool whole = counts->failed == 0 && fc_rdf_odds_values(&report->catalogue->odds) == 0 &&
+    bool whole = counts->failed == 0 && fc_rdf_diagnostics_values(&report->catalogue->odds) == 0 &&
                  (report->keep || !report->catalogue->pages.part);
     if (status != FC_EXIT_OK || whole)
         return status;

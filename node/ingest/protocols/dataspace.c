@@ -14,7 +14,7 @@
 #include <string.h>
 
 #include "node/formats/input/statement.h"
-#include "node/ingest/protocols/kinds.h"
+#include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/offer_ids.h"
 #include "node/ingest/protocols/offered.h"
 #include "store/base/crypto.h"
@@ -298,8 +298,8 @@ static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_so
              "%zu sub-catalogues are not followed: the limits are %d on a page and %d levels",
              count, ELSEWHERE_MAX, DEPTH_MAX);
     if (count > 0)
-        (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str("catalog"),
-                              fc_span_str(text));
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span_str("catalog"), fc_span_str(text));
 }
 
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
@@ -352,12 +352,12 @@ static enum fc_err remember(const struct fc_catalogue *catalogue, const char *fo
     return fc_offer_ids_remember(catalogue->rdf, folder, whole);
 }
 
-const struct fc_source_kind fc_dataspace_kind = {.name = "dataspace",
-                                                 .places = places,
-                                                 .is = is,
-                                                 .read = read_page,
-                                                 .next = next,
-                                                 .ask = ask,
-                                                 .without = without,
-                                                 .recall = recall,
-                                                 .remember = remember};
+const struct fc_harvester fc_dataspace_harvester = {.name = "dataspace",
+                                                    .places = places,
+                                                    .is = is,
+                                                    .read = read_page,
+                                                    .next = next,
+                                                    .ask = ask,
+                                                    .without = without,
+                                                    .recall = recall,
+                                                    .remember = remember};

@@ -4,7 +4,7 @@
 
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/crawl/media.h"
-#include "node/ingest/protocols/kinds.h"
+#include "node/ingest/protocols/harvesters.h"
 
 /* From the front page of a portal. */
 static const char *const places[] = {"catalog.ttl", /* CKAN, udata */
@@ -50,5 +50,5 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
         leads->add(leads->ctx, page->next);
 }
 
-const struct fc_source_kind fc_dcat_kind = {
+const struct fc_harvester fc_dcat_harvester = {
     .name = "dcat", .places = places, .is = is, .read = read_page, .next = next};

@@ -14,7 +14,7 @@
 #include <string.h>
 
 #include "node/formats/events/ces_event.h"
-#include "node/ingest/protocols/kinds.h"
+#include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/signed.h"
 #include "store/base/percent.h"
 #include "store/document/text.h"
@@ -144,7 +144,8 @@ static enum fc_source_lack without(const char *url)
 
 static enum fc_err tell(struct fc_catalogue *catalogue, const char *place, const char *why)
 {
-    (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str(place), fc_span_str(why));
+    (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(place),
+                                 fc_span_str(why));
     return FC_OK;
 }
 
@@ -200,12 +201,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                                : FC_E_FORMAT;
 }
 
-const struct fc_source_kind fc_events_kind = {.name = "events",
-                                              .places = places,
-                                              .is = is,
-                                              .read = read_page,
-                                              .next = next,
-                                              .ask = ask,
-                                              .without = without,
-                                              .keeps_pages = true,
-                                              .documents = true};
+const struct fc_harvester fc_events_harvester = {.name = "events",
+                                                 .places = places,
+                                                 .is = is,
+                                                 .read = read_page,
+                                                 .next = next,
+                                                 .ask = ask,
+                                                 .without = without,
+                                                 .keeps_pages = true,
+                                                 .documents = true};

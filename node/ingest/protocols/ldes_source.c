@@ -83,10 +83,10 @@ static enum fc_err settle(struct fc_catalogue *catalogue)
     return err;
 }
 
-const struct fc_source_kind fc_ldes_kind = {.name = "ldes",
-                                            .places = places,
-                                            .is = is,
-                                            .read = read_page,
-                                            .next = next,
-                                            .settle = settle,
-                                            .keeps_pages = true};
+const struct fc_harvester fc_ldes_kind = {.name = "ldes",
+                                          .places = places,
+                                          .is = is,
+                                          .read = read_page,
+                                          .next = next,
+                                          .settle = settle,
+                                          .keeps_pages = true};

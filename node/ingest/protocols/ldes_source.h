@@ -1,9 +1,9 @@
-/* Event streams as sources (node/state/sources/kind.h). */
+/* Event streams as sources (node/state/sources/harvester.h). */
 #ifndef FC_NODE_INGEST_PROTOCOLS_LDES_SOURCE_H
 #define FC_NODE_INGEST_PROTOCOLS_LDES_SOURCE_H
 
-#include "node/state/sources/kind.h"
+#include "node/state/sources/harvester.h"
 
-extern const struct fc_source_kind fc_ldes_kind;
+extern const struct fc_harvester fc_ldes_kind;
 
 #endif

@@ -12,10 +12,10 @@
 #include <string.h>
 
 #include "node/formats/dsp/upstream.h"
-#include "node/ingest/protocols/kinds.h"
+#include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/newest.h"
-#include "node/ingest/protocols/oai_answer.h"
 #include "node/ingest/protocols/oai_record.h"
+#include "node/ingest/protocols/oai_response.h"
 #include "node/os/clock.h"
 #include "store/base/date.h"
 #include "store/base/percent.h"
@@ -91,13 +91,13 @@ static enum fc_source_lack without(const char *url)
     return FC_SOURCE_LACKS_ALL; /* there is no way past a piece */
 }
 
-static bool read_answer(const struct fc_source_page *page, struct fc_oai_answer *answer,
+static bool read_answer(const struct fc_source_page *page, struct fc_oai_response *answer,
                         struct place *place)
 {
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf_fault fault = {0};
-    enum fc_err err = fc_oai_answer_read(page->body, answer, &odds, &fault);
-    fc_rdf_odds_finish(&odds);
+    enum fc_err err = fc_oai_response_read(page->body, answer, &odds, &fault);
+    fc_rdf_diagnostics_finish(&odds);
     *place = place_of(page->url);
     if (!place->next[0])
         day_before(answer->date, place->next);
@@ -105,7 +105,7 @@ static bool read_answer(const struct fc_source_page *page, struct fc_oai_answer 
 }
 
 /* The pieces of a list, then what changed since it was begun. */
-static void lead_on(const struct fc_source_page *page, const struct fc_oai_answer *answer,
+static void lead_on(const struct fc_source_page *page, const struct fc_oai_response *answer,
                     const struct place *place, const struct fc_source_leads *leads)
 {
     struct fc_buf query = {0};
@@ -132,7 +132,7 @@ static void lead_on(const struct fc_source_page *page, const struct fc_oai_answe
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads)
 {
-    struct fc_oai_answer answer = {.records = 0};
+    struct fc_oai_response answer = {.records = 0};
     struct place place;
     char query[sizeof "verb=ListRecords&metadataPrefix=" + FC_OAI_TEXT_BYTES];
     (void)catalogue;
@@ -158,7 +158,7 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
 /* Once the day is over that the list after it goes on from. */
 static bool is_finished(const struct fc_source_page *page)
 {
-    struct fc_oai_answer answer = {.records = 0};
+    struct fc_oai_response answer = {.records = 0};
     struct place place;
     return strstr(page->url, listing) && read_answer(page, &answer, &place) && place.history &&
            answer.records > 0 && strcmp(place.next, place.from) != 0;
@@ -190,16 +190,17 @@ static enum fc_err keep(void *ctx, const char *id, struct fc_span metadata)
     if (err == FC_OK)
         err = fc_newest_put(catalogue->rdf, (const char *)key.data, metadata);
     if (err == FC_E_FORMAT || (err == FC_E_BOUND && metadata.len > FC_RDF_TERM_BYTES_MAX)) {
-        (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str(id),
-                              fc_span_str(err == FC_E_BOUND ? "the record is larger than 1 MiB"
-                                                            : "the record is no text"));
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(id),
+                                     fc_span_str(err == FC_E_BOUND
+                                                     ? "the record is larger than 1 MiB"
+                                                     : "the record is no text"));
         err = FC_OK;
     }
     fc_buf_finish(&key);
     return err;
 }
 
-static enum fc_err judge(const struct fc_source_page *page, const struct fc_oai_answer *answer,
+static enum fc_err judge(const struct fc_source_page *page, const struct fc_oai_response *answer,
                          char *fault, size_t fault_bytes)
 {
     bool asked = strstr(page->url, "verb=") != NULL;
@@ -216,12 +217,12 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
                              char *fault, size_t fault_bytes)
 {
     struct reading reading = {catalogue, page->url};
-    struct fc_oai_answer answer = {.ctx = &reading, .record = keep};
+    struct fc_oai_response answer = {.ctx = &reading, .record = keep};
     struct fc_rdf_fault found = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = page->url;
     if (err == FC_OK)
-        err = fc_oai_answer_read(page->body, &answer, &catalogue->odds, &found);
+        err = fc_oai_response_read(page->body, &answer, &catalogue->odds, &found);
     if (err == FC_E_FORMAT)
         snprintf(fault, fault_bytes, "it is no answer of a repository: line %u: %s", found.line,
                  found.text);
@@ -246,13 +247,13 @@ static enum fc_err settle(struct fc_catalogue *catalogue)
     return err;
 }
 
-const struct fc_source_kind fc_oai_kind = {.name = "oai-pmh",
-                                           .places = places,
-                                           .is = is,
-                                           .read = read_page,
-                                           .next = next,
-                                           .settle = settle,
-                                           .keeps_pages = true,
-                                           .is_finished = is_finished,
-                                           .ask = ask,
-                                           .without = without};
+const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
+                                              .places = places,
+                                              .is = is,
+                                              .read = read_page,
+                                              .next = next,
+                                              .settle = settle,
+                                              .keeps_pages = true,
+                                              .is_finished = is_finished,
+                                              .ask = ask,
+                                              .without = without};

@@ -21,7 +21,8 @@ static bool is_rdf(struct fc_span metadata)
 
 static enum fc_err tell(struct fc_catalogue *catalogue, const char *key, const char *why)
 {
-    (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str(key), fc_span_str(why));
+    (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(key),
+                                 fc_span_str(why));
     return FC_OK;
 }
 

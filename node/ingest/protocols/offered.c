@@ -309,10 +309,11 @@ static enum fc_err tell(void *ctx, const struct fc_ld_odd *odd)
 {
     struct fc_catalogue *catalogue = ctx;
     if (odd->code == FC_LD_LOADING_CONTEXT)
-        (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_CONTEXT, odd->name, fc_span("", 0));
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_CONTEXT, odd->name,
+                                     fc_span("", 0));
     else if (odd->code < FC_LD_PREFIX)
-        (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, odd->name,
-                              fc_span_str(odd->text));
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, odd->name,
+                                     fc_span_str(odd->text));
     return FC_OK;
 }
 

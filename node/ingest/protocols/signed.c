@@ -23,8 +23,8 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
     if (err == FC_E_JSON || err == FC_E_SUBJECT || err == FC_E_FORMAT ||
         (err == FC_E_BOUND && fault.text[0])) {
         const char *why = fault.text[0] ? fault.text : fc_err_text(err);
-        (void)fc_rdf_odds_add(&catalogue->odds, FC_RDF_ODD_PLACE, fc_span_str(place),
-                              fc_span_str(why));
+        (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(place),
+                                     fc_span_str(why));
         err = FC_OK;
     }
     fc_document_finish(&document);

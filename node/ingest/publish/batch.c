@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/ingest/publish/fault_place.h"
-#include "node/ingest/publish/met_keys.h"
+#include "node/ingest/publish/error_position.h"
+#include "node/ingest/publish/seen_keys.h"
 #include "node/ingest/publish/shipment.h"
-#include "node/os/errand.h"
+#include "node/os/background_call.h"
 #include "store/base/list.h"
 
 enum {
@@ -25,7 +25,7 @@ struct faults {
 struct fc_batch {
     struct fc_batch_config config;
     struct fc_batch_counts counts;
-    struct fc_met_keys *met;
+    struct fc_seen_keys *met;
     /* One window is gathered while the one before is sent. Each is as large as all before it: a
      * delta then touches the fewer of the store's pages the more there are. What the feed held
      * counts for less, since nothing is sent while the first is gathered. */
@@ -34,7 +34,7 @@ struct fc_batch {
     uint64_t sent_bytes;     /* of the window that is sent, and of those before */
     uint64_t added, settled; /* documents, and of how many it is known what became of them */
     /* What is on its way until fc_batch_wait looks at what became of it: */
-    struct fc_errand errand;
+    struct fc_background_call errand;
     bool under_way;
     struct fc_shipment *shipment;
     struct fc_shipment_outcome sent;
@@ -69,7 +69,7 @@ enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batc
     batch->config = *config;
     batch->window_bytes = window_for(config->publisher ? config->publisher->held_bytes / 8 : 0);
     if (fc_shipment_create(&batch->config, &batch->shipment) == FC_OK &&
-        fc_met_keys_create(&batch->met) == FC_OK && fc_spool_create(&batch->gathering) == FC_OK &&
+        fc_seen_keys_create(&batch->met) == FC_OK && fc_spool_create(&batch->gathering) == FC_OK &&
         fc_spool_create(&batch->sending) == FC_OK) {
         return FC_OK;
     }
@@ -83,11 +83,11 @@ void fc_batch_destroy(struct fc_batch *batch)
     if (!batch) {
         return;
     }
-    fc_errand_await(&batch->errand);
+    fc_background_call_await(&batch->errand);
     fc_shipment_destroy(batch->shipment);
     fc_spool_destroy(batch->gathering);
     fc_spool_destroy(batch->sending);
-    fc_met_keys_destroy(batch->met);
+    fc_seen_keys_destroy(batch->met);
     faults_finish(&batch->refused);
     faults_finish(&batch->met_meanwhile);
     free(batch);
@@ -170,7 +170,7 @@ enum fc_err fc_batch_wait(struct fc_batch *batch)
     if (!batch->under_way) {
         return FC_OK;
     }
-    fc_errand_await(&batch->errand);
+    fc_background_call_await(&batch->errand);
     batch->under_way = false;
     batch->counts.published += sent->published;
     batch->counts.unchanged += sent->unchanged;
@@ -204,7 +204,7 @@ static enum fc_err turn(struct fc_batch *batch)
     batch->answer = FC_OK;
     batch->under_way = true;
     if (batch->config.ahead) {
-        fc_errand_send(&batch->errand, carry, batch);
+        fc_background_call_send(&batch->errand, carry, batch);
         return FC_OK;
     }
     carry(batch);
@@ -235,13 +235,13 @@ static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_s
         return turn(batch);
     }
     /* What ended the sending ends the reading. */
-    return fc_errand_is_back(&batch->errand) ? fc_batch_wait(batch) : FC_OK;
+    return fc_background_call_is_back(&batch->errand) ? fc_batch_wait(batch) : FC_OK;
 }
 
 static void document_fault(struct fc_batch *batch, const char *place, enum fc_err err,
                            const struct fc_document_fault *fault)
 {
-    char *where = fc_fault_place(place, fault);
+    char *where = fc_error_position(place, fault);
     fc_batch_fault(batch, where ? where : place, fault->text[0] ? fault->text : fc_err_text(err));
     free(where);
 }
@@ -259,7 +259,7 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
         fc_batch_fault(batch, place, "its identifier is longer than 1,024 bytes");
         return FC_OK;
     }
-    enum fc_err err = fc_met_keys_add(batch->met, document->key, place, &before);
+    enum fc_err err = fc_seen_keys_add(batch->met, document->key, place, &before);
     if (err == FC_OK && before) {
         char *text = NULL;
         if (asprintf(&text, "the same entry as %s: %s", before, document->key) < 0) {

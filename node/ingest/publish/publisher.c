@@ -9,7 +9,7 @@
 #include "node/control/cli/passphrase.h"
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
-#include "node/state/home/ends.h"
+#include "node/state/home/expiry.h"
 #include "store/base/date.h"
 
 static enum fc_err fail(struct fc_cli *cli, enum fc_err err, const char *what)
@@ -132,11 +132,11 @@ static enum fc_err find_participant(struct fc_publisher *publisher)
         return err;
     }
     uint64_t now_ms = fc_clock_wall_ms();
-    if (fc_ends_soon(certificate.not_after_ms, now_ms)) {
-        char text[FC_ENDS_TEXT_BYTES];
+    if (fc_expiry_soon(certificate.not_after_ms, now_ms)) {
+        char text[FC_EXPIRY_TEXT_BYTES];
         fc_cli_warn(cli, "the certificate of %.*s %s: governors renew it with fedcat review",
                     (int)certificate.name.len, (const char *)certificate.name.data,
-                    fc_ends_text(certificate.not_after_ms, now_ms, text));
+                    fc_expiry_text(certificate.not_after_ms, now_ms, text));
     }
     publisher->participant = participant.id;
     publisher->held_bytes = participant.feed.bytes;

@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "store/base/list.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 
-/* The first blocks are memory, and small; what is more may rest in files (store/os/large.h). */
-enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 8, BLOCK_BYTES_LARGE = 2 * FC_LARGE_BYTES };
+/* The first blocks are memory, and small; what is more may rest in files (store/os/spill.h). */
+enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 8, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
 /* Where a document lies: a `struct head`, its three texts, its bytes. */
 struct row {
@@ -46,10 +46,10 @@ void fc_spool_destroy(struct fc_spool *spool)
         return;
     }
     for (size_t i = 0; i < spool->block_count; i++) {
-        fc_large_give(spool->blocks[i].bytes, spool->blocks[i].cap);
+        fc_spill_free(spool->blocks[i].bytes, spool->blocks[i].cap);
     }
     free(spool->blocks);
-    fc_large_give(spool->rows, spool->cap * sizeof *spool->rows);
+    fc_spill_free(spool->rows, spool->cap * sizeof *spool->rows);
     free(spool);
 }
 
@@ -69,7 +69,7 @@ static struct block *find_room(struct fc_spool *spool, size_t len)
     if (!fc_list_room(spool->blocks, spool->block_count, spool->block_cap)) {
         return NULL;
     }
-    block.bytes = fc_large_take(block.cap);
+    block.bytes = fc_spill_alloc(block.cap);
     if (!block.bytes) {
         return NULL;
     }
@@ -96,7 +96,7 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
         len += lens[i];
     }
     struct block *block = find_room(spool, len);
-    if (!block || !fc_large_room(spool->rows, spool->count, spool->cap)) {
+    if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap)) {
         return FC_E_NOMEM;
     }
     spool->rows[spool->count++] = (struct row){

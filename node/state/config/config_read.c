@@ -8,7 +8,7 @@
 #include "node/state/config/config_form.h"
 #include "node/state/config/config_number.h"
 #include "node/state/config/config_priv.h"
-#include "node/state/config/config_unread.h"
+#include "node/state/config/config_syntax.h"
 #include "store/os/file.h"
 
 enum {
@@ -380,8 +380,8 @@ static enum fc_err check_http(struct reader *reader)
 static enum fc_err fail_to_parse(struct reader *reader, const yaml_parser_t *parser,
                                  struct fc_span text)
 {
-    char why[FC_CONFIG_UNREAD_BYTES];
-    const struct fc_config_unread unread = {
+    char why[FC_CONFIG_SYNTAX_ERROR_BYTES];
+    const struct fc_config_syntax_error unread = {
         .letter = parser->error == YAML_READER_ERROR,
         .offset = parser->problem_offset,
         .value = parser->problem_value,
@@ -393,7 +393,7 @@ static enum fc_err fail_to_parse(struct reader *reader, const yaml_parser_t *par
     if (parser->error == YAML_MEMORY_ERROR) {
         return FC_E_NOMEM;
     }
-    size_t line = fc_config_unread(&unread, text, why);
+    size_t line = fc_config_syntax_error(&unread, text, why);
     return fail(reader, line, "%s", why);
 }
 

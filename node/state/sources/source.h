@@ -72,7 +72,7 @@ struct fc_source {
     /* What was asked for. */
     char url[FC_SOURCE_URL_BYTES_MAX + 1];       /* as the operator gave it */
     char catalogue[FC_SOURCE_URL_BYTES_MAX + 1]; /* where the catalogue was found from there */
-    char kind[16];                               /* node/state/sources/kind.h; empty: DCAT */
+    char kind[16];                               /* node/state/sources/harvester.h; empty: DCAT */
     char as[FC_HOME_NAME_BYTES_MAX + 1];         /* the feed's key; empty: the operator's */
     uint64_t every_ms;
     bool paused;

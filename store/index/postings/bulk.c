@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/index/analyser/early.h"
+#include "store/index/analyser/preanalysis.h"
 #include "store/index/analyser/team.h"
 #include "store/index/postings/doc_pages.h"
 #include "store/index/postings/lexicon.h"
@@ -112,9 +112,9 @@ static enum fc_err keep_known(struct fc_bulk *bulk, uint32_t generation,
     struct fc_index *index = bulk->merge.index;
     struct fc_team_terms terms;
     *known = false;
-    enum fc_err err = index->early
-                          ? fc_early_take(index->early, generation, key_hash, row, &terms, known)
-                          : FC_OK;
+    enum fc_err err =
+        index->early ? fc_preanalysis_take(index->early, generation, key_hash, row, &terms, known)
+                     : FC_OK;
     if (err != FC_OK || !*known)
         return err;
     err = keep_terms(bulk, true); /* in their order */

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/index/analyser/early.h"
+#include "store/index/analyser/preanalysis.h"
 #include "store/index/postings/bulk.h"
 #include "store/record/part.h"
 
@@ -115,18 +115,18 @@ enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
     if (fc_index_idle(index) || fc_part_is(entry->key))
         return FC_OK;
     if (!index->early)
-        index->early = fc_early_create(index->analyser);
-    return index->early ? fc_early_put(index->early, generation, entry, plain) : FC_E_NOMEM;
+        index->early = fc_preanalysis_create(index->analyser);
+    return index->early ? fc_preanalysis_put(index->early, generation, entry, plain) : FC_E_NOMEM;
 }
 
 void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
 {
     if (!index || !index->early)
         return;
-    fc_early_forget(index->early, generation);
-    if (!fc_early_is_idle(index->early))
+    fc_preanalysis_forget(index->early, generation);
+    if (!fc_preanalysis_is_idle(index->early))
         return;
-    fc_early_destroy(index->early);
+    fc_preanalysis_destroy(index->early);
     index->early = NULL;
 }
 

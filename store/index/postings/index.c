@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "store/index/analyser/early.h"
+#include "store/index/analyser/preanalysis.h"
 #include "store/index/postings/changes.h"
 #include "store/index/postings/doc_pages.h"
 #include "store/index/postings/facet_columns.h"
@@ -52,7 +52,7 @@ void fc_index_destroy(struct fc_index *index)
         return;
     fc_index_drop_filler(index);
     fc_changes_destroy(index->changes);
-    fc_early_destroy(index->early);
+    fc_preanalysis_destroy(index->early);
     fc_analyser_destroy(index->analyser);
     fc_buf_finish(&index->value);
     free(index);

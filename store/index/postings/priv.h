@@ -5,8 +5,8 @@
 #include "store/index/analyser/analyser.h"
 #include "store/index/postings/docs.h"
 #include "store/index/postings/index.h"
+#include "store/kv/core/prefix_view.h"
 #include "store/kv/core/scan.h"
-#include "store/kv/core/side.h"
 
 /* Rows of table INDEX by the first byte of their keys. Numbers that follow are big-endian. */
 enum fc_index_row {
@@ -76,7 +76,7 @@ enum fc_index_role {
 struct fc_index {
     struct fc_txn *whole; /* the replica's open write transaction, or NULL */
     struct fc_txn *txn;   /* the same, as this index sees it */
-    struct fc_kv_side side;
+    struct fc_kv_prefix_view side;
     bool other_side;
     enum fc_index_role role;
     struct fc_analyser *analyser;
@@ -95,8 +95,9 @@ struct fc_index {
     uint32_t held_from, held_to; /* documents whose words are still to be written; of one chunk */
     void *filler;                /* what has them (store/index/postings/fill.c), or NULL */
     void (*filler_destroy)(void *filler);
-    bool filler_ahead;      /* of what is committed */
-    struct fc_early *early; /* store/index/analyser/early.h: while there is a large load, or NULL */
+    bool filler_ahead; /* of what is committed */
+    struct fc_preanalysis
+        *early; /* store/index/analyser/preanalysis.h: while there is a large load, or NULL */
     struct fc_changes
         *changes;         /* store/index/postings/changes.h: while many come at once, or NULL */
     uint32_t changes_min; /* FC_INDEX_CHANGES_MIN; less, for tests */
@@ -114,10 +115,11 @@ static inline void fc_index_drop_filler(struct fc_index *index)
 }
 /* A transaction of the store as this index sees it; `side` lasts as long as that is used. */
 static inline struct fc_txn *fc_index_view(const struct fc_index *index, struct fc_txn *txn,
-                                           struct fc_kv_side *side)
+                                           struct fc_kv_prefix_view *side)
 {
-    return txn && index->other_side ? fc_kv_side(side, txn, FC_TABLE_INDEX, FC_INDEX_OTHER_SIDE)
-                                    : txn;
+    return txn && index->other_side
+               ? fc_kv_prefix_view(side, txn, FC_TABLE_INDEX, FC_INDEX_OTHER_SIDE)
+               : txn;
 }
 /* There is none, or it is not kept up. */
 static inline bool fc_index_idle(const struct fc_index *index)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "store/base/crypto.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 
 /* In all; then nodes that are alike keep their order of arrival. */
 enum {
@@ -128,10 +128,10 @@ static enum fc_err prepare(struct naming *n)
 {
     uint32_t terms = fc_rdf_term_count(n->rdf);
     n->triples = fc_rdf_all(n->rdf, &n->triple_count);
-    n->hashes = fc_large_take(n->room * sizeof *n->hashes);
-    n->colours = fc_large_take(n->room * sizeof *n->colours);
-    n->next = fc_large_take(n->room * sizeof *n->next);
-    n->blanks = fc_large_take(n->room * sizeof *n->blanks);
+    n->hashes = fc_spill_alloc(n->room * sizeof *n->hashes);
+    n->colours = fc_spill_alloc(n->room * sizeof *n->colours);
+    n->next = fc_spill_alloc(n->room * sizeof *n->next);
+    n->blanks = fc_spill_alloc(n->room * sizeof *n->blanks);
     if (!n->hashes || !n->colours || !n->next || !n->blanks)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < terms; i++) {
@@ -164,9 +164,9 @@ enum fc_err fc_rdf_blank_names(const struct fc_rdf *rdf, uint32_t **names, uint6
         if (work)
             *work += (uint64_t)n.rounds * (n.triple_count + n.blank_count);
     }
-    fc_large_give(n.hashes, n.room * sizeof *n.hashes);
-    fc_large_give(n.colours, n.room * sizeof *n.colours);
-    fc_large_give(n.next, n.room * sizeof *n.next);
-    fc_large_give(n.blanks, n.room * sizeof *n.blanks);
+    fc_spill_free(n.hashes, n.room * sizeof *n.hashes);
+    fc_spill_free(n.colours, n.room * sizeof *n.colours);
+    fc_spill_free(n.next, n.room * sizeof *n.next);
+    fc_spill_free(n.blanks, n.room * sizeof *n.blanks);
     return err;
 }

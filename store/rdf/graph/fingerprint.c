@@ -1,4 +1,4 @@
-#include "store/rdf/graph/inside.h"
+#include "store/rdf/graph/internal.h"
 
 /* A term as it is held: from its kind on to its texts' end it lies in one piece, save the hash that
  * is drawn anew for each table. */

@@ -1,9 +1,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/crew.h"
-#include "store/os/large.h"
-#include "store/rdf/graph/inside.h"
+#include "store/base/thread_pool.h"
+#include "store/os/spill.h"
+#include "store/rdf/graph/internal.h"
 #include "store/rdf/graph/names.h"
 
 enum { FEW = 4096 }; /* statements that are sorted at once, and found without further ado */
@@ -61,18 +61,18 @@ static bool gather(struct fc_rdf *rdf)
 {
     size_t place_bytes = (rdf->terms.count + 1) * sizeof(size_t);
     size_t triple_bytes = rdf->triple_cap * sizeof *rdf->triples;
-    size_t *places = fc_large_take(place_bytes); /* where the next one of each subject goes */
-    struct fc_rdf_triple *gathered = places ? fc_large_take(triple_bytes) : NULL;
+    size_t *places = fc_spill_alloc(place_bytes); /* where the next one of each subject goes */
+    struct fc_rdf_triple *gathered = places ? fc_spill_alloc(triple_bytes) : NULL;
     for (size_t i = 0; i < rdf->triple_count && gathered; i++)
         places[rdf->triples[i].s + 1]++;
     for (size_t i = 1; i < rdf->terms.count && gathered; i++)
         places[i] += places[i - 1];
     for (size_t i = 0; i < rdf->triple_count && gathered; i++)
         gathered[places[rdf->triples[i].s]++] = rdf->triples[i];
-    fc_large_give(places, place_bytes);
+    fc_spill_free(places, place_bytes);
     if (!gathered)
         return false;
-    fc_large_give(rdf->triples, triple_bytes);
+    fc_spill_free(rdf->triples, triple_bytes);
     rdf->triples = gathered;
     return true;
 }
@@ -134,24 +134,24 @@ static void put_away(void *ctx, void *tools)
 /* False: it was not done. */
 static bool sort_together(struct fc_rdf *rdf)
 {
-    const struct fc_crew_plan plan = {
+    const struct fc_thread_pool_plan plan = {
         .ctx = rdf, .bytes_max = 1, .equip = equip, .put_away = put_away, .work = sort_part};
     const struct fc_rdf_triple *all = rdf->triples;
-    size_t count = rdf->triple_count, least = count / FC_CREW_JOBS + 1;
-    struct fc_crew *crew = NULL;
+    size_t count = rdf->triple_count, least = count / FC_THREAD_POOL_JOBS + 1;
+    struct fc_thread_pool *crew = NULL;
     struct part *parts =
-        count > (size_t)PARTS_MIN * PART ? calloc(FC_CREW_JOBS, sizeof *parts) : NULL;
-    bool able = parts && fc_crew_create(&plan, &crew) == FC_OK;
+        count > (size_t)PARTS_MIN * PART ? calloc(FC_THREAD_POOL_JOBS, sizeof *parts) : NULL;
+    bool able = parts && fc_thread_pool_create(&plan, &crew) == FC_OK;
     for (size_t i = 0, from = 0; able && from < count; from = parts[i++].to) {
         size_t to = from + (least > PART ? least : PART);
         while (to < count && all[to].s == all[to - 1].s)
             to++;
         parts[i] = (struct part){from, to < count ? to : count};
-        fc_crew_put(crew, &parts[i]);
+        fc_thread_pool_put(crew, &parts[i]);
     }
-    while (able && fc_crew_take(crew))
+    while (able && fc_thread_pool_take(crew))
         continue;
-    fc_crew_destroy(crew);
+    fc_thread_pool_destroy(crew);
     free(parts);
     return able;
 }
@@ -171,7 +171,7 @@ enum { SUBJECTS = 8 }; /* so many terms in a row have one place in common */
 
 static void forget_places(struct fc_rdf *rdf)
 {
-    fc_large_give(rdf->starts, rdf->start_count * sizeof *rdf->starts);
+    fc_spill_free(rdf->starts, rdf->start_count * sizeof *rdf->starts);
     rdf->starts = NULL;
     rdf->start_count = rdf->placed = 0;
 }
@@ -183,7 +183,7 @@ static void note_places(struct fc_rdf *rdf)
     forget_places(rdf);
     if (rdf->triple_count <= FEW)
         return;
-    rdf->starts = fc_large_take((last + 1) * sizeof *rdf->starts);
+    rdf->starts = fc_spill_alloc((last + 1) * sizeof *rdf->starts);
     if (!rdf->starts)
         return;
     rdf->start_count = last + 1;

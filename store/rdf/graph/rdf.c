@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/large.h"
-#include "store/rdf/graph/inside.h"
+#include "store/os/spill.h"
+#include "store/rdf/graph/internal.h"
 
 struct fc_rdf_term fc_rdf_iri(const char *iri)
 {
@@ -33,9 +33,9 @@ void fc_rdf_destroy(struct fc_rdf *rdf)
     if (!rdf)
         return;
     fc_rdf_terms_finish(&rdf->terms);
-    fc_large_give(rdf->triples, rdf->triple_cap * sizeof *rdf->triples);
-    fc_large_give(rdf->named, rdf->named_cap * sizeof *rdf->named);
-    fc_large_give(rdf->starts, rdf->start_count * sizeof *rdf->starts);
+    fc_spill_free(rdf->triples, rdf->triple_cap * sizeof *rdf->triples);
+    fc_spill_free(rdf->named, rdf->named_cap * sizeof *rdf->named);
+    fc_spill_free(rdf->starts, rdf->start_count * sizeof *rdf->starts);
     free(rdf);
 }
 
@@ -106,8 +106,8 @@ uint64_t fc_rdf_text_left(const struct fc_rdf *rdf)
 void fc_rdf_expect(struct fc_rdf *rdf, size_t text_bytes)
 {
     enum { BYTES_EACH = 40 }; /* of a statement, in the shortest of usual texts */
-    text_bytes = text_bytes < FC_LARGE_BYTES ? text_bytes : FC_LARGE_BYTES;
-    fc_large_expect(rdf->triples, rdf->triple_count + text_bytes / BYTES_EACH, rdf->triple_cap);
+    text_bytes = text_bytes < FC_SPILL_BYTES ? text_bytes : FC_SPILL_BYTES;
+    fc_spill_expect(rdf->triples, rdf->triple_count + text_bytes / BYTES_EACH, rdf->triple_cap);
     fc_rdf_terms_expect(&rdf->terms, text_bytes);
 }
 
@@ -191,11 +191,11 @@ enum fc_err fc_rdf_add_in(struct fc_rdf *rdf, fc_rdf_id graph, fc_rdf_id s, fc_r
         (graph != FC_RDF_NONE && rdf->terms.list[graph]->kind == FC_RDF_LITERAL))
         return FC_E_FORMAT;
     if (graph == FC_RDF_NONE) {
-        if (!fc_large_room(rdf->triples, rdf->triple_count, rdf->triple_cap))
+        if (!fc_spill_room(rdf->triples, rdf->triple_count, rdf->triple_cap))
             return FC_E_NOMEM;
         rdf->triples[rdf->triple_count++] = triple;
     } else {
-        if (!fc_large_room(rdf->named, rdf->named_count, rdf->named_cap))
+        if (!fc_spill_room(rdf->named, rdf->named_count, rdf->named_cap))
             return FC_E_NOMEM;
         rdf->named[rdf->named_count++] = (struct fc_rdf_quad){triple, graph};
     }
@@ -234,7 +234,7 @@ const struct fc_rdf_quad *fc_rdf_named(const struct fc_rdf *rdf, size_t *count)
 enum fc_err fc_rdf_join_graphs(struct fc_rdf *rdf)
 {
     for (; rdf->named_count > 0; rdf->named_count--) {
-        if (!fc_large_room(rdf->triples, rdf->triple_count, rdf->triple_cap))
+        if (!fc_spill_room(rdf->triples, rdf->triple_count, rdf->triple_cap))
             return FC_E_NOMEM;
         rdf->triples[rdf->triple_count++] = rdf->named[rdf->named_count - 1].triple;
     }
@@ -263,8 +263,8 @@ enum fc_err fc_rdf_renumber(struct fc_rdf *rdf)
 {
     size_t chosen_bytes = (rdf->terms.count + 1) * sizeof(struct fc_rdf_held *);
     size_t number_bytes = (rdf->terms.count + 1) * sizeof(fc_rdf_id);
-    struct fc_rdf_held **chosen = fc_large_take(chosen_bytes);
-    fc_rdf_id *numbers = fc_large_take(number_bytes), count = 0; /* and 1; 0: none yet */
+    struct fc_rdf_held **chosen = fc_spill_alloc(chosen_bytes);
+    fc_rdf_id *numbers = fc_spill_alloc(number_bytes), count = 0; /* and 1; 0: none yet */
     for (size_t i = 0; i < rdf->triple_count && chosen && numbers; i++) {
         fc_rdf_id *ids[] = {&rdf->triples[i].s, &rdf->triples[i].p, &rdf->triples[i].o};
         for (size_t k = 0; k < 3; k++) {
@@ -278,7 +278,7 @@ enum fc_err fc_rdf_renumber(struct fc_rdf *rdf)
     }
     if (chosen && numbers)
         fc_rdf_terms_choose(&rdf->terms, chosen, count);
-    fc_large_give(chosen, chosen_bytes);
-    fc_large_give(numbers, number_bytes);
+    fc_spill_free(chosen, chosen_bytes);
+    fc_spill_free(numbers, number_bytes);
     return chosen && numbers ? FC_OK : FC_E_NOMEM;
 }

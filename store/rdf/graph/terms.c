@@ -6,7 +6,7 @@
 
 #include "store/base/pack.h"
 #include "store/os/entropy.h"
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/names.h"
 
@@ -111,8 +111,8 @@ static void put(struct fc_rdf_terms *terms, size_t at, uint32_t hash, fc_rdf_id 
 
 static void give_slots(struct fc_rdf_terms *terms)
 {
-    fc_large_give(terms->marks, terms->slot_cap * sizeof *terms->marks);
-    fc_large_give(terms->slots, terms->slot_cap * sizeof *terms->slots);
+    fc_spill_free(terms->marks, terms->slot_cap * sizeof *terms->marks);
+    fc_spill_free(terms->slots, terms->slot_cap * sizeof *terms->slots);
 }
 
 /* All terms, into a table that is empty. */
@@ -129,10 +129,10 @@ static void enter_all(struct fc_rdf_terms *terms)
 /* A larger table in the place of the one that is there. */
 static enum fc_err make_slots(struct fc_rdf_terms *terms, size_t cap)
 {
-    uint8_t *marks = fc_large_take(cap * sizeof *marks);
-    fc_rdf_id *slots = marks ? fc_large_grow(NULL, 0, cap * sizeof *slots) : NULL;
+    uint8_t *marks = fc_spill_alloc(cap * sizeof *marks);
+    fc_rdf_id *slots = marks ? fc_spill_grow(NULL, 0, cap * sizeof *slots) : NULL;
     if (!slots) {
-        fc_large_give(marks, cap * sizeof *marks);
+        fc_spill_free(marks, cap * sizeof *marks);
         return FC_E_NOMEM;
     }
     give_slots(terms);
@@ -237,7 +237,7 @@ static enum fc_err add(struct fc_rdf_terms *terms, const struct sought *sought, 
     if (terms->count == FC_RDF_TERMS_MAX)
         return FC_E_BOUND;
     struct fc_rdf_held *held = NULL;
-    if (fc_large_room(terms->list, terms->count, terms->cap))
+    if (fc_spill_room(terms->list, terms->count, terms->cap))
         held = take(terms, size);
     if (!held)
         return FC_E_NOMEM;
@@ -260,14 +260,14 @@ static enum fc_err add(struct fc_rdf_terms *terms, const struct sought *sought, 
 
 enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms)
 {
-    *terms = (struct fc_rdf_terms){.texts.source = &fc_large_source, .text_left = UINT64_MAX};
+    *terms = (struct fc_rdf_terms){.texts.source = &fc_spill_source, .text_left = UINT64_MAX};
     enum fc_err err = make_slots(terms, SLOTS_MIN);
     return err == FC_OK ? fc_entropy_fill(terms->key, sizeof terms->key) : err;
 }
 
 enum fc_err fc_rdf_terms_init_part(struct fc_rdf_terms *terms, const struct fc_rdf_terms *whole)
 {
-    *terms = (struct fc_rdf_terms){.texts.source = &fc_large_source,
+    *terms = (struct fc_rdf_terms){.texts.source = &fc_spill_source,
                                    .text_left = UINT64_MAX,
                                    .key = {whole->key[0], whole->key[1]}};
     return make_slots(terms, SLOTS_MIN);
@@ -278,7 +278,7 @@ enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)
 {
     enum { KEPT = 16 * SLOTS_MIN };
     fc_arena_finish(&terms->texts);
-    terms->texts.source = &fc_large_source;
+    terms->texts.source = &fc_spill_source;
     terms->chunk = NULL;
     terms->chunk_left = terms->count = 0;
     memset(terms->recent, 0, sizeof terms->recent);
@@ -300,7 +300,7 @@ void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen
 void fc_rdf_terms_finish(struct fc_rdf_terms *terms)
 {
     fc_arena_finish(&terms->texts);
-    fc_large_give(terms->list, terms->cap * sizeof *terms->list);
+    fc_spill_free(terms->list, terms->cap * sizeof *terms->list);
     give_slots(terms);
 }
 
@@ -308,7 +308,7 @@ void fc_rdf_terms_expect(struct fc_rdf_terms *terms, size_t text_bytes)
 {
     enum { BYTES_EACH = 64 };
     size_t count = terms->count + text_bytes / BYTES_EACH, cap = terms->slot_cap;
-    fc_large_expect(terms->list, count, terms->cap);
+    fc_spill_expect(terms->list, count, terms->cap);
     while (count * 4 > cap * 3)
         cap *= 2;
     if (cap > terms->slot_cap)
@@ -394,7 +394,7 @@ enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *
     size_t at;
     if (find_held(terms, held, &at, id))
         return FC_OK;
-    if (!fc_large_room(terms->list, terms->count, terms->cap))
+    if (!fc_spill_room(terms->list, terms->count, terms->cap))
         return FC_E_NOMEM;
     terms->list[terms->count] = held;
     *id = (fc_rdf_id)terms->count++;
@@ -410,7 +410,7 @@ enum fc_err fc_rdf_terms_adopt(struct fc_rdf_terms *terms, const struct fc_rdf_h
     if (terms->count == FC_RDF_TERMS_MAX)
         return FC_E_BOUND;
     struct fc_rdf_held *copy = NULL;
-    if (fc_large_room(terms->list, terms->count, terms->cap))
+    if (fc_spill_room(terms->list, terms->count, terms->cap))
         copy = take(terms, size);
     if (!copy)
         return FC_E_NOMEM;

@@ -3,7 +3,7 @@
 #ifndef FC_STORE_RDF_JSONLD_COMPACT_H
 #define FC_STORE_RDF_JSONLD_COMPACT_H
 
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 /* -- out.c ------------------------------------------------------------------------------------- */
 

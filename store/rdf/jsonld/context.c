@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 /* Contexts from elsewhere that led to the one at hand. */
 struct remote {

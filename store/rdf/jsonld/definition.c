@@ -1,5 +1,5 @@
 /* Definitions of terms as they are written and as they are held, looked at. */
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 void fc_ld_read_parts(const struct fc_json_view *value, struct fc_ld_parts *parts)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 /* Whether a term is a prefix, if only because whoever wrote it meant one. */
 static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct fc_ld_term *term,

@@ -6,7 +6,7 @@
 
 #include "store/json/jcs.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 enum { NUMBER_BYTES = 64 };
 

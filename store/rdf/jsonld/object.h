@@ -4,7 +4,7 @@
 #ifndef FC_STORE_RDF_JSONLD_OBJECT_H
 #define FC_STORE_RDF_JSONLD_OBJECT_H
 
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 /* What a value stands under, which the specification calls the active property. */
 enum fc_ld_under { FC_LD_UNDER_NOTHING, FC_LD_UNDER_GRAPH, FC_LD_UNDER_REVERSE, FC_LD_UNDER_KEY };

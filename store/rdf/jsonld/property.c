@@ -1,7 +1,7 @@
 /* Items and properties as they come together. */
 #include <string.h>
 
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 void fc_ld_append(struct fc_ld_items *items, struct fc_ld_item *item)
 {

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/large.h"
-#include "store/rdf/jsonld/inside.h"
+#include "store/os/spill.h"
+#include "store/rdf/jsonld/internal.h"
 
 const char *fc_ld_code_text(enum fc_ld_code code)
 {
@@ -34,7 +34,7 @@ enum fc_err fc_ld_create(const struct fc_ld_options *options, struct fc_ld **out
     if (options->base.len > 0)
         ld->nothing->base = options->base;
     ld->into = &ld->arena;
-    ld->arena.source = &fc_large_source; /* a document that has no parts may be large */
+    ld->arena.source = &fc_spill_source; /* a document that has no parts may be large */
     return FC_OK;
 }
 

@@ -1,6 +1,6 @@
 /* What a context says of everything: @base, @vocab, @language, @direction. */
 #include "store/rdf/graph/iri.h"
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 static bool is_null(const struct fc_json_view *value)
 {

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 static const struct fc_span keywords[FC_LD_KEYWORDS] = {
 #define FC_LD_KEYWORD_ROW(name, text)                                                              \

@@ -1,7 +1,7 @@
 /* Create Term Definition (API, 4.2). */
 #include <string.h>
 
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 /* A definition in the making. `dropped`: it stands for nothing, and is left out. */
 struct defining {

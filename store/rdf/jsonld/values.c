@@ -1,7 +1,7 @@
 /* Values that stand for themselves, and what becomes of the keys of maps. */
 #include <string.h>
 
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value)
 {

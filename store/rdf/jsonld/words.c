@@ -2,7 +2,7 @@
  * was asked for and found further out. */
 #include <string.h>
 
-#include "store/rdf/jsonld/inside.h"
+#include "store/rdf/jsonld/internal.h"
 
 struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_context *outer)
 {

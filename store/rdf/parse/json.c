@@ -98,7 +98,7 @@ static enum fc_err take_new(struct reading *r, const struct fc_rdf_term *term, b
     else if (!word)
         err = fc_rdf_take_property(r->reader, term->text, id);
     else
-        err = fc_rdf_odd(r->reader, FC_RDF_ODD_KEY, term->text, fc_span("", 0));
+        err = fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_KEY, term->text, fc_span("", 0));
     if (word)
         *id = FC_RDF_NONE;
     *taken = (struct taken){term->text.data, term->text.len, node, *id};
@@ -181,14 +181,16 @@ static enum fc_err tell(void *ctx, const struct fc_ld_odd *odd)
     if (!r->reader->odds && odd->code >= FC_LD_PREFIX) /* no fault by the specification */
         return FC_OK;
     if (odd->code == FC_LD_PREFIX)
-        return fc_rdf_odd(r->reader, FC_RDF_ODD_KNOWN_PREFIX, odd->name, odd->instead);
+        return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, odd->name,
+                                 odd->instead);
     if (odd->code == FC_LD_TYPED_VALUE)
-        return fc_rdf_odd(r->reader, FC_RDF_ODD_DATATYPE, odd->name, fc_span("", 0));
+        return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_DATATYPE, odd->name, fc_span("", 0));
     if (odd->code == FC_LD_LOADING_CONTEXT)
-        return fc_rdf_odd(r->reader, FC_RDF_ODD_CONTEXT, odd->name, fc_span("", 0));
+        return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_CONTEXT, odd->name, fc_span("", 0));
     return odd->code == FC_LD_KEY
-               ? fc_rdf_odd(r->reader, FC_RDF_ODD_KEY, odd->name, fc_span("", 0))
-               : fc_rdf_odd(r->reader, FC_RDF_ODD_PLACE, odd->name, fc_span_str(odd->text));
+               ? fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_KEY, odd->name, fc_span("", 0))
+               : fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_PLACE, odd->name,
+                                   fc_span_str(odd->text));
 }
 
 /* A reference as people write it; one that is relative to nothing stays as it is. */

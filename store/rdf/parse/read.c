@@ -5,7 +5,7 @@
 
 #include "store/base/decode.h"
 #include "store/base/pack.h"
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/take.h"
 #include "store/rdf/parse/xml_text.h"
 
@@ -109,7 +109,7 @@ static enum fc_err check_text(struct fc_span bytes, struct fc_rdf_fault *fault)
 
 struct decoded { /* a text that was in another encoding */
     struct fc_buf utf16;
-    struct fc_large_text latin;
+    struct fc_spill_text latin;
 };
 
 /* XML may be in another encoding, and say so. All else is UTF-8, but for what editors of Windows
@@ -124,12 +124,12 @@ static enum fc_err decode(enum fc_rdf_syntax syntax, bool written, struct decode
         return err;
     err = fc_xml_text_from_latin(*text, &hold->latin);
     if (hold->latin.len > 0)
-        *text = fc_large_text_span(&hold->latin);
+        *text = fc_spill_text_span(&hold->latin);
     return err;
 }
 
 enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, struct fc_span bytes,
-                             const struct fc_rdf_from *from, struct fc_rdf_odds *odds,
+                             const struct fc_rdf_from *from, struct fc_rdf_diagnostics *odds,
                              struct fc_rdf_fault *fault)
 {
     struct fc_rdf_reader reader = {.rdf = rdf,
@@ -158,12 +158,13 @@ enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, stru
         err = fc_rdf_take_end(&reader);
     fc_rdf_bound_text(rdf, UINT64_MAX);
     fc_buf_finish(&hold.utf16);
-    fc_large_text_finish(&hold.latin);
+    fc_spill_text_finish(&hold.latin);
     return err;
 }
 
 enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, struct fc_span bytes,
-                        const char *base, struct fc_rdf_odds *odds, struct fc_rdf_fault *fault)
+                        const char *base, struct fc_rdf_diagnostics *odds,
+                        struct fc_rdf_fault *fault)
 {
     const struct fc_rdf_from from = {.base = base};
     return fc_rdf_read_from(rdf, syntax, bytes, &from, odds, fault);
@@ -183,12 +184,12 @@ static enum fc_err check_grammar(enum fc_rdf_syntax syntax, struct fc_span bytes
 
 enum fc_err fc_rdf_read_strictly(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
                                  struct fc_span bytes, const struct fc_rdf_from *from,
-                                 struct fc_rdf_odds *odds, struct fc_rdf_fault *fault)
+                                 struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
 {
     enum fc_err err = fc_rdf_read_from(rdf, syntax, bytes, from, odds, fault);
     if (err != FC_OK)
         return err;
-    if (fc_rdf_odds_any(odds))
+    if (fc_rdf_diagnostics_any(odds))
         return FC_E_FORMAT;
     return syntax == FC_RDF_JSON_LD ? FC_OK : check_grammar(syntax, bytes, from, fault);
 }

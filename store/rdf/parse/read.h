@@ -5,8 +5,8 @@
 #include "store/rdf/graph/fault.h"
 #include "store/rdf/graph/rdf.h"
 
-struct fc_contexts; /* store/rdf/contexts/contexts.h */
-struct fc_rdf_odds; /* store/rdf/graph/odd.h */
+struct fc_contexts;        /* store/rdf/contexts/contexts.h */
+struct fc_rdf_diagnostics; /* store/rdf/graph/diagnostics.h */
 
 enum fc_rdf_syntax {
     FC_RDF_TURTLE = 1,
@@ -32,7 +32,7 @@ enum { FC_RDF_EXPANDED_BYTES_MAX = 64 * 1024 * 1024, FC_RDF_EXPANSION_MAX = 128 
  * its specification. */
 FC_MUST_USE enum fc_err fc_rdf_read(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
                                     struct fc_span bytes, const char *base,
-                                    struct fc_rdf_odds *odds, struct fc_rdf_fault *fault);
+                                    struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault);
 
 /* The same, with what a text cannot say itself. */
 struct fc_rdf_from {
@@ -41,14 +41,16 @@ struct fc_rdf_from {
 };
 FC_MUST_USE enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
                                          struct fc_span bytes, const struct fc_rdf_from *from,
-                                         struct fc_rdf_odds *odds, struct fc_rdf_fault *fault);
+                                         struct fc_rdf_diagnostics *odds,
+                                         struct fc_rdf_fault *fault);
 
 /* Refuses a text of which anything would have to be mended or left out, also what JSON-LD leaves
  * out by its specification: FC_E_FORMAT, and all of it is in `odds`. What only the grammar forbids
  * is in the fault. */
 FC_MUST_USE enum fc_err fc_rdf_read_strictly(struct fc_rdf *rdf, enum fc_rdf_syntax syntax,
                                              struct fc_span bytes, const struct fc_rdf_from *from,
-                                             struct fc_rdf_odds *odds, struct fc_rdf_fault *fault);
+                                             struct fc_rdf_diagnostics *odds,
+                                             struct fc_rdf_fault *fault);
 
 /* Whether all of an XML document is in these bytes of UTF-8: FC_E_FORMAT with the fault when its
  * document type declares entities that are elsewhere, or parameter entities, which might, or it

@@ -38,9 +38,9 @@ static void empty_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_
             continue;
         for (ascii = from; text[ascii] > 0 && text[ascii] < 0x80;)
             ascii++;
-        struct fc_rdf_odd *odd =
-            fc_rdf_odds_add(stream->odds, FC_RDF_ODD_PLACE, fc_span(text + from, ascii - from),
-                            fc_span_str("goes on with what is not UTF-8: left out"));
+        struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(
+            stream->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii - from),
+            fc_span_str("goes on with what is not UTF-8: left out"));
         if (odd)
             odd->line = line;
         memset(text + from, ' ', to - from);

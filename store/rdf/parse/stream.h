@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 
 enum { FC_RDF_PIECE_BYTES = 1024 * 1024 };
@@ -12,9 +12,9 @@ enum { FC_RDF_PIECE_BYTES = 1024 * 1024 };
 struct fc_rdf_stream {
     FILE *in;
     enum fc_rdf_syntax syntax;
-    const char *base;         /* as fc_rdf_read has it */
-    struct fc_rdf_odds *odds; /* a line that cannot be read is left out and told there */
-    bool strict;              /* it ends the reading, as fc_rdf_read_strictly has it */
+    const char *base;                /* as fc_rdf_read has it */
+    struct fc_rdf_diagnostics *odds; /* a line that cannot be read is left out and told there */
+    bool strict;                     /* it ends the reading, as fc_rdf_read_strictly has it */
     void *ctx;
     /* Is given each piece as a graph; what it returns unless FC_OK ends the reading. */
     enum fc_err (*take)(void *ctx, struct fc_rdf *rdf);

@@ -12,17 +12,17 @@
 /* How labels of nameless nodes begin; those that a document writes do not. */
 #define NAMELESS "?"
 
-enum fc_err fc_rdf_odd(struct fc_rdf_reader *reader, enum fc_rdf_odd_kind kind, struct fc_span text,
-                       struct fc_span instead)
+enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,
+                              struct fc_span text, struct fc_span instead)
 {
     if (reader->odds) {
-        struct fc_rdf_odd *odd = fc_rdf_odds_add(reader->odds, kind, text, instead);
+        struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(reader->odds, kind, text, instead);
         if (odd)
             odd->line = reader->odds->lines_before + reader->line_of(reader->ctx, text);
         return FC_OK;
     }
     char said[sizeof reader->fault->text];
-    fc_rdf_odd_say(kind, text, instead, said, sizeof said);
+    fc_rdf_diagnostic_say(kind, text, instead, said, sizeof said);
     fc_rdf_say(reader->fault, reader->line_of(reader->ctx, text), 0, "%s", said);
     return FC_E_FORMAT;
 }
@@ -84,7 +84,7 @@ static enum fc_err spell_out(struct fc_rdf_reader *reader, struct fc_buf *iri)
     fc_buf_append(&full, local.data, local.len);
     enum fc_err err = fc_buf_check(&full);
     if (err == FC_OK)
-        err = fc_rdf_odd(reader, FC_RDF_ODD_NAME, text, fc_buf_span(&full));
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(&full));
     fc_buf_finish(iri);
     *iri = full;
     return err;
@@ -95,7 +95,9 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
     struct fc_buf mended = {0};
     if (reader->odds && fc_iri_typed(text, iri)) {
         enum fc_err typed = fc_buf_check(iri);
-        return typed == FC_OK ? fc_rdf_odd(reader, FC_RDF_ODD_NAME, text, fc_buf_span(iri)) : typed;
+        return typed == FC_OK
+                   ? fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_NAME, text, fc_buf_span(iri))
+                   : typed;
     }
     if (reader->odds)
         fc_iri_mend(text, &mended);
@@ -106,7 +108,7 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
     if (err == FC_OK && (fc_iri_is_absolute(is) || reader->base.len > 0))
         fc_iri_resolve(reader->base, is, iri);
     if (err == FC_OK && iri->len > 0 && !fc_span_eq(is, text))
-        err = fc_rdf_odd(reader, FC_RDF_ODD_IRI, text, fc_buf_span(iri));
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_IRI, text, fc_buf_span(iri));
     fc_buf_finish(&mended);
     if (err == FC_OK && iri->len > 0)
         err = spell_out(reader, iri);
@@ -137,11 +139,11 @@ static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, f
     term.text = fc_buf_span(&iri);
     if (err == FC_OK && iri.len == 0) {
         *relative = true;
-        err = fc_rdf_odd(reader, FC_RDF_ODD_RELATIVE, text, none());
+        err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_RELATIVE, text, none());
     } else if (err == FC_OK) {
         err = intern(reader, &term, id);
         if (err == FC_E_FORMAT)
-            err = fc_rdf_odd(reader, FC_RDF_ODD_TEXT, text, fc_span_str("is no IRI"));
+            err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text, fc_span_str("is no IRI"));
     }
     fc_buf_finish(&iri);
     return err;
@@ -184,7 +186,7 @@ enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property,
     *id = FC_RDF_NONE;
     if (!reader->odds || !is_word(iri) || !wants_type(reader, property))
         return fc_rdf_take_node(reader, iri, id);
-    enum fc_err err = fc_rdf_odd(reader, FC_RDF_ODD_WORD, iri, none());
+    enum fc_err err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_WORD, iri, none());
     return err == FC_OK ? fc_rdf_take_literal(reader, iri, none(), none(), id) : err;
 }
 
@@ -238,13 +240,13 @@ static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span gi
         return FC_E_NOMEM;
     if (!fc_rdf_language_ok(fc_buf_span(language))) {
         fc_buf_clear(language);
-        return fc_rdf_odd(reader, FC_RDF_ODD_LANGUAGE, given,
-                          fc_span_str("the text is kept without it"));
+        return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given,
+                                 fc_span_str("the text is kept without it"));
     }
     char instead[96];
     fc_rdf_format(instead, sizeof instead, "read as \"%.*s\"", (int)language->len,
                   (const char *)language->data);
-    return fc_rdf_odd(reader, FC_RDF_ODD_LANGUAGE, given, fc_span_str(instead));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given, fc_span_str(instead));
 }
 
 static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span given,
@@ -254,7 +256,7 @@ static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span gi
     if (err != FC_OK || (datatype->len > 0 && fc_rdf_iri_ok(fc_buf_span(datatype))))
         return err;
     fc_buf_clear(datatype);
-    return fc_rdf_odd(reader, FC_RDF_ODD_DATATYPE, given, none());
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, none());
 }
 
 /* A date that is none stays as it is: what was meant would be a guess. */
@@ -265,8 +267,8 @@ static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_
     if ((!is_time && !fc_span_eq(literal->datatype, fc_span(date, sizeof date - 1))) ||
         fc_rdf_date_ok(literal->text, is_time))
         return FC_OK;
-    return fc_rdf_odd(reader, FC_RDF_ODD_DATE, literal->text,
-                      fc_span_str(is_time ? "2026-03-31T10:00:00Z" : "2026-03-31"));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATE, literal->text,
+                             fc_span_str(is_time ? "2026-03-31T10:00:00Z" : "2026-03-31"));
 }
 
 enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
@@ -277,8 +279,8 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
     if (text.len > FC_RDF_TERM_BYTES_MAX && reader->odds)
-        return fc_rdf_odd(reader, FC_RDF_ODD_TEXT, text,
-                          fc_span_str("goes on for more than 1 MiB: left out"));
+        return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
+                                 fc_span_str("goes on for more than 1 MiB: left out"));
     if (language.len > 0 && !fc_rdf_language_ok(language)) {
         err = mend_language(reader, language, &extra);
         term.language = fc_buf_span(&extra);
@@ -292,8 +294,9 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
         err = intern(reader, &term, id);
     if (err == FC_E_FORMAT && !reader->fault->text[0]) {
         bool zero = text.len > 0 && memchr(text.data, 0, text.len);
-        err = fc_rdf_odd(reader, FC_RDF_ODD_TEXT, text,
-                         fc_span_str(zero ? "has a zero byte: left out" : "is no text: left out"));
+        err = fc_rdf_diagnostic(
+            reader, FC_RDF_DIAGNOSTIC_TEXT, text,
+            fc_span_str(zero ? "has a zero byte: left out" : "is no text: left out"));
     }
     fc_buf_finish(&extra);
     return err;
@@ -306,8 +309,8 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
     enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
     if (err != FC_E_FORMAT)
         return err;
-    return fc_rdf_odd(reader, FC_RDF_ODD_PLACE, fc_rdf_term(reader->rdf, p).text,
-                      fc_span_str("a statement with a text for a node: left out"));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_PLACE, fc_rdf_term(reader->rdf, p).text,
+                             fc_span_str("a statement with a text for a node: left out"));
 }
 
 /* The end. */

@@ -3,13 +3,13 @@
 #ifndef FC_STORE_RDF_PARSE_TAKE_H
 #define FC_STORE_RDF_PARSE_TAKE_H
 
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 
 struct fc_rdf_reader {
     struct fc_rdf *rdf;
     struct fc_rdf_fault *fault;
-    struct fc_rdf_odds *odds; /* NULL: what is odd is a fault */
+    struct fc_rdf_diagnostics *odds; /* NULL: what is odd is a fault */
     const struct fc_contexts *contexts;
     struct fc_span document_base; /* where the text is from; empty: nobody said */
     struct fc_span base;          /* what is relative is relative to it now; empty: to nothing */
@@ -22,8 +22,9 @@ struct fc_rdf_reader {
 };
 
 /* Tells what is odd: FC_OK, or FC_E_FORMAT with the fault. */
-FC_MUST_USE enum fc_err fc_rdf_odd(struct fc_rdf_reader *reader, enum fc_rdf_odd_kind kind,
-                                   struct fc_span text, struct fc_span instead);
+FC_MUST_USE enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader,
+                                          enum fc_rdf_diagnostic_kind kind, struct fc_span text,
+                                          struct fc_span instead);
 
 /* Appends the IRI that a text means at reader->base, absolute and well formed; nothing when it is
  * relative to nothing. Without a place to tell what is odd it is only made absolute. */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
-#include "store/rdf/parse/turtle_ahead.h"
+#include "store/rdf/parse/turtle_parallel.h"
 
 enum { DEPTH_MAX = 256 };
 
@@ -246,12 +246,12 @@ static enum fc_err read_next(struct fc_turtle *r)
 /* After a fault: tells the line on which the statement begins and goes on behind it. */
 static void leave_line(struct fc_turtle *r, const uint8_t *start)
 {
-    struct fc_rdf_odds *odds = r->reader->odds;
+    struct fc_rdf_diagnostics *odds = r->reader->odds;
     const uint8_t *end = memchr(start, '\n', (size_t)(r->text.end - start));
     r->text.at = end ? end : r->text.end;
-    struct fc_rdf_odd *odd =
-        fc_rdf_odds_add(odds, FC_RDF_ODD_PLACE, fc_span(start, (size_t)(r->text.at - start)),
-                        fc_span_str(r->reader->fault->text));
+    struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(
+        odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(start, (size_t)(r->text.at - start)),
+        fc_span_str(r->reader->fault->text));
     if (odd)
         odd->line = odds->lines_before + fc_turtle_line(&r->text, start);
     *r->reader->fault = (struct fc_rdf_fault){0};
@@ -261,14 +261,14 @@ static void leave_line(struct fc_turtle *r, const uint8_t *start)
 }
 
 /* Reads what comes, or takes over what was read ahead; that begins with the first statement. */
-static enum fc_err read_or_take(struct fc_turtle *r, struct fc_turtle_ahead **ahead)
+static enum fc_err read_or_take(struct fc_turtle *r, struct fc_turtle_parallel **ahead)
 {
     bool taken = false;
     enum fc_err err = FC_OK;
     if (!r->any && !*ahead && *r->text.at == '<')
-        err = fc_turtle_ahead_create(r, read_next, ahead);
+        err = fc_turtle_parallel_create(r, read_next, ahead);
     if (err == FC_OK && *ahead)
-        err = fc_turtle_ahead_take(*ahead, r, &taken);
+        err = fc_turtle_parallel_take(*ahead, r, &taken);
     return err == FC_OK && !taken ? read_next(r) : err;
 }
 
@@ -276,7 +276,7 @@ enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax 
                                struct fc_span bytes)
 {
     struct fc_turtle r;
-    struct fc_turtle_ahead *ahead = NULL;
+    struct fc_turtle_parallel *ahead = NULL;
     enum fc_err err = fc_turtle_create(&r, reader, syntax, bytes);
     bool alone = reader->odds && reader->odds->lines_alone;
     while (err == FC_OK && fc_turtle_next(&r.text)) {
@@ -287,7 +287,7 @@ enum fc_err fc_rdf_read_turtle(struct fc_rdf_reader *reader, enum fc_rdf_syntax 
             err = FC_OK;
         }
     }
-    fc_turtle_ahead_destroy(ahead);
+    fc_turtle_parallel_destroy(ahead);
     fc_turtle_finish(&r);
     return err;
 }

@@ -89,7 +89,7 @@ static enum fc_err set_base(struct fc_turtle *r, struct fc_span iri)
     enum fc_err err = fc_buf_check(&base);
     if (err == FC_OK && !fc_iri_is_absolute(fc_buf_span(&base))) {
         fc_buf_finish(&base);
-        return fc_rdf_odd(r->reader, FC_RDF_ODD_RELATIVE, iri, fc_span("", 0));
+        return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_RELATIVE, iri, fc_span("", 0));
     }
     fc_buf_finish(&r->base);
     r->base = base;
@@ -140,8 +140,9 @@ static enum fc_err spell_out(struct fc_turtle *r, struct fc_span prefix, struct 
         const char *usual = fc_rdf_namespace((const char *)prefix.data, prefix.len);
         *known = usual != NULL;
         ns = usual ? fc_span_str(usual) : written;
-        err = fc_rdf_odd(r->reader, usual ? FC_RDF_ODD_KNOWN_PREFIX : FC_RDF_ODD_NO_PREFIX, written,
-                         usual ? ns : fc_span("", 0));
+        err = fc_rdf_diagnostic(
+            r->reader, usual ? FC_RDF_DIAGNOSTIC_KNOWN_PREFIX : FC_RDF_DIAGNOSTIC_NO_PREFIX,
+            written, usual ? ns : fc_span("", 0));
     }
     fc_buf_clear(&r->full);
     if (ns.len > 0)
@@ -256,13 +257,13 @@ enum fc_err fc_turtle_literal(struct fc_turtle *r, fc_rdf_id *id)
     if (err == FC_OK)
         err = fc_turtle_string(&r->text, &r->string, &string, &odd);
     if (err == FC_OK && odd)
-        err = fc_rdf_odd(r->reader, FC_RDF_ODD_TEXT, string, fc_span_str(odd));
+        err = fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_TEXT, string, fc_span_str(odd));
     const uint8_t *word = r->text.word; /* the literal's line is that of its text */
     if (err == FC_OK && fc_turtle_take(&r->text, '@')) {
         err = fc_turtle_language(&r->text, &language);
         if (err == FC_OK && language.len == 0)
-            err = fc_rdf_odd(r->reader, FC_RDF_ODD_LANGUAGE, fc_span_str("@"),
-                             fc_span_str("the text is kept without it"));
+            err = fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_LANGUAGE, fc_span_str("@"),
+                                    fc_span_str("the text is kept without it"));
     } else if (err == FC_OK && fc_turtle_take(&r->text, '^')) {
         err = fc_turtle_take(&r->text, '^')
                   ? read_datatype(r, &datatype)

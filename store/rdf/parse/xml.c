@@ -22,7 +22,7 @@ struct reading {
     struct fc_xml_grammar *grammar;     /* of RDF/XML, or ... */
     const struct fc_xml_events *events; /* of any */
     XML_Parser parser;
-    struct fc_large_text own; /* the text, where it had to be changed */
+    struct fc_spill_text own; /* the text, where it had to be changed */
     struct fc_span bytes;     /* of this document */
     unsigned lines_before;    /* in documents before it */
     struct fc_span tag;       /* the element's start as it is written, while it is read */
@@ -190,10 +190,10 @@ static enum fc_err forget_external(struct reading *r, struct fc_span external)
 {
     size_t at = (size_t)(external.data - r->bytes.data);
     if (!r->own.bytes) {
-        enum fc_err err = fc_large_text_add(&r->own, r->bytes);
+        enum fc_err err = fc_spill_text_add(&r->own, r->bytes);
         if (err != FC_OK)
             return err;
-        r->bytes = fc_large_text_span(&r->own);
+        r->bytes = fc_spill_text_span(&r->own);
     }
     uint8_t *changed = r->own.bytes + (r->bytes.data - r->own.bytes) + at;
     for (size_t i = 0; i < external.len; i++)
@@ -251,7 +251,7 @@ enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes)
     reader->ctx = &r;
     reader->line_of = line_of;
     if (r.own.len > 0)
-        r.bytes = fc_large_text_span(&r.own);
+        r.bytes = fc_spill_text_span(&r.own);
     if (err == FC_OK)
         err = fc_xml_grammar_create(reader, &r.grammar);
     if (reader->odds)
@@ -269,7 +269,7 @@ enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes)
             break;
     }
     fc_xml_grammar_destroy(r.grammar);
-    fc_large_text_finish(&r.own);
+    fc_spill_text_finish(&r.own);
     return err;
 }
 
@@ -305,7 +305,7 @@ static void give_text(void *ctx, const char *data, int len)
 }
 
 enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
-                               struct fc_rdf_odds *odds, struct fc_rdf_fault *fault)
+                               struct fc_rdf_diagnostics *odds, struct fc_rdf_fault *fault)
 {
     struct fc_rdf_reader reader = {.fault = fault, .odds = odds};
     struct reading r = {.reader = &reader, .events = events, .bytes = bytes};
@@ -313,7 +313,7 @@ enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events 
     enum fc_err err = fc_xml_text_mend(&reader, bytes, &r.own);
     reader.odds = NULL; /* there is one document */
     if (r.own.len > 0)
-        r.bytes = fc_large_text_span(&r.own);
+        r.bytes = fc_spill_text_span(&r.own);
     skip_to_start(&r);
     if (err == FC_OK)
         err = begin(&r);
@@ -324,6 +324,6 @@ enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events 
     }
     if (r.parser)
         XML_ParserFree(r.parser);
-    fc_large_text_finish(&r.own);
+    fc_spill_text_finish(&r.own);
     return err;
 }

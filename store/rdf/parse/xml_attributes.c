@@ -9,7 +9,7 @@
 
 enum fc_err fc_xml_odd(struct fc_rdf_reader *reader, const char *name, const char *what)
 {
-    return fc_rdf_odd(reader, FC_RDF_ODD_PLACE, fc_span_str(name), fc_span_str(what));
+    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(name), fc_span_str(what));
 }
 
 enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_names *names,
@@ -24,8 +24,9 @@ enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_n
     if (prefix.len == 0)
         return fc_xml_odd(reader, name, "it is in no namespace: left out");
     *ns = fc_rdf_namespace(name, prefix.len);
-    return fc_rdf_odd(reader, *ns ? FC_RDF_ODD_KNOWN_PREFIX : FC_RDF_ODD_NO_PREFIX,
-                      fc_span(name, prefix.len + 1), *ns ? fc_span_str(*ns) : fc_span("", 0));
+    return fc_rdf_diagnostic(
+        reader, *ns ? FC_RDF_DIAGNOSTIC_KNOWN_PREFIX : FC_RDF_DIAGNOSTIC_NO_PREFIX,
+        fc_span(name, prefix.len + 1), *ns ? fc_span_str(*ns) : fc_span("", 0));
 }
 
 bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word)

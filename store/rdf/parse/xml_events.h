@@ -2,8 +2,8 @@
 #ifndef FC_STORE_RDF_PARSE_XML_EVENTS_H
 #define FC_STORE_RDF_PARSE_XML_EVENTS_H
 
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/fault.h"
-#include "store/rdf/graph/odd.h"
 
 /* A return that is not FC_OK stops and is returned. */
 struct fc_xml_events {
@@ -17,6 +17,7 @@ struct fc_xml_events {
 /* What is odd is mended and told in `odds`. FC_E_FORMAT with the fault: it is no XML that is whole,
  * or of a kind that fc_rdf_xml_prolog refuses; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
-                                           struct fc_rdf_odds *odds, struct fc_rdf_fault *fault);
+                                           struct fc_rdf_diagnostics *odds,
+                                           struct fc_rdf_fault *fault);
 
 #endif

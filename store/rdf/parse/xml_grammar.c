@@ -609,8 +609,8 @@ enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *r, unsigned line, struct 
             fc_buf_append(&r->text, text.data, text.len);
     } else if (!is_white(text)) {
         r->line = line;
-        return fc_rdf_odd(r->reader, FC_RDF_ODD_PLACE, text,
-                          fc_span_str("a text where none may stand: left out"));
+        return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_PLACE, text,
+                                 fc_span_str("a text where none may stand: left out"));
     }
     return FC_OK;
 }

@@ -9,7 +9,7 @@ struct mending {
     struct fc_span text;
     size_t at;    /* what is looked at */
     size_t taken; /* so much of it is in `out`, once anything is */
-    struct fc_large_text *out;
+    struct fc_spill_text *out;
     bool declares; /* the document has names of its own */
     size_t counted;
     unsigned line;
@@ -90,11 +90,11 @@ static enum fc_err replace(struct mending *m, size_t len, const char *with, stru
                            const char *what)
 {
     struct fc_span before = fc_span(m->text.data + m->taken, m->at - m->taken);
-    enum fc_err err = fc_large_text_add(m->out, before);
+    enum fc_err err = fc_spill_text_add(m->out, before);
     if (err == FC_OK)
-        err = fc_large_text_add(m->out, fc_span_str(with));
+        err = fc_spill_text_add(m->out, fc_span_str(with));
     if (err == FC_OK)
-        err = fc_rdf_odd(m->reader, FC_RDF_ODD_TEXT, told, fc_span_str(what));
+        err = fc_rdf_diagnostic(m->reader, FC_RDF_DIAGNOSTIC_TEXT, told, fc_span_str(what));
     m->at += len;
     m->taken = m->at;
     return err;
@@ -131,7 +131,7 @@ static enum fc_err look_at_reference(struct mending *m)
 }
 
 enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
-                             struct fc_large_text *out)
+                             struct fc_spill_text *out)
 {
     struct mending m = {.reader = reader, .text = text, .out = out, .line = 1};
     enum fc_err err = FC_OK;
@@ -149,7 +149,7 @@ enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
             m.at++;
     }
     if (err == FC_OK && m.taken > 0)
-        err = fc_large_text_add(out, fc_span(text.data + m.taken, text.len - m.taken));
+        err = fc_spill_text_add(out, fc_span(text.data + m.taken, text.len - m.taken));
     return err;
 }
 
@@ -172,7 +172,7 @@ static struct fc_span find_latin(struct fc_span text)
     return fc_span(NULL, 0);
 }
 
-enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_large_text *out)
+enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out)
 {
     /* Windows' letters where the standard has controls, which nobody means. */
     static const uint16_t windows[32] = {
@@ -197,7 +197,7 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_large_text *ou
             continue;
         err = fc_buf_check(&piece);
         if (err == FC_OK)
-            err = fc_large_text_add(out, fc_buf_span(&piece));
+            err = fc_spill_text_add(out, fc_buf_span(&piece));
         fc_buf_clear(&piece);
     }
     fc_buf_finish(&piece);

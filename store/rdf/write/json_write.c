@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/blank.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
@@ -288,7 +288,7 @@ static enum fc_err close_list(struct writing *w)
 static enum fc_err put_nodes(struct writing *w, const struct fc_rdf_triple *triples, size_t count)
 {
     size_t order_bytes = (count + 1) * sizeof(const struct fc_rdf_triple *);
-    const struct fc_rdf_triple **order = fc_large_take(order_bytes);
+    const struct fc_rdf_triple **order = fc_spill_alloc(order_bytes);
     enum fc_err err = order ? FC_OK : FC_E_NOMEM;
     w->type = fc_rdf_find_iri(w->rdf, FC_RDF_TYPE);
     size_t subjects = 0;
@@ -304,7 +304,7 @@ static enum fc_err put_nodes(struct writing *w, const struct fc_rdf_triple *trip
         if (err == FC_OK && w->out)
             err = put_out(w, strlen("\n"));
     }
-    fc_large_give(order, order_bytes);
+    fc_spill_free(order, order_bytes);
     return err;
 }
 
@@ -324,7 +324,7 @@ enum fc_err fc_rdf_json_nodes(struct fc_json *json, const struct fc_rdf *rdf, fc
 static enum fc_err put_graph(struct writing *w, const struct fc_rdf_quad *quads, size_t count)
 {
     struct fc_rdf_term name = fc_rdf_term(w->rdf, quads->graph);
-    struct fc_rdf_triple *triples = fc_large_take(count * sizeof *triples);
+    struct fc_rdf_triple *triples = fc_spill_alloc(count * sizeof *triples);
     if (!triples)
         return FC_E_NOMEM;
     for (size_t i = 0; i < count; i++)
@@ -339,7 +339,7 @@ static enum fc_err put_graph(struct writing *w, const struct fc_rdf_quad *quads,
     if (err == FC_OK)
         err = close_list(w);
     w->hidden = before;
-    fc_large_give(triples, count * sizeof *triples);
+    fc_spill_free(triples, count * sizeof *triples);
     return err;
 }
 

@@ -7,7 +7,7 @@
 #include "store/json/json.h"
 #include "store/rdf/graph/rdf.h"
 
-struct fc_rdf_odds; /* store/rdf/graph/odd.h */
+struct fc_rdf_diagnostics; /* store/rdf/graph/diagnostics.h */
 
 /* Turtle, in pieces: a graph after another, their blank nodes kept apart. */
 struct fc_rdf_turtle;
@@ -45,6 +45,6 @@ bool fc_rdf_json_begins(struct fc_span text, size_t *len);
 
 /* RDF/XML of a sorted graph; what it cannot say is left out and told. FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf,
-                                         struct fc_rdf_odds *odds);
+                                         struct fc_rdf_diagnostics *odds);
 
 #endif

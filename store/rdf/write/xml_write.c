@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/graph/odd.h"
 #include "store/rdf/write/write.h"
 
 struct writing {
     const struct fc_rdf *rdf;
-    struct fc_rdf_odds *odds;
+    struct fc_rdf_diagnostics *odds;
     struct fc_buf text;
 };
 
@@ -73,7 +73,7 @@ static bool is_text(struct fc_span text)
 
 static void leave_out(struct writing *w, struct fc_span what, const char *why)
 {
-    (void)fc_rdf_odds_add(w->odds, FC_RDF_ODD_PLACE, what, fc_span_str(why));
+    (void)fc_rdf_diagnostics_add(w->odds, FC_RDF_DIAGNOSTIC_PLACE, what, fc_span_str(why));
 }
 
 /* ` rdf:about="https://..."`, or ` rdf:nodeID="b7"`. */
@@ -147,7 +147,7 @@ static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
     put(w, ">\n");
 }
 
-enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_odds *odds)
+enum fc_err fc_rdf_write_xml(FILE *out, const struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
 {
     struct writing w = {.rdf = rdf, .odds = odds};
     size_t count;

@@ -102,7 +102,7 @@ struct fc_query {
                                                   the document has them; empty: any */
     bool snippets;         /* read the contents of hits for names and snippets */
     bool together;         /* a dataset that several entries hold is one hit, which names them all
-                              (store/search/read/twins.h); `total` counts entries all the same */
+                              (store/search/read/duplicates.h); `total` counts entries all the same */
     struct fc_span cursor; /* from the page before; empty: from the first. Borrowed */
 };
 

@@ -4,7 +4,7 @@
 
 #include "store/index/postings/priv.h"
 #include "store/replica/priv.h"
-#include "store/search/parse/senses.h"
+#include "store/search/parse/expansion.h"
 #include "store/search/read/concept_cache.h"
 #include "store/search/read/hit_cache.h"
 #include "store/search/read/result.h"
@@ -64,12 +64,12 @@ struct fc_run {
     struct fc_query_memory *memory;
     const struct fc_query *query;
     struct fc_txn *txn; /* as the index sees it */
-    struct fc_kv_side side;
+    struct fc_kv_prefix_view side;
     struct fc_kv_cursor *cursor; /* of the index: what is looked up next is often near */
     uint32_t chunks;             /* that there are */
     struct fc_docs *seen, *found;
     struct fc_docs *base; /* found without the words of a search box; NULL: it has none */
-    struct fc_docs *needs[FC_SENSE_WORDS_MAX]; /* of each of those words, what has it */
+    struct fc_docs *needs[FC_EXPANSION_WORDS_MAX]; /* of each of those words, what has it */
     uint32_t need_count;
     bool widened;   /* `found` may have documents without them */
     uint32_t whole; /* hits of the page that have all words; others follow */

@@ -2,7 +2,7 @@
  * the answer, and as the one that goes before the others. */
 #include <string.h>
 
-#include "store/search/read/twins.h"
+#include "store/search/read/duplicates.h"
 #include "store/search/run/priv.h"
 
 struct joining {
@@ -29,7 +29,7 @@ static bool stands_before(const struct fc_run *run, uint32_t a, uint32_t b)
     return up ? a < b : a > b;
 }
 
-static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct fc_twin *twins,
+static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct fc_duplicate *twins,
                                uint32_t count, struct fc_query_hit *hit)
 {
     struct fc_query_origin *others = fc_run_take(run, count * sizeof *others);
@@ -46,17 +46,17 @@ static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct 
 static enum fc_err join(const struct joining *joining, uint32_t i, struct fc_ranked *ranked,
                         struct fc_query_hit *hit, bool *shown)
 {
-    struct fc_twin twins[FC_TWINS_MAX];
-    uint32_t count, first = FC_TWINS_MAX;
+    struct fc_duplicate twins[FC_DUPLICATES_MAX];
+    uint32_t count, first = FC_DUPLICATES_MAX;
     bool partial = i >= joining->whole;
     *ranked = joining->page[i];
     *shown = true;
-    enum fc_err err = fc_run_twins(joining->run, ranked->doc, twins, &count);
+    enum fc_err err = fc_run_duplicates(joining->run, ranked->doc, twins, &count);
     if (err != FC_OK || count < 2)
         return err;
     for (uint32_t k = 0; k < count; k++) {
         bool answer = is_answer(joining, partial, twins[k].doc);
-        if (first == FC_TWINS_MAX && answer)
+        if (first == FC_DUPLICATES_MAX && answer)
             first = k;
         if ((answer && stands_before(joining->run, twins[k].doc, ranked->doc)) ||
             (partial && is_answer(joining, false, twins[k].doc)))

@@ -18,8 +18,8 @@ struct typed_word {
 struct typed {
     struct fc_run *run;
     struct fc_stemmer *stemmer;
-    struct fc_sense_word senses[FC_SENSE_WORDS_MAX];
-    struct typed_word words[FC_SENSE_WORDS_MAX];
+    struct fc_expansion_word senses[FC_EXPANSION_WORDS_MAX];
+    struct typed_word words[FC_EXPANSION_WORDS_MAX];
     size_t count;
     uint32_t languages; /* that it may be in */
     bool alone;         /* one word, and nobody knows it: it may be a name */
@@ -79,9 +79,9 @@ static enum fc_err begins_any(struct typed *typed, struct fc_span word, bool *do
 
 static void add_word(struct typed *typed, const struct fc_word *word, const struct typed_word *how)
 {
-    if (typed->count == FC_SENSE_WORDS_MAX)
+    if (typed->count == FC_EXPANSION_WORDS_MAX)
         return;
-    typed->senses[typed->count] = (struct fc_sense_word){.word = *word};
+    typed->senses[typed->count] = (struct fc_expansion_word){.word = *word};
     typed->words[typed->count++] = *how;
 }
 
@@ -293,9 +293,9 @@ enum fc_err fc_run_typed(struct fc_run *run)
     run->base = fc_docs_copy(run->found);
     if (!run->base)
         return FC_E_NOMEM;
-    fc_senses(typed.stemmer, reader_of(run->query), typed.senses, typed.count);
+    fc_expansion(typed.stemmer, reader_of(run->query), typed.senses, typed.count);
     for (size_t i = 0; i < typed.count && err == FC_OK; i++) {
-        const struct fc_sense_word *sense = &typed.senses[i];
+        const struct fc_expansion_word *sense = &typed.senses[i];
         struct fc_unit unit = {0};
         if (sense->small)
             continue;

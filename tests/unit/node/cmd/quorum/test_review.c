@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/control/cli/cli.h"
-#include "node/state/home/ends.h"
+#include "node/state/home/expiry.h"
 #include "tests/support/command.h"
 
 static int setup(void **state)
@@ -33,13 +33,13 @@ static int teardown(void **state)
 static void an_end_is_told_a_month_before(void **state)
 {
     const uint64_t now_ms = 1000 * DAY_MS;
-    char text[FC_ENDS_TEXT_BYTES];
+    char text[FC_EXPIRY_TEXT_BYTES];
     (void)state;
-    assert_false(fc_ends_soon(now_ms + 30 * DAY_MS + 1, now_ms));
-    assert_true(fc_ends_soon(now_ms + 30 * DAY_MS, now_ms));
-    assert_true(fc_ends_soon(now_ms - 1, now_ms));
-    assert_string_equal(fc_ends_text(now_ms + 12 * DAY_MS, now_ms, text), "ends in 12 d");
-    assert_string_equal(fc_ends_text(now_ms - 3 * DAY_MS, now_ms, text), "ended 3 d ago");
+    assert_false(fc_expiry_soon(now_ms + 30 * DAY_MS + 1, now_ms));
+    assert_true(fc_expiry_soon(now_ms + 30 * DAY_MS, now_ms));
+    assert_true(fc_expiry_soon(now_ms - 1, now_ms));
+    assert_string_equal(fc_expiry_text(now_ms + 12 * DAY_MS, now_ms, text), "ends in 12 d");
+    assert_string_equal(fc_expiry_text(now_ms - 3 * DAY_MS, now_ms, text), "ended 3 d ago");
 }
 
 #define HOSTED                                                                                     \

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "node/http/html/linked.h"
+#include "node/http/html/schema_org.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/date.h"
 #include "node/http/i18n/markup.h"
@@ -115,11 +115,11 @@ static void put_linked(const char *about, struct fc_buf *out)
 {
     struct fc_json_value *value = NULL;
     assert_int_equal(fc_json_parse(fc_span_str(about), &value, NULL), FC_OK);
-    const struct fc_linked linked = {.about = value,
-                                     .catalogue = "https://c.example",
-                                     .address = "https://c.example/e",
-                                     .key = "k"};
-    fc_linked_put(&linked, out);
+    const struct fc_schema_org linked = {.about = value,
+                                         .catalogue = "https://c.example",
+                                         .address = "https://c.example/e",
+                                         .key = "k"};
+    fc_schema_org_put(&linked, out);
     fc_json_free(value);
 }
 

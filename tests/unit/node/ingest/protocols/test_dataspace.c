@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/ingest/protocols/kinds.h"
+#include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/offer_ids.h"
 #include "node/ingest/protocols/offered.h"
 
@@ -30,7 +30,7 @@ static void leads_to(const char *url, const char *from, const char *link, const 
     char all[2000] = "";
     const struct fc_source_page page = {url, from, "application/json", link, fc_span_str(body)};
     const struct fc_source_leads leads = {all, append};
-    fc_dataspace_kind.next(NULL, &page, &leads);
+    fc_dataspace_harvester.next(NULL, &page, &leads);
     assert_string_equal(all, expected);
 }
 
@@ -95,16 +95,16 @@ static void full_pages_go_on(void **state)
     struct fc_source_page page = {REQUEST "#2025-1,0,0,", REQUEST, "", "",
                                   fc_span_str(full_page("z"))};
     const struct fc_source_leads leads = {all, append}, more = {again, append};
-    fc_dataspace_kind.next(NULL, &page, &leads);
+    fc_dataspace_harvester.next(NULL, &page, &leads);
     assert_memory_equal(all, REQUEST "#2025-1,0,50,", sizeof REQUEST + 12);
     all[strlen(all) - 1] = 0;
-    assert_int_equal(fc_dataspace_kind.without(all), FC_SOURCE_LACKS_NONE);
-    assert_int_equal(fc_dataspace_kind.without(page.url), FC_SOURCE_LACKS_ALL);
+    assert_int_equal(fc_dataspace_harvester.without(all), FC_SOURCE_LACKS_NONE);
+    assert_int_equal(fc_dataspace_harvester.without(page.url), FC_SOURCE_LACKS_ALL);
     page.url = all;
-    fc_dataspace_kind.next(NULL, &page, &more);
+    fc_dataspace_harvester.next(NULL, &page, &more);
     assert_string_equal(again, "");
     page.body = fc_span_str(full_page("y"));
-    fc_dataspace_kind.next(NULL, &page, &more);
+    fc_dataspace_harvester.next(NULL, &page, &more);
     assert_memory_equal(again, REQUEST "#2025-1,0,100,", sizeof REQUEST + 13);
 }
 
@@ -133,7 +133,7 @@ static void requests_are_in_their_version(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf body = {0};
-        assert_int_equal(fc_dataspace_kind.ask(cases[i][0], &body), FC_OK);
+        assert_int_equal(fc_dataspace_harvester.ask(cases[i][0], &body), FC_OK);
         fc_buf_append(&body, "", 1);
         assert_string_equal((char *)body.data, cases[i][1]);
         fc_buf_finish(&body);

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/protocols/kinds.h"
+#include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/newest.h"
 
 #define SERVICE "https://ces.example/v2/credentials-events"
@@ -41,8 +41,8 @@ static void is_told_by_its_first_event(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const struct fc_source_page page = page_of(cases[i].url, cases[i].body);
-        assert_int_equal(fc_events_kind.is(&page), cases[i].is);
-        assert_true(!cases[i].is || fc_source_kind_of(&page) == &fc_events_kind);
+        assert_int_equal(fc_events_harvester.is(&page), cases[i].is);
+        assert_true(!cases[i].is || fc_harvester_of(&page) == &fc_events_harvester);
     }
 }
 
@@ -76,11 +76,11 @@ static void a_list_goes_on_behind_its_last(void **state)
         const struct fc_source_leads leads = {all, append};
         snprintf(body, sizeof body, "[" EVENT("a/b", "%s") "]", cases[i].data);
         const struct fc_source_page page = page_of(cases[i].url, body);
-        fc_events_kind.next(NULL, &page, &leads);
+        fc_events_harvester.next(NULL, &page, &leads);
         assert_string_equal(all, cases[i].next);
     }
-    assert_int_equal(fc_events_kind.without(SERVICE), FC_SOURCE_LACKS_PART);
-    assert_int_equal(fc_events_kind.without("https://p.example/1#jcs:" ZEROS),
+    assert_int_equal(fc_events_harvester.without(SERVICE), FC_SOURCE_LACKS_PART);
+    assert_int_equal(fc_events_harvester.without("https://p.example/1#jcs:" ZEROS),
                      FC_SOURCE_LACKS_ITSELF);
 }
 
@@ -104,12 +104,14 @@ static void what_came_last_counts(void **state)
     };
     (void)state;
     for (size_t i = 0; i < 2; i++)
-        assert_int_equal(fc_events_kind.read(&catalogue, &pages[i], fault, sizeof fault), FC_OK);
+        assert_int_equal(fc_events_harvester.read(&catalogue, &pages[i], fault, sizeof fault),
+                         FC_OK);
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     assert_int_equal(fc_newest_each(catalogue.rdf, &all, take), FC_OK);
     fc_buf_append(&all, "", 1);
     assert_string_equal((char *)all.data, OFFER("b"));
-    assert_int_equal(fc_rdf_odds_values(&catalogue.odds), 1); /* the last one has no subject */
+    assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds),
+                     1); /* the last one has no subject */
     fc_buf_finish(&all);
     fc_catalogue_finish(&catalogue);
 }
@@ -120,7 +122,7 @@ static void what_was_not_announced_is_no_page(void **state)
     char fault[200] = "";
     const struct fc_source_page page = page_of("https://p.example/1#sha256:" ZEROS, OFFER("a"));
     (void)state;
-    assert_int_equal(fc_events_kind.read(&catalogue, &page, fault, sizeof fault), FC_E_FORMAT);
+    assert_int_equal(fc_events_harvester.read(&catalogue, &page, fault, sizeof fault), FC_E_FORMAT);
     assert_string_equal(fault, "what is there does not hash to gx:integrity");
     fc_catalogue_finish(&catalogue);
 }

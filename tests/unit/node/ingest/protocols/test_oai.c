@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/ingest/protocols/kinds.h"
-#include "node/ingest/protocols/oai_answer.h"
+#include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/oai_record.h"
+#include "node/ingest/protocols/oai_response.h"
 #include "store/rdf/graph/names.h"
 
 #define SPACE "http://www.openarchives.org/OAI/2.0/"
@@ -39,21 +39,21 @@ static void records_stand_alone(void **state)
         "<record><header><identifier>3</identifier></header><metadata><c/></metadata></record>"
         "<resumptionToken>\n  a/b&amp;c </resumptionToken></a:ListRecords>");
     char all[2000] = "";
-    struct fc_oai_answer answer = {.ctx = all, .record = append};
-    struct fc_rdf_odds odds = {0};
+    struct fc_oai_response answer = {.ctx = all, .record = append};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf_fault fault;
     (void)state;
     assert_true(fc_oai_is_answer(fc_span_str(text)));
-    assert_int_equal(fc_oai_answer_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
+    assert_int_equal(fc_oai_response_read(fc_span_str(text), &answer, &odds, &fault), FC_OK);
     assert_string_equal(all, "1|<b:x b=\"1\" xmlns:a=\"urn:other\" xmlns=\"" SPACE
                              "\" xmlns:b=\"urn:b\">&lt;<b:x/></b:x>\n2|\n3|<c xmlns=\"" SPACE
                              "\" xmlns:a=\"urn:a\" xmlns:b=\"urn:b\"/>\n");
     assert_string_equal(answer.token, "a/b&c");
     assert_string_equal(answer.date, "2026-03-01T00:10:00Z");
     assert_int_equal(answer.records, 3);
-    assert_int_equal(fc_oai_answer_read(fc_span(text, sizeof text / 2), &answer, &odds, &fault),
+    assert_int_equal(fc_oai_response_read(fc_span(text, sizeof text / 2), &answer, &odds, &fault),
                      FC_E_FORMAT);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
 }
 
 static void add(void *ctx, const char *address)
@@ -110,10 +110,10 @@ static void lists_go_on(void **state)
         const struct fc_source_leads leads = {all, add};
         const struct fc_source_page page = {cases[i].url, cases[i].url, "text/xml", "",
                                             fc_span_str(cases[i].body)};
-        assert_ptr_equal(fc_source_kind_of(&page), &fc_oai_kind);
-        fc_oai_kind.next(NULL, &page, &leads);
+        assert_ptr_equal(fc_harvester_of(&page), &fc_oai_harvester);
+        fc_oai_harvester.next(NULL, &page, &leads);
         assert_string_equal(all, cases[i].next);
-        assert_int_equal(fc_oai_kind.is_finished(&page), cases[i].finished);
+        assert_int_equal(fc_oai_harvester.is_finished(&page), cases[i].finished);
     }
 }
 
@@ -145,7 +145,8 @@ static void a_record_is_read_by_its_form(void **state)
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:2", fc_span_str(dspace)), FC_OK);
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:3", fc_span_str(rdf)), FC_OK);
     assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:4", fc_span_str("<a>")), FC_OK);
-    assert_int_equal(fc_rdf_odds_values(&catalogue.odds), 1); /* the last one, and no other */
+    assert_int_equal(fc_rdf_diagnostics_values(&catalogue.odds),
+                     1); /* the last one, and no other */
     assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
     assert_string_equal(said(&catalogue, "urn:x:1", FC_DCT "title"), "Wald");
     assert_string_equal(said(&catalogue, "urn:x:1", FC_DCAT "landingPage"), "https://r.example/1");

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "store/kv/core/side.h"
+#include "store/kv/core/prefix_view.h"
 #include "store/kv/lmdb/format.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/kv/lmdb/prefetch.h"
@@ -49,12 +49,12 @@ static int set_up(void **state)
 {
     static const uint8_t value[LARGE];
     struct fc_txn *txn;
-    struct fc_kv_side side;
+    struct fc_kv_prefix_view side;
     uint8_t room[8];
     *state = tempdir_create();
     struct fc_kv *kv = open_store(*state, 0);
     OK(fc_kv_begin(kv, true, &txn));
-    struct fc_txn *view = fc_kv_side(&side, txn, FC_TABLE_INDEX, SIDE);
+    struct fc_txn *view = fc_kv_prefix_view(&side, txn, FC_TABLE_INDEX, SIDE);
     for (uint64_t i = 0; i < ROWS; i++)
         OK(fc_kv_append(view, FC_TABLE_INDEX, key_of(i, room),
                         fc_span(value, i % EVERY == 0 && i / EVERY % 2 == 0 ? LARGE : SMALL)));
@@ -100,11 +100,11 @@ static void rows_come_together(void **state)
 {
     const uint64_t first = 0;
     struct fc_txn *txn;
-    struct fc_kv_side side;
+    struct fc_kv_prefix_view side;
     struct fc_kv *kv = open_store(*state, 1 << 20);
     push_out(*state);
     OK(fc_kv_begin(kv, false, &txn));
-    struct fc_txn *view = fc_kv_side(&side, txn, FC_TABLE_INDEX, SIDE);
+    struct fc_txn *view = fc_kv_prefix_view(&side, txn, FC_TABLE_INDEX, SIDE);
     long before = faults();
     fc_kv_prefetch(view, FC_TABLE_INDEX, &(struct fc_kv_keys){WANTED, &first, wanted});
     read_rows(view, first);

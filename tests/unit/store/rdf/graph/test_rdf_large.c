@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/os/large.h"
+#include "store/os/spill.h"
 #include "store/rdf/graph/rdf.h"
 #include "tests/support/memory.h"
 

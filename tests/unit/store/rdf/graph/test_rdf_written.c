@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
-#include "store/rdf/graph/odd.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 
@@ -30,7 +30,7 @@
     "<http://www.w3.org/ns/dcat#Dataset> .\n\n<https://e/1> "
 
 static struct fc_rdf *read_as(enum fc_rdf_syntax syntax, struct fc_span text, const char *base,
-                              struct fc_rdf_odds *odds)
+                              struct fc_rdf_diagnostics *odds)
 {
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault;
@@ -67,17 +67,18 @@ static void check_says(const char *text, const struct fc_rdf *rdf, const char *t
 }
 
 /* One value is told, of this kind, on this line, with these words; none when they are NULL. */
-static void check_told(const char *text, const struct fc_rdf_odds *odds, enum fc_rdf_odd_kind kind,
-                       unsigned line, const char *words)
+static void check_told(const char *text, const struct fc_rdf_diagnostics *odds,
+                       enum fc_rdf_diagnostic_kind kind, unsigned line, const char *words)
 {
     unsigned told = 0;
-    for (size_t k = 0; k < FC_RDF_ODD_KINDS; k++)
-        for (size_t i = 0; i < FC_RDF_ODD_KEPT; i++)
+    for (size_t k = 0; k < FC_RDF_DIAGNOSTIC_KINDS; k++)
+        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT; i++)
             told += odds->kept[k][i].count > 0;
-    const struct fc_rdf_odd *odd = &odds->kept[kind][0];
+    const struct fc_rdf_diagnostic *odd = &odds->kept[kind][0];
     char said[1024] = "";
     if (odd->count > 0)
-        fc_rdf_odd_say(kind, fc_span_str(odd->text), fc_span_str(odd->instead), said, sizeof said);
+        fc_rdf_diagnostic_say(kind, fc_span_str(odd->text), fc_span_str(odd->instead), said,
+                              sizeof said);
     if (told != (words != NULL) || (words && (!strstr(said, words) || odd->line != line)))
         fail_msg("%s\n%u told; %u: %s", text, told, odd->line, said);
 }
@@ -119,42 +120,43 @@ static void one_link_in_all_syntaxes(void **state)
     static const struct {
         const char *link, *is;   /* is: NULL: nothing is left of it */
         const char *base, *says; /* says: NULL: nothing is told */
-        enum fc_rdf_odd_kind kind;
+        enum fc_rdf_diagnostic_kind kind;
     } cases[] = {
         {"https://e/a b", "https://e/a%20b", NULL,
-         "<https://e/a b> is not well formed: read as <https://e/a%20b>", FC_RDF_ODD_IRI},
-        {"https://e/a\t", "https://e/a", NULL, "a\\t> is not", FC_RDF_ODD_IRI},
-        {" \nhttps://e/a\n", "https://e/a", NULL, "a\\n> is not", FC_RDF_ODD_IRI},
-        {"https://e/a\nb", "https://e/a%20b", NULL, "a\\nb> is not", FC_RDF_ODD_IRI},
-        {"https://e/\"a\"", "https://e/%22a%22", NULL, "\"a\"> is not", FC_RDF_ODD_IRI},
-        {"https://e/<id>/x", "https://e/%3Cid%3E/x", NULL, "<id>", FC_RDF_ODD_IRI},
-        {"<https://e/a", "https://e/a", NULL, "<<https://e/a> is not", FC_RDF_ODD_IRI},
-        {"\"https://e/a\"", "https://e/a", NULL, "is not well formed", FC_RDF_ODD_IRI},
-        {"https://e/{id}|^`", "https://e/%7Bid%7D%7C%5E%60", NULL, "{id}", FC_RDF_ODD_IRI},
-        {"file:\\\\e\\a", "file:%5C%5Ce%5Ca", NULL, "\\e\\a>", FC_RDF_ODD_IRI},
-        {"https://e/100%/%zz%2", "https://e/100%25/%25zz%252", NULL, "100%/", FC_RDF_ODD_IRI},
+         "<https://e/a b> is not well formed: read as <https://e/a%20b>", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/a\t", "https://e/a", NULL, "a\\t> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {" \nhttps://e/a\n", "https://e/a", NULL, "a\\n> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/a\nb", "https://e/a%20b", NULL, "a\\nb> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/\"a\"", "https://e/%22a%22", NULL, "\"a\"> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/<id>/x", "https://e/%3Cid%3E/x", NULL, "<id>", FC_RDF_DIAGNOSTIC_IRI},
+        {"<https://e/a", "https://e/a", NULL, "<<https://e/a> is not", FC_RDF_DIAGNOSTIC_IRI},
+        {"\"https://e/a\"", "https://e/a", NULL, "is not well formed", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/{id}|^`", "https://e/%7Bid%7D%7C%5E%60", NULL, "{id}", FC_RDF_DIAGNOSTIC_IRI},
+        {"file:\\\\e\\a", "file:%5C%5Ce%5Ca", NULL, "\\e\\a>", FC_RDF_DIAGNOSTIC_IRI},
+        {"https://e/100%/%zz%2", "https://e/100%25/%25zz%252", NULL, "100%/",
+         FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/B\xc3\xa4ume%20.html", "https://e/B\xc3\xa4ume%20.html", NULL, NULL, 0},
         {"mailto:a@e", "mailto:a@e", NULL, NULL, 0},
-        {"", NULL, NULL, "<> is relative: give --base", FC_RDF_ODD_RELATIVE},
+        {"", NULL, NULL, "<> is relative: give --base", FC_RDF_DIAGNOSTIC_RELATIVE},
         {"", "https://b/c/d", "https://b/c/d#e", NULL, 0},
-        {"#kontakt", NULL, NULL, "<#kontakt> is relative: give --base", FC_RDF_ODD_RELATIVE},
-        {"www.e/a b", NULL, NULL, "<www.e/a b> is relative", FC_RDF_ODD_RELATIVE},
+        {"#kontakt", NULL, NULL, "<#kontakt> is relative: give --base", FC_RDF_DIAGNOSTIC_RELATIVE},
+        {"www.e/a b", NULL, NULL, "<www.e/a b> is relative", FC_RDF_DIAGNOSTIC_RELATIVE},
         {"../x", "https://b/x", "https://b/c/d", NULL, 0},
         {"x y", "https://b/c/x%20y", "https://b/c/d", "read as <https://b/c/x%20y>",
-         FC_RDF_ODD_IRI},
+         FC_RDF_DIAGNOSTIC_IRI},
         {"dct:LicenseDocument", "http://purl.org/dc/terms/LicenseDocument", NULL,
-         "<dct:LicenseDocument> is no whole address", FC_RDF_ODD_NAME},
+         "<dct:LicenseDocument> is no whole address", FC_RDF_DIAGNOSTIC_NAME},
         {"data@city.example", "mailto:data@city.example", NULL,
-         "<data@city.example> is no whole address: read as <mailto:", FC_RDF_ODD_NAME},
+         "<data@city.example> is no whole address: read as <mailto:", FC_RDF_DIAGNOSTIC_NAME},
         {"www.city.example/data", "http://www.city.example/data", NULL, "read as <http://www.",
-         FC_RDF_ODD_NAME},
+         FC_RDF_DIAGNOSTIC_NAME},
         {"data@city.example", "mailto:data@city.example", "https://b/c/d",
-         "read as <mailto:", FC_RDF_ODD_NAME},
+         "read as <mailto:", FC_RDF_DIAGNOSTIC_NAME},
         {"www.city.example/data", "http://www.city.example/data", "https://b/c/d",
-         "read as <http://www.", FC_RDF_ODD_NAME},
+         "read as <http://www.", FC_RDF_DIAGNOSTIC_NAME},
         {"a/b@city.example", "https://b/c/a/b@city.example", "https://b/c/d", NULL, 0},
         {"x:LicenseDocument", "x:LicenseDocument", NULL, NULL, 0},
-        {"http:", NULL, NULL, "\"http:\" is no IRI", FC_RDF_ODD_TEXT},
+        {"http:", NULL, NULL, "\"http:\" is no IRI", FC_RDF_DIAGNOSTIC_TEXT},
     };
     static const enum fc_rdf_syntax syntaxes[] = {FC_RDF_TURTLE, FC_RDF_NTRIPLES, FC_RDF_XML,
                                                   FC_RDF_JSON_LD};
@@ -162,14 +164,14 @@ static void one_link_in_all_syntaxes(void **state)
     for (size_t i = 0; i < 4 * sizeof cases / sizeof cases[0]; i++) {
         size_t k = i / 4;
         char *text = with_link(syntaxes[i % 4], cases[k].link), wanted[512];
-        struct fc_rdf_odds odds = {0};
+        struct fc_rdf_diagnostics odds = {0};
         struct fc_rdf *rdf = read_as(syntaxes[i % 4], fc_span_str(text), cases[k].base, &odds);
         fc_rdf_format(wanted, sizeof wanted, T "d:title 'T' %s%s%s .",
                       cases[k].is ? "; c:page <" : "", cases[k].is ? cases[k].is : "",
                       cases[k].is ? ">" : "");
         check_says(text, rdf, wanted);
         check_told(text, &odds, cases[k].kind, 3, cases[k].says);
-        fc_rdf_odds_finish(&odds);
+        fc_rdf_diagnostics_finish(&odds);
         fc_rdf_destroy(rdf);
         free(text);
     }
@@ -180,114 +182,116 @@ static void single_values(void **state)
     static const struct {
         enum fc_rdf_syntax syntax;
         const char *text, *is; /* is: behind T */
-        enum fc_rdf_odd_kind kind;
+        enum fc_rdf_diagnostic_kind kind;
         unsigned line;
         const char *says; /* NULL: nothing is told */
     } cases[] = {
         /* file types */
-        {FC_RDF_XML, X "<d:format r:resource='CSV'/>" X_END, "d:format 'CSV'", FC_RDF_ODD_WORD, 3,
-         "<CSV> is a word and no address: kept as a text"},
+        {FC_RDF_XML, X "<d:format r:resource='CSV'/>" X_END, "d:format 'CSV'",
+         FC_RDF_DIAGNOSTIC_WORD, 3, "<CSV> is a word and no address: kept as a text"},
         {FC_RDF_TURTLE, T "d:format <CSV>, <https://e/CSV> .", "d:format 'CSV', <https://e/CSV>",
-         FC_RDF_ODD_WORD, 3, "<CSV>"},
-        {FC_RDF_TURTLE, T "d:source <CSV> ; d:title 'T' .", "d:title 'T'", FC_RDF_ODD_RELATIVE, 3,
-         "<CSV>"},
+         FC_RDF_DIAGNOSTIC_WORD, 3, "<CSV>"},
+        {FC_RDF_TURTLE, T "d:source <CSV> ; d:title 'T' .", "d:title 'T'",
+         FC_RDF_DIAGNOSTIC_RELATIVE, 3, "<CSV>"},
         /* languages */
-        {FC_RDF_TURTLE, T "d:title 'T'@de_DE .", "d:title 'T'@de-DE", FC_RDF_ODD_LANGUAGE, 3,
+        {FC_RDF_TURTLE, T "d:title 'T'@de_DE .", "d:title 'T'@de-DE", FC_RDF_DIAGNOSTIC_LANGUAGE, 3,
          "\"de_DE\" is no language: read as \"de-DE\""},
-        {FC_RDF_TURTLE, T "d:title 'T'@ , 'U'@1x .", "d:title 'T', 'U'", FC_RDF_ODD_LANGUAGE, 3,
-         ""},
+        {FC_RDF_TURTLE, T "d:title 'T'@ , 'U'@1x .", "d:title 'T', 'U'", FC_RDF_DIAGNOSTIC_LANGUAGE,
+         3, ""},
         {FC_RDF_XML, X "<d:title xml:lang='de_DE'>T</d:title>" X_END, "d:title 'T'@de-DE",
-         FC_RDF_ODD_LANGUAGE, 3, "de-DE"},
+         FC_RDF_DIAGNOSTIC_LANGUAGE, 3, "de-DE"},
         {FC_RDF_XML, X "<d:title xml:lang='sehr deutsch'>T</d:title>" X_END, "d:title 'T'",
-         FC_RDF_ODD_LANGUAGE, 3, "kept without it"},
+         FC_RDF_DIAGNOSTIC_LANGUAGE, 3, "kept without it"},
         {FC_RDF_JSON_LD, J "\"d:title\":{\"@value\":\"T\",\"@language\":\"de_DE\"}}",
-         "d:title 'T'@de-DE", FC_RDF_ODD_LANGUAGE, 3, "de-DE"},
+         "d:title 'T'@de-DE", FC_RDF_DIAGNOSTIC_LANGUAGE, 3, "de-DE"},
         /* datatypes */
-        {FC_RDF_TURTLE, T "d:date '1'^^<date> .", "d:date '1'", FC_RDF_ODD_DATATYPE, 3, "\"date\""},
+        {FC_RDF_TURTLE, T "d:date '1'^^<date> .", "d:date '1'", FC_RDF_DIAGNOSTIC_DATATYPE, 3,
+         "\"date\""},
         {FC_RDF_TURTLE, T "d:date '2026'^^xsd:gYear .",
-         "d:date '2026'^^<http://www.w3.org/2001/XMLSchema#gYear>", FC_RDF_ODD_KNOWN_PREFIX, 3,
-         "\"xsd:\" is not declared: read as <http"},
+         "d:date '2026'^^<http://www.w3.org/2001/XMLSchema#gYear>", FC_RDF_DIAGNOSTIC_KNOWN_PREFIX,
+         3, "\"xsd:\" is not declared: read as <http"},
         {FC_RDF_XML, X "<d:date r:datatype='a date'>1</d:date>" X_END, "d:date '1'",
-         FC_RDF_ODD_DATATYPE, 3, "a date"},
+         FC_RDF_DIAGNOSTIC_DATATYPE, 3, "a date"},
         {FC_RDF_XML, X "<d:date r:datatype='xsd:gYear'>2026</d:date>" X_END,
-         "d:date '2026'^^<http://www.w3.org/2001/XMLSchema#gYear>", FC_RDF_ODD_NAME, 3,
+         "d:date '2026'^^<http://www.w3.org/2001/XMLSchema#gYear>", FC_RDF_DIAGNOSTIC_NAME, 3,
          "xsd:gYear"},
         {FC_RDF_JSON_LD, J "\"d:date\":{\"@value\":\"1\",\"@type\":\"date\"}}", "d:date '1'",
-         FC_RDF_ODD_DATATYPE, 3, "date"},
+         FC_RDF_DIAGNOSTIC_DATATYPE, 3, "date"},
         /* texts */
         {FC_RDF_TURTLE, T "d:title 'a\nb' ; d:date '1' .", "d:title 'a\\nb' ; d:date '1'",
-         FC_RDF_ODD_TEXT, 3, "line's end"},
-        {FC_RDF_TURTLE, T "d:title 'C:\\data' .", "d:title 'C:\\\\data'", FC_RDF_ODD_TEXT, 3,
+         FC_RDF_DIAGNOSTIC_TEXT, 3, "line's end"},
+        {FC_RDF_TURTLE, T "d:title 'C:\\data' .", "d:title 'C:\\\\data'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "backslash"},
         {FC_RDF_TURTLE, T "d:title \"\"\"say \"\\u0061\"\"\"\" .", "d:title 'say \"a\"'", 0, 0,
          NULL},
         {FC_RDF_TURTLE, T "d:title '\\uD83D\\uDE00' .", "d:title '\xf0\x9f\x98\x80'", 0, 0, NULL},
-        {FC_RDF_TURTLE, T "d:title 'a\\u0000b', 'T' .", "d:title 'T'", FC_RDF_ODD_TEXT, 3,
+        {FC_RDF_TURTLE, T "d:title 'a\\u0000b', 'T' .", "d:title 'T'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "zero byte"},
         {FC_RDF_XML, X "<d:title>a <b>b</b><b>c</b></d:title>" X_END, "d:title 'a bc'",
-         FC_RDF_ODD_PLACE, 3, "\"b\": it marks up"},
-        {FC_RDF_XML, X "<d:title>A&B</d:title>" X_END, "d:title 'A&B'", FC_RDF_ODD_TEXT, 3,
+         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"b\": it marks up"},
+        {FC_RDF_XML, X "<d:title>A&B</d:title>" X_END, "d:title 'A&B'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "&amp;"},
         {FC_RDF_XML, X "\n<d:title>A&nbsp;&nbsp;</d:title>" X_END, "d:title 'A\xc2\xa0\xc2\xa0'",
-         FC_RDF_ODD_TEXT, 4, "\"&nbsp;\""},
-        {FC_RDF_XML, X "<d:title>a\vb</d:title>" X_END, "d:title 'a b'", FC_RDF_ODD_TEXT, 3,
+         FC_RDF_DIAGNOSTIC_TEXT, 4, "\"&nbsp;\""},
+        {FC_RDF_XML, X "<d:title>a\vb</d:title>" X_END, "d:title 'a b'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "\\x0b"},
         {FC_RDF_XML, X "<c:page\nr:resource='https://e/?a=1&b=2'/>" X_END,
-         "c:page <https://e/?a=1&b=2>", FC_RDF_ODD_TEXT, 4, "&b"},
+         "c:page <https://e/?a=1&b=2>", FC_RDF_DIAGNOSTIC_TEXT, 4, "&b"},
         {FC_RDF_XML, X "<d:title><![CDATA[A&B]]></d:title><!-- & -->" X_END, "d:title 'A&B'", 0, 0,
          NULL},
         /* names */
         {FC_RDF_TURTLE, T "\n  dct:title 'T' ; dct:date '1' .", "d:title 'T' ; d:date '1'",
-         FC_RDF_ODD_KNOWN_PREFIX, 4, "\"dct:\" is not declared: read as <http://purl"},
-        {FC_RDF_TURTLE, T "x:title 'T' ; d:date '1' .", "d:date '1'", FC_RDF_ODD_NO_PREFIX, 3,
-         "\"x:\""},
+         FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, 4, "\"dct:\" is not declared: read as <http://purl"},
+        {FC_RDF_TURTLE, T "x:title 'T' ; d:date '1' .", "d:date '1'", FC_RDF_DIAGNOSTIC_NO_PREFIX,
+         3, "\"x:\""},
         {FC_RDF_TURTLE, T "d:title 'T' ; d:license d:a/b=1 .",
          "d:title 'T' ; d:license <http://purl.org/dc/terms/a/b=1>", 0, 0, NULL},
-        {FC_RDF_XML, X "<dct:title>T</dct:title>" X_END, "d:title 'T'", FC_RDF_ODD_KNOWN_PREFIX, 3,
-         "\"dct:\""},
+        {FC_RDF_XML, X "<dct:title>T</dct:title>" X_END, "d:title 'T'",
+         FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, 3, "\"dct:\""},
         {FC_RDF_XML, X "<x:a><c:Y/></x:a><d:date>1</d:date>" X_END, "d:date '1'",
-         FC_RDF_ODD_NO_PREFIX, 3, "\"x:\""},
-        {FC_RDF_XML, X "<title>T</title><d:date>1</d:date>" X_END, "d:date '1'", FC_RDF_ODD_PLACE,
-         3, "\"title\": it is in no namespace"},
-        {FC_RDF_JSON_LD, J "\"dcat:keyword\":\"T\"}", "c:keyword 'T'", FC_RDF_ODD_NAME, 3,
+         FC_RDF_DIAGNOSTIC_NO_PREFIX, 3, "\"x:\""},
+        {FC_RDF_XML, X "<title>T</title><d:date>1</d:date>" X_END, "d:date '1'",
+         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"title\": it is in no namespace"},
+        {FC_RDF_JSON_LD, J "\"dcat:keyword\":\"T\"}", "c:keyword 'T'", FC_RDF_DIAGNOSTIC_NAME, 3,
          "<dcat:keyword>"},
         /* nodes in their wrong places */
         {FC_RDF_XML,
          X
          "<d:Agent r:about='https://e/2'><d:title>A</d:title></d:Agent><d:title>T</d:title>" X_END,
-         "d:title 'T' . <https://e/2> a d:Agent ; d:title 'A'", FC_RDF_ODD_PLACE, 3,
+         "d:title 'T' . <https://e/2> a d:Agent ; d:title 'A'", FC_RDF_DIAGNOSTIC_PLACE, 3,
          "\"d:Agent\": a node where a property belongs"},
         {FC_RDF_JSON_LD,
          J "\"c:x\":{\"@context\":{\"x\":{\"@id\":\"http://purl.org/dc/terms/"
            "\"}},\"x:title\":\"T\"}}",
-         "c:x [ d:title 'T' ]", FC_RDF_ODD_KNOWN_PREFIX, 3, "\"x\" is not declared: read as <http"},
+         "c:x [ d:title 'T' ]", FC_RDF_DIAGNOSTIC_KNOWN_PREFIX, 3,
+         "\"x\" is not declared: read as <http"},
         /* keys that say nothing */
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\n\"__comment\":\"x\"}", "d:title 'T'",
-         FC_RDF_ODD_KEY, 4, "\"__comment\" is no term"},
-        {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"@foo\":{\"d:x\":1}}", "d:title 'T'", FC_RDF_ODD_KEY,
-         3, "\"@foo\""},
-        {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"Titel: alt\":1}", "d:title 'T'", FC_RDF_ODD_KEY, 3,
-         "Titel"},
+         FC_RDF_DIAGNOSTIC_KEY, 4, "\"__comment\" is no term"},
+        {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"@foo\":{\"d:x\":1}}", "d:title 'T'",
+         FC_RDF_DIAGNOSTIC_KEY, 3, "\"@foo\""},
+        {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"Titel: alt\":1}", "d:title 'T'",
+         FC_RDF_DIAGNOSTIC_KEY, 3, "Titel"},
         {FC_RDF_JSON_LD, J "\"d:title\":[null,\"T\",{\"@value\":null}],\"d:date\":null}",
          "d:title 'T'", 0, 0, NULL},
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"d:date\":{\"@value\":{\"a\":1}}}", "d:title 'T'",
-         FC_RDF_ODD_PLACE, 3, "\"d:date\": an object"},
+         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"d:date\": an object"},
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"@nest\":[{\"d:date\":\"1\"},7]}",
-         "d:title 'T' ; d:date '1'", FC_RDF_ODD_PLACE, 3, "\"@nest\": it holds"},
+         "d:title 'T' ; d:date '1'", FC_RDF_DIAGNOSTIC_PLACE, 3, "\"@nest\": it holds"},
         {FC_RDF_JSON_LD,
          J "\"d:title\":\"T\",\"@graph\":[7,{\"@id\":\"https://e/1\",\"d:date\":\"1\"}]}",
-         "d:title 'T'", FC_RDF_ODD_PLACE, 3, "no object"},
+         "d:title 'T'", FC_RDF_DIAGNOSTIC_PLACE, 3, "no object"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char wanted[512];
-        struct fc_rdf_odds odds = {0};
+        struct fc_rdf_diagnostics odds = {0};
         struct fc_rdf *rdf = read_as(cases[i].syntax, fc_span_str(cases[i].text), NULL, &odds);
         fc_rdf_format(wanted, sizeof wanted, T "%s .", cases[i].is);
         check_says(cases[i].text, rdf, wanted);
         if (!cases[i].says || cases[i].says[0])
             check_told(cases[i].text, &odds, cases[i].kind, cases[i].line, cases[i].says);
-        fc_rdf_odds_finish(&odds);
+        fc_rdf_diagnostics_finish(&odds);
         fc_rdf_destroy(rdf);
     }
 }
@@ -334,19 +338,21 @@ static void references(void **state)
 static void faults_are_summed_up(void **state)
 {
     enum { MANY = 1000 };
-    struct fc_rdf_odds odds = {.file = "f"};
+    struct fc_rdf_diagnostics odds = {.file = "f"};
     (void)state;
     for (int i = 0; i < 2 * MANY; i++) {
         char text[32];
         fc_rdf_format(text, sizeof text, "%d", i < MANY ? 0 : i);
-        (void)fc_rdf_odds_add(&odds, FC_RDF_ODD_IRI, fc_span_str(text), fc_span_str("y"));
+        (void)fc_rdf_diagnostics_add(&odds, FC_RDF_DIAGNOSTIC_IRI, fc_span_str(text),
+                                     fc_span_str("y"));
     }
-    (void)fc_rdf_odds_add(&odds, FC_RDF_ODD_KEY, fc_span_str("note"), fc_span_str(""));
-    assert_int_equal(odds.kept[FC_RDF_ODD_IRI][0].count, MANY);
-    assert_int_equal(odds.kept[FC_RDF_ODD_IRI][FC_RDF_ODD_KEPT - 1].count, 1);
-    assert_int_equal(odds.more[FC_RDF_ODD_IRI], MANY - (FC_RDF_ODD_KEPT - 1));
-    assert_int_equal(fc_rdf_odds_values(&odds), 2 * MANY); /* a note is none */
-    fc_rdf_odds_finish(&odds);
+    (void)fc_rdf_diagnostics_add(&odds, FC_RDF_DIAGNOSTIC_KEY, fc_span_str("note"),
+                                 fc_span_str(""));
+    assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][0].count, MANY);
+    assert_int_equal(odds.kept[FC_RDF_DIAGNOSTIC_IRI][FC_RDF_DIAGNOSTIC_KEPT - 1].count, 1);
+    assert_int_equal(odds.more[FC_RDF_DIAGNOSTIC_IRI], MANY - (FC_RDF_DIAGNOSTIC_KEPT - 1));
+    assert_int_equal(fc_rdf_diagnostics_values(&odds), 2 * MANY); /* a note is none */
+    fc_rdf_diagnostics_finish(&odds);
 }
 
 /* Pages that were joined into one text: each has blank nodes of its own, and its lines. */
@@ -366,7 +372,7 @@ static void documents_that_follow_each_other(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[2048] = "";
-        struct fc_rdf_odds odds = {0};
+        struct fc_rdf_diagnostics odds = {0};
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
         for (int c = 'p'; c <= 'q'; c++) {
@@ -385,10 +391,10 @@ static void documents_that_follow_each_other(void **state)
             lines += *c == '\n';
         if (nodes != 2)
             fail_msg("%s\n%zu blank nodes", text, nodes);
-        assert_string_equal(odds.kept[FC_RDF_ODD_RELATIVE][1].text, "l/q");
-        if (odds.kept[FC_RDF_ODD_RELATIVE][1].line != lines)
-            fail_msg("%s\nline %u", text, odds.kept[FC_RDF_ODD_RELATIVE][1].line);
-        fc_rdf_odds_finish(&odds);
+        assert_string_equal(odds.kept[FC_RDF_DIAGNOSTIC_RELATIVE][1].text, "l/q");
+        if (odds.kept[FC_RDF_DIAGNOSTIC_RELATIVE][1].line != lines)
+            fail_msg("%s\nline %u", text, odds.kept[FC_RDF_DIAGNOSTIC_RELATIVE][1].line);
+        fc_rdf_diagnostics_finish(&odds);
         fc_rdf_destroy(rdf);
     }
 }
@@ -405,7 +411,7 @@ static void nesting_has_a_bound(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_buf text = {0};
-        struct fc_rdf_odds odds = {0};
+        struct fc_rdf_diagnostics odds = {0};
         struct fc_rdf_fault fault;
         struct fc_rdf *rdf;
         fc_buf_append(&text, cases[i].head, strlen(cases[i].head));
@@ -415,7 +421,7 @@ static void nesting_has_a_bound(void **state)
         assert_int_equal(fc_rdf_read(rdf, cases[i].syntax, fc_buf_span(&text), NULL, &odds, &fault),
                          FC_E_FORMAT);
         assert_true(fault.text[0]);
-        fc_rdf_odds_finish(&odds);
+        fc_rdf_diagnostics_finish(&odds);
         fc_rdf_destroy(rdf);
         fc_buf_finish(&text);
     }
@@ -428,7 +434,7 @@ static void an_envelope(void **state)
         "<?xml version='1.0'?><s:GetRecordsResponse xmlns:s='http://www.opengis.net/cat/csw/2.0.2'>"
         "<s:SearchStatus timestamp='1'/><s:SearchResults numberOfRecordsMatched='6'>" X
         "<d:title>T</d:title>" X_END "</s:SearchResults></s:GetRecordsResponse>";
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
     (void)state;
     check_told(xml, &odds, 0, 0, NULL);
@@ -442,7 +448,7 @@ static void letters_of_western_europe(void **state)
 {
     static const char xml[] =
         "<?xml version='1.0' encoding='ISO-8859-1'?>" X "<d:title>B\xe4ume \x80</d:title>" X_END;
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf_fault fault;
     (void)state;
     struct fc_rdf *rdf = read_as(FC_RDF_XML, fc_span_str(xml), NULL, &odds);
@@ -453,7 +459,7 @@ static void letters_of_western_europe(void **state)
         fc_rdf_read(rdf, FC_RDF_TURTLE, fc_span_str(T "d:title 'B\xe4' ."), NULL, &odds, &fault),
         FC_E_FORMAT);
     assert_non_null(strstr(fault.text, "not UTF-8"));
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     fc_rdf_destroy(rdf);
 }
 
@@ -467,7 +473,7 @@ static void units_of_two_bytes(void **state)
     for (unsigned i = 0; i < 6; i++) { /* two orders, three beginnings */
         const char *text = i / 2 == 2 ? turtle : says;
         struct fc_buf wide = {0};
-        struct fc_rdf_odds odds = {0};
+        struct fc_rdf_diagnostics odds = {0};
         if (i / 2 > 0)
             fc_buf_append(&wide, i % 2 ? "\xfe\xff" : "\xff\xfe", 2);
         for (const char *c = text; *c; c++) {

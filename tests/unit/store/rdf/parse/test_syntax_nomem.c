@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/canon.h"
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "tests/support/nomem.h"
@@ -43,7 +43,7 @@ static const struct {
 static enum fc_err there_and_back(size_t at, struct fc_buf *out)
 {
     struct fc_rdf *rdf = NULL;
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_rdf_fault fault = {0};
     struct fc_json *json = NULL;
     uint32_t *labels = NULL;
@@ -66,7 +66,7 @@ static enum fc_err there_and_back(size_t at, struct fc_buf *out)
     }
     free(labels);
     fc_json_destroy(json);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     fc_rdf_destroy(rdf);
     return err;
 }

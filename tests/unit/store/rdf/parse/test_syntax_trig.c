@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "store/rdf/graph/canon.h"
-#include "store/rdf/graph/odd.h"
+#include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 
 /* The canonical N-Quads, without "https://e/"; "line: fault" when it is not read. Free it. */
@@ -16,7 +16,7 @@ static char *read_as(enum fc_rdf_syntax syntax, const char *text, bool written)
 {
     struct fc_rdf *rdf;
     struct fc_rdf_fault fault;
-    struct fc_rdf_odds odds = {0};
+    struct fc_rdf_diagnostics odds = {0};
     struct fc_buf out = {0};
     char said[256];
     assert_int_equal(fc_rdf_create(&rdf), FC_OK);
@@ -32,7 +32,7 @@ static char *read_as(enum fc_rdf_syntax syntax, const char *text, bool written)
     char *result = (char *)out.data, *at;
     while ((at = strstr(result, "https://e/")))
         memmove(at, at + 10, strlen(at + 10) + 1);
-    fc_rdf_odds_finish(&odds);
+    fc_rdf_diagnostics_finish(&odds);
     fc_rdf_destroy(rdf);
     return result;
 }

@@ -1,0 +1,192 @@
+#include "node/cmd/quorum/member_client.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/os/fetch.h"
+#include "node/state/config/config.h"
+#include "store/record/record.h"
+
+enum { TIMEOUT_MS = 30 * 1000, NODES_WANTED = 16 };
+
+struct fc_member {
+    struct fc_cli *cli;
+    struct fc_fetch *fetch;
+    char *base; /* without a slash at its end */
+};
+
+bool fc_member_is_url(const char *text)
+{
+    return strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0;
+}
+
+void fc_member_close(struct fc_member *member)
+{
+    if (member) {
+        fc_fetch_destroy(member->fetch);
+        free(member->base);
+        free(member);
+    }
+}
+
+enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member **out)
+{
+    static const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                                .bytes_max = FC_BOOTFILE_BYTES_MAX,
+                                                .accept = "*/*",
+                                                .public_redirects = true};
+    *out = NULL;
+    struct fc_member *member = calloc(1, sizeof *member);
+    if (!member)
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
+    member->cli = cli;
+    member->base = strdup(url);
+    enum fc_err err = member->base ? fc_fetch_create(&setup, &member->fetch) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        fc_member_close(member);
+        return fc_cli_fail(cli, err, "%s", url);
+    }
+    for (size_t len = strlen(member->base); len > 0 && member->base[len - 1] == '/'; len--)
+        member->base[len - 1] = 0;
+    *out = member;
+    if (fc_config_url_fits(member->base))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "\"%.200s\" is no address of a node's page, as https://node.example", url);
+    return FC_EXIT_USAGE;
+}
+
+/* What the node says went wrong, else what its status means to who wants to join. */
+static enum fc_exit refuse(const struct fc_member *member, const char *path, unsigned status,
+                           const struct fc_buf *body)
+{
+    struct fc_json_value *problem = NULL;
+    struct fc_json_fault fault;
+    enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, &fault);
+    const char *detail = err == FC_OK ? fc_json_get_text(problem, "detail") : NULL;
+    if (detail)
+        fc_cli_warn(member->cli, "%s: %.300s", member->base, detail);
+    else
+        fc_cli_warn(member->cli, "%s%s answers %u: this is no node's page", member->base, path,
+                    status);
+    fc_json_free(problem);
+    return detail ? FC_EXIT_REFUSED : FC_EXIT_USAGE;
+}
+
+/* Without `body` it is asked for, else that is handed in. */
+static enum fc_exit ask(struct fc_member *member, const char *path, const struct fc_span *body,
+                        struct fc_buf *out)
+{
+    char *url = NULL, fault[200] = "";
+    unsigned status = 0;
+    if (asprintf(&url, "%s%s", member->base, path) < 0)
+        return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
+    enum fc_err err = body ? fc_fetch_post(member->fetch, url, "application/octet-stream", *body,
+                                           out, &status, fault, sizeof fault)
+                           : fc_fetch_get(member->fetch, url, out, &status, fault, sizeof fault);
+    free(url);
+    if (err != FC_OK) {
+        fc_cli_warn(member->cli, "%s: %s%s", member->base, fault[0] ? fault : fc_err_text(err),
+                    err == FC_E_DENIED ? ": give that node's own URL if that is intended" : "");
+        return fc_cli_exit(err);
+    }
+    return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);
+}
+
+static enum fc_exit ask_json(struct fc_member *member, const char *path,
+                             struct fc_json_value **value)
+{
+    struct fc_buf body = {0};
+    struct fc_json_fault fault;
+    *value = NULL;
+    enum fc_exit status = ask(member, path, NULL, &body);
+    if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, &fault) != FC_OK) {
+        fc_cli_warn(member->cli, "%s%s: this is no node's page", member->base, path);
+        status = FC_EXIT_USAGE;
+    }
+    fc_buf_finish(&body);
+    return status;
+}
+
+enum fc_exit fc_member_federation(struct fc_member *member, struct fc_bootfile *out)
+{
+    struct fc_json_value *charter = NULL;
+    struct fc_buf record = {0};
+    char path[96] = "/v1/records/", fault[200] = "";
+    *out = (struct fc_bootfile){0};
+    enum fc_exit status = ask_json(member, "/v1/charter", &charter);
+    if (status == FC_EXIT_OK &&
+        fc_json_get_hex32(charter, "federation", out->federation.b) != FC_OK) {
+        fc_cli_warn(member->cli, "%s: this is no node's page", member->base);
+        status = FC_EXIT_USAGE;
+    }
+    fc_json_free(charter);
+    struct fc_hash said = out->federation;
+    fc_hex(said.b, 32, path + strlen(path));
+    if (status == FC_EXIT_OK)
+        status = ask(member, path, NULL, &record);
+    if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, fault, sizeof fault);
+        if (err != FC_OK || !fc_hash_eq(&said, &out->federation)) {
+            fc_cli_warn(member->cli, "%s: what it gives as its first charter %s", member->base,
+                        fault[0] ? fault : "is another federation's");
+            status = FC_EXIT_REFUSED;
+        }
+    }
+    fc_buf_finish(&record);
+    return status;
+}
+
+/* Those that others reach, as far as there is room. */
+static void take_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
+{
+    const struct fc_json_value *nodes = fc_json_get(page, "nodes");
+    for (size_t i = 0; i < fc_json_count(nodes) && out->node_count < NODES_WANTED; i++) {
+        const struct fc_json_value *node = fc_json_at(nodes, i);
+        const char *endpoint = fc_json_as_text(fc_json_at(fc_json_get(node, "endpoints"), 0));
+        struct fc_key key;
+        if (endpoint && fc_config_endpoint_fits(endpoint) &&
+            fc_json_get_hex32(node, "key", key.b) == FC_OK &&
+            fc_bootfile_add(out, &key, fc_span_str(endpoint)) != FC_OK)
+            return;
+    }
+}
+
+enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from,
+                             struct fc_bootfile *out)
+{
+    char after[96] = "/v1/nodes?after=";
+    fc_hex(from->b, 32, after + strlen(after));
+    const char *const paths[] = {after, "/v1/nodes"};
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < 2 && status == FC_EXIT_OK && out->node_count < NODES_WANTED; i++) {
+        struct fc_json_value *page = NULL;
+        status = ask_json(member, paths[i], &page);
+        take_nodes(page, out);
+        fc_json_free(page);
+    }
+    if (status == FC_EXIT_OK && out->node_count == 0) {
+        fc_cli_warn(member->cli, "%s: no node of this federation takes connections yet",
+                    member->base);
+        status = FC_EXIT_MISSING;
+    }
+    return status;
+}
+
+static enum fc_exit give(struct fc_member *member, const char *path, struct fc_span record)
+{
+    struct fc_buf answer = {0};
+    enum fc_exit status = ask(member, path, &record, &answer);
+    fc_buf_finish(&answer);
+    return status;
+}
+
+enum fc_exit fc_member_hand_in(struct fc_member *member, struct fc_span record)
+{
+    return give(member, "/v1/applications", record);
+}
+
+enum fc_exit fc_member_submit(struct fc_member *member, struct fc_span record)
+{
+    return give(member, "/v1/records", record);
+}

@@ -1,0 +1,99 @@
+#include "node/control/cli/prompt.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+void fc_ask_begin(struct fc_ask *ask, struct fc_cli *cli)
+{
+    *ask = (struct fc_ask){.cli = cli, .terminal = isatty(STDIN_FILENO) && isatty(STDERR_FILENO)};
+}
+
+void fc_ask_finish(struct fc_ask *ask)
+{
+    for (uint32_t i = 0; i < ask->count; i++)
+        free(ask->answers[i]);
+    ask->count = 0;
+}
+
+/* A line without the blanks around it; NULL: there will be none. */
+static const char *answer(struct fc_ask *ask, const char *words, const char *otherwise)
+{
+    char *line = NULL;
+    size_t size = 0;
+    fputs(words, stderr);
+    if (otherwise && otherwise[0])
+        fprintf(stderr, " [%s]", otherwise);
+    fputs(": ", stderr);
+    ssize_t len = ask->count < FC_ASK_ANSWERS_MAX ? getline(&line, &size, stdin) : -1;
+    if (len < 0) {
+        free(line);
+        fputc('\n', stderr);
+        fc_cli_warn(ask->cli, "stopped: an answer is missing");
+        ask->status = FC_EXIT_USAGE;
+        return NULL;
+    }
+    while (len > 0 && strchr(" \t\r\n", line[len - 1]))
+        line[--len] = 0;
+    ask->answers[ask->count++] = line;
+    return line + strspn(line, " \t");
+}
+
+static void miss(struct fc_ask *ask, const char *option)
+{
+    size_t len = strlen(ask->missing);
+    snprintf(ask->missing + len, sizeof ask->missing - len, "%s%s", len ? ", " : "", option);
+}
+
+void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const char **value)
+{
+    fc_ask_check *check = question->check;
+    if (ask->status != FC_EXIT_OK)
+        return;
+    if (*value || !ask->terminal) {
+        if (!*value && !question->otherwise)
+            miss(ask, question->option);
+        else if (!*value)
+            *value = question->otherwise;
+        if (*value && **value && check)
+            ask->status = check(ask->cli, question->option, *value);
+        return;
+    }
+    while (!*value) {
+        const char *text = answer(ask, question->words, question->otherwise);
+        if (!text)
+            return;
+        if (!*text && question->otherwise)
+            text = question->otherwise;
+        bool wanted = *text || !question->otherwise;
+        if ((wanted && !*text) ||
+            (wanted && check && check(ask->cli, question->option, text) != FC_EXIT_OK))
+            continue;
+        *value = text;
+    }
+}
+
+bool fc_ask_yes(struct fc_ask *ask, const char *words, bool otherwise)
+{
+    if (ask->status != FC_EXIT_OK || !ask->terminal)
+        return otherwise;
+    for (;;) {
+        const char *text = answer(ask, words, otherwise ? "yes" : "no");
+        if (!text || !*text)
+            return text && otherwise;
+        if (strcasecmp(text, "yes") == 0 || strcasecmp(text, "y") == 0)
+            return true;
+        if (strcasecmp(text, "no") == 0 || strcasecmp(text, "n") == 0)
+            return false;
+    }
+}
+
+enum fc_exit fc_ask_end(struct fc_ask *ask)
+{
+    if (ask->status == FC_EXIT_OK && ask->missing[0]) {
+        fc_cli_warn(ask->cli, "without a terminal to ask at, give %s", ask->missing);
+        ask->status = FC_EXIT_USAGE;
+    }
+    return ask->status;
+}

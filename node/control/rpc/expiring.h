@@ -1,0 +1,12 @@
+/* Certificates of participants whose feed keys are on this node, that end soon or have ended. */
+#ifndef FC_NODE_CONTROL_RPC_EXPIRING_H
+#define FC_NODE_CONTROL_RPC_EXPIRING_H
+
+#include "node/control/rpc/message.h"
+#include "node/control/rpc/service.h"
+
+/* How many there are; the first FC_MESSAGE_ENDINGS_MAX go to `out`, whose spans the ledger has. */
+uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
+                            struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX]);
+
+#endif

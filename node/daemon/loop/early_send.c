@@ -1,0 +1,103 @@
+#include "node/daemon/loop/early_send.h"
+
+#include "node/daemon/loop/steps.h"
+#include "node/os/clock.h"
+#include "node/state/home/author.h"
+
+/* As the service reserves for what a request may write. */
+enum { ROOM_TIMES = 4, ROOM_BYTES = 4 * 1024 * 1024 };
+/* More is no matter of milliseconds, and peers get it together with what comes next. */
+enum { REQUEST_BYTES_MAX = 64 * 1024 };
+
+bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request)
+{
+    /* What the core is still to be told comes before it. */
+    bool clear = !d->lost && !d->led && !d->backoff_ms && !d->service.changed &&
+                 d->returned_count == 0 && d->failed_count == 0;
+    return clear && verb == FC_VERB_AUTHOR && request.len <= REQUEST_BYTES_MAX;
+}
+
+/* Has the core tell peers. They hear at once, unless it took something of others in as well. */
+static enum fc_err lead(struct fc_daemon *d)
+{
+    uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
+    d->service.changed = false;
+    enum fc_err err = fc_daemon_step_kind(d, FC_EVENT_LOCAL);
+    if (err == FC_OK && fc_replica_arrival_mark(d->replica).index == arrivals) {
+        d->led = true;
+        fc_daemon_carry_out(d);
+    }
+    return err;
+}
+
+static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct fc_buf *response)
+{
+    enum fc_err err =
+        fc_kv_reserve(fc_replica_kv(d->replica), ROOM_TIMES * request.len + ROOM_BYTES);
+    if (err == FC_OK) {
+        err = fc_replica_begin(d->replica);
+    }
+    if (err != FC_OK) {
+        return err;
+    }
+    /* It begins no transaction of its own. */
+    err = fc_service_look(&d->service, request, fc_clock_wall_ms(), response);
+    if (err == FC_OK && d->service.changed) {
+        err = lead(d);
+    }
+    if (err != FC_OK) {
+        fc_replica_abort(d->replica);
+        return err;
+    }
+    err = fc_replica_commit(d->replica);
+    if (err == FC_OK) {
+        d->led = false;
+        fc_daemon_carry_out(d);
+    }
+    return err;
+}
+
+enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struct fc_buf *response)
+{
+    size_t start = response->len;
+    enum fc_err err = attempt(d, request, response);
+    if (err == FC_OK) {
+        return FC_OK;
+    }
+    fc_effects_clear(&d->effects);
+    d->lost = true; /* the core knows of what is not there */
+    response->len = start;
+    if (err == FC_E_MAP_FULL) { /* it has grown */
+        err = fc_early_send_settle(d);
+        return err == FC_OK ? fc_service_run(&d->service, request, fc_clock_wall_ms(), response)
+                            : err;
+    }
+    fc_service_response(err, "", fc_span(NULL, 0), response);
+    return err;
+}
+
+enum fc_err fc_early_send_settle(struct fc_daemon *d)
+{
+    if (!d->led) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_replica_begin(d->replica);
+    if (err != FC_OK) {
+        return err;
+    }
+    err = fc_replica_new_epoch(d->replica);
+    if (err == FC_OK) {
+        err = fc_replica_commit(d->replica);
+    } else {
+        fc_replica_abort(d->replica);
+    }
+    d->led = err != FC_OK;
+    d->lost = true; /* the core counts in the old one */
+    return err;
+}
+
+void fc_early_send_look_back(struct fc_daemon *d)
+{
+    d->led = fc_author_is_ahead(&d->cli->home, d->replica);
+    d->lost = d->lost || d->led;
+}

@@ -1,0 +1,97 @@
+/* Answers to commands, and what follows when the store takes no writes. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "node/daemon/loop/early_send.h"
+#include "node/daemon/loop/inside.h"
+#include "node/daemon/loop/notify.h"
+#include "node/os/clock.h"
+
+enum { BACKOFF_FIRST_MS = 1000, BACKOFF_MAX_MS = 60000 };
+
+void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
+{
+    if (err == FC_E_MAP_FULL) {
+        return; /* it has grown; what was in the batch comes again */
+    }
+    fc_alerts_store(&d->troubles, err);
+    d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
+    d->backoff_ms = d->backoff_ms < BACKOFF_MAX_MS ? d->backoff_ms : BACKOFF_MAX_MS;
+    d->resume_us = fc_clock_mono_us() + d->backoff_ms * 1000;
+}
+
+void fc_daemon_note_success(struct fc_daemon *d)
+{
+    d->backoff_ms = 0;
+    fc_alerts_store_over(&d->troubles);
+}
+
+void fc_daemon_take_time(const struct fc_daemon *d, bool begins)
+{
+    enum { HOUR_S = 3600 };
+    uint64_t hour_us = HOUR_S * 1000000ull;
+    if (begins) {
+        fc_notify("EXTEND_TIMEOUT_USEC=%" PRIu64, hour_us);
+    }
+    if (d->watchdog_interval_us) {
+        fc_notify("WATCHDOG_USEC=%" PRIu64 "\nWATCHDOG=1",
+                  begins ? hour_us : d->watchdog_interval_us);
+    }
+}
+
+static const bool writes[] = {
+#define WRITES(name, handler, number, it_does) [number] = it_does,
+    FC_VERB_TABLE(WRITES)
+#undef WRITES
+};
+
+static enum fc_err answer(struct fc_daemon *d, enum fc_verb verb, struct fc_span request,
+                          struct fc_buf *response)
+{
+    if (fc_early_send_is_for(d, verb, request)) {
+        return fc_early_send_run(d, request, response);
+    }
+    enum fc_err err = writes[verb] ? fc_early_send_settle(d) : FC_OK;
+    if (err != FC_OK) {
+        fc_service_response(err, "", fc_span(NULL, 0), response);
+        return err;
+    }
+    return fc_service_run(&d->service, request, fc_clock_wall_ms(), response);
+}
+
+void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response)
+{
+    struct fc_daemon *d = ctx;
+    enum fc_verb verb;
+    struct fc_span arguments;
+    char text[FC_TIMEKEEPING_TEXT_BYTES] = "the node has just started and asks its peers first";
+    bool known = fc_service_parse(request, &verb, &arguments) == FC_OK;
+    bool signs = known && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE);
+    enum fc_err allowed = signs && !d->settled ? FC_E_AGAIN : FC_OK;
+    if (signs && d->settled) {
+        allowed = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), text);
+    }
+    if (fc_background_job_is_for(request)) {
+        snprintf(text, sizeof text, "other copies or checks of the store are under way");
+        allowed = FC_E_AGAIN;
+    }
+    if (allowed != FC_OK) {
+        fc_service_response(allowed, text, fc_span(NULL, 0), response);
+        return;
+    }
+    /* A repair goes through the whole store while all else waits: only it may change any row. */
+    bool takes_time = known && verb == FC_VERB_VERIFY;
+    if (takes_time) {
+        fc_daemon_take_time(d, true);
+    }
+    enum fc_err err = answer(d, known ? verb : FC_VERB_STATUS, request, response);
+    if (takes_time) {
+        fc_daemon_take_time(d, false);
+    }
+    if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {
+        fc_daemon_note_failure(d, err);
+        d->lost = true; /* the replica was set back under the core */
+    } else if (d->service.changed) {
+        fc_daemon_note_success(d);
+    }
+}

@@ -1,0 +1,102 @@
+#include "node/daemon/tasks/changelog_writer.h"
+
+#include "node/os/clock.h"
+
+enum {
+    PART_US = 10 * 1000,          /* for one, without its commit */
+    PART_BESIDE_US = 3000,        /* with it, where somebody is likely to wait for its end */
+    BEHIND_US = 60 * 1000 * 1000, /* then parts that small are taken not to keep up */
+    BULK_US = 10 * 1000 * 1000,   /* between two parts, for as long as much comes */
+    REST = 9,                     /* parts' times between two: a tenth of one core at most */
+    NEWS_US = 1000 * 1000,        /* between two looks: what comes one by one is told together */
+    LOOK_US = 10 * 1000 * 1000,
+    RETRY_US = 30 * 1000 * 1000,
+    WAIT_US = 500 * 1000,
+    ROOM_BYTES = 16 * 1024 * 1024,
+    ENTRIES_LEAST = 16,
+    ENTRIES_FIRST = 64,
+    ENTRIES_MOST = 4096,
+};
+
+static bool is_news(const struct fc_changelog_writer *telling)
+{
+    struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
+    return telling->more || mark.epoch != telling->seen.epoch || mark.index != telling->seen.index;
+}
+
+uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling)
+{
+    return is_news(telling) ? telling->next_us : telling->look_us;
+}
+
+/* *took_us: without the commit, which takes its time however little there is to write. */
+static enum fc_err tell(struct fc_changelog_writer *telling, uint32_t entries, uint64_t *took_us)
+{
+    struct fc_replica *replica = telling->replica;
+    enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), ROOM_BYTES);
+    if (err == FC_OK)
+        err = fc_replica_begin(replica);
+    if (err != FC_OK)
+        return err;
+    uint64_t start_us = fc_clock_mono_us();
+    err = fc_activity_follow(replica, &telling->place, fc_clock_wall_ms() * 1000, entries,
+                             &telling->more);
+    *took_us = fc_clock_mono_us() - start_us;
+    if (err == FC_OK)
+        return fc_replica_commit(replica);
+    fc_replica_abort(replica);
+    return err;
+}
+
+/* As many entries as the last part would have done in its time. */
+static uint32_t fit(uint32_t entries, uint64_t part_us, uint64_t took_us)
+{
+    uint64_t fits = (uint64_t)entries * part_us / (took_us + 1);
+    fits = fits > 2 * (uint64_t)entries ? 2 * (uint64_t)entries : fits;
+    fits = fits < ENTRIES_MOST ? fits : ENTRIES_MOST;
+    return fits > ENTRIES_LEAST ? (uint32_t)fits : ENTRIES_LEAST;
+}
+
+void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_us,
+                             enum fc_changelog_writer_beside beside)
+{
+    if (now_us < fc_changelog_writer_due_us(telling))
+        return;
+    if (beside == FC_CHANGELOG_WRITER_BESIDE_READ ||
+        (beside == FC_CHANGELOG_WRITER_BESIDE_BULK && now_us < telling->ended_us + BULK_US)) {
+        telling->next_us = telling->look_us = now_us + WAIT_US;
+        return;
+    }
+    struct fc_arrival_mark mark = fc_replica_arrival_mark(telling->replica);
+    telling->behind_us = telling->more ? telling->behind_us : now_us;
+    bool brief =
+        beside == FC_CHANGELOG_WRITER_BESIDE_NEWS && now_us < telling->behind_us + BEHIND_US;
+    uint32_t *entries = brief ? &telling->entries_beside : &telling->entries;
+    *entries = *entries ? *entries : ENTRIES_FIRST;
+    uint64_t took_us = 0;
+    enum fc_err err = tell(telling, *entries, &took_us);
+    uint64_t end_us = fc_clock_mono_us();
+    telling->ended_us = end_us;
+    telling->look_us = end_us + LOOK_US;
+    if (err != FC_OK) {
+        if (!telling->failed)
+            fc_log_say(
+                telling->log, FC_LOG_ERROR,
+                "followers of the catalogue (/ldes) are told nothing new just now: %s; it is "
+                "tried again",
+                fc_err_text(err));
+        telling->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
+        telling->failed = telling->more = true;
+        telling->next_us = end_us + RETRY_US;
+        return;
+    }
+    telling->failed = false;
+    if (telling->more) {
+        *entries = brief ? fit(*entries, PART_BESIDE_US, end_us - now_us)
+                         : fit(*entries, PART_US, took_us);
+        telling->next_us = end_us + REST * (end_us - now_us);
+    } else {
+        telling->seen = mark;
+        telling->next_us = end_us + NEWS_US;
+    }
+}

@@ -1,0 +1,194 @@
+#include "node/http/html/layout.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/i18n/files.h"
+#include "store/base/crypto.h"
+
+enum { ABOUT_BYTES = 300 }; /* of a description; previews show less */
+
+/* Nothing from elsewhere, no script but ours, no markup out of text. */
+static const char policy[] =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    "base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'; trusted-types 'none'";
+
+const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES])
+{
+    const char *main_url = fc_http_catalogue(call);
+    return main_url[0] ? main_url : fc_http_base(call, base);
+}
+
+void fc_page_begin(struct fc_http_call *call, struct fc_page *page)
+{
+    struct fc_span asked = fc_span(NULL, 0);
+    *page = (struct fc_page){.call = call, .root = fc_http_root(call)};
+    page->catalogue = fc_page_catalogue(call, page->base);
+    (void)fc_http_query(call, "lang", &asked);
+    page->words = fc_words_choose(asked, fc_http_header(call, "Accept-Language"));
+}
+
+static void set_text(struct fc_buf *out, const char *text)
+{
+    fc_buf_append(out, text, strlen(text));
+}
+
+void fc_page_view(struct fc_page *page, const char *path, const char *title, const char *lead)
+{
+    title = fc_word(page->words, title);
+    lead = fc_word(page->words, lead);
+    set_text(&page->path, path);
+    set_text(&page->title, title);
+    set_text(&page->about, lead);
+    page->own_words = true;
+    fc_markup(&page->main, NULL, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
+}
+
+void fc_page_finish(struct fc_page *page)
+{
+    struct fc_buf *texts[] = {&page->title, &page->about, &page->path,
+                              &page->feed,  &page->head,  &page->main};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        fc_buf_finish(texts[i]);
+    }
+}
+
+/* -- the head ---------------------------------------------------------------------------------- */
+
+#define TEXT(buf) (int)(buf).len, (const char *)(buf).data
+
+/* With which language's messages: each has an address of its own. */
+static void put_languages(struct fc_buf *out, const struct fc_page *page)
+{
+    const char *mark = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
+    const struct fc_words *words;
+    for (size_t i = 0; (words = fc_words_at(i)); i++) {
+        const char *language = fc_words_language(words);
+        fc_markup(out, NULL,
+                  "<link rel=\"alternate\" hreflang=\"%s\" href=\"%s%.*s%slang=%s\" data-here>\n",
+                  language, page->catalogue, TEXT(page->path), mark, language);
+    }
+    fc_markup(out, NULL,
+              "<link rel=\"alternate\" hreflang=\"x-default\" href=\"%s%.*s\" data-here>\n",
+              page->catalogue, TEXT(page->path));
+}
+
+/* The address that stands for this text wherever else it is. One that was asked for in a language
+ * stands for itself. */
+static void put_canonical(struct fc_buf *out, const struct fc_page *page)
+{
+    struct fc_span asked;
+    const char *mark = memchr(page->path.data, '?', page->path.len) ? "&lang=" : "?lang=";
+    bool own = page->own_words && fc_http_query(page->call, "lang", &asked) &&
+               fc_span_eq(asked, fc_span_str(fc_words_language(page->words)));
+    const char *language = own ? fc_words_language(page->words) : "";
+    fc_markup(out, NULL, "<link rel=\"canonical\" href=\"%s%.*s%s%s\" data-here>\n",
+              page->catalogue, TEXT(page->path), own ? mark : "", language);
+    fc_markup(out, NULL, "<meta property=\"og:url\" content=\"%s%.*s%s%s\" data-here>\n",
+              page->catalogue, TEXT(page->path), own ? mark : "", language);
+}
+
+static void put_feeds(struct fc_buf *out, const struct fc_page *page)
+{
+    static const struct {
+        const char *type, *path;
+    } feeds[] = {{"application/atom+xml", "/v1/search.atom"},
+                 {"application/feed+json", "/v1/search.json-feed"}};
+    for (size_t i = 0; page->has_feed && i < 2; i++) {
+        fc_markup(out, NULL,
+                  "<link rel=\"alternate\" type=\"%s\" title=\"%.*s\" href=\"%s%s%s%.*s\" "
+                  "data-here>\n",
+                  feeds[i].type, TEXT(page->title), page->root, feeds[i].path,
+                  page->feed.len ? "?" : "", TEXT(page->feed));
+    }
+}
+
+static void put_head(struct fc_buf *out, const struct fc_page *page)
+{
+    bool cut;
+    struct fc_span about = fc_text_begin(fc_buf_span(&page->about), ABOUT_BYTES, &cut);
+    const char *more = cut ? "…" : "";
+    fc_markup(out, NULL,
+              "<title>%.*s · fedcat</title>\n"
+              "<meta property=\"og:title\" content=\"%.*s\" data-here>\n"
+              "<meta property=\"og:type\" content=\"website\" data-here>\n"
+              "<meta property=\"og:site_name\" content=\"fedcat\">\n"
+              "<meta name=\"twitter:card\" content=\"summary_large_image\">\n",
+              TEXT(page->title), TEXT(page->title));
+    if (about.len > 0) {
+        fc_markup(out, NULL,
+                  "<meta name=\"description\" content=\"%.*s%s\" data-here>\n"
+                  "<meta property=\"og:description\" content=\"%.*s%s\" data-here>\n",
+                  TEXT(about), more, TEXT(about), more);
+    }
+    if (page->unlisted) {
+        fc_markup(out, NULL, "<meta name=\"robots\" content=\"noindex\" data-here>\n");
+    }
+    if (page->path.len > 0) {
+        put_canonical(out, page);
+    }
+    if (page->path.len > 0 && page->own_words) {
+        put_languages(out, page);
+    }
+    put_feeds(out, page);
+    fc_buf_append(out, page->head.data, page->head.len);
+}
+
+/* -- the document ------------------------------------------------------------------------------ */
+
+/* What "{key}" in node/web/index.html stands for, else one of the messages. */
+static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_span key)
+{
+    char name[64], base[FC_HTTP_BASE_BYTES];
+    snprintf(name, sizeof name, "%.*s", TEXT(key));
+    if (strcmp(name, "root") == 0) {
+        fc_markup(out, NULL, "%s", page->root);
+    } else if (strcmp(name, "base") == 0) { /* previews take whole addresses alone */
+        fc_markup(out, NULL, "%s", fc_http_base(page->call, base));
+    } else if (strcmp(name, "language") == 0) {
+        fc_markup(out, NULL, "%s", fc_words_language(page->words));
+    } else if (strcmp(name, "head") == 0) {
+        put_head(out, page);
+    } else if (strcmp(name, "main") == 0) {
+        fc_buf_append(out, page->main.data, page->main.len);
+    } else {
+        const char *text = fc_word(page->words, name);
+        fc_markup(out, NULL, "%s", text ? text : name);
+    }
+}
+
+static void put_document(struct fc_buf *out, const struct fc_page *page)
+{
+    struct fc_span rest = fc_page_document();
+    const uint8_t *at, *end;
+    while ((at = memchr(rest.data, '{', rest.len)) &&
+           (end = memchr(at, '}', rest.len - (size_t)(at - rest.data)))) {
+        fc_buf_append(out, rest.data, (size_t)(at - rest.data));
+        put_part(out, page, fc_span(at + 1, (size_t)(end - at) - 1));
+        rest = fc_span(end + 1, rest.len - (size_t)(end + 1 - rest.data));
+    }
+    fc_buf_append(out, rest.data, rest.len);
+}
+
+void fc_page_reply(struct fc_page *page, unsigned status)
+{
+    struct fc_http_call *call = page->call;
+    struct fc_buf body = {0};
+    char tag[33];
+    put_document(&body, page);
+    bool failed = page->title.failed || page->about.failed || page->path.failed ||
+                  page->feed.failed || page->head.failed || page->main.failed;
+    body.failed = body.failed || failed;
+    fc_page_finish(page);
+    fc_http_set(call, "Content-Security-Policy", policy);
+    fc_http_set(call, "Referrer-Policy", "no-referrer");
+    fc_http_set(call, "Cross-Origin-Opener-Policy", "same-origin");
+    fc_http_set(call, "Cache-Control", "no-cache");
+    fc_http_set(call, "Vary", "Accept-Language");
+    fc_hex(fc_hash("fedcat.asset.1", fc_buf_span(&body)).b, 16, tag);
+    if (status == 200) {
+        fc_http_etag(call, tag);
+    }
+    fc_http_reply(call, status, "text/html; charset=utf-8", &body);
+}

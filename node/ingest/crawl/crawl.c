@@ -1,0 +1,306 @@
+#include "node/ingest/crawl/crawl.h"
+
+#include <search.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "node/ingest/crawl/page_files.h"
+#include "node/ingest/crawl/page_list.h"
+#include "node/ingest/crawl/response.h"
+
+enum {
+    TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a country's catalogue over a slow line */
+    STALL_MS = 2 * 60 * 1000,
+    REST_MS = 1000,       /* between pages, at most: as long as the last one took */
+    GOT_S = 12 * 60 * 60, /* how long pages are good for a harvest that goes on */
+};
+const char fc_crawl_accepted[] =
+    "text/turtle, application/ld+json;q=0.9, application/rdf+xml;q=0.8, "
+    "application/n-triples;q=0.7, application/trig;q=0.6, */*;q=0.3";
+
+struct walk {
+    const struct fc_crawl_setup *setup;
+    struct fc_crawl *visit;
+    struct fc_fetch *fetch;
+    struct fc_page_list before; /* as the last harvest saw them */
+    struct fc_page_list got;    /* of one that was broken off */
+    void *known;                /* addresses of the visit's pages (search.h) */
+    unsigned files;             /* bodies there are */
+    uint64_t took_ms;           /* the last answer */
+    char *fault;
+    size_t fault_bytes;
+};
+
+/* -- one page ---------------------------------------------------------------------------------- */
+
+static enum fc_err take_links(struct fc_crawl_page *page, const struct fc_crawl_page *from)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < from->link_count && err == FC_OK; i++)
+        err = fc_page_list_link(page, from->links[i]);
+    return err;
+}
+
+/* Where what was had before the last break can still be used. */
+static enum fc_err take_got(struct fc_crawl_page *page, const struct fc_crawl_page *got)
+{
+    page->file = got->file;
+    page->fresh = true;
+    enum fc_err err = fc_page_list_copy(page, got->type, got->etag, got->modified);
+    return err == FC_OK ? take_links(page, got) : err;
+}
+
+/* It is as it was, and so is its body where the source keeps them. */
+static enum fc_err take_before(const struct walk *walk, struct fc_crawl_page *page,
+                               const struct fc_crawl_page *before)
+{
+    page->file = walk->setup->kind->keeps_pages ? before->file : 0;
+    page->final = before->final;
+    enum fc_err err = fc_page_list_copy(page, before->type, before->etag, before->modified);
+    return err == FC_OK ? take_links(page, before) : err;
+}
+
+/* A body that came is looked at, and stays if it is a page. */
+static enum fc_err take_new(struct walk *walk, struct fc_crawl_page *page,
+                            const struct fc_answer *answer)
+{
+    const struct fc_crawl_setup *setup = walk->setup;
+    const struct fc_fetch_head *head = &answer->head;
+    struct fc_spill_text body = {0};
+    enum fc_err err = fc_page_list_copy(page, head->type, head->etag, head->modified);
+    if (err == FC_OK)
+        err = fc_page_file_read(setup->folder, answer->file, &body);
+    walk->visit->bytes += body.len;
+    const struct fc_source_page seen = {page->url, head->url, head->type, head->next,
+                                        fc_spill_text_span(&body)};
+    if (err == FC_OK)
+        err = setup->look(setup->ctx, head, seen.body, page, walk->fault, walk->fault_bytes);
+    page->final = head->final ||
+                  (err == FC_OK && setup->kind->is_finished && setup->kind->is_finished(&seen));
+    fc_spill_text_finish(&body);
+    if (err != FC_OK) {
+        fc_page_file_remove(setup->folder, answer->file);
+        return err;
+    }
+    page->file = walk->files = answer->file;
+    page->fresh = true;
+    return fc_page_list_note(setup->folder, "pages/got.ndjson", page);
+}
+
+static enum fc_err get(struct walk *walk, struct fc_crawl_page *page,
+                       const struct fc_crawl_page *before)
+{
+    struct fc_answer *answer = calloc(1, sizeof *answer);
+    if (!answer)
+        return FC_E_NOMEM;
+    answer->fetch = walk->fetch;
+    answer->setup = walk->setup;
+    answer->url = page->url;
+    answer->file = walk->files + 1;
+    if (before) {
+        snprintf(answer->known.etag, sizeof answer->known.etag, "%s", before->etag);
+        snprintf(answer->known.modified, sizeof answer->known.modified, "%s", before->modified);
+    }
+    enum fc_err err = fc_answer_get(answer, walk->fault, walk->fault_bytes);
+    walk->took_ms = answer->took_ms;
+    walk->visit->retry_ms = answer->head.retry_ms;
+    if (err == FC_OK && answer->status == 200)
+        err = take_new(walk, page, answer);
+    else if (err == FC_OK && before)
+        err = take_before(walk, page, before);
+    free(answer);
+    return err;
+}
+
+static int by_text(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+/* Each address once: pages lead back as well. */
+static enum fc_err add(struct walk *walk, const char *url)
+{
+    struct fc_crawl *visit = walk->visit;
+    if (tfind(url, &walk->known, by_text))
+        return FC_OK;
+    if (visit->count >= FC_CRAWL_PAGES_MAX) {
+        snprintf(walk->fault, walk->fault_bytes, "it has more than %d pages", FC_CRAWL_PAGES_MAX);
+        return FC_E_BOUND;
+    }
+    enum fc_err err = fc_page_list_add(&visit->pages, &visit->count, &visit->cap, url);
+    if (err == FC_OK && !tsearch(visit->pages[visit->count - 1].url, &walk->known, by_text))
+        err = FC_E_NOMEM;
+    return err;
+}
+
+/* A page and what it leads to. `anew`: its body is wanted, whether or not it is as before. */
+static enum fc_err see(struct walk *walk, size_t index, bool anew)
+{
+    struct fc_crawl *visit = walk->visit;
+    struct fc_crawl_page page = visit->pages[index];
+    const struct fc_crawl_page *got = fc_page_list_find(&walk->got, page.url);
+    const struct fc_crawl_page *before = anew ? NULL : fc_page_list_find(&walk->before, page.url);
+    enum fc_err err = FC_OK;
+    if (before && walk->setup->kind->keeps_pages &&
+        !fc_page_file_is(walk->setup->folder, before->file))
+        before = NULL; /* its body was lost */
+    if (got) {
+        err = take_got(&page, got);
+    } else if (before && before->final && walk->setup->kind->keeps_pages) {
+        err = take_before(walk, &page, before);
+    } else {
+        if (index > 0)
+            fc_answer_rest(walk->took_ms < REST_MS ? walk->took_ms : REST_MS);
+        err = get(walk, &page, before);
+    }
+    visit->pages[index] = page;
+    for (size_t i = 0; i < page.link_count && err == FC_OK; i++)
+        err = add(walk, page.links[i]);
+    walk->setup->progress(walk->setup->ctx, index + 1, visit->bytes);
+    return err;
+}
+
+/* -- all of them ------------------------------------------------------------------------------- */
+
+/* A document that was had before, and cannot be had now. */
+static enum fc_err leave_as_it_was(struct walk *walk, struct fc_crawl_page *page)
+{
+    const struct fc_crawl_page *before = fc_page_list_find(&walk->before, page->url);
+    page->lost = !before || !fc_page_file_is(walk->setup->folder, before->file);
+    return page->lost ? FC_OK : take_before(walk, page, before);
+}
+
+/* A later page that is gone for good costs itself; what was read stays a part of the catalogue. */
+static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err err)
+{
+    struct fc_crawl *visit = walk->visit;
+    const struct fc_harvester *kind = walk->setup->kind;
+    enum fc_source_lack lack = index == 0      ? FC_SOURCE_LACKS_ALL
+                               : kind->without ? kind->without(visit->pages[index].url)
+                                               : FC_SOURCE_LACKS_PART;
+    if (lack == FC_SOURCE_LACKS_ITSELF && (err == FC_E_AGAIN || err == FC_E_FORMAT))
+        return leave_as_it_was(walk, &visit->pages[index]);
+    /* One that is there perhaps, and fails now, may have been there: it does not hold up the rest.
+     */
+    if (lack == FC_SOURCE_LACKS_NONE && err == FC_E_AGAIN)
+        lack = FC_SOURCE_LACKS_PART;
+    else if (lack == FC_SOURCE_LACKS_ALL ||
+             (err != FC_E_MISSING && err != FC_E_DENIED && err != FC_E_FORMAT))
+        return err;
+    visit->pages[index].lost = true;
+    if (!visit->missing[0] && lack == FC_SOURCE_LACKS_PART)
+        snprintf(visit->missing, sizeof visit->missing, "%.160s: %.120s", visit->pages[index].url,
+                 walk->fault);
+    return FC_OK;
+}
+
+static enum fc_err see_all(struct walk *walk)
+{
+    struct fc_crawl *visit = walk->visit;
+    enum fc_err err = add(walk, walk->setup->url);
+    bool changed = false;
+    for (size_t i = 0; i < visit->count && err == FC_OK; i++) {
+        err = go_on_without(walk, i, see(walk, i, walk->setup->anew));
+        changed = changed || visit->pages[i].fresh;
+    }
+    for (size_t i = 0; i < visit->count && err == FC_OK && changed; i++)
+        if (visit->pages[i].file == 0 && !visit->pages[i].lost)
+            err = go_on_without(walk, i, see(walk, i, true));
+    visit->unchanged = err == FC_OK && !changed;
+    return err;
+}
+
+/* What was had before the last break, unless that is long ago. */
+static enum fc_err read_got(struct walk *walk)
+{
+    struct stat status;
+    char *path;
+    enum fc_err err = fc_page_list_read(walk->setup->folder, "pages/got.ndjson", &walk->got);
+    if (err != FC_OK || asprintf(&path, "%s/pages/got.ndjson", walk->setup->folder) < 0)
+        return err == FC_OK ? FC_E_NOMEM : err;
+    bool old = stat(path, &status) == 0 && time(NULL) - status.st_mtime > GOT_S;
+    free(path);
+    if (old || walk->setup->anew) {
+        err = fc_page_files_keep(walk->setup->folder, walk->before.pages, walk->before.count);
+        fc_page_list_finish(&walk->got);
+    }
+    const struct fc_page_list *lists[] = {&walk->before, &walk->got};
+    for (size_t i = 0; i < 2; i++)
+        for (size_t k = 0; k < lists[i]->count; k++)
+            if (lists[i]->pages[k].file > walk->files)
+                walk->files = lists[i]->pages[k].file;
+    return err;
+}
+
+static void leave(void *url)
+{
+    (void)url; /* the pages' own */
+}
+
+enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit, char *fault,
+                         size_t fault_bytes)
+{
+    struct walk walk = {.setup = setup, .visit = visit, .fault = fault, .fault_bytes = fault_bytes};
+    const struct fc_fetch_setup fetching = {.timeout_ms = TIMEOUT_MS,
+                                            .stall_ms = STALL_MS,
+                                            .bytes_max = FC_CRAWL_PAGE_BYTES_MAX,
+                                            .accept = fc_crawl_accepted,
+                                            .public_only = !setup->any_address};
+    fault[0] = 0;
+    *visit = (struct fc_crawl){.folder = setup->folder, .keeps = setup->kind->keeps_pages};
+    enum fc_err err = fc_page_files_create(setup->folder);
+    if (err == FC_OK)
+        err = fc_page_list_read(setup->folder, "seen.ndjson", &walk.before);
+    if (err == FC_OK)
+        err = read_got(&walk);
+    if (err == FC_OK)
+        err = fc_fetch_create(&fetching, &walk.fetch);
+    if (err == FC_OK)
+        err = see_all(&walk);
+    fc_fetch_destroy(walk.fetch);
+    tdestroy(walk.known, leave);
+    fc_page_list_finish(&walk.before);
+    fc_page_list_finish(&walk.got);
+    return err;
+}
+
+enum fc_err fc_crawl_body(const struct fc_crawl *visit, const struct fc_crawl_page *page,
+                          struct fc_spill_text *body)
+{
+    return fc_page_file_read(visit->folder, page->file, body);
+}
+
+enum fc_err fc_crawl_done(const struct fc_crawl *visit)
+{
+    enum fc_err err = fc_page_list_write(visit->folder, "seen.ndjson", visit->pages, visit->count);
+    return err == FC_OK
+               ? fc_page_files_keep(visit->folder, visit->pages, visit->keeps ? visit->count : 0)
+               : err;
+}
+
+enum fc_err fc_crawl_drop(const struct fc_crawl *visit)
+{
+    struct fc_page_list before = {.count = 0};
+    enum fc_err err =
+        visit->keeps ? fc_page_list_read(visit->folder, "seen.ndjson", &before) : FC_OK;
+    if (err == FC_OK)
+        err = fc_page_files_keep(visit->folder, before.pages, before.count);
+    fc_page_list_finish(&before);
+    return err;
+}
+
+enum fc_err fc_crawl_forget(const struct fc_crawl *visit)
+{
+    enum fc_err err = fc_page_list_write(visit->folder, "seen.ndjson", NULL, 0);
+    return err == FC_OK ? fc_page_files_keep(visit->folder, NULL, 0) : err;
+}
+
+void fc_crawl_finish(struct fc_crawl *visit)
+{
+    fc_page_list_free(visit->pages, visit->count);
+    *visit = (struct fc_crawl){.count = 0};
+}

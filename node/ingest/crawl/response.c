@@ -1,0 +1,112 @@
+#include "node/ingest/crawl/response.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <time.h>
+
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/crawl/links.h"
+#include "node/ingest/crawl/page_files.h"
+#include "node/os/clock.h"
+
+enum {
+    TRIES = 3,
+    PATIENCE_MS = 60 * 1000, /* how long a busy server is waited for before others have a turn */
+    MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* kinds that ask read the answer in memory */
+};
+
+void fc_answer_rest(uint64_t ms)
+{
+    struct timespec left = {.tv_sec = (time_t)(ms / 1000), .tv_nsec = (long)(ms % 1000) * 1000000};
+    while (nanosleep(&left, &left) != 0 && errno == EINTR)
+        continue;
+}
+
+static bool may_pass(enum fc_err err, unsigned status)
+{
+    return err == FC_E_IO || status >= 500 || status == 429 || status == 408;
+}
+
+/* What a status that is no answer means. */
+static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fault_bytes)
+{
+    unsigned status = answer->status;
+    const char *credential = answer->setup->credential;
+    const char *why = status == 401 || status == 403   ? fc_credential_wanted(credential)
+                      : status == 404 || status == 410 ? "there is nothing at this address any more"
+                      : may_pass(FC_OK, status)        ? "it cannot answer for now"
+                                                       : "it refuses";
+    snprintf(fault, fault_bytes, "%s (status %u)", why, status);
+    return may_pass(FC_OK, status)          ? FC_E_AGAIN
+           : status == 404 || status == 410 ? FC_E_MISSING
+                                            : FC_E_DENIED;
+}
+
+/* One that does not go into what is left of the disk. */
+static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room, char *fault,
+                                size_t fault_bytes)
+{
+    snprintf(fault, fault_bytes,
+             "it is larger than %" PRIu64 " MB, half of what is free on the disk of %s: make room "
+             "there",
+             room / 1000000, answer->setup->folder);
+    return FC_E_FULL;
+}
+
+/* An answer that was written to the disk as far as it came. */
+static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *wanted, char *fault,
+                       size_t fault_bytes)
+{
+    const char *folder = answer->setup->folder;
+    struct fc_fetch_request request = *wanted;
+    struct fc_file_draft draft;
+    uint64_t room = fc_page_file_room(folder);
+    uint64_t most = answer->setup->kind->ask ? MESSAGE_BYTES_MAX : FC_CRAWL_PAGE_BYTES_MAX;
+    enum fc_err err = fc_page_file_open(folder, answer->file, &draft);
+    if (err != FC_OK) {
+        snprintf(fault, fault_bytes, "%s: %s", folder, fc_err_text(err));
+        return err;
+    }
+    request.file = draft.stream;
+    request.bytes_max = room < most ? room : most;
+    err = fc_fetch_ask(answer->fetch, &request, NULL, &answer->head, &answer->status, fault,
+                       fault_bytes);
+    bool whole = err == FC_OK && answer->status == 200;
+    enum fc_err closed = fc_file_draft_close(&draft, 0600, whole);
+    if (err == FC_E_BOUND && room < most)
+        err = explain_room(answer, room, fault, fault_bytes);
+    if (closed != FC_OK)
+        snprintf(fault, fault_bytes, "it cannot be kept in %s: %s", folder, fc_err_text(closed));
+    return err == FC_OK ? closed : err;
+}
+
+enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_bytes)
+{
+    const struct fc_crawl_setup *setup = answer->setup;
+    struct fc_buf message = {0};
+    enum fc_err err = setup->kind->ask ? setup->kind->ask(answer->url, &message) : FC_OK;
+    const struct fc_fetch_request request = {
+        .url = answer->url,
+        .known = &answer->known,
+        .authorization = fc_links_same_host(answer->url, setup->url) ? setup->credential : NULL,
+        .type = message.len > 0 ? "application/json" : NULL,
+        .body = fc_buf_span(&message)};
+    unsigned tries =
+        setup->kind->without && setup->kind->without(answer->url) == FC_SOURCE_LACKS_ITSELF ? 1
+                                                                                            : TRIES;
+    for (unsigned i = 0; i < tries && err != FC_E_NOMEM; i++) {
+        uint64_t before_us = fc_clock_mono_us();
+        err = try(answer, &request, fault, fault_bytes);
+        answer->took_ms = (fc_clock_mono_us() - before_us) / 1000;
+        uint64_t retry_ms = answer->head.retry_ms;
+        if ((err != FC_OK && err != FC_E_IO) || !may_pass(err, answer->status) ||
+            retry_ms > PATIENCE_MS || i + 1 == tries)
+            break;
+        fc_answer_rest(retry_ms ? retry_ms : 1000u << (2 * i));
+    }
+    fc_buf_finish(&message);
+    bool held = answer->known.etag[0] || answer->known.modified[0];
+    if (err == FC_OK && answer->status != 200 && !(answer->status == 304 && held))
+        return judge(answer, fault, fault_bytes);
+    return err == FC_E_IO ? FC_E_AGAIN : err;
+}

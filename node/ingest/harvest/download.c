@@ -1,0 +1,149 @@
+#include "node/ingest/harvest/download.h"
+
+#include <ftw.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/cli.h"
+#include "node/ingest/crawl/links.h"
+#include "node/ingest/crawl/page_list.h"
+
+struct work {
+    struct fc_download *gather;
+    struct fc_progress progress;
+};
+
+struct leading { /* from a page to those that come next */
+    bool exact;  /* addresses are as the kind wants them */
+    struct fc_crawl_page *page;
+    const char *from;
+    enum fc_err err;
+};
+
+static void lead_on(void *ctx, const char *address)
+{
+    struct leading *leading = ctx;
+    if (leading->err == FC_OK)
+        leading->err = leading->exact ? fc_page_list_link(leading->page, address)
+                                      : fc_links_add(leading->page, leading->from, address);
+}
+
+/* The first page is most often all there is, and large: it is read once. */
+static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
+                        struct fc_crawl_page *page, char *fault, size_t fault_bytes)
+{
+    struct fc_download *gather = ((struct work *)ctx)->gather;
+    bool first = !gather->catalogue.rdf && strcmp(page->url, gather->url) == 0;
+    struct fc_catalogue other = {.contexts = gather->catalogue.contexts},
+                        *to = first ? &gather->catalogue : &other;
+    struct leading leading = {gather->kind->ask != NULL, page, head->url, FC_OK};
+    const struct fc_source_leads leads = {&leading, lead_on};
+    const struct fc_source_page answer = {page->url, head->url, head->type, head->next, body};
+    enum fc_err err = gather->kind->read(to, &answer, fault, fault_bytes);
+    if (err == FC_OK)
+        gather->kind->next(to, &answer, &leads);
+    gather->first_read = gather->first_read || (first && err == FC_OK);
+    fc_catalogue_finish(&other);
+    return err == FC_OK ? leading.err : err;
+}
+
+static void show_pages(void *ctx, uint64_t pages, uint64_t bytes)
+{
+    struct work *work = ctx;
+    (void)bytes;
+    fc_progress_show(&work->progress, pages, 0);
+}
+
+/* A document that cannot be had, unless it came from the same address in another form. */
+static void tell_lost(struct fc_download *gather, const struct fc_crawl_page *lost)
+{
+    const struct fc_crawl *visit = &gather->visit;
+    size_t len = strcspn(lost->url, "#");
+    bool had = !gather->kind->documents;
+    for (size_t i = 0; i < visit->count && !had; i++)
+        had = !visit->pages[i].lost && strcspn(visit->pages[i].url, "#") == len &&
+              memcmp(visit->pages[i].url, lost->url, len) == 0;
+    if (!had)
+        (void)fc_rdf_diagnostics_add(&gather->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE,
+                                     fc_span(lost->url, len),
+                                     fc_span_str("it cannot be had, or is not what was announced"));
+}
+
+static enum fc_err put_together(struct fc_download *gather, char *fault, size_t fault_bytes)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < gather->visit.count && err == FC_OK; i++) {
+        const struct fc_crawl_page *page = &gather->visit.pages[i];
+        struct fc_spill_text body = {0};
+        if (page->lost)
+            tell_lost(gather, page);
+        if (page->file == 0 || (i == 0 && gather->first_read))
+            continue;
+        err = fc_crawl_body(&gather->visit, page, &body);
+        const struct fc_source_page answer = {page->url, page->url, page->type, "",
+                                              fc_spill_text_span(&body)};
+        if (err == FC_OK)
+            err = gather->kind->read(&gather->catalogue, &answer, fault, fault_bytes);
+        fc_spill_text_finish(&body);
+    }
+    if (err == FC_OK && gather->kind->settle)
+        err = gather->kind->settle(&gather->catalogue);
+    if (err == FC_OK && gather->kind->recall)
+        err = gather->kind->recall(&gather->catalogue, gather->folder);
+    return err == FC_OK ? fc_catalogue_close(&gather->catalogue) : err;
+}
+
+enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err)
+{
+    enum fc_err dropped = fc_crawl_drop(&gather->visit);
+    return dropped == FC_OK ? err : dropped;
+}
+
+enum fc_err fc_download_run(struct fc_download *gather, char *fault, size_t fault_bytes)
+{
+    struct work work = {.gather = gather};
+    const struct fc_crawl_setup setup = {.kind = gather->kind,
+                                         .url = gather->url,
+                                         .credential = gather->credential,
+                                         .folder = gather->folder,
+                                         .any_address = gather->any_address,
+                                         .anew = gather->anew,
+                                         .ctx = &work,
+                                         .look = look,
+                                         .progress = show_pages};
+    gather->catalogue.contexts.folder = gather->contexts;
+    fc_progress_start(&work.progress, gather->cli, "pages:");
+    enum fc_err err = fc_crawl_run(&setup, &gather->visit, fault, fault_bytes);
+    fc_progress_end(&work.progress);
+    if (err != FC_OK || gather->visit.unchanged)
+        return err;
+    err = put_together(gather, fault, fault_bytes);
+    return err == FC_E_FORMAT ? fc_download_reject(gather, err) : err;
+}
+
+void fc_download_finish(struct fc_download *gather)
+{
+    fc_catalogue_finish(&gather->catalogue);
+    fc_crawl_finish(&gather->visit);
+}
+
+enum fc_err fc_download_folder_create(char folder[PATH_MAX])
+{
+    const char *given = getenv("TMPDIR"); /* as store/os/spill.h has it */
+    snprintf(folder, PATH_MAX, "%s/fedcat-check-XXXXXX", given && *given ? given : "/var/tmp");
+    return mkdtemp(folder) ? FC_OK : FC_E_IO;
+}
+
+static int remove_one(const char *path, const struct stat *status, int type, struct FTW *place)
+{
+    (void)status, (void)type, (void)place;
+    (void)remove(path); /* if that fails, it stays in the folder for temporary files */
+    return 0;
+}
+
+void fc_download_folder_remove(const char *folder)
+{
+    enum { OPEN_FOLDERS = 4 };
+    (void)nftw(folder, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+}

@@ -1,0 +1,40 @@
+/* Structs as runs of canonical MessagePack (store/base/pack.h), after one table for writer and
+ * reader: a row for each member, in the order in which they are written. */
+#ifndef FC_STORE_BASE_FIELD_TABLE_H
+#define FC_STORE_BASE_FIELD_TABLE_H
+
+#include "store/base/pack.h"
+
+struct fc_member {
+    enum fc_member_kind {
+        FC_MEMBER_END,
+        FC_MEMBER_UINT,     /* a number, flag or enum, up to `max` */
+        FC_MEMBER_FIXED,    /* binary of `size` bytes: a hash, a key */
+        FC_MEMBER_BIN,      /* a span, up to `max` bytes */
+        FC_MEMBER_STR,      /* the same, of text */
+        FC_MEMBER_OPTIONAL, /* the same, nil where it is empty; of whole runs of `size` bytes */
+        FC_MEMBER_OWN,      /* `size` values with a writer and reader of their own */
+    } kind;
+    size_t size, offset;
+    uint64_t max;
+    void (*put)(struct fc_buf *out, const void *member);
+    void (*get)(struct fc_unpack *in, void *member);
+};
+#define FC_MEMBER_OF(kind, type, member, max)                                                      \
+    {                                                                                              \
+        kind, sizeof(((type *)0)->member), offsetof(type, member), max, NULL, NULL                 \
+    }
+
+/* A number in memory: a flag, or unsigned of 2, 4 or 8 bytes. */
+uint64_t fc_member_number(const void *at, size_t size);
+void fc_member_set_number(void *at, size_t size, uint64_t value);
+
+uint32_t fc_fields_count(const struct fc_member *members); /* of values */
+void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const void *object);
+/* Leaves the rest of `object` as it is. */
+void fc_fields_get(struct fc_unpack *in, const struct fc_member *members, void *object);
+/* The same as an array of their own. */
+void fc_fields_pack(struct fc_buf *out, const struct fc_member *members, const void *object);
+void fc_fields_unpack(struct fc_unpack *in, const struct fc_member *members, void *object);
+
+#endif

@@ -1,0 +1,45 @@
+/* Sixteen bytes looked at together, where texts are read through. */
+#ifndef FC_STORE_BASE_SIMD_H
+#define FC_STORE_BASE_SIMD_H
+
+#include <stdint.h>
+#include <string.h>
+
+typedef uint8_t fc_simd __attribute__((vector_size(16)));
+
+static inline fc_simd fc_simd_at(const void *bytes)
+{
+    fc_simd out;
+    memcpy(&out, bytes, sizeof out);
+    return out;
+}
+
+/* Where the first byte is that is not zero, of a comparison's result; 16: nowhere. */
+static inline unsigned fc_simd_first(fc_simd found)
+{
+    uint64_t halves[2];
+    memcpy(halves, &found, sizeof halves);
+    uint64_t half = halves[0] ? halves[0] : halves[1];
+    if (!half)
+        return 16;
+#if __BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__
+    unsigned bit = (unsigned)__builtin_ctzll(half);
+#else
+    unsigned bit = (unsigned)__builtin_clzll(half);
+#endif
+    return (halves[0] ? 0 : 8) + bit / 8;
+}
+
+/* From `at` on, to the first byte that a text of JSON cannot have as it is: a quote, a backslash or
+ * a control. Stops short of it within the last sixteen before `end`. */
+static inline const uint8_t *fc_simd_skip_plain(const uint8_t *at, const uint8_t *end)
+{
+    for (unsigned step = 16; step == 16 && end - at >= 16; at += step) {
+        const fc_simd some = fc_simd_at(at);
+        step =
+            fc_simd_first((fc_simd)((some == '"') | (some == '\\') | (some < (fc_simd){0} + ' ')));
+    }
+    return at;
+}
+
+#endif

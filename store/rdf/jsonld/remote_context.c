@@ -1,0 +1,61 @@
+/* Contexts from elsewhere: asked for once, and kept as they were read. */
+#include <string.h>
+
+#include "store/rdf/jsonld/internal.h"
+
+/* Keeps it, with its text behind it. */
+static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span text, bool missing,
+                        struct fc_ld_document **document)
+{
+    const struct fc_json_view *top;
+    struct fc_json_fault fault;
+    struct fc_ld_document *made = fc_arena_take(&ld->shared, sizeof *made + address.len + text.len);
+    if (!made)
+        return fc_arena_fault(&ld->shared);
+    uint8_t *copy = (uint8_t *)(made + 1);
+    memcpy(copy, address.data, address.len);
+    if (text.len > 0)
+        memcpy(copy + address.len, text.data, text.len);
+    *made = (struct fc_ld_document){
+        .next = ld->loaded, .address = fc_span(copy, address.len), .missing = missing};
+    text.data = copy + address.len;
+    enum fc_err err = missing ? FC_OK : fc_json_view_read(&ld->shared, text, NULL, &top, &fault);
+    if (err != FC_OK && err != FC_E_JSON)
+        return err;
+    made->context = err == FC_OK && !missing ? fc_json_view_get(top, "@context") : NULL;
+    ld->loaded = made;
+    *document = made;
+    return FC_OK;
+}
+
+/* Also where another context from elsewhere names it: who reads the document is to know. */
+static enum fc_err tell_missing(struct fc_ld *ld, struct fc_span address, const uint8_t *at)
+{
+    static const char text[] =
+        "this context is not known here and none is fetched: expand the file "
+        "first, or write Turtle";
+    const struct fc_ld_odd odd = {FC_LD_LOADING_CONTEXT, address, at, text, fc_span("", 0)};
+    return ld->options.odd ? ld->options.odd(ld->options.ctx, &odd)
+                           : fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, address, at, text);
+}
+
+enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address, const struct fc_json_view *at,
+                       struct fc_ld_document **document)
+{
+    struct fc_buf text = {0};
+    struct fc_ld_document *known = ld->loaded;
+    while (known && !fc_span_eq(known->address, address))
+        known = known->next;
+    *document = known;
+    if (known)
+        return FC_OK;
+    enum fc_err err =
+        ld->options.load ? ld->options.load(ld->options.ctx, address, &text) : FC_E_MISSING;
+    bool missing = err == FC_E_MISSING;
+    if (missing)
+        err = tell_missing(ld, address, at->at);
+    if (err == FC_OK)
+        err = keep(ld, address, fc_buf_span(&text), missing, document);
+    fc_buf_finish(&text);
+    return err;
+}

@@ -1,0 +1,277 @@
+#include "store/search/parse/expansion.h"
+
+#include <string.h>
+
+#include "store/index/thesaurus/language.h"
+
+enum { CANDIDATES_MAX = 8 };
+
+struct candidate {
+    uint16_t concept;
+    /* That have it; in which it means other things as well; that have the very word, not only its
+     * stem. */
+    uint32_t languages, loose, exact;
+};
+struct sense { /* what words from one on may be, the more of them the better */
+    struct candidate candidates[CANDIDATES_MAX];
+    size_t count, words;
+};
+struct reading {
+    struct fc_stemmer *stemmer;
+    struct fc_expansion_word *words;
+    size_t count;
+    uint32_t scores[FC_STEM_LANGUAGES]; /* for each language, what speaks for it */
+    uint32_t
+        small[FC_EXPANSION_WORDS_MAX]; /* in which languages a word has no meaning of its own */
+    uint32_t known[FC_EXPANSION_WORDS_MAX]; /* that have it at all, as the table knows */
+};
+
+/* -- languages --------------------------------------------------------------------------------- */
+
+static void weigh_languages(struct reading *reading, int reader)
+{
+    enum { READERS = 6 };
+    struct fc_language_guess guess = {0};
+    for (size_t i = 0; i < reading->count; i++)
+        fc_language_guess_add(&guess,
+                              fc_span(reading->words[i].word.text, reading->words[i].word.len));
+    memcpy(reading->scores, guess.scores, sizeof guess.scores);
+    if (reader >= 0)
+        reading->scores[reader] += READERS;
+}
+
+static uint32_t best_score(const struct reading *reading, uint32_t languages)
+{
+    uint32_t best = 0;
+    for (; languages; languages &= languages - 1)
+        if (reading->scores[__builtin_ctz(languages)] > best)
+            best = reading->scores[__builtin_ctz(languages)];
+    return best;
+}
+
+/* In the language that most speaks for; of a query that has nothing else, none is. */
+static void find_small(struct reading *reading)
+{
+    uint32_t best = best_score(reading, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
+    size_t small = 0;
+    for (size_t i = 0; i < reading->count; i++) {
+        const struct fc_word *word = &reading->words[i].word;
+        struct fc_known_word known = fc_known_word(fc_span(word->text, word->len));
+        reading->small[i] = known.small;
+        reading->known[i] = known.small | known.languages;
+        uint32_t score = best_score(reading, reading->small[i]);
+        reading->words[i].small = reading->small[i] && 4 * score >= 3 * best;
+        small += reading->words[i].small;
+    }
+    for (size_t i = 0; small == reading->count && i < reading->count; i++)
+        reading->words[i].small = false;
+}
+
+/* -- concepts ---------------------------------------------------------------------------------- */
+
+static void add_candidate(struct sense *sense, const struct fc_concept_word *found, bool exact)
+{
+    size_t i = 0;
+    while (i < sense->count && sense->candidates[i].concept != found->concept)
+        i++;
+    if (i == CANDIDATES_MAX)
+        return;
+    if (i == sense->count)
+        sense->candidates[sense->count++] = (struct candidate){.concept = found->concept};
+    struct candidate *candidate = &sense->candidates[i];
+    uint32_t language = 1u << found->language;
+    candidate->languages |= language;
+    if (exact)
+        candidate->loose &= ~language;
+    if (found->loose && (exact || !(candidate->exact & language)))
+        candidate->loose |= language;
+    if (exact)
+        candidate->exact |= language;
+}
+
+/* Those from `from` on, a blank between them; 0: too long. */
+static size_t join(const struct reading *reading, size_t from, size_t count,
+                   char out[FC_PHRASE_BYTES_MAX])
+{
+    size_t len = 0;
+    for (size_t i = from; i < from + count; i++) {
+        const struct fc_word *word = &reading->words[i].word;
+        if (len + word->len + 1 > FC_PHRASE_BYTES_MAX)
+            return 0;
+        if (i > from)
+            out[len++] = ' ';
+        memcpy(out + len, word->text, word->len);
+        len += word->len;
+    }
+    return len;
+}
+
+static size_t letters(const uint8_t *from, const uint8_t *to)
+{
+    size_t count = 0;
+    for (; from < to; from++)
+        count += (*from & 0xc0) != 0x80;
+    return count;
+}
+
+/* Whether a word may be another form of one in the table, of which inflection leaves all but the
+ * end. Stems alone take "Sicherheit" for a form of "sichern". */
+static bool is_inflected(int language, struct fc_span typed, struct fc_span word)
+{
+    static const char short_endings[] = "en de fr nl it es pt da sv no ca";
+    enum { LOST_MAX = 2, SAME_MIN = 4, TYPED_MIN = 3, SHORT_MAX = 3, LONG_MAX = 8 };
+    bool is_short = strstr(short_endings, fc_stem_language_code(language)) != NULL;
+    size_t same = 0;
+    while (same < typed.len && same < word.len && typed.data[same] == word.data[same])
+        same++;
+    size_t lost = letters(word.data + same, word.data + word.len);
+    if (lost > 0 && letters(typed.data, typed.data + typed.len) < TYPED_MIN)
+        return false;
+    return (lost <= 1 || (lost <= LOST_MAX && letters(word.data, word.data + same) >= SAME_MIN)) &&
+           letters(typed.data + same, typed.data + typed.len) <=
+               (is_short ? (size_t)SHORT_MAX : (size_t)LONG_MAX);
+}
+
+static void look_up(const struct reading *reading, size_t from, size_t count, uint32_t languages,
+                    struct sense *sense)
+{
+    char text[FC_PHRASE_BYTES_MAX], folded[UINT8_MAX];
+    struct fc_span typed = fc_span(text, join(reading, from, count, text));
+    *sense = (struct sense){.words = count};
+    for (; languages; languages &= languages - 1) {
+        int language = __builtin_ctz(languages);
+        struct fc_phrase_stems stems;
+        struct fc_concept_word found;
+        uint32_t at = 0;
+        fc_concept_stems(reading->stemmer, language, typed, &stems);
+        if (stems.words == 0)
+            continue;
+        struct fc_span stem = fc_span(stems.text, stems.len);
+        while (fc_concept_find(reading->stemmer, language, stem, &at, &found)) {
+            struct fc_span said = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
+            if (count > 1 || is_inflected(language, typed, said))
+                add_candidate(sense, &found, count == 1 && fc_span_eq(typed, said));
+        }
+    }
+}
+
+enum { SMALL_BETWEEN = 2, PHRASE_MAX = FC_CONCEPT_WORDS_MAX + SMALL_BETWEEN };
+
+/* For each number of words from one on, the languages in which they may be something together. */
+static void find_languages(const struct reading *reading, size_t from, size_t most,
+                           uint32_t languages[PHRASE_MAX])
+{
+    memset(languages, 0, PHRASE_MAX * sizeof *languages);
+    for (int language = 0; language < FC_STEM_LANGUAGES; language++) {
+        struct fc_concept_phrase phrase = {0};
+        for (size_t i = 0; i < most; i++) {
+            const struct fc_word *word = &reading->words[from + i].word;
+            fc_concept_phrase_add(
+                &phrase, fc_stem(reading->stemmer, language, fc_span(word->text, word->len)),
+                reading->small[from + i] & 1u << language);
+            if (fc_concept_phrase_may_be(&phrase, language))
+                languages[i] |= 1u << language;
+        }
+    }
+}
+
+/* Phrases go before the words that they are made of. */
+static void longest(const struct reading *reading, size_t from, struct sense *sense)
+{
+    uint32_t languages[PHRASE_MAX];
+    size_t left = reading->count - from, most = left < PHRASE_MAX ? left : PHRASE_MAX;
+    find_languages(reading, from, most, languages);
+    for (size_t count = most; count > 0; count--) {
+        bool ends_small = count > 1 && reading->words[from + count - 1].small;
+        *sense = (struct sense){0};
+        if (!ends_small && languages[count - 1])
+            look_up(reading, from, count, languages[count - 1], sense);
+        if (!ends_small && sense->count > 0)
+            return;
+    }
+    *sense = (struct sense){.words = 1};
+}
+
+/* -- choosing ---------------------------------------------------------------------------------- */
+
+static bool are_related(uint16_t a, uint16_t b)
+{
+    return fc_concept(a).field == fc_concept(b).field || fc_concepts_are_near(a, b);
+}
+
+static bool is_supported(const struct sense *senses, size_t count, size_t self, uint16_t concept)
+{
+    for (size_t i = 0; i < count; i += senses[i].words)
+        for (size_t k = 0; i != self && k < senses[i].count; k++)
+            if (are_related(concept, senses[i].candidates[k].concept))
+                return true;
+    return false;
+}
+
+/* In the language, of those that have it, that most speaks for. */
+static bool is_loose(const struct reading *reading, const struct candidate *candidate)
+{
+    return candidate->loose &&
+           best_score(reading, candidate->loose) == best_score(reading, candidate->languages);
+}
+
+/* Where the language that most speaks for has the word, others do not say what it means: Spanish
+ * "datos" are no Lithuanian dates. */
+static bool is_foreign(const struct reading *reading, const struct sense *sense, size_t at,
+                       const struct candidate *candidate)
+{
+    return sense->words == 1 &&
+           best_score(reading, candidate->languages) < best_score(reading, reading->known[at]);
+}
+
+/* The very word and not its stem alone, then the language that the others are in, then what most
+ * languages mean by it. Two that are equal: neither. */
+static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at)
+{
+    const struct sense *sense = &senses[at];
+    uint16_t chosen = FC_CONCEPT_NONE;
+    uint32_t best = 0;
+    bool exact = false;
+    for (size_t i = 0; i < sense->count; i++)
+        exact = exact || (sense->candidates[i].exact &&
+                          !is_foreign(reading, sense, at, &sense->candidates[i]));
+    for (size_t i = 0; i < sense->count; i++) {
+        const struct candidate *candidate = &sense->candidates[i];
+        if ((exact && !candidate->exact) || is_foreign(reading, sense, at, candidate))
+            continue;
+        bool supported = is_supported(senses, reading->count, at, candidate->concept);
+        if (!supported && is_loose(reading, candidate))
+            continue;
+        uint32_t weight = 1 + ((uint32_t)supported << 12) +
+                          (best_score(reading, candidate->languages) << 5) +
+                          (uint32_t)__builtin_popcount(candidate->languages);
+        if (weight == best)
+            chosen = FC_CONCEPT_NONE;
+        if (weight > best) {
+            chosen = candidate->concept;
+            best = weight;
+        }
+    }
+    return chosen;
+}
+
+void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
+                  size_t count)
+{
+    struct reading reading = {.stemmer = stemmer, .words = words, .count = count};
+    struct sense senses[FC_EXPANSION_WORDS_MAX];
+    weigh_languages(&reading, reader);
+    find_small(&reading);
+    for (size_t i = 0; i < count; i += senses[i].words) {
+        senses[i] = (struct sense){.words = 1};
+        if (!words[i].small)
+            longest(&reading, i, &senses[i]);
+    }
+    for (size_t i = 0; i < count; i += senses[i].words) {
+        uint16_t concept = choose(&reading, senses, i);
+        for (size_t k = 0; k < senses[i].words; k++) {
+            words[i + k].concept = concept;
+            words[i + k].first = (uint8_t)k;
+        }
+    }
+}
