@@ -85,8 +85,9 @@ counters=$(cat "$SCRATCH"/one/keys/*.count? | sha256sum)
 expect 5 put one too-early 2>/dev/null
 [ "$(cat "$SCRATCH"/one/keys/*.count? | sha256sum)" = "$counters" ] || fail "something was signed"
 
-start two
 start one
+eventually 60 grep -q 'cannot sign for .*its key has signed.*fedcat recover' "$SCRATCH/one.log"
+start two
 [ "$(epoch)" != "$old_epoch" ] || fail "the epoch is the old one"
 for name in late1 late2 late3 last theirs; do eventually 60 has one $name; done
 put one again

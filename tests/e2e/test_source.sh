@@ -43,6 +43,7 @@ refused 4 'there is no source "rathaus"' fc solo source run rathaus
 
 # one command, and the running node has it; from a portal's front page to a catalogue in pages,
 # which names the portal as its own machines know it
+refused 2 'limit of 64 bytes' fc solo source add "$stadt/" --any-address --name "$(printf 'a%.0s' {1..65})"
 says '"stadt"\|stadt ' fc solo source add "$stadt/" --name stadt --any-address
 eventually 60 has 25
 eventually 30 source_is stadt good

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "node/control/render/record_text.h"
+#include "node/state/home/author.h"
 
 enum { TEXT_BYTES = 200, EPOCH_ROOM_BYTES = 4 * 1024 * 1024, HASH_BYTES = sizeof(struct fc_hash) };
 
@@ -107,51 +108,17 @@ static void report_journal(const struct fc_lmdb_damage *damage, const struct rep
     reporter->report(reporter->ctx, &(struct fc_damage){.text = text});
 }
 
-/* The counter is what keeps the key from signing a lost version again (node/state/home/author.h).
- */
-static void report_if_behind(struct fc_replica *replica, const char *key_path,
-                             const struct reporter *reporter)
+static void report_behind(void *ctx, const struct fc_feed_behind *feed)
 {
-    struct fc_keyfile key;
-    struct fc_counter *counter = NULL;
-    if (fc_keyfile_read(key_path, &key) != FC_OK ||
-        fc_counter_open(key_path, &key.public_key, &counter) != FC_OK) {
-        return; /* it cannot sign */
-    }
-    const struct fc_counter_state *last = fc_counter_state(counter);
-    fc_version held = 0;
-    struct fc_hash hash;
-    if (fc_replica_highest_head(replica, &last->participant, &held, &hash) != FC_OK) {
-        held = 0;
-    }
-    if (held < last->version) {
-        char here[FC_VERSION_TEXT_BYTES], signed_last[FC_VERSION_TEXT_BYTES], text[TEXT_BYTES];
-        (void)snprintf(text, sizeof text,
-                       "own feed is at version %s, but its key has signed %s: nothing new is "
-                       "signed until the feed has caught up",
-                       fc_version_text(held, here), fc_version_text(last->version, signed_last));
-        reporter->report(reporter->ctx,
-                         &(struct fc_damage){.text = text, .participant = last->participant});
-    }
-    fc_counter_close(counter);
-}
-
-static enum fc_err report_own_feeds(const struct fc_service *service,
-                                    const struct reporter *reporter)
-{
-    char **names = NULL;
-    size_t count = 0;
-    enum fc_err err = fc_home_keys(service->home, "feed", &names, &count);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        char *path = NULL;
-        err = fc_home_key_path(service->home, "feed", names[i], &path);
-        if (err == FC_OK) {
-            report_if_behind(service->replica, path, reporter);
-        }
-        free(path);
-    }
-    fc_home_names_free(names, count);
-    return err;
+    const struct reporter *reporter = ctx;
+    char here[FC_VERSION_TEXT_BYTES], signed_last[FC_VERSION_TEXT_BYTES], text[TEXT_BYTES];
+    (void)snprintf(text, sizeof text,
+                   "own feed is at version %s, but its key has signed %s: nothing new is "
+                   "signed until the feed has caught up",
+                   fc_version_text(feed->stored, here),
+                   fc_version_text(feed->last_signed, signed_last));
+    reporter->report(reporter->ctx,
+                     &(struct fc_damage){.text = text, .participant = feed->participant});
 }
 
 enum fc_err fc_journal_repair_run(const struct fc_journal_repair *repair,
@@ -159,7 +126,7 @@ enum fc_err fc_journal_repair_run(const struct fc_journal_repair *repair,
                                   void (*report)(void *ctx, const struct fc_damage *damage),
                                   void *ctx)
 {
-    const struct reporter reporter = {report, ctx};
+    struct reporter reporter = {report, ctx};
     enum fc_err err = fc_buf_check(&repair->losses);
     if (err == FC_OK) {
         err = draw_epoch(service->replica);
@@ -175,7 +142,7 @@ enum fc_err fc_journal_repair_run(const struct fc_journal_repair *repair,
                                         .participant = loss.participant,
                                         .key_hash = loss.key_hash});
     }
-    return report_own_feeds(service, &reporter);
+    return fc_author_each_behind(service->home, service->replica, report_behind, &reporter);
 }
 
 enum fc_err fc_journal_repair_end(const struct fc_home *home)

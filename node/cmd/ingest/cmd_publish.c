@@ -102,6 +102,11 @@ static enum fc_exit report(struct work *work, enum fc_err err)
         fc_cli_note(cli, "%" PRIu64 " files in directories are not named as documents; left out",
                     work->skipped);
     }
+    if (err == FC_E_CLOSED) {
+        fc_cli_warn(cli,
+                    "the node stopped before it answered: some of the failed documents may have "
+                    "been published, and it is safe to publish them again");
+    }
     if (err != FC_OK) {
         return fc_client_fail(cli, work->publisher.client, err, "stopped");
     }

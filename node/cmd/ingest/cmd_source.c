@@ -75,6 +75,8 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
            fc_source_url(source->url, url));
     if (fc_source_warning(source, text))
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
+    if (source->access == FC_SOURCE_PUBLIC)
+        printf("  --public: everything that its credential can see is published\n");
     if (fc_source_held_back(source, text))
         printf("  %s\n", text);
     if (source->text[0])
@@ -212,6 +214,7 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     if (status != FC_EXIT_OK)
         return status;
     source->next_ms = 0;
+    source->text[0] = 0; /* it described a harvest with the previous access */
     enum fc_err err = fc_source_write(&cli->home, source, false);
     if (err == FC_OK)
         err = fc_source_write_state(&cli->home, source);
@@ -229,6 +232,12 @@ static enum fc_exit add_new(struct fc_cli *cli, const struct input *input, const
     struct fc_find find = {.url = source.url, .any_address = input->any_address};
     if (strlen(input->what) >= sizeof source.url)
         return refuse_too_long(cli, input->what);
+    if ((input->name && strlen(input->name) >= sizeof source.name) ||
+        (input->as && strlen(input->as) >= sizeof source.as)) {
+        fc_cli_warn(cli, "--name or --as is longer than the limit of %zu bytes",
+                    sizeof source.name - 1);
+        return FC_EXIT_USAGE;
+    }
     snprintf(source.url, sizeof source.url, "%s", input->what);
     enum fc_exit status = set_access(cli, input, token_file, &source);
     status = status == FC_EXIT_OK ? refuse_known(cli, source.url) : status;

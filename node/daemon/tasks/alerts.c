@@ -2,59 +2,93 @@
 
 #include <stdlib.h>
 
+#include "node/control/render/record_text.h"
+#include "node/state/home/author.h"
 #include "store/os/file.h"
 
-enum { RUN_US = 1000 * 1000, ROOM_BYTES = 1024 * 1024 };
+enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
 
 /* What the node may use on its disk; 0: it cannot be told. */
-static uint64_t free_bytes(const struct fc_alerts *troubles)
+static uint64_t free_bytes(const struct fc_alerts *alerts)
 {
-    char *path = fc_home_path(troubles->service->home, "store");
+    char *path = fc_home_path(alerts->service->home, "store");
     uint64_t bytes = path ? fc_file_free_bytes(path) : 0;
     free(path);
     return bytes;
 }
 
-void fc_alerts_store(struct fc_alerts *troubles, enum fc_err err)
+void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err)
 {
-    if (troubles->service->store_fault == FC_OK) {
-        fc_log_say(troubles->log, FC_LOG_ERROR, "cannot write to the store: %s%s", fc_err_text(err),
+    if (alerts->service->store_fault == FC_OK) {
+        fc_log_say(alerts->log, FC_LOG_ERROR, "cannot write to the store: %s%s", fc_err_text(err),
                    err == FC_E_FULL ? "; reads go on, writing is tried again" : "");
     }
-    troubles->service->store_fault = err;
-    troubles->free_bytes = free_bytes(troubles);
+    alerts->service->store_fault = err;
+    alerts->free_bytes = free_bytes(alerts);
 }
 
-void fc_alerts_store_over(struct fc_alerts *troubles)
+void fc_alerts_store_over(struct fc_alerts *alerts)
 {
-    if (troubles->service->store_fault != FC_OK) {
-        fc_log_say(troubles->log, FC_LOG_INFO, "the store takes writes again");
+    if (alerts->service->store_fault != FC_OK) {
+        fc_log_say(alerts->log, FC_LOG_INFO, "the store takes writes again");
     }
-    troubles->service->store_fault = FC_OK;
+    alerts->service->store_fault = FC_OK;
 }
 
-static void look_at_names(struct fc_alerts *troubles)
+static void look_at_names(struct fc_alerts *alerts)
 {
     char host[FC_TRANSPORT_HOST_BYTES] = "";
-    uint32_t count = fc_transport_unanswered(troubles->service->transport, host);
-    if (count > 0 && !troubles->nameless) {
-        fc_log_say(troubles->log, FC_LOG_WARNING,
+    uint32_t count = fc_transport_unanswered(alerts->service->transport, host);
+    if (count > 0 && !alerts->nameless) {
+        fc_log_say(alerts->log, FC_LOG_WARNING,
                    "no name server tells the address of %s%s: peers cannot be dialled by name; "
                    "/etc/resolv.conf names the servers",
                    host, count > 1 ? " and others" : "");
-    } else if (count == 0 && troubles->nameless) {
-        fc_log_say(troubles->log, FC_LOG_INFO, "name servers answer again");
+    } else if (count == 0 && alerts->nameless) {
+        fc_log_say(alerts->log, FC_LOG_INFO, "name servers answer again");
     }
-    troubles->nameless = count > 0;
+    alerts->nameless = count > 0;
 }
 
-bool fc_alerts_run(struct fc_alerts *troubles, uint64_t now_us)
+static void warn_behind(void *ctx, const struct fc_feed_behind *feed)
 {
-    if (now_us < troubles->next_us) {
+    struct fc_alerts *alerts = ctx;
+    char id[2 * sizeof feed->participant.b + 1];
+    char stored[FC_VERSION_TEXT_BYTES], last_signed[FC_VERSION_TEXT_BYTES];
+    fc_hex(feed->participant.b, sizeof feed->participant.b, id);
+    fc_log_say(
+        alerts->log, FC_LOG_WARNING,
+        "cannot sign for %.8s: its feed is at version %s here, but its key has signed %s; "
+        "waiting for peers to send the rest. If none has it, replace the key: fedcat recover",
+        id, fc_version_text(feed->stored, stored), fc_version_text(feed->last_signed, last_signed));
+    alerts->behind = true;
+}
+
+/* Only a repair or a restore puts a feed behind its key, so this ends once none is behind. */
+static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
+{
+    const struct fc_service *service = alerts->service;
+    bool was_behind = alerts->behind;
+    if (now_us < alerts->behind_next_us) {
+        return;
+    }
+    alerts->behind = false;
+    enum fc_err err = fc_author_each_behind(service->home, service->replica, warn_behind, alerts);
+    if (err == FC_OK && was_behind && !alerts->behind) {
+        fc_log_say(alerts->log, FC_LOG_INFO, "all feeds of this node can be signed again");
+    }
+    alerts->behind_next_us =
+        err == FC_OK && !alerts->behind ? UINT64_MAX : now_us + BEHIND_AGAIN_US;
+}
+
+bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
+{
+    if (now_us < alerts->next_us) {
         return false;
     }
-    troubles->next_us = now_us + RUN_US;
-    look_at_names(troubles);
-    return troubles->service->store_fault == FC_E_FULL &&
-           free_bytes(troubles) >= troubles->free_bytes + ROOM_BYTES;
+    alerts->next_us = now_us + RUN_US;
+    look_at_names(alerts);
+    check_own_feeds(alerts, now_us);
+    return alerts->service->store_fault == FC_E_FULL &&
+           free_bytes(alerts) >= alerts->free_bytes + ROOM_BYTES;
 }

@@ -1,5 +1,5 @@
-/* What keeps a node from its work until somebody sees to it, told once when it begins and once when
- * it is over: a disk without room, and name servers that do not answer. */
+/* Alerts: logs conditions that need an operator when they begin and when they end. These are a full
+ * disk, name servers that do not answer, and a feed that is behind its key. */
 #ifndef FC_NODE_DAEMON_TASKS_ALERTS_H
 #define FC_NODE_DAEMON_TASKS_ALERTS_H
 
@@ -10,14 +10,14 @@ struct fc_alerts {
     struct fc_service *service; /* its `store_fault` is kept here */
     const struct fc_log *log;
     uint64_t free_bytes; /* on the store's disk, when it had too few */
-    uint64_t next_us;
-    bool nameless;
+    uint64_t next_us, behind_next_us;
+    bool nameless, behind;
 };
 /* The store did not take a write. */
-void fc_alerts_store(struct fc_alerts *troubles, enum fc_err err);
+void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err);
 /* It does again. */
-void fc_alerts_store_over(struct fc_alerts *troubles);
+void fc_alerts_store_over(struct fc_alerts *alerts);
 /* Once a second. True: there is room on the disk again, so that writing is worth a try at once. */
-bool fc_alerts_run(struct fc_alerts *troubles, uint64_t now_us);
+bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us);
 
 #endif

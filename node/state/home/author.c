@@ -209,6 +209,49 @@ bool fc_author_is_ahead(const struct fc_home *home, struct fc_replica *replica)
     return ahead;
 }
 
+static bool is_behind(const char *path, struct fc_replica *replica, struct fc_feed_behind *out)
+{
+    struct fc_keyfile key;
+    struct fc_counter *counter = NULL;
+    struct fc_participant owner;
+    struct fc_hash hash;
+    if (fc_keyfile_read(path, &key) != FC_OK ||
+        fc_counter_open(path, &key.public_key, &counter) != FC_OK) {
+        return false;
+    }
+    const struct fc_counter_state *last = fc_counter_state(counter);
+    *out = (struct fc_feed_behind){.participant = last->participant, .last_signed = last->version};
+    fc_counter_close(counter);
+    if (fc_ledger_participant(fc_replica_ledger(replica), &out->participant, &owner) == FC_OK &&
+        owner.certificate->certificate.incarnation > fc_version_incarnation(out->last_signed)) {
+        return false; /* the feed was recovered since */
+    }
+    if (fc_replica_highest_head(replica, &out->participant, &out->stored, &hash) != FC_OK) {
+        out->stored = 0;
+    }
+    return out->stored + 1 < out->last_signed && fc_version_seq(out->last_signed) > 1;
+}
+
+enum fc_err fc_author_each_behind(const struct fc_home *home, struct fc_replica *replica,
+                                  void (*visit)(void *ctx, const struct fc_feed_behind *feed),
+                                  void *ctx)
+{
+    char **names = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_home_keys(home, "feed", &names, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        char *path = NULL;
+        struct fc_feed_behind feed;
+        err = fc_home_key_path(home, "feed", names[i], &path);
+        if (err == FC_OK && is_behind(path, replica, &feed)) {
+            visit(ctx, &feed);
+        }
+        free(path);
+    }
+    fc_home_names_free(names, count);
+    return err;
+}
+
 /* The counter keeps the last delta alone, so the one before has to be stored before another is
  * signed. Whatever fails, the caller can only abort. */
 static enum fc_err store_resumed(struct fc_replica *replica)

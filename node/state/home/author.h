@@ -32,6 +32,16 @@ void fc_author_key_finish(struct fc_author_key *key);
 /* Whether a key here signed what the replica does not hold. True also where that cannot be told. */
 bool fc_author_is_ahead(const struct fc_home *home, struct fc_replica *replica);
 
+/* Calls `visit` for each feed that cannot be signed because its key here has signed versions that
+ * the replica lacks. One missing version does not count: the counter has a copy of it. */
+struct fc_feed_behind {
+    struct fc_hash participant;
+    fc_version stored, last_signed;
+};
+FC_MUST_USE enum fc_err fc_author_each_behind(
+    const struct fc_home *home, struct fc_replica *replica,
+    void (*visit)(void *ctx, const struct fc_feed_behind *feed), void *ctx);
+
 /* Makes, signs and applies the next delta; `author`'s sign and ctx are set here. `*ops` is how many
  * operations it holds. Errors of fc_replica_author and the counter.
  *
