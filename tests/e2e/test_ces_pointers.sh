@@ -76,7 +76,7 @@ expect 3 fc b follow "$U/credentials-events" --once 2>"$SCRATCH/err" >/dev/null
 told 'use --pointers'
 follow 3
 is events 1 && is published 0 && is skipped 4
-[ "$(grep -c 'private network, which takes --any-address' "$SCRATCH/err")" = 4 ] || fail "$(cat "$SCRATCH/err")"
+[ "$(grep -c 'private network, which requires --any-address' "$SCRATCH/err")" = 4 ] || fail "$(cat "$SCRATCH/err")"
 [ ! -e "$S/asked" ] || fail "it was asked: $(cat "$S/asked")"
 follow 0
 is events 0 # without the option it does not come again
@@ -94,7 +94,7 @@ for place in "localhost:$port" "[::1]:$port" "[::ffff:127.0.0.1]:$port" "0.0.0.0
 done
 follow 3
 is events 5 && is published 0 && is skipped 5
-[ "$(grep -c 'takes --any-address' "$SCRATCH/err")" = 5 ] || fail "$(cat "$SCRATCH/err")"
+[ "$(grep -c 'requires --any-address' "$SCRATCH/err")" = 5 ] || fail "$(cat "$SCRATCH/err")"
 state=$(echo "$SCRATCH"/b/follow/*.json) # these are not for later
 jq -ce 'select(.leftOutAfter == "e1") | del(.leftOutAfter, .lacking)' "$state" >"$SCRATCH/state"
 cat "$SCRATCH/state" >"$state"
@@ -119,12 +119,12 @@ follow 3 --any-address
 is events 1 && is published 2 && is skipped 9
 held raw
 fc b get "$U/docs/moved" | cmp - "$S/docs/there"
-told '/docs/nonsense: gx:integrity is not "sha256-" with 64'
+told '/docs/nonsense: gx:integrity is not "sha256-" followed by 64'
 told '/docs/empty: gx:integrity is not'
-told '/docs/other: gx:integrityNormalization is another than RFC8785:JCS'
-told '/docs/changed: what is there does not hash to gx:integrity'
-told '/docs/form: what is there does not hash to gx:integrity'
-told '/docs/gone: it is answered with status 404'
+told '/docs/other: gx:integrityNormalization must be RFC8785:JCS'
+told '/docs/changed: the downloaded credential does not match gx:integrity'
+told '/docs/form: the downloaded credential does not match gx:integrity'
+told '/docs/gone: the server responded with status 404'
 told '/docs/large: the answer is larger than 1048576 bytes'
 told 'https://x.example/1: gx:integrity is not'
 told 'ftp://x.example/1: '
@@ -139,7 +139,7 @@ for status in 503 500 429 408; do
     echo $status >"$S/docs/late.status"
     follow 1 --any-address
     is events 0 && is published 0 && is skipped 0
-    told "/docs/late cannot be had for now: it is answered with status $status"
+    told "/docs/late is temporarily unavailable: the server responded with status $status"
     expect 4 fc b get "$U/docs/late" 2>/dev/null >&2
 done
 jq -e '.waitingSince > 0 and .lastReceivedID == "e2"' "$SCRATCH"/b/follow/*.json >/dev/null ||
@@ -156,11 +156,11 @@ event e4 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c '.id = "
     "$(good last)"
 follow 1 --any-address
 is events 0
-told 'http://127.0.0.1:9/dead cannot be had for now: '
+told 'http://127.0.0.1:9/dead is temporarily unavailable: '
 # but not for ever
 follow 3 --any-address --patience 0s
 is events 1 && is published 1 && is skipped 1
-told 'http://127.0.0.1:9/dead: .*; given up, as this page waited for long enough'
+told 'http://127.0.0.1:9/dead: .*; skipped because the retry period for this page has ended'
 held last
 event e5 "$(pointer dead "sha256-$(canonical last)" RFC8785:JCS | jq -c '.id = "http://127.0.0.1:9/dead"')"
 follow 1 --any-address

@@ -79,7 +79,7 @@ fc solo delete https://policies.example/7 https://offers.example/also-elsewhere 
 
 # why an entry is none
 curl -s "$(url solo)/dsp/2025-1/catalog/datasets/https://offers.example/refined" |
-    jq -e '.reason[0] | contains("its action is more than one term, or a refined one")' >/dev/null ||
+    jq -e '.reason[0] | contains("its action has more than one term, or a refinement")' >/dev/null ||
     fail "no reason"
 
 # the operator's default stands in where a document has no policy, and nowhere else
@@ -101,6 +101,6 @@ curl -sf "$(url solo)/dsp/2025-1/catalog/datasets/https://offers.example/without
 # one that is none is refused at the start, with its place
 stop solo
 echo '{"@type": "Offer", "permission": [{"action": "use", "target": "urn:x"}]}' >"$SCRATCH/policy.json"
-refused 2 "dsp_default_policy: .*no ODRL offer" fc solo run
+refused 2 "dsp_default_policy: .*not a valid ODRL offer" fc solo run
 echo '{' >"$SCRATCH/policy.json"
 refused 2 "dsp_default_policy: .*line" fc solo run

@@ -93,7 +93,7 @@ for query in "participants/$P/entries?limit=1001" "participants/$P/entries?limit
     "participants/$P/history?limit=0" "participants?limit=0" "nodes?limit=0" "changes?limit=0" \
     "changes?limit=1001"; do
     status 400 "$url/v1/$query"
-    said 'takes a whole number from 1 to'
+    said 'must be an integer from 1 to'
 done
 status 200 "$url/v1/changes?limit=1"
 status 200 "$url/v1/search?limit=0" # counts alone
@@ -171,7 +171,7 @@ status 404 -H "Authorization: Bearer $(cat "$SCRATCH/any")" -X DELETE \
 # a key that is not here, and a token whose file others may read
 mv "$SCRATCH/solo/keys/feed-operator.key" "$SCRATCH/away"
 status 403 -H "Authorization: Bearer $(cat "$SCRATCH/any")" --data-binary "@$SCRATCH/third" "$entries"
-said '"code":"NO_KEY","detail":"this was not taken into the feed: this node does not hold'
+said '"code":"NO_KEY","detail":"the change was not added to the feed: this node does not hold'
 mv "$SCRATCH/away" "$SCRATCH/solo/keys/feed-operator.key"
 chmod 644 "$SCRATCH/solo/tokens/shop.token"
 status 401 "${auth[@]}" -X DELETE "$entries/$key"
@@ -228,7 +228,7 @@ said '"withheld":{"by":"node","reason":"a court of law","record":null}'
 fc solo takedown "Operator of solo" https://offers.example/o2 --local --lift >/dev/null 2>&1
 status 404 "$entries/$K"
 said '"code":"CONTENT_MISSING"'
-said "has not arrived here yet"
+said "has not reached this node yet"
 header "^Retry-After: 30"
 status 200 "$entries/$K/meta"
 said '"content":"missing"'
@@ -333,7 +333,7 @@ said '"op":"delete"'
 stop solo
 sed -i "s|listen: '127.0.0.1:0'|listen: 'nowhere.invalid:80'|" "$SCRATCH/solo/fedcat.yaml"
 expect 2 timeout 20 "$FEDCAT" run --home "$SCRATCH/solo" 2>"$SCRATCH/err"
-grep -q "no address to listen on" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
+grep -q "invalid listen address" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
 sed -i "s|nowhere.invalid:80|127.0.0.1:0'\n  tls_certificate: '/nowhere.pem|" \
     "$SCRATCH/solo/fedcat.yaml"
 expect 2 timeout 20 "$FEDCAT" run --home "$SCRATCH/solo" 2>"$SCRATCH/err"

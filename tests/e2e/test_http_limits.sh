@@ -82,7 +82,7 @@ has head "^location: $url/dcat/catalog.ttl"
 expect 60 curl -s "$url/healthz"
 expect 60 curl -s --cacert "$SCRATCH/other.pem" "$url/healthz"
 status 000 "http://${url#https://}/healthz"
-eventually 30 grep -q "a client asks for http: at $url, which speaks https only" "$SCRATCH/solo.log"
+eventually 30 grep -q "a client sent plain HTTP to $url, which accepts only HTTPS" "$SCRATCH/solo.log"
 status 000 "http://${url#https://}/healthz" # and is not told of again at once
 [ "$(grep -c "a client asks for http:" "$SCRATCH/solo.log")" = 1 ] || fail "the log is filled with it"
 status 200 --cacert "$SCRATCH/node.pem" "$url/healthz"
@@ -94,7 +94,7 @@ for version in 1.0 1.1; do
         --ciphers DEFAULT:@SECLEVEL=0 "$url/healthz"
 done
 
-! grep -q "speaks no TLS" "$SCRATCH/solo.log" || fail "it is warned of a port that speaks TLS"
+! grep -q "without TLS" "$SCRATCH/solo.log" || fail "it is warned of a port that speaks TLS"
 # a stop while one waits, and others are in the middle of a handshake
 curl -s --cacert "$SCRATCH/node.pem" "$url/v1/changes?after=now&wait=60" >"$SCRATCH/waited" &
 waiter=$!
@@ -113,7 +113,7 @@ echo "no key" >"$SCRATCH/empty"
 for pair in "node.pem other.key" "node.pem empty" "empty node.key" "node.key node.key"; do
     mapfile -t bad < <(tls ${pair% *} ${pair#* })
     configure "${bad[@]}"
-    refused 2 "are no certificate and its private key in PEM: $SCRATCH/${pair% *}, $SCRATCH/${pair#* }$" \
+    refused 2 "must be a certificate and its private key in PEM format: $SCRATCH/${pair% *}, $SCRATCH/${pair#* }$" \
         timeout 20 "$FEDCAT" run --home "$SCRATCH/solo"
 done
 mapfile -t bad < <(tls node.pem nowhere)
@@ -124,7 +124,7 @@ refused 4 "http: $SCRATCH/nowhere: not found$" timeout 20 "$FEDCAT" run --home "
 sed -i '/^http:/,$d' "$SCRATCH/solo/fedcat.yaml"
 printf 'http:\n  listen: 0.0.0.0:0\n' >>"$SCRATCH/solo/fedcat.yaml"
 start solo
-eventually 30 grep -q "warning.*http://0.0.0.0:[0-9]* speaks no TLS to whoever reaches it" "$SCRATCH/solo.log"
+eventually 30 grep -q "warning.*http://0.0.0.0:[0-9]* is reachable from the network without TLS" "$SCRATCH/solo.log"
 
 # -- connections: those beyond the limit wait; idle ones make room in time
 run_with 'threads: 1' 'connections_max: 6' 'request_seconds: 300'
@@ -282,7 +282,7 @@ for i in $(seq 17); do apply "late$i"; done
 for i in $(seq 16); do hand_in 202 192.0.2.7 "late$i"; done
 hand_in 202 192.0.2.7 late1 # it waits already, and costs nothing
 hand_in 429 192.0.2.7 late17
-has body '"code":"SHARE".*16 of these at once'
+has body '"code":"SHARE".*16 such requests'
 has head "^retry-after: 3600"
 hand_in 202 192.0.2.8 late17
 apply late

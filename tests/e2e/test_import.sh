@@ -139,10 +139,10 @@ for i in 1 2 3; do
 done
 expect 3 fc solo import --prefix https://p.example/ --max-delete 100% page1.ttl >out 2>err
 grep -q ' 1 unchanged, 0 deleted, 0 failed' out
-grep -q '^page1.ttl: page 1 of 3, 1 of 3 entries; get the other pages as well (https://p.example/c?page=2)' err ||
+grep -q '^page1.ttl: page 1 of 3, 1 of 3 entries; download the other pages too (https://p.example/c?page=2)' err ||
     fail "$(cat err)"
 expect 3 fc solo import --prefix https://p.example/ page1.ttl page3.ttl >out 2>err
-grep -q '2 of 3 entries; get the other pages as well' err || fail "$(cat err)"
+grep -q '2 of 3 entries; download the other pages too' err || fail "$(cat err)"
 
 # what is listed and not described is told, and stays; another catalogue comes beside the first
 printf '%s\n<https://p.example/c> a dcat:Catalog ; dcat:dataset <https://p.example/1>, <https://p.example/2> .

@@ -53,7 +53,7 @@ reload 'fedcat.yaml: line .*threads.* the node goes on as it was'
 serves third || fail "it does not answer any more"
 cp "$SCRATCH/good" "$config"
 openssl genpkey -algorithm ed25519 -out "$SCRATCH/node.key" 2>/dev/null # of another certificate
-reload 'no certificate and its private key'
+reload 'must be a certificate and its private key'
 serves third || fail "it does not answer any more"
 
 # the log, and what needs a start

@@ -56,7 +56,7 @@ for mode in running stopped; do
         .key_id == "'$did'#rsa" and .key_vouched == false and .why == null' >/dev/null
     [ $mode = stopped ] || over_http $key '.signature | .key_published_by == "Operator of solo" and
         .key_vouched == false and .algorithm == "PS256" and .period == "current" and .why == null'
-    [ $mode = stopped ] || over_http $did '.signature == {"state": "unsigned", "why": "it bears no signature of its own", "why_code": "BARE", "why_about": {}}'
+    [ $mode = stopped ] || over_http $did '.signature == {"state": "unsigned", "why": "it has no signature of its own", "why_code": "BARE", "why_about": {}}'
     fc solo list --long | grep -q "^ .*  verified$"
     fc solo list --long | grep -q "^ .*  unsigned$" # the DID document
     fc solo list --long --json | jq -r .signature.state | sort | tr '\n' ' ' | grep -qx "unsigned verified "
@@ -84,7 +84,7 @@ for mode in running stopped; do
     fc solo export --format dcat-turtle --quiet >"$SCRATCH/exported.ttl"
     grep -q 'dct:title "Storage of Beta"' "$SCRATCH/exported.ttl" || fail "$(cat "$SCRATCH/exported.ttl")"
     document "SD-JWT bound by another key" | fc solo publish - >/dev/null
-    fc solo get $bound --about | grep -q "^signature  *wrong: in the proof of its holder's key, \"signature\"" ||
+    fc solo get $bound --about | grep -q "^signature  *wrong: in the holder's key binding proof, \"signature\"" ||
         fail "$(fc solo get $bound --about)"
     fc solo delete $bound >/dev/null
 
@@ -126,7 +126,7 @@ over_http $key '.signature | .certificates == ["CN=alpha.example", "CN=Below", "
     .certificates_state == "trusted"'
 fc solo get $key --about | grep -q "^  chain *they lead to a root that is trusted here$"
 echo hello >"$SCRATCH/roots/none.pem"
-refused 2 "credential_roots: $SCRATCH/roots/none.pem: there is no certificate in it" fc solo run --check
+refused 2 "credential_roots: $SCRATCH/roots/none.pem: it contains no certificate" fc solo run --check
 rm "$SCRATCH/roots/none.pem"
 fc solo delete $did $key >/dev/null
 

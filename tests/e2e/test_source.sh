@@ -38,7 +38,7 @@ portal stadt 1 25
 # what an address has can be seen before anything is done, and without a node
 refused 5 'private network: give --any-address' "$FEDCAT" source check "$stadt/"
 says 'catalog.ttl: 25 entries, 3 pages' "$FEDCAT" source check "$stadt" --any-address
-refused 2 'is no address' "$FEDCAT" source check 'not a place'
+refused 2 'not a valid URL' "$FEDCAT" source check 'not a place'
 refused 4 'there is no source "rathaus"' fc solo source run rathaus
 
 # one command, and the running node has it; from a portal's front page to a catalogue in pages,
@@ -52,7 +52,7 @@ refused 2 'harvested already, as "stadt"' fc solo source add "$stadt/" --any-add
 # nothing new: each page is asked for, none is sent, nothing is signed
 version=$(fc solo participants --json | grep -o '"version":"[^"]*"')
 : >"$SCRATCH/stadt/asked"
-says 'as it was' fc solo source run stadt
+says 'stadt: unchanged$' fc solo source run stadt
 [ "$(grep -c '^304 ' "$SCRATCH/stadt/asked")" = 3 ] || fail "asked: $(cat "$SCRATCH/stadt/asked")"
 grep -q '^200' "$SCRATCH/stadt/asked" && fail "a page was sent again"
 [ "$(fc solo participants --json | grep -o '"version":"[^"]*"')" = "$version" ] || fail "signed"
@@ -64,7 +64,7 @@ has 25 || fail "$(entries) entries"
 
 # bad nights delete nothing, and say what was wrong
 cp "$SCRATCH/stadt/sets" "$SCRATCH/sets"
-for wrong in '2 page:web page and no catalogue' '1 down:cannot answer for now (status 503)'; do
+for wrong in '2 page:web page, not a catalogue' '1 down:temporarily unavailable (status 503)'; do
     night stadt "$(expr "$wrong" : '..\([a-z]*\)')"
     refused "${wrong%% *}" "${wrong#*:}" fc solo source run stadt
     source_is stadt failed || fail "no failure: $(fc solo source list)"
@@ -73,10 +73,10 @@ done
 night stadt ''
 head -n 12 "$SCRATCH/sets" >"$SCRATCH/stadt/sets" # half of it is there, and something new
 echo 99 >>"$SCRATCH/stadt/sets"
-says '13 entries are no longer in it.*--max-delete' fc solo source run stadt
+says '13 entries are no longer in the source.*--max-delete' fc solo source run stadt
 has 26 || fail "$(entries) entries after half a catalogue"
 night stadt empty
-says 'are no longer in it' fc solo source run stadt
+says 'are no longer in the source' fc solo source run stadt
 has 26 || fail "$(entries) entries after an empty one"
 night stadt ''
 cp "$SCRATCH/sets" "$SCRATCH/stadt/sets"
@@ -127,6 +127,6 @@ portal dorf 51 53
 night dorf empty
 fc solo source add "$dorf/catalog.ttl" --name dorf --any-address >/dev/null 2>&1 || fail "an empty catalogue is no source"
 eventually 30 source_is dorf failed
-refused 2 'there is no dcat:Dataset' fc solo source run dorf
+refused 2 'it contains no dcat:Dataset' fc solo source run dorf
 night dorf ''
 says '3 new' fc solo source run dorf

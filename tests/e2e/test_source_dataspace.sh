@@ -75,9 +75,9 @@ sed -i '/^asset-9$/d' "$SCRATCH/edc/assets"
 says '55 unchanged, 1 deleted' fc solo source run edc
 before=$(version)
 echo 'departments down' >"$SCRATCH/edc/mode"
-refused 1 'cannot answer for now (status 503)' fc solo source run edc
+refused 1 'temporarily unavailable (status 503)' fc solo source run edc
 echo empty >"$SCRATCH/edc/mode"
-says 'are no longer in it' fc solo source run edc
+says 'are no longer in the source' fc solo source run edc
 echo departments >"$SCRATCH/edc/mode"
 says '0 changed, 55 unchanged, 0 deleted' fc solo source run edc
 [ "$(version)" = "$before" ] || fail "signed"
@@ -95,11 +95,11 @@ curl -sf "$(url solo)/dsp/2025-1/catalog/datasets/fifty" |
 
 # it wants to know who asks
 echo 'Basic c2VjcmV0' >"$SCRATCH/old/token"
-refused 5 'asks for a token: put one in a file.*--token-file' "$FEDCAT" source check "$address" --any-address
-refused 5 'asks for a token: put one in a file.*--token-file' fc solo source run old
+refused 5 'requires a token: put one in a file.*--token-file' "$FEDCAT" source check "$address" --any-address
+refused 5 'requires a token: put one in a file.*--token-file' fc solo source run old
 echo 'not this one' >"$SCRATCH/token"
 fc solo source add "$address" --token-file "$SCRATCH/token" --public >/dev/null 2>&1
-refused 5 'does not take the token' fc solo source run old
+refused 5 'rejected the token' fc solo source run old
 cp "$SCRATCH/old/token" "$SCRATCH/token"
 says '52 unchanged' fc solo source run old
 grep -rq c2VjcmV0 "$SCRATCH"/solo "$SCRATCH"/*.log && fail "the token was written somewhere"

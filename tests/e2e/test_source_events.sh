@@ -83,5 +83,5 @@ rm "$S/docs/2.status"
 
 # a service that has lost its memory deletes nothing
 echo '[]' >"$S/events.json"
-says '29 entries are no longer in it' fc solo source run gx
+says '29 entries are no longer in the source' fc solo source run gx
 [ "$(entries)" = 29 ] || fail "$(entries) entries"

@@ -31,7 +31,7 @@ if mount -t tmpfs -o size=20m tmpfs "$SCRATCH/small" 2>/dev/null; then
     at_end() {
         umount "$SCRATCH/small"
     }
-    TMPDIR="$SCRATCH/small" refused 1 'larger than 10 MB, half of what is free on the disk of .*: make room there' \
+    TMPDIR="$SCRATCH/small" refused 1 'larger than 10 MB, half of the free space on the disk that holds .*: free up space there' \
         "$FEDCAT" source check "$address/whole.ttl" --any-address
     [ -z "$(ls "$SCRATCH/small")" ] || fail "left behind: $(ls -R "$SCRATCH/small")"
 fi

@@ -42,9 +42,9 @@ says '0 new, 0 changed, 25 unchanged, 0 deleted' fc solo source run data
 
 # errors are said in its own words, and a list that it has forgotten is begun anew
 echo refuses >"$SCRATCH/data/mode"
-refused 2 'the repository says cannotDisseminateFormat: not today' fc solo source run data
+refused 2 'the repository reports cannotDisseminateFormat: not today' fc solo source run data
 echo expired >"$SCRATCH/data/mode"
-refused 1 'badResumptionToken: it has expired; the next harvest begins its list anew' fc solo source run data --anew
+refused 1 'badResumptionToken: it has expired; the next harvest restarts from the beginning' fc solo source run data --anew
 echo >"$SCRATCH/data/mode"
 says '0 new, 0 changed, 25 unchanged, 0 deleted' fc solo source run data
 

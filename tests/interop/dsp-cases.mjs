@@ -311,7 +311,7 @@ const cases = {
             limited(atom("cx-policy:Membership", "eq", "a"), { "@id": "urn:x:bad" }),
         ]),
         leftOut:
-            /urn:x:bad: "cx-policy:Membership" begins with a prefix that the document does not explain/,
+            /urn:x:bad: "cx-policy:Membership" begins with a prefix that the document does not define/,
     },
     "a word that only another place explains": {
         ...dataset(
@@ -320,7 +320,7 @@ const cases = {
                 "https://elsewhere.example/policy.jsonld",
             ]),
         ),
-        leftOut: /"Level" is a word of https:\/\/elsewhere.example\/policy.jsonld/,
+        leftOut: /"Level" is a term from https:\/\/elsewhere.example\/policy.jsonld/,
     },
     "constraints that connectors cannot read": {
         ...dataset(limited({ "odrl:andSequence": { "@list": [atom("odrl:count", "eq", 1)] } })),

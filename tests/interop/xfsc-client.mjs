@@ -105,11 +105,11 @@ for (const name of ["upload-timerange", "status-timerange"]) {
 const versions = await call("GET", "/assets/{id}/versions", [subject]);
 fine(versions?.total === 2 && versions.versions?.map((it) => it.version).join() === "2,1", `not two versions: ${JSON.stringify(versions)}`);
 fine(versions?.versions?.[0].isCurrent && versions.versions[0].createdBy === "did:web:issuer.example", "the current version");
-fine(versions?.warnings?.[0]?.includes("not held"), "it is not said that older contents are gone");
+fine(versions?.warnings?.[0]?.includes("does not store"), "it is not said that older contents are gone");
 fine((await call("GET", "/assets/{id}/versions", [subject], { query: { page: 1, size: 1 } }))?.versions?.[0]?.version === 1, "pages of versions");
 fine((await call("GET", "/assets/{id}", [subject], { query: { version: 2 } }))?.rawContent === two, "the current version by its number");
 const old = await call("GET", "/assets/{id}", [subject], { query: { version: 1 } });
-fine(old && !old.rawContent && !old.assetHash && old.warnings?.[0]?.includes("not held"), "a version that is gone");
+fine(old && !old.rawContent && !old.assetHash && old.warnings?.[0]?.includes("no longer stored"), "a version that is gone");
 await call("GET", "/assets/{id}", [subject], { query: { version: 3 }, status: 404 });
 const provenance = await call("GET", "/assets/{id}/provenance", [subject]);
 fine(provenance?.totalCount === 2 && provenance.items?.[1]?.provenanceType === "CREATION", "provenance");

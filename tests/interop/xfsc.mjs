@@ -166,7 +166,7 @@ assert(await ids() === "second", "a renewed credential does not take the place o
 await call("PUT", ofThing, { as: token, body: offer("second"), under: "/assets/{id}", status: 400 });
 await call("POST", "/assets", { as: token, body: about("third"), status: 201 });
 const two3 = (await call("GET", ofThing, { under: "/assets/{id}" })).value;
-assert(two3.alternatives.length === 1 && two3.warnings[0].startsWith("2 assets are about this"), "not both");
+assert(two3.alternatives.length === 1 && two3.warnings[0].startsWith("2 assets have this subject"), "not both");
 await call("PUT", ofThing, { as: token, body: about("fourth"), under: "/assets/{id}", status: 409 });
 await call("PUT", ofThing, { as: token, body: about("third", { issuer: "did:web:y.example" }), under: "/assets/{id}" });
 assert(await ids() === "second,third", "more than the one was changed");
@@ -211,7 +211,7 @@ const verified = (await call("POST", "/verification", { body: signed, type: "app
 assert(verified.issuer === "did:web:alpha.example", "another issuer");
 const listed = (name) => cases.revocations.find((c) => c.name === name).document;
 const unknown = (await call("POST", "/verification", { body: listed("revoked"), type: "application/vc+jwt" })).value;
-assert(unknown.warnings.some((w) => w.includes("not known")), "whether it was revoked is not known, which is not said");
+assert(unknown.warnings.some((w) => w.includes("status is unknown")), "whether it was revoked is not known, which is not said");
 await call("POST", "/assets", { as: token, body: cases.lists["https://alpha.example/status/1"][0], status: 201 });
 const takenBack = (await call("POST", "/verification", { body: listed("revoked"), type: "application/vc+jwt", status: 422 })).value;
 assert(takenBack.message.includes("revoked"), takenBack.message);
@@ -220,7 +220,7 @@ const proofs = JSON.parse(fs.readFileSync(vectors.replace("credentials.json", "i
 const graph = proofs.find((c) => c.name === "statements, Ed25519");
 assert((await call("POST", "/verification", { body: graph.document })).value.issuer === graph.issuer, "a proof in it");
 const forged = (await call("POST", "/verification", { body: graph.document.replace("Gent", "Genf"), status: 422 })).value;
-assert(forged.message.includes("not that key's over these bytes"), forged.message);
+assert(forged.message.includes("not that key's signature"), forged.message);
 await call("POST", "/verification", { body: one, status: 422 });
 await call("POST", "/verification", { body: "{", status: 400 });
 
@@ -246,7 +246,7 @@ for (const bad of ["verifySemantics=true", "requireBaseClass=true", "framework=g
 const dateless = JSON.parse(one);
 delete dateless.validFrom;
 const undated = await verify("verifyVCSignature=false", JSON.stringify(dateless));
-assert(undated.warnings.some((w) => w.includes("when it was issued")), "it is not said that no date was");
+assert(undated.warnings.some((w) => w.includes("no issuance date")), "it is not said that no date was");
 const nameless = JSON.parse(one);
 delete nameless.id;
 delete nameless.credentialSubject.id;

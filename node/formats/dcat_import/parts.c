@@ -351,7 +351,7 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
     enum fc_err err = parting.words ? give_all(&parting) : FC_E_NOMEM;
     if (err == FC_E_BOUND) {
         split->fault(split->ctx, name_of(&parting),
-                     parting.count > 0 ? "its description is larger than can be told in parts"
+                     parting.count > 0 ? "its description is too large even when split into parts"
                                        : "its description is larger than 1 MiB");
         err = FC_OK;
     }

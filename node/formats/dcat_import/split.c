@@ -167,7 +167,7 @@ static enum fc_err give(struct splitting *all, struct job *job)
     void *made = job->made;
     if (fc_dcat_cut_spent(cut)) {
         split->fault(split->ctx, name,
-                     "the entries of the catalogue repeat too much of it: see \"Shared "
+                     "the entries repeat too much shared data from the catalogue: see \"Shared "
                      "descriptions\" in limits.md");
         return FC_OK;
     }
@@ -242,7 +242,7 @@ static void tell_nameless(const struct fc_rdf *rdf, fc_rdf_id id, const struct f
     char name[160];
     snprintf(name, sizeof name, "\"%.120s\"",
              title == FC_RDF_NONE ? "" : (const char *)fc_rdf_term(rdf, title).text.data);
-    split->fault(split->ctx, name, "has no IRI, so there is nothing to know it by again");
+    split->fault(split->ctx, name, "has no IRI, so it cannot be identified in later imports");
 }
 
 /* Entries without an IRI that are in no document of another, those first that a catalogue lists;

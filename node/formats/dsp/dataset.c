@@ -192,7 +192,7 @@ static enum fc_dsp_outcome write_dataset(struct fc_dsp_writing *w, struct fc_spa
                                          bool root)
 {
     if (!w->key || !fc_dsp_form_id_ok(w->key)) {
-        give_reason(w->offer, "its identifier begins like a prefixed name");
+        give_reason(w->offer, "its identifier looks like a prefixed name");
         return FC_DSP_FOREIGN;
     }
     fc_json_object(w->json, NULL);

@@ -32,9 +32,9 @@ static enum fc_err read_default(struct fc_span file, struct fc_buf *out, char *f
     }
     if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
         snprintf(fault, fault_bytes,
-                 "no ODRL offer (%s): give it a permission or prohibition with an action, no "
-                 "target, and constraints of leftOperand, operator, rightOperand",
-                 policies.why ? policies.why : "there must be one");
+                 "not a valid ODRL offer (%s): it needs a permission or prohibition with an "
+                 "action, no target, and constraints with leftOperand, operator and rightOperand",
+                 policies.why ? policies.why : "exactly one policy is required");
         err = FC_E_FORMAT;
     }
     if (err == FC_OK) {

@@ -104,20 +104,21 @@ static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_
         return value->unknown;
     }
     if (value->type && value->type[0] != '@' && !is_datatype(value->type)) {
-        return FC_DSP_SAY(scratch, "a value has the type \"", value->type, "\", which is no IRI");
+        return FC_DSP_SAY(scratch, "a value has the type \"", value->type,
+                          "\", which is not an IRI");
     }
     if (value->language && !is_language(value->language)) {
-        return "a text has a language that is no language tag";
+        return "a literal has an invalid language tag";
     }
     if (value->id && !fc_dsp_form_id_ok(value->id)) {
         return FC_DSP_SAY(scratch, "\"", value->id,
-                          "\" begins with a prefix that the document does not explain");
+                          "\" begins with a prefix that the document does not define");
     }
     const char *fault = fault_of_all(scratch, value->items);
     for (const struct fc_dsp_property *p = value->properties; p && !fault; p = p->next) {
         fault = !p->name || !fc_iri_ok(p->name) || !fc_dsp_vocabulary_is_iri(p->name)
                     ? FC_DSP_SAY(scratch, "\"", p->name ? p->name : p->local,
-                                 "\" is no IRI of a property")
+                                 "\" is not a valid property IRI")
                     : fault_of_all(scratch, p->values);
     }
     return fault;
@@ -127,7 +128,7 @@ const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_ds
 {
     enum { LEVELS_MAX = 16 }; /* what store/json/json.h writes */
     return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
-               ? "it is nested too deeply to be written (16 levels in all)"
+               ? "it is nested too deeply to be written (the limit is 16 levels)"
                : fault_of(scratch, value);
 }
 

@@ -132,13 +132,13 @@ static struct fc_dsp_value *make(struct reading *r, enum fc_dsp_kind kind)
 
 static const char *not_known(struct reading *r, const char *word, const char *address)
 {
-    return FC_DSP_SAY(r->scratch, "\"", word, "\" is a word of ", address,
-                      ", which is not known here: write its IRI in full");
+    return FC_DSP_SAY(r->scratch, "\"", word, "\" is a term from ", address,
+                      ", which this node does not know: use the term's full IRI");
 }
 
 static const char *not_read(struct reading *r, const char *what)
 {
-    return FC_DSP_SAY(r->scratch, "\"", what, "\" is not understood here");
+    return FC_DSP_SAY(r->scratch, "\"", what, "\" is not supported");
 }
 
 /* How the values of a property are read. */
@@ -260,7 +260,7 @@ static void expand_literal(struct reading *r, const struct fc_dsp_scope *scope, 
     if (strange) {
         put_unknown(r, end, not_known(r, type, strange));
     } else if (!any && (kind == FC_JSON_OBJECT || kind == FC_JSON_ARRAY)) {
-        put_unknown(r, end, "a \"@value\" is neither text, number nor truth value");
+        put_unknown(r, end, "a \"@value\" is not a string, number or boolean");
     } else if (kind == FC_JSON_TEXT && !any) {
         expand_text(r, scope, &slot, fc_json_as_text(value), end);
     } else if (kind != FC_JSON_NULL || any) {
@@ -557,7 +557,7 @@ static struct fc_dsp_value *expand_node(struct reading *r, const struct fc_dsp_s
     }
     r->depth--;
     take_uid(node);
-    node->unknown = is_full(r) ? "it says more than 16,384 things" : node->unknown;
+    node->unknown = is_full(r) ? "it has more than 16,384 values" : node->unknown;
     pass_on(node);
     return node;
 }

@@ -55,14 +55,14 @@ static void write_term(struct writing *w, const struct fc_dsp_property *property
     const struct fc_dsp_value *value = fc_dsp_only(property->values);
     const char *text = value && fc_dsp_is_reference(value) ? value->id : NULL;
     if (!text) {
-        refuse_word(w, "its ", property->local, " is more than one term, or a refined one");
+        refuse_word(w, "its ", property->local, " has more than one term, or a refinement");
         return;
     }
     const char *word = fc_dsp_form_word(text);
     if (strchr(text, ':') && !fc_dsp_vocabulary_is_iri(text)) {
-        refuse_word(w, "\"", text, "\" begins with a prefix that the document does not explain");
+        refuse_word(w, "\"", text, "\" begins with a prefix that the document does not define");
     } else if (word == text && fc_dsp_form_is_taken(text)) {
-        refuse_word(w, "\"", text, "\" would be read as another word in this protocol");
+        refuse_word(w, "\"", text, "\" would be read as a different term in this protocol");
     }
     fc_json_text(w->json, fc_dsp_form_word(property->name), word);
 }
@@ -102,7 +102,7 @@ static void check_target(struct writing *w, const struct fc_dsp_value *target)
             own = own || strcmp(w->own->ids[i], id) == 0;
         }
         if (!own) {
-            refuse_word(w, "it is about ", id ? id : "parts", ", not just about this entry");
+            refuse_word(w, "it targets ", id ? id : "parts", ", not just this entry");
         }
     }
 }
@@ -159,7 +159,7 @@ static void write_operator(struct writing *w, const struct fc_dsp_property *prop
     const struct fc_dsp_value *value = fc_dsp_only(property->values);
     const char *word = value && value->id ? fc_dsp_form_word(value->id) : "";
     if (!fc_dsp_is_any(word, operators)) {
-        refuse_word(w, "\"", word, "\" is no operator of this protocol");
+        refuse_word(w, "\"", word, "\" is not an operator in this protocol");
     }
     write_term(w, property);
 }
@@ -197,8 +197,8 @@ static void write_constraint(struct writing *w, const struct fc_dsp_value *const
         }
     }
     if (!(joined == 1 && atomic == 0) && !(joined == 0 && atomic == 3)) {
-        refuse(w, "a constraint of it is none: leftOperand, operator and rightOperand, or one of "
-                  "and, or, xone");
+        refuse(w, "it has an invalid constraint: expected leftOperand, operator and rightOperand, "
+                  "or one of and, or, xone");
     }
     fc_json_end(w->json);
 }
@@ -236,7 +236,7 @@ static void write_part(struct writing *w, const struct fc_dsp_property *property
         write_constraints(w, property, property->values, 0);
     } else if (duties || strcmp(word, "remedy") == 0 || strcmp(word, "consequence") == 0) {
         if (rule == CONSEQUENCE || (duties && rule == DUTY)) {
-            refuse_word(w, "a duty of it has a ", word, " of its own");
+            refuse_word(w, "one of its duties has a ", word, " of its own");
             return;
         }
         fc_json_array(w->json, fc_dsp_form_word(property->name));
@@ -250,7 +250,7 @@ static void write_part(struct writing *w, const struct fc_dsp_property *property
 static void write_rule(struct writing *w, const struct fc_dsp_value *node, enum rule rule)
 {
     if (node->kind != FC_DSP_NODE || !values_of(node, "action")) {
-        refuse(w, "a rule of it has no action, or is not in the document");
+        refuse(w, "one of its rules has no action or is not in the document");
         return;
     }
     check_target(w, values_of(node, "target"));
@@ -331,17 +331,17 @@ static const char *no_offer(struct fc_dsp_scratch *scratch, const struct fc_dsp_
     static const char *const types[] = {"Offer", "Set", "Policy", NULL};
     bool offer = !policy->types;
     if (policy->kind != FC_DSP_NODE) {
-        return "it is a text, no ODRL";
+        return "it is a string, not an ODRL policy";
     }
     if (fc_dsp_is_reference(policy)) {
-        return "it is not in the document, only its address";
+        return "the document contains only its IRI, not the policy itself";
     }
     for (const struct fc_dsp_value *type = policy->types; type; type = type->next) {
         offer = offer || (type->id && fc_dsp_is_any(fc_iri_local(type->id), types));
     }
-    return !offer ? "it is none of ODRL's Offer, Set and Policy"
+    return !offer ? "it is not an ODRL Offer, Set or Policy"
            : !allows_or_forbids(policy) && !is_free(policy)
-               ? "it has no permission or prohibition of ODRL's"
+               ? "it has no ODRL permission or prohibition"
                : fc_dsp_form_fault(scratch, policy);
 }
 
@@ -367,7 +367,7 @@ static void write_id(struct writing *w, const struct fc_dsp_value *policy, struc
     if (id && is_offers_own(w, policy, id)) {
         if (!fc_dsp_form_id_ok(id)) {
             refuse_word(w, "its uid \"", id,
-                        "\" begins with a prefix that the document does not explain");
+                        "\" begins with a prefix that the document does not define");
         }
         fc_json_text(w->json, "@id", id);
         return;

@@ -41,7 +41,7 @@ bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
     const struct fc_dsp_value whole = {.kind = FC_DSP_NODE, .properties = &alone};
     size_t weight = fc_dsp_weight(&whole);
     const char *fault = weight > w->room
-                            ? "the entry says more than a catalogue has room for (32 KiB a dataset)"
+                            ? "the entry exceeds the catalogue's limit of 32 KiB per dataset"
                             : fc_dsp_form_fault(&w->scratch, &whole);
     if (fault) {
         fc_dsp_leave_out(w, property->name, fault);

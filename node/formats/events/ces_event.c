@@ -193,7 +193,8 @@ static enum fc_err read_data(const struct fc_json_value *value, struct fc_ces_ev
     }
     if (coded) {
         enum fc_err err = fc_base64_decode(fc_span_str(coded), &out->content);
-        return err == FC_E_FORMAT ? fault_at(fault, fault_bytes, "data_base64 is no base 64") : err;
+        return err == FC_E_FORMAT ? fault_at(fault, fault_bytes, "data_base64 is not valid Base64")
+                                  : err;
     }
     if (fc_json_as_text(data)) {
         const char *text = fc_json_as_text(data);
@@ -201,14 +202,14 @@ static enum fc_err read_data(const struct fc_json_value *value, struct fc_ces_ev
         return fc_buf_check(&out->content);
     }
     if (fc_json_kind(data) != FC_JSON_OBJECT) {
-        return fault_at(fault, fault_bytes, "there is neither data nor data_base64");
+        return fault_at(fault, fault_bytes, "the event has neither data nor data_base64");
     }
     if (!read_pointers(data, out)) {
         return fc_json_dump(data, &out->content);
     }
     return out->pointer_count <= FC_CES_POINTERS_MAX
                ? FC_OK
-               : fault_at(fault, fault_bytes, "it points at more credentials than events may");
+               : fault_at(fault, fault_bytes, "the event references too many credentials");
 }
 
 enum fc_err fc_ces_event_read(const struct fc_json_value *value, struct fc_ces_event *out,
@@ -221,17 +222,18 @@ enum fc_err fc_ces_event_read(const struct fc_json_value *value, struct fc_ces_e
     const char *version = fc_json_get_text(value, "specversion");
     fault[0] = 0;
     if (fc_json_kind(value) != FC_JSON_OBJECT || !version || strcmp(version, "1.0") != 0) {
-        return fault_at(fault, fault_bytes, "this is no CloudEvent of specversion 1.0");
+        return fault_at(fault, fault_bytes, "not a CloudEvent with specversion 1.0");
     }
     if (!out->type || !out->type[0] || !out->source || !out->source[0]) {
-        return fault_at(fault, fault_bytes, "a CloudEvent has a type and a source");
+        return fault_at(fault, fault_bytes, "a CloudEvent must have a type and a source");
     }
     enum fc_err err = read_data(value, out, fault, fault_bytes);
     if (err == FC_OK && out->content.len == 0 && out->pointer_count == 0) {
-        err = fault_at(fault, fault_bytes, "the document it holds is empty");
+        err = fault_at(fault, fault_bytes, "the document in the event is empty");
     }
     if (err == FC_OK && out->content.len > FC_CONTENT_BYTES_MAX) {
-        err = fault_at(fault, fault_bytes, "the document is larger than entries may be (1 MiB)");
+        err = fault_at(fault, fault_bytes,
+                       "the document is larger than the limit for an entry (1 MiB)");
     }
     return err;
 }
@@ -260,16 +262,16 @@ enum fc_err fc_ces_pointer_read(const struct fc_ces_event *event, size_t index,
                                    .canonical = name && strcmp(name, jcs) == 0};
     fault[0] = 0;
     if (!out->iri) {
-        return fault_at(fault, fault_bytes, "points at a credential without an id that is an IRI");
+        return fault_at(fault, fault_bytes,
+                        "references a credential whose id is missing or not an IRI");
     }
     if (!read_hash(fc_json_get_text(one, "gx:integrity"), &out->sha256)) {
         return fault_at(fault, fault_bytes,
-                        "gx:integrity is not \"sha256-\" with 64 hexadecimal digits, so that "
-                        "nobody could tell whether it is what was meant");
+                        "gx:integrity is not \"sha256-\" followed by 64 hexadecimal digits, so the "
+                        "credential cannot be checked");
     }
     if (form && !out->canonical) {
-        return fault_at(fault, fault_bytes,
-                        "gx:integrityNormalization is another than RFC8785:JCS");
+        return fault_at(fault, fault_bytes, "gx:integrityNormalization must be RFC8785:JCS");
     }
     return FC_OK;
 }
@@ -289,7 +291,7 @@ enum fc_err fc_ces_pointer_check(const struct fc_ces_pointer *pointer, struct fc
         err = fc_hash_eq(&sha, &pointer->sha256) ? FC_OK : FC_E_SIGNATURE;
     }
     if (err == FC_E_SIGNATURE) {
-        snprintf(fault, fault_bytes, "what is there does not hash to gx:integrity");
+        snprintf(fault, fault_bytes, "the downloaded credential does not match gx:integrity");
     }
     fc_buf_finish(&canonical);
     return err;

@@ -43,8 +43,9 @@ static void too_large(const struct fc_documents *documents, const char *place)
 
 static void too_long(const struct fc_documents *documents, const char *path)
 {
-    documents->fault(documents->ctx, path,
-                     "more than 512 MiB: write one document a line, and name it .ndjson");
+    documents->fault(
+        documents->ctx, path,
+        "larger than 512 MiB: write one document per line, in a file with the extension .ndjson");
 }
 
 /* -- documents of one text --------------------------------------------------------------------- */
@@ -100,7 +101,8 @@ static enum fc_err give_text(const struct fc_documents *documents, const char *p
 /* -- NDJSON ------------------------------------------------------------------------------------ */
 
 enum { BLOCK_BYTES = 16 * 1024 };
-_Static_assert((int)BLOCK_BYTES >= (int)FC_ENCODING_HEAD_BYTES, "the first tells the encoding");
+_Static_assert((int)BLOCK_BYTES >= (int)FC_ENCODING_HEAD_BYTES,
+               "the first bytes determine the encoding");
 
 struct lines {
     FILE *file;
@@ -257,7 +259,7 @@ static enum fc_err read_lines(const struct fc_documents *documents, const char *
                                                : give_line(documents, path, number, &lines);
     }
     if (ferror(lines.file)) {
-        documents->fault(documents->ctx, path, "cannot be read to its end");
+        documents->fault(documents->ctx, path, "cannot be read to the end");
     }
     free(lines.line);
     fc_buf_finish(&lines.text);
@@ -406,8 +408,8 @@ enum fc_err fc_documents_single(struct fc_span bytes, struct fc_buf *hold, struc
     }
     if (fault->text[0] == '\0' && single.count != 1) {
         snprintf(fault->text, sizeof fault->text,
-                 "%zu documents in one: send each on its own, or use fedcat publish, which takes "
-                 "them together",
+                 "the input contains %zu documents: send each separately, or use fedcat publish, "
+                 "which accepts several",
                  single.count);
     }
     *document = single.document;

@@ -83,14 +83,14 @@ static enum fc_err split_array(struct splitting *s, struct fc_span array)
         if (element.len > 0) {
             err = give(s, element.data, element);
         } else {
-            tell(s, element.data, "there is a comma too many, or a document is missing");
+            tell(s, element.data, "extra comma or missing document");
         }
     }
     size_t behind = fc_elements_skip_blanks(array, elements.pos + 1);
     if (err == FC_OK && !elements.ended) {
-        tell(s, array.data + array.len, "the array is not closed: is the file cut off?");
+        tell(s, array.data + array.len, "the array is not closed: the file may be truncated");
     } else if (err == FC_OK && behind < array.len) {
-        tell(s, array.data + behind, "there is something behind the array's end");
+        tell(s, array.data + behind, "unexpected data after the end of the array");
     }
     return err;
 }

@@ -115,7 +115,7 @@ static enum fc_err take_quoted(struct reading *in, char **to)
         in->at += *in->at == '"';
         *(*to)++ = *in->at;
     }
-    snprintf(in->fault, FC_TABLE_FAULT_BYTES, "row %zu: a quote is never closed", in->number);
+    snprintf(in->fault, FC_TABLE_FAULT_BYTES, "row %zu: unterminated quote", in->number);
     return FC_E_FORMAT;
 }
 
@@ -173,12 +173,13 @@ enum fc_err fc_table_read(struct fc_span bytes, struct fc_table *out,
     *out = (struct fc_table){0};
     fault[0] = 0;
     if (fc_span_begins(bytes, fc_span("PK\3\4", 4))) {
-        snprintf(fault, FC_TABLE_FAULT_BYTES, "this is a workbook: save the table as CSV");
+        snprintf(fault, FC_TABLE_FAULT_BYTES,
+                 "this is a spreadsheet workbook: save the table as CSV");
         return FC_E_FORMAT;
     }
     enum fc_err err = decode(bytes, &out->text);
     if (err == FC_OK && memchr(out->text.data, 0, out->text.len - 1)) {
-        snprintf(fault, FC_TABLE_FAULT_BYTES, "this is no text");
+        snprintf(fault, FC_TABLE_FAULT_BYTES, "this is not a text file");
         err = FC_E_FORMAT;
     }
     if (err == FC_OK) {

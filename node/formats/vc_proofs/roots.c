@@ -28,7 +28,8 @@ static enum fc_err add_file(struct fc_roots *roots, const char *path, char *faul
     else if (err == FC_OK)
         err = fc_roots_add(roots, fc_buf_span(&file));
     if (err == FC_E_FORMAT)
-        err = fail(err, path, "there is no certificate in it, in PEM or DER", fault, fault_bytes);
+        err =
+            fail(err, path, "it contains no certificate in PEM or DER format", fault, fault_bytes);
     fc_buf_finish(&file);
     return err;
 }

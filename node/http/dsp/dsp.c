@@ -272,12 +272,14 @@ static bool take_token(struct fc_http_call *call, struct fc_span text, struct as
         asking->scan.at = token.place;
     }
     if (err == FC_E_MISSING) {
-        fc_dsp_refuse(call, 400, "TOKEN",
-                      "This continuationToken is for a filter of more than %d bytes, which this "
-                      "node no longer has. Send the same filter in the body, with the token.",
-                      FC_DSP_TOKEN_FILTER_BYTES_MAX);
+        fc_dsp_refuse(
+            call, 400, "TOKEN",
+            "This continuationToken belongs to a filter of more than %d bytes, which this node no "
+            "longer has. Send the same filter in the body, together with the token.",
+            FC_DSP_TOKEN_FILTER_BYTES_MAX);
     } else if (err != FC_OK) {
-        fc_dsp_refuse(call, 400, "TOKEN", "continuationToken is not one of this catalogue's.");
+        fc_dsp_refuse(call, 400, "TOKEN",
+                      "The continuationToken was not issued by this catalogue.");
     }
     if (err == FC_OK && !token.place.placed && token.skip > 0) {
         asking->scan.skip -= fc_interop_recall(fc_http_interop(call), &asking->scan.query.hash,
@@ -331,7 +333,7 @@ static void post_request(struct fc_http_call *call)
     asking->scan.sharing.index = fc_interop_policy_index(fc_http_interop(call));
     asking->give_up_us = fc_clock_mono_us() + SCAN_US_MAX;
     if (!is_json(fc_http_header(call, "Content-Type"))) {
-        fc_dsp_refuse(call, 415, "CONTENT_TYPE", "The body is application/json.");
+        fc_dsp_refuse(call, 415, "CONTENT_TYPE", "The Content-Type must be application/json.");
         return;
     }
     bool good = fc_http_query(call, "continuationToken", &token)
@@ -349,13 +351,13 @@ static const char *why_not(enum fc_dsp_outcome outcome)
     switch (outcome) {
     case FC_DSP_DATASET:
     case FC_DSP_OTHER:
-        return "there is no offer of that id";
+        return "there is no offer with that id";
     case FC_DSP_NO_POLICY:
-        return "the entry of that id has no policy, and this node no default";
+        return "the entry with that id has no policy, and this node has no default policy";
     case FC_DSP_FOREIGN:
-        return "the entry of that id cannot be said in this protocol";
+        return "the entry with that id cannot be expressed in this protocol";
     case FC_DSP_NO_ENDPOINT:
-        return "the entry of that id does not say where it is to be had";
+        return "the entry with that id has no endpoint";
     }
     return "";
 }
@@ -390,7 +392,7 @@ static void get_dataset(struct fc_http_call *call)
         fc_dsp_refuse(call, 451, "WITHHELD", "%s", lack);
     } else if (err == FC_E_MISSING && outcome == FC_DSP_DATASET) {
         fc_dsp_refuse(call, 404, "AMBIGUOUS",
-                      "Several connectors have a dataset of that id. Ask for one of them: %s",
+                      "Several connectors have a dataset with that id. Request one of them: %s",
                       lack);
     } else if (err == FC_E_MISSING && outcome == FC_DSP_OTHER && lack[0]) {
         fc_dsp_refuse(call, 404, "MISSING", "%s.", lack);

@@ -68,14 +68,13 @@ static void refuse_process(struct fc_http_call *call, const char *type, const ch
 void fc_dsp_no_negotiation(struct fc_http_call *call)
 {
     refuse_process(call, "ContractNegotiationError",
-                   "This node lists what others offer and makes no contracts: negotiate with the "
-                   "provider, at the endpointURL of the dataset's accessService.");
+                   "This node only lists third-party offers and does not make contracts. Negotiate "
+                   "with the provider, at the endpointURL of the dataset's accessService.");
 }
 
 void fc_dsp_no_transfer(struct fc_http_call *call)
 {
-    refuse_process(
-        call, "TransferError",
-        "This node lists what others offer and has none of their data: ask the provider's "
-        "connector, with which the contract was made.");
+    refuse_process(call, "TransferError",
+                   "This node only lists third-party offers and does not hold their data. Request "
+                   "the transfer from the provider's connector, with which the contract was made.");
 }

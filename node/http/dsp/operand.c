@@ -128,7 +128,7 @@ static bool find_field(bool in_full, bool of_things, enum fc_dsp_field *field, s
 const char *fc_dsp_operand_read(const char *text, enum fc_dsp_field *field, struct fc_buf *way)
 {
     static const char own[] = "properties.'"; /* EDC's name for all that an asset says */
-    static const char unknown[] = "is not known here: write the IRI of its property in full";
+    static const char unknown[] = "is unknown: use the full IRI of the property";
     struct fc_span steps[FC_DSP_WAY_MAX];
     size_t count = 0;
     const char *at = text + (strncmp(text, own, sizeof own - 1) == 0 ? sizeof own - 2 : 0);
@@ -136,8 +136,8 @@ const char *fc_dsp_operand_read(const char *text, enum fc_dsp_field *field, stru
     do {
         if (count == FC_DSP_WAY_MAX || (count > 0 && is_keyword(steps[count - 1])) ||
             !next_step(&at, &steps[count++])) {
-            return "cannot be read: write 'PROPERTY', or 'PROPERTY'.'PROPERTY'.'@id' with at most "
-                   "4 steps";
+            return "is malformed: use 'PROPERTY' or 'PROPERTY'.'PROPERTY'.'@id', with at most 4 "
+                   "steps";
         }
     } while (*at);
     size_t properties = count - is_keyword(steps[count - 1]);

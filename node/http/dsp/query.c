@@ -79,13 +79,13 @@ static enum fc_err add_right(struct reading *r, struct fc_dsp_criterion *criteri
     enum fc_json_kind kind = fc_json_kind(value);
     if (kind == FC_JSON_NONE || kind == FC_JSON_NULL || kind == FC_JSON_ARRAY ||
         kind == FC_JSON_OBJECT) {
-        return refuse(r, "operandRight takes texts, numbers and truth values");
+        return refuse(r, "operandRight accepts only strings, numbers and booleans");
     }
     if (criterion->right_count == FC_DSP_RIGHT_MAX) {
-        return refuse(r, "operandRight takes at most %d values", FC_DSP_RIGHT_MAX);
+        return refuse(r, "operandRight must have at most %d values", FC_DSP_RIGHT_MAX);
     }
     if (r->rights++ == FC_DSP_RIGHTS_MAX) {
-        return refuse(r, "all criteria together take at most %d values", FC_DSP_RIGHTS_MAX);
+        return refuse(r, "the criteria must have at most %d values in total", FC_DSP_RIGHTS_MAX);
     }
     enum fc_err err = FC_OK;
     const char *kept = fc_json_as_text(value);
@@ -111,13 +111,13 @@ static enum fc_err read_right(struct reading *r, struct fc_dsp_criterion *criter
     bool many = criterion->op == FC_DSP_IN || criterion->op == FC_DSP_NOT_IN;
     right = list ? list : right;
     if (!right) {
-        return refuse(r, "a criterion has operandLeft, operator and operandRight");
+        return refuse(r, "a criterion must have operandLeft, operator and operandRight");
     }
     if (!many) {
         enum fc_err err = add_right(r, criterion, right);
         bool pattern = criterion->op == FC_DSP_LIKE || criterion->op == FC_DSP_ILIKE;
         if (err == FC_OK && pattern && strlen(criterion->rights[0]) > FC_DSP_PATTERN_BYTES_MAX) {
-            err = refuse(r, "a pattern has at most %d bytes", FC_DSP_PATTERN_BYTES_MAX);
+            err = refuse(r, "a pattern must be at most %d bytes long", FC_DSP_PATTERN_BYTES_MAX);
         }
         return err;
     }
@@ -134,7 +134,7 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
     const struct fc_json_value *value;
     void *cursor = NULL;
     if (fc_json_kind(object) != FC_JSON_OBJECT) {
-        return refuse(r, "%s is an object", what);
+        return refuse(r, "%s must be an object", what);
     }
     for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
         const char *local = key[0] == '@' ? key : fc_iri_local(key);
@@ -143,7 +143,7 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
             found = strcmp(known[i], local) == 0;
         }
         if (!found) {
-            return refuse(r, "%s has no \"%.80s\" here", what, key);
+            return refuse(r, "%s has an unsupported member \"%.80s\"", what, key);
         }
     }
     return FC_OK;
@@ -153,7 +153,7 @@ static enum fc_err check_type(struct reading *r, const struct fc_json_value *obj
                               const char *type)
 {
     if (fc_json_get(object, "@type") && !fc_statement_is(object, type)) {
-        return refuse(r, "@type is %s here", type);
+        return refuse(r, "@type must be %s", type);
     }
     return FC_OK;
 }
@@ -188,14 +188,14 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
         return err;
     }
     if (query->count == FC_DSP_CRITERIA_MAX) {
-        return refuse(r, "filterExpression takes at most %d criteria", FC_DSP_CRITERIA_MAX);
+        return refuse(r, "filterExpression must have at most %d criteria", FC_DSP_CRITERIA_MAX);
     }
     struct fc_dsp_criterion *criterion = &query->criteria[query->count++];
     *criterion = (struct fc_dsp_criterion){.op = FC_DSP_EQUAL};
     const char *left = fc_json_as_text(plain(fc_statement_get(object, "operandLeft")));
     const char *text = fc_json_as_text(plain(fc_statement_get(object, "operator")));
     if (!left || !text) {
-        return refuse(r, "a criterion has operandLeft, operator and operandRight");
+        return refuse(r, "a criterion must have operandLeft, operator and operandRight");
     }
     err = read_left(r, criterion, left);
     if (err != FC_OK) {
@@ -207,7 +207,7 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
         criterion->op = operators[i].op;
     }
     if (!found) {
-        return refuse(r, "operator \"%.40s\" is not known here", text);
+        return refuse(r, "operator \"%.40s\" is not supported", text);
     }
     return read_right(r, criterion, fc_statement_get(object, "operandRight"));
 }
@@ -222,7 +222,7 @@ static enum fc_err read_number(struct reading *r, const struct fc_json_value *sp
     }
     int64_t number = kind == FC_JSON_INT ? fc_json_as_int(value) : -1;
     if (number < 0 || (uint64_t)number < min || (uint64_t)number > max) {
-        return refuse(r, "%s is a whole number from %llu to %llu", name, (unsigned long long)min,
+        return refuse(r, "%s must be an integer from %llu to %llu", name, (unsigned long long)min,
                       (unsigned long long)max);
     }
     *out = (uint64_t)number;
@@ -240,7 +240,8 @@ static enum fc_err read_order(struct reading *r, const struct fc_json_value *spe
         const char *text = fc_json_as_text(value);
         bool order = i == 1 && text && strcmp(text, "ASC") != 0 && strcmp(text, "DESC") != 0;
         if (kind != FC_JSON_NONE && kind != FC_JSON_NULL && (!text || !text[0] || order)) {
-            return refuse(r, "%s is %s", names[i], i == 0 ? "a property's name" : "ASC or DESC");
+            return refuse(r, "%s must be %s", names[i],
+                          i == 0 ? "a property's name" : "ASC or DESC");
         }
     }
     return FC_OK;
@@ -299,10 +300,10 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
     fault[0] = 0;
     if (kind != FC_JSON_NONE && kind != FC_JSON_NULL && kind != FC_JSON_ARRAY &&
         kind != FC_JSON_OBJECT) {
-        return refuse(&r, "filter is a QuerySpec, alone or in a list");
+        return refuse(&r, "filter must be a QuerySpec, alone or in an array");
     }
     if (fc_statement_count(filter) > 1) {
-        return refuse(&r, "filter takes one QuerySpec");
+        return refuse(&r, "filter must contain only one QuerySpec");
     }
     const struct fc_json_value *spec = fc_statement_at(filter, 0);
     if (spec && kind != FC_JSON_NULL) {
@@ -342,15 +343,15 @@ enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out, c
     *out = (struct fc_dsp_query){.limit = FC_DSP_PAGE_DEFAULT};
     enum fc_err err = fc_json_parse(body, &message, &at);
     if (err != FC_OK) {
-        (void)refuse(&r, "the body is no JSON: line %u, column %u: %s", at.line, at.column,
+        (void)refuse(&r, "the body is not valid JSON: line %u, column %u: %s", at.line, at.column,
                      at.text);
         return err;
     }
     const char *type = fc_json_get_text(message, "@type");
     if (!type || strcmp(fc_iri_local(type), "CatalogRequestMessage") != 0) {
-        err = refuse(&r, "the body is a CatalogRequestMessage: say so in @type");
+        err = refuse(&r, "the body's @type must be CatalogRequestMessage");
     } else if (!has_context(message)) {
-        err = refuse(&r, "@context has https://w3id.org/dspace/2025/1/context.jsonld in it");
+        err = refuse(&r, "@context must include https://w3id.org/dspace/2025/1/context.jsonld");
     } else {
         err = fc_dsp_query_read(fc_statement_get(message, "filter"), out, fault, fault_bytes);
     }

@@ -213,7 +213,7 @@ static void add_choice(struct finding *finding, struct fc_span key)
 static void note_lack(struct finding *finding, const struct fc_hash *participant,
                       const struct fc_entry *entry)
 {
-    const char *lack = entry->state == FC_CONTENT_MISSING   ? "has not arrived here yet"
+    const char *lack = entry->state == FC_CONTENT_MISSING   ? "has not reached this node yet"
                        : entry->status == FC_STATUS_ENDED   ? "has ended"
                        : entry->status == FC_STATUS_REVOKED ? "is revoked"
                                                             : NULL;
@@ -224,7 +224,7 @@ static void note_lack(struct finding *finding, const struct fc_hash *participant
         fc_withheld_text(finding->replica, participant, entry, finding->lack, NULL);
         finding->withheld = true;
     } else if (!finding->withheld && lack) {
-        snprintf(finding->lack, FC_WITHHELD_BYTES, "The %s of that id %s",
+        snprintf(finding->lack, FC_WITHHELD_BYTES, "The %s with that id %s",
                  entry->state == FC_CONTENT_MISSING ? "content of the entry" : "entry", lack);
     }
 }
@@ -274,7 +274,7 @@ static enum fc_err look_by_id(struct finding *finding, const char *id)
     enum fc_err err = fc_dsp_candidates_find(finding->replica, &query, &found);
     if (err == FC_OK && found.too_many) {
         snprintf(finding->lack, FC_WITHHELD_BYTES,
-                 "More than %d entries mention that id: ask for the dataset by its entry's key",
+                 "More than %d entries mention that id: request the dataset by its entry's key",
                  FC_DSP_CANDIDATES_MAX);
     }
     if (found.count > 1) {

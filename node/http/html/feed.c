@@ -289,8 +289,7 @@ static bool run(struct feed *feed)
     }
     if (!fc_search_params_read(call, &query, &feed->query)) {
         fc_http_fail(call, 400, "QUERY",
-                     "This search asks for too much at once, or for nothing in "
-                     "a field that it names.");
+                     "The search is too complex, or names a field without a valid value.");
         return false;
     }
     query.sort = FC_QUERY_NEWEST; /* whatever the text asks for */
@@ -299,11 +298,11 @@ static bool run(struct feed *feed)
     enum fc_err err = fc_query_run(feed->replica, &query, &feed->result);
     if (err == FC_E_STALE || err == FC_E_FORMAT) {
         fc_http_fail(call, err == FC_E_STALE ? 410 : 400, "CURSOR",
-                     "This page is no longer there: start with the first one.");
+                     "The cursor is invalid or has expired. Start again from the first page.");
     } else if (err == FC_E_MISSING) {
         fc_http_fail_index(call, feed->replica);
     } else if (err != FC_OK) {
-        fc_http_fail_err(call, err, "the search cannot be answered");
+        fc_http_fail_err(call, err, "the search failed");
     }
     while (err == FC_OK && feed->count < feed->result->hit_count &&
            !feed->result->hits[feed->count].partial) {

@@ -164,7 +164,7 @@ static void get_entries(struct fc_http_call *call)
     struct list list = {.call = call, .catalogue = fc_page_catalogue(call, base), .count = 1};
     struct fc_hash after;
     if (!read_name(fc_http_param(call, "name"), &list)) {
-        fc_http_fail(call, 404, "PATH", "/sitemap.xml lists all there are.");
+        fc_http_fail(call, 404, "PATH", "No such sitemap; see /sitemap.xml for the list.");
         return;
     }
     list.replica = fc_http_replica(call);

@@ -66,7 +66,7 @@ static void get_asset(struct fc_http_call *call)
             return;
         }
     }
-    fc_http_fail(call, 404, "MISSING", "The page has no such file; load it anew.");
+    fc_http_fail(call, 404, "MISSING", "No such file. Reload the page.");
 }
 
 static const struct fc_http_route routes[] = {

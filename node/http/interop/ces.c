@@ -127,8 +127,8 @@ static bool read_page(struct fc_http_call *call, struct page *page)
     page->skip = number * page->max;
     if (page->max == 0 || page->skip > SKIP_MAX) {
         refuse(call, 400, "QUERY",
-               "\"size\" is at least 1, and \"page\" times \"size\" at most 100000: go on with "
-               "lastReceivedID.");
+               "\"size\" must be at least 1, and \"page\" times \"size\" at most 100000. Use "
+               "lastReceivedID to read further.");
         return false;
     }
     fc_http_query(call, "type", &page->type);
@@ -136,13 +136,14 @@ static bool read_page(struct fc_http_call *call, struct page *page)
         return true;
     }
     if (fc_ces_id_read(text, &id) != FC_OK) {
-        refuse(call, 400, "LAST_RECEIVED", "\"lastReceivedID\" is no id of an event of this node.");
+        refuse(call, 400, "LAST_RECEIVED",
+               "\"lastReceivedID\" is not the id of an event on this node.");
         return false;
     }
     if (id.epoch != page->epoch) {
         refuse(call, 400, "EPOCH",
-               "\"lastReceivedID\" is from before this node was restored or repaired: start again "
-               "without it.");
+               "\"lastReceivedID\" dates from before this node was restored or repaired. Start "
+               "again without it.");
         return false;
     }
     page->after = id.mark;
@@ -167,7 +168,7 @@ static void go_on(struct fc_http_call *call)
         fc_http_reply_json(call, 200, page->json);
         page->json = NULL;
     } else {
-        fc_http_fail_err(call, err, "the arrivals cannot be read");
+        fc_http_fail_err(call, err, "the events cannot be read");
     }
 }
 
@@ -234,7 +235,7 @@ static void get(struct fc_http_call *call, enum fc_ces_form form)
         fc_http_reply_json(call, 200, page.json);
         page.json = NULL;
     } else if (err == FC_OK || err == FC_E_MISSING || err == FC_E_FORMAT) {
-        refuse(call, 404, "MISSING", "There is no such event, or no longer.");
+        refuse(call, 404, "MISSING", "The event does not exist, or no longer exists.");
     } else {
         fc_http_fail_err(call, err, "the event cannot be read");
     }
@@ -262,7 +263,7 @@ struct posting {
 
 static void refuse_known(struct fc_http_call *call)
 {
-    refuse(call, 409, "KNOWN", "The feed holds this very document already.");
+    refuse(call, 409, "KNOWN", "The feed already contains this exact document.");
 }
 
 static void posted(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -316,7 +317,7 @@ static void publish(struct fc_http_call *call, struct fc_replica *replica, struc
         err = fc_document_read(content, &document, &fault);
     }
     if (err != FC_OK) {
-        fc_http_fail(call, 400, fc_err_name(err), "The document in the event: %s.",
+        fc_http_fail(call, 400, fc_err_name(err), "Invalid document in the event: %s.",
                      fault.text[0] ? fault.text : fc_err_text(err));
     } else {
         struct fc_op op = {.kind = FC_OP_PUT,
@@ -344,12 +345,12 @@ static bool authorize(struct fc_http_call *call, struct fc_replica *replica,
     }
     if (err == FC_E_MISSING || err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
-        refuse(call, 401, "TOKEN", "This takes a bearer token that is valid here.");
+        refuse(call, 401, "TOKEN", "A valid bearer token is required.");
     } else if (err == FC_E_PERMISSION) {
         refuse(call, 403, "TOKEN",
-               "This token is for another participant's feed than \"participant\" names.");
+               "The token is not valid for the feed that \"participant\" specifies.");
     } else if (err == FC_E_ARG) {
-        refuse(call, 400, "QUERY", "\"participant\" takes 64 hexadecimal digits.");
+        refuse(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
     } else {
         fc_http_fail_err(call, err, "the tokens cannot be read");
     }
@@ -379,13 +380,15 @@ static void post(struct fc_http_call *call)
     }
     enum fc_err err = fc_json_parse(fc_http_body(call), &value, &at);
     if (err != FC_OK) {
-        fc_http_fail(call, 400, fc_err_name(err), "The body is no JSON: line %u, column %u: %s.",
-                     at.line, at.column, at.text);
+        fc_http_fail(call, 400, fc_err_name(err),
+                     "The body is not valid JSON: line %u, column %u: %s.", at.line, at.column,
+                     at.text);
     } else if (fc_ces_event_read(value, &event, fault, sizeof fault) != FC_OK) {
         fc_http_fail(call, 400, "EVENT", "%s.", fault[0] ? fault : "out of memory");
     } else if (event.content.len == 0) {
-        refuse(call, 400, "POINTER",
-               "The event points at a credential and does not hold it: send it in data_base64.");
+        refuse(
+            call, 400, "POINTER",
+            "The event only references a credential. Send the credential itself in data_base64.");
     } else {
         publish(call, replica, posting, &event);
     }

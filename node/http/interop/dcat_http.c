@@ -286,10 +286,10 @@ static bool read_cursor(struct fc_http_call *call, struct page *page)
     if (!page->resumed || fc_unhex(digits, (uint8_t *)&page->after, sizeof page->after) == FC_OK)
         return true;
     fc_http_fail(call, 400, "QUERY",
-                 "\"page\" takes what the address of the next page said, or is left out.");
+                 "\"page\" must be the value from the URL of the next page, or be omitted.");
     return false;
 }
-_Static_assert(sizeof(struct cursor) == CURSOR_DIGITS / 2, "a cursor is its two hashes");
+_Static_assert(sizeof(struct cursor) == CURSOR_DIGITS / 2, "a cursor consists of two hashes");
 
 /* What is asked for, but for the syntax; false: it was refused. */
 static bool read_query(struct fc_http_call *call, struct page *page)
@@ -299,7 +299,8 @@ static bool read_query(struct fc_http_call *call, struct page *page)
     page->profile = fc_http_query(call, "profile", &profile);
     if (page->profile && !fc_span_eq(profile, fc_span_str(PROFILE))) {
         fc_http_fail(call, 400, "QUERY",
-                     "\"profile\" can be \"" PROFILE "\"; left out, entries keep all they say.");
+                     "\"profile\" must be \"" PROFILE
+                     "\", or be omitted to get entries with all their properties.");
         return false;
     }
     return fc_http_query_uint(call, "limit", PAGE_ENTRIES_MAX, &page->limit) &&

@@ -289,7 +289,7 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
     enum form form;
     if (!read_name(fc_http_param(call, "name"), &from_ms, &form)) {
         fc_http_fail(call, 404, "MISSING",
-                     "The stream has no such page: begin at /ldes and follow its relations.");
+                     "The stream has no such page. Start at /ldes and follow its relations.");
         return;
     }
     struct page *page = page_create(call, form);
@@ -307,7 +307,7 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
         give(page);
     else if (err == FC_E_MISSING)
         fc_http_fail(call, 404, "MISSING",
-                     "The stream has no such page: begin at /ldes and follow its relations.");
+                     "The stream has no such page. Start at /ldes and follow its relations.");
     else
         fc_http_fail_err(call, err, "the stream cannot be read");
 }

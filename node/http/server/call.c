@@ -225,10 +225,10 @@ enum fc_err fc_http_token(struct fc_http_call *call, struct fc_span text, struct
 {
     enum fc_err err = fc_token_check(fc_http_home(call), text, token);
     if (err == FC_E_PERMISSION) {
-        fc_log_say(
-            call->server->setup.log, FC_LOG_WARNING,
-            "http: a token is refused, as others may read its file: chmod 600 %s/tokens/%s.token",
-            fc_http_home(call)->path, token->name);
+        fc_log_say(call->server->setup.log, FC_LOG_WARNING,
+                   "http: token rejected because other users can read its file; run: chmod 600 "
+                   "%s/tokens/%s.token",
+                   fc_http_home(call)->path, token->name);
         *token = (struct fc_token){.any = false};
         err = FC_E_DENIED;
     }
@@ -264,7 +264,7 @@ static bool redirect(struct fc_http_call *call, const struct fc_http_group *cons
                  (const char *)path.data, call->query.len ? "?" : "", (int)call->query.len,
                  call->query.len ? (const char *)call->query.data : "");
         fc_http_set(call, "Location", location);
-        fc_http_fail(call, 308, "PATH", "This path ends without a slash.");
+        fc_http_fail(call, 308, "PATH", "Remove the trailing slash from this path.");
     }
     return found;
 }
@@ -276,7 +276,7 @@ static void find_nowhere(struct fc_http_call *call, const struct fc_http_group *
         call->route = (*groups)->nowhere;
     }
     if (!call->route) {
-        fc_http_fail(call, 404, "PATH", "There is nothing under this path; see /v1/openapi.json.");
+        fc_http_fail(call, 404, "PATH", "No such path; see /v1/openapi.json.");
     }
 }
 
@@ -288,10 +288,11 @@ static void check_token(struct fc_http_call *call)
         fc_http_set(call, "WWW-Authenticate",
                     text.len ? "Bearer realm=\"fedcat\", error=\"invalid_token\""
                              : "Bearer realm=\"fedcat\"");
-        fc_http_fail(call, 401, "TOKEN", "%s",
-                     text.len
-                         ? "This token is not valid here; fedcat token list shows those that are."
-                         : "This takes a bearer token; fedcat token new makes one.");
+        fc_http_fail(
+            call, 401, "TOKEN", "%s",
+            text.len
+                ? "The token is not valid on this node. List the valid ones with fedcat token list."
+                : "A bearer token is required. Create one with fedcat token new.");
     } else if (err != FC_OK) {
         fc_http_fail_err(call, err, "the tokens cannot be read");
     }
@@ -320,7 +321,7 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
     } else if (!call->route) {
         allow_text(allowed, text);
         fc_http_set(call, "Allow", text);
-        fc_http_fail(call, 405, "METHOD", "This path takes %s; see /v1/openapi.json.", text);
+        fc_http_fail(call, 405, "METHOD", "This path allows only %s; see /v1/openapi.json.", text);
     } else if (!decode_all(call)) {
         if (call->field_count == FC_HTTP_FIELDS_MAX) {
             fc_http_fail(call, 400, "URI", "The query has more parameters than the limit of %d.",
@@ -338,7 +339,7 @@ void fc_http_call_route(struct fc_http_call *call, const struct fc_http_group *c
 static void must_have_said(struct fc_http_call *call)
 {
     if (call->outcome == FC_HTTP_NOTHING) {
-        fc_http_fail(call, 500, "INTERNAL", "This request was left without an answer.");
+        fc_http_fail(call, 500, "INTERNAL", "The request handler produced no response.");
     }
 }
 
@@ -378,12 +379,13 @@ void fc_http_call_answered(struct fc_http_call *call)
     }
     if (err == FC_E_IO) {
         fc_http_fail(call, 504, "UNFINISHED",
-                     "The node is still at it: look whether it was done before you ask again.");
+                     "The node is still processing the request. Check whether it completed before "
+                     "you retry.");
     } else if (err == FC_E_AGAIN || err == FC_E_CLOSED) {
         fc_http_set(call, "Retry-After", "5");
         fc_http_fail(call, 503, fc_err_name(err), "%s",
-                     err == FC_E_AGAIN ? "The node has too much to do; nothing was begun."
-                                       : "The node is stopping; nothing was begun.");
+                     err == FC_E_AGAIN ? "The node is overloaded; the request was not started."
+                                       : "The node is shutting down; the request was not started.");
     } else {
         err = err == FC_OK ? code : err;
         if (err == FC_OK && text.len > 0) {

@@ -17,8 +17,8 @@ static bool refuse(struct fc_http_framing *framing, const char *fault)
 
 static bool refuse_line(struct fc_http_framing *framing)
 {
-    return refuse(framing, "Every line of a request's head ends in CR LF, goes on in no other, and "
-                           "holds no NUL.");
+    return refuse(framing, "The request line and header lines must end in CR LF, must not be "
+                           "folded, and must not contain NUL.");
 }
 
 /* RFC 9110, 5.6.2 */
@@ -68,8 +68,8 @@ void fc_http_framing_line(struct fc_http_framing *framing, struct fc_span method
     framing->old = is_word(version, "HTTP/1.0");
     framing->host_wanted = !framing->old;
     if (!is_token(method) || !is_clean(target, "")) {
-        (void)refuse(framing, "A request's first line is a method, a target without blanks, and "
-                              "the version, with one space between.");
+        (void)refuse(framing, "The request line must be a method, a target without spaces and a "
+                              "version, separated by single spaces.");
     }
     if (in_place) {
         framing->at = fc_span(method.data, method.len + 1 + target.len);
@@ -84,13 +84,13 @@ static bool take_coding(struct fc_http_framing *framing, struct fc_span value)
     framing->codings++;
     framing->one_chunked = is_word(value, "chunked");
     if (framing->codings > 1) {
-        return refuse(framing, "A request has one Transfer-Encoding.");
+        return refuse(framing, "The request has more than one Transfer-Encoding header.");
     }
     if (framing->old) {
-        return refuse(framing, "HTTP/1.0 has no Transfer-Encoding.");
+        return refuse(framing, "Transfer-Encoding is not allowed in HTTP/1.0.");
     }
     if (!framing->one_chunked) {
-        (void)refuse(framing, "Of transfer codings this server takes \"chunked\" alone.");
+        (void)refuse(framing, "The only supported transfer coding is \"chunked\".");
         framing->code = "CODING";
         framing->status = 501;
         return false;
@@ -111,17 +111,17 @@ bool fc_http_framing_field(struct fc_http_framing *framing, struct fc_span name,
         framing->at = value;
     }
     if (!is_token(name)) {
-        return refuse(framing, "A field's name is letters, digits and \"-\", and the colon follows "
-                               "at once.");
+        return refuse(framing, "A header name must consist of letters, digits and \"-\", followed "
+                               "directly by a colon.");
     }
     if (!is_clean(value, " \t")) {
-        return refuse(framing, "A field's value has a control character.");
+        return refuse(framing, "A header value contains a control character.");
     }
     if (is_word(name, "Host") && framing->hosts++ > 0) {
-        return refuse(framing, "A request has one Host.");
+        return refuse(framing, "The request has more than one Host header.");
     }
     if (is_word(name, "Content-Length") && framing->lengths++ > 0) {
-        return refuse(framing, "A request has one Content-Length.");
+        return refuse(framing, "The request has more than one Content-Length header.");
     }
     return !is_word(name, "Transfer-Encoding") || take_coding(framing, value);
 }
@@ -135,10 +135,11 @@ bool fc_http_framing_end(struct fc_http_framing *framing, size_t head_bytes)
         return refuse_line(framing);
     }
     if (framing->lengths > 0 && framing->codings > 0) {
-        return refuse(framing, "A request has a Content-Length or a Transfer-Encoding, not both.");
+        return refuse(framing,
+                      "A request must not have both Content-Length and Transfer-Encoding.");
     }
     if (framing->host_wanted && framing->hosts == 0) {
-        return refuse(framing, "A request of HTTP/1.1 names the Host it is for.");
+        return refuse(framing, "An HTTP/1.1 request must have a Host header.");
     }
     return true;
 }

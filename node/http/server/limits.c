@@ -59,7 +59,8 @@ bool fc_http_share(struct fc_http_call *call)
     fc_http_add(&http->stats.throttled, 1);
     fc_http_set(call, "Retry-After", "3600");
     fc_http_fail(call, 429, "SHARE",
-                 "From one address this node takes %d of these at once, and then one an hour.",
+                 "Rate limit exceeded: this node accepts %d such requests from one IP address, "
+                 "then one per hour.",
                  SHARE_BURST);
     return false;
 }

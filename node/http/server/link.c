@@ -92,7 +92,7 @@ static void note_plain(struct fc_http *http, int fd)
         __atomic_compare_exchange_n(&http->told_us, &told_us, now_us, false, __ATOMIC_RELAXED,
                                     __ATOMIC_RELAXED)) {
         fc_log_say(http->setup.log, FC_LOG_WARNING,
-                   "http: a client asks for http: at %s, which speaks https only", http->url);
+                   "http: a client sent plain HTTP to %s, which accepts only HTTPS", http->url);
     }
 }
 
@@ -154,9 +154,9 @@ static bool body_not_worth_reading(const struct fc_http_call *call)
 static void too_large(struct fc_http_call *call)
 {
     if (call->body_bytes_max == 0) {
-        fc_http_fail(call, 413, "BODY", "This path takes no body with this method.");
+        fc_http_fail(call, 413, "BODY", "This path does not accept a body with this method.");
     } else {
-        fc_http_fail(call, 413, "BODY", "This path takes a body of at most %zu bytes.",
+        fc_http_fail(call, 413, "BODY", "This path accepts a body of at most %zu bytes.",
                      call->body_bytes_max);
     }
 }
@@ -345,7 +345,9 @@ static void put_waiter(struct fc_http_call *call)
 static void too_many_wait(struct fc_http_call *call)
 {
     fc_http_set(call, "Retry-After", "10");
-    fc_http_fail(call, 503, "WAITING", "Too many others wait for news; ask without waiting.");
+    fc_http_fail(
+        call, 503, "WAITING",
+        "Too many requests are waiting for changes. Retry later, or poll without waiting.");
 }
 
 static void run_next(struct fc_http_call *call)
@@ -438,13 +440,14 @@ static enum MHD_Result start(struct fc_http_call *call, struct MHD_Connection *c
         return answer_at_once(call);
     }
     if (call->uri.len - 1 > URI_BYTES_MAX) { /* it ends with a NUL */
-        fc_http_fail(call, 414, "URI", "A path with its query has at most %d bytes.",
+        fc_http_fail(call, 414, "URI", "The path and query must be at most %d bytes long.",
                      URI_BYTES_MAX);
     } else if ((fc_http_connection_address(connection, &address) &&
                 fc_http_is_throttled(http, &address))) {
         fc_http_add(&http->stats.throttled, 1);
         fc_http_set(call, "Retry-After", "1");
-        fc_http_fail(call, 429, "RATE", "More requests than this node takes from one address.");
+        fc_http_fail(call, 429, "RATE",
+                     "Rate limit exceeded: too many requests from this IP address.");
     } else {
         fc_http_call_route(call, http->setup.groups, method);
     }
@@ -612,14 +615,14 @@ enum fc_err fc_http_link_start(struct fc_http *http, int fd, char *fault, size_t
     http->listening = fd;
     enum fc_err err = start_servers(http);
     if (err == FC_E_IO && http->certificate) {
-        (void)snprintf(
-            fault, fault_bytes,
-            "tls_certificate and tls_key are no certificate and its private key in PEM: %s, %s",
-            config->tls_certificate, config->tls_key);
+        (void)snprintf(fault, fault_bytes,
+                       "tls_certificate and tls_key must be a certificate and its private key in "
+                       "PEM format: %s, %s",
+                       config->tls_certificate, config->tls_key);
         return FC_E_ARG;
     }
     if (err != FC_OK) {
-        (void)snprintf(fault, fault_bytes, "the HTTP server does not start");
+        (void)snprintf(fault, fault_bytes, "cannot start the HTTP server");
     }
     return err;
 }

@@ -51,8 +51,7 @@ static enum fc_err listen_at(const char *address, int *out, char *fault, size_t 
     if (split_address(address, host, port) != FC_OK ||
         getaddrinfo(host[0] ? host : NULL, port, &hints, &list) != 0) {
         snprintf(fault, fault_bytes,
-                 "\"%s\" is no address to listen on; one looks like "
-                 "127.0.0.1:7480",
+                 "invalid listen address \"%s\": expected an address such as 127.0.0.1:7480",
                  address);
         return FC_E_ARG;
     }

@@ -293,7 +293,7 @@ void fc_http_fail_index(struct fc_http_call *call, struct fc_replica *replica)
     }
     fc_http_set(call, "Retry-After", at.total - at.done > 20000 ? "30" : "5");
     fc_http_fail(call, 503, "INDEX",
-                 "This node's search index is being made again: %" PRIu64 " of %" PRIu64
+                 "This node's search index is being rebuilt: %" PRIu64 " of %" PRIu64
                  " entries so far.",
                  at.done, at.total);
 }
@@ -358,7 +358,8 @@ static void check_match(struct fc_http_call *call)
 {
     const char *match = fc_http_header(call, "If-Match");
     if (call->tag[0] && match && !fc_etag_listed_strongly(match, call->tag)) {
-        fc_http_fail(call, 412, "CONDITION", "It is not as the request's If-Match wants it.");
+        fc_http_fail(call, 412, "CONDITION",
+                     "The resource does not match the request's If-Match header.");
     }
 }
 

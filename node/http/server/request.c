@@ -89,8 +89,8 @@ static bool query_number(struct fc_http_call *call, const char *name, uint64_t m
         *out = value;
         return true;
     }
-    fc_http_fail(call, 400, "QUERY", "\"%s\" takes a whole number %s%llu.", name,
-                 min ? "from 1 to " : "up to ", (unsigned long long)max);
+    fc_http_fail(call, 400, "QUERY", "\"%s\" must be an integer %s%llu.", name,
+                 min ? "from 1 to " : "from 0 to ", (unsigned long long)max);
     return false;
 }
 
@@ -111,7 +111,7 @@ static void refuse_name(struct fc_http_call *call, struct fc_span name, const ch
     for (size_t i = 0; names[i] && len < sizeof known; i++) {
         len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "", names[i]);
     }
-    fc_http_fail(call, 400, "QUERY", "There is no parameter \"%.*s\" here: this takes %s.",
+    fc_http_fail(call, 400, "QUERY", "Unknown parameter \"%.*s\". Supported parameters: %s.",
                  (int)(name.len < 40 ? name.len : 40), (const char *)name.data,
                  names[0] ? known : "none");
 }
@@ -142,10 +142,10 @@ bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_h
             return true;
         }
     }
-    fc_http_fail(call, 400, "PATH", "\"%s\" stands for 64 hexadecimal digits, as %s.", name,
-                 strcmp(name, "participant") == 0 ? "/v1/participants lists them"
-                 : strcmp(name, "key") == 0       ? "entries have them in \"key_hash\""
-                                                  : "/v1/changes has them in \"record\"");
+    fc_http_fail(call, 400, "PATH", "\"%s\" must be 64 hexadecimal digits, as %s.", name,
+                 strcmp(name, "participant") == 0 ? "listed by /v1/participants"
+                 : strcmp(name, "key") == 0       ? "in an entry's \"key_hash\""
+                                                  : "in the \"record\" field of /v1/changes");
     return false;
 }
 
@@ -161,7 +161,7 @@ struct fc_replica *fc_http_replica(struct fc_http_call *call)
         err = fc_reader_begin(call->tools->reader, &call->replica);
     }
     if (err != FC_OK) {
-        fc_http_fail(call, 503, fc_err_name(err), "The store cannot be read just now: %s.",
+        fc_http_fail(call, 503, fc_err_name(err), "The store cannot be read at the moment: %s.",
                      fc_err_text(err));
     }
     return call->replica;
@@ -247,7 +247,7 @@ void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *th
     } else if (err == FC_E_AGAIN) {
         fc_http_ask(call, verb, none, then);
     } else {
-        fc_http_fail_err(call, err, "the node does not say");
+        fc_http_fail_err(call, err, "the node did not respond");
     }
     fc_buf_finish(&response);
 }

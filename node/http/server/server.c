@@ -75,10 +75,11 @@ static enum fc_err read_pems(struct fc_http *http, char *fault, size_t fault_byt
 static void warn_if_open(const struct fc_http *http, int fd)
 {
     if (!http->certificate && !fc_http_listen_is_loopback(fd)) {
-        fc_log_say(http->setup.log, FC_LOG_WARNING,
-                   "http: %s speaks no TLS to whoever reaches it, and tokens can be read on the "
-                   "way: set tls_certificate and tls_key, or listen on 127.0.0.1 behind a proxy",
-                   http->url);
+        fc_log_say(
+            http->setup.log, FC_LOG_WARNING,
+            "http: %s is reachable from the network without TLS, so tokens can be intercepted: set "
+            "tls_certificate and tls_key, or listen on 127.0.0.1 behind a proxy",
+            http->url);
     }
 }
 

@@ -12,31 +12,30 @@ static void refuse(struct fc_http_call *call, enum fc_err err)
     case FC_E_AGAIN:
         fc_http_set(call, "Retry-After", "86400");
         fc_http_fail(call, 503, "APPLICATIONS",
-                     "%d applications wait for this node's governors, all of them since less than "
-                     "%d hours: hand it in at another node.",
+                     "%d applications, all less than %d hours old, are already waiting for this "
+                     "node's governors. Submit yours to another node.",
                      FC_APPLICATIONS_MAX, FC_APPLICATION_SAFE_HOURS);
         return;
     case FC_E_ARG:
     case FC_E_FORMAT:
         fc_http_fail(call, 400, fc_err_name(err),
-                     "This is neither an application, as fedcat apply writes them, nor a "
-                     "certificate, revocation or takedown that lacks signatures.");
+                     "The body is neither an application written by fedcat apply, nor a "
+                     "certificate, revocation or takedown that needs more signatures.");
         return;
     case FC_E_FEDERATION:
-        fc_http_fail(call, 422, fc_err_name(err), "This is of another federation.");
+        fc_http_fail(call, 422, fc_err_name(err), "The record belongs to another federation.");
         return;
     case FC_E_STALE:
         fc_http_fail(call, 422, fc_err_name(err),
-                     "This was written under another charter than the one in force.");
+                     "The record was written under a charter other than the current one.");
         return;
     case FC_E_SIGNATURE:
-        fc_http_fail(
-            call, 422, fc_err_name(err),
-            "An application is signed by the feed key and the recovery key it names, other "
-            "records by a governor in office.");
+        fc_http_fail(call, 422, fc_err_name(err),
+                     "Invalid signature: an application must be signed by the feed key and the "
+                     "recovery key it names, and other records by a current governor.");
         return;
     }
-    fc_http_fail_err(call, err, "the application was not kept");
+    fc_http_fail_err(call, err, "the application was not stored");
 }
 
 static void answer(struct fc_http_call *call, enum fc_err err, const struct fc_hash *hash)
@@ -50,7 +49,8 @@ static void answer(struct fc_http_call *call, enum fc_err err, const struct fc_h
     fc_json_hash(json, "application", hash);
     fc_json_bool(json, "known", err == FC_E_KNOWN);
     fc_json_text(json, "detail",
-                 "It waits for the governors who use this node; a certificate comes by gossip.");
+                 "The application is waiting for the governors who use this node. The certificate "
+                 "will arrive by gossip.");
     fc_json_end(json);
     fc_http_reply_json(call, 202, json);
 }

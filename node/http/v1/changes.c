@@ -185,16 +185,17 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, bool st
         out->names_now = stream;
     } else if (given && !read_cursor(text, &out->at)) {
         fc_http_fail(call, 400, "CURSOR",
-                     "\"after\" takes a cursor from an answer before, or the word now.");
+                     "\"after\" must be a cursor from an earlier response, or \"now\".");
         return false;
     }
     bool other = out->at.epoch != now.epoch || out->at.index > now.index;
     if (other && stream) {
         out->at.epoch = ~now.epoch;
     } else if (other) {
-        fc_http_fail(call, 410, "CURSOR",
-                     "This cursor is of a log that was begun anew (a restore, a repair, another "
-                     "node): read everything once more without \"after\", then go on from there.");
+        fc_http_fail(
+            call, 410, "CURSOR",
+            "The cursor belongs to another changelog (the node was restored or repaired, or this "
+            "is another node). Read everything again without \"after\", then continue from there.");
     }
     return stream || !other;
 }
@@ -222,7 +223,7 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
         fc_http_reply_json(call, 200, page.json);
     } else {
         fc_json_destroy(page.json);
-        fc_http_fail_err(call, err, "the log cannot be read");
+        fc_http_fail_err(call, err, "the changelog cannot be read");
     }
 }
 
@@ -234,7 +235,7 @@ static void look_again(struct fc_http_call *call)
         return;
     }
     if (fc_replica_arrival_mark(replica).epoch != following->at.epoch) {
-        fc_http_fail(call, 410, "CURSOR", "The log was begun anew: read everything once more.");
+        fc_http_fail(call, 410, "CURSOR", "The changelog was reset. Read everything again.");
         return;
     }
     reply_page(call, replica, following);
@@ -250,7 +251,7 @@ static void put_reset(struct fc_buf *out, struct following *following, struct fc
     following->at = (struct fc_arrival_mark){.epoch = now.epoch};
     fc_json_object(json, NULL);
     fc_json_text(json, "cursor", cursor_text(following->at, cursor));
-    fc_json_text(json, "detail", "the log was begun anew: everything follows once more");
+    fc_json_text(json, "detail", "the changelog was reset: everything is sent again");
     fc_json_end(json);
     put_event(out, cursor, "reset", json);
     fc_json_destroy(json);

@@ -40,7 +40,7 @@ static void reply_bytes(struct fc_http_call *call, struct fc_replica *replica,
     } else if (err == FC_E_MISSING) {
         fc_http_set(call, "Retry-After", "30");
         fc_http_fail(call, 404, "CONTENT_MISSING",
-                     "The entry is known; its content has not arrived here yet.");
+                     "The entry is known, but its content has not reached this node yet.");
     } else {
         fc_http_fail_err(call, err, "the content cannot be read");
     }
@@ -86,7 +86,7 @@ static void reply_entry(struct fc_http_call *call, struct fc_replica *replica,
     if (find_entry(call, replica, participant, key_hash, &hold, &entry)) {
         if (fc_replica_hidden(replica, participant, entry.version)) {
             fc_http_fail(call, 404, "HIDDEN",
-                         "The feed was frozen by governors before this entry was put.");
+                         "Governors froze the feed before this entry was published.");
         } else {
             note_entry(call, participant, &entry);
             reply_bytes(call, replica, participant, &entry);
@@ -170,7 +170,7 @@ static void get_by_key(struct fc_http_call *call)
     struct holders holders = {.root = fc_http_root(call)};
     if (!fc_http_query(call, "key", &key) || key.len == 0 || key.len > FC_KEY_BYTES_MAX) {
         fc_http_fail(call, 400, "QUERY",
-                     "\"key\" takes an entry's IRI, percent-encoded, of at most %d bytes.",
+                     "\"key\" must be an entry's IRI, percent-encoded and at most %d bytes long.",
                      FC_KEY_BYTES_MAX);
         return;
     }
@@ -187,7 +187,7 @@ static void get_by_key(struct fc_http_call *call)
     if (err != FC_OK && err != FC_E_BOUND) {
         fc_http_fail_err(call, err, "the entry cannot be looked up");
     } else if (holders.count == 0 && !as_list) {
-        fc_http_fail(call, 404, "MISSING", "No feed has an entry of this key.");
+        fc_http_fail(call, 404, "MISSING", "No feed has an entry with this key.");
     } else if (holders.count == 1 && !as_list) {
         reply_entry(call, holders.replica, &holders.first, &key_hash);
     } else {
@@ -273,7 +273,7 @@ static void reply_proof(struct fc_http_call *call, struct fc_replica *replica,
         return;
     }
     fc_buf_finish(&proof);
-    fc_http_fail_err(call, err, "there is no proof");
+    fc_http_fail_err(call, err, "the proof cannot be created");
 }
 
 static void get_entry_proof(struct fc_http_call *call)
@@ -301,9 +301,10 @@ static void get_proof(struct fc_http_call *call)
         return;
     }
     if (!fc_http_query(call, "key", &key) || key.len == 0 || key.len > FC_KEY_BYTES_MAX) {
-        fc_http_fail(call, 400, "QUERY", "\"key\" takes the IRI to prove there, or not there.");
+        fc_http_fail(call, 400, "QUERY",
+                     "\"key\" must be the IRI whose presence or absence is to be proved.");
     } else if (!participant.feed.version) {
-        fc_http_fail(call, 404, "MISSING", "Nothing of this feed is held here yet.");
+        fc_http_fail(call, 404, "MISSING", "This node has not received any of this feed yet.");
     } else {
         fc_api_note_feed(call, replica, &participant.feed);
         reply_proof(call, replica, &id, key);

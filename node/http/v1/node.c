@@ -23,13 +23,13 @@ static bool read_status(struct fc_http_call *call, enum fc_err code, struct fc_s
 {
     struct fc_unpack in;
     if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "the node does not say");
+        fc_api_refuse(call, code, text, "the node did not report its status");
         return false;
     }
     fc_unpack_init(&in, body);
     fc_message_get_status(&in, status);
     if (fc_unpack_end(&in) != FC_OK) {
-        fc_http_fail_err(call, FC_E_FORMAT, "the node's answer cannot be read");
+        fc_http_fail_err(call, FC_E_FORMAT, "the node's response cannot be read");
         return false;
     }
     fc_http_set(call, "Cache-Control", "no-store");
@@ -76,7 +76,7 @@ static void then_peers(struct fc_http_call *call, enum fc_err code, struct fc_sp
 {
     struct fc_unpack in;
     if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "the node does not say");
+        fc_api_refuse(call, code, text, "the node did not report its peers");
         return;
     }
     struct fc_json *json = fc_json_create();
@@ -132,37 +132,41 @@ static void time_metric(struct fc_buf *out, const char *name, const char *help, 
 
 static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status *status)
 {
-    family(out, "fedcat_build_info", "gauge", "The program; always 1.");
+    family(out, "fedcat_build_info", "gauge", "Always 1; the label is the fedcat version.");
     say(out, "fedcat_build_info{version=\"%.*s\"} 1\n", (int)status->version.len,
         (const char *)status->version.data);
     metric(out, "fedcat_participants", "gauge", "Participants that hold a certificate.",
            status->participants);
-    time_metric(out, "fedcat_certificate_end_timestamp_seconds",
-                "Until when this node's operator is admitted; 0: it is not.",
-                status->certificate_ms);
+    time_metric(
+        out, "fedcat_certificate_end_timestamp_seconds",
+        "Expiry time of the node operator's certificate; 0 if the operator is not admitted.",
+        status->certificate_ms);
     metric(out, "fedcat_ending_certificates", "gauge",
-           "Participants hosted here whose certificates end within 30 days, or have ended.",
+           "Participants hosted on this node whose certificates have expired or expire within 30 "
+           "days.",
            status->ending_total);
-    metric(out, "fedcat_contested_feeds", "gauge", "Feeds whose owner signed twice.",
+    metric(out, "fedcat_contested_feeds", "gauge", "Feeds whose owner signed conflicting heads.",
            status->contested);
     metric(out, "fedcat_disputed", "gauge", "1 while two rival charters halt governance.",
            status->disputed);
-    metric(out, "fedcat_feeds", "gauge", "Feeds of which a head is held.", status->digest.feeds);
+    metric(out, "fedcat_feeds", "gauge", "Feeds for which a head is stored.", status->digest.feeds);
     metric(out, "fedcat_entries", "gauge", "Entries in all feeds.", status->digest.entries);
-    metric(out, "fedcat_content_bytes", "gauge", "Size of all contents, as published.",
+    metric(out, "fedcat_content_bytes", "gauge", "Total size of all entry contents, as published.",
            status->digest.bytes);
-    metric(out, "fedcat_missing_contents", "gauge", "Entries whose content is still to come.",
-           status->missing);
-    metric(out, "fedcat_records", "gauge", "Records of governance held.", status->records);
-    metric(out, "fedcat_arrivals_total", "counter", "Records and heads taken in, over all time.",
+    metric(out, "fedcat_missing_contents", "gauge",
+           "Entries whose content has not been received yet.", status->missing);
+    metric(out, "fedcat_records", "gauge", "Governance records stored.", status->records);
+    metric(out, "fedcat_arrivals_total", "counter", "Total records and heads accepted.",
            status->arrivals);
     time_metric(out, "fedcat_newest_signed_timestamp_seconds",
-                "Latest time a participant signed, of all heads held.", status->newest_ms);
+                "Latest signing time among all stored heads.", status->newest_ms);
     metric(out, "fedcat_store_used_bytes", "gauge", "Bytes of the store in use.",
            status->used_bytes);
-    metric(out, "fedcat_store_map_bytes", "gauge", "Bytes of the store's map.", status->map_bytes);
+    metric(out, "fedcat_store_map_bytes", "gauge", "Size of the store's memory map in bytes.",
+           status->map_bytes);
     metric(out, "fedcat_store_failing", "gauge",
-           "1 while the store takes no writes, as with a full disk.", status->store_fault.len > 0);
+           "1 while the store cannot be written, for example because the disk is full.",
+           status->store_fault.len > 0);
 }
 
 static void network_metrics(struct fc_buf *out, const struct fc_message_status *status)
@@ -170,48 +174,49 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
     const struct fc_core_status *core = &status->core;
     metric(out, "fedcat_open_peers", "gauge", "Peers with an open session.", core->open);
     metric(out, "fedcat_dialling_peers", "gauge", "Peers being dialled.", core->dialling);
-    metric(out, "fedcat_in_sync_peers", "gauge", "Open peers that hold nothing this node lacks.",
-           core->in_sync_with);
-    metric(out, "fedcat_loading_feeds", "gauge", "Feeds being caught up.", core->loading);
+    metric(out, "fedcat_in_sync_peers", "gauge",
+           "Connected peers that have nothing this node lacks.", core->in_sync_with);
+    metric(out, "fedcat_loading_feeds", "gauge", "Feeds that are catching up.", core->loading);
     time_metric(out, "fedcat_synced_timestamp_seconds",
                 "When this node was last in sync with a peer.", core->synced_ms);
-    family(out, "fedcat_deltas_total", "counter", "Deltas received, by what became of them.");
+    family(out, "fedcat_deltas_total", "counter", "Deltas received, by result.");
     say(out, "fedcat_deltas_total{result=\"taken\"} %" PRIu64 "\n", core->deltas_in);
     say(out, "fedcat_deltas_total{result=\"duplicate\"} %" PRIu64 "\n", core->deltas_duplicate);
     say(out, "fedcat_deltas_total{result=\"refused\"} %" PRIu64 "\n", core->deltas_refused);
-    metric(out, "fedcat_links", "gauge", "Connections of the transport.", status->links);
+    metric(out, "fedcat_links", "gauge", "Open transport connections.", status->links);
     metric(out, "fedcat_handshakes_total", "counter", "Handshakes that succeeded.",
            status->handshakes);
-    metric(out, "fedcat_refused_handshakes_total", "counter", "Handshakes of strangers.",
-           status->refused);
-    metric(out, "fedcat_received_bytes_total", "counter", "Bytes from peers.", status->bytes_in);
-    metric(out, "fedcat_sent_bytes_total", "counter", "Bytes to peers.", status->bytes_out);
-    metric(out, "fedcat_unanswered_hosts", "gauge",
-           "Peers' hosts whose addresses no name server tells.", status->unanswered);
+    metric(out, "fedcat_refused_handshakes_total", "counter",
+           "Handshakes refused because the peer is not trusted.", status->refused);
+    metric(out, "fedcat_received_bytes_total", "counter", "Bytes received from peers.",
+           status->bytes_in);
+    metric(out, "fedcat_sent_bytes_total", "counter", "Bytes sent to peers.", status->bytes_out);
+    metric(out, "fedcat_unanswered_hosts", "gauge", "Peer host names that DNS does not resolve.",
+           status->unanswered);
     metric(out, "fedcat_clock_doubtful", "gauge",
            "1 while peers' signatures contradict this node's clock.",
            status->clock.view != FC_CLOCK_GOOD);
     metric(out, "fedcat_held_back_feeds", "gauge",
-           "Feeds that others hold back, for their last head is dated ahead.",
+           "Feeds that other nodes hold back because their latest head is dated in the future.",
            status->held_back.feeds);
     metric(out, "fedcat_differing_checkpoints", "gauge",
-           "Nodes whose checkpoints are not this node's states.", status->witness_count);
+           "Nodes whose checkpoints differ from this node's state.", status->witness_count);
 }
 
 static void http_metrics(struct fc_buf *out, const struct fc_http_stats *stats)
 {
-    family(out, "fedcat_http_responses_total", "counter", "HTTP answers, by class of status.");
+    family(out, "fedcat_http_responses_total", "counter", "HTTP responses, by status class.");
     for (int i = 2; i < 6; i++) {
         say(out, "fedcat_http_responses_total{class=\"%dxx\"} %" PRIu64 "\n", i, stats->answers[i]);
     }
     metric(out, "fedcat_http_aborted_requests_total", "counter",
-           "HTTP requests whose connection ended first.", stats->answers[0]);
-    metric(out, "fedcat_http_connections", "gauge", "HTTP connections.", stats->connections);
-    metric(out, "fedcat_http_waiting_requests", "gauge", "HTTP requests that wait for news.",
+           "HTTP requests whose connection closed before the response.", stats->answers[0]);
+    metric(out, "fedcat_http_connections", "gauge", "Open HTTP connections.", stats->connections);
+    metric(out, "fedcat_http_waiting_requests", "gauge", "HTTP requests waiting for changes.",
            stats->waiting);
     metric(out, "fedcat_http_throttled_requests_total", "counter",
-           "HTTP requests beyond the rate of their address.", stats->throttled);
-    metric(out, "fedcat_http_sent_bytes_total", "counter", "Bytes of HTTP bodies.",
+           "HTTP requests rejected by the rate limit per IP address.", stats->throttled);
+    metric(out, "fedcat_http_sent_bytes_total", "counter", "Bytes sent in HTTP response bodies.",
            stats->bytes_out);
 }
 
@@ -222,8 +227,8 @@ static void process_metrics(struct fc_buf *out, uint64_t started_ms)
     time_metric(out, "process_start_time_seconds", "When this process started.", started_ms);
     FILE *file = fopen("/proc/self/statm", "re");
     if (file && fscanf(file, "%llu %llu", &size, &resident) == 2) {
-        metric(out, "process_resident_memory_bytes", "gauge", "Memory held, the map's pages too.",
-               resident * 4096);
+        metric(out, "process_resident_memory_bytes", "gauge",
+               "Resident memory in bytes, including mapped pages of the store.", resident * 4096);
     }
     if (file) {
         fclose(file);
@@ -243,11 +248,10 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     fc_http_stats_of(call, &stats);
     catalogue_metrics(&out, &status);
     metric(&out, "fedcat_index_ready", "gauge",
-           "1; 0 while the search index is made again and searches wait.", status.index_ready);
-    metric(&out, "fedcat_indexed_entries", "gauge", "Entries in the search index by now.",
-           status.indexed);
+           "1 if the search index is ready, 0 while it is being rebuilt.", status.index_ready);
+    metric(&out, "fedcat_indexed_entries", "gauge", "Entries indexed so far.", status.indexed);
     metric(&out, "fedcat_index_waiting_entries", "gauge",
-           "Entries that searches read one by one until they are merged.",
+           "Entries not yet merged into the index, which searches scan one by one.",
            fc_replica_index_waiting(replica));
     network_metrics(&out, &status);
     http_metrics(&out, &stats);

@@ -133,7 +133,7 @@ static void get_history(struct fc_http_call *call)
         return;
     }
     if (fc_http_query(call, "below", &text) && !read_version(text, &below)) {
-        fc_http_fail(call, 400, "QUERY", "\"below\" takes a version, like 1.42.");
+        fc_http_fail(call, 400, "QUERY", "\"below\" must be a version such as 1.42.");
         return;
     }
     heads.json = fc_json_create();
@@ -173,7 +173,7 @@ static void get_record(struct fc_http_call *call)
     const char *accept = fc_http_header(call, "Accept");
     if (!held) {
         fc_http_fail(call, 404, "MISSING",
-                     "No such record is held; heads are found under a participant's history.");
+                     "This node has no such record. Heads are listed in a participant's history.");
         return;
     }
     fc_http_set(call, "Vary", "Accept");
@@ -200,7 +200,7 @@ static void get_charter(struct fc_http_call *call)
     const struct fc_held *held = fc_ledger_charter(ledger, &disputed);
     struct fc_hash federation = fc_replica_federation(replica);
     if (!held) {
-        fc_http_fail(call, 404, "MISSING", "This node holds no charter yet.");
+        fc_http_fail(call, 404, "MISSING", "This node has no charter yet.");
         return;
     }
     struct fc_json *json = fc_json_create();

@@ -14,13 +14,12 @@ static bool refuse_query(struct fc_http_call *call, enum fc_err err, const char 
         return true;
     }
     if (err == FC_E_BOUND) {
-        fc_http_fail(
-            call, 400, "QUERY",
-            "%s asks for too much at once: a search has at most %d words and filter values, "
-            "of %d bytes together.",
-            what, FC_QUERY_TERMS_MAX, FC_QUERY_TEXT_BYTES_MAX);
+        fc_http_fail(call, 400, "QUERY",
+                     "%s is too complex: a search can have at most %d words and filter values, and "
+                     "%d bytes in total.",
+                     what, FC_QUERY_TERMS_MAX, FC_QUERY_TEXT_BYTES_MAX);
     } else {
-        fc_http_fail(call, 400, "QUERY", "%s takes no such value.", what);
+        fc_http_fail(call, 400, "QUERY", "%s has an invalid value.", what);
     }
     return false;
 }
@@ -67,8 +66,8 @@ static bool read_facets(struct fc_http_call *call, struct fc_query *query)
     }
     if (!fc_search_facets(list, &query->facets)) {
         fc_http_fail(call, 400, "QUERY",
-                     "\"facets\" takes " FC_FACET_DOCUMENT_NAMES
-                     "state, provider, participant with commas between, or all.");
+                     "\"facets\" accepts " FC_FACET_DOCUMENT_NAMES
+                     "state, provider, participant, separated by commas, or all.");
         return false;
     }
     return true;
@@ -80,7 +79,7 @@ static bool read_sort(struct fc_http_call *call, struct fc_query *query)
     if (!fc_http_query(call, "sort", &value) || fc_search_sort(value, &query->sort)) {
         return true;
     }
-    fc_http_fail(call, 400, "QUERY", "\"sort\" takes best, newest, oldest, name or -name.");
+    fc_http_fail(call, 400, "QUERY", "\"sort\" must be best, newest, oldest, name or -name.");
     return false;
 }
 
@@ -91,7 +90,7 @@ static bool read_flag(struct fc_http_call *call, const char *name, bool *flag)
     if (*flag || !fc_http_query(call, name, &value) || fc_span_eq(value, fc_span_str("false"))) {
         return true;
     }
-    fc_http_fail(call, 400, "QUERY", "\"%s\" is true or false.", name);
+    fc_http_fail(call, 400, "QUERY", "\"%s\" must be true or false.", name);
     return false;
 }
 
@@ -143,7 +142,7 @@ static bool read_query(struct fc_http_call *call, struct fc_query *query,
     query->offset = (uint32_t)offset;
     query->facet_values = (uint32_t)values;
     if (fc_http_query(call, "cursor", &query->cursor) && offset > 0) {
-        fc_http_fail(call, 400, "QUERY", "\"cursor\" and \"offset\" do not go together.");
+        fc_http_fail(call, 400, "QUERY", "\"cursor\" and \"offset\" cannot be combined.");
         return false;
     }
     return true;
@@ -203,13 +202,13 @@ static void refuse_run(struct fc_http_call *call, struct fc_replica *replica, en
         fc_http_fail_index(call, replica);
     } else if (err == FC_E_STALE) {
         fc_http_fail(call, 410, "CURSOR",
-                     "This page belongs to another search, or the index was made again: start "
-                     "with the first one.");
+                     "The cursor belongs to another search, or the index was rebuilt. Start again "
+                     "from the first page.");
     } else if (err == FC_E_FORMAT) {
         fc_http_fail(call, 400, "CURSOR",
-                     "\"cursor\" takes what \"next\" of the page before said.");
+                     "\"cursor\" must be the \"next\" value of the previous page.");
     } else {
-        fc_http_fail_err(call, err, "the search cannot be answered");
+        fc_http_fail_err(call, err, "the search failed");
     }
 }
 

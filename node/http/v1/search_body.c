@@ -46,7 +46,7 @@ static struct fc_span text_of(struct reading *r, const struct fc_json_value *val
 {
     const char *text = fc_json_as_text(value);
     if (!text) {
-        fail(r, FC_E_FORMAT, "%s takes a text.", what);
+        fail(r, FC_E_FORMAT, "%s must be a string.", what);
     }
     return fc_span_str(text ? text : "");
 }
@@ -54,7 +54,7 @@ static struct fc_span text_of(struct reading *r, const struct fc_json_value *val
 static bool bool_of(struct reading *r, const struct fc_json_value *value, const char *what)
 {
     if (fc_json_kind(value) != FC_JSON_BOOL) {
-        fail(r, FC_E_FORMAT, "%s takes true or false.", what);
+        fail(r, FC_E_FORMAT, "%s must be true or false.", what);
     }
     return fc_json_as_bool(value);
 }
@@ -64,7 +64,7 @@ static uint32_t number_of(struct reading *r, const struct fc_json_value *value, 
 {
     int64_t number = fc_json_as_int(value);
     if (fc_json_kind(value) != FC_JSON_INT || number < 0 || number > max) {
-        fail(r, FC_E_BOUND, "%s takes a whole number up to %u.", what, max);
+        fail(r, FC_E_BOUND, "%s must be an integer from 0 to %u.", what, max);
         return 0;
     }
     return (uint32_t)number;
@@ -78,7 +78,7 @@ static void only(struct reading *r, const struct fc_json_value *object, const ch
     const char *key;
     void *cursor = NULL;
     if (fc_json_kind(object) != FC_JSON_OBJECT) {
-        fail(r, FC_E_FORMAT, "%s is an object.", what);
+        fail(r, FC_E_FORMAT, "%s must be an object.", what);
         return;
     }
     while ((key = fc_json_next(object, &cursor, &value))) {
@@ -93,7 +93,8 @@ static void only(struct reading *r, const struct fc_json_value *object, const ch
                 len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "",
                                         names[i]);
             }
-            fail(r, FC_E_FORMAT, "%s has no member \"%.40s\", only %s.", what, key, known);
+            fail(r, FC_E_FORMAT, "%s has an unknown member \"%.40s\". Supported members: %s.", what,
+                 key, known);
         }
     }
 }
@@ -109,7 +110,7 @@ static enum fc_query_field field_of(struct reading *r, const struct fc_json_valu
     }
     struct fc_span name = text_of(r, value, "\"field\"");
     if (r->err == FC_OK && fc_query_field_find(name, &field) != FC_OK) {
-        fail(r, FC_E_FORMAT, "There is no field \"%.*s\".", (int)(name.len < 40 ? name.len : 40),
+        fail(r, FC_E_FORMAT, "Unknown field \"%.*s\".", (int)(name.len < 40 ? name.len : 40),
              (const char *)name.data);
     }
     return field;
@@ -129,7 +130,7 @@ static enum fc_query_match match_of(struct reading *r, const struct fc_json_valu
             return (enum fc_query_match)i;
         }
     }
-    fail(r, FC_E_FORMAT, "\"match\" takes word, exact, prefix, typo, phrase or equal.");
+    fail(r, FC_E_FORMAT, "\"match\" must be word, exact, prefix, typo, phrase or equal.");
     return FC_QUERY_WORD;
 }
 
@@ -143,7 +144,7 @@ static bool days_of(struct reading *r, const struct fc_json_value *term, const c
     }
     struct fc_span text = text_of(r, value, "A date");
     if (r->err == FC_OK && !fc_days_read(text, first, last)) {
-        fail(r, FC_E_FORMAT, "\"%s\" takes a date, 2026-12-31.", name);
+        fail(r, FC_E_FORMAT, "\"%s\" must be a date such as 2026-12-31.", name);
     }
     return true;
 }
@@ -152,7 +153,7 @@ static bool days_of(struct reading *r, const struct fc_json_value *term, const c
 static struct fc_span known_of(struct reading *r, enum fc_query_field field, struct fc_span value)
 {
     if (r->err == FC_OK && !fc_query_value(field, value, &value)) {
-        fail(r, FC_E_FORMAT, "\"%s\" is one of %s, not \"%.*s\".", fc_query_field_name(field),
+        fail(r, FC_E_FORMAT, "\"%s\" must be one of %s, not \"%.*s\".", fc_query_field_name(field),
              fc_query_values(field), (int)(value.len < 40 ? value.len : 40),
              (const char *)value.data);
     }
@@ -163,11 +164,11 @@ static void take(struct reading *r, enum fc_err err, enum fc_query_field field)
 {
     const char *name = fc_query_field_name(field);
     if (err == FC_E_BOUND) {
-        fail(r, err, "Too much is asked at once: at most %d clauses and %d terms in %d bytes.",
+        fail(r, err, "The search is too complex: the limits are %d clauses, %d terms and %d bytes.",
              FC_QUERY_CLAUSES_MAX, FC_QUERY_TERMS_MAX, FC_QUERY_TEXT_BYTES_MAX);
     } else if (err != FC_OK) {
-        fail(r, FC_E_FORMAT, "%s%s%s takes no such value, or is not matched like that.",
-             name[0] ? "\"" : "Any text", name, name[0] ? "\"" : "");
+        fail(r, FC_E_FORMAT, "%s%s%s does not support this value or this kind of match.",
+             name[0] ? "\"" : "A term without a field", name, name[0] ? "\"" : "");
     }
 }
 
@@ -176,10 +177,11 @@ static void read_range(struct reading *r, const struct fc_json_value *term,
 {
     static const char *const names[] = {"field", "from", "to", NULL};
     int32_t from = INT32_MIN / 2, to = INT32_MAX / 2, inner;
-    only(r, term, "A term of days", names);
+    only(r, term, "A date range", names);
     bool begins = days_of(r, term, "from", &from, &inner);
     if (!days_of(r, term, "to", &inner, &to) && !begins) {
-        fail(r, FC_E_FORMAT, "\"%s\" takes \"from\", \"to\" or both.", fc_query_field_name(field));
+        fail(r, FC_E_FORMAT, "\"%s\" requires \"from\", \"to\" or both.",
+             fc_query_field_name(field));
     }
     if (r->err == FC_OK) {
         take(r, fc_query_range(&r->out->query, field, from, to), field);
@@ -198,7 +200,7 @@ static void read_term(struct reading *r, const struct fc_json_value *term)
     struct fc_span value = known_of(r, field, text_of(r, fc_json_get(term, "value"), "\"value\""));
     enum fc_query_match match = match_of(r, term, field, value);
     if (r->err == FC_OK && match != FC_QUERY_EQUAL && !fc_query_has_word(value)) {
-        fail(r, FC_E_FORMAT, "\"%.*s\" has no letter or digit to look for.",
+        fail(r, FC_E_FORMAT, "\"%.*s\" has no letter or digit to search for.",
              (int)(value.len < 40 ? value.len : 40), (const char *)value.data);
     }
     if (r->err == FC_OK) {
@@ -216,7 +218,7 @@ static void read_clause(struct reading *r, const struct fc_json_value *clause)
     only(r, clause, "A clause", names);
     bool negated = negation && bool_of(r, negation, "\"not\"");
     if (fc_json_count(any) == 0) {
-        fail(r, FC_E_FORMAT, "\"any\" of a clause is a list of one term or more.");
+        fail(r, FC_E_FORMAT, "\"any\" in a clause must be an array of one or more terms.");
     }
     if (r->err == FC_OK) {
         take(r, fc_query_clause(&r->out->query, negated), FC_QUERY_ANY);
@@ -229,7 +231,7 @@ static void read_clause(struct reading *r, const struct fc_json_value *clause)
 static void read_clauses(struct reading *r, const struct fc_json_value *clauses)
 {
     if (fc_json_kind(clauses) != FC_JSON_ARRAY) {
-        fail(r, FC_E_FORMAT, "\"clauses\" is a list.");
+        fail(r, FC_E_FORMAT, "\"clauses\" must be an array.");
     }
     for (size_t i = 0; i < fc_json_count(clauses) && r->err == FC_OK; i++) {
         read_clause(r, fc_json_at(clauses, i));
@@ -245,7 +247,7 @@ static void read_chosen(struct reading *r, const struct fc_json_value *chosen)
         enum fc_query_field field = fc_facet_field((enum fc_facet)i);
         const struct fc_json_value *values = fc_json_get(chosen, fc_facet_name((enum fc_facet)i));
         if (values && fc_json_count(values) == 0) {
-            fail(r, FC_E_FORMAT, "\"%s\" of \"chosen\" is a list of one value or more.",
+            fail(r, FC_E_FORMAT, "\"%s\" in \"chosen\" must be an array of one or more values.",
                  fc_facet_name((enum fc_facet)i));
         }
         if (values && r->err == FC_OK) {
@@ -278,14 +280,14 @@ static void read_text(struct reading *r, const struct fc_json_value *q)
 static void read_facets(struct reading *r, const struct fc_json_value *facets)
 {
     if (fc_json_kind(facets) != FC_JSON_ARRAY) {
-        fail(r, FC_E_FORMAT, "\"facets\" is a list.");
+        fail(r, FC_E_FORMAT, "\"facets\" must be an array.");
     }
     for (size_t i = 0; i < fc_json_count(facets) && r->err == FC_OK; i++) {
         struct fc_span name = text_of(r, fc_json_at(facets, i), "A facet");
         if (r->err == FC_OK && (name.len == 0 || memchr(name.data, ',', name.len) ||
                                 !fc_search_facets(name, &r->out->query.facets))) {
             fail(r, FC_E_FORMAT,
-                 "\"facets\" takes " FC_FACET_DOCUMENT_NAMES "state, provider, participant.");
+                 "\"facets\" accepts " FC_FACET_DOCUMENT_NAMES "state, provider, participant.");
         }
     }
 }
@@ -294,7 +296,7 @@ static void read_cursor(struct reading *r, const struct fc_json_value *value)
 {
     struct fc_span cursor = text_of(r, value, "\"cursor\"");
     if (cursor.len > sizeof r->out->cursor) {
-        fail(r, FC_E_FORMAT, "\"cursor\" takes what \"next\" of the page before said.");
+        fail(r, FC_E_FORMAT, "\"cursor\" must be the \"next\" value of the previous page.");
         return;
     }
     memcpy(r->out->cursor, cursor.data, cursor.len);
@@ -313,7 +315,7 @@ static void read_page(struct reading *r, const struct fc_json_value *body)
     }
     if ((value = fc_json_get(body, "sort")) &&
         !fc_search_sort(text_of(r, value, "\"sort\""), &query->sort)) {
-        fail(r, FC_E_FORMAT, "\"sort\" takes best, newest, oldest, name or -name.");
+        fail(r, FC_E_FORMAT, "\"sort\" must be best, newest, oldest, name or -name.");
     }
     if ((value = fc_json_get(body, "limit"))) {
         query->limit = number_of(r, value, "\"limit\"", FC_QUERY_LIMIT_MAX);
@@ -331,7 +333,7 @@ static void read_page(struct reading *r, const struct fc_json_value *body)
         read_cursor(r, value);
     }
     if (query->cursor.len > 0 && query->offset > 0) {
-        fail(r, FC_E_FORMAT, "\"cursor\" and \"offset\" do not go together.");
+        fail(r, FC_E_FORMAT, "\"cursor\" and \"offset\" cannot be combined.");
     }
 }
 
@@ -343,7 +345,7 @@ static void refuse_phrases(struct reading *r)
         const struct fc_query_clause *clause = &query->clauses[i];
         for (uint16_t k = 0; clause->count > 1 && k < clause->count; k++) {
             if (query->terms[clause->first + k].match == FC_QUERY_PHRASE) {
-                fail(r, FC_E_FORMAT, "A phrase is the only term of its clause.");
+                fail(r, FC_E_FORMAT, "A phrase must be the only term in its clause.");
             }
         }
     }
@@ -364,7 +366,8 @@ enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out
     fc_query_init(&out->query);
     enum fc_err err = fc_json_parse(bytes, &body, &at);
     if (err != FC_OK) {
-        fail(&r, err, "The body is no JSON: line %u, column %u: %s.", at.line, at.column, at.text);
+        fail(&r, err, "The body is not valid JSON: line %u, column %u: %s.", at.line, at.column,
+             at.text);
         return err;
     }
     only(&r, body, "A search", names);

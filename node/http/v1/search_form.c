@@ -45,7 +45,7 @@ bool fc_search_values(struct fc_http_call *call)
         enum fc_query_field field = fc_facet_field((enum fc_facet)i);
         for (size_t k = 0; fc_http_query_at(call, name, k, &value); k++) {
             if (!fc_query_value(field, value, &known)) {
-                fc_http_fail(call, 400, "QUERY", "\"%s\" is one of %s, not \"%.*s\".", name,
+                fc_http_fail(call, 400, "QUERY", "\"%s\" must be one of %s, not \"%.*s\".", name,
                              fc_query_values(field), (int)(value.len < 40 ? value.len : 40),
                              (const char *)value.data);
                 return false;

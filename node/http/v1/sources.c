@@ -46,7 +46,8 @@ static void get_source(struct fc_http_call *call)
     struct fc_buf report = {0};
     struct fc_json_value *value = NULL;
     if (!fc_api_source(call, &source)) {
-        fc_http_fail(call, 404, "MISSING", "there is no source of this name; /v1/sources has all");
+        fc_http_fail(call, 404, "MISSING",
+                     "No source has this name; see /v1/sources for the list.");
         return;
     }
     struct fc_json *json = fc_json_create();
@@ -116,12 +117,12 @@ void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
     put_family(out, "fedcat_source_entries", "Entries in a source's catalogue.", list, count,
                entries_of);
     put_family(out, "fedcat_source_left_out",
-               "Entries and values of a source that were left out or mended.", list, count,
+               "Entries and values of a source that were skipped or repaired.", list, count,
                left_out_of);
-    put_family(out, "fedcat_source_failures", "Harvests of a source that failed in a row.", list,
+    put_family(out, "fedcat_source_failures", "Consecutive failed harvests of a source.", list,
                count, failures_of);
     put_family(out, "fedcat_source_good_timestamp_seconds",
-               "When a source was last harvested; 0: never.", list, count, good_of);
+               "When a source was last harvested; 0 if never.", list, count, good_of);
     free(list);
 }
 

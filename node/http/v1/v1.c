@@ -200,7 +200,8 @@ bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *aft
         memcpy(digits, text.data, 64);
     }
     if (*resumed && fc_unhex(digits, after->b, 32) != FC_OK) {
-        fc_http_fail(call, 400, "QUERY", "\"after\" takes what \"next\" of the page before said.");
+        fc_http_fail(call, 400, "QUERY",
+                     "\"after\" must be the \"next\" value of the previous page.");
         return false;
     }
     return true;

@@ -23,10 +23,9 @@ struct writing {
 
 static void refuse_condition(struct fc_http_call *call)
 {
-    fc_http_fail(
-        call, 412, "CONDITION",
-        "The entry is not as the request's If-Match or If-None-Match wants it; nothing was "
-        "done.");
+    fc_http_fail(call, 412, "CONDITION",
+                 "The entry does not satisfy the request's If-Match or If-None-Match header; "
+                 "nothing was changed.");
 }
 
 /* If-Match and If-None-Match (RFC 9110, 13.1), looked at here and, since others write meanwhile,
@@ -78,7 +77,7 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
         return;
     }
     if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "this was not taken into the feed");
+        fc_api_refuse(call, code, text, "the change was not added to the feed");
         return;
     }
     fc_unpack_init(&in, body);
@@ -202,8 +201,8 @@ static bool media_type_of(struct fc_http_call *call, const struct fc_document *d
                 family_of(*type) == family_of(found);
     if (!fits) {
         fc_http_fail(call, 415, "MEDIA_TYPE",
-                     "This is %s, and its Content-Type says otherwise: %s/%s, or another that ends "
-                     "in +%s, or none.",
+                     "The body is %s, which does not match its Content-Type. Use %s/%s or another "
+                     "type that ends in +%s, or omit the header.",
                      family_of(found) == JWT ? "a JWT" : "JSON", "application",
                      family_of(found) == JWT ? "vc+jwt" : "ld+json",
                      family_of(found) == JWT ? "jwt" : "json");
@@ -230,7 +229,7 @@ static bool is_no_form(struct fc_http_call *call)
     bool form = type && strncasecmp(type, "multipart/", 10) == 0;
     if (form) {
         fc_http_fail(call, 415, "MEDIA_TYPE",
-                     "This takes the document itself and no form: curl --data-binary @FILE.");
+                     "Send the document itself as the body, not a form: curl --data-binary @FILE.");
     }
     return !form;
 }
@@ -306,9 +305,9 @@ static void put_status(struct fc_http_call *call)
         word = fc_json_get_text(value, "status");
     }
     if (!word || !(op.status = fc_status_of(fc_span_str(word)))) {
-        fc_http_fail(call, 400, "STATUS",
-                     "This takes {\"status\": \"active\", \"deprecated\", \"ended\" or "
-                     "\"revoked\"}.");
+        fc_http_fail(
+            call, 400, "STATUS",
+            "The body must be {\"status\": \"active\", \"deprecated\", \"ended\" or \"revoked\"}.");
     } else if (find_key(call, &participant, &hold, &op)) {
         author(call, &participant, &op, NULL);
     }
@@ -324,7 +323,7 @@ static void then_delta(struct fc_http_call *call, enum fc_err code, struct fc_sp
     char version[FC_VERSION_TEXT_BYTES];
     struct fc_unpack in;
     if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "this delta was not taken");
+        fc_api_refuse(call, code, text, "the delta was rejected");
         return;
     }
     fc_unpack_init(&in, body);
@@ -344,7 +343,8 @@ static void post_delta(struct fc_http_call *call)
     struct fc_buf arguments = {0};
     enum fc_err err = fc_bundle_parse(fc_http_body(call), &bundle);
     if (err == FC_OK && !bundle.is_signed) {
-        fc_http_fail(call, 400, "UNSIGNED", "This delta is prepared, not signed: fedcat sign.");
+        fc_http_fail(call, 400, "UNSIGNED",
+                     "The delta is prepared but not signed. Sign it with fedcat sign.");
     } else if (err == FC_OK) {
         fc_pack_array(&arguments, 2);
         fc_pack_bin(&arguments, bundle.delta);
@@ -352,7 +352,7 @@ static void post_delta(struct fc_http_call *call)
         fc_http_ask(call, FC_VERB_SUBMIT_DELTA, fc_buf_span(&arguments), then_delta);
     } else {
         fc_http_fail(call, 400, fc_err_name(err),
-                     "This is no signed delta, as fedcat sign writes them.");
+                     "The body is not a signed delta written by fedcat sign.");
     }
     fc_buf_finish(&arguments);
     fc_bundle_finish(&bundle);
@@ -364,7 +364,7 @@ static void then_record(struct fc_http_call *call, enum fc_err code, struct fc_s
     struct fc_unpack in;
     char path[96] = "/v1/records/";
     if (code != FC_OK) {
-        fc_api_refuse(call, code, text, "this record was not taken");
+        fc_api_refuse(call, code, text, "the record was rejected");
         return;
     }
     fc_unpack_init(&in, body);
@@ -387,7 +387,8 @@ static void post_record(struct fc_http_call *call)
     struct fc_buf arguments = {0};
     struct fc_record record;
     if (fc_record_parse(fc_http_body(call), &record) != FC_OK) {
-        fc_http_fail(call, 400, "FORMAT", "This is no record, as fedcat's governance writes them.");
+        fc_http_fail(call, 400, "FORMAT",
+                     "The body is not a record written by fedcat's governance commands.");
         return;
     }
     fc_pack_array(&arguments, 1);

@@ -20,7 +20,7 @@ static void get_query_info(struct fc_http_call *call)
     fc_json_text(json, "backend", "FEDCAT");
     fc_json_bool(json, "enabled", false);
     fc_json_text(json, "documentation",
-                 "This node speaks neither SPARQL nor openCypher. Search it over /v1, or list "
+                 "This node supports neither SPARQL nor openCypher. Search it through /v1, or list "
                  "assets by id, hash, issuer, status and time.");
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);
@@ -30,15 +30,15 @@ static void post_query(struct fc_http_call *call)
 {
     const char *type = fc_http_header(call, "Content-Type");
     fc_xfsc_refuse(call, 415, "unsupported_query_language",
-                   "\"%.100s\" is no language this node answers queries in; see /query/info.",
+                   "Query language \"%.100s\" is not supported; see /query/info.",
                    type ? type : "");
 }
 
 static void post_search(struct fc_http_call *call)
 {
     fc_xfsc_refuse(call, 422, "unsupported_query_language",
-                   "This node answers queries in no graph language; see /query/info. It holds the "
-                   "whole federation's entries, so that there is no other server to ask.");
+                   "This node does not support graph query languages; see /query/info. It holds "
+                   "the entries of the whole federation, so there is no other server to query.");
 }
 
 /* What its clients wait for before they ask for anything. */

@@ -22,9 +22,9 @@ static enum fc_err say_lack(struct fc_replica *replica, enum fc_err err, struct 
     if (err == FC_E_WITHHELD) {
         fc_withheld_text(replica, &out->participant, &out->entry, out->lack, NULL);
     } else if (err == FC_E_MISSING) {
-        strcpy(out->lack, "The content has not arrived here yet.");
+        strcpy(out->lack, "The content has not reached this node yet.");
     } else if (err == FC_E_CORRUPT) {
-        strcpy(out->lack, "The content is damaged on this node and waits for its repair.");
+        strcpy(out->lack, "The content is damaged on this node and is awaiting repair.");
     } else {
         return err;
     }
@@ -81,7 +81,7 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
     if (err == FC_E_AGAIN) {
         fc_http_set(call, "Retry-After", "10");
         fc_xfsc_refuse(call, 503, "server_error",
-                       "This node is still reading what its entries are about; ask again.");
+                       "This node is still indexing the subjects of its entries; try again later.");
     } else if (err != FC_OK) {
         fc_xfsc_refuse_err(call, err, "The assets cannot be read");
     }

@@ -60,7 +60,7 @@ static void reply_holders(struct fc_http_call *call, struct holders *holders,
         (void)snprintf(several, sizeof several,
                        "%s%u %s; the others%s are in alternatives%s, and in /assets?ids=",
                        found->truncated ? "More than " : "", holders->count,
-                       about ? "assets are about this" : "participants publish this id",
+                       about ? "assets have this subject" : "participants publish this id",
                        about ? "" : "'", found->truncated ? " up to that limit" : "");
     }
     fc_xfsc_warnings(holders->json, several, holders->lack);
@@ -80,7 +80,7 @@ void fc_xfsc_get(struct fc_http_call *call)
     fc_json_object(holders.json, NULL);
     if (fc_xfsc_find(call, holders.replica, fc_xfsc_get, add_holder, &holders, &found)) {
         if (holders.count == 0) {
-            fc_xfsc_refuse_missing(call, "No feed has an asset of this id.");
+            fc_xfsc_refuse_missing(call, "No feed has an asset with this id.");
         } else if (holders.shown == 0) {
             fc_xfsc_refuse(call, 451, "withheld", "%s", holders.lack);
         } else {

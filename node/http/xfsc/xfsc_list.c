@@ -68,7 +68,7 @@ static bool read_statuses(struct fc_http_call *call, struct listing *listing)
     while (fc_xfsc_next(&list, &value)) {
         if (!fc_xfsc_status_read(value, &status)) {
             fc_xfsc_refuse(call, 400, "client_error",
-                           "statuses takes active, eol, deprecated and revoked.");
+                           "statuses accepts only active, eol, deprecated and revoked.");
             return false;
         }
         listing->statuses |= 1u << status;
@@ -84,7 +84,7 @@ static bool read_range(struct fc_http_call *call, const char *name, const char *
     out->given = fc_http_query(call, name, &text) || fc_http_query(call, other, &text);
     if (out->given && !fc_xfsc_range_read(text, &out->from_ms, &out->to_ms)) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "%s takes two times of RFC 3339 with a slash between them.", name);
+                       "%s must be two RFC 3339 timestamps separated by a slash.", name);
         return false;
     }
     return true;
@@ -101,7 +101,7 @@ static bool read_list(struct fc_http_call *call, const char *name, struct fc_spa
         count++;
     }
     if (count > LIST_VALUES_MAX) {
-        fc_xfsc_refuse(call, 400, "client_error", "%s takes at most %d values.", name,
+        fc_xfsc_refuse(call, 400, "client_error", "%s accepts at most %d values.", name,
                        LIST_VALUES_MAX);
         return false;
     }
@@ -119,7 +119,7 @@ static bool read_hashes(struct fc_http_call *call, struct listing *listing)
     while (fc_xfsc_next(&rest, &value)) {
         if (!fc_xfsc_hash_read(value, &hash)) {
             fc_xfsc_refuse(call, 400, "client_error",
-                           "hashes takes SHA-256 in 64 hexadecimal digits.");
+                           "hashes must be SHA-256 hashes of 64 hexadecimal digits.");
             return false;
         }
     }
@@ -134,7 +134,8 @@ static bool read_question(struct fc_http_call *call, struct listing *listing)
     if (!fc_http_query_uint(call, "offset", UINT32_MAX, &listing->offset) ||
         !fc_http_query_uint(call, "limit", LIMIT_MAX, &listing->limit) || listing->limit == 0) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "offset is a whole number, limit one from 1 to %d.", LIMIT_MAX);
+                       "offset must be a non-negative integer, and limit an integer from 1 to %d.",
+                       LIMIT_MAX);
         return false;
     }
     return read_statuses(call, listing) && read_hashes(call, listing) &&
@@ -366,20 +367,20 @@ static void go_on(struct fc_http_call *call)
                      listing->counted ? listing->count : listing->total);
         if (listing->truncated) {
             char warning[120];
-            snprintf(
-                warning, sizeof warning,
-                "An id or hash has more than %d assets: the others are neither listed nor counted.",
-                FC_ASSETS_FOUND_MAX);
+            snprintf(warning, sizeof warning,
+                     "An id or hash matches more than %d assets: the rest are neither listed nor "
+                     "counted.",
+                     FC_ASSETS_FOUND_MAX);
             fc_xfsc_warnings(listing->json, warning, NULL);
         }
         fc_json_end(listing->json);
         fc_http_reply_json(call, 200, listing->json);
         listing->json = NULL;
     } else if (fc_http_stopping(call)) {
-        fc_xfsc_refuse(call, 503, "server_error", "This node is stopping.");
+        fc_xfsc_refuse(call, 503, "server_error", "This node is shutting down.");
     } else if (err == FC_E_AGAIN) {
         fc_xfsc_refuse(call, 500, "server_error",
-                       "There is too much to go through; narrow the question.");
+                       "The query has to scan too many assets; add filters to narrow it.");
     } else {
         fc_xfsc_refuse_err(call, err, "The assets cannot be read");
     }

@@ -171,10 +171,9 @@ void fc_xfsc_warnings(struct fc_json *json, const char *first, const char *secon
 void fc_xfsc_item(struct fc_json *json, const struct fc_xfsc_asset *asset, bool with_meta,
                   bool with_content, bool fits)
 {
-    const char *full = with_content && !fits
-                           ? "The content is left out, as the answer has enough of them: ask for "
-                             "fewer assets."
-                           : NULL;
+    const char *full = with_content && !fits ? "The content is omitted because the response has "
+                                               "reached its size limit. Request fewer assets."
+                                             : NULL;
     fc_json_object(json, NULL);
     if (with_meta) {
         fc_json_object(json, "meta");

@@ -161,7 +161,8 @@ static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *lim
         fc_http_query_uint(call, "limit", PAGE_MAX, limit) && *limit > 0) {
         return true;
     }
-    fc_xfsc_refuse(call, 400, "client_error", "offset is a whole number, limit one from 1 to %d.",
+    fc_xfsc_refuse(call, 400, "client_error",
+                   "offset must be a non-negative integer, and limit an integer from 1 to %d.",
                    PAGE_MAX);
     return false;
 }
@@ -300,7 +301,7 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, fc_http
     }
     if (fc_interop_may(call, &participant->id, &may) != FC_OK || !may) {
         fc_xfsc_refuse(call, 403, "forbidden_error",
-                       "The token is not good for this participant's feed.");
+                       "The token is not valid for this participant's feed.");
         return false;
     }
     return true;
@@ -324,7 +325,7 @@ static bool describes(struct fc_http_call *call, const struct fc_participant *pa
     struct fc_span key = fc_span_str(document->key);
     struct fc_span subject = fc_span_str(document->subject ? document->subject : "");
     if (!document->kind || strcmp(document->kind, "participant") != 0) {
-        fc_xfsc_refuse(call, 400, "client_error", "This is no credential about a participant.");
+        fc_xfsc_refuse(call, 400, "client_error", "The document is not a participant credential.");
         return false;
     }
     if (is_called(participant, subject) || is_called(participant, key) ||
@@ -332,7 +333,7 @@ static bool describes(struct fc_http_call *call, const struct fc_participant *pa
         return true;
     }
     fc_xfsc_refuse(call, 400, "client_error",
-                   "A participant's id cannot change, and this is about \"%.200s\".",
+                   "A participant's id cannot change, but this credential is about \"%.200s\".",
                    document->subject ? document->subject : document->key);
     return false;
 }
@@ -410,12 +411,12 @@ void fc_xfsc_member_withdraw(struct fc_http_call *call)
     fc_xfsc_participant(json, &participant, fc_buf_span(&self.credential)); /* as it was */
     if (!answer || fc_json_write(json, answer) != FC_OK) {
         destroy_answer(answer);
-        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be taken");
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
     } else if (self.key.len == 0) {
         destroy_answer(answer);
         fc_xfsc_refuse(call, 404, "not_found_error",
-                       "This participant publishes nothing of itself. Who takes part is decided by "
-                       "governors.");
+                       "This participant has not published a description of itself. Only governors "
+                       "can remove a participant.");
     } else {
         const struct fc_op op = {.kind = FC_OP_DELETE, .key = fc_buf_span(&self.key)};
         fc_http_keep(call, answer, destroy_answer);

@@ -51,7 +51,7 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
     struct fc_document_fault fault;
     char place[48] = "";
     if (fc_is_form(type) && !fc_form_file(type, body, &body)) {
-        fc_xfsc_refuse(call, 400, "client_error", "The form has no file, or no end.");
+        fc_xfsc_refuse(call, 400, "client_error", "The form has no file or is incomplete.");
         return false;
     }
     enum fc_err err = fc_documents_single(body, hold, content, &fault);
@@ -87,7 +87,7 @@ bool fc_xfsc_is_issued(struct fc_http_call *call, const struct fc_document *docu
     if (!enveloped || !credential || (document->issuer && document->issuer[0])) {
         return true;
     }
-    fc_xfsc_refuse(call, 422, "verification_error", "The credential does not say who issued it.");
+    fc_xfsc_refuse(call, 422, "verification_error", "The credential has no issuer.");
     return false;
 }
 
@@ -105,7 +105,7 @@ bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out)
     }
     *out = fc_span_eq(text, fc_span_str("true"));
     if (!*out && !fc_span_eq(text, fc_span_str("false"))) {
-        fc_xfsc_refuse(call, 400, "client_error", "%s is true or false.", name);
+        fc_xfsc_refuse(call, 400, "client_error", "%s must be true or false.", name);
         return false;
     }
     return true;
@@ -121,12 +121,12 @@ bool fc_xfsc_authorize(struct fc_http_call *call, struct fc_replica *replica, st
     enum fc_err err = fc_interop_caller(call, replica, out);
     if (err == FC_E_MISSING || err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
-        fc_xfsc_refuse(call, 401, "unauthorized", "This takes a bearer token that is valid here.");
+        fc_xfsc_refuse(call, 401, "unauthorized", "A valid bearer token is required.");
     } else if (err == FC_E_PERMISSION) {
         fc_xfsc_refuse(call, 403, "forbidden_error",
-                       "This token is for another participant's feed than \"participant\" names.");
+                       "The token is not valid for the feed that \"participant\" specifies.");
     } else if (err == FC_E_ARG) {
-        fc_xfsc_refuse(call, 400, "client_error", "\"participant\" takes 64 hexadecimal digits.");
+        fc_xfsc_refuse(call, 400, "client_error", "\"participant\" must be 64 hexadecimal digits.");
     } else if (err != FC_OK) {
         fc_xfsc_refuse_err(call, err, "The tokens cannot be read");
     }

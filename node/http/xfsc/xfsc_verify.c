@@ -25,21 +25,21 @@ static void write_warnings(struct fc_json *json, const struct findings *findings
 {
     fc_json_array(json, "warnings");
     if (!findings->checked) {
-        fc_json_text(json, NULL, "Signatures were not checked, as was asked for.");
+        fc_json_text(json, NULL, "Signatures were not checked, as requested.");
     }
     fc_json_text(json, NULL,
                  findings->semantics_waived
                      ? "Schemas were not checked."
-                     : "Semantics and schemas were not checked: this node does not.");
+                     : "Semantics and schemas were not checked: this node does not support that.");
     if (findings->status_unknown) {
         fc_json_text(json, NULL,
-                     "Whether the credential was revoked is not known: the catalogue has no status "
-                     "list of its issuer's for it.");
+                     "The revocation status is unknown: the catalogue does not have the issuer's "
+                     "status list for this credential.");
     }
     if (findings->dateless) {
-        fc_json_text(json, NULL,
-                     "The credential does not say when it was issued: issuedDateTime is when it "
-                     "was checked.");
+        fc_json_text(
+            json, NULL,
+            "The credential has no issuance date: issuedDateTime is the time of verification.");
     }
     if (findings->unvouched) {
         fc_json_text(json, NULL,
@@ -53,9 +53,8 @@ static void reply_verified(struct fc_http_call *call, const struct findings *fin
                            const struct fc_document *document)
 {
     if (!findings->issuer || !findings->issuer[0]) {
-        fc_xfsc_refuse(call, 422, "verification_error",
-                       "%sthe credential does not say who issued it.",
-                       findings->checked ? "The signature is right, but "
+        fc_xfsc_refuse(call, 422, "verification_error", "%sthe credential has no issuer.",
+                       findings->checked ? "The signature is valid, but "
                                          : "The signature was not checked, but ");
         return;
     }
@@ -129,8 +128,7 @@ static bool read_flags(struct fc_http_call *call, struct flags *flags)
     }
     if (flags->semantics || flags->base_class || fc_http_query(call, "framework", &text)) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "This node does not check semantics, against no trust framework: leave out "
-                       "%s.",
+                       "This node does not check semantics against any trust framework: omit %s.",
                        flags->semantics    ? "verifySemantics=true"
                        : flags->base_class ? "requireBaseClass=true"
                                            : "framework");
@@ -138,14 +136,15 @@ static bool read_flags(struct fc_http_call *call, struct flags *flags)
     }
     if (!flags->vc && (flags->domain || flags->challenge)) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "domain and challenge are part of what is signed: leave out "
+                       "domain and challenge can only be checked with the signature: omit "
                        "verifyVCSignature=false.");
         return false;
     }
     if (flags->vc != flags->vp && is_presentation(fc_http_body(call))) {
-        fc_xfsc_refuse(call, 400, "client_error",
-                       "The signatures of a presentation and of the credentials in it are checked "
-                       "together: verifyVCSignature and verifyVPSignature have to agree.");
+        fc_xfsc_refuse(
+            call, 400, "client_error",
+            "The signatures of a presentation and of its credentials are checked together: "
+            "verifyVCSignature and verifyVPSignature must have the same value.");
         return false;
     }
     return true;
@@ -188,7 +187,7 @@ static bool is_standing(struct fc_http_call *call, const struct fc_standing *sta
         return true;
     }
     fc_xfsc_refuse(call, 422, "verification_error",
-                   "The credential is %s: its issuer's status list %s says so.",
+                   "The credential is %s according to its issuer's status list %s.",
                    fc_standing_state_name(standing->state), standing->list);
     return false;
 }
@@ -197,7 +196,7 @@ static void judge(struct fc_http_call *call, const struct fc_credential *credent
                   const struct fc_document *document, struct findings *findings)
 {
     if (findings->checked && credential->state != FC_CREDENTIAL_VERIFIED) {
-        fc_xfsc_refuse(call, 422, "verification_error", "The signature: %s%s%s.",
+        fc_xfsc_refuse(call, 422, "verification_error", "Signature check failed: %s%s%s.",
                        fc_credential_state_name(credential->state), credential->why[0] ? ": " : "",
                        credential->why);
         return;

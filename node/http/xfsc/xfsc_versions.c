@@ -54,7 +54,7 @@ static bool find_meant(struct fc_http_call *call, fc_http_handler *again, struct
         return false;
     }
     if (!meant->found) {
-        fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset of this id.");
+        fc_xfsc_refuse(call, 404, "not_found_error", "No feed has an asset with this id.");
     }
     return meant->found;
 }
@@ -74,7 +74,7 @@ static void reply_past(struct fc_http_call *call, const struct meant *meant, uin
     fc_json_text(json, "contentType", version->media_type);
     fc_json_uint(json, "fileSize", version->size);
     fc_xfsc_published_by(json, &meant->participant);
-    fc_xfsc_warnings(json, "The contents of this version are not held here any more.", NULL);
+    fc_xfsc_warnings(json, "The content of this version is no longer stored on this node.", NULL);
     fc_json_end(json);
     fc_http_reply_json(call, 200, json);
 }
@@ -89,7 +89,7 @@ bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
         return true;
     }
     if (!fc_http_query_count(call, "version", UINT32_MAX, &number)) {
-        fc_xfsc_refuse(call, 400, "client_error", "version is a whole number from 1.");
+        fc_xfsc_refuse(call, 400, "client_error", "version must be a positive integer.");
     } else if (find_meant(call, again, &meant)) {
         current = number == meant.history.count;
         if (number > meant.history.count) {
@@ -121,7 +121,8 @@ static bool read_page(struct fc_http_call *call, struct page *page)
         return true;
     }
     fc_xfsc_refuse(call, 400, "client_error",
-                   "page is a whole number, size one from 1 to %d, version one from 1.",
+                   "page must be a non-negative integer, size an integer from 1 to %d, and version "
+                   "a positive integer.",
                    PAGE_SIZE_MAX);
     return false;
 }
@@ -160,14 +161,13 @@ static void write_version(struct fc_json *json, const struct meant *meant, unsig
 
 static void write_limits(struct fc_json *json, const struct meant *meant)
 {
-    fc_xfsc_warnings(json,
-                     meant->history.count > 1
-                         ? "The contents of versions before the current one are not held here."
-                         : NULL,
-                     meant->history.whole
-                         ? NULL
-                         : "There may have been versions before the first: of a feed's changes the "
-                           "last 64 are kept.");
+    fc_xfsc_warnings(
+        json,
+        meant->history.count > 1 ? "This node does not store the content of earlier versions."
+                                 : NULL,
+        meant->history.whole
+            ? NULL
+            : "Older versions may have existed: only the last 64 changes of a feed are kept.");
 }
 
 void fc_xfsc_versions(struct fc_http_call *call)
@@ -312,8 +312,8 @@ static void revoke(struct fc_http_call *call, const struct meant *meant,
         fc_xfsc_refuse(call, 403, "forbidden_error",
                        "This asset is in another participant's feed.");
     } else if (!fc_span_eq(fc_http_param(call, "version"), fc_span_str(number))) {
-        fc_xfsc_refuse(call, 409, "conflict_error",
-                       "Only the current version can be revoked, which is %s.", number);
+        fc_xfsc_refuse(call, 409, "conflict_error", "Only the current version (%s) can be revoked.",
+                       number);
     } else if (meant->asset.entry.status != FC_STATUS_ACTIVE) {
         fc_xfsc_refuse(call, 409, "conflict_error", "Only an active asset can be revoked.");
     } else {

@@ -35,7 +35,7 @@ static struct writing *begin(struct fc_http_call *call, enum what what, struct f
     if (!*replica || !writing) {
         free(writing);
         if (*replica) {
-            fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be taken");
+            fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
         }
         return NULL;
     }
@@ -74,7 +74,7 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
     }
     if (err != FC_OK) {
         fc_json_destroy(json);
-        fc_xfsc_refuse_err(call, err, "It is done, but cannot be read back");
+        fc_xfsc_refuse_err(call, err, "The change was made, but cannot be read back");
     } else {
         if (writing->what == JOIN) {
             fc_xfsc_participant(json, &participant, asset.content);
@@ -83,7 +83,8 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
             bool noted = fc_http_query(call, "changeComment", &comment);
             asset.asked = writing->what == UPDATE ? fc_http_param(call, "id") : fc_span(NULL, 0);
             fc_xfsc_asset_members(json, &asset);
-            fc_xfsc_warnings(json, asset.lack, noted ? "changeComment is not kept here." : NULL);
+            fc_xfsc_warnings(json, asset.lack,
+                             noted ? "changeComment is not stored by this node." : NULL);
             fc_json_end(json);
         }
         set_location(call, entry->key);
@@ -96,14 +97,14 @@ static void reply_asset(struct fc_http_call *call, struct fc_replica *replica,
 static void refuse_held(struct fc_http_call *call, const struct writing *writing)
 {
     fc_xfsc_refuse(call, writing->what == ADD ? 409 : 400, "conflict_error",
-                   "The feed holds this very document already.");
+                   "The feed already contains this exact document.");
 }
 
 static void refuse_others(struct fc_http_call *call)
 {
     fc_xfsc_refuse(call, 403, "forbidden_error",
-                   "This asset is in another participant's feed. A token that is good for all "
-                   "takes \"participant\".");
+                   "This asset is in another participant's feed. With a token for all feeds, "
+                   "specify \"participant\".");
 }
 
 static void refuse_revoked(struct fc_http_call *call)
@@ -139,7 +140,7 @@ static void written(struct fc_http_call *call, enum fc_err code, struct fc_span 
         if (err == FC_OK) {
             reply_asset(call, replica, writing, &entry);
         } else {
-            fc_xfsc_refuse_err(call, err, "It is done, but cannot be read back");
+            fc_xfsc_refuse_err(call, err, "The change was made, but cannot be read back");
         }
     }
     fc_buf_finish(&hold);
@@ -183,7 +184,7 @@ static bool look_up(struct fc_http_call *call, struct fc_replica *replica, struc
     }
     if (err == FC_E_BOUND) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "More than %d assets are about this: name them by their own ids.",
+                       "More than %d assets have this subject: address them by their own ids.",
                        FC_ASSETS_FOUND_MAX);
     } else if (err != FC_OK) {
         fc_xfsc_refuse_err(call, err, "The assets cannot be read");
@@ -199,7 +200,7 @@ static void author(struct fc_http_call *call, struct writing *writing, const str
     struct fc_unpack in;
     uint32_t count = 0;
     if (!ops) {
-        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be taken");
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
         return;
     }
     if (put) {
@@ -246,8 +247,8 @@ static bool check_update(struct fc_http_call *call, struct fc_replica *replica,
     }
     if (writing->other_count > 1) {
         fc_xfsc_refuse(call, 409, "conflict_error",
-                       "%u assets of yours are about this: PUT to the own id of the one that "
-                       "changes.",
+                       "%u of your assets have this subject: PUT to the id of the asset that you "
+                       "want to change.",
                        writing->other_count);
     } else if (writing->other_count == 0 && writing->elsewhere) {
         fc_xfsc_refuse(call, 403, "forbidden_error",
@@ -266,7 +267,7 @@ static bool check_document(struct fc_http_call *call, struct fc_replica *replica
         return check_update(call, replica, writing, document);
     }
     if (writing->what == JOIN && (!document->kind || strcmp(document->kind, "participant") != 0)) {
-        fc_xfsc_refuse(call, 400, "client_error", "This is no credential about a participant.");
+        fc_xfsc_refuse(call, 400, "client_error", "The document is not a participant credential.");
         return false;
     }
     if (fc_interop_holds(replica, &writing->participant, &writing->key_hash, content)) {
@@ -401,7 +402,7 @@ static void by_hash(struct fc_http_call *call, enum what what)
     }
     if (!fc_xfsc_hash_read(fc_http_param(call, "hash"), &writing->sha)) {
         fc_xfsc_refuse(call, 400, "client_error",
-                       "An asset's hash is SHA-256 in 64 hexadecimal digits.");
+                       "An asset hash must be a SHA-256 hash of 64 hexadecimal digits.");
         return;
     }
     find(call);

@@ -29,15 +29,15 @@ enum fc_err fc_credential_read(const char *path, char **value, char *fault, size
         err = FC_E_NOMEM;
     }
     if (err != FC_OK)
-        snprintf(fault, fault_bytes, "the file with its token, %s: %s", path,
-                 err == FC_E_FORMAT ? "it is one line" : fc_file_err_text(err));
+        snprintf(fault, fault_bytes, "token file %s: %s", path,
+                 err == FC_E_FORMAT ? "it must contain a single line" : fc_file_err_text(err));
     fc_buf_finish(&text);
     return err;
 }
 
 const char *fc_credential_wanted(const char *used)
 {
-    return used ? "it does not take the token in the file: put a new one there"
-                : "it asks for a token: put one in a file, and add the source with --token-file "
-                  "FILE";
+    return used ? "the server rejected the token: put a new one in the token file"
+                : "the server requires a token: put one in a file and add the source with "
+                  "--token-file FILE";
 }

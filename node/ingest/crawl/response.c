@@ -33,9 +33,9 @@ static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fau
     unsigned status = answer->status;
     const char *credential = answer->setup->credential;
     const char *why = status == 401 || status == 403   ? fc_credential_wanted(credential)
-                      : status == 404 || status == 410 ? "there is nothing at this address any more"
-                      : may_pass(FC_OK, status)        ? "it cannot answer for now"
-                                                       : "it refuses";
+                      : status == 404 || status == 410 ? "nothing was found at this URL"
+                      : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"
+                                                       : "the server refused the request";
     snprintf(fault, fault_bytes, "%s (status %u)", why, status);
     return may_pass(FC_OK, status)          ? FC_E_AGAIN
            : status == 404 || status == 410 ? FC_E_MISSING
@@ -47,8 +47,8 @@ static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room, c
                                 size_t fault_bytes)
 {
     snprintf(fault, fault_bytes,
-             "it is larger than %" PRIu64 " MB, half of what is free on the disk of %s: make room "
-             "there",
+             "the response is larger than %" PRIu64
+             " MB, half of the free space on the disk that holds %s: free up space there",
              room / 1000000, answer->setup->folder);
     return FC_E_FULL;
 }
@@ -76,7 +76,8 @@ static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *
     if (err == FC_E_BOUND && room < most)
         err = explain_room(answer, room, fault, fault_bytes);
     if (closed != FC_OK)
-        snprintf(fault, fault_bytes, "it cannot be kept in %s: %s", folder, fc_err_text(closed));
+        snprintf(fault, fault_bytes, "cannot save the response in %s: %s", folder,
+                 fc_err_text(closed));
     return err == FC_OK ? closed : err;
 }
 

@@ -35,7 +35,7 @@ static void keep_fault(void *ctx, const char *name, const char *text)
 
 static void keep_bare(void *ctx, const char *iri)
 {
-    keep_fault(ctx, iri, "is listed in the catalogue, which says nothing of it");
+    keep_fault(ctx, iri, "is listed in the catalogue but not described");
 }
 
 static enum fc_exit print(struct checking *checking, const struct fc_download *gather)
@@ -114,7 +114,7 @@ enum fc_exit fc_source_refuse(struct fc_cli *cli, const char *url, enum fc_err e
                               const char *fault)
 {
     if (err == FC_E_DENIED && strstr(fault, "private network"))
-        fc_cli_warn(cli, "%s: %s: give --any-address if that is meant", url, fault);
+        fc_cli_warn(cli, "%s: %s: use --any-address if this is intended", url, fault);
     else
         fc_cli_warn(cli, "%s: %s", url, fault[0] ? fault : fc_err_text(err));
     return err == FC_E_AGAIN || err == FC_E_STALE ? FC_EXIT_FAILED : fc_cli_exit(err);

@@ -152,7 +152,7 @@ static enum fc_err look(struct looking *looking, const char *url)
         return err == FC_E_IO ? FC_E_AGAIN : err;
     if (status != 200) {
         looking->locked = looking->locked || status == 401;
-        snprintf(find->fault, sizeof find->fault, "it answers with status %u", status);
+        snprintf(find->fault, sizeof find->fault, "the server responded with status %u", status);
         return status >= 500 || status == 429 ? FC_E_AGAIN : FC_E_MISSING;
     }
     find->kind = fc_harvester_of(&page);
@@ -213,8 +213,8 @@ static enum fc_err look_everywhere(struct looking *looking)
     }
     if (err == FC_E_MISSING)
         snprintf(find->fault, sizeof find->fault,
-                 "no catalogue was found there: give the address of its DCAT itself, which "
-                 "portals name \"DCAT-AP\", \"RDF\" or \"catalog.ttl\", or of a connector");
+                 "no catalogue was found there: specify the URL of the DCAT file itself (portals "
+                 "label it \"DCAT-AP\", \"RDF\" or \"catalog.ttl\") or of a connector");
     return err;
 }
 
@@ -231,13 +231,13 @@ enum fc_err fc_discover_catalogue(struct fc_find *find)
                        strstr(url, "://") ? "" : "https://", url);
     find->fault[0] = 0;
     if (len > FC_SOURCE_URL_BYTES_MAX) {
-        snprintf(find->fault, sizeof find->fault,
-                 "the address is longer than the limit of %d bytes", FC_SOURCE_URL_BYTES_MAX);
+        snprintf(find->fault, sizeof find->fault, "the URL is longer than the limit of %d bytes",
+                 FC_SOURCE_URL_BYTES_MAX);
         return FC_E_ARG;
     }
     if (len < 0 || (size_t)len >= sizeof find->found || strchr(url, ' ')) {
         snprintf(find->fault, sizeof find->fault,
-                 "it is no address such as https://data.example/catalog.ttl");
+                 "not a valid URL: expected one such as https://data.example/catalog.ttl");
         return FC_E_ARG;
     }
     looking.asked = strdup(find->found);

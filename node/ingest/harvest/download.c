@@ -65,9 +65,9 @@ static void tell_lost(struct fc_download *gather, const struct fc_crawl_page *lo
         had = !visit->pages[i].lost && strcspn(visit->pages[i].url, "#") == len &&
               memcmp(visit->pages[i].url, lost->url, len) == 0;
     if (!had)
-        (void)fc_rdf_diagnostics_add(&gather->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE,
-                                     fc_span(lost->url, len),
-                                     fc_span_str("it cannot be had, or is not what was announced"));
+        (void)fc_rdf_diagnostics_add(
+            &gather->catalogue.odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(lost->url, len),
+            fc_span_str("it cannot be downloaded, or is not what was announced"));
 }
 
 static enum fc_err put_together(struct fc_download *gather, char *fault, size_t fault_bytes)

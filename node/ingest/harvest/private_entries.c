@@ -122,7 +122,7 @@ static void print_names(const struct fc_harvest_names *names, const char *label,
 void fc_private_entries_print(const struct fc_private_entries *held_back, struct fc_cli *cli)
 {
     print_names(&held_back->hidden, "held back", cli);
-    print_names(&held_back->reduced, "held back in part", cli);
+    print_names(&held_back->reduced, "partly held back", cli);
 }
 
 void fc_private_entries_finish(struct fc_private_entries *held_back)

@@ -123,7 +123,7 @@ static enum fc_err settle_origins(struct work *work)
     if (err == FC_OK)
         err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &own);
     if (own > 0)
-        fc_cli_note(work->cli, "%s: without %zu %s that came from this federation",
+        fc_cli_note(work->cli, "%s: skipped %zu %s that came from this federation",
                     work->source->name, own, fc_cli_entries(own));
     return err;
 }
@@ -164,7 +164,7 @@ static enum fc_err bring_in(struct work *work)
     struct fc_publisher_options key = {.as = work->source->as[0] ? work->source->as : NULL};
     if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
         fc_dcat_count(work->gather.catalogue.rdf) == 0) {
-        say(work, "there is no dcat:Dataset, DataService or DatasetSeries in it");
+        say(work, "it contains no dcat:Dataset, DataService or DatasetSeries");
         return FC_E_FORMAT;
     }
     enum fc_err err = fc_client_open(work->cli, &work->client);
@@ -181,7 +181,7 @@ static enum fc_err bring_in(struct work *work)
         err = harvest(work);
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
-        say(work, "the node did not take it: %s", fc_client_explain(work->client, err));
+        say(work, "the node rejected the changes: %s", fc_client_explain(work->client, err));
     return err;
 }
 
@@ -211,7 +211,7 @@ static void explain(struct work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
     if (work->nothing_public)
-        say(work, "it shows no entries without the token or password, so nothing is published%s",
+        say(work, "it lists no entries without the token or password, so nothing is published%s",
             work->mine.count > 0
                 ? "; entries of earlier harvests stay until fedcat delete removes them"
                 : "");
@@ -222,11 +222,12 @@ static void explain(struct work *work)
     else if (counts->kept > 0)
         say(work,
             "%" PRIu64
-            " entries are no longer in it, which is so many that they were kept. If that "
-            "is right: fedcat source run %s --max-delete 100%%",
+            " entries are no longer in the source, too many to delete automatically, so they were "
+            "kept. To delete them, run: fedcat source run %s --max-delete 100%%",
             counts->kept, work->source->name);
     else if (work->uncompared[0])
-        say(work, "what it shows to everyone is published, but what is held back is unknown: %s",
+        say(work,
+            "its public entries are published, but it is unknown which entries are held back: %s",
             work->uncompared);
     else
         work->fault[0] = 0;
@@ -292,7 +293,7 @@ static enum fc_exit print(struct work *work, enum fc_err err)
         fc_cli_warn(work->cli, "%s: %s", source->name, text);
     fc_private_entries_print(&work->held_back, work->cli);
     if (work->gather.visit.unchanged) {
-        fc_cli_note(work->cli, "%s: as it was", source->name);
+        fc_cli_note(work->cli, "%s: unchanged", source->name);
         return FC_EXIT_OK;
     }
     enum fc_exit status = fc_import_report_print(&work->report);
@@ -357,7 +358,7 @@ static enum fc_err crawl(struct work *work)
     work->gather.credential = filtered ? NULL : work->credential;
     err = fc_download_run(&work->gather, work->fault, sizeof work->fault);
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
-        say(work, "what was got before cannot be removed from its folder");
+        say(work, "cannot remove the cached pages from its folder");
     return filtered ? compare(work, err) : err;
 }
 
@@ -376,7 +377,7 @@ static enum fc_err do_it(struct work *work)
 {
     struct fc_home *home = &work->cli->home;
     if (!work->gather.kind) {
-        say(work, "this version knows no sources of its kind, \"%s\"", work->source->kind);
+        say(work, "this version does not support sources of kind \"%s\"", work->source->kind);
         return FC_E_VERSION;
     }
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);

@@ -17,7 +17,7 @@ struct row {
     struct name statements; /* zero: not known */
     uint64_t work;
 };
-_Static_assert(sizeof(struct row) == 48, "no byte of a row is left open");
+_Static_assert(sizeof(struct row) == 48, "a row has no padding");
 
 struct rows {
     struct row *list;

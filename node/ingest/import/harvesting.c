@@ -120,7 +120,7 @@ static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *comp
         return FC_OK;
     }
     if (strcmp(reading->about.key, iri) != 0) {
-        tell(run, iri, "something else in its description would give it another key");
+        tell(run, iri, "its description would be published under a different key than its IRI");
         return FC_OK;
     }
     if (!fc_part_is(fc_span_str(iri)))
@@ -212,7 +212,7 @@ static bool is_ours(struct fc_harvesting *run, const char *iri)
     if (fc_harvesting_has(run->harvest, key))
         return true;
     if (whole.len == 0)
-        tell_in_turn(run, iri, "does not begin with the prefix that was given");
+        tell_in_turn(run, iri, "does not begin with the specified prefix");
     return false;
 }
 
@@ -260,7 +260,7 @@ static void tell_bare(void *ctx, const char *iri)
 {
     struct fc_harvesting *run = ctx;
     if (fc_harvesting_has(run->harvest, fc_span_str(iri)))
-        tell(run, iri, "is listed in the catalogue, which says nothing of it");
+        tell(run, iri, "is listed in the catalogue but not described");
 }
 
 enum fc_err fc_harvesting_put(struct fc_harvesting *run)

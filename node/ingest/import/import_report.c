@@ -101,23 +101,21 @@ static void print_pages(const struct fc_import_report *report)
         fc_rdf_format(entries, sizeof entries, "%" PRIu64 " entries", pages->entries);
     if (pages->next)
         fc_rdf_format(next, sizeof next, " (%s)", pages->next);
-    (void)fprintf(
-        stderr,
-        "%s: %s%s; get the other pages as well%s and import all in one go. Until then nothing "
-        "is deleted\n",
-        report->name, which, entries, next);
+    (void)fprintf(stderr,
+                  "%s: %s%s; download the other pages too%s and import them all together. Until "
+                  "then nothing is deleted\n",
+                  report->name, which, entries, next);
 }
 
 /* The next import of the first would take the second for what is gone from it. */
 static void print_beside(const struct fc_import_report *report)
 {
     if (report->counts.beside)
-        (void)fprintf(
-            stderr,
-            "%s: has nothing in common with the %" PRIu64
-            " entries that were imported before, which stay as they are. Give each catalogue "
-            "its --prefix, and they will not delete each other's\n",
-            report->name, report->counts.held);
+        (void)fprintf(stderr,
+                      "%s: has nothing in common with the %" PRIu64
+                      " entries that were imported earlier, which are kept. Give each catalogue "
+                      "its own --prefix so that they do not delete each other's entries\n",
+                      report->name, report->counts.held);
 }
 
 static void print_text(const struct fc_import_report *report)
@@ -126,7 +124,7 @@ static void print_text(const struct fc_import_report *report)
     char version[FC_VERSION_TEXT_BYTES];
     printf("%s: %s%" PRIu64 " new, %" PRIu64 " changed, %" PRIu64 " unchanged, %" PRIu64
            " deleted, %" PRIu64 " failed",
-           report->publisher->name, report->dry_run ? "would be: " : "", counts->fresh,
+           report->publisher->name, report->dry_run ? "dry run: " : "", counts->fresh,
            counts->changed, counts->unchanged, counts->deleted, counts->failed);
     if (report->publisher->version)
         printf("; version %s", fc_version_text(report->publisher->version, version));

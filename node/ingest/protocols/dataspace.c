@@ -196,8 +196,8 @@ static enum fc_err check_versions(const struct fc_source_page *page, char *fault
         err = FC_E_FORMAT;
     if (err == FC_E_FORMAT || err == FC_E_JSON) {
         snprintf(fault, fault_bytes,
-                 "it names no version of the Dataspace Protocol that is known here: 2025-1, "
-                 "2024-1 or 0.8, over HTTPS");
+                 "it offers no supported version of the Dataspace Protocol (2025-1, 2024-1 or 0.8, "
+                 "over HTTPS)");
         err = FC_E_FORMAT;
     }
     fc_json_free(answer);

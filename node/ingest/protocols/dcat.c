@@ -30,8 +30,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, page->body);
     if (html || !syntax) {
         snprintf(fault, fault_bytes, "%s",
-                 html ? "it is a web page and no catalogue"
-                      : "it is in none of the forms that catalogues have");
+                 html ? "it is a web page, not a catalogue"
+                      : "it is not in a supported catalogue format");
         return FC_E_FORMAT;
     }
     enum fc_err err = fc_catalogue_add(catalogue, page->url, syntax, page->body, page->url, &found);

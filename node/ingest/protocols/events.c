@@ -173,7 +173,7 @@ static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_s
     struct fc_json_value *list = NULL;
     enum fc_err err = fc_json_parse(page->body, &list, NULL);
     if (err == FC_E_JSON || (err == FC_OK && fc_json_kind(list) != FC_JSON_ARRAY)) {
-        snprintf(fault, fault_bytes, "it is no list of credentials events");
+        snprintf(fault, fault_bytes, "the response is not a list of credentials events");
         err = FC_E_FORMAT;
     }
     for (size_t i = 0; i < fc_json_count(list) && err == FC_OK; i++)

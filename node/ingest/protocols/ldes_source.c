@@ -40,7 +40,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     struct fc_rdf_fault found = {0};
     enum fc_rdf_syntax syntax = fc_rdf_guess(name_of(page), page->body);
     if (!syntax) {
-        snprintf(fault, fault_bytes, "it is no page of an event stream");
+        snprintf(fault, fault_bytes, "the response is not a page of an event stream");
         return FC_E_FORMAT;
     }
     enum fc_err err =

@@ -193,7 +193,7 @@ static enum fc_err keep(void *ctx, const char *id, struct fc_span metadata)
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(id),
                                      fc_span_str(err == FC_E_BOUND
                                                      ? "the record is larger than 1 MiB"
-                                                     : "the record is no text"));
+                                                     : "the record is not valid text"));
         err = FC_OK;
     }
     fc_buf_finish(&key);
@@ -207,9 +207,9 @@ static enum fc_err judge(const struct fc_source_page *page, const struct fc_oai_
     if (!answer->error[0] || !asked || strcmp(answer->error, "noRecordsMatch") == 0)
         return FC_OK;
     bool stale = strcmp(answer->error, "badResumptionToken") == 0;
-    snprintf(fault, fault_bytes, "the repository says %s%s%s%s", answer->error,
+    snprintf(fault, fault_bytes, "the repository reports %s%s%s%s", answer->error,
              answer->reason[0] ? ": " : "", answer->reason,
-             stale ? "; the next harvest begins its list anew" : "");
+             stale ? "; the next harvest restarts from the beginning" : "");
     return stale ? FC_E_STALE : FC_E_FORMAT;
 }
 
@@ -224,7 +224,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     if (err == FC_OK)
         err = fc_oai_response_read(page->body, &answer, &catalogue->odds, &found);
     if (err == FC_E_FORMAT)
-        snprintf(fault, fault_bytes, "it is no answer of a repository: line %u: %s", found.line,
+        snprintf(fault, fault_bytes, "not a valid OAI-PMH response: line %u: %s", found.line,
                  found.text);
     return err == FC_OK ? judge(page, &answer, fault, fault_bytes) : err;
 }

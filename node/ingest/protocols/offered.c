@@ -367,7 +367,7 @@ enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, co
     if (r.err == FC_OK)
         r.err = expand(catalogue, answer, &value, fault, fault_bytes);
     if (r.err == FC_OK && !fc_statement_is(value, "Catalog")) {
-        snprintf(fault, fault_bytes, "it is no catalogue of the Dataspace Protocol");
+        snprintf(fault, fault_bytes, "the response is not a Dataspace Protocol catalogue");
         r.err = FC_E_FORMAT;
     }
     if (r.err == FC_OK) {

@@ -244,13 +244,14 @@ static enum fc_err fetch_document(struct fc_follow *follow, const struct fc_ces_
     enum fc_err err =
         fc_fetch_get(follow->documents, pointer->iri, content, &status, fault, fault_bytes);
     if (err == FC_E_DENIED) {
-        snprintf(fault, fault_bytes,
-                 "its address is of this machine or a private network, which takes --any-address");
+        snprintf(
+            fault, fault_bytes,
+            "its URL points to this machine or a private network, which requires --any-address");
         leave_out(follow, ANY_ADDRESS);
         return FC_E_MISSING;
     }
     if (err == FC_OK && status != 200) {
-        snprintf(fault, fault_bytes, "it is answered with status %u", status);
+        snprintf(fault, fault_bytes, "the server responded with status %u", status);
         return is_passing(status) ? FC_E_AGAIN : FC_E_MISSING;
     }
     if (err == FC_E_IO) {
@@ -274,11 +275,11 @@ static enum fc_err wait_or_skip(struct fc_follow *follow, const char *place, con
         }
     }
     if (now_ms - follow->waiting_ms < setup->patience_ms) {
-        snprintf(fault->text, fault->bytes, "%.160s cannot be had for now: %.100s", iri, why);
+        snprintf(fault->text, fault->bytes, "%.160s is temporarily unavailable: %.100s", iri, why);
         return FC_E_AGAIN;
     }
-    snprintf(text, sizeof text, "%.2000s: %s; given up, as this page waited for long enough", iri,
-             why);
+    snprintf(text, sizeof text,
+             "%.2000s: %s; skipped because the retry period for this page has ended", iri, why);
     setup->skip(setup->ctx, place, text);
     return FC_OK;
 }
@@ -319,9 +320,9 @@ static enum fc_err take_pointers(struct fc_follow *follow, const char *place,
     enum fc_err err = FC_OK;
     if (!setup->pointers) {
         leave_out(follow, POINTERS);
-        setup->skip(setup->ctx, place,
-                    "points at a credential and does not hold it: follow the service's v2, or use "
-                    "--pointers");
+        setup->skip(
+            setup->ctx, place,
+            "only references a credential: follow the service's v2 endpoint, or use --pointers");
         return FC_OK;
     }
     for (size_t i = 0; i < event->pointer_count && err == FC_OK; i++) {
@@ -360,13 +361,13 @@ static enum fc_err judge_status(struct fc_follow *follow, unsigned status, char 
     }
     if ((status == 400 || status == 404 || status == 410) && follow->last[0]) {
         snprintf(fault, fault_bytes,
-                 "status %u: the service does not know the last event any more; once more from its "
-                 "first",
+                 "status %u: the service no longer knows the last event; restarting from its first "
+                 "event",
                  status);
         follow->last[0] = 0;
         return FC_E_STALE;
     }
-    snprintf(fault, fault_bytes, "the service answers with status %u", status);
+    snprintf(fault, fault_bytes, "the service responded with status %u", status);
     return is_passing(status) ? FC_E_AGAIN : FC_E_DENIED;
 }
 
@@ -385,7 +386,7 @@ static enum fc_err take_page(struct fc_follow *follow, const struct fc_json_valu
     const char *last = last_id(page);
     enum fc_err err = FC_OK;
     if (fc_json_kind(page) != FC_JSON_ARRAY || (count > 0 && !last)) {
-        snprintf(fault, fault_bytes, "the answer is no list of CloudEvents with ids");
+        snprintf(fault, fault_bytes, "the response is not a list of CloudEvents with ids");
         return FC_E_FORMAT;
     }
     if (count == 0 || strcmp(last, follow->last) == 0) {
@@ -424,7 +425,7 @@ enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, char *fault
     }
     if (err == FC_E_DENIED) {
         size_t len = strlen(fault);
-        snprintf(fault + len, fault_bytes - len, ": give --any-address if that is intended");
+        snprintf(fault + len, fault_bytes - len, ": use --any-address if this is intended");
     }
     if (err == FC_OK) {
         err = judge_status(follow, status, fault, fault_bytes);
@@ -432,8 +433,8 @@ enum fc_err fc_follow_step(struct fc_follow *follow, size_t *events, char *fault
     if (err == FC_OK) {
         err = fc_json_parse(fc_buf_span(&body), &page, &at);
         if (err == FC_E_JSON) {
-            snprintf(fault, fault_bytes, "the answer is no JSON: line %u, column %u: %s", at.line,
-                     at.column, at.text);
+            snprintf(fault, fault_bytes, "the response is not valid JSON: line %u, column %u: %s",
+                     at.line, at.column, at.text);
             err = FC_E_FORMAT;
         }
     }

@@ -52,8 +52,9 @@ void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_
         struct fc_buf text = {0};
         if (fc_contexts_find(&known, fc_span_str(address), &text) == FC_E_MISSING)
             fc_cli_note(cli,
-                        "the context %s is not known here: what only it explains in %" PRIu64
-                        " %s is found as text alone. You can publish it, with that address as @id",
+                        "the context %s is unknown: properties that only it defines in %" PRIu64
+                        " %s are searchable as plain text only. To fix this, publish the context "
+                        "with that URL as its @id",
                         address, count, count == 1 ? "document" : "documents");
         fc_buf_finish(&text);
     }

@@ -94,8 +94,10 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
         err = find_key(cli, &certificate.feed_key, path);
     }
     if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "the feed key of \"%s\" is not here; fedcat key list shows which are",
-                    name);
+        fc_cli_warn(
+            cli,
+            "the feed key of \"%s\" was not found; list the available keys with fedcat key list",
+            name);
         cli->status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
         fc_client_fail(cli, client, err, name);
@@ -115,8 +117,8 @@ static enum fc_err find_participant(struct fc_publisher *publisher)
         fc_hex(publisher->feed_key.b, 32, hex);
         fc_cli_warn(cli,
                     "no participant's certificate names the feed key %.16s...: it is not admitted "
-                    "(fedcat apply), was replaced (fedcat recover), or this node has not heard of "
-                    "it yet",
+                    "(fedcat apply), was replaced (fedcat recover), or this node has not received "
+                    "the certificate yet",
                     hex);
         cli->status = FC_EXIT_REFUSED;
         return err;
@@ -134,7 +136,7 @@ static enum fc_err find_participant(struct fc_publisher *publisher)
     uint64_t now_ms = fc_clock_wall_ms();
     if (fc_expiry_soon(certificate.not_after_ms, now_ms)) {
         char text[FC_EXPIRY_TEXT_BYTES];
-        fc_cli_warn(cli, "the certificate of %.*s %s: governors renew it with fedcat review",
+        fc_cli_warn(cli, "the certificate of %.*s %s: governors can renew it with fedcat review",
                     (int)certificate.name.len, (const char *)certificate.name.data,
                     fc_expiry_text(certificate.not_after_ms, now_ms, text));
     }
@@ -160,8 +162,8 @@ static enum fc_err open_own(struct fc_publisher *publisher, const char *path)
     err = fc_counter_open(path, &publisher->feed_key, &publisher->key.counter);
     if (err == FC_E_COUNTER) {
         fc_cli_warn(cli,
-                    "%s: its signing counter is not here, so it might sign what was signed before; "
-                    "a key that came without its counter is replaced with fedcat recover",
+                    "%s: its signing counter is missing, so it might sign the same version twice; "
+                    "replace a key that has lost its counter with fedcat recover",
                     path);
         cli->status = FC_EXIT_REFUSED;
     } else if (err != FC_OK) {
@@ -183,7 +185,7 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
         err = fc_keyfile_read(path, &about);
         if (err == FC_OK && about.kind != FC_KEY_FEED) {
             err = FC_E_ARG;
-            fc_cli_warn(cli, "%s: a %s key does not sign entries; a feed key does", path,
+            fc_cli_warn(cli, "%s: a %s key cannot sign entries; use a feed key", path,
                         fc_key_kind_name(about.kind));
             cli->status = FC_EXIT_USAGE;
         } else if (err != FC_OK) {
@@ -221,8 +223,8 @@ void fc_publisher_close(struct fc_publisher *publisher)
     uint64_t until_ms = fc_publisher_held_until(publisher);
     if (until_ms) {
         fc_cli_warn(publisher->cli,
-                    "others hold this feed back until %s: an earlier version was signed while the "
-                    "clock was ahead. Governors can let it start afresh; fedcat status says more",
+                    "other nodes hold this feed back until %s: an earlier version was signed while "
+                    "the clock was ahead. Governors can restart the feed; see fedcat status",
                     fc_date_text(until_ms, until));
     }
     if (publisher->own) {
@@ -393,7 +395,7 @@ static void look_at_quota(struct fc_publisher *publisher, uint64_t size)
     else
         snprintf(amount, sizeof amount, "%" PRIu64 " entries", about.quota_entries);
     snprintf(publisher->full, sizeof publisher->full,
-             "the participant's quota of %s is full; governors raise it with fedcat admit "
+             "the participant's quota of %s is full; governors can raise it with fedcat admit "
              "--quota-%s",
              amount, bytes ? "bytes" : "entries");
 }

@@ -36,7 +36,7 @@ struct fc_publisher_options {
      FC_TEXT(key.as),                                                                              \
      .group = 10},                                                                                 \
     {                                                                                              \
-        "key", 0, "FILE", "Sign with this key file; its counter lies beside it",                   \
+        "key", 0, "FILE", "Sign with this key file; its counter file must be in the same folder",  \
             FC_TEXT(key.key_file), .group = 10                                                     \
     }
 

@@ -57,7 +57,7 @@ static void faults_are_told_by_row_and_column(void **state)
         {"host", FC_EXIT_USAGE, NULL, "which table?"},
         {"host none.csv", FC_EXIT_MISSING, NULL, "none.csv"},
         {"host head.csv", FC_EXIT_USAGE, NULL, "has no \"url\""},
-        {"host open.csv", FC_EXIT_USAGE, NULL, "open.csv: row 2: a quote is never closed"},
+        {"host open.csv", FC_EXIT_USAGE, NULL, "open.csv: row 2: unterminated quote"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "bad.csv: row 3, column A (name): is empty"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "row 4, column C (country): a country is two"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "row 5, column B (url): stands in row 2 already"},

@@ -159,7 +159,7 @@ static void test_offers_without_rules(void **state)
     expect(DATASET(W3C, FREE ",\"obligation\":[{\"action\":\"inform\"}]}"),
            "\"permission\":[],\"obligation\":[{\"action\":\"" ODRL "inform\"}]}]");
     expect(DATASET("[" W3C ",{\"ex\":\"https://ex.example/#\"}]", FREE ",\"ex:limit\":1}"),
-           "it has no permission or prohibition");
+           "it has no ODRL permission or prohibition");
 }
 
 /* Each by itself, and never so that the other one or the page is lost. */
@@ -167,29 +167,31 @@ static void test_what_is_left_out(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {
-        {"\"default: allow\"", "it is a text"},
+        {"\"default: allow\"", "it is a string"},
         {"{\"@id\":\"urn:elsewhere\"}", "urn:elsewhere: it is not in the document"},
-        {"{\"@type\":\"Agreement\",\"permission\":{\"action\":\"use\"}}", "it is none of ODRL's"},
-        {"{\"@type\":\"Offer\"}", "it has no permission or prohibition"},
+        {"{\"@type\":\"Agreement\",\"permission\":{\"action\":\"use\"}}",
+         "it is not an ODRL Offer"},
+        {"{\"@type\":\"Offer\"}", "it has no ODRL permission or prohibition"},
         {"{\"inheritFrom\":\"urn:p\",\"permission\":{\"action\":\"use\"}}", "it inherits"},
-        {"{\"permission\":{\"action\":[\"use\",\"read\"]}}", "its action is more than one term"},
-        {"{\"permission\":{\"action\":{\"@id\":\"use\",\"refinement\":{}}}}", "or a refined one"},
-        {"{\"permission\":{\"assignee\":\"urn:x\"}}", "a rule of it has no action"},
-        {"{\"permission\":{\"@id\":\"urn:rule\"}}", "a rule of it has no action"},
+        {"{\"permission\":{\"action\":[\"use\",\"read\"]}}", "its action has more than one term"},
+        {"{\"permission\":{\"action\":{\"@id\":\"use\",\"refinement\":{}}}}", "or a refinement"},
+        {"{\"permission\":{\"assignee\":\"urn:x\"}}", "one of its rules has no action"},
+        {"{\"permission\":{\"@id\":\"urn:rule\"}}", "one of its rules has no action"},
         {LIMIT("\"count\"", "\"about\"", ",\"rightOperand\":1"), "\"about\" is no operator"},
-        {LIMIT("\"count\"", "\"eq\"", ""), "a constraint of it is none"},
-        {LIMIT("\"count\"", "\"eq\"", ",\"rightOperand\":null"), "a constraint of it is none"},
+        {LIMIT("\"count\"", "\"eq\"", ""), "it has an invalid constraint"},
+        {LIMIT("\"count\"", "\"eq\"", ",\"rightOperand\":null"), "it has an invalid constraint"},
         {LIMIT("\"cx-policy:Level\"", "\"eq\"", ",\"rightOperand\":1"),
-         "\"cx-policy:Level\" begins with a prefix that the document does not explain"},
-        {LIMIT("\"Catalog\"", "\"eq\"", ",\"rightOperand\":1"), "would be read as another word"},
+         "\"cx-policy:Level\" begins with a prefix that the document does not define"},
+        {LIMIT("\"Catalog\"", "\"eq\"", ",\"rightOperand\":1"),
+         "would be read as a different term"},
         {RULE(",\"constraint\":{\"andSequence\":[]}"), "andSequence"},
-        {RULE(",\"constraint\":{\"and\":[],\"or\":[]}"), "a constraint of it is none"},
+        {RULE(",\"constraint\":{\"and\":[],\"or\":[]}"), "it has an invalid constraint"},
         {LIMIT("\"count\"", "\"eq\"", ",\"rightOperand\":{\"@value\":[1]}"),
-         "neither text, number"},
-        {RULE(",\"foo:bar\":1"), "\"foo:bar\" is no IRI of a property"},
+         "not a string, number"},
+        {RULE(",\"foo:bar\":1"), "\"foo:bar\" is not a valid property IRI"},
         {RULE(",\"constraint\":{\"leftOperand\":\"count\",\"operator\":\"eq\",\"rightOperand\":"
               "{\"@value\":\"1\",\"@type\":\"http://x.example/%zz\"}}"),
-         "which is no IRI"},
+         "which is not an IRI"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         expect(JOINED(BEFORE(W3C), cases[i][0], AFTER), cases[i][1]);
@@ -208,11 +210,12 @@ static void test_strange_contexts(void **state)
     expect(DATASET(STRANGE, LIMIT("\"count\"", "\"eq\"", ",\"rightOperand\":\"Gold\"")),
            "\"leftOperand\":\"" ODRL "count\",\"operator\":\"eq\",\"rightOperand\":\"Gold\"");
     expect(DATASET(STRANGE, LIMIT("\"Level\"", "\"eq\"", ",\"rightOperand\":\"Gold\"")),
-           "\"Level\" is a word of https://strange.example/c, which is not known here: write its "
-           "IRI in full");
+           "\"Level\" is a term from https://strange.example/c, which this node does not know: use "
+           "the term's "
+           "full IRI");
     expect(DATASET(STRANGE, LIMIT("\"s:Level\"", "\"eq\"", ",\"rightOperand\":\"Gold\"")),
-           "\"s:Level\" is a word of https://strange.example/c");
-    expect(DATASET(STRANGE, RULE(",\"level\":3")), "\"level\" is a word of https://strange");
+           "\"s:Level\" is a term from https://strange.example/c");
+    expect(DATASET(STRANGE, RULE(",\"level\":3")), "\"level\" is a term from https://strange");
     expect(DATASET(STRANGE, LIMIT("\"gx:Level\"", "\"eq\"", ",\"rightOperand\":\"Gold\"")),
            "\"leftOperand\":\"https://w3id.org/gaia-x/2511#Level\"");
     /* ... of a dataset's own properties those are left out */
@@ -239,7 +242,7 @@ static void test_references(void **state)
     expect(GRAPH(ENTRY("{\"@id\":\"urn:p\"}") ",{\"@id\":\"urn:p\",\"permission\":{\"@id\":"
                                               "\"urn:r\"}},{\"@id\":\"urn:r\",\"action\":\"use\","
                                               "\"duty\":{\"@id\":\"urn:r\"}}"),
-           "urn:p: a rule of it has no action");
+           "urn:p: one of its rules has no action");
 }
 
 /* Each node leads to the next one twice: nothing but its bound ends that. */
@@ -258,7 +261,7 @@ static void test_much_by_little(void **state)
         next[1]++;
     }
     fc_buf_append(&text, "]}", 3);
-    expect((const char *)text.data, "it says more than 16,384 things");
+    expect((const char *)text.data, "it has more than 16,384 values");
     fc_buf_finish(&text);
 }
 
@@ -272,7 +275,7 @@ static void test_depth(void **state)
 #define ONE(right) "{\"leftOperand\":\"count\",\"operator\":\"eq\",\"rightOperand\":" right "}"
     expect(BEFORE(PREFIXES) RULE("") ",\"ex:a\":" DEEP("1") ",\"ex:b\":" DEEP(IN(IN("1"))) AFTER,
            "]}]}]}]}]}]},\"urn:fedcat:propertyLeftOut\":[\"https://ex.example/#b: it is nested too "
-           "deeply to be written (16 levels in all)\"]}");
+           "deeply to be written (the limit is 16 levels)\"]}");
     expect(DATASET(W3C, RULE(",\"constraint\":" BOTH(ONE("[{\"@id\":\"urn:x\"}]")))),
            "\"rightOperand\":[{\"@id\":\"urn:x\"}]");
     expect(DATASET(W3C, RULE(",\"duty\":{\"action\":\"inform\",\"constraint\":" BOTH(

@@ -88,13 +88,13 @@ static void test_several_in_a_file(void **state)
         {"a", "[{\"a\":\"1},\n{\"a\":2}]", "a:1:2 {\"a\":\"1},\n{\"a\":2}\n"},
         {"a", "[{\"a\":\"1\n},{\"a\":2}]", "a:1:2 {\"a\":\"1\n}\na:2:3 {\"a\":2}\n"},
         {"a", "[{\"a\":1},,{\"a\":2},]",
-         "a:1:2 {\"a\":1}\na:1:10! there is a comma too many, or a document is missing\n"
-         "a:1:11 {\"a\":2}\na:1:19! there is a comma too many, or a document is missing\n"},
+         "a:1:2 {\"a\":1}\na:1:10! extra comma or missing document\n"
+         "a:1:11 {\"a\":2}\na:1:19! extra comma or missing document\n"},
         {"a", "[{\"a\":1}, {\"a\":2",
          "a:1:2 {\"a\":1}\na:1:11 {\"a\":2\n"
-         "a:1:17! the array is not closed: is the file cut off?\n"},
+         "a:1:17! the array is not closed: the file may be truncated\n"},
         {"a", "[{\"a\":1}] x",
-         "a:1:2 {\"a\":1}\na:1:11! there is something behind the array's end\n"},
+         "a:1:2 {\"a\":1}\na:1:11! unexpected data after the end of the array\n"},
         {"a", "[1, \"x\"]", "a:1:2 1\na:1:5 \"x\"\n"},
         /* a JWT as JSON hands it on */
         {"a", "\"YQ.Yg.Yw\"\r\n", "a YQ.Yg.Yw\n"},
@@ -269,7 +269,7 @@ static void test_single(void **state)
         {"[{\"a\":1},{\"a\":2}]", NULL, "2 documents in one"},
         {"{\"a\":1}{\"a\":2}", NULL, "2 documents in one"},
         {"[]", NULL, "0 documents"},
-        {"[{\"a\":1},]", NULL, "a comma too many"},
+        {"[{\"a\":1},]", NULL, "extra comma"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

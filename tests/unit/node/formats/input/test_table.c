@@ -60,9 +60,9 @@ static void each_encoding_gives_the_same(void **state)
 static void what_is_no_table_is_told(void **state)
 {
     (void)state;
-    holds(BYTES("PK\3\4\x14"), "this is a workbook: save the table as CSV");
-    holds(BYTES("a\0b;c"), "this is no text");
-    holds(BYTES("a;b\n\"c;d\ne;f\n"), "row 2: a quote is never closed");
+    holds(BYTES("PK\3\4\x14"), "this is a spreadsheet workbook: save the table as CSV");
+    holds(BYTES("a\0b;c"), "this is not a text file");
+    holds(BYTES("a;b\n\"c;d\ne;f\n"), "row 2: unterminated quote");
 }
 
 static void columns_have_letters(void **state)

@@ -113,7 +113,7 @@ static void clearing_house(void **state)
     struct fc_credential_resolver resolver = {documents, from_vectors, NULL};
     struct fc_credential out;
     assert_int_equal(fc_proofs_check(fc_span_str(credential), NULL, &resolver, &out), FC_OK);
-    assert_string_equal(out.why, "its proof covers its \"hash\" and nothing else in it");
+    assert_string_equal(out.why, "its proof covers only its \"hash\"");
     assert_int_equal(out.state, FC_CREDENTIAL_NOT_VERIFIABLE);
     assert_string_equal(out.algorithm, "PS256");
     free(credential);

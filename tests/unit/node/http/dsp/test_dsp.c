@@ -273,7 +273,7 @@ static void test_an_operators_policy(void **state)
     assert_int_equal(
         fc_dsp_policy_default(fc_span_str("{\"@type\":\"Offer\"}"), &out, fault, sizeof fault),
         FC_E_FORMAT);
-    assert_non_null(strstr(fault, "no ODRL offer"));
+    assert_non_null(strstr(fault, "not a valid ODRL offer"));
     assert_int_equal(fc_dsp_policy_default(fc_span_str("{"), &out, fault, sizeof fault), FC_E_JSON);
     assert_int_equal(fc_dsp_policy_load("/nowhere/policy.json", &out, fault, sizeof fault),
                      FC_E_MISSING);

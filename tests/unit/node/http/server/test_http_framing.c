@@ -91,7 +91,7 @@ static void what_all_read_alike_is_taken(void **state)
 
 static void lines_end_in_one_way(void **state)
 {
-    static const char words[] = "ends in CR LF";
+    static const char words[] = "must end in CR LF";
     (void)state;
     REFUSED("GET /v1 HTTP/1.1\nHost: x\r\n\r\n", 400, words);
     REFUSED(GET "Host: x\nA: b\r\n\r\n", 400, words);
@@ -108,14 +108,14 @@ static void lines_end_in_one_way(void **state)
 static void names_and_values_are_plain(void **state)
 {
     (void)state;
-    REFUSED("GET  /v1 HTTP/1.1\r\nHost: x\r\n\r\n", 400, "first line");
-    REFUSED("GET /v1 a HTTP/1.1\r\nHost: x\r\n\r\n", 400, "first line");
-    REFUSED("GET /v1\t HTTP/1.1\r\nHost: x\r\n\r\n", 400, "first line");
-    REFUSED("GE(T /v1 HTTP/1.1\r\nHost: x\r\n\r\n", 400, "first line");
-    REFUSED(POST "Content-Length : 5\r\n\r\n", 400, "field's name");
-    REFUSED(POST " A: 5\r\n\r\n", 400, "field's name");
-    REFUSED(POST ": 5\r\n\r\n", 400, "field's name");
-    REFUSED(POST "A(: 5\r\n\r\n", 400, "field's name");
+    REFUSED("GET  /v1 HTTP/1.1\r\nHost: x\r\n\r\n", 400, "request line must be");
+    REFUSED("GET /v1 a HTTP/1.1\r\nHost: x\r\n\r\n", 400, "request line must be");
+    REFUSED("GET /v1\t HTTP/1.1\r\nHost: x\r\n\r\n", 400, "request line must be");
+    REFUSED("GE(T /v1 HTTP/1.1\r\nHost: x\r\n\r\n", 400, "request line must be");
+    REFUSED(POST "Content-Length : 5\r\n\r\n", 400, "header name");
+    REFUSED(POST " A: 5\r\n\r\n", 400, "header name");
+    REFUSED(POST ": 5\r\n\r\n", 400, "header name");
+    REFUSED(POST "A(: 5\r\n\r\n", 400, "header name");
     REFUSED(POST "A: b\rContent-Length: 5\r\n\r\n", 400, "control character");
     REFUSED(POST "A: b\x7f\r\n\r\n", 400, "control character");
 }
@@ -125,22 +125,25 @@ static void a_body_ends_in_one_way(void **state)
     (void)state;
     REFUSED(POST "Content-Length: 0\r\nContent-Length: 5\r\n\r\n", 400, "one Content-Length");
     REFUSED(POST "Content-Length: 5\r\ncontent-length: 5\r\n\r\n", 400, "one Content-Length");
-    REFUSED(POST "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n", 400, "not both");
-    REFUSED(POST "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n\r\n", 400, "not both");
+    REFUSED(POST "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n", 400,
+            "must not have both");
+    REFUSED(POST "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n\r\n", 400,
+            "must not have both");
     REFUSED(POST "Transfer-Encoding: chunked\r\nTransfer-Encoding: x\r\n\r\n", 400,
             "one Transfer-Encoding");
-    REFUSED(POST "Transfer-Encoding: xchunked\r\n\r\n", 501, "\"chunked\" alone");
-    REFUSED(POST "Transfer-Encoding: gzip, chunked\r\n\r\n", 501, "\"chunked\" alone");
-    REFUSED(POST "Transfer-Encoding: chunked \r\n\r\n", 501, "\"chunked\" alone");
-    REFUSED(POST "Transfer-Encoding:\r\n\r\n", 501, "\"chunked\" alone");
-    REFUSED("POST /v1 HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n", 400, "HTTP/1.0 has no");
+    REFUSED(POST "Transfer-Encoding: xchunked\r\n\r\n", 501, "coding is \"chunked\"");
+    REFUSED(POST "Transfer-Encoding: gzip, chunked\r\n\r\n", 501, "coding is \"chunked\"");
+    REFUSED(POST "Transfer-Encoding: chunked \r\n\r\n", 501, "coding is \"chunked\"");
+    REFUSED(POST "Transfer-Encoding:\r\n\r\n", 501, "coding is \"chunked\"");
+    REFUSED("POST /v1 HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n", 400,
+            "not allowed in HTTP/1.0");
 }
 
 static void a_host_is_named_once(void **state)
 {
     (void)state;
-    REFUSED("GET /v1 HTTP/1.1\r\n\r\n", 400, "names the Host");
-    REFUSED("GET /v1 HTTP/1.2\r\nA: b\r\n\r\n", 400, "names the Host");
+    REFUSED("GET /v1 HTTP/1.1\r\n\r\n", 400, "must have a Host");
+    REFUSED("GET /v1 HTTP/1.2\r\nA: b\r\n\r\n", 400, "must have a Host");
     REFUSED(GET "Host: x\r\nHost: x\r\n\r\n", 400, "one Host");
     REFUSED("GET /v1 HTTP/1.0\r\nHost: x\r\nHOST: y\r\n\r\n", 400, "one Host");
 }

@@ -391,7 +391,7 @@ static void what_was_not_begun_is_never_begun(void **state)
     uint64_t start_us = fc_clock_mono_us();
     assert_int_equal(read_answer(send_question(world), text), 503);
     assert_true(fc_clock_mono_us() - start_us >= PATIENCE_US);
-    assert_non_null(strstr(text, "nothing was begun"));
+    assert_non_null(strstr(text, "the request was not started"));
     assert_non_null(strstr(text, "Retry-After: 5"));
     assert_false(fc_http_serve(world->http, world, answer));
     assert_int_equal(world->served, 0);
@@ -406,7 +406,7 @@ static void what_takes_too_long_is_said_to_be_unfinished(void **state)
     be_daemon(world, 1);
     assert_int_equal(read_answer(fd, text), 504);
     assert_non_null(strstr(text, "\"code\":\"UNFINISHED\""));
-    assert_non_null(strstr(text, "look whether it was done"));
+    assert_non_null(strstr(text, "Check whether it completed"));
     world->slow_us = 0;
     fd = send_question(world); /* the next one is not meant */
     be_daemon(world, 2);
@@ -517,7 +517,7 @@ static void a_stop_answers_those_who_wait(void **state)
     wait_for_questions(world, 1);
     fc_http_stop(world->http, 5000);
     assert_int_equal(read_answer(fd, text), 503);
-    assert_non_null(strstr(text, "is stopping; nothing was begun"));
+    assert_non_null(strstr(text, "is shutting down; the request was not started"));
     assert_int_equal(world->served, 0);
 }
 

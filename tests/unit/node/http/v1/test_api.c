@@ -24,7 +24,7 @@ static void the_node_says_how_it_is(void **state)
         {"GET /v1/peers", NULL, NULL, 200, "{\"peers\":[]}"},
         {"GET /v1/nodes", NULL, NULL, 200, "\"nodes\":["},
         {"GET /v1/sources", NULL, NULL, 200, "{\"sources\":[]}"},
-        {"GET /v1/sources/none", NULL, NULL, 404, "/v1/sources has all"},
+        {"GET /v1/sources/none", NULL, NULL, 404, "see /v1/sources"},
         {"GET /sources", "Accept-Language: de\r\n", NULL, 200, "<h1>Quellen</h1>"},
         {"GET /sources/none", NULL, NULL, 404, "<!doctype html>"},
         {"GET /v1/openapi.json", NULL, NULL, 200, "\"openapi\": \"3.1.0\""},
@@ -43,7 +43,7 @@ static void entries_are_read(void **state)
          "\r\n\r\n{\"id\":\"https://x.example/1\",\"type\":\"x\"}"},
         {"GET /v1/entries?key=https%3A%2F%2Fx.example%2F1", NULL, NULL, 200, "\"type\":\"x\""},
         {"GET /v1/entries?key=https://x.example/2", NULL, NULL, 404, ""},
-        {"GET /v1/entries", NULL, NULL, 400, "\\\"key\\\" takes an entry's IRI"},
+        {"GET /v1/entries", NULL, NULL, 400, "\\\"key\\\" must be an entry's IRI"},
         {"GET /v1/participants/@/entries", NULL, NULL, 200, "https://x.example/1"},
         {"GET /v1/participants/@/entries?limit=0", NULL, NULL, 400, "limit"},
         {"GET /v1/participants/@/entries?after=x", NULL, NULL, 400, "after"},
@@ -68,7 +68,7 @@ static void participants_and_records_are_read(void **state)
         {"GET /v1/participants", NULL, NULL, 200, "\"name\":\"Nimbus Cloud\""},
         {"GET /v1/participants/@", NULL, NULL, 200, "\"name\":\"Nimbus Cloud\""},
         {"GET /v1/participants/" ZEROS, NULL, NULL, 404, ""},
-        {"GET /v1/participants/Nimbus", NULL, NULL, 400, "/v1/participants lists them"},
+        {"GET /v1/participants/Nimbus", NULL, NULL, 400, "listed by /v1/participants"},
         {"GET /v1/participants/@/history", NULL, NULL, 200, "\"version\":\"1.1\""},
         {"GET /v1/participants/@/history?below=1.1", NULL, NULL, 200, "[]"},
         {"GET /v1/participants/@/history?below=x", NULL, NULL, 400, "below"},
@@ -92,7 +92,7 @@ static void searches_are_answered(void **state)
         {"GET /v1/search?facets=state", NULL, NULL, 200, "\"value\":\"active\""},
         {"GET /v1/search?facets=colour", NULL, NULL, 400, "facets"},
         {"GET /v1/search?limit=many", NULL, NULL, 400,
-         "\\\"limit\\\" takes a whole number up to 200"},
+         "\\\"limit\\\" must be an integer from 0 to 200"},
         {"GET /v1/search?limit=201", NULL, NULL, 400, "limit"},
         {"GET /v1/search?sort=size", NULL, NULL, 400, "sort"},
         {"GET /v1/search?next=x", NULL, NULL, 400, ""},
@@ -101,7 +101,7 @@ static void searches_are_answered(void **state)
         {"GET /v1/search.atom?country=Frankrich", NULL, NULL, 400, "not \\\"Frankrich\\\""},
         {"GET /v1/search?participant=nimbus", NULL, NULL, 200, "\"page\":\"/entry/"},
         {"GET /v1/search?participant=alpha", NULL, NULL, 200, "\"total\":0"},
-        {"GET /v1/search?type=x", NULL, NULL, 400, "\"type\\\" here: this takes kind, "},
+        {"GET /v1/search?type=x", NULL, NULL, 400, "\"type\\\". Supported parameters: kind, "},
         /* told as far as there is room, and no half of a character */
         {"GET /v1/search?x\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9"
          "\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9=1",
@@ -190,8 +190,8 @@ static void writing_takes_a_token_and_a_document(void **state)
 static void what_was_signed_elsewhere_is_looked_at(void **state)
 {
     static const struct running_case cases[] = {
-        {"POST /v1/deltas", NULL, "no delta", 400, "no signed delta"},
-        {"POST /v1/records", NULL, "no record", 400, "no record"},
+        {"POST /v1/deltas", NULL, "no delta", 400, "not a signed delta"},
+        {"POST /v1/records", NULL, "no record", 400, "not a record"},
         {"POST /v1/applications", NULL, "no record", 400, ""},
         {"POST /v1/records", NULL, NULL, 400, ""},
     };
@@ -210,12 +210,12 @@ static void what_was_signed_elsewhere_is_taken_in(void **state)
         int status;
         const char *says;
     } rows[] = {
-        {"/v1/deltas", "prepared", 400, "prepared, not signed"},
+        {"/v1/deltas", "prepared", 400, "prepared but not signed"},
         {"/v1/deltas", "signed", 200, "\"version\":\"1."},
         {"/v1/records", "cert.fcr", 200, "\"type\":\"certificate\""},
         {"/v1/records", "app.fcr", 400, ""},
         {"/v1/applications", "cert.fcr", 400, ""},
-        {"/v1/applications", "app.fcr", 202, "It waits for the governors"},
+        {"/v1/applications", "app.fcr", 202, "is waiting for the governors"},
     };
     static const struct running_case after[] = {
         {"GET /v1/entries?key=https://x.example/more", NULL, NULL, 200, "\"type\":\"x\""},

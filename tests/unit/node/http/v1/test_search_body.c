@@ -99,40 +99,40 @@ static void test_faults(void **state)
     static const struct {
         const char *json, *words;
     } cases[] = {
-        {"", "no JSON"},
-        {"[]", "A search is an object"},
-        {"{\"kind\":\"service\"}", "no member \"kind\""},
-        {"{\"q\":7}", "\"q\" takes a text"},
-        {"{\"clauses\":{}}", "is a list"},
-        {"{\"clauses\":[{\"any\":[]}]}", "one term or more"},
-        {"{\"clauses\":[{\"all\":[]}]}", "no member \"all\""},
+        {"", "not valid JSON"},
+        {"[]", "A search must be an object"},
+        {"{\"kind\":\"service\"}", "unknown member \"kind\""},
+        {"{\"q\":7}", "\"q\" must be a string"},
+        {"{\"clauses\":{}}", "must be an array"},
+        {"{\"clauses\":[{\"any\":[]}]}", "one or more terms"},
+        {"{\"clauses\":[{\"all\":[]}]}", "unknown member \"all\""},
         {"{\"clauses\":[{\"any\":[{\"value\":\"x\"}],\"not\":\"no\"}]}", "true or false"},
         {"{\"clauses\":[{\"any\":[{\"field\":\"colour\",\"value\":\"red\"}]}]}",
-         "no field \"colour\""},
+         "Unknown field \"colour\""},
         {"{\"clauses\":[{\"any\":[{\"value\":\"x\",\"match\":\"like\"}]}]}", "phrase or equal"},
         {"{\"clauses\":[{\"any\":[{\"value\":\"--\"}]}]}", "no letter or digit"},
-        {"{\"clauses\":[{\"any\":[{\"field\":\"name\"}]}]}", "\"value\" takes a text"},
+        {"{\"clauses\":[{\"any\":[{\"field\":\"name\"}]}]}", "\"value\" must be a string"},
         {"{\"clauses\":[{\"any\":[{\"field\":\"kind\",\"match\":\"prefix\",\"value\":\"did\"}]}]}",
-         "not matched like that"},
+         "this kind of match"},
         {"{\"clauses\":[{\"any\":[{\"field\":\"valid-until\",\"value\":\"2026-01-01\"}]}]}",
-         "no member \"value\""},
+         "unknown member \"value\""},
         {"{\"clauses\":[{\"any\":[{\"field\":\"valid-until\"}]}]}", "\"from\", \"to\" or both"},
         {"{\"clauses\":[{\"any\":[{\"field\":\"valid-until\",\"to\":\"soon\"}]}]}", "2026-12-31"},
         {"{\"clauses\":[{\"any\":[{\"match\":\"phrase\",\"value\":\"a b\"},{\"value\":\"c\"}]}]}",
-         "only term of its clause"},
-        {"{\"chosen\":{\"colour\":[\"red\"]}}", "no member \"colour\""},
-        {"{\"chosen\":{\"kind\":[]}}", "one value or more"},
-        {"{\"chosen\":{\"kind\":[\"servce\"]}}", "\"kind\" is one of service, data-service"},
+         "only term in its clause"},
+        {"{\"chosen\":{\"colour\":[\"red\"]}}", "unknown member \"colour\""},
+        {"{\"chosen\":{\"kind\":[]}}", "one or more values"},
+        {"{\"chosen\":{\"kind\":[\"servce\"]}}", "\"kind\" must be one of service, data-service"},
         {"{\"clauses\":[{\"any\":[{\"field\":\"state\",\"value\":\"actve\"}]}]}",
-         "is one of active"},
+         "must be one of active"},
         {"{\"chosen\":{\"country\":[\"Germny\"]}}", "Polska, not \"Germny\""},
-        {"{\"facets\":[\"all\",\"kind,state\"]}", "\"facets\" takes"},
-        {"{\"limit\":201}", "up to 200"},
-        {"{\"limit\":-1}", "up to 200"},
-        {"{\"offset\":10001}", "up to 10000"},
-        {"{\"facet_values\":101}", "up to 100"},
-        {"{\"sort\":\"price\"}", "\"sort\" takes"},
-        {"{\"cursor\":\"00\",\"offset\":1}", "do not go together"},
+        {"{\"facets\":[\"all\",\"kind,state\"]}", "\"facets\" accepts"},
+        {"{\"limit\":201}", "from 0 to 200"},
+        {"{\"limit\":-1}", "from 0 to 200"},
+        {"{\"offset\":10001}", "from 0 to 10000"},
+        {"{\"facet_values\":101}", "from 0 to 100"},
+        {"{\"sort\":\"price\"}", "\"sort\" must be"},
+        {"{\"cursor\":\"00\",\"offset\":1}", "cannot be combined"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -164,7 +164,7 @@ static void test_bounds(void **state)
         snprintf(json + len, sizeof json - len, "]}]}");
         assert_int_equal(read_body(json), more ? FC_E_BOUND : FC_OK);
     }
-    assert_non_null(strstr(fault, "Too much is asked at once"));
+    assert_non_null(strstr(fault, "The search is too complex"));
 }
 
 static void facets_are_listed(void **state)

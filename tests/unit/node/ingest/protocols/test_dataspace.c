@@ -194,7 +194,7 @@ static void an_answer_is_read(void **state)
                                      fc_span_str("{\"@type\":\"CatalogError\",\"code\":\"1\"}"),
                                      fault, sizeof fault),
                      FC_E_FORMAT);
-    assert_string_equal(fault, "it is no catalogue of the Dataspace Protocol");
+    assert_string_equal(fault, "the response is not a Dataspace Protocol catalogue");
     fc_catalogue_finish(&catalogue);
 }
 

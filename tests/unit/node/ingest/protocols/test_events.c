@@ -123,7 +123,7 @@ static void what_was_not_announced_is_no_page(void **state)
     const struct fc_source_page page = page_of("https://p.example/1#sha256:" ZEROS, OFFER("a"));
     (void)state;
     assert_int_equal(fc_events_harvester.read(&catalogue, &page, fault, sizeof fault), FC_E_FORMAT);
-    assert_string_equal(fault, "what is there does not hash to gx:integrity");
+    assert_string_equal(fault, "the downloaded credential does not match gx:integrity");
     fc_catalogue_finish(&catalogue);
 }
 
