@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 enum {
-    BLOCK_BYTES = 16 * 1024,         /* the first one; each has room for as much as all before it */
-    GROWTH_BYTES = 64 * 1024 * 1024, /* but no more than that */
+    BLOCK_BYTES = 16 * 1024, /* the first block; each later one is as large as all before it */
+    GROWTH_BYTES = 64 * 1024 * 1024, /* up to this size */
     KEPT_BYTES = 1024 * 1024,
 };
 
@@ -27,7 +27,7 @@ static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
     room = room < GROWTH_BYTES ? room : GROWTH_BYTES;
     room = room < size ? size : room;
     if (arena->bound > 0 && room > arena->bound - arena->held)
-        room = size; /* the last ones are as large as they must be */
+        room = size; /* near the limit, a block is only as large as needed */
     if (arena->bound > 0 && room > arena->bound - arena->held) {
         arena->full = true;
         return NULL;

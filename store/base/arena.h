@@ -1,4 +1,4 @@
-/* Memory that is taken bit by bit and goes at once. */
+/* Arena allocator: many small allocations that are freed all at once. */
 #ifndef FC_STORE_ARENA_H
 #define FC_STORE_ARENA_H
 
@@ -6,24 +6,24 @@
 
 #include "store/base/bytes.h"
 
-/* Where blocks come from. */
+/* The allocator that supplies the arena's blocks. */
 struct fc_arena_source {
     void *(*take)(size_t bytes);
     void (*give)(void *block, size_t bytes);
-    void (*rest)(void *block, size_t bytes); /* it is full: most of it is seldom needed at once */
+    void (*rest)(void *block, size_t bytes); /* hint: the block is full and mostly idle */
 };
 struct fc_arena_block;
 struct fc_arena { /* all zero is empty */
     struct fc_arena_block *blocks;
-    uint8_t *at, *end;                    /* what is free in the newest of them */
-    size_t held;                          /* bytes, in all blocks */
-    size_t bound;                         /* how many it may hold; 0: any number */
-    bool full;                            /* it would have had to hold more */
+    uint8_t *at, *end;                    /* free space in the newest block */
+    size_t held;                          /* bytes in all blocks */
+    size_t bound;                         /* the limit on those bytes; 0: none */
+    bool full;                            /* an allocation exceeded the limit */
     const struct fc_arena_source *source; /* NULL: the heap */
 };
 
-void *fc_arena_take_more(struct fc_arena *arena, size_t size); /* for the next one alone */
-/* Aligned for anything, not cleared. NULL: no memory, or the bound is reached. */
+void *fc_arena_take_more(struct fc_arena *arena, size_t size); /* used only by fc_arena_take */
+/* Aligned for any type, not cleared. NULL: out of memory, or the limit is reached. */
 static inline void *fc_arena_take(struct fc_arena *arena, size_t size)
 {
     size = (size + alignof(max_align_t) - 1) / alignof(max_align_t) * alignof(max_align_t);
@@ -32,13 +32,13 @@ static inline void *fc_arena_take(struct fc_arena *arena, size_t size)
     arena->at += size;
     return arena->at - size;
 }
-/* Why there was none. */
+/* Why an allocation failed. */
 FC_MUST_USE static inline enum fc_err fc_arena_fault(const struct fc_arena *arena)
 {
     return arena->full ? FC_E_BOUND : FC_E_NOMEM;
 }
-/* Takes all of it back; one block is kept for what comes next. */
+/* Frees all allocations; one block is kept for reuse. */
 void fc_arena_clear(struct fc_arena *arena);
-void fc_arena_finish(struct fc_arena *arena); /* frees; the arena is empty after */
+void fc_arena_finish(struct fc_arena *arena); /* frees everything and leaves the arena empty */
 
 #endif

@@ -80,7 +80,7 @@ void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const vo
     }
 }
 
-/* nil or a run of at least one byte: an empty one would be a second way to say nil. */
+/* nil or at least one byte: an empty value would be a second encoding of nil. */
 static struct fc_span get_optional(struct fc_unpack *in, size_t run_bytes, uint64_t max)
 {
     if (fc_unpack_nil(in))

@@ -4,8 +4,8 @@
 
 #include "store/base/bytes.h"
 
-/* Appends `text` with its %XX read; with `plus`, '+' is a space. FC_E_FORMAT for a broken escape or
- * a NUL; FC_E_NOMEM. */
+/* Appends `text` with %XX decoded; with `plus`, '+' is a space. FC_E_FORMAT for an invalid escape
+ * or a NUL; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out);
 /* Appends `text` with all but unreserved characters (RFC 3986, 2.3) escaped. */
 void fc_percent_encode(struct fc_span text, struct fc_buf *out);

@@ -1,4 +1,4 @@
-/* SHA-384 (FIPS 180-4), which some proofs over statements are made with. */
+/* SHA-384 (FIPS 180-4), which some Data Integrity proofs use. */
 #ifndef FC_STORE_SHA384_H
 #define FC_STORE_SHA384_H
 

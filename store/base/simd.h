@@ -1,4 +1,4 @@
-/* Sixteen bytes looked at together, where texts are read through. */
+/* SIMD helpers for scanning text sixteen bytes at a time. */
 #ifndef FC_STORE_BASE_SIMD_H
 #define FC_STORE_BASE_SIMD_H
 
@@ -14,7 +14,7 @@ static inline fc_simd fc_simd_at(const void *bytes)
     return out;
 }
 
-/* Where the first byte is that is not zero, of a comparison's result; 16: nowhere. */
+/* The index of the first non-zero byte in a comparison result; 16 if there is none. */
 static inline unsigned fc_simd_first(fc_simd found)
 {
     uint64_t halves[2];
@@ -30,8 +30,8 @@ static inline unsigned fc_simd_first(fc_simd found)
     return (halves[0] ? 0 : 8) + bit / 8;
 }
 
-/* From `at` on, to the first byte that a text of JSON cannot have as it is: a quote, a backslash or
- * a control. Stops short of it within the last sixteen before `end`. */
+/* Skips from `at` to the first byte that a JSON string must escape: a quote, a backslash or a
+ * control character. May stop early within the last sixteen bytes before `end`. */
 static inline const uint8_t *fc_simd_skip_plain(const uint8_t *at, const uint8_t *end)
 {
     for (unsigned step = 16; step == 16 && end - at >= 16; at += step) {

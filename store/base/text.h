@@ -1,4 +1,4 @@
-/* Rules for text that is signed or sent. */
+/* Validation of strings that are signed or sent to peers. */
 #ifndef FC_STORE_TEXT_H
 #define FC_STORE_TEXT_H
 

@@ -15,8 +15,8 @@ enum {
 struct following {
     struct fc_activity_log log;
     struct fc_activity_place *place;
-    struct fc_buf hold, told; /* behind an entry, and behind what was told of its key */
-    uint32_t left;            /* entries to look at */
+    struct fc_buf hold, told; /* lookups of an entry and of its key's last activity */
+    uint32_t left;            /* entries left to examine */
 };
 
 static struct fc_txn *txn(const struct following *f)
@@ -28,7 +28,7 @@ static struct fc_txn *txn(const struct following *f)
 
 enum sight {
     GONE,
-    COMING,   /* its content is on its way */
+    COMING,   /* its content has not arrived yet */
     WITHHELD, /* by a takedown, which may be lifted */
     SHOWN,
 };
@@ -55,7 +55,7 @@ static struct fc_activity_key awaited_key(const struct fc_hash *participant,
 
 struct heir {
     struct following *f;
-    struct fc_hash but; /* whose entry went */
+    struct fc_hash but; /* whose entry was removed */
     struct fc_activity_last *next;
 };
 
@@ -71,7 +71,8 @@ static enum fc_err find_heir(void *ctx, const struct fc_hash *participant,
     return FC_E_AGAIN;
 }
 
-/* What told of a key is gone: another's entry under it takes its place, if there is one. */
+/* The entry that represented a key is gone: another participant's entry under that key replaces it,
+ * if there is one. */
 static enum fc_err tell_end(struct following *f, const struct fc_activity_last *before)
 {
     struct fc_activity_last next = *before;
@@ -94,7 +95,8 @@ static enum fc_err tell_shown(struct following *f, const struct fc_hash *partici
                                                  .key = entry->key}};
     if (!before || before->activity.kind == FC_ACTIVITY_DELETE)
         return fc_activity_tell(&f->log, &next, before);
-    /* Who was first goes on speaking for a key, so that nobody hides another's entry. */
+    /* The first publisher of a key keeps representing it, so that nobody can hide another's entry.
+     */
     if (!fc_hash_eq(&before->activity.participant, participant))
         return before->shared ? FC_OK : fc_activity_share(&f->log, before);
     if (before->activity.version == entry->version)
@@ -111,7 +113,7 @@ static enum fc_err await(const struct following *f, const struct fc_hash *partic
     return fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span("", 0));
 }
 
-/* Nothing is told of a part: the entry that names it changes with it. */
+/* Parts are not logged: the entry that refers to a part changes with it. */
 static enum fc_err look_at_part(struct following *f, const struct fc_hash *participant,
                                 const struct fc_entry *part)
 {
@@ -119,7 +121,7 @@ static enum fc_err look_at_part(struct following *f, const struct fc_hash *parti
     return seen == COMING || seen == WITHHELD ? await(f, participant, &part->key_hash) : FC_OK;
 }
 
-/* A part that was not here when its whole was told: that has more to it now. */
+/* A part that arrived after its main entry was logged: log an update of the main entry. */
 static enum fc_err tell_whole(struct following *f, const struct fc_hash *participant,
                               const struct fc_entry *part)
 {
@@ -134,7 +136,7 @@ static enum fc_err tell_whole(struct following *f, const struct fc_hash *partici
     return fc_activity_tell(&f->log, &next, &before);
 }
 
-/* Tells what is new about a participant's entry; NULL: it is not there. */
+/* Logs any change to a participant's entry; NULL: the entry does not exist. */
 static enum fc_err look(struct following *f, const struct fc_hash *participant,
                         const struct fc_hash *key_hash, const struct fc_entry *entry)
 {
@@ -159,7 +161,7 @@ static enum fc_err look(struct following *f, const struct fc_hash *participant,
     return speaks ? tell_end(f, &before) : FC_OK;
 }
 
-/* An entry as it is held now. FC_E_MISSING, FC_E_CORRUPT. */
+/* Loads the current entry. FC_E_MISSING, FC_E_CORRUPT. */
 static enum fc_err find(struct following *f, const struct fc_hash *participant,
                         const struct fc_hash *key_hash, struct fc_entry *entry)
 {
@@ -176,7 +178,7 @@ static enum fc_err look_up(struct following *f, const struct fc_hash *participan
     struct fc_entry entry;
     enum fc_err err = find(f, participant, key_hash, &entry);
     if (err != FC_OK && err != FC_E_MISSING)
-        return err == FC_E_CORRUPT ? FC_OK : err; /* verify finds it */
+        return err == FC_E_CORRUPT ? FC_OK : err; /* verification reports it */
     return look(f, participant, key_hash, err == FC_OK ? &entry : NULL);
 }
 
@@ -196,7 +198,7 @@ static void want_review(struct following *f)
 
 /* -- one feed ---------------------------------------------------------------------------------- */
 
-/* Which of its versions a participant's standing shows; another value, another view. */
+/* Identifies which of a participant's versions are visible; it changes when the view does. */
 static uint64_t standing_of(const struct fc_replica *replica, const struct fc_hash *participant)
 {
     struct fc_participant who;
@@ -213,7 +215,7 @@ static struct fc_activity_key feed_key(const struct fc_hash *participant)
     return fc_activity_key('f', fc_span(participant->b, sizeof participant->b));
 }
 
-struct known { /* of a feed: as it was when it was read */
+struct known { /* a feed's state when it was last read */
     uint32_t generation;
     fc_version version;
     uint64_t standing;
@@ -246,7 +248,7 @@ static enum fc_err known_put(const struct following *f, const struct fc_activity
                      fc_span(value, sizeof value));
 }
 
-/* Begins with a feed, where anything is new about it. */
+/* Starts reading a feed if it has changed. */
 static enum fc_err enter(struct following *f, const struct fc_hash *participant)
 {
     struct fc_activity_place *place = f->place;
@@ -262,15 +264,15 @@ static enum fc_err enter(struct following *f, const struct fc_hash *participant)
         want_sweep(f);
         return fc_kv_del(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key));
     }
-    if (err != FC_OK || row.feed.damaged) /* what is damaged is fetched again, and comes anew */
+    if (err != FC_OK ||
+        row.feed.damaged) /* a damaged feed is fetched again and gets a new arrival */
         return err == FC_E_MISSING ? FC_OK : err;
     const struct fc_feed *feed = &row.feed;
     uint64_t standing = standing_of(f->log.replica, participant);
     bool same = followed && known.generation == feed->generation && known.standing == standing;
     if (same && known.version == feed->version)
         return FC_OK;
-    /* Changes of another incarnation, and deletions from before those that are kept, left no trace.
-     */
+    /* Changes in another incarnation, and deletions older than those retained, left no trace. */
     bool traced = same && known.version >= feed->deletes_from && known.version < feed->version &&
                   fc_version_incarnation(known.version) == fc_version_incarnation(feed->version);
     if (followed && !traced)
@@ -285,7 +287,7 @@ static enum fc_err enter(struct following *f, const struct fc_hash *participant)
     return FC_OK;
 }
 
-/* Goes on through a feed's entries, by key. */
+/* Continues through a feed's entries in key order. */
 static enum fc_err read_whole(struct following *f, bool *through)
 {
     struct fc_activity_place *place = f->place;
@@ -308,7 +310,7 @@ static enum fc_err read_whole(struct following *f, bool *through)
     return fc_kv_scan_end(&scan);
 }
 
-/* Goes on through what came, or went, above a version. */
+/* Continues through the entries added or deleted after a version. */
 static enum fc_err read_since(struct following *f, enum fc_table table, bool *through)
 {
     struct fc_activity_place *place = f->place;
@@ -334,7 +336,7 @@ static enum fc_err go_on_with_feed(struct following *f)
     bool through = false;
     enum fc_err err = fc_replica_row_seen(f->log.replica, &place->participant, &row);
     if (err == FC_E_MISSING || (err == FC_OK && row.feed.generation != place->generation)) {
-        place->at = FC_ACTIVITY_IDLE; /* it is another one now, and not noted as known */
+        place->at = FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
         return enter(f, &place->participant);
     }
     if (err == FC_OK && place->at == FC_ACTIVITY_WHOLE)
@@ -378,7 +380,8 @@ static enum fc_err take_record(struct following *f, const struct fc_arrival *arr
     case FC_RECORD_CHARTER:
     case FC_RECORD_CARRY:
     case FC_RECORD_REVOCATION:
-    case FC_RECORD_EVIDENCE: /* others may speak now, and whole feeds may have gone */
+    case FC_RECORD_EVIDENCE: /* other entries may now represent a key, and whole feeds may be gone
+                              */
         want_review(f);
         want_sweep(f);
         return FC_OK;
@@ -402,7 +405,7 @@ static enum fc_err keep_arrival(void *ctx, const struct fc_arrival *arrival)
     return next->record.failed ? FC_E_NOMEM : FC_E_AGAIN;
 }
 
-/* *idle: nothing has arrived that was not seen. */
+/* *idle: there are no unprocessed arrivals. */
 static enum fc_err take_arrival(struct following *f, bool *idle)
 {
     struct fc_activity_mark *mark = &f->log.mark;
@@ -411,7 +414,7 @@ static enum fc_err take_arrival(struct following *f, bool *idle)
     if (err == FC_E_AGAIN)
         err = take_record(f, &next.arrival);
     *idle = !next.some;
-    /* A feed that is not through when this process ends is entered again by its arrival. */
+    /* If the process exits before a feed is finished, its arrival is processed again. */
     if (err == FC_OK && next.some && f->place->at == FC_ACTIVITY_IDLE)
         mark->arrival = next.arrival.index;
     else if (err == FC_OK && next.some)
@@ -421,10 +424,10 @@ static enum fc_err take_arrival(struct following *f, bool *idle)
     return err;
 }
 
-/* Enters the next feed of all. */
+/* Starts on the next feed of a full scan. */
 static enum fc_err review(struct following *f)
 {
-    uint8_t above[33] = {0}; /* a byte more than a key: just above it */
+    uint8_t above[33] = {0}; /* one byte longer than a key: sorts just after it */
     struct fc_kv_cursor *cursor = NULL;
     struct fc_replica_row row;
     memcpy(above, f->place->reviewed.b, 32);
@@ -442,7 +445,7 @@ static enum fc_err review(struct following *f)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Rows of one kind, from above a place on: copies the next one's key. *some: there is one. */
+/* Copies the key of the next row of one kind after a position. *some: there is one. */
 static enum fc_err next_row(const struct following *f, const struct fc_activity_key *after,
                             struct fc_activity_key *next, bool *some)
 {
@@ -458,7 +461,7 @@ static enum fc_err next_row(const struct following *f, const struct fc_activity_
     return fc_kv_scan_end(&scan);
 }
 
-/* Looks at all keys that something was told of, for entries that are not there any more. */
+/* Scans all logged keys for entries that no longer exist. */
 static enum fc_err sweep(struct following *f)
 {
     struct fc_hash *at = &f->place->swept;
@@ -486,7 +489,7 @@ static enum fc_err sweep(struct following *f)
     return err;
 }
 
-/* Looks again at entries whose content was not here; some at a time, around and around. */
+/* Rechecks entries whose content was missing, a few at a time, round-robin. */
 static enum fc_err look_for_awaited(struct following *f)
 {
     struct fc_hash *at = f->place->awaited;
@@ -519,9 +522,9 @@ static enum fc_err look_for_awaited(struct following *f)
 
 /* -- all of it --------------------------------------------------------------------------------- */
 
-/* After a restore or a repair, anything may have changed; and what was told since is lost: readers
- * who have read a part to its end would not look there again. Once a day all is looked at in any
- * case, for what changes without an arrival. */
+/* After a restore or a repair, anything may have changed, and later activities are lost: clients
+ * that have read a part to its end would not read it again. A full scan also runs once a day, to
+ * find changes that have no arrival. */
 static void notice_changes(struct following *f)
 {
     struct fc_activity_mark *mark = &f->log.mark;

@@ -8,7 +8,7 @@
 enum {
     PART_ACTIVITIES = 100,
     VOLUME_PARTS = 100,
-    STEP_US = 10, /* between two activities at least: a hundred share a millisecond */
+    STEP_US = 10, /* minimum gap between activities: a hundred per millisecond */
 };
 #define DELETIONS_KEPT        (1024u * 1024)
 #define DELETION_KEPT_SECONDS ((uint64_t)365 * 24 * 3600)
@@ -142,8 +142,8 @@ void fc_activity_break(struct fc_activity_log *log)
     log->mark.in_volume = VOLUME_PARTS;
 }
 
-/* Parts begin with a millisecond, for readers who count no finer: the one at hand goes on until the
- * next has begun. */
+/* Parts start on a millisecond boundary, for clients with no finer resolution: the current part
+ * continues until the next boundary. */
 static enum fc_err make_room(struct fc_activity_log *log, uint64_t time_us)
 {
     struct fc_activity_mark *mark = &log->mark;
@@ -270,7 +270,7 @@ static enum fc_err read_activities(struct fc_txn *txn, const struct fc_activity_
         if (scan.err == FC_OK)
             scan.err = each(ctx, &last.activity);
         else if (scan.err == FC_E_MISSING || scan.err == FC_E_CORRUPT)
-            scan.err = FC_OK; /* one that is damaged must not hide the others */
+            scan.err = FC_OK; /* a damaged row must not hide the others */
     }
     fc_buf_finish(&hold);
     return fc_kv_scan_end(&scan);

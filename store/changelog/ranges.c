@@ -1,4 +1,4 @@
-/* Parts and volumes: where they begin, and where nothing is left in them. */
+/* Changelog ranges: finding parts and volumes, and pruning empty ones. */
 #include "store/changelog/internal.h"
 
 static char letter(enum fc_activity_level level)
@@ -6,7 +6,7 @@ static char letter(enum fc_activity_level level)
     return level == FC_ACTIVITY_VOLUME ? 'v' : 'p';
 }
 
-/* Where the first range from `from_ms` on begins; UINT64_MAX: there is none. */
+/* The start of the first range at or after `from_ms`; UINT64_MAX: there is none. */
 static enum fc_err next_start(struct fc_txn *txn, char kind, uint64_t from_ms, uint64_t *start_ms)
 {
     struct fc_activity_key from = fc_activity_time_key(kind, from_ms);
@@ -66,8 +66,8 @@ enum fc_err fc_activity_range_at(struct fc_replica *replica, enum fc_activity_le
 
 struct pruning {
     struct fc_txn *txn;
-    char within;   /* whose rows keep a range, */
-    uint64_t unit; /* and in how many of which they count a millisecond */
+    char within;   /* the row kind that keeps a range alive, */
+    uint64_t unit; /* and its time units per millisecond */
     char kind;
 };
 
@@ -75,7 +75,7 @@ static enum fc_err prune_range(void *ctx, const struct fc_activity_range *range)
 {
     const struct pruning *pruning = ctx;
     uint64_t next;
-    if (range->to_ms == UINT64_MAX) /* it grows */
+    if (range->to_ms == UINT64_MAX) /* the last range still grows */
         return FC_OK;
     enum fc_err err =
         next_start(pruning->txn, pruning->within, range->from_ms * pruning->unit, &next);

@@ -36,8 +36,8 @@ static bool wanted(const struct roll *roll, const struct slot *carry)
     return false;
 }
 
-/* Anyone can write a list. One that a held charter commits to is taken; a few may come before the
- * next charter, and those whose turn has passed make room. */
+/* Anyone can write a list. One that a stored charter commits to is accepted; a few may arrive
+ * before the next charter, and outdated ones are evicted. */
 enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot,
                                 struct slot **displaced)
 {

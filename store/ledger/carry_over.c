@@ -1,10 +1,10 @@
-/* What a next charter carries over. */
+/* Carry-over: selects the records that the next charter keeps in force. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/ledger/priv.h"
 
-/* A later certificate says all that this one does, and no recovery extends it. */
+/* A later certificate fully supersedes this one, and no recovery extends it. */
 static bool is_renewed(const struct party *party, const struct slot *slot)
 {
     const struct fc_certificate *old = &slot->fact->held.certificate;
@@ -21,7 +21,7 @@ static bool is_renewed(const struct party *party, const struct slot *slot)
     return renewed && slot->lined;
 }
 
-/* Nothing rests on it. A recovery counts with the certificate that it extends. */
+/* Nothing depends on it. A recovery is counted with the certificate that it extends. */
 static bool is_spare(const struct roll *roll, const struct slot *slot)
 {
     const struct fc_held *held = &slot->fact->held;
@@ -43,7 +43,7 @@ static size_t signed_under(const struct roll *roll, const struct fc_held *held)
 
 struct carried {
     struct fc_hash hash;
-    size_t since; /* the version of the charter that it was signed under; 0: it must come along */
+    size_t since; /* the charter version it was signed under; 0: it must be carried over */
 };
 
 static int by_age(const void *a, const void *b)

@@ -1,6 +1,6 @@
 #include "store/ledger/frozen.h"
 
-/* Signed after the place where a later incarnation began, or in one that came to nothing. */
+/* Signed after the version where a later incarnation began, or in an abandoned incarnation. */
 static bool is_lost(const struct fc_freeze *freeze, fc_version version)
 {
     uint16_t incarnation = fc_version_incarnation(version);

@@ -1,4 +1,4 @@
-/* Who signed a record. */
+/* Signer lookup: who signed a record. */
 #include "store/ledger/priv.h"
 
 bool fc_ledger_verify(const struct roll *roll, const struct fc_record *record,

@@ -1,4 +1,4 @@
-/* What replicas find in a struct fc_shared. */
+/* Memoisation internals: the layout of struct fc_shared, which replicas share. */
 #ifndef FC_STORE_MEMO_INTERNAL_H
 #define FC_STORE_MEMO_INTERNAL_H
 

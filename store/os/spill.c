@@ -10,7 +10,7 @@
 
 #include "store/os/file.h"
 
-/* -1: there is none. */
+/* Returns -1 on failure. */
 static int make_file(void)
 {
     const char *given = getenv("TMPDIR"), *folder = given && *given ? given : "/var/tmp";
@@ -18,14 +18,14 @@ static int make_file(void)
     char *path = NULL;
     if (fd >= 0 || asprintf(&path, "%s/fedcat-XXXXXX", folder) < 0)
         return fd;
-    fd = mkostemp(path, O_CLOEXEC); /* some file systems make none without a name */
+    fd = mkostemp(path, O_CLOEXEC); /* some file systems do not support unnamed files */
     if (fd >= 0)
         (void)unlink(path);
     free(path);
     return fd;
 }
 
-/* Its blocks are set aside at once: a disk that is full later would end the process. */
+/* Allocate the blocks now: a disk that fills up later would kill the process. */
 static void *map(size_t bytes)
 {
     void *memory = MAP_FAILED;
@@ -34,15 +34,15 @@ static void *map(size_t bytes)
         memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     if (fd >= 0)
         close(fd);
-    if (memory == MAP_FAILED) /* shared as well, so that it may rest */
+    if (memory == MAP_FAILED) /* also shared, so that its pages can be released */
         memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     return memory == MAP_FAILED ? NULL : memory;
 }
 
 enum { PAGE_BYTES = 2 * 1024 * 1024 };
 
-/* Memory of the process in pages of 2 MiB, where the kernel has them, and the rest in small ones: a
- * fault for every 4 KiB takes a tenth of the time that a graph does. */
+/* Anonymous memory in 2 MiB huge pages where available, and the remainder in small pages: with 4
+ * KiB pages, page faults take a tenth of the time spent on a graph. */
 static void *take_pages(size_t bytes)
 {
     const size_t small = 4096;
@@ -144,7 +144,7 @@ enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes)
     return err;
 }
 
-/* How much more a stream has, where it is a file; else 0. */
+/* The bytes left in a stream if it is a file; else 0. */
 static size_t left_of(FILE *in)
 {
     struct stat about;

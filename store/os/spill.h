@@ -1,6 +1,7 @@
-/* Memory for what may be larger than the machine's. Up to FC_SPILL_BYTES it is the process's own;
- * what is larger lies in a file without a name, in $TMPDIR or else /var/tmp, of which the kernel
- * holds as much as it has room for. Where there is no room for such a file, memory has to do. */
+/* Spill-to-disk allocator, for data that may exceed physical memory. Allocations up to
+ * FC_SPILL_BYTES are ordinary memory; larger ones are mapped from an unnamed file in $TMPDIR
+ * (default /var/tmp), which the kernel pages in and out. If that file cannot be created, ordinary
+ * memory is used. */
 #ifndef FC_STORE_OS_SPILL_H
 #define FC_STORE_OS_SPILL_H
 
@@ -10,39 +11,39 @@
 
 enum { FC_SPILL_BYTES = 32 * 1024 * 1024 };
 
-/* Cleared. NULL: there is none. */
+/* Zero-filled. NULL: out of memory. */
 void *fc_spill_alloc(size_t bytes);
-/* Keeps what is in it; what comes behind is not cleared. `before`: how many bytes it has; 0: none,
- * and `memory` is NULL. NULL: there is none, and it is as it was. */
+/* Like realloc: keeps the contents and does not clear the added bytes. `before` is the old size (0
+ * if `memory` is NULL). NULL: out of memory, and `memory` is unchanged. */
 void *fc_spill_grow(void *memory, size_t before, size_t bytes);
-void fc_spill_free(void *memory, size_t bytes); /* back; NULL is fine */
-/* Not needed for a while: what is larger than FC_SPILL_BYTES then counts no longer as this
- * process's memory, until it is touched again. */
+void fc_spill_free(void *memory, size_t bytes); /* frees; NULL is fine */
+/* Marks memory as idle: an allocation above FC_SPILL_BYTES leaves the resident set until it is
+ * touched again. */
 void fc_spill_rest(void *memory, size_t bytes);
 
-extern const struct fc_arena_source fc_spill_source; /* the same, for what is taken bit by bit */
+extern const struct fc_arena_source fc_spill_source; /* the same, as an arena's allocator */
 
-/* As fc_list_room (store/base/list.h), for a list of such memory. */
+/* Like fc_list_room (store/base/list.h), for an array in spill memory. */
 #define fc_spill_room(list, count, cap)                                                            \
     ((count) < (cap) || ((cap) = fc_spill_double(&(list), sizeof *(list), (cap))) > (count))
 size_t fc_spill_double(void *list, size_t item_bytes, size_t cap);
-/* Makes room for so many items at once, where there is memory. It doubles at least, so that many
- * who expect a little do not move it each time. */
+/* Reserves capacity for this many items, if memory allows. The capacity at least doubles, so that
+ * many small reservations do not each move the array. */
 #define fc_spill_expect(list, count, cap)                                                          \
     ((cap) = fc_spill_reserve(&(list), sizeof *(list), (count), (cap)))
 size_t fc_spill_reserve(void *list, size_t item_bytes, size_t count, size_t cap);
 
-/* A text of any length. */
+/* A text buffer of any length. */
 struct fc_spill_text { /* all zero is empty */
     uint8_t *bytes;
     size_t len, cap;
 };
-/* Appends what is left of a stream. FC_E_IO (errno says more), FC_E_NOMEM. */
+/* Appends the rest of a stream. FC_E_IO (see errno), FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_spill_text_read(struct fc_spill_text *text, FILE *in);
-/* The same of a file; "-" is standard input. FC_E_MISSING as well. */
+/* The same for a file; "-" is standard input. Also FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_spill_text_load(struct fc_spill_text *text, const char *path);
-/* The same of a file that stays as it is meanwhile: what is large is not copied. `text` is empty.
- */
+/* The same for a file that does not change meanwhile: a large one is mapped, not copied. `text`
+ * must be empty. */
 FC_MUST_USE enum fc_err fc_spill_text_map(struct fc_spill_text *text, const char *path);
 FC_MUST_USE enum fc_err fc_spill_text_add(struct fc_spill_text *text, struct fc_span bytes);
 static inline struct fc_span fc_spill_text_span(const struct fc_spill_text *text)

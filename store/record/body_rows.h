@@ -1,5 +1,5 @@
-/* Rows of a record's fields, for the files that lay out one. Each goes by its member's name for
- * people and in JSON, or by the one that is given. */
+/* Field table macros for the files that define a record's layout. In text and JSON a field has its
+ * member's name, unless another is given. */
 #ifndef FC_STORE_BODY_ROWS_H
 #define FC_STORE_BODY_ROWS_H
 
@@ -18,7 +18,7 @@
 #define U32(type, member)                 NUMBER(type, member, 0, UINT32_MAX)
 #define U64(type, member, least)          NUMBER(type, member, least, FC_NUMBER_MAX)
 #define FLAG(type, member)                NUMBER(type, member, 0, 1)
-/* A number that stands for one of `words`, which begin with that of `least`. */
+/* An enumeration named by `words`; the first word is for the value `least`. */
 #define WORD(type, member, least, most, words)                                                     \
     FIELD(FC_FIELD_NUMBER, type, member, least, most, #member, FC_SHOWN_WORD, words)
 #define TIME(type, member, name)                                                                   \

@@ -1,11 +1,11 @@
-/* Entries that are a part of another. What is said of a dataset may be more than one entry can
- * hold; the rest is in parts, entries of the same feed, which the dataset's own entry names. They
- * travel, are signed and proven like any other, and are never shown by themselves: searches, lists
- * and interfaces pass over them.
+/* Entry parts. A dataset's description may exceed the size of one entry; the rest is stored in
+ * parts, which are entries of the same feed that the dataset's main entry refers to. Parts are
+ * replicated, signed and proven like other entries, but never shown on their own: searches, lists
+ * and interfaces skip them.
  *
- * A part's key says so: the whole's, "#" (or "/" where the whole's has a "#"), "fedcat-part-" and
- * binary digits. Which part it is follows from them: a part "01" that grows too large gives way to
- * "010" and "011". */
+ * A part's key is the main entry's key, "#" (or "/" if that key has a "#"), "fedcat-part-" and
+ * binary digits. The digits identify the part: a part "01" that grows too large is split into "010"
+ * and "011". */
 #ifndef FC_STORE_PART_H
 #define FC_STORE_PART_H
 
@@ -13,7 +13,7 @@
 
 enum { FC_PART_DIGITS_MAX = 64 };
 
-/* The key of the whole, borrowed from a part's; empty for all other keys. */
+/* The main entry's key, borrowed from a part's key; empty for all other keys. */
 struct fc_span fc_part_whole(struct fc_span key);
 static inline bool fc_part_is(struct fc_span key)
 {
@@ -23,11 +23,12 @@ static inline bool fc_part_is(struct fc_span key)
  * out of memory. */
 char *fc_part_key(struct fc_span whole, uint64_t place, unsigned count);
 
-/* Calls back for each part of `whole` that its document names, as often as it does; keys are
- * borrowed from the document. What it returns other than FC_OK stops and is returned. */
+/* Calls back for each reference to a part of `whole` in its document, including repeated ones; keys
+ * are borrowed from the document. A return other than FC_OK stops and is returned. */
 FC_MUST_USE enum fc_err fc_part_named(struct fc_span whole, struct fc_span document,
                                       enum fc_err (*each)(void *ctx, struct fc_span key),
                                       void *ctx);
-bool fc_part_has(struct fc_span whole, struct fc_span document); /* whether it names any */
+bool fc_part_has(struct fc_span whole,
+                 struct fc_span document); /* whether it refers to any parts */
 
 #endif

@@ -1,4 +1,4 @@
-/* Revocations: a participant speaks no more. */
+/* Revocation records: a participant may no longer publish. */
 #include "store/record/body_rows.h"
 
 _Static_assert(sizeof(enum fc_revocation_mode) == sizeof(uint32_t), "read as a number");

@@ -1,4 +1,4 @@
-/* Takedowns: one content is withheld everywhere. */
+/* Takedown records: one content is withheld on all nodes. */
 #include "store/record/body_rows.h"
 
 static const struct fc_field fields[] = {

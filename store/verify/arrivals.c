@@ -1,4 +1,4 @@
-/* The arrival log, and who stands in it. */
+/* Verification of the arrival log and its subjects. */
 #include <string.h>
 
 #include "store/verify/priv.h"
@@ -56,7 +56,7 @@ static enum fc_err check_subject(void *ctx, struct fc_span key, struct fc_span v
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_SUBJECT, key);
 }
 
-/* Whatever is held and has no arrival gets one. */
+/* Adds an arrival for everything stored that lacks one. */
 static enum fc_err arrive(struct fc_verify *verify, enum fc_record_type type,
                           const struct fc_hash *subject, const struct fc_hash *hash,
                           fc_version version)

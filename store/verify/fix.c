@@ -1,4 +1,5 @@
-/* What is reported, and what a repair does about it once the table it changes is not being read. */
+/* Verification findings and their repairs, which are deferred until the affected table is no longer
+ * being read. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
@@ -111,7 +112,7 @@ enum fc_err fc_verify_apply_fixes(struct fc_verify *verify, const struct fc_repl
 
 /* -- generations ------------------------------------------------------------------------------- */
 
-/* The first that is not below. */
+/* Lower bound: the first one that is not smaller. */
 static size_t generation_place(const struct fc_verify *verify, uint32_t generation)
 {
     size_t low = 0, high = verify->generation_count;

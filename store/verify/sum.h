@@ -1,13 +1,13 @@
-/* Whether the search index says what the entries say. */
+/* Index checksums: verify that the search index matches the entries. */
 #ifndef FC_STORE_VERIFY_SUM_H
 #define FC_STORE_VERIFY_SUM_H
 
 #include "store/replica/replica.h"
 
-/* What an index says, as sums over facts (entry, field, term) and the like: those of equal
- * catalogues are equal whatever numbers their documents have. `actual` of the rows there are,
- * `expected` of the entries. Reads everything. FC_E_CORRUPT for rows that contradict one another:
- * documents that are not there, words that the dictionary has elsewhere or not as often. */
+/* Sums over facts such as (entry, field, term); equal catalogues have equal sums regardless of
+ * document numbering. `actual` is computed from the index rows, `expected` from the entries. Reads
+ * everything. FC_E_CORRUPT for inconsistent rows: missing documents, or words whose position or
+ * frequency differs in the dictionary. */
 struct fc_index_sums {
     uint64_t terms, facets, places; /* sums of hashes */
     uint64_t term_count, facet_count, documents;
