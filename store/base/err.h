@@ -6,15 +6,15 @@
 #define FC_ERR_TABLE(X)                                                                            \
     X(NOMEM, 1, "out of memory")                                                                   \
     X(ARG, 2, "invalid argument")                                                                  \
-    X(BOUND, 3, "larger than the limit allows")                                                    \
+    X(BOUND, 3, "limit exceeded")                                                                  \
     X(FORMAT, 4, "malformed or not in canonical form")                                             \
     X(FEDERATION, 5, "belongs to another federation")                                              \
     X(SIGNATURE, 6, "signature does not verify")                                                   \
-    X(QUORUM, 7, "not enough valid signatures of governors")                                       \
-    X(UNKNOWN, 8, "names a record that is not held here")                                          \
-    X(KNOWN, 9, "already held")                                                                    \
-    X(STALE, 10, "older than what is held")                                                        \
-    X(GAP, 11, "does not follow the head that is held")                                            \
+    X(QUORUM, 7, "not enough valid signatures from governors")                                     \
+    X(UNKNOWN, 8, "refers to a record that this node does not have")                               \
+    X(KNOWN, 9, "already exists")                                                                  \
+    X(STALE, 10, "older than the stored version")                                                  \
+    X(GAP, 11, "does not follow the stored head")                                                  \
     X(FUTURE, 12, "dated in the future")                                                           \
     X(QUOTA, 13, "exceeds the participant's quota")                                                \
     X(CONTESTED, 14, "the feed is contested")                                                      \
@@ -30,8 +30,8 @@
     X(LOCKED, 24, "in use by another process")                                                     \
     X(COUNTER, 25, "the key's signing counter is missing or behind")                               \
     X(VERSION, 26, "written in a format this program does not read")                               \
-    X(AGAIN, 27, "cannot take more just now")                                                      \
-    X(MAP_FULL, 28, "the store's map must grow")                                                   \
+    X(AGAIN, 27, "busy, try again later")                                                          \
+    X(MAP_FULL, 28, "the store's memory map is full")                                              \
     X(CLOSED, 29, "closed")                                                                        \
     X(JSON, 30, "not valid JSON")                                                                  \
     X(SUBJECT, 31, "has no subject identifier")                                                    \
