@@ -138,7 +138,7 @@ static bool within_rate(struct fc_core *core, struct fc_session *session, size_t
         fc_bucket_take(&session->bytes, len, core->now_us))
         return true;
     if (fc_bucket_full(&session->dropped, core->now_us))
-        fc_effects_log(core->effects, FC_LOG_WARNING, "peer %s sends more than its share",
+        fc_effects_log(core->effects, FC_LOG_WARNING, "peer %s exceeds its rate limit",
                        fc_short_key(&session->key).text);
     if (!fc_bucket_take(&session->dropped, 1, core->now_us))
         fc_session_close(core, session, FC_GOODBYE_BUSY, "sends far more than its share");

@@ -41,7 +41,7 @@ static void end(struct fc_core *core, struct fc_catchup *load, bool stops)
 
 void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char *why)
 {
-    fc_effects_log(core->effects, FC_LOG_INFO, "feed %s not caught up from %s: %s",
+    fc_effects_log(core->effects, FC_LOG_INFO, "feed %s: catch-up from %s failed: %s",
                    fc_short_hash(&load->participant).text, fc_short_key(&load->session->key).text,
                    why);
     fc_backoff_add(core, &load->participant);
@@ -318,7 +318,7 @@ static bool next_block(struct fc_core *core, struct fc_catchup *load,
     load->sound = false;
     if (block->mode == FC_MODE_WALK) {
         if (load->walked) /* an honest peer's feed moved on too far, twice */
-            fc_catchup_failed(core, load, "the feed moves faster than it can be loaded");
+            fc_catchup_failed(core, load, "the feed changes faster than it can be synced");
         else if (take_head(core, load, block->head))
             walk(core, load);
         return false;
@@ -388,7 +388,7 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     load->bytes_in += block->items.len + block->frames.len;
     if (block->mode == FC_MODE_NONE) {
         struct fc_hash participant = load->participant;
-        fc_catchup_failed(core, load, "nothing newer there");
+        fc_catchup_failed(core, load, "the peer has nothing newer");
         fc_pending_drop_here(core, session, &participant);
         return;
     }
@@ -403,7 +403,7 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
     } else if (err == FC_E_BOUND && !load->whole) {
         ask(core, load, true); /* more changes than are worth keeping in memory */
     } else if (err == FC_E_BOUND) {
-        fc_catchup_failed(core, load, "the feed moves faster than it can be loaded");
+        fc_catchup_failed(core, load, "the feed changes faster than it can be synced");
     } else if (is_a_lie(err)) {
         fc_backoff_add(core, &load->participant);
         fc_session_punish(core, session, fc_err_text(err));
@@ -458,7 +458,8 @@ static bool is_same_head(struct fc_core *core, struct fc_catchup *load, struct f
     if (fc_hash_is_zero(&before) || fc_hash_eq(&before, &load->head_hash))
         return true;
     if (++load->restarts > RESTARTS_MAX)
-        fc_catchup_failed(core, load, "the feed moves faster than it can be walked");
+        fc_catchup_failed(core, load,
+                          "the feed changes faster than its state tree can be compared");
     else
         walk(core, load);
     return false;
@@ -472,7 +473,7 @@ void fc_catchup_nodes(struct fc_core *core, struct fc_session *session,
         return;
     load->bytes_in += nodes->places.bytes.len;
     if (nodes->head.len == 0) {
-        fc_catchup_failed(core, load, "no such feed there");
+        fc_catchup_failed(core, load, "the peer does not have this feed");
         return;
     }
     if (!is_same_head(core, load, nodes->head))

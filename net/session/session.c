@@ -114,7 +114,8 @@ void fc_session_send_bytes(struct fc_core *core, struct fc_session *session, str
         fc_effects_send(core->effects, session->link, message);
     } else if (outbox_full(session)) {
         fc_buf_finish(message);
-        fc_effects_log(core->effects, FC_LOG_WARNING, "peer %s takes no messages: closed",
+        fc_effects_log(core->effects, FC_LOG_WARNING,
+                       "peer %s is not reading messages: link closed",
                        fc_short_key(&session->key).text);
         fc_effects_close(core->effects, session->link);
         fc_session_lost(core, session);
@@ -138,7 +139,7 @@ void fc_session_send(struct fc_core *core, struct fc_session *session,
     if (err == FC_E_NOMEM)
         core->err = err;
     else
-        fc_effects_log(core->effects, FC_LOG_ERROR, "a %s message does not fit a frame",
+        fc_effects_log(core->effects, FC_LOG_ERROR, "a %s message does not fit in a frame",
                        fc_wire_kind_name(message->kind));
 }
 

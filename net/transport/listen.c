@@ -22,11 +22,12 @@ static enum fc_err refuse(const struct listening *at, int error, const char *add
     const char *port = (const char *)at->parts.port.data;
     if (error == EADDRNOTAVAIL)
         snprintf(at->fault, at->fault_bytes,
-                 "%s: %s is no address of this machine: listen at tcp://0.0.0.0:%.*s, and announce "
-                 "what others dial",
+                 "%s: %s is not an address of this machine: listen on tcp://0.0.0.0:%.*s and "
+                 "announce the public address",
                  at->endpoint, address, len, port);
     else if (error == EADDRINUSE)
-        snprintf(at->fault, at->fault_bytes, "%s: another program listens there", at->endpoint);
+        snprintf(at->fault, at->fault_bytes, "%s: address already in use by another program",
+                 at->endpoint);
     else
         snprintf(at->fault, at->fault_bytes, "%s: %s", at->endpoint, strerror(error));
     return FC_E_IO;
@@ -64,8 +65,8 @@ static enum fc_err listen_by_name(struct listening *at)
     memcpy(host, at->parts.host.data, at->parts.host.len);
     if (!find_addresses(at->t, host, &addresses)) {
         snprintf(at->fault, at->fault_bytes,
-                 "%s: no address of this name is known here: write the address itself, or "
-                 "tcp://0.0.0.0:%.*s for all that this machine has",
+                 "%s: cannot resolve this name to an address: use an IP address, or "
+                 "tcp://0.0.0.0:%.*s for all interfaces",
                  at->endpoint, (int)at->parts.port.len, (const char *)at->parts.port.data);
         return FC_E_IO;
     }
@@ -88,8 +89,8 @@ static enum fc_err listen_at(struct listening *at)
     char host[FC_HOST_BYTES_MAX + 1] = "";
     if (!fc_endpoint_bindable(fc_span_str(at->endpoint)) ||
         !fc_endpoint_split(fc_span_str(at->endpoint), &at->parts)) {
-        snprintf(at->fault, at->fault_bytes, "%s is no endpoint; one looks like tcp://host:7400",
-                 at->endpoint);
+        snprintf(at->fault, at->fault_bytes,
+                 "%s is not a valid endpoint; the form is tcp://host:7400", at->endpoint);
         return FC_E_ARG;
     }
     if (fc_endpoint_by_name(&at->parts))

@@ -6,47 +6,46 @@
 
 /* X(id, name in the API, how it is told, whether results of searches tell it, what it is). */
 #define FC_FACT_TABLE(X)                                                                           \
-    X(NAMES, "names", SAID, true,                                                                  \
-      "Its name in each language that it has one in, by language tag.")                            \
-    X(DESCRIPTIONS, "descriptions", SAID, false, "Its description in the same way.")               \
-    X(AUDIENCE, "audience", LIST, false, "For whom it is.")                                        \
-    X(PRICE, "price", TEXT, true, "What it costs: a number, or words.")                            \
-    X(CURRENCY, "currency", TEXT, true, "Of the price, ISO 4217.")                                 \
+    X(NAMES, "names", SAID, true, "The name in each available language, by language tag.")         \
+    X(DESCRIPTIONS, "descriptions", SAID, false,                                                   \
+      "The description in each available language, by language tag.")                              \
+    X(AUDIENCE, "audience", LIST, false, "The intended audience.")                                 \
+    X(PRICE, "price", TEXT, true, "The price: a number or free text.")                             \
+    X(CURRENCY, "currency", TEXT, true, "The currency of the price (ISO 4217).")                   \
     X(PRICE_UNIT, "price_unit", TEXT, true,                                                        \
-      "What the price is for: a code of UN/CEFACT (MON, ANN, HUR, C62), or words.")                \
-    X(PRICING, "pricing", TEXT, false, "Where prices are explained: an address, or words.")        \
-    X(FREE, "free", FLAG, true, "Whether it can be had for nothing.")                              \
-    X(CERTIFIED, "labels", LIST, true, "Labels and certifications that it says it has.")           \
-    X(CONFORMS, "standards", LIST, false, "Standards that it says it conforms to.")                \
+      "The unit of the price: a UN/CEFACT code (MON, ANN, HUR, C62) or free text.")                \
+    X(PRICING, "pricing", TEXT, false, "Pricing information: a URL or free text.")                 \
+    X(FREE, "free", FLAG, true, "Whether it is free of charge.")                                   \
+    X(CERTIFIED, "labels", LIST, true, "The labels and certifications that it claims.")            \
+    X(CONFORMS, "standards", LIST, false, "The standards that it claims to conform to.")           \
     X(CONDITIONS, "conditions", LIST, false,                                                       \
       "Rules of its policy (ODRL): prohibition sell, permission use spatial isPartOf EU.")         \
     X(LOCATIONS, "locations", LIST, true,                                                          \
-      "Where data lie: countries, ISO 3166-1 alpha-2, or other places in words.")                  \
+      "Where the data is stored: countries (ISO 3166-1 alpha-2) or place names.")                  \
     X(PROTECTION, "data_protection", LIST, false,                                                  \
-      "Laws on data protection that apply, as GDPR2016.")                                          \
-    X(PERSONAL, "personal_data", FLAG, false, "Whether it has data about persons.")                \
-    X(COVERAGE, "coverage", LIST, false, "Places that it is about, or is offered in.")             \
+      "The data protection laws that apply, such as GDPR2016.")                                    \
+    X(PERSONAL, "personal_data", FLAG, false, "Whether it contains personal data.")                \
+    X(COVERAGE, "coverage", LIST, false, "The places that it covers or is offered in.")            \
     X(ACCESS, "access_rights", TEXT, true,                                                         \
-      "Who may have it: PUBLIC, RESTRICTED, NON_PUBLIC, or words.")                                \
-    X(FORMATS, "formats", LIST, true, "Formats of its files.")                                     \
-    X(FREQUENCY, "frequency", TEXT, false, "How often it is renewed.")                             \
-    X(LANGUAGES, "languages", LIST, false, "Languages that it is offered in, ISO 639.")            \
-    X(ISSUED, "issued", TEXT, false, "Since when there is this offer.")                            \
-    X(MODIFIED, "modified", TEXT, false, "When it was changed last, as it says.")                  \
-    X(HOMEPAGE, "homepage", TEXT, false, "Its own page.")                                          \
-    X(DOCUMENTATION, "documentation", TEXT, false, "A description for programs or developers.")    \
-    X(CONNECTOR, "connector", TEXT, false,                                                         \
-      "The address of a connector that speaks the Dataspace Protocol.")                            \
+      "Access rights: PUBLIC, RESTRICTED, NON_PUBLIC or free text.")                               \
+    X(FORMATS, "formats", LIST, true, "The file formats.")                                         \
+    X(FREQUENCY, "frequency", TEXT, false, "How often it is updated.")                             \
+    X(LANGUAGES, "languages", LIST, false, "The languages that it is offered in (ISO 639).")       \
+    X(ISSUED, "issued", TEXT, false, "When the offer was first issued.")                           \
+    X(MODIFIED, "modified", TEXT, false, "When it was last modified, according to the document.")  \
+    X(HOMEPAGE, "homepage", TEXT, false, "The home page.")                                         \
+    X(DOCUMENTATION, "documentation", TEXT, false, "Documentation for programs or developers.")    \
+    X(CONNECTOR, "connector", TEXT, false, "The URL of a Dataspace Protocol connector.")           \
     X(OFFER_ID, "offer_id", TEXT, false,                                                           \
-      "The identifier of its policy, which a contract is negotiated by.")                          \
-    X(CONTACT, "contact_name", TEXT, false, "Whom to ask.")                                        \
-    X(EMAIL, "contact_email", TEXT, false, "Where to write to.")                                   \
-    X(PHONE, "contact_phone", TEXT, false, "Where to call.")                                       \
-    X(CONTACT_URL, "contact_url", TEXT, false, "A page to ask on.")                                \
-    X(REGISTRATION, "registration", LIST, false, "Of a company: its numbers in registers.")        \
-    X(STREET, "street", TEXT, false, "Of its address.")                                            \
-    X(POSTCODE, "postcode", TEXT, false, "Of its address.")                                        \
-    X(LOCALITY, "locality", TEXT, false, "Of its address.")
+      "The identifier of its policy, used to negotiate a contract.")                               \
+    X(CONTACT, "contact_name", TEXT, false, "The contact's name.")                                 \
+    X(EMAIL, "contact_email", TEXT, false, "The contact's email address.")                         \
+    X(PHONE, "contact_phone", TEXT, false, "The contact's phone number.")                          \
+    X(CONTACT_URL, "contact_url", TEXT, false, "The URL of a contact page.")                       \
+    X(REGISTRATION, "registration", LIST, false, "A company's registration numbers.")              \
+    X(STREET, "street", TEXT, false, "The street of the postal address.")                          \
+    X(POSTCODE, "postcode", TEXT, false, "The postcode of the postal address.")                    \
+    X(LOCALITY, "locality", TEXT, false, "The town of the postal address.")
 
 enum fc_fact_form {
     FC_FACT_TEXT,

@@ -61,7 +61,7 @@ static int compare_names(const void *a, const void *b)
 static enum fc_err write_text(struct writer *writer, struct fc_span text)
 {
     if (text.len > 0 && memchr(text.data, 0, text.len))
-        return refuse(writer, "there is a zero character (\\u0000) in a text: take it out");
+        return refuse(writer, "a string contains a null character (\\u0000): remove it");
     fc_json_quote(text, writer->out);
     return FC_OK;
 }
@@ -113,9 +113,9 @@ static enum fc_err write_number(struct writer *writer, const struct fc_json_view
     char text[FC_JCS_NUMBER_BYTES];
     double real = fc_json_view_real(value);
     if (value->kind == FC_JSON_INT && !is_exact(value->text))
-        return refuse(writer, "it has an integer that no double holds exactly");
+        return refuse(writer, "an integer cannot be represented exactly as a double");
     if (!isfinite(real))
-        return refuse(writer, "it has a number that is too large for a double");
+        return refuse(writer, "a number is too large for a double");
     put(writer, fc_jcs_number(real, text));
     return FC_OK;
 }
@@ -170,11 +170,11 @@ enum fc_err fc_jcs_write(struct fc_span bytes, struct fc_buf *out, char *fault, 
     if (err == FC_OK) {
         err = fc_jcs_write_view(value, out, fault, fault_bytes);
     } else if (err == FC_E_BOUND) {
-        snprintf(fault, fault_bytes, "it nests more deeply than is canonicalized here");
+        snprintf(fault, fault_bytes, "nested too deeply to canonicalize");
         err = FC_E_FORMAT;
     } else if (err == FC_E_JSON) {
-        snprintf(fault, fault_bytes, "it is no JSON that can be canonicalized: line %u: %s",
-                 at.line, at.text);
+        snprintf(fault, fault_bytes, "cannot canonicalize invalid JSON: line %u: %s", at.line,
+                 at.text);
         err = FC_E_FORMAT;
     }
     fc_arena_finish(&arena);

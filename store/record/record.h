@@ -23,27 +23,27 @@
  * and knows which count; their structs begin as struct fc_governed does, and each has a file. */
 #define FC_GOVERNED_TABLE(X)                                                                       \
     X(REVOCATION, 4, revocation, "fedcat.revoke.1", FC_SIGNATURES_MAX, FC_RECORD_BYTES_MAX,        \
-      "of governors, at most 128")                                                                 \
+      "by governors, at most 128")                                                                 \
     X(TAKEDOWN, 5, takedown, "fedcat.takedn.1", FC_SIGNATURES_MAX, FC_RECORD_BYTES_MAX,            \
-      "of governors, at most 128")
+      "by governors, at most 128")
 
 /* All: carry is the list a charter's `carried` root commits to, evidence holds two signed records,
  * an application asks for a certificate and travels by file, never gossiped. */
 #define FC_RECORD_TABLE(X)                                                                         \
     X(CHARTER, 1, charter, "fedcat.charter.1", FC_SIGNATURES_MAX, FC_RECORD_BYTES_MAX,             \
-      "of governors, at most 128")                                                                 \
+      "by governors, at most 128")                                                                 \
     X(CARRY, 2, carry, "fedcat.carry.1", 0, FC_CARRY_BYTES_MAX, "none")                            \
     X(CERTIFICATE, 3, certificate, "fedcat.cert.1", FC_SIGNATURES_MAX, FC_RECORD_BYTES_MAX,        \
-      "of governors, or of the recovery key; at most 128")                                         \
+      "by governors or the recovery key; at most 128")                                             \
     FC_GOVERNED_TABLE(X)                                                                           \
     X(DESCRIPTOR, 6, descriptor, "fedcat.descr.1", 1, FC_RECORD_BYTES_MAX,                         \
-      "at most one, of the operator's feed key")                                                   \
+      "at most one, by the operator's feed key")                                                   \
     X(EVIDENCE, 7, evidence, "fedcat.evid.1", 0, FC_EVIDENCE_BYTES_MAX, "none")                    \
     X(CHECKPOINT, 8, checkpoint, "fedcat.check.1", 1, FC_RECORD_BYTES_MAX,                         \
-      "at most one, of the operator's feed key")                                                   \
-    X(HEAD, 9, head, "fedcat.head.1", 1, FC_RECORD_BYTES_MAX, "at most one, of the feed key")      \
+      "at most one, by the operator's feed key")                                                   \
+    X(HEAD, 9, head, "fedcat.head.1", 1, FC_RECORD_BYTES_MAX, "at most one, by the feed key")      \
     X(APPLICATION, 10, application, "fedcat.apply.1", 2, FC_RECORD_BYTES_MAX,                      \
-      "at most two, of the feed key and the recovery key")
+      "at most two, by the feed key and the recovery key")
 
 enum fc_record_type {
 #define FC_RECORD_ENUM(ID, number, ...) FC_RECORD_##ID = number,

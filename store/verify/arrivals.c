@@ -38,7 +38,8 @@ static enum fc_err check_arrival(void *ctx, struct fc_span key, struct fc_span v
     struct fc_verify *verify = ctx;
     if (arrival_stands(verify, key, value))
         return FC_OK;
-    fc_verify_report(verify, "an arrival is damaged or of nothing that is here", NULL, NULL, true);
+    fc_verify_report(verify, "an arrival log entry is damaged or refers to missing data", NULL,
+                     NULL, true);
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_ARRIVAL, key);
 }
 
@@ -52,7 +53,7 @@ static enum fc_err check_subject(void *ctx, struct fc_span key, struct fc_span v
         if (err != FC_E_MISSING)
             return err;
     }
-    fc_verify_report(verify, "a subject points to no arrival", NULL, NULL, true);
+    fc_verify_report(verify, "a subject refers to a missing arrival log entry", NULL, NULL, true);
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_SUBJECT, key);
 }
 
@@ -68,7 +69,7 @@ static enum fc_err arrive(struct fc_verify *verify, enum fc_record_type type,
     enum fc_err err = fc_kv_get(verify->txn, FC_TABLE_SUBJECT, fc_span(key, sizeof key), &index);
     if (err != FC_E_MISSING)
         return err;
-    fc_verify_report(verify, "a record is not in the arrival log", NULL, NULL, true);
+    fc_verify_report(verify, "a record is missing from the arrival log", NULL, NULL, true);
     return verify->repair ? fc_replica_arrival_add(verify->replica, type, subject, hash, version, 0)
                           : FC_OK;
 }

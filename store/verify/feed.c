@@ -35,8 +35,8 @@ static enum fc_err check_content(struct feed_check *check, struct fc_span key,
     case FC_CONTENT_PRESENT:
         if (content_holds(check, key, entry))
             return FC_OK;
-        fc_verify_report(verify, "a content is damaged", check->participant, &entry->key_hash,
-                         false);
+        fc_verify_report(verify, "a stored content is damaged", check->participant,
+                         &entry->key_hash, false);
         check->row.feed.missing += verify->repair ? 1 : 0;
         err = fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_CONTENT, key);
         return err == FC_OK ? fc_verify_fix(verify, FC_FIX_LOSE, FC_TABLE_ENTRY, key) : err;
@@ -45,8 +45,8 @@ static enum fc_err check_content(struct feed_check *check, struct fc_span key,
         err = fc_kv_get(verify->txn, FC_TABLE_LOCAL, fc_span(missing.b, sizeof missing.b), &value);
         if (err != FC_E_MISSING)
             return err;
-        fc_verify_report(verify, "a missing content is not listed", check->participant,
-                         &entry->key_hash, true);
+        fc_verify_report(verify, "a content is missing but not listed as missing",
+                         check->participant, &entry->key_hash, true);
         return fc_verify_fix(verify, FC_FIX_MISS, FC_TABLE_ENTRY, key);
     case FC_CONTENT_REFUSED:
         return FC_OK;
@@ -62,8 +62,8 @@ static enum fc_err check_version(struct feed_check *check, const struct fc_entry
     enum fc_err err = fc_kv_get(check->verify->txn, FC_TABLE_BYVER, key_span, &value);
     if (err != FC_E_MISSING)
         return err;
-    fc_verify_report(check->verify, "an entry is not listed by its version", check->participant,
-                     &entry->key_hash, true);
+    fc_verify_report(check->verify, "an entry is missing from the version index",
+                     check->participant, &entry->key_hash, true);
     return fc_verify_fix(check->verify, FC_FIX_PUT, FC_TABLE_BYVER, key_span);
 }
 
@@ -130,7 +130,7 @@ static enum fc_err check_byver(void *ctx, struct fc_span key, struct fc_span val
     if (key.len == sizeof(struct fc_version_key) && entry_at(check, key.data + 12, &entry) &&
         entry.version == fc_get_be64(key.data + 4))
         return FC_OK;
-    return stray(check, "a version is listed for no entry", FC_TABLE_BYVER, key);
+    return stray(check, "the version index refers to a missing entry", FC_TABLE_BYVER, key);
 }
 
 static enum fc_err check_stray_content(void *ctx, struct fc_span key, struct fc_span value)
@@ -141,7 +141,7 @@ static enum fc_err check_stray_content(void *ctx, struct fc_span key, struct fc_
     if (key.len == sizeof(struct fc_entry_key) && entry_at(check, key.data + 4, &entry) &&
         entry.state == FC_CONTENT_PRESENT)
         return FC_OK;
-    return stray(check, "a content belongs to no entry", FC_TABLE_CONTENT, key);
+    return stray(check, "a content does not belong to any entry", FC_TABLE_CONTENT, key);
 }
 
 static enum fc_err check_stray_missing(void *ctx, struct fc_span key, struct fc_span value)
@@ -151,7 +151,8 @@ static enum fc_err check_stray_missing(void *ctx, struct fc_span key, struct fc_
     if (key.len == sizeof(struct fc_missing_key) && value.len == 40 &&
         entry_at(check, key.data + 5, &entry) && entry.state == FC_CONTENT_MISSING)
         return FC_OK;
-    return stray(check, "a missing content belongs to no entry", FC_TABLE_LOCAL, key);
+    return stray(check, "a content listed as missing does not belong to any entry", FC_TABLE_LOCAL,
+                 key);
 }
 
 static enum fc_err check_deleted(void *ctx, struct fc_span key, struct fc_span value)
@@ -159,7 +160,7 @@ static enum fc_err check_deleted(void *ctx, struct fc_span key, struct fc_span v
     struct feed_check *check = ctx;
     (void)value;
     if (key.len != sizeof(struct fc_version_key))
-        return stray(check, "a delete is damaged", FC_TABLE_DELETED, key);
+        return stray(check, "a deletion marker is damaged", FC_TABLE_DELETED, key);
     check->row.deletes++;
     return FC_OK;
 }
@@ -288,7 +289,7 @@ enum fc_err fc_verify_feed(struct fc_verify *verify, const struct fc_replica_row
         return err;
     bool root_wrong = feed->version == 0 || !fc_hash_eq(&root.hash, &feed->root);
     if (root_wrong && !row->feed.damaged)
-        fc_verify_report(verify, "the entries are not those its head was signed over",
+        fc_verify_report(verify, "the entries do not match the feed's signed head",
                          check.participant, NULL, false);
     if (!same_counts(&check.row, row) && verify->damages == damages)
         fc_verify_report(verify, "the feed's counts are wrong", check.participant, NULL, true);

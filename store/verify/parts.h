@@ -16,9 +16,9 @@ enum fc_verify_part {
 enum { FC_VERIFY_PARTS = FC_VERIFY_INDEX + 1 };
 
 /* The findings for a wrong index, and for a damaged page structure, which must not be repaired. */
-#define FC_DAMAGE_INDEX "the search index is not what the entries say"
+#define FC_DAMAGE_INDEX "the search index does not match the entries"
 #define FC_DAMAGE_STRUCTURE                                                                        \
-    "the store's structure is damaged: restore a backup, or start an empty store that loads from " \
+    "the store's structure is damaged: restore a backup, or start an empty store that syncs from " \
     "peers"
 
 /* [w] fc_replica_verify with `repair`, for a single step; `participant` is for FC_VERIFY_FEED. */

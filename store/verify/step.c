@@ -34,7 +34,8 @@ static enum fc_err check_step(void *ctx, struct fc_span key, struct fc_span valu
     enum fc_err err = find_other(verify, key, value);
     if (err != FC_E_MISSING)
         return err;
-    fc_verify_report(verify, "a note of when a head came stands alone", NULL, NULL, true);
+    fc_verify_report(verify, "a head's arrival time is recorded, but the head is missing", NULL,
+                     NULL, true);
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_STEP, key);
 }
 
@@ -52,7 +53,8 @@ static enum fc_err check_feed(void *ctx, const struct fc_replica_row *row)
         fc_replica_news_arrival(verify->replica, &feed->participant, feed->version, &news);
     if (err != FC_E_MISSING && err != FC_E_CORRUPT)
         return err;
-    fc_verify_report(verify, "it is not noted when a head came", &feed->participant, NULL, true);
+    fc_verify_report(verify, "a head's arrival time is not recorded", &feed->participant, NULL,
+                     true);
     if (!verify->repair)
         return FC_OK;
     err = fc_replica_arrival_index(verify->txn, &feed->participant, &index);

@@ -44,7 +44,7 @@ static enum fc_err check_left_out(void *ctx, struct fc_span key, struct fc_span 
     if (fc_record_parse(value, &record) != FC_OK || fc_ledger_find(verify->ledger, &record.hash) ||
         signed_by_its_signers(verify, &record))
         return FC_OK;
-    fc_verify_report(verify, "a record's signatures do not hold", NULL, NULL, false);
+    fc_verify_report(verify, "a record's signatures are invalid", NULL, NULL, false);
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_RECORD, key);
 }
 
@@ -95,7 +95,7 @@ static enum fc_err check_stray_head(void *ctx, struct fc_span key, struct fc_spa
         if (err != FC_E_MISSING)
             return err;
     }
-    fc_verify_report(verify, "a head belongs to no feed", NULL, NULL, true);
+    fc_verify_report(verify, "a head does not belong to any feed", NULL, NULL, true);
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_HEAD, key);
 }
 
@@ -145,7 +145,7 @@ static enum fc_err check_generation(struct fc_verify *verify, uint32_t generatio
 {
     struct fc_replica *replica = verify->replica;
     if (generation < FC_GENERATION_NAMED && generation > replica->state.generation) {
-        fc_verify_report(verify, "a generation was never given out", NULL, NULL, true);
+        fc_verify_report(verify, "a generation number was never allocated", NULL, NULL, true);
         if (verify->repair) {
             replica->state.generation = generation;
             replica->state_changed = true;
@@ -154,7 +154,7 @@ static enum fc_err check_generation(struct fc_verify *verify, uint32_t generatio
     if (feed_has_generation(verify, generation) || fc_load_uses_generation(replica, generation) ||
         generation_dropped(verify, generation))
         return FC_OK;
-    fc_verify_report(verify, "rows belong to no feed", NULL, NULL, true);
+    fc_verify_report(verify, "some rows do not belong to any feed", NULL, NULL, true);
     return verify->repair ? fc_replica_generation_drop(replica, generation) : FC_OK;
 }
 
@@ -188,7 +188,7 @@ static enum fc_err check_drop(void *ctx, struct fc_span key, struct fc_span valu
     (void)value;
     if (key.len != 9 || !feed_has_generation(verify, fc_get_be32(key.data + 5)))
         return FC_OK;
-    fc_verify_report(verify, "a feed's rows are marked to be dropped", NULL, NULL, true);
+    fc_verify_report(verify, "a live feed's rows are marked for deletion", NULL, NULL, true);
     return fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_META, key);
 }
 

@@ -33,7 +33,7 @@ says 0 'dct:alternative "Sonne"'
 
 # A file names no publisher. The operator's folder counts for all.
 expect 3 fc solo convert data.json >out 2>err
-grep -q 'data.json:1: the context https://firma.example/terms is not known here' err
+grep -q 'data.json:1: the context https://firma.example/terms is unknown' err
 grep -q 'dcat:version "7"' out
 mkdir -p contexts/firma.example
 printf '{"@context":{"beiname":"http://xmlns.com/foaf/0.1/nick"}}' >contexts/firma.example/terms.jsonld

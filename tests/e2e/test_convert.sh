@@ -45,7 +45,7 @@ for from in turtle ntriples nquads trig jsonld rdfxml; do
         cmp wanted back || fail "$from to $to"
     done
 done
-grep -q '"https://e/4/": RDF/XML has no way' err || fail "$(cat err)"
+grep -q '"https://e/4/": this property cannot be written in RDF/XML' err || fail "$(cat err)"
 
 # what cannot be read costs itself alone
 printf '<https://e/a b> <https://e/p> "1" .\n<https://e/1> <https://e/p "2" .\n\n<https://e/1> <https://e/p> "3" .\n' >some.nt

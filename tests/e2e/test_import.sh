@@ -106,7 +106,7 @@ cd "$SCRATCH"
 prefixes='@prefix dcat: <http://www.w3.org/ns/dcat#> . @prefix dct: <http://purl.org/dc/terms/> .
 @prefix hydra: <http://www.w3.org/ns/hydra/core#> .'
 printf '%s\n<https://odd.example/1> a dcat:Dataset ; dct:title "Odd" ;\n  dcat:landingPage <https://odd.example/a b\t> .\n' "$prefixes" >odd.ttl
-told 3 '^odd.ttl:4: <https://odd.example/a b\\t> is not well formed' odd.ttl
+told 3 '^odd.ttl:4: <https://odd.example/a b\\t> is not a valid IRI' odd.ttl
 fc solo get https://odd.example/1 | grep -q '"dcat:landingPage":{"@id":"https://odd.example/a%20b"}'
 expect 3 fc solo import --keep odd.ttl --json >json
 grep -q '"unchanged":1,.*"failed":\[\],"values":\[{"kind":"iri","note":false,"file":"odd.ttl","line":4,' json || fail "$(cat json)"
@@ -165,7 +165,7 @@ grep -q '"@type":\["dct:Odd","dcat:Dataset"\]' export.jsonld
 # what is no catalogue, and where
 printf '<a> <b> <c> .\n' >relative.ttl
 expect 2 fc solo import --keep relative.ttl >/dev/null 2>err
-grep -q '^relative.ttl:1: <a> is relative: give --base' err
+grep -q '^relative.ttl:1: <a> is relative: use --base' err
 fc solo import --base https://x.example/ relative.ttl --keep >/dev/null 2>&1
 printf '<https://a.example/> a <https://b.example/> ;\n  oops:x "1" .\n' >prefix.ttl
 expect 2 fc solo import --keep prefix.ttl >/dev/null 2>err

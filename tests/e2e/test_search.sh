@@ -82,12 +82,12 @@ for mode in running stopped; do
     finds "ovh" 'object AND storage cloud AND'
     finds "ovh" https://x.example/ovh
     finds "klinik" 'kind:service contry:DE OR gesundheitsdaten'
-    told 'there is no field "contry", only "country"' cloud contry:DE
-    told 'state: is one of active, deprecated' 'café state:actve'
-    told 'kind: is one of service, data-service' kind:foo
+    told 'unknown field "contry", searched as text: did you mean "country"' cloud contry:DE
+    told 'state: must be one of active, deprecated' 'café state:actve'
+    told 'kind: must be one of service, data-service' kind:foo
     told '2026-12-31' valid-until:tomorrow
     told 'no letter or digit' '???'
-    told 'only what stands before character' "$(seq -s ' ' 100000 101000)"
+    told 'only the text before character' "$(seq -s ' ' 100000 101000)"
     refused 2 '"-beta" reads as an option: put -- before' fc solo search storage -beta
 done
 

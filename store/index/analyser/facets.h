@@ -12,23 +12,24 @@
       "`service`, `data-service`, `dataset`, `participant`, `resource`, `compliance`, "            \
       "`credential`, `did` or `other`")                                                            \
     X(COUNTRY, "country", "", ONE(country),                                                        \
-      "two letters, or its name in any language of Europe: `FR`, `France`, `Frankreich`")          \
+      "a two-letter code, or the name in any European language: `FR`, `France`, `Frankreich`")     \
     X(THEME, "theme", "domain", MANY(theme),                                                       \
-      "as documents have them, of an IRI the last part; the data themes of the European portals "  \
+      "as written in documents (for an IRI, its last segment); the EU data themes also match "     \
       "in any of their languages")                                                                 \
     X(LANGUAGE, "language", "lang", ONE(language),                                                 \
-      "as documents have them, of an IRI the last part; or its name in any language of Europe")    \
+      "as written in documents (for an IRI, its last segment), or the name in any European "       \
+      "language")                                                                                  \
     X(LABEL, "label", "certification", MANY(label),                                                \
-      "labels and certifications; a standard that an entry says it conforms to is a word of "      \
-      "`keyword`, and no label")
+      "labels and certifications; a standard that an entry claims to conform to matches "          \
+      "`keyword`, not `label`")
 
 /* What is known of entries otherwise: the index has columns of their own for these. */
 #define FC_FACET_TABLE(X)                                                                          \
     FC_FACET_DOCUMENT_TABLE(X)                                                                     \
     X(STATE, "state", "status", NONE, "`active`, `deprecated`, `ended`, `revoked` or `contested`") \
-    X(PROVIDER, "provider", "", NONE, "its IRI or name as a whole, or words as above")             \
+    X(PROVIDER, "provider", "", NONE, "the full IRI or name, or words as above")                   \
     X(PARTICIPANT, "participant", "", NONE,                                                        \
-      "an id, its first digits from eight on, or words of the legal name")
+      "an ID, a prefix of at least eight digits, or words of the legal name")
 
 /* For lists of names, and for sentences that go on with "state, provider, participant". */
 #define FC_FACET_NAME(id, name, ...)       name,

@@ -142,13 +142,13 @@ static void explain(const struct fc_canon_state *c, struct fc_rdf_fault *fault)
 {
     if (c->too_deep)
         fc_rdf_say(fault, 0, 0,
-                   "no canonical form: a chain of look-alike blank nodes is longer than the limit "
-                   "of %d",
+                   "cannot canonicalize: a chain of indistinguishable blank nodes is longer than "
+                   "the limit of %d",
                    FC_CANON_DEPTH_MAX);
     else
         fc_rdf_say(fault, 0, 0,
-                   "no canonical form: its blank nodes are too much alike to be told apart within "
-                   "the limit of %" PRIu64 " steps",
+                   "cannot canonicalize: the blank nodes are too similar to be distinguished "
+                   "within the limit of %" PRIu64 " steps",
                    c->work_max);
 }
 

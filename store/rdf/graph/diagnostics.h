@@ -9,24 +9,26 @@
 /* What it is called in JSON; whether a value did not go in as it stands; what is said before the
  * text, behind it, and behind what there is instead of it. */
 #define FC_RDF_DIAGNOSTIC_TABLE(X)                                                                 \
-    X(IRI, "iri", true, "<", "> is not well formed: read as <", ">")                               \
-    X(RELATIVE, "relative", true, "<",                                                             \
-      "> is relative: give --base, the address where the file is from", "")                        \
-    X(NO_PREFIX, "prefix", true, "the prefix \"", "\" is not declared: what it names is left out", \
+    X(IRI, "iri", true, "<", "> is not a valid IRI: read as <", ">")                               \
+    X(RELATIVE, "relative", true, "<", "> is relative: use --base to specify the URL of the file", \
       "")                                                                                          \
+    X(NO_PREFIX, "prefix", true, "the prefix \"",                                                  \
+      "\" is not declared: names that use it are skipped", "")                                     \
     X(KNOWN_PREFIX, "known_prefix", false, "the prefix \"", "\" is not declared: read as <", ">")  \
-    X(NAME, "name", false, "<", "> is no whole address: read as <", ">")                           \
-    X(WORD, "word", false, "<", "> is a word and no address: kept as a text", "")                  \
-    X(LANGUAGE, "language", true, "\"", "\" is no language: ", "")                                 \
-    X(DATATYPE, "datatype", true, "\"", "\" is no datatype: the text is kept without it", "")      \
+    X(NAME, "name", false, "<", "> is not a complete IRI: read as <", ">")                         \
+    X(WORD, "word", false, "<", "> is a word, not an IRI: kept as a literal", "")                  \
+    X(LANGUAGE, "language", true, "\"", "\" is not a valid language tag: ", "")                    \
+    X(DATATYPE, "datatype", true, "\"",                                                            \
+      "\" is not a valid datatype: the literal is kept without it", "")                            \
     X(DATE, "date", false, "\"",                                                                   \
-      "\" is no date, so that no search by date finds it: write dates like ", "")                  \
+      "\" is not a valid date, so date searches will not find it: write dates like ", "")          \
     X(TEXT, "text", true, "\"", "\" ", "")                                                         \
     X(CONTEXT, "context", true, "the context ",                                                    \
-      " is not known here and none is fetched: what only it explains is left out. Save it in the " \
-      "folder of contexts, or expand the file",                                                    \
+      " is unknown, and contexts are never fetched: terms that only it defines are skipped. Save " \
+      "it "                                                                                        \
+      "in the contexts folder, or expand the file",                                                \
       "")                                                                                          \
-    X(KEY, "key", false, "\"", "\" is no term of the context and no IRI: it says nothing", "")     \
+    X(KEY, "key", false, "\"", "\" is neither a term of the context nor an IRI: ignored", "")      \
     X(PLACE, "place", true, "\"", "\": ", "")
 
 enum fc_rdf_diagnostic_kind {

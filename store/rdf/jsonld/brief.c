@@ -185,7 +185,8 @@ enum fc_err fc_ld_nest(struct fc_ld *ld, struct fc_ld_context *context, struct f
     struct fc_span nest = under->term->nest;
     enum fc_err err = fc_ld_expand_key(ld, context, nest, fc_json_view_hash(nest), &word);
     if (err == FC_OK && word->iri.keyword != FC_LD_AT_NEST)
-        return fc_ld_refuse(ld, FC_LD_NEST_VALUE, under->name, NULL, "its @nest is no term for it");
+        return fc_ld_refuse(ld, FC_LD_NEST_VALUE, under->name, NULL,
+                            "its @nest is not a term for @nest");
     *to = fc_ld_out_get(node, nest);
     if (err != FC_OK || *to)
         return err;

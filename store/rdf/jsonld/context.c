@@ -118,7 +118,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
     bool nowhere = taking->base_url.len == 0 && !fc_iri_is_absolute(local->text);
     if (nowhere)
         return fc_ld_refuse(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
-                            "the address of this context is relative: give --base");
+                            "the context URL is relative: specify --base");
     fc_buf_clear(&ld->buf);
     fc_iri_resolve(taking->base_url, local->text, &ld->buf);
     enum fc_err err = fc_buf_check(&ld->buf);
@@ -135,13 +135,13 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
     }
     if (err == FC_OK && here.depth > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, local->text, local->at,
-                            "contexts lead to one another without an end");
+                            "too many contexts refer to one another");
     if (err == FC_OK)
         err = fc_ld_load(ld, here.address, local, &document);
     if (err != FC_OK || document->missing)
         return err;
     if (!document->context) {
-        static const char text[] = "at this address is no context";
+        static const char text[] = "the document at this URL is not a context";
         err = fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, local->text, local->at, text);
         return do_without(ld, local, err, text);
     }
@@ -152,7 +152,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
     if (err != FC_E_FORMAT)
         return err;
     *result = active;
-    return do_without(ld, local, err, "this context has faults: the document is read without it");
+    return do_without(ld, local, err, "this context has errors: the document is read without it");
 }
 
 /* -- one context ------------------------------------------------------------------------------- */
@@ -188,7 +188,7 @@ static enum fc_err import(struct fc_ld *ld, struct fc_ld_context *context,
 {
     struct fc_ld_document *document;
     if (at->kind != FC_JSON_TEXT)
-        return fc_ld_odd(ld, FC_LD_IMPORT_VALUE, at->name, at->at, "it is no address: left out");
+        return fc_ld_odd(ld, FC_LD_IMPORT_VALUE, at->name, at->at, "not a URL: ignored");
     fc_buf_clear(&ld->buf);
     fc_iri_resolve(taking->base_url, at->text, &ld->buf);
     struct fc_span address;
@@ -201,10 +201,10 @@ static enum fc_err import(struct fc_ld *ld, struct fc_ld_context *context,
         return err;
     if (!document->context || document->context->kind != FC_JSON_OBJECT)
         return fc_ld_refuse(ld, FC_LD_REMOTE_CONTEXT, at->text, at->at,
-                            "at this address is no context that can be imported");
+                            "the document at this URL is not a context that can be imported");
     if (fc_json_view_get(document->context, "@import"))
         return fc_ld_refuse(ld, FC_LD_CONTEXT_ENTRY, at->text, at->at,
-                            "the context there imports another one, which is not allowed");
+                            "an imported context must not import another context");
     entries->imported = document->context;
     return enter(ld, context, document->context, entries);
 }
@@ -283,7 +283,7 @@ static enum fc_err forget(struct fc_ld *ld, struct fc_ld_context *active,
     *result = active;
     if (active->protected_count > 0 && !(taking->how & FC_LD_OVERRIDE))
         return fc_ld_odd(ld, FC_LD_CONTEXT_NULLIFICATION, fc_span_str("@context"), local->at,
-                         "null does not take back protected terms: they hold");
+                         "null cannot clear protected terms: they stay defined");
     enum fc_err err = derive(ld, ld->nothing, result);
     if (err != FC_OK)
         return err;
@@ -305,7 +305,7 @@ static enum fc_err apply_one(struct fc_ld *ld, struct fc_ld_context *active,
     if (local->kind == FC_JSON_OBJECT)
         return apply_object(ld, active, local, taking, result);
     return fc_ld_odd(ld, FC_LD_LOCAL_CONTEXT, fc_span_str("@context"), local->at,
-                     "neither an object nor an address: left out");
+                     "expected an object or a URL: ignored");
 }
 
 static enum fc_err apply(struct fc_ld *ld, struct fc_ld_context *active,
@@ -322,7 +322,7 @@ static enum fc_err apply(struct fc_ld *ld, struct fc_ld_context *active,
                                       : taking.how | FC_LD_NO_PROPAGATE;
     if (local->kind == FC_JSON_ARRAY && local->count > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, fc_span_str("@context"), local->at,
-                            "more than 64 in a list");
+                            "more than 64 contexts in a list");
     if ((taking.how & FC_LD_NO_PROPAGATE) && !active->previous) {
         *result = fc_ld_context_derive(ld, active);
         if (!*result)

@@ -15,14 +15,14 @@ static enum fc_err take_within(struct fc_ld_object *o, enum fc_ld_under under,
     struct fc_ld_result result;
     enum fc_err err = fc_ld_element(o->ld, &place, member, &result);
     if (err == FC_OK && under == FC_LD_UNDER_NOTHING && result.none)
-        err =
-            fc_ld_object_odd(o, FC_LD_INCLUDED_VALUE, member, "it holds what is no node: left out");
+        err = fc_ld_object_odd(o, FC_LD_INCLUDED_VALUE, member,
+                               "contains a value that is not a node: ignored");
     for (struct fc_ld_item *item = result.items.first, *next; item && err == FC_OK; item = next) {
         next = item->next;
         item->next = NULL;
         if (under == FC_LD_UNDER_NOTHING && item->kind != FC_LD_NODE)
             err = fc_ld_object_odd(o, FC_LD_INCLUDED_VALUE, member,
-                                   "it holds what is no node: left out");
+                                   "contains a value that is not a node: ignored");
         else
             fc_ld_append(items, item);
     }
@@ -35,7 +35,7 @@ static enum fc_err take_list(struct fc_ld_object *o, const struct fc_ld_place *p
     struct fc_ld_place inner;
     if (list && place->under != FC_LD_UNDER_KEY) {
         o->has &= ~FC_LD_BIT(FC_LD_AT_LIST);
-        return fc_ld_object_odd(o, FC_LD_ALONE, member, "a list that belongs to nothing: left out");
+        return fc_ld_object_odd(o, FC_LD_ALONE, member, "a list outside any property: ignored");
     }
     enum fc_err err = fc_ld_place_move(o->ld, place, o->context, &inner);
     inner.in_list = list;
@@ -48,7 +48,7 @@ static enum fc_err take_reverse(struct fc_ld_object *o, const struct fc_json_vie
     struct fc_ld_place place = {.under = FC_LD_UNDER_REVERSE, .context = o->context};
     struct fc_ld_result result;
     if (member->kind != FC_JSON_OBJECT)
-        return fc_ld_object_odd(o, FC_LD_REVERSE_VALUE, member, "it is no object: left out");
+        return fc_ld_object_odd(o, FC_LD_REVERSE_VALUE, member, "not an object: ignored");
     enum fc_err err = fc_ld_element(o->ld, &place, member, &result);
     const struct fc_ld_item *inner = result.items.first;
     if (err != FC_OK || !inner || inner->kind != FC_LD_NODE)
@@ -73,10 +73,10 @@ static enum fc_err take_keyword(struct fc_ld_object *o, const struct fc_ld_place
         repeated &= ~FC_LD_BIT(FC_LD_AT_TYPE);
     if (place->under == FC_LD_UNDER_REVERSE)
         return fc_ld_object_odd(o, FC_LD_REVERSE_PROPERTY_MAP, member,
-                                "no keyword may stand in @reverse: left out");
+                                "keywords are not allowed in @reverse: ignored");
     if (repeated)
         return fc_ld_object_odd(o, FC_LD_COLLIDING_KEYWORDS, member,
-                                "it is there under another name: left out");
+                                "this keyword is already present under another name: ignored");
     if (o->ld->options.mode_1_0 && (keyword == FC_LD_AT_INCLUDED || keyword == FC_LD_AT_DIRECTION))
         return FC_OK;
     o->has |= FC_LD_BIT(keyword);
@@ -93,7 +93,7 @@ static enum fc_err take_keyword(struct fc_ld_object *o, const struct fc_ld_place
     o->has &= ~FC_LD_BIT(keyword);
     if (keyword == FC_LD_AT_REVERSE)
         return take_reverse(o, member);
-    return fc_ld_object_odd(o, FC_LD_KEY, member, "it means nothing here");
+    return fc_ld_object_odd(o, FC_LD_KEY, member, "has no meaning here");
 }
 
 /* -- properties -------------------------------------------------------------------------------- */
@@ -183,7 +183,7 @@ enum fc_err fc_ld_object_unknown(struct fc_ld_object *o, const struct fc_json_vi
     const struct fc_json_view *first = fc_ld_listed(member, &one);
     bool document = o->ld->options.odd && first && fc_json_view_get(first, "@context");
     enum fc_err err = fc_ld_object_odd(o, FC_LD_KEY, member,
-                                       "is no term of the context and no IRI: it says nothing");
+                                       "is neither a term of the context nor an IRI: ignored");
     struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = o->context};
     struct fc_ld_result result = {.none = true};
     if (err == FC_OK && document)
@@ -249,7 +249,7 @@ static enum fc_err expand_nest(struct fc_ld_object *o, const struct fc_json_view
             err = has_value(o, v, &value);
         if (err == FC_OK)
             err = value ? fc_ld_object_odd(o, FC_LD_NEST_VALUE, member,
-                                           "it holds what has no properties: left out")
+                                           "contains a value that cannot have properties: ignored")
                         : expand_members(o, &place, v);
     }
     o->context = before;
@@ -283,7 +283,7 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
     if (place->under != FC_LD_UNDER_KEY) {
         out->none = true;
         return fc_ld_odd(ld, FC_LD_ALONE, fc_ld_named(value), value->at,
-                         "it is no object and belongs to nothing: left out");
+                         "a value outside any property is not an object: ignored");
     }
     enum fc_err err = FC_OK;
     if (place->term && place->term->context)
@@ -312,7 +312,7 @@ static enum fc_err expand_array(struct fc_ld *ld, const struct fc_ld_place *plac
         bool listed = one.array || (one.items.first && one.items.first->kind == FC_LD_LIST);
         if (err == FC_OK && list && listed && ld->options.mode_1_0)
             err = fc_ld_odd(ld, FC_LD_LIST_OF_LISTS, fc_ld_named(array), v->at,
-                            "a list in a list, which JSON-LD 1.0 has not");
+                            "JSON-LD 1.0 does not allow lists of lists");
         if (err == FC_OK && list && one.array) {
             struct fc_ld_item *item = fc_ld_item(ld, FC_LD_LIST, v->at);
             if (!item)

@@ -13,8 +13,7 @@ static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct
     if (!term || !term->namespace || !ld->options.odd || ld->into == &ld->shared)
         return FC_OK;
     const struct fc_ld_odd odd = {FC_LD_PREFIX, name, name.data,
-                                  "its definition does not say that it is a prefix: read as one",
-                                  term->iri.text};
+                                  "not defined as a prefix, but read as one", term->iri.text};
     *is = true;
     return ld->options.odd(ld->options.ctx, &odd);
 }

@@ -6,7 +6,7 @@ static enum fc_err take_id(struct fc_ld_object *o, const struct fc_json_view *me
     struct fc_ld_iri iri = {0};
     if (member->kind != FC_JSON_TEXT) {
         o->has &= ~FC_LD_BIT(FC_LD_AT_ID);
-        return fc_ld_object_odd(o, FC_LD_ID_VALUE, member, "it is no text: left out");
+        return fc_ld_object_odd(o, FC_LD_ID_VALUE, member, "not a string: ignored");
     }
     enum fc_err err = fc_ld_expand_id(o->ld, o->context, member->text, member->at, 0, &iri);
     o->node.has_id = true;
@@ -22,7 +22,7 @@ static enum fc_err take_types(struct fc_ld_object *o, const struct fc_json_view 
          v = v->next) {
         struct fc_ld_iri iri;
         if (v->kind != FC_JSON_TEXT) {
-            err = fc_ld_object_odd(o, FC_LD_TYPE_VALUE, member, "a type that is no text: left out");
+            err = fc_ld_object_odd(o, FC_LD_TYPE_VALUE, member, "a type is not a string: ignored");
             continue;
         }
         err = fc_ld_expand_id(o->ld, o->type_context, v->text, v->at, FC_LD_AS_WORD, &iri);
@@ -75,7 +75,7 @@ static enum fc_err take_value(struct fc_ld_object *o, const struct fc_json_view 
         o->value = member;
     else
         err = fc_ld_odd(o->ld, FC_LD_VALUE_OBJECT_VALUE, fc_ld_named(o->key ? o->key : member),
-                        member->at, "an object or a list where a value must stand: left out");
+                        member->at, "expected a scalar value, not an object or an array: ignored");
     return err;
 }
 
@@ -83,7 +83,7 @@ static enum fc_err take_text(struct fc_ld_object *o, const struct fc_json_view *
                              enum fc_ld_code code, struct fc_span *text)
 {
     if (member->kind != FC_JSON_TEXT)
-        return fc_ld_object_odd(o, code, member, "it is no text: left out");
+        return fc_ld_object_odd(o, code, member, "not a string: ignored");
     *text = member->text;
     return FC_OK;
 }
@@ -96,7 +96,7 @@ static enum fc_err take_direction(struct fc_ld_object *o, const struct fc_json_v
         o->direction = FC_LD_RTL;
     else
         return fc_ld_object_odd(o, FC_LD_BASE_DIRECTION, member,
-                                "neither \"ltr\" nor \"rtl\": left out");
+                                "expected \"ltr\" or \"rtl\": ignored");
     return FC_OK;
 }
 

@@ -62,7 +62,7 @@ enum fc_err fc_ld_object_reverse(struct fc_ld_object *o, struct fc_span iri, uin
             fc_ld_append(&property->items, item);
         else
             err = fc_ld_odd(o->ld, FC_LD_REVERSE_PROPERTY_VALUE, iri, item->at,
-                            "only nodes have properties, and this is none: left out");
+                            "not a node, and only nodes can have properties: ignored");
     }
     return err;
 }
@@ -86,27 +86,28 @@ static enum fc_err check_value(struct fc_ld_object *o, struct fc_ld_item *item)
     enum fc_err err = FC_OK;
     if ((o->has & ~fitting) || o->node.properties.count > 0 || o->node.reverse)
         err = fc_ld_object_odd(o, FC_LD_VALUE_OBJECT, at,
-                               "a value has no properties: they are left out");
+                               "a value object cannot have properties: they are ignored");
     if (err == FC_OK && type && (o->has & said)) {
-        err = fc_ld_object_odd(o, FC_LD_VALUE_OBJECT, at,
-                               "a value has a type or a language: the type is left out");
+        err =
+            fc_ld_object_odd(o, FC_LD_VALUE_OBJECT, at,
+                             "a value cannot have both a type and a language: the type is ignored");
         type = NULL;
     }
     if (err != FC_OK || (type && is_json(&type->iri)))
         return err;
     if (type && type->next)
         err = fc_ld_odd(o->ld, FC_LD_TYPED_VALUE, type->next->iri, type->next->at,
-                        "a value has one type: the first counts");
+                        "a value can have only one type: the first is used");
     if (err == FC_OK && type && !fc_ld_is_iri(type->iri)) {
         err = fc_ld_odd(o->ld, FC_LD_TYPED_VALUE, type->iri, type->at,
-                        "the type of a value is no IRI: read without it");
+                        "the type of a value is not an IRI: read without it");
         type = NULL;
     }
     if (err != FC_OK)
         return err;
     if (o->value->kind != FC_JSON_TEXT && (o->has & FC_LD_BIT(FC_LD_AT_LANGUAGE))) {
         err = fc_ld_object_odd(o, FC_LD_LANGUAGE_TAGGED_VALUE, at,
-                               "it is no text and has a language: read without it");
+                               "only strings can have a language: read without it");
         item->language = fc_span(NULL, 0);
     }
     item->type = type ? type->iri : fc_span(NULL, 0);
@@ -138,7 +139,7 @@ static enum fc_err finish_list(struct fc_ld_object *o, struct fc_ld_result *out)
     enum fc_err err = FC_OK;
     if ((has & (has - 1)) || (has & ~both) || o->node.properties.count > 0 || o->node.reverse)
         err = fc_ld_object_odd(o, FC_LD_SET_OR_LIST_OBJECT, o->element,
-                               "a list has no properties: they are left out");
+                               "a list object cannot have properties: they are ignored");
     *out = o->within;
     if (err != FC_OK || !(has & FC_LD_BIT(FC_LD_AT_LIST)))
         return err;

@@ -90,8 +90,8 @@ void fc_ld_say_bound(struct fc_ld *ld)
     bool memory = ld->into->full;
     if (!ld->fault.text[0])
         snprintf(ld->fault.text, sizeof ld->fault.text,
-                 "its contexts and short names stand for far more than it says (the limit is %d %s "
-                 "plus %d for each byte): write it with fewer of them, or split it",
+                 "its contexts and terms expand to too much data (the limit is %d %s plus %d for "
+                 "each byte): use fewer of them, or split the document",
                  memory ? FC_LD_MEMORY : FC_LD_STEPS, memory ? "bytes of memory" : "steps",
                  memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
 }

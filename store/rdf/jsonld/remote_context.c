@@ -31,9 +31,8 @@ static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span
 /* Also where another context from elsewhere names it: who reads the document is to know. */
 static enum fc_err tell_missing(struct fc_ld *ld, struct fc_span address, const uint8_t *at)
 {
-    static const char text[] =
-        "this context is not known here and none is fetched: expand the file "
-        "first, or write Turtle";
+    static const char text[] = "this context is unknown, and contexts are never fetched: expand "
+                               "the file first, or use Turtle";
     const struct fc_ld_odd odd = {FC_LD_LOADING_CONTEXT, address, at, text, fc_span("", 0)};
     return ld->options.odd ? ld->options.odd(ld->options.ctx, &odd)
                            : fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, address, at, text);

@@ -17,8 +17,8 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
     bool text = base->kind == FC_JSON_TEXT;
     if (!text || (!fc_iri_is_absolute(base->text) && !context->base.data))
         return fc_ld_odd(ld, FC_LD_BASE_IRI, base->name, base->at,
-                         text ? "it is relative to nothing: left out"
-                              : "neither an address nor null: left out");
+                         text ? "relative, and there is no base IRI: ignored"
+                              : "expected an IRI or null: ignored");
     fc_buf_clear(&ld->buf);
     fc_iri_resolve(context->base, base->text, &ld->buf);
     enum fc_err err = fc_buf_check(&ld->buf);
@@ -46,10 +46,10 @@ static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
         return err;
     if (!iri.text.data)
         return fc_ld_odd(ld, FC_LD_VOCAB_MAPPING, vocab->name, vocab->at,
-                         "neither an IRI nor null: left out");
+                         "expected an IRI or null: ignored");
     if (iri.text.len > FC_LD_TERM_BYTES_MAX)
         return fc_ld_refuse(ld, FC_LD_NO_FAULT, vocab->name, vocab->at,
-                            "stands for more than 4,096 bytes");
+                            "expands to more than 4,096 bytes");
     context->vocab = iri.text;
     return FC_OK;
 }
@@ -65,7 +65,7 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
         context->language = fc_span(NULL, 0);
     else if (language)
         err = fc_ld_odd(ld, FC_LD_DEFAULT_LANGUAGE, language->name, language->at,
-                        "neither a language nor null: left out");
+                        "expected a language tag or null: ignored");
     if (err != FC_OK || !direction)
         return err;
     if (is_null(direction))
@@ -74,7 +74,7 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
         context->direction = fc_json_view_is(direction, "ltr") ? FC_LD_LTR : FC_LD_RTL;
     else
         err = fc_ld_odd(ld, FC_LD_BASE_DIRECTION, direction->name, direction->at,
-                        "neither \"ltr\", \"rtl\" nor null: left out");
+                        "expected \"ltr\", \"rtl\" or null: ignored");
     return err;
 }
 
@@ -90,20 +90,20 @@ static enum fc_err check_entries(struct fc_ld *ld, const struct fc_ld_entries *e
     enum fc_err err = FC_OK;
     if (version && !(number && fc_json_view_real(version) == 1.1))
         err = fc_ld_odd(ld, FC_LD_VERSION_VALUE, version->name, version->at,
-                        "it is not 1.1: read as if it were");
+                        "expected 1.1: read as 1.1");
     else if (version && ld->options.mode_1_0)
         err = fc_ld_refuse(ld, FC_LD_PROCESSING_MODE, version->name, version->at,
-                           "it is to be read as JSON-LD 1.0");
+                           "not allowed in JSON-LD 1.0 processing mode");
     for (size_t i = 0; ld->options.mode_1_0 && i < 3 && err == FC_OK; i++)
         if (entries->is[modern[i]])
             err = fc_ld_odd(ld, FC_LD_CONTEXT_ENTRY, entries->is[modern[i]]->name,
-                            entries->is[modern[i]]->at, "it is of JSON-LD 1.1: left out");
+                            entries->is[modern[i]]->at, "requires JSON-LD 1.1: ignored");
     if (err == FC_OK && propagate && propagate->kind != FC_JSON_BOOL)
         err = fc_ld_odd(ld, FC_LD_PROPAGATE_VALUE, propagate->name, propagate->at,
-                        "neither true nor false: left out");
+                        "expected true or false: ignored");
     if (err == FC_OK && protect && protect->kind != FC_JSON_BOOL)
         err = fc_ld_odd(ld, FC_LD_PROTECTED_VALUE, protect->name, protect->at,
-                        "neither true nor false: left out");
+                        "expected true or false: ignored");
     return err;
 }
 

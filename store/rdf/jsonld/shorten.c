@@ -239,8 +239,9 @@ static enum fc_err check_confused(struct fc_ld *ld, const struct fc_ld_context *
         len > 0 && !authority ? fc_ld_term_find(ld, context, scheme, fc_json_view_hash(scheme))
                               : NULL;
     return term && term->prefix && !fc_ld_is_blank(iri)
-               ? fc_ld_refuse(ld, FC_LD_IRI_CONFUSED, iri, NULL,
-                              "the context has a prefix that is called like its scheme")
+               ? fc_ld_refuse(
+                     ld, FC_LD_IRI_CONFUSED, iri, NULL,
+                     "the context defines a prefix with the same name as this IRI's scheme")
                : FC_OK;
 }
 

@@ -78,7 +78,7 @@ static enum fc_err set_type(struct defining *d)
         return FC_OK;
     if (type->kind != FC_JSON_TEXT)
         return pass_over(d, FC_LD_TYPE_MAPPING,
-                         "the @type of a term must be a text: read without it");
+                         "the @type of a term must be a string: read without it");
     enum fc_err err = expand(d, type->text, iri);
     if (err != FC_OK)
         return err;
@@ -89,7 +89,7 @@ static enum fc_err set_type(struct defining *d)
         return FC_OK;
     *iri = (struct fc_ld_iri){0};
     return pass_over(d, FC_LD_TYPE_MAPPING,
-                     "its @type is neither an IRI nor a keyword for types: read without it");
+                     "its @type is neither an IRI nor a type keyword: read without it");
 }
 
 static enum fc_err set_reverse(struct defining *d)
@@ -97,9 +97,9 @@ static enum fc_err set_reverse(struct defining *d)
     const struct fc_json_view *reverse = d->parts->is[FC_LD_AT_REVERSE];
     struct fc_ld_iri *iri = &d->term->iri;
     if (d->parts->is[FC_LD_AT_ID] || d->parts->is[FC_LD_AT_NEST])
-        return drop(d, FC_LD_REVERSE_PROPERTY, "@reverse goes with neither @id nor @nest");
+        return drop(d, FC_LD_REVERSE_PROPERTY, "@reverse cannot be combined with @id or @nest");
     if (reverse->kind != FC_JSON_TEXT)
-        return drop(d, FC_LD_IRI_MAPPING, "the @reverse of a term must be a text");
+        return drop(d, FC_LD_IRI_MAPPING, "the @reverse of a term must be a string");
     if (fc_ld_like_keyword(reverse->text)) {
         d->dropped = true;
         return FC_OK;
@@ -108,7 +108,7 @@ static enum fc_err set_reverse(struct defining *d)
     enum fc_err err = expand(d, reverse->text, iri);
     if (err == FC_OK &&
         (!iri->text.data || !(fc_ld_is_iri(iri->text) || fc_ld_is_blank(iri->text))))
-        err = drop(d, FC_LD_IRI_MAPPING, "its @reverse is no IRI");
+        err = drop(d, FC_LD_IRI_MAPPING, "its @reverse is not an IRI");
     return err;
 }
 
@@ -123,7 +123,7 @@ static enum fc_err check_means_itself(struct defining *d)
     d->word->state = FC_LD_AT_WORK;
     if (err == FC_OK &&
         (itself.keyword != d->term->iri.keyword || !fc_span_eq(itself.text, d->term->iri.text)))
-        err = drop(d, FC_LD_IRI_MAPPING, "it reads as an IRI and stands for another one");
+        err = drop(d, FC_LD_IRI_MAPPING, "the term looks like an IRI but maps to a different one");
     return err;
 }
 
@@ -135,7 +135,7 @@ static enum fc_err set_id(struct defining *d)
     if (id->kind == FC_JSON_NULL) /* it means nothing, and no context further out gives it back */
         return FC_OK;
     if (id->kind != FC_JSON_TEXT)
-        return drop(d, FC_LD_IRI_MAPPING, "the @id of a term must be a text");
+        return drop(d, FC_LD_IRI_MAPPING, "the @id of a term must be a string");
     if (!fc_ld_keyword(id->text) && fc_ld_like_keyword(id->text)) {
         d->dropped = true;
         return FC_OK;
@@ -145,9 +145,9 @@ static enum fc_err set_id(struct defining *d)
         return err;
     if (!iri->keyword &&
         !(iri->text.data && (fc_ld_is_iri(iri->text) || fc_ld_is_blank(iri->text))))
-        return drop(d, FC_LD_IRI_MAPPING, "what it stands for is no IRI");
+        return drop(d, FC_LD_IRI_MAPPING, "the term maps to a value that is not an IRI");
     if (iri->keyword == FC_LD_AT_CONTEXT)
-        return drop(d, FC_LD_KEYWORD_ALIAS, "no term stands for @context");
+        return drop(d, FC_LD_KEYWORD_ALIAS, "@context cannot be aliased");
     bool plain = !memchr(name.data, ':', name.len) && !memchr(name.data, '/', name.len);
     d->term->prefix =
         plain && (d->ld->options.mode_1_0 || (d->parts->simple && (ends_with_delimiter(iri->text) ||
@@ -181,7 +181,7 @@ static enum fc_err set_by_name(struct defining *d)
     }
     if (context->vocab.data)
         return fc_ld_join(d->ld, context->vocab, name, &iri->text);
-    return drop(d, FC_LD_IRI_MAPPING, "it stands for no IRI: give it an @id");
+    return drop(d, FC_LD_IRI_MAPPING, "the term has no IRI mapping: give it an @id");
 }
 
 static enum fc_err set_iri(struct defining *d)
@@ -217,18 +217,18 @@ static enum fc_err set_container(struct defining *d)
     }
     if (d->term->reverse && (bits & ~reversible))
         return pass_over(d, FC_LD_REVERSE_PROPERTY,
-                         "a reverse term has no other @container than @set "
-                         "and @index");
+                         "the @container of a reverse term must be @set or @index");
     if ((bits & ~known) || !fc_ld_is_container(bits) ||
         (d->ld->options.mode_1_0 && ((bits & modern) || container->kind != FC_JSON_TEXT)))
-        return pass_over(d, FC_LD_CONTAINER_MAPPING, "its @container is none that there is");
+        return pass_over(d, FC_LD_CONTAINER_MAPPING, "its @container is invalid");
     d->term->container = bits;
     if (!(bits & FC_LD_BIT(FC_LD_AT_TYPE)))
         return FC_OK;
     if (!d->parts->is[FC_LD_AT_TYPE])
         d->term->type.keyword = FC_LD_AT_ID;
     if (d->term->type.keyword != FC_LD_AT_ID && d->term->type.keyword != FC_LD_AT_VOCAB)
-        return pass_over(d, FC_LD_TYPE_MAPPING, "with @container @type its @type is @id or @vocab");
+        return pass_over(d, FC_LD_TYPE_MAPPING,
+                         "with @container @type, its @type must be @id or @vocab");
     return FC_OK;
 }
 
@@ -242,8 +242,8 @@ static enum fc_err set_index(struct defining *d)
                index->kind == FC_JSON_TEXT;
     enum fc_err err = may ? expand(d, index->text, &iri) : FC_OK;
     if (err == FC_OK && (!iri.text.data || !fc_ld_is_iri(iri.text)))
-        err =
-            pass_over(d, FC_LD_TERM_DEFINITION, "its @index is no property, or has no @container");
+        err = pass_over(d, FC_LD_TERM_DEFINITION,
+                        "its @index is not a property, or the term has no @container");
     d->term->index = index->text;
     return err;
 }
@@ -255,7 +255,7 @@ static enum fc_err set_language(struct defining *d)
     if (d->parts->is[FC_LD_AT_TYPE])
         return FC_OK;
     if (language && language->kind != FC_JSON_NULL && language->kind != FC_JSON_TEXT)
-        return pass_over(d, FC_LD_LANGUAGE_MAPPING, "its @language is neither a text nor null");
+        return pass_over(d, FC_LD_LANGUAGE_MAPPING, "its @language must be a string or null");
     d->term->has_language = language != NULL;
     if (language && language->kind == FC_JSON_TEXT)
         d->term->language = language->text;
@@ -265,7 +265,7 @@ static enum fc_err set_language(struct defining *d)
     else if (fc_json_view_is(direction, "rtl"))
         d->term->direction = FC_LD_RTL;
     else if (direction && direction->kind != FC_JSON_NULL)
-        return pass_over(d, FC_LD_BASE_DIRECTION, "its @direction is neither \"ltr\" nor \"rtl\"");
+        return pass_over(d, FC_LD_BASE_DIRECTION, "its @direction must be \"ltr\" or \"rtl\"");
     return FC_OK;
 }
 
@@ -277,7 +277,7 @@ static enum fc_err set_nest(struct defining *d)
     enum fc_ld_keyword keyword =
         nest->kind == FC_JSON_TEXT ? fc_ld_keyword(nest->text) : FC_LD_AT_ID;
     if (keyword && keyword != FC_LD_AT_NEST)
-        return pass_over(d, FC_LD_NEST_VALUE, "its @nest is no term");
+        return pass_over(d, FC_LD_NEST_VALUE, "its @nest is not a term");
     d->term->nest = nest->text;
     return FC_OK;
 }
@@ -289,12 +289,13 @@ static enum fc_err set_prefix(struct defining *d)
     if (!prefix)
         return FC_OK;
     if (memchr(name.data, ':', name.len) || memchr(name.data, '/', name.len))
-        return pass_over(d, FC_LD_TERM_DEFINITION, "a term with a colon or slash is no prefix");
+        return pass_over(d, FC_LD_TERM_DEFINITION,
+                         "a term with a colon or slash cannot be a prefix");
     if (prefix->kind != FC_JSON_BOOL)
-        return pass_over(d, FC_LD_PREFIX_VALUE, "its @prefix is neither true nor false");
+        return pass_over(d, FC_LD_PREFIX_VALUE, "its @prefix must be true or false");
     d->term->prefix = prefix->truth;
     return prefix->truth && d->term->iri.keyword
-               ? pass_over(d, FC_LD_TERM_DEFINITION, "a term for a keyword is no prefix")
+               ? pass_over(d, FC_LD_TERM_DEFINITION, "a keyword alias cannot be a prefix")
                : FC_OK;
 }
 
@@ -307,11 +308,11 @@ static enum fc_err check_parts(struct defining *d)
     const struct fc_json_view *protect = d->parts->is[FC_LD_AT_PROTECTED];
     for (size_t i = 0; d->ld->options.mode_1_0 && i < sizeof modern / sizeof modern[0]; i++)
         if (d->parts->is[modern[i]])
-            return pass_over(d, FC_LD_TERM_DEFINITION, "its definition is of JSON-LD 1.1");
+            return pass_over(d, FC_LD_TERM_DEFINITION, "its definition requires JSON-LD 1.1");
     if (d->parts->other)
-        return pass_over(d, FC_LD_TERM_DEFINITION, "its definition has a part that means nothing");
+        return pass_over(d, FC_LD_TERM_DEFINITION, "its definition has an unknown key");
     if (protect && protect->kind != FC_JSON_BOOL)
-        return pass_over(d, FC_LD_PROTECTED_VALUE, "its @protected is neither true nor false");
+        return pass_over(d, FC_LD_PROTECTED_VALUE, "its @protected must be true or false");
     d->term->protect = protect ? protect->truth : d->local->protect;
     return FC_OK;
 }
@@ -328,7 +329,7 @@ static enum fc_err define_parts(struct defining *d)
     d->term->base_url = d->local->base_url;
     if (err == FC_OK && d->term->iri.text.len > FC_LD_TERM_BYTES_MAX)
         return fc_ld_refuse(d->ld, FC_LD_NO_FAULT, d->word->name, d->word->entry->at,
-                            "stands for more than 4,096 bytes");
+                            "expands to more than 4,096 bytes");
     return err;
 }
 
@@ -371,13 +372,13 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local, stru
         return FC_OK;
     if (word->state == FC_LD_AT_WORK)
         return fc_ld_odd(ld, FC_LD_CYCLIC_IRI_MAPPING, word->name, word->entry->at,
-                         "it is defined by itself: it is left out");
+                         "its definition is circular: ignored");
     fc_ld_read_parts(word->entry, &parts);
     if (!may_define(ld, word, &parts, &odd)) {
         word->state = FC_LD_KNOWN;
         return odd ? fc_ld_odd(ld, odd, word->name, word->entry->at,
-                               odd == FC_LD_KEYWORD_REDEFINITION ? "no keyword is defined anew"
-                                                                 : "is no definition of a term")
+                               odd == FC_LD_KEYWORD_REDEFINITION ? "keywords cannot be redefined"
+                                                                 : "not a valid term definition")
                    : FC_OK;
     }
     word->state = FC_LD_AT_WORK;
@@ -393,7 +394,7 @@ enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local, stru
     if (!local->override && previous && previous->protect) {
         if (!term || !fc_ld_same_term(term, previous))
             err = fc_ld_odd(ld, FC_LD_PROTECTED_REDEFINITION, word->name, word->entry->at,
-                            "a context before protects it: what that says holds");
+                            "an earlier context protects this term: that definition is kept");
         term = previous;
     }
     enter(local->context, word, term, previous);

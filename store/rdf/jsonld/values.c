@@ -83,7 +83,7 @@ enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
                 continue;
             if (v->kind != FC_JSON_TEXT) {
                 err = fc_ld_odd(ld, FC_LD_LANGUAGE_MAP_VALUE, m->name, v->at,
-                                "something else than a text under a language: left out");
+                                "a value in a language map is not a string: ignored");
                 continue;
             }
             struct fc_ld_item *item = fc_ld_item(ld, FC_LD_VALUE, v->at);
@@ -133,7 +133,7 @@ static enum fc_err take_property(struct fc_ld *ld, struct fc_ld_context *context
     *text = (struct fc_json_view){.at = key->at, .kind = FC_JSON_TEXT, .text = key->name};
     if (item->kind != FC_LD_NODE)
         return fc_ld_odd(ld, FC_LD_VALUE_OBJECT, key->name, key->at,
-                         "no node, and so it cannot be told by its key: left out");
+                         "not a node, so the map key cannot apply to it: ignored");
     enum fc_err err = fc_ld_expand_key(ld, context, index, fc_json_view_hash(index), &word);
     if (err == FC_OK)
         err = fc_ld_value(ld, context, word->term, text, &value);

@@ -103,7 +103,7 @@ static enum fc_err check_text(struct fc_span bytes, struct fc_rdf_fault *fault)
         return FC_OK;
     const uint8_t *nul = memchr(bytes.data, 0, bytes.len);
     fc_rdf_say(fault, nul ? line_of(bytes, (size_t)(nul - bytes.data)) : bad_line(bytes), 0,
-               nul ? "a zero byte: this is no text" : "not UTF-8: convert the file");
+               nul ? "zero byte: this is not a text file" : "not UTF-8: convert the file");
     return FC_E_FORMAT;
 }
 

@@ -40,7 +40,7 @@ static void empty_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_
             ascii++;
         struct fc_rdf_diagnostic *odd = fc_rdf_diagnostics_add(
             stream->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span(text + from, ascii - from),
-            fc_span_str("goes on with what is not UTF-8: left out"));
+            fc_span_str("is followed by invalid UTF-8: skipped"));
         if (odd)
             odd->line = line;
         memset(text + from, ' ', to - from);
@@ -95,7 +95,7 @@ enum fc_err fc_rdf_stream_read(const struct fc_rdf_stream *stream, struct fc_buf
         if (feof(stream->in))
             whole = text->len;
         if (err == FC_E_BOUND)
-            fc_rdf_say(fault, stream->odds->lines_before + 1, 0, "a line of more than 4 MiB");
+            fc_rdf_say(fault, stream->odds->lines_before + 1, 0, "line longer than 4 MiB");
         if (err == FC_OK && whole > 0) {
             empty_lines(stream, text->data, whole);
             err = take_piece(stream, fc_span(text->data, whole), fault);

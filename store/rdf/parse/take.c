@@ -41,8 +41,8 @@ static void say_limit(struct fc_rdf_reader *reader, const struct fc_rdf_term *te
                    FC_RDF_TERM_BYTES_MAX);
     else
         fc_rdf_say(reader->fault, line, 0,
-                   "its prefixes and short names expand to too much text: the limit is %d MiB plus "
-                   "%d times the file's size",
+                   "its prefixes and prefixed names expand to too much text: the limit is %d MiB "
+                   "plus %d times the file's size",
                    FC_RDF_EXPANDED_BYTES_MAX >> 20, FC_RDF_EXPANSION_MAX);
 }
 
@@ -143,7 +143,8 @@ static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, f
     } else if (err == FC_OK) {
         err = intern(reader, &term, id);
         if (err == FC_E_FORMAT)
-            err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text, fc_span_str("is no IRI"));
+            err = fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
+                                    fc_span_str("is not a valid IRI"));
     }
     fc_buf_finish(&iri);
     return err;
@@ -241,7 +242,7 @@ static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span gi
     if (!fc_rdf_language_ok(fc_buf_span(language))) {
         fc_buf_clear(language);
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_LANGUAGE, given,
-                                 fc_span_str("the text is kept without it"));
+                                 fc_span_str("the literal is kept without it"));
     }
     char instead[96];
     fc_rdf_format(instead, sizeof instead, "read as \"%.*s\"", (int)language->len,
@@ -280,7 +281,7 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
     *id = FC_RDF_NONE;
     if (text.len > FC_RDF_TERM_BYTES_MAX && reader->odds)
         return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_TEXT, text,
-                                 fc_span_str("goes on for more than 1 MiB: left out"));
+                                 fc_span_str("is longer than 1 MiB: skipped"));
     if (language.len > 0 && !fc_rdf_language_ok(language)) {
         err = mend_language(reader, language, &extra);
         term.language = fc_buf_span(&extra);
@@ -296,7 +297,7 @@ enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span tex
         bool zero = text.len > 0 && memchr(text.data, 0, text.len);
         err = fc_rdf_diagnostic(
             reader, FC_RDF_DIAGNOSTIC_TEXT, text,
-            fc_span_str(zero ? "has a zero byte: left out" : "is no text: left out"));
+            fc_span_str(zero ? "contains a zero byte: skipped" : "is not valid text: skipped"));
     }
     fc_buf_finish(&extra);
     return err;
@@ -309,8 +310,9 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
     enum fc_err err = fc_rdf_add_in(reader->rdf, reader->graph, s, p, o);
     if (err != FC_E_FORMAT)
         return err;
-    return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_PLACE, fc_rdf_term(reader->rdf, p).text,
-                             fc_span_str("a statement with a text for a node: left out"));
+    return fc_rdf_diagnostic(
+        reader, FC_RDF_DIAGNOSTIC_PLACE, fc_rdf_term(reader->rdf, p).text,
+        fc_span_str("a statement has a literal where a node is required: skipped"));
 }
 
 /* The end. */

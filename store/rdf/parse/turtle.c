@@ -13,7 +13,7 @@ static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject);
 static enum fc_err deeper(struct fc_turtle *r)
 {
     if (++r->depth > DEPTH_MAX)
-        return fc_turtle_fault(&r->text, r->text.at, "nested more than 256 deep");
+        return fc_turtle_fault(&r->text, r->text.at, "nested more than 256 levels deep");
     return fc_turtle_only(r);
 }
 
@@ -28,7 +28,7 @@ static enum fc_err read_nested(struct fc_turtle *r, fc_rdf_id *id, bool *empty)
     if (err == FC_OK && !*empty)
         err = read_properties(r, *id);
     if (err == FC_OK && !fc_turtle_take(&r->text, ']'))
-        err = fc_turtle_fault(&r->text, r->text.at, "\"]\", \";\" or \",\" is missing");
+        err = fc_turtle_fault(&r->text, r->text.at, "expected \"]\", \";\" or \",\"");
     r->depth--;
     return err;
 }
@@ -109,7 +109,7 @@ static enum fc_err read_name(struct fc_turtle *r)
     enum fc_err err = next == '<' ? fc_turtle_iri(r, false, &r->reader->graph)
                                   : fc_turtle_label(r, &r->reader->graph);
     if (err == FC_OK && fc_turtle_next(&r->text) != '.')
-        err = fc_turtle_fault(&r->text, start, "\".\", \";\" or \",\" is missing");
+        err = fc_turtle_fault(&r->text, start, "expected \".\", \";\" or \",\"");
     return err;
 }
 
@@ -176,14 +176,14 @@ static enum fc_err read_graph(struct fc_turtle *r, fc_rdf_id name)
     fc_rdf_id subject;
     enum fc_err err = FC_OK;
     if (!fc_turtle_take(&r->text, '{'))
-        return fc_turtle_fault(&r->text, r->text.at, "\"{\" must stand here");
+        return fc_turtle_fault(&r->text, r->text.at, "expected \"{\"");
     r->reader->graph = name;
     r->braced = true;
     while (err == FC_OK && !fc_turtle_take(&r->text, '}')) {
         bool graph = false;
         err = read_triples(r, &graph, &subject);
         if (err == FC_OK && !fc_turtle_take(&r->text, '.') && fc_turtle_next(&r->text) != '}')
-            err = fc_turtle_fault(&r->text, r->text.at, "\".\", \"}\", \";\" or \",\" is missing");
+            err = fc_turtle_fault(&r->text, r->text.at, "expected \".\", \"}\", \";\" or \",\"");
     }
     r->braced = false;
     r->reader->graph = FC_RDF_NONE;
@@ -202,7 +202,7 @@ static enum fc_err read_named_graph(struct fc_turtle *r)
                       : next == '[' ? read_nested(r, &name, &empty)
                                     : fc_turtle_iri(r, false, &name);
     if (err == FC_OK && !empty)
-        err = fc_turtle_fault(&r->text, r->text.word, "this is no name of a graph");
+        err = fc_turtle_fault(&r->text, r->text.word, "invalid graph name");
     return err == FC_OK ? read_graph(r, name) : err;
 }
 
@@ -219,7 +219,7 @@ static enum fc_err read_statement(struct fc_turtle *r)
     if (err == FC_OK && graph)
         return read_graph(r, subject);
     if (err == FC_OK && !fc_turtle_take(&r->text, '.'))
-        err = fc_turtle_fault(&r->text, r->text.at, "\".\", \";\" or \",\" is missing");
+        err = fc_turtle_fault(&r->text, r->text.at, "expected \".\", \";\" or \",\"");
     r->reader->graph = FC_RDF_NONE;
     return err;
 }
@@ -232,7 +232,7 @@ static enum fc_err read_next(struct fc_turtle *r)
             return fc_turtle_directive(r, true, true);
         if (fc_turtle_take_word(&r->text, "base", any_case))
             return fc_turtle_directive(r, false, true);
-        return fc_turtle_fault(&r->text, r->text.word, "neither @prefix nor @base");
+        return fc_turtle_fault(&r->text, r->text.word, "expected @prefix or @base");
     }
     if (!fc_ascii_letter(*r->text.at)) /* nor a keyword */
         return read_statement(r);

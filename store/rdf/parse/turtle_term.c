@@ -31,7 +31,8 @@ static bool is_long(const struct fc_turtle *r)
 
 enum fc_err fc_turtle_only(struct fc_turtle *r)
 {
-    return is_long(r) ? fc_turtle_fault(&r->text, r->text.at, "only Turtle has such a short form")
+    return is_long(r) ? fc_turtle_fault(&r->text, r->text.at,
+                                        "this abbreviation is only allowed in Turtle")
                       : FC_OK;
 }
 
@@ -107,18 +108,18 @@ enum fc_err fc_turtle_directive(struct fc_turtle *r, bool prefix, bool dot)
     if (err == FC_OK && prefix) {
         err = fc_turtle_name(&r->text, &r->string, &name, &local);
         if (err == FC_OK && local.len > 0)
-            err = fc_turtle_fault(&r->text, r->text.word, "a prefix ends with its colon");
+            err = fc_turtle_fault(&r->text, r->text.word, "a prefix must end with a colon");
         next = fc_turtle_next(&r->text);
     }
     if (err == FC_OK && next != '<')
-        err = fc_turtle_fault(&r->text, r->text.at, "an address in < > must stand here");
+        err = fc_turtle_fault(&r->text, r->text.at, "expected an IRI in < >");
     if (err == FC_OK)
         err = fc_turtle_address(&r->text, &r->word, &iri);
     if (err == FC_OK)
         err = prefix ? declare(r, name, iri) : set_base(r, iri);
     if (err == FC_OK && (dot || !r->text.strict) && !fc_turtle_take(&r->text, '.') &&
         r->text.strict)
-        err = fc_turtle_fault(&r->text, r->text.at, "a full stop is missing");
+        err = fc_turtle_fault(&r->text, r->text.at, "expected a full stop");
     return err;
 }
 
@@ -263,11 +264,11 @@ enum fc_err fc_turtle_literal(struct fc_turtle *r, fc_rdf_id *id)
         err = fc_turtle_language(&r->text, &language);
         if (err == FC_OK && language.len == 0)
             err = fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_LANGUAGE, fc_span_str("@"),
-                                    fc_span_str("the text is kept without it"));
+                                    fc_span_str("the literal is kept without it"));
     } else if (err == FC_OK && fc_turtle_take(&r->text, '^')) {
         err = fc_turtle_take(&r->text, '^')
                   ? read_datatype(r, &datatype)
-                  : fc_turtle_fault(&r->text, r->text.at, "a datatype stands behind ^^");
+                  : fc_turtle_fault(&r->text, r->text.at, "expected a datatype after ^^");
     }
     r->text.word = word;
     return err == FC_OK ? fc_rdf_take_literal(r->reader, string, datatype, language, id) : err;

@@ -191,7 +191,7 @@ enum fc_err fc_turtle_address(struct fc_turtle_text *text, struct fc_buf *room, 
     text->word = text->at++;
     const uint8_t *at = text->at, *end = address_end(text, &plain);
     if (!end)
-        return fc_turtle_fault(text, text->word, "no \">\" ends the address that begins here");
+        return fc_turtle_fault(text, text->word, "unterminated IRI: missing \">\"");
     *iri = fc_span(at, (size_t)(end - at));
     text->at = end + 1;
     if (plain)
@@ -203,7 +203,8 @@ enum fc_err fc_turtle_address(struct fc_turtle_text *text, struct fc_buf *room, 
         bool escaped = put_escaped(text, &at, room) && !room->failed;
         uint8_t c = escaped ? room->data[before] : *mark;
         if (text->strict && (c <= ' ' || strchr("<>\"{}|^`\\", c)))
-            return fc_turtle_fault(text, mark, "this may not stand in an address: write it as %XX");
+            return fc_turtle_fault(text, mark,
+                                   "this character is not allowed in an IRI: write it as %XX");
         if (at == mark)
             fc_buf_append(room, at++, 1);
     }
@@ -237,7 +238,7 @@ static const uint8_t *short_end(struct fc_turtle_text *text, uint8_t quote, bool
         uint8_t next = fc_turtle_next(&behind);
         if (!next || !strchr(",;.])@^", next))
             return NULL;
-        *odd = "has a line's end between single quotes: read as if there were three";
+        *odd = "has a line break in a short string: read as if triple-quoted";
     }
     return at;
 }
@@ -277,8 +278,8 @@ static enum fc_err unescape(struct fc_turtle_text *text, struct fc_span from, st
             at += 2;
         } else if (!put_escaped(text, &at, room)) {
             if (text->strict)
-                return fc_turtle_fault(text, mark, "a backslash begins no character here");
-            *odd = "has a backslash that begins no character";
+                return fc_turtle_fault(text, mark, "invalid escape sequence");
+            *odd = "contains an invalid escape sequence";
             fc_buf_append(room, "\\", at == mark ? 1 : 0);
             at = at == mark ? mark + 1 : at;
         }
@@ -297,7 +298,7 @@ enum fc_err fc_turtle_string(struct fc_turtle_text *text, struct fc_buf *room,
     const uint8_t *end =
         three ? long_end(text, quote, &escaped) : short_end(text, quote, &escaped, odd);
     if (!end)
-        return fc_turtle_fault(text, text->word, "the text that begins here does not end");
+        return fc_turtle_fault(text, text->word, "unterminated string");
     *string = fc_span(text->at + quotes, (size_t)(end - text->at) - quotes);
     text->at = end + quotes;
     if (!escaped)
@@ -315,7 +316,7 @@ enum fc_err fc_turtle_language(struct fc_turtle_text *text, struct fc_span *tag)
         text->at++;
     *tag = fc_span(start, (size_t)(text->at - start));
     if (text->strict && !fc_rdf_language_ok(*tag))
-        return fc_turtle_fault(text, start, "this is no language");
+        return fc_turtle_fault(text, start, "invalid language tag");
     return FC_OK;
 }
 
@@ -368,8 +369,7 @@ enum fc_err fc_turtle_name(struct fc_turtle_text *text, struct fc_buf *room, str
     const uint8_t *colon =
         fc_rdf_begins_name(code_at(text, start, &len)) ? over_name(text, start) : start;
     if (colon >= text->end || *colon != ':')
-        return fc_turtle_fault(text, start,
-                               "neither an address, a name with its prefix nor a text");
+        return fc_turtle_fault(text, start, "expected an IRI, a prefixed name or a literal");
     *prefix = fc_span(start, (size_t)(colon - start));
     text->at = colon + 1;
     const uint8_t *end = over_local(text, &escaped);
@@ -399,7 +399,7 @@ enum fc_err fc_turtle_blank(struct fc_turtle_text *text, struct fc_span *label)
     if (fc_rdf_begins_name(first) || is_digit(first) || first == '_')
         end = over_name(text, start);
     if (text->at + 1 >= text->end || text->at[1] != ':' || end == start)
-        return fc_turtle_fault(text, text->at, "\"_:\" and a name would be a nameless node");
+        return fc_turtle_fault(text, text->at, "expected a blank node: \"_:\" and a label");
     *label = fc_span(start, (size_t)(end - start));
     text->at = end;
     return FC_OK;
@@ -435,7 +435,7 @@ enum fc_err fc_turtle_number(struct fc_turtle_text *text, struct fc_span *number
         whole = at > exponent ? whole : 0;
     }
     if (whole + part == 0)
-        return fc_turtle_fault(text, text->word, "neither an address, a text nor a number");
+        return fc_turtle_fault(text, text->word, "expected an IRI, a string or a number");
     *number = fc_span(text->at, (size_t)(at - text->at));
     text->at = at;
     return FC_OK;

@@ -148,9 +148,9 @@ static enum fc_err tell_fault(struct reading *r)
         fc_rdf_say(r->reader->fault, line, 0, "Entity '%.*s' is not declared", (int)name.len - 2,
                    (const char *)name.data + 1);
     else if (rest.len > 0 && rest.data[0] == '&' && !is_about_reference(code))
-        fc_rdf_say(r->reader->fault, line, 0, "an \"&\" is written &amp; in XML");
+        fc_rdf_say(r->reader->fault, line, 0, "\"&\" must be written as &amp; in XML");
     else if (code == XML_ERROR_NO_ELEMENTS || code == XML_ERROR_UNCLOSED_TOKEN)
-        fc_rdf_say(r->reader->fault, line, 0, "the text ends in the middle: is it whole?");
+        fc_rdf_say(r->reader->fault, line, 0, "unexpected end of file: is it truncated?");
     else
         fc_rdf_say(r->reader->fault, line, 0, "not XML: %s", what ? what : "");
     return FC_E_FORMAT;

@@ -22,7 +22,7 @@ enum fc_err fc_xml_namespace(struct fc_rdf_reader *reader, const struct fc_xml_n
         return FC_OK;
     *ns = NULL;
     if (prefix.len == 0)
-        return fc_xml_odd(reader, name, "it is in no namespace: left out");
+        return fc_xml_odd(reader, name, "has no namespace: skipped");
     *ns = fc_rdf_namespace(name, prefix.len);
     return fc_rdf_diagnostic(
         reader, *ns ? FC_RDF_DIAGNOSTIC_KNOWN_PREFIX : FC_RDF_DIAGNOSTIC_NO_PREFIX,
@@ -81,7 +81,7 @@ static enum fc_err sort_attribute(struct fc_rdf_reader *reader, const struct fc_
         }
     if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "Description") ||
         fc_xml_is_rdf(ns, local, "li"))
-        return fc_xml_odd(reader, name, "it is no property: left out");
+        return fc_xml_odd(reader, name, "not allowed as a property: skipped");
     return keep_attribute(a, ns, local, value);
 }
 

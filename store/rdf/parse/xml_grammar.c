@@ -143,7 +143,7 @@ static enum fc_err take_id(struct fc_xml_grammar *r, const char *name, fc_rdf_id
     enum fc_err err = FC_OK;
     *id = FC_RDF_NONE;
     if (!is_id(name) && !r->reader->odds)
-        return odd(r, name, "rdf:ID takes a name without colon or slash");
+        return odd(r, name, "rdf:ID must be a name without a colon or slash");
     fc_buf_append(&iri, "#", 1);
     fc_buf_append(&iri, name, strlen(name));
     err = fc_buf_check(&iri);
@@ -171,7 +171,7 @@ static enum fc_err take_id(struct fc_xml_grammar *r, const char *name, fc_rdf_id
 static enum fc_err take_node_id(struct fc_xml_grammar *r, const char *name, fc_rdf_id *id)
 {
     if (!is_id(name) && !r->reader->odds)
-        return odd(r, name, "rdf:nodeID takes a name without colon or slash");
+        return odd(r, name, "rdf:nodeID must be a name without a colon or slash");
     return *name ? fc_rdf_take_blank(r->reader, fc_span_str(name), id) : make_nameless(r, id);
 }
 
@@ -179,7 +179,7 @@ static enum fc_err name_node(struct fc_xml_grammar *r, const struct fc_xml_attri
                              fc_rdf_id *id)
 {
     if ((a->about != NULL) + (a->id != NULL) + (a->node_id != NULL) > 1 && !r->reader->odds)
-        return odd(r, "rdf:about", "a node has one of rdf:about, rdf:ID and rdf:nodeID");
+        return odd(r, "rdf:about", "a node can have only one of rdf:about, rdf:ID and rdf:nodeID");
     if (a->about)
         return fc_rdf_take_node(r->reader, fc_span_str(a->about), id);
     if (a->id)
@@ -201,10 +201,11 @@ static enum fc_err start_node(struct fc_xml_grammar *r, struct element *element,
     if (err != FC_OK || !ns)
         return err;
     if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "li"))
-        return odd(r, name, "it is no node: left out");
+        return odd(r, name, "not allowed as a node element: skipped");
     err = fc_xml_attributes_sort(r->reader, &r->names, given, &a);
     if (err == FC_OK && (a.resource || a.datatype || a.parse_type))
-        err = odd(r, name, "a node has no rdf:resource, rdf:datatype or rdf:parseType: left out");
+        err =
+            odd(r, name, "a node cannot have rdf:resource, rdf:datatype or rdf:parseType: ignored");
     if (err == FC_OK)
         err = name_node(r, &a, id);
     if (err == FC_OK && !fc_xml_is_rdf(ns, local, "Description")) {
@@ -268,7 +269,7 @@ static enum fc_err start_typed(struct fc_xml_grammar *r, struct element *element
     fc_rdf_id node;
     enum fc_err err = FC_OK;
     if ((a->resource || a->node_id || a->datatype || a->count > 0) && !r->reader->odds)
-        return odd(r, "rdf:parseType", "beside it only rdf:ID may stand");
+        return odd(r, "rdf:parseType", "can only be combined with rdf:ID");
     if (strcmp(a->parse_type, "Resource") == 0) {
         err = make_nameless(r, &node);
         if (err == FC_OK)
@@ -292,7 +293,7 @@ static enum fc_err start_said(struct fc_xml_grammar *r, struct element *element,
     enum fc_err err;
     element->place = SAID;
     if ((a->datatype || (a->resource && a->node_id)) && !r->reader->odds)
-        return odd(r, "rdf:resource", "no rdf:datatype or rdf:nodeID may stand beside it");
+        return odd(r, "rdf:resource", "cannot be combined with rdf:datatype or rdf:nodeID");
     err = a->resource
               ? fc_rdf_take_object(r->reader, element->property, fc_span_str(a->resource), &object)
           : a->node_id ? take_node_id(r, a->node_id, &object)
@@ -313,14 +314,14 @@ static enum fc_err start_property(struct fc_xml_grammar *r, struct element *node
     if (err != FC_OK || !ns)
         return err;
     if (fc_xml_is_grammar(ns, local) || fc_xml_is_rdf(ns, local, "Description"))
-        return odd(r, name, "it is no property: left out");
+        return odd(r, name, "not allowed as a property: skipped");
     element->place = PROPERTY;
     element->subject = node->subject;
     err = take_name(r, node, ns, local, &element->property);
     if (err == FC_OK)
         err = fc_xml_attributes_sort(r->reader, &r->names, given, &a);
     if (err == FC_OK && a.about)
-        err = odd(r, "rdf:about", "a property has none: left out");
+        err = odd(r, "rdf:about", "not allowed on a property: ignored");
     if (err == FC_OK && a.id)
         err = take_id(r, a.id, &element->statement);
     if (err == FC_OK && a.datatype && !(element->datatype = strdup(a.datatype)))
@@ -363,7 +364,7 @@ static enum fc_err read_frame(struct fc_xml_grammar *r, struct element *element,
         }
     }
     if (err == FC_E_BOUND)
-        fc_rdf_say(r->reader->fault, r->line, 0, "more than 4,096 namespaces at once");
+        fc_rdf_say(r->reader->fault, r->line, 0, "more than 4,096 namespaces in scope");
     return err;
 }
 
@@ -456,15 +457,15 @@ static enum fc_err start_element(struct fc_xml_grammar *r, struct element *outer
     case NODE:
         if (!r->reader->odds || !is_named(r, given))
             return start_property(r, outer, element, name, given);
-        err = odd(r, name, "a node where a property belongs: read as one of its own");
+        err = odd(r, name, "expected a property but found a node: read as a separate node");
         return err == FC_OK ? start_node(r, element, name, given, &node) : err;
     case PROPERTY:
         element->place = LEFT_OUT;
         if (outer->has_node)
-            return odd(r, name, "a property has one node: left out");
+            return odd(r, name, "a property can contain only one node: skipped");
         if (is_markup(r, name)) {
             element->place = MARKUP;
-            return odd(r, name, "it marks up a text, of which the words are kept");
+            return odd(r, name, "markup inside a literal: only its text is kept");
         }
         outer->has_node = true;
         err = start_node(r, element, name, given, &node);
@@ -477,7 +478,7 @@ static enum fc_err start_element(struct fc_xml_grammar *r, struct element *outer
         return fc_xml_literal_start(&r->literal, &r->names, name, given, r->depth);
     case SAID:
         element->place = LEFT_OUT;
-        return odd(r, name, "its property names its value already: left out");
+        return odd(r, name, "the enclosing property already has a value: skipped");
     case MARKUP:
     case LEFT_OUT:
         element->place = outer->place;
@@ -579,7 +580,7 @@ enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *r, unsigned line, const 
 {
     r->line = line;
     if (r->depth + 1 == DEPTH_MAX) {
-        fc_rdf_say(r->reader->fault, line, 0, "nested more than %d deep", DEPTH_MAX - 1);
+        fc_rdf_say(r->reader->fault, line, 0, "nested more than %d levels deep", DEPTH_MAX - 1);
         return FC_E_FORMAT;
     }
     struct element *outer = &r->elements[r->depth++], *element = outer + 1;
@@ -610,7 +611,7 @@ enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *r, unsigned line, struct 
     } else if (!is_white(text)) {
         r->line = line;
         return fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_PLACE, text,
-                                 fc_span_str("a text where none may stand: left out"));
+                                 fc_span_str("text is not allowed here: skipped"));
     }
     return FC_OK;
 }

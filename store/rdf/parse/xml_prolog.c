@@ -91,8 +91,8 @@ static enum fc_err read_entity(struct scan *scan)
     size_t start = scan->at;
     skip_space(scan);
     if (now(scan) == '%')
-        return refuse(scan, start, "parameter entities are not read here", fc_span(NULL, 0),
-                      ": put what they stand for in their place");
+        return refuse(scan, start, "parameter entities are not supported", fc_span(NULL, 0),
+                      ": replace them with their values");
     size_t name = scan->at;
     while (scan->at < scan->bytes.len && !is_space(now(scan)) && now(scan) != '>')
         scan->at++;
@@ -101,7 +101,7 @@ static enum fc_err read_entity(struct scan *scan)
     uint8_t next = now(scan);
     if (next != '"' && next != '\'' && next != '>' && next != 0)
         return refuse(scan, start, "the entity \"", fc_span(scan->bytes.data + name, len),
-                      "\" is elsewhere, and nothing is fetched: put its text in its place");
+                      "\" is external and is never fetched: replace it with its text");
     skip_declaration(scan);
     return FC_OK;
 }
@@ -167,8 +167,8 @@ static enum fc_err check_encoding(struct scan *scan, struct fc_span name)
         harmless = harmless || begins(name, like_ascii[i]);
     if (harmless && is_ascii(scan->bytes))
         return FC_OK;
-    return refuse(scan, 0, "it says that it is in \"", name,
-                  "\": convert the file to UTF-8, and let it say so");
+    return refuse(scan, 0, "unsupported encoding \"", name,
+                  "\": convert the file to UTF-8 and update its XML declaration");
 }
 
 static enum fc_err read_declaration(struct scan *scan)

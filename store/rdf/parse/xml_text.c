@@ -124,10 +124,10 @@ static enum fc_err look_at_reference(struct mending *m)
         char reference[16];
         fc_rdf_format(reference, sizeof reference, "&#%u;", code);
         return replace(m, whole.len, reference, whole,
-                       "is no character of XML: read as that of HTML");
+                       "is not an XML entity: read as the HTML entity");
     }
     return replace(m, 1, "&amp;", fc_span(rest.data, len + ends),
-                   "begins with what XML writes as &amp;: read so");
+                   "starts with an unescaped \"&\": read as &amp;");
 }
 
 enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
@@ -143,7 +143,7 @@ enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
             err = look_at_reference(&m);
         else if (c < ' ' && c != '\t' && c != '\n' && c != '\r')
             err = replace(&m, 1, " ", fc_span(text.data + m.at, 1),
-                          "is a character that XML does not have: read as a space");
+                          "is a character that XML does not allow: read as a space");
         else if (c != '<' || !(skip(&m, "<!--", "-->") || skip(&m, "<![CDATA[", "]]>") ||
                                skip(&m, "<?", "?>") || skip_type(&m)))
             m.at++;

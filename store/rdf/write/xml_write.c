@@ -121,11 +121,11 @@ static void put_property(struct writing *w, const struct fc_rdf_triple *triple)
     struct fc_rdf_term object = fc_rdf_term(w->rdf, triple->o);
     const char *prefix = prefix_of(ns);
     if (local.len == 0 || ns.len == 0 || is_grammar(iri)) {
-        leave_out(w, iri, "RDF/XML has no way to write this property: left out");
+        leave_out(w, iri, "this property cannot be written in RDF/XML: skipped");
         return;
     }
     if (!is_text(object.text)) {
-        leave_out(w, object.text, "has a character that XML has not: left out");
+        leave_out(w, object.text, "contains a character that XML does not allow: skipped");
         return;
     }
     put(w, "    <");

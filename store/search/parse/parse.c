@@ -65,7 +65,7 @@ static void fill_up(struct parser *p, size_t at)
 {
     p->full = true;
     note(p, at, 0, FC_QUERY_NOTE_LONG, NULL,
-         "this is long: only what stands before character %u of it is looked for",
+         "the query is too long: only the text before character %u is searched",
          fc_query_character(p->text, at) + 1u);
 }
 
@@ -161,7 +161,7 @@ static bool days(struct parser *p, enum fc_query_field field)
     bool good = read_span(value, &low, &high) || read_bound(value, &low, &high);
     if (!good) {
         note(p, at, value.len, FC_QUERY_NOTE_DATE, NULL,
-             "a date is written 2026-12-31, with <, <=, > or >= before it, or a..b");
+             "write a date as 2026-12-31, optionally after <, <=, > or >=, or a range as a..b");
         return false;
     }
     p->narrows = true;
@@ -271,7 +271,7 @@ static bool sorts_by(struct parser *p)
             return true;
         }
     note(p, at + 5, value.len, FC_QUERY_NOTE_SORT, NULL,
-         "sort: takes best, newest, oldest, name or -name");
+         "sort: must be best, newest, oldest, name or -name");
     p->pos = at;
     return false;
 }
@@ -287,11 +287,11 @@ static bool value_list(struct parser *p, enum fc_query_field field)
             value = bare(p, field != FC_QUERY_KEY);
         if (value.len == 0)
             note(p, at, 0, FC_QUERY_NOTE_LIST, fc_query_field_name(field),
-                 "%s: takes several values with a comma, and no blank, between them",
+                 "%s: separate several values with commas and no spaces",
                  fc_query_field_name(field));
         else if (!fc_query_value(field, value, &known))
-            note(p, at, value.len, FC_QUERY_NOTE_VALUE, fc_query_values(field), "%s: is one of %s",
-                 fc_query_field_name(field), fc_query_values(field));
+            note(p, at, value.len, FC_QUERY_NOTE_VALUE, fc_query_values(field),
+                 "%s: must be one of %s", fc_query_field_name(field), fc_query_values(field));
         else if (add(p, field, fc_query_match_of(field, known), known, at))
             any = true;
     } while (field != FC_QUERY_KEY && peek(p, 0) == ',' && p->pos++ < p->text.len);
@@ -312,13 +312,13 @@ static bool field_name(struct parser *p, enum fc_query_field *field)
     if (fc_query_field_find(name, field) != FC_OK && fc_field_named(name, field) != FC_OK) {
         if (!at_end(p, len + 1) && (meant = fc_query_field_near(name)))
             note(p, p->pos, len, FC_QUERY_NOTE_FIELD, meant,
-                 "there is no field \"%.*s\", only \"%s\": this is looked for as text", (int)len,
+                 "unknown field \"%.*s\", searched as text: did you mean \"%s\"?", (int)len,
                  (const char *)name.data, meant);
         return false;
     }
     if (at_end(p, len + 1)) {
         note(p, p->pos, len + 1, FC_QUERY_NOTE_BLANK, NULL,
-             "a field's value follows its colon without a blank: this is looked for as text");
+             "no value directly after the colon, so this is searched as text: remove the space");
         return false;
     }
     p->pos += len + 1;
@@ -373,7 +373,7 @@ static void loosen_phrases(struct parser *p, size_t at)
         term->match = FC_QUERY_EXACT;
         if (memchr(p->query->text + term->at, ' ', term->len))
             note(p, at, p->pos - at, FC_QUERY_NOTE_APART, NULL,
-                 "beside OR, words in quotes are also found where they stand apart");
+                 "next to OR, quoted words also match when they are not adjacent");
     }
 }
 
@@ -420,7 +420,7 @@ static void clause(struct parser *p)
         if (!at_operand(p)) {
             if (p->pos < p->text.len)
                 note(p, next, 3, FC_QUERY_NOTE_OR, NULL,
-                     "OR stands between two words: it is left out here");
+                     "OR needs a word on each side: it is ignored here");
             break;
         }
         alternative(p);
@@ -449,7 +449,7 @@ static void add_title(struct parser *p, size_t start, uint16_t clauses)
     struct fc_span title = fc_span(p->text.data + start, len);
     if (!any)
         note(p, start, title.len, FC_QUERY_NOTE_EMPTY, NULL,
-             "there is no letter or digit in this to look for");
+             "the query has no letter or digit to search for");
     if (fc_query_clause(p->query, false) != FC_OK)
         return;
     if (fc_query_term(p->query, FC_QUERY_NAME, FC_QUERY_EQUAL, title) == FC_OK)
@@ -474,7 +474,7 @@ enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
     if (fault)
         *fault = (struct fc_query_fault){0};
     if (!fc_utf8_valid(text)) {
-        note(&p, 0, 0, FC_QUERY_NOTE_ENCODING, NULL, "this is not UTF-8 text");
+        note(&p, 0, 0, FC_QUERY_NOTE_ENCODING, NULL, "the query is not valid UTF-8");
         return FC_E_FORMAT;
     }
     skip_blanks(&p);

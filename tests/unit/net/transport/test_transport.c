@@ -283,9 +283,9 @@ static void binds_say_which_failed(void **state)
     const char *taken = fc_transport_endpoint(a.transport, 1);
     assert_int_equal(try_bind(&b, "tcp://127.0.0.1:*", taken, fault), FC_E_IO);
     assert_non_null(strstr(fault, taken));
-    assert_non_null(strstr(fault, "another program listens there"));
+    assert_non_null(strstr(fault, "address already in use"));
     assert_int_equal(try_bind(&b, "ipc:///x", "tcp://127.0.0.1:*", fault), FC_E_ARG);
-    assert_non_null(strstr(fault, "ipc:///x is no endpoint"));
+    assert_non_null(strstr(fault, "ipc:///x is not a valid endpoint"));
     link_node_stop(&a);
 }
 

@@ -96,12 +96,12 @@ static void what_cannot_be_is_told(void **state)
     static const struct {
         const char *endpoint, *says;
     } cases[] = {
-        {"tcp://nobody:7400", "tcp://nobody:7400: no address of this name is known here"},
-        {"tcp://slow:7400", "tcp://slow:7400: no address of this name is known here"},
+        {"tcp://nobody:7400", "tcp://nobody:7400: cannot resolve this name to an address"},
+        {"tcp://slow:7400", "tcp://slow:7400: cannot resolve this name to an address"},
         {"tcp://elsewhere:7400",
-         "203.0.113.1 is no address of this machine: listen at tcp://0.0.0.0:"},
+         "203.0.113.1 is not an address of this machine: listen on tcp://0.0.0.0:"},
         {"tcp://203.0.113.3:7400",
-         "203.0.113.3 is no address of this machine: listen at tcp://0.0.0.0:"},
+         "203.0.113.3 is not an address of this machine: listen on tcp://0.0.0.0:"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -103,7 +103,7 @@ static void a_node_is_made_once(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
-        {"init --listen localhost:7400", FC_EXIT_USAGE, NULL, "one looks like tcp://host:7400"},
+        {"init --listen localhost:7400", FC_EXIT_USAGE, NULL, "the form is tcp://host:7400"},
         {"init --listen tcp://127.0.0.1:* --region DE --quiet", 0, "recovery_key", NULL},
         {"run", FC_EXIT_MISSING, NULL, "in no federation yet"},
         {"join none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},

@@ -164,27 +164,29 @@ static void faults_say_what_and_where(void **state)
         {FC_RDF_NTRIPLES, "<https://a/> <https://b/> [] .", 1, ""},
         {FC_RDF_XML, X "<d:X rdf:about='rel'/></rdf:RDF>", 1, "base"},
         {FC_RDF_XML, X "\n<d:X rdf:ID='1'>", 2, ""},
-        {FC_RDF_XML, "", 1, "is it whole?"},
+        {FC_RDF_XML, "", 1, "is it truncated?"},
         {FC_RDF_JSON_LD, "{\n\"a\":}", 2, "unexpected token"},
         {FC_RDF_JSON_LD, "\"x\"", 1, ""},
-        {FC_RDF_JSON_LD, "{\"@context\":\"https://x/\"}", 1, "none is fetched"},
-        {FC_RDF_JSON_LD, "{\"@context\":{\"@import\":\"https://x/\"}}", 1, "none is fetched"},
+        {FC_RDF_JSON_LD, "{\"@context\":\"https://x/\"}", 1, "are never fetched"},
+        {FC_RDF_JSON_LD, "{\"@context\":{\"@import\":\"https://x/\"}}", 1, "are never fetched"},
         {FC_RDF_JSON_LD, "{\"@context\":{\"a\":{\"@id\":\"https://a/\",\"@nest\":\"@id\"}}}", 1,
          "\"a\": its @nest"},
         {FC_RDF_JSON_LD, "{\"@context\":{\"a\":{\"@id\":\"https://a/\",\"@container\":\"b\"}}}", 1,
          "@container"},
-        {FC_RDF_JSON_LD, "{\"@id\":\"https://a/\",\"@type\":\"Set\"}", 1, "\"Set\" is no term"},
+        {FC_RDF_JSON_LD, "{\"@id\":\"https://a/\",\"@type\":\"Set\"}", 1,
+         "\"Set\" is neither a term"},
         {FC_RDF_JSON_LD, "{\"@id\":\"relative\",\"https://b/\":1}", 1, "<relative> is relative"},
         {FC_RDF_JSON_LD, "{\"@id\":\"https://a/\",\"https://b/\":{\"@value\":{}}}", 1,
          "\"https://b/\": an object"},
         {FC_RDF_JSON_LD,
          "{\"@id\":\"https://a/\",\"https://b/\":{\"@value\":\"x\",\"@type\":\"no type\"}}", 1,
-         "\"no type\" is no datatype"},
+         "\"no type\" is not a valid datatype"},
         {FC_RDF_JSON_LD,
          "{\"@id\":\"https://a/\",\"https://b/\":{\"@value\":\"x\",\"@language\":\"no tag\"}}", 1,
          "language"},
-        {FC_RDF_JSON_LD, "{\"@graph\":[{\"@id\":1}]}", 1, "no text"},
-        {FC_RDF_JSON_LD, "{\"@id\":\"https://a/\",\"@nest\":[{},\n1]}", 1, "no properties"},
+        {FC_RDF_JSON_LD, "{\"@graph\":[{\"@id\":1}]}", 1, "not a string"},
+        {FC_RDF_JSON_LD, "{\"@id\":\"https://a/\",\"@nest\":[{},\n1]}", 1,
+         "cannot have properties"},
         {FC_RDF_TURTLE, "\xff", 1, "not UTF-8"},
     };
     (void)state;
@@ -224,7 +226,7 @@ static void entities_of_xml(void **state)
 
 #define TITLE(text) X "<d:X rdf:about='https://a/'><d:title>" text "</d:title></d:X></rdf:RDF>"
 
-/* What is elsewhere is told, with its line; what is in the text is read. */
+/* What is external is told, with its line; what is in the text is read. */
 static void prologs_of_xml(void **state)
 {
     static const struct {
@@ -235,7 +237,7 @@ static void prologs_of_xml(void **state)
         {"<!DOCTYPE r [<!ENTITY f SYSTEM 'file:///etc/hostname'>]>" TITLE("[&f;]"), 1, "\"f\""},
         {"<?xml version='1.0'?>\n<!-- <!DOCTYPE x> -->\n<!DOCTYPE r [\n<!ENTITY f PUBLIC 'p' "
          "'u'>]>" TITLE("[in]"),
-         4, "\"f\" is elsewhere"},
+         4, "\"f\" is external"},
         {"<!DOCTYPE r SYSTEM 'x.dtd' [<!-- ] --><?p ]?><!ELEMENT a (b)><!ATTLIST a b CDATA ']>'>"
          "<!ENTITY g ']>'>\n\t<!ENTITY\nlong SYSTEM\n'x'>]>" TITLE("[in]"),
          2, "\"long\""},

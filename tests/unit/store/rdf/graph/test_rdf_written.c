@@ -123,31 +123,31 @@ static void one_link_in_all_syntaxes(void **state)
         enum fc_rdf_diagnostic_kind kind;
     } cases[] = {
         {"https://e/a b", "https://e/a%20b", NULL,
-         "<https://e/a b> is not well formed: read as <https://e/a%20b>", FC_RDF_DIAGNOSTIC_IRI},
+         "<https://e/a b> is not a valid IRI: read as <https://e/a%20b>", FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/a\t", "https://e/a", NULL, "a\\t> is not", FC_RDF_DIAGNOSTIC_IRI},
         {" \nhttps://e/a\n", "https://e/a", NULL, "a\\n> is not", FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/a\nb", "https://e/a%20b", NULL, "a\\nb> is not", FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/\"a\"", "https://e/%22a%22", NULL, "\"a\"> is not", FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/<id>/x", "https://e/%3Cid%3E/x", NULL, "<id>", FC_RDF_DIAGNOSTIC_IRI},
         {"<https://e/a", "https://e/a", NULL, "<<https://e/a> is not", FC_RDF_DIAGNOSTIC_IRI},
-        {"\"https://e/a\"", "https://e/a", NULL, "is not well formed", FC_RDF_DIAGNOSTIC_IRI},
+        {"\"https://e/a\"", "https://e/a", NULL, "is not a valid IRI", FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/{id}|^`", "https://e/%7Bid%7D%7C%5E%60", NULL, "{id}", FC_RDF_DIAGNOSTIC_IRI},
         {"file:\\\\e\\a", "file:%5C%5Ce%5Ca", NULL, "\\e\\a>", FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/100%/%zz%2", "https://e/100%25/%25zz%252", NULL, "100%/",
          FC_RDF_DIAGNOSTIC_IRI},
         {"https://e/B\xc3\xa4ume%20.html", "https://e/B\xc3\xa4ume%20.html", NULL, NULL, 0},
         {"mailto:a@e", "mailto:a@e", NULL, NULL, 0},
-        {"", NULL, NULL, "<> is relative: give --base", FC_RDF_DIAGNOSTIC_RELATIVE},
+        {"", NULL, NULL, "<> is relative: use --base", FC_RDF_DIAGNOSTIC_RELATIVE},
         {"", "https://b/c/d", "https://b/c/d#e", NULL, 0},
-        {"#kontakt", NULL, NULL, "<#kontakt> is relative: give --base", FC_RDF_DIAGNOSTIC_RELATIVE},
+        {"#kontakt", NULL, NULL, "<#kontakt> is relative: use --base", FC_RDF_DIAGNOSTIC_RELATIVE},
         {"www.e/a b", NULL, NULL, "<www.e/a b> is relative", FC_RDF_DIAGNOSTIC_RELATIVE},
         {"../x", "https://b/x", "https://b/c/d", NULL, 0},
         {"x y", "https://b/c/x%20y", "https://b/c/d", "read as <https://b/c/x%20y>",
          FC_RDF_DIAGNOSTIC_IRI},
         {"dct:LicenseDocument", "http://purl.org/dc/terms/LicenseDocument", NULL,
-         "<dct:LicenseDocument> is no whole address", FC_RDF_DIAGNOSTIC_NAME},
+         "<dct:LicenseDocument> is not a complete IRI", FC_RDF_DIAGNOSTIC_NAME},
         {"data@city.example", "mailto:data@city.example", NULL,
-         "<data@city.example> is no whole address: read as <mailto:", FC_RDF_DIAGNOSTIC_NAME},
+         "<data@city.example> is not a complete IRI: read as <mailto:", FC_RDF_DIAGNOSTIC_NAME},
         {"www.city.example/data", "http://www.city.example/data", NULL, "read as <http://www.",
          FC_RDF_DIAGNOSTIC_NAME},
         {"data@city.example", "mailto:data@city.example", "https://b/c/d",
@@ -156,7 +156,7 @@ static void one_link_in_all_syntaxes(void **state)
          "read as <http://www.", FC_RDF_DIAGNOSTIC_NAME},
         {"a/b@city.example", "https://b/c/a/b@city.example", "https://b/c/d", NULL, 0},
         {"x:LicenseDocument", "x:LicenseDocument", NULL, NULL, 0},
-        {"http:", NULL, NULL, "\"http:\" is no IRI", FC_RDF_DIAGNOSTIC_TEXT},
+        {"http:", NULL, NULL, "\"http:\" is not a valid IRI", FC_RDF_DIAGNOSTIC_TEXT},
     };
     static const enum fc_rdf_syntax syntaxes[] = {FC_RDF_TURTLE, FC_RDF_NTRIPLES, FC_RDF_XML,
                                                   FC_RDF_JSON_LD};
@@ -188,14 +188,14 @@ static void single_values(void **state)
     } cases[] = {
         /* file types */
         {FC_RDF_XML, X "<d:format r:resource='CSV'/>" X_END, "d:format 'CSV'",
-         FC_RDF_DIAGNOSTIC_WORD, 3, "<CSV> is a word and no address: kept as a text"},
+         FC_RDF_DIAGNOSTIC_WORD, 3, "<CSV> is a word, not an IRI: kept as a literal"},
         {FC_RDF_TURTLE, T "d:format <CSV>, <https://e/CSV> .", "d:format 'CSV', <https://e/CSV>",
          FC_RDF_DIAGNOSTIC_WORD, 3, "<CSV>"},
         {FC_RDF_TURTLE, T "d:source <CSV> ; d:title 'T' .", "d:title 'T'",
          FC_RDF_DIAGNOSTIC_RELATIVE, 3, "<CSV>"},
         /* languages */
         {FC_RDF_TURTLE, T "d:title 'T'@de_DE .", "d:title 'T'@de-DE", FC_RDF_DIAGNOSTIC_LANGUAGE, 3,
-         "\"de_DE\" is no language: read as \"de-DE\""},
+         "\"de_DE\" is not a valid language tag: read as \"de-DE\""},
         {FC_RDF_TURTLE, T "d:title 'T'@ , 'U'@1x .", "d:title 'T', 'U'", FC_RDF_DIAGNOSTIC_LANGUAGE,
          3, ""},
         {FC_RDF_XML, X "<d:title xml:lang='de_DE'>T</d:title>" X_END, "d:title 'T'@de-DE",
@@ -219,7 +219,7 @@ static void single_values(void **state)
          FC_RDF_DIAGNOSTIC_DATATYPE, 3, "date"},
         /* texts */
         {FC_RDF_TURTLE, T "d:title 'a\nb' ; d:date '1' .", "d:title 'a\\nb' ; d:date '1'",
-         FC_RDF_DIAGNOSTIC_TEXT, 3, "line's end"},
+         FC_RDF_DIAGNOSTIC_TEXT, 3, "line break"},
         {FC_RDF_TURTLE, T "d:title 'C:\\data' .", "d:title 'C:\\\\data'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "backslash"},
         {FC_RDF_TURTLE, T "d:title \"\"\"say \"\\u0061\"\"\"\" .", "d:title 'say \"a\"'", 0, 0,
@@ -228,7 +228,7 @@ static void single_values(void **state)
         {FC_RDF_TURTLE, T "d:title 'a\\u0000b', 'T' .", "d:title 'T'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "zero byte"},
         {FC_RDF_XML, X "<d:title>a <b>b</b><b>c</b></d:title>" X_END, "d:title 'a bc'",
-         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"b\": it marks up"},
+         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"b\": markup inside a literal"},
         {FC_RDF_XML, X "<d:title>A&B</d:title>" X_END, "d:title 'A&B'", FC_RDF_DIAGNOSTIC_TEXT, 3,
          "&amp;"},
         {FC_RDF_XML, X "\n<d:title>A&nbsp;&nbsp;</d:title>" X_END, "d:title 'A\xc2\xa0\xc2\xa0'",
@@ -251,7 +251,7 @@ static void single_values(void **state)
         {FC_RDF_XML, X "<x:a><c:Y/></x:a><d:date>1</d:date>" X_END, "d:date '1'",
          FC_RDF_DIAGNOSTIC_NO_PREFIX, 3, "\"x:\""},
         {FC_RDF_XML, X "<title>T</title><d:date>1</d:date>" X_END, "d:date '1'",
-         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"title\": it is in no namespace"},
+         FC_RDF_DIAGNOSTIC_PLACE, 3, "\"title\": has no namespace"},
         {FC_RDF_JSON_LD, J "\"dcat:keyword\":\"T\"}", "c:keyword 'T'", FC_RDF_DIAGNOSTIC_NAME, 3,
          "<dcat:keyword>"},
         /* nodes in their wrong places */
@@ -259,7 +259,7 @@ static void single_values(void **state)
          X
          "<d:Agent r:about='https://e/2'><d:title>A</d:title></d:Agent><d:title>T</d:title>" X_END,
          "d:title 'T' . <https://e/2> a d:Agent ; d:title 'A'", FC_RDF_DIAGNOSTIC_PLACE, 3,
-         "\"d:Agent\": a node where a property belongs"},
+         "\"d:Agent\": expected a property but found a node"},
         {FC_RDF_JSON_LD,
          J "\"c:x\":{\"@context\":{\"x\":{\"@id\":\"http://purl.org/dc/terms/"
            "\"}},\"x:title\":\"T\"}}",
@@ -267,7 +267,7 @@ static void single_values(void **state)
          "\"x\" is not declared: read as <http"},
         /* keys that say nothing */
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\n\"__comment\":\"x\"}", "d:title 'T'",
-         FC_RDF_DIAGNOSTIC_KEY, 4, "\"__comment\" is no term"},
+         FC_RDF_DIAGNOSTIC_KEY, 4, "\"__comment\" is neither a term"},
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"@foo\":{\"d:x\":1}}", "d:title 'T'",
          FC_RDF_DIAGNOSTIC_KEY, 3, "\"@foo\""},
         {FC_RDF_JSON_LD, J "\"d:title\":\"T\",\"Titel: alt\":1}", "d:title 'T'",
@@ -280,7 +280,7 @@ static void single_values(void **state)
          "d:title 'T' ; d:date '1'", FC_RDF_DIAGNOSTIC_PLACE, 3, "\"@nest\": it holds"},
         {FC_RDF_JSON_LD,
          J "\"d:title\":\"T\",\"@graph\":[7,{\"@id\":\"https://e/1\",\"d:date\":\"1\"}]}",
-         "d:title 'T'", FC_RDF_DIAGNOSTIC_PLACE, 3, "no object"},
+         "d:title 'T'", FC_RDF_DIAGNOSTIC_PLACE, 3, "not an object"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

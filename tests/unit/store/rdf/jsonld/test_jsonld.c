@@ -183,9 +183,10 @@ static void faults_have_code_and_place(void **state)
         unsigned line, column;
         const char *says;
     } rows[] = {
-        {"{\n \"@context\": \"https://c.example/other\"}", FC_LD_LOADING_CONTEXT, 2, 14, "none is"},
-        {"{\"@context\":\"https://c.example/none\"}", FC_LD_REMOTE_CONTEXT, 1, 13, "no context"},
-        {"{\"@context\":\"https://c.example/torn\"}", FC_LD_REMOTE_CONTEXT, 1, 13, "no context"},
+        {"{\n \"@context\": \"https://c.example/other\"}", FC_LD_LOADING_CONTEXT, 2, 14,
+         "never fetched"},
+        {"{\"@context\":\"https://c.example/none\"}", FC_LD_REMOTE_CONTEXT, 1, 13, "not a context"},
+        {"{\"@context\":\"https://c.example/torn\"}", FC_LD_REMOTE_CONTEXT, 1, 13, "not a context"},
         {"{\"@context\":\"here\"}", FC_LD_LOADING_DOCUMENT, 1, 13, "relative"},
         {"{\"a\":\n1,}", FC_LD_NO_FAULT, 2, 3, "comma"},
         {"{\"a\":1}{", FC_LD_NO_FAULT, 1, 8, ""},

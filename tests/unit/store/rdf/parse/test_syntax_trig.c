@@ -64,16 +64,13 @@ static void graphs(void **state)
          "<x:a> <x:b> \"c\"@en <x:g> .\n<x:a> <x:b> <x:c> _:g .\n<x:a> <x:b> <x:c> .",
          "<x:a> <x:b> \"c\"@en <x:g> .\n<x:a> <x:b> <x:c> .\n<x:a> <x:b> <x:c> _:c14n0 .\n"},
         {FC_RDF_TRIG, "<g>\n{ <a> <b> <c> . @prefix x: <y> . }",
-         "2: neither an address, a name with its prefix nor a text"},
-        {FC_RDF_TRIG, "<g> { <a> <b> <c> } .",
-         "1: neither an address, a name with its prefix nor a text"},
-        {FC_RDF_TRIG, "(1) { <a> <b> <c> }",
-         "1: neither an address, a name with its prefix nor a text"},
-        {FC_RDF_TRIG, "<g> { <a> <b> <c> ", "1: \".\", \"}\", \";\" or \",\" is missing"},
-        {FC_RDF_TURTLE, "<g> { <a> <b> <c> }",
-         "1: neither an address, a name with its prefix nor a text"},
-        {FC_RDF_TURTLE, "<a> <b> <c> <g> .", "1: \".\", \";\" or \",\" is missing"},
-        {FC_RDF_NQUADS, "<x:a> <x:b> <x:c> \"g\" .", "1: \".\", \";\" or \",\" is missing"},
+         "2: expected an IRI, a prefixed name or a literal"},
+        {FC_RDF_TRIG, "<g> { <a> <b> <c> } .", "1: expected an IRI, a prefixed name or a literal"},
+        {FC_RDF_TRIG, "(1) { <a> <b> <c> }", "1: expected an IRI, a prefixed name or a literal"},
+        {FC_RDF_TRIG, "<g> { <a> <b> <c> ", "1: expected \".\", \"}\", \";\" or \",\""},
+        {FC_RDF_TURTLE, "<g> { <a> <b> <c> }", "1: expected an IRI, a prefixed name or a literal"},
+        {FC_RDF_TURTLE, "<a> <b> <c> <g> .", "1: expected \".\", \";\" or \",\""},
+        {FC_RDF_NQUADS, "<x:a> <x:b> <x:c> \"g\" .", "1: expected \".\", \";\" or \",\""},
     };
     (void)state;
     check(rows, sizeof rows / sizeof rows[0], false);
@@ -86,7 +83,7 @@ static void graphs_as_they_are_written(void **state)
         {FC_RDF_TURTLE, "<g> { <a> <b> <c> } . <a> <b> <c> <h> .",
          "<a> <b> <c> <g> .\n<a> <b> <c> <h> .\n"},
         {FC_RDF_NTRIPLES, "<a> <b> <c> <g> .", "<a> <b> <c> <g> .\n"},
-        {FC_RDF_TURTLE, "<a> <b> <c>\n<d> <e> <f> .", "2: \".\", \";\" or \",\" is missing"},
+        {FC_RDF_TURTLE, "<a> <b> <c>\n<d> <e> <f> .", "2: expected \".\", \";\" or \",\""},
     };
     (void)state;
     check(rows, sizeof rows / sizeof rows[0], true);

@@ -119,18 +119,19 @@ static void test_text(void **state)
 static void test_what_is_told(void **state)
 {
     static const struct typed cases[] = {
-        {"contry:FR", "contry:FR or name:contry:FR", "there is no field \"contry\""},
+        {"contry:FR", "contry:FR or name:contry:FR", "unknown field \"contry\""},
         {"colour:red", "colour:red or name:colour:red", NULL},
-        {"Country: FR", "Country: FR or name:Country: FR", "without a blank"},
-        {"kind:foo", "kind:foo or name:kind:foo", "kind: is one of service, data-service"},
-        {"country:Germny", "country:Germny or name:country:Germny", "country: is one of FR, DE"},
+        {"Country: FR", "Country: FR or name:Country: FR", "no value directly after the colon"},
+        {"kind:foo", "kind:foo or name:kind:foo", "kind: must be one of service, data-service"},
+        {"country:Germny", "country:Germny or name:country:Germny",
+         "country: must be one of FR, DE"},
         {"state:active,actve", "state:active or name:state:active,actve",
-         "state: is one of active"},
-        {"country:FR, DE", "country:FR DE or name:country:FR, DE", "no blank"},
+         "state: must be one of active"},
+        {"country:FR, DE", "country:FR DE or name:country:FR, DE", "no spaces"},
         {"valid-until:soon", "valid-until:soon or name:valid-until:soon", "2026-12-31"},
-        {"sort:size", "sort:size or name:sort:size", "sort: takes best"},
-        {"x OR \"b c\"", "x|=b c", "where they stand apart"},
-        {"a OR NOT b", "a -b or name:a OR NOT b", "OR stands between"},
+        {"sort:size", "sort:size or name:sort:size", "sort: must be best"},
+        {"x OR \"b c\"", "x|=b c", "when they are not adjacent"},
+        {"a OR NOT b", "a -b or name:a OR NOT b", "OR needs a word on each side"},
     };
     (void)state;
     CHECK_TYPED(cases);
@@ -162,7 +163,7 @@ static void test_long_pastes(void **state)
     assert_ok(fc_query_parse(&query, fc_buf_span(&words), &fault));
     assert_int_equal(query.clause_count, FC_QUERY_TYPED_TERMS_MAX);
     assert_int_equal(fault.at, 8 * FC_QUERY_TYPED_TERMS_MAX);
-    assert_non_null(strstr(fault.text, "only what stands before character 513 "));
+    assert_non_null(strstr(fault.text, "only the text before character 513 "));
     /* filters have room beside it */
     for (unsigned i = 0; i < FC_QUERY_TYPED_TERMS_MAX; i++) {
         assert_ok(fc_query_choice(&query));
@@ -174,7 +175,7 @@ static void test_long_pastes(void **state)
     assert_ok(fc_query_parse(&query, fc_buf_span(&address), &fault));
     assert_int_equal(query.term_count, 1);
     assert_int_equal(query.terms[0].len, FC_QUERY_TYPED_BYTES_MAX - 9);
-    assert_non_null(strstr(fault.text, "this is long"));
+    assert_non_null(strstr(fault.text, "is too long"));
 
     for (unsigned i = 0; i < 8000; i++)
         put(&signs_alone, "?- \"");
