@@ -83,7 +83,7 @@
     const deltas = new Map(Report.table("deltas.csv").map((it) => [it.delta, it]));
     const past = history(nodes), views = new Map();
     for (const role of ["median", "fastest", "slowest"]) { const way = ways(role); if (way) views.set(role, way); }
-    const names = { median: "Way of the median delta", fastest: "Way of the fastest delta", slowest: "Way of the slowest delta" };
+    const names = { median: "Path of the median delta", fastest: "Path of the fastest delta", slowest: "Path of the slowest delta" };
     const size = nodes.length > 20000 ? 2 : nodes.length > 3000 ? 3 : nodes.length > 400 ? 5 : 8;
     const view = { role: views.has("median") ? "median" : "states", index: 0 };
     const onGround = kind === "europe" ? { coordinateSystem: "geo" } : {};
@@ -127,9 +127,9 @@
 
     const plot = {
       title: kind === "circle" ? "Nodes and links" : "Map", full: true, tall: true, canvas: true,
-      note: (kind === "circle" ? "Nodes in the order of their numbers, for none has a place, and the overlay's links at the end." : "Where each node stands, and the overlay's links at the end.")
-        + (nodes.length < all.length ? ` ${all.length - nodes.length} nodes without a place are left out.` : "") + (links.length < allLinks.length ? ` ${links.length} of ${allLinks.length} links are drawn.` : ""),
-      label: "", tableTitle: "Numbers: what the map shows", most: 1000,
+      note: (kind === "circle" ? "Nodes in numerical order, since none has a location, and the overlay's final links." : "The location of each node, and the overlay's final links.")
+        + (nodes.length < all.length ? ` ${all.length - nodes.length} nodes without a location are not shown.` : "") + (links.length < allLinks.length ? ` ${links.length} of ${allLinks.length} links are drawn.` : ""),
+      label: "", tableTitle: "Data shown on the map", most: 1000,
       head: ["node", "country", "state at this time"], rows: () => [],
       option: (colours) => ({
         ...Report.base(colours, {}), grid: undefined, ...ground(kind, points, colours),
@@ -161,7 +161,7 @@
     const time = mover(2, (index) => { view.index = index; const text = tell(); plot.refresh?.(); return text; });
     const choice = make("select", { onchange: () => choose(choice.value) },
       ...[...views.keys()].map((role) => make("option", { value: role }, names[role])),
-      past ? make("option", { value: "states" }, "Nodes over the run") : null);
+      past ? make("option", { value: "states" }, "Node states over time") : null);
     function choose(role) {
       view.role = role;
       const count = role === "states" ? past.times.length : views.get(role).times.length;

@@ -33,11 +33,11 @@
       has("latency_p50_us") && tile("To each node", parts(m.latency_p50_us, "us"), `median; 99 % within ${say(m.latency_p99_us, "us")}`),
       has("last_p50_us") && tile("To the last node", parts(m.last_p50_us, "us"), `median; 99 % within ${say(m.last_p99_us, "us")}`),
       has("last_ratio_p99") && tile("Last / direct latency", [`${digits(m.last_ratio_p99)} ×`, ""], "99th percentile; direct to the farthest node"),
-      has("rmr") && tile("Redundancy", [digits(m.rmr), ""], "payloads beyond one for each node"),
-      has("bytes_ratio") && tile("Bytes / least possible", [`${digits(m.bytes_ratio, 4)} ×`, ""], `${say(m.bytes, "B")} on all links`),
+      has("rmr") && tile("Redundancy", [digits(m.rmr), ""], "extra payloads per node"),
+      has("bytes_ratio") && tile("Bytes / minimum possible", [`${digits(m.bytes_ratio, 4)} ×`, ""], `${say(m.bytes, "B")} on all links`),
       has("ldh_mean") && tile("Last delivery hop", [digits(m.ldh_mean), ""], `mean; at most ${m.ldh_max}`),
       m.faults > 0 && tile("Converged after a fault", has("converge_max_us") ? parts(m.converge_max_us, "us") : ["not in this run", ""], `slowest of ${m.faults}${has("heal_ratio") ? `; ${digits(m.heal_ratio)} × the bytes missing` : ""}`),
-      has("degree_mean") && tile("Links of a node", [digits(m.degree_mean), ""], `mean; at most ${m.degree_max}${has("path_mean") ? `; path ${digits(m.path_mean)}` : ""}`),
+      has("degree_mean") && tile("Links per node", [digits(m.degree_mean), ""], `mean; at most ${m.degree_max}${has("path_mean") ? `; path ${digits(m.path_mean)}` : ""}`),
       m.events > 0 && tile("Speed", [Number(m.events_per_s.toPrecision(3)).toLocaleString("en"), "events/s"], `${say(m.run_us, "us")} simulated in ${say(m.wall_us, "us")}; ${say(m.rss_bytes, "B")} of memory`),
     ];
     return make("ul", { class: "tiles" }, ...list.filter((it) => it));
@@ -79,7 +79,7 @@
   }
   function broken(run, where) {
     const command = replay(run);
-    return make("div", { class: "failure", role: "alert" }, make("strong", {}, where), run.failure, command ? copied(command, "Command that shows it") : null);
+    return make("div", { class: "failure", role: "alert" }, make("strong", {}, where), run.failure, command ? copied(command, "Command to replay it") : null);
   }
   function scenario(yaml) {
     return yaml ? make("details", {}, make("summary", {}, "Scenario"), make("pre", { tabindex: "0", role: "region", "aria-label": "Scenario" }, yaml)) : null;
@@ -88,15 +88,15 @@
     const yaml = Report.data.files["scenario.yaml"]?.text;
     return section("How to repeat it",
       first.command ? copied(first.command) : null,
-      make("p", { class: "count" }, "Seed ", make("b", {}, String(first.seed)), "; the same program and input give the trace ", make("code", {}, (first.trace || "none").slice(0, 16)), "."),
+      make("p", { class: "count" }, "Seed ", make("b", {}, String(first.seed)), "; the same program and input give the trace hash ", make("code", {}, (first.trace || "none").slice(0, 16)), "."),
       scenario(yaml));
   }
 
   function faults() {
     const rows = Report.table("faults.csv");
     if (rows.length === 0) return null;
-    return section("Faults", Report.tableOf("Faults of the run, and what healing took",
-      ["fault", "nodes", "began (min:s)", "ended (min:s)", "converged after", "bytes missing", "bytes of healing"],
+    return section("Faults", Report.tableOf("Faults in the run, and the cost of recovery",
+      ["fault", "nodes", "began (min:s)", "ended (min:s)", "converged after", "bytes missing", "bytes to recover"],
       rows.map((it) => [it.what, it.nodes, clock(it.time_us), it.end_us === null ? "never" : clock(it.end_us), it.converge_us === null ? (it.end_us === null ? "" : "not in this run") : say(it.converge_us, "us"), say(it.missing_bytes, "B"), say(it.heal_bytes, "B")])));
   }
 
@@ -119,7 +119,7 @@
         ...[it.degree, it.delivered.toLocaleString("en"), it.duplicates.toLocaleString("en"), say(it.received, "B"), say(it.sent, "B")].map((cell) => make("td", {}, String(cell))))));
       heads.forEach((head, key) => head.setAttribute("aria-sort", key === view.sort ? (view.down ? "descending" : "ascending") : "none"));
       const step = Report.step("nodes.csv");
-      count.textContent = `${Math.min(view.most, wanted.length)} of ${wanted.length} nodes` + (step > 1 ? `, of which every ${step}th is in this page` : "");
+      count.textContent = `${Math.min(view.most, wanted.length)} of ${wanted.length} nodes` + (step > 1 ? `; this page includes every ${step}th node` : "");
       more.hidden = view.most >= wanted.length;
     }
     const head = make("tr", {}, ...columns.map(([key, text], i) => {
@@ -138,7 +138,7 @@
     const exact = (it) => first.measures[it.name] === null || first.measures[it.name] === undefined ? "" : String(first.measures[it.name]);
     return section("All measures", make("details", {}, make("summary", {}, `${Report.data.measures.length} measures, as in summary.json`),
       make("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": "All measures" }, make("table", {},
-        make("thead", {}, make("tr", {}, ...["measure", "what it says", "value", "exactly"].map((it, i) => make("th", { scope: "col", class: i < 2 ? "text" : null }, it)))),
+        make("thead", {}, make("tr", {}, ...["measure", "description", "value", "exact value"].map((it, i) => make("th", { scope: "col", class: i < 2 ? "text" : null }, it)))),
         make("tbody", {}, ...Report.data.measures.map((it) => make("tr", {}, make("th", { scope: "row" }, it.name), make("td", { class: "text long" }, it.text), make("td", {}, value(it)), make("td", {}, exact(it)))))))));
   }
 
@@ -152,7 +152,7 @@
     document.title = `${first.name}, seed ${first.seed}: fedcat-sim report`;
     main.append(make("h1", {}, first.name), make("p", { class: "about" }, first.about || ""),
       facts([["Nodes", m.nodes.toLocaleString("en")], ["Deltas", m.deltas.toLocaleString("en")], ["Virtual time", `${clock(m.run_us)} min:s`], ["Seed", first.seed], ...Object.entries(first.set ?? {})]));
-    if (first.failure) main.append(broken(first, "A promise of the protocol broke at "));
+    if (first.failure) main.append(broken(first, "A protocol invariant was violated at "));
     const map = Report.mapPlot();
     main.append(section("In short", tiles()), ...[expectations(), repeat()].filter((it) => it),
       section("What happened", make("div", { class: "plots" }, ...[map, ...Report.runPlots()].filter((it) => it).map(Report.figure))),
@@ -162,27 +162,27 @@
     const all = Report.groups(), failed = Report.runs.filter((it) => it.failure), names = [...new Set(Report.runs.map((it) => it.name))];
     document.title = `${names.join(", ")}: fedcat-sim sweep`;
     main.append(make("h1", {}, names.join(", ")), make("p", { class: "about" }, names.length === 1 ? first.about || "" : ""),
-      facts([["Runs", Report.runs.length], ["Settings", all.length], ["Runs that broke a promise", failed.length]]));
+      facts([["Runs", Report.runs.length], ["Settings", all.length], ["Runs that violated an invariant", failed.length]]));
     const settings = (it) => Object.entries(it.set ?? {}).map((set) => set.join(" ")).join(", ");
     if (failed.length > 0) {
-      main.append(broken(failed[0], `Seed ${failed[0].seed}${settings(failed[0]) ? `, ${settings(failed[0])}` : ""}: a promise broke at `));
-      if (failed.length > 1) main.append(section("Broken runs", Report.tableOf("Every run that broke a promise; its command shows it", ["seed", "settings", "what broke at", "command"],
+      main.append(broken(failed[0], `Seed ${failed[0].seed}${settings(failed[0]) ? `, ${settings(failed[0])}` : ""}: an invariant was violated at `));
+      if (failed.length > 1) main.append(section("Broken runs", Report.tableOf("Every run that violated an invariant, with the command to replay it", ["seed", "settings", "violation", "command"],
         failed.map((it) => [it.seed, settings(it), it.failure, replay(it) ?? it.command ?? ""]), 500)));
     }
     const plot = Report.sweepPlot();
     plot.element = Report.figure(plot);
     const names2 = ["delivery", "latency_p50_us", "last_p99_us", "rmr", "bytes_ratio", "events_per_s"];
-    main.append(section("Over the settings", make("div", { class: "plots" }, plot.element)),
+    main.append(section("Results by setting", make("div", { class: "plots" }, plot.element)),
       section("Settings", Report.tableOf("Means, with half the width of their 95 % confidence interval", ["setting", "runs", ...names2.map(Report.named)],
         all.map((group) => [Object.entries(group.sets).filter(([key]) => key !== "scenario" || names.length > 1).map(([key, it]) => `${key} ${it}`).join(", ") || group.name, Math.max(...Object.values(group.measures).map((it) => it.runs)),
           ...names2.map((name) => { const it = group.measures[name], said = (number) => Report.figureOf(name, number); return !it ? "" : `${said(it.mean)}${it.ci95_low === null ? "" : ` ± ${said(it.mean - it.ci95_low)}`}`; })]), 500)),
       section("Runs", Report.tableOf("Every run; its command repeats it", ["seed", "settings", "delivery", "to the last node, 99 %", "redundancy", "command"],
         Report.runs.map((it) => [it.seed, settings(it), share(it.measures.delivery), say(it.measures.last_p99_us, "us"), it.measures.rmr === null ? "" : digits(it.measures.rmr), it.command]), 500)),
-      Report.data.scenario ? section("How to repeat it", make("p", { class: "count" }, "What all runs have in common; the settings change it, and the command of each run repeats that one."), scenario(Report.data.scenario)) : "");
+      Report.data.scenario ? section("How to repeat it", make("p", { class: "count" }, "The scenario shared by all runs. Each run's command applies its settings and repeats it."), scenario(Report.data.scenario)) : "");
   }
 
   (Report.data.kind === "run" ? runPage : sweepPage)();
-  document.getElementById("made").textContent = `Made by fedcat-sim ${Report.data.version}` + (first.version && first.version !== Report.data.version ? ` of a run by ${first.version}` : "") + ".";
+  document.getElementById("made").textContent = `Made by fedcat-sim ${Report.data.version}` + (first.version && first.version !== Report.data.version ? ` from a run by ${first.version}` : "") + ".";
 
   /* Plots are drawn when they come near the screen, and follow its size. */
   const seen = new IntersectionObserver((entries) => entries.filter((it) => it.isIntersecting).forEach((it) => {

@@ -15,7 +15,7 @@
       return { name, points: arrivals.map((it, i) => [Math.max(it.after_us, 1), Math.min(1, (i + 1) * weight / total)]) };
     }).filter((curve) => curve.points.length > 0);
     return curves.length === 0 ? null : {
-      title: "Propagation of a delta", note: "Share of the nodes that want it which have it, by time since publication.",
+      title: "Propagation of a delta", note: "Share of the subscribed nodes that have the delta, by time since publication.",
       label: `Propagation curves: ${curves.map((it) => `${it.name} reaches its last node after ${say(it.points.at(-1)[0], "us")}`).join("; ")}`,
       head: ["delta", "time since publication", "share of nodes"],
       rows: () => curves.flatMap((it) => it.points.map((p) => [it.name, say(p[0], "us"), share(p[1])])),
@@ -33,7 +33,7 @@
     if (!last || !last.nodes) return null;
     const run = Report.runs[0].measures;
     return {
-      title: "Latency", note: "Share of arrivals, and of deltas that are everywhere, within a time.",
+      title: "Latency", note: "Cumulative share of arrivals, and of deltas that have reached every node.",
       label: `Distribution of latency: to each node median ${say(run.latency_p50_us, "us")}, 99th percentile ${say(run.latency_p99_us, "us")}; to the last node median ${say(run.last_p50_us, "us")}, 99th percentile ${say(run.last_p99_us, "us")}`,
       head: ["within", "share of arrivals", "share of deltas at their last node"],
       rows: () => rows.map((it) => [say(it.latency_us, "us"), share(it.nodes / last.nodes), share(it.deltas / last.deltas)]),
@@ -77,7 +77,7 @@
     if (!series.some((it) => it.payloads > 0)) return null;
     const points = series.map((it) => [it.time_us, it.payloads > it.duplicates ? it.duplicates / (it.payloads - it.duplicates) : null]);
     return {
-      title: "Redundancy over time", note: "Payloads that arrived where they were held already, for each that was new.",
+      title: "Redundancy over time", note: "Duplicate payloads received per new payload.",
       label: `Redundancy over time; relative message redundancy of the run ${Report.digits(Report.runs[0].measures.rmr ?? 0)}`,
       head: ["virtual time (min:s)", "payloads", "duplicates", "redundancy"],
       rows: () => series.map((it, i) => [clock(it.time_us), it.payloads, it.duplicates, points[i][1] === null ? "" : Report.digits(points[i][1])]),
@@ -94,13 +94,13 @@
     const classes = ["payload", "control", "membership", "sync", "other"].filter((name) => series.some((it) => it[`bytes_${name}`] > 0));
     const names = { payload: "payload", control: "control", membership: "membership", sync: "catch-up", other: "other" };
     return classes.length === 0 ? null : {
-      title: "Bytes sent, by class of message", note: "In a second of virtual time on all links together, stacked.",
-      label: `Bytes a second by class of message over time: ${classes.map((name) => names[name]).join(", ")}`,
-      head: ["virtual time (min:s)", ...classes.map((name) => `${names[name]} a second`)],
+      title: "Bytes sent, by class of message", note: "Per second of virtual time, summed over all links and stacked.",
+      label: `Bytes per second by class of message over time: ${classes.map((name) => names[name]).join(", ")}`,
+      head: ["virtual time (min:s)", ...classes.map((name) => `${names[name]} per second`)],
       rows: () => series.map((it, i) => [clock(it.time_us), ...classes.map((name) => say(it[`bytes_${name}`] / width(i), "B"))]),
       option: (colours) => Report.base(colours, {
         xAxis: Report.timeAxis(end),
-        yAxis: { type: "value", name: "a second", axisLabel: { formatter: (v) => say(v, "B"), color: colours.muted }, nameGap: 54 },
+        yAxis: { type: "value", name: "per second", axisLabel: { formatter: (v) => say(v, "B"), color: colours.muted }, nameGap: 54 },
         grid: { ...Report.base(colours, {}).grid, left: 74 },
         tooltip: { ...Report.base(colours, {}).tooltip, formatter: (at) => tip(`at ${clock(at[0].value[0])}`, at.map((it) => ({ marker: it.marker, text: `${it.seriesName}: ${say(it.value[1], "B")}/s` }))) },
         series: classes.map((name) => Report.line(names[name], series.map((it, i) => [it.time_us, it[`bytes_${name}`] / width(i)]), { stack: "bytes", lineStyle: { width: 1 }, areaStyle: { opacity: 0.55 } })),
@@ -141,10 +141,10 @@
     const bars = Array.from({ length: most + 1 }, (_, i) => [i, counts.get(i) ?? 0]);
     return {
       title: "Degree of the overlay", note: "Nodes by the number of their links, at the end of the run.",
-      label: `Degree distribution: mean ${Report.digits(Report.runs[0].measures.degree_mean ?? 0)}, greatest ${most}`,
+      label: `Degree distribution: mean ${Report.digits(Report.runs[0].measures.degree_mean ?? 0)}, maximum ${most}`,
       head: ["links", "nodes"], rows: () => bars.filter((it) => it[1] > 0),
       option: (colours) => Report.base(colours, {
-        xAxis: { type: "category", name: "links of a node", data: bars.map((it) => String(it[0])), axisTick: { show: false } },
+        xAxis: { type: "category", name: "links per node", data: bars.map((it) => String(it[0])), axisTick: { show: false } },
         yAxis: { type: "value", name: "nodes", minInterval: 1 }, legend: { show: false }, grid: { ...Report.base(colours, {}).grid, top: 14 },
         tooltip: { ...Report.base(colours, {}).tooltip, trigger: "item", formatter: (it) => tip(`${it.name} links`, [{ text: `${it.value} nodes` }]) },
         series: [{ name: "nodes", type: "bar", data: bars.map((it) => it[1]), barCategoryGap: "25%", barMaxWidth: 40 }],

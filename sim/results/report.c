@@ -88,9 +88,10 @@ static enum fc_err check_header(const char *path, const char *line, const char *
     size_t len = strlen(columns);
     if (strncmp(line, columns, len) == 0 && (line[len] == '\n' || line[len] == ','))
         return FC_OK;
-    return fail(FC_E_FORMAT, error,
-                "%s: the columns are not those that fedcat-sim writes (docs/simulating-results.md)",
-                path);
+    return fail(
+        FC_E_FORMAT, error,
+        "%s: the columns differ from those that fedcat-sim writes (docs/simulating-results.md)",
+        path);
 }
 
 static uint32_t fields_of(const char *line)
@@ -110,9 +111,8 @@ static enum fc_err check_row(const char *path, const char *line, size_t len, uin
     if (line[len - 1] == '\n' && fields_of(line) == fields)
         return FC_OK;
     return fail(FC_E_FORMAT, error,
-                "%s:%llu: the row is cut short, or has other columns than the "
-                "first",
-                path, (unsigned long long)number + 1);
+                "%s:%llu: the row is truncated, or its columns differ from the first row's", path,
+                (unsigned long long)number + 1);
 }
 
 /* The header and every `step`th row. */
@@ -220,12 +220,12 @@ static enum fc_err add_summaries(const char *path, bool is_dir, struct fc_join *
     enum fc_err err = read_lines(from, &text, error);
     if (err == FC_E_MISSING && is_dir)
         (void)fail(err, error,
-                   "%s: no summary.json in it; `fedcat-sim run ... --output %s` writes one", path,
+                   "%s: summary.json is missing; `fedcat-sim run ... --output %s` writes it", path,
                    path);
     if (err == FC_OK) {
         err = fc_join_add(join, fc_buf_span(&text), &line);
         if (err != FC_OK)
-            (void)fail(err, error, "%s:%u: no summary of a run: %s", from, (unsigned)line,
+            (void)fail(err, error, "%s:%u: not a run summary: %s", from, (unsigned)line,
                        fc_err_text(err));
         find_scenario(fc_buf_span(&text), scenario);
     }
@@ -277,7 +277,7 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
         err = add_summaries(paths[i], is_dir, &join, &scenario, error);
     }
     if (err == FC_OK && join.run_count == 0)
-        err = fail(FC_E_MISSING, error, "%s: no run in it", paths[0]);
+        err = fail(FC_E_MISSING, error, "%s: contains no runs", paths[0]);
     if (err == FC_OK) {
         add_text(out, "{\"version\":");
         add_string(out, FEDCAT_VERSION);

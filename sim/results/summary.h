@@ -13,55 +13,55 @@
     X(NODES_UP, "nodes_up", "", "nodes up at the end")                                             \
     X(DELTAS, "deltas", "", "measured deltas")                                                     \
     X(RUN_US, "run_us", "us", "virtual time of the run")                                           \
-    X(DELIVERIES, "deliveries", "", "pairs of delta and node that were delivered")                 \
-    X(DELIVERY, "delivery", "1", "delivered share of the pairs that were wanted")                  \
-    X(DELIVERY_MIN, "delivery_min", "1", "the same, of the delta that fared worst")                \
+    X(DELIVERIES, "deliveries", "", "delivered (delta, node) pairs")                               \
+    X(DELIVERY, "delivery", "1", "share of the expected (delta, node) pairs that were delivered")  \
+    X(DELIVERY_MIN, "delivery_min", "1", "the same, for the worst delta")                          \
     X(ATOMIC, "atomic", "1", "share of deltas that reached every node")                            \
     X(LATENCY_MEAN_US, "latency_mean_us", "us", "latency to each node: mean")                      \
     X(LATENCY_P50_US, "latency_p50_us", "us", "latency to each node: median")                      \
     X(LATENCY_P95_US, "latency_p95_us", "us", "latency to each node: 95th percentile")             \
     X(LATENCY_P99_US, "latency_p99_us", "us", "latency to each node: 99th percentile")             \
-    X(LATENCY_MAX_US, "latency_max_us", "us", "latency to each node: greatest")                    \
+    X(LATENCY_MAX_US, "latency_max_us", "us", "latency to each node: maximum")                     \
     X(LAST_MEAN_US, "last_mean_us", "us", "latency to a delta's last node: mean")                  \
     X(LAST_P50_US, "last_p50_us", "us", "latency to a delta's last node: median")                  \
     X(LAST_P95_US, "last_p95_us", "us", "latency to a delta's last node: 95th percentile")         \
     X(LAST_P99_US, "last_p99_us", "us", "latency to a delta's last node: 99th percentile")         \
-    X(LAST_MAX_US, "last_max_us", "us", "latency to a delta's last node: greatest")                \
+    X(LAST_MAX_US, "last_max_us", "us", "latency to a delta's last node: maximum")                 \
     X(LAST_RATIO_P99, "last_ratio_p99", "1",                                                       \
       "latency to the last node / direct latency to the farthest node: 99th percentile")           \
     X(RMR, "rmr", "1", "relative message redundancy: payloads / (nodes reached - 1) - 1, mean")    \
-    X(DUPLICATES, "duplicates", "", "payloads that arrived where they were held already")          \
+    X(DUPLICATES, "duplicates", "", "duplicate payloads received")                                 \
     X(LDH_MEAN, "ldh_mean", "1", "last delivery hop: hops to the farthest node, mean")             \
-    X(LDH_MAX, "ldh_max", "", "last delivery hop: greatest")                                       \
-    X(CONTROL, "control", "1", "control messages of dissemination for each delta, mean")           \
-    X(BYTES, "bytes", "B", "bytes on all links from `measure: from` on")                           \
-    X(BYTES_PAYLOAD, "bytes_payload_per_node", "B", "bytes sent by a node, mean: payload")         \
+    X(LDH_MAX, "ldh_max", "", "last delivery hop: maximum")                                        \
+    X(CONTROL, "control", "1", "dissemination control messages per delta, mean")                   \
+    X(BYTES, "bytes", "B", "bytes on all links since `measure: from`")                             \
+    X(BYTES_PAYLOAD, "bytes_payload_per_node", "B", "bytes sent per node, mean: payload")          \
     X(BYTES_CONTROL, "bytes_control_per_node", "B", "the same: announcements, grafts, prunes")     \
     X(BYTES_MEMBERSHIP, "bytes_membership_per_node", "B", "the same: membership")                  \
     X(BYTES_SYNC, "bytes_sync_per_node", "B", "the same: catch-up and anti-entropy")               \
-    X(BYTES_OTHER, "bytes_other_per_node", "B", "the same: all else")                              \
-    X(BYTES_FLOOR, "bytes_floor", "B", "(encoded delta + contents) x nodes that wanted it")        \
+    X(BYTES_OTHER, "bytes_other_per_node", "B", "the same: everything else")                       \
+    X(BYTES_FLOOR, "bytes_floor", "B", "(encoded delta + contents) x nodes that needed it")        \
     X(BYTES_RATIO, "bytes_ratio", "1", "bytes / bytes_floor")                                      \
-    X(DEGREE_MEAN, "degree_mean", "1", "overlay at the end: links of a node, mean")                \
-    X(DEGREE_MAX, "degree_max", "", "overlay at the end: links of a node, greatest")               \
-    X(PATH_MEAN, "path_mean", "1", "overlay at the end: hops between two nodes, mean")             \
-    X(DIAMETER, "diameter", "", "overlay at the end: hops between two nodes, greatest")            \
-    X(CLUSTERING, "clustering", "1", "overlay at the end: clustering coefficient")                 \
-    X(COMPONENTS, "components", "", "overlay at the end: connected parts")                         \
+    X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
+    X(DEGREE_MAX, "degree_max", "", "final overlay: links per node, maximum")                      \
+    X(PATH_MEAN, "path_mean", "1", "final overlay: hops between two nodes, mean")                  \
+    X(DIAMETER, "diameter", "", "final overlay: hops between two nodes, maximum")                  \
+    X(CLUSTERING, "clustering", "1", "final overlay: clustering coefficient")                      \
+    X(COMPONENTS, "components", "", "final overlay: connected components")                         \
     X(FAULTS, "faults", "", "faults that ended")                                                   \
     X(CONVERGE_MAX_US, "converge_max_us", "us",                                                    \
-      "end of a fault until all that was published before is everywhere: greatest")                \
-    X(HEAL_BYTES, "heal_bytes", "B", "bytes of that time, those of newer deltas aside: sum")       \
-    X(HEAL_MISSING, "heal_missing", "B", "bytes of what was missing as faults ended: sum")         \
+      "time from the end of a fault until all earlier deltas are on every node: maximum")          \
+    X(HEAL_BYTES, "heal_bytes", "B", "bytes sent during that time, excluding newer deltas: sum")   \
+    X(HEAL_MISSING, "heal_missing", "B", "bytes missing when faults ended: sum")                   \
     X(HEAL_RATIO, "heal_ratio", "1", "heal_bytes / heal_missing")                                  \
-    X(EVENTS, "events", "", "events of the simulation")                                            \
-    X(WALL_US, "wall_us", "us", "time the run took")                                               \
-    X(CPU_US, "cpu_us", "us", "processor time the run took")                                       \
-    X(EVENTS_PER_S, "events_per_s", "1", "events in a second of wall time")                        \
-    X(RSS_BYTES, "rss_bytes", "B", "greatest resident memory")                                     \
+    X(EVENTS, "events", "", "simulation events")                                                   \
+    X(WALL_US, "wall_us", "us", "wall-clock time of the run")                                      \
+    X(CPU_US, "cpu_us", "us", "CPU time of the run")                                               \
+    X(EVENTS_PER_S, "events_per_s", "1", "events per second of wall-clock time")                   \
+    X(RSS_BYTES, "rss_bytes", "B", "peak resident memory")                                         \
     X(RSS_PER_NODE, "rss_bytes_per_node", "B", "the same / nodes")                                 \
-    X(ROWS, "rows", "", "rows of a replica at the end, mean")                                      \
-    X(ROWS_GROWTH, "rows_growth", "1", "the same / that of the middle of the run")
+    X(ROWS, "rows", "", "rows per replica at the end, mean")                                       \
+    X(ROWS_GROWTH, "rows_growth", "1", "the same / rows per replica halfway through the run")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,

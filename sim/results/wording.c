@@ -61,7 +61,7 @@ void fc_wording_value(const char *unit, double value, char out[FC_WORDING_MAX])
     static const struct step sizes[] = {
         {1e12, "TB"}, {1e9, "GB"}, {1e6, "MB"}, {1e3, "kB"}, {1, "B"}};
     if (!isfinite(value) || fabs(value) >= 1e30)
-        snprintf(out, FC_WORDING_MAX, "%s", isnan(value) ? "none" : "beyond measure");
+        snprintf(out, FC_WORDING_MAX, "%s", isnan(value) ? "none" : "too large to show");
     else if (strcmp(unit, "us") == 0 || strcmp(unit, "s") == 0)
         value == 0 ? (void)snprintf(out, FC_WORDING_MAX, "0 s")
                    : write_scaled(unit[0] == 's' ? value * 1e6 : value, times, out);

@@ -128,8 +128,8 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
         if (!read_row(line, run->fleet.nodes, &row) || fault->row_count == TRACE_ROWS_MAX ||
             (fault->row_count != 0 && row.at_us < fault->rows[fault->row_count - 1].at_us)) {
             snprintf(run->error->text, sizeof run->error->text,
-                     "%s:%u: a line is `seconds node up` or `seconds node down`, with seconds "
-                     "ascending and nodes below %u",
+                     "%s:%u: expected `seconds node up` or `seconds node down`, with ascending "
+                     "seconds and node numbers below %u",
                      fault->spec.path, number, run->fleet.nodes);
             err = FC_E_FORMAT;
             break;

@@ -46,9 +46,10 @@ static enum fc_err find_ways(struct fc_fleet *fleet, struct fc_run_error *error)
     if (topology->whole)
         return FC_OK;
     if (is_static && topology->node_count != fleet->nodes) {
-        snprintf(error->text, sizeof error->text,
-                 "federation.view static: federation.nodes must be the topology's %u, not %u",
-                 topology->node_count, fleet->nodes);
+        snprintf(
+            error->text, sizeof error->text,
+            "federation.view static: federation.nodes must equal the topology's %u nodes, not %u",
+            topology->node_count, fleet->nodes);
         return FC_E_ARG;
     }
     enum fc_err err = fc_routes_create(topology, &fleet->routes);
@@ -56,7 +57,7 @@ static enum fc_err find_ways(struct fc_fleet *fleet, struct fc_run_error *error)
         return FC_OK;
     if (err == FC_E_BOUND) {
         snprintf(error->text, sizeof error->text,
-                 "federation.view %s: a graph of more than %d nodes needs view: static; or take "
+                 "federation.view %s: a graph of more than %d nodes needs view: static; or use "
                  "topology.kind whole or map",
                  fleet->config.scenario->federation.view, FC_ROUTES_NODES_MAX);
         return FC_E_ARG;
@@ -258,15 +259,16 @@ enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_flee
     if (fleet->latency_us == 0)
         fleet->latency_us = 10000;
     if (fleet->feeds > fleet->nodes && spec->start == FC_START_JOIN) {
-        snprintf(error->text, sizeof error->text,
-                 "federation.feeds: more feeds than nodes need federation.start: seeded");
+        snprintf(
+            error->text, sizeof error->text,
+            "federation.feeds: having more feeds than nodes requires federation.start: seeded");
         return FC_E_ARG;
     }
     enum fc_err err = find_ways(fleet, error);
     if (err == FC_OK)
         err = spec->kind == FC_NODE_LIGHT ? make_light(config, fleet) : make_world(config, fleet);
     if (err != FC_OK && error->text[0] == 0)
-        snprintf(error->text, sizeof error->text, "%u nodes cannot be made: %s", fleet->nodes,
+        snprintf(error->text, sizeof error->text, "cannot create %u nodes: %s", fleet->nodes,
                  fc_err_text(err));
     return err;
 }

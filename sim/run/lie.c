@@ -50,8 +50,9 @@ static enum fc_err begin_group(struct fc_run *run, uint8_t *may, uint32_t group)
     free(list);
     if (fc_run_pick_fault(run, &spec->pick, count, why))
         return refuse(run, spec, why);
-    snprintf(why, sizeof why, "is for %u nodes; apart from node 0 and other groups' there are %u",
-             asked, count);
+    snprintf(why, sizeof why,
+             "needs %u nodes, but only %u remain besides node 0 and the other groups", asked,
+             count);
     if (count < asked)
         return refuse(run, spec, why);
     fc_run_alarm(run, spec->from_us + 1, FC_ACTION_LIE, group);

@@ -149,12 +149,13 @@ const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pi
         return NULL;
     for (uint32_t i = 0; i < pick->count; i++)
         if (!is_country(&run->topology, pick->countries[i])) {
-            snprintf(text, 96, "names %s, which is no country of the topology", pick->countries[i]);
+            snprintf(text, 96, "names %s, which is not a country in the topology",
+                     pick->countries[i]);
             return text;
         }
     if (found > 0)
         return NULL;
-    snprintf(text, 96, "is for nobody: no node is in %s%s",
+    snprintf(text, 96, "matches no nodes: no node is in %s%s",
              pick->count ? pick->countries[0] : "any country",
              pick->count > 1 ? " or the others" : "");
     return text;

@@ -98,7 +98,7 @@ static void check_all(struct fc_run *run, const struct probe *probes, uint32_t c
             if (fc_replica_feed(fc_world_replica(world, i), &owner, &feed) != FC_OK ||
                 feed.version < probes[j].version)
                 fc_promise_broken(
-                    run, "%s was not told of %s %u.%llu within %d s of a calm network (%s)",
+                    run, "%s did not receive %s %u.%llu within %d s on a fault-free network (%s)",
                     fc_world_name(world, i), fc_world_name(world, probes[j].feed),
                     fc_version_incarnation(probes[j].version),
                     (unsigned long long)fc_version_seq(probes[j].version),

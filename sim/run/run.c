@@ -197,7 +197,7 @@ static enum fc_err count_nodes(struct fc_run *run)
     struct fc_federation_spec *federation = &run->own.federation;
     if (federation->nodes != 0 && run->topology.node_count < federation->nodes) {
         snprintf(run->error->text, sizeof run->error->text,
-                 "%s has %u nodes, federation.nodes asks for %u",
+                 "%s has %u nodes, but federation.nodes is %u",
                  run->own.topology_file ? run->own.topology_file : "the topology",
                  run->topology.node_count, federation->nodes);
         return FC_E_ARG;

@@ -51,13 +51,13 @@ static bool sizes_fit(const struct check *check)
         return clash(check, "federation.nodes", "is 'file', which needs topology.file");
     if (light && lmdb)
         return clash(check, "federation.store",
-                     "is not for light nodes, which have no replica; leave it out");
+                     "does not apply to light nodes, which have no replica; remove it");
     if (lmdb && federation->nodes > FC_SCENARIO_LMDB_NODES_MAX)
-        return clash(check, "federation.nodes", "is more than the %u that store: lmdb is for",
+        return clash(check, "federation.nodes", "exceeds the limit of %u for store: lmdb",
                      FC_SCENARIO_LMDB_NODES_MAX);
     if (!light && federation->nodes > FC_SCENARIO_FULL_NODES_MAX)
         return clash(check, "federation.nodes",
-                     "is more than the %u that can be full; set kind: light",
+                     "exceeds the limit of %u full nodes; set kind: light",
                      FC_SCENARIO_FULL_NODES_MAX);
     return true;
 }
@@ -71,15 +71,14 @@ static bool federation_fits(const struct check *check)
     if (!sizes_fit(check))
         return false;
     if (federation->join_over_us > 0 && federation->start != FC_START_JOIN)
-        return clash(check, "federation.join_over", "goes with start: join");
+        return clash(check, "federation.join_over", "requires start: join");
     if (federation->start == FC_START_JOIN && !before_end(check, federation->join_over_us))
-        return clash(check, "federation.join_over", "is not over at the end of the run (run.for)");
+        return clash(check, "federation.join_over", "extends past the end of the run (run.for)");
     bool is_static = strcmp(federation->view, "static") == 0;
     if (graph && !scenario->topology_file && !is_static && federation->nodes > FC_ROUTES_NODES_MAX)
         return clash(
             check, "federation.nodes",
-            "a graph of more than %d nodes needs view: static; or take topology.kind whole "
-            "or map",
+            "a graph of more than %d nodes needs view: static; or use topology.kind whole or map",
             FC_ROUTES_NODES_MAX);
     if (is_static && !graph)
         return clash(check, "federation.view",
@@ -98,13 +97,13 @@ static bool topology_fits(const struct check *check)
     if (check->scenario->topology_file || fc_topology_spec_check(&spec, &fault) == FC_OK)
         return true;
     if (fault.param && strcmp(fault.param, "nodes") == 0)
-        return clash(check, "federation.nodes", "does not fit: %s", fault.text);
+        return clash(check, "federation.nodes", "is invalid: %s", fault.text);
     snprintf(key, sizeof key, "topology%s%s", fault.param ? "." : "",
              fault.param ? fault.param : "");
     for (char *at = key; *at; at++)
         if (*at == '-')
             *at = '_';
-    return clash(check, key, "does not fit: %s", fault.text);
+    return clash(check, key, "is invalid: %s", fault.text);
 }
 
 static bool workload_fits(const struct check *check)
@@ -115,12 +114,13 @@ static bool workload_fits(const struct check *check)
         if (!before_end(check, item->from_us))
             return clash_in(check, "workload", i, "from", "is after the end of the run (run.for)");
         if (item->update_ppm + item->delete_ppm > 1000000)
-            return clash_in(check, "workload", i, "deletes", "and updates are more than all");
+            return clash_in(check, "workload", i, "deletes",
+                            "and updates add up to more than 100 %%");
         if (item->content_bytes > item->content_bytes_max)
-            return clash_in(check, "workload", i, "content", "goes from the smaller to the larger");
+            return clash_in(check, "workload", i, "content", "must list the smaller size first");
         if (item->ops * item->content_bytes_max > DELTA_CONTENT_BYTES_MAX)
             return clash_in(check, "workload", i, "ops",
-                            "with such contents are over 64 MiB a delta");
+                            "times the content size exceeds 64 MiB per delta");
     }
     return true;
 }
@@ -142,10 +142,10 @@ static bool pick_fits(const struct check *check, const char *list, uint32_t inde
     const struct fc_scenario *scenario = check->scenario;
     uint64_t nodes = scenario->federation.nodes;
     if (pick->kind == FC_PICK_COUNTRIES && !on_map(scenario))
-        return clash_in(check, list, index, "countries",
-                        "needs a topology with countries; topology.kind %s has none, map and "
-                        "two-tier have",
-                        fc_topology_kind_name(scenario->topology.kind));
+        return clash_in(
+            check, list, index, "countries",
+            "needs a topology with countries (map or two-tier); topology.kind %s has none",
+            fc_topology_kind_name(scenario->topology.kind));
     for (uint32_t i = 0; pick->kind == FC_PICK_COUNTRIES && i < pick->count; i++)
         if (!scenario->topology_file && !has_country(&scenario->topology, pick->countries[i]))
             return clash_in(check, list, index, "countries", "names %s, which is not on the map%s",
@@ -154,9 +154,9 @@ static bool pick_fits(const struct check *check, const char *list, uint32_t inde
     if (nodes == 0)
         return true; /* known later */
     if (pick->kind == FC_PICK_COUNT && pick->count > nodes)
-        return clash_in(check, list, index, "count", "is more than the nodes there are");
+        return clash_in(check, list, index, "count", "exceeds the number of nodes");
     if (pick->kind == FC_PICK_LIST && pick->list[pick->count - 1] >= nodes)
-        return clash_in(check, list, index, "nodes", "names node %u; the last is %llu",
+        return clash_in(check, list, index, "nodes", "names node %u, but the last node is %llu",
                         pick->list[pick->count - 1], (unsigned long long)nodes - 1);
     return true;
 }
@@ -169,12 +169,13 @@ static bool fault_fits(const struct check *check, uint32_t index)
     if (check->scenario->federation.kind == FC_NODE_LIGHT &&
         fc_fault_has(fault->kind, FC_FAULT_OF_FULL))
         return clash_in(check, "faults", index, "what",
-                        "is %s, which light nodes do not know; set kind: full", word);
+                        "is %s, which light nodes do not support; set kind: full", word);
     if (!before_end(check, fault->at_us))
         return clash_in(check, "faults", index, "at", "is after the end of the run (run.for)");
     if (picked && fault->parts)
-        return clash_in(check, "faults", index, "parts",
-                        "parts everyone alike; leave it or the picked nodes out");
+        return clash_in(
+            check, "faults", index, "parts",
+            "splits all nodes and cannot be combined with a node selection; remove one of them");
     if (fc_fault_has(fault->kind, FC_FAULT_OF_SOME) && !picked && !fault->parts)
         return clash_in(check, "faults", index, "", "%s needs share, count, nodes%s", word,
                         fc_fault_has(fault->kind, FC_WITH_PARTS) ? ", countries or parts"
@@ -206,12 +207,13 @@ static bool liars_are_named_once(const struct check *check, uint32_t index)
     const struct fc_pick *pick = &groups[index].pick;
     if (is_in(pick, 0))
         return clash_in(check, "dishonest", index, "nodes",
-                        "names node 0, which stays honest: it lets newcomers in");
+                        "names node 0, which must stay honest because new nodes join through it");
     for (uint32_t i = 0; pick->kind == FC_PICK_LIST && i < pick->count; i++)
         for (uint32_t other = 0; other < index; other++)
             if (is_in(&groups[other].pick, pick->list[i]))
                 return clash_in(check, "dishonest", index, "nodes",
-                                "names node %u, which is in dishonest.%u", pick->list[i], other);
+                                "names node %u, which is already in dishonest.%u", pick->list[i],
+                                other);
     return true;
 }
 
@@ -224,7 +226,7 @@ static bool dishonest_fit(const struct check *check)
         const struct fc_pick *pick = &group->pick;
         if (scenario->federation.kind == FC_NODE_LIGHT)
             return clash_in(check, "dishonest", i, "what",
-                            "is not for light nodes, which are all honest; set kind: full");
+                            "does not apply to light nodes, which are all honest; set kind: full");
         if (!before_end(check, group->from_us))
             return clash_in(check, "dishonest", i, "from", "is after the end of the run (run.for)");
         if (pick->kind == FC_PICK_ALL)

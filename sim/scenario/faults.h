@@ -26,53 +26,54 @@ enum fc_fault_trait {
  * fc_fault_NAME, in one of the files sim/run/fault*.c. */
 #define FC_FAULT_TABLE(X, with)                                                                    \
     X(with, CRASH, crash, "crash", FC_WITH_FOR | FC_WITH_PICK,                                     \
-      "They stop; what was not synced is lost. After `for` they start again")                      \
-    X(with, RESTART, restart, "restart", FC_WITH_PICK, "They stop and start again at once")        \
+      "The nodes stop and lose unsynced data. They restart after `for`")                           \
+    X(with, RESTART, restart, "restart", FC_WITH_PICK, "The nodes restart immediately")            \
     X(with, PARTITION, partition, "partition",                                                     \
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_PARTS | FC_FAULT_OF_SOME | FC_FAULT_MENDED,             \
-      "They and the rest do not reach each other; or `parts` random parts do not")                 \
+      "The nodes are cut off from the rest, or the network splits into `parts` random parts")      \
     X(with, HEAL, heal, "heal", 0, "Partitions and isolation end")                                 \
     X(with, ISOLATE, isolate, "isolate", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED,             \
-      "Each of them reaches nobody")                                                               \
+      "Each of the nodes is cut off from all others")                                              \
     X(with, CUT, cut, "cut", FC_WITH_PICK,                                                         \
-      "Their links are reset once, with what is under way on them")                                \
+      "The nodes' links are reset once, losing messages in flight")                                \
     X(with, DISK_FULL, disk_full, "disk-full",                                                     \
-      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_MENDED, "Their commits fail")       \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_MENDED, "The nodes' commits fail")  \
     X(with, SKEW, skew, "skew", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL,      \
-      "Their clocks are wrong by `skew`")                                                          \
+      "The nodes' clocks are off by `skew`")                                                       \
     X(with, SLOW, slow, "slow", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_FACTOR | FC_FAULT_MENDED,     \
-      "Messages to and from them take `factor` times as long")                                     \
+      "Messages to and from the nodes take `factor` times as long")                                \
     X(with, LOSS, loss, "loss", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_LOSS | FC_FAULT_MENDED,       \
-      "`loss` of the messages on their links is lost, in place of the links' own")                 \
+      "The nodes' links lose a share `loss` of messages, overriding the links' own loss")          \
     X(with, CHURN, churn, "churn", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_TURNOVER | FC_WITH_DOWN,   \
-      "They crash at random at a `rate`, and come back after `down`")                              \
+      "The nodes crash at random at a `rate`, and restart after `down`")                           \
     X(with, TRACE, trace, "trace", FC_WITH_FOR | FC_WITH_PATH,                                     \
-      "They go and come back as a file says")                                                      \
+      "The nodes go down and come up as listed in a file")                                         \
     X(with, JOIN, join, "join", FC_WITH_COUNT | FC_FAULT_OF_FULL,                                  \
-      "`count` new participants are admitted, with a node each")                                   \
+      "`count` new participants are admitted, with one node each")                                 \
     X(with, LEAVE, leave, "leave", FC_WITH_COUNT | FC_FAULT_OF_FULL,                               \
-      "The `count` that joined first leave: governors remove them, and their nodes stop")          \
+      "The `count` earliest joiners leave: governors remove them, and their nodes stop")           \
     X(with, REVOKE, revoke, "revoke", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,          \
-      "Governors revoke their operators")                                                          \
+      "Governors revoke the nodes' operators")                                                     \
     X(with, REMOVE, remove, "remove", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,          \
-      "Governors remove their operators' feeds")                                                   \
+      "Governors remove the operators' feeds")                                                     \
     X(with, READMIT, readmit, "readmit", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,       \
-      "Governors renew their operators' certificates, which ends a revocation")                    \
+      "Governors renew the operators' certificates, which ends a revocation")                      \
     X(with, RENEW, renew, "renew", FC_WITH_PICK | FC_FAULT_OF_FULL,                                \
-      "Governors renew the certificates of those who are not revoked")                             \
+      "Governors renew the certificates of operators that are not revoked")                        \
     X(with, EXPIRE, expire, "expire", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL,               \
-      "Their operators' certificates end. After `for` governors renew them")                       \
+      "The operators' certificates expire. Governors renew them after `for`")                      \
     X(with, TAKEDOWN, takedown, "takedown", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,    \
-      "Governors take down a document of each of their operators")                                 \
+      "Governors take down one document of each operator")                                         \
     X(with, RECOVER, recover, "recover", FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,       \
-      "Their operators' keys are recovered: feeds open a new incarnation")                         \
+      "The operators' keys are recovered: their feeds open a new incarnation")                     \
     X(with, ROTATE, rotate, "rotate", FC_FAULT_OF_FULL, "Governors rotate the charter")            \
     X(with, RIVALS, rivals, "rivals", FC_WITH_FOR | FC_FAULT_OF_FULL | FC_FAULT_MENDED,            \
-      "Governors sign two charters that follow the same one; in the end all operators pin one")    \
+      "Governors sign two rival charters with the same predecessor; finally all operators pin "    \
+      "one")                                                                                       \
     X(with, GOVERN, govern, "govern", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,               \
-      "One of the above that governors and operators sign, of one operator, at a `rate`")          \
+      "A random governance action from those above, for one operator, at a `rate`")                \
     X(with, RANDOM, random, "random", FC_WITH_FOR | FC_WITH_RATE,                                  \
-      "One of the above that passes, over a few nodes, at a `rate`")
+      "A random transient fault from those above, on a few nodes, at a `rate`")
 
 enum fc_fault_kind {
 #define FC_FAULT_ENUM(with, id, name, word, traits, text) FC_FAULT_##id,
@@ -84,13 +85,13 @@ enum fc_fault_kind {
 /* X(id, word, what they do), of nodes that break the rules; sim/run/lie.c does it. */
 #define FC_DISHONESTY_TABLE(X)                                                                     \
     X(FORK, "fork", "Sign two heads at one version and show them to different peers")              \
-    X(WITHHOLD, "withhold", "Forward and serve nothing of others'")                                \
-    X(STALE, "stale", "Answer with an old state")                                                  \
-    X(FLOOD, "flood", "Send many messages of little use")                                          \
+    X(WITHHOLD, "withhold", "Neither forward nor serve other participants' data")                  \
+    X(STALE, "stale", "Respond with stale state")                                                  \
+    X(FLOOD, "flood", "Flood peers with useless messages")                                         \
     X(SIGNATURE, "signature", "Send records with invalid signatures")                              \
-    X(ROOT, "root", "Sign heads whose root leads nowhere")                                         \
-    X(ANNOUNCE, "announce", "Announce what they do not have")                                      \
-    X(GARBAGE, "garbage", "Send messages with bytes changed at random")
+    X(ROOT, "root", "Sign heads with a root that they cannot serve")                               \
+    X(ANNOUNCE, "announce", "Announce data that they do not have")                                 \
+    X(GARBAGE, "garbage", "Send messages with randomly corrupted bytes")
 
 enum fc_dishonesty {
 #define FC_DISHONESTY_ENUM(id, word, text) FC_DISHONEST_##id,

@@ -41,9 +41,9 @@ static enum fc_err fail_word(const struct fc_field *field, struct fc_field_fault
     assert(used < sizeof list);
     fc_yaml_show(node->text, shown, sizeof shown);
     if (near)
-        return fail(fault, FC_E_FORMAT, node, "%s is %s, not '%s'; did you mean '%s'?", field->name,
-                    list, shown, near);
-    return fail(fault, FC_E_FORMAT, node, "%s is %s, not '%s'", field->name, list, shown);
+        return fail(fault, FC_E_FORMAT, node, "%s must be %s, not '%s'; did you mean '%s'?",
+                    field->name, list, shown, near);
+    return fail(fault, FC_E_FORMAT, node, "%s must be %s, not '%s'", field->name, list, shown);
 }
 
 enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_err err,
@@ -94,9 +94,9 @@ static enum fc_err fail_range(const struct fc_field *field, enum fc_quantity_kin
     fc_quantity_write(quantity, field->min, min);
     fc_quantity_write(quantity, field->max, max);
     fc_yaml_show(node->text, shown, sizeof shown);
-    return fail(fault, FC_E_BOUND, node, "'%s' is out of range; %s is from %s to %s%s%s%s", shown,
-                field->name, min, max, field->word ? ", or '" : "", field->word ? field->word : "",
-                field->word ? "'" : "");
+    return fail(fault, FC_E_BOUND, node, "'%s' is out of range; %s must be from %s to %s%s%s%s",
+                shown, field->name, min, max, field->word ? ", or '" : "",
+                field->word ? field->word : "", field->word ? "'" : "");
 }
 
 static enum fc_err need_scalar(const struct fc_field *field, const struct fc_yaml_node *node,
@@ -104,7 +104,7 @@ static enum fc_err need_scalar(const struct fc_field *field, const struct fc_yam
 {
     if (node->kind == FC_YAML_SCALAR)
         return FC_OK;
-    return fail(fault, FC_E_FORMAT, node, "%s is one value, not a %s", field->name,
+    return fail(fault, FC_E_FORMAT, node, "%s must be a single value, not a %s", field->name,
                 node->kind == FC_YAML_LIST ? "list" : "map");
 }
 
@@ -152,8 +152,7 @@ static enum fc_err read_sizes(const struct fc_field *field, const struct fc_yaml
     if (err == FC_OK)
         err = read_quantity(field, FC_QUANTITY_SIZE, &most, &sizes[1], fault);
     if (err == FC_OK && sizes[0] > sizes[1])
-        err = fail(fault, FC_E_FORMAT, node, "%s goes from the smaller to the larger size",
-                   field->name);
+        err = fail(fault, FC_E_FORMAT, node, "%s must list the smaller size first", field->name);
     if (err == FC_OK)
         memcpy((uint8_t *)base + field->offset, sizes, sizeof sizes);
     fault->at = node;
@@ -195,7 +194,7 @@ static enum fc_err read_flag(const struct fc_field *field, const struct fc_yaml_
     if (!yes && strcmp(node->text, "no") != 0 && strcmp(node->text, "false") != 0) {
         char shown[48];
         fc_yaml_show(node->text, shown, sizeof shown);
-        return fail(fault, FC_E_FORMAT, node, "%s is yes or no, not '%s'", field->name, shown);
+        return fail(fault, FC_E_FORMAT, node, "%s must be yes or no, not '%s'", field->name, shown);
     }
     memcpy((uint8_t *)base + field->offset, &yes, sizeof yes);
     return FC_OK;
@@ -222,10 +221,10 @@ static enum fc_err read_text(const struct fc_field *field, size_t len_min, size_
     if (err != FC_OK)
         return err;
     if (strlen(node->text) > len_max)
-        return fail(fault, FC_E_BOUND, node, "%s has %zu bytes; at most %zu are taken", field->name,
+        return fail(fault, FC_E_BOUND, node, "%s has %zu bytes; the limit is %zu", field->name,
                     strlen(node->text), len_max);
     if (!is_line(fc_span_str(node->text), len_min, len_max))
-        return fail(fault, FC_E_BOUND, node, "%s is one line of %zu to %zu bytes", field->name,
+        return fail(fault, FC_E_BOUND, node, "%s must be one line of %zu to %zu bytes", field->name,
                     len_min, len_max);
     *out = strdup(node->text);
     return *out ? FC_OK : FC_E_NOMEM;
@@ -242,12 +241,12 @@ static enum fc_err need_list(const struct fc_field *field, const struct fc_yaml_
                              uint32_t max, struct fc_field_fault *fault)
 {
     if (node->kind != FC_YAML_LIST)
-        return fail(fault, FC_E_FORMAT, node, "%s is a list, such as [%s]", field->name,
+        return fail(fault, FC_E_FORMAT, node, "%s must be a list, such as [%s]", field->name,
                     field->kind == FC_FIELD_NODES   ? "0, 5, 17"
                     : field->kind == FC_FIELD_TEXTS ? "federation.nodes=20"
                                                     : "DE, FR");
     if (node->count > max)
-        return fail(fault, FC_E_BOUND, node, "%s has %u items; at most %u are taken", field->name,
+        return fail(fault, FC_E_BOUND, node, "%s has %u items; the limit is %u", field->name,
                     node->count, max);
     return FC_OK;
 }
@@ -311,7 +310,7 @@ static enum fc_err read_nodes(const struct fc_field *field, const struct fc_yaml
     qsort(pick->list, pick->count, sizeof *pick->list, by_number);
     for (uint32_t i = 1; err == FC_OK && i < pick->count; i++)
         if (pick->list[i - 1] == pick->list[i])
-            err = fail(fault, FC_E_FORMAT, node, "%s has %u twice", field->name, pick->list[i]);
+            err = fail(fault, FC_E_FORMAT, node, "%s lists %u twice", field->name, pick->list[i]);
     return err;
 }
 
@@ -324,7 +323,8 @@ static enum fc_err read_countries(const struct fc_field *field, const struct fc_
         enum fc_err err = read_quantity(field, FC_QUANTITY_SHARE, node, &share, fault);
         pick->share_ppm = err == FC_OK ? (uint32_t)share : 0;
         if (err == FC_E_FORMAT)
-            return fail(fault, err, node, "%s is a list of codes, [DE, FR], or a share, 33 %%",
+            return fail(fault, err, node,
+                        "%s must be a list of codes, such as [DE, FR], or a share, such as 33 %%",
                         field->name);
         return err;
     }
@@ -341,13 +341,13 @@ static enum fc_err read_countries(const struct fc_field *field, const struct fc_
         const char *code = node->nodes[i].kind == FC_YAML_SCALAR ? node->nodes[i].text : "";
         if (strlen(code) != 2 || code[0] < 'A' || code[0] > 'Z' || code[1] < 'A' || code[1] > 'Z')
             return fail(fault, FC_E_FORMAT, &node->nodes[i],
-                        "a country is two capital letters, such as DE");
+                        "a country must be two capital letters, such as DE");
         memcpy(pick->countries[i], code, 2);
     }
     qsort(pick->countries, pick->count, sizeof *pick->countries, by_code);
     for (uint32_t i = 1; i < pick->count; i++)
         if (memcmp(pick->countries[i - 1], pick->countries[i], 2) == 0)
-            return fail(fault, FC_E_FORMAT, node, "%s has %s twice", field->name,
+            return fail(fault, FC_E_FORMAT, node, "%s lists %s twice", field->name,
                         pick->countries[i]);
     return FC_OK;
 }

@@ -63,7 +63,7 @@ static enum fc_err anchor_all(const struct fc_scenario_source *source,
     for (uint32_t i = 0; err == FC_OK && i < out->fault_count; i++)
         err = anchor(source->name, len, &out->faults[i].path);
     if (err != FC_OK)
-        return fc_scenario_fail(source, err, NULL, "a path in it is too long");
+        return fc_scenario_fail(source, err, NULL, "a path in the scenario is too long");
     if (out->topology_file && access(out->topology_file, R_OK) != 0)
         return fc_scenario_fail(source, FC_E_MISSING, find_place(root, "topology.file"),
                                 "topology.file %s: %s", out->topology_file, strerror(errno));

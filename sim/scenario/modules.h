@@ -9,21 +9,22 @@
 /* X(table of its functions, name, what it is) */
 #define FC_VIEW_TABLE(X)                                                                           \
     X(fc_view_registry, "registry",                                                                \
-      "a handful of links, near and random, from the signed registry of nodes: the daemon's")      \
+      "a few near and random links, chosen from the signed node registry; used by the daemon")     \
     X(fc_view_hyparview, "hyparview",                                                              \
-      "HyParView as published: joins walk, passive views are shuffled")                            \
+      "HyParView as published: joins by random walk, shuffled passive views")                      \
     X(fc_view_all, "all",                                                                          \
-      "a link to every node: each dials up to 64 and takes the links of all who dial it")          \
-    X(fc_view_static, "static", "the topology's own edges and no others")
+      "full mesh: each node dials up to 64 others and accepts all incoming links")                 \
+    X(fc_view_static, "static", "only the topology's own edges")
 
 #define FC_SPREAD_TABLE(X)                                                                         \
     X(fc_spread_plumtree, "plumtree",                                                              \
-      "a tree for each feed, announcements beside it: the daemon's")                               \
-    X(fc_spread_plumtree_shared, "plumtree-shared", "Plumtree as published: one tree for all")     \
-    X(fc_spread_eager, "eager", "to `fanout` peers at random, once, with nothing that repairs")    \
-    X(fc_spread_flood, "flood", "to every peer that is not known to have it")                      \
+      "one tree per feed, with announcements on the other links; used by the daemon")              \
+    X(fc_spread_plumtree_shared, "plumtree-shared",                                                \
+      "Plumtree as published: one tree for all feeds")                                             \
+    X(fc_spread_eager, "eager", "push once to `fanout` random peers, without repair")              \
+    X(fc_spread_flood, "flood", "push to every peer that is not known to have the delta")          \
     X(fc_spread_example, "example",                                                                \
-      "to `fanout` links at random, once: the example of simulating-own-protocols.md")
+      "push once to `fanout` random links: the example in simulating-own-protocols.md")
 
 /* NULL: there is none of this name. */
 const struct fc_view_ops *fc_module_view(const char *name);

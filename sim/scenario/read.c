@@ -60,7 +60,7 @@ static const char *home_of(const char *name)
         return "topology";
     for (uint32_t i = 0; i < FC_SECTIONS; i++)
         if (fc_sections[i].item_bytes == 0 && fc_section_field(&fc_sections[i], name, 0))
-            return i == FC_SECTION_FILE ? "the file itself" : fc_sections[i].name;
+            return i == FC_SECTION_FILE ? "the top-level keys" : fc_sections[i].name;
     return NULL;
 }
 
@@ -79,8 +79,9 @@ static enum fc_err fail_unknown(const struct fc_scenario_source *source,
                                          section->fields[0].words[j]);
     assert(used < sizeof list);
     if (used > 0)
-        return fc_scenario_fail(source, FC_E_FORMAT, key, "'%s' is not for %s; it goes with %s",
-                                shown, section->fields[0].words[word], list);
+        return fc_scenario_fail(source, FC_E_FORMAT, key,
+                                "'%s' does not apply to %s; it applies to %s", shown,
+                                section->fields[0].words[word], list);
     const char *near = fc_nearest(key->text, field_at, &names);
     const char *home = near ? NULL : home_of(key->text);
     if (near)
@@ -95,8 +96,8 @@ static enum fc_err fail_unknown(const struct fc_scenario_source *source,
         used += (size_t)snprintf(list + used, sizeof list - used, "%s%s", i ? ", " : "",
                                  field_at(&names, i));
     assert(used < sizeof list);
-    return fc_scenario_fail(source, FC_E_FORMAT, key, "unknown key '%s' in %s; there is %s", shown,
-                            section->name, list);
+    return fc_scenario_fail(source, FC_E_FORMAT, key, "unknown key '%s' in %s; valid keys: %s",
+                            shown, section->name, list);
 }
 
 static bool is_pick(const struct fc_field *field)
@@ -135,7 +136,7 @@ static enum fc_err read_keys(const struct fc_scenario_source *source,
             return fail_unknown(source, section, word, &node->keys[i]);
         if (is_pick(field) && picked)
             return fc_scenario_fail(source, FC_E_FORMAT, &node->keys[i],
-                                    "which nodes is said twice, by '%s' and '%s'; keep one", picked,
+                                    "nodes are selected twice, by '%s' and '%s'; keep one", picked,
                                     field->name);
         if (is_pick(field))
             picked = field->name;
@@ -155,7 +156,7 @@ enum fc_err fc_scenario_read_item(const struct fc_scenario_source *source,
     memset(item, 0, section->item_bytes);
     if (node->kind != FC_YAML_MAP)
         return fc_scenario_fail(source, FC_E_FORMAT, node,
-                                "an item of %s is a map, such as {%s: ...}", section->name,
+                                "an item of %s must be a map, such as {%s: ...}", section->name,
                                 section->worded ? section->fields[0].name : "rate");
     if (section->worded) {
         const struct fc_yaml_node *word = fc_yaml_find(node, section->fields[0].name);
@@ -196,9 +197,9 @@ static enum fc_err read_list(const struct fc_scenario_source *source,
     enum fc_err err = FC_OK;
     if (node->kind != FC_YAML_LIST && !is_nothing(node))
         return fc_scenario_fail(source, FC_E_FORMAT, node,
-                                "%s is a list; begin each item with '- '", section->name);
+                                "%s must be a list; begin each item with '- '", section->name);
     if (wanted > FC_SCENARIO_LIST_MAX)
-        return fc_scenario_fail(source, FC_E_BOUND, node, "%s has %u items; at most %u are taken",
+        return fc_scenario_fail(source, FC_E_BOUND, node, "%s has %u items; the limit is %u",
                                 section->name, wanted, FC_SCENARIO_LIST_MAX);
     uint8_t *items = calloc(wanted + 1, section->item_bytes);
     if (!items)
@@ -233,7 +234,7 @@ enum fc_err fc_section_read(const struct fc_scenario_source *source,
     if (is_nothing(node))
         return FC_OK;
     if (node->kind != FC_YAML_MAP)
-        return fc_scenario_fail(source, FC_E_FORMAT, node, "%s is a map of keys and values",
+        return fc_scenario_fail(source, FC_E_FORMAT, node, "%s must be a map of keys and values",
                                 section->name);
     if (section == &fc_sections[FC_SECTION_TOPOLOGY])
         return fc_scenario_topology_read(source, node, out);
@@ -278,8 +279,9 @@ enum fc_err fc_scenario_read(const struct fc_scenario_source *source,
 {
     enum fc_err err = FC_OK;
     if (root->kind != FC_YAML_MAP)
-        return fc_scenario_fail(source, FC_E_FORMAT, root,
-                                "a scenario is keys and values, such as 'run: {for: 10 min}'");
+        return fc_scenario_fail(
+            source, FC_E_FORMAT, root,
+            "a scenario must be a map of keys and values, such as 'run: {for: 10 min}'");
     for (uint32_t i = 0; err == FC_OK && i < root->count; i++)
         err = read_top(source, &root->keys[i], &root->nodes[i], out);
     const struct fc_yaml_node *federation = fc_yaml_find(root, "federation");

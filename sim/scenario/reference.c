@@ -39,7 +39,7 @@ static void put_value(const struct fc_field *field, struct fc_buf *out)
         put_range(field, fc_quantity_name(field->quantity), field->quantity, out);
         return;
     case FC_FIELD_SIZES:
-        put_range(field, "size or two sizes", FC_QUANTITY_SIZE, out);
+        put_range(field, "size or size range", FC_QUANTITY_SIZE, out);
         return;
     case FC_FIELD_WORD:
     case FC_FIELD_NAME:
@@ -53,7 +53,7 @@ static void put_value(const struct fc_field *field, struct fc_buf *out)
         fc_buf_text(out, text);
         return;
     case FC_FIELD_TEXTS:
-        snprintf(text, sizeof text, "list of up to %u texts", (unsigned)field->max);
+        snprintf(text, sizeof text, "list of up to %u strings", (unsigned)field->max);
         fc_buf_text(out, text);
         return;
     case FC_FIELD_SHARE_OF:
@@ -98,7 +98,7 @@ static void put_bits(uint32_t bits, const char *(*word)(uint32_t index), uint32_
     bool first = true, most = 2 * (uint32_t)__builtin_popcount(bits & all) > count;
     if ((bits & all) == all)
         return;
-    fc_buf_text(out, most ? " (not of " : " (of ");
+    fc_buf_text(out, most ? " (not for " : " (for ");
     for (uint32_t i = 0; i < count; i++) {
         if ((bits >> i & 1) == most)
             continue;
@@ -186,10 +186,11 @@ static void put_topology(bool markdown, struct fc_buf *out)
         fc_buf_text(&text, kind_word(i));
     }
     put_row(markdown, "kind", fc_buf_span(&text), fc_span_str("whole"),
-            fc_span_str("How it is made; the other keys follow from it"), out);
+            fc_span_str("The topology generator; it determines the other keys"), out);
     put_row(
         markdown, "file", fc_span_str("path"), fc_span_str("none"),
-        fc_span_str("Instead of a kind: GraphML or an edge list; from the scenario's directory"),
+        fc_span_str(
+            "Instead of a kind: a GraphML or edge list file, relative to the scenario's directory"),
         out);
     for (const struct fc_topology_param *param = fc_topology_params; param->name; param++) {
         if (strcmp(param->name, "nodes") == 0)
@@ -209,7 +210,7 @@ static void put_meanings_head(bool markdown, const char *key, struct fc_buf *out
 {
     fc_buf_text(out, markdown ? "\n| `" : "\n  ");
     fc_buf_text(out, key);
-    fc_buf_text(out, markdown ? "` | what it is |\n| --- | --- |\n" : ":\n");
+    fc_buf_text(out, markdown ? "` | description |\n| --- | --- |\n" : ":\n");
 }
 
 static void put_meaning(bool markdown, const char *word, const char *meaning, struct fc_buf *out)
@@ -249,12 +250,13 @@ void fc_scenario_reference(bool markdown, struct fc_buf *out)
         if (i > 0)
             fc_buf_text(out, "\n");
         fc_buf_text(out, markdown ? "### `" : "");
-        fc_buf_text(out, section->name[0] || markdown ? name : "Keys of the file");
+        fc_buf_text(out, section->name[0] || markdown ? name : "Top-level keys");
         fc_buf_text(out, markdown ? "`\n\n" : ": ");
         fc_buf_text(out, section->help);
-        fc_buf_text(out, markdown ? ".\n\n| key | value | default | what it says |\n"
-                                    "| --- | --- | --- | --- |\n"
-                                  : "\n");
+        fc_buf_text(
+            out, markdown
+                     ? ".\n\n| key | value | default | description |\n| --- | --- | --- | --- |\n"
+                     : "\n");
         if (i == FC_SECTION_TOPOLOGY)
             put_topology(markdown, out);
         else

@@ -124,10 +124,9 @@ static enum fc_err fail_key(const struct fc_scenario_source *source, const char 
     fc_yaml_show(name, shown, sizeof shown);
     if (near)
         return fc_scenario_fail(source, FC_E_FORMAT, NULL,
-                                "there is no section '%s'; did you mean '%s'?", shown, near);
+                                "unknown section '%s'; did you mean '%s'?", shown, near);
     return fc_scenario_fail(source, FC_E_FORMAT, NULL,
-                            "there is no section '%s'; 'fedcat-sim list --keys' shows all keys",
-                            shown);
+                            "unknown section '%s'; 'fedcat-sim list --keys' shows all keys", shown);
 }
 
 /* Reads {key: value} into the section, so that an unknown key is told as in a file. */
@@ -150,7 +149,7 @@ static enum fc_err set_in_list(const struct fc_scenario_source *source,
     if (!read_index(path->part[1], &index) || index > count ||
         (index == count && path->count == 3) || index >= FC_SCENARIO_LIST_MAX)
         return fc_scenario_fail(source, FC_E_FORMAT, NULL,
-                                "%s has %u items; say which, as %s.0 (%s.%u={...} adds one)",
+                                "%s has %u items; specify one, such as %s.0 (%s.%u={...} adds one)",
                                 section->name, count, section->name, section->name, count);
     if (path->count == 2)
         return set_item(source, section, index, value, scenario);
@@ -191,7 +190,7 @@ static enum fc_err set_node(const struct fc_scenario_source *source, struct path
     if (section->item_bytes > 0)
         return set_in_list(source, section, path, value, scenario);
     if (path->count == 3)
-        return fc_scenario_fail(source, FC_E_FORMAT, NULL, "a key of %s has no keys within",
+        return fc_scenario_fail(source, FC_E_FORMAT, NULL, "the keys of %s have no subkeys",
                                 section->name);
     return set_in_map(source, section, path->part[1], value, scenario);
 }
@@ -244,12 +243,12 @@ enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment
     struct path path;
     if (!equals || !split(assignment, (size_t)(equals - assignment), &path))
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL,
-                                "write key=value, such as federation.nodes=100");
+                                "expected key=value, such as federation.nodes=100");
     enum fc_err err = fc_yaml_parse(fc_span_str(equals + 1), FC_SCENARIO_BYTES_MAX, &value, &fault);
     if (err != FC_OK)
         return fc_scenario_fail(&source, err, NULL, "%s", fault.text);
     if (value.kind == FC_YAML_MAP && value.count == 0) /* nothing at all */
-        err = fc_scenario_fail(&source, FC_E_FORMAT, NULL, "there is no value after the '='");
+        err = fc_scenario_fail(&source, FC_E_FORMAT, NULL, "missing value after '='");
     bool had_file = scenario->topology_file != NULL;
     if (err == FC_OK)
         err = set_whole(&source, &path, &value, scenario);

@@ -58,10 +58,8 @@ enum fc_err fc_scenario_open(const char *name, struct fc_scenario *out,
     memset(out, 0, sizeof *out);
     if (near)
         return fc_scenario_fail(&source, FC_E_MISSING, NULL,
-                                "no such scenario comes with the program; did you mean '%s'?",
-                                near);
-    return fc_scenario_fail(&source, FC_E_MISSING, NULL,
-                            "no such scenario comes with the program ('fedcat-sim list' shows "
-                            "them); write ./%s for a file",
-                            name);
+                                "no such built-in scenario; did you mean '%s'?", near);
+    return fc_scenario_fail(
+        &source, FC_E_MISSING, NULL,
+        "no such built-in scenario ('fedcat-sim list' shows them); write ./%s for a file", name);
 }

@@ -43,7 +43,7 @@ static enum fc_err set_kind(const struct fc_scenario_source *source,
     enum fc_topology_kind kind;
     char shown[48];
     if (value->kind != FC_YAML_SCALAR)
-        return fc_scenario_fail(source, FC_E_FORMAT, value, "kind is one word");
+        return fc_scenario_fail(source, FC_E_FORMAT, value, "kind must be a single word");
     if (fc_topology_kind_find(value->text, &kind) != FC_OK) {
         const char *near = fc_nearest(value->text, kind_at, NULL);
         char list[200] = "";
@@ -54,9 +54,9 @@ static enum fc_err set_kind(const struct fc_scenario_source *source,
         fc_yaml_show(value->text, shown, sizeof shown);
         if (near)
             return fc_scenario_fail(source, FC_E_FORMAT, value,
-                                    "there is no topology '%s'; did you mean '%s'?", shown, near);
+                                    "unknown topology '%s'; did you mean '%s'?", shown, near);
         return fc_scenario_fail(source, FC_E_FORMAT, value,
-                                "there is no topology '%s'; there is %s", shown, list);
+                                "unknown topology '%s'; valid kinds: %s", shown, list);
     }
     fc_topology_spec_init(&out->topology, kind);
     free(out->topology_file);
@@ -111,7 +111,7 @@ static enum fc_err set_param(const struct fc_scenario_source *source, const char
         return set_file(source, value, out);
     if (out->topology_file)
         return fc_scenario_fail(source, FC_E_FORMAT, key_place,
-                                "topology is the file's; leave the other keys out");
+                                "the topology is read from a file; remove the other keys");
     fc_yaml_show(key, name, sizeof name);
     swap(name, '_', '-');
     if (strcmp(name, "nodes") == 0)
@@ -121,7 +121,8 @@ static enum fc_err set_param(const struct fc_scenario_source *source, const char
     if (err == FC_OK)
         err = fc_topology_spec_set(&spec, name, (const char *)text.data, &fault);
     else if (err == FC_E_FORMAT)
-        snprintf(fault.text, sizeof fault.text, "%s is one value or a list of values", name);
+        snprintf(fault.text, sizeof fault.text, "%s must be a single value or a list of values",
+                 name);
     fc_buf_finish(&text);
     swap(name, '-', '_');
     if (err == FC_E_MISSING) {
@@ -143,7 +144,7 @@ enum fc_err fc_scenario_topology_read(const struct fc_scenario_source *source,
     enum fc_err err = FC_OK;
     if (kind && file)
         return fc_scenario_fail(source, FC_E_FORMAT, file,
-                                "topology has a kind or a file; leave one out");
+                                "topology cannot have both a kind and a file; remove one");
     if (kind || file)
         err = kind ? set_kind(source, kind, out) : set_file(source, file, out);
     for (uint32_t i = 0; err == FC_OK && i < map->count; i++)

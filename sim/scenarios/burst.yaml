@@ -1,5 +1,5 @@
-# A nightly import: nothing for a while, then two hundred deltas at once.
-about: Two hundred deltas at once, again and again, over narrow lines
+# Models a nightly import: a quiet period, then two hundred deltas at once.
+about: Repeated bursts of two hundred deltas over slow uplinks
 federation: {nodes: 60}
 links: {access: 20 Mbit/s, jitter: 5 ms}
 workload:

@@ -1,6 +1,6 @@
-# Within the bound for heads from the future, clocks must not matter: what is accepted is a function
-# of the records held.
-about: Two fifths of the nodes have clocks five minutes off, one way or the other
+# Clock skew within the limit for future-dated heads must not matter: acceptance depends only on the
+# records held.
+about: Two fifths of the nodes have clocks that are five minutes fast or slow
 federation: {nodes: 60}
 links: {jitter: 5 ms}
 workload:

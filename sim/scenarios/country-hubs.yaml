@@ -1,5 +1,5 @@
-# One hub in each country, linked to all other hubs; providers hang on the hub of their country.
-about: Two hundred providers, each under the hub of its country
+# Each country has one hub, linked to all other hubs; providers link to their country's hub.
+about: Two hundred providers, each linked to its country's hub
 federation: {nodes: 200, view: static}
 topology: {kind: two-tier, hubs: 1}
 links: {bandwidth: 100 Mbit/s, jitter: 1 ms}

@@ -1,6 +1,6 @@
-# Each kind of dishonesty on one node in forty. Honest nodes must still get everything that honest
-# nodes publish, and show nothing that its participant did not sign.
-about: A fifth of the nodes breaks the rules, in eight ways
+# Each Byzantine behaviour runs on one node in forty. Honest nodes must still receive everything
+# that honest nodes publish, and must never show data that its participant did not sign.
+about: A fifth of the nodes are Byzantine, with eight different behaviours
 size: large
 federation: {nodes: 1000, feeds: 1000, view: registry, active: 7, spread: plumtree}
 topology: {kind: map}

@@ -1,4 +1,4 @@
-# Commits fail there: nothing is acknowledged, nothing is lost, and it all clears up with the disk.
+# Commits fail on those nodes: nothing is acknowledged or lost, and they recover once space is free.
 about: The disks of a third of the nodes are full for a minute
 federation: {nodes: 60}
 links: {jitter: 5 ms}

@@ -1,6 +1,6 @@
-# Links are ordered, as TCP is: a lost message is sent again, later and later. Timers that take slow
-# for dead would pull everything twice.
-about: Half of all messages are lost on the way and sent again
+# Links are ordered, like TCP: a lost message is retransmitted with growing delays. Timers that
+# mistake a slow peer for a dead one would fetch everything twice.
+about: Half of all messages are lost and retransmitted
 federation: {nodes: 60}
 links: {jitter: 5 ms, loss: 50 %}
 workload:

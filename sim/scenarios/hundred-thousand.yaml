@@ -1,4 +1,4 @@
-about: A hundred thousand full nodes over one shared registry get ten deltas within 16 GB
+about: A hundred thousand full nodes with one shared registry receive ten deltas within 16 GB
 size: large
 federation: {nodes: 100000, feeds: 100}
 topology: {kind: map}

@@ -1,5 +1,5 @@
-# It goes on publishing to its own replica, and has everything, and is had by everyone, soon after.
-about: One node is alone for a minute
+# The node keeps publishing to its own replica, and it and the others catch up soon afterwards.
+about: One node is isolated for a minute
 federation: {nodes: 50}
 links: {jitter: 5 ms}
 workload:

@@ -1,4 +1,4 @@
-# Their feeds open a new incarnation; everyone follows.
+# Their feeds open a new incarnation, and all nodes switch to it.
 about: Five participants lose their keys and recover, and the governors rotate the charter
 federation: {nodes: 40}
 links: {jitter: 5 ms}

@@ -1,6 +1,6 @@
-# A bare flood over a random graph, for its speed in events a second. With 100,000 nodes:
+# Plain flooding over a random graph, to measure events per second. With 100,000 nodes:
 #   fedcat-sim run light-flood --nodes 100000
-about: A flood over ten links of each of ten thousand nodes
+about: Flooding among ten thousand nodes with ten links each
 size: large
 federation: {kind: light, nodes: 10000, view: static, spread: flood}
 topology: {kind: regular, degree: 10, latency: 10 ms}

@@ -1,5 +1,6 @@
-# Both sides go on publishing. When the cut heals, nodes fetch what they missed and little else.
-about: A third of the countries is cut off for an hour
+# Both sides keep publishing. When the partition heals, nodes fetch what they missed and little
+# else.
+about: A third of the countries are cut off for an hour
 size: large
 federation: {nodes: 1000, feeds: 1000, view: registry, active: 7, spread: plumtree}
 topology: {kind: map}

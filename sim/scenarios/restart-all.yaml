@@ -1,5 +1,5 @@
-# A faulty release, a power cut: every node is back at the same moment and wants to know what it
-# missed. Intervals and jitter must keep that from becoming a storm.
+# After a faulty release or a power cut, all nodes restart at the same moment and ask for what they
+# missed. Intervals and jitter must prevent a thundering herd.
 about: All nodes restart at once
 federation: {nodes: 100}
 topology: {kind: map}

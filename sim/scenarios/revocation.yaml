@@ -1,6 +1,6 @@
-# From then on nobody talks to their nodes, which may publish what they like. The first node, through
-# which the others came, is among them.
-about: Governors revoke six of forty participants, one after the other and at once
+# Afterwards no peer talks to their nodes, whatever those publish. They include the first node,
+# through which the others joined.
+about: Governors revoke six of forty participants, five at once, then one more
 federation: {nodes: 40}
 links: {jitter: 5 ms}
 workload:

@@ -1,5 +1,6 @@
-# Slow is not dead: they keep their links, and those behind them do not wait for them.
-about: Messages of a tenth of the nodes take twenty times as long
+# Slow nodes must not be treated as dead: they keep their links, and downstream nodes do not wait
+# for them.
+about: Messages to and from a tenth of the nodes take twenty times as long
 federation: {nodes: 100}
 topology: {kind: map}
 links: {bandwidth: 100 Mbit/s, jitter: 1 ms}

@@ -1,4 +1,4 @@
-about: The federation falls into two random halves for a minute
+about: The federation splits into two random halves for a minute
 federation: {nodes: 100}
 topology: {kind: map}
 links: {bandwidth: 100 Mbit/s, jitter: 1 ms}

@@ -1,5 +1,5 @@
-# The worst a topology can be: all news goes through one node.
-about: Fifty nodes that reach each other through the first alone
+# The worst-case topology: all updates pass through one node.
+about: Fifty nodes that reach each other only through the first
 federation: {nodes: 50, view: static}
 topology: {kind: star, latency: 10 ms}
 links: {bandwidth: 100 Mbit/s, jitter: 1 ms}

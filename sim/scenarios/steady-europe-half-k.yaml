@@ -1,11 +1,12 @@
-# As steady-europe-4k with small contents, where announcements, membership and checkpoints weigh more.
+# Like steady-europe-4k but with small contents, so that announcements, membership and checkpoints
+# are a larger share of the traffic.
 about: A thousand nodes on the European map, one delta a second with half a kilobyte of content
 size: large
 federation: {nodes: 1000, feeds: 1000, view: registry, active: 7, spread: plumtree}
 topology: {kind: map}
 links: {bandwidth: 100 Mbit/s, jitter: 1 ms}
 workload:
-  - {rate: 20/s, content: 512, in_turn: yes, even: yes, from: 10 s, count: 1000} # trees grow
+  - {rate: 20/s, content: 512, in_turn: yes, even: yes, from: 10 s, count: 1000} # warm-up
   - {rate: 20/s, content: 512, in_turn: yes, even: yes, from: 5 min, count: 1000}
   - {rate: 20/s, content: 512, in_turn: yes, even: yes, from: 10 min, count: 1000}
   - {rate: 1/s, content: 512, from: 11 min}

@@ -1,4 +1,4 @@
-about: Ten thousand full nodes get a thousand deltas within 8 GB
+about: Ten thousand full nodes receive a thousand deltas within 8 GB
 size: large
 federation: {nodes: 10000, feeds: 1000}
 topology: {kind: map}

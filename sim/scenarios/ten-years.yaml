@@ -1,7 +1,7 @@
-# At this pace ten minutes are a year. Each certificate is renewed every year, governors change twice a
-# year, participants join, leave, lose their keys, are frozen, removed and admitted again. What is kept
-# of that grows; all else must not.
-about: Ten years of a federation, with all that governors and owners do in them
+# At this pace ten minutes are a year. Each certificate is renewed every year and governors change
+# twice a year. Participants join, leave, lose their keys, and are frozen, removed and readmitted.
+# Only the retained governance records may grow; all other state must stay bounded.
+about: Ten years of a federation, with every action of governors and owners
 size: large
 federation: {nodes: 20, pace: 52560}
 links: {jitter: 5 ms}

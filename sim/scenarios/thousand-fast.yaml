@@ -1,4 +1,4 @@
-about: A thousand full nodes get ten thousand deltas, ten a second, faster than real time
+about: A thousand full nodes receive ten thousand deltas, ten per second, faster than real time
 size: large
 federation: {nodes: 1000, feeds: 1000}
 topology: {kind: map}

@@ -104,7 +104,7 @@ enum fc_err fc_topology_load(const char *path, enum fc_topology_format format,
         format = format_of(path);
     if (format != FC_TOPOLOGY_GRAPHML && format != FC_TOPOLOGY_EDGES)
         return fc_topology_fail(fault, FC_E_FORMAT,
-                                "%.200s: topologies are read from .graphml and .edges", path);
+                                "%.200s: a topology file must end in .graphml or .edges", path);
     enum fc_err err = read_file(path, &text, fault);
     if (err == FC_OK)
         err = format == FC_TOPOLOGY_GRAPHML
@@ -175,7 +175,7 @@ static enum fc_err write_matrix(const struct fc_topology *topology, struct fc_bu
                                 struct fc_topology_fault *fault)
 {
     if (topology->node_count > MATRIX_NODES_MAX)
-        return fc_topology_fail(fault, FC_E_BOUND, "a matrix is written for at most %d nodes",
+        return fc_topology_fail(fault, FC_E_BOUND, "a matrix can be written for at most %d nodes",
                                 MATRIX_NODES_MAX);
     print(out, "latency_us");
     for (uint32_t i = 0; i < topology->node_count; i++) {
@@ -213,7 +213,7 @@ static enum fc_err render(const struct fc_topology *topology, enum fc_topology_f
         break;
     }
     return fc_topology_fail(fault, FC_E_ARG,
-                            "the name says no format: it ends in .graphml, .edges or .csv");
+                            "unknown format: the file name must end in .graphml, .edges or .csv");
 }
 
 /* A file is there as a whole or not at all; a device or a link is written into as it stands. */

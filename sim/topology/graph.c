@@ -459,7 +459,7 @@ static enum fc_err parse(struct fc_span text, struct fc_graph_document *document
     fclose(file);
     document->has_graph = code == IGRAPH_SUCCESS;
     if (code == IGRAPH_EINVAL)
-        return fc_topology_fail(fault, FC_E_FORMAT, "there is no GraphML graph in it");
+        return fc_topology_fail(fault, FC_E_FORMAT, "the file contains no GraphML graph");
     enum fc_err err = outcome(code, fault);
     if (err == FC_OK)
         err = outcome(list_attributes(document), fault);

@@ -89,10 +89,10 @@ enum fc_err fc_topology_settle(const struct fc_topology_spec *spec, struct fc_rn
         }
     uint32_t hubs = spec->hubs * chosen;
     if (spec->nodes < hubs)
-        return fc_topology_fail(fault, FC_E_ARG,
-                                "%u hubs in each of %u countries are more than %u nodes: take more "
-                                "nodes or fewer countries",
-                                spec->hubs, chosen, spec->nodes);
+        return fc_topology_fail(
+            fault, FC_E_ARG,
+            "%u hubs in each of %u countries exceed %u nodes: use more nodes or fewer countries",
+            spec->hubs, chosen, spec->nodes);
     for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
         uint32_t cities;
         const struct fc_city *city = cities_of(fc_europe_countries[i].code, &cities);

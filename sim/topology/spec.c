@@ -8,17 +8,17 @@
 static const struct {
     const char *name, *summary;
 } kinds[FC_TOPOLOGY_KINDS] = {
-    [FC_TOPOLOGY_WHOLE] = {"whole", "any pair may talk, one latency for all"},
-    [FC_TOPOLOGY_MAP] = {"map", "any pair may talk; places in Europe"},
-    [FC_TOPOLOGY_RING] = {"ring", "each node and its two neighbours"},
-    [FC_TOPOLOGY_TORUS] = {"torus", "a grid of rows and columns, closed both ways"},
-    [FC_TOPOLOGY_STAR] = {"star", "all nodes around the first"},
-    [FC_TOPOLOGY_ERDOS_RENYI] = {"erdos-renyi", "each pair with a probability, or so many edges"},
-    [FC_TOPOLOGY_REGULAR] = {"regular", "random, with the same number of links for each node"},
+    [FC_TOPOLOGY_WHOLE] = {"whole", "any pair can connect; one latency for all"},
+    [FC_TOPOLOGY_MAP] = {"map", "any pair can connect; locations in Europe"},
+    [FC_TOPOLOGY_RING] = {"ring", "each node is linked to its two neighbours"},
+    [FC_TOPOLOGY_TORUS] = {"torus", "a grid that wraps around in both directions"},
+    [FC_TOPOLOGY_STAR] = {"star", "all nodes are linked to the first"},
+    [FC_TOPOLOGY_ERDOS_RENYI] = {"erdos-renyi", "random edges, by probability or by number"},
+    [FC_TOPOLOGY_REGULAR] = {"regular", "random, with the same degree for each node"},
     [FC_TOPOLOGY_BARABASI_ALBERT] = {"barabasi-albert",
-                                     "each new node links to those with many links"},
-    [FC_TOPOLOGY_WATTS_STROGATZ] = {"watts-strogatz", "a ring with near links, some moved far"},
-    [FC_TOPOLOGY_TWO_TIER] = {"two-tier", "hubs of countries, and members linked to theirs"},
+                                     "preferential attachment to high-degree nodes"},
+    [FC_TOPOLOGY_WATTS_STROGATZ] = {"watts-strogatz", "a ring lattice with some links rewired"},
+    [FC_TOPOLOGY_TWO_TIER] = {"two-tier", "country hubs, with members linked to their hub"},
 };
 
 #define BIT(kind) (1u << FC_TOPOLOGY_##kind)
@@ -29,34 +29,33 @@ enum {
 };
 #define AT(member) offsetof(struct fc_topology_spec, member)
 const struct fc_topology_param fc_topology_params[] = {
-    {"nodes", "N", "How many (100)", ALL, FC_TOPOLOGY_COUNT, AT(nodes), 1, FC_TOPOLOGY_NODES_MAX},
-    {"latency", "TIME", "One way: 10ms for all, 5ms..80ms even between, or map", ALL,
-     FC_TOPOLOGY_LATENCY, AT(latency)},
-    {"inflation", "X", "Of the map: a fibre's length over the great circle's (1.5)", ALL,
+    {"nodes", "N", "Number of nodes (100)", ALL, FC_TOPOLOGY_COUNT, AT(nodes), 1,
+     FC_TOPOLOGY_NODES_MAX},
+    {"latency", "TIME", "One-way latency: 10ms for all, a uniform range such as 5ms..80ms, or map",
+     ALL, FC_TOPOLOGY_LATENCY, AT(latency)},
+    {"inflation", "X", "With map: fibre length / great-circle distance (1.5)", ALL,
      FC_TOPOLOGY_FACTOR, AT(latency.inflation_permille)},
-    {"hop", "TIME", "Of the map: added to each latency for routers and the last mile (1ms)", ALL,
+    {"hop", "TIME", "With map: added to each latency for routers and the last mile (1ms)", ALL,
      FC_TOPOLOGY_TIME, AT(latency.hop_us)},
-    {"countries", "LIST", "Of the map: these alone, as DE,FR,PT (all 32)", ALL,
+    {"countries", "LIST", "With map: only these countries, such as DE,FR,PT (all 32)", ALL,
      FC_TOPOLOGY_COUNTRIES, AT(countries)},
-    {"hubs", "N", "Of each country: map 0, all nodes on their own; two-tier 1",
-     BIT(MAP) | BIT(TWO_TIER), FC_TOPOLOGY_COUNT, AT(hubs), 0, 1000},
-    {"hub-degree", "K", "Links of a hub to other hubs; 0: to all (0)", BIT(TWO_TIER),
+    {"hubs", "N", "Hubs per country (map: 0, no hubs; two-tier: 1)", BIT(MAP) | BIT(TWO_TIER),
+     FC_TOPOLOGY_COUNT, AT(hubs), 0, 1000},
+    {"hub-degree", "K", "Links from a hub to other hubs; 0: to all (0)", BIT(TWO_TIER),
      FC_TOPOLOGY_COUNT, AT(hub_degree), 0, 10000},
-    {"rows", "N", "A divisor of the nodes (the one nearest to the root)", BIT(TORUS),
+    {"rows", "N", "A divisor of the number of nodes (the one nearest its square root)", BIT(TORUS),
      FC_TOPOLOGY_COUNT, AT(rows), 1, FC_TOPOLOGY_NODES_MAX},
     {"probability", "P",
-     "Erdos-Renyi: of an edge between two nodes (2 ln n / n); Watts-Strogatz: that an end is "
-     "moved (0.1)",
+     "Erdos-Renyi: probability of an edge (2 ln n / n); Watts-Strogatz: of rewiring an end (0.1)",
      BIT(ERDOS_RENYI) | BIT(WATTS_STROGATZ), FC_TOPOLOGY_SHARE, AT(probability)},
-    {"edges", "M", "Exactly so many, in place of a probability", BIT(ERDOS_RENYI), FC_TOPOLOGY_WIDE,
-     AT(edges), 1, FC_TOPOLOGY_EDGES_MAX},
-    {"degree", "K", "Links of each node (4); Watts-Strogatz: before moving, even",
+    {"edges", "M", "Exact number of edges, instead of a probability", BIT(ERDOS_RENYI),
+     FC_TOPOLOGY_WIDE, AT(edges), 1, FC_TOPOLOGY_EDGES_MAX},
+    {"degree", "K", "Links per node (4); Watts-Strogatz: before rewiring, must be even",
      BIT(REGULAR) | BIT(WATTS_STROGATZ), FC_TOPOLOGY_COUNT, AT(degree), 1, 10000},
-    {"edges-per-node", "M", "Of each node that comes (3)", BIT(BARABASI_ALBERT), FC_TOPOLOGY_COUNT,
-     AT(edges_per_node), 1, 10000},
-    {"giant", "yes|no",
-     "Keep the largest part of a graph that falls apart, instead of trying again", FALLS_APART,
-     FC_TOPOLOGY_FLAG, AT(giant)},
+    {"edges-per-node", "M", "Edges added by each new node (3)", BIT(BARABASI_ALBERT),
+     FC_TOPOLOGY_COUNT, AT(edges_per_node), 1, 10000},
+    {"giant", "yes|no", "Keep the largest component of a disconnected graph instead of retrying",
+     FALLS_APART, FC_TOPOLOGY_FLAG, AT(giant)},
     {0},
 };
 
@@ -194,13 +193,14 @@ static enum fc_err read_countries(const char *text, struct fc_topology_spec *spe
         fine = i % 3 == 2 ? text[i] == ',' : text[i] >= 'A' && text[i] <= 'Z';
     if (!fine)
         return fc_topology_fail(fault, FC_E_FORMAT,
-                                "countries is a list of codes like DE,FR,PT, not '%.40s'", text);
+                                "countries must be a list of codes like DE,FR,PT, not '%.40s'",
+                                text);
     for (size_t i = 0; i < len; i += 3) {
         if (!fc_europe_has(text + i))
             return fc_topology_fail(fault, FC_E_FORMAT, "the map has no country '%.2s'", text + i);
         for (size_t j = 0; j < i; j += 3)
             if (strncmp(text + j, text + i, 2) == 0)
-                return fc_topology_fail(fault, FC_E_FORMAT, "countries has %.2s twice", text + i);
+                return fc_topology_fail(fault, FC_E_FORMAT, "countries lists %.2s twice", text + i);
     }
     memcpy(spec->countries, text, len + 1);
     return FC_OK;
@@ -276,7 +276,7 @@ enum fc_err fc_topology_spec_set(struct fc_topology_spec *spec, const char *name
         [FC_TOPOLOGY_FLAG] = "yes or no"};
     const struct fc_topology_param *param = find_param(name);
     if (!param)
-        return fc_topology_fail(fault, FC_E_MISSING, "no topology has a parameter '%.40s'", name);
+        return fc_topology_fail(fault, FC_E_MISSING, "unknown topology parameter '%.40s'", name);
     if (!(param->kinds & 1u << spec->kind))
         return fc_topology_fail(fault, FC_E_MISSING, "%s has no parameter '%s'",
                                 fc_topology_kind_name(spec->kind), name);

@@ -71,7 +71,7 @@ async function runPage(page) {
   assert.match(await told.textContent(), /^4:00: 150 up, 0 behind, 0 down$/);
   await slider.evaluate((it) => { it.value = "182"; it.dispatchEvent(new Event("input")); });
   assert.match(await told.textContent(), /^3:03: 135 up, 0 behind, 15 down$/);
-  await page.getByText("Numbers: what the map shows").click();
+  await page.getByText("Data shown on the map").click();
   assert.equal(await page.locator("figure").first().locator("tbody tr").count(), 150);
 
   await page.getByRole("button", { name: "links", exact: true }).press("Enter");
@@ -88,7 +88,7 @@ async function sweepPage(page) {
   assert.match(await heading.textContent(), /99th percentile/);
   await page.getByLabel("Measure").selectOption("rmr");
   assert.match(await heading.textContent(), /Relative message redundancy/);
-  await page.getByText("Numbers of this plot").click();
+  await page.getByText("Data for this plot").click();
   const rows = await page.locator("figure tbody tr").allTextContents();
   assert.equal(rows.length, 4);
   assert.match(rows[0], /^federation\.nodes 205/); /* of 20 nodes, five runs */
@@ -151,10 +151,10 @@ async function brokenPage(page) {
   assert.ok(!text.includes("undefined"), "a value that was not given is undefined");
   assert.ok((await page.getByRole("combobox", { name: /^Over/ }).locator("option").allTextContents()).includes("links.loss"));
   await page.getByRole("combobox", { name: /^Over/ }).selectOption("links.loss");
-  await page.getByText("Numbers of this plot").click();
+  await page.getByText("Data for this plot").click();
   assert.match(await page.locator("figure tbody").textContent(), /links\.loss as in the scenario/);
   const alert = page.getByRole("alert");
-  assert.match(await alert.textContent(), /Seed 2, federation\.nodes 20: a promise broke at 2\.500000 s: n3 <b>differs<\/b>/);
+  assert.match(await alert.textContent(), /Seed 2, federation\.nodes 20: an invariant was violated at 2\.500000 s: n3 <b>differs<\/b>/);
   assert.match(await alert.locator("pre").textContent(), /^fedcat-sim replay sample --nodes 20 --seed 2 --until 2\.500000$/);
   const rows = await page.locator("section[aria-labelledby=broken-runs] tbody tr").allTextContents();
   assert.equal(rows.length, 2);
@@ -166,7 +166,7 @@ async function brokenPage(page) {
 
 async function plainPage(page) {
   assert.ok((await page.locator("figure h3").allTextContents()).includes("Nodes and links"));
-  assert.match(await page.locator("figure figcaption").first().textContent(), /none has a place/);
+  assert.match(await page.locator("figure figcaption").first().textContent(), /none has a location/);
   const rows = await page.locator("section[aria-labelledby=expectations] tbody tr").allTextContents();
   assert.match(rows[0], /^deliveryat least 100 %100 %met$/);
   assert.match(rows[1], /^redundancyat most 0[0-9.]+missed$/);

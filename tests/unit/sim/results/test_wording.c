@@ -46,7 +46,7 @@ static void figures_are_said_in_the_unit_that_suits(void **state)
         {"1", 8.2e-05, "0.000082"},
         {"1", 1e29, "99,999,999,999,999,991,433,150,857,216"},
         {"us", NAN, "none"},
-        {"1", INFINITY, "beyond measure"},
+        {"1", INFINITY, "too large to show"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -225,7 +225,7 @@ static void what_cannot_be_is_said_in_one_line(void **state)
         {"ring latency=10", FC_E_FORMAT, "latency must be"},
         {"ring latency=1.0001ms..", FC_E_FORMAT, "latency must be"},
         {"ring degree=3", FC_E_MISSING, "ring has no parameter 'degree'"},
-        {"ring colour=3", FC_E_MISSING, "no topology has a parameter 'colour'"},
+        {"ring colour=3", FC_E_MISSING, "unknown topology parameter 'colour'"},
         {"ring countries=PT", FC_E_ARG, "they need latency map"},
         {"map countries=PT,XX", FC_E_FORMAT, "the map has no country 'XX'"},
         {"map countries=PT,PT", FC_E_FORMAT, "countries has PT twice"},

@@ -354,8 +354,8 @@ static void what_is_no_graphml_is_refused(void **state)
     } bad[] = {
         {"", "the file is empty"},
         {"a b 10\n", ".graphml:1: "},
-        {"<graphml/>", "there is no GraphML graph in it"},
-        {"<html/>", "there is no GraphML graph in it"},
+        {"<graphml/>", "the file contains no GraphML graph"},
+        {"<html/>", "the file contains no GraphML graph"},
         {"<!DOCTYPE g [<!ENTITY x SYSTEM \"file:///etc/passwd\">]><graphml/>",
          "without a document type"},
     };
