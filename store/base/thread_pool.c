@@ -7,21 +7,21 @@
 
 enum {
     THREADS_MAX = 32,
-    JOBS_ALONE = 64, /* that the caller does before others are called */
+    JOBS_ALONE = 64, /* jobs submitted before the first worker starts */
 };
 
 struct place {
     void *job;
-    size_t bytes; /* of what came of it */
+    size_t bytes; /* of its result */
     bool done;
 };
 struct worker {
-    struct fc_thread_pool *crew;
+    struct fc_thread_pool *pool;
     void *tools;
     pthread_t thread;
 };
-/* Jobs are put at `putting`, begun from `next` on, and taken at `taking`; numbers only grow, and
- * find their place in the ring. */
+/* A ring of jobs: they are put at `putting`, started at `next` and taken at `taking`. The three
+ * counters only grow. */
 struct fc_thread_pool {
     struct fc_thread_pool_plan plan;
     void *tools; /* the caller's */
@@ -37,143 +37,152 @@ struct fc_thread_pool {
     bool ending;
 };
 
-static struct place *place_of(struct fc_thread_pool *crew, uint64_t number)
+static struct place *place_of(struct fc_thread_pool *pool, uint64_t number)
 {
-    return &crew->ring[number % FC_THREAD_POOL_JOBS];
+    return &pool->ring[number % FC_THREAD_POOL_JOBS];
 }
 
 /* Called, and returns, with the lock held. */
-static void do_next(struct fc_thread_pool *crew, void *tools)
+static void do_next(struct fc_thread_pool *pool, void *tools)
 {
-    uint64_t number = crew->next++;
-    struct place *place = place_of(crew, number);
-    pthread_mutex_unlock(&crew->lock);
-    size_t bytes = crew->plan.work(crew->plan.ctx, tools, place->job);
-    pthread_mutex_lock(&crew->lock);
+    uint64_t number = pool->next++;
+    struct place *place = place_of(pool, number);
+    pthread_mutex_unlock(&pool->lock);
+    size_t bytes = pool->plan.work(pool->plan.ctx, tools, place->job);
+    pthread_mutex_lock(&pool->lock);
     place->bytes = bytes;
     place->done = true;
-    crew->bytes += bytes;
-    if (crew->awaited && number == crew->taking)
-        pthread_cond_signal(&crew->done);
+    pool->bytes += bytes;
+    if (pool->awaited && number == pool->taking)
+        pthread_cond_signal(&pool->done);
 }
 
 static void *work(void *arg)
 {
     struct worker *worker = arg;
-    struct fc_thread_pool *crew = worker->crew;
-    pthread_mutex_lock(&crew->lock);
-    while (!crew->ending) {
-        if (crew->next < crew->putting && crew->bytes < crew->plan.bytes_max) {
-            do_next(crew, worker->tools);
+    struct fc_thread_pool *pool = worker->pool;
+    pthread_mutex_lock(&pool->lock);
+    while (!pool->ending) {
+        if (pool->next < pool->putting && pool->bytes < pool->plan.bytes_max) {
+            do_next(pool, worker->tools);
         } else {
-            crew->idle++;
-            pthread_cond_wait(&crew->work, &crew->lock);
-            crew->idle--;
+            pool->idle++;
+            pthread_cond_wait(&pool->work, &pool->lock);
+            pool->idle--;
         }
     }
-    pthread_mutex_unlock(&crew->lock);
+    pthread_mutex_unlock(&pool->lock);
     return NULL;
 }
 
-/* One more, if there can be one: with fewer it takes longer. */
-static void hire(struct fc_thread_pool *crew)
+static bool equip(struct fc_thread_pool *pool, void **tools)
 {
-    struct worker *worker = &crew->workers[crew->worker_count];
-    *worker = (struct worker){.crew = crew, .tools = crew->plan.equip(crew->plan.ctx)};
-    if (worker->tools && pthread_create(&worker->thread, NULL, work, worker) == 0) {
-        crew->worker_count++;
-        return;
+    *tools = pool->plan.equip ? pool->plan.equip(pool->plan.ctx) : NULL;
+    return *tools || !pool->plan.equip;
+}
+
+static void put_away(struct fc_thread_pool *pool, void *tools)
+{
+    if (tools)
+        pool->plan.put_away(pool->plan.ctx, tools);
+}
+
+bool fc_thread_pool_add_thread(struct fc_thread_pool *pool)
+{
+    if (pool->worker_count == pool->workers_max)
+        return false;
+    struct worker *worker = &pool->workers[pool->worker_count];
+    worker->pool = pool;
+    if (equip(pool, &worker->tools) && pthread_create(&worker->thread, NULL, work, worker) == 0) {
+        pool->worker_count++;
+        return true;
     }
-    if (worker->tools)
-        crew->plan.put_away(crew->plan.ctx, worker->tools);
-    crew->workers_max = crew->worker_count; /* nor is it tried again */
+    put_away(pool, worker->tools);
+    pool->workers_max = pool->worker_count; /* do not try again */
+    return false;
 }
 
 enum fc_err fc_thread_pool_create(const struct fc_thread_pool_plan *plan,
                                   struct fc_thread_pool **out)
 {
     long online = plan->threads ? (long)plan->threads : sysconf(_SC_NPROCESSORS_ONLN);
-    struct fc_thread_pool *crew = calloc(1, sizeof *crew);
-    *out = crew;
-    if (!crew)
+    struct fc_thread_pool *pool = calloc(1, sizeof *pool);
+    *out = pool;
+    if (!pool)
         return FC_E_NOMEM;
-    crew->plan = *plan;
-    crew->workers_max = online > 1 ? (uint32_t)online - 1 : 0;
-    if (crew->workers_max > THREADS_MAX)
-        crew->workers_max = THREADS_MAX;
-    pthread_mutex_init(&crew->lock, NULL);
-    pthread_cond_init(&crew->work, NULL);
-    pthread_cond_init(&crew->done, NULL);
-    crew->tools = plan->equip(plan->ctx);
-    if (crew->tools)
+    pool->plan = *plan;
+    pool->workers_max = online > 1 ? (uint32_t)online - 1 : 0;
+    if (pool->workers_max > THREADS_MAX)
+        pool->workers_max = THREADS_MAX;
+    pthread_mutex_init(&pool->lock, NULL);
+    pthread_cond_init(&pool->work, NULL);
+    pthread_cond_init(&pool->done, NULL);
+    if (equip(pool, &pool->tools))
         return FC_OK;
-    fc_thread_pool_destroy(crew);
+    fc_thread_pool_destroy(pool);
     *out = NULL;
     return FC_E_NOMEM;
 }
 
-void fc_thread_pool_destroy(struct fc_thread_pool *crew)
+void fc_thread_pool_destroy(struct fc_thread_pool *pool)
 {
-    if (!crew)
+    if (!pool)
         return;
-    pthread_mutex_lock(&crew->lock);
-    crew->ending = true;
-    pthread_cond_broadcast(&crew->work);
-    pthread_mutex_unlock(&crew->lock);
-    for (uint32_t i = 0; i < crew->worker_count; i++) {
-        pthread_join(crew->workers[i].thread, NULL);
-        crew->plan.put_away(crew->plan.ctx, crew->workers[i].tools);
+    pthread_mutex_lock(&pool->lock);
+    pool->ending = true;
+    pthread_cond_broadcast(&pool->work);
+    pthread_mutex_unlock(&pool->lock);
+    for (uint32_t i = 0; i < pool->worker_count; i++) {
+        pthread_join(pool->workers[i].thread, NULL);
+        put_away(pool, pool->workers[i].tools);
     }
-    if (crew->tools)
-        crew->plan.put_away(crew->plan.ctx, crew->tools);
-    pthread_cond_destroy(&crew->work);
-    pthread_cond_destroy(&crew->done);
-    pthread_mutex_destroy(&crew->lock);
-    free(crew);
+    put_away(pool, pool->tools);
+    pthread_cond_destroy(&pool->work);
+    pthread_cond_destroy(&pool->done);
+    pthread_mutex_destroy(&pool->lock);
+    free(pool);
 }
 
 /* Only the caller puts and takes. */
-bool fc_thread_pool_full(const struct fc_thread_pool *crew)
+bool fc_thread_pool_full(const struct fc_thread_pool *pool)
 {
-    return crew->putting - crew->taking == FC_THREAD_POOL_JOBS;
+    return pool->putting - pool->taking == FC_THREAD_POOL_JOBS;
 }
 
-void fc_thread_pool_put(struct fc_thread_pool *crew, void *job)
+void fc_thread_pool_put(struct fc_thread_pool *pool, void *job)
 {
-    assert(!fc_thread_pool_full(crew));
-    pthread_mutex_lock(&crew->lock);
-    *place_of(crew, crew->putting++) = (struct place){.job = job};
-    if (crew->idle > 0)
-        pthread_cond_signal(&crew->work);
-    bool more = crew->putting > JOBS_ALONE && crew->worker_count < crew->workers_max;
-    pthread_mutex_unlock(&crew->lock);
-    if (more)
-        hire(crew);
+    assert(!fc_thread_pool_full(pool));
+    pthread_mutex_lock(&pool->lock);
+    *place_of(pool, pool->putting++) = (struct place){.job = job};
+    if (pool->idle > 0)
+        pthread_cond_signal(&pool->work);
+    pthread_mutex_unlock(&pool->lock);
+    if (pool->putting > JOBS_ALONE)
+        fc_thread_pool_add_thread(pool);
 }
 
-/* Whatever waits already, what is taken next is made: the caller does it if nobody else has begun.
- */
-void *fc_thread_pool_take(struct fc_thread_pool *crew)
+/* The oldest job runs even above bytes_max: the caller runs it if no worker has started it. */
+void *fc_thread_pool_take(struct fc_thread_pool *pool)
 {
-    struct place *place = place_of(crew, crew->taking);
-    if (crew->taking == crew->putting)
+    struct place *place = place_of(pool, pool->taking);
+    if (pool->taking == pool->putting)
         return NULL;
-    pthread_mutex_lock(&crew->lock);
+    pthread_mutex_lock(&pool->lock);
     while (!place->done) {
-        if (crew->next == crew->taking ||
-            (crew->next < crew->putting && crew->bytes < crew->plan.bytes_max)) {
-            do_next(crew, crew->tools);
+        if (pool->next == pool->taking ||
+            (pool->next < pool->putting && pool->bytes < pool->plan.bytes_max)) {
+            do_next(pool, pool->tools);
         } else {
-            crew->awaited = true;
-            pthread_cond_wait(&crew->done, &crew->lock);
-            crew->awaited = false;
+            pool->awaited = true;
+            pthread_cond_wait(&pool->done, &pool->lock);
+            pool->awaited = false;
         }
     }
-    bool room = crew->bytes >= crew->plan.bytes_max;
-    crew->bytes -= place->bytes;
-    crew->taking++;
-    if (room && crew->idle > 0 && crew->bytes < crew->plan.bytes_max)
-        pthread_cond_broadcast(&crew->work);
-    pthread_mutex_unlock(&crew->lock);
+    bool room = pool->bytes >= pool->plan.bytes_max;
+    pool->bytes -= place->bytes;
+    pool->taking++;
+    if (room && pool->idle > 0 && pool->bytes < pool->plan.bytes_max)
+        pthread_cond_broadcast(&pool->work);
+    pthread_mutex_unlock(&pool->lock);
     return place->job;
 }

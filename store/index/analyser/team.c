@@ -1,17 +1,16 @@
 #include "store/index/analyser/team.h"
 
 #include <assert.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+
+#include "store/base/thread_pool.h"
 
 enum {
     BATCH_ENTRIES = 32,
     BATCH_BYTES_MAX = 256 * 1024, /* of rows and contents; a larger entry is alone in its batch */
     BATCHES = 256,                /* in the ring: so many are ahead of the caller */
-    THREADS_MAX = 32,
-    BATCHES_ALONE = 4, /* that the caller works out before others are called */
+    BATCHES_ALONE = 4,            /* submitted before the first worker starts */
 };
 
 struct job {
@@ -26,25 +25,16 @@ struct batch {
     size_t bytes;
     struct fc_buf in, out; /* rows and frames; what was said */
     enum fc_err err;
-    bool done;
+    bool done; /* taken from the pool */
 };
 
-/* Batches are filled at `filling`, worked out from `next` on, and taken at `taking`; numbers only
- * grow, and find their place in the ring. */
+/* A ring of batches: they are filled at `filling` and read at `taking`. Both only grow. */
 struct fc_team {
     struct batch ring[BATCHES];
     uint64_t taking, filling;
     struct fc_analyser *own;
-    uint32_t thread_count, threads_max;
-    struct worker {
-        struct fc_team *team;
-        struct fc_analyser *analyser;
-        pthread_t thread;
-    } workers[THREADS_MAX];
-    pthread_mutex_t lock; /* guards what follows, and `done` of batches */
-    pthread_cond_t work, done;
-    uint64_t next, filled; /* batches before `filled` may be worked on */
-    bool stopping;
+    bool own_in_use;
+    struct fc_thread_pool *pool;
 };
 
 static struct batch *batch_at(struct fc_team *team, uint64_t number)
@@ -76,46 +66,32 @@ static enum fc_err work_out(struct fc_analyser *analyser, struct batch *batch, s
     return fc_buf_check(&batch->out);
 }
 
-/* Works out the next batch; called, and returns, with the lock held. */
-static void help(struct fc_team *team, struct fc_analyser *analyser)
+static size_t analyse_batch(void *ctx, void *analyser, void *data)
 {
-    struct batch *batch = batch_at(team, team->next++);
-    enum fc_err err = FC_OK;
-    pthread_mutex_unlock(&team->lock);
-    for (uint32_t i = 0; i < batch->count && err == FC_OK; i++)
-        err = work_out(analyser, batch, &batch->jobs[i]);
-    pthread_mutex_lock(&team->lock);
-    batch->err = err;
-    batch->done = true;
-    pthread_cond_signal(&team->done);
+    struct batch *batch = data;
+    (void)ctx;
+    batch->err = FC_OK;
+    for (uint32_t i = 0; i < batch->count && batch->err == FC_OK; i++)
+        batch->err = work_out(analyser, batch, &batch->jobs[i]);
+    return 0; /* the ring limits the memory */
 }
 
-static void *worker_main(void *arg)
+/* The caller's thread uses the caller's analyser; each worker gets a new one. */
+static void *create_analyser(void *ctx)
 {
-    struct worker *worker = arg;
-    struct fc_team *team = worker->team;
-    pthread_mutex_lock(&team->lock);
-    while (!team->stopping) {
-        if (team->next < team->filled)
-            help(team, worker->analyser);
-        else
-            pthread_cond_wait(&team->work, &team->lock);
-    }
-    pthread_mutex_unlock(&team->lock);
-    return NULL;
+    struct fc_team *team = ctx;
+    struct fc_analyser *analyser = team->own;
+    if (team->own_in_use && fc_analyser_create(&analyser) != FC_OK)
+        return NULL;
+    team->own_in_use = true;
+    return analyser;
 }
 
-/* One more, if there can be one: with fewer it takes longer. */
-static void hire(struct fc_team *team)
+static void destroy_analyser(void *ctx, void *analyser)
 {
-    struct worker *worker = &team->workers[team->thread_count];
-    worker->team = team;
-    if (fc_analyser_create(&worker->analyser) != FC_OK)
-        return;
-    if (pthread_create(&worker->thread, NULL, worker_main, worker) == 0)
-        team->thread_count++;
-    else
-        fc_analyser_destroy(worker->analyser);
+    const struct fc_team *team = ctx;
+    if (analyser != team->own)
+        fc_analyser_destroy(analyser);
 }
 
 /* -- made and unmade --------------------------------------------------------------------------- */
@@ -125,52 +101,39 @@ struct fc_team *fc_team_create(uint32_t threads, struct fc_analyser *own)
     struct fc_team *team = calloc(1, sizeof *team);
     if (!team)
         return NULL;
-    if (threads == 0) {
-        long online = sysconf(_SC_NPROCESSORS_ONLN);
-        threads = online > 0 ? (uint32_t)online : 1;
-    }
-    team->threads_max = threads - 1 < THREADS_MAX ? threads - 1 : THREADS_MAX;
+    const struct fc_thread_pool_plan plan = {.ctx = team,
+                                             .threads = threads,
+                                             .bytes_max = SIZE_MAX,
+                                             .equip = create_analyser,
+                                             .put_away = destroy_analyser,
+                                             .work = analyse_batch};
     team->own = own;
-    pthread_mutex_init(&team->lock, NULL);
-    pthread_cond_init(&team->work, NULL);
-    pthread_cond_init(&team->done, NULL);
-    return team;
+    if (fc_thread_pool_create(&plan, &team->pool) == FC_OK)
+        return team;
+    free(team);
+    return NULL;
 }
 
 void fc_team_destroy(struct fc_team *team)
 {
     if (!team)
         return;
-    pthread_mutex_lock(&team->lock);
-    team->stopping = true;
-    pthread_cond_broadcast(&team->work);
-    pthread_mutex_unlock(&team->lock);
-    for (uint32_t i = 0; i < team->thread_count; i++) {
-        pthread_join(team->workers[i].thread, NULL);
-        fc_analyser_destroy(team->workers[i].analyser);
-    }
+    fc_thread_pool_destroy(team->pool);
     for (size_t i = 0; i < BATCHES; i++) {
         fc_buf_finish(&team->ring[i].in);
         fc_buf_finish(&team->ring[i].out);
     }
-    pthread_cond_destroy(&team->done);
-    pthread_cond_destroy(&team->work);
-    pthread_mutex_destroy(&team->lock);
     free(team);
 }
 
 /* -- in and out -------------------------------------------------------------------------------- */
 
-/* What is being filled may be worked on. */
+/* Submits the batch that is being filled. */
 static void hand_in(struct fc_team *team)
 {
-    team->filling++;
-    pthread_mutex_lock(&team->lock);
-    team->filled = team->filling;
-    pthread_cond_signal(&team->work);
-    pthread_mutex_unlock(&team->lock);
-    if (team->filling > BATCHES_ALONE && team->thread_count < team->threads_max)
-        hire(team);
+    fc_thread_pool_put(team->pool, batch_at(team, team->filling++));
+    if (team->filling > BATCHES_ALONE)
+        fc_thread_pool_add_thread(team->pool);
 }
 
 /* One batch at least is free: an entry may end one and begin another. */
@@ -208,19 +171,6 @@ enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
     return FC_OK;
 }
 
-/* Works at what is next itself, rather than wait. */
-static void await(struct fc_team *team, const struct batch *batch)
-{
-    pthread_mutex_lock(&team->lock);
-    while (!batch->done) {
-        if (team->next < team->filled)
-            help(team, team->own);
-        else
-            pthread_cond_wait(&team->done, &team->lock);
-    }
-    pthread_mutex_unlock(&team->lock);
-}
-
 static void reuse(struct fc_team *team)
 {
     struct batch *batch = batch_at(team, team->taking++);
@@ -242,7 +192,9 @@ enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms)
             return FC_E_MISSING;
         hand_in(team);
     }
-    await(team, batch);
+    if (!batch->done)
+        batch->done = fc_thread_pool_take(team->pool) == batch;
+    assert(batch->done);
     if (batch->err != FC_OK)
         return batch->err;
     const struct job *job = &batch->jobs[batch->taken++];

@@ -1,7 +1,5 @@
-/* Works out what many entries say, on all cores: entries go in one after another and come out
- * in the same order, while the caller's own thread reads the next ones or keeps the last.
- *
- * A few are worked out by the caller alone. */
+/* Parallel text analysis. Entries are copied into batches, analysed on a thread pool and returned
+ * in submission order. A small number of entries is analysed on the caller's thread. */
 #ifndef FC_STORE_INDEX_ANALYSER_TEAM_H
 #define FC_STORE_INDEX_ANALYSER_TEAM_H
 
