@@ -6,6 +6,7 @@
 
 #include "sim/results/histogram.h"
 #include "sim/results/results.h"
+#include "store/base/hash_map.h"
 
 enum {
     FC_HOPS_UNKNOWN = 0xff, /* came by catch-up, or from one whose hops are unknown */
@@ -75,10 +76,6 @@ struct fc_result_link {
     uint32_t a, b;
     uint64_t latency_us;
 };
-struct fc_result_pair { /* open addressing; from == to: free */
-    uint32_t from, to;
-    uint64_t payloads;
-};
 
 struct fc_results {
     struct fc_results_config config;
@@ -104,8 +101,7 @@ struct fc_results {
     uint32_t fault_count, fault_cap, fault_active;
     struct fc_result_link *links;
     uint32_t link_count, link_cap;
-    struct fc_result_pair *pairs;
-    uint32_t pair_count, pair_cap; /* a power of two */
+    struct fc_hash_map pairs; /* sender and receiver -> number of payloads (uint64_t) */
     uint32_t fastest, slowest, samples[FC_SAMPLES_MAX];
     uint32_t sample_count, sample_stride, closed_count;
     uint64_t bytes_all, bytes_measured[FC_TRAFFIC_COUNT], control_measured, end_us;

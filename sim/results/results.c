@@ -24,10 +24,8 @@ static bool allocate(struct fc_results *results)
     results->feed_newest = malloc((feeds + 1) * sizeof(uint32_t));
     results->feed_open = malloc((feeds + 1) * sizeof(uint32_t));
     results->to_each = calloc(1, sizeof *results->to_each);
-    results->pair_cap = 1024;
-    results->pairs = calloc(results->pair_cap, sizeof *results->pairs);
     if (!results->nodes || !results->up_honest || !results->scratch || !results->feed_newest ||
-        !results->feed_open || !results->to_each || !results->pairs)
+        !results->feed_open || !results->to_each)
         return false;
     memset(results->feed_newest, 0xff, (feeds + 1) * sizeof(uint32_t));
     memset(results->feed_open, 0xff, (feeds + 1) * sizeof(uint32_t));
@@ -102,7 +100,7 @@ void fc_results_destroy(struct fc_results *results)
     free(results->changes);
     free(results->faults);
     free(results->links);
-    free(results->pairs);
+    fc_hash_map_finish(&results->pairs);
     free(results);
 }
 
@@ -206,55 +204,22 @@ void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t fro
         results->control_measured++;
 }
 
-static struct fc_result_pair *slot_of(struct fc_result_pair *pairs, uint32_t cap, uint32_t from,
-                                      uint32_t to)
-{
-    uint64_t mixed = (((uint64_t)from << 32) | to) * 0x9e3779b97f4a7c15u;
-    mixed = (mixed ^ mixed >> 32) * 0x9e3779b97f4a7c15u; /* else neighbours of one gather */
-    uint32_t at = (uint32_t)(mixed >> 32) & (cap - 1);
-    while (pairs[at].from != pairs[at].to && (pairs[at].from != from || pairs[at].to != to))
-        at = (at + 1) & (cap - 1);
-    return &pairs[at];
-}
-
-static void widen_pairs(struct fc_results *results)
-{
-    uint32_t cap = results->pair_cap * 2;
-    struct fc_result_pair *wider = calloc(cap, sizeof *wider);
-    if (!wider) {
-        results->failed = true;
-        return;
-    }
-    for (uint32_t i = 0; i < results->pair_cap; i++) {
-        const struct fc_result_pair *pair = &results->pairs[i];
-        if (pair->from != pair->to)
-            *slot_of(wider, cap, pair->from, pair->to) = *pair;
-    }
-    free(results->pairs);
-    results->pairs = wider;
-    results->pair_cap = cap;
-}
-
 static void count_pair(struct fc_results *results, uint32_t from, uint32_t to)
 {
-    if (from == to)
-        return;
-    if (results->pair_count >= results->pair_cap / 2 && results->pair_cap < FC_RESULTS_LINKS_MAX)
-        widen_pairs(results);
-    struct fc_result_pair *pair = slot_of(results->pairs, results->pair_cap, from, to);
-    if (pair->from == pair->to) {
-        if (results->pair_count >= results->pair_cap / 4 * 3)
-            return;
-        results->pair_count++;
-    }
-    pair->from = from;
-    pair->to = to;
-    pair->payloads++;
+    const uint32_t pair[] = {from, to};
+    const struct fc_span key = fc_span(pair, sizeof pair);
+    uint64_t first = 1, *payloads = fc_hash_map_get(&results->pairs, key);
+    if (payloads)
+        ++*payloads;
+    else if (from != to && results->pairs.table.count < FC_RESULTS_LINKS_MAX / 4 * 3)
+        results->failed |= fc_hash_map_add(&results->pairs, key, &first, sizeof first) != FC_OK;
 }
 
 uint64_t fc_results_payloads_of(const struct fc_results *results, uint32_t from, uint32_t to)
 {
-    return slot_of(results->pairs, results->pair_cap, from, to)->payloads;
+    const uint32_t pair[] = {from, to};
+    const uint64_t *payloads = fc_hash_map_get(&results->pairs, fc_span(pair, sizeof pair));
+    return payloads ? *payloads : 0;
 }
 
 void fc_results_payload(struct fc_results *results, uint64_t at_us, uint32_t from, uint32_t to,

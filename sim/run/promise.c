@@ -26,9 +26,9 @@ void fc_promise_broken(struct fc_run *run, const char *format, ...)
 void fc_promise_finish(struct fc_run *run)
 {
     free(run->heads);
-    fc_numbers_finish(&run->head_index);
-    fc_numbers_finish(&run->first_head);
-    fc_numbers_finish(&run->verified);
+    fc_hash_map_finish(&run->head_index);
+    fc_hash_map_finish(&run->first_head);
+    fc_hash_map_finish(&run->verified);
 }
 
 /* -- nothing is held that was not signed; nobody honest signs twice --------------------------- */

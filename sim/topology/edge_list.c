@@ -4,8 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/topology/names.h"
 #include "sim/topology/priv.h"
+#include "sim/topology/topology.h"
+#include "store/base/hash_map.h"
 #include "store/base/list.h"
 #include "store/base/pack.h"
 
@@ -15,7 +16,7 @@ struct reader {
     const char *where;
     unsigned line;
     struct fc_topology *out;
-    struct fc_names names;
+    struct fc_hash_map names; /* name -> index of the site */
     uint32_t sites_cap;
     uint64_t edges_cap;
     struct fc_topology_fault *fault;
@@ -63,9 +64,12 @@ static enum fc_err read_node(struct reader *reader, struct fc_span word, uint32_
     struct fc_site *site = &out->sites[out->node_count];
     *site = (struct fc_site){.region = FC_TOPOLOGY_NONE, .hub = FC_TOPOLOGY_NONE};
     memcpy(site->name, word.data, word.len);
-    if (fc_names_put(&reader->names, out->sites, out->node_count, node) != FC_OK)
+    struct fc_span name = fc_span_str(site->name);
+    const uint32_t *known = fc_hash_map_get(&reader->names, name);
+    *node = known ? *known : out->node_count;
+    if (!known && fc_hash_map_add(&reader->names, name, node, sizeof *node) != FC_OK)
         return fail(reader, FC_E_NOMEM, "out of memory");
-    out->node_count += *node == out->node_count;
+    out->node_count += !known;
     return FC_OK;
 }
 
@@ -145,7 +149,7 @@ enum fc_err fc_edge_list_parse(struct fc_span text, const char *where, struct fc
         err = read_line(&reader, fc_span(from, len));
         at += len + 1;
     }
-    fc_names_finish(&reader.names);
+    fc_hash_map_finish(&reader.names);
     if (err == FC_OK && out->node_count == 0)
         err = fc_topology_fail(fault, FC_E_FORMAT, "%.100s: there is no edge in it", where);
     if (err != FC_OK)

@@ -5,8 +5,9 @@
 
 #include "sim/topology/europe.h"
 #include "sim/topology/graph.h"
-#include "sim/topology/names.h"
 #include "sim/topology/priv.h"
+#include "sim/topology/topology.h"
+#include "store/base/hash_map.h"
 
 /* The attributes, the first of each being what is written; the others are what the Topology Zoo and
  * common tools write. */
@@ -117,21 +118,24 @@ static enum fc_err read_hubs(const struct fc_graph_document *document,
                              struct fc_graph_column column, struct fc_topology *out,
                              struct fc_topology_fault *fault)
 {
-    struct fc_names names = {0};
+    struct fc_hash_map names = {0};
     enum fc_err err = FC_OK;
-    uint32_t at;
-    for (uint32_t i = 0; i < out->node_count && err == FC_OK; i++)
-        err = fc_names_put(&names, out->sites, i, &at);
+    for (uint32_t i = 0; i < out->node_count && err == FC_OK; i++) {
+        struct fc_span name = fc_span_str(out->sites[i].name);
+        if (!fc_hash_map_get(&names, name))
+            err = fc_hash_map_add(&names, name, &i, sizeof i);
+    }
     for (uint32_t i = 0; i < out->node_count && err == FC_OK; i++) {
         const char *hub = fc_graph_text(document, FC_GRAPH_NODES, column, i);
         if (*hub == 0)
             continue;
-        out->sites[i].hub = fc_names_find(&names, out->sites, hub);
+        const uint32_t *found = fc_hash_map_get(&names, fc_span_str(hub));
+        out->sites[i].hub = found ? *found : FC_TOPOLOGY_NONE;
         if (out->sites[i].hub == FC_TOPOLOGY_NONE)
             err = fc_topology_fail(fault, FC_E_FORMAT, "node '%s': there is no hub '%.60s'",
                                    out->sites[i].name, hub);
     }
-    fc_names_finish(&names);
+    fc_hash_map_finish(&names);
     return err;
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
+#include "store/base/hash_map.h"
 
 enum { TRIES = 100 };
 
@@ -167,42 +168,28 @@ static struct fc_edge pair_of(uint64_t number)
     return (struct fc_edge){(uint32_t)(number - b * (b - 1) / 2), (uint32_t)b, FC_TOPOLOGY_NONE};
 }
 
-/* A set of numbers below 2^64 - 1 by open addressing. False when it was in. */
-static bool insert(uint64_t *slots, uint64_t mask, uint64_t number)
-{
-    uint64_t at = number * 0x9e3779b97f4a7c15u >> 20 & mask;
-    while (slots[at] && slots[at] != number + 1)
-        at = (at + 1) & mask;
-    bool fresh = slots[at] == 0;
-    slots[at] = number + 1;
-    return fresh;
-}
-
 /* Erdos-Renyi with exactly so many edges, by Floyd's sampling (Bentley and Floyd 1987): all sets of
  * that size are equally likely. */
 static enum fc_err make_by_count(const struct fc_topology_spec *spec, struct fc_rng *rng,
                                  struct fc_graph *out)
 {
-    uint64_t pairs = (uint64_t)spec->nodes * (spec->nodes - 1) / 2, size = 4;
-    while (size < 2 * spec->edges)
-        size *= 2;
-    uint64_t *slots = calloc(size, sizeof *slots);
+    uint64_t pairs = (uint64_t)spec->nodes * (spec->nodes - 1) / 2;
+    struct fc_hash_map chosen = {0};
     struct fc_edge *edges = malloc(spec->edges * sizeof *edges);
-    if (!slots || !edges) {
-        free(slots);
-        free(edges);
-        return FC_E_NOMEM;
-    }
-    for (uint64_t i = 0; i < spec->edges; i++) {
+    enum fc_err err = edges ? FC_OK : FC_E_NOMEM;
+    for (uint64_t i = 0; i < spec->edges && err == FC_OK; i++) {
         uint64_t last = pairs - spec->edges + i;
         uint64_t number = fc_rng_below(rng, last + 1);
-        if (!insert(slots, size - 1, number)) {
-            insert(slots, size - 1, last);
+        if (fc_hash_map_get(&chosen, fc_span(&number, sizeof number)))
             number = last;
-        }
+        err = fc_hash_map_add(&chosen, fc_span(&number, sizeof number), NULL, 0);
         edges[i] = pair_of(number);
     }
-    free(slots);
+    fc_hash_map_finish(&chosen);
+    if (err != FC_OK) {
+        free(edges);
+        return err;
+    }
     *out = (struct fc_graph){spec->nodes, spec->edges, edges};
     return FC_OK;
 }

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/topology/names.h"
 #include "sim/topology/priv.h"
+#include "store/base/hash_map.h"
 #include "store/base/pack.h"
 
 enum fc_err fc_topology_fail(struct fc_topology_fault *fault, enum fc_err err, const char *format,
@@ -105,18 +105,17 @@ static enum fc_err check_site(const struct fc_topology *topology, uint32_t node,
 
 static enum fc_err check_names(const struct fc_topology *topology, struct fc_topology_fault *fault)
 {
-    struct fc_names names = {0};
+    struct fc_hash_map names = {0};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < topology->node_count && err == FC_OK; i++) {
-        uint32_t at = i;
-        err = fc_names_put(&names, topology->sites, i, &at);
-        if (err == FC_OK && at != i)
+        struct fc_span name = fc_span_str(topology->sites[i].name);
+        if (fc_hash_map_get(&names, name))
             err = fc_topology_fail(fault, FC_E_FORMAT, "two nodes have the name '%s'",
                                    topology->sites[i].name);
-        else if (err != FC_OK)
-            err = fc_topology_fail(fault, err, "%s", fc_err_text(err));
+        else if (fc_hash_map_add(&names, name, NULL, 0) != FC_OK)
+            err = fc_topology_fail(fault, FC_E_NOMEM, "%s", fc_err_text(FC_E_NOMEM));
     }
-    fc_names_finish(&names);
+    fc_hash_map_finish(&names);
     return err;
 }
 

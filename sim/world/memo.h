@@ -4,10 +4,10 @@
 #define FC_SIM_MEMO_H
 
 #include "store/base/crypto.h"
+#include "store/base/hash_map.h"
 
 struct fc_memo {
-    struct fc_hash *seen; /* open addressing; of key, hash, signature and verdict */
-    uint64_t count, cap;
+    struct fc_hash_map verdicts; /* digest of key, hash and signature -> bool */
     uint64_t asked, computed;
 };
 /* A signature just made verifies. */

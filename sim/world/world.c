@@ -84,8 +84,8 @@ void fc_world_destroy(struct fc_world *world)
     fc_network_destroy(world->network);
     fc_memo_finish(&world->memo);
     free(world->chosen);
-    fc_numbers_finish(&world->by_key);
-    fc_numbers_finish(&world->by_participant);
+    fc_hash_map_finish(&world->by_key);
+    fc_hash_map_finish(&world->by_participant);
     fc_buf_finish(&world->charter_record);
     free(world->lost_dials);
     free(world->lost_dialler);

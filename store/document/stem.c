@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
 #include "store/document/endings.h"
 #include "store/document/rules.h"
 #include "store/document/stem_probes.h"
@@ -100,14 +101,6 @@ bool fc_stem_keeps_first(int language)
     return language != IRISH;
 }
 
-static uint32_t hash_of(int language, struct fc_span word)
-{
-    uint64_t hash = 0xcbf29ce484222325u ^ (uint64_t)(language + 1);
-    for (size_t i = 0; i < word.len; i++)
-        hash = (hash ^ word.data[i]) * 0x100000001b3u;
-    return (uint32_t)(hash ^ hash >> 32);
-}
-
 static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_span word)
 {
     if (language >= SNOWBALL)
@@ -120,7 +113,8 @@ static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_sp
 
 static uint32_t mix(uint32_t sum, struct fc_span text)
 {
-    return sum * 0x01000193u + hash_of(0, text);
+    uint64_t hash = fc_fnv(FC_FNV_BASIS ^ 1, text);
+    return sum * 0x01000193u + (uint32_t)(hash ^ hash >> 32);
 }
 
 _Static_assert(sizeof stem_probes / sizeof stem_probes[0] == SNOWBALL, "one for each language");
@@ -157,7 +151,7 @@ struct fc_span fc_stem(struct fc_stemmer *stemmer, int language, struct fc_span 
         return word;
     if (word.len > WORD_MAX)
         return ask(stemmer, language, word);
-    uint32_t hash = hash_of(language, word);
+    uint32_t hash = (uint32_t)fc_quick_hash((uint8_t)language, word);
     struct slot *slot = &stemmer->slots[hash % SLOTS];
     if (slot->hash == hash && slot->language == language && slot->word_len == word.len &&
         memcmp(slot->word, word.data, word.len) == 0) {

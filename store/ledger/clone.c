@@ -59,14 +59,7 @@ static void copy_slots(const struct roll *to, struct slots *list, const struct s
 
 static void copy_table(struct roll *to, const struct roll *from, bool *failed)
 {
-    to->table = calloc(from->table_size + 1, sizeof(struct slot *));
-    if (!to->table) {
-        *failed = true;
-        return;
-    }
-    to->table_size = from->table_size;
-    for (size_t i = 0; i < from->table_size; i++)
-        to->table[i] = twin(to, from->table[i]);
+    *failed = fc_hash_table_copy(&to->table, &from->table) != FC_OK;
     for (size_t i = 0; i < to->records.count; i++)
         to->records.list[i]->carry = twin(to, from->records.list[i]->carry);
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/list.h"
 #include "store/ledger/pool.h"
 #include "store/ledger/priv.h"
 
@@ -111,19 +112,6 @@ static enum fc_err find_displaced(const struct fc_ledger *ledger, const struct f
     return FC_OK;
 }
 
-static enum fc_err checkpoint_room(struct fc_ledger *ledger)
-{
-    if (ledger->checkpoint_count < ledger->checkpoint_cap)
-        return FC_OK;
-    size_t cap = ledger->checkpoint_cap ? ledger->checkpoint_cap * 2 : 4;
-    struct fact **list = realloc(ledger->checkpoints, cap * sizeof(struct fact *));
-    if (!list)
-        return FC_E_NOMEM;
-    ledger->checkpoints = list;
-    ledger->checkpoint_cap = cap;
-    return FC_OK;
-}
-
 static void checkpoint_take_out(struct fc_ledger *ledger, size_t at)
 {
     struct fact **place = ledger->checkpoints + at;
@@ -162,8 +150,9 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
         err = fc_roll_check_checkpoint(ledger->roll, fact);
     if (err == FC_OK)
         err = find_displaced(ledger, fact, &displaced);
-    if (err == FC_OK)
-        err = checkpoint_room(ledger);
+    if (err == FC_OK &&
+        !fc_list_room(ledger->checkpoints, ledger->checkpoint_count, ledger->checkpoint_cap))
+        err = FC_E_NOMEM;
     if (err != FC_OK) {
         fc_fact_release(fact);
         return err;
@@ -256,21 +245,13 @@ const struct fc_held *fc_ledger_find(const struct fc_ledger *ledger, const struc
 
 const struct fc_held *fc_ledger_find_prefix(const struct fc_ledger *ledger, const uint8_t prefix[8])
 {
-    const struct roll *roll = ledger->roll;
+    const struct slot *slot = fc_ledger_slot_by_prefix(ledger->roll, prefix, 8);
+    if (slot)
+        return &slot->fact->held;
     struct fc_hash from = {{0}};
-    size_t at;
-    _Static_assert(sizeof at == 8, "all that a place in the table depends on");
-    memcpy(&at, prefix, sizeof at);
-    for (; roll->table_size; at++) {
-        const struct slot *slot = roll->table[at & (roll->table_size - 1)];
-        if (!slot)
-            break;
-        if (memcmp(slot->fact->held.record.hash.b, prefix, 8) == 0)
-            return &slot->fact->held;
-    }
     bool found;
     memcpy(from.b, prefix, 8);
-    at = checkpoint_place(ledger, &from, &found);
+    size_t at = checkpoint_place(ledger, &from, &found);
     bool begins = at < ledger->checkpoint_count &&
                   memcmp(ledger->checkpoints[at]->held.record.hash.b, prefix, 8) == 0;
     return begins ? &ledger->checkpoints[at]->held : NULL;

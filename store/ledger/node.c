@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/list.h"
 #include "store/ledger/priv.h"
 
 /* -- places by key ----------------------------------------------------------------------------- */
@@ -29,14 +30,8 @@ static struct claim *claim_find(const struct claims *claims, const struct fc_key
 
 static enum fc_err claims_insert(struct claims *claims, size_t at, struct claim *claim)
 {
-    if (claims->count == claims->cap) {
-        size_t cap = claims->cap ? claims->cap * 2 : 4;
-        struct claim **list = realloc(claims->list, cap * sizeof *list);
-        if (!list)
-            return FC_E_NOMEM;
-        claims->list = list;
-        claims->cap = cap;
-    }
+    if (!fc_list_room(claims->list, claims->count, claims->cap))
+        return FC_E_NOMEM;
     memmove(claims->list + at + 1, claims->list + at, (claims->count - at) * sizeof *claims->list);
     claims->list[at] = claim;
     claims->count++;

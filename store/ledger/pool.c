@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/list.h"
 #include "store/ledger/priv.h"
 
 enum {
@@ -11,7 +12,7 @@ enum {
     STEPS_MAX = 16384,                /* a power of two */
     RECENT_MAX = 32,                  /* rolls that others may soon come to */
     RECENT_RECORDS_MAX = 1024 * 1024, /* in all of those, but for the last */
-    FACTS_LEAST = 1024,
+    FACTS_LEAST = 512,                /* before the first sweep */
 };
 
 /* What became of a roll when it was given a record. */
@@ -28,8 +29,10 @@ struct fc_ledger_pool {
     struct step *steps[STEPS_MAX]; /* the last at its place */
     struct roll *recent[RECENT_MAX];
     size_t recent_count, recent_records;
-    struct fact **facts; /* by id: open addressing, twice the size it needs */
-    size_t fact_count, fact_size;
+    struct fact **facts;
+    size_t fact_count, fact_cap;
+    size_t facts_kept;               /* by the last sweep */
+    struct fc_hash_table fact_table; /* first four bytes of an id -> index in `facts` */
     struct fc_ledger_pool_stat stat;
 };
 
@@ -127,56 +130,50 @@ static void keep_recent(struct fc_ledger_pool *pool, struct roll *roll)
 
 /* -- facts by what they hold ------------------------------------------------------------------- */
 
-static size_t fact_place(const struct fc_ledger_pool *pool, const struct fc_hash *id)
+static void add_fact(struct fc_ledger_pool *pool, struct fact *fact)
 {
-    size_t at = fc_get_be32(id->b) & (pool->fact_size - 1);
-    while (pool->facts[at] && !fc_hash_eq(&pool->facts[at]->id, id))
-        at = (at + 1) & (pool->fact_size - 1);
-    return at;
+    fc_hash_table_add(&pool->fact_table, fc_get_be32(fact->id.b), (uint32_t)pool->fact_count);
+    pool->facts[pool->fact_count++] = fact;
 }
 
-/* Lets go of those nobody else holds and makes room for twice as many as are left. */
-static bool facts_sweep(struct fc_ledger_pool *pool)
+/* Releases the facts that only the pool still refers to. */
+static void facts_sweep(struct fc_ledger_pool *pool)
 {
-    struct fc_ledger_pool next = {.fact_size = FACTS_LEAST};
-    size_t used = 0;
-    for (size_t i = 0; i < pool->fact_size; i++)
-        used += pool->facts[i] && pool->facts[i]->refs > 1;
-    while (next.fact_size < 4 * (used + 1))
-        next.fact_size *= 2;
-    next.facts = calloc(next.fact_size, sizeof(struct fact *));
-    if (!next.facts)
-        return false;
-    for (size_t i = 0; i < pool->fact_size; i++) {
-        struct fact *fact = pool->facts[i];
-        if (fact && fact->refs > 1)
-            next.facts[fact_place(&next, &fact->id)] = fact;
+    size_t count = pool->fact_count;
+    pool->fact_count = 0;
+    fc_hash_table_clear(&pool->fact_table);
+    for (size_t i = 0; i < count; i++) {
+        if (pool->facts[i]->refs > 1)
+            add_fact(pool, pool->facts[i]);
         else
-            fc_fact_release(fact);
+            fc_fact_release(pool->facts[i]);
     }
-    free(pool->facts);
-    pool->facts = next.facts;
-    pool->fact_size = next.fact_size;
-    pool->fact_count = used;
-    return true;
+    pool->facts_kept = pool->fact_count;
 }
 
 enum fc_err fc_ledger_pool_fact(struct fc_ledger_pool *pool, const struct fc_record *record,
                                 struct fact **out)
 {
     struct fc_hash id = fc_fact_id(record->bytes);
-    if (2 * (pool->fact_count + 1) > pool->fact_size && !facts_sweep(pool))
-        return FC_E_NOMEM;
-    struct fact **place = &pool->facts[fact_place(pool, &id)];
-    if (!*place) {
-        enum fc_err err = fc_fact_make(record, place);
-        if (err != FC_OK)
-            return err;
-        pool->fact_count++;
+    struct fc_hash_probe probe = fc_hash_table_probe(&pool->fact_table, fc_get_be32(id.b));
+    while (fc_hash_probe_next(&probe)) {
+        if (fc_hash_eq(&pool->facts[probe.value]->id, &id)) {
+            *out = pool->facts[probe.value];
+            (*out)->refs++;
+            return FC_OK;
+        }
     }
-    (*place)->refs++;
-    *out = *place;
-    return FC_OK;
+    if (pool->fact_count >= FACTS_LEAST + 2 * pool->facts_kept)
+        facts_sweep(pool);
+    if (!fc_list_room(pool->facts, pool->fact_count, pool->fact_cap) ||
+        fc_hash_table_reserve(&pool->fact_table, 1) != FC_OK)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_fact_make(record, out);
+    if (err == FC_OK) {
+        add_fact(pool, *out);
+        (*out)->refs++;
+    }
+    return err;
 }
 
 void fc_ledger_pool_destroy(struct fc_ledger_pool *pool)
@@ -192,9 +189,10 @@ void fc_ledger_pool_destroy(struct fc_ledger_pool *pool)
             fc_buf_finish(&pool->steps[i]->change.evidence);
         free(pool->steps[i]);
     }
-    for (size_t i = 0; i < pool->fact_size; i++)
+    for (size_t i = 0; i < pool->fact_count; i++)
         fc_fact_release(pool->facts[i]);
     free(pool->facts);
+    fc_hash_table_finish(&pool->fact_table);
     free(pool);
 }
 

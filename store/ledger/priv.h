@@ -2,6 +2,7 @@
 #ifndef FC_STORE_LEDGER_PRIV_H
 #define FC_STORE_LEDGER_PRIV_H
 
+#include "store/base/hash_table.h"
 #include "store/ledger/ledger.h"
 
 enum {
@@ -100,9 +101,8 @@ struct roll {
     struct fc_hash digest;
     struct fc_hash federation;
     struct fc_verifier verifier;
-    struct slots records; /* all of them, in no order */
-    struct slot **table;  /* by hash: open addressing, twice the size it needs */
-    size_t table_size;
+    struct slots records;       /* all of them, in no order */
+    struct fc_hash_table table; /* first four bytes of a record's hash -> index in `records` */
     size_t idle_count;
     struct slots charters, carries;
     struct slots disputes; /* evidence about charters */
@@ -147,6 +147,8 @@ enum fc_err fc_slots_insert(struct slots *slots, size_t at, struct slot *slot);
 void fc_slots_remove(struct slots *slots, const struct slot *slot);
 void fc_claims_finish(struct claims *claims);
 struct slot *fc_ledger_slot(const struct roll *roll, const struct fc_hash *hash);
+/* A record whose hash starts with these bytes (4 to 32 of them), or NULL. */
+struct slot *fc_ledger_slot_by_prefix(const struct roll *roll, const uint8_t *prefix, size_t len);
 /* A charter that is held, in the chain or not; NULL. */
 struct slot *fc_ledger_held_charter(const struct roll *roll, const struct fc_hash *hash);
 struct party *fc_ledger_party(const struct roll *roll, const struct fc_hash *id);

@@ -3,18 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/list.h"
 #include "store/ledger/priv.h"
 
 enum fc_err fc_slots_add(struct slots *slots, struct slot *slot)
 {
-    if (slots->count == slots->cap) {
-        size_t cap = slots->cap ? slots->cap * 2 : 4;
-        struct slot **list = realloc(slots->list, cap * sizeof *list);
-        if (!list)
-            return FC_E_NOMEM;
-        slots->list = list;
-        slots->cap = cap;
-    }
+    if (!fc_list_room(slots->list, slots->count, slots->cap))
+        return FC_E_NOMEM;
     slots->list[slots->count++] = slot;
     return FC_OK;
 }
@@ -84,7 +79,7 @@ void fc_roll_release(struct roll *roll)
     for (size_t i = 0; i < roll->party_count; i++)
         party_destroy(roll->parties[i]);
     free(roll->records.list);
-    free(roll->table);
+    fc_hash_table_finish(&roll->table);
     free(roll->charters.list);
     free(roll->carries.list);
     free(roll->disputes.list);
@@ -99,41 +94,31 @@ void fc_roll_release(struct roll *roll)
 
 /* -- records by hash --------------------------------------------------------------------------- */
 
-static size_t place(const struct roll *roll, const struct fc_hash *hash)
+static uint32_t hash_of(const struct slot *slot)
 {
-    size_t at;
-    memcpy(&at, hash->b, sizeof at);
-    at &= roll->table_size - 1;
-    while (roll->table[at] && !fc_hash_eq(&roll->table[at]->fact->held.record.hash, hash))
-        at = (at + 1) & (roll->table_size - 1);
-    return at;
+    return fc_get_be32(slot->fact->held.record.hash.b);
+}
+
+struct slot *fc_ledger_slot_by_prefix(const struct roll *roll, const uint8_t *prefix, size_t len)
+{
+    struct fc_hash_probe probe = fc_hash_table_probe(&roll->table, fc_get_be32(prefix));
+    while (fc_hash_probe_next(&probe)) {
+        struct slot *slot = roll->records.list[probe.value];
+        if (memcmp(slot->fact->held.record.hash.b, prefix, len) == 0)
+            return slot;
+    }
+    return NULL;
 }
 
 struct slot *fc_ledger_slot(const struct roll *roll, const struct fc_hash *hash)
 {
-    return roll->table_size ? roll->table[place(roll, hash)] : NULL;
+    return fc_ledger_slot_by_prefix(roll, hash->b, sizeof hash->b);
 }
 
 struct slot *fc_ledger_held_charter(const struct roll *roll, const struct fc_hash *hash)
 {
     struct slot *slot = fc_ledger_slot(roll, hash);
     return slot && slot->fact->held.record.type == FC_RECORD_CHARTER ? slot : NULL;
-}
-
-static enum fc_err table_room(struct roll *roll)
-{
-    if ((roll->records.count + 1) * 2 <= roll->table_size)
-        return FC_OK;
-    size_t size = roll->table_size ? roll->table_size * 2 : 64;
-    struct slot **table = calloc(size, sizeof *table);
-    if (!table)
-        return FC_E_NOMEM;
-    free(roll->table);
-    roll->table = table;
-    roll->table_size = size;
-    for (size_t i = 0; i < roll->records.count; i++)
-        table[place(roll, &roll->records.list[i]->fact->held.record.hash)] = roll->records.list[i];
-    return FC_OK;
 }
 
 void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
@@ -152,13 +137,13 @@ static bool is_governed(const struct slot *slot)
 
 enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot)
 {
-    enum fc_err err = table_room(roll);
+    enum fc_err err = fc_hash_table_reserve(&roll->table, 1);
     slot->at = roll->records.count;
     if (err == FC_OK)
         err = fc_slots_add(&roll->records, slot);
     if (err != FC_OK)
         return err;
-    roll->table[place(roll, &slot->fact->held.record.hash)] = slot;
+    fc_hash_table_add(&roll->table, hash_of(slot), (uint32_t)slot->at);
     roll->idle_count += is_governed(slot);
     fc_roll_sum(roll, &slot->fact->id, false);
     return FC_OK;
@@ -175,18 +160,14 @@ void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts)
 void fc_roll_forget(struct roll *roll, struct slot *slot)
 {
     roll->idle_count -= is_governed(slot) && !slot->counts;
-    size_t at = place(roll, &slot->fact->held.record.hash);
-    assert(roll->table[at] == slot && roll->records.list[slot->at] == slot);
-    roll->table[at] = NULL;
-    /* What came after in the same run moves up to where it is found. */
-    for (size_t i = (at + 1) & (roll->table_size - 1); roll->table[i];
-         i = (i + 1) & (roll->table_size - 1)) {
-        struct slot *moved = roll->table[i];
-        roll->table[i] = NULL;
-        roll->table[place(roll, &moved->fact->held.record.hash)] = moved;
-    }
+    assert(roll->records.list[slot->at] == slot);
+    fc_hash_table_remove(&roll->table, hash_of(slot), (uint32_t)slot->at);
     fc_roll_sum(roll, &slot->fact->id, true);
     struct slot *last = roll->records.list[--roll->records.count];
+    if (last != slot) {
+        fc_hash_table_remove(&roll->table, hash_of(last), (uint32_t)last->at);
+        fc_hash_table_add(&roll->table, hash_of(last), (uint32_t)slot->at);
+    }
     roll->records.list[slot->at] = last;
     last->at = slot->at;
     fc_slot_destroy(slot);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/record/part.h"
@@ -22,10 +23,7 @@ static uint64_t mix(uint64_t z)
 
 static uint64_t fact(uint64_t entry, uint8_t tag, struct fc_span bytes)
 {
-    uint64_t hash = 0xcbf29ce484222325u ^ tag;
-    for (size_t i = 0; i < bytes.len; i++)
-        hash = (hash ^ bytes.data[i]) * 0x100000001b3u;
-    return mix(entry ^ mix(hash));
+    return mix(entry ^ fc_quick_hash(tag, bytes));
 }
 
 static uint64_t entry_of(const struct fc_hash *participant, const struct fc_hash *key_hash)

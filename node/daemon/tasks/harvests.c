@@ -12,7 +12,7 @@
 
 #include "node/os/clock.h"
 #include "node/state/sources/source.h"
-#include "store/base/slot_hash.h"
+#include "store/base/quick_hash.h"
 
 enum {
     RUNNING_MAX = 3,
@@ -203,7 +203,7 @@ static void list_due(struct fc_harvests *harvests)
             continue;
         struct due *due = &harvests->due[harvests->due_count++];
         memcpy(due->name, list[i].name, sizeof due->name);
-        due->host = fc_slot_hash(0, fc_source_host(list[i].catalogue));
+        due->host = (uint32_t)fc_quick_hash(0, fc_source_host(list[i].catalogue));
         due->next_ms = list[i].next_ms;
     }
     free(list);

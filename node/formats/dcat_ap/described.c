@@ -1,51 +1,28 @@
 #include "node/formats/dcat_ap/described.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-/* A national portal has a million of them: of hashes no more is kept than tells them apart. */
+#include "store/base/hash_map.h"
+#include "store/base/quick_hash.h"
+
+/* 128 bits of the digest of an IRI: a national portal has a million IRIs. */
 struct name {
     uint64_t parts[2];
 };
-struct node {
-    struct name iri; /* zero: free */
-    uint64_t feed;   /* that described it; RESERVED */
-    uint64_t said;   /* a sum over what was said last */
+struct source {
+    uint64_t feed; /* that described the node, or RESERVED */
+    uint64_t said; /* checksum of its latest description */
 };
 #define RESERVED UINT64_MAX
 struct fc_dcat_described {
     const struct fc_dcat_others *others;
     bool once;
-    struct node *nodes; /* a hash table, at most half full */
-    size_t count, cap;
+    struct fc_hash_map nodes; /* struct name -> struct source */
 };
 
-static bool is_free(const struct node *node)
+static struct source *find(const struct fc_dcat_described *described, struct name name)
 {
-    return node->iri.parts[0] == 0 && node->iri.parts[1] == 0;
-}
-
-static struct node *slot(struct node *nodes, size_t cap, const struct name *iri)
-{
-    size_t at = (size_t)iri->parts[0] & (cap - 1);
-    while (!is_free(&nodes[at]) && memcmp(&nodes[at].iri, iri, sizeof *iri) != 0)
-        at = (at + 1) & (cap - 1);
-    return &nodes[at];
-}
-
-static enum fc_err grow(struct fc_dcat_described *described)
-{
-    size_t cap = described->cap ? described->cap * 2 : 1024;
-    struct node *grown = calloc(cap, sizeof *grown);
-    if (!grown)
-        return FC_E_NOMEM;
-    for (size_t i = 0; i < described->cap; i++)
-        if (!is_free(&described->nodes[i]))
-            *slot(grown, cap, &described->nodes[i].iri) = described->nodes[i];
-    free(described->nodes);
-    described->nodes = grown;
-    described->cap = cap;
-    return FC_OK;
+    return fc_hash_map_get(&described->nodes, fc_span(&name, sizeof name));
 }
 
 enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool once,
@@ -56,18 +33,13 @@ enum fc_err fc_dcat_described_create(const struct fc_dcat_others *others, bool o
         return FC_E_NOMEM;
     (*described)->others = others;
     (*described)->once = once;
-    enum fc_err err = grow(*described);
-    if (err != FC_OK) {
-        free(*described);
-        *described = NULL;
-    }
-    return err;
+    return FC_OK;
 }
 
 void fc_dcat_described_destroy(struct fc_dcat_described *described)
 {
     if (described)
-        free(described->nodes);
+        fc_hash_map_finish(&described->nodes);
     free(described);
 }
 
@@ -77,32 +49,32 @@ static struct name name_of(const char *list, struct fc_span iri)
     return (struct name){{fc_get_be64(hash.b), fc_get_be64(hash.b + 8)}};
 }
 
-static enum fc_err note(struct fc_dcat_described *described, const struct node *node)
+static enum fc_err note(struct fc_dcat_described *described, struct name name, struct source source)
 {
-    struct node *at = slot(described->nodes, described->cap, &node->iri);
-    described->count += is_free(at);
-    *at = *node;
-    return described->count * 2 > described->cap ? grow(described) : FC_OK;
+    struct source *known = find(described, name);
+    if (!known)
+        return fc_hash_map_add(&described->nodes, fc_span(&name, sizeof name), &source,
+                               sizeof source);
+    *known = source;
+    return FC_OK;
 }
 
 enum fc_err fc_dcat_described_reserve(struct fc_dcat_described *described, const char *iri)
 {
-    struct node node = {.iri = name_of("", fc_span_str(iri)), .feed = RESERVED};
-    return note(described, &node);
+    return note(described, name_of("", fc_span_str(iri)), (struct source){.feed = RESERVED});
 }
 
 enum fc_err fc_dcat_described_first(struct fc_dcat_described *described, const char *list,
                                     const char *iri, bool *first)
 {
-    struct node node = {.iri = name_of(list, fc_span_str(iri))};
-    *first = is_free(slot(described->nodes, described->cap, &node.iri));
-    return *first ? note(described, &node) : FC_OK;
+    struct name name = name_of(list, fc_span_str(iri));
+    *first = !find(described, name);
+    return *first ? note(described, name, (struct source){0}) : FC_OK;
 }
 
 bool fc_dcat_described_has(const struct fc_dcat_described *described, const char *iri)
 {
-    struct name name = name_of("", fc_span_str(iri));
-    return !is_free(slot(described->nodes, described->cap, &name));
+    return find(described, name_of("", fc_span_str(iri))) != NULL;
 }
 
 /* -- who may speak ----------------------------------------------------------------------------- */
@@ -136,10 +108,10 @@ static uint64_t sum(const struct fc_rdf *rdf, fc_rdf_id id, unsigned depth)
         struct fc_rdf_term o = fc_rdf_term(rdf, of[i].o);
         bool blank = o.kind == FC_RDF_BLANK;
         uint64_t said = blank && depth > 0 ? sum(rdf, of[i].o, depth - 1) : 0;
-        said = fc_rdf_text_hash(key, fc_rdf_term(rdf, of[i].p).text, said + o.kind);
-        said = fc_rdf_text_hash(key, blank ? fc_span("", 0) : o.text, said);
-        said = fc_rdf_text_hash(key, o.datatype, said);
-        all += fc_rdf_text_hash(key, o.language, said);
+        said = fc_quick_hash_keyed(key, fc_rdf_term(rdf, of[i].p).text, said + o.kind);
+        said = fc_quick_hash_keyed(key, blank ? fc_span("", 0) : o.text, said);
+        said = fc_quick_hash_keyed(key, o.datatype, said);
+        all += fc_quick_hash_keyed(key, o.language, said);
     }
     return all;
 }
@@ -150,16 +122,16 @@ static enum fc_err judge(struct fc_dcat_described *described, const struct fc_rd
 {
     enum { DEPTH = 4 };
     struct fc_span iri = fc_rdf_term(rdf, id).text;
-    struct node node = {
-        .iri = name_of("", iri), .feed = fc_get_be64(participant->b), .said = sum(rdf, id, DEPTH)};
-    const struct node *at = slot(described->nodes, described->cap, &node.iri);
+    struct name name = name_of("", iri);
+    struct source node = {.feed = fc_get_be64(participant->b), .said = sum(rdf, id, DEPTH)};
+    const struct source *at = find(described, name);
     bool others = false;
     *goes = false;
-    if (!is_free(at) && (described->once || at->said == node.said || at->feed != node.feed))
+    if (at && (described->once || at->said == node.said || at->feed != node.feed))
         return FC_OK;
     enum fc_err err = is_others(described, (const char *)iri.data, participant, &others);
     *goes = err == FC_OK && !others;
-    return *goes ? note(described, &node) : err;
+    return *goes ? note(described, name, node) : err;
 }
 
 /* -- what is left ------------------------------------------------------------------------------ */

@@ -4,6 +4,7 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/base/crypto.h"
+#include "store/base/hash_map.h"
 #include "store/base/list.h"
 #include "store/rdf/graph/names.h"
 #include "store/record/part.h"
@@ -15,24 +16,15 @@ struct word {
 struct fc_dcat_words {
     struct word *list; /* of the graph at hand */
     size_t count, cap;
-    uint64_t *known; /* a hash table, at most half full; 0: free */
-    size_t known_count, known_cap;
+    struct fc_hash_map known; /* set of 8-byte digests of words */
     size_t left;
 };
 
 struct fc_dcat_words *fc_dcat_words_create(size_t bytes_max)
 {
-    enum { FIRST = 4096 };
     struct fc_dcat_words *words = calloc(1, sizeof *words);
-    if (!words)
-        return NULL;
-    words->left = bytes_max;
-    words->known_cap = FIRST;
-    words->known = calloc(FIRST, sizeof *words->known);
-    if (!words->known) {
-        free(words);
-        return NULL;
-    }
+    if (words)
+        words->left = bytes_max;
     return words;
 }
 
@@ -41,44 +33,19 @@ void fc_dcat_words_destroy(struct fc_dcat_words *words)
     if (!words)
         return;
     free(words->list);
-    free(words->known);
+    fc_hash_map_finish(&words->known);
     free(words);
 }
 
 /* -- those that are known ---------------------------------------------------------------------- */
 
-static uint64_t *slot(uint64_t *known, size_t cap, uint64_t name)
-{
-    size_t at = (size_t)name & (cap - 1);
-    while (known[at] != 0 && known[at] != name)
-        at = (at + 1) & (cap - 1);
-    return &known[at];
-}
-
-static enum fc_err grow(struct fc_dcat_words *words)
-{
-    size_t cap = 2 * words->known_cap;
-    uint64_t *grown = calloc(cap, sizeof *grown);
-    if (!grown)
-        return FC_E_NOMEM;
-    for (size_t i = 0; i < words->known_cap; i++)
-        if (words->known[i] != 0)
-            *slot(grown, cap, words->known[i]) = words->known[i];
-    free(words->known);
-    words->known = grown;
-    words->known_cap = cap;
-    return FC_OK;
-}
-
 /* Whether it is met for the first time. */
 static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, bool *first)
 {
     struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
-    uint64_t name = fc_get_be64(hash.b) | 1, *at = slot(words->known, words->known_cap, name);
-    *first = *at == 0;
-    *at = name;
-    words->known_count += *first;
-    return words->known_count * 2 > words->known_cap ? grow(words) : FC_OK;
+    struct fc_span key = fc_span(hash.b, 8);
+    *first = !fc_hash_map_get(&words->known, key);
+    return *first ? fc_hash_map_add(&words->known, key, NULL, 0) : FC_OK;
 }
 
 /* -- those of a graph -------------------------------------------------------------------------- */

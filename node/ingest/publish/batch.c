@@ -4,10 +4,11 @@
 #include <string.h>
 
 #include "node/ingest/publish/error_position.h"
-#include "node/ingest/publish/seen_keys.h"
 #include "node/ingest/publish/shipment.h"
 #include "node/os/background_call.h"
+#include "store/base/hash_map.h"
 #include "store/base/list.h"
+#include "store/record/record.h"
 
 enum {
     WINDOW_BYTES_MIN = 4 * FC_BATCH_DELTA_BYTES, /* of documents that are put in order together */
@@ -25,7 +26,7 @@ struct faults {
 struct fc_batch {
     struct fc_batch_config config;
     struct fc_batch_counts counts;
-    struct fc_seen_keys *met;
+    struct fc_hash_map seen; /* digest of a key -> where it first occurred, as a string */
     /* One window is gathered while the one before is sent. Each is as large as all before it: a
      * delta then touches the fewer of the store's pages the more there are. What the feed held
      * counts for less, since nothing is sent while the first is gathered. */
@@ -69,8 +70,7 @@ enum fc_err fc_batch_create(const struct fc_batch_config *config, struct fc_batc
     batch->config = *config;
     batch->window_bytes = window_for(config->publisher ? config->publisher->held_bytes / 8 : 0);
     if (fc_shipment_create(&batch->config, &batch->shipment) == FC_OK &&
-        fc_seen_keys_create(&batch->met) == FC_OK && fc_spool_create(&batch->gathering) == FC_OK &&
-        fc_spool_create(&batch->sending) == FC_OK) {
+        fc_spool_create(&batch->gathering) == FC_OK && fc_spool_create(&batch->sending) == FC_OK) {
         return FC_OK;
     }
     fc_batch_destroy(batch);
@@ -87,7 +87,7 @@ void fc_batch_destroy(struct fc_batch *batch)
     fc_shipment_destroy(batch->shipment);
     fc_spool_destroy(batch->gathering);
     fc_spool_destroy(batch->sending);
-    fc_seen_keys_destroy(batch->met);
+    fc_hash_map_finish(&batch->seen);
     faults_finish(&batch->refused);
     faults_finish(&batch->met_meanwhile);
     free(batch);
@@ -249,7 +249,6 @@ static void document_fault(struct fc_batch *batch, const char *place, enum fc_er
 static enum fc_err check_key(struct fc_batch *batch, const char *place,
                              const struct fc_document *document, bool *good)
 {
-    const char *before = NULL;
     *good = false;
     if (!document->key || !*document->key || !document->media_type) {
         fc_batch_fault(batch, place, fc_err_text(FC_E_SUBJECT));
@@ -259,8 +258,10 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
         fc_batch_fault(batch, place, "its identifier is longer than 1,024 bytes");
         return FC_OK;
     }
-    enum fc_err err = fc_seen_keys_add(batch->met, document->key, place, &before);
-    if (err == FC_OK && before) {
+    struct fc_hash key_hash = fc_key_hash(fc_span_str(document->key));
+    struct fc_span key = fc_span(key_hash.b, sizeof key_hash.b);
+    const char *before = fc_hash_map_get(&batch->seen, key);
+    if (before) {
         char *text = NULL;
         if (asprintf(&text, "the same entry as %s: %s", before, document->key) < 0) {
             return FC_E_NOMEM;
@@ -269,6 +270,7 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
         free(text);
         return FC_OK;
     }
+    enum fc_err err = fc_hash_map_add(&batch->seen, key, place, strlen(place) + 1);
     if (err == FC_OK && document->id_bytes > 0 && batch->config.publisher)
         fc_cli_note(batch->config.publisher->cli,
                     "%s: its identifier has %zu bytes, and a key %d at most: the entry's key is %s",

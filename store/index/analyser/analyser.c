@@ -1,16 +1,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/slot_hash.h"
+#include "store/base/quick_hash.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/index/thesaurus/language.h"
 
-enum { MORE_MAX = 512 }; /* items beside terms of text: facets and the key's words */
-_Static_assert(FC_INDEX_TERMS_MAX + MORE_MAX < FC_INDEX_SLOTS / 2,
-               "the table of terms stays loose");
+enum { MORE_MAX = 512 };    /* items beside terms of text: facets and the key's words */
+enum { SLOTS_KEPT = 2048 }; /* a larger table is freed, not cleared, for the next document */
 
 enum fc_err fc_analyser_create(struct fc_analyser **out)
 {
@@ -34,6 +33,7 @@ void fc_analyser_destroy(struct fc_analyser *analyser)
         return;
     fc_stemmer_destroy(analyser->stemmer);
     fc_codec_destroy(analyser->codec);
+    fc_hash_table_finish(&analyser->table);
     fc_buf_finish(&analyser->terms);
     fc_buf_finish(&analyser->words);
     fc_buf_finish(&analyser->plain);
@@ -52,11 +52,6 @@ static void append(struct fc_buf *out, uint8_t tag, struct fc_span bytes)
     to[1] = (uint8_t)bytes.len;
     if (bytes.len > 0)
         memcpy(to + 2, bytes.data, bytes.len);
-}
-
-static uint32_t hash_of(uint8_t tag, struct fc_span bytes)
-{
-    return fc_slot_hash(0x9e3779b97f4a7c15u * (tag + 1u), bytes);
 }
 
 /* Of a word or another term: tier, language, length, bytes. */
@@ -120,21 +115,21 @@ static void add_item(struct fc_analyser *analyser, uint8_t tag, struct fc_span b
         hand_on(analyser, (enum fc_document_tier)tag, -1, bytes);
         return;
     }
-    uint32_t last = analyser->slot_count - 1, at = hash_of(tag, bytes) & last;
     if (bytes.len == 0 || analyser->term_count >= FC_INDEX_TERMS_MAX + MORE_MAX)
         return;
-    for (; analyser->slots[at].stamp == analyser->stamp; at = (at + 1) & last) {
-        const uint8_t *there = terms->data + analyser->slots[at].offset;
+    uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes), offset = (uint32_t)terms->len;
+    struct fc_hash_probe probe = fc_hash_table_probe(&analyser->table, hash);
+    while (fc_hash_probe_next(&probe)) {
+        const uint8_t *there = terms->data + probe.value;
         if (there[0] == tag && there[1] == bytes.len &&
             memcmp(there + 2, bytes.data, bytes.len) == 0)
             return;
     }
-    analyser->slots[at] = (struct fc_index_slot){analyser->stamp, (uint32_t)terms->len};
     analyser->term_count++;
+    terms->failed |= fc_hash_table_reserve(&analyser->table, 1) != FC_OK;
     append(terms, tag, bytes);
-    if (terms->failed)
-        analyser->term_count =
-            FC_INDEX_TERMS_MAX + MORE_MAX; /* nothing stands where the slot points */
+    if (!terms->failed)
+        fc_hash_table_add(&analyser->table, hash, offset);
 }
 
 /* A word that is too long to be known. */
@@ -444,15 +439,6 @@ static void add_key(struct fc_analyser *analyser, struct fc_span key)
     add_parts(analyser, FC_TIER_TEXT, key);
 }
 
-/* As many slots as a text of this size may have terms, twice: a small table stays in the cache. */
-static uint32_t slots_for(size_t bytes)
-{
-    uint32_t count = 16 * 1024;
-    while (count < FC_INDEX_SLOTS && count < 2 * bytes + 8 * 1024)
-        count *= 2;
-    return count;
-}
-
 enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
                        const struct fc_entry *entry, struct fc_span plain)
 {
@@ -461,11 +447,12 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
         .generation = generation, .version = entry->version, .status = entry->status};
     uint8_t bytes[FC_TERMS_HEAD] = {0};
     if (++analyser->stamp == 0) {
-        memset(analyser->slots, 0, sizeof analyser->slots);
         memset(&analyser->words_known, 0, sizeof analyser->words_known);
         analyser->stamp = 1;
     }
-    analyser->slot_count = slots_for(plain.len);
+    if (analyser->table.cap > SLOTS_KEPT)
+        fc_hash_table_finish(&analyser->table);
+    fc_hash_table_clear(&analyser->table);
     analyser->term_count = analyser->word_count = analyser->languages = 0;
     memset(analyser->facets, 0, sizeof analyser->facets);
     fc_buf_clear(&analyser->terms);

@@ -4,6 +4,7 @@
 #define FC_STORE_INDEX_ANALYSER_ANALYSER_H
 
 #include "store/base/content.h"
+#include "store/base/hash_table.h"
 #include "store/document/document.h"
 #include "store/document/stem.h"
 #include "store/index/analyser/terms.h"
@@ -20,21 +21,15 @@ struct fc_facet_values { /* all zero: none are known */
     struct fc_facet_value known[FC_FACET_VALUES];
 };
 
-struct fc_index_slot {
-    uint32_t stamp, offset;
-};
-enum { FC_INDEX_SLOTS = 4 * FC_INDEX_TERMS_MAX };
-
 /* Works out what entries say. Each thread has its own. */
 struct fc_analyser {
     struct fc_stemmer *stemmer;
     struct fc_codec *codec;
-    struct fc_buf terms;                        /* of an entry: a row PENDING */
-    struct fc_buf words;                        /* with _apart, what it says in words */
-    struct fc_buf plain;                        /* its content */
-    struct fc_buf unsaid;                       /* texts whose language is not said */
-    struct fc_index_slot slots[FC_INDEX_SLOTS]; /* terms of the document at hand */
-    uint32_t slot_count;                        /* of them in use, by its size: a power of two */
+    struct fc_buf terms;        /* of an entry: a row PENDING */
+    struct fc_buf words;        /* with _apart, what it says in words */
+    struct fc_buf plain;        /* its content */
+    struct fc_buf unsaid;       /* texts whose language is not said */
+    struct fc_hash_table table; /* hash of a term of the current document -> offset in `terms` */
     uint32_t stamp, term_count, facets[FC_FACETS];
     uint32_t word_count;
     uint32_t languages; /* of its texts: a bit each, as of fc_stem */

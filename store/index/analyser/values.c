@@ -1,6 +1,7 @@
 /* Values of documents as the index keeps and compares them. */
 #include <string.h>
 
+#include "store/base/quick_hash.h"
 #include "store/document/country.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/thesaurus/concepts.h"
@@ -63,12 +64,9 @@ bool fc_index_day(struct fc_span text, int32_t *day)
 size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, struct fc_span text,
                            char out[FC_INDEX_VALUE_BYTES])
 {
-    uint32_t hash = (uint32_t)facet + 1;
     if (text.len == 0 || text.len > FC_FACET_SAID_BYTES)
         return fc_index_facet_value(facet, text, out);
-    for (size_t i = 0; i < text.len; i++)
-        hash = (hash ^ text.data[i]) * 0x01000193u;
-    struct fc_facet_value *known = &values->known[(hash ^ hash >> 15) % FC_FACET_VALUES];
+    struct fc_facet_value *known = &values->known[fc_quick_hash(facet, text) % FC_FACET_VALUES];
     if (known->facet != (uint8_t)facet || known->said_len != text.len ||
         memcmp(known->said, text.data, text.len) != 0) {
         known->facet = (uint8_t)facet;

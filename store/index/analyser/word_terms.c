@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/base/quick_hash.h"
 #include "store/index/thesaurus/concepts.h"
 
 static size_t put(struct fc_word_terms *out, size_t count, struct fc_span stem, bool part)
@@ -34,18 +35,6 @@ uint32_t fc_word_terms_max(int language, size_t len)
     return len >= FC_COMPOUND_BYTES_MIN && fc_language_compounds(language) ? FC_WORD_TERMS_MAX : 1;
 }
 
-static uint32_t hash_of(int language, struct fc_span word)
-{
-    uint64_t hash = (uint64_t)word.len << 8 | (uint8_t)language;
-    size_t at = 0;
-    for (; word.len - at > 8; at += 8) {
-        hash = (hash ^ fc_bytes_word(word.data + at, 8)) * 0x9e3779b97f4a7c15u;
-        hash ^= hash >> 29;
-    }
-    hash = (hash ^ fc_bytes_word(word.data + at, word.len - at)) * 0x9e3779b97f4a7c15u;
-    return (uint32_t)(hash >> 32);
-}
-
 static bool keep(struct fc_word_known *slot, struct fc_span word, const struct fc_word_terms *terms)
 {
     size_t len = word.len;
@@ -68,7 +57,7 @@ struct fc_word_known *fc_word_know(struct fc_words_known *known, struct fc_stemm
                                    int language, struct fc_span word)
 {
     struct fc_word_terms terms = {0};
-    uint32_t hash = hash_of(language, word);
+    uint32_t hash = (uint32_t)fc_quick_hash((uint8_t)language, word);
     struct fc_word_known *slot = &known->words[hash % FC_WORDS_KNOWN];
     if (slot->hash == hash && slot->language == language && slot->len[0] == word.len &&
         memcmp(slot->text, word.data, word.len) == 0)

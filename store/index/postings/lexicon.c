@@ -5,19 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/hash_table.h"
+#include "store/base/quick_hash.h"
 #include "store/base/wide.h"
 #include "store/index/analyser/word_terms.h"
 #include "store/index/postings/docs.h"
 
 enum {
-    SLOTS_FIRST = 16 * 1024,
     WAITING_MAX = 16,
     GRAIN = 4,               /* words begin at multiples of so many bytes */
     BLOCK_BYTES = 64 * 1024, /* of stems that are no beginnings of their words */
-};
-
-struct slot {
-    uint32_t hash, place; /* of a word, in grains + 1; 0: free */
 };
 
 struct word {
@@ -33,9 +30,8 @@ struct waiting { /* a word that memory is being fetched for */
     uint32_t hash;
     int8_t language;
     uint8_t tier, len;
-    char text[FC_WORD_BYTES_MAX + 4]; /* followed by zeros, up to a multiple of eight */
+    char text[FC_WORD_BYTES_MAX];
 };
-_Static_assert(sizeof(((struct waiting *)0)->text) % 8 == 0, "read eight bytes at a time");
 _Static_assert(FC_WORD_BYTES_MAX <= UINT8_MAX, "a word holds its length");
 
 struct block {
@@ -61,8 +57,8 @@ struct row { /* terms that are equal */
 };
 
 struct fc_lexicon {
-    struct slot *slots;
-    uint32_t slot_count, words;
+    struct fc_hash_table table; /* hash of a word -> its offset in `spelt`, in grains */
+    uint32_t words;
     struct fc_buf spelt; /* struct word, one after another */
     struct waiting waiting[WAITING_MAX];
     uint32_t waiting_count;
@@ -82,43 +78,9 @@ struct fc_lexicon {
 
 /* -- memory ------------------------------------------------------------------------------------ */
 
-static enum fc_err make_slots(struct fc_lexicon *lexicon, uint32_t count)
-{
-    struct slot *slots = fc_wide_alloc(count * sizeof *slots);
-    if (!slots)
-        return FC_E_NOMEM;
-    memset(slots, 0, count * sizeof *slots);
-    lexicon->slots = slots;
-    lexicon->slot_count = count;
-    return FC_OK;
-}
-
-static enum fc_err grow(struct fc_lexicon *lexicon)
-{
-    struct slot *old = lexicon->slots;
-    uint32_t count = lexicon->slot_count;
-    enum fc_err err = make_slots(lexicon, 2 * count);
-    if (err != FC_OK)
-        return err;
-    for (uint32_t i = 0; i < count; i++) {
-        uint32_t at = old[i].hash & (lexicon->slot_count - 1);
-        if (old[i].place == 0)
-            continue;
-        while (lexicon->slots[at].place)
-            at = (at + 1) & (lexicon->slot_count - 1);
-        lexicon->slots[at] = old[i];
-    }
-    free(old);
-    return FC_OK;
-}
-
 struct fc_lexicon *fc_lexicon_create(void)
 {
-    struct fc_lexicon *lexicon = calloc(1, sizeof *lexicon);
-    if (lexicon && make_slots(lexicon, SLOTS_FIRST) == FC_OK)
-        return lexicon;
-    free(lexicon);
-    return NULL;
+    return calloc(1, sizeof(struct fc_lexicon));
 }
 
 static void open_again(struct fc_lexicon *lexicon)
@@ -141,7 +103,7 @@ static void open_again(struct fc_lexicon *lexicon)
 void fc_lexicon_forget(struct fc_lexicon *lexicon)
 {
     open_again(lexicon);
-    memset(lexicon->slots, 0, lexicon->slot_count * sizeof *lexicon->slots);
+    fc_hash_table_clear(&lexicon->table);
     fc_buf_clear(&lexicon->spelt);
     lexicon->words = lexicon->waiting_count = lexicon->item_count = 0;
     lexicon->stamp = 0;
@@ -153,7 +115,7 @@ void fc_lexicon_destroy(struct fc_lexicon *lexicon)
     if (!lexicon)
         return;
     open_again(lexicon);
-    free(lexicon->slots);
+    fc_hash_table_finish(&lexicon->table);
     fc_buf_finish(&lexicon->spelt);
     free(lexicon->items);
     fc_buf_finish(&lexicon->said);
@@ -187,7 +149,7 @@ static const uint8_t *keep(struct fc_lexicon *lexicon, const void *text, size_t 
 
 static struct word *word_at(const struct fc_lexicon *lexicon, uint32_t place)
 {
-    return (struct word *)(void *)(lexicon->spelt.data + (size_t)GRAIN * (place - 1));
+    return (struct word *)(void *)(lexicon->spelt.data + (size_t)GRAIN * place);
 }
 
 static size_t word_bytes(const struct word *word)
@@ -197,15 +159,8 @@ static size_t word_bytes(const struct word *word)
 
 static uint32_t hash_of(const struct waiting *waiting)
 {
-    uint64_t hash =
-        (uint64_t)waiting->len << 16 | (uint64_t)waiting->tier << 8 | (uint8_t)waiting->language;
-    for (size_t i = 0; i < waiting->len; i += 8) {
-        uint64_t part;
-        memcpy(&part, waiting->text + i, sizeof part);
-        hash = (hash ^ part) * 0x9e3779b97f4a7c15u;
-        hash ^= hash >> 29;
-    }
-    return (uint32_t)((hash * 0xff51afd7ed558ccdu) >> 32);
+    uint64_t seed = (uint64_t)waiting->tier << 8 | (uint8_t)waiting->language;
+    return (uint32_t)fc_quick_hash(seed, fc_span(waiting->text, waiting->len));
 }
 
 static bool is_word(const struct word *word, const struct waiting *waiting)
@@ -216,15 +171,13 @@ static bool is_word(const struct word *word, const struct waiting *waiting)
 }
 
 /* There is room for it. */
-static struct word *add_word(struct fc_lexicon *lexicon, struct slot *slot,
-                             const struct waiting *waiting)
+static struct word *add_word(struct fc_lexicon *lexicon, const struct waiting *waiting)
 {
     const struct word head = {.number = lexicon->words++,
                               .language = waiting->language,
                               .tier = waiting->tier,
                               .len = waiting->len};
-    slot->hash = waiting->hash;
-    slot->place = (uint32_t)(lexicon->spelt.len / GRAIN) + 1;
+    fc_hash_table_add(&lexicon->table, waiting->hash, (uint32_t)(lexicon->spelt.len / GRAIN));
     struct word *word = (struct word *)(void *)fc_buf_extend(&lexicon->spelt, word_bytes(&head));
     memcpy(word, &head, WORD_HEAD);
     memcpy(word->text, waiting->text, waiting->len);
@@ -235,12 +188,8 @@ static struct word *add_word(struct fc_lexicon *lexicon, struct slot *slot,
 static enum fc_err make_room(struct fc_lexicon *lexicon)
 {
     enum { MOST = WAITING_MAX * (WORD_HEAD + FC_WORD_BYTES_MAX + GRAIN) };
-    if (lexicon->words + WAITING_MAX > lexicon->slot_count / 8 * 5) {
-        enum fc_err err = grow(lexicon);
-        if (err != FC_OK)
-            return err;
-    }
-    if (!fc_buf_extend(&lexicon->spelt, MOST))
+    if (fc_hash_table_reserve(&lexicon->table, WAITING_MAX) != FC_OK ||
+        !fc_buf_extend(&lexicon->spelt, MOST))
         return FC_E_NOMEM;
     lexicon->spelt.len -= MOST;
     if (lexicon->item_cap - lexicon->item_count >= WAITING_MAX)
@@ -256,17 +205,13 @@ static enum fc_err make_room(struct fc_lexicon *lexicon)
 
 static struct word *find_or_add(struct fc_lexicon *lexicon, const struct waiting *waiting)
 {
-    uint32_t mask = lexicon->slot_count - 1;
-    for (uint32_t at = waiting->hash & mask;; at = (at + 1) & mask) {
-        struct slot *slot = &lexicon->slots[at];
-        if (slot->place == 0)
-            return add_word(lexicon, slot, waiting);
-        if (slot->hash != waiting->hash)
-            continue;
-        struct word *word = word_at(lexicon, slot->place);
+    struct fc_hash_probe probe = fc_hash_table_probe(&lexicon->table, waiting->hash);
+    while (fc_hash_probe_next(&probe)) {
+        struct word *word = word_at(lexicon, probe.value);
         if (is_word(word, waiting))
             return word;
     }
+    return add_word(lexicon, waiting);
 }
 
 static enum fc_err flush(struct fc_lexicon *lexicon)
@@ -274,16 +219,15 @@ static enum fc_err flush(struct fc_lexicon *lexicon)
     enum fc_err err = make_room(lexicon);
     if (err != FC_OK)
         return err;
-    uint32_t mask = lexicon->slot_count - 1;
     /* Not as words come: a text that was written just now is slow to read in whole. */
     for (uint32_t i = 0; i < lexicon->waiting_count; i++) {
         lexicon->waiting[i].hash = hash_of(&lexicon->waiting[i]);
-        __builtin_prefetch(&lexicon->slots[lexicon->waiting[i].hash & mask]);
+        fc_hash_table_prefetch(&lexicon->table, lexicon->waiting[i].hash);
     }
     for (uint32_t i = 0; i < lexicon->waiting_count; i++) {
-        const struct slot *slot = &lexicon->slots[lexicon->waiting[i].hash & mask];
-        if (slot->place)
-            __builtin_prefetch(word_at(lexicon, slot->place), 1);
+        struct fc_hash_probe probe = fc_hash_table_probe(&lexicon->table, lexicon->waiting[i].hash);
+        if (fc_hash_probe_next(&probe))
+            __builtin_prefetch(word_at(lexicon, probe.value), 1);
     }
     for (uint32_t i = 0; i < lexicon->waiting_count; i++) {
         struct word *word = find_or_add(lexicon, &lexicon->waiting[i]);
@@ -321,7 +265,6 @@ enum fc_err fc_lexicon_take(struct fc_lexicon *lexicon, enum fc_document_tier ti
     waiting->tier = (uint8_t)tier;
     waiting->language = (int8_t)language;
     waiting->len = (uint8_t)word.len;
-    memset(waiting->text + word.len / 8 * 8, 0, 8);
     memcpy(waiting->text, word.data, word.len);
     return lexicon->waiting_count == WAITING_MAX ? flush(lexicon) : FC_OK;
 }

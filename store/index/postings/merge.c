@@ -1,7 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/base/slot_hash.h"
+#include "store/base/quick_hash.h"
 #include "store/base/wide.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/merge_priv.h"
@@ -15,43 +15,26 @@ enum {
 
 /* -- gathering --------------------------------------------------------------------------------- */
 
-static uint32_t hash_of(struct fc_span key)
-{
-    return fc_slot_hash(0xcbf29ce484222325u, key);
-}
-
 static enum fc_err grow(struct fc_merge *merge)
 {
     uint32_t cap = merge->cap ? 2 * merge->cap : 1024;
-    struct fc_merge_target *targets = fc_wide_alloc(cap * sizeof *targets);
-    uint32_t *table = targets ? fc_wide_alloc(2 * (size_t)cap * sizeof *table) : NULL;
-    if (!table) {
-        free(targets);
+    if (fc_hash_table_reserve(&merge->table, cap - merge->count) != FC_OK)
         return FC_E_NOMEM;
-    }
+    struct fc_merge_target *targets = fc_wide_alloc(cap * sizeof *targets);
+    if (!targets)
+        return FC_E_NOMEM;
     if (merge->count > 0)
         memcpy(targets, merge->targets, merge->count * sizeof *targets);
-    memset(table, 0, 2 * (size_t)cap * sizeof *table);
     free(merge->targets);
-    free(merge->table);
     merge->targets = targets;
-    merge->table = table;
     merge->cap = cap;
-    merge->table_size = 2 * cap;
-    for (uint32_t i = 0; i < merge->count; i++) {
-        uint32_t at = targets[i].hash & (merge->table_size - 1);
-        while (table[at])
-            at = (at + 1) & (merge->table_size - 1);
-        table[at] = i + 1;
-    }
     return FC_OK;
 }
 
 static bool is_target(const struct fc_merge *merge, const struct fc_merge_target *target,
                       const struct fc_merge_lookup *lookup)
 {
-    return target->hash == lookup->hash && target->tag == lookup->tag &&
-           target->key_len == lookup->key.len &&
+    return target->tag == lookup->tag && target->key_len == lookup->key.len &&
            memcmp(merge->keys.data + target->key, lookup->key.b, lookup->key.len) == 0;
 }
 
@@ -63,16 +46,16 @@ static enum fc_err target_of(struct fc_merge *merge, const struct fc_merge_looku
         if (err != FC_OK)
             return err;
     }
-    uint32_t at = lookup->hash & (merge->table_size - 1);
-    for (; merge->table[at]; at = (at + 1) & (merge->table_size - 1))
-        if (is_target(merge, &merge->targets[merge->table[at] - 1], lookup)) {
-            *target = merge->table[at] - 1;
+    struct fc_hash_probe probe = fc_hash_table_probe(&merge->table, lookup->hash);
+    while (fc_hash_probe_next(&probe))
+        if (is_target(merge, &merge->targets[probe.value], lookup)) {
+            *target = probe.value;
             return FC_OK;
         }
     *target = merge->count;
-    merge->table[at] = merge->count + 1;
+    fc_hash_table_add(&merge->table, lookup->hash, merge->count);
     merge->targets[merge->count++] = (struct fc_merge_target){.key = (uint32_t)merge->keys.len,
-                                                              .hash = lookup->hash,
+
                                                               .tag = lookup->tag,
                                                               .key_len = (uint8_t)lookup->key.len};
     fc_buf_append(&merge->keys, lookup->key.b, lookup->key.len);
@@ -82,20 +65,18 @@ static enum fc_err target_of(struct fc_merge *merge, const struct fc_merge_looku
 /* Fetches what the look-ups of the batch will touch; the tables are larger than caches. */
 static void fetch(const struct fc_merge *merge)
 {
-    if (merge->table_size == 0)
-        return;
+    uint32_t found[FC_MERGE_BATCH], count = 0;
     for (uint32_t i = 0; i < merge->batch_count; i++)
-        __builtin_prefetch(&merge->table[merge->batch[i].hash & (merge->table_size - 1)]);
+        fc_hash_table_prefetch(&merge->table, merge->batch[i].hash);
     for (uint32_t i = 0; i < merge->batch_count; i++) {
-        uint32_t place = merge->table[merge->batch[i].hash & (merge->table_size - 1)];
-        if (place)
-            __builtin_prefetch(&merge->targets[place - 1]);
+        struct fc_hash_probe probe = fc_hash_table_probe(&merge->table, merge->batch[i].hash);
+        if (fc_hash_probe_next(&probe)) {
+            found[count++] = probe.value;
+            __builtin_prefetch(&merge->targets[probe.value]);
+        }
     }
-    for (uint32_t i = 0; i < merge->batch_count; i++) {
-        uint32_t place = merge->table[merge->batch[i].hash & (merge->table_size - 1)];
-        if (place)
-            __builtin_prefetch(merge->keys.data + merge->targets[place - 1].key);
-    }
+    for (uint32_t i = 0; i < count; i++)
+        __builtin_prefetch(merge->keys.data + merge->targets[found[i]].key);
 }
 
 /* Room for the items of a batch. */
@@ -151,7 +132,7 @@ static enum fc_err note(struct fc_merge *merge, struct fc_merge_doc *merged, uin
 {
     struct fc_merge_lookup *lookup = &merge->batch[merge->batch_count++];
     lookup->tag = tag;
-    lookup->hash = hash_of(fc_index_span(&lookup->key)) ^ tag * 0x9e3779b9u;
+    lookup->hash = (uint32_t)fc_quick_hash(tag, fc_index_span(&lookup->key));
     return merge->batch_count == FC_MERGE_BATCH ? look_up(merge, merged) : FC_OK;
 }
 
@@ -595,14 +576,13 @@ void fc_merge_forget(struct fc_merge *merge)
     fc_buf_clear(&merge->keys);
     merge->item_count = 0;
     fc_buf_clear(&merge->docs);
-    if (merge->table)
-        memset(merge->table, 0, merge->table_size * sizeof *merge->table);
+    fc_hash_table_clear(&merge->table);
 }
 
 void fc_merge_finish(struct fc_merge *merge)
 {
     free(merge->targets);
-    free(merge->table);
+    fc_hash_table_finish(&merge->table);
     free(merge->list);
     free(merge->items);
     fc_buf_finish(&merge->keys);

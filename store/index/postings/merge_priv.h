@@ -3,6 +3,7 @@
 #ifndef FC_STORE_INDEX_POSTINGS_MERGE_PRIV_H
 #define FC_STORE_INDEX_POSTINGS_MERGE_PRIV_H
 
+#include "store/base/hash_table.h"
 #include "store/index/postings/priv.h"
 
 enum {
@@ -12,10 +13,10 @@ enum {
 
 /* A row that changes: all documents that come to it or go from it. */
 struct fc_merge_target {
-    uint32_t key, hash; /* where the key lies in `keys` */
-    uint32_t in, out;   /* how many; while filling, where the next one goes */
-    uint32_t number;    /* of a provider, a facet's value */
-    uint32_t last;      /* document that came last + 1 */
+    uint32_t key;     /* where the key lies in `keys` */
+    uint32_t in, out; /* how many; while filling, where the next one goes */
+    uint32_t number;  /* of a provider, a facet's value */
+    uint32_t last;    /* document that came last + 1 */
     uint8_t tag, key_len;
 };
 struct fc_merge_doc {                                /* one document */
@@ -34,10 +35,9 @@ struct fc_merge {
     size_t rows_max; /* of one pass */
     struct fc_merge_target *targets;
     uint32_t count, cap;
-    uint32_t *table; /* target + 1 by hash */
-    uint32_t table_size;
-    struct fc_buf keys, docs; /* of docs: struct fc_merge_doc */
-    uint32_t *items;          /* targets, document by document */
+    struct fc_hash_table table; /* hash of a key and tag -> index in `targets` */
+    struct fc_buf keys, docs;   /* of docs: struct fc_merge_doc */
+    uint32_t *items;            /* targets, document by document */
     uint32_t item_count, item_cap;
     struct fc_merge_lookup batch[FC_MERGE_BATCH];
     uint32_t batch_count;

@@ -499,9 +499,7 @@ static bool write_header(const char *table, struct fc_span bytes, uint32_t stemm
     static const uint32_t sizes[] = FC_CONCEPTS_SIZES;
     uint32_t starts[FC_CONCEPTS_TEXTS + 1] = {0};
     char path[4096], text[1024];
-    uint64_t sum = 0xcbf29ce484222325u;
-    for (size_t i = 0; i < bytes.len; i++)
-        sum = (sum ^ bytes.data[i]) * 0x100000001b3u;
+    uint64_t sum = fc_fnv(FC_FNV_BASIS, bytes);
     for (size_t i = 0; i < FC_CONCEPTS_TEXTS; i++)
         starts[i + 1] = starts[i] + sizes[i] * counts[i];
     snprintf(path, sizeof path, "%s.h", table);

@@ -127,9 +127,9 @@ bool fc_concept_find(struct fc_stemmer *stemmer, int language, struct fc_span st
 
 static uint64_t add_stem(uint64_t hash, struct fc_span stem, bool first)
 {
-    hash = first ? FC_CONCEPT_HASH_BEGIN : fc_concept_hash_add(hash, ' ');
+    hash = first ? FC_FNV_BASIS : fc_fnv_byte(hash, ' ');
     for (size_t i = 0; i < stem.len; i++)
-        hash = fc_concept_hash_add(hash, stem.data[i]);
+        hash = fc_fnv_byte(hash, stem.data[i]);
     return hash;
 }
 
@@ -215,9 +215,9 @@ uint32_t fc_small_word(struct fc_span word)
 
 void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[])
 {
-    uint64_t hash = FC_CONCEPT_HASH_BEGIN;
+    uint64_t hash = FC_FNV_BASIS;
     for (size_t len = 1; len <= to; len++) {
-        hash = fc_concept_hash_add(hash, word.data[len - 1]);
+        hash = fc_fnv_byte(hash, word.data[len - 1]);
         if (len >= from)
             languages[len] = languages_of(FC_CONCEPTS_FORMS, fc_concept_hash_end(hash));
     }

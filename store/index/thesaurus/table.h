@@ -7,6 +7,7 @@
 #define FC_STORE_INDEX_THESAURUS_TABLE_H
 
 #include "store/base/bytes.h"
+#include "store/base/quick_hash.h"
 #include "store/text/words.h"
 
 enum fc_concepts_part {
@@ -26,11 +27,6 @@ enum fc_concepts_part {
 /* A hash of what comes byte by byte (FNV-1a, mixed at its end). One half says where a row stands or
  * follows, the other is kept to tell it from its neighbours: together they take another text for it
  * once in a billion, where one half alone would once in 20,000. */
-#define FC_CONCEPT_HASH_BEGIN 0xcbf29ce484222325u
-static inline uint64_t fc_concept_hash_add(uint64_t hash, uint8_t byte)
-{
-    return (hash ^ byte) * 0x100000001b3u;
-}
 static inline uint64_t fc_concept_hash_end(uint64_t hash)
 {
     hash = (hash ^ hash >> 32) * 0xff51afd7ed558ccdu;
@@ -38,10 +34,7 @@ static inline uint64_t fc_concept_hash_end(uint64_t hash)
 }
 static inline uint64_t fc_concept_hash(struct fc_span text)
 {
-    uint64_t hash = FC_CONCEPT_HASH_BEGIN;
-    for (size_t i = 0; i < text.len; i++)
-        hash = fc_concept_hash_add(hash, text.data[i]);
-    return fc_concept_hash_end(hash);
+    return fc_concept_hash_end(fc_fnv(FC_FNV_BASIS, text));
 }
 static inline uint32_t fc_concept_slot(uint64_t hash, uint32_t slots)
 {
@@ -56,12 +49,12 @@ static inline uint64_t fc_concept_hash_words(struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
-    uint64_t hash = FC_CONCEPT_HASH_BEGIN;
+    uint64_t hash = FC_FNV_BASIS;
     for (bool first = true; fc_word_next(&reader, &word); first = false) {
         if (!first)
-            hash = fc_concept_hash_add(hash, ' ');
+            hash = fc_fnv_byte(hash, ' ');
         for (size_t i = 0; i < word.len; i++)
-            hash = fc_concept_hash_add(hash, (uint8_t)word.text[i]);
+            hash = fc_fnv_byte(hash, (uint8_t)word.text[i]);
     }
     return fc_concept_hash_end(hash);
 }

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
+
 enum { CHAINS_LEAST = 16, CHAINS_MOST = 1 << 30 };
 
 /* What stands before a row of the pool's. */
@@ -73,24 +75,10 @@ void fc_pool_release(struct fc_pool *pool)
     destroy_if_unused(pool);
 }
 
-static uint64_t mix(uint64_t hash, struct fc_span bytes)
-{
-    uint64_t word;
-    for (size_t i = 0; i < bytes.len; i += sizeof word) {
-        size_t left = bytes.len - i;
-        word = 0;
-        memcpy(&word, bytes.data + i, left < sizeof word ? left : sizeof word);
-        hash = (hash ^ word) * 0xff51afd7ed558ccdu;
-        hash ^= hash >> 32;
-    }
-    return hash;
-}
-
 /* Spreads, and is no more than that: who chooses the bytes can make them meet. */
 static uint32_t hash_of(struct fc_span key, struct fc_span value)
 {
-    uint64_t hash = (key.len + 1) * 0x9e3779b97f4a7c15u + value.len;
-    return (uint32_t)mix(mix(hash, key), value);
+    return (uint32_t)fc_quick_hash(fc_quick_hash(0, key), value);
 }
 
 static struct entry **chain_of(struct fc_pool *pool, uint32_t hash)

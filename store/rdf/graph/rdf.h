@@ -127,10 +127,6 @@ FC_MUST_USE enum fc_err fc_rdf_renumber(struct fc_rdf *rdf);
 /* By bytes: IRIs before blank nodes before literals. */
 int fc_rdf_term_cmp(const struct fc_rdf_term *a, const struct fc_rdf_term *b);
 
-/* A quick hash, for sums and tables that stay within the process: who knows the key can find texts
- * that have the same. `before`: that of what goes before the text. */
-uint64_t fc_rdf_text_hash(const uint64_t key[2], struct fc_span text, uint64_t before);
-
 /* Of the statements of the default graph in the order in which they were added, whatever their
  * blank nodes are called: equal ones say the same. For this machine alone. */
 struct fc_hash fc_rdf_fingerprint(const struct fc_rdf *rdf);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/pack.h"
+#include "store/base/quick_hash.h"
 #include "store/os/entropy.h"
 #include "store/os/spill.h"
 #include "store/rdf/graph/characters.h"
@@ -13,42 +14,6 @@
 enum { SLOTS_MIN = 256, CHUNK_BYTES = 64 * 1024 };
 
 /* -- hashes ------------------------------------------------------------------------------------ */
-
-/* Both halves of a product: each bit of it hangs on most bits of the factors. */
-static uint64_t fold(uint64_t a, uint64_t b)
-{
-    __extension__ typedef unsigned __int128 wide;
-    wide product = (wide)a * b;
-    return (uint64_t)product ^ (uint64_t)(product >> 64);
-}
-
-static uint64_t word(const uint8_t *at)
-{
-    uint64_t bytes;
-    memcpy(&bytes, at, sizeof bytes);
-    return bytes;
-}
-
-/* Sixteen bytes at a time, the last of which may overlap, each half hidden by a part of the key
- * before they are multiplied: who does not know it cannot tell which texts meet. SipHash takes
- * three times as long, which is a tenth of all reading. */
-static inline uint64_t hash_text(const uint64_t key[2], struct fc_span text, uint64_t hash)
-{
-    const uint8_t *at = text.data;
-    size_t len = text.len;
-    hash ^= len;
-    if (len < 8)
-        return fold(fc_bytes_word(at, len) ^ key[0], key[1] ^ hash);
-    for (; len > 16; at += 16, len -= 16)
-        hash = fold(word(at) ^ key[0], word(at + 8) ^ key[1] ^ hash);
-    const uint8_t *last = text.len < 16 ? at : at + len - 16;
-    return fold(word(last) ^ key[1], word(at + len - 8) ^ key[0] ^ hash);
-}
-
-uint64_t fc_rdf_text_hash(const uint64_t key[2], struct fc_span text, uint64_t before)
-{
-    return hash_text(key, text, before);
-}
 
 /* A term as it is held. */
 struct sought {
@@ -63,7 +28,7 @@ static struct sought seek(const struct fc_rdf_terms *terms, const struct fc_rdf_
 {
     static const char string[] = FC_XSD "string";
     struct sought sought = {.term = term};
-    uint64_t hash = hash_text(terms->key, term->text, (uint64_t)term->kind << 32);
+    uint64_t hash = fc_quick_hash_keyed(terms->key, term->text, (uint64_t)term->kind << 32);
     if (term->kind == FC_RDF_LITERAL) {
         sought.has_language = term->language.len > 0;
         sought.extra = sought.has_language ? term->language : term->datatype;
@@ -71,12 +36,15 @@ static struct sought seek(const struct fc_rdf_terms *terms, const struct fc_rdf_
             sought.extra.len = 0;
     }
     if (sought.extra.len > 0)
-        hash = hash_text(terms->key, sought.extra, hash);
+        hash = fc_quick_hash_keyed(terms->key, sought.extra, hash);
     sought.hash = (uint32_t)(hash ^ hash >> 32);
     return sought;
 }
 
 /* -- the table --------------------------------------------------------------------------------- */
+
+/* This table is not store/base/hash_table.h: it takes 5 bytes a slot instead of 8, in file-backed
+ * memory, because a graph can be larger than RAM. tests/bench/imports measures that memory. */
 
 static bool is(const struct fc_rdf_held *held, const struct sought *sought)
 {

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
+
 /* Identifiers that were looked for: what a page and its facets ask, they ask again. */
 enum { ASKED = 4096 };
 struct asked {
@@ -242,12 +244,9 @@ static struct range range_of(const struct fc_places *places, const uint8_t id[FC
 /* Where this identifier is kept, in the one place it may have. */
 static struct asked *asked_of(struct fc_places *places, struct fc_span provider)
 {
-    uint64_t hash = 0xcbf29ce484222325; /* FNV-1a */
-    for (size_t i = 0; i < provider.len; i++)
-        hash = (hash ^ provider.data[i]) * 0x100000001b3;
     if (!places->asked)
         places->asked = calloc(ASKED, sizeof *places->asked);
-    return places->asked ? &places->asked[(hash >> 32) % ASKED] : NULL;
+    return places->asked ? &places->asked[fc_quick_hash(0, provider) % ASKED] : NULL;
 }
 
 static struct range meant_by(struct fc_places *places, struct fc_span provider)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
 #include "store/document/text.h"
 
 enum {
@@ -38,9 +39,7 @@ static bool is_of(const struct slot *slot, enum fc_facet facet, struct fc_span v
 static struct slot *slot_of(struct fc_spellings *spellings, enum fc_facet facet,
                             struct fc_span value)
 {
-    uint32_t first = 0x811c9dc5u ^ (uint32_t)facet;
-    for (size_t i = 0; i < value.len; i++)
-        first = (first ^ value.data[i]) * 0x01000193u;
+    uint32_t first = (uint32_t)fc_quick_hash(facet, value);
     struct slot *oldest = &spellings->slots[first % SLOTS];
     for (uint32_t i = 0; i < NEAR; i++) {
         struct slot *slot = &spellings->slots[(first + i) % SLOTS];

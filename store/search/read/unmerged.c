@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
+
 enum { NONE = UINT32_MAX };
 
 struct item { /* of a row: where it is said, and the next with the same place in the table */
@@ -25,14 +27,6 @@ void fc_unmerged_items_destroy(struct fc_unmerged_items *items)
     free(items);
 }
 
-static uint32_t hash_of(uint8_t tag, struct fc_span bytes)
-{
-    uint32_t hash = 2166136261u ^ tag;
-    for (size_t i = 0; i < bytes.len; i++)
-        hash = (hash ^ bytes.data[i]) * 16777619u;
-    return hash ^ hash >> 15;
-}
-
 static uint32_t count_items(const struct fc_run *run)
 {
     uint32_t count = 0;
@@ -53,7 +47,8 @@ static void fill(const struct fc_run *run, struct fc_unmerged_items *items)
         uint8_t tag;
         for (uint32_t at = 0; fc_terms_next(&left, &tag, &bytes);
              at = (uint32_t)(left.data - all.data)) {
-            uint32_t hash = hash_of(tag, bytes), *place = &items->table[hash & items->mask];
+            uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes),
+                     *place = &items->table[hash & items->mask];
             items->list[items->count] = (struct item){hash, row, at, *place};
             *place = items->count++;
         }
@@ -114,7 +109,7 @@ static uint32_t next_of(const struct fc_run *run, const struct fc_unmerged_items
 void fc_unmerged_find(const struct fc_run *run, const struct fc_unmerged_items *items, uint8_t tag,
                       struct fc_span item, struct fc_docs *docs)
 {
-    uint32_t hash = hash_of(tag, item);
+    uint32_t hash = (uint32_t)fc_quick_hash(tag, item);
     uint32_t i = next_of(run, items, items->table[hash & items->mask], hash, tag, item);
     for (; i != NONE; i = next_of(run, items, items->list[i].next, hash, tag, item))
         fc_docs_add(docs, run->pending[items->list[i].row].doc);
@@ -125,7 +120,8 @@ bool fc_run_waits(struct fc_run *run, struct fc_span word)
     const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_run_unmerged(run) : NULL;
     bool waits = false;
     for (uint8_t tier = 0; items && tier < FC_TIERS && !waits; tier++) {
-        uint32_t hash = hash_of(tier, word), first = items->table[hash & items->mask];
+        uint32_t hash = (uint32_t)fc_quick_hash(tier, word),
+                 first = items->table[hash & items->mask];
         waits = next_of(run, items, first, hash, tier, word) != NONE;
     }
     return waits;

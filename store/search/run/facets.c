@@ -1,6 +1,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/hash_table.h"
+#include "store/base/list.h"
+#include "store/base/quick_hash.h"
 #include "store/document/rules.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/search/read/places.h"
@@ -18,9 +21,9 @@ struct counted {
 };
 struct tally {
     struct counted *list;
-    uint32_t count, cap;
-    uint32_t *table; /* place in the list + 1 */
-    uint32_t table_size, listed, last;
+    uint32_t count, last;
+    size_t cap;
+    struct fc_hash_table table; /* indexes the first table.count values of the list */
 };
 enum {
     VALUES_READ_MAX = 4096, /* of one facet and chunk: a feed that makes values up without end slows
@@ -31,11 +34,7 @@ enum {
 
 static uint32_t hash_of(const struct counted *value)
 {
-    uint64_t hash = 0xcbf29ce484222325u ^ value->number;
-    for (size_t i = 0; i < value->text.len; i++)
-        hash = (hash ^ value->text.data[i]) * 0x100000001b3u;
-    hash *= 0xff51afd7ed558ccdu;
-    return (uint32_t)(hash >> 32);
+    return (uint32_t)fc_quick_hash(value->number, value->text);
 }
 
 static bool equal(const struct counted *a, const struct counted *b)
@@ -43,41 +42,11 @@ static bool equal(const struct counted *a, const struct counted *b)
     return a->number == b->number && fc_span_eq(a->text, b->text);
 }
 
-static enum fc_err tally_room(struct tally *tally)
+static enum fc_err tally_append(struct tally *tally, struct counted value)
 {
-    if (tally->count < tally->cap)
-        return FC_OK;
-    uint32_t cap = tally->cap ? 2 * tally->cap : 64;
-    struct counted *list = realloc(tally->list, cap * sizeof *list);
-    if (!list)
+    if (!fc_list_room(tally->list, tally->count, tally->cap))
         return FC_E_NOMEM;
-    tally->list = list;
-    tally->cap = cap;
-    return FC_OK;
-}
-
-/* Where a value stands in the table, or would. */
-static uint32_t place_of(const struct tally *tally, const struct counted *value)
-{
-    uint32_t at = hash_of(value) & (tally->table_size - 1);
-    while (tally->table[at] && !equal(&tally->list[tally->table[at] - 1], value))
-        at = (at + 1) & (tally->table_size - 1);
-    return at;
-}
-
-static enum fc_err tally_list(struct tally *tally)
-{
-    if (tally->listed == tally->count && tally->table_size >= 2 * tally->cap)
-        return FC_OK;
-    uint32_t *table = calloc(2 * (size_t)tally->cap, sizeof *table);
-    if (!table)
-        return FC_E_NOMEM;
-    free(tally->table);
-    tally->table = table;
-    tally->table_size = 2 * tally->cap;
-    for (uint32_t i = 0; i < tally->count; i++)
-        table[place_of(tally, &tally->list[i])] = i + 1;
-    tally->listed = tally->count;
+    tally->list[tally->count++] = value;
     return FC_OK;
 }
 
@@ -87,21 +56,22 @@ static enum fc_err tally_add(struct tally *tally, const struct counted *value, u
         tally->list[tally->last].count += count;
         return FC_OK;
     }
-    enum fc_err err = tally_room(tally);
-    if (err == FC_OK)
-        err = tally_list(tally);
-    if (err != FC_OK)
-        return err;
-    uint32_t at = place_of(tally, value);
-    if (!tally->table[at]) {
-        tally->list[tally->count] = *value;
-        tally->list[tally->count].count = 0;
-        tally->table[at] = ++tally->count;
-        tally->listed++;
+    if (fc_hash_table_reserve(&tally->table, tally->count - tally->table.count) != FC_OK)
+        return FC_E_NOMEM;
+    for (uint32_t i = tally->table.count; i < tally->count; i++)
+        fc_hash_table_add(&tally->table, hash_of(&tally->list[i]), i);
+    struct fc_hash_probe probe = fc_hash_table_probe(&tally->table, hash_of(value));
+    while (fc_hash_probe_next(&probe)) {
+        if (equal(&tally->list[probe.value], value)) {
+            tally->last = probe.value;
+            tally->list[tally->last].count += count;
+            return FC_OK;
+        }
     }
-    tally->last = tally->table[at] - 1;
-    tally->list[tally->last].count += count;
-    return FC_OK;
+    enum fc_err err = tally_append(tally, (struct counted){count, value->number, value->text});
+    if (err == FC_OK)
+        tally->last = tally->count - 1;
+    return err;
 }
 
 static enum fc_err tally_text(struct tally *tally, struct fc_span text, uint64_t count)
@@ -113,7 +83,7 @@ static enum fc_err tally_text(struct tally *tally, struct fc_span text, uint64_t
 static void tally_finish(struct tally *tally)
 {
     free(tally->list);
-    free(tally->table);
+    fc_hash_table_finish(&tally->table);
 }
 
 /* -- values in columns ------------------------------------------------------------------------- */
@@ -246,11 +216,8 @@ static enum fc_err list_counts(struct columns *columns, unsigned facet)
     enum fc_err err = FC_OK;
     for (uint32_t number = 1; number < columns->caps[facet] && err == FC_OK; number++) {
         uint32_t count = columns->counts[facet][number];
-        if (count == 0)
-            continue;
-        err = tally_room(tally);
-        if (err == FC_OK)
-            tally->list[tally->count++] = (struct counted){.number = number, .count = count};
+        if (count > 0)
+            err = tally_append(tally, (struct counted){.number = number, .count = count});
     }
     return err;
 }
@@ -295,7 +262,7 @@ static enum fc_err read_values(struct columns *columns, unsigned facet)
         }
         value->number = 0;
     }
-    tally->listed = 0;
+    fc_hash_table_clear(&tally->table); /* the hashes have changed */
     return err;
 }
 

@@ -74,7 +74,7 @@ static void a_stop_starts_no_more(void **state)
 static void numbers_are_found_by_their_keys(void **state)
 {
     (void)state;
-    struct fc_numbers index = {0};
+    struct fc_hash_map index = {0};
     uint8_t none[32] = {1, 2, 3};
     assert_int_equal(fc_numbers_get(&index, none), FC_NUMBERS_NONE);
     for (uint32_t i = 0; i < 5000; i++) {
@@ -86,7 +86,7 @@ static void numbers_are_found_by_their_keys(void **state)
         assert_int_equal(fc_numbers_get(&index, key.b), i);
     }
     assert_int_equal(fc_numbers_get(&index, none), FC_NUMBERS_NONE);
-    fc_numbers_finish(&index);
+    fc_hash_map_finish(&index);
 }
 
 int main(void)
