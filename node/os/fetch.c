@@ -133,20 +133,20 @@ static enum fc_err explain(const struct fc_fetch *fetch, CURLcode result, char *
 {
     const char *why = fetch->error[0] ? fetch->error : curl_easy_strerror(result);
     if (fetch->too_large) {
-        snprintf(fault, fault_bytes, "the answer is larger than %" PRIu64 " bytes", fetch->most);
+        snprintf(fault, fault_bytes, "the response is larger than %" PRIu64 " bytes", fetch->most);
         return FC_E_BOUND;
     }
     if (fetch->unwritten) {
-        snprintf(fault, fault_bytes, "the answer cannot be written to the disk: %s",
+        snprintf(fault, fault_bytes, "cannot write the response to disk: %s",
                  strerror(fetch->unwritten));
         return fc_file_error(fetch->unwritten);
     }
     if (fetch->refused) {
-        snprintf(fault, fault_bytes, "its address is of this machine or a private network");
+        snprintf(fault, fault_bytes, "the host is on this machine or in a private network");
         return FC_E_DENIED;
     }
     if (fetch->taken > 0) {
-        snprintf(fault, fault_bytes, "the answer broke off after %" PRIu64 " bytes: %s",
+        snprintf(fault, fault_bytes, "the response was cut off after %" PRIu64 " bytes: %s",
                  fetch->taken, why);
         return FC_E_IO;
     }
@@ -230,12 +230,12 @@ static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops,
         return FC_OK;
     }
     if (hops == REDIRECTS_MAX) {
-        snprintf(fault, fault_bytes, "it redirects more than %d times", REDIRECTS_MAX);
+        snprintf(fault, fault_bytes, "more than %d redirects", REDIRECTS_MAX);
         return FC_E_IO;
     }
     if (strlen(target) >= FC_FETCH_URL_BYTES || (secure && strncasecmp(target, "https:", 6) != 0)) {
         snprintf(fault, fault_bytes,
-                 "it redirects from https to another scheme, or to a URL of %d bytes or more",
+                 "redirected from https to another scheme, or to a URL of %d bytes or more",
                  FC_FETCH_URL_BYTES);
         return FC_E_ARG;
     }
@@ -262,8 +262,7 @@ static enum fc_err follow_redirects(struct fc_fetch *fetch, const char *first, u
         err = transfer(fetch, hops == 0 ? first : next, status, fault, fault_bytes);
         if (err == FC_E_DENIED) {
             snprintf(fault, fault_bytes,
-                     "it redirects to %.80s, which is on this machine or in a private network",
-                     next);
+                     "redirected to %.80s, which is on this machine or in a private network", next);
         } else if (err == FC_OK) {
             err = take_redirect(fetch, hops, next, fault, fault_bytes);
         }

@@ -11,7 +11,7 @@ for i in 1 2 3; do offer "$SCRATCH/docs" "d$i"; done
 fc one publish "$SCRATCH/docs" >/dev/null
 fc one backup "$SCRATCH/backup" 2>/dev/null
 [ -z "$(find "$SCRATCH/backup" -name '*.key*')" ] || fail "keys are in the backup"
-refused 1 "is there already" fc one backup "$SCRATCH/backup" # never over an old one
+refused 1 "already exists" fc one backup "$SCRATCH/backup" # never over an old one
 
 # the node goes on, then loses its store
 for i in 4 5; do offer "$SCRATCH/docs" "d$i"; done
@@ -39,7 +39,7 @@ fc one publish "$SCRATCH/other" | grep "1 published" >/dev/null
 eventually 20 same_digest one two
 fc one participants --json | grep '"contested":true' && fail "the restored node forked itself"
 
-refused 4 "no backup is there" fc four restore "$SCRATCH"
+refused 4 "no backup found" fc four restore "$SCRATCH"
 
 # on a new machine: no keys, no counters, but a whole catalogue
 mkdir "$SCRATCH/three"

@@ -125,7 +125,7 @@ told '/docs/other: gx:integrityNormalization must be RFC8785:JCS'
 told '/docs/changed: the downloaded credential does not match gx:integrity'
 told '/docs/form: the downloaded credential does not match gx:integrity'
 told '/docs/gone: the server responded with status 404'
-told '/docs/large: the answer is larger than 1048576 bytes'
+told '/docs/large: the response is larger than 1048576 bytes'
 told 'https://x.example/1: gx:integrity is not'
 told 'ftp://x.example/1: '
 # what cannot be checked is not even asked for

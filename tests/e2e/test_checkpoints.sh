@@ -39,7 +39,7 @@ in_sync() {
     grep -q "^in sync with 2 of 2 peers" "$SCRATCH/status"
 }
 eventually 60 in_sync
-grep -q "^checkpoints the last that agrees with this node was signed" "$SCRATCH/status" ||
+grep -q "^checkpoints the latest that matches this node was signed" "$SCRATCH/status" ||
     fail "no word of checkpoints: $(cat "$SCRATCH/status")"
 fc two status --json | grep -q '"checkpoints_differing":\[\]' || fail "somebody differs"
 

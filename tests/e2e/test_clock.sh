@@ -45,7 +45,7 @@ skew 31536000
 start three
 eventually 30 clock_is ahead
 offer "$SCRATCH/ahead" ahead
-refused 5 "what its peers signed last" fc three publish "$SCRATCH/ahead"
+refused 5 "the latest signature from peers" fc three publish "$SCRATCH/ahead"
 fc three status | grep -q "^clock       seems to be ahead" || fail "status does not say so"
 sleep 3 # a heartbeat would be due
 fc three status --json | grep -q '"feeds_held_back":0' || fail "it signed all the same"
@@ -62,9 +62,9 @@ eventually 30 publish alone
 skew 0
 publish later >/dev/null
 grep -q "other nodes hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRATCH/said")"
-fc three status | grep -q "^held back   by others until" || fail "status does not say it"
+fc three status | grep -q "^held back   by other nodes until" || fail "status does not say it"
 fc three status --json | grep -q '"feeds_held_back":1' || fail "status --json does not say it"
-eventually 30 grep -q "others hold back the feed" "$SCRATCH/three.log"
+eventually 30 grep -q "other nodes hold back the feed" "$SCRATCH/three.log"
 token=$(fc three token new web --any 2>/dev/null)
 page=$(sed -n 's/.*answers at //p' "$SCRATCH/three.log" | tail -n 1)
 curl -s -H "Authorization: Bearer $token" -H "Content-Type: application/json" \

@@ -29,7 +29,7 @@ grep -v '{' one.trig >plain.ttl
 convert plain.ttl --to canonical >wanted
 for form in turtle ntriples rdfxml; do
     expect 3 convert one.trig --to $form >out 2>err
-    grep -q "^one.trig: \"https://e/g\": $form names no graphs" err || fail "$form: $(cat err)"
+    grep -q "^one.trig: \"https://e/g\": $form has no named graphs" err || fail "$form: $(cat err)"
     grep -q "Dataset" out || fail "$(cat out)"
 done
 for form in turtle ntriples rdfxml jsonld; do
@@ -62,7 +62,7 @@ expect 3 convert cut.ttl --to ntriples >out 2>err
 [ "$(wc -l <out)" = 1 ] || fail "$(cat out)"
 grep -q 'cut.ttl:2:' err || fail "$(cat err)"
 echo 'Dear all,' >letter.txt
-refused 1 'give --from' convert letter.txt
+refused 1 'specify --from' convert letter.txt
 refused 1 'letter.txt:1:' convert letter.txt --from ntriples
 [ ! -s out ] || fail "$(cat out)"
 printf '<https://e/1> <https://e/p> "\000" .\n<https://e/1> <https://e/p> "2" .\n' >zero.nt
@@ -82,7 +82,7 @@ strictly() { # WORDS ARGUMENTS...
     shift
     expect 1 convert --strict --quiet "$@" >out 2>err
     [ ! -s out ] || fail "convert $*: $(cat out)"
-    tr '\n' ' ' <err | grep -q "^$words.*: nothing was written.*leave out --strict" || fail "convert $*: $(cat err)"
+    tr '\n' ' ' <err | grep -q "^$words.*: nothing was written.*omit --strict" || fail "convert $*: $(cat err)"
 }
 convert plain.ttl --to canonical --strict | cmp wanted || fail "what is right is refused"
 printf '<https://e/1> <https://e/p> <https://e/a b> ,\n "x"@e_n , dct:x .\n' >odd.ttl
@@ -93,7 +93,7 @@ printf '<https://e/1> <https://e/p> "1" .\n<https://e/1> <https://e/p> 2 .\n' >s
 strictly 'fedcat convert: short.nt:2: only Turtle' short.nt
 strictly 'fedcat convert: short.nt:2: only Turtle' short.nt --to ntriples
 strictly 'date.ttl:1: "2026-02-29"' date.ttl
-strictly 'one.trig: .*ntriples names no graphs' one.trig --to ntriples
+strictly 'one.trig: .*ntriples has no named graphs' one.trig --to ntriples
 
 # of any length in little memory; blank nodes stay the same from piece to piece
 awk 'BEGIN { for (i = 0; i < 400000; i++)

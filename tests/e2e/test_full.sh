@@ -32,14 +32,14 @@ done
 grep -qi "no space left" "$SCRATCH/err" || fail "$(cat "$SCRATCH/err")"
 fc solo get https://offers.example/first >/dev/null || fail "reads do not go on"
 fc solo status >"$SCRATCH/status"
-grep -q "^disk  .*no space left on the disk; make room" "$SCRATCH/status" || fail "status: $(cat "$SCRATCH/status")"
+grep -q "^disk  .*no space left on the disk; free some space" "$SCRATCH/status" || fail "status: $(cat "$SCRATCH/status")"
 held=$(fc solo status --json | field entries)
 sleep 2
 kill -0 "${PID[solo]}" || fail "the node is gone"
 [ "$(grep -c "cannot write to the store" "$SCRATCH/solo.log")" = 1 ] || fail "not logged once"
 
 rm "$SCRATCH/solo/ballast"
-eventually 30 grep -q "the store takes writes again" "$SCRATCH/solo.log"
+eventually 30 grep -q "the store is writable again" "$SCRATCH/solo.log"
 fc solo status --json | jq -e '.store_fault == null' >/dev/null || fail "status still says that it is full"
 offer "$SCRATCH/docs" second
 eventually 30 fc solo publish "$SCRATCH/docs"

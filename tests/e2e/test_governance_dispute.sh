@@ -50,7 +50,7 @@ fc one admit "$SCRATCH/late.app" --quiet --key "$SCRATCH/alice.key" --key "$SCRA
     fail "no word of the halt: $(cat "$SCRATCH/err")"
 
 # a pin of something else settles nothing
-refused 4 "no charter of that hash" fc one charter pin "${left//[0-9]/0}"
+refused 4 "no charter with that hash" fc one charter pin "${left//[0-9]/0}"
 refused 2 "64 hexadecimal digits" fc one charter pin left
 disputed one
 

@@ -106,4 +106,4 @@ done
 
 # from standard input, good and bad
 expect 0 fc one submit - --quiet <"$SCRATCH/one.cert"
-refused 2 "-: empty, damaged or cut short" fc one submit - <"$bad/cut"
+refused 2 "-: not a fedcat record file" fc one submit - <"$bad/cut"

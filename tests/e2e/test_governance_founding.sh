@@ -35,13 +35,13 @@ chmod 600 "$SCRATCH/alice.key"
 # one of three has signed: that founds nothing yet
 there federation new --name "Three" --governor "$alice" --governor "$bruno" --governor "$carla" \
     --key "$SCRATCH/alice.key" --out "$charter" | grep -q "signatures    1 of 2"
-refused 5 "lacks signatures" there charter show "$charter" --json
+refused 5 "needs more governor signatures" there charter show "$charter" --json
 jq -e '.signed_by | length == 1' "$SCRATCH/out" >/dev/null
 fc node init >/dev/null 2>&1
 refused 5 "charter.fcr: not enough valid signatures" fc node join "$charter"
 fc node apply --name Op --country FR --url https://op.example --federation "$charter" \
     --out "$SCRATCH/op.app" >/dev/null
-refused 5 "lacks signatures" there admit "$SCRATCH/op.app" --quiet --records "$charter" \
+refused 5 "needs more governor signatures" there admit "$SCRATCH/op.app" --quiet --records "$charter" \
     --key "$SCRATCH/alice.key"
 
 # the same governor again does not help, nor does somebody who is none
@@ -81,10 +81,10 @@ refused 5 "another federation" there admit "$SCRATCH/op.app" --quiet --key "$SCR
 apply=(fc node apply --federation "$charter" --out "$SCRATCH/bad.app" --name Op --country FR
     --url https://op.example)
 refused 2 "two capital letters" "${apply[@]}" --country france
-refused 2 "no endpoint" "${apply[@]}" --endpoint op.example:7400
+refused 2 "invalid endpoint" "${apply[@]}" --endpoint op.example:7400
 refused 2 "node-key none" "${apply[@]}" --endpoint tcp://op.example:7400 --node-key none
 refused 2 "control characters" "${apply[@]}" --name $'a\nb'
-refused 2 "holds no charter" "${apply[@]}" --federation "$SCRATCH/op.app"
+refused 2 "contains no charter" "${apply[@]}" --federation "$SCRATCH/op.app"
 [ ! -e "$SCRATCH/bad.app" ] || fail "a faulty application was written"
 
 # admission by a file that goes from hand to hand, told how many are missing each time
@@ -98,7 +98,7 @@ grep -q "does not count" "$SCRATCH/err"
 refused 5 "not enough valid signatures" fc node submit "$SCRATCH/op.cert"
 fc node participants | grep -q " Op " && fail "admitted with one signature"
 fc node cosign "$SCRATCH/op.cert" --quiet --key "$SCRATCH/bruno.key" --submit |
-    grep -q "handed in     yes"
+    grep -q "submitted     yes"
 fc node participants | grep -q " Op "
 fc node log --type certificate | grep -q "signed by .*Bruno"
 fc node log --json | jq -e '.[1].signed_by | map(.governor) | contains(["Bruno", "Carla"])' \

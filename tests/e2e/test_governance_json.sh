@@ -76,7 +76,7 @@ grep revocation "$SCRATCH/text" | grep "Alice" | grep -q "Carla"
 fc one log --full >"$SCRATCH/text"
 grep -q "reason        court order (running)" "$SCRATCH/text"
 expect 2 fc one log --type letters 2>"$SCRATCH/err"
-grep -q "no type of record" "$SCRATCH/err"
+grep -q "unknown record type" "$SCRATCH/err"
 
 "$FEDCAT" manual >"$SCRATCH/manual"
 

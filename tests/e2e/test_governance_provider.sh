@@ -87,7 +87,7 @@ at_home key new feed --seal --out "$home/feed-2.key" >/dev/null
 recover=("$FEDCAT" recover "Far Provider" --home "$SCRATCH/one" --passphrase-file "$SCRATCH/pass"
     --recovery "$home/recovery.key")
 refused 2 "not a feed key" "${recover[@]}" --feed "$SCRATCH/alice.key"
-refused 2 "has now" "${recover[@]}" --feed "$home/feed.key"
+refused 2 "current key" "${recover[@]}" --feed "$home/feed.key"
 refused 5 "not the recovery key" "$FEDCAT" recover "Far Provider" --home "$SCRATCH/one" \
     --feed "$home/feed-2.key" --recovery "$SCRATCH/two/keys/recovery-operator.key"
 "${recover[@]}" --feed "$home/feed-2.key" --out "$SCRATCH/far-2.cert" >"$SCRATCH/out"

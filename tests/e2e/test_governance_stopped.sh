@@ -27,7 +27,7 @@ refused 4 "no participant" fc one takedown "Nobody" https://offers.example/t2 --
 fc one takedown "Operator of two" https://offers.example/t2 --local --quiet
 expect 4 fc one get https://offers.example/t2 2>/dev/null
 fc one takedown "Operator of two" https://offers.example/t2 --local --lift --quiet
-refused 2 "incarnation.number" fc one revoke "Operator of two" --last-valid latest
+refused 2 "INCARNATION.NUMBER" fc one revoke "Operator of two" --last-valid latest
 fc one revoke "Operator of one" --freeze --reason audit "${both[@]}" --out "$SCRATCH/rv" >/dev/null
 state_is one one frozen
 refused 5 "revoked or frozen" fc one publish "$SCRATCH/two-docs"
@@ -55,8 +55,8 @@ apply=(fc impostor apply --name "Operator of two" --country DE --url https://two
 refused 5 "recovery key" fc one admit "$SCRATCH/impostor.app" "${both[@]}" --out "$SCRATCH/new"
 [ ! -e "$SCRATCH/new" ] || fail "an impostor was certified"
 "${apply[@]}" --participant "${victim//[0-9]/a}" >/dev/null
-refused 5 "not known here" fc one admit "$SCRATCH/impostor.app" "${both[@]}" --out "$SCRATCH/new"
-refused 2 "no participant's id" "${apply[@]}" --participant "Operator of two"
+refused 5 "that this node does not know" fc one admit "$SCRATCH/impostor.app" "${both[@]}" --out "$SCRATCH/new"
+refused 2 "not a participant id" "${apply[@]}" --participant "Operator of two"
 
 # the participant itself, with the key it has after its recovery, is renewed: the freeze is lifted
 fc one apply --name "Operator of one" --country DE --url https://one.example --quiet \

@@ -19,12 +19,12 @@ apply() { # NAME: applies at node one
 # Alice at her node, Bruno at his
 apply Dora
 fc one review --yes --key "$SCRATCH/alice.key" --send "$(page_of two)/" >"$SCRATCH/out" 2>"$SCRATCH/err"
-grep -q "1 sent to .*governors there go on with fedcat review" "$SCRATCH/err"
+grep -q "1 sent to .*its governors can continue with fedcat review" "$SCRATCH/err"
 [ "$(waits two)" = "signature 1" ] || fail "at the other node waits: $(waits two)"
 fc two applications | grep -q "certificate of Dora SARL"
 fc two review </dev/null 2>/dev/null | grep -q "signed by 1 of 2"
 fc two review --yes --key "$SCRATCH/bruno.key" >"$SCRATCH/out" 2>&1 || fail "$(cat "$SCRATCH/out")"
-grep -q "1 complete and handed in" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
+grep -q "1 complete and submitted" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
 [ -z "$(waits two)$(fc two applications)" ] || fail "what is complete still waits: $(waits two)"
 eventually 20 admitted "Dora SARL"
 eventually 20 [ -z "$(waits one)" ]
@@ -34,7 +34,7 @@ apply Emil
 fc one review --yes --key "$SCRATCH/alice.key" >/dev/null
 "$FEDCAT" review "$SCRATCH/one/to-sign.fcr" --records "$SCRATCH/charter.fcr" --yes --key "$SCRATCH/carla.key" \
     --out "$SCRATCH/signed.fcr" --send "$(page_of two)" --home "$SCRATCH/none" 2>&1 >/dev/null |
-    grep -q "1 complete and handed in at"
+    grep -q "1 complete and submitted to"
 eventually 20 admitted "Emil SARL"
 
 # two who sign on their own: the copies are put together, and what is complete needs nobody more

@@ -179,7 +179,7 @@ grep -q "chmod 600 $SCRATCH/solo/tokens/shop.token" "$SCRATCH/solo.log" || fail 
 expect 3 fc solo token list >"$SCRATCH/out" 2>"$SCRATCH/err"
 grep -q '^other .* last used ' "$SCRATCH/out" || fail "the other token is not listed, with its last use"
 grep -q "with token shop: POST /v1/participants/.*/entries" "$SCRATCH/solo.log" || fail "the log does not say who wrote"
-grep -q 'tokens/shop.token: file permissions are too open, so it is refused' "$SCRATCH/err" ||
+grep -q 'tokens/shop.token: file permissions are too open, so the token is rejected' "$SCRATCH/err" ||
     fail "$(cat "$SCRATCH/err")"
 chmod 600 "$SCRATCH/solo/tokens/shop.token"
 fc solo token revoke shop

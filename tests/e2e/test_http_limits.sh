@@ -304,7 +304,7 @@ fc solo applications drop --older-than 7d >"$SCRATCH/said" 2>&1
 has said "^fedcat applications: 1 dropped\|^1 dropped"
 fc solo applications drop "$(printf %064x 1)" "$(printf %064x 2)" >"$SCRATCH/said" 2>&1
 has said "2 dropped"
-refused 4 "ffff: no application of this id" fc solo applications drop "$(printf %064x 4)" ffff
+refused 4 "ffff: no pending application has this id" fc solo applications drop "$(printf %064x 4)" ffff
 [ -e "$SCRATCH/solo/applications/$(printf %064x 4).fcr" ] || fail "it was dropped with one that is none"
 expect 2 fc solo applications drop 2>/dev/null
 expect 2 fc solo applications drop --all 00 2>/dev/null

@@ -72,7 +72,7 @@ for mode in running stopped; do
     grep -v 'rdf:about="'"$site"'/api"' "$data/ckan.rdf" | sed '/<dcat:service>/,/<\/dcat:service>/d' >"$d/three.rdf"
     counts 0 1 2 1 "$d/three.rdf"
     echo '<https://x.example/> a <https://x.example/Thing> .' >"$d/empty.ttl"
-    refused 5 "3 of 3 entries are no longer in it; nothing was done" fc solo import "$d/empty.ttl" --quiet
+    refused 5 "3 of 3 entries are no longer in the catalogue; nothing was changed" fc solo import "$d/empty.ttl" --quiet
     refused 5 "3 of 3 entries" fc solo import --max-delete 2 "$d/empty.ttl" --quiet
     refused 5 "3 of 3 entries" fc solo import --max-delete 99% "$d/empty.ttl" --quiet
     counts 0 0 0 0 --keep "$d/empty.ttl"
@@ -185,7 +185,7 @@ grep -q ' 1 new, .* 0 deleted' out || fail "$(cat out)"
 printf '{"@graph":[\n{"@id":}]}' >broken.jsonld
 refused 2 "broken.jsonld:2:" fc solo import broken.jsonld
 printf 'hello' >unknown
-refused 2 "give --format" fc solo import unknown
+refused 2 "specify --format" fc solo import unknown
 printf '<https://a.example/> <https://b.example/> "\xff" .\n' >latin.ttl
 refused 2 "latin.ttl:1: not UTF-8" fc solo import latin.ttl
 printf '<https://a.example/> <https://b.example/> "\0" .\n' >zero.ttl

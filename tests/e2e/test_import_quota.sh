@@ -16,17 +16,17 @@ datasets() { # FROM TO: a catalogue of them
 found solo
 datasets 1 40 >"$SCRATCH/forty.ttl"
 allow --quota-entries 25
-refused 3 '^15 left out: the participant.s quota of 25 entries is full; .*--quota-entries' \
+refused 3 '^15 skipped: the participant.s quota of 25 entries is full; .*--quota-entries' \
     fc solo import "$SCRATCH/forty.ttl"
 grep -q '25 new, 0 changed, 0 unchanged, 0 deleted, 15 failed' "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
 expect 3 fc solo import "$SCRATCH/forty.ttl" --json >"$SCRATCH/json" 2>/dev/null
 jq -e '.failed | length == 15 and (.[0].entry | startswith("https://data.example/"))' \
     "$SCRATCH/json" >/dev/null || fail "$(cat "$SCRATCH/json")"
 offer "$SCRATCH/offers" one
-refused 2 '^1 left out: the participant.s quota of 25 entries is full' fc solo publish "$SCRATCH/offers"
+refused 2 '^1 skipped: the participant.s quota of 25 entries is full' fc solo publish "$SCRATCH/offers"
 
 allow --quota-entries 1000 --quota-bytes 32KiB
-refused 3 'left out: the participant.s quota of 32 KiB is full; .*--quota-bytes' \
+refused 3 'skipped: the participant.s quota of 32 KiB is full; .*--quota-bytes' \
     fc solo import "$SCRATCH/forty.ttl"
 allow --quota-bytes 1GB
 fc solo import "$SCRATCH/forty.ttl" >/dev/null

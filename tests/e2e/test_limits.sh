@@ -50,7 +50,7 @@ refused 2 'limit of 16777216 bytes' fc solo host large.csv
 printf 'name,country,url\n%s,FR,https://a.example\nB,FR,https://a.example\n' "$(repeat 513 n)" >bad.csv
 expect 2 fc solo host bad.csv 2>err
 grep -q 'row 2.*at most 512 bytes' err || fail "$(cat err)"
-grep -q 'row 3.*row 2 already' err || fail "$(cat err)"
+grep -q 'row 3.*duplicate of row 2' err || fail "$(cat err)"
 
 echo "{\"id\":\"u:dense\",\"name\":\"wombat\",\"x\":[0$(repeat 340000 ',{}')]}" >dense.json
 fc solo publish dense.json >/dev/null

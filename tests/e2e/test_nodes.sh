@@ -19,7 +19,7 @@ port=$(new_port)
 fc second init --listen "tcp://127.0.0.1:$port" --quiet >/dev/null
 fc second join "$SCRATCH/bootstrap.json" --quiet >/dev/null
 refused 5 "no participant has this feed key" fc second node
-refused 2 "is no node's key" fc one node add 5c1f
+refused 2 "is not a node key" fc one node add 5c1f
 fc one node add "$(key_of second)" --endpoint "tcp://127.0.0.1:$port" --quiet
 fc one node | grep -q "^$(key_of second) .*tcp://127.0.0.1:$port"
 start second
@@ -30,7 +30,7 @@ eventually 30 reaches second other
 # given up, and taken again
 fc one node drop "$(key_of second)" --quiet
 [ "$(fc one node | wc -l)" = 1 ] || fail "it is still a node of this operator"
-refused 4 "is no node of this operator" fc one node drop "$(key_of second)"
+refused 4 "is not one of this operator's nodes" fc one node drop "$(key_of second)"
 for _ in 1 2 3; do # also within one second
     fc one node add "$(key_of second)" --quiet
     fc one node drop "$(key_of second)" --quiet

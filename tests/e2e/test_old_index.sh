@@ -41,7 +41,7 @@ curl -s -o "$SCRATCH/answer" -w '%{http_code} again in %header{retry-after}' "$s
     grep -q '^503 again in [1-9]' || fail "a search is answered: $(cat "$SCRATCH/answer")"
 [ "$(jq -r .code "$SCRATCH/answer")" = INDEX ] || fail "of another kind: $(cat "$SCRATCH/answer")"
 grep -q "of $entries entries so far" "$SCRATCH/answer" || fail "it is not said how far it is"
-refused 6 "the search index is being made again" fc solo search health
+refused 6 "the search index is being rebuilt" fc solo search health
 [ "$(curl -s "$url/metrics" | sed -n 's/^fedcat_index_ready //p')" = 0 ] || fail "no count of it"
 curl -s "$url/search?q=health" | grep -q 'The search is being prepared' || fail "nor the page"
 [ "$(curl -s -o /dev/null -w '%{http_code}' "$url/v1/search.atom?q=health")" = 503 ] || fail "nor a feed"
@@ -58,13 +58,13 @@ kill $copy
 publish_late
 so_far=$(curl -s "$search" | sed -n 's/.* \([0-9]*\) of [0-9]* entries so far.*/\1/p')
 stop solo
-! grep -q 'answered again' "$SCRATCH/solo.log" || so_far=0 # it was finished before the stop
+! grep -q 'available again' "$SCRATCH/solo.log" || so_far=0 # it was finished before the stop
 found_at
 while ! made; do publish_late; done
-grep -q 'the search index is made again' "$SCRATCH/solo.log" || fail "the log does not say it"
-[ "${so_far:-0}" = 0 ] || grep -q 'the search index goes on being made' "$SCRATCH/solo.log" ||
+grep -q 'rebuilding the search index' "$SCRATCH/solo.log" || fail "the log does not say it"
+[ "${so_far:-0}" = 0 ] || grep -q 'resuming the search index rebuild' "$SCRATCH/solo.log" ||
     fail "it began anew after $so_far entries"
-grep -q 'answered again; search index: \([0-9]*\) of \1 entries' "$SCRATCH/solo.log" ||
+grep -q 'available again; search index: \([0-9]*\) of \1 entries' "$SCRATCH/solo.log" ||
     fail "nor that it is done"
 [ "$(answers)" = "$before" ] || fail "it answers $(answers) instead of $before"
 [ "$(curl -s "$search" | jq .total)" = "$(jq .[0] <<<"$before")" ] || fail "over HTTP otherwise"
@@ -79,7 +79,7 @@ while kill -0 $reindexing 2>/dev/null; do
 done
 wait $reindexing || fail "fedcat reindex"
 [ "$(jq .entries "$SCRATCH/reindexed")" = $((entries + published)) ] || fail "fedcat reindex says $(cat "$SCRATCH/reindexed")"
-grep -q 'the new one answers' "$SCRATCH/solo.log" || fail "the command ended before the index was made"
+grep -q 'switched to the new index' "$SCRATCH/solo.log" || fail "the command ended before the index was made"
 fc solo verify >/dev/null || fail "the new index is not what the entries say"
 [ "$(answers)" = "$before" ] || fail "after fedcat reindex it answers $(answers)"
 stop solo

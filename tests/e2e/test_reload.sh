@@ -38,7 +38,7 @@ ask >"$SCRATCH/turned-away" &
 asking=$!
 for name in second third; do
     certificate $name
-    reload "configuration was read again, answers at $url"
+    reload "configuration reloaded, answers at $url"
     eventually 30 serves $name
 done
 touch "$SCRATCH/enough"
@@ -49,7 +49,7 @@ wait $asking
 cp "$config" "$SCRATCH/good"
 sed -i 's/^http:.*/&\n  threads: many/' "$config"
 refused 2 'threads' fc solo run --check
-reload 'fedcat.yaml: line .*threads.* the node goes on as it was'
+reload 'fedcat.yaml: line .*threads.* keeping the previous configuration'
 serves third || fail "it does not answer any more"
 cp "$SCRATCH/good" "$config"
 openssl genpkey -algorithm ed25519 -out "$SCRATCH/node.key" 2>/dev/null # of another certificate
@@ -59,7 +59,7 @@ serves third || fail "it does not answer any more"
 # the log, and what needs a start
 sed -i 's/^  format: text/  format: json/' "$config"
 certificate fourth
-reload '"text": *"the configuration was read again'
+reload '"text": *"configuration reloaded'
 sed -i "s|^listen:.*|&\n    - 'tcp://127.0.0.1:*'|" "$config"
-reload 'listen and peers_max will be taken in when the node starts again'
+reload 'listen and peers_max take effect after a restart'
 stop solo

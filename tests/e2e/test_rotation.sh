@@ -74,7 +74,7 @@ alone() { [ "$(fc one status --json | field peers_in_sync)" = 0 ]; }
 eventually 20 alone
 fc one charter rotate --name "Lonely" --key "$SCRATCH/alice.key" --out "$SCRATCH/lonely.fcr" \
     >/dev/null 2>"$SCRATCH/err"
-grep -q "in sync with no other" "$SCRATCH/err" || fail "not told: $(cat "$SCRATCH/err")"
+grep -q "not in sync with any peer" "$SCRATCH/err" || fail "not told: $(cat "$SCRATCH/err")"
 
 stop one
 fc one charter show | grep -q "Rival left" # also after a restart

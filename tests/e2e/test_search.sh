@@ -74,7 +74,7 @@ for mode in running stopped; do
     [ "$(fc solo search --limit 3 --next "$next" --json | jq -c '[(.hits | length), .next]')" = \
         '[1,null]' ] || fail "second page"
     refused 5 "start over" fc solo search wind --next "$next"
-    refused 2 "no cursor" fc solo search --next nonsense
+    refused 2 "invalid search cursor" fc solo search --next nonsense
 
     # what has no meaning here is text; what perhaps was to have one is told beside the hits
     finds "ovh" 'Object storage: cloud & "beta'
@@ -88,7 +88,7 @@ for mode in running stopped; do
     told '2026-12-31' valid-until:tomorrow
     told 'no letter or digit' '???'
     told 'only the text before character' "$(seq -s ' ' 100000 101000)"
-    refused 2 '"-beta" reads as an option: put -- before' fc solo search storage -beta
+    refused 2 '"-beta" looks like an option: put -- before' fc solo search storage -beta
 done
 
 # what changes is found as it is now

@@ -36,7 +36,7 @@ fc solo delete https://offers.example/one >/dev/null
 stop solo
 offer "$SCRATCH/third" two "more storage"
 fc solo publish "$SCRATCH/third" >/dev/null
-eventually 30 grep -q "it is waited for" "$SCRATCH/text"
+eventually 30 grep -q "waiting for it to start" "$SCRATCH/text"
 start solo
 eventually 30 told one old two
 # shellcheck disable=SC2016 # it is JavaScript that expands

@@ -14,7 +14,7 @@ hub=(fc hub setup --federation "Example Data Space" --name "Nimbus Cloud SAS" --
 keys=$(cat "$SCRATCH"/hub/keys/*.key | cksum)
 fc hub setup --quiet | grep -q "Example Data Space is founded"
 start hub
-fc hub setup --quiet | grep -q "runs already"
+fc hub setup --quiet | grep -q "already running"
 [ "$(cat "$SCRATCH"/hub/keys/*.key | cksum)" = "$keys" ] || fail "a key was overwritten"
 offer "$SCRATCH/hub-docs" first
 fc hub publish "$SCRATCH/hub-docs" --quiet
@@ -30,7 +30,7 @@ expect 5 "${join[@]}" --federation "${id//[0-4]/5}" 2>/dev/null
 refused 1 "127.0.0.1:1: " fc provider join http://127.0.0.1:1
 
 # the next provider: one command, and it runs
-"${join[@]}" --federation "$id" --quiet | grep -q "Handed in at"
+"${join[@]}" --federation "$id" --quiet | grep -q "Submitted to"
 fc provider join "$page" --federation "$id" --json | jq -e '.nodes == 1 and .charter' >/dev/null
 start provider
 fc hub applications | grep -q "Alpha SARL"
@@ -39,7 +39,7 @@ admitted provider && fail "admitted by nobody"
 
 # the certificate finds its way by itself
 fc hub review </dev/null 2>/dev/null | grep -q "admit until .*: Alpha SARL (FR), https://alpha.example"
-fc hub review --yes | grep -q "1 complete and handed in"
+fc hub review --yes | grep -q "1 complete and submitted"
 fc hub review --json | jq -e '.items == []' >/dev/null
 [ -z "$(fc hub applications)" ] || fail "what was signed still waits"
 eventually 70 admitted provider
@@ -69,7 +69,7 @@ curl -s -D "$SCRATCH/headers" -H "Authorization: Bearer $token" -H "Content-Type
     "$(page_of provider)/v1/participants/$(fc provider status --json | field operator)/entries" >"$SCRATCH/out"
 jq -e '.changed and (.note | test("certificate ends in 1.*governors renew it"))' "$SCRATCH/out" >/dev/null ||
     fail "who publishes over HTTP is not told: $(cat "$SCRATCH/out")"
-grep -qi "^Fedcat-Note: .*ends in 1" "$SCRATCH/headers"
+grep -qi "^Fedcat-Note: .*expires in 1" "$SCRATCH/headers"
 fc provider join "$page" --federation "$id" --quiet >/dev/null
 fc hub review --yes >"$SCRATCH/out"
 grep -q "renew until .*: Alpha SARL" "$SCRATCH/out"

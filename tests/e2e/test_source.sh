@@ -47,7 +47,7 @@ refused 2 'limit of 64 bytes' fc solo source add "$stadt/" --any-address --name 
 says '"stadt"\|stadt ' fc solo source add "$stadt/" --name stadt --any-address
 eventually 60 has 25
 eventually 30 source_is stadt good
-refused 2 'harvested already, as "stadt"' fc solo source add "$stadt/" --any-address
+refused 2 'already added as source "stadt"' fc solo source add "$stadt/" --any-address
 
 # nothing new: each page is asked for, none is sent, nothing is signed
 version=$(fc solo participants --json | grep -o '"version":"[^"]*"')

@@ -23,7 +23,7 @@ address=http://127.0.0.1:$(cat "$SCRATCH/port")
 (ulimit -d $most && "$FEDCAT" source check "$address/whole.ttl" --any-address) >"$SCRATCH/out" 2>&1 ||
     fail "$(cat "$SCRATCH/out")"
 grep -q "64 entries, 1 page, $(stat -c %s "$SCRATCH/page.ttl") bytes" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
-refused 1 'broke off after [0-9]* bytes' "$FEDCAT" source check "$address/cut.ttl" --any-address
+refused 1 'cut off after [0-9]* bytes' "$FEDCAT" source check "$address/cut.ttl" --any-address
 
 # a disk is never filled: a node has its store on it
 mkdir "$SCRATCH/small"

@@ -50,7 +50,7 @@ is revoked "the same folder, stopped"
 # another document under the key keeps the status, and that is said, with the way out
 published "1 published, 0 unchanged" "$SCRATCH/line.ndjson"
 is revoked "another document"
-grep -q "^1 of the published .* stay so; fedcat set-status active KEY" "$SCRATCH/err" ||
+grep -q "^1 of the published entries remain .*; reactivate them with fedcat set-status active KEY" "$SCRATCH/err" ||
     fail "no word of it: $(cat "$SCRATCH/err")"
 offer "$in" one "more"
 fc solo publish "$in" --json | grep -q '"not_active":1' || fail "no word of it in JSON"

@@ -18,20 +18,18 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"participant", 'p', "WHO", "Only this feed: an id, its first digits, or a name",
+    {"participant", 'p', "WHO", "Export only this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
-    {"out", 'o', "FILE", "Write it there (default: standard output)", FC_TEXT(out)},
-    {"format", 'f', "ndjson|dcat-turtle|dcat-jsonld", "How to write it (default: ndjson)",
+    {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
+    {"format", 'f', "ndjson|dcat-turtle|dcat-jsonld", "Output format (default: ndjson)",
      FC_TEXT(format)},
     {"base", 0, "URL",
-     "With DCAT: address of this node's API, under which the catalogue and its records are named",
+     "With DCAT: URL of this node's API, the base of the catalogue's and records' IRIs",
      FC_TEXT(base)},
     {"profile", 0, NULL,
-     "With DCAT: leave out whatever the shapes of DCAT-AP 3.0.1 do not allow, for portals that "
-     "refuse it",
+     "With DCAT: omit whatever violates the DCAT-AP 3.0.1 shapes, for portals that reject it",
      FC_FLAG(profile)},
-    {"dir", 'd', "DIR", "Write each document to a file of its own, byte for byte",
-     FC_TEXT(directory)},
+    {"dir", 'd', "DIR", "Write each document to its own file, byte for byte", FC_TEXT(directory)},
     {0}};
 
 static void check(struct argp_state *state)
@@ -43,16 +41,17 @@ static void check(struct argp_state *state)
     } else if (strcmp(format, "dcat-jsonld") == 0) {
         input->dcat = FC_DCAT_JSON_LD;
     } else if (strcmp(format, "ndjson") != 0) {
-        argp_error(state, "\"%s\" is no format: ndjson, dcat-turtle or dcat-jsonld", format);
+        argp_error(state, "unknown format \"%s\": expected ndjson, dcat-turtle or dcat-jsonld",
+                   format);
     }
     if (input->out && input->directory) {
-        argp_error(state, "--out or --dir, not both");
+        argp_error(state, "--out and --dir are mutually exclusive");
     }
     if (input->dcat && input->directory) {
-        argp_error(state, "--dir writes documents as they are; leave out --format");
+        argp_error(state, "--dir writes documents unchanged and cannot be combined with --format");
     }
     if (input->profile && !input->dcat) {
-        argp_error(state, "--profile goes with --format dcat-turtle or dcat-jsonld");
+        argp_error(state, "--profile requires --format dcat-turtle or dcat-jsonld");
     }
 }
 
@@ -259,13 +258,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_export = {
     .name = "export",
     .family = "catalogue",
-    .summary = "Write the catalogue out, as NDJSON, as files, or as DCAT-AP",
-    .help = "DCAT-AP is what CKAN, piveau and data.europa.eu harvest: a catalogue of all "
-            "active and deprecated entries, with a record for each that says who signed it and "
-            "when. Entries keep all that they say; --profile leaves out what DCAT-AP 3.0.1 does "
-            "not allow. NDJSON holds "
-            "what is known of each entry and its document. A document that is a "
-            "credential in compact form (JWT) stands there as text.",
+    .summary = "Export the catalogue as NDJSON, files or DCAT-AP",
+    .help = "DCAT-AP is the format that CKAN, piveau and data.europa.eu harvest. The export lists "
+            "all active and deprecated entries, each with a record of who signed it and when. "
+            "Entries keep all their statements unless --profile omits those that DCAT-AP 3.0.1 "
+            "does not allow. NDJSON contains each entry's metadata and document; a credential in "
+            "compact form (JWT) appears as a string.",
     .example = "fedcat export --out catalogue.ndjson",
     .options = options,
     .check = check,

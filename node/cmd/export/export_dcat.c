@@ -24,7 +24,7 @@ void fc_export_note(const struct fc_cli *cli, const char *what, uint64_t written
 {
     char missing[64] = "", withheld[64] = "";
     if (absent->missing > 0)
-        snprintf(missing, sizeof missing, ", %" PRIu64 " %s not arrived here yet", absent->missing,
+        snprintf(missing, sizeof missing, ", %" PRIu64 " %s not been received yet", absent->missing,
                  absent->missing == 1 ? "has" : "have");
     if (absent->withheld > 0)
         snprintf(withheld, sizeof withheld, ", %" PRIu64 " %s taken down", absent->withheld,
@@ -321,7 +321,8 @@ enum fc_exit fc_export_dcat_run(struct fc_cli *cli, struct fc_client *client,
     struct work work = {.cli = cli, .client = client, .options = options};
     struct head head = {0};
     if (options->base && !fc_iri_ok(options->base)) {
-        fc_cli_warn(cli, "--base %s: no address such as https://catalogue.example", options->base);
+        fc_cli_warn(cli, "invalid --base %s: expected a URL such as https://catalogue.example",
+                    options->base);
         return FC_EXIT_USAGE;
     }
     fc_progress_start(&work.progress, cli, "entries:");
@@ -336,9 +337,9 @@ enum fc_exit fc_export_dcat_run(struct fc_cli *cli, struct fc_client *client,
         fc_export_note(cli, fc_cli_entries(work.written), work.written, &work.absent);
         if (fit.dropped + fit.demoted > 0)
             fc_cli_note(cli,
-                        "to fit DCAT-AP: %" PRIu64 " values typed, %" PRIu64
-                        " statements left out, %" PRIu64 " nodes without their class, %" PRIu64
-                        " properties stood in for",
+                        "to conform to DCAT-AP: %" PRIu64 " values retyped, %" PRIu64
+                        " statements omitted, %" PRIu64 " nodes stripped of their class, %" PRIu64
+                        " missing properties filled in",
                         fit.retyped, fit.dropped, fit.demoted, fit.stood_in);
     }
     fc_export_line_destroy(work.line);

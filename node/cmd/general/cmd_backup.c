@@ -51,11 +51,10 @@ static enum fc_err copy_plain(const char *from_directory, const char *to_directo
 static enum fc_exit refuse_place(struct fc_cli *cli, int error, const char *path)
 {
     if (error == EEXIST) {
-        fc_cli_warn(cli, "%s is there already; a backup makes its own directory: name a new one",
-                    path);
+        fc_cli_warn(cli, "%s already exists; name a new directory for the backup to create", path);
         return FC_EXIT_FAILED;
     }
-    return fc_cli_fail(cli, fc_file_error(error), "cannot make the directory %s", path);
+    return fc_cli_fail(cli, fc_file_error(error), "cannot create the directory %s", path);
 }
 
 static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *input)
@@ -68,19 +67,20 @@ static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *i
     enum fc_err err = store ? fc_client_backup(client, store) : FC_E_NOMEM;
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK) {
-        status = fc_client_fail(cli, client, err,
-                                err == FC_E_CLOSED ? "the node stopped before the copy was whole"
-                                                   : "backup of the store");
+        status =
+            fc_client_fail(cli, client, err,
+                           err == FC_E_CLOSED ? "the node stopped before the backup was complete"
+                                              : "cannot back up the store");
     }
     for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
         err = copy_plain(cli->home.path, full, plain_files[i], false);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", plain_files[i]);
     }
     if (err == FC_OK) {
-        fc_cli_note(
-            cli,
-            "%s: the store and the configuration; keys and counters are not in it, nor are tokens",
-            full);
+        fc_cli_note(cli,
+                    "%s: backed up the store and the configuration; keys, counters and tokens are "
+                    "not included",
+                    full);
     } else {
         rmdir(path); /* only when nothing went in */
     }
@@ -95,15 +95,16 @@ static enum fc_exit run_backup(struct fc_cli *cli, int argc, char **argv)
     return fc_client_run(cli, argc, argv, &input, backup);
 }
 
-static const struct fc_option backup_options[] = {FC_ARGUMENT(path, "name a directory"), {0}};
+static const struct fc_option backup_options[] = {
+    FC_ARGUMENT(path, "missing argument: the backup directory to create"), {0}};
 
 const struct fc_command fc_command_backup = {
     .name = "backup",
     .family = "catalogue",
     .args = "DIR",
-    .summary = "Copy the store, consistent and compacted, into a new directory",
-    .help = "Also while the node runs. Keys, their counters and tokens are not copied: keep keys "
-            "apart, and never copy a counter.",
+    .summary = "Write a consistent, compacted copy of the store to a new directory",
+    .help = "Works while the node is running. Keys, signing counters and tokens are not copied: "
+            "back up keys separately, and never copy a counter.",
     .example = "fedcat backup /srv/backup/fedcat-monday",
     .options = backup_options,
     .run = run_backup,
@@ -227,7 +228,7 @@ static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *s
             free(aside);
             return FC_E_IO;
         }
-        fc_cli_note(cli, "the store that was here is kept as %s", aside);
+        fc_cli_note(cli, "the previous store was moved to %s", aside);
         free(aside);
     }
     if (rename(fresh, store) != 0) {
@@ -241,8 +242,9 @@ static void report(const struct fc_cli *cli, const struct fc_digest *digest)
 {
     char *tokens = fc_home_path(&cli->home, "tokens");
     fc_cli_note(cli,
-                "%s: %" PRIu64 " entries of %" PRIu64 " feeds are back. What is newer comes from "
-                "peers; a feed key that lost its counter is replaced with fedcat recover.%s",
+                "%s: %" PRIu64 " entries in %" PRIu64
+                " feeds restored. Peers will supply newer changes; if a feed key lost its counter, "
+                "replace it with fedcat recover.%s",
                 cli->home.path, digest->entries, digest->feeds,
                 tokens && access(tokens, F_OK) != 0 ? " Programs that publish over HTTP need new "
                                                       "tokens: fedcat token new."
@@ -271,10 +273,11 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input)
     }
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_KNOWN) {
-        fc_cli_warn(cli, "%s: there is a store already; --force puts it aside", store);
+        fc_cli_warn(cli, "%s: a store already exists; use --force to move it aside", store);
         status = FC_EXIT_FAILED;
     } else if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "%s: no backup is there, as fedcat backup makes them", input->path);
+        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
+                    input->path);
         status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", input->path);
@@ -301,7 +304,7 @@ static enum fc_exit run_restore(struct fc_cli *cli, int argc, char **argv)
     char *path = fc_home_path(&cli->home, "fedcat.sock");
     if (path && fc_socket_connect(path, &fd) == FC_OK) {
         close(fd);
-        fc_cli_warn(cli, "%s: a node runs here; stop it first", cli->home.path);
+        fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
         status = FC_EXIT_BUSY;
     } else {
         status = restore(cli, &input);
@@ -311,18 +314,18 @@ static enum fc_exit run_restore(struct fc_cli *cli, int argc, char **argv)
 }
 
 static const struct fc_option restore_options[] = {
-    {"force", 'f', NULL, "Put a store that is here already aside", FC_FLAG(force)},
-    FC_ARGUMENT(path, "name a directory"),
+    {"force", 'f', NULL, "Move an existing store aside", FC_FLAG(force)},
+    FC_ARGUMENT(path, "missing argument: the backup directory"),
     {0}};
 
 const struct fc_command fc_command_restore = {
     .name = "restore",
     .family = "catalogue",
     .args = "DIR",
-    .summary = "Bring a store back from a backup",
-    .help = "The arrival log gets a new epoch, so that peers do not take the restored node for "
-            "the one they knew. A feed key whose counter is still here goes on where it was, once "
-            "the node has caught up; one without its counter cannot sign.",
+    .summary = "Restore the store from a backup",
+    .help = "The arrival log gets a new epoch, so that peers do not assume that the node still has "
+            "what it had before. A feed key that still has its counter resumes signing once the "
+            "node has caught up; a key without its counter cannot sign.",
     .example = "fedcat restore /srv/backup/fedcat-monday",
     .options = restore_options,
     .home = FC_HOME_OWN,

@@ -12,12 +12,12 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"participant", 'p', "WHO", "Look in this feed: an id, its first digits, or a name",
+    {"participant", 'p', "WHO", "Look in this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
-    {"out", 'o', "FILE", "Write the content there", FC_TEXT(out)},
-    {"about", 'a', NULL, "What the document says of itself, and whether its signature is right",
+    {"out", 'o', "FILE", "Write the document to this file", FC_TEXT(out)},
+    {"about", 'a', NULL, "Show a summary of the document and whether its signature is valid",
      FC_FLAG(about)},
-    FC_ARGUMENT(key, "name an entry's key"),
+    FC_ARGUMENT(key, "missing argument: the entry's key"),
     {0}};
 
 struct found {
@@ -88,7 +88,7 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
     if (cli->json && !input->out && (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)) {
         status = print_json(cli, client, found, input->key, fc_buf_span(&content), err == FC_OK);
     } else if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "%s: the entry is known, its content has not arrived here yet",
+        fc_cli_warn(cli, "%s: the entry exists, but its content has not been received yet",
                     input->key);
         status = FC_EXIT_MISSING;
     } else if (err == FC_OK && input->about) {
@@ -130,7 +130,7 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from
         return fc_client_fail(cli, client, err, input->key);
     }
     if (found.count > 1) {
-        fc_cli_warn(cli, "%s: %u feeds have an entry of this key; say which:", input->key,
+        fc_cli_warn(cli, "%s: %u feeds have an entry with this key; choose one:", input->key,
                     found.count);
         err = fc_client_find(client, NULL, key, name_feed, &found);
         return err == FC_OK ? FC_EXIT_USAGE : fc_client_fail(cli, client, err, input->key);
@@ -149,12 +149,10 @@ const struct fc_command fc_command_get = {
     .family = "catalogue",
     .args = "KEY",
     .summary = "Print an entry's document, byte for byte",
-    .help =
-        "With --json: what is known of the entry, how fresh its feed is, what the document says "
-        "of itself, whether its signature is right, and the document. Signatures (VC-JWT, "
-        "Data Integrity, JsonWebSignature2020) are checked against did:key, did:jwk, and DID "
-        "documents that are "
-        "entries here; nothing is fetched.",
+    .help = "--json prints the entry's metadata, the age of its feed, a summary of the document, "
+            "whether its signature is valid, and the document itself. Signatures (VC-JWT, Data "
+            "Integrity, JsonWebSignature2020) are verified against did:key, did:jwk and DID "
+            "documents in the catalogue; nothing is fetched from the network.",
     .example = "fedcat get https://offers.cloud.example/compute-1",
     .options = options,
     .run = run,

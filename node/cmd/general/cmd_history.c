@@ -15,15 +15,16 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"count", 'n', "N", "At most so many versions (default 20)", FC_NUMBER(count, UINT16_MAX)},
-    FC_ARGUMENT(participant, "name a participant: an id, its first digits, or a name"),
+    {"count", 'n', "N", "Maximum number of versions to show (default: 20)",
+     FC_NUMBER(count, UINT16_MAX)},
+    FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->count == 0) {
-        argp_error(state, "\"0\" is no count");
+        argp_error(state, "--count must be at least 1");
     }
 }
 
@@ -48,7 +49,7 @@ static void print_text(struct fc_cli *cli, const struct fc_head *head, struct fc
     printf("%s%-8s%s  %s  %" PRIu64 " %s%s\n", fc_cli_bold(cli),
            fc_version_text(head->version, version), fc_cli_plain(cli),
            fc_date_text(head->time_ms, time), head->entries, fc_cli_entries(head->entries),
-           !known       ? "  (caught up to; what led to it was not sent)"
+           !known       ? "  (received by catch-up; operations not available)"
            : total == 0 ? "  (heartbeat)"
                         : "");
     for (uint32_t i = 0; i < SHOWN_MAX && fc_ops_next(ops, &op); i++) {
@@ -134,8 +135,8 @@ const struct fc_command fc_command_history = {
     .family = "catalogue",
     .args = "PARTICIPANT",
     .summary = "Show the signed versions of a feed, newest first",
-    .help = "A node keeps the last 64 heads of a feed. One that came by catch-up has no list of "
-            "its operations. With --json: one object a line.",
+    .help = "A node keeps the last 64 heads of each feed. A head received by catch-up has no list "
+            "of operations. --json prints one object per line.",
     .example = "fedcat history \"Nordlicht Cloud\" --count 5",
     .options = options,
     .check = check,

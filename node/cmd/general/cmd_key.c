@@ -11,8 +11,9 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"seal", 's', NULL, "Seal the new key under a passphrase", FC_FLAG(sealed)},
-    {"out", 'o', "FILE", "Write the new key there instead of the node's keys/", FC_TEXT(out)},
+    {"seal", 's', NULL, "Protect the new key with a passphrase", FC_FLAG(sealed)},
+    {"out", 'o', "FILE", "Write the new key to this file instead of the node's keys/",
+     FC_TEXT(out)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(kind, NULL),
     FC_ARGUMENT(name, NULL),
@@ -21,12 +22,11 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (!fc_cli_is_one_of(input->verb,
-                          (const char *const[]){"new", "show", "seal", "list", NULL})) {
-        argp_error(state, "say new, show, seal or list");
-    }
+    fc_cli_check_subcommand(state, input->verb,
+                            (const char *const[]){"new", "show", "seal", "list", NULL});
     if (strcmp(input->verb, "list") != 0 && !input->kind) {
-        argp_error(state, "%s what?", input->verb);
+        argp_error(state, "missing argument: %s requires a %s", input->verb,
+                   strcmp(input->verb, "new") == 0 ? "key kind" : "key file");
     }
 }
 
@@ -56,7 +56,8 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
         kind++;
     }
     if (kind > FC_KEY_GOVERNOR) {
-        fc_cli_warn(cli, "\"%s\" is no kind of key: governor, feed, recovery or node", input->kind);
+        fc_cli_warn(cli, "unknown key kind \"%s\": expected governor, feed, recovery or node",
+                    input->kind);
         return FC_EXIT_USAGE;
     }
     char *path = NULL;
@@ -91,8 +92,8 @@ static enum fc_exit seal(struct fc_cli *cli, const char *path)
     }
     struct fc_keyfile key;
     if (fc_keyfile_read(path, &key) == FC_OK && key.kind == FC_KEY_FEED) {
-        fc_cli_note(cli, "a running node signs with open feed keys only: with this one you publish "
-                         "by commands, which ask for the passphrase");
+        fc_cli_note(cli, "a running node cannot sign with a passphrase-protected feed key: publish "
+                         "with the commands, which ask for the passphrase");
     }
     return show_path(cli, path);
 }
@@ -149,11 +150,11 @@ const struct fc_command fc_command_key = {
     .name = "key",
     .family = "life",
     .args = "new KIND [NAME] | show FILE | seal FILE | list",
-    .summary = "Make, show, seal and list keys",
+    .summary = "Create, show, passphrase-protect and list keys",
     .help = "Kinds: governor (signs charters and certificates), feed (signs a participant's "
-            "entries), recovery (replaces a lost feed key), node (the transport). Keys are made "
-            "with mode 0600 and refused when others may read them. seal puts a key that is there "
-            "under a passphrase, or under another one.",
+            "entries), recovery (replaces a lost feed key), node (identifies the node to peers). "
+            "Key files are created with mode 0600 and rejected if other users can read them. seal "
+            "sets or changes the passphrase of an existing key.",
     .example = "fedcat key new governor alice --seal",
     .options = options,
     .home = FC_HOME_OWN,

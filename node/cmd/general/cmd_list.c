@@ -17,13 +17,13 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"participant", 'p', "WHO", "Only this feed: an id, its first digits, or a name",
+    {"participant", 'p', "WHO", "List only this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
-    {"status", 's', "STATUS", "Only active, deprecated, ended or revoked ones",
+    {"status", 's', "STATUS",
+     "List only entries with this status: active, deprecated, ended or revoked",
      FC_TEXT(status_name)},
-    {"long", 'l', NULL, "Also what each document says, and whether its signature is right",
-     FC_FLAG(detailed)},
-    {"prefix", 'x', "TEXT", "Only keys that begin so", FC_TEXT(prefix)},
+    {"long", 'l', NULL, "Also summarise each document and verify its signature", FC_FLAG(detailed)},
+    {"prefix", 'x', "TEXT", "List only keys with this prefix", FC_TEXT(prefix)},
     {0}};
 
 static void check(struct argp_state *state)
@@ -31,7 +31,8 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     const char *name = input->status_name;
     if (name && !(input->status = fc_status_of(fc_span_str(name)))) {
-        argp_error(state, "\"%s\" is no status", name);
+        argp_error(state, "unknown status \"%s\": expected active, deprecated, ended or revoked",
+                   name);
     }
 }
 
@@ -164,8 +165,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_list = {
     .name = "list",
     .family = "catalogue",
-    .summary = "List entries, feed by feed, with how fresh each feed is",
-    .help = "With --json: one object a line.",
+    .summary = "List entries by feed, with the age of each feed",
+    .help = "--json prints one object per line.",
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,
     .check = check,

@@ -77,13 +77,13 @@ static enum fc_exit manual(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     puts(".TH FEDCAT 1 \"\" \"fedcat " FEDCAT_VERSION "\" \"User Commands\"\n"
-         ".SH NAME\nfedcat \\- a peer of a federated catalogue without an operator\n"
+         ".SH NAME\nfedcat \\- peer-to-peer node of a federated catalogue\n"
          ".SH SYNOPSIS\n.B fedcat\n\\fICOMMAND\\fR [\\fIOPTION\\fR...] [\\fIARGUMENT\\fR...]\n"
          ".SH DESCRIPTION\n"
          "A node holds a complete replica of the catalogue, publishes the entries of the\n"
          "participants it hosts as signed deltas, gossips them to its peers, and answers from its\n"
-         "own disk. Commands work whether the node runs or not.");
-    print_family(cli, "life", "A NODE'S LIFE");
+         "own disk. Commands work whether or not the node is running.");
+    print_family(cli, "life", "RUNNING A NODE");
     print_family(cli, "catalogue", "THE CATALOGUE");
     print_family(cli, "governance", "GOVERNANCE");
     puts(".SH COMMON OPTIONS");
@@ -92,7 +92,7 @@ static enum fc_exit manual(struct fc_cli *cli, int argc, char **argv)
     roff(fc_cli_exit_text());
     puts("\n.SH FILES\n"
          ".TP\n.I ~/.local/share/fedcat\nA node's directory: its configuration, replica and keys.\n"
-         ".TP\n.I /var/lib/fedcat\nThe same, of the system's node.\n"
+         ".TP\n.I /var/lib/fedcat\nThe directory of the system-wide node.\n"
          ".SH SEE ALSO\n.BR fedcat.yaml (5)");
     return FC_EXIT_OK;
 }
@@ -101,7 +101,7 @@ const struct fc_command fc_command_manual = {
     .name = "manual",
     .family = "life",
     .summary = "Print the manual page",
-    .help = "In the format of man(1); an installed package has it as fedcat(1).",
+    .help = "The output is in man(7) format. Packages install it as fedcat(1).",
     .example = "fedcat manual | man -l -",
     .run = manual,
 };
@@ -145,8 +145,8 @@ static enum fc_exit completion(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_completion = {
     .name = "completion",
     .family = "life",
-    .summary = "Print the completion for bash",
-    .help = "An installed package has it where bash looks for it.",
+    .summary = "Print the bash completion script",
+    .help = "Packages install it where bash finds it.",
     .example = "fedcat completion > ~/.local/share/bash-completion/completions/fedcat",
     .run = completion,
 };

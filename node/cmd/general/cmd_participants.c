@@ -57,9 +57,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_participants = {
     .name = "participants",
     .family = "catalogue",
-    .summary = "List who takes part, and how fresh and in what state each feed is",
-    .help = "States: ok; contested (its owner signed twice at one version); frozen; revoked; "
-            "expired; silent (no heartbeat for three intervals). With --json: one object a line.",
+    .summary = "List participants with the age and state of their feeds",
+    .help = "States: ok; contested (its owner signed two different heads with the same version); "
+            "frozen; revoked; expired; silent (no heartbeat for three intervals). --json prints "
+            "one object per line.",
     .example = "fedcat participants --json",
     .run = run,
 };

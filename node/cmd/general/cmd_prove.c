@@ -18,10 +18,10 @@ struct input {
 };
 
 static const struct fc_option prove_options[] = {
-    {"participant", 'p', "WHO", "In this feed: an id, its first digits, or a name",
+    {"participant", 'p', "WHO", "Look in this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
-    {"out", 'o', "FILE", "Write the proof there (default: standard output)", FC_TEXT(out)},
-    FC_ARGUMENT(key, "name an entry's key"),
+    {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
+    FC_ARGUMENT(key, "missing argument: the entry's key"),
     {0}};
 
 struct owner {
@@ -48,14 +48,14 @@ static enum fc_err find_owner(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = fc_client_find(client, NULL, fc_span_str(input->key), keep_owner, &owner);
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli,
-                    "%s: no feed has such an entry; to prove that one does not, name it with "
-                    "--participant",
+                    "%s: no feed has such an entry; to prove its absence from a feed, name the "
+                    "feed with --participant",
                     input->key);
         cli->status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
         fc_client_fail(cli, client, err, input->key);
     } else if (owner.count > 1) {
-        fc_cli_warn(cli, "%s: several feeds have such an entry; name one with --participant",
+        fc_cli_warn(cli, "%s: several feeds have such an entry; choose one with --participant",
                     input->key);
         cli->status = FC_EXIT_USAGE;
         err = FC_E_ARG;
@@ -87,7 +87,8 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
         err = fc_file_write(input->out ? input->out : "-", proof, 0644, false);
     }
     if (err == FC_OK && input->out) {
-        fc_cli_note(cli, "%s: %zu bytes; fedcat check-proof %s --federation ID checks it anywhere",
+        fc_cli_note(cli,
+                    "%s: %zu bytes; verify it anywhere with fedcat check-proof %s --federation ID",
                     input->out, proof.len, input->out);
     }
     return err == FC_OK ? FC_EXIT_OK
@@ -104,9 +105,9 @@ const struct fc_command fc_command_prove = {
     .name = "prove",
     .family = "catalogue",
     .args = "KEY",
-    .summary = "Write a proof that an entry is in the catalogue, or is not",
-    .help = "The proof holds everything from the federation's first charter to the document. "
-            "fedcat check-proof checks it without a node and without a network.",
+    .summary = "Write a proof that an entry is, or is not, in the catalogue",
+    .help = "The proof contains the whole chain from the federation's first charter to the "
+            "document. fedcat check-proof verifies it without a node or a network.",
     .example = "fedcat prove https://offers.cloud.example/compute-1 -o compute-1.proof",
     .options = prove_options,
     .run = run_prove,
@@ -116,8 +117,8 @@ static const struct fc_option check_options[] = {
     {"federation", 'f', "ID|FILE",
      "The federation to trust: its id, or a bootstrap or charter file (default: this node's)",
      FC_TEXT(federation)},
-    {"content", 'c', "FILE", "Write the proven document there", FC_TEXT(content)},
-    FC_ARGUMENT(file, "name a proof's file"),
+    {"content", 'c', "FILE", "Write the proven document to this file", FC_TEXT(content)},
+    FC_ARGUMENT(file, "missing argument: the proof file"),
     {0}};
 
 static enum fc_err find_federation(struct fc_cli *cli, const struct input *input,
@@ -140,7 +141,8 @@ static enum fc_err find_federation(struct fc_cli *cli, const struct input *input
     }
     *federation = boot.federation;
     if (err != FC_OK && !input->federation) {
-        fc_cli_warn(cli, "say which federation to trust: --federation ID, or a bootstrap file");
+        fc_cli_warn(
+            cli, "specify the federation to trust with --federation: its id or a bootstrap file");
         cli->status = FC_EXIT_USAGE;
     } else if (err != FC_OK) {
         fc_cli_fail(cli, err, "%s%s%s", input->federation, fault[0] ? ": " : "", fault);
@@ -164,7 +166,7 @@ static void print_proof_text(struct fc_cli *cli, const struct fc_proof *proof)
            fc_date_text(proof->time_ms, time));
     if (proof->present) {
         const char *status = fc_status_name(proof->entry.status);
-        printf("  status         %s, put in version %s\n", status ? status : "?",
+        printf("  status         %s, written in version %s\n", status ? status : "?",
                fc_version_text(proof->entry.version, version));
         printf("  document       %s\n",
                proof->has_content ? "included, and matches" : "not included");
@@ -249,9 +251,9 @@ const struct fc_command fc_command_check_proof = {
     .name = "check-proof",
     .family = "catalogue",
     .args = "FILE",
-    .summary = "Check a proof offline, trusting only a federation's id",
-    .help = "Needs no node: signatures of governors, the participant's signature and the path to "
-            "the entry are all in the file. Exit status 5 when it does not hold.",
+    .summary = "Verify a proof offline, trusting only a federation id",
+    .help = "Needs no node: the file contains the governors' signatures, the participant's "
+            "signature and the path to the entry. The exit status is 5 if the proof is invalid.",
     .example = "fedcat check-proof compute-1.proof --federation bootstrap.json",
     .options = check_options,
     .run = run_check,

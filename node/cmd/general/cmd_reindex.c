@@ -133,12 +133,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_reindex = {
     .name = "reindex",
     .family = "catalogue",
-    .summary = "Make the search index again from the entries",
-    .help = "The index follows every change by itself, and one of an older version is made again "
-            "when a node runs or at the next search. A running node goes on with everything "
-            "meanwhile: the index that it "
-            "has answers until the new one is whole, and the disk holds both. The command waits "
-            "for it, and need not.",
+    .summary = "Rebuild the search index from the entries",
+    .help = "The index is updated automatically with every change, and an index in an older format "
+            "is rebuilt when the node starts or at the next search. A running node keeps working "
+            "during a rebuild: it searches the old index until the new one is complete, so the "
+            "disk must have space for both. The command waits for the rebuild, but a running node "
+            "finishes it even if you interrupt the command.",
     .example = "fedcat reindex",
     .run = run,
 };

@@ -13,9 +13,9 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"check", 'c', NULL, "Read the configuration and the files it names, and start nothing",
+    {"check", 'c', NULL, "Check the configuration and the files it names, then exit",
      FC_FLAG(check)},
-    {"log-format", 'f', "FORMAT", "text or json, instead of the configuration's", FC_TEXT(format)},
+    {"log-format", 'f', "FORMAT", "text or json (overrides the configuration)", FC_TEXT(format)},
     {"log-level", 'l', "LEVEL", "error, warning, info or debug", FC_TEXT(level)},
     {0}};
 
@@ -23,7 +23,7 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->format && !fc_cli_is_one_of(input->format, fc_config_formats)) {
-        argp_error(state, "\"%s\" is no format: text or json", input->format);
+        argp_error(state, "unknown log format \"%s\": expected text or json", input->format);
     }
 }
 
@@ -46,7 +46,8 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
     struct fc_buf policy = {0};
     enum fc_err err = FC_OK;
     if (!fc_home_exists(&cli->home)) {
-        fc_cli_warn(cli, "%s: no node here yet (fedcat setup, fedcat join)", cli->home.path);
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat setup or fedcat join",
+                    cli->home.path);
         return FC_EXIT_MISSING;
     }
     for (size_t i = 0; i < 2 && err == FC_OK && http->tls_certificate[0]; i++) {
@@ -68,8 +69,8 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
         return fc_cli_exit(err);
     }
     fc_cli_note(cli,
-                "%s/fedcat.yaml is in order; a running node takes it in with: systemctl "
-                "reload fedcat, or SIGHUP",
+                "%s/fedcat.yaml is valid; to apply it to a running node, use systemctl reload "
+                "fedcat or send SIGHUP",
                 cli->home.path);
     return FC_EXIT_OK;
 }
@@ -96,7 +97,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     }
     int level = input.level ? place_of(input.level, fc_config_levels) : (int)config->log.level;
     if (level < 0) {
-        fc_cli_warn(cli, "\"%s\" is no level: error, warning, info or debug", input.level);
+        fc_cli_warn(cli, "unknown log level \"%s\": expected error, warning, info or debug",
+                    input.level);
         status = FC_EXIT_USAGE;
     } else {
         config->log.level = (enum fc_log_level)level;
@@ -110,9 +112,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_run = {
     .name = "run",
     .family = "life",
-    .summary = "Run the node in the foreground, until SIGTERM",
-    .help = "Logs go to standard error. Under systemd it tells when it is ready and how it is. "
-            "SIGHUP has it read its configuration again.",
+    .summary = "Run the node in the foreground until SIGTERM",
+    .help = "Logs to standard error. Under systemd, the node reports its readiness and status. "
+            "SIGHUP reloads the configuration.",
     .example = "fedcat run --log-format json",
     .options = options,
     .home = FC_HOME_OWN,

@@ -29,19 +29,20 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"limit", 'n', "COUNT", "At most so many entries (20; 0: counts alone)",
+    {"limit", 'n', "COUNT", "Maximum number of entries (default: 20; 0: counts only)",
      FC_NUMBER(limit, FC_QUERY_LIMIT_MAX)},
     {"facets", 'f', "LIST",
      "Also count by " FC_FACET_DOCUMENT_NAMES
-     "state, provider, participant; some of them with commas between, all if none is named",
+     "state, provider, participant; a comma-separated list (default: all)",
      FC_TEXT(facet_names), .flags = OPTION_ARG_OPTIONAL},
-    {"exact", 'e', NULL, "Only what has all words as they are, or in another inflection",
+    {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
      FC_FLAG(exact)},
-    {"without", 'w', "WORD", "Not to look for a word of the line \"also for\"; may stand again",
+    {"without", 'w', "WORD",
+     "Do not search for this word from the \"also for\" line (may be repeated)",
      FC_TEXTS(declined, declined_count)},
-    {"next", 'x', "CURSOR", "Go on behind an earlier page, whose last line says how",
-     FC_TEXT(cursor)},
-    {"follow", 'F', NULL, "Go on with new and changed entries as they come, until a signal",
+    {"next", 'x', "CURSOR",
+     "Show the next page; the cursor is on the last line of the previous one", FC_TEXT(cursor)},
+    {"follow", 'F', NULL, "Print new and changed entries as they arrive, until interrupted",
      FC_FLAG(follow)},
     FC_ARGUMENTS(words, word_count, NULL),
     {0}};
@@ -52,12 +53,12 @@ static void check(struct argp_state *state)
     const char *facets = input->facet_names;
     if (facets && !fc_search_facets(fc_span_str(facets[0] ? facets : "all"), &input->facets)) {
         argp_error(state,
-                   "\"%s\": there are " FC_FACET_DOCUMENT_NAMES
-                   "state, provider and participant to count by",
+                   "invalid --facets \"%s\": the facets are " FC_FACET_DOCUMENT_NAMES
+                   "state, provider and participant",
                    facets);
     }
     if (input->follow && (input->cursor || facets)) {
-        argp_error(state, "--follow tells what is new, which has no pages and no counts");
+        argp_error(state, "--follow cannot be combined with --next or --facets");
     }
     for (int i = 0; i < input->word_count; i++) {
         fc_buf_append(&input->query, " ", i > 0);
@@ -213,7 +214,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
     fputs(status ? status : "?", stdout);
     fputs(hit->contested ? ", contested" : "", stdout);
     fputs(hit->content == FC_CONTENT_REFUSED   ? ", taken down"
-          : hit->content == FC_CONTENT_MISSING ? ", not here yet"
+          : hit->content == FC_CONTENT_MISSING ? ", not received yet"
                                                : "",
           stdout);
     print_standing(shown, now_ms);
@@ -278,7 +279,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
                      !also[i].language[0] != !also[i - 1].language[0];
         if (first) {
             fputs(i > 0 ? "\n" : "", stdout);
-            fputs(also[i].language[0] ? "also for " : "nobody has ", stdout);
+            fputs(also[i].language[0] ? "also for " : "no match for ", stdout);
             fc_terminal_put(stdout, also[i].typed, 60, false);
             fputs(also[i].language[0] ? ": " : ", searched for: ", stdout);
         } else {
@@ -511,8 +512,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
         if (is_word_left_out(argv[i])) {
             fc_cli_warn(cli,
-                        "\"%.60s\" reads as an option: put -- before the words, or quote them "
-                        "all: fedcat search -- %.60s",
+                        "\"%.60s\" looks like an option: put -- before the words, or quote the "
+                        "whole query: fedcat search -- %.60s",
                         argv[i], argv[i]);
             return FC_EXIT_USAGE;
         }
@@ -533,19 +534,18 @@ const struct fc_command fc_command_search = {
     .name = "search",
     .family = "catalogue",
     .args = "[WORD|FIELD:VALUE|-WORD]...",
-    .summary = "Find entries by what their documents say",
-    .help =
-        "Words are found in all languages, in every inflection, with or without accents; what has "
-        "only some of them fills the page up. A dataset that several participants offer is "
-        "shown once, with all of them; --json has each by itself. a AND b wants both; \"in "
-        "quotes\" exactly so, stor* by how they begin, wrod~ with typing mistakes, a OR b either "
-        "one, NOT a or -a everything without it. Fields are name, keyword, provider, "
-        "description, " FC_FACET_DOCUMENT_NAMES
-        "state, participant, valid-from, valid-until and key: "
-        "country:FR,DE valid-until:>=2027-01-01. Put -- before a first word that begins with "
-        "a minus. sort:newest, oldest, name or -name orders otherwise than by relevance. With "
-        "--follow nothing that is there already is shown, but what comes from now on, also "
-        "when the node was stopped in between; with --json one object a line.",
+    .summary = "Search the entries by their content",
+    .help = "Words match in all languages and inflections, with or without accents; entries that "
+            "match only some of the words fill the rest of the page. A dataset that several "
+            "participants offer is shown once, with all of them; --json lists each separately. "
+            "Syntax: a AND b requires both, a OR b either, NOT a or -a excludes a word, \"in "
+            "quotes\" is an exact phrase, stor* a prefix, and wrod~ tolerates typos. Fields are "
+            "name, keyword, provider, description, " FC_FACET_DOCUMENT_NAMES
+            "state, participant, valid-from, valid-until and key, as in country:FR,DE "
+            "valid-until:>=2027-01-01. Put -- before the query if it begins with a minus. Results "
+            "are sorted by relevance unless you add sort:newest, oldest, name or -name. --follow "
+            "skips existing entries and prints those that arrive from now on, even across a "
+            "restart of the node; with --json, one object per line.",
     .example = "fedcat search 'health provider:ovh country:FR \"object storage\" -beta'",
     .options = options,
     .check = check,

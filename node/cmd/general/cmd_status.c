@@ -36,15 +36,15 @@ static void audit_text(const struct fc_message_status *status)
         return;
     }
     if (audit->last_ms == 0) {
-        printf("compared    with nobody yet\n");
+        printf("compared    with no peer yet\n");
         return;
     }
     printf("compared    %s ago with ", fc_clock_age(age(status->now_ms, audit->last_ms), text));
     put_node(status->audit_name, &audit->peer);
     if (audit->lacking) {
-        printf(": %u records were missing here and asked for\n", audit->lacking);
+        printf(": %u records were missing here and have been requested\n", audit->lacking);
     } else if (audit->ahead) {
-        printf(": nothing is missing here, %u records are held here and not there\n", audit->ahead);
+        printf(": nothing is missing here, the peer lacks %u records\n", audit->ahead);
     } else {
         printf(": nothing is missing here\n");
     }
@@ -59,15 +59,15 @@ static void witness_line(const struct fc_message_status *status,
     put_node(witness->name, &about->node_key);
     switch (about->view) {
     case FC_WITNESS_BEHIND:
-        printf(" signed a catalogue that was this node's until %s",
+        printf(" is behind: it signed the catalogue that this node had until %s",
                fc_date_text(about->as_of_ms, text));
         break;
     case FC_WITNESS_OTHER:
-        printf(" sees another catalogue since %s", fc_date_text(about->since_ms, text));
+        printf(" has had a different catalogue since %s", fc_date_text(about->since_ms, text));
         break;
     case FC_WITNESS_WITHHELD:
-        printf(" sees another catalogue since %s", fc_date_text(about->since_ms, text));
-        printf(", of %" PRIu64 " feeds where this node holds %" PRIu64, about->feeds,
+        printf(" has had a different catalogue since %s", fc_date_text(about->since_ms, text));
+        printf(", with %" PRIu64 " feeds where this node has %" PRIu64, about->feeds,
                about->own_feeds);
         break;
     }
@@ -78,17 +78,16 @@ static void witnesses_text(const struct fc_message_status *status)
 {
     char text[FC_CLOCK_TEXT_BYTES];
     if (status->core.witnessed_ms) {
-        printf("checkpoints the last that agrees with this node was signed %s ago\n",
+        printf("checkpoints the latest that matches this node was signed %s ago\n",
                fc_clock_age(age(status->now_ms, status->core.witnessed_ms), text));
     } else if (status->witness_count) {
-        printf("checkpoints none of another node agrees with this one: it may be the one that is "
-               "kept apart\n");
+        printf("checkpoints no other node's checkpoint matches this node: it may be cut off\n");
     }
     for (uint32_t i = 0; i < status->witness_count; i++) {
         witness_line(status, &status->witnesses[i]);
     }
     if (status->witness_count && status->contested) {
-        printf("            (contested feeds may differ without anybody withholding anything)\n");
+        printf("            (contested feeds can differ even if no node withholds anything)\n");
     }
 }
 
@@ -107,8 +106,8 @@ static void endings_text(const struct fc_cli *cli, const struct fc_message_statu
         printf("            and %" PRIu64 " others\n", status->ending_total - status->ending_count);
     }
     if (status->ending_count > 0) {
-        printf("            governors renew it with fedcat review; to ask them: fedcat join, as "
-               "before\n");
+        printf("            governors renew it with fedcat review; to request that, repeat fedcat "
+               "join\n");
     }
 }
 
@@ -118,15 +117,17 @@ static void clock_text(const struct fc_message_status *status)
     const struct fc_held_back *held = &status->held_back;
     char text[FC_CLOCK_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
     if (status->clock.view != FC_CLOCK_GOOD) {
-        printf("clock       %s: peers signed last at %s%s\n",
+        printf("clock       %s: the latest signature from peers is dated %s%s\n",
                status->clock.view == FC_CLOCK_AHEAD ? "seems to be ahead" : "is behind",
                fc_date_text(status->clock.others_ms, text),
-               status->clock.view == FC_CLOCK_AHEAD ? "; nothing is signed here until it is set"
-                                                    : "");
+               status->clock.view == FC_CLOCK_AHEAD
+                   ? "; signing is suspended until the clock is corrected"
+                   : "");
     }
     if (held->feeds > 0) {
         fc_hex(held->participant.b, sizeof held->participant.b, participant);
-        printf("held back   by others until %s: the feed of %.8s, whose version %s is dated ahead",
+        printf("held back   by other nodes until %s: feed %.8s, whose version %s is dated in the "
+               "future",
                fc_date_text(held->until_ms, text), participant,
                fc_version_text(held->version, version));
         printf(held->feeds > 1 ? ", and %u more\n" : "\n", held->feeds - 1);
@@ -138,12 +139,13 @@ static void troubles_text(const struct fc_message_status *status)
 {
     if (status->store_fault.len > 0) {
         bool full = fc_span_eq(status->store_fault, fc_span_str(fc_err_text(FC_E_FULL)));
-        printf("disk        nothing can be stored: %.*s; %s\n", (int)status->store_fault.len,
+        printf("disk        cannot write to the store: %.*s; %s\n", (int)status->store_fault.len,
                (const char *)status->store_fault.data,
-               full ? "make room, and the node goes on by itself" : "the node's log says more");
+               full ? "free some space and the node will resume automatically"
+                    : "see the node's log");
     }
     if (status->unanswered > 0) {
-        printf("names       no name server tells the address of ");
+        printf("names       no name server responds to the lookup of ");
         fc_terminal_put(stdout, status->unanswered_host, 60, false);
         if (status->unanswered > 1) {
             printf(" and %u others", status->unanswered - 1);
@@ -168,7 +170,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
                    fc_clock_age(age(status->now_ms, status->core.synced_ms), text));
         }
         if (status->core.loading) {
-            printf(", %u feeds on their way", status->core.loading);
+            printf(", fetching %u feeds", status->core.loading);
         }
     }
     printf("\n");
@@ -178,7 +180,8 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     fc_terminal_put(stdout, status->charter_name.len ? status->charter_name : fc_span_str("?"), 60,
                     false);
     printf("  charter %" PRIu64 "%s\n            %s\n", status->charter_version,
-           status->disputed ? "  DISPUTED: two rival charters; fedcat charter pin settles it" : "",
+           status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
+                            : "",
            federation);
     printf("operator    %s\n",
            fc_hash_is_zero(&status->operator_id) ? "not admitted yet" : operator_id);
@@ -193,13 +196,13 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("\ndigest      %s\n", digest);
     if (!status->index_ready) {
         printf("search      the index is %s: %" PRIu64 " of %" PRIu64 " entries%s\n",
-               status->running ? "being made again" : "not whole", status->indexed,
+               status->running ? "being rebuilt" : "incomplete", status->indexed,
                status->digest.entries,
                status->running ? "; searches wait for it"
-                               : "; it is rebuilt when the node runs, or at the next search");
+                               : "; it will be rebuilt when the node starts or at the next search");
     }
     if (status->missing || status->contested) {
-        printf("attention   %" PRIu64 " documents still to come, %" PRIu64 " contested feeds\n",
+        printf("attention   %" PRIu64 " documents not received yet, %" PRIu64 " contested feeds\n",
                status->missing, status->contested);
     }
     audit_text(status);
@@ -213,7 +216,7 @@ struct input {
 
 static const struct fc_option status_options[] = {
     {"check", 'c', NULL,
-     "Say nothing, and end with 1 while it catches up, with 6 when it does not run",
+     "Print nothing; exit with 1 while the node is catching up, 6 if it is not running",
      FC_FLAG(check)},
     {0}};
 
@@ -248,7 +251,7 @@ static enum fc_exit run_status(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_status = {
     .name = "status",
     .family = "life",
-    .summary = "Say whether the node is in sync, with whom, and how old its news is",
+    .summary = "Show whether the node is in sync and how recent its data is",
     .example = "fedcat status",
     .options = status_options,
     .run = run_status,
@@ -304,7 +307,7 @@ static enum fc_exit peers(struct fc_cli *cli, struct fc_client *client, void *in
     struct fc_unpack in;
     (void)input;
     if (!fc_client_running(client)) {
-        fc_cli_warn(cli, "the node does not run, so it has no peers just now");
+        fc_cli_warn(cli, "the node is not running, so it has no peers");
         return FC_EXIT_BUSY;
     }
     enum fc_err err = fc_client_call(client, FC_VERB_PEERS, NULL, &in);
@@ -319,7 +322,7 @@ static enum fc_exit run_peers(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_peers = {
     .name = "peers",
     .family = "life",
-    .summary = "List the running node's peers and how each stands",
+    .summary = "List the running node's peers and their state",
     .example = "fedcat peers --json",
     .run = run_peers,
 };

@@ -14,9 +14,10 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"participant", 'p', "WHO", "The feed it is good for: an id, its first digits, or a name",
+    {"participant", 'p', "WHO",
+     "The feed that the token is valid for (participant id, id prefix or name)",
      FC_TEXT(participant)},
-    {"any", 0, NULL, "It is good for every feed whose key this node holds", FC_FLAG(any)},
+    {"any", 0, NULL, "Make the token valid for every feed whose key is on this node", FC_FLAG(any)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(name, NULL),
     {0}};
@@ -24,14 +25,15 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (!fc_cli_is_one_of(input->verb, (const char *const[]){"new", "list", "revoke", NULL})) {
-        argp_error(state, "new NAME, list, or revoke NAME");
-    }
+    fc_cli_check_subcommand(state, input->verb,
+                            (const char *const[]){"new", "list", "revoke", NULL});
     if ((strcmp(input->verb, "list") == 0) != !input->name) {
-        argp_error(state, "new and revoke take a name, list takes none");
+        argp_error(state, "new and revoke require a token name; list takes no argument");
     }
     if (strcmp(input->verb, "new") == 0 && !input->participant == !input->any) {
-        argp_error(state, "say which feed it is good for: --participant WHO, or --any");
+        argp_error(
+            state,
+            "specify either --participant WHO or --any: the feeds that the token is valid for");
     }
 }
 
@@ -39,18 +41,19 @@ static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *name)
 {
     switch ((int)err) {
     case FC_E_ARG:
-        fc_cli_warn(cli, "\"%s\" is no name: up to %d letters, digits, '-', '_' and '.'", name,
-                    FC_HOME_NAME_BYTES_MAX);
+        fc_cli_warn(cli,
+                    "invalid token name \"%s\": use up to %d letters, digits, '-', '_' and '.'",
+                    name, FC_HOME_NAME_BYTES_MAX);
         return FC_EXIT_USAGE;
     case FC_E_KNOWN:
-        fc_cli_warn(cli, "there is a token named \"%s\"; revoke it first", name);
+        fc_cli_warn(cli, "a token named \"%s\" already exists; revoke it first", name);
         return FC_EXIT_USAGE;
     case FC_E_MISSING:
         fc_cli_warn(cli, "there is no token named \"%s\"", name);
         return FC_EXIT_MISSING;
     case FC_E_BOUND:
         fc_cli_warn(cli,
-                    "this node has %d tokens, which is the limit; revoke one that is not needed",
+                    "this node has reached the limit of %d tokens; revoke one that is not needed",
                     FC_TOKENS_MAX);
         return FC_EXIT_USAGE;
     }
@@ -67,7 +70,7 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
     }
     memcpy(token.name, input->name, strlen(input->name) + 1);
     if (input->any && !fc_home_exists(&cli->home)) {
-        fc_cli_warn(cli, "%s: no node here yet; fedcat init makes one", cli->home.path);
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
         return FC_EXIT_MISSING;
     }
     if (!input->any) {
@@ -94,7 +97,7 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
         return fc_cli_print_json(cli, json);
     }
     printf("%s\n", text);
-    fc_cli_note(cli, "keep it: only its hash stays here, and it is not shown again");
+    fc_cli_note(cli, "save this token now: the node stores only its hash and cannot show it again");
     return FC_EXIT_OK;
 }
 
@@ -117,7 +120,7 @@ static void show(struct fc_cli *cli, const struct fc_token *token)
     fc_json_time(json, "used", token->used_ms);
     fc_json_end(json);
     if (fc_json_print(json, stdout, false) != FC_OK) {
-        fc_cli_warn(cli, "cannot write");
+        fc_cli_warn(cli, "cannot write the output");
     }
     fc_json_destroy(json);
 }
@@ -138,7 +141,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
             continue;
         }
         status = FC_EXIT_PARTLY;
-        fc_cli_warn(cli, "%s/tokens/%s.token: %s, so it is refused: %s", cli->home.path,
+        fc_cli_warn(cli, "%s/tokens/%s.token: %s, so the token is rejected: %s", cli->home.path,
                     tokens[i].name, fc_err_text(tokens[i].fault),
                     tokens[i].fault == FC_E_PERMISSION ? "chmod 600, or revoke it" : "revoke it");
     }
@@ -167,10 +170,10 @@ const struct fc_command fc_command_token = {
     .name = "token",
     .family = "life",
     .args = "new NAME | list | revoke NAME",
-    .summary = "Make, list and revoke the tokens that let programs publish over HTTP",
-    .help = "A token is printed once; the node keeps its hash, in tokens/ with mode 0600. It is "
-            "sent as \"Authorization: Bearer TOKEN\". A revoked one is refused from then on; the "
-            "node need not be started again.",
+    .summary = "Create, list and revoke tokens for publishing over HTTP",
+    .help = "A token is printed only once; the node stores its hash in tokens/ with mode 0600. "
+            "Clients send it as \"Authorization: Bearer TOKEN\". Revoking a token takes effect "
+            "immediately, without a restart.",
     .example = "fedcat token new shop --participant \"Nimbus Cloud\"",
     .options = options,
     .check = check,

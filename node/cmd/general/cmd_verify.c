@@ -21,7 +21,7 @@ struct input {
 
 static const struct fc_option options[] = {
     {"repair", 'r', NULL,
-     "Rebuild what can be rebuilt; what cannot is dropped and comes again from peers",
+     "Rebuild damaged data; drop what cannot be rebuilt and fetch it again from peers",
      FC_FLAG(repair)},
     {0}};
 
@@ -101,12 +101,12 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_unpack *in, bool repair
         fc_json_end(json);
         status = fc_cli_print_json(cli, json);
     } else if (count == 0) {
-        printf("%ssound%s: every hash, signature, root and index entry is right\n",
+        printf("%ssound%s: every hash, signature, root and index entry is correct\n",
                fc_cli_green(cli), fc_cli_plain(cli));
     } else {
         printf("%s%" PRIu64 " damaged%s%s\n", fc_cli_red(cli), count, fc_cli_plain(cli),
-               !repair ? "; fedcat verify --repair mends them"
-               : open  ? "; what could not be rebuilt comes again from peers"
+               !repair ? "; run fedcat verify --repair"
+               : open  ? "; data that could not be rebuilt will be fetched from peers"
                        : "; all rebuilt");
     }
     return count > 0 && !repair ? FC_EXIT_FAILED : status;
@@ -292,7 +292,8 @@ static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, struct 
     fc_buf_finish(&merged);
     uint64_t entries;
     err = repair ? fc_reindex(cli, client, &entries) : FC_OK;
-    return err == FC_OK ? status : fc_client_fail(cli, client, err, "search index");
+    return err == FC_OK ? status
+                        : fc_client_fail(cli, client, err, "cannot rebuild the search index");
 }
 
 static enum fc_exit open_and_verify(struct fc_cli *cli, struct input *input)
@@ -326,8 +327,9 @@ const struct fc_command fc_command_verify = {
     .name = "verify",
     .family = "catalogue",
     .summary = "Recompute every hash, signature, root and index entry of the replica",
-    .help = "Exit status 1 when something is damaged and --repair was not given. If a crash left a "
-            "damaged journal, --repair goes back to the last good commit and says what was lost.",
+    .help =
+        "The exit status is 1 if something is damaged and --repair was not given. If a crash left "
+        "a damaged journal, --repair rolls back to the last good commit and reports what was lost.",
     .example = "fedcat verify --repair",
     .options = options,
     .run = run,

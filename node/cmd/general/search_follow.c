@@ -123,7 +123,8 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query,
         struct fc_client *client = NULL;
         if (!is_running(cli)) {
             if (!away) {
-                fc_cli_note(cli, "no node runs in %s; it is waited for", cli->home.path);
+                fc_cli_note(cli, "the node in %s is not running; waiting for it to start",
+                            cli->home.path);
             }
             away = true;
             continue;

@@ -11,31 +11,33 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"quota-entries", 0, "N", "Entries (default: as before, else the charter's)",
+    {"quota-entries", 0, "N",
+     "Maximum entries (default: unchanged, or the charter's for a new participant)",
      FC_NUMBER(terms.entries, FC_NUMBER_MAX)},
-    {"quota-bytes", 0, "N", "Bytes of contents (default likewise)",
+    {"quota-bytes", 0, "N", "Maximum bytes of content (same default)",
      FC_SIZE(terms.bytes, FC_NUMBER_MAX)},
-    {"quota-ops", 0, "N", "Operations in one delta (default likewise)",
+    {"quota-ops", 0, "N", "Maximum operations per delta (same default)",
      FC_NUMBER(terms.ops, FC_OPS_MAX)},
-    {"quota-nodes", 0, "N", "Nodes (default likewise)", FC_NUMBER(terms.nodes, UINT32_MAX)},
-    {"days", 0, "N", "How long it is valid (default: 1095)",
+    {"quota-nodes", 0, "N", "Maximum nodes (same default)", FC_NUMBER(terms.nodes, UINT32_MAX)},
+    {"days", 0, "N", "Validity in days (default: 1095)",
      FC_NUMBER(terms.days, FC_ADMISSION_DAYS_MAX)},
     {"restart-after", 0, "VERSION",
-     "The feed starts afresh after this version of its own, such as 1.57: what its node signed "
-     "while "
-     "its clock was ahead is held back by everybody. fedcat status says there which version",
+     "Restart the feed after this version, such as 1.57. Use it when other nodes hold back "
+     "versions that were signed with a clock that was ahead; fedcat status on the feed's own node "
+     "shows the version",
      FC_TEXT(spent)},
     FC_GOVERNANCE_OPTIONS,
-    FC_ARGUMENT(path, "which application?"),
+    FC_ARGUMENT(path, "missing argument: the application file"),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->terms.days == 0)
-        argp_error(state, "\"0\" days: from 1 to %d", FC_ADMISSION_DAYS_MAX);
+        argp_error(state, "the validity must be from 1 to %d days", FC_ADMISSION_DAYS_MAX);
     if (input->spent && fc_governance_version(input->spent, &input->terms.spent) != FC_OK)
-        argp_error(state, "--restart-after %s: a version looks like 1.57", input->spent);
+        argp_error(state, "invalid --restart-after %s: expected a version such as 1.57",
+                   input->spent);
 }
 
 /* The application as it is where there is one, else a few lines of each. */
@@ -81,7 +83,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     for (size_t i = 0; i < file.count; i++)
         count += file.records[i].type == FC_RECORD_APPLICATION;
     if (count == 0) {
-        fc_cli_warn(cli, "%s holds no application; fedcat apply writes one", input.path);
+        fc_cli_warn(cli, "%s contains no application; create one with fedcat apply", input.path);
         status = FC_EXIT_USAGE;
     } else {
         show(cli, &file, count);
@@ -99,10 +101,10 @@ const struct fc_command fc_command_admit = {
     .family = "governance",
     .args = "APPLICATION",
     .summary = "Turn an application into a certificate",
-    .help = "Shows the application first, or a few lines of each where the file has several. As "
-            "many governors as the charter asks for sign the "
-            "certificate, one after the other, with fedcat cosign. Admitting a participant again "
-            "renews its certificate, and lifts a revocation.",
+    .help = "Shows the application first, or a summary of each if the file contains several. "
+            "Governors then sign the certificate in turn with fedcat cosign until it has the "
+            "signatures that the charter requires. Admitting a participant again renews its "
+            "certificate and lifts a revocation.",
     .example = "fedcat admit nimbus.fcr --records charter.fcr --key keys/governor-alice.key "
                "-o nimbus-certificate.fcr",
     .options = options,

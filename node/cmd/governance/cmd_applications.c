@@ -19,9 +19,10 @@ struct input {
 #define NOT_GIVEN UINT64_MAX
 
 static const struct fc_option options[] = {
-    {"out", 'o', "FILE", "Where save writes it (default: standard output)", FC_TEXT(out)},
-    {"all", 0, NULL, "drop all that wait", FC_FLAG(all)},
-    {"older-than", 0, "TIME", "drop those that came before: 7d, 12h", FC_DURATION(older_ms)},
+    {"out", 'o', "FILE", "save: output file (default: standard output)", FC_TEXT(out)},
+    {"all", 0, NULL, "drop: all pending applications", FC_FLAG(all)},
+    {"older-than", 0, "TIME", "drop: applications older than this, such as 7d or 12h",
+     FC_DURATION(older_ms)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENTS(which, count, NULL),
     {0}};
@@ -30,20 +31,19 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     const char *verb = input->verb = input->verb ? input->verb : "list";
-    if (!fc_cli_is_one_of(verb, (const char *const[]){"list", "save", "drop", NULL})) {
-        argp_error(state, "list, save ID, or drop ID...");
-    }
+    fc_cli_check_subcommand(state, verb, (const char *const[]){"list", "save", "drop", NULL});
     bool dropping = strcmp(verb, "drop") == 0, saving = strcmp(verb, "save") == 0;
     bool by_age = input->older_ms != NOT_GIVEN;
     int ways = (input->count > 0) + input->all + by_age;
     if (!dropping && (input->all || by_age)) {
-        argp_error(state, "--all and --older-than go with drop");
+        argp_error(state, "--all and --older-than are only valid with drop");
     }
     if (dropping && ways != 1) {
-        argp_error(state, "drop takes ids, or their first digits, or --all, or --older-than TIME");
+        argp_error(state,
+                   "drop requires exactly one of: ids or id prefixes, --all, --older-than TIME");
     }
     if (!dropping && input->count != saving) {
-        argp_error(state, "save takes one id, or its first digits; list takes none");
+        argp_error(state, "save requires one id or id prefix; list takes no argument");
     }
 }
 
@@ -70,10 +70,10 @@ static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *which)
 {
     switch ((int)err) {
     case FC_E_ARG:
-        fc_cli_warn(cli, "%s: no id of one application; fedcat applications lists them", which);
+        fc_cli_warn(cli, "%s: invalid or ambiguous application id; see fedcat applications", which);
         return FC_EXIT_USAGE;
     case FC_E_MISSING:
-        fc_cli_warn(cli, "%s: no application of this id waits here", which);
+        fc_cli_warn(cli, "%s: no pending application has this id", which);
         return FC_EXIT_MISSING;
     }
     return fc_cli_fail(cli, err, "%s", which ? which : "applications");
@@ -137,10 +137,10 @@ const struct fc_command fc_command_applications = {
     .name = "applications",
     .family = "governance",
     .args = "[list | save ID | drop ID... | drop --all | drop --older-than TIME]",
-    .summary = "List, take and drop requests for admission that came over HTTP",
-    .help = "They wait in applications/ for 30 days, 256 at most; then the oldest makes room, once "
-            "it has waited for a day. A governor saves one, looks at it (fedcat show), signs it "
-            "(fedcat admit) or drops it.",
+    .summary = "List, save and drop applications received over HTTP",
+    .help = "Up to 256 applications are kept in applications/ for 30 days. When it is full, a new "
+            "one replaces the oldest, provided that is at least a day old. A governor saves an "
+            "application, inspects it (fedcat show), and then signs it (fedcat admit) or drops it.",
     .example = "fedcat applications save 3fa9 -o acme.app",
     .options = options,
     .check = check,

@@ -16,29 +16,29 @@ struct input {
 
 static const struct fc_option options[] = {
     {"name", 'n', "LEGAL NAME", "The participant's legal name", FC_TEXT(name)},
-    {"country", 0, "CC", "Its country, two capital letters", FC_TEXT(country)},
-    {"url", 0, "DID|URL", "Where it says who it is", FC_TEXT(url)},
-    {"keys", 'k', "NAME", "Which feed and recovery keys in keys/ (default: operator)",
+    {"country", 0, "CC", "Its country code, two capital letters", FC_TEXT(country)},
+    {"url", 0, "DID|URL", "Its website or DID", FC_TEXT(url)},
+    {"keys", 'k', "NAME", "Name of the feed and recovery keys in keys/ (default: operator)",
      FC_TEXT(key_name)},
-    {"feed", 0, "FILE", "The feed key, when it is not in keys/", FC_TEXT(feed)},
-    {"recovery", 0, "FILE", "The recovery key, when it is not in keys/", FC_TEXT(recovery)},
-    {"endpoint", 'e', "tcp://HOST:PORT", "Where others reach its node (repeat; none: dials out)",
+    {"feed", 0, "FILE", "The feed key, if it is not in keys/", FC_TEXT(feed)},
+    {"recovery", 0, "FILE", "The recovery key, if it is not in keys/", FC_TEXT(recovery)},
+    {"endpoint", 'e', "tcp://HOST:PORT",
+     "Public endpoint of its node (may be repeated; default: outgoing connections only)",
      FC_TEXTS(endpoints, endpoint_count)},
     {"node-key", 0, "KEY|none", "Its first node's key (default: this node's)", FC_TEXT(node_key)},
     {"participant", 'p', "ID",
-     "Renew this participant, whose feed key was replaced (default: the one this node knows by "
-     "the recovery key)",
+     "Renew this participant, whose feed key was replaced (default: the participant that has this "
+     "recovery key)",
      FC_TEXT(participant)},
-    {"federation", 'f', "ID|FILE", "The federation: its id, or its first charter",
-     FC_TEXT(federation)},
-    {"out", 'o', "FILE", "Write the application there (default: application.fcr)", FC_TEXT(out)},
+    {"federation", 'f', "ID|FILE", "The federation's id or first charter", FC_TEXT(federation)},
+    {"out", 'o', "FILE", "Output file (default: application.fcr)", FC_TEXT(out)},
     {0}};
 
 static void check_options(struct argp_state *state)
 {
     struct input *input = state->input;
     if (!input->name || !input->country || !input->url)
-        argp_error(state, "--name, --country and --url are needed");
+        argp_error(state, "--name, --country and --url are required");
 }
 
 static enum fc_exit federation(struct fc_cli *cli, const char *text, struct fc_hash *id)
@@ -58,7 +58,8 @@ static enum fc_exit federation(struct fc_cli *cli, const char *text, struct fc_h
         if (record && fc_charter_parse(record, &charter) == FC_OK) {
             *id = charter.version == 1 ? record->hash : charter.federation;
         } else {
-            fc_cli_warn(cli, "%s holds no charter; --federation is an id or a charter file", text);
+            fc_cli_warn(cli, "%s contains no charter; --federation takes an id or a charter file",
+                        text);
             status = FC_EXIT_USAGE;
         }
         fc_record_file_finish(&file);
@@ -70,7 +71,8 @@ static enum fc_exit federation(struct fc_cli *cli, const char *text, struct fc_h
         if (first)
             *id = first->record.hash;
         else
-            status = fc_cli_fail(cli, FC_E_MISSING, "no charter here; give --federation");
+            status =
+                fc_cli_fail(cli, FC_E_MISSING, "this node has no charter; specify --federation");
     }
     fc_ledger_destroy(ledger);
     return status;
@@ -103,7 +105,7 @@ static enum fc_exit check(struct fc_cli *cli, const struct input *input,
     enum fc_exit status = fc_applicant_check(cli, applicant);
     if (status == FC_EXIT_OK && input->endpoint_count > 0 && input->node_key &&
         strcmp(input->node_key, "none") == 0) {
-        fc_cli_warn(cli, "an endpoint goes with a node: leave out --endpoint or --node-key none");
+        fc_cli_warn(cli, "--endpoint cannot be combined with --node-key none");
         status = FC_EXIT_USAGE;
     }
     return status;
@@ -139,7 +141,7 @@ static enum fc_exit make(struct fc_cli *cli, const struct input *input,
     struct fc_ledger *ledger = NULL;
     struct fc_hash renewed;
     if (input->participant && fc_cli_hash(input->participant, &renewed) != FC_OK) {
-        fc_cli_warn(cli, "\"%.80s\" is no participant's id: 64 hexadecimal digits",
+        fc_cli_warn(cli, "\"%.80s\" is not a participant id: expected 64 hexadecimal digits",
                     input->participant);
         return FC_EXIT_USAGE;
     }
@@ -189,7 +191,7 @@ const struct fc_command fc_command_apply = {
     .name = "apply",
     .family = "governance",
     .args = NULL,
-    .summary = "Ask to be admitted: write an application for the governors",
+    .summary = "Write an application for admission, to send to the governors",
     .help = "The file names the participant, its feed and recovery keys and its first node, and is "
             "signed by both keys. Nothing in it is secret.",
     .example = "fedcat apply --name \"Nimbus Cloud SAS\" --country FR --url "

@@ -20,12 +20,13 @@ struct input {
 
 static const struct fc_option options[] = {
     {"name", 'n', "NAME", "rotate: a new name for the federation", FC_TEXT(name)},
-    {"add", 0, "NAME,COUNTRY,KEY", "rotate: a governor who joins (repeat)",
+    {"add", 0, "NAME,COUNTRY,KEY", "rotate: add a governor (may be repeated)",
      FC_TEXTS(add, add_count)},
-    {"drop", 0, "NAME|KEY", "rotate: a governor who leaves (repeat)", FC_TEXTS(drop, drop_count)},
-    {"quorum", 0, "N", "rotate: signatures for the charter after",
+    {"drop", 0, "NAME|KEY", "rotate: remove a governor (may be repeated)",
+     FC_TEXTS(drop, drop_count)},
+    {"quorum", 0, "N", "rotate: signatures required for the following charter",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
-    {"admit", 0, "N", "rotate: signatures to admit, revoke and take down",
+    {"admit", 0, "N", "rotate: signatures required to admit, revoke and take down",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(verb, NULL),
@@ -35,14 +36,14 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (!input->verb)
-        argp_error(state, "say sign, show, rotate or pin");
+    fc_cli_check_subcommand(state, input->verb,
+                            (const char *const[]){"sign", "show", "rotate", "pin", NULL});
     if (input->target && strcmp(input->verb, "rotate") == 0)
-        argp_error(state, "charter rotate starts from the charter in force here; --records "
-                          "FILE names another one");
+        argp_error(state, "charter rotate takes no argument: it starts from this node's current "
+                          "charter, or from the one in --records FILE");
     if (!input->target && (strcmp(input->verb, "sign") == 0 || strcmp(input->verb, "pin") == 0))
-        argp_error(state, "charter %s needs a %s", input->verb,
-                   strcmp(input->verb, "pin") == 0 ? "charter's hash" : "file");
+        argp_error(state, "missing argument: charter %s requires a %s", input->verb,
+                   strcmp(input->verb, "pin") == 0 ? "hash" : "file");
 }
 
 static enum fc_exit show_record(struct fc_cli *cli, const struct fc_record *record,
@@ -68,7 +69,7 @@ static enum fc_exit show_file(struct fc_cli *cli, const struct input *input, con
     const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_CHARTER);
     enum fc_exit status = FC_EXIT_USAGE;
     if (!record || fc_record_check_body(record) != FC_OK) {
-        fc_cli_warn(cli, "%s holds no charter", path);
+        fc_cli_warn(cli, "%s contains no charter", path);
     } else {
         fc_governance_try(cli, input->common.records, &ledger);
         status = show_record(cli, record, ledger);
@@ -93,14 +94,15 @@ static enum fc_exit show(struct fc_cli *cli, const struct input *input)
     if (held) {
         status = show_record(cli, &held->record, ledger);
     } else {
-        fc_cli_warn(cli, "no charter is in force here yet: its governors sign it with fedcat "
-                         "charter sign, or it comes from the first peer");
+        fc_cli_warn(cli, "no charter is in force on this node yet: have the governors sign it with "
+                         "fedcat charter sign, or wait for the first peer to send it");
         status = FC_EXIT_MISSING;
     }
     if (disputed)
-        fc_cli_warn(cli, "governance is halted: two rival charters follow this one; compare them "
-                         "(fedcat log --type charter --full) and settle it here with: fedcat "
-                         "charter pin HASH");
+        fc_cli_warn(
+            cli,
+            "governance is halted: two rival charters follow this one; compare them (fedcat log "
+            "--type charter --full) and choose one for this node with fedcat charter pin HASH");
     fc_ledger_destroy(ledger);
     return status;
 }
@@ -155,8 +157,8 @@ static enum fc_exit change_governors(struct fc_cli *cli, struct input *input,
     }
     if (left != input->drop_count) {
         fc_cli_warn(cli,
-                    "--drop names %u, and %u governors in the charter go by that: see fedcat "
-                    "charter show, or give the key",
+                    "--drop was given %u times but matches %u governors in the charter: check "
+                    "fedcat charter show, or specify the key",
                     input->drop_count, left);
         return FC_EXIT_USAGE;
     }
@@ -189,8 +191,8 @@ static void warn_if_apart(struct fc_cli *cli, const struct fc_ledger *ledger)
     bool apart = fc_client_status(client, &status) == FC_OK && status.running &&
                  status.core.in_sync_with == 0 && fc_ledger_node_count(ledger) != 1;
     if (apart)
-        fc_cli_warn(cli, "this node is in sync with no other: participants who are known to others "
-                         "alone will not be in the next charter (fedcat status)");
+        fc_cli_warn(cli, "this node is not in sync with any peer: participants that only other "
+                         "nodes know will be missing from the next charter (see fedcat status)");
     fc_client_close(client);
 }
 
@@ -204,7 +206,7 @@ static enum fc_exit rotate(struct fc_cli *cli, struct input *input)
     const struct fc_held *held = fc_governance_charter(cli, ledger, &status);
     struct fc_charter *next = malloc(sizeof *next);
     if (held && !next)
-        status = fc_cli_fail(cli, FC_E_NOMEM, "the next charter");
+        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot create the next charter");
     if (status != FC_EXIT_OK)
         goto out;
     if (!input->common.records)
@@ -236,7 +238,7 @@ static enum fc_exit rotate(struct fc_cli *cli, struct input *input)
         goto out;
     }
     status = err != FC_OK
-                 ? fc_cli_fail(cli, err, "the next charter")
+                 ? fc_cli_fail(cli, err, "cannot create the next charter")
                  : fc_governance_issue(cli, &input->common, ledger, FC_RECORD_CHARTER,
                                        fc_buf_span(&body), fc_buf_span(&carry), "charter-next.fcr");
 out:
@@ -251,7 +253,8 @@ static enum fc_exit pin(struct fc_cli *cli, const struct input *input)
 {
     struct fc_hash hash;
     if (fc_cli_hash(input->target, &hash) != FC_OK) {
-        fc_cli_warn(cli, "\"%s\" is no charter's hash: 64 hexadecimal digits", input->target);
+        fc_cli_warn(cli, "\"%s\" is not a charter hash: expected 64 hexadecimal digits",
+                    input->target);
         return FC_EXIT_USAGE;
     }
     struct fc_client *client = NULL;
@@ -263,8 +266,8 @@ static enum fc_exit pin(struct fc_cli *cli, const struct input *input)
     fc_message_put_hash(&arguments, &hash);
     enum fc_err err = fc_client_call(client, FC_VERB_PIN, &arguments, NULL);
     if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "no charter of that hash is held here; fedcat log --type charter --full "
-                         "shows those that are");
+        fc_cli_warn(cli, "this node has no charter with that hash; list its charters with fedcat "
+                         "log --type charter --full");
         status = FC_EXIT_MISSING;
     } else if (err != FC_OK) {
         status = fc_client_fail(cli, client, err, input->target);
@@ -275,7 +278,7 @@ static enum fc_exit pin(struct fc_cli *cli, const struct input *input)
         fc_json_end(json);
         status = fc_cli_print_json(cli, json);
     } else {
-        fc_cli_note(cli, "pinned here; every operator decides this for their own node");
+        fc_cli_note(cli, "pinned on this node only; every operator must choose for their own node");
     }
     fc_client_close(client);
     return status;
@@ -293,20 +296,17 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return show(cli, &input);
     if (strcmp(input.verb, "rotate") == 0)
         return rotate(cli, &input);
-    if (strcmp(input.verb, "pin") == 0)
-        return pin(cli, &input);
-    fc_cli_warn(cli, "\"%s\": say sign, show, rotate or pin", input.verb);
-    return FC_EXIT_USAGE;
+    return pin(cli, &input);
 }
 
 const struct fc_command fc_command_charter = {
     .name = "charter",
     .family = "governance",
     .args = "sign FILE | show [FILE] | rotate | pin HASH",
-    .summary = "Sign, show and replace the charter; settle rival ones",
-    .help = "rotate writes the next charter together with the list of what it carries over; it "
-            "needs a quorum of the old governors and of the new. pin settles, for this node, which "
-            "of two rival charters counts.",
+    .summary = "Sign, show and replace the charter; resolve rival charters",
+    .help = "rotate writes the next charter and the list of records that it carries over; it needs "
+            "a quorum of both the old and the new governors. pin chooses which of two rival "
+            "charters this node follows.",
     .example = "fedcat charter rotate --add Dora,ES,keys/dora.key --drop Bruno --key alice "
                "-o charter-2.fcr",
     .options = options,

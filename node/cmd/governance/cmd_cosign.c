@@ -7,7 +7,7 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    FC_GOVERNANCE_OPTIONS, FC_ARGUMENT(path, "which file?"), {0}};
+    FC_GOVERNANCE_OPTIONS, FC_ARGUMENT(path, "missing argument: the file to sign"), {0}};
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
@@ -21,8 +21,8 @@ const struct fc_command fc_command_cosign = {
     .family = "governance",
     .args = "FILE",
     .summary = "Add a governor's signature to a charter, certificate, revocation or takedown",
-    .help = "Shows what the file says, signs it and writes it back (or to --out). Pass the file "
-            "on until it has enough signatures, then: fedcat submit FILE.",
+    .help = "Shows the file's records, signs them and writes the file back (or to --out). Pass the "
+            "file on until it has enough signatures, then run fedcat submit FILE.",
     .example = "fedcat cosign nimbus.fcr --key keys/governor-bruno.key",
     .options = options,
     .run = run,

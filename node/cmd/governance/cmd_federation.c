@@ -15,22 +15,23 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"name", 'n', "NAME", "What the federation is called", FC_TEXT(name)},
+    {"name", 'n', "NAME", "Name of the federation", FC_TEXT(name)},
     {"governor", 'g', "NAME,COUNTRY,KEY",
-     "A governor: KEY is 64 hexadecimal digits or a key file (repeat)",
+     "A governor; KEY is 64 hexadecimal digits or a key file (may be repeated)",
      FC_TEXTS(governors, governor_count)},
-    {"quorum", 0, "N", "Signatures for the next charter (default: more than half)",
+    {"quorum", 0, "N", "Signatures required for the next charter (default: more than half)",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
-    {"admit", 0, "N", "Signatures to admit, revoke and take down (default: the quorum)",
+    {"admit", 0, "N", "Signatures required to admit, revoke and take down (default: the quorum)",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
-    {"heartbeat", 0, "TIME", "How often a quiet feed is signed anew (default 6h)",
+    {"heartbeat", 0, "TIME", "How often an idle feed is re-signed (default: 6h)",
      FC_DURATION(heartbeat_ms)},
-    {"quota-entries", 0, "N", "Entries of a participant (default 2500000)",
+    {"quota-entries", 0, "N", "Maximum entries per participant (default: 2500000)",
      FC_NUMBER(entries, FC_NUMBER_MAX)},
-    {"quota-bytes", 0, "N", "Bytes of a participant's contents (default 16 GiB)",
+    {"quota-bytes", 0, "N", "Maximum bytes of content per participant (default: 16 GiB)",
      FC_SIZE(bytes, FC_NUMBER_MAX)},
-    {"quota-ops", 0, "N", "Operations in one delta (default 8192)", FC_NUMBER(ops, FC_OPS_MAX)},
-    {"quota-nodes", 0, "N", "Nodes of an operator (default 8)", FC_NUMBER(nodes, 1000)},
+    {"quota-ops", 0, "N", "Maximum operations per delta (default: 8192)",
+     FC_NUMBER(ops, FC_OPS_MAX)},
+    {"quota-nodes", 0, "N", "Maximum nodes per operator (default: 8)", FC_NUMBER(nodes, 1000)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(verb, NULL),
     {0}};
@@ -38,10 +39,9 @@ static const struct fc_option options[] = {
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (!input->verb || strcmp(input->verb, "new") != 0)
-        argp_error(state, "say: federation new");
+    fc_cli_check_subcommand(state, input->verb, (const char *const[]){"new", NULL});
     if (!input->name || input->governor_count == 0)
-        argp_error(state, "--name and at least one --governor are needed");
+        argp_error(state, "--name and at least one --governor are required");
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -78,8 +78,9 @@ const struct fc_command fc_command_federation = {
     .family = "governance",
     .args = "new",
     .summary = "Found a federation: write its first charter",
-    .help = "Governors sign the file one after the other with \"fedcat charter sign\". The hash of "
-            "the first charter is the federation's id: whoever knows it can check everything.",
+    .help = "Governors sign the file in turn with \"fedcat charter sign\". The hash of the first "
+            "charter is the federation's id, which is all that anyone needs to verify the "
+            "federation's data.",
     .example =
         "fedcat federation new --name \"Example Data Space\" --governor Alice,FR,keys/alice.key "
         "--governor Bruno,IT,keys/bruno.key --governor Carla,DE,keys/carla.key -o charter.fcr",

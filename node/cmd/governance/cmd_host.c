@@ -15,9 +15,10 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"out", 'o', "FILE", "Write the applications there (default: applications.fcr)", FC_TEXT(out)},
-    {"seal", 's', NULL, "Seal the new recovery keys, all under one passphrase", FC_FLAG(sealed)},
-    FC_ARGUMENT(path, "which table?"),
+    {"out", 'o', "FILE", "Output file for the applications (default: applications.fcr)",
+     FC_TEXT(out)},
+    {"seal", 's', NULL, "Protect all new recovery keys with one passphrase", FC_FLAG(sealed)},
+    FC_ARGUMENT(path, "missing argument: the CSV file of participants"),
     {0}};
 
 /* -- keys -------------------------------------------------------------------------------------- */
@@ -138,7 +139,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct input *input,
     fc_json_end(json);
     if (cli->json)
         return fc_cli_print_json(cli, json);
-    printf("%zu apply, %zu take part already\n", applied, list->count - applied);
+    printf("%zu applying, %zu already admitted\n", applied, list->count - applied);
     if (applied > 0)
         printf("Wrote %s: governors sign it with\n  fedcat review %s\n", input->out, input->out);
     return FC_EXIT_OK;
@@ -193,11 +194,12 @@ const struct fc_command fc_command_host = {
     .name = "host",
     .family = "governance",
     .args = "TABLE",
-    .summary = "Host many participants on this node, from a table",
-    .help = "TABLE is a CSV file as spreadsheets save it, with the columns name, country and url: "
-            "one participant a row. Each gets a feed key and a recovery key here, and applies; "
-            "governors sign all of it at once with fedcat review. A fault in one row is told, and "
-            "nothing is made. Given again, the command adds what is new.",
+    .summary = "Host many participants on this node, from a CSV file",
+    .help =
+        "TABLE is a CSV file, as saved by a spreadsheet, with the columns name, country and url "
+        "and one participant per row. Each participant gets a feed key, a recovery key and an "
+        "application; governors sign them all at once with fedcat review. If any row has an error, "
+        "it is reported and nothing is created. Running the command again adds the new rows.",
     .example = "fedcat host participants.csv && fedcat review applications.fcr",
     .options = options,
     .run = run,

@@ -14,10 +14,10 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"type", 0, "TYPE", "Only charters, certificates, revocations...: one type's name",
-     FC_TEXT(type)},
-    {"heads", 0, NULL, "Feeds' heads as well", FC_FLAG(heads)},
-    {"full", 0, NULL, "All that each record says", FC_FLAG(full)},
+    {"type", 0, "TYPE",
+     "Show only records of this type, such as charter, certificate or revocation", FC_TEXT(type)},
+    {"heads", 0, NULL, "Include feed heads", FC_FLAG(heads)},
+    {"full", 0, NULL, "Show all fields of each record", FC_FLAG(full)},
     {0}};
 
 static void check(struct argp_state *state)
@@ -29,7 +29,7 @@ static void check(struct argp_state *state)
             strcmp(fc_record_type_name((enum fc_record_type)type), name) == 0)
             return;
     if (name)
-        argp_error(state, "\"%s\" is no type of record", name);
+        argp_error(state, "unknown record type \"%s\"", name);
 }
 
 struct walk {
@@ -103,7 +103,7 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
         }
         enum fc_err err = fc_client_records(client, each, &walk);
         if (err != FC_OK) {
-            status = fc_client_fail(cli, client, err, "this node's records");
+            status = fc_client_fail(cli, client, err, "cannot read this node's records");
             fc_json_destroy(walk.json);
         } else if (walk.json) {
             fc_json_end(walk.json);
@@ -124,9 +124,9 @@ const struct fc_command fc_command_log = {
     .name = "log",
     .family = "governance",
     .args = NULL,
-    .summary = "Who signed what: charters, certificates, revocations and the rest",
-    .help = "In the order the records arrived at this node. The date is the one the record itself "
-            "carries, where it carries one.",
+    .summary = "List charters, certificates and other records, and who signed them",
+    .help = "Records are listed in the order in which this node received them. The date shown is "
+            "the record's own, if it has one.",
     .example = "fedcat log --type certificate --full",
     .options = options,
     .check = check,

@@ -18,9 +18,9 @@ struct input {
 
 static const struct fc_option options[] = {
     {"endpoint", 'e', "tcp://HOST:PORT",
-     "Where others reach the node that is added (repeat; none: it only dials out)",
+     "Public endpoint of the added node (may be repeated; default: outgoing connections only)",
      FC_TEXTS(endpoints, endpoint_count)},
-    {"region", 0, "TEXT", "Where that node stands: DE, eu-central...", FC_TEXT(region)},
+    {"region", 0, "TEXT", "The added node's location, such as DE or eu-central", FC_TEXT(region)},
     {"as", 0, "NAME", "Sign with keys/feed-NAME.key (default: the node's operator)", FC_TEXT(as)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(which, NULL),
@@ -31,14 +31,14 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     input->verb = input->verb ? input->verb : "list";
     bool lists = strcmp(input->verb, "list") == 0, adds = strcmp(input->verb, "add") == 0;
-    if (!fc_cli_is_one_of(input->verb, (const char *const[]){"list", "add", "drop", NULL}) ||
-        lists != !input->which)
-        argp_error(state, "list, add NODE-KEY, or drop NODE-KEY");
+    fc_cli_check_subcommand(state, input->verb, (const char *const[]){"list", "add", "drop", NULL});
+    if (lists != !input->which)
+        argp_error(state, "add and drop require a NODE-KEY; list takes no argument");
     if (!adds && (input->endpoint_count > 0 || input->region))
-        argp_error(state, "--endpoint and --region go with add");
+        argp_error(state, "--endpoint and --region are only valid with add");
     for (uint32_t i = 0; i < input->endpoint_count; i++)
         if (!fc_endpoint_valid(fc_span_str(input->endpoints[i])))
-            argp_error(state, "\"%s\" is no endpoint; one looks like tcp://node.example:7400",
+            argp_error(state, "invalid endpoint \"%s\"; example: tcp://node.example:7400",
                        input->endpoints[i]);
 }
 
@@ -72,7 +72,9 @@ static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *le
         if (fc_key_eq(&out->certificate->certificate.feed_key, &key.public_key) && !out->revocation)
             return FC_EXIT_OK;
     }
-    fc_cli_warn(cli, "%s: no participant has this feed key: run this where the operator's is",
+    fc_cli_warn(cli,
+                "%s: no participant has this feed key: run this command on the node with the "
+                "operator's key",
                 path);
     return FC_EXIT_REFUSED;
 }
@@ -120,7 +122,7 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
                (const char *)node.region.data);
         for (uint32_t j = 0; j < node.endpoint_count; j++)
             printf("  %.*s", (int)node.endpoints[j].len, (const char *)node.endpoints[j].data);
-        puts(node.endpoint_count > 0 ? "" : "  dials out only");
+        puts(node.endpoint_count > 0 ? "" : "  outgoing only");
     }
     return FC_EXIT_OK;
 }
@@ -142,7 +144,7 @@ static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const cha
     if (err == FC_OK)
         err = fc_client_submit_record(client, fc_buf_span(&record), &hash);
     if (err != FC_OK)
-        status = fc_client_fail(cli, client, err, "the node's descriptor");
+        status = fc_client_fail(cli, client, err, "cannot submit the node's descriptor");
     fc_keyfile_wipe(&key);
     fc_buf_finish(&body);
     fc_buf_finish(&record);
@@ -173,7 +175,8 @@ static enum fc_exit number(struct fc_cli *cli, struct fc_client *client,
     struct looking looking = {.next = descriptor};
     enum fc_err err = fc_client_records(client, look, &looking);
     descriptor->seq = looking.seq + 1;
-    return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "this node's records");
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_client_fail(cli, client, err, "cannot read this node's records");
 }
 
 /* Beyond what the certificate allows, another node would lose its place. */
@@ -184,8 +187,8 @@ static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledge
     if (fc_ledger_participant_node_count(ledger, &owner->id) < most)
         return FC_EXIT_OK;
     fc_cli_warn(cli,
-                "the certificate allows %u nodes, and there are as many: drop one, or ask the "
-                "governors for more (fedcat admit --quota-nodes)",
+                "the certificate's limit of %u nodes is reached: drop one, or ask the governors "
+                "for more (fedcat admit --quota-nodes)",
                 most);
     return FC_EXIT_REFUSED;
 }
@@ -205,7 +208,8 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
     };
     if (fc_cli_key(input->which, &descriptor.node_key) != FC_OK) {
         fc_cli_warn(cli,
-                    "\"%.80s\" is no node's key: the 64 digits that fedcat key list shows there",
+                    "\"%.80s\" is not a node key: expected the 64 digits that fedcat key list "
+                    "shows on that node",
                     input->which);
         return FC_EXIT_USAGE;
     }
@@ -217,7 +221,8 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         return FC_EXIT_REFUSED;
     }
     if (!known && descriptor.retired) {
-        fc_cli_warn(cli, "%.16s... is no node of this operator (fedcat node)", input->which);
+        fc_cli_warn(cli, "%.16s... is not one of this operator's nodes (see fedcat node)",
+                    input->which);
         return FC_EXIT_MISSING;
     }
     enum fc_exit status = known ? FC_EXIT_OK : check_room(cli, ledger, owner);
@@ -227,8 +232,9 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         status = sign(cli, client, path, &descriptor);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli,
-                    descriptor.retired ? "%.16s... is no node of %.*s any more"
-                                       : "%.16s... is a node of %.*s: every member's lets it in",
+                    descriptor.retired
+                        ? "%.16s... is no longer a node of %.*s"
+                        : "%.16s... is now a node of %.*s: all member nodes will accept it",
                     input->which, (int)owner->certificate->certificate.name.len,
                     (const char *)owner->certificate->certificate.name.data);
     return status;
@@ -264,10 +270,9 @@ const struct fc_command fc_command_node = {
     .name = "node",
     .family = "life",
     .args = "[list | add NODE-KEY | drop NODE-KEY]",
-    .summary = "List, add and drop the nodes of this operator",
-    .help =
-        "A second node is made with fedcat init and fedcat join FILE, and added here, where the "
-        "operator's feed key is. Add it again when its address changes.",
+    .summary = "List, add and drop this operator's nodes",
+    .help = "Create a second node with fedcat init and fedcat join FILE, then add it on the node "
+            "that has the operator's feed key. Add it again when its endpoint changes.",
     .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",
     .options = options,
     .check = check,

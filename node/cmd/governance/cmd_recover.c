@@ -20,10 +20,10 @@ static const struct fc_option options[] = {
     {"recovery", 0, "KEY", "The recovery key: a file, or a name in keys/", FC_TEXT(recovery)},
     {"name", 'n', "NAME",
      "Name of the new feed key in keys/ (default: that of the key it replaces)", FC_TEXT(name)},
-    {"feed", 0, "FILE", "Take this feed key instead of making one", FC_TEXT(feed)},
-    {"seal", 's', NULL, "Seal the new feed key under a passphrase", FC_FLAG(seal)},
-    {"out", 'o', "FILE", "Write the certificate there as well", FC_TEXT(out)},
-    FC_ARGUMENT(participant, "which participant?"),
+    {"feed", 0, "FILE", "Use this feed key instead of creating one", FC_TEXT(feed)},
+    {"seal", 's', NULL, "Protect the new feed key with a passphrase", FC_FLAG(seal)},
+    {"out", 'o', "FILE", "Also write the certificate to this file", FC_TEXT(out)},
+    FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
     {0}};
 
 /* Whether a new key may go by that name: it is free, or what lies there is the key that is
@@ -73,12 +73,12 @@ static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
         return FC_EXIT_OK;
     if (input->name)
         fc_cli_warn(cli,
-                    "keys/feed-%s.key is not the key to replace; say with --name what to call "
-                    "the new one",
+                    "keys/feed-%s.key is not the key being replaced; choose a name for the new key "
+                    "with --name",
                     input->name);
     else
-        fc_cli_warn(cli,
-                    "the key to replace is not here; say with --name what to call the new one");
+        fc_cli_warn(cli, "the key being replaced is not on this node; choose a name for the new "
+                         "key with --name");
     return FC_EXIT_USAGE;
 }
 
@@ -101,8 +101,7 @@ static enum fc_exit given_feed_key(struct fc_cli *cli, const char *path, struct 
     }
     if (fc_key_eq(&file.public_key, key)) {
         fc_cli_warn(cli,
-                    "%s is the key the feed has now; a new one takes its place (fedcat key "
-                    "new feed)",
+                    "%s is the feed's current key; recovery needs a new one (fedcat key new feed)",
                     path);
         return FC_EXIT_USAGE;
     }
@@ -198,7 +197,7 @@ static enum fc_exit issue(struct fc_cli *cli, const struct input *input,
     if (err == FC_OK && input->out)
         err = fc_file_write(input->out, fc_buf_span(&record), 0644, false);
     if (err != FC_OK)
-        status = fc_cli_fail(cli, err, "the recovery certificate");
+        status = fc_cli_fail(cli, err, "cannot create the recovery certificate");
     if (status == FC_EXIT_OK)
         status = fc_governance_submit(cli, fc_buf_span(&record), NULL);
     struct fc_record parsed;
@@ -225,7 +224,8 @@ static enum fc_exit follow(struct fc_cli *cli, fc_version held, struct fc_certif
         return status;
     enum fc_err err = fc_certificate_recover(ledger, held, certificate);
     fc_ledger_destroy(ledger);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "no incarnation is left for the feed");
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_cli_fail(cli, err, "the feed has used up its incarnations");
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -291,9 +291,9 @@ const struct fc_command fc_command_recover = {
     .family = "governance",
     .args = "PARTICIPANT",
     .summary = "Open a new incarnation of a feed with the recovery key",
-    .help = "For a feed key that was lost, stolen, restored without its counter, or signed twice. "
-            "The new key takes the old one's place in keys/; entries stay, and the next publish "
-            "signs them with it.",
+    .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
+            "signed two heads with the same version. The new key replaces the old one in keys/. "
+            "Entries are kept, and the next publish signs them with the new key.",
     .example = "fedcat recover \"Nimbus Cloud SAS\" --recovery operator",
     .options = options,
     .run = run,

@@ -25,20 +25,22 @@ struct input {
 
 static const struct fc_option options[] = {
     {"key", 'k', "KEY",
-     "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor's key "
-     "that is there)",
+     "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor key "
+     "in keys/)",
      FC_TEXTS(keys, key_count)},
-    {"yes", 'y', NULL, "Sign all, without a question", FC_FLAG(yes)},
-    {"only", 0, "ID", "Sign this one, by the first digits of its id (repeat)",
+    {"yes", 'y', NULL, "Sign everything without prompting", FC_FLAG(yes)},
+    {"only", 0, "ID", "Sign only the item with this id prefix (may be repeated)",
      FC_TEXTS(only, only_count)},
-    {"records", 0, "FILE", "Judge by the records in FILE (charters first) instead of this node's",
+    {"records", 0, "FILE",
+     "Validate against the records in FILE (charters first) instead of this node's",
      FC_TEXT(records)},
     {"out", 'o', "FILE",
-     "Where what still lacks signatures goes (default: to-sign.fcr in the node's directory)",
+     "Output file for records that need more signatures (default: to-sign.fcr in the node's "
+     "directory)",
      FC_TEXT(out)},
     {"send", 's', "URL",
-     "Hand what still lacks signatures to the node of this address, where other governors find it "
-     "with fedcat review (repeat)",
+     "Send records that need more signatures to the node at this URL, where other governors find "
+     "them with fedcat review (may be repeated)",
      FC_TEXTS(members, member_count)},
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
@@ -47,7 +49,7 @@ static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->records && (!input->out || input->path_count == 0))
-        argp_error(state, "--records goes with FILE and --out: no node is asked then");
+        argp_error(state, "--records requires FILE and --out, because no node is consulted");
 }
 
 /* -- choosing ---------------------------------------------------------------------------------- */
@@ -55,7 +57,7 @@ static void check(struct argp_state *state)
 static void show(const struct fc_review *review, const struct fc_ledger *ledger)
 {
     char hex[65];
-    printf("%zu to look at\n", review->count);
+    printf("%zu to review\n", review->count);
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         fc_hex(item->id.b, 32, hex);
@@ -63,7 +65,7 @@ static void show(const struct fc_review *review, const struct fc_ledger *ledger)
         fc_summary_print(&item->parsed, ledger, stdout);
         if (item->tally.have > 0)
             printf("    signed by %u of %u%s\n", item->tally.have, item->tally.need,
-                   item->signed_here ? ", also by you" : "");
+                   item->signed_here ? ", including you" : "");
     }
     fflush(stdout);
 }
@@ -83,7 +85,7 @@ static enum fc_exit choose_ids(struct fc_cli *cli, const struct input *input,
         }
         if (found != 1) {
             fc_cli_warn(cli, "--only %.64s: %s; nothing was signed", input->only[i],
-                        found == 0 ? "nothing of that id waits" : "several begin so");
+                        found == 0 ? "no pending item has that id" : "the id prefix is ambiguous");
             return found == 0 ? FC_EXIT_MISSING : FC_EXIT_USAGE;
         }
     }
@@ -118,8 +120,8 @@ static bool choose_numbers(struct fc_review *review, const char *text)
 
 static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
 {
-    static const struct fc_question which = {"--yes", "\nSign which? all, none, or numbers as 1 3",
-                                             "none", NULL};
+    static const struct fc_question which = {
+        "--yes", "\nSign which? all, none, or numbers such as 1 3", "none", NULL};
     struct fc_ask ask;
     fc_ask_begin(&ask, cli);
     bool understood = !ask.terminal;
@@ -129,7 +131,7 @@ static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
         understood = text && choose_numbers(review, text);
     }
     if (!ask.terminal)
-        fc_cli_note(cli, "\nTo sign: --yes for all, or --only ID");
+        fc_cli_note(cli, "\nTo sign, use --yes for all items or --only ID");
     enum fc_exit status = ask.status;
     fc_ask_finish(&ask);
     return status;
@@ -223,16 +225,15 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
     if (cli->json)
         return status == FC_EXIT_OK ? report_json(cli, review, ledger, path, kept) : status;
     if (status == FC_EXIT_OK && complete > 0)
-        printf("%zu complete and handed in; this node passes them on\n", complete);
+        printf("%zu complete and submitted; this node will broadcast them\n", complete);
     if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
         return status;
     if (input->records)
-        printf("%zu in %s: send it back, for fedcat review with it\n", kept, path);
+        printf("%zu written to %s: send it back, to be passed to fedcat review\n", kept, path);
     else
-        printf(
-            "%zu need more signatures: send %s to another governor, for fedcat review with it, or "
-            "--send it to the node of one\n",
-            kept, path);
+        printf("%zu need more signatures: send %s to another governor to pass to fedcat review, or "
+               "use --send with a governor's node\n",
+               kept, path);
     return status;
 }
 
@@ -265,7 +266,7 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
                            const struct fc_own_keys *own, struct fc_review *review)
 {
     if (own->count == 0 && (input->yes || input->only_count > 0)) {
-        fc_cli_warn(cli, "no governor's key is here: name yours with --key");
+        fc_cli_warn(cli, "no governor key found: specify yours with --key");
         return FC_EXIT_USAGE;
     }
     if (input->only_count > 0)
@@ -275,7 +276,7 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
     else if (own->count > 0 && review->count > 0 && !cli->json)
         return ask_which(cli, review);
     else if (lacks_some(review) && !cli->json)
-        fc_cli_note(cli, "\nTo sign, name your governor's key with --key");
+        fc_cli_note(cli, "\nTo sign, specify your governor key with --key");
     return FC_EXIT_OK;
 }
 
@@ -335,14 +336,12 @@ const struct fc_command fc_command_review = {
     .name = "review",
     .family = "governance",
     .args = "[FILE...]",
-    .summary = "Look through what waits for a governor, and sign",
-    .help =
-        "Shows applications that came over HTTP, records that lack signatures and certificates "
-        "that end within 30 days, and signs all or those you choose. What is complete then is "
-        "handed in; the rest gathers in one file, to-sign.fcr, which another governor reviews, or "
-        "goes to the node of one with --send. "
-        "FILE adds what others wrote: applications, certificates, revocations, takedowns, "
-        "charters.",
+    .summary = "Review and sign pending applications and records",
+    .help = "Shows applications received over HTTP, records that lack signatures and certificates "
+            "that expire within 30 days, and signs all of them or those you choose. Records that "
+            "then have enough signatures are submitted. The rest are collected in to-sign.fcr for "
+            "another governor to review, or sent to a governor's node with --send. FILE adds "
+            "applications, certificates, revocations, takedowns or charters that someone sent you.",
     .example = "fedcat review --key alice.key",
     .options = options,
     .check = check,

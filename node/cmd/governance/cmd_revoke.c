@@ -16,21 +16,20 @@ struct input {
 static const struct fc_option options[] = {
     {"freeze", 0, NULL, "Keep the entries up to the last valid version (default)", FC_FLAG(freeze)},
     {"remove", 0, NULL, "Drop all of the feed's entries everywhere", FC_FLAG(remove)},
-    {"reason", 0, "TEXT", "Why, for everyone to read", FC_TEXT(reason)},
+    {"reason", 0, "TEXT", "The reason, which is public", FC_TEXT(reason)},
     {"last-valid", 0, "VERSION",
-     "Of a freeze: the last version that counts, as history shows it, such as 1.42 (default: the "
-     "one "
-     "held here)",
+     "With --freeze: the last valid version as fedcat history shows it, such as 1.42 (default: the "
+     "latest on this node)",
      FC_TEXT(last)},
     FC_GOVERNANCE_OPTIONS,
-    FC_ARGUMENT(participant, "which participant?"),
+    FC_ARGUMENT(participant, "missing argument: a participant's id, id prefix or name"),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->freeze && input->remove)
-        argp_error(state, "--freeze or --remove, not both");
+        argp_error(state, "--freeze and --remove are mutually exclusive");
 }
 
 /* The head of that version, as the node remembers it; zero: it does not. */
@@ -60,11 +59,11 @@ static enum fc_exit refuse_unheld(struct fc_cli *cli, const char *wanted, fc_ver
 {
     char version[FC_VERSION_TEXT_BYTES];
     if (newest == 0)
-        fc_cli_warn(cli, "--last-valid %s: this node holds no version of that feed", wanted);
+        fc_cli_warn(cli, "--last-valid %s: this node has no version of that feed", wanted);
     else
         fc_cli_warn(cli,
-                    "--last-valid %s: the newest version that this node holds is %s; name that or "
-                    "an older one (fedcat history), or leave --last-valid out",
+                    "--last-valid %s: the newest version on this node is %s; specify that or an "
+                    "older one (see fedcat history), or omit --last-valid",
                     wanted, fc_version_text(newest, version));
     return FC_EXIT_USAGE;
 }
@@ -76,13 +75,14 @@ static enum fc_exit last_valid(struct fc_cli *cli, const struct input *input,
     struct fc_client *client = NULL;
     struct fc_message_participant held;
     if (input->last && fc_governance_version(input->last, &revocation->last_valid) != FC_OK) {
-        fc_cli_warn(cli, "\"%s\" is no version: incarnation.number, as 1.42", input->last);
+        fc_cli_warn(cli, "invalid version \"%s\": expected INCARNATION.NUMBER, such as 1.42",
+                    input->last);
         return FC_EXIT_USAGE;
     }
     if (input->common.records && input->last)
         return FC_EXIT_OK;
     if (input->common.records) {
-        fc_cli_warn(cli, "--last-valid is needed where no node is asked");
+        fc_cli_warn(cli, "--last-valid is required with --records, because no node is consulted");
         return FC_EXIT_USAGE;
     }
     if (fc_client_open(cli, &client) != FC_OK)
@@ -187,7 +187,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         if (status == FC_EXIT_OK && !input.remove)
             err = fc_revocation_body(&revocation, &body);
         if (err != FC_OK)
-            status = fc_cli_fail(cli, err, "the revocation");
+            status = fc_cli_fail(cli, err, "cannot create the revocation");
         if (status == FC_EXIT_OK)
             status = fc_governance_issue(cli, &input.common, ledger, FC_RECORD_REVOCATION,
                                          fc_buf_span(&body), fc_span(NULL, 0), "revocation.fcr");
@@ -202,8 +202,8 @@ const struct fc_command fc_command_revoke = {
     .family = "governance",
     .args = "PARTICIPANT",
     .summary = "Freeze or remove a participant's feed",
-    .help = "Freezing keeps what was put up to the last valid version and hides what came later; "
-            "removing drops everything. Admitting the participant again lifts it.",
+    .help = "Freezing keeps the entries up to the last valid version and hides later ones; "
+            "removing drops them all. Admitting the participant again lifts the revocation.",
     .example = "fedcat revoke \"Nimbus Cloud SAS\" --freeze --reason \"key stolen\" "
                "--last-valid 1.42 --key alice -o revocation.fcr",
     .options = options,

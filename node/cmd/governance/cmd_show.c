@@ -11,8 +11,8 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"records", 0, "FILE", "Name signers by the charters in FILE", FC_TEXT(records)},
-    FC_ARGUMENT(path, "which file?"),
+    {"records", 0, "FILE", "Look up the signers' names in the charters in FILE", FC_TEXT(records)},
+    FC_ARGUMENT(path, "missing argument: the file to show"),
     {0}};
 
 /* A delta, prepared or signed, is no file of records. False when this is none. */
@@ -66,10 +66,10 @@ const struct fc_command fc_command_show = {
     .name = "show",
     .family = "governance",
     .args = "FILE",
-    .summary = "Show what a file of records or a delta says, and who signed it",
-    .help = "Applications, charters, certificates, revocations, takedowns: anything fedcat writes "
-            "for governors to pass on. Also a delta that fedcat prepare or fedcat sign wrote: "
-            "read it before you sign it.",
+    .summary = "Show the contents and signers of a record file or a delta",
+    .help = "Reads any file that fedcat writes for governors: applications, charters, "
+            "certificates, revocations and takedowns. Also reads deltas written by fedcat prepare "
+            "or fedcat sign, so that you can inspect one before signing it.",
     .example = "fedcat show nimbus-certificate.fcr",
     .options = options,
     .run = run,

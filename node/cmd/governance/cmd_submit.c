@@ -12,7 +12,8 @@ struct input {
     int count;
 };
 
-static const struct fc_option options[] = {FC_ARGUMENTS(paths, count, "which files?"), {0}};
+static const struct fc_option options[] = {
+    FC_ARGUMENTS(paths, count, "missing argument: the files to submit"), {0}};
 
 static enum fc_exit print_taken(struct fc_cli *cli, const char *path, const char *kind,
                                 const struct fc_record_file *file, const enum fc_submitted *became)
@@ -47,13 +48,13 @@ static enum fc_exit send_delta(struct fc_cli *cli, const char *path, const struc
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_client_call(client, FC_VERB_SUBMIT_DELTA, &arguments, NULL);
     if (err == FC_E_KNOWN)
-        fc_cli_note(cli, "%s: held already", path);
+        fc_cli_note(cli, "%s: already stored", path);
     else if (err != FC_OK)
         status = fc_client_fail(cli, client, err, path);
     else if (cli->json)
         status = print_taken(cli, path, "delta", NULL, NULL);
     else
-        fc_cli_note(cli, "%s: taken in", path);
+        fc_cli_note(cli, "%s: accepted", path);
     fc_client_close(client);
     return status;
 }
@@ -68,7 +69,8 @@ static enum fc_exit submit_delta(struct fc_cli *cli, const char *path, struct fc
     if (bundle.is_signed)
         status = send_delta(cli, path, &bundle);
     else
-        fc_cli_warn(cli, "%s is not signed yet: fedcat sign %s, where the key is", path, path);
+        fc_cli_warn(cli, "%s is not signed yet: run fedcat sign %s on the machine with the key",
+                    path, path);
     fc_bundle_finish(&bundle);
     return status;
 }
@@ -86,7 +88,7 @@ static enum fc_exit submit_all(struct fc_cli *cli, const char *path,
     for (size_t i = 0; i < file->count; i++) {
         held += became[i] != FC_SUBMITTED_NOT;
         if (became[i] == FC_SUBMITTED_NEW)
-            fc_cli_note(cli, "%s: taken in", fc_record_line(&file->records[i], line));
+            fc_cli_note(cli, "%s: accepted", fc_record_line(&file->records[i], line));
     }
     if (cli->json && held > 0) {
         enum fc_exit printed = print_taken(cli, path, "records", file, became);
@@ -105,7 +107,7 @@ static enum fc_exit submit_records(struct fc_cli *cli, const char *path, struct 
     if (err != FC_OK)
         status = fc_governance_unread(cli, err, path);
     else if (fc_record_file_last(&file, FC_RECORD_APPLICATION))
-        fc_cli_warn(cli, "%s is an application: it goes to a governor, who runs fedcat admit",
+        fc_cli_warn(cli, "%s is an application: send it to a governor, who runs fedcat admit",
                     path);
     else
         status = submit_all(cli, path, &file);
@@ -141,10 +143,9 @@ const struct fc_command fc_command_submit = {
     .name = "submit",
     .family = "governance",
     .args = "FILE...",
-    .summary = "Hand complete records or a signed delta to this node, which passes them on",
-    .help =
-        "Charters, certificates, revocations and takedowns with all the signatures they need, and "
-        "what fedcat sign wrote.",
+    .summary = "Submit signed records or a signed delta for this node to broadcast",
+    .help = "Accepts charters, certificates, revocations and takedowns that have all required "
+            "signatures, and deltas written by fedcat sign.",
     .example = "fedcat submit nimbus-certificate.fcr",
     .options = options,
     .run = run,

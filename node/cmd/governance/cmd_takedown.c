@@ -12,19 +12,19 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"local", 0, NULL, "On this node alone, without governors", FC_FLAG(local)},
-    {"lift", 0, NULL, "With --local: give the content back", FC_FLAG(lift)},
-    {"reason", 0, "TEXT", "Why, for everyone to read", FC_TEXT(reason)},
+    {"local", 0, NULL, "Take down on this node only, without governors", FC_FLAG(local)},
+    {"lift", 0, NULL, "With --local: undo the takedown", FC_FLAG(lift)},
+    {"reason", 0, "TEXT", "The reason, which is public", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(participant, NULL),
-    FC_ARGUMENT(key, "which participant's entry? PARTICIPANT KEY"),
+    FC_ARGUMENT(key, "missing argument: expected PARTICIPANT KEY"),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->lift && !input->local)
-        argp_error(state, "--lift goes with --local: governors' takedowns stand");
+        argp_error(state, "--lift requires --local: a takedown by governors cannot be lifted");
 }
 
 static enum fc_err keep_commitment(void *ctx, const struct fc_message_entry *entry)
@@ -65,8 +65,9 @@ static enum fc_exit local(struct fc_cli *cli, struct fc_client *client, const st
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    fc_cli_note(cli, input->lift ? "given back; the content is pulled from peers"
-                                 : "withheld on this node; the entry stays, and says so");
+    fc_cli_note(cli, input->lift
+                         ? "takedown lifted; the content will be fetched from peers"
+                         : "withheld on this node; the entry remains and is marked as taken down");
     return FC_EXIT_OK;
 }
 
@@ -93,7 +94,7 @@ static enum fc_exit federation_wide(struct fc_cli *cli, struct fc_client **clien
         takedown.charter = charter->record.hash;
         err = fc_takedown_body(&takedown, &body);
         if (err != FC_OK)
-            status = fc_cli_fail(cli, err, "the takedown");
+            status = fc_cli_fail(cli, err, "cannot create the takedown");
     }
     if (status == FC_EXIT_OK)
         status = fc_governance_issue(cli, &input->common, ledger, FC_RECORD_TAKEDOWN,
@@ -125,9 +126,9 @@ const struct fc_command fc_command_takedown = {
     .name = "takedown",
     .family = "governance",
     .args = "PARTICIPANT KEY",
-    .summary = "Withhold one content, everywhere or on this node alone",
-    .help = "The content is dropped and refused; the entry stays, so that the feed's proofs hold. "
-            "Without --local this writes a record for governors to sign.",
+    .summary = "Withhold an entry's content, everywhere or on this node only",
+    .help = "The content is deleted and not accepted again; the entry remains, so that the feed's "
+            "proofs stay valid. Without --local, this writes a record for governors to sign.",
     .example = "fedcat takedown \"Nimbus Cloud SAS\" https://nimbus.example/offers/7 --local "
                "--reason \"court order 12/2026\"",
     .options = options,

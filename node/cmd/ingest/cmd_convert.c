@@ -38,17 +38,17 @@ struct input {
 
 static const struct fc_option options[] = {
     {"from", 0, "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "What the file is (default: by its name or how it begins)", FC_TEXT(from)},
+     "Input format (default: detected from the file's name or content)", FC_TEXT(from)},
     {"to", 0, "turtle|ntriples|nquads|trig|jsonld|rdfxml|canonical",
-     "What to write (default: turtle, or trig where there are named graphs)", FC_TEXT(to)},
-    {"base", 0, "IRI", "What relative IRIs in it are relative to", FC_TEXT(base)},
-    {"strict", 0, NULL, "Write nothing if any value would have to be mended or left out",
+     "Output format (default: turtle, or trig if there are named graphs)", FC_TEXT(to)},
+    {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
+    {"strict", 0, NULL, "Write nothing if any value would have to be repaired or omitted",
      FC_FLAG(strict)},
     {"max-steps", 0, "N",
-     "With --to canonical: allow N steps to tell look-alike blank nodes apart (default: what takes "
-     "under a second, and more for large files)",
+     "With --to canonical: allow N steps to distinguish similar blank nodes (default: under a "
+     "second's worth, more for large files)",
      FC_NUMBER(max_steps, FC_NUMBER_MAX)},
-    FC_ARGUMENT(path, "name a file, or - for standard input"),
+    FC_ARGUMENT(path, "missing argument: a file, or - for standard input"),
     {0}};
 
 static void check(struct argp_state *state)
@@ -59,14 +59,16 @@ static void check(struct argp_state *state)
             input->form = (enum form)i;
     if (input->to && !input->form)
         argp_error(state,
-                   "\"%s\" is no format: turtle, ntriples, nquads, trig, jsonld, rdfxml or "
-                   "canonical",
+                   "unknown format \"%s\": expected turtle, ntriples, nquads, trig, jsonld, rdfxml "
+                   "or canonical",
                    input->to);
     if (input->from && !(input->syntax = fc_rdf_syntax(input->from)))
-        argp_error(state, "\"%s\" is no format: turtle, ntriples, rdfxml, jsonld, nquads or trig",
-                   input->from);
+        argp_error(
+            state,
+            "unknown format \"%s\": expected turtle, ntriples, rdfxml, jsonld, nquads or trig",
+            input->from);
     if (input->base && !fc_iri_ok(input->base))
-        argp_error(state, "--base %s: no address such as https://data.example/catalog",
+        argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
                    input->base);
 }
 
@@ -127,7 +129,8 @@ static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
     work->any = work->any || count + named > 0;
     if (named > 0 && !forms[form].graphs) {
         char what[96];
-        fc_rdf_format(what, sizeof what, "%s names no graphs: written without (trig and nquads do)",
+        fc_rdf_format(what, sizeof what,
+                      "%s has no named graphs: graph names omitted (trig and nquads keep them)",
                       forms[form].name);
         (void)fc_rdf_diagnostics_add(&work->odds, FC_RDF_DIAGNOSTIC_PLACE,
                                      fc_rdf_term(rdf, quads->graph).text, fc_span_str(what));
@@ -203,7 +206,7 @@ static enum fc_err convert(struct work *work)
     enum fc_rdf_syntax syntax = input->syntax ? input->syntax : fc_rdf_guess(input->path, begins);
     if (err == FC_OK && !syntax) {
         fc_rdf_say(&work->fault, 0, 0,
-                   "neither its name nor how it begins says what it is: give --from");
+                   "cannot detect the format from the file's name or content: specify --from");
         return FC_E_FORMAT;
     }
     bool lines = (syntax == FC_RDF_NTRIPLES || syntax == FC_RDF_NQUADS) && fc_rdf_is_lines(begins);
@@ -257,7 +260,7 @@ static enum fc_exit report(struct work *work, enum fc_err err)
     else if (err != FC_OK && fault->text[0])
         fc_cli_warn(work->cli, "%s: %s", path, fault->text);
     if (work->input->strict && (refused || err != FC_OK)) {
-        fc_cli_warn(work->cli, "%s: nothing was written; mend that, or leave out --strict", path);
+        fc_cli_warn(work->cli, "%s: nothing was written; fix the input or omit --strict", path);
         return FC_EXIT_FAILED;
     }
     if (err == FC_OK && fc_rdf_diagnostics_values(&work->odds) == 0)
@@ -299,11 +302,11 @@ const struct fc_command fc_command_convert = {
     .name = "convert",
     .family = "catalogue",
     .args = "FILE|-",
-    .summary = "Write RDF in another form: Turtle, JSON-LD, RDF/XML, N-Quads...",
-    .help = "Reads what import reads, as forgivingly, and needs no node. What is not understood is "
-            "left out and told, and the exit status is then 3; --strict refuses such a file. "
-            "\"canonical\" is RDFC-1.0: equal "
-            "statements give equal text. Files may be of any size.",
+    .summary = "Convert RDF between Turtle, JSON-LD, RDF/XML, N-Quads and more",
+    .help = "Reads the same formats as import, just as leniently, and needs no node. Input that "
+            "cannot be parsed is skipped and reported, and the exit status is then 3; --strict "
+            "rejects such a file. \"canonical\" is RDFC-1.0: the same statements always produce "
+            "the same text. Files may be of any size.",
     .example = "fedcat convert catalog.rdf --to jsonld",
     .options = options,
     .check = check,

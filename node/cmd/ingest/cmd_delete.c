@@ -15,12 +15,14 @@ struct input {
 };
 
 static const struct fc_option delete_options[] = {
-    FC_PUBLISHER_OPTIONS, FC_ARGUMENTS(keys, key_count, "name the entries' keys"), {0}};
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENTS(keys, key_count, "missing argument: the keys of the entries"),
+    {0}};
 
 static const struct fc_option status_options[] = {
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENT(status_name, NULL),
-    FC_ARGUMENTS(keys, key_count, "name the entries' keys"),
+    FC_ARGUMENTS(keys, key_count, "missing argument: the keys of the entries"),
     {0}};
 
 static void check_status(struct argp_state *state)
@@ -28,7 +30,7 @@ static void check_status(struct argp_state *state)
     struct input *input = state->input;
     input->status = fc_status_of(fc_span_str(input->status_name));
     if (!input->status) {
-        argp_error(state, "\"%s\" is no status: active, deprecated, ended or revoked",
+        argp_error(state, "unknown status \"%s\": expected active, deprecated, ended or revoked",
                    input->status_name);
     }
 }
@@ -180,8 +182,8 @@ const struct fc_command fc_command_delete = {
     .family = "catalogue",
     .args = "KEY...",
     .summary = "Delete entries from a feed, everywhere",
-    .help = "The deletion is signed and travels like any other change; what nodes keep of the "
-            "entry afterwards does not allow its content to be guessed.",
+    .help = "The deletion is signed and replicated like any other change. The content cannot be "
+            "guessed from what nodes keep of a deleted entry.",
     .example = "fedcat delete https://offers.cloud.example/compute-1",
     .options = delete_options,
     .run = run,
@@ -192,8 +194,8 @@ const struct fc_command fc_command_set_status = {
     .family = "catalogue",
     .args = "STATUS KEY...",
     .summary = "Mark entries as active, deprecated, ended or revoked",
-    .help = "A status stays until it is set again: publishing does not change it. Only active and "
-            "deprecated offers are shown to connectors and exported.",
+    .help = "A status persists until it is set again; publishing does not change it. Only active "
+            "and deprecated offers are exported and shown to connectors.",
     .example = "fedcat set-status deprecated https://offers.cloud.example/compute-1",
     .options = status_options,
     .check = check_status,

@@ -19,25 +19,26 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"once", '1', NULL, "End when there is nothing more, or at the first failure", FC_FLAG(once)},
-    {"every", 'e', "TIME", "Ask again after this time (default: 60s)", FC_DURATION(every_ms)},
-    {"type", 't', "TYPE", "Only events of this type", FC_TEXT(type)},
-    {"pointers", 'p', NULL, "Get the credentials that events of v1 point at", FC_FLAG(pointers)},
+    {"once", '1', NULL, "Exit when there are no more events, or at the first failure",
+     FC_FLAG(once)},
+    {"every", 'e', "TIME", "Polling interval (default: 60s)", FC_DURATION(every_ms)},
+    {"type", 't', "TYPE", "Read only events of this type", FC_TEXT(type)},
+    {"pointers", 'p', NULL, "Fetch the credentials that v1 events point to", FC_FLAG(pointers)},
     {"any-address", 'a', NULL,
      "Allow pointers and redirects to this machine and private networks, and a proxy for them",
      FC_FLAG(any_address)},
     {"patience", 'w', "TIME",
-     "How long a page waits for what cannot be had for now, before it is skipped (default: 1d)",
+     "How long to retry a temporarily unavailable credential before skipping it (default: 1d)",
      FC_DURATION(patience_ms)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENT(url, "name the service's URL"),
+    FC_ARGUMENT(url, "missing argument: the service's URL"),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->every_ms < EVERY_MS_MIN) {
-        argp_error(state, "--every is at least one second, like 90s or 5min");
+        argp_error(state, "--every must be at least one second, such as 90s or 5min");
     }
 }
 
@@ -258,13 +259,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                                     .page = page};
     enum fc_err err = fc_follow_create(&setup, &follow);
     if (err == FC_E_ARG) {
-        fc_cli_warn(cli, "%s: give an http or https URL of at most %d bytes", input.url,
+        fc_cli_warn(cli, "%s: expected an http or https URL of at most %d bytes", input.url,
                     FC_FOLLOW_URL_BYTES_MAX);
         return FC_EXIT_USAGE;
     }
     if (err != FC_OK) {
-        return fc_cli_fail(cli, err, "%s: what was kept of it in follow/ cannot be used",
-                           input.url);
+        return fc_cli_fail(cli, err, "%s: cannot load the position saved in follow/", input.url);
     }
     status = follow_on(&work, follow);
     fc_follow_destroy(follow);
@@ -275,15 +275,14 @@ const struct fc_command fc_command_follow = {
     .name = "follow",
     .family = "catalogue",
     .args = "URL",
-    .summary = "Read a service of credentials events into a feed",
-    .help =
-        "Takes the events of a Credentials Events Service, v1 or v2, page by page and in their "
-        "order, and publishes the documents they hold as entries of a feed. Where it stands is "
-        "kept in follow/ of the node's home, so that it goes on from there. Without a path that "
-        "names them, /v2/credentials-events of the URL is asked. Documents that the feed holds "
-        "already change nothing. With --pointers only what hashes to what its event says is "
-        "published; what cannot be had for now is asked for again, with the whole page, until "
-        "--patience is at its end.",
+    .summary = "Publish the events of a Credentials Events Service to a feed",
+    .help = "Reads the events of a Credentials Events Service (v1 or v2) page by page, in order, "
+            "and publishes their documents as entries of a feed. The position is saved in follow/ "
+            "in the node's directory, and the next run resumes from it. If the URL's path does not "
+            "name the events, /v2/credentials-events is appended. Documents that are already in "
+            "the feed change nothing. With --pointers, a credential is published only if it "
+            "matches the hash in its event; if it is temporarily unavailable, the whole page is "
+            "retried until --patience runs out.",
     .example = "fedcat follow https://ces.example/v2/credentials-events --once",
     .options = options,
     .check = check,

@@ -30,35 +30,37 @@ struct work {
 
 static const struct fc_option options[] = {
     {"format", 'f', "turtle|ntriples|rdfxml|jsonld|nquads|trig",
-     "What the file is (default: by its name or how it begins)", FC_TEXT(format)},
-    {"base", 0, "IRI", "What relative IRIs in it are relative to", FC_TEXT(base)},
+     "Input format (default: detected from the file's name or content)", FC_TEXT(format)},
+    {"base", 0, "IRI", "Base for relative IRIs in the input", FC_TEXT(base)},
     {"prefix", 0, "IRI",
-     "Only keys that begin so belong to this catalogue; for a feed that takes several",
+     "Only keys with this prefix belong to this catalogue; use it to import several into one feed",
      FC_TEXT(prefix)},
-    {"keep", 0, NULL, "Delete nothing that is no longer in the catalogue", FC_FLAG(keep)},
+    {"keep", 0, NULL, "Keep entries that are no longer in the catalogue", FC_FLAG(keep)},
     {"max-delete", 0, "N|N%",
-     "Refuse if more entries would be deleted (default: 10%, or 10 entries; never all)",
+     "Abort if more entries than this would be deleted (default: 10% or 10 entries, but never all)",
      FC_TEXT(limit)},
-    {"strict", 0, NULL, "Refuse the catalogue if any value would have to be mended or left out",
+    {"strict", 0, NULL, "Reject the catalogue if any value would have to be repaired or omitted",
      FC_FLAG(strict)},
-    {"dry-run", 0, NULL, "Only say what would be done", FC_FLAG(dry_run)},
+    {"dry-run", 0, NULL, "Only show what would be done", FC_FLAG(dry_run)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENTS(paths, path_count, "name a file, or - for standard input"),
+    FC_ARGUMENTS(paths, path_count, "missing argument: a file, or - for standard input"),
     {0}};
 
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
     if (input->format && !(input->syntax = fc_rdf_syntax(input->format)))
-        argp_error(state, "\"%s\" is no format: turtle, ntriples, rdfxml, jsonld, nquads or trig",
-                   input->format);
+        argp_error(
+            state,
+            "unknown format \"%s\": expected turtle, ntriples, rdfxml, jsonld, nquads or trig",
+            input->format);
     if (input->base && !fc_iri_ok(input->base))
-        argp_error(state, "--base %s: no address such as https://data.example/catalog",
+        argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
                    input->base);
     input->limited = input->limit != NULL;
     if (input->limit &&
         fc_number_share(input->limit, &input->deletes_max, &input->percent) != FC_OK)
-        argp_error(state, "--max-delete is a number of entries, or a share such as 20%%");
+        argp_error(state, "--max-delete must be a number of entries or a percentage such as 20%%");
 }
 
 /* Reading the files. */
@@ -82,15 +84,16 @@ static enum fc_exit parse_bytes(struct work *work, const struct input *input, co
     enum fc_err err =
         fc_catalogue_add(&work->catalogue, path, input->syntax, bytes, input->base, &fault);
     if (err == FC_E_ARG) {
-        fc_cli_warn(cli, "%s: neither its name nor how it begins says what it is: give --format",
-                    path);
+        fc_cli_warn(
+            cli, "%s: cannot detect the format from the file's name or content: specify --format",
+            path);
         return FC_EXIT_USAGE;
     }
     if (err == FC_E_FORMAT && input->strict) {
         fc_rdf_diagnostics_print(&work->catalogue.odds, true);
         if (fault.text[0])
             (void)fail_at(cli, path, &fault);
-        fc_cli_warn(cli, "%s: nothing was imported; mend that, or leave out --strict", path);
+        fc_cli_warn(cli, "%s: nothing was imported; fix the input or omit --strict", path);
         return FC_EXIT_USAGE;
     }
     return err == FC_OK    ? FC_EXIT_OK
@@ -142,8 +145,9 @@ static enum fc_exit report(struct work *work, const struct input *input, enum fc
     fc_progress_end(&work->progress);
     if (err == FC_E_DENIED && counts->fresh + counts->changed + counts->unchanged == 0) {
         fc_cli_warn(cli,
-                    "%s: %" PRIu64 " of %" PRIu64 " entries are no longer in it; nothing was done. "
-                    "If that is right, give --max-delete; to keep them, --keep",
+                    "%s: %" PRIu64 " of %" PRIu64
+                    " entries are no longer in the catalogue; nothing was changed. Use "
+                    "--max-delete to delete them or --keep to keep them",
                     input->paths[0], counts->gone, counts->held);
         return FC_EXIT_REFUSED;
     }
@@ -172,7 +176,7 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     work->report.dry_run = input->dry_run;
     work->report.keep = input->keep;
     if (fc_dcat_count(work->catalogue.rdf) == 0)
-        fc_cli_note(work->report.cli, "%s: no dcat:Dataset, DataService or DatasetSeries in it",
+        fc_cli_note(work->report.cli, "%s: no dcat:Dataset, DataService or DatasetSeries found",
                     input->paths[0]);
     fc_progress_start(&work->progress, work->report.cli, "entries:");
     return report(work, input, fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts));
@@ -212,14 +216,14 @@ const struct fc_command fc_command_import = {
     .name = "import",
     .family = "catalogue",
     .args = "FILE|-...",
-    .summary = "Bring a DCAT catalogue into a feed; only what changed is signed",
-    .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as CKAN and piveau write "
-            "them. Each dataset, data service, series and other resource that the catalogue lists "
-            "becomes one entry, with its distributions and all else that describes it; its key is "
-            "its IRI. The same catalogue again changes "
-            "nothing. Entries of an earlier import that are no longer in it are deleted; entries "
-            "published in another way are left alone. Several files are the pages of one "
-            "catalogue; from pages that are not all of it nothing is deleted.",
+    .summary = "Import a DCAT catalogue into a feed, signing only the changes",
+    .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
+            "piveau. Each dataset, data service, series or other resource in the catalogue becomes "
+            "one entry, with its distributions and everything else that describes it; its IRI is "
+            "the key. Importing the same catalogue again changes nothing. Previously imported "
+            "entries that are no longer in the catalogue are deleted; entries published in other "
+            "ways are left alone. Several files are treated as pages of one catalogue; if pages "
+            "are missing, nothing is deleted.",
     .example = "curl -s https://data.example/catalog.rdf | fedcat import --format rdfxml -",
     .options = options,
     .check = check,

@@ -21,11 +21,11 @@ struct input {
 };
 
 static const struct fc_option prepare_options[] = {
-    {"participant", 'p', "WHO", "Whose feed: an id, its first digits, or a name",
+    {"participant", 'p', "WHO", "The feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
-    {"out", 'o', "FILE", "Write the prepared delta there", FC_TEXT(out)},
+    {"out", 'o', "FILE", "Write the prepared delta to this file", FC_TEXT(out)},
     {"delete", 'd', "KEY", "Delete this entry (may be repeated)", FC_TEXTS(deletes, delete_count)},
-    {"ndjson", 'n', NULL, "Every file has one document a line", FC_FLAG(ndjson)},
+    {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
 
@@ -33,10 +33,10 @@ static void check_prepare(struct argp_state *state)
 {
     struct input *input = state->input;
     if (!input->participant || !input->out) {
-        argp_error(state, "--participant and --out are needed");
+        argp_error(state, "--participant and --out are required");
     }
     if (input->path_count == 0 && input->delete_count == 0) {
-        argp_error(state, "name documents, or entries to --delete");
+        argp_error(state, "missing argument: documents to publish, or entries to --delete");
     }
 }
 
@@ -150,10 +150,12 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
     }
     if (!work.prepared) {
         fc_cli_note(cli, "nothing to sign%s",
-                    work.faults ? "" : ": the feed holds all of this already");
+                    work.faults ? "" : ": the feed already contains all of this");
         return work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
     }
-    fc_cli_note(cli, "%s: sign it where the key is (fedcat sign), then fedcat submit", input->out);
+    fc_cli_note(cli,
+                "%s: sign it on the machine with the key (fedcat sign), then run fedcat submit",
+                input->out);
     return work.faults ? FC_EXIT_PARTLY : FC_EXIT_OK;
 }
 
@@ -168,7 +170,7 @@ const struct fc_command fc_command_prepare = {
     .family = "catalogue",
     .args = "[FILE|DIR|-...]",
     .summary = "Prepare a delta for a provider who signs elsewhere",
-    .help = "The file holds the head to sign, its operations and the documents.",
+    .help = "The file contains the head to sign, its operations and the documents.",
     .example = "fedcat prepare --participant \"Nordlicht Cloud\" --out offers.prepared offers/",
     .options = prepare_options,
     .check = check_prepare,
@@ -176,7 +178,7 @@ const struct fc_command fc_command_prepare = {
 };
 
 static const struct fc_option sign_options[] = {
-    {"out", 'o', "FILE", "Write the signed delta there", FC_TEXT(out)},
+    {"out", 'o', "FILE", "Write the signed delta to this file", FC_TEXT(out)},
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENT(file, NULL),
     {0}};
@@ -185,7 +187,7 @@ static void check_sign(struct argp_state *state)
 {
     struct input *input = state->input;
     if (!input->file || !input->out) {
-        argp_error(state, "name a prepared delta, and --out");
+        argp_error(state, "a prepared delta and --out are required");
     }
 }
 
@@ -249,7 +251,7 @@ static enum fc_exit sign_with(struct fc_cli *cli, const struct input *input, con
     struct fc_buf bytes = {0};
     enum fc_exit status = FC_EXIT_OK;
     if (key->key.kind != FC_KEY_FEED) {
-        fc_cli_warn(cli, "%s is a %s key; a feed key signs deltas", key_path,
+        fc_cli_warn(cli, "%s is a %s key; signing a delta requires a feed key", key_path,
                     fc_key_kind_name(key->key.kind));
         return FC_EXIT_USAGE;
     }
@@ -260,8 +262,8 @@ static enum fc_exit sign_with(struct fc_cli *cli, const struct input *input, con
     }
     if (err == FC_E_COUNTER && key->counter) {
         fc_cli_warn(cli,
-                    "%s: refused: this key signed another version last; prepare it anew once "
-                    "the node holds that one",
+                    "%s: refused: it does not follow the last version that this key signed; "
+                    "prepare it again once the node has that version",
                     input->file);
         status = FC_EXIT_REFUSED;
     } else if (err != FC_OK) {
@@ -286,12 +288,12 @@ static enum fc_exit sign_file(struct fc_cli *cli, const struct input *input, con
         err = fc_bundle_parse(fc_buf_span(&bytes), &prepared);
     }
     if (err == FC_E_FORMAT) {
-        fc_cli_warn(cli, "%s: no delta as fedcat prepare writes them", input->file);
+        fc_cli_warn(cli, "%s: not a delta written by fedcat prepare", input->file);
         status = FC_EXIT_USAGE;
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", input->file);
     } else if (prepared.is_signed) {
-        fc_cli_warn(cli, "%s is signed already: fedcat submit %s", input->file, input->file);
+        fc_cli_warn(cli, "%s is already signed: run fedcat submit %s", input->file, input->file);
         status = FC_EXIT_USAGE;
     } else if (fc_passphrase_open_key(cli, key_path, &key.key, &status) == FC_OK) {
         status = sign_with(cli, input, key_path, &key, &prepared);
@@ -322,10 +324,10 @@ const struct fc_command fc_command_sign = {
     .name = "sign",
     .family = "catalogue",
     .args = "FILE",
-    .summary = "Sign a prepared delta with a feed key that lies here",
-    .help = "Needs no node and no network. The key's counter is moved before the signature "
-            "leaves, so the key never signs two deltas at one version; signing the same file "
-            "again gives the same bytes. fedcat show prints what would be signed.",
+    .summary = "Sign a prepared delta with a local feed key",
+    .help = "Needs no node or network. The key's counter is advanced before the signature is "
+            "written, so the key never signs two deltas with the same version; signing the same "
+            "file again produces the same bytes. Use fedcat show to see what would be signed.",
     .example = "fedcat sign offers.prepared --key feed.key --out offers.delta",
     .options = sign_options,
     .check = check_sign,

@@ -17,9 +17,10 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"ndjson", 'n', NULL, "Every file has one document a line", FC_FLAG(ndjson)},
+    {"ndjson", 'n', NULL, "Read every file as one document per line", FC_FLAG(ndjson)},
     FC_PUBLISHER_OPTIONS,
-    FC_ARGUMENTS(paths, path_count, "name files or directories, or - for standard input"),
+    FC_ARGUMENTS(paths, path_count,
+                 "missing argument: files, directories, or - for standard input"),
     {0}};
 
 struct work {
@@ -94,12 +95,13 @@ static enum fc_exit report(struct work *work, enum fc_err err)
     }
     if (work->publisher.not_active > 0) {
         fc_cli_note(cli,
-                    "%" PRIu64 " of the published are revoked, ended or deprecated and stay so; "
-                    "fedcat set-status active KEY changes that",
+                    "%" PRIu64 " of the published entries remain revoked, ended or deprecated; "
+                    "reactivate them with fedcat set-status active KEY",
                     work->publisher.not_active);
     }
     if (work->skipped) {
-        fc_cli_note(cli, "%" PRIu64 " files in directories are not named as documents; left out",
+        fc_cli_note(cli,
+                    "%" PRIu64 " files in directories were skipped because of their file names",
                     work->skipped);
     }
     if (err == FC_E_CLOSED) {
@@ -170,13 +172,12 @@ const struct fc_command fc_command_publish = {
     .family = "catalogue",
     .args = "FILE|DIR|-...",
     .summary = "Publish documents as signed entries of a feed",
-    .help =
-        "Takes JSON, JSON-LD, VC-JWT and presentations as they are, an array of them, and "
-        "NDJSON (.ndjson, .jsonl, or --ndjson). A document's key is its credential's id, else "
-        "its subject's. Publishing the same bytes again changes nothing. An entry that is there "
-        "keeps its status, also when its document changed: what was revoked stays revoked until "
-        "fedcat set-status active KEY. Documents that cannot go through are listed at the end; "
-        "the others do.",
+    .help = "Accepts JSON, JSON-LD, VC-JWT and presentations, singly, in an array or as NDJSON "
+            "(.ndjson, .jsonl or --ndjson), and stores them unchanged. A document's key is its "
+            "credential's id, or else its subject's. Publishing the same bytes again changes "
+            "nothing. An existing entry keeps its status even if its document changes: a revoked "
+            "entry stays revoked until fedcat set-status active KEY. Documents that fail are "
+            "listed at the end; the others are published.",
     .example = "fedcat publish offers/ extra.ndjson",
     .options = options,
     .run = run,

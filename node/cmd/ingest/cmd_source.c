@@ -19,29 +19,28 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"as", 0, "NAME",
-     "Its entries go into the feed of keys/feed-NAME.key (default: the operator's)", FC_TEXT(as)},
-    {"every", 'e', "TIME", "How often it is harvested (default: 1h)", FC_DURATION(every_ms)},
-    {"name", 'n', "NAME", "What the source is called here (default: by its address)",
-     FC_TEXT(name)},
-    {"any-address", 'a', NULL, "It may be on this machine or in a private network",
+    {"as", 0, "NAME", "Publish to the feed of keys/feed-NAME.key (default: the operator's)",
+     FC_TEXT(as)},
+    {"every", 'e', "TIME", "Harvest interval (default: 1h)", FC_DURATION(every_ms)},
+    {"name", 'n', "NAME", "Name of the source (default: derived from its URL)", FC_TEXT(name)},
+    {"any-address", 'a', NULL, "Allow the source to be on this machine or in a private network",
      FC_FLAG(any_address)},
     {"token-file", 't', "FILE",
-     "add, check: what it wants to see is in this file: a token, or all of the Authorization "
-     "header",
+     "add, check: authenticate with the token, or the full Authorization header value, in this "
+     "file",
      FC_TEXT(token_file)},
     {"public", 0, NULL,
-     "add: publish to everyone also what it shows only with the token or password",
-     FC_FLAG(public)},
-    {"no-public", 0, NULL, "add: publish only what it also shows without them (the default)",
+     "add: also publish entries that are visible only with the token or password", FC_FLAG(public)},
+    {"no-public", 0, NULL,
+     "add: publish only what is visible without the token or password (default)",
      FC_FLAG(not_public)},
     {"max-delete", 0, "N|N%",
-     "run: let so many entries go that are no longer in it (default: 10%, or 10; never all)",
+     "run: allow deleting this many entries that the source no longer has (default: 10% or 10 "
+     "entries, but never all)",
      FC_TEXT(limit)},
-    {"anew", 0, NULL, "run: get all of it, whether or not it changed", FC_FLAG(anew)},
-    {"dry-run", 0, NULL, "run: only say what would be done", FC_FLAG(dry_run)},
-    FC_ARGUMENT(verb, "add URL, list, check URL, run [SOURCE], report SOURCE, pause SOURCE, "
-                      "resume SOURCE or remove SOURCE"),
+    {"anew", 0, NULL, "run: fetch everything, even if it has not changed", FC_FLAG(anew)},
+    {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
+    FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(what, NULL),
     {0}};
 
@@ -51,7 +50,7 @@ static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source 
 {
     enum fc_err err = fc_source_find(&cli->home, text, source);
     if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "there is no source \"%s\"; fedcat source list names them", text);
+        fc_cli_warn(cli, "there is no source \"%s\"; see fedcat source list", text);
         return FC_EXIT_MISSING;
     }
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", text);
@@ -65,7 +64,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         struct fc_json *json = fc_json_create();
         fc_source_json(json, NULL, source);
         if (fc_json_print(json, stdout, false) != FC_OK)
-            fc_cli_warn(cli, "cannot write");
+            fc_cli_warn(cli, "cannot write the output");
         fc_json_destroy(json);
         return;
     }
@@ -82,7 +81,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     if (source->text[0])
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     if (source->failures > 0 && !source->paused)
-        printf("  failed %" PRIu64 " times, tried again %s\n", source->failures,
+        printf("  failed %" PRIu64 " times, next attempt %s\n", source->failures,
                fc_date_text(source->next_ms, next));
 }
 
@@ -96,7 +95,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
     for (size_t i = 0; i < count; i++)
         show(cli, &list[i]);
     if (count == 0)
-        fc_cli_note(cli, "there is none yet: fedcat source add URL");
+        fc_cli_note(cli, "no sources yet; add one with fedcat source add URL");
     free(list);
     return FC_EXIT_OK;
 }
@@ -115,21 +114,21 @@ static enum fc_exit refuse_known(struct fc_cli *cli, const char *url)
     struct fc_source known;
     if (fc_source_find(&cli->home, url, &known) != FC_OK)
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s: is harvested already, as \"%s\"", url, known.name);
+    fc_cli_warn(cli, "%s: already added as source \"%s\"", url, known.name);
     return FC_EXIT_USAGE;
 }
 
 static enum fc_exit refuse_too_many(struct fc_cli *cli)
 {
     fc_cli_warn(
-        cli, "this node has %d sources, which is the limit; remove one with fedcat source remove",
+        cli, "this node has reached the limit of %d sources; remove one with fedcat source remove",
         FC_SOURCES_MAX);
     return fc_cli_exit(FC_E_BOUND);
 }
 
 static enum fc_exit refuse_too_long(struct fc_cli *cli, const char *url)
 {
-    fc_cli_warn(cli, "%.100s: the address is longer than the limit of %d bytes", url,
+    fc_cli_warn(cli, "%.100s: the URL is longer than the limit of %d bytes", url,
                 FC_SOURCE_URL_BYTES_MAX);
     return fc_cli_exit(FC_E_ARG);
 }
@@ -140,8 +139,9 @@ static void note_access(struct fc_cli *cli, const struct fc_source *source)
         fc_cli_note(
             cli, "everything that the token or password gives access to is published to everyone");
     else if (source->access == FC_SOURCE_FILTERED)
-        fc_cli_note(cli, "entries are public, so what it shows only with the token or password is "
-                         "held back; each harvest says how much. --public publishes that too");
+        fc_cli_note(cli,
+                    "entries are public, so anything visible only with the token or password is "
+                    "held back; each harvest reports how much. Use --public to publish that too");
 }
 
 static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
@@ -149,9 +149,11 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
 {
     enum fc_err err = fc_source_write(&cli->home, source, true);
     if (err == FC_E_KNOWN)
-        fc_cli_warn(cli, "there is a source \"%s\" already: give another --name", source->name);
+        fc_cli_warn(cli, "a source named \"%s\" already exists: choose another --name",
+                    source->name);
     else if (err == FC_E_ARG)
-        fc_cli_warn(cli, "\"%s\" is no name: letters, digits, '-', '_' and '.'", input->name);
+        fc_cli_warn(cli, "invalid source name \"%s\": use letters, digits, '-', '_' and '.'",
+                    input->name);
     else if (err == FC_E_BOUND)
         return refuse_too_many(cli);
     else if (err != FC_OK)
@@ -161,7 +163,7 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
     show(cli, source);
     note_access(cli, source);
     fc_cli_note(cli,
-                "a running node gets it in a moment, and again whenever it is due; without one: "
+                "a running node will harvest it shortly and then at every interval; otherwise use "
                 "fedcat source run %s",
                 source->name);
     return FC_EXIT_OK;
@@ -193,7 +195,7 @@ static enum fc_exit set_access(struct fc_cli *cli, const struct input *input,
     if (err == FC_OK && token_file && strlen(token_file) >= sizeof source->token_file)
         err = FC_E_BOUND;
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "the token file's path, or the password");
+        return fc_cli_fail(cli, err, "cannot store the token file's path or the password");
     if (token_file)
         snprintf(source->token_file, sizeof source->token_file, "%s", token_file);
     source->access = !source->token_file[0] && !source->login[0] ? FC_SOURCE_ANONYMOUS
@@ -298,7 +300,7 @@ static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struc
                                      .limited = input->limit != NULL};
     if (input->limit &&
         fc_number_share(input->limit, &order.deletes_max, &order.percent) != FC_OK) {
-        fc_cli_warn(cli, "--max-delete is a number of entries, or a share such as 20%%");
+        fc_cli_warn(cli, "--max-delete must be a number of entries or a percentage such as 20%%");
         return FC_EXIT_USAGE;
     }
     return fc_source_harvest(cli, source, &order);
@@ -334,7 +336,7 @@ static enum fc_exit run_remove(struct fc_cli *cli, const struct fc_source *sourc
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
     if (source->counts.entries > 0)
-        fc_cli_note(cli, "its entries stay in the feed; fedcat delete takes them out");
+        fc_cli_note(cli, "its entries remain in the feed; remove them with fedcat delete");
     return FC_EXIT_OK;
 }
 
@@ -344,7 +346,7 @@ static enum fc_exit run_report(struct fc_cli *cli, const struct fc_source *sourc
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_source_report(&cli->home, source->name, &text);
     if (err == FC_E_MISSING)
-        fc_cli_note(cli, "%s was not harvested yet", source->name);
+        fc_cli_note(cli, "%s has not been harvested yet", source->name);
     else if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", source->name);
     if (err == FC_OK)
@@ -364,20 +366,18 @@ static const char *const verbs[] = {"add",   "list",   "check",  "run", "report"
 static void check(struct argp_state *state)
 {
     struct input *input = state->input;
-    if (!fc_cli_is_one_of(input->verb, verbs))
-        argp_error(state, "\"%s\" is none of add, list, check, run, report, pause, resume, remove",
-                   input->verb);
+    fc_cli_check_subcommand(state, input->verb, verbs);
     bool alone = strcmp(input->verb, "list") == 0, free = strcmp(input->verb, "run") == 0;
     if (alone && input->what)
-        argp_error(state, "list takes nothing more");
+        argp_error(state, "list takes no argument");
     if (!alone && !free && !input->what)
-        argp_error(state, "%s takes an address, or a source's name", input->verb);
+        argp_error(state, "missing argument: %s requires a URL or a source name", input->verb);
     if (input->public && input->not_public)
-        argp_error(state, "--public and --no-public exclude each other");
+        argp_error(state, "--public and --no-public are mutually exclusive");
     if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
         argp_error(state, "--public and --no-public are options of \"source add\"");
     if (input->every_ms < FC_SOURCE_EVERY_MS_MIN)
-        argp_error(state, "--every is at least one minute, like 30min, 6h or 1d");
+        argp_error(state, "--every must be at least one minute, such as 30min, 6h or 1d");
 }
 
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
@@ -390,7 +390,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (strcmp(input.verb, "check") == 0)
         return run_check(cli, &input);
     if (!fc_home_exists(&cli->home) && !fc_home_turn_to_system(&cli->home)) {
-        fc_cli_warn(cli, "%s: no node here yet; fedcat setup makes one", cli->home.path);
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat setup", cli->home.path);
         return FC_EXIT_MISSING;
     }
     if (strcmp(input.verb, "list") == 0)
@@ -416,20 +416,17 @@ const struct fc_command fc_command_source = {
     .family = "catalogue",
     .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
             "SOURCE | remove SOURCE",
-    .summary = "Keep the catalogues of others in a feed, up to date by themselves",
+    .summary = "Harvest external catalogues into a feed on a schedule",
     .help =
-        "A source is a catalogue in DCAT: its own address, or the front page of a portal (CKAN, "
-        "udata, ArcGIS Hub) that has one, a connector of the Dataspace Protocol, an event stream "
-        "(LDES), a service of credentials events (Gaia-X), or a repository (OAI-PMH). A running "
-        "node harvests it again and again: what is new or changed is signed, what is gone is "
-        "deleted, "
-        "and what other sources or commands have published is left alone. A catalogue that is "
-        "down, empty or half there deletes nothing. Entries are public: of a source with a token "
-        "or "
-        "password, only what it also shows without them is published, unless you give --public. "
+        "A source is the URL of a DCAT catalogue, the front page of a portal that has one (CKAN, "
+        "udata, ArcGIS Hub), a Dataspace Protocol connector, an event stream (LDES), a Credentials "
+        "Events Service (Gaia-X) or a repository (OAI-PMH). A running node harvests it "
+        "periodically: it signs new and changed entries, deletes those that have disappeared, and "
+        "leaves entries from other sources or commands alone. Nothing is deleted if the catalogue "
+        "is unreachable, empty or incomplete. Entries are public, so for a source with a token or "
+        "password, only what is also visible without it is published, unless you use --public. "
         "`add SOURCE` with --public, --no-public or --token-file changes an existing source. "
-        "`check` says what an address has and what is "
-        "wrong with it, without a node.",
+        "`check` reports what a URL offers and any problems with it, and needs no node.",
     .example = "fedcat source add https://data.example/catalog.ttl --as stadt --every 1h",
     .options = options,
     .check = check,

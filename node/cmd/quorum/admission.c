@@ -73,11 +73,11 @@ static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
     struct fc_participant before;
     bool known = fc_ledger_participant(ledger, &wanted->participant, &before) == FC_OK;
     if (!known && !fc_hash_eq(&first, &wanted->participant)) {
-        fc_cli_warn(cli, "%s: renews a participant that is not known here", from);
+        fc_cli_warn(cli, "%s: cannot renew a participant that this node does not know", from);
         return FC_EXIT_REFUSED;
     }
     if (known && !fc_key_eq(&before.certificate->certificate.recovery_key, &wanted->recovery_key)) {
-        fc_cli_warn(cli, "%s: refused: its recovery key is not the participant's", from);
+        fc_cli_warn(cli, "%s: refused: its recovery key does not match the participant's", from);
         return FC_EXIT_REFUSED;
     }
     return FC_EXIT_OK;
@@ -91,7 +91,7 @@ static enum fc_exit write(struct fc_cli *cli, const struct fc_certificate *certi
     if (err == FC_OK)
         err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), NULL, 0, out);
     fc_buf_finish(&body);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the certificate");
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the certificate");
 }
 
 static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate,
@@ -104,9 +104,8 @@ static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate
         return status;
     fill_in(certificate, ledger, charter, terms);
     if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
-        fc_cli_warn(cli,
-                    "--restart-after names no version that this feed can have signed last: take "
-                    "the one that fedcat status shows on its own node");
+        fc_cli_warn(cli, "--restart-after cannot be the last version that this feed signed: use "
+                         "the version that fedcat status shows on the feed's own node");
         return FC_EXIT_USAGE;
     }
     return write(cli, certificate, out);
@@ -155,7 +154,7 @@ enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *appl
         err = fc_charter_parse(charter, under);
     enum fc_exit status;
     if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "the certificate");
+        status = fc_cli_fail(cli, err, "cannot create the certificate");
     } else {
         place_under(&asked->wanted, &charter->hash, under, &terms);
         set_quotas(&asked->wanted, &terms, under, NULL);

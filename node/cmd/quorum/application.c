@@ -11,7 +11,8 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
         status = fc_governance_text(cli, "--url", applicant->url);
     for (uint32_t i = 0; i < applicant->endpoint_count && status == FC_EXIT_OK; i++) {
         if (!fc_endpoint_valid(fc_span_str(applicant->endpoints[i]))) {
-            fc_cli_warn(cli, "\"%.200s\" is no endpoint: tcp://HOST:PORT", applicant->endpoints[i]);
+            fc_cli_warn(cli, "invalid endpoint \"%.200s\": expected tcp://HOST:PORT",
+                        applicant->endpoints[i]);
             status = FC_EXIT_USAGE;
         }
     }
@@ -79,7 +80,7 @@ enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *
         identify(applicant, wanted);
         enum fc_err err = sign(&application, &feed, &recovery, record);
         if (err != FC_OK)
-            status = fc_cli_fail(cli, err, "the application");
+            status = fc_cli_fail(cli, err, "cannot create the application");
     }
     *participant = wanted->participant;
     fc_keyfile_wipe(&feed);

@@ -108,7 +108,7 @@ enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK)
         err = follow_pins(client, *ledger);
     if (err != FC_OK) {
-        status = fc_client_fail(cli, client, err, "this node's records");
+        status = fc_client_fail(cli, client, err, "cannot read this node's records");
         fc_ledger_destroy(*ledger);
         *ledger = NULL;
     }
@@ -142,7 +142,7 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
               : err == FC_E_KNOWN ? FC_SUBMITTED_KNOWN
                                   : FC_SUBMITTED_NOT;
     if (err == FC_E_KNOWN)
-        fc_cli_note(cli, "%s: held already", line);
+        fc_cli_note(cli, "%s: already stored", line);
     return err == FC_OK || err == FC_E_KNOWN ? FC_EXIT_OK : fc_client_fail(cli, client, err, line);
 }
 
@@ -184,7 +184,7 @@ enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct 
     if (err != FC_E_UNKNOWN)
         return fc_governance_unread(cli, err, records);
     fc_cli_warn(cli,
-                "%s has no charter of version 1; the federation's first one goes before others",
+                "%s has no charter of version 1; the federation's first charter must come first",
                 records);
     return FC_EXIT_USAGE;
 }
@@ -197,12 +197,13 @@ const struct fc_held *fc_governance_charter(struct fc_cli *cli, const struct fc_
     if (!held && disputed)
         *status = fc_cli_fail(cli, FC_E_DISPUTED, "no charter is in force");
     else if (!held) {
-        fc_cli_warn(cli, "no charter is in force: it lacks signatures of its governors (fedcat "
-                         "charter sign FILE)");
+        fc_cli_warn(
+            cli,
+            "no charter is in force: it needs more governor signatures (fedcat charter sign FILE)");
         *status = FC_EXIT_REFUSED;
     } else if (disputed)
-        fc_cli_warn(cli, "governance is halted by two rival charters: what is signed now counts "
-                         "only until they are settled (fedcat charter show)");
+        fc_cli_warn(cli, "governance is halted by two rival charters: anything signed now is valid "
+                         "only until the dispute is resolved (see fedcat charter show)");
     return held;
 }
 
@@ -210,8 +211,7 @@ enum fc_exit fc_governance_unread(struct fc_cli *cli, enum fc_err err, const cha
 {
     if (err != FC_E_FORMAT)
         return fc_cli_fail(cli, err, "%s", path);
-    fc_cli_warn(cli, "%s: empty, damaged or cut short: no file of records as fedcat writes them",
-                path);
+    fc_cli_warn(cli, "%s: not a fedcat record file: it is empty, damaged or truncated", path);
     return FC_EXIT_USAGE;
 }
 
@@ -221,7 +221,7 @@ void fc_governance_try(struct fc_cli *cli, const char *records, struct fc_ledger
     if (!records) {
         char *store = fc_home_path(&cli->home, "store/data.mdb");
         if (store && access(store, F_OK) == 0 && from_node(cli, ledger) != FC_EXIT_OK)
-            fc_cli_note(cli, "going on without this node's records");
+            fc_cli_note(cli, "continuing without this node's records");
         free(store);
         return;
     }
@@ -251,7 +251,7 @@ enum fc_exit fc_governance_key(struct fc_cli *cli, const char *kind, const char 
     const char *path = is_file ? name : in_home;
     if (fc_passphrase_open_key(cli, path, key, &status) == FC_OK &&
         strcmp(fc_key_kind_name(key->kind), kind) != 0) {
-        fc_cli_warn(cli, "%s is a %s key; this takes a %s key", path, fc_key_kind_name(key->kind),
+        fc_cli_warn(cli, "%s is a %s key; a %s key is required", path, fc_key_kind_name(key->kind),
                     kind);
         fc_keyfile_wipe(key);
         status = FC_EXIT_USAGE;
@@ -296,8 +296,8 @@ enum fc_exit fc_governance_participant(struct fc_cli *cli, const struct fc_ledge
     if (found == 1)
         return FC_EXIT_OK;
     fc_cli_warn(cli,
-                found == 0 ? "no participant is called \"%s\"; see fedcat participants"
-                           : "more than one participant is called \"%s\"; give the whole id",
+                found == 0 ? "no participant is named \"%s\"; see fedcat participants"
+                           : "more than one participant is named \"%s\"; specify the full id",
                 name);
     return found == 0 ? FC_EXIT_MISSING : FC_EXIT_USAGE;
 }
@@ -313,7 +313,7 @@ enum fc_exit fc_governance_governor(struct fc_cli *cli, char *text, struct fc_go
     if (!middle || middle == text) {
         if (last)
             *last = ',';
-        fc_cli_warn(cli, "a governor is given as NAME,COUNTRY,KEY, not \"%s\"", text);
+        fc_cli_warn(cli, "invalid governor \"%s\": expected NAME,COUNTRY,KEY", text);
         return FC_EXIT_USAGE;
     }
     *middle = 0;
@@ -329,7 +329,7 @@ enum fc_exit fc_governance_governor(struct fc_cli *cli, char *text, struct fc_go
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "governor %s: key %s", text, last + 1);
     if (key.kind != FC_KEY_GOVERNOR) {
-        fc_cli_warn(cli, "governor %s: %s is a %s key, not a governor's", text, last + 1,
+        fc_cli_warn(cli, "governor %s: %s is a %s key, not a governor key", text, last + 1,
                     fc_key_kind_name(key.kind));
         return FC_EXIT_USAGE;
     }
@@ -341,7 +341,7 @@ enum fc_exit fc_governance_text(struct fc_cli *cli, const char *what, const char
 {
     if (fc_text_valid(fc_span_str(text), 1, FC_TEXT_BYTES_MAX))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s is 1 to %d bytes of text without control characters", what,
+    fc_cli_warn(cli, "%s must be 1 to %d bytes of text without control characters", what,
                 FC_TEXT_BYTES_MAX);
     return FC_EXIT_USAGE;
 }
@@ -350,7 +350,7 @@ enum fc_exit fc_governance_country(struct fc_cli *cli, const char *text)
 {
     if (text[0] >= 'A' && text[0] <= 'Z' && text[1] >= 'A' && text[1] <= 'Z' && !text[2])
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "a country is two capital letters, as DE, not \"%.40s\"", text);
+    fc_cli_warn(cli, "invalid country \"%.40s\": expected two capital letters, such as DE", text);
     return FC_EXIT_USAGE;
 }
 
@@ -369,11 +369,12 @@ enum fc_exit fc_governance_terms(struct fc_cli *cli, const struct fc_charter *ch
         fc_cli_warn(cli, "a charter needs at least one governor");
     } else if (2 * charter->quorum <= charter->governor_count ||
                charter->quorum > charter->governor_count) {
-        fc_cli_warn(cli, "a quorum of %u of %u governors cannot be: more than half, at most all",
-                    charter->quorum, charter->governor_count);
+        fc_cli_warn(
+            cli, "invalid quorum of %u of %u governors: it must be more than half and at most all",
+            charter->quorum, charter->governor_count);
     } else if (charter->admit == 0 || charter->admit > charter->governor_count) {
-        fc_cli_warn(cli, "%u of %u governors to admit cannot be: from 1 to all", charter->admit,
-                    charter->governor_count);
+        fc_cli_warn(cli, "cannot require %u of %u governors to admit: it must be from 1 to all",
+                    charter->admit, charter->governor_count);
     } else {
         return FC_EXIT_OK;
     }

@@ -26,15 +26,15 @@ struct fc_governance_input {
      "Sign with this key: a file, or a name in keys/ (may be repeated)",                           \
      FC_TEXTS(common.keys, common.key_count),                                                      \
      .group = 1},                                                                                  \
-        {"out", 'o', "FILE", "Write the record there", FC_TEXT(common.out), .group = 1},           \
+        {"out", 'o', "FILE", "Write the record to this file", FC_TEXT(common.out), .group = 1},    \
         {"records",                                                                                \
          0,                                                                                        \
          "FILE",                                                                                   \
-         "Judge by the records in FILE (charters first) instead of this node's",                   \
+         "Validate against the records in FILE (charters first) instead of this node's",           \
          FC_TEXT(common.records),                                                                  \
          .group = 1},                                                                              \
     {                                                                                              \
-        "submit", 0, NULL, "Hand it to this node when it has enough signatures",                   \
+        "submit", 0, NULL, "Submit the record to this node if it has enough signatures",           \
             FC_FLAG(common.submit), .group = 1                                                     \
     }
 

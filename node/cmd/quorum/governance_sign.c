@@ -87,7 +87,7 @@ static void put_counts(const struct fc_tally *tally)
     if (tally->known)
         printf(" of %u", tally->need);
     if (tally->before_known)
-        printf(", and %u of %u of the governors before", tally->have_before, tally->need_before);
+        printf(", and %u of %u previous governors", tally->have_before, tally->need_before);
 }
 
 static void report_records(const struct batch *batch, const struct fc_tally *tallies)
@@ -129,14 +129,14 @@ static void report_next(const char *path, const struct batch *batch, const struc
     uint32_t more = fc_tally_missing(&tallies[at]);
     const char *verb = charters ? "charter sign" : "cosign";
     if (ready && founding && charters)
-        printf("  complete      nodes start with it: fedcat join %s\n", path);
+        printf("  complete      nodes can join with it: fedcat join %s\n", path);
     else if (ready && founding)
-        printf("  complete      back to who founds the federation: fedcat setup %s\n", path);
+        printf("  complete      return it to the founder, who runs: fedcat setup %s\n", path);
     else if (ready)
-        printf("  complete      hand it to any node: fedcat submit %s\n", path);
+        printf("  complete      submit it to any node: fedcat submit %s\n", path);
     else if (unknown && more == 0)
-        printf("  next          more may be needed (--records CHARTER tells): fedcat %s %s --key "
-               "KEY\n",
+        printf("  next          more may be needed (check with --records CHARTER): fedcat %s %s "
+               "--key KEY\n",
                verb, path);
     else
         printf("  next          %u more: fedcat %s %s --key KEY\n", more, verb, path);
@@ -160,12 +160,12 @@ static enum fc_exit tell(struct fc_cli *cli, const struct fc_governance_input *i
     } else {
         report_records(batch, tallies);
         if (submitted)
-            printf("  handed in     yes, this node passes it on\n");
+            printf("  submitted     yes, this node will broadcast it\n");
         else
             report_next(path, batch, tallies, ready);
     }
     if (status == FC_EXIT_OK && input->submit && !ready) {
-        fc_cli_warn(cli, "%s is written but not handed in: signatures are missing", path);
+        fc_cli_warn(cli, "%s was written but not submitted: signatures are missing", path);
         status = FC_EXIT_REFUSED;
     }
     return status;
@@ -237,7 +237,8 @@ enum fc_exit fc_governance_issue_all(struct fc_cli *cli, const struct fc_governa
         err = fc_record_file_split(&batch.file);
     if (err == FC_OK && !(batch.chosen = calloc(batch.file.count, 1)))
         err = FC_E_NOMEM;
-    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the record");
+    enum fc_exit status =
+        err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the record");
     for (size_t i = 0; batch.chosen && i < batch.file.count; i++)
         if (is_signable(&batch.file.records[i], 0))
             choose(&batch, i);
@@ -256,7 +257,7 @@ enum fc_exit fc_governance_issue(struct fc_cli *cli, const struct fc_governance_
     enum fc_err err = fc_record_write(type, body, NULL, 0, &all);
     enum fc_exit status =
         err == FC_OK ? fc_governance_issue_all(cli, input, ledger, fc_buf_span(&all), fallback)
-                     : fc_cli_fail(cli, err, "the record");
+                     : fc_cli_fail(cli, err, "cannot create the record");
     fc_buf_finish(&all);
     return status;
 }
@@ -326,10 +327,10 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
     enum fc_exit status = FC_EXIT_USAGE;
     const struct fc_record *found = to_sign(&batch.file, type);
     if (!found && fc_record_file_last(&batch.file, FC_RECORD_APPLICATION)) {
-        fc_cli_warn(cli, "%s is an application; fedcat admit %s makes a certificate of it", path,
-                    path);
+        fc_cli_warn(cli, "%s is an application; turn it into a certificate with fedcat admit %s",
+                    path, path);
     } else if (!found || fc_record_check_body(found) != FC_OK) {
-        fc_cli_warn(cli, "%s holds no %s to sign", path,
+        fc_cli_warn(cli, "%s contains no %s to sign", path,
                     type != 0 ? fc_record_type_name(type)
                               : "charter, certificate, revocation or takedown");
     } else {
@@ -352,7 +353,7 @@ enum fc_exit fc_governance_lacks(struct fc_cli *cli, const char *path,
     if (fc_tally_complete(&tally) ||
         (tally.have >= tally.need && tally.after && !tally.before_known))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s lacks signatures of governors: more sign it with fedcat charter sign %s",
+    fc_cli_warn(cli, "%s needs more governor signatures: add them with fedcat charter sign %s",
                 path, path);
     return FC_EXIT_REFUSED;
 }

@@ -80,10 +80,10 @@ static enum fc_exit find_columns(struct reading *in)
         while (at < count && strcasecmp(fc_table_cell(in->table, 0, at), names[i]) != 0)
             at++;
         if (at == count) {
-            fc_cli_warn(in->cli,
-                        "%s: its first row names the columns, and has no \"%s\"; there must be "
-                        "name, country and url",
-                        in->path, names[i]);
+            fc_cli_warn(
+                in->cli,
+                "%s: the header row has no column \"%s\"; name, country and url are required",
+                in->path, names[i]);
             return FC_EXIT_USAGE;
         }
         in->columns[i] = at;
@@ -100,11 +100,11 @@ static void check_cells(struct reading *in, const struct fc_hosted *item)
         tell(in, item, 0, item->name[0] ? one_line : "is empty");
     if (strlen(country) != 2 || country[0] < 'A' || country[0] > 'Z' || country[1] < 'A' ||
         country[1] > 'Z')
-        tell(in, item, 1, "a country is two capital letters, as DE");
+        tell(in, item, 1, "must be two capital letters, such as DE");
     if (strlen(item->url) > FC_TEXT_BYTES_MAX)
         tell(in, item, 2, one_line);
     else if (!fc_text_valid(fc_span_str(item->url), 1, FC_TEXT_BYTES_MAX) || !item->key[0])
-        tell(in, item, 2, "this is no URL and no DID");
+        tell(in, item, 2, "must be a URL or a DID");
 }
 
 static int by_key_name(const void *a, const void *b)
@@ -118,7 +118,7 @@ static bool check_once(struct reading *in, const struct fc_hosted *item)
     char text[80];
     const struct fc_hosted *const *first = tsearch(item, &in->rows_by_key, by_key_name);
     if (first && *first != item && item->key[0]) {
-        snprintf(text, sizeof text, "stands in row %zu already", (*first)->row);
+        snprintf(text, sizeof text, "duplicate of row %zu", (*first)->row);
         tell(in, item, 2, text);
     }
     return first != NULL;
@@ -198,7 +198,7 @@ static void find_member(struct reading *in, struct fc_hosted *item)
     }
     found = tfind(&row, &in->members_by_url, by_url);
     if (found && (!own || (*found)->shares_url || by_recovery_key(*found, &row) != 0))
-        tell(in, item, 2, "takes part already, with keys that are not on this node");
+        tell(in, item, 2, "already a participant, with keys that are not on this node");
 }
 
 enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct fc_table *table,
@@ -227,6 +227,6 @@ enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct f
     if (!room)
         return fc_cli_fail(cli, FC_E_NOMEM, "%s", path);
     if (in.faults > 0)
-        fc_cli_warn(cli, "%s: %zu faults; nothing was made", path, in.faults);
+        fc_cli_warn(cli, "%s: %zu errors; nothing was created", path, in.faults);
     return in.faults > 0 ? FC_EXIT_USAGE : FC_EXIT_OK;
 }

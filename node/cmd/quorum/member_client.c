@@ -52,7 +52,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
     *out = member;
     if (fc_config_url_fits(member->base))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "\"%.200s\" is no address of a node's page, as https://node.example", url);
+    fc_cli_warn(cli, "invalid node URL \"%.200s\"; example: https://node.example", url);
     return FC_EXIT_USAGE;
 }
 
@@ -67,7 +67,7 @@ static enum fc_exit refuse(const struct fc_member *member, const char *path, uns
     if (detail)
         fc_cli_warn(member->cli, "%s: %.300s", member->base, detail);
     else
-        fc_cli_warn(member->cli, "%s%s answers %u: this is no node's page", member->base, path,
+        fc_cli_warn(member->cli, "%s%s returned HTTP %u: not a fedcat node", member->base, path,
                     status);
     fc_json_free(problem);
     return detail ? FC_EXIT_REFUSED : FC_EXIT_USAGE;
@@ -87,7 +87,7 @@ static enum fc_exit ask(struct fc_member *member, const char *path, const struct
     free(url);
     if (err != FC_OK) {
         fc_cli_warn(member->cli, "%s: %s%s", member->base, fault[0] ? fault : fc_err_text(err),
-                    err == FC_E_DENIED ? ": give that node's own URL if that is intended" : "");
+                    err == FC_E_DENIED ? ": specify that node's own URL if this is intended" : "");
         return fc_cli_exit(err);
     }
     return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);
@@ -101,7 +101,7 @@ static enum fc_exit ask_json(struct fc_member *member, const char *path,
     *value = NULL;
     enum fc_exit status = ask(member, path, NULL, &body);
     if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, &fault) != FC_OK) {
-        fc_cli_warn(member->cli, "%s%s: this is no node's page", member->base, path);
+        fc_cli_warn(member->cli, "%s%s: not a fedcat node", member->base, path);
         status = FC_EXIT_USAGE;
     }
     fc_buf_finish(&body);
@@ -117,7 +117,7 @@ enum fc_exit fc_member_federation(struct fc_member *member, struct fc_bootfile *
     enum fc_exit status = ask_json(member, "/v1/charter", &charter);
     if (status == FC_EXIT_OK &&
         fc_json_get_hex32(charter, "federation", out->federation.b) != FC_OK) {
-        fc_cli_warn(member->cli, "%s: this is no node's page", member->base);
+        fc_cli_warn(member->cli, "%s: not a fedcat node", member->base);
         status = FC_EXIT_USAGE;
     }
     fc_json_free(charter);
@@ -128,8 +128,8 @@ enum fc_exit fc_member_federation(struct fc_member *member, struct fc_bootfile *
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, fault, sizeof fault);
         if (err != FC_OK || !fc_hash_eq(&said, &out->federation)) {
-            fc_cli_warn(member->cli, "%s: what it gives as its first charter %s", member->base,
-                        fault[0] ? fault : "is another federation's");
+            fc_cli_warn(member->cli, "%s: invalid first charter: %s", member->base,
+                        fault[0] ? fault : "it belongs to another federation");
             status = FC_EXIT_REFUSED;
         }
     }
@@ -166,7 +166,7 @@ enum fc_exit fc_member_nodes(struct fc_member *member, const struct fc_key *from
         fc_json_free(page);
     }
     if (status == FC_EXIT_OK && out->node_count == 0) {
-        fc_cli_warn(member->cli, "%s: no node of this federation takes connections yet",
+        fc_cli_warn(member->cli, "%s: no node of this federation accepts connections yet",
                     member->base);
         status = FC_EXIT_MISSING;
     }

@@ -44,7 +44,9 @@ enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *revi
         }
     }
     enum fc_err err = fc_buf_check(&complete);
-    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "what is complete");
+    enum fc_exit status = err == FC_OK
+                              ? FC_EXIT_OK
+                              : fc_cli_fail(cli, err, "cannot collect the fully signed records");
     if (status == FC_EXIT_OK && *count > 0)
         status = fc_governance_submit(cli, fc_buf_span(&complete), NULL);
     fc_buf_finish(&complete);
@@ -63,7 +65,7 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
          * there. */
         if ((item->chosen || fc_tally_complete(&item->tally)) &&
             fc_applications_drop(&cli->home, prefixes, 1, &bad) == FC_E_NOMEM)
-            fc_cli_note(cli, "%s stays in the list of applications", hex);
+            fc_cli_note(cli, "cannot remove %s from the list of applications", hex);
     }
 }
 
@@ -88,13 +90,14 @@ enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *url, bool also_comp
     }
     fc_member_close(member);
     if (status == FC_EXIT_OK && sent[true] > 0)
-        fc_cli_note(cli, "%zu complete and handed in at %s, which passes them on", sent[true], url);
-    if (status == FC_EXIT_OK && sent[false] > 0)
-        fc_cli_note(cli, "%zu sent to %s: governors there go on with fedcat review", sent[false],
+        fc_cli_note(cli, "%zu complete and submitted to %s, which will broadcast them", sent[true],
                     url);
+    if (status == FC_EXIT_OK && sent[false] > 0)
+        fc_cli_note(cli, "%zu sent to %s: its governors can continue with fedcat review",
+                    sent[false], url);
     if (status == FC_EXIT_OK && sent[true] + sent[false] + charters == 0)
-        fc_cli_note(cli, "nothing to send: no governor has signed what waits");
+        fc_cli_note(cli, "nothing to send: no governor has signed any pending item");
     if (status == FC_EXIT_OK && charters > 0)
-        fc_cli_note(cli, "charters go by file, with what belongs to them");
+        fc_cli_note(cli, "charters and their related records are not sent: pass them on as a file");
     return status;
 }

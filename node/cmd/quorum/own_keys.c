@@ -46,7 +46,8 @@ enum fc_exit fc_own_keys_find(struct fc_cli *cli, const char *const *names, uint
     for (size_t i = 0; i < out->found_count && status == FC_EXIT_OK; i++)
         status = add(cli, out, out->found[i], charter);
     if (status == FC_EXIT_OK && out->count > 1) {
-        fc_cli_note(cli, "keys/ has keys of several governors: name yours with --key to sign");
+        fc_cli_note(cli,
+                    "keys/ contains keys of several governors: specify yours with --key to sign");
         out->count = 0;
     }
     return status;

@@ -50,7 +50,7 @@ static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_
         err = FC_E_NOMEM;
     if (err != FC_OK) {
         item_finish(item);
-        return fc_cli_fail(cli, err, "what waits");
+        return fc_cli_fail(cli, err, "cannot list the pending items");
     }
     item->certifies = participant_of(&item->parsed, &item->participant);
     review->items[review->count++] = *item;

@@ -43,7 +43,7 @@ enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing
         fc_buf_finish(&before);
         if (err != FC_OK) {
             fc_buf_finish(&after);
-            return fc_cli_fail(cli, err, "signing with %s", signing->names[i]);
+            return fc_cli_fail(cli, err, "cannot sign with %s", signing->names[i]);
         }
         before = after;
     }
@@ -71,7 +71,8 @@ void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,
     for (uint32_t i = 0; i < signing->count && (held || is_charter); i++) {
         const struct fc_key *key = &signing->keys[i].public_key;
         if (!(is_charter && governs(next, key)) && !(held && governs(&held->charter, key)))
-            fc_cli_warn(cli, "%s is no governor's key in the charter: its signature does not count",
+            fc_cli_warn(cli,
+                        "%s is not a governor key in the charter: its signature does not count",
                         signing->names[i]);
     }
     free(next);

@@ -51,7 +51,8 @@ static void put_charter(FILE *out, const struct fc_charter *charter)
 {
     fprintf(out, "charter %llu of ", (unsigned long long)charter->version);
     put(out, charter->name);
-    fprintf(out, "\n    %u of %u governors sign the next, %u admit:", charter->quorum,
+    fprintf(out,
+            "\n    %u of %u governors must sign the next charter, %u to admit:", charter->quorum,
             charter->governor_count, charter->admit);
     for (uint32_t i = 0; i < charter->governor_count; i++) {
         fputs(i == 0 ? " " : ", ", out);

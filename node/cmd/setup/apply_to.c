@@ -22,7 +22,7 @@ static void show_federation(const struct fc_bootfile *boot, const char *source)
     struct fc_charter *charter = calloc(1, sizeof *charter);
     char hex[65];
     fc_hex(boot->federation.b, 32, hex);
-    fprintf(stderr, "%s is of this federation:\n  ", source);
+    fprintf(stderr, "%s belongs to this federation:\n  ", source);
     if (charter && fc_record_parse(fc_buf_span(&boot->charter), &record) == FC_OK &&
         fc_charter_parse(&record, charter) == FC_OK) {
         fc_terminal_put(stderr, charter->name, FC_TEXT_BYTES_MAX, false);
@@ -39,27 +39,28 @@ static enum fc_exit compare(struct fc_ask *ask, const struct fc_apply_to *input,
     struct fc_hash wanted;
     struct fc_cli *cli = ask->cli;
     if (input->federation && fc_cli_hash(input->federation, &wanted) != FC_OK) {
-        fc_cli_warn(cli, "--federation: \"%.80s\" is no federation's id: 64 hexadecimal digits",
-                    input->federation);
+        fc_cli_warn(
+            cli, "--federation: \"%.80s\" is not a federation id: expected 64 hexadecimal digits",
+            input->federation);
         return FC_EXIT_USAGE;
     }
     if (input->federation && fc_hash_eq(&wanted, &boot->federation))
         return FC_EXIT_OK;
     show_federation(boot, input->source);
     if (input->federation) {
-        fc_cli_warn(cli, "refused: that is not the one that --federation names");
+        fc_cli_warn(cli, "refused: this federation does not match --federation");
         return FC_EXIT_REFUSED;
     }
     if (!ask->terminal) {
-        fc_cli_warn(cli, "compare this id with one that you got another way, and give it with "
-                         "--federation");
+        fc_cli_warn(cli, "compare this id with one obtained through another channel, then pass it "
+                         "with --federation");
         return FC_EXIT_USAGE;
     }
-    fputs("Compare this id with one that you got another way, by phone for example.\n", stderr);
-    if (fc_ask_yes(ask, "Is it the same", false))
+    fputs("Compare this id with one obtained through another channel, such as by phone.\n", stderr);
+    if (fc_ask_yes(ask, "Do they match", false))
         return FC_EXIT_OK;
     if (ask->status == FC_EXIT_OK)
-        fc_cli_warn(cli, "stopped: nothing was made");
+        fc_cli_warn(cli, "cancelled: nothing was created");
     return FC_EXIT_REFUSED;
 }
 
@@ -105,7 +106,7 @@ static enum fc_exit enter(struct fc_cli *cli, const struct fc_apply_to *input,
     if (of_it)
         return FC_EXIT_OK;
     if (fc_enter_runs(cli)) {
-        fc_cli_warn(cli, "%s: a node runs here; stop it first", cli->home.path);
+        fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
         return FC_EXIT_BUSY;
     }
     return fc_enter(cli, input->source, boot);
@@ -145,15 +146,16 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_apply_to *input,
         status = report_json(cli, input, boot, path, &application->wanted);
     } else {
         if (fc_member_is_url(input->source))
-            printf("Handed in at %s, for its governors to sign:\n", input->source);
+            printf("Submitted to %s for its governors to sign:\n", input->source);
         else
-            printf("Send %s to a governor, who runs fedcat admit with it:\n", path);
+            printf("Send %s to a governor, who runs fedcat admit on it:\n", path);
         fc_summary_print(&record, NULL, stdout);
-        puts("They ask you for these keys, to know that it was you.");
+        puts("The governors will ask you for these keys to confirm that the application is yours.");
         fc_next_start(cli, fc_enter_runs(cli));
-        puts("      It takes the certificate by itself once they have signed, and goes on;\n"
-             "      until then fedcat status says: not admitted yet.");
-        fc_cli_note(cli, "\nKeep a copy of keys/ elsewhere: recovery-*.key replaces a stolen key.");
+        puts("      The node fetches its certificate automatically once they have signed;\n      "
+             "until then fedcat status shows \"not admitted yet\".");
+        fc_cli_note(cli,
+                    "\nBack up keys/ elsewhere: you need recovery-*.key to replace a stolen key.");
     }
     free(application);
     return status;

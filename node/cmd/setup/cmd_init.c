@@ -12,14 +12,17 @@ struct input {
 
 static const struct fc_option options[] = {
     {"listen", 0, "ENDPOINT",
-     "Take connections there: tcp://0.0.0.0:7400 (may be repeated; none: only dials out)",
+     "Listen on this endpoint, such as tcp://0.0.0.0:7400 (may be repeated; default: outgoing "
+     "connections only)",
      FC_TEXTS(listen, listen_count)},
-    {"announce", 0, "ENDPOINT", "As others reach it: tcp://node.example:7400",
+    {"announce", 0, "ENDPOINT",
+     "Public endpoint for peers to connect to, such as tcp://node.example:7400",
      FC_TEXTS(announce, announce_count)},
-    {"region", 0, "TEXT", "Where the node stands: DE, eu-central...", FC_TEXT(region)},
+    {"region", 0, "TEXT", "The node's location, such as DE or eu-central", FC_TEXT(region)},
     {"operator", 0, "NAME", "Name of the operator's keys (default: operator)",
      FC_TEXT(operator_name)},
-    {"seal", 's', NULL, "Seal the recovery key under a passphrase (recommended)", FC_FLAG(sealed)},
+    {"seal", 's', NULL, "Protect the recovery key with a passphrase (recommended)",
+     FC_FLAG(sealed)},
     {0}};
 
 static void check_endpoints(struct argp_state *state, const struct fc_config_form *form,
@@ -27,7 +30,7 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
 {
     for (uint32_t i = 0; i < count; i++) {
         if (!form->fits(list[i])) {
-            argp_error(state, "\"%s\" is %s; one looks like %s", list[i], form->noun, form->like);
+            argp_error(state, "\"%s\" is %s; example: %s", list[i], form->noun, form->like);
         }
     }
 }
@@ -59,17 +62,15 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    printf("A node in %s\n", cli->home.path);
+    printf("Node initialised in %s\n", cli->home.path);
     for (int i = 0; i < 3; i++) {
         fc_hex(shown[i].key->b, 32, hex);
         printf("  %-13s %s\n", shown[i].name, hex);
     }
-    fc_cli_note(cli, "\nNext:\n"
-                     "  fedcat join FILE            the federation's bootstrap or charter file\n"
-                     "  fedcat apply --help         ask its governors for admission\n"
-                     "  fedcat submit CERTIFICATE   when they have signed\n"
-                     "  fedcat run\n"
-                     "Keep keys/recovery-*.key apart from this machine, once you are admitted.");
+    fc_cli_note(cli, "\nNext:\n  fedcat join FILE            the federation's bootstrap or charter "
+                     "file\n  fedcat apply --help         ask its governors for admission\n  "
+                     "fedcat submit CERTIFICATE   when they have signed\n  fedcat run\nOnce you "
+                     "are admitted, move keys/recovery-*.key off this machine.");
     return FC_EXIT_OK;
 }
 
@@ -97,9 +98,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_init = {
     .name = "init",
     .family = "life",
-    .summary = "Make a node: its directory, its keys, its configuration",
-    .help = "Makes the node's transport key and its operator's feed and recovery keys. What is "
-            "there already stays.",
+    .summary = "Create a node's directory, keys and configuration",
+    .help = "Creates the node's transport key and its operator's feed and recovery keys. Existing "
+            "files are not changed.",
     .example = "fedcat init --listen tcp://0.0.0.0:7400 --announce tcp://node.example:7400",
     .options = options,
     .home = FC_HOME_OWN,

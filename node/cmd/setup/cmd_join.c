@@ -24,7 +24,7 @@ static enum fc_err read_source(struct fc_cli *cli, const char *source, struct fc
     if (strncmp(source, "tcp://", 6) == 0) {
         err = fc_bootfile_from_endpoint(source, out);
         if (err != FC_OK) {
-            fc_cli_warn(cli, "an endpoint to join by is tcp://HOST:PORT#NODE-KEY@FEDERATION-ID");
+            fc_cli_warn(cli, "invalid endpoint: expected tcp://HOST:PORT#NODE-KEY@FEDERATION-ID");
             cli->status = FC_EXIT_USAGE;
         }
         return err;
@@ -58,9 +58,10 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_bootfile *boot)
     fc_hex(boot->federation.b, 32, hex);
     printf("federation %s\n", hex);
     fc_cli_note(cli,
-                boot->node_count ? "%u nodes to dial; members' nodes let this one in once "
-                                   "governors have admitted its operator (fedcat apply)"
-                                 : "%u nodes to dial: this is the first, or others dial in",
+                boot->node_count
+                    ? "%u nodes to dial; they will accept this node once the governors have "
+                      "admitted its operator (fedcat apply)"
+                    : "%u nodes to dial: this is the first node, or its peers must connect to it",
                 boot->node_count);
     return FC_EXIT_OK;
 }
@@ -70,11 +71,11 @@ static enum fc_exit join(struct fc_cli *cli, const char *source)
 {
     struct fc_bootfile boot;
     if (!fc_home_exists(&cli->home)) {
-        fc_cli_warn(cli, "%s: no node here yet; fedcat init makes one", cli->home.path);
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
         return FC_EXIT_MISSING;
     }
     if (fc_enter_runs(cli)) {
-        fc_cli_warn(cli, "%s: a node runs here; stop it first", cli->home.path);
+        fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
         return FC_EXIT_BUSY;
     }
     if (read_source(cli, source, &boot) != FC_OK) {
@@ -105,11 +106,11 @@ static enum fc_exit join_and_apply(struct fc_cli *cli, const struct input *input
 }
 
 static const struct fc_option join_options[] = {
-    {"federation", 'f', "ID", "The federation's id, as you got it another way",
+    {"federation", 'f', "ID", "The expected federation id, obtained through another channel",
      FC_TEXT(federation)},
     FC_OPERATOR_OPTIONS,
-    FC_ARGUMENT(source, "name the address of a member's page, as https://node.example, a bootstrap "
-                        "file, a charter file, or an endpoint"),
+    FC_ARGUMENT(source, "missing argument: a member node's URL (such as https://node.example), a "
+                        "bootstrap file, a charter file or an endpoint"),
     {0}};
 
 static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
@@ -128,14 +129,14 @@ const struct fc_command fc_command_join = {
     .name = "join",
     .family = "life",
     .args = "https://NODE|FILE|ENDPOINT",
-    .summary = "Join a federation: make this node, and apply",
-    .help = "Shows which federation a member's node is of, asks for what no option says, makes "
-            "keys and configuration, and hands the application in there. Given again, it hands the "
-            "same in once more, which renews a certificate. FILE is a bootstrap file (fedcat "
-            "bootstrap writes one) or a federation's first charter; ENDPOINT is "
-            "tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. With --name the application is written to a "
-            "file; with nothing else, the node is there already and only gets to know its "
-            "federation, or more nodes to dial.",
+    .summary = "Join a federation: create this node and apply for admission",
+    .help = "With a URL, shows which federation that member node belongs to, prompts for missing "
+            "options, creates the keys and configuration, and submits the application to that "
+            "node. Running it again resubmits the application, which is how a certificate is "
+            "renewed. FILE is a bootstrap file (see fedcat bootstrap) or the federation's first "
+            "charter; ENDPOINT is tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. With either of these and "
+            "--name, the application is written to a file. Without further options, the node must "
+            "already exist, and the command only sets its federation or adds nodes to dial.",
     .example = "fedcat join https://catalogue.nimbus.example",
     .options = join_options,
     .home = FC_HOME_NEW_NODE,
@@ -143,7 +144,7 @@ const struct fc_command fc_command_join = {
 };
 
 static const struct fc_option bootstrap_options[] = {
-    {"out", 'o', "FILE", "Write it there (default: standard output)", FC_TEXT(out)}, {0}};
+    {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)}, {0}};
 
 static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot)
 {
@@ -182,7 +183,7 @@ static enum fc_exit print_bootstrap(struct fc_cli *cli, const struct fc_bootfile
         err = printed == FC_OK ? err : printed;
     }
     if (boot->node_count == 0) {
-        fc_cli_note(cli, "It names no node: none has an endpoint that others could dial.");
+        fc_cli_note(cli, "The file lists no nodes, because none has a public endpoint.");
     }
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path ? path : "output");
 }
@@ -211,9 +212,9 @@ static enum fc_exit run_bootstrap(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_bootstrap = {
     .name = "bootstrap",
     .family = "life",
-    .summary = "Write the file that new nodes join with",
-    .help = "It holds the federation's id and first charter, this node's endpoints and key, and "
-            "those of some others.",
+    .summary = "Write a bootstrap file for new nodes to join with",
+    .help = "The file contains the federation's id and first charter, and the endpoints and keys "
+            "of this node and some others.",
     .example = "fedcat bootstrap --out bootstrap.json",
     .options = bootstrap_options,
     .run = run_bootstrap,

@@ -21,17 +21,18 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"federation", 'f', "NAME", "What the federation is called", FC_TEXT(federation)},
+    {"federation", 'f', "NAME", "Name of the federation", FC_TEXT(federation)},
     FC_OPERATOR_OPTIONS,
-    {"governor-name", 0, "NAME", "You, who govern it (default: the legal name)", FC_TEXT(governor)},
-    {"key", 'k', "KEY", "Your governor's key, if you have one: a file, or a name in keys/",
+    {"governor-name", 0, "NAME", "Your name as a governor (default: the legal name)",
+     FC_TEXT(governor)},
+    {"key", 'k', "KEY", "Your existing governor key, if any: a file, or a name in keys/",
      FC_TEXT(key)},
     {"governor", 'g', "NAME,COUNTRY,KEY",
-     "Who governs it with you: KEY is 64 hexadecimal digits or a key file (repeat)",
+     "Another governor; KEY is 64 hexadecimal digits or a key file (may be repeated)",
      FC_TEXTS(others, other_count)},
-    {"quorum", 0, "N", "Signatures for the next charter (default: more than half)",
+    {"quorum", 0, "N", "Signatures required for the next charter (default: more than half)",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
-    {"admit", 0, "N", "Signatures to admit, revoke and take down (default: the quorum)",
+    {"admit", 0, "N", "Signatures required to admit, revoke and take down (default: the quorum)",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},
     FC_ARGUMENT(copy, NULL),
     {0}};
@@ -41,8 +42,8 @@ static const struct fc_option options[] = {
 static void ask_governors(struct fc_ask *ask, struct input *input)
 {
     static const struct fc_question more = {
-        "--governor", "Who else governs it, as NAME,COUNTRY,KEY (Enter: nobody else)", "", NULL};
-    const struct fc_question self = {"--governor-name", "Your own name, as its governor",
+        "--governor", "Another governor, as NAME,COUNTRY,KEY (Enter: no more)", "", NULL};
+    const struct fc_question self = {"--governor-name", "Your name as a governor",
                                      input->operator.name, fc_governance_text};
     fc_ask_text(ask, &self, &input->governor);
     bool given = input->other_count > 0;
@@ -67,14 +68,14 @@ static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
                                             fc_governance_text};
     struct fc_cli *cli = ask->cli;
     if (ask->terminal)
-        fprintf(stderr, "This founds a federation and makes its first node, in %s.\n",
+        fprintf(stderr, "This founds a federation and creates its first node in %s.\n",
                 cli->home.path);
     fc_ask_text(ask, &name, &input->federation);
     fc_operator_ask(ask, &input->operator, true);
     ask_governors(ask, input);
     if (!input->operator.sealed && !fc_home_exists(&cli->home))
         input->operator.sealed = ask->terminal &&
-            fc_ask_yes(ask, "Protect the governor's and the recovery key with a passphrase", true);
+            fc_ask_yes(ask, "Protect the governor and recovery keys with a passphrase", true);
     return fc_ask_end(ask);
 }
 
@@ -100,7 +101,7 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
                                       .ops = FC_OPS_MAX,
                                       .nodes = FC_FOUNDING_NODES};
     if (asprintf(&governors[0], "%s,%s,%s", input->governor, input->operator.country, hex) < 0)
-        return fc_cli_fail(cli, FC_E_NOMEM, "the charter");
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot create the charter");
     for (uint32_t i = 0; i < input->other_count; i++)
         governors[i + 1] = input->others[i];
     enum fc_exit status = fc_founding_body(cli, &terms, body);
@@ -184,14 +185,14 @@ static void report_waiting(const char *path, const struct fc_draft *draft)
     uint32_t charter = fc_tally_missing(&draft->charter_tally);
     uint32_t certificate = fc_tally_missing(&draft->certificate_tally);
     const char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
-    printf("%.*s waits for %u more of its governors:", (int)terms->name.len,
+    printf("%.*s needs signatures from %u more of its governors:", (int)terms->name.len,
            (const char *)terms->name.data, charter > certificate ? charter : certificate);
     for (uint32_t i = 0; i < terms->governor_count; i++)
         if (!fc_record_signed_by(draft->charter, &terms->governors[i].key))
             printf("\n  %.*s", (int)terms->governors[i].name.len,
                    (const char *)terms->governors[i].name.data);
-    printf("\n\nSend them %s. Each looks at it and signs:\n  fedcat cosign %s --key KEY\n"
-           "When it is back:\n  fedcat setup %s\n",
+    printf("\n\nSend them %s. Each reviews and signs it:\n  fedcat cosign %s --key KEY\nWhen you "
+           "have it back, run:\n  fedcat setup %s\n",
            path, name, name);
 }
 
@@ -206,11 +207,11 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
            (int)operator->name.len, (const char *)operator->name.data, (int)operator->country.len,
            (const char *)operator->country.data, cli->home.path);
     fc_next_start(cli, runs);
-    fc_next_line("publish offers/", "put entries in");
-    fc_next_line("bootstrap -o join.json", "what others join with: fedcat join join.json");
-    fc_next_line("review", "admit those who have applied");
-    fc_cli_note(cli, "\nKeep a copy of keys/ elsewhere: governor-*.key admits others, "
-                     "recovery-*.key replaces a stolen key.");
+    fc_next_line("publish offers/", "publish entries");
+    fc_next_line("bootstrap -o join.json", "write the file that new nodes join with");
+    fc_next_line("review", "admit applicants");
+    fc_cli_note(cli, "\nBack up keys/ elsewhere: you need governor-*.key to admit participants and "
+                     "recovery-*.key to replace a stolen key.");
 }
 
 static enum fc_exit go_on(struct fc_cli *cli, const char *path)
@@ -240,16 +241,16 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
     bool begun = access(draft, F_OK) == 0;
     if (!begun && fc_next_is_member(cli)) {
         fc_cli_warn(cli,
-                    "%s: this node is of a federation already (fedcat status); another one "
-                    "needs another --home",
+                    "%s: this node already belongs to a federation (see fedcat status); use a "
+                    "different --home for a new one",
                     cli->home.path);
         return FC_EXIT_REFUSED;
     }
     if (!begun && input->copy) {
-        fc_cli_warn(cli,
-                    "%s: no federation is being founded in %s; fedcat setup without a file "
-                    "begins",
-                    input->copy, cli->home.path);
+        fc_cli_warn(
+            cli,
+            "%s: no federation is being founded in %s; run fedcat setup without a file to start",
+            input->copy, cli->home.path);
         return FC_EXIT_MISSING;
     }
     enum fc_exit status = FC_EXIT_OK;
@@ -286,11 +287,11 @@ const struct fc_command fc_command_setup = {
     .name = "setup",
     .family = "life",
     .args = "[FILE]",
-    .summary = "Found a federation, with this as its first node",
-    .help = "Asks for what no option says, and makes keys, configuration, charter and certificate. "
-            "What is there already stays: given again, it goes on from there. With several "
-            "governors it writes a file that the others sign, and goes on with that FILE. To join "
-            "a federation that is there: fedcat join.",
+    .summary = "Found a federation with this node as its first",
+    .help = "Prompts for missing options, then creates the keys, configuration, charter and "
+            "certificate. Existing files are kept, so running it again resumes an unfinished "
+            "setup. With several governors, it writes a file for the others to sign; pass the "
+            "signed file as FILE to finish. To join an existing federation, use fedcat join.",
     .example = "fedcat setup --federation \"Example Data Space\" --name \"Nimbus Cloud SAS\" "
                "--country FR --url https://nimbus.example --address catalogue.nimbus.example",
     .options = options,

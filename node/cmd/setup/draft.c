@@ -50,8 +50,8 @@ enum fc_exit fc_draft_read(struct fc_cli *cli, const char *path, struct fc_draft
     if (err != FC_E_ARG)
         return fc_governance_unread(cli, err, path);
     fc_cli_warn(cli,
-                "%s: not the file that fedcat setup wrote, with a first charter and the "
-                "certificate of its operator",
+                "%s: not a file written by fedcat setup: expected a first charter and its "
+                "operator's certificate",
                 path);
     return FC_EXIT_USAGE;
 }
@@ -72,13 +72,13 @@ static enum fc_exit write_bare(struct fc_cli *cli, struct fc_span charter_body,
     if (err == FC_OK)
         err = fc_record_parse(application, &asked);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "the charter");
+        return fc_cli_fail(cli, err, "cannot create the charter");
     struct fc_buf certificate = {0};
     enum fc_exit status = fc_admission_first(cli, &asked, &charter, &certificate);
     if (status == FC_EXIT_OK) {
         fc_buf_append(&out->bytes, certificate.data, certificate.len);
         err = fc_record_file_split(out);
-        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the charter");
+        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the charter");
     }
     fc_buf_finish(&certificate);
     return status;
@@ -124,7 +124,7 @@ enum fc_exit fc_draft_gather(struct fc_cli *cli, const char *path, const char *c
         if (err == FC_OK)
             err = fc_cosigned_merge(ours.certificate, theirs.certificate, &both);
         if (err == FC_E_ARG) {
-            fc_cli_warn(cli, "%s founds another federation than %s", copy, path);
+            fc_cli_warn(cli, "%s founds a different federation from %s", copy, path);
             status = FC_EXIT_REFUSED;
         } else {
             status = err == FC_OK ? save(cli, path, &both) : fc_cli_fail(cli, err, "%s", copy);

@@ -66,14 +66,15 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
         return cli->status;
     }
     if (err == FC_E_FEDERATION) {
-        fc_cli_warn(cli, "%s: this node is of another federation already; a node is of one",
+        fc_cli_warn(cli,
+                    "%s: this node already belongs to another federation; use a different --home",
                     cli->home.path);
         return FC_EXIT_REFUSED;
     }
     if (err == FC_E_QUORUM) {
         fc_cli_warn(cli,
-                    "%s: not enough valid signatures of governors: more of them sign it with "
-                    "fedcat charter sign",
+                    "%s: not enough valid signatures from governors: have more of them sign it "
+                    "with fedcat charter sign",
                     source);
         return FC_EXIT_REFUSED;
     }

@@ -41,7 +41,7 @@ static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *p
     }
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_KNOWN) {
-        fc_cli_note(cli, "%s is there already and stays as it is", path);
+        fc_cli_note(cli, "%s already exists and was not changed", path);
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", path);
     }

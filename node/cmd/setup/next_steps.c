@@ -25,7 +25,7 @@ void fc_next_start(const struct fc_cli *cli, bool runs)
     else
         puts("\nNext:");
     if (runs)
-        fc_next_line("status", "how the node is, which runs already");
+        fc_next_line("status", "check the node, which is already running");
     else if (strcmp(cli->home.path, "/var/lib/fedcat") == 0)
         puts("  sudo systemctl enable --now fedcat    start the node");
     else

@@ -34,7 +34,8 @@ static enum fc_exit check_address(struct fc_cli *cli, const char *what, const ch
     char endpoint[FC_OPERATOR_ENDPOINT_BYTES];
     if (fc_operator_endpoint(text, endpoint))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s: \"%.80s\" is no address as node.example.org or node.example.org:7400",
+    fc_cli_warn(cli,
+                "%s: invalid address \"%.80s\"; example: node.example.org or node.example.org:7400",
                 what, text);
     return FC_EXIT_USAGE;
 }
@@ -43,7 +44,7 @@ static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
 {
     if (!text || fc_config_endpoint_fits(text))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "--listen: \"%.80s\" is no endpoint; one looks like tcp://0.0.0.0:7400", text);
+    fc_cli_warn(cli, "--listen: invalid endpoint \"%.80s\"; example: tcp://0.0.0.0:7400", text);
     return FC_EXIT_USAGE;
 }
 
@@ -59,14 +60,13 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reac
 {
     static const struct fc_question name = {"--name", "Legal name of your company or authority",
                                             NULL, fc_governance_text};
-    static const struct fc_question country = {"--country", "Its country, two letters as DE", NULL,
-                                               check_country};
-    static const struct fc_question url = {"--url", "Its website, or DID", NULL,
-                                           fc_governance_text};
+    static const struct fc_question country = {
+        "--country", "Its two-letter country code, such as DE", NULL, check_country};
+    static const struct fc_question url = {"--url", "Its website or DID", NULL, fc_governance_text};
     struct fc_question address = {
         "--address",
-        reachable ? "Address at which others reach this node, as node.example.org"
-                  : "Address at which others reach this node (Enter: none, it only dials out)",
+        reachable ? "Public address of this node, such as node.example.org"
+                  : "Public address of this node (Enter: none, outgoing connections only)",
         reachable && !operator->listen ? NULL : "", check_address};
     if (ask->status == FC_EXIT_OK)
         ask->status = check_listen(ask->cli, operator->listen);

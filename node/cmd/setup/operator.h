@@ -14,18 +14,18 @@ struct fc_operator {
 #define FC_OPERATOR_OPTIONS                                                                        \
     {"name", 'n', "LEGAL NAME", "The legal name of the company or authority that runs the node",   \
      FC_TEXT(operator.name)},                                                                      \
-        {"country", 0, "CC", "Its country, two capital letters", FC_TEXT(operator.country)},       \
-        {"url", 0, "DID|URL", "Where it says who it is", FC_TEXT(operator.url)},                   \
+        {"country", 0, "CC", "Its country code, two capital letters", FC_TEXT(operator.country)},  \
+        {"url", 0, "DID|URL", "Its website or DID", FC_TEXT(operator.url)},                        \
         {"address", 0, "HOST[:PORT]",                                                              \
-         "Where others reach the node (port 7400 unless given; none: it only dials out)",          \
+         "Public address of the node (default port: 7400; without it: outgoing connections only)", \
          FC_TEXT(operator.address)},                                                               \
         {"listen", 0, "ENDPOINT",                                                                  \
-         "Take connections there, where that is another port or network: tcp://0.0.0.0:7400",      \
+         "Listen on this endpoint if it differs from the public one, such as tcp://0.0.0.0:7400",  \
          FC_TEXT(operator.listen)},                                                                \
-        {"region", 0, "TEXT", "Where the node stands: DE, eu-central...",                          \
+        {"region", 0, "TEXT", "The node's location, such as DE or eu-central",                     \
          FC_TEXT(operator.region)},                                                                \
     {                                                                                              \
-        "seal", 's', NULL, "Seal the recovery key, and a new governor's, under a passphrase",      \
+        "seal", 's', NULL, "Protect the recovery key and any new governor key with a passphrase",  \
             FC_FLAG(operator.sealed)                                                               \
     }
 

@@ -96,7 +96,7 @@ static void print_text(const struct shown *shown, struct fc_ops *ops)
     struct fc_op op;
     fc_hex(shown->head.participant.b, 32, hex);
     printf("%s of participant %.16s\n  version       %s, %s\n  entries       %" PRIu64
-           " after it\n",
+           " after this delta\n",
            shown->is_signed ? "delta" : "prepared delta", hex,
            fc_version_text(shown->head.version, version), fc_date_text(shown->head.time_ms, time),
            shown->head.entries);

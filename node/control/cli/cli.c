@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 static const char exit_text[] =
-    "Exit status: 0 done; 1 failed (input, output, damage); 2 wrong usage or input; "
-    "3 some of it failed, listed at the end; 4 not found; 5 refused by the federation's rules; "
-    "6 in use by another process or not running.";
+    "Exit status: 0 success; 1 failure (I/O error, damaged data); 2 invalid usage or input; 3 "
+    "partial failure, listed at the end; 4 not found; 5 refused by the federation's rules; 6 in "
+    "use by another process or not running.";
 
 static const struct fc_option common_options[] = {
     {"home", 0, "DIR",
@@ -18,10 +18,11 @@ static const struct fc_option common_options[] = {
      "/var/lib/fedcat)",
      FC_OPTION_TEXT, offsetof(struct fc_cli, directory), .group = 90},
     {"json", 0, NULL, "Print JSON", FC_OPTION_FLAG, offsetof(struct fc_cli, json), .group = 90},
-    {"quiet", 'q', NULL, "No notes and no progress", FC_OPTION_FLAG, offsetof(struct fc_cli, quiet),
-     .group = 90},
+    {"quiet", 'q', NULL, "Suppress notes and progress", FC_OPTION_FLAG,
+     offsetof(struct fc_cli, quiet), .group = 90},
     {"passphrase-file", 0, "FILE",
-     "Where a sealed key's passphrase stands (default: $FEDCAT_PASSPHRASE_FILE, else the terminal)",
+     "Read key passphrases from this file (default: $FEDCAT_PASSPHRASE_FILE, else prompt on the "
+     "terminal)",
      FC_OPTION_TEXT, offsetof(struct fc_cli, passphrase_file), .group = 90},
     {0}};
 
@@ -43,6 +44,24 @@ bool fc_cli_is_one_of(const char *word, const char *const *words)
         }
     }
     return false;
+}
+
+void fc_cli_check_subcommand(struct argp_state *state, const char *word, const char *const *words)
+{
+    char list[128] = "";
+    size_t len = 0;
+    if (fc_cli_is_one_of(word, words)) {
+        return;
+    }
+    for (size_t i = 0; words[i] && len < sizeof list; i++) {
+        const char *before = words[i + 1] ? ", " : " or ";
+        len += (size_t)snprintf(list + len, sizeof list - len, "%s%s", i ? before : "", words[i]);
+    }
+    if (word) {
+        argp_error(state, "unknown subcommand \"%s\": expected %s", word, list);
+    } else {
+        argp_error(state, "missing subcommand: %s", list);
+    }
 }
 
 enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input)
@@ -71,7 +90,7 @@ enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input
     }
     enum fc_err err = fc_home_init(&cli->home, cli->directory);
     if (err != FC_OK) {
-        return fc_cli_fail(cli, err, "cannot tell the node's directory (--home)");
+        return fc_cli_fail(cli, err, "cannot determine the node's directory (use --home)");
     }
     fc_home_choose(&cli->home, command->home);
     return FC_EXIT_OK;
@@ -90,13 +109,13 @@ static void print_family(FILE *out, const struct fc_command *const *commands, co
 
 static void print_help(FILE *out, const struct fc_command *const *commands)
 {
-    fputs("Usage: fedcat COMMAND [OPTION...]\n"
-          "A peer of a federated catalogue without an operator in the middle.\n",
+    fputs("Usage: fedcat COMMAND [OPTION...]\nA peer-to-peer node of a federated catalogue with no "
+          "central operator.\n",
           out);
-    print_family(out, commands, "life", "A node's life");
+    print_family(out, commands, "life", "Running a node");
     print_family(out, commands, "catalogue", "The catalogue");
     print_family(out, commands, "governance", "Governance");
-    fputs("\nfedcat COMMAND --help says more and shows an example.\n", out);
+    fputs("\nRun fedcat COMMAND --help for details and an example.\n", out);
 }
 
 /* A command's name is one or two words; the longer match counts. `*words` is how many were used. */
@@ -132,7 +151,7 @@ static int say_unknown(const struct fc_command *const *commands, char **argv)
         }
     }
     if (!first_word) {
-        fprintf(stderr, "fedcat: no command is named \"%s\"; fedcat --help lists them\n", argv[1]);
+        fprintf(stderr, "fedcat: unknown command \"%s\"; see fedcat --help\n", argv[1]);
     }
     return FC_EXIT_USAGE;
 }
@@ -294,13 +313,13 @@ void fc_cli_warn(const struct fc_cli *cli, const char *format, ...)
 static const char *remedy(enum fc_err err)
 {
     if (err == FC_E_COUNTER)
-        return "; it might sign what was signed before. After a restore or repair, run the node "
+        return "; the key might sign a version twice. After a restore or repair, run the node "
                "until it has caught up; otherwise replace the key with fedcat recover";
     if (err == FC_E_PERMISSION)
-        return "; it must belong to you and be readable by nobody else: chmod 600";
+        return "; the file must be owned by you and readable only by you: chmod 600";
     if (err == FC_E_BOUND)
         return "; see limits.md in the documentation";
-    return err == FC_E_LOCKED ? "; another fedcat holds it" : "";
+    return err == FC_E_LOCKED ? "; another fedcat process has locked it" : "";
 }
 
 enum fc_exit fc_cli_fail(struct fc_cli *cli, enum fc_err err, const char *format, ...)
@@ -333,10 +352,10 @@ enum fc_exit fc_cli_key_path(struct fc_cli *cli, const char *kind, const char *n
     }
     if (name[0]) {
         fc_cli_warn(cli,
-                    "\"%.80s\" is no name for a key: up to %d letters, digits, '-', '_' and '.'",
+                    "invalid key name \"%.80s\": use up to %d letters, digits, '-', '_' and '.'",
                     name, FC_HOME_NAME_BYTES_MAX);
     } else {
-        fc_cli_warn(cli, "a %s key has a name: fedcat key new %s NAME", kind, kind);
+        fc_cli_warn(cli, "a %s key needs a name: fedcat key new %s NAME", kind, kind);
     }
     cli->status = FC_EXIT_USAGE;
     return cli->status;

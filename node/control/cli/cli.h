@@ -63,6 +63,10 @@ FC_MUST_USE enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv,
 /* Whether a word is one of a list that ends with NULL; no word is none of them. */
 bool fc_cli_is_one_of(const char *word, const char *const *words);
 
+/* For a command's `check`: exits with a usage error that lists `words` (NULL-terminated) unless
+ * `word` is one of them. `word` is NULL if the subcommand is missing. */
+void fc_cli_check_subcommand(struct argp_state *state, const char *word, const char *const *words);
+
 /* For the manual page: options every command takes, and what exit statuses mean. */
 const struct fc_option *fc_cli_common_options(void);
 const char *fc_cli_exit_text(void);

@@ -72,8 +72,9 @@ static const char *without_node(const struct fc_command *command)
     static const struct {
         const char *option, *text;
     } ways[] = {
-        {"records", ". Without a node, --records names a file with the charter and what followed"},
-        {"federation", ". Without a node, --federation names the federation or its charter"},
+        {"records", ". To work without a node, pass the charter and later records with --records"},
+        {"federation",
+         ". To work without a node, pass the federation's id or charter with --federation"},
     };
     for (const struct fc_option *at = command->options; at && at->kind != FC_OPTION_NONE; at++) {
         for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
@@ -89,8 +90,8 @@ static enum fc_exit explain(struct fc_cli *cli, enum fc_err err)
 {
     if (err == FC_E_MISSING) {
         fc_cli_warn(cli,
-                    "%s: no node is here yet (fedcat setup founds a federation, fedcat join enters "
-                    "one; --home names another directory)%s",
+                    "%s: no node found (create one with fedcat setup or fedcat join, or choose "
+                    "another directory with --home)%s",
                     cli->home.path, without_node(cli->command));
         cli->status = FC_EXIT_MISSING;
         return cli->status;
@@ -224,8 +225,8 @@ static void tell_why(const struct fc_client *client, struct fc_span text, uint64
         return;
     }
     *told = true;
-    fc_cli_note(client->cli, "waiting, %d seconds at most: %.*s", BUSY_WAIT_MS / 1000,
-                (int)text.len, (const char *)text.data);
+    fc_cli_note(client->cli, "waiting up to %d seconds: %.*s", BUSY_WAIT_MS / 1000, (int)text.len,
+                (const char *)text.data);
 }
 
 enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct fc_buf *arguments,

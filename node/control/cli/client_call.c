@@ -377,8 +377,8 @@ enum fc_err fc_client_find_participant(struct fc_cli *cli, struct fc_client *cli
         return FC_OK;
     }
     fc_cli_warn(cli,
-                search.found ? "\"%s\" fits several participants: give more of the id"
-                             : "no participant is called \"%s\" (fedcat participants)",
+                search.found ? "\"%s\" matches several participants: specify more of the id"
+                             : "no participant is named \"%s\"; see fedcat participants",
                 text);
     cli->status = search.found ? FC_EXIT_USAGE : FC_EXIT_MISSING;
     return search.found ? FC_E_ARG : FC_E_MISSING;

@@ -40,7 +40,7 @@ void fc_faults_print_shared(const struct fc_faults *faults, const char *shared)
         count += fc_fault_is(&faults->list[i], shared);
     }
     if (count > 0) {
-        fprintf(stderr, "%zu left out: %s\n", count, shared);
+        fprintf(stderr, "%zu skipped: %s\n", count, shared);
     }
 }
 

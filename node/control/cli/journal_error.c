@@ -3,14 +3,15 @@
 bool fc_journal_error_print(struct fc_cli *cli, enum fc_err err,
                             const struct fc_lmdb_damage *damage)
 {
-    const char *text = "the journal is damaged or incomplete; fedcat verify --repair goes back to "
-                       "the last good commit, and peers supply what came later";
+    const char *text = "the journal is damaged or incomplete; fedcat verify --repair rolls back to "
+                       "the last good commit, and peers supply later changes";
     if (err != FC_E_CORRUPT || !damage->found) {
         return false;
     }
     if (damage->repair) {
-        text = "the journal is damaged, and data.mdb has no intact commit to go back to; restore a "
-               "backup with fedcat restore --force, or move store/ away and run fedcat join again";
+        text =
+            "the journal is damaged, and data.mdb has no intact commit to roll back to; restore a "
+            "backup with fedcat restore --force, or move store/ away and run fedcat join again";
     } else if (damage->resumed) {
         text =
             "the repair of the damaged journal was interrupted; run fedcat verify --repair again";

@@ -53,9 +53,9 @@ static enum fc_err from_file(struct fc_cli *cli, struct fc_buf *out)
 {
     enum fc_err err = read_first_line(cli->passphrase_file, out);
     if (err != FC_OK) {
-        fc_cli_fail(cli, err, "the passphrase's file %s", cli->passphrase_file);
+        fc_cli_fail(cli, err, "cannot read the passphrase file %s", cli->passphrase_file);
     } else if (out->len == 0) {
-        fc_cli_warn(cli, "the passphrase's file %s: its first line is empty", cli->passphrase_file);
+        fc_cli_warn(cli, "the first line of the passphrase file %s is empty", cli->passphrase_file);
         cli->status = FC_EXIT_FAILED;
         err = FC_E_PASSPHRASE;
     }
@@ -119,20 +119,20 @@ static enum fc_err from_terminal(struct fc_cli *cli, const char *prompt, bool co
 {
     int tty = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
     if (tty < 0) {
-        return refuse(cli, "a passphrase is needed, and there is no terminal to ask for it: give "
-                           "it with --passphrase-file");
+        return refuse(cli, "a passphrase is required, but there is no terminal to prompt on: use "
+                           "--passphrase-file");
     }
     struct fc_buf again = {0};
     enum fc_err err = ask(tty, prompt, out);
     if (err == FC_OK && confirm && out->len > 0) {
-        err = ask(tty, "The same again: ", &again);
+        err = ask(tty, "Repeat the passphrase: ", &again);
     }
     if (err != FC_OK) {
-        fc_cli_fail(cli, err, "the passphrase was not read");
+        fc_cli_fail(cli, err, "cannot read the passphrase");
     } else if (out->len == 0) {
-        err = refuse(cli, "nothing was typed: a passphrase has a letter at least");
+        err = refuse(cli, "the passphrase must not be empty");
     } else if (confirm && !fc_span_eq(fc_buf_span(out), fc_buf_span(&again))) {
-        err = refuse(cli, "the second passphrase differs from the first: nothing was done");
+        err = refuse(cli, "the passphrases do not match: nothing was changed");
     }
     wipe(&again);
     close(tty);
@@ -251,14 +251,14 @@ enum fc_err fc_passphrase_create_key(struct fc_cli *cli, const char *path, enum 
     struct fc_buf passphrase = {0};
     enum fc_err err = FC_OK;
     if (access(path, F_OK) == 0) {
-        fc_cli_warn(cli, "%s: there is a key already; it is left as it is", path);
+        fc_cli_warn(cli, "%s: the key already exists and was not changed", path);
         set(status, FC_EXIT_FAILED);
         return FC_E_KNOWN;
     }
     if (sealed && is_kept(cli)) {
         fc_buf_append(&passphrase, cli->passphrase->data, cli->passphrase->len);
     } else if (sealed) {
-        err = get(cli, "A new passphrase for the key: ", true, &passphrase);
+        err = get(cli, "New passphrase for the key: ", true, &passphrase);
     }
     if (err == FC_OK) {
         err = make_key(cli, path, kind, &passphrase, public_key);
@@ -284,8 +284,8 @@ enum fc_exit fc_passphrase_seal_key(struct fc_cli *cli, const char *path)
         fc_keyfile_wipe(&key);
     }
     if (err == FC_OK) {
-        err = again ? from_terminal(cli, "A new passphrase for the key: ", true, &next)
-                    : get(cli, "A passphrase for the key: ", true, &next);
+        err = again ? from_terminal(cli, "New passphrase for the key: ", true, &next)
+                    : get(cli, "Passphrase for the key: ", true, &next);
     }
     if (err == FC_OK) {
         err = told(cli, path, fc_keyfile_seal(path, fc_buf_span(&old), fc_buf_span(&next)));

@@ -30,7 +30,7 @@ static const char *answer(struct fc_ask *ask, const char *words, const char *oth
     if (len < 0) {
         free(line);
         fputc('\n', stderr);
-        fc_cli_warn(ask->cli, "stopped: an answer is missing");
+        fc_cli_warn(ask->cli, "cancelled: no answer was given");
         ask->status = FC_EXIT_USAGE;
         return NULL;
     }
@@ -92,7 +92,7 @@ bool fc_ask_yes(struct fc_ask *ask, const char *words, bool otherwise)
 enum fc_exit fc_ask_end(struct fc_ask *ask)
 {
     if (ask->status == FC_EXIT_OK && ask->missing[0]) {
-        fc_cli_warn(ask->cli, "without a terminal to ask at, give %s", ask->missing);
+        fc_cli_warn(ask->cli, "no terminal to prompt on; specify %s", ask->missing);
         ask->status = FC_EXIT_USAGE;
     }
     return ask->status;

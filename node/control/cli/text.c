@@ -29,7 +29,7 @@ enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json)
 {
     enum fc_err err = fc_json_print(json, stdout, isatty(STDOUT_FILENO) == 1);
     fc_json_destroy(json);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot print");
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 
 enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash)

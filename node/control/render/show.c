@@ -256,7 +256,7 @@ void fc_show_document(struct fc_span content, FILE *out)
 {
     struct fc_document document = {0};
     if (fc_document_describe(content, &document, NULL) != FC_OK) {
-        fputs("the document says nothing of itself that is known here\n", out);
+        fputs("the document has no recognised metadata\n", out);
         return;
     }
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {

@@ -110,8 +110,8 @@ static enum fc_err explain_index(struct fc_call *call)
         return err == FC_OK ? FC_E_MISSING : err;
     }
     snprintf(call->text, sizeof call->text,
-             "the search index is being made again, %" PRIu64 " of %" PRIu64
-             " entries so far: try again in a while",
+             "the search index is being rebuilt, %" PRIu64 " of %" PRIu64
+             " entries so far: try again later",
              at.done, at.total);
     return FC_E_AGAIN;
 }
@@ -120,11 +120,12 @@ static void explain(struct fc_call *call, enum fc_err err)
 {
     const char *text = NULL;
     if (err == FC_E_MISSING) {
-        text = "there is no whole index, or one of another version: fedcat reindex makes it";
+        text =
+            "the search index is incomplete or in another format: rebuild it with fedcat reindex";
     } else if (err == FC_E_STALE) {
-        text = "this page belongs to another search, or the index was made again: start over";
+        text = "the cursor belongs to another search, or the index was rebuilt: start over";
     } else if (err == FC_E_FORMAT) {
-        text = "this is no cursor of a search";
+        text = "invalid search cursor";
     }
     if (text) {
         snprintf(call->text, sizeof call->text, "%s", text);

@@ -86,8 +86,8 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
     enum fc_verb verb;
     enum fc_err err = fc_service_parse(request, &verb, &arguments);
     if (err != FC_OK) {
-        fc_service_response(err, "the request is not one of this version", fc_span(NULL, 0),
-                            response);
+        fc_service_response(err, "the request is malformed or from another version of fedcat",
+                            fc_span(NULL, 0), response);
         return fc_buf_check(response);
     }
     fc_unpack_init(&call.in, arguments);

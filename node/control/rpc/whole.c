@@ -75,7 +75,7 @@ enum fc_err fc_service_backup(struct fc_call *call)
     struct fc_span path = fc_unpack_str(&call->in, 4096);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && (path.len == 0 || path.data[0] != '/')) {
-        say(call, "a backup goes to an absolute path");
+        say(call, "the backup path must be absolute");
         err = FC_E_ARG;
     }
     char *text = err == FC_OK ? (char *)fc_span_dup(path) : NULL;
@@ -93,6 +93,6 @@ enum fc_err fc_service_backup(struct fc_call *call)
  * answers when those are all taken. */
 enum fc_err fc_service_copy(struct fc_call *call)
 {
-    say(call, "other copies of the store are under way");
+    say(call, "other backups of the store are in progress");
     return call->service->core ? FC_E_AGAIN : FC_E_ARG;
 }

@@ -41,13 +41,13 @@ static void say_standing(struct fc_call *call, const struct fc_hash *participant
                            : 0;
     if (held_ms > 0) {
         say_also(call,
-                 "others hold this feed back until %s: a version was signed while the clock was "
-                 "ahead",
+                 "other nodes hold this feed back until %s: a version was signed while the clock "
+                 "was ahead",
                  fc_date_text(held_ms, text));
     }
     if (fc_ledger_participant(fc_replica_ledger(call->replica), participant, &owner) == FC_OK &&
         fc_expiry_soon(owner.certificate->certificate.not_after_ms, call->now_ms)) {
-        say_also(call, "the participant's certificate %s: governors renew it",
+        say_also(call, "the participant's certificate %s: ask the governors to renew it",
                  fc_expiry_text(owner.certificate->certificate.not_after_ms, call->now_ms, text));
     }
 }
@@ -59,9 +59,8 @@ static enum fc_err submit_opening(struct fc_call *call, const struct fc_delta *d
     enum fc_err err =
         fc_replica_apply_opening(call->replica, delta, contents, count, call->now_ms, bad);
     if (err == FC_E_ROOT) {
-        say(call,
-            "it was prepared on other entries than are held here: hand it in at the node that "
-            "prepared it");
+        say(call, "the delta was prepared from different entries than this node has: submit it to "
+                  "the node that prepared it");
     }
     return err;
 }
@@ -86,7 +85,7 @@ static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delt
     }
     if (err == FC_E_CONTESTED && fc_replica_contest(call->replica, &delta->record) == FC_OK) {
         call->service->changed = true;
-        say(call, "its signer signed another delta at this version: the feed is contested now");
+        say(call, "the key has signed another delta with this version: the feed is contested now");
     }
     if (err == FC_E_KNOWN) {
         return FC_OK; /* handed in before: the answer may have been lost */
@@ -100,7 +99,7 @@ static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delt
         call->service->changed = true;
         if (bad > 0) {
             snprintf(call->text, sizeof call->text,
-                     "%u contents do not match what was signed and were left out", bad);
+                     "%u documents do not match their signed hashes and were skipped", bad);
         }
     }
     return err;
@@ -140,10 +139,10 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
         err = fc_record_parse(bytes, &record);
     }
     if (err == FC_OK && record.type == FC_RECORD_HEAD) {
-        say(call, "a head comes with its operations: submit the delta");
+        say(call, "a head cannot be submitted without its operations: submit the delta");
         err = FC_E_ARG;
     } else if (err == FC_OK && record.type == FC_RECORD_APPLICATION) {
-        say(call, "an application is for governors: fedcat admit");
+        say(call, "an application must go to a governor, who runs fedcat admit");
         err = FC_E_ARG;
     }
     if (err == FC_OK) {
@@ -192,7 +191,7 @@ static enum fc_err check_condition(struct fc_call *call, const struct batch *bat
         err = same ? FC_OK : FC_E_STALE;
     }
     if (err == FC_E_STALE) {
-        say(call, "the entry is another than the one that was asked about");
+        say(call, "the entry has changed since the request was made");
     }
     fc_buf_finish(&hold);
     return err;
@@ -247,7 +246,7 @@ static enum fc_err read_batch(struct fc_call *call, struct batch *batch)
 static enum fc_err no_key(struct fc_call *call, enum fc_err err)
 {
     if (err == FC_E_PASSPHRASE) {
-        say(call, "the participant's feed key is sealed");
+        say(call, "the participant's feed key is passphrase-protected");
     }
     return err == FC_E_MISSING ? FC_E_NO_KEY : err;
 }

@@ -222,10 +222,10 @@ static void notify(struct fc_daemon *d, uint64_t now_us)
         d->notify_us = now_us + 5000000;
         fc_core_get_status(d->core, &status);
         if (d->service.store_fault != FC_OK) {
-            fc_notify("STATUS=nothing can be stored: %s", fc_err_text(d->service.store_fault));
+            fc_notify("STATUS=cannot write to the store: %s", fc_err_text(d->service.store_fault));
         } else {
-            fc_notify("STATUS=in sync with %u of %u peers, %u feeds on their way",
-                      status.in_sync_with, status.open, status.loading);
+            fc_notify("STATUS=in sync with %u of %u peers, fetching %u feeds", status.in_sync_with,
+                      status.open, status.loading);
         }
     }
 }

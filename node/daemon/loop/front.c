@@ -90,7 +90,7 @@ void fc_daemon_announce(struct fc_daemon *d)
             d->announced[count++] = bound;
         } else {
             fc_log_say(&d->log, FC_LOG_WARNING,
-                       "%s is no address that others can dial: set \"announce\"", bound);
+                       "peers cannot connect to %s: set \"announce\" in fedcat.yaml", bound);
         }
     }
     d->service.announced = d->announced;
@@ -150,7 +150,7 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
 {
     if (needs_restart(d->config, next->config)) {
         fc_log_say(&d->log, FC_LOG_WARNING,
-                   "fedcat.yaml: listen and peers_max will be taken in when the node starts again");
+                   "fedcat.yaml: changes to listen and peers_max take effect after a restart");
     }
     d->leaving = d->front;
     d->front = *next;
@@ -180,12 +180,12 @@ void fc_daemon_reread(struct fc_daemon *d)
     if (err == FC_OK) {
         next.config = config;
         take_over(d, &next);
-        fc_log_say(&d->log, FC_LOG_INFO, "the configuration was read again%s%s",
+        fc_log_say(&d->log, FC_LOG_INFO, "configuration reloaded%s%s",
                    d->front.http ? ", answers at " : "",
                    d->front.http ? fc_http_url(d->front.http) : "");
     } else {
         fc_config_free(config);
-        fc_log_say(&d->log, FC_LOG_ERROR, "fedcat.yaml: %s; the node goes on as it was",
+        fc_log_say(&d->log, FC_LOG_ERROR, "fedcat.yaml: %s; keeping the previous configuration",
                    fault[0] ? fault : fc_err_text(err));
     }
     fc_notify("READY=1");

@@ -64,7 +64,8 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     struct fc_daemon *d = ctx;
     enum fc_verb verb;
     struct fc_span arguments;
-    char text[FC_TIMEKEEPING_TEXT_BYTES] = "the node has just started and asks its peers first";
+    char text[FC_TIMEKEEPING_TEXT_BYTES] =
+        "the node has just started and is checking with its peers first";
     bool known = fc_service_parse(request, &verb, &arguments) == FC_OK;
     bool signs = known && (verb == FC_VERB_AUTHOR || verb == FC_VERB_PREPARE);
     enum fc_err allowed = signs && !d->settled ? FC_E_AGAIN : FC_OK;
@@ -72,7 +73,7 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
         allowed = fc_timekeeping_allows(&d->service, fc_clock_mono_us(), text);
     }
     if (fc_background_job_is_for(request)) {
-        snprintf(text, sizeof text, "other copies or checks of the store are under way");
+        snprintf(text, sizeof text, "other backups or checks of the store are in progress");
         allowed = FC_E_AGAIN;
     }
     if (allowed != FC_OK) {

@@ -77,7 +77,8 @@ static enum fc_err open_replica(struct fc_daemon *d)
         err = fc_replica_open(&config, &d->replica);
     }
     if (err == FC_E_MISSING) {
-        fc_cli_warn(d->cli, "%s: this node is in no federation yet (fedcat init, fedcat join)",
+        fc_cli_warn(d->cli,
+                    "%s: this node has not joined a federation yet (see fedcat init, fedcat join)",
                     d->cli->home.path);
         d->cli->status = FC_EXIT_MISSING;
     } else if (err != FC_OK && !fc_journal_error_print(d->cli, err, &damage)) {
@@ -186,7 +187,7 @@ static enum fc_err open_clients(struct fc_daemon *d)
         err = fc_harvests_create(&d->cli->home, &d->log, &d->harvests);
     }
     if (err == FC_E_BOUND) {
-        fc_cli_warn(d->cli, "%s: too long for a socket's name (107 bytes)", path);
+        fc_cli_warn(d->cli, "%s: the socket path is too long (limit: 107 bytes)", path);
         d->cli->status = FC_EXIT_USAGE;
     } else if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "%s", path);
@@ -300,7 +301,7 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, b
     enum fc_exit status = cli->status;
     if (err == FC_OK) {
         fc_hex(d.service.node_key.b, 32, key);
-        fc_log_say(&d.log, FC_LOG_INFO, "fedcat %s runs in %s, node %s", FEDCAT_VERSION,
+        fc_log_say(&d.log, FC_LOG_INFO, "fedcat %s running in %s, node %s", FEDCAT_VERSION,
                    cli->home.path, key);
         for (uint32_t i = 0; fc_transport_endpoint(d.transport, i); i++) {
             fc_log_say(&d.log, FC_LOG_INFO, "takes connections at %s",
@@ -310,8 +311,9 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, b
             fc_log_say(&d.log, FC_LOG_INFO, "answers at %s", fc_http_url(d.front.http));
         }
         if (fc_hash_is_zero(&d.service.operator_id)) {
-            fc_log_say(&d.log, FC_LOG_INFO,
-                       "not admitted yet: peers let this node in once governors have signed");
+            fc_log_say(
+                &d.log, FC_LOG_INFO,
+                "not admitted yet: peers will accept this node once the governors have signed");
         }
         check_stemmer(&d);
         err = fc_daemon_serve(&d);

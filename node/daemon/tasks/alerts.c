@@ -21,7 +21,7 @@ void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err)
 {
     if (alerts->service->store_fault == FC_OK) {
         fc_log_say(alerts->log, FC_LOG_ERROR, "cannot write to the store: %s%s", fc_err_text(err),
-                   err == FC_E_FULL ? "; reads go on, writing is tried again" : "");
+                   err == FC_E_FULL ? "; reads continue and writes will be retried" : "");
     }
     alerts->service->store_fault = err;
     alerts->free_bytes = free_bytes(alerts);
@@ -30,7 +30,7 @@ void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err)
 void fc_alerts_store_over(struct fc_alerts *alerts)
 {
     if (alerts->service->store_fault != FC_OK) {
-        fc_log_say(alerts->log, FC_LOG_INFO, "the store takes writes again");
+        fc_log_say(alerts->log, FC_LOG_INFO, "the store is writable again");
     }
     alerts->service->store_fault = FC_OK;
 }
@@ -41,11 +41,11 @@ static void look_at_names(struct fc_alerts *alerts)
     uint32_t count = fc_transport_unanswered(alerts->service->transport, host);
     if (count > 0 && !alerts->nameless) {
         fc_log_say(alerts->log, FC_LOG_WARNING,
-                   "no name server tells the address of %s%s: peers cannot be dialled by name; "
-                   "/etc/resolv.conf names the servers",
+                   "no name server responds to the lookup of %s%s: cannot dial peers by name; "
+                   "check /etc/resolv.conf",
                    host, count > 1 ? " and others" : "");
     } else if (count == 0 && alerts->nameless) {
-        fc_log_say(alerts->log, FC_LOG_INFO, "name servers answer again");
+        fc_log_say(alerts->log, FC_LOG_INFO, "name servers are responding again");
     }
     alerts->nameless = count > 0;
 }

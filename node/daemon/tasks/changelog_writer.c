@@ -80,11 +80,8 @@ void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_u
     telling->look_us = end_us + LOOK_US;
     if (err != FC_OK) {
         if (!telling->failed)
-            fc_log_say(
-                telling->log, FC_LOG_ERROR,
-                "followers of the catalogue (/ldes) are told nothing new just now: %s; it is "
-                "tried again",
-                fc_err_text(err));
+            fc_log_say(telling->log, FC_LOG_ERROR,
+                       "cannot update the event stream (/ldes): %s; will retry", fc_err_text(err));
         telling->place = (struct fc_activity_place){0}; /* it may be ahead of the store */
         telling->failed = telling->more = true;
         telling->next_us = end_us + RETRY_US;

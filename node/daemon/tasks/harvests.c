@@ -107,7 +107,7 @@ static void tell(const struct fc_harvests *harvests, const char *name, int statu
 {
     struct fc_source source;
     if (WIFSIGNALED(status)) {
-        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: its harvest was ended by signal %d",
+        fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: the harvest was killed by signal %d",
                    name, WTERMSIG(status));
         return;
     }
@@ -168,7 +168,7 @@ static void run(struct fc_harvests *harvests, const struct due *source)
         running->host = source->host;
         running->pid = start(harvests, source->name);
         if (running->pid == 0)
-            fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: cannot be harvested: %m",
+            fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: cannot start the harvest: %m",
                        source->name);
         return;
     }

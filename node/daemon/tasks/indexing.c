@@ -52,17 +52,17 @@ static void tell_begin(struct fc_indexing *indexing, uint64_t now_us)
     }
     indexing->waited = !is_asked(indexing);
     tell(indexing, now_us,
-         !indexing->waited ? "a new search index is made beside the one that answers; "
+         !indexing->waited ? "building a new search index while the old one serves searches; "
          : fc_replica_index_state(indexing->replica) == FC_INDEX_STALE
-             ? "the search index is made again, and searches wait for it; "
-             : "the search index goes on being made, and searches wait for it; ");
+             ? "rebuilding the search index, searches wait for it; "
+             : "resuming the search index rebuild, searches wait for it; ");
 }
 
 static void tell_part(struct fc_indexing *indexing, uint64_t now_us)
 {
     if (indexing->told_us > 0 && !is_made(indexing)) {
         tell(indexing, now_us,
-             indexing->waited ? "searches are answered again; " : "the new one answers; ");
+             indexing->waited ? "searches are available again; " : "switched to the new index; ");
         indexing->told_us = 0;
     } else if (indexing->told_us > 0 && now_us - indexing->told_us >= TELL_US) {
         tell(indexing, now_us, "");
@@ -73,8 +73,7 @@ static void fail(struct fc_indexing *indexing, uint64_t now_us, enum fc_err err)
 {
     if (!indexing->failed) {
         fc_log_say(indexing->log, FC_LOG_ERROR,
-                   "the search index cannot be made just now: %s; all else goes on, and it is "
-                   "tried again",
+                   "cannot rebuild the search index: %s; the node keeps running and will retry",
                    fc_err_text(err));
     }
     indexing->failed = true;

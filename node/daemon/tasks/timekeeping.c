@@ -25,18 +25,18 @@ static void say_clock(const struct fc_timekeeping *keeping)
     fc_date_text(clock->others_ms, others);
     switch (clock->view) {
     case FC_CLOCK_GOOD:
-        fc_log_say(keeping->log, FC_LOG_INFO, "this node's clock is believed again");
+        fc_log_say(keeping->log, FC_LOG_INFO, "this node's clock agrees with its peers again");
         break;
     case FC_CLOCK_AHEAD:
         fc_log_say(keeping->log, FC_LOG_WARNING,
-                   "this node's clock seems to be ahead: what its peers signed last is of %s; "
-                   "nothing is signed meanwhile",
+                   "this node's clock seems to be ahead: the latest signature from peers is dated "
+                   "%s; signing is suspended",
                    others);
         break;
     case FC_CLOCK_BEHIND:
         fc_log_say(keeping->log, FC_LOG_WARNING,
-                   "this node's clock is behind: peers signed at %s; their news waits here until "
-                   "its time",
+                   "this node's clock is behind: peers signed at %s; their updates are deferred "
+                   "until the clock reaches that time",
                    others);
         break;
     }
@@ -46,11 +46,11 @@ static void say_held(const struct fc_timekeeping *keeping, const struct fc_held_
 {
     char until[FC_CLOCK_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
     fc_hex(held->participant.b, sizeof held->participant.b, participant);
-    fc_log_say(
-        keeping->log, FC_LOG_WARNING,
-        "others hold back the feed of participant %.8s until %s: version %s was signed while "
-        "the clock was ahead; governors can let it start afresh",
-        participant, fc_date_text(held->until_ms, until), fc_version_text(held->version, version));
+    fc_log_say(keeping->log, FC_LOG_WARNING,
+               "other nodes hold back the feed of participant %.8s until %s: version %s was signed "
+               "while the clock was ahead; governors can restart the feed",
+               participant, fc_date_text(held->until_ms, until),
+               fc_version_text(held->version, version));
 }
 
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us)
@@ -83,11 +83,11 @@ enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now
         return FC_OK;
     uint64_t left_us = clock->until_us > now_us ? clock->until_us - now_us : 0;
     if (left_us > 0)
-        snprintf(wait, sizeof wait, ", or if it is right wait %" PRIu64 " min at most",
+        snprintf(wait, sizeof wait, ", or if it is correct, wait up to %" PRIu64 " min",
                  left_us / MINUTE_US + 1);
     snprintf(text, FC_TIMEKEEPING_TEXT_BYTES,
-             "nothing is signed: this node's clock says %s, and what its peers signed last is of "
-             "%s; set the clock%s",
+             "signing is suspended: this node's clock shows %s, but the latest signature from "
+             "peers is dated %s; set the clock%s",
              fc_date_text(fc_clock_wall_ms(), own), fc_date_text(clock->others_ms, others), wait);
     return left_us > 0 && left_us <= MOMENT_US ? FC_E_AGAIN : FC_E_FUTURE;
 }

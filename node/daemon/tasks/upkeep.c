@@ -240,7 +240,7 @@ static void tell_endings(struct fc_upkeep *upkeep, uint64_t now_ms)
     uint64_t total = fc_service_endings(upkeep->service, now_ms, endings);
     for (size_t i = 0; i < total && i < FC_MESSAGE_ENDINGS_MAX; i++) {
         fc_log_say(upkeep->log, FC_LOG_WARNING,
-                   "the certificate of %.*s %s: governors renew it with fedcat review",
+                   "the certificate of %.*s %s: governors can renew it with fedcat review",
                    (int)endings[i].name.len, (const char *)endings[i].name.data,
                    fc_expiry_text(endings[i].until_ms, now_ms, text));
     }

@@ -53,10 +53,10 @@ static enum fc_err take_charter(struct fc_span bytes, struct fc_bootfile *out, b
     struct fc_charter charter;
     if (fc_record_parse(bytes, &record) != FC_OK || record.type != FC_RECORD_CHARTER ||
         fc_charter_parse(&record, &charter) != FC_OK || charter.version != 1) {
-        return fail(FC_E_FORMAT, "holds no charter of version 1", fault, fault_bytes);
+        return fail(FC_E_FORMAT, "contains no charter of version 1", fault, fault_bytes);
     }
     if (id_known && !fc_hash_eq(&out->federation, &record.hash)) {
-        return fail(FC_E_FEDERATION, "its charter does not hash to its federation id", fault,
+        return fail(FC_E_FEDERATION, "the charter's hash does not match the federation id", fault,
                     fault_bytes);
     }
     out->federation = record.hash;
@@ -78,7 +78,7 @@ static enum fc_err take_nodes(const struct fc_json_value *nodes, struct fc_bootf
         }
         enum fc_err err = fc_bootfile_add(out, &key, fc_span_str(endpoint));
         if (err != FC_OK) {
-            return fail(err, "names too many nodes: the limit is 64", fault, fault_bytes);
+            return fail(err, "too many nodes: the limit is 64", fault, fault_bytes);
         }
     }
     return FC_OK;
@@ -97,7 +97,7 @@ static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out, ch
     if (err == FC_OK) {
         err = take_charter(fc_buf_span(&bytes), out, true, fault, fault_bytes);
     } else {
-        snprintf(fault, fault_bytes, "its charter is no hexadecimal text");
+        snprintf(fault, fault_bytes, "the charter is not a hexadecimal string");
     }
     fc_buf_finish(&bytes);
     return err;
@@ -108,11 +108,11 @@ static enum fc_err take_json(const struct fc_json_value *top, struct fc_bootfile
 {
     uint64_t format = 0;
     if (fc_json_get_uint(top, "fedcat", &format) != FC_OK) {
-        return fail(FC_E_FORMAT, "is no bootstrap file: \"fedcat\": 1 is missing", fault,
+        return fail(FC_E_FORMAT, "not a bootstrap file: \"fedcat\": 1 is missing", fault,
                     fault_bytes);
     }
     if (format != 1) {
-        return fail(FC_E_VERSION, "is in a newer format", fault, fault_bytes);
+        return fail(FC_E_VERSION, "written in a newer format; upgrade fedcat", fault, fault_bytes);
     }
     if (fc_json_get_hex32(top, "federation", out->federation.b) != FC_OK) {
         return fail(FC_E_FORMAT, "\"federation\" must be 64 hexadecimal digits", fault,
@@ -133,7 +133,7 @@ enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, cha
     fault[0] = 0;
     enum fc_err err;
     if (bytes.len > FC_BOOTFILE_BYTES_MAX) {
-        return fail(FC_E_BOUND, "is too large for a bootstrap file: the limit is 1 MiB", fault,
+        return fail(FC_E_BOUND, "too large for a bootstrap file: the limit is 1 MiB", fault,
                     fault_bytes);
     }
     if (bytes.len > 0 && bytes.data[0] == 0x93) { /* a record: an array of three */

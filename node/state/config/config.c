@@ -219,14 +219,15 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
 enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
 {
     char number[128];
-    append(out, "# A fedcat node. fedcat.yaml(5) explains every line.\n\n"
-                "# Where it takes connections; empty: it only dials out.\n");
+    append(out, "# fedcat node configuration. See fedcat.yaml(5) for all settings.\n\n# Endpoints "
+                "to listen on; empty: outgoing connections only.\n");
     append_list(out, "listen", config->listen, config->listen_count);
-    append(out, "# As others reach it, when that differs (behind a gateway, or a wildcard).\n");
+    append(out,
+           "# Public endpoints, if they differ (behind a gateway, or with a wildcard address).\n");
     append_list(out, "announce", config->announce, config->announce_count);
     append(out, "region: ");
     append_quoted(out, config->region);
-    append(out, "\n# Its operator's feed key: keys/feed-<operator>.key\noperator: ");
+    append(out, "\n# The operator's feed key: keys/feed-<operator>.key\noperator: ");
     append_quoted(out, config->operator_name);
     append(out, "\nlog:\n  format: ");
     append(out, fc_config_formats[config->log.format]);
@@ -238,12 +239,12 @@ enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
         append_quoted(out, config->credential_roots);
         append(out, "\n");
     }
-    append(out, "\n# The API; by default at 127.0.0.1:7480. listen '': none. For others than this "
-                "machine's\n# own it wants TLS, or a proxy in front.\nhttp:\n");
+    append(out, "\n# The HTTP API, by default at 127.0.0.1:7480; listen: '' disables it. To serve "
+                "other\n# machines, configure TLS or put a proxy in front.\nhttp:\n");
     append_http(out, &config->http);
     snprintf(number, sizeof number,
-             "checkpoint_seconds: %u # between signed checkpoints at least; 0: none\n"
-             "peers_max: %u         # 0: the default\n",
+             "checkpoint_seconds: %u # minimum time between checkpoints; 0: none\npeers_max: %u    "
+             "     # 0: the default\n",
              config->checkpoint_seconds, config->peers_max);
     append(out, number);
     return fc_buf_check(out);

@@ -13,8 +13,8 @@ char *fc_expiry_text(uint64_t until_ms, uint64_t now_ms, char out[FC_EXPIRY_TEXT
 {
     char age[FC_CLOCK_TEXT_BYTES];
     if (until_ms > now_ms)
-        snprintf(out, FC_EXPIRY_TEXT_BYTES, "ends in %s", fc_clock_age(until_ms - now_ms, age));
+        snprintf(out, FC_EXPIRY_TEXT_BYTES, "expires in %s", fc_clock_age(until_ms - now_ms, age));
     else
-        snprintf(out, FC_EXPIRY_TEXT_BYTES, "ended %s ago", fc_clock_age(now_ms - until_ms, age));
+        snprintf(out, FC_EXPIRY_TEXT_BYTES, "expired %s ago", fc_clock_age(now_ms - until_ms, age));
     return out;
 }

@@ -395,8 +395,8 @@ const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE
 {
     snprintf(out, FC_SOURCE_TEXT_BYTES,
              "everything that its token or password gives access to is published to everyone. "
-             "Confirm that with \"fedcat source add %s --public\", or publish only what it shows "
-             "without them with \"fedcat source add %s --no-public\"",
+             "Confirm that with \"fedcat source add %s --public\", or publish only what is visible "
+             "without it with \"fedcat source add %s --no-public\"",
              source->name, source->name);
     return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
 }
@@ -408,11 +408,11 @@ const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOUR
     if (counts->reduced > 0)
         snprintf(details, sizeof details, " and details of %" PRIu64 " %s", counts->reduced,
                  counts->reduced == 1 ? "other" : "others");
-    snprintf(
-        out, FC_SOURCE_TEXT_BYTES,
-        "held back %" PRIu64 " %s%s, which it shows only with the token or password. To publish "
-        "everything to everyone: fedcat source add %s --public",
-        counts->held_back, counts->held_back == 1 ? "entry" : "entries", details, source->name);
+    snprintf(out, FC_SOURCE_TEXT_BYTES,
+             "held back %" PRIu64 " %s%s, visible only with the token or password. To publish "
+             "everything to everyone: fedcat source add %s --public",
+             counts->held_back, counts->held_back == 1 ? "entry" : "entries", details,
+             source->name);
     return source->access == FC_SOURCE_FILTERED && counts->held_back + counts->reduced > 0 ? out
                                                                                            : NULL;
 }

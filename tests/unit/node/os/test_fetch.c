@@ -280,11 +280,11 @@ static void an_answer_goes_into_a_file(void **state)
     request.bytes_max = 899;
     assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
                      FC_E_BOUND);
-    assert_string_equal(fault, "the answer is larger than 899 bytes");
+    assert_string_equal(fault, "the response is larger than 899 bytes");
     request = (struct fc_fetch_request){.url = url, .file = full};
     assert_int_equal(fc_fetch_ask(fetch, &request, NULL, &head, &status, fault, sizeof fault),
                      FC_E_FULL);
-    assert_string_equal(fault, "the answer cannot be written to the disk: No space left on device");
+    assert_string_equal(fault, "cannot write the response to disk: No space left on device");
     (void)fclose(file);
     (void)fclose(full);
     fc_fetch_destroy(fetch);

@@ -57,8 +57,8 @@ static void help_is_given_however_it_is_asked_for(void **state)
         {"-h", 0, "Usage: fedcat COMMAND", NULL},
         {"status -h", 0, "Usage: fedcat status", NULL},
         {"--version", 0, "fedcat ", NULL},
-        {"pubish offer.json", FC_EXIT_USAGE, NULL, "no command is named \"pubish\""},
-        {"set status x", FC_EXIT_USAGE, NULL, "no command is named \"set\""},
+        {"pubish offer.json", FC_EXIT_USAGE, NULL, "unknown command \"pubish\""},
+        {"set status x", FC_EXIT_USAGE, NULL, "unknown command \"set\""},
         {"status --jsn", FC_EXIT_USAGE, NULL, "--jsn"},
         {"manual", 0, ".SH EXIT STATUS", NULL},
         {"completion", 0, "set-status) options=\"", NULL},
@@ -74,7 +74,8 @@ static void without_a_node_it_is_said_what_makes_one(void **state)
         "log",    "backup copy", "delete x", "revoke x", "bootstrap",
     };
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        const struct command_case one = {lines[i], FC_EXIT_MISSING, NULL, "fedcat join enters one"};
+        const struct command_case one = {lines[i], FC_EXIT_MISSING, NULL,
+                                         "create one with fedcat setup or fedcat join"};
         assert_true(command_cases(*state, &one, 1));
     }
 }
@@ -83,18 +84,18 @@ static void keys_are_made_shown_and_kept(void **state)
 {
     static const struct command_case cases[] = {
         {"key list", 0, NULL, NULL},
-        {"key", FC_EXIT_USAGE, NULL, "say new, show, seal or list"},
+        {"key", FC_EXIT_USAGE, NULL, "missing subcommand: new, show, seal or list"},
         {"key new", FC_EXIT_USAGE, NULL, "new what?"},
         {"key new boss alice", FC_EXIT_USAGE, NULL, "governor, feed, recovery or node"},
-        {"key new governor", FC_EXIT_USAGE, NULL, "a governor key has a name"},
-        {"key new governor 'alice b'", FC_EXIT_USAGE, NULL, "\"alice b\" is no name"},
+        {"key new governor", FC_EXIT_USAGE, NULL, "a governor key needs a name"},
+        {"key new governor 'alice b'", FC_EXIT_USAGE, NULL, "invalid key name \"alice b\""},
         {"key new governor alice", 0, "keys/governor-alice.key", NULL},
-        {"key new governor alice", FC_EXIT_FAILED, NULL, "there is a key already"},
+        {"key new governor alice", FC_EXIT_FAILED, NULL, "the key already exists"},
         {"key new feed --out feed.key --json", 0, "\"kind\":\"feed\"", NULL},
         {"key show feed.key", 0, "feed ", NULL},
         {"key show none.key", FC_EXIT_MISSING, NULL, "none.key: not found"},
         {"key list", 0, "governor ", NULL},
-        {"init --operator 'my company'", FC_EXIT_USAGE, NULL, "\"my company\" is no name"},
+        {"init --operator 'my company'", FC_EXIT_USAGE, NULL, "invalid key name \"my company\""},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -105,7 +106,7 @@ static void a_node_is_made_once(void **state)
     static const struct command_case cases[] = {
         {"init --listen localhost:7400", FC_EXIT_USAGE, NULL, "the form is tcp://host:7400"},
         {"init --listen tcp://127.0.0.1:* --region DE --quiet", 0, "recovery_key", NULL},
-        {"run", FC_EXIT_MISSING, NULL, "in no federation yet"},
+        {"run", FC_EXIT_MISSING, NULL, "has not joined a federation yet"},
         {"join none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
     };
     COMMANDS_HOLD(shell, cases);
@@ -116,7 +117,7 @@ static void a_node_is_made_once(void **state)
     first = shell->out;
     shell->out = NULL;
     assert_int_equal(command_run(shell, NULL, "init"), 0);
-    assert_non_null(strstr(shell->err, "is there already and stays as it is"));
+    assert_non_null(strstr(shell->err, "already exists and was not changed"));
     assert_int_equal(command_run(shell, NULL, "key list"), 0);
     assert_string_equal(shell->out, first);
     free(first);
@@ -126,15 +127,14 @@ static void tokens_are_for_who_has_a_name(void **state)
 {
     static const struct command_case cases[] = {
         {"token list", 0, NULL, NULL},
-        {"token new", FC_EXIT_USAGE, NULL, "take a name"},
-        {"token list shop", FC_EXIT_USAGE, NULL, "list takes none"},
-        {"token new shop", FC_EXIT_USAGE, NULL, "--participant WHO, or --any"},
-        {"token new shop --any --participant x", FC_EXIT_USAGE, NULL,
-         "--participant WHO, or --any"},
-        {"token new shop --any", FC_EXIT_MISSING, NULL, "fedcat init makes one"},
+        {"token new", FC_EXIT_USAGE, NULL, "require a token name"},
+        {"token list shop", FC_EXIT_USAGE, NULL, "list takes no argument"},
+        {"token new shop", FC_EXIT_USAGE, NULL, "--participant WHO or --any"},
+        {"token new shop --any --participant x", FC_EXIT_USAGE, NULL, "--participant WHO or --any"},
+        {"token new shop --any", FC_EXIT_MISSING, NULL, "create one with fedcat init"},
         {"init", 0, "", ""},
-        {"token new 'a b' --any", FC_EXIT_USAGE, NULL, "\"a b\" is no name"},
-        {"token new shop --any", 0, "fedcat_", "it is not shown again"},
+        {"token new 'a b' --any", FC_EXIT_USAGE, NULL, "invalid token name \"a b\""},
+        {"token new shop --any", 0, "fedcat_", "cannot show it again"},
         {"token new shop --any", FC_EXIT_USAGE, NULL, "revoke it first"},
         {"token new other --any --json", 0, "\"token\":\"fedcat_", NULL},
         {"token list", 0, "shop  ", NULL},
@@ -158,26 +158,26 @@ static void an_entry_is_found_and_shown(void **state)
         {"get https://x.example/1 --out none/copy.json", FC_EXIT_MISSING, NULL, "none/copy.json"},
         {"get https://x.example/1 --participant 'Nimbus Cloud'", 0, "19.99", NULL},
         {"get https://x.example/1 --participant Nimbus", FC_EXIT_MISSING, NULL,
-         "no participant is called \"Nimbus\""},
+         "no participant is named \"Nimbus\""},
         {"get https://x.example/2", FC_EXIT_MISSING, NULL, "https://x.example/2: "},
         {"get https://x.example/1 https://x.example/2", FC_EXIT_USAGE, NULL, "Too many arguments"},
-        {"get", FC_EXIT_USAGE, NULL, "name an entry's key"},
+        {"get", FC_EXIT_USAGE, NULL, "missing argument: the entry's key"},
         {"list", 0, "https://x.example/1", NULL},
         {"list --long --participant 'Nimbus Cloud'", 0, "unsigned", NULL},
         {"list --long --json", 0, "\"signature\":{\"state\":\"unsigned\"", NULL},
         {"list --prefix https://y --json", 0, NULL, NULL},
         {"list --prefix https://x.example/12 --json", 0, NULL, NULL},
         {"list --status ended --json", 0, NULL, NULL},
-        {"list --status gone", FC_EXIT_USAGE, NULL, "\"gone\" is no status"},
+        {"list --status gone", FC_EXIT_USAGE, NULL, "unknown status \"gone\""},
         {"participants", 0, "Nimbus Cloud ", NULL},
         {"participants --json", 0, "\"state\":\"ok\"", NULL},
         {"history 'Nimbus Cloud' --count 1", 0, "1.1 ", NULL},
         {"history 'Nimbus Cloud' --json", 0, "https://x.example/1", NULL},
-        {"history 'Nimbus Cloud' --count 0", FC_EXIT_USAGE, NULL, "\"0\" is no count"},
-        {"history", FC_EXIT_USAGE, NULL, "name a participant"},
+        {"history 'Nimbus Cloud' --count 0", FC_EXIT_USAGE, NULL, "--count must be at least 1"},
+        {"history", FC_EXIT_USAGE, NULL, "missing argument: a participant's id"},
         {"status", 0, "not running", NULL},
         {"status --json", 0, "\"entries\":1", NULL},
-        {"peers", FC_EXIT_BUSY, NULL, "does not run"},
+        {"peers", FC_EXIT_BUSY, NULL, "is not running"},
         {"digest", 0, "1 feeds  1 entries", NULL},
         {"digest --json", 0, "\"entries\":1", NULL},
         {"verify", 0, "sound", NULL},
@@ -194,10 +194,10 @@ static void searching_from_a_shell(void **state)
         {"search example --facets=state", 0, "state  active 1", NULL},
         {"search --json nothing", 0, "\"total\":0", NULL},
         {"search --limit many", FC_EXIT_USAGE, NULL, "a number up to"},
-        {"search --facets=colour", FC_EXIT_USAGE, NULL, "to count by"},
+        {"search --facets=colour", FC_EXIT_USAGE, NULL, "the facets are"},
         {"search example -beta", FC_EXIT_USAGE, NULL, "put -- before the words"},
         {"search -- example -beta", 0, "1 of 1 entries", NULL},
-        {"search --next nonsense", FC_EXIT_USAGE, NULL, "no cursor"},
+        {"search --next nonsense", FC_EXIT_USAGE, NULL, "invalid search cursor"},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -207,7 +207,7 @@ static void a_proof_is_checked_anywhere(void **state)
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
         {"prove https://x.example/1 --out proof", 0, NULL, "fedcat check-proof proof"},
-        {"prove https://x.example/2", FC_EXIT_MISSING, NULL, "name it with --participant"},
+        {"prove https://x.example/2", FC_EXIT_MISSING, NULL, "name the feed with --participant"},
         {"prove https://x.example/2 --participant 'Nimbus Cloud' --out absent", 0, NULL, "absent"},
         {"check-proof proof", 0, "proven  https://x.example/1", NULL},
         {"check-proof proof --federation charter.fcr --json", 0, "https://x.example/1", NULL},
@@ -225,16 +225,16 @@ static void a_proof_is_checked_anywhere(void **state)
 static void a_backup_comes_back(void **state)
 {
     static const struct command_case cases[] = {
-        {"backup", FC_EXIT_USAGE, NULL, "name a directory"},
+        {"backup", FC_EXIT_USAGE, NULL, "missing argument: the backup directory"},
         {"backup none/copy", FC_EXIT_MISSING, NULL, "none/copy"},
-        {"backup copy", 0, NULL, "keys and counters are not in it"},
-        {"backup copy", FC_EXIT_FAILED, NULL, "copy is there already"},
-        {"restore copy", FC_EXIT_FAILED, NULL, "--force puts it aside"},
+        {"backup copy", 0, NULL, "keys, counters and tokens are not included"},
+        {"backup copy", FC_EXIT_FAILED, NULL, "copy already exists"},
+        {"restore copy", FC_EXIT_FAILED, NULL, "use --force to move it aside"},
         {"restore none --force", FC_EXIT_MISSING, NULL, "none"},
         {"digest", 0, "1 entries", NULL},
-        {"restore copy --force", 0, NULL, "1 entries of 2 feeds are back"},
+        {"restore copy --force", 0, NULL, "1 entries in 2 feeds restored"},
         {"digest", 0, "1 entries", NULL},
-        {"restore copy --home other", 0, NULL, "1 entries of 2 feeds are back"},
+        {"restore copy --home other", 0, NULL, "1 entries in 2 feeds restored"},
         {"digest --home other", 0, "1 entries", NULL},
     };
     COMMANDS_HOLD(*state, cases);
@@ -250,9 +250,9 @@ static void one_key_in_two_feeds(void **state)
          0, "", ""},
         {"admit s.app --key alice.key --key bruno.key --out s.cert --submit", 0, "2 of 2", ""},
         {"publish offer.json --as second", 0, "Second: 1 published", NULL},
-        {"get https://x.example/1", FC_EXIT_USAGE, NULL, "2 feeds have an entry of this key"},
+        {"get https://x.example/1", FC_EXIT_USAGE, NULL, "2 feeds have an entry with this key"},
         {"get https://x.example/1 --participant Second", 0, "19.99", NULL},
-        {"prove https://x.example/1", FC_EXIT_USAGE, NULL, "name one with --participant"},
+        {"prove https://x.example/1", FC_EXIT_USAGE, NULL, "choose one with --participant"},
         {"history Second", 0, "https://x.example/1", NULL},
         {"delete https://x.example/1 --as second", 0, "1 deleted", NULL},
         {"get https://x.example/1", 0, "19.99", NULL},
@@ -264,7 +264,7 @@ static void damage_is_named_and_mended(void **state)
 {
     static const struct command_case sound[] = {{"verify", 0, "sound", NULL}};
     static const struct command_case cases[] = {
-        {"verify", FC_EXIT_FAILED, "fedcat verify --repair mends them", NULL},
+        {"verify", FC_EXIT_FAILED, "run fedcat verify --repair", NULL},
         {"verify --json", FC_EXIT_FAILED, "\"repaired\":false}", NULL},
         {"verify --repair", 0, "", ""},
         {"verify", 0, "sound", NULL},

@@ -40,18 +40,19 @@ static void a_federation_has_terms_that_can_be(void **state)
 {
     static const struct command_case cases[] = {
         {"federation new", FC_EXIT_USAGE, NULL, "--name and at least one --governor"},
-        {"federation", FC_EXIT_USAGE, NULL, "say: federation new"},
+        {"federation", FC_EXIT_USAGE, NULL, "missing subcommand: new\n"},
+        {"federation old", FC_EXIT_USAGE, NULL, "unknown subcommand \"old\": expected new\n"},
         {FOUND "'Alice FR,alice.key'", FC_EXIT_USAGE, NULL, "not \"Alice FR,alice.key\""},
         {FOUND "alice.key", FC_EXIT_USAGE, NULL, "NAME,COUNTRY,KEY"},
         {FOUND "Alice,France,alice.key", FC_EXIT_USAGE, NULL,
-         "two capital letters, as DE, not \"France\""},
+         "invalid country \"France\": expected two capital letters"},
         {FOUND "Alice,FR,none.key", FC_EXIT_MISSING, NULL, "governor Alice: key none.key"},
         {FOUND "Alice,FR,node/keys/feed-operator.key", FC_EXIT_USAGE, NULL,
-         "is a feed key, not a governor's"},
+         "is a feed key, not a governor key"},
         {FOUND "Alice,FR,alice.key --governor Bob,FR,alice.key", FC_EXIT_USAGE, NULL,
          "Alice and Bob have the same key"},
         {FOUND "Alice,FR,alice.key --quorum 2", FC_EXIT_USAGE, NULL,
-         "a quorum of 2 of 1 governors"},
+         "invalid quorum of 2 of 1 governors"},
         {FOUND "Alice,FR,alice.key --governor Bob,FR,bruno.key --quorum 1", FC_EXIT_USAGE, NULL,
          "more than half"},
         {FOUND "Alice,FR,alice.key --admit 2", FC_EXIT_USAGE, NULL, "2 of 1 governors to admit"},
@@ -69,17 +70,18 @@ static void an_application_says_what_a_certificate_can(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
-        {"apply --name New", FC_EXIT_USAGE, NULL, "--name, --country and --url are needed"},
+        {"apply --name New", FC_EXIT_USAGE, NULL, "--name, --country and --url are required"},
         {APPLY "--country de", FC_EXIT_USAGE, NULL, "not \"de\""},
         {APPLY "--country DE --endpoint new.example:7400", FC_EXIT_USAGE, NULL, "tcp://HOST:PORT"},
         {APPLY "--country DE --endpoint tcp://x:1 --node-key none", FC_EXIT_USAGE, NULL,
-         "an endpoint goes with a node"},
+         "--endpoint cannot be combined with --node-key none"},
         {APPLY "--country DE --federation cert.fcr", FC_EXIT_USAGE, NULL,
-         "cert.fcr holds no charter"},
-        {APPLY "--country DE --federation offer.json", FC_EXIT_USAGE, NULL, "no file of records"},
+         "cert.fcr contains no charter"},
+        {APPLY "--country DE --federation offer.json", FC_EXIT_USAGE, NULL,
+         "not a fedcat record file"},
         {APPLY "--country DE --keys nobody", FC_EXIT_MISSING, NULL, "feed-nobody.key"},
         {APPLY "--country DE --feed alice.key", FC_EXIT_USAGE, NULL,
-         "is a governor key; this takes a feed key"},
+         "is a governor key; a feed key is required"},
         {APPLY "--country DE --participant 40d5", FC_EXIT_USAGE, NULL, "64 hexadecimal digits"},
         {APPLY "--country DE", 0, "fedcat review new.fcr", NULL},
     };
@@ -94,8 +96,8 @@ static void an_application_says_what_a_certificate_can(void **state)
 static void signatures_gather_in_a_file(void **state)
 {
     static const struct command_case cases[] = {
-        {"admit cert.fcr", FC_EXIT_USAGE, NULL, "cert.fcr holds no application"},
-        {"admit app.fcr --key 'a b'", FC_EXIT_USAGE, "", "\"a b\" is no name for a key"},
+        {"admit cert.fcr", FC_EXIT_USAGE, NULL, "cert.fcr contains no application"},
+        {"admit app.fcr --key 'a b'", FC_EXIT_USAGE, "", "invalid key name \"a b\""},
         {"admit app.fcr --key node/keys/feed-operator.key", FC_EXIT_USAGE, "",
          "takes a governor key"},
         {"admit app.fcr --key alice.key --out one.fcr", 0, "1 of 2", ""},
@@ -103,15 +105,15 @@ static void signatures_gather_in_a_file(void **state)
         {"cosign one.fcr --key alice.key", 0, "1 of 2", ""},
         {"cosign one.fcr --key bruno.key", 0, "2 of 2", ""},
         {"cosign app.fcr --key bruno.key", FC_EXIT_USAGE, NULL, "fedcat admit app.fcr"},
-        {"cosign offer.json --key bruno.key", FC_EXIT_USAGE, NULL, "no file of records"},
-        {"submit app.fcr", FC_EXIT_USAGE, NULL, "it goes to a governor"},
+        {"cosign offer.json --key bruno.key", FC_EXIT_USAGE, NULL, "not a fedcat record file"},
+        {"submit app.fcr", FC_EXIT_USAGE, NULL, "send it to a governor"},
         {"submit none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
-        {"submit", FC_EXIT_USAGE, NULL, "which files?"},
+        {"submit", FC_EXIT_USAGE, NULL, "missing argument: the files to submit"},
         {"submit cert.fcr --json", 0, "\"type\":\"certificate\"", NULL},
         {"log", 0, "certificate of Nimbus Cloud (DE)  signed by ", NULL},
         {"log --json", 0, "\"certificate\"", NULL},
         {"show cert.fcr --json", 0, "\"Nimbus Cloud\"", NULL},
-        {"show offer.json", FC_EXIT_USAGE, NULL, "no file of records"},
+        {"show offer.json", FC_EXIT_USAGE, NULL, "not a fedcat record file"},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -120,13 +122,15 @@ static void signatures_gather_in_a_file(void **state)
 static void without_a_node(void **state)
 {
     static const struct command_case cases[] = {
-        {"review app.fcr --home none", FC_EXIT_MISSING, NULL, "--records names a file"},
-        {"cosign cert.fcr --key alice.key --home none", 0, "(--records CHARTER tells)",
+        {"review app.fcr --home none", FC_EXIT_MISSING, NULL, "later records with --records"},
+        {"cosign cert.fcr --key alice.key --home none", 0, "(check with --records CHARTER)",
          "certificate of Nimbus Cloud"},
         {"revoke 'Nimbus Cloud' --freeze --reason x --home none", FC_EXIT_MISSING, NULL,
-         "--records names a file"},
-        {APPLY "--country DE --home none", FC_EXIT_MISSING, NULL, "--federation names the"},
-        {"status --home none", FC_EXIT_MISSING, NULL, "fedcat join enters one; --home names"},
+         "later records with --records"},
+        {APPLY "--country DE --home none", FC_EXIT_MISSING, NULL,
+         "id or charter with --federation"},
+        {"status --home none", FC_EXIT_MISSING, NULL,
+         "fedcat join, or choose another directory with --home"},
     };
     COMMANDS_HOLD(*state, cases);
 }
@@ -166,8 +170,8 @@ static void each_record_of_a_file_is_handled_and_told(void **state)
          "certificate of Alpha (FR)\n  signatures    1 of 2\ncertificate of Beta (FR)\n",
          "admit Alpha (FR), https://h.example"},
         {"cosign both.cert --key bruno.key --json", 0, "\"complete\":true", NULL},
-        {"submit both.cert", 0, NULL, "Alpha (FR): taken in"},
-        {"submit both.cert", 0, NULL, "Beta (FR): taken in"},
+        {"submit both.cert", 0, NULL, "Alpha (FR): accepted"},
+        {"submit both.cert", 0, NULL, "Beta (FR): accepted"},
         {"participants", 0, "Alpha", NULL},
         {"participants", 0, "Beta", NULL},
     };
@@ -175,9 +179,9 @@ static void each_record_of_a_file_is_handled_and_told(void **state)
         /* what is complete beside it stays as it is */
         {"admit alpha.fcr --key alice.key --quiet --out one.cert", 0, "1 of 2", NULL},
         {"submit mixed.cert", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
-        {"submit mixed.cert", FC_EXIT_REFUSED, NULL, "Beta (FR): taken in"},
+        {"submit mixed.cert", FC_EXIT_REFUSED, NULL, "Beta (FR): accepted"},
         {"cosign mixed.cert --key carla.key --quiet", 0, "2 of 2", NULL},
-        {"submit mixed.cert", 0, NULL, "Alpha (FR): taken in"},
+        {"submit mixed.cert", 0, NULL, "Alpha (FR): accepted"},
     };
     COMMANDS_HOLD(shell, before);
     join_files(shell, "alpha.fcr", "beta.fcr", "both.fcr");
@@ -208,13 +212,14 @@ static void applications_wait_for_a_governor(void **state)
     struct command_shell *shell = *state;
     static const struct command_case before[] = {
         {"applications", 0, NULL, NULL},
-        {"applications look", FC_EXIT_USAGE, NULL, "list, save ID, or drop ID..."},
-        {"applications save", FC_EXIT_USAGE, NULL, "save takes one id"},
-        {"applications drop", FC_EXIT_USAGE, NULL, "drop takes ids"},
-        {"applications list --all", FC_EXIT_USAGE, NULL, "go with drop"},
+        {"applications look", FC_EXIT_USAGE, NULL,
+         "unknown subcommand \"look\": expected list, save or drop"},
+        {"applications save", FC_EXIT_USAGE, NULL, "save requires one id"},
+        {"applications drop", FC_EXIT_USAGE, NULL, "drop requires exactly one of"},
+        {"applications list --all", FC_EXIT_USAGE, NULL, "only valid with drop"},
         {"applications drop --older-than 7", FC_EXIT_USAGE, NULL, "\"7\" is no duration"},
-        {"applications save 12345678", FC_EXIT_MISSING, NULL, "no application of this id"},
-        {"applications save x", FC_EXIT_USAGE, NULL, "x: no id of one application"},
+        {"applications save 12345678", FC_EXIT_MISSING, NULL, "no pending application has this id"},
+        {"applications save x", FC_EXIT_USAGE, NULL, "x: invalid or ambiguous application id"},
     };
     static const struct command_case after[] = {
         {"applications --json", 0, "\"Nimbus Cloud\"", NULL},
@@ -236,17 +241,17 @@ static void applications_wait_for_a_governor(void **state)
 static void a_charter_is_followed_by_the_next(void **state)
 {
     static const struct command_case cases[] = {
-        {"charter", FC_EXIT_USAGE, NULL, "say sign, show, rotate or pin"},
+        {"charter", FC_EXIT_USAGE, NULL, "missing subcommand: sign, show, rotate or pin"},
         {"charter show", 0, "Carla", NULL},
         {"charter pin", FC_EXIT_USAGE, NULL, "needs a charter's hash"},
         {"charter pin 12", FC_EXIT_USAGE, NULL, "12"},
         {"charter sign", FC_EXIT_USAGE, NULL, ""},
         {"charter sign cert.fcr --key carla.key", FC_EXIT_USAGE, NULL, "cert.fcr"},
         {"charter rotate --key alice.key --out next.fcr", 0,
-         "1 of 2, and 1 of 2 of the governors before", NULL},
+         "1 of 2, and 1 of 2 previous governors", NULL},
         {"submit next.fcr", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
         {"charter sign next.fcr --key bruno.key", 0, "2 of 2", ""},
-        {"submit next.fcr", 0, NULL, "taken in"},
+        {"submit next.fcr", 0, NULL, "accepted"},
         {"charter show", 0, "charter 2 of Test", NULL},
     };
     COMMANDS_HOLD(*state, cases);
@@ -262,10 +267,10 @@ static void what_was_admitted_is_taken_back(void **state)
          "--out down.fcr",
          0, "2 of 2", ""},
         {"get https://x.example/1", FC_EXIT_MISSING, NULL, "taken down"},
-        {"revoke", FC_EXIT_USAGE, NULL, "which participant?"},
+        {"revoke", FC_EXIT_USAGE, NULL, "missing argument: a participant's id"},
         {"revoke 'Nimbus Cloud' --last-valid 1.99 --key alice.key", FC_EXIT_USAGE, "",
-         "the newest version that this node holds is 1.1"},
-        {"revoke Nimbus", FC_EXIT_MISSING, NULL, "no participant is called \"Nimbus\""},
+         "the newest version on this node is 1.1"},
+        {"revoke Nimbus", FC_EXIT_MISSING, NULL, "no participant is named \"Nimbus\""},
         {"revoke 'Nimbus Cloud' --key alice.key --key bruno.key --submit --out gone.fcr", 0,
          "2 of 2", ""},
         {"participants", 0, "frozen", NULL},

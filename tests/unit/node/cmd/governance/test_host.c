@@ -54,15 +54,15 @@ static void faults_are_told_by_row_and_column(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
-        {"host", FC_EXIT_USAGE, NULL, "which table?"},
+        {"host", FC_EXIT_USAGE, NULL, "missing argument: the CSV file"},
         {"host none.csv", FC_EXIT_MISSING, NULL, "none.csv"},
-        {"host head.csv", FC_EXIT_USAGE, NULL, "has no \"url\""},
+        {"host head.csv", FC_EXIT_USAGE, NULL, "has no column \"url\""},
         {"host open.csv", FC_EXIT_USAGE, NULL, "open.csv: row 2: unterminated quote"},
         {"host bad.csv", FC_EXIT_USAGE, NULL, "bad.csv: row 3, column A (name): is empty"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 4, column C (country): a country is two"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 5, column B (url): stands in row 2 already"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 6, column B (url): takes part already, with"},
-        {"host bad.csv", FC_EXIT_USAGE, NULL, "4 faults; nothing was made"},
+        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 4, column C (country): must be two"},
+        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 5, column B (url): duplicate of row 2"},
+        {"host bad.csv", FC_EXIT_USAGE, NULL, "row 6, column B (url): already a participant, with"},
+        {"host bad.csv", FC_EXIT_USAGE, NULL, "4 errors; nothing was created"},
     };
     command_file(shell, "head.csv", "name;country\nAlpha;FR\n");
     command_file(shell, "open.csv", "name;country;url\n\"Alpha;FR;x\n");
@@ -79,16 +79,16 @@ static void a_table_is_admitted_and_grows(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case first[] = {
-        {"host all.csv", 0, "2 apply, 0 take part already", NULL},
+        {"host all.csv", 0, "2 applying, 0 already admitted", NULL},
         {"review applications.fcr --key alice.key --key bruno.key --yes", 0,
-         "2 complete and handed in", NULL},
+         "2 complete and submitted", NULL},
         {"participants", 0, "M\u00fcller GmbH", NULL},
-        {"host all.csv --out none.fcr", 0, "0 apply, 2 take part already", NULL},
+        {"host all.csv --out none.fcr", 0, "0 applying, 2 already admitted", NULL},
         {"publish offer.json --as alpha.example", 0, "Alpha SARL: 1 published", NULL},
     };
     static const struct command_case later[] = {
         {"host all.csv --json", 0, "\"keys\":\"c.example\",\"member\":false", NULL},
-        {"review applications.fcr --key alice.key --quiet", 0, "1 to look at", NULL},
+        {"review applications.fcr --key alice.key --quiet", 0, "1 to review", NULL},
     };
     command_file(shell, "offer.json", "{\"id\":\"https://x.example/1\"}");
     command_file(shell, "all.csv",

@@ -38,8 +38,8 @@ static void an_end_is_told_a_month_before(void **state)
     assert_false(fc_expiry_soon(now_ms + 30 * DAY_MS + 1, now_ms));
     assert_true(fc_expiry_soon(now_ms + 30 * DAY_MS, now_ms));
     assert_true(fc_expiry_soon(now_ms - 1, now_ms));
-    assert_string_equal(fc_expiry_text(now_ms + 12 * DAY_MS, now_ms, text), "ends in 12 d");
-    assert_string_equal(fc_expiry_text(now_ms - 3 * DAY_MS, now_ms, text), "ended 3 d ago");
+    assert_string_equal(fc_expiry_text(now_ms + 12 * DAY_MS, now_ms, text), "expires in 12 d");
+    assert_string_equal(fc_expiry_text(now_ms - 3 * DAY_MS, now_ms, text), "expired 3 d ago");
 }
 
 #define HOSTED                                                                                     \
@@ -52,21 +52,21 @@ static void two_governors_sign_one_after_the_other(void **state)
         {"key new feed alpha", 0, "", NULL},
         {"key new recovery alpha", 0, "", NULL},
         {HOSTED, 0, "", NULL},
-        {"review", 0, "0 to look at", NULL},
-        {"review --yes", FC_EXIT_USAGE, "", "name yours with --key"},
+        {"review", 0, "0 to review", NULL},
+        {"review --yes", FC_EXIT_USAGE, "", "specify yours with --key"},
         {"review none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
         {"review alpha.fcr --key alice.key", 0, "admit until ", "--yes for all"},
         {"review alpha.fcr --key alice.key --only 00000000", FC_EXIT_MISSING, "",
-         "nothing of that id"},
+         "no pending item has that id"},
         {"review alpha.fcr --key alice.key --yes", 0, "1 need more signatures: send ", NULL},
         {"participants", 0, "Nimbus", NULL},
         /* once is enough */
-        {"review --key alice.key --yes", 0, "signed by 1 of 2, also by you", NULL},
+        {"review --key alice.key --yes", 0, "signed by 1 of 2, including you", NULL},
         {"review --json", 0, "\"signatures\":1,\"needed\":2,\"signed\":false,\"complete\":false",
          NULL},
-        {"review --key bruno.key --yes", 0, "1 complete and handed in", NULL},
+        {"review --key bruno.key --yes", 0, "1 complete and submitted", NULL},
         {"participants", 0, "Alpha", NULL},
-        {"review", 0, "0 to look at", NULL},
+        {"review", 0, "0 to review", NULL},
         /* what others wrote */
         {"revoke Alpha --remove --reason 'left us' --key alice.key --out gone.fcr", 0, "1 of 2",
          ""},
@@ -82,10 +82,10 @@ static void who_has_no_node_signs_a_file(void **state)
     static const struct command_case cases[] = {
         {"review app.fcr --key alice.key --yes --out half.fcr", 0, "send half.fcr to", NULL},
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes", FC_EXIT_USAGE,
-         "", "goes with FILE and --out"},
+         "", "requires FILE and --out"},
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes --out back.fcr",
          0, "1 in back.fcr: send it back", NULL},
-        {"review back.fcr", 0, "1 complete and handed in", NULL},
+        {"review back.fcr", 0, "1 complete and submitted", NULL},
     };
     COMMANDS_HOLD(*state, cases);
 }

@@ -65,11 +65,11 @@ static void an_address_is_a_host_with_or_without_a_port(void **state)
 static void what_is_missing_is_told_by_its_options(void **state)
 {
     static const struct command_case cases[] = {
-        {"setup", FC_EXIT_USAGE, NULL, "give --federation, --name, --country, --url, --address"},
+        {"setup", FC_EXIT_USAGE, NULL, "specify --federation, --name, --country, --url, --address"},
         {FOUND, FC_EXIT_USAGE, NULL, "give --address"},
-        {FOUND "--address 'a b'", FC_EXIT_USAGE, NULL, "\"a b\" is no address"},
+        {FOUND "--address 'a b'", FC_EXIT_USAGE, NULL, "invalid address \"a b\""},
         {FOUND "--address a.example --country fr", FC_EXIT_USAGE, NULL, "not \"fr\""},
-        {FOUND "--listen 7400", FC_EXIT_USAGE, NULL, "\"7400\" is no endpoint"},
+        {FOUND "--listen 7400", FC_EXIT_USAGE, NULL, "invalid endpoint \"7400\""},
         {FOUND "--address a.example founding.fcr", FC_EXIT_MISSING, NULL,
          "no federation is being founded"},
         {"status", FC_EXIT_MISSING, NULL, ""},
@@ -123,8 +123,8 @@ static void others_sign_what_one_governor_began(void **state)
         {"key new governor --out bruno.key", 0, "", NULL},
         {"key new governor --out carla.key", 0, "", NULL},
         {FOUND "--address a.example --governor Bruno,IT,bruno.key --governor Carla,DE,carla.key", 0,
-         "waits for 1 more of its governors:\n  ", NULL},
-        {"setup", 0, "waits for 1 more", NULL},
+         "needs signatures from 1 more of its governors:\n  ", NULL},
+        {"setup", 0, "needs signatures from 1 more", NULL},
         {"status", FC_EXIT_MISSING, NULL, ""},
         {"cosign node/founding.fcr --key bruno.key --out back.fcr", 0, "fedcat setup back.fcr",
          "3 governors"},
@@ -140,19 +140,19 @@ static void others_sign_what_one_governor_began(void **state)
 static void who_got_a_file_joins_and_applies_by_files(void **state)
 {
     static const struct command_case cases[] = {
-        {"join", FC_EXIT_USAGE, NULL, "name the address of a member's page"},
-        {"join 'https://a b'", FC_EXIT_USAGE, NULL, "no address of a node's page"},
+        {"join", FC_EXIT_USAGE, NULL, "missing argument: a member node's URL"},
+        {"join 'https://a b'", FC_EXIT_USAGE, NULL, "invalid node URL"},
         {"--home hub " FOUND "--address a.example --quiet", 0, "Typed is founded", NULL},
         {"--home hub bootstrap --quiet --out join.json", 0, NULL, NULL},
-        {"join join.json", FC_EXIT_MISSING, NULL, "no node here yet"},
-        {"join join.json --name Alpha", FC_EXIT_USAGE, NULL, "give --country, --url"},
+        {"join join.json", FC_EXIT_MISSING, NULL, "no node found"},
+        {"join join.json --name Alpha", FC_EXIT_USAGE, NULL, "specify --country, --url"},
         {"join join.json --name Alpha --country FR --url https://alpha.example --federation 12",
-         FC_EXIT_USAGE, NULL, "no federation's id"},
+         FC_EXIT_USAGE, NULL, "not a federation id"},
         {"join join.json --name Alpha --country FR --url https://alpha.example --quiet", 0,
          "to a governor", NULL},
         {"--home hub admit node/application.fcr --key operator --submit --quiet --out a.cert", 0,
-         "handed in", NULL},
-        {"submit a.cert", 0, NULL, "taken in"},
+         "submitted     yes", NULL},
+        {"submit a.cert", 0, NULL, "accepted"},
         {"participants", 0, "Alpha", NULL},
     };
     COMMANDS_HOLD(*state, cases);
@@ -197,9 +197,9 @@ static void who_joins_compares_first_and_is_asked_then(void **state)
     snprintf(line, sizeof line, "join %s", page);
     assert_int_equal(command_typed(shell, line, wrong), FC_EXIT_REFUSED);
     assert_non_null(strstr(shell->out, "Typed"));
-    assert_non_null(strstr(shell->out, "nothing was made"));
+    assert_non_null(strstr(shell->out, "nothing was created"));
     assert_int_equal(command_typed(shell, line, right), 0);
-    assert_non_null(strstr(shell->out, "Handed in at http://127.0.0.1"));
+    assert_non_null(strstr(shell->out, "Submitted to http://127.0.0.1"));
     assert_int_equal(command_run(shell, NULL, "--home hub applications"), 0);
     assert_non_null(strstr(shell->out, "Alpha SARL"));
     kill(pid, SIGTERM);

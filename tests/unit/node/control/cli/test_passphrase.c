@@ -48,9 +48,9 @@ static void typed_at_a_terminal(void **state)
     assert_int_equal(command_typed(shell, MAKE "a.key", twice), 0);
     assert_null(strstr(shell->out, "secret")); /* nobody sees it */
     assert_int_equal(command_typed(shell, MAKE "b.key", other), FC_EXIT_FAILED);
-    assert_non_null(strstr(shell->out, "the second passphrase differs from the first"));
+    assert_non_null(strstr(shell->out, "the passphrases do not match"));
     assert_int_equal(command_typed(shell, MAKE "b.key", empty), FC_EXIT_FAILED);
-    assert_non_null(strstr(shell->out, "nothing was typed"));
+    assert_non_null(strstr(shell->out, "must not be empty"));
     command_file(shell, "right.txt", "secret\n");
     command_file(shell, "wrong.txt", "Secret\n");
     COMMANDS_HOLD(shell, cases);
@@ -66,8 +66,8 @@ static void sealed_anew(void **state)
         const char *says;
     } cases[] = {
         {{"secert\n"}, FC_EXIT_FAILED, "a.key: wrong passphrase"},
-        {{"secret\n", "next\n", "nxet\n"}, FC_EXIT_FAILED, "differs from the first"},
-        {{"secret\n", "\n"}, FC_EXIT_FAILED, "nothing was typed"},
+        {{"secret\n", "next\n", "nxet\n"}, FC_EXIT_FAILED, "do not match"},
+        {{"secret\n", "\n"}, FC_EXIT_FAILED, "must not be empty"},
         {{"secret\n", "next\n", "next\n"}, 0, NULL},
         {{"secret\n"}, FC_EXIT_FAILED, "a.key: wrong passphrase"},
     };
@@ -103,11 +103,11 @@ static void from_a_file(void **state)
     }
     static const struct command_case cases[] = {
         {MAKE "b.key --passphrase-file empty.txt", FC_EXIT_FAILED, NULL,
-         "empty.txt: its first line is empty"},
+         "passphrase file empty.txt is empty"},
         {MAKE "b.key --passphrase-file none.txt", FC_EXIT_MISSING, NULL, "none.txt: not found"},
         {MAKE "b.key --passphrase-file open.txt", FC_EXIT_FAILED, NULL,
          "open.txt: file permissions"},
-        {USE "open.txt", FC_EXIT_FAILED, NULL, "passphrase's file open.txt: file permissions"},
+        {USE "open.txt", FC_EXIT_FAILED, NULL, "passphrase file open.txt: file permissions"},
         {MAKE "b.key", FC_EXIT_FAILED, NULL, "--passphrase-file"},
     };
     char *open_to_all = tempdir_path(((struct command_shell *)*state)->dir, "open.txt");

@@ -30,9 +30,9 @@ static void commands_go_through_it(void **state)
         {"set-status ended https://x.example/1", 0, "1 changed", NULL},
         {"search state:ended", 0, "1 of 1 entries", NULL},
         {"verify", 0, "sound", NULL},
-        {"backup copy", 0, NULL, "keys and counters are not in it"},
-        {"restore copy --force", FC_EXIT_BUSY, NULL, "a node runs here; stop it first"},
-        {"restore copy --home other", 0, NULL, "1 entries of 1 feeds are back"},
+        {"backup copy", 0, NULL, "keys, counters and tokens are not included"},
+        {"restore copy --force", FC_EXIT_BUSY, NULL, "the node is running; stop it first"},
+        {"restore copy --home other", 0, NULL, "1 entries in 1 feeds restored"},
     };
     static const struct running_case seen[] = {
         {"GET /v1/participants/@/entries/#/meta", NULL, NULL, 200, "\"status\":\"ended\""},
@@ -70,7 +70,7 @@ static void what_a_disk_lost_is_mended_while_it_runs(void **state)
 {
     struct running *node = *state;
     static const struct command_case cases[] = {
-        {"verify", FC_EXIT_FAILED, "fedcat verify --repair mends them", NULL},
+        {"verify", FC_EXIT_FAILED, "run fedcat verify --repair", NULL},
         {"verify --repair", 0, "all rebuilt", ""},
         {"verify", 0, "sound", NULL},
         {"search state:ended", 0, "1 of 1 entries", NULL},
