@@ -77,9 +77,9 @@ bool fc_dcat_described_has(const struct fc_dcat_described *described, const char
     return find(described, name_of("", fc_span_str(iri))) != NULL;
 }
 
-/* -- who may speak ----------------------------------------------------------------------------- */
+/* -- who may describe a node ------------------------------------------------------------------- */
 
-/* Whether a node is another participant's to describe. */
+/* Whether only another participant may describe the node. */
 static enum fc_err is_others(const struct fc_dcat_described *described, const char *iri,
                              const struct fc_hash *participant, bool *others)
 {
@@ -96,10 +96,11 @@ static enum fc_err is_others(const struct fc_dcat_described *described, const ch
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* What is said of a node, blank ones by what is said of them: equal sums, equal statements. */
+/* Checksum of a node's statements, with blank nodes hashed by content: equal sums mean equal
+ * statements. */
 static uint64_t sum(const struct fc_rdf *rdf, fc_rdf_id id, unsigned depth)
 {
-    /* Who finds two alike leaves out his own word. */
+    /* A fixed key is safe: a forced collision only drops the publisher's own statements. */
     static const uint64_t key[2] = {0x9e3779b97f4a7c15u, 0xd1b54a32d192ed03u};
     size_t count;
     const struct fc_rdf_triple *of = fc_rdf_of(rdf, id, &count);
@@ -116,7 +117,7 @@ static uint64_t sum(const struct fc_rdf *rdf, fc_rdf_id id, unsigned depth)
     return all;
 }
 
-/* Whether what the graph says of a node goes out; it is noted then. */
+/* Decides whether the graph's description of a node is exported, and records it if so. */
 static enum fc_err judge(struct fc_dcat_described *described, const struct fc_rdf *rdf,
                          fc_rdf_id id, const struct fc_hash *participant, bool *goes)
 {
@@ -134,11 +135,11 @@ static enum fc_err judge(struct fc_dcat_described *described, const struct fc_rd
     return *goes ? note(described, name, node) : err;
 }
 
-/* -- what is left ------------------------------------------------------------------------------ */
+/* -- filtering the graph ----------------------------------------------------------------------- */
 
 struct leaving {
     const struct fc_rdf *rdf;
-    uint8_t *stays; /* of each term: what is said of it */
+    uint8_t *stays; /* per term: whether its statements are kept */
 };
 
 static bool stays(void *ctx, const struct fc_rdf_triple *triple)
@@ -147,7 +148,7 @@ static bool stays(void *ctx, const struct fc_rdf_triple *triple)
     return leaving->stays[triple->s];
 }
 
-/* A blank node goes with the last node that leads to it. */
+/* A blank node is removed with the last node that refers to it. */
 static void follow(const struct leaving *leaving, const struct fc_rdf_triple *all, size_t count)
 {
     for (bool more = true; more;) {
@@ -171,7 +172,7 @@ enum fc_err fc_dcat_described_take(struct fc_dcat_described *described, struct f
     enum fc_err err = leaving.stays ? FC_OK : FC_E_NOMEM;
     for (fc_rdf_id i = 0; i < fc_rdf_term_count(rdf) && err == FC_OK; i++)
         leaving.stays[i] = 1;
-    for (size_t i = 0; i < count && err == FC_OK; i++) /* but for those that nothing leads to */
+    for (size_t i = 0; i < count && err == FC_OK; i++) /* except unreferenced ones */
         if (fc_rdf_term(rdf, all[i].o).kind == FC_RDF_BLANK)
             leaving.stays[all[i].o] = 0;
     for (size_t i = 0; i < count && err == FC_OK; i++) {

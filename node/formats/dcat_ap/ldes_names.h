@@ -1,4 +1,4 @@
-/* Namespaces of event streams. */
+/* Namespace IRIs for Linked Data Event Streams. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_LDES_NAMES_H
 #define FC_NODE_FORMATS_DCAT_AP_LDES_NAMES_H
 

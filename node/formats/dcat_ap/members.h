@@ -1,6 +1,6 @@
-/* Participants by what governors signed of them, and whose word goes first where several speak of
- * one address: whoever's it is by the certificate, else whoever was admitted first. Nobody can put
- * himself before another by what he publishes. */
+/* Participant list, built from certificates. It decides precedence when several participants
+ * describe one IRI: the owner of the IRI according to the certificates comes first, then the
+ * participant admitted earliest. Published content cannot change this order. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_MEMBERS_H
 #define FC_NODE_FORMATS_DCAT_AP_MEMBERS_H
 
@@ -8,8 +8,8 @@
 
 struct fc_dcat_member {
     struct fc_hash id;
-    char *name, *url;  /* url: an address or a DID; "" */
-    uint64_t since_ms; /* its certificate is valid */
+    char *name, *url;  /* url: a URL, a DID or "" */
+    uint64_t since_ms; /* start of its certificate's validity */
 };
 struct fc_dcat_members { /* all zero: none */
     struct fc_dcat_member *list;
@@ -20,10 +20,10 @@ void fc_dcat_members_finish(struct fc_dcat_members *members);
 FC_MUST_USE enum fc_err fc_dcat_members_add(struct fc_dcat_members *members,
                                             const struct fc_certificate *certificate);
 
-/* The one whose certificate has this very address or DID; NULL: none. */
+/* The participant whose certificate has exactly this URL or DID, or NULL. */
 const struct fc_dcat_member *fc_dcat_members_named(struct fc_dcat_members *members,
                                                    const char *iri);
-/* Whether what `a` says of an address goes before what `b` says. */
+/* Whether `a`'s description of an IRI takes precedence over `b`'s. */
 bool fc_dcat_members_before(const struct fc_dcat_members *members, const char *iri,
                             const struct fc_hash *a, const struct fc_hash *b);
 

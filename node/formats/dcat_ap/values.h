@@ -1,5 +1,4 @@
-/* Values as DCAT-AP 3.0.1 wants them, out of those that people write: dates, numbers, file types.
- */
+/* Value normalisation for DCAT-AP 3.0.1: dates, numbers and file types. */
 #ifndef FC_NODE_FORMATS_DCAT_AP_VALUES_H
 #define FC_NODE_FORMATS_DCAT_AP_VALUES_H
 
@@ -8,13 +7,14 @@
 
 enum fc_dcat_verdict {
     FC_DCAT_FITS,
-    FC_DCAT_REPLACED,  /* what takes its place says the same */
-    FC_DCAT_SHORTENED, /* it says less: a media type without its parameters */
+    FC_DCAT_REPLACED,  /* the replacement is equivalent */
+    FC_DCAT_SHORTENED, /* lossy: a media type without its parameters */
     FC_DCAT_UNFIT,
 };
 enum { FC_DCAT_ROOM_BYTES = 2048 };
-/* Whether a value fits a rule of this kind; or what takes its place, whose texts lie in `term` or
- * in `room`. FC_DCAT_ANY and FC_DCAT_RESOURCE are for who knows the graph. */
+/* Checks a value against a rule of this kind and provides a replacement if needed, whose strings
+ * point into `term` or `room`. FC_DCAT_ANY and FC_DCAT_RESOURCE need the graph and are left to the
+ * caller. */
 enum fc_dcat_verdict fc_dcat_value_fit(enum fc_dcat_value kind, const struct fc_rdf_term *term,
                                        struct fc_rdf_term *instead, char room[FC_DCAT_ROOM_BYTES]);
 

@@ -26,7 +26,7 @@ struct adding {
     unsigned count;
 };
 
-/* Copies a node and the blank ones it leads to; those get labels of their own. */
+/* Copies a node and the blank nodes reachable from it, which get new labels. */
 struct copying {
     const struct fc_rdf *from;
     struct fc_rdf *to;
@@ -66,12 +66,12 @@ static enum fc_err copy_agent(struct adding *adding, const struct fc_rdf *from, 
     bool record;
     fc_rdf_id id = fc_rdf_find_iri(from, iri);
     struct copying copying = {from, to, adding->count++};
-    /* What a catalogue lists is no agent, whatever names it as one. */
+    /* A resource listed in a catalogue is never an agent, even if it is used as one. */
     return id == FC_RDF_NONE || fc_dcat_entry_listed(from, id, &record) ? FC_OK
                                                                         : copy(&copying, id, DEPTH);
 }
 
-/* What its own entry says; nothing where there is none. */
+/* Reads the agent's own entry, if it has one. */
 static enum fc_err read_entry(struct adding *adding, const char *iri, struct fc_rdf *agent,
                               struct fc_hash *participant)
 {

@@ -24,7 +24,7 @@ enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue)
 {
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     if (err == FC_OK)
-        err = fc_rdf_join_graphs(catalogue->rdf); /* an offer is one in whatever graph it stands */
+        err = fc_rdf_join_graphs(catalogue->rdf); /* offers may be in any named graph */
     if (err != FC_OK)
         return err;
     fc_rdf_sort(catalogue->rdf);

@@ -1,4 +1,4 @@
-/* A catalogue put together from its pages, as people save and portals send them. */
+/* Catalogue graph, assembled from pages that were saved to files or fetched from a portal. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_CATALOGUE_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_CATALOGUE_H
 
@@ -9,22 +9,22 @@
 
 struct fc_catalogue {            /* all zero is empty */
     struct fc_contexts contexts; /* set before the first page is added */
-    bool strict; /* so is this: a page of which anything would be mended or left out is refused */
+    bool strict;                 /* likewise; reject a page that needs repairs or omissions */
     struct fc_rdf *rdf;
-    struct fc_rdf_diagnostics odds; /* values that were mended or left out */
+    struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */
     struct fc_dcat_pages pages;
 };
-/* Adds a page. `syntax` 0: as its name or its beginning say; FC_E_ARG where neither does. `name`
- * and `base`, which may be NULL, are borrowed until the catalogue ends. Otherwise as fc_rdf_read.
+/* Adds a page. `syntax` 0: detect it from the name or content; FC_E_ARG if that fails. `name` and
+ * `base`, which may be NULL, are borrowed for the catalogue's lifetime. Otherwise like fc_rdf_read.
  */
 FC_MUST_USE enum fc_err fc_catalogue_add(struct fc_catalogue *catalogue, const char *name,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes,
                                          const char *base, struct fc_rdf_fault *fault);
-/* All pages are there: the graph is made ready for node/ingest/import/harvest.h. FC_E_BOUND,
- * FC_E_NOMEM.
- */
+/* Call after the last page: prepares the graph for node/ingest/import/harvest.h. FC_E_BOUND,
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_catalogue_close(struct fc_catalogue *catalogue);
-/* A context was not to be had: what is not in the catalogue may only not have been understood. */
+/* Whether a context was unavailable, so that entries may seem absent only because they were not
+ * understood. */
 bool fc_catalogue_lacks_context(const struct fc_catalogue *catalogue);
 void fc_catalogue_finish(struct fc_catalogue *catalogue);
 

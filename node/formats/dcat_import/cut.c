@@ -8,14 +8,14 @@
 #include "store/record/part.h"
 
 enum {
-    STEPS_MAX = 2,        /* to nodes with an IRI */
-    NODES_MAX = 65536,    /* in one document */
-    STATEMENT_BYTES = 24, /* beside its texts */
+    STEPS_MAX = 2,        /* depth for nodes with an IRI */
+    NODES_MAX = 65536,    /* per document */
+    STATEMENT_BYTES = 24, /* overhead beyond its strings */
 };
 enum {
     WORK_BASE = 8 * 1024 * 1024,
-    WORK_EACH = 256,      /* more for each statement there is */
-    WORK_TEXT_BYTES = 64, /* a text of as many counts like a statement */
+    WORK_EACH = 256,      /* extra budget per statement in the graph */
+    WORK_TEXT_BYTES = 64, /* string bytes that count as one statement */
 };
 
 enum fc_err fc_dcat_cut_init(struct fc_dcat_cut *cut, const struct fc_rdf *from,
@@ -40,8 +40,8 @@ void fc_dcat_cut_finish(struct fc_dcat_cut *cut)
     free(cut->held);
 }
 
-/* Nodes a document does not go on into: what has a name is to be found under it; a catalogue that
- * lists entries is the frame around them, and no part of any. */
+/* Nodes at which extraction stops: an entry with an IRI gets its own document, and a catalogue that
+ * lists entries is not part of any of them. */
 static bool is_border(const struct fc_dcat_cut *cut, fc_rdf_id id)
 {
     enum { NAMED = FC_DCAT_IS_ENTRY | FC_DCAT_IS_CATALOGUE | FC_DCAT_IS_RECORD };
@@ -74,7 +74,7 @@ static enum fc_err follow(struct fc_dcat_cut *cut, const struct fc_rdf_triple *t
     return ends || steps == STEPS_MAX ? FC_OK : visit(cut, triple->o, steps + 1);
 }
 
-/* What a catalogue's record says is the catalogue's word, not the entry's. */
+/* A catalogue record belongs to the catalogue, not to the entry. */
 static bool is_record_link(const struct fc_dcat_cut *cut, const struct fc_rdf_triple *triple)
 {
     return triple->p == cut->topic_of &&
@@ -88,7 +88,7 @@ static enum fc_err copy(struct fc_dcat_cut *cut, const struct fc_rdf_triple *tri
     cut->work++;
     if (is_record_link(cut, triple) ||
         (o.kind == FC_RDF_BLANK && (cut->kinds[triple->o] & FC_DCAT_IS_FRAME)) ||
-        (o.kind == FC_RDF_IRI && fc_part_is(o.text))) /* parts are made anew */
+        (o.kind == FC_RDF_IRI && fc_part_is(o.text))) /* parts are regenerated */
         return FC_OK;
     cut->bytes += o.text.len + STATEMENT_BYTES;
     enum fc_err err = cut->to ? fc_rdf_borrow(cut->to, cut->from, triple) : FC_OK;
@@ -102,7 +102,7 @@ static enum fc_err go_on(struct fc_dcat_cut *cut)
         size_t count;
         struct fc_dcat_step step = cut->queue[cut->done];
         const struct fc_rdf_triple *of = fc_rdf_of(cut->from, step.node, &count);
-        bool ends = cut->kinds[step.node] & FC_DCAT_IS_CONCEPT; /* it would lead on to all others */
+        bool ends = cut->kinds[step.node] & FC_DCAT_IS_CONCEPT; /* it links to all others */
         cut->bytes += fc_rdf_term(cut->from, step.node).text.len;
         for (size_t i = 0; i < count && err == FC_OK; i++)
             err = copy(cut, &of[i], step.steps, ends);
@@ -149,7 +149,7 @@ enum fc_err fc_dcat_cut_write(struct fc_dcat_cut *cut, struct fc_rdf *rdf, const
     if (err == FC_OK)
         err = fc_json_write(json, &out);
     fc_json_destroy(json);
-    fc_buf_append(&out, "\n", 2); /* and its end, which is not counted */
+    fc_buf_append(&out, "\n", 2); /* plus an uncounted NUL */
     if (err == FC_OK)
         err = fc_buf_check(&out);
     if (err != FC_OK) {

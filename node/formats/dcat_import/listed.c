@@ -15,11 +15,11 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
     if (fc_rdf_has_type(
             rdf, id,
             FC_DCAT
-            "Catalog")) /* one may be in another (node/formats/dcat_import/subcatalogues.h) */
+            "Catalog")) /* may be a sub-catalogue (node/formats/dcat_import/subcatalogues.h) */
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))
-            return !fc_part_is(fc_rdf_term(rdf, id).text); /* that is in another */
+            return !fc_part_is(fc_rdf_term(rdf, id).text); /* a sub-catalogue */
     return false;
 }
 
@@ -39,7 +39,7 @@ const char *fc_dcat_listed_as(const struct fc_rdf *rdf, const struct fc_rdf_trip
     return fc_rdf_is(rdf, triple->p, FC_DCAT "resource") ? FC_DCAT "Resource" : NULL;
 }
 
-/* Of a class that may be listed so; a catalogue or a series is a dataset, too. */
+/* Whether the node has a class that can be listed; catalogues and series are datasets too. */
 static bool has_class(const struct fc_rdf *rdf, fc_rdf_id id)
 {
     static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
@@ -57,7 +57,7 @@ static bool is_described(const struct fc_rdf *rdf, fc_rdf_id id)
     return fc_rdf_of(rdf, id, &count) != NULL;
 }
 
-/* The statements that are missing. */
+/* The statements to add. */
 struct missing {
     struct fc_rdf_triple *triples; /* owned */
     size_t count;
@@ -119,7 +119,7 @@ enum fc_err fc_dcat_listed_names(struct fc_rdf *rdf)
             continue;
         struct fc_rdf_term iri = {.kind = FC_RDF_IRI, .text = fc_rdf_term(rdf, identifier).text};
         if (!fc_rdf_iri_ok(iri.text) || fc_rdf_find(rdf, &iri) != FC_RDF_NONE)
-            continue; /* no IRI, or another's */
+            continue; /* not an IRI, or already in use */
         err = fc_rdf_intern(rdf, &iri, &id);
         if (err == FC_OK && id >= terms && names[all[i].o] == FC_RDF_NONE) {
             names[all[i].o] = id;

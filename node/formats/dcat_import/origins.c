@@ -26,8 +26,8 @@ bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *tri
            fc_span_begins(o.text, fc_span_str(urn));
 }
 
-/* Whether a node may speak for an entry: a record of the catalogue's, or one that the entry names
- * itself, where DCAT-AP has no records for such. */
+/* Whether a node may state an entry's origin: a dcat:CatalogRecord, or an untyped record that the
+ * entry references with foaf:isPrimaryTopicOf. */
 static bool is_record(const struct fc_rdf *rdf, fc_rdf_id node, fc_rdf_id entry)
 {
     size_t count;
@@ -38,7 +38,7 @@ static bool is_record(const struct fc_rdf *rdf, fc_rdf_id node, fc_rdf_id entry)
     return is;
 }
 
-/* What records say, as statements of their entries. */
+/* Copies origins from records to their entries. */
 static enum fc_err take_from_records(struct fc_rdf *rdf)
 {
     struct fc_rdf_triple *said = NULL;
@@ -67,7 +67,7 @@ static enum fc_err take_from_records(struct fc_rdf *rdf)
 
 struct leaving {
     const struct fc_rdf *rdf;
-    uint8_t *own; /* a bit for each term that is an entry of this federation */
+    uint8_t *own; /* bitmap of the terms that are entries of this federation */
 };
 
 static bool is_own(const struct leaving *leaving, fc_rdf_id id)
@@ -75,7 +75,7 @@ static bool is_own(const struct leaving *leaving, fc_rdf_id id)
     return leaving->own[id / 8] & (1u << (id % 8));
 }
 
-/* Others may name it; the catalogue does not list it. */
+/* Other nodes may still refer to such an entry, but the catalogue no longer lists it. */
 static bool stays(void *ctx, const struct fc_rdf_triple *triple)
 {
     const struct leaving *leaving = ctx;

@@ -1,15 +1,15 @@
-/* Where an entry has been. Federations that follow each other's catalogues would hand an entry back
- * and forth: what one has deleted would come back from the other, for ever. So each that takes an
- * entry from another notes whose catalogue it was in,
+/* Loop prevention between federations. Federations that harvest each other's catalogues would pass
+ * an entry back and forth, and a deleted entry would return for ever. So an importer appends the
+ * source federation to the entry's origins,
  *
  *     <entry> prov:wasInfluencedBy <urn:fedcat:federation:...>
  *
- * beside what was noted before, and takes none that has been in its own. It is how routes on the
- * Internet do not go in circles (RFC 4271, 9.1.2: the path of a route names each network once), and
- * holds for rings of any length. Nobody deletes for another: each follows its own source.
+ * and rejects entries whose origins include its own federation. BGP avoids routing loops in the
+ * same way (RFC 4271, 9.1.2), and it works for cycles of any length. Deletions need no extra
+ * handling: each federation follows its own source.
  *
- * A catalogue says whose it is in its records (node/formats/dcat_export/export.h), a stream of
- * itself (node/http/ldes/stream.h); entries speak for themselves alone. */
+ * A catalogue names its federation in its records (node/formats/dcat_export/export.h), a stream in
+ * its own description (node/http/ldes/stream.h). An entry can state only its own origins. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_ORIGINS_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_ORIGINS_H
 
@@ -19,16 +19,16 @@
 enum { FC_DCAT_ORIGIN_BYTES = 96 };
 /* "urn:fedcat:federation:..."; returns `out`. */
 char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_BYTES]);
-/* Whether a statement says where its subject has been. */
+/* Whether a statement records an origin of its subject. */
 bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
 
-/* Notes what a catalogue's records say of their entries, and takes out all that has been in this
- * federation; *own: how many entries that were. The graph is sorted. FC_E_NOMEM. */
+/* Copies origins from the catalogue's records to their entries, and removes the entries that have
+ * passed through this federation; `*own` is their count. The graph is sorted. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_origins_settle(struct fc_rdf *rdf, const struct fc_hash *federation,
                                                size_t *own);
 
-/* Whether a document that is held under an entry's key has been wherever the entry has. Else it is
- * somebody's own, and not to be replaced. */
+/* Whether the document stored under an entry's key has all of the entry's origins. If not, it was
+ * published independently and must not be replaced. */
 bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry, struct fc_span held);
 
 #endif

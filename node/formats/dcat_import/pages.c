@@ -8,25 +8,25 @@
 
 #define TREE "https://w3id.org/tree#"
 
-/* Properties that lead to another page, those first that say best what comes next. */
+/* Properties that link to another page, the most reliable for finding the next page first. */
 static const char *const links[] = {
     FC_HYDRA "next",     FC_HYDRA "nextPage",     TREE "node",
     FC_HYDRA "previous", FC_HYDRA "previousPage", FC_HYDRA "last",
     FC_HYDRA "lastPage", FC_HYDRA "first",        FC_HYDRA "firstPage"};
 enum {
     LINKS = sizeof links / sizeof links[0],
-    NODE = 2, /* TREE's */
-    ENDS = 5, /* from here on they lead to the first and the last page, which may be this one */
+    NODE = 2, /* index of tree:node */
+    ENDS = 5, /* from this index on: links to the first and last page, which may be this one */
 };
 
 struct looking {
     const struct fc_rdf *rdf;
     fc_rdf_id links[LINKS], total, per_page;
-    fc_rdf_id missing[LINKS]; /* an address of each kind that is not here */
-    const char *ends[2];      /* addresses of the last and the first page */
-    bool views;               /* pages are nodes of their own, beside the collection's */
-    bool leads_on;            /* there are links to neighbours */
-    bool several;             /* pages are here */
+    fc_rdf_id missing[LINKS]; /* per link type, a page that is not in the graph */
+    const char *ends[2];      /* URLs of the last and the first page */
+    bool views;               /* pages are nodes separate from the collection */
+    bool leads_on;            /* there are links to neighbouring pages */
+    bool several;             /* the graph has several pages */
 };
 
 static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
@@ -34,8 +34,8 @@ static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
     return (const char *)fc_rdf_term(rdf, id).text.data;
 }
 
-/* A page that is here says something of itself. Some write its address as a text. The collection
- * may be called like its first page, and stands in each. */
+/* A page is present if the graph describes it. Some portals write its URL as a literal. The
+ * collection, which appears on every page, may have the same URL as the first page. */
 static bool is_here(const struct looking *looking, fc_rdf_id page, bool tree)
 {
     size_t count;
@@ -48,7 +48,7 @@ static bool is_here(const struct looking *looking, fc_rdf_id page, bool tree)
     return tree || !looking->views || fc_rdf_has_type(rdf, node, FC_HYDRA "PartialCollectionView");
 }
 
-/* N in ...?page=N; 0: there is none. */
+/* N in ...?page=N, or 0. */
 static uint64_t page_number(const char *address)
 {
     for (const char *at = address; (at = strstr(at, "page=")); at++) {
@@ -109,7 +109,7 @@ static void look_at(struct looking *looking, const struct fc_rdf_triple *triple,
     if (triple->p == looking->per_page) {
         *per_page = strtoull(text_of(rdf, triple->o), NULL, 10);
     } else if (triple->p == looking->total &&
-               !fc_rdf_has_type(rdf, triple->s, FC_DCAT "Dataset")) { /* a dataset has its own */
+               !fc_rdf_has_type(rdf, triple->s, FC_DCAT "Dataset")) { /* a dataset's own */
         uint64_t total = strtoull(text_of(rdf, triple->o), NULL, 10);
         pages->total = total > pages->total ? total : pages->total;
     }
@@ -144,7 +144,7 @@ void fc_dcat_pages_read(const struct fc_rdf *rdf, struct fc_dcat_pages *pages)
         pages->pages = (pages->total + per_page - 1) / per_page;
     bool first = looking.ends[1] && looking.missing[ENDS + 2] == FC_RDF_NONE &&
                  looking.missing[ENDS + 3] == FC_RDF_NONE;
-    if (pages->page == 0 && first) /* what leads to the first page leads here */
+    if (pages->page == 0 && first) /* the link to the first page points here */
         pages->page = 1;
     if (looking.several || pages->page > pages->pages)
         pages->page = 0;

@@ -12,16 +12,16 @@
 #include "store/record/part.h"
 
 enum {
-    FEW = 64,            /* statements of one property that stay with the entry */
-    OWN_ITEMS_MAX = 512, /* that it keeps of the others; of so many its texts are read */
+    FEW = 64,            /* up to this many values of a property stay in the entry */
+    OWN_ITEMS_MAX = 512, /* other items kept in the entry, whose text is indexed */
     OWN_BYTES_MAX = 256 * 1024,
     WORDS_BYTES_MAX = 256 * 1024,
-    OWN_ROOM = FC_CONTENT_BYTES_MAX - WORDS_BYTES_MAX - 128 * 1024, /* the last is for the list */
-    PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3, /* as it is measured beforehand */
+    OWN_ROOM = FC_CONTENT_BYTES_MAX - WORDS_BYTES_MAX - 128 * 1024, /* 128 KiB for the list */
+    PART_BYTES = FC_CONTENT_BYTES_MAX / 4 * 3,                      /* by the size estimate */
     HASH_BYTES = 16,
 };
 
-struct item { /* a statement of the entry, and what it leads to */
+struct item { /* a statement of the entry, with the nodes it reaches */
     struct fc_rdf_triple triple;
     uint64_t place, bytes;
 };
@@ -30,9 +30,9 @@ struct parting {
     const struct fc_dcat_split *split;
     fc_rdf_id entry;
     struct fc_span iri; /* NUL-terminated */
-    struct item *items; /* in order of place */
+    struct item *items; /* sorted by place */
     size_t count;
-    struct fc_rdf *own; /* the entry's own document; NULL: not begun */
+    struct fc_rdf *own; /* the entry's own document; NULL: not started */
     struct fc_dcat_words *words;
 };
 
@@ -41,14 +41,14 @@ static const char *name_of(const struct parting *parting)
     return (const char *)parting->iri.data;
 }
 
-/* -- what may go into parts -------------------------------------------------------------------- */
+/* -- items that may move into parts ------------------------------------------------------------ */
 
 static bool is_many(const struct fc_rdf *rdf, const struct fc_rdf_triple *of, size_t count)
 {
     return count > FEW || fc_rdf_is(rdf, of->p, FC_DCAT "distribution");
 }
 
-/* How many statements have the same property, from the first on. */
+/* Number of leading statements with the same property. */
 static size_t run_of(const struct fc_rdf_triple *of, size_t count)
 {
     size_t run = 1;
@@ -57,7 +57,7 @@ static size_t run_of(const struct fc_rdf_triple *of, size_t count)
     return run;
 }
 
-/* By which a node without a name is known again: where it leads to, if it says so. */
+/* A stable identity for a blank node: the URL it points to, if it has one. */
 static struct fc_span address_of(const struct fc_rdf *rdf, fc_rdf_id node)
 {
     static const char *const names[] = {FC_DCAT "downloadURL", FC_DCAT "accessURL"};
@@ -86,7 +86,7 @@ static enum fc_err add_items(struct parting *parting, const struct fc_rdf_triple
             return FC_E_NOMEM;
         cut->to = NULL;
         err = fc_dcat_cut_statement(cut, &of[i]);
-        if (err == FC_E_BOUND) { /* it is told when its turn comes */
+        if (err == FC_E_BOUND) { /* reported when it is written */
             cut->bytes = FC_CONTENT_BYTES_MAX;
             err = FC_OK;
         }
@@ -103,7 +103,7 @@ static int by_place(const void *a, const void *b)
     return left < right ? -1 : left > right;
 }
 
-/* Nodes without a name that lead to the same address are told apart by all they say. */
+/* Distinguishes blank nodes with the same URL by all their statements. */
 static enum fc_err tell_apart(struct parting *parting)
 {
     struct fc_dcat_cut *cut = parting->cut;
@@ -166,7 +166,7 @@ static enum fc_err copy_own(struct parting *parting)
     return err;
 }
 
-/* With some of the items. FC_E_BOUND: it is too large as it is. */
+/* Starts the entry's document with some of the items. FC_E_BOUND: it is already too large. */
 static enum fc_err begin_own(struct parting *parting, const struct item *items, size_t count)
 {
     struct fc_dcat_cut *cut = parting->cut;
@@ -216,7 +216,7 @@ static enum fc_err give_own(struct parting *parting)
 
 /* -- parts ------------------------------------------------------------------------------------- */
 
-/* What nodes that know nothing of parts show. */
+/* Adds the description shown by nodes that do not support parts. */
 static enum fc_err say_part(struct parting *parting, struct fc_rdf *part, const char *key)
 {
     char title[256];
@@ -271,7 +271,7 @@ static enum fc_err write_part(struct parting *parting, const struct item *items,
     return err;
 }
 
-/* A range of items whose places have the first `depth` bits in common. */
+/* Emits a range of items whose places share the first `depth` bits. */
 static enum fc_err give_range(struct parting *parting, size_t from, size_t to, unsigned depth)
 {
     const struct fc_dcat_split *split = parting->split;
@@ -301,7 +301,7 @@ static enum fc_err give_range(struct parting *parting, size_t from, size_t to, u
     return err == FC_OK ? give_range(parting, middle, to, depth + 1) : err;
 }
 
-/* How many items stay with the entry: all whose places begin with some number of zeros. */
+/* Number of items that stay in the entry: those whose places start with enough zero bits. */
 static size_t count_own(const struct parting *parting)
 {
     size_t count = 0;

@@ -1,12 +1,13 @@
-/* Entries that say more than fits one document (1 MiB): a dataset with thousands of distributions.
+/* Splitting of entries that exceed the document limit (1 MiB), such as a dataset with thousands of
+ * distributions.
  *
- * Its own entry keeps what there is little of (title, publisher, licence...) and some of the
- * rest, that with the least hashes. What is left goes into parts by those hashes: all that begin
- * with the bits 01 are in part "01", and when they are too many, in "010" and "011". So a
- * distribution that comes, changes or goes concerns its own part alone. The entry names all parts
- * (dct:hasPart), each with a hash of its document, so that it changes with them, and with the words
- * that are said there, so that it is found by them. store/record/part.h says how parts are known.
- */
+ * The entry keeps the properties with few values (title, publisher, licence...) and, of the rest,
+ * the items with the lowest hashes. The remaining items are partitioned by hash prefix: those
+ * starting with the bits 01 go into part "01", or into "010" and "011" if there are too many.
+ * Adding, changing or removing a distribution therefore affects only its own part. The entry lists
+ * all parts (dct:hasPart), each with the hash of its document, so that the entry changes with them,
+ * and with the words it contains, so that searches find the entry. See store/record/part.h for how
+ * parts are identified. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 
@@ -14,8 +15,8 @@
 #include "node/formats/dcat_import/cut.h"
 #include "node/formats/dcat_import/split.h"
 
-/* Gives the parts of an entry, and last the entry itself. What cannot be given is a fault.
- * FC_E_NOMEM and what `each` returned. */
+/* Emits the parts of an entry, then the entry itself. Anything that cannot be emitted is reported
+ * through the fault callback. FC_E_NOMEM, or the error from `each`. */
 FC_MUST_USE enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                                            const struct fc_dcat_split *split);
 

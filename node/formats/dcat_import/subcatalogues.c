@@ -8,7 +8,7 @@
 struct finding {
     struct fc_rdf *rdf;
     fc_rdf_id catalog, part, record, in_catalog; /* dcat:catalog, dct:hasPart... */
-    /* A bit for each term: it is such a catalogue; something is said of it; where it is, too. */
+    /* Bitmaps by term: it is a sub-catalogue; it is described; it states its catalogue. */
     uint8_t *within, *described, *placed;
 };
 
@@ -32,7 +32,7 @@ static bool leads_to_part(const struct finding *finding, const struct fc_rdf_tri
     return (triple->p == finding->catalog || triple->p == finding->part) && triple->s != triple->o;
 }
 
-/* Two that name each other are in neither. */
+/* Two catalogues that list each other are not sub-catalogues. */
 static bool leads_back(const struct finding *finding, const struct fc_rdf_triple *triple)
 {
     size_t count;
@@ -43,7 +43,7 @@ static bool leads_back(const struct finding *finding, const struct fc_rdf_triple
     return false;
 }
 
-/* One in another that says more than what it lists. */
+/* Whether this is a sub-catalogue with more statements than its list of resources. */
 static bool is_found(const struct finding *finding, const struct fc_rdf_triple *triple)
 {
     const struct fc_rdf *rdf = finding->rdf;
@@ -53,7 +53,7 @@ static bool is_found(const struct finding *finding, const struct fc_rdf_triple *
            !leads_back(finding, triple);
 }
 
-/* What is listed and not described stays where somebody will miss it. */
+/* A resource that is listed but not described stays in the list, so that it can be reported. */
 static bool is_moved(const struct finding *finding, const struct fc_rdf_triple *triple)
 {
     return has(finding->within, triple->s) && has(finding->described, triple->o) &&
@@ -67,7 +67,7 @@ static bool is_kept(void *ctx, const struct fc_rdf_triple *triple)
     return !record && !is_moved(finding, triple);
 }
 
-/* Takes the lists' place. */
+/* Replaces the lists with dcat:inCatalog statements. */
 static enum fc_err say_where(struct finding *finding)
 {
     size_t count, more;

@@ -1,12 +1,12 @@
-/* Catalogues within a catalogue: the sections of a portal, those of its members. */
+/* Sub-catalogues, such as the sections of a portal or the catalogues of its members. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_SUBCATALOGUES_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_SUBCATALOGUES_H
 
 #include "store/rdf/graph/rdf.h"
 
-/* Makes an entry of each that has an IRI: what it lists says itself that it is there
- * (dcat:inCatalog), so that its own description is short, however much that is. The graph is
- * sorted, and is so again; classes and names of what is listed are known
+/* Turns each sub-catalogue with an IRI into an entry. Its resources get dcat:inCatalog instead of
+ * being listed, so its description stays short however many there are. The graph is sorted before
+ * and after; listed resources must already have classes and names
  * (node/formats/dcat_import/listed.h). FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_subcatalogues(struct fc_rdf *rdf);
 

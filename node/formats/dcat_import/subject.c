@@ -17,7 +17,7 @@ static bool is_one(struct fc_span iri, const char *const names[], size_t count)
     return false;
 }
 
-/* Of all nodes one of these is what the document is about, */
+/* Classes that are preferred as a document's subject. */
 static bool is_offer(struct fc_span class)
 {
     static const char *const names[] = {FC_DCAT "Dataset", FC_DCAT "DatasetSeries",
@@ -25,7 +25,7 @@ static bool is_offer(struct fc_span class)
     return is_one(class, names, sizeof names / sizeof names[0]);
 }
 
-/* and never one of these. */
+/* Classes that are never the subject. */
 static bool is_detail(struct fc_span class)
 {
     static const char *const names[] = {
@@ -54,7 +54,7 @@ static bool is_detail(struct fc_span class)
     return is_one(class, names, sizeof names / sizeof names[0]);
 }
 
-/* What makes a credential of a node, in whatever vocabulary. */
+/* Properties that make a node a credential, in any vocabulary. */
 static bool is_credential(struct fc_span property)
 {
     static const char *const ends[] = {"credentialSubject", "verifiableCredential"};

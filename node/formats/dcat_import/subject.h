@@ -1,4 +1,4 @@
-/* What a document of an import is about, told from its statements. */
+/* Subject detection for imported documents, from their statements and without parsing them. */
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_SUBJECT_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_SUBJECT_H
 
@@ -6,9 +6,9 @@
 
 #define FC_DCAT_DOCUMENT_TYPE "application/ld+json"
 
-/* Whether a document that says this of a dataset or data service will be known by its IRI, and be
- * of that type, to whoever reads it (store/document/document.h). False: it has to be read for that.
- */
+/* Whether the document reader (store/document/document.h) is certain to identify a document with
+ * these statements by this dataset's or data service's IRI and type. False: the document must be
+ * parsed to find out. */
 bool fc_dcat_is_subject(const struct fc_rdf *rdf, fc_rdf_id entry);
 
 #endif

@@ -15,13 +15,13 @@ static const char urn[] = "urn:fedcat:unnamed:";
 
 struct naming {
     struct fc_rdf *rdf;
-    fc_rdf_id *names;      /* new ones, by the old; FC_RDF_NONE: it keeps its own */
-    fc_rdf_id *catalogues; /* who lists it; FC_RDF_NONE */
+    fc_rdf_id *names;      /* new id by old id; FC_RDF_NONE: unchanged */
+    fc_rdf_id *catalogues; /* the catalogue that lists it, or FC_RDF_NONE */
     uint8_t *owned;        /* it belongs to another node */
     size_t count;
 };
 
-/* -- what tells one apart ---------------------------------------------------------------------- */
+/* -- identifying a node ------------------------------------------------------------------------ */
 
 static void add_term(struct fc_hasher *hasher, const struct fc_rdf_term *term)
 {
@@ -35,7 +35,7 @@ static void add_term(struct fc_hasher *hasher, const struct fc_rdf_term *term)
     }
 }
 
-/* Of all that a node says, in whatever order it says it. */
+/* Order-independent hash of all of a node's statements. */
 static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned depth)
 {
     struct fc_hash sum = {{0}};
@@ -60,7 +60,7 @@ static struct fc_hash hash_of(const struct fc_rdf *rdf, fc_rdf_id node, unsigned
     return sum;
 }
 
-/* A name of some property's value, within its catalogue. */
+/* Hashes the value of a property, scoped to the node's catalogue. */
 static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *property,
                        struct fc_hash *hash)
 {
@@ -83,7 +83,7 @@ static bool hash_value(const struct naming *naming, fc_rdf_id node, const char *
 
 /* -- names ------------------------------------------------------------------------------------- */
 
-/* False: another has that name. */
+/* False: the name is already in use. */
 static bool take_name(struct naming *naming, fc_rdf_id node, const struct fc_hash *hash,
                       enum fc_err *err)
 {
@@ -108,7 +108,7 @@ static enum fc_err name_one(struct naming *naming, fc_rdf_id node)
         return err;
     hash = hash_of(naming->rdf, node, 0);
     for (unsigned i = 0; i < ALIKE_MAX && !take_name(naming, node, &hash, &err); i++)
-        hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* the same again */
+        hash = fc_hash("fedcat.unnamed.1", fc_span(hash.b, sizeof hash.b)); /* a duplicate */
     return err;
 }
 

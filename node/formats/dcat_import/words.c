@@ -11,10 +11,10 @@
 #include "store/text/words.h"
 
 struct word {
-    struct fc_span language, text; /* as it is written */
+    struct fc_span language, text; /* original spelling */
 };
 struct fc_dcat_words {
-    struct word *list; /* of the graph at hand */
+    struct word *list; /* words of the current graph */
     size_t count, cap;
     struct fc_hash_map known; /* set of 8-byte digests of words */
     size_t left;
@@ -37,9 +37,9 @@ void fc_dcat_words_destroy(struct fc_dcat_words *words)
     free(words);
 }
 
-/* -- those that are known ---------------------------------------------------------------------- */
+/* -- known words ------------------------------------------------------------------------------- */
 
-/* Whether it is met for the first time. */
+/* Records a word; `*first`: it was new. */
 static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, bool *first)
 {
     struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
@@ -48,7 +48,7 @@ static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, b
     return *first ? fc_hash_map_add(&words->known, key, NULL, 0) : FC_OK;
 }
 
-/* -- those of a graph -------------------------------------------------------------------------- */
+/* -- the words of a graph ---------------------------------------------------------------------- */
 
 static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
 {
@@ -70,10 +70,10 @@ static enum fc_err list_words(struct fc_dcat_words *words, const struct fc_rdf *
         struct fc_word_reader reader = fc_word_reader(said.text);
         struct fc_word word;
         if (said.kind != FC_RDF_LITERAL || !is_text(rdf, all[i].p) ||
-            fc_part_is(fc_rdf_term(rdf, all[i].s).text)) /* that is no word of the catalogue's */
+            fc_part_is(fc_rdf_term(rdf, all[i].s).text)) /* generated text */
             continue;
         while (fc_word_next(&reader, &word)) {
-            if (word.end - word.at > FC_WORD_BYTES_MAX) /* a number, a hash */
+            if (word.end - word.at > FC_WORD_BYTES_MAX) /* a number or hash */
                 continue;
             if (!fc_list_room(words->list, words->count, words->cap))
                 return FC_E_NOMEM;

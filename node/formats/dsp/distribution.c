@@ -1,6 +1,6 @@
-/* Where a dataset is to be had. Its distributions are as the document has them; what the protocol
- * asks for beside that is a format and a service. A service with an address is one to negotiate
- * with: a file's own address is no such thing, and its service has a name alone. */
+/* Distributions of a dataset. They are copied from the document, with the format and access service
+ * that the protocol also requires. A service's endpoint is for contract negotiation, so a file's
+ * URL is not one: the service of a plain file has only an identifier. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -18,7 +18,7 @@ const char *fc_dsp_address(const struct fc_dsp_value *value)
     return text && strlen(text) <= FC_DSP_IRI_BYTES_MAX && fc_iri_ok(text) ? text : NULL;
 }
 
-/* An object in a text of its own: what stands in it may be as deep as in the dataset itself. */
+/* Starts an object in a separate writer, so that it can nest as deeply as the dataset itself. */
 static struct fc_json *begin(struct fc_dsp_writing *w)
 {
     struct fc_json *around = w->json;
@@ -43,7 +43,7 @@ static void end(struct fc_dsp_writing *w, struct fc_json *around, const char *ke
 
 /* -- formats ----------------------------------------------------------------------------------- */
 
-/* A value that the protocol's one word says whole. */
+/* Whether a single term of the protocol expresses the value without loss. */
 static bool is_word(const struct fc_dsp_value *value)
 {
     return fc_dsp_only(value) &&
@@ -80,13 +80,13 @@ static void write_format(struct fc_dsp_writing *w, const struct fc_dsp_value *di
 
 static const struct fc_dsp_value *endpoint_of(const struct fc_dsp_value *service)
 {
-    /* EDC wrote the second until 2025 */
+    /* EDC used the second name until 2025 */
     const struct fc_dsp_value *found = fc_dsp_values(service, "endpointURL");
     return found ? found : fc_dsp_values(service, "endpointUrl");
 }
 
-/* A service is another thing than the dataset it gives access to: where it has no identifier, or
- * the dataset's, it gets one that follows from the dataset's. */
+/* A service must be distinct from its dataset: if it has no identifier, or the dataset's, one is
+ * derived from the dataset's. */
 static const char *service_id(struct fc_dsp_writing *w, const char *id)
 {
     return id && strcmp(id, w->key) != 0 && fc_dsp_form_id_ok(id)
@@ -95,7 +95,7 @@ static const char *service_id(struct fc_dsp_writing *w, const char *id)
                                      strchr(w->key, '#') ? "-access" : "#access");
 }
 
-/* For the catalogue, which lists those of its datasets. */
+/* Records the service for the catalogue, which lists the services of its datasets. */
 static void note_service(struct fc_dsp_writing *w, const char *id, const char *endpoint)
 {
     struct fc_dsp_service *service = fc_dsp_scratch_take(&w->scratch, sizeof *service);
@@ -128,7 +128,7 @@ static void write_service(struct fc_dsp_writing *w, const struct fc_dsp_value *s
     note_service(w, id, endpoint);
 }
 
-/* The address of a service that is an entry of its own; NULL: not known. */
+/* The endpoint of a service that is a separate entry; NULL if unknown. */
 static const char *ask_elsewhere(struct fc_dsp_writing *w, const struct fc_dsp_value *service)
 {
     const struct fc_dsp_entries *entries = w->offer->entries;
@@ -150,7 +150,7 @@ static const char *ask_elsewhere(struct fc_dsp_writing *w, const struct fc_dsp_v
 
 /* -- distributions ----------------------------------------------------------------------------- */
 
-/* Of a policy that is the distribution's alone. */
+/* Writes the policies that apply only to this distribution. */
 static void write_policies(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution)
 {
     struct fc_dsp_policies policies;
@@ -168,7 +168,7 @@ static void write_policies(struct fc_dsp_writing *w, const struct fc_dsp_value *
 
 static const char *const files[] = {"accessURL", "downloadURL", "landingPage", "contentUrl", NULL};
 
-/* Where a file is whose name for it means nothing by itself. */
+/* Writes dcat:accessURL for a file whose URL is only under an undefined term. */
 static void write_file(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution,
                        const char *file)
 {
@@ -183,7 +183,7 @@ static void write_file(struct fc_dsp_writing *w, const struct fc_dsp_value *dist
     }
 }
 
-/* True when it says where it is to be had. */
+/* Returns true if the distribution has a location. */
 static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution)
 {
     static const char *const whole[] = {"accessService", "hasPolicy", "servicePolicy",
@@ -217,7 +217,7 @@ static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_val
     return endpoint || file;
 }
 
-/* Whether an address is that of a file or a page, and not of a service. */
+/* Whether a URL is that of a file or web page rather than a service. */
 static bool is_files(const struct fc_dsp_value *node, const char *address, unsigned depth)
 {
     for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
@@ -232,7 +232,7 @@ static bool is_files(const struct fc_dsp_value *node, const char *address, unsig
     return false;
 }
 
-/* Where the document says no more than an address. */
+/* Writes a distribution for a document that has only a URL. */
 static void write_address(struct fc_dsp_writing *w, const char *address)
 {
     fc_json_object(w->json, NULL);

@@ -6,16 +6,16 @@
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 
-/* -- words ------------------------------------------------------------------------------------- */
+/* -- terms ------------------------------------------------------------------------------------- */
 
-/* https://w3id.org/dspace/2025/1/odrl-profile.jsonld, each between blanks. */
+/* Terms of https://w3id.org/dspace/2025/1/odrl-profile.jsonld, each surrounded by spaces. */
 static const char odrl_words[] =
     " Action Agreement Assertion Asset Constraint Duty LeftOperand Offer Operator Permission Policy"
     " Prohibition RightOperand Rule Set action and andSequence assignee assigner constraint duty eq"
     " gt gteq hasPart hasPolicy isA isAllOf isAnyOf isNoneOf isPartOf leftOperand lt lteq neq"
     " obligation operator or permission profile prohibit prohibition rightOperand target use xone ";
-/* What https://w3id.org/dspace/2025/1/context.jsonld has beside them in a dataset, and the prefixes
- * that it and connectors know: one of these before a colon is never left to stand for itself. */
+/* The other terms that https://w3id.org/dspace/2025/1/context.jsonld defines in a dataset, and the
+ * prefixes known to it and to connectors, which always expand one of these before a colon. */
 static const char other_words[] =
     " ACCEPTED AGREED COMPLETED Catalog CatalogError CatalogRequestMessage CatalogService"
     " ContractAgreementMessage ContractAgreementVerificationMessage ContractNegotiation"
@@ -64,9 +64,9 @@ bool fc_dsp_form_is_taken(const char *text)
            fc_dsp_vocabulary_lists(other_words, text, strlen(text));
 }
 
-/* -- faults ------------------------------------------------------------------------------------ */
+/* -- errors ------------------------------------------------------------------------------------ */
 
-/* What java.net.URI takes: connectors refuse a page for the type of a value that is none. */
+/* Whether java.net.URI accepts the datatype: connectors reject a whole page over an invalid one. */
 static bool is_datatype(const char *type)
 {
     if (!fc_iri_ok(type) || !fc_dsp_vocabulary_is_iri(type) || strpbrk(type, "[]")) {
@@ -126,7 +126,7 @@ static const char *fault_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_
 
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value)
 {
-    enum { LEVELS_MAX = 16 }; /* what store/json/json.h writes */
+    enum { LEVELS_MAX = 16 }; /* the limit of store/json/json.h */
     return !value->unknown && fc_dsp_levels(value) > LEVELS_MAX
                ? "it is nested too deeply to be written (the limit is 16 levels)"
                : fault_of(scratch, value);

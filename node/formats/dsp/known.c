@@ -8,7 +8,7 @@
 
 struct fc_dsp_known_context {
     char *address;
-    struct fc_json_value *document; /* NULL: there is none at that address */
+    struct fc_json_value *document; /* NULL: no context at that URL */
 };
 
 static struct fc_json_value *read(const struct fc_dsp_known *known, const char *address)

@@ -11,26 +11,25 @@
 enum {
     PLACES_MAX = 16384,
     WALK_DEPTH_MAX = 64,
-    ASIDE_DEPTH_MAX =
-        5, /* things that lead to one another: what is written may be 16 levels deep */
+    ASIDE_DEPTH_MAX = 5, /* reference depth; the output is limited to 16 levels */
 };
 
-/* A node that the document describes somewhere. */
+/* A node that is described somewhere in the document. */
 struct place {
     const struct fc_json_value *object;
-    const struct fc_dsp_scope *scope; /* around it */
+    const struct fc_dsp_scope *scope; /* the enclosing scope */
     const char *id;
     size_t at;
-    bool told; /* what is said of it stands in the tree */
+    bool told; /* its description is already in the tree */
 };
 struct reading {
     struct fc_dsp_scratch *scratch;
-    struct place *places; /* in order of id, then as they stand */
+    struct place *places; /* sorted by id, then document order */
     size_t count, cap;
     const struct fc_json_value *main;
     const struct fc_dsp_scope *main_scope;
-    bool policy; /* in one */
-    bool aside;  /* in what is said of another thing, which may fill half of the tree */
+    bool policy; /* inside a policy */
+    bool aside;  /* inside another node's description, which may use half of the tree */
     uint32_t values;
     unsigned depth;
     const struct fc_json_value *path[FC_DSP_NESTING_MAX]; /* nodes that are being read */
@@ -54,7 +53,7 @@ static void note_place(struct reading *r, const struct fc_json_value *object,
     }
 }
 
-/* Every node with an identifier and the scope it stands in. */
+/* Collects every node that has an identifier, with its scope. */
 static void walk(struct reading *r, const struct fc_json_value *value,
                  const struct fc_dsp_scope *scope, unsigned depth)
 {
@@ -145,10 +144,10 @@ static const char *not_read(struct reading *r, const char *what)
 struct slot {
     const char *type, *language;
     bool list, languages;
-    bool part; /* what they name belongs to the node at hand */
-    bool term; /* ODRL has a term there: a text, in whatever form, names one */
+    bool part; /* the values are parts of the current node */
+    bool term; /* ODRL expects a term here, so any string is read as one */
 };
-struct end { /* of a list that is being made */
+struct end { /* tail of a list under construction */
     struct fc_dsp_value **at;
 };
 
@@ -175,9 +174,9 @@ static void expand_value(struct reading *r, const struct fc_dsp_scope *scope,
 static struct fc_dsp_value *expand_node(struct reading *r, const struct fc_dsp_scope *outer,
                                         const struct fc_json_value *object);
 
-/* What is said of a node where only its identifier stands: of blank nodes and parts of the node at
- * hand wherever they are named, since they have no other place; of others where they are named
- * first, unless it is in a policy, which says no more than it says itself. */
+/* Resolves a reference to a node's description. Blank nodes and parts of the current node are
+ * embedded at every reference, since they appear nowhere else. Other nodes are embedded at their
+ * first reference, except inside a policy, which is never extended. */
 static struct fc_dsp_value *follow(struct reading *r, struct fc_dsp_value *reference, bool part)
 {
     bool blank = reference->id && strncmp(reference->id, "_:", 2) == 0;
@@ -194,7 +193,7 @@ static struct fc_dsp_value *follow(struct reading *r, struct fc_dsp_value *refer
         r->aside = around;
     }
     if (aside && found && found->unknown) {
-        found = NULL; /* its name alone is right as well */
+        found = NULL; /* the bare reference is valid too */
     }
     found = found ? found : reference;
     found->apart = found != reference && !blank;
@@ -295,7 +294,8 @@ static void expand_list(struct reading *r, const struct fc_dsp_scope *scope,
     }
 }
 
-/* {"@id": "odrl:use"} is no node's own name, and where a term is wanted, {"@id": "use"} is one. */
+/* {"@id": "odrl:use"} is a reference, not a node's own id; where a term is expected, so is {"@id":
+ * "use"}. */
 static const char *refer(struct reading *r, const struct fc_dsp_scope *scope,
                          const struct slot *slot, const char *id)
 {
@@ -370,7 +370,7 @@ static bool is_policy(const char *local)
     return fc_dsp_is_any(local, names);
 }
 
-/* Names that are understood whatever namespace they are in, or none. */
+/* Names that are recognised in any namespace, or without one. */
 static bool is_offering(const char *local)
 {
     static const char *const names[] = {"distribution", "accessService",  "endpointURL",
@@ -388,7 +388,7 @@ static bool is_part(const char *local)
     return is_policy(local) || fc_dsp_is_any(local, names);
 }
 
-/* Where more of its values go; NULL: nowhere. */
+/* Returns where to append the property's values; NULL if they cannot be added. */
 static struct end add_property(struct reading *r, struct fc_dsp_value *node, const char *name,
                                const char *local, bool many)
 {
@@ -424,7 +424,7 @@ static void expand_types(struct reading *r, const struct fc_dsp_scope *scope,
     expand_value(r, scope, &slot, types, &end);
 }
 
-/* With the contexts that its types have of their own. */
+/* Applies the node's type-scoped contexts. */
 static const struct fc_dsp_scope *scope_of(struct reading *r, const struct fc_dsp_scope *scope,
                                            const struct fc_json_value *object)
 {
@@ -452,7 +452,7 @@ static void expand_property(struct reading *r, const struct fc_dsp_scope *scope,
     if (!name && !(outside && is_offering(local))) {
         node->unknown =
             term->strange && !node->unknown ? not_known(r, key, term->strange) : node->unknown;
-        return; /* it means nothing, or nothing that can be told */
+        return; /* undefined or unresolvable term */
     }
     if (name && strncmp(name, FC_ODRL, sizeof FC_ODRL - 1) == 0 &&
         fc_dsp_vocabulary_find(fc_dsp_vocabulary_odrl(), "", local, false, &word) && word.type) {
@@ -460,7 +460,7 @@ static void expand_property(struct reading *r, const struct fc_dsp_scope *scope,
         slot.type = !slot.type && (slot.term || !term->defined) ? word.type : slot.type;
     }
     if (!slot.type && outside && slot.part && !is_policy(local)) {
-        slot.type = "@id"; /* by its name alone: a distribution, a service */
+        slot.type = "@id"; /* by local name: a distribution or service */
     }
     struct end end = add_property(r, node, name, local, fc_json_kind(value) == FC_JSON_ARRAY);
     if (!end.at) {
@@ -498,7 +498,7 @@ static void expand_member(struct reading *r, const struct fc_dsp_scope *scope, c
     }
 }
 
-/* What is not understood in a part is not understood in the whole. */
+/* A node is not understood if one of its parts is not. */
 static void pass_on(struct fc_dsp_value *node)
 {
     for (const struct fc_dsp_value *type = node->types; type && !node->unknown; type = type->next) {
@@ -511,7 +511,7 @@ static void pass_on(struct fc_dsp_value *node)
     }
 }
 
-/* What a node is known by where it is from, and not one of the things that are said of it. */
+/* Takes odrl:uid as the node's upstream identifier rather than as a property. */
 static void take_uid(struct fc_dsp_value *node)
 {
     for (struct fc_dsp_property **at = &node->properties; *at; at = &(*at)->next) {
@@ -525,7 +525,7 @@ static void take_uid(struct fc_dsp_value *node)
     }
 }
 
-/* NULL: the object is being read, further out. */
+/* NULL: the object is already being read (a cycle). */
 static struct fc_dsp_value *expand_node(struct reading *r, const struct fc_dsp_scope *outer,
                                         const struct fc_json_value *object)
 {
@@ -547,7 +547,7 @@ static struct fc_dsp_value *expand_node(struct reading *r, const struct fc_dsp_s
     }
     node->source = object;
     r->path[r->depth++] = object;
-    for (int pass = 0; pass < 2; pass++) { /* policies first: what follows may be too much */
+    for (int pass = 0; pass < 2; pass++) { /* policies first: the rest may hit the limit */
         void *cursor = NULL;
         for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
             if (value != context && is_policy(fc_iri_local(key)) == (pass == 0)) {
@@ -578,7 +578,7 @@ const struct fc_dsp_value *fc_dsp_meaning_read(struct fc_dsp_scratch *scratch,
     return scratch->failed ? NULL : found;
 }
 
-/* -- looking at it ----------------------------------------------------------------------------- */
+/* -- accessors --------------------------------------------------------------------------------- */
 
 const struct fc_dsp_value *fc_dsp_values(const struct fc_dsp_value *node, const char *local)
 {

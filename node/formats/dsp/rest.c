@@ -1,4 +1,4 @@
-/* What documents say beside the protocol's own words, as they say it. */
+/* Properties outside the protocol's vocabulary, copied from the document unchanged. */
 #include <string.h>
 
 #include "node/formats/dsp/form.h"
@@ -7,9 +7,9 @@
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 
-enum { LEFT_OUT_MAX = 16 }; /* properties of which it is said */
+enum { LEFT_OUT_MAX = 16 }; /* omitted properties that are reported */
 
-/* By its local name, or in full. */
+/* Matches by local name or full IRI. */
 static bool is_any(const struct fc_dsp_property *property, const char *const *names)
 {
     for (; *names; names++) {

@@ -7,20 +7,20 @@
 #include "store/rdf/graph/iri.h"
 
 enum {
-    CONTEXTS_MAX = 32,   /* in one list */
-    DEFINITIONS_MAX = 8, /* one by another */
+    CONTEXTS_MAX = 32,   /* per array */
+    DEFINITIONS_MAX = 8, /* chained term definitions */
     PREFIX_BYTES_MAX = 64,
 };
 
 struct fc_dsp_scope {
     const struct fc_dsp_scope *outer;
-    const struct fc_json_value *own;            /* words that the document defines itself */
+    const struct fc_json_value *own;            /* terms that the document defines itself */
     const struct fc_dsp_vocabulary *vocabulary; /* of the context at `address` */
     const char *address;
-    bool strange; /* there may be words at `address` that are not known here */
-    bool empty;   /* "@context": null: nothing outside holds */
-    bool typed;   /* what a type adds ends here: it holds for one node and none within, */
-    const struct fc_dsp_scope *around; /* where this does */
+    bool strange;                      /* the context at `address` may have unknown terms */
+    bool empty;                        /* "@context": null: outer contexts do not apply */
+    bool typed;                        /* type-scoped: applies to one node, not to nested ones, */
+    const struct fc_dsp_scope *around; /* which use this scope instead */
     bool policy;
 };
 
@@ -43,7 +43,7 @@ static const struct fc_dsp_scope *add_all(struct fc_dsp_scratch *scratch,
                                           const struct fc_dsp_scope *outer,
                                           const struct fc_json_value *context, unsigned depth);
 
-/* One elsewhere. Of what the node speaks itself it has the words at hand; the others are read. */
+/* Adds a remote context. The node's own vocabularies are built in; other contexts are loaded. */
 static const struct fc_dsp_scope *add_address(struct fc_dsp_scratch *scratch,
                                               const struct fc_dsp_scope *outer, const char *address,
                                               unsigned depth)
@@ -62,7 +62,7 @@ static const struct fc_dsp_scope *add_one(struct fc_dsp_scratch *scratch,
 {
     struct fc_dsp_scope what = {.empty = fc_json_kind(context) == FC_JSON_NULL};
     const struct fc_json_value *import = fc_json_get(context, "@import");
-    if (import) { /* the address of one that this one is laid over */
+    if (import) { /* the URL of a context that this one overrides */
         outer = add_one(scratch, outer, import, depth + 1);
     }
     if (fc_json_kind(context) == FC_JSON_OBJECT) {
@@ -115,16 +115,16 @@ const struct fc_dsp_scope *fc_dsp_scope_policy(struct fc_dsp_scratch *scratch,
     return add(scratch, outer, (struct fc_dsp_scope){.policy = true});
 }
 
-/* -- words ------------------------------------------------------------------------------------- */
+/* -- terms ------------------------------------------------------------------------------------- */
 
 struct definition {
-    const struct fc_json_value *own; /* by the document; or */
-    struct fc_dsp_word word;         /* by a context that is known */
+    const struct fc_json_value *own; /* defined by the document, or */
+    struct fc_dsp_word word;         /* by a known context */
     const struct fc_dsp_scope *scope;
 };
 
-/* The innermost definition. `*strange`: a context further in, or none having it any at all, that
- * may have one of its own. */
+/* Finds the innermost definition. `*strange`: an unknown context that may define the term, if it is
+ * further in or there is no other definition. */
 static bool find(const struct fc_dsp_scope *scope, const char *name, struct definition *out,
                  const char **strange)
 {
@@ -150,7 +150,7 @@ static const char *expand(struct fc_dsp_scratch *scratch, const struct fc_dsp_sc
                           const char *text, enum fc_dsp_use use, unsigned depth,
                           const char **strange);
 
-/* "@vocab"; NULL: there is none. */
+/* "@vocab", or NULL. */
 static const char *rest_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_scope *scope,
                            unsigned depth)
 {
@@ -159,7 +159,7 @@ static const char *rest_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_s
         const char *rest = s->vocabulary ? fc_dsp_vocabulary_rest(s->vocabulary) : NULL;
         const char *text = fc_json_as_text(own), *strange = NULL;
         if (own && (!text || !strchr(text, ':'))) {
-            return NULL; /* null, or relative to what is around it */
+            return NULL; /* null, or relative to the outer one */
         }
         if (own || rest) {
             return own ? expand(scratch, s, text, FC_DSP_USE_NAME, depth + 1, &strange) : rest;
@@ -168,7 +168,7 @@ static const char *rest_of(struct fc_dsp_scratch *scratch, const struct fc_dsp_s
     return NULL;
 }
 
-/* "prefix:name" in full where the prefix stands for something, else as it is. */
+/* Expands "prefix:name" if the prefix is defined; else returns it unchanged. */
 static const char *expand_prefixed(struct fc_dsp_scratch *scratch, const struct fc_dsp_scope *scope,
                                    const char *text, enum fc_dsp_use use, unsigned depth,
                                    const char **strange)
@@ -193,13 +193,13 @@ static const char *expand_prefixed(struct fc_dsp_scratch *scratch, const struct 
         return NULL;
     }
     *strange = NULL;
-    /* only what ends like a namespace is one (JSON-LD 1.1, 4.1.5) */
+    /* a prefix must end like a namespace (JSON-LD 1.1, 4.1.5) */
     return ns && ns[0] && strchr(":/?#[]@", ns[strlen(ns) - 1])
                ? fc_dsp_scratch_join(scratch, ns, colon + 1)
                : text;
 }
 
-/* What a definition of the document's own says that its word stands for. */
+/* The IRI of a term that the document defines itself. */
 static const char *defined(struct fc_dsp_scratch *scratch, const struct definition *definition,
                            const char *name, unsigned depth, const char **strange)
 {
@@ -212,14 +212,14 @@ static const char *defined(struct fc_dsp_scratch *scratch, const struct definiti
         return text ? expand(scratch, definition->scope, text, FC_DSP_USE_WORD, depth + 1, strange)
                     : NULL;
     }
-    if (strchr(name, ':')) { /* it says no more than how its values are read */
+    if (strchr(name, ':')) { /* the definition has no "@id" */
         return expand_prefixed(scratch, definition->scope, name, FC_DSP_USE_WORD, depth, strange);
     }
     const char *rest = rest_of(scratch, definition->scope, depth);
     return rest ? fc_dsp_scratch_join(scratch, rest, name) : NULL;
 }
 
-/* A word that no context here defines. */
+/* Expands a term that no known context defines. */
 static const char *undefined(struct fc_dsp_scratch *scratch, const struct fc_dsp_scope *scope,
                              const char *text, unsigned depth, const char **strange)
 {
@@ -236,7 +236,7 @@ static const char *undefined(struct fc_dsp_scratch *scratch, const struct fc_dsp
     return *strange ? NULL : text;
 }
 
-/* An identifier without a scheme, by "@base"; as it is where there is none. */
+/* Resolves a relative identifier against "@base", if there is one. */
 static const char *absolute(struct fc_dsp_scratch *scratch, const struct fc_dsp_scope *scope,
                             const char *text)
 {
@@ -262,7 +262,7 @@ static const char *expand(struct fc_dsp_scratch *scratch, const struct fc_dsp_sc
 {
     struct definition found;
     if (depth > DEFINITIONS_MAX) {
-        return NULL; /* one that leads back to itself */
+        return NULL; /* a cyclic definition */
     }
     if (text[0] == '@' || strncmp(text, "_:", 2) == 0) {
         return text;
@@ -286,7 +286,7 @@ const char *fc_dsp_scope_expand(struct fc_dsp_scratch *scratch, const struct fc_
     return expand(scratch, scope, text, use, 0, strange);
 }
 
-/* -- names of members -------------------------------------------------------------------------- */
+/* -- member names ------------------------------------------------------------------------------ */
 
 static void read_container(const struct fc_json_value *value, struct fc_dsp_term *out)
 {
@@ -333,7 +333,7 @@ struct fc_dsp_term fc_dsp_scope_term(struct fc_dsp_scratch *scratch,
     term.defined = strchr(name, ':') != NULL;
     if (name[0] == '@' || !find(scope, name, &found, &strange)) {
         if ((strcmp(name, "id") == 0 || strcmp(name, "type") == 0) &&
-            (!term.iri || term.iri == name)) { /* as nearly every context has it */
+            (!term.iri || term.iri == name)) { /* as in nearly every context */
             term = (struct fc_dsp_term){.iri = name[0] == 'i' ? "@id" : "@type"};
         }
         return term;

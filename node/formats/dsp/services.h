@@ -1,18 +1,18 @@
-/* The services that a catalogue lists: each once, whichever of its datasets name it. Connectors
- * take no more than a service's identifier from a dataset, and look for its address there. */
+/* Deduplicated list of a catalogue's services. Connectors read only a service's identifier from a
+ * dataset and look up its endpoint in this list. */
 #ifndef FC_NODE_FORMATS_DSP_SERVICES_H
 #define FC_NODE_FORMATS_DSP_SERVICES_H
 
 #include "store/json/json.h"
 
-enum { FC_DSP_SERVICES_MAX = 1000 }; /* of a page; each dataset names its own all the same */
+enum { FC_DSP_SERVICES_MAX = 1000 }; /* per page; each dataset still names its own */
 
 struct fc_dsp_service {
     const struct fc_dsp_service *next;
     const char *id, *endpoint;
 };
 struct fc_dsp_services { /* all zero: none */
-    struct fc_buf list;  /* JSON, with commas between */
+    struct fc_buf list;  /* comma-separated JSON */
     struct fc_hash *seen;
     size_t count, cap;
 };

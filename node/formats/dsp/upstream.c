@@ -22,7 +22,7 @@ void fc_dsp_upstream_part(const char *id, struct fc_buf *out)
     }
 }
 
-/* An import writes its context before the entry, so the name is always this. */
+/* An import embeds its context in the entry, so the member always has this name. */
 enum fc_err fc_dsp_upstream_id(struct fc_span document, struct fc_span key, char **id)
 {
     static const char name[] = "odrl:uid";

@@ -15,20 +15,20 @@ struct entry {
     const char *word, *ns, *local, *type;
 };
 struct fc_dsp_vocabulary {
-    /* Names in one namespace, each between blanks: those whose texts are texts, ids of things
-     * ("@id"), and words ("@vocab"). */
+    /* Space-delimited names in one namespace, by how their values are read: as strings, as
+     * references ("@id"), or as terms ("@vocab"). */
     const char *ns, *plain, *things, *words;
-    const struct entry *others; /* prefixes too; ends with a NULL word */
+    const struct entry *others; /* including prefixes; ends with a NULL word */
     const char *rest;
-    const char *own_prefix; /* for the address itself */
-    bool dcat;              /* the words of node/formats/dsp/dcat_terms.h */
+    const char *own_prefix; /* prefix for the context's own URL */
+    bool dcat;              /* includes the terms of node/formats/dsp/dcat_terms.h */
     bool odrl_in_policies;
     bool open;
 };
 
 /* -- tables ------------------------------------------------------------------------------------ */
 
-/* http://www.w3.org/ns/odrl.jsonld, whose "neq" and "industry" are misprinted there. */
+/* http://www.w3.org/ns/odrl.jsonld, where "neq" and "industry" are misspelt. */
 static const struct entry odrl_others[] = {
     {"odrl", FC_ODRL, "", NULL},
     {"rdf", FC_RDF_NS, "", NULL},
@@ -74,7 +74,7 @@ static const struct fc_dsp_vocabulary odrl = {
     .others = odrl_others,
 };
 
-/* The protocol's own, with what holds in a dataset. */
+/* The protocol's own context, including the terms scoped to a dataset. */
 static const struct entry dspace_others[] = {
     {"xsd", FC_XSD, "", NULL},
     {"dct", FC_DCT, "", NULL},
@@ -168,7 +168,7 @@ static const struct fc_dsp_vocabulary credentials = {.others = credential_others
 static const struct fc_dsp_vocabulary gaia_x = {.own_prefix = "gx", .open = true};
 static const struct fc_dsp_vocabulary dcat_ap = {.dcat = true};
 
-/* -- finding ----------------------------------------------------------------------------------- */
+/* -- look-up ----------------------------------------------------------------------------------- */
 
 const struct fc_dsp_vocabulary *fc_dsp_vocabulary_odrl(void)
 {
@@ -252,7 +252,7 @@ bool fc_dsp_vocabulary_find(const struct fc_dsp_vocabulary *vocabulary, const ch
                             const char *word, bool policy, struct fc_dsp_word *out)
 {
     if (strchr(word, ':')) {
-        return false; /* no context here defines a prefixed name */
+        return false; /* no built-in context defines a prefixed name */
     }
     for (const struct entry *e = vocabulary->others; e && e->word; e++) {
         if (strcmp(e->word, word) == 0) {

@@ -1,5 +1,5 @@
-/* Words of JSON-LD contexts that are known here by their address, since none is fetched: ODRL's,
- * the Dataspace Protocol's, those of the connectors that speak it, and of credentials. */
+/* Built-in JSON-LD contexts, looked up by URL because none is ever fetched: those of ODRL, the
+ * Dataspace Protocol, its connectors, and credentials. */
 #ifndef FC_NODE_FORMATS_DSP_VOCABULARY_H
 #define FC_NODE_FORMATS_DSP_VOCABULARY_H
 
@@ -10,29 +10,28 @@
 
 struct fc_dsp_word {
     const char *ns, *local; /* its IRI in two parts; or a keyword: "", "@id" */
-    const char *type; /* how its texts are read: "@id", "@vocab", "xsd:date"; NULL: as texts */
+    const char *type;       /* type coercion: "@id", "@vocab", "xsd:date"; NULL: plain strings */
 };
 struct fc_dsp_vocabulary;
 
-/* NULL: nothing is known of the context at that address. */
+/* NULL: the context at that URL is unknown. */
 const struct fc_dsp_vocabulary *fc_dsp_vocabulary_at(const char *address);
-/* What ODRL publishes. */
+/* The official ODRL context. */
 const struct fc_dsp_vocabulary *fc_dsp_vocabulary_odrl(void);
-/* Whether the context has words beside those that are known. */
+/* Whether the context has more terms than the built-in ones. */
 bool fc_dsp_vocabulary_open(const struct fc_dsp_vocabulary *vocabulary);
-/* Where its other words lie ("@vocab"); NULL: nowhere. */
+/* Its default namespace ("@vocab"), or NULL. */
 const char *fc_dsp_vocabulary_rest(const struct fc_dsp_vocabulary *vocabulary);
-/* `policy`: in a policy, where the protocol's own context has more words; `address`: as the
- * document has it. False when it has not got the word. */
+/* Looks up a term; false if the context lacks it. `policy`: inside a policy, where the protocol's
+ * context has more terms. `address`: the context's URL as the document writes it. */
 bool fc_dsp_vocabulary_find(const struct fc_dsp_vocabulary *vocabulary, const char *address,
                             const char *word, bool policy, struct fc_dsp_word *out);
-/* The namespace that a prefix stands for everywhere, so that a document which forgot to say so is
- * understood; NULL. */
+/* The conventional namespace of a prefix, for documents that forget to declare it; or NULL. */
 const char *fc_dsp_vocabulary_prefix(const char *prefix);
-/* Whether a list of words, each between blanks, has the first `len` bytes of a text. */
+/* Whether a space-delimited list contains the first `len` bytes of `word`. */
 bool fc_dsp_vocabulary_lists(const char *list, const char *word, size_t len);
-/* Whether a text with a colon is an IRI by its scheme, and not a name with a prefix that nobody
- * explained: connectors refuse a page for one of those whose prefix they know. */
+/* Whether a string with a colon has a real IRI scheme rather than an undefined prefix. Connectors
+ * reject a page if they know such a prefix. */
 bool fc_dsp_vocabulary_is_iri(const char *text);
 
 #endif

@@ -1,5 +1,4 @@
-/* What the parts of a dataset have in common while it is written: dataset.c, distribution.c and,
- * beneath both, rest.c. */
+/* Dataset writer state, shared by dataset.c, distribution.c and rest.c, which both of them use. */
 #ifndef FC_NODE_FORMATS_DSP_WRITING_H
 #define FC_NODE_FORMATS_DSP_WRITING_H
 
@@ -9,37 +8,36 @@ enum { FC_DSP_IRI_BYTES_MAX = 2048 };
 
 struct fc_dsp_writing {
     const struct fc_dsp_offer *offer;
-    const char *key;                 /* the entry's, or what its connector calls it */
-    const struct fc_dsp_value *node; /* what the document is about */
+    const char *key;                 /* the entry's key, or its upstream id */
+    const struct fc_dsp_value *node; /* the document's subject */
     struct fc_dsp_scratch scratch;
     struct fc_json *json;
-    struct fc_dsp_own own;    /* what else the dataset is called */
-    size_t room;              /* bytes for what stands beside the protocol's own */
-    struct fc_json *left_out; /* an array: a sentence for each property that could not be written;
-                               * NULL: none */
+    struct fc_dsp_own own;    /* the dataset's other identifiers */
+    size_t room;              /* bytes left for properties outside the protocol */
+    struct fc_json *left_out; /* array with a message per omitted property; or NULL */
     size_t left_out_count;
-    const struct fc_dsp_service *services; /* with an endpoint; in the scratch */
+    const struct fc_dsp_service *services; /* those with an endpoint; in the scratch */
     enum fc_err err;
 };
 
-/* Notes in `left_out` that a property is missing or incomplete, and why. */
+/* Records in `left_out` that a property is missing or incomplete, and why. */
 void fc_dsp_leave_out(struct fc_dsp_writing *w, const char *name, const char *why);
-/* One property, under `key` or, NULL, by its name. False: it cannot be written, and is noted in
- * `left_out`. */
+/* Writes a property under `key`, or under its own name if `key` is NULL. False: it cannot be
+ * written, which is recorded in `left_out`. */
 bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
                            const struct fc_dsp_property *property);
-/* Writes what else a node says, as it says it. `elsewhere`: local names of what stands in the
- * protocol's form already; ends with NULL. */
+/* Copies a node's remaining properties. `elsewhere`: NULL-terminated local names of the properties
+ * already written in the protocol's form. */
 void fc_dsp_write_rest(struct fc_dsp_writing *w, const struct fc_dsp_value *node,
                        const char *const *elsewhere);
-/* Its types but for the one that the protocol gives it, as statements: "@type" is one text there.
- */
+/* Writes the node's additional types as statements, because "@type" is a single string in the
+ * protocol. */
 void fc_dsp_write_types(struct fc_dsp_writing *w, const struct fc_dsp_value *node, const char *but);
-/* An address, whether it was written as an IRI or as a text; NULL: it is none. */
+/* A URL, whether written as an IRI or a literal; NULL if the value is neither. */
 const char *fc_dsp_address(const struct fc_dsp_value *value);
 
-/* "distribution": those that the document lists; else, of a service, its address. False: it says
- * nowhere where it is to be had. */
+/* Writes "distribution": those in the document, or else a service's endpoint. False: the document
+ * has no location. */
 bool fc_dsp_write_distributions(struct fc_dsp_writing *w);
 
 #endif

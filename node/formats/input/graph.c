@@ -7,24 +7,24 @@
 #include "store/base/limits.h"
 #include "store/document/tree.h"
 
-enum { STEPS_MAX = 1 << 20 }; /* from node to node, for all subjects */
+enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
 
 struct node {
     struct fc_span text;
     const struct fc_tree *tree;
     const char *id;       /* NULL: it has none */
-    uint32_t mark;        /* the number of the subject that it was found for last */
-    bool referred, given; /* to, by another node; within a document that went out */
+    uint32_t mark;        /* number of the last subject that reached it */
+    bool referred, given; /* referenced by another node; already emitted */
 };
 struct graph {
     struct node *nodes, **by_id;
     size_t count, id_count;
-    struct node **found; /* what belongs to the subject at hand */
+    struct node **found; /* the nodes of the current subject */
     size_t found_count;
     uint32_t subject, steps;
 };
 
-/* Names are keywords or IRIs; any other would need a context. */
+/* Whether all member names are keywords or IRIs; any other would need a context. */
 static bool is_expanded(const struct fc_tree *node)
 {
     const struct fc_tree *value;
@@ -61,7 +61,7 @@ static bool read_nodes(struct graph *graph, struct fc_span array, const struct f
     return true;
 }
 
-/* -- who refers to whom ------------------------------------------------------------------------ */
+/* -- references -------------------------------------------------------------------------------- */
 
 typedef void step(struct graph *graph, const struct node *from, struct node *to);
 
@@ -122,7 +122,7 @@ static int by_place(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
-/* A subject's nodes in their order; one alone needs no array. */
+/* Joins a subject's nodes in their order; a single node needs no array. */
 static enum fc_err join(struct graph *graph, struct fc_buf *out)
 {
     size_t bracket = graph->found_count > 1;
@@ -166,7 +166,7 @@ static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void
     for (size_t i = 0; i < graph->count; i++) {
         walk(graph, &graph->nodes[i], graph->nodes[i].tree, note);
     }
-    /* Of nodes that refer to one another in a circle the first one stands for all. */
+    /* In a reference cycle, the first node becomes the subject. */
     for (unsigned circles = 0; circles < 2; circles++) {
         for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
             struct node *node = &graph->nodes[i];
@@ -187,7 +187,7 @@ enum fc_err fc_split_graph(struct fc_span array, void *ctx, fc_split_each *each,
         return FC_OK;
     }
     enum fc_err err = fc_tree_load(array, true, &root, &fault);
-    if (err != FC_OK || fc_tree_count(root) == 0) { /* the good ones of an array are told apart */
+    if (err != FC_OK || fc_tree_count(root) == 0) { /* the caller splits the array instead */
         fc_tree_destroy(root);
         return err == FC_E_NOMEM ? err : FC_OK;
     }

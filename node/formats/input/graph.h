@@ -1,14 +1,13 @@
-/* JSON-LD without a context, as processors write it: an array of nodes that refer to one another.
- * What nothing refers to is a subject, and what it leads to belongs to it. */
+/* Splitter for expanded JSON-LD: an array of nodes that refer to one another. Each unreferenced
+ * node is the subject of a document that includes the nodes it reaches. */
 #ifndef FC_NODE_FORMATS_INPUT_GRAPH_H
 #define FC_NODE_FORMATS_INPUT_GRAPH_H
 
 #include "store/base/bytes.h"
 
 typedef enum fc_err fc_split_each(void *ctx, const uint8_t *begins, struct fc_span document);
-/* Where all elements are nodes of expanded JSON-LD: a document for each subject, with the nodes
- * that it leads to. `*taken` false: they are not. FC_E_BOUND: they refer to one another more often
- * than is followed; FC_E_NOMEM, and what `each` returned. */
+/* If all elements are nodes of expanded JSON-LD, emits a document per subject; otherwise `*taken`
+ * is false. FC_E_BOUND: too many references to follow; FC_E_NOMEM, or the error from `each`. */
 FC_MUST_USE enum fc_err fc_split_graph(struct fc_span array, void *ctx, fc_split_each *each,
                                        bool *taken);
 

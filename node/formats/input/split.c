@@ -4,16 +4,16 @@
 #include "node/formats/input/graph.h"
 #include "store/document/text.h"
 
-/* -- places ------------------------------------------------------------------------------------ */
+/* -- positions --------------------------------------------------------------------------------- */
 
 struct splitting {
     const struct fc_split *split;
     struct fc_span text;
-    const uint8_t *at; /* where line and column were last counted */
+    const uint8_t *at; /* the position of line and column */
     unsigned line, column;
 };
 
-/* Lines and columns as people count them; columns are characters. */
+/* Advances line and column; columns count characters, not bytes. */
 static void count_to(struct splitting *s, const uint8_t *to)
 {
     if (to < s->at) {
@@ -38,7 +38,7 @@ static void tell(struct splitting *s, const uint8_t *at, const char *text)
 
 /* -- documents --------------------------------------------------------------------------------- */
 
-/* Services hand out a JWT as a JSON text: it is what stands between the quotes. */
+/* Services return a JWT as a JSON string: strip the quotes. */
 static struct fc_span unquoted(struct fc_span document)
 {
     struct fc_jwt jwt;
@@ -107,7 +107,7 @@ enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text)
     size_t next = opens(text, pos) ? fc_elements_skip_blanks(text, fc_elements_value_end(text, pos))
                                    : text.len;
     enum fc_err err = FC_OK;
-    if (next == text.len || !opens(text, next)) { /* one value: with all that stands around it */
+    if (next == text.len || !opens(text, next)) { /* a single value: keep the whole text */
         return pos < text.len && text.data[pos] == '[' ? split_array(&s, text)
                                                        : give(&s, text.data, text);
     }

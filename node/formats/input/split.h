@@ -1,5 +1,5 @@
-/* The documents in one text. Most hold one; exports and scripts write an array of them, or one
- * behind the other. Expanded JSON-LD is an array too, and may be a single document. */
+/* Document splitter. Most inputs hold one document, but exports and scripts write an array of them
+ * or concatenate them. Expanded JSON-LD is also an array, and may be a single document. */
 #ifndef FC_NODE_FORMATS_INPUT_SPLIT_H
 #define FC_NODE_FORMATS_INPUT_SPLIT_H
 
@@ -7,12 +7,12 @@
 
 struct fc_split {
     void *ctx;
-    /* A document with the bytes that it has in the text, and where it begins there; line 0: it is
-     * the whole text. A return that is not FC_OK stops and is returned. */
+    /* Receives a document's exact bytes and start position; line 0 means the whole text. Any result
+     * other than FC_OK stops the split and is returned. */
     enum fc_err (*each)(void *ctx, unsigned line, unsigned column, struct fc_span document);
     void (*fault)(void *ctx, unsigned line, unsigned column, const char *text);
 };
-/* `text` is UTF-8. FC_E_NOMEM, and what `each` returned. */
+/* `text` is UTF-8. FC_E_NOMEM, or the error from `each`. */
 FC_MUST_USE enum fc_err fc_split_text(const struct fc_split *split, struct fc_span text);
 
 #endif

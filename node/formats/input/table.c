@@ -11,7 +11,8 @@
 
 /* -- encodings --------------------------------------------------------------------------------- */
 
-/* Pure ASCII is, and a run of other bytes either is UTF-8 or is most unlikely to look like it. */
+/* A reliable test: other encodings are most unlikely to be valid UTF-8 unless they are pure ASCII.
+ */
 static bool is_utf8(struct fc_span text)
 {
     for (size_t at = 0; at < text.len;) {
@@ -25,7 +26,7 @@ static bool is_utf8(struct fc_span text)
     return true;
 }
 
-/* As UTF-16, for which there is a way already. */
+/* Converts Windows-1252 to UTF-16, for which a decoder already exists. */
 static void from_windows(struct fc_span text, struct fc_buf *out)
 {
     enum { NONE = 0xfffd };
@@ -65,13 +66,13 @@ static enum fc_err decode(struct fc_span bytes, struct fc_buf *out)
 
 struct reading {
     struct fc_table *table;
-    char *at; /* what comes next; zero at the end */
+    char *at; /* read position; NUL at the end */
     char separator;
-    size_t number; /* of the row */
+    size_t number; /* row number */
     char *fault;
 };
 
-/* What stands most often between cells of the first row. */
+/* The most frequent separator in the first row. */
 static char find_separator(const char *text)
 {
     static const char candidates[] = ";,\t";
@@ -88,7 +89,7 @@ static char find_separator(const char *text)
     return candidates[best];
 }
 
-/* Excel's own first line: "sep=;" */
+/* Handles Excel's optional first line, "sep=;". */
 static void take_hint(struct reading *in)
 {
     if (strncasecmp(in->at, "sep=", 4) == 0 && in->at[4] && strchr("\r\n", in->at[5])) {
@@ -104,7 +105,7 @@ static bool ends_cell(const struct reading *in)
     return !*in->at || *in->at == in->separator || *in->at == '\n' || *in->at == '\r';
 }
 
-/* Moves the text between quotes to `to`, which lies before it. */
+/* Unquotes a cell in place: `to` points before it. */
 static enum fc_err take_quoted(struct reading *in, char **to)
 {
     for (in->at++; *in->at; in->at++) {
@@ -127,7 +128,7 @@ static char *trim(char *cell, char *end)
     return cell + strspn(cell, " \t\r\n");
 }
 
-/* One cell, and the separator after it; *last: the row ends with it. */
+/* Reads one cell and its separator; `*last`: it ends the row. */
 static enum fc_err take_cell(struct reading *in, bool *last)
 {
     struct fc_table *table = in->table;

@@ -1,6 +1,6 @@
-/* Chains of X.509 certificates beside a key or a signature ("x5c", RFC 7515 section 4.1.6, RFC 7517
- * section 4.7): whom they name, and whether they lead to a root that the operator trusts. An
- * address of one ("x5u") is told and never asked. OpenSSL underneath. */
+/* X.509 certificate chains attached to a key or signature ("x5c", RFC 7515 section 4.1.6, RFC 7517
+ * section 4.7): their subjects, and whether they lead to a root that the operator trusts. A chain's
+ * URL ("x5u") is reported but never fetched. Uses OpenSSL. */
 #ifndef FC_NODE_FORMATS_VC_JWT_CERTIFICATE_H
 #define FC_NODE_FORMATS_VC_JWT_CERTIFICATE_H
 
@@ -10,20 +10,20 @@
 
 FC_MUST_USE enum fc_err fc_roots_create(struct fc_roots **roots);
 void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */
-/* Those in a file: PEM, one after another, or one in DER. FC_E_FORMAT: none is in it; FC_E_NOMEM.
- */
+/* Adds the certificates in a file: any number in PEM, or one in DER. FC_E_FORMAT: it has none;
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file);
 
-struct fc_certificates { /* as they stand beside a key or a signature */
+struct fc_certificates { /* as attached to a key or signature */
     struct fc_buf ders[FC_CHAIN_MAX];
     uint32_t count;
     bool unreadable;
     char address[FC_CHAIN_ADDRESS_BYTES];
 };
-/* `holder`: a JWK, or the header of a JWS. False: it has none, and names no address. */
+/* `holder` is a JWK or a JWS header. False: it has neither certificates nor a URL for them. */
 bool fc_certificates_read(const struct fc_tree *holder, struct fc_certificates *out);
 void fc_certificates_finish(struct fc_certificates *certificates);
-/* The first has to be of this very key. `roots` may be NULL. */
+/* The first certificate must be for exactly this key. `roots` may be NULL. */
 void fc_certificates_judge(const struct fc_certificates *certificates,
                            const struct fc_jose_key *key, const struct fc_roots *roots,
                            uint64_t now_ms, struct fc_chain *out);

@@ -7,7 +7,7 @@
 
 enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
 
-/* Where a document lies, both sides of a comparison in one spelling. */
+/* The location of a DID document, normalised for comparison. */
 struct place {
     char host[HOST_BYTES_MAX + 1];
     uint32_t port;
@@ -25,7 +25,8 @@ static bool is_digit(uint8_t c)
     return c >= '0' && c <= '9';
 }
 
-/* No trailing dot, no IP address (which the method forbids), and of other scripts the A-labels. */
+/* Rejects a trailing dot and IP addresses (which the method forbids); international names must be
+ * A-labels. */
 static bool read_host(struct fc_span text, struct place *out)
 {
     size_t label = 0;
@@ -58,7 +59,7 @@ static bool read_port(struct fc_span text, struct place *out)
     return out->port <= UINT16_MAX;
 }
 
-/* `colon` is how the text writes the one before a port. */
+/* `colon` is the spelling of the port separator. */
 static bool read_authority(struct fc_span text, const char *colon, struct place *out)
 {
     size_t len = strlen(colon);
@@ -77,8 +78,8 @@ static int hex_digit(uint8_t c)
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
 }
 
-/* Takes the character behind a '%' off the front. False: there is none, or one that servers may
- * take for an end of the path or of a segment. */
+/* Consumes a percent-encoded character. False: it is malformed, or servers might treat it as the
+ * end of the path or of a segment. */
 static bool take_encoded(struct fc_span *rest, uint8_t *c)
 {
     int high = rest->len >= 2 ? hex_digit(rest->data[0]) : -1;
@@ -90,9 +91,9 @@ static bool take_encoded(struct fc_span *rest, uint8_t *c)
     return *c >= ' ' && *c != 0x7f && *c != '/' && *c != '\\';
 }
 
-/* In the normal form of RFC 3986, section 6.2.2: unreserved characters stand for themselves, all
- * others are encoded. A reserved one that stands bare makes another URL than the same encoded, and
- * a DID has it encoded, so it is not read here. */
+/* Normalises as in RFC 3986, section 6.2.2: unreserved characters are literal and all others are
+ * encoded. An unencoded reserved character is rejected: it makes a different URL than the encoded
+ * form, which is what a DID has. */
 static bool add_segment(struct fc_span text, struct place *out)
 {
     static const char digits[] = "0123456789ABCDEF";
@@ -120,7 +121,7 @@ static bool add_segment(struct fc_span text, struct place *out)
     return !fc_span_eq(added, fc_span_str("/.")) && !fc_span_eq(added, fc_span_str("/.."));
 }
 
-/* Segments up to the end, each with `before` in front. */
+/* Reads the remaining segments, each preceded by `before`. */
 static bool read_segments(struct fc_span text, uint8_t before, struct place *out)
 {
     while (text.len > 0) {
@@ -169,7 +170,7 @@ static bool read_did(struct fc_span text, struct place *out)
     return true;
 }
 
-/* `*whole`: it names a host and nothing on it. */
+/* `*whole`: the URL has only a host and no path. */
 static bool read_url(struct fc_span text, struct place *out, bool *whole)
 {
     static const char scheme[] = "https://";

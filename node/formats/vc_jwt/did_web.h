@@ -1,15 +1,15 @@
-/* Where the document of a did:web identifier lies (W3C Credentials Community Group, "did:web Method
- * Specification", Read), and hence which URLs speak for the identifier. */
+/* did:web identifiers: the location of their documents (W3C Credentials Community Group, "did:web
+ * Method Specification", Read), and hence which URLs control an identifier. */
 #ifndef FC_NODE_FORMATS_VC_JWT_DID_WEB_H
 #define FC_NODE_FORMATS_VC_JWT_DID_WEB_H
 
 #include "store/base/bytes.h"
 
-/* Whether who answers for `url` answers for the DID's document too. An https URL of a host alone
- * does for every DID on that host and port; one with a path for the DID of that path only, written
- * as https://host/path, with a slash behind it, or as the document's own URL; a did:web for what
- * lies at the same URL. Anything that might mean something else does not: user info, a query, a
- * fragment, dot segments, empty segments, an IP address, a host that is not in its ASCII form. */
+/* Whether the owner of `url` also controls the DID's document. An https URL without a path covers
+ * every DID on that host and port. One with a path covers only the DID of that path, and may be
+ * https://host/path, the same with a trailing slash, or the document's own URL. A did:web covers
+ * the DIDs that resolve to the same URL. Ambiguous URLs cover nothing: those with user info, a
+ * query, a fragment, dot segments, empty segments, an IP address or a non-ASCII host. */
 bool fc_did_web_is_vouched(const char *did, struct fc_span url);
 
 #endif

@@ -27,7 +27,7 @@ static bool shift_in(int carry, uint8_t *out, size_t room, size_t *used)
 
 bool fc_multibase_decode(struct fc_span text, uint8_t *out, size_t room, size_t *len)
 {
-    size_t zeros = 0, used = 0; /* leading ones are bytes of zero */
+    size_t zeros = 0, used = 0; /* each leading '1' is a zero byte */
     if (text.len < 2 || text.len > 2 * room || text.data[0] != 'z')
         return false;
     text = fc_span(text.data + 1, text.len - 1);

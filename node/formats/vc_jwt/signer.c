@@ -76,7 +76,7 @@ enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
     return FC_OK;
 }
 
-/* Whether the key may be used with it: "EdDSA" and "Ed25519" are one. */
+/* Whether the key may be used with the algorithm; "EdDSA" and "Ed25519" are equivalent. */
 static bool is_for(const struct fc_did_key *key, enum fc_jose_alg alg)
 {
     return !key->algorithm[0] || fc_jose_alg(key->algorithm) == alg;

@@ -1,5 +1,5 @@
-/* One JWT that is a credential or a presentation (W3C "Securing Verifiable Credentials using JOSE
- * and COSE", "VC-JOSE-COSE" below; VC 1.1's claims too), taken apart and judged. */
+/* JWT parser and verifier for one credential or presentation (W3C "Securing Verifiable Credentials
+ * using JOSE and COSE", "VC-JOSE-COSE" below; also the claims of VC 1.1). */
 #ifndef FC_NODE_FORMATS_VC_JWT_TOKEN_H
 #define FC_NODE_FORMATS_VC_JWT_TOKEN_H
 
@@ -9,26 +9,26 @@
 
 struct fc_token {
     struct fc_jwt jwt;
-    struct fc_buf text;                           /* of the payload */
+    struct fc_buf text;                           /* the decoded payload */
     struct fc_tree *header, *payload, *disclosed; /* owned */
     const struct fc_tree *statement; /* the credential or presentation in the payload */
     bool presentation;
-    char *did; /* of the key that signed; owned */
+    char *did; /* of the signing key; owned */
     const char *key_id;
 };
-/* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND: it cannot be read; FC_E_DENIED, FC_E_UNKNOWN: of its
- * disclosures (store/document/disclosure.h); FC_E_NOMEM. To be closed in any case. */
+/* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND: it cannot be parsed; FC_E_DENIED, FC_E_UNKNOWN: invalid
+ * disclosures (store/document/disclosure.h); FC_E_NOMEM. Close the token even on error. */
 FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_token *token);
 void fc_token_close(struct fc_token *token);
 
-/* Of an issuer, a holder, a key: the text, or the id of the object. NULL: not said. */
+/* The id of an issuer, holder or key: the string itself, or the object's id. NULL: absent. */
 const char *fc_token_id(const struct fc_tree *value);
 
-/* Changes the verdict on a token that is right and not for the domain, or without the challenge,
- * that a verifier asked for. */
+/* Downgrades the verdict on a valid token that lacks the domain or challenge that a verifier
+ * requested. */
 void fc_token_asked(const struct fc_tree *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *one);
-/* FC_OK with the verdict on its signature; FC_E_NOMEM, errors of the resolver. */
+/* FC_OK with the verdict on its signature; FC_E_NOMEM, resolver errors. */
 FC_MUST_USE enum fc_err fc_token_judge(struct fc_token *token,
                                        const struct fc_credential_resolver *resolver,
                                        struct fc_credential *one);

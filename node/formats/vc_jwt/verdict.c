@@ -50,7 +50,7 @@ void fc_verdict_copy(char *out, size_t size, const char *text)
     out[len] = '\0';
 }
 
-/* What each code says, {} standing for what it names. */
+/* The message for each code; {} is replaced with its arguments. */
 static const struct {
     const char *name, *text, *about[FC_CREDENTIAL_ABOUT_MAX];
 } codes[FC_CREDENTIAL_CODES] = {

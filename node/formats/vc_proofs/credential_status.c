@@ -9,11 +9,11 @@
 #include "store/document/rules.h"
 #include "store/document/status.h"
 
-/* -- places in lists, as store/document/status.c writes them ----------------------------------- */
+/* -- status entries, as store/document/status.c writes them ------------------------------------ */
 
 struct place {
     bool suspension;
-    uint64_t index; /* UINT64_MAX: none that is known */
+    uint64_t index; /* UINT64_MAX: unknown */
     const char *list, *issuer;
     char text[2 * FC_KEY_BYTES_MAX];
 };
@@ -33,21 +33,21 @@ static bool read_place(const char *text, struct place *place)
     return true;
 }
 
-/* -- lists that were looked at ----------------------------------------------------------------- */
+/* -- list cache -------------------------------------------------------------------------------- */
 
 enum { CACHED_MAX = 2 * FC_STATUS_ENTRIES_MAX };
 
 struct known {
     char *list, *issuer;
-    uint64_t document; /* the last one that was charged for it */
+    uint64_t document; /* the last document charged for it */
     struct fc_status_list found;
 };
 struct fc_standing_lists {
     struct fc_standing_source source;
     struct known known[CACHED_MAX];
     size_t count, bytes;
-    uint64_t document;     /* counts the documents that were judged */
-    size_t document_bytes; /* of the lists of the current one */
+    uint64_t document;     /* number of documents checked */
+    size_t document_bytes; /* size of the current document's lists */
 };
 
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source)
@@ -116,10 +116,10 @@ static enum fc_err find_list(struct fc_standing_lists *lists, const struct place
     return err;
 }
 
-/* -- what they say ----------------------------------------------------------------------------- */
+/* -- checking the status ----------------------------------------------------------------------- */
 
-/* Anyone may publish a document of a DID that nobody answers for, with a key of his own beside that
- * of the issuer. */
+/* If no certificate covers a DID, anyone can publish a document for it that adds their own key to
+ * the issuer's. */
 static bool counts(const struct fc_status_list *list, const struct place *place,
                    const struct fc_credential *of)
 {

@@ -15,7 +15,7 @@ static struct fc_json_view *create(struct fc_arena *arena, enum fc_json_kind kin
     return copy(arena, &(struct fc_json_view){.kind = kind});
 }
 
-/* `*last`: the one before, NULL at first. */
+/* `*last`: the previous element, initially NULL. */
 static bool append(struct fc_json_view *list, struct fc_json_view **last, struct fc_json_view *one)
 {
     if (!one)

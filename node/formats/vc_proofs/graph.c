@@ -16,8 +16,8 @@ static enum fc_err tell_gap(const struct reading *r, struct fc_span name, enum f
     return err;
 }
 
-/* A context decides what a signature is over, so none is fetched, and none is taken from entries,
- * which anyone may publish. */
+/* A context determines what a signature covers, so contexts are neither fetched nor taken from
+ * entries, which anyone can publish. */
 static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 {
     enum fc_err err = fc_context_published(address, true, text);
@@ -30,7 +30,7 @@ static enum fc_err refuse_odd(void *ctx, const struct fc_ld_odd *odd)
     return tell_gap(ctx, odd->name, silent ? FC_E_GAP : FC_E_FORMAT);
 }
 
-/* The first term that makes a statement none: a relative reference, mostly. */
+/* The first term that makes a statement invalid, usually a relative reference. */
 static struct fc_span culprit(const struct fc_ld_statement *statement)
 {
     for (size_t i = 0; i < FC_LD_TERMS; i++)

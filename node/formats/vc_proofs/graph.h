@@ -1,4 +1,4 @@
-/* What a JSON-LD document says, in the canonical form that proofs over statements are made of. */
+/* Canonical RDF form of a JSON-LD document, which RDF-based proofs sign. */
 #ifndef FC_NODE_FORMATS_VC_PROOFS_GRAPH_H
 #define FC_NODE_FORMATS_VC_PROOFS_GRAPH_H
 
@@ -7,15 +7,15 @@
 
 struct fc_graph_options {
     enum fc_canon_hash hash;
-    /* What its contexts give no meaning would say nothing, and could be changed or added under a
-     * right signature: a document that has such a part is refused. */
+    /* Reject a document with a part that its contexts do not define: that part yields no
+     * statements, so it could be changed or added without invalidating the signature. */
     bool whole;
-    uint64_t work_max;          /* as fc_canon takes it */
+    uint64_t work_max;          /* passed to fc_canon */
     struct fc_rdf_fault *limit; /* with FC_E_BOUND, which limit was reached; may be NULL */
 };
 
-/* Appends it. FC_E_UNKNOWN: a context is not held here, FC_E_GAP: a part
- * says nothing, both with its name appended to `gap`; FC_E_FORMAT: no JSON-LD, or nothing in it;
+/* Appends the canonical form. FC_E_UNKNOWN: a context is not available; FC_E_GAP: a part is
+ * undefined (both append its name to `gap`); FC_E_FORMAT: not JSON-LD, or no statements;
  * FC_E_BOUND, FC_E_NOMEM, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_graph_canonical(const struct fc_json_view *document,
                                            const struct fc_graph_options *options,

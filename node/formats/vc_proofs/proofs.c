@@ -7,7 +7,7 @@
 
 enum { MEMORY_MAX = 64 * 1024 * 1024 };
 
-/* -- whose document it is ---------------------------------------------------------------------- */
+/* -- issuer or holder -------------------------------------------------------------------------- */
 
 static bool has_type(const struct fc_json_view *document, const char *name)
 {
@@ -27,7 +27,7 @@ static const char *identifier(struct fc_proofs *of, const char *name)
     return fc_proofs_text(of, within ? fc_json_view_get(value, "id") : value);
 }
 
-/* -- all of them ------------------------------------------------------------------------------- */
+/* -- all proofs -------------------------------------------------------------------------------- */
 
 static void conclude(const struct fc_proofs *of, const char *issuer, bool own, const char *signer,
                      struct fc_credential *out)
@@ -67,7 +67,7 @@ static enum fc_err judge_all(struct fc_proofs *of, struct fc_credential *out)
     return of->starved ? fc_arena_fault(&of->arena) : FC_OK;
 }
 
-/* False: there are more than are judged. */
+/* False: there are too many proofs. */
 static bool gather(struct fc_proofs *of)
 {
     const struct fc_json_view *proof = fc_json_view_get(of->document, "proof");

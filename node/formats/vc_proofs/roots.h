@@ -1,12 +1,13 @@
-/* The certificates that an operator trusts: all files of a folder of his, in PEM or DER. */
+/* Trusted root certificates: loads all PEM or DER files in a folder that the operator configures.
+ */
 #ifndef FC_NODE_FORMATS_VC_PROOFS_ROOTS_H
 #define FC_NODE_FORMATS_VC_PROOFS_ROOTS_H
 
 #include "node/formats/vc_jwt/certificate.h"
 
-/* `path` "": there is none, and *roots is NULL. FC_E_MISSING, FC_E_IO: the folder or a file cannot
- * be read; FC_E_FORMAT: a file has no certificate, or there is none at all; FC_E_NOMEM. `fault`
- * says which. */
+/* If `path` is "", *roots is NULL. FC_E_MISSING, FC_E_IO: the folder or a file cannot be read;
+ * FC_E_FORMAT: a file has no certificate, or the folder is empty; FC_E_NOMEM. `fault` receives the
+ * message. */
 FC_MUST_USE enum fc_err fc_roots_load(const char *path, struct fc_roots **roots, char *fault,
                                       size_t fault_bytes);
 

@@ -5,7 +5,7 @@
 #include "store/base/sha384.h"
 #include "store/json/jcs.h"
 
-enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document: readers wait for it */
+enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document; readers wait */
 
 static const struct fc_suite suites[] = {
     {"DataIntegrityProof", "eddsa-jcs-2022", FC_SUITE_EDDSA, false},
@@ -20,7 +20,7 @@ const struct fc_suite *fc_suite_of(const struct fc_json_view *proof)
 {
     const struct fc_json_view *type = fc_json_view_get(proof, "type");
     const struct fc_json_view *name = fc_json_view_get(proof, "cryptosuite");
-    if (type && type->kind == FC_JSON_ARRAY) /* a type alone may stand in a list */
+    if (type && type->kind == FC_JSON_ARRAY) /* it may be an array of one type */
         type = type->count == 1 ? type->first : NULL;
     for (size_t i = 0; type && i < sizeof suites / sizeof suites[0]; i++)
         if (fc_json_view_is(type, suites[i].type) &&
@@ -29,7 +29,7 @@ const struct fc_suite *fc_suite_of(const struct fc_json_view *proof)
     return NULL;
 }
 
-/* -- proofs before it -------------------------------------------------------------------------- */
+/* -- previous proofs --------------------------------------------------------------------------- */
 
 static const struct fc_json_view *find_proof(const struct fc_proofs *of,
                                              const struct fc_json_view *id)
@@ -42,7 +42,7 @@ static const struct fc_json_view *find_proof(const struct fc_proofs *of,
     return NULL;
 }
 
-/* The document without its proofs, but with those that this one names: it signs them too (DI, 4.5,
+/* The document with only the previous proofs that this one names, which it also signs (DI, 4.5,
  * "Verify Proof Sets and Chains"). */
 static enum fc_err unsecure(struct fc_proofs *of, const struct fc_json_view *proof,
                             const struct fc_json_view **document)
@@ -88,7 +88,7 @@ static enum fc_err append_hash(struct fc_span text, bool sha384, struct fc_buf *
     return fc_buf_check(out);
 }
 
-/* Whether both say the same. */
+/* Whether the two values are equivalent. */
 static enum fc_err compare(const struct fc_json_view *a, const struct fc_json_view *b)
 {
     struct fc_buf one = {0}, other = {0};
@@ -102,8 +102,8 @@ static enum fc_err compare(const struct fc_json_view *a, const struct fc_json_vi
     return err;
 }
 
-/* The document's context has to begin with the proof's, which then stands in its place: others may
- * have added to it since ("Data Integrity EdDSA Cryptosuites", 3.3.2, and the same of ECDSA). */
+/* The document's context must begin with the proof's, which then replaces it, because others may
+ * have extended it since ("Data Integrity EdDSA Cryptosuites", 3.3.2; likewise for ECDSA). */
 static enum fc_err use_context(struct fc_proofs *of, const struct fc_json_view *proof,
                                const struct fc_json_view **document)
 {
@@ -127,8 +127,8 @@ static enum fc_err use_context(struct fc_proofs *of, const struct fc_json_view *
     return *document ? FC_OK : fc_arena_fault(&of->arena);
 }
 
-/* The hash within the canonical form follows the key too ("Data Integrity ECDSA Cryptosuites",
- * 3.2). `whole`: all of the value has to count. */
+/* The hash function used in canonicalisation also depends on the key ("Data Integrity ECDSA
+ * Cryptosuites", 3.2). `whole`: every part of the value must be covered. */
 static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *suite,
                                 const struct fc_json_view *value, bool whole, bool sha384,
                                 struct fc_buf *out)
@@ -146,8 +146,8 @@ static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *sui
     return err;
 }
 
-/* The proof without its value, which is signed as well. Over statements it has the document's
- * context, whatever it says itself. */
+/* The proof without its value, which is also signed. RDF-based suites give it the document's
+ * context, ignoring its own. */
 static enum fc_err read_options(struct fc_proofs *of, const struct fc_suite *suite,
                                 const struct fc_json_view *proof,
                                 const struct fc_json_view **options)
@@ -162,7 +162,7 @@ static enum fc_err read_options(struct fc_proofs *of, const struct fc_suite *sui
     return *options ? FC_OK : fc_arena_fault(&of->arena);
 }
 
-/* What a large document says takes long to put in order: once for all proofs that are over it. */
+/* Canonicalising a large document is slow, so it is done once for all of its proofs. */
 static enum fc_err append_document(struct fc_proofs *of, const struct fc_suite *suite,
                                    const struct fc_json_view *proof,
                                    const struct fc_json_view *document, bool sha384,

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Whether an entry is on offer at all: not hidden, not ended, and its content is here. */
+/* Whether an entry is on offer: not hidden, not ended, and its content is stored here. */
 static bool is_on_offer(struct fc_replica *replica, const struct fc_hash *participant,
                         const struct fc_entry *entry)
 {
@@ -13,7 +13,7 @@ static bool is_on_offer(struct fc_replica *replica, const struct fc_hash *partic
 
 /* -- other entries ----------------------------------------------------------------------------- */
 
-/* What an entry refers to is in the same feed: nobody says what another participant's stand for. */
+/* References are resolved in the same feed only, so that no participant can redefine another's. */
 struct around {
     const struct fc_dsp_look *look;
     const struct fc_hash *participant;
@@ -61,7 +61,7 @@ static bool shares_policy(void *ctx, const char *policy, bool kept)
     return look->shares && look->shares(look->ctx, around->entry, policy, kept);
 }
 
-/* -- looking ----------------------------------------------------------------------------------- */
+/* -- conversion -------------------------------------------------------------------------------- */
 
 enum fc_err fc_dsp_look_into(const struct fc_dsp_look *look, const struct fc_hash *participant,
                              const struct fc_entry *entry, struct fc_span content,
@@ -102,7 +102,7 @@ enum fc_err fc_dsp_look_at(const struct fc_dsp_look *look, const struct fc_hash 
     }
     enum fc_err err = fc_replica_content(look->replica, participant, &entry->key_hash, content);
     if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT) {
-        return FC_OK; /* one damaged content does not take the others away */
+        return FC_OK; /* one damaged entry must not fail the rest */
     }
     return err == FC_OK
                ? fc_dsp_look_into(look, participant, entry, fc_buf_span(content), out, outcome)

@@ -43,9 +43,9 @@ void fc_dsp_fault(struct fc_json *json, const char *detail)
     write_reason(json, "CatalogError", detail);
 }
 
-/* -- what is the provider's -------------------------------------------------------------------- */
+/* -- provider-only endpoints ------------------------------------------------------------------- */
 
-/* The processes' names are the message's: the protocol asks for both. */
+/* The protocol requires both process ids in the error; they are copied from the message. */
 static void refuse_process(struct fc_http_call *call, const char *type, const char *reason)
 {
     static const char *const names[] = {"consumerPid", "providerPid"};

@@ -1,4 +1,4 @@
-/* Whether an offer is what a query asks for. */
+/* Query matching: evaluates filter criteria against an offer. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,9 +6,9 @@
 #include "node/http/dsp/query.h"
 #include "store/document/text.h"
 
-/* -- texts ------------------------------------------------------------------------------------- */
+/* -- strings ----------------------------------------------------------------------------------- */
 
-/* SQL's patterns: % is any run of bytes, _ one character. Backtracks to the last % only. */
+/* SQL LIKE patterns: % matches any run of bytes, _ one character. Backtracks to the last % only. */
 static bool is_like(const char *text, const char *pattern, bool fold)
 {
     const char *star = NULL, *resume = NULL;
@@ -44,7 +44,7 @@ static bool is_number(const char *text, double *out)
     return *text && *end == 0;
 }
 
-/* Numbers as numbers when both are, anything else by its bytes. */
+/* Compares numerically if both are numbers, else bytewise. */
 static int compare(const char *a, const char *b)
 {
     double x, y;
@@ -54,7 +54,7 @@ static int compare(const char *a, const char *b)
     return strcmp(a, b);
 }
 
-/* `number`: it is one where it stands, so that 3 is 3.0. */
+/* `number`: the value is a JSON number, so 3 equals 3.0. */
 static bool is_in(const struct fc_dsp_criterion *criterion, const char *value, bool number)
 {
     for (size_t i = 0; i < criterion->right_count; i++) {
@@ -71,7 +71,7 @@ static bool holds(const struct fc_dsp_criterion *criterion, const char *value, b
     const char *right = criterion->right_count > 0 ? criterion->rights[0] : "";
     switch (criterion->op) {
     case FC_DSP_EQUAL:
-    case FC_DSP_NOT_EQUAL: /* turned round by the caller */
+    case FC_DSP_NOT_EQUAL: /* negated by the caller */
     case FC_DSP_CONTAINS:
     case FC_DSP_IN:
     case FC_DSP_NOT_IN:
@@ -102,15 +102,15 @@ static bool any_holds(const struct fc_dsp_criterion *criterion, char *const *val
     return false;
 }
 
-/* -- what documents say ------------------------------------------------------------------------ */
+/* -- matching the document --------------------------------------------------------------------- */
 
-/* A document is read when the first criterion asks, and once. */
+/* The document is parsed once, when the first criterion needs it. */
 struct said {
     const struct fc_dsp_offer *offer;
     bool read;
     struct fc_statement statement;
     struct fc_dsp_scratch scratch;
-    const struct fc_dsp_value *node; /* what it is about; NULL: it cannot be read */
+    const struct fc_dsp_value *node; /* its subject; NULL: it cannot be parsed */
 };
 
 static const struct fc_dsp_value *node_of(struct said *said)
@@ -152,7 +152,7 @@ static bool any_value_holds(const struct fc_dsp_criterion *criterion,
     return false;
 }
 
-/* `way`: the steps from here on. Its identifier is asked of a thing, and of a text that names one.
+/* `way`: the remaining steps of the path. "@id" applies to a node, and to a string that names one.
  */
 static bool value_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_value *value,
                         const char *way)
@@ -178,7 +178,7 @@ static bool value_holds(const struct fc_dsp_criterion *criterion, const struct f
     return false;
 }
 
-/* -- what the index knows ---------------------------------------------------------------------- */
+/* -- matching index fields --------------------------------------------------------------------- */
 
 static bool participant_holds(const struct fc_dsp_criterion *criterion,
                               const struct fc_hash *participant)
@@ -283,14 +283,14 @@ bool fc_dsp_query_may_match(const struct fc_dsp_query *query, const struct fc_ha
     return true;
 }
 
-/* -- before anything is read ------------------------------------------------------------------- */
+/* -- prefilter on the raw bytes ---------------------------------------------------------------- */
 
 static bool has(struct fc_span content, const char *text, size_t len)
 {
     return memmem(content.data, content.len, text, len) != NULL;
 }
 
-/* What remains of an IRI however it is shortened: by a prefix, below a base, as a word. */
+/* The suffix that every abbreviation of an IRI keeps: prefixed, relative or as a term. */
 static const char *tail_of(const char *text, size_t len)
 {
     const char *end = text + len;
@@ -300,10 +300,11 @@ static const char *tail_of(const char *text, size_t len)
     return end;
 }
 
-/* Whether one of its values may be there. A number has many forms, and some characters have two. */
+/* Whether one of the values may occur. A number has many spellings, and some characters have two.
+ */
 static bool may_have_value(const struct fc_dsp_criterion *criterion, struct fc_span content)
 {
-    enum { SOUGHT_VALUES = 100 }; /* to search for more takes longer than to read the document */
+    enum { SOUGHT_VALUES = 100 }; /* beyond this, parsing is faster than searching */
     double number;
     bool equal = criterion->op == FC_DSP_EQUAL || criterion->op == FC_DSP_CONTAINS ||
                  criterion->op == FC_DSP_IN;
@@ -318,7 +319,7 @@ static bool may_have_value(const struct fc_dsp_criterion *criterion, struct fc_s
     return !equal;
 }
 
-/* Whether all properties on its way may be there. */
+/* Whether all properties of the path may occur. */
 static bool may_have_way(const struct fc_dsp_criterion *criterion, struct fc_span content)
 {
     for (const char *step = criterion->way; *step; step += *step == '\n') {
@@ -332,7 +333,7 @@ static bool may_have_way(const struct fc_dsp_criterion *criterion, struct fc_spa
     return true;
 }
 
-/* A kind is nothing that documents say. */
+/* An entry's kind is derived, so it does not occur in the document. */
 static bool is_only_said(const struct fc_dsp_criterion *criterion)
 {
     bool said = criterion->way && !is_turned(criterion) &&
@@ -345,7 +346,7 @@ static bool is_only_said(const struct fc_dsp_criterion *criterion)
 
 bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content)
 {
-    /* Text in Base64, escaped characters, and a context whose words are not those of its IRIs. */
+    /* Signs of Base64, of escapes, and of a context whose terms differ from their IRIs. */
     static const char *const hidden[] = {"eyJ", "\\u", "DCAT-AP"};
     for (size_t i = 0; i < query->count; i++) {
         const struct fc_dsp_criterion *criterion = &query->criteria[i];

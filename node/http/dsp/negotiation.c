@@ -9,7 +9,7 @@
 #include "node/os/clock.h"
 #include "store/document/rules.h"
 
-/* The text of a value, or of what it names. */
+/* A value's string, or the id that it references. */
 static const char *text_of(const struct fc_json_value *value)
 {
     value = fc_statement_at(value, 0);
@@ -18,9 +18,9 @@ static const char *text_of(const struct fc_json_value *value)
     return text ? text : fc_json_get_text(value, "@value");
 }
 
-/* -- whose it is ------------------------------------------------------------------------------- */
+/* -- participant id ---------------------------------------------------------------------------- */
 
-/* Of who publishes the entry. */
+/* The identifier of the entry's publisher. */
 static struct fc_span publisher_of(struct fc_replica *replica, const struct fc_hash *id)
 {
     struct fc_participant participant;
@@ -29,8 +29,8 @@ static struct fc_span publisher_of(struct fc_replica *replica, const struct fc_h
     return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(NULL, 0);
 }
 
-/* As the document says for connectors; else by whom it is, first by a DID, since connectors know
- * one another by those. */
+/* The participant id that the document gives for connectors, else its provider's. DIDs are
+ * preferred, because connectors identify each other by them. */
 static struct fc_span participant_of(const struct fc_json_value *dataset,
                                      const struct fc_document *document, struct fc_span publisher)
 {
@@ -47,9 +47,9 @@ static struct fc_span participant_of(const struct fc_json_value *dataset,
     return said ? fc_span_str(said) : publisher;
 }
 
-/* -- what it is called ------------------------------------------------------------------------- */
+/* -- asset id ---------------------------------------------------------------------------------- */
 
-/* As its connector calls it. A credential has another name than what it is about. */
+/* The id that its connector uses. A credential's id differs from its subject's. */
 static const char *asset_of(const struct fc_json_value *dataset, const struct fc_document *document)
 {
     const char *id = fc_json_get_text(dataset, "@id");
@@ -58,7 +58,7 @@ static const char *asset_of(const struct fc_json_value *dataset, const struct fc
                : id;
 }
 
-/* -- where it is ------------------------------------------------------------------------------- */
+/* -- connector URL ----------------------------------------------------------------------------- */
 
 static const char *first_endpoint(const struct fc_json_value *dataset)
 {
@@ -81,7 +81,8 @@ static const char *fact_of(const struct fc_document *document, int field)
     return NULL;
 }
 
-/* Whether a connector said it: nobody else names participants so, or calls offers by no IRI. */
+/* Whether the dataset came from a connector: only connectors name participants this way or use
+ * offer ids that are not IRIs. */
 static bool is_connectors(const struct fc_json_value *dataset, const struct fc_document *document)
 {
     const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")),
@@ -93,7 +94,7 @@ static bool is_connectors(const struct fc_json_value *dataset, const struct fc_d
     return is;
 }
 
-/* A service's address is a connector's where the document says so. */
+/* A service's endpoint counts as a connector only if the document marks it as one. */
 static const char *connector_of(const struct fc_json_value *dataset,
                                 const struct fc_document *document)
 {
@@ -101,7 +102,7 @@ static const char *connector_of(const struct fc_json_value *dataset,
     return !endpoint ? NULL : said ? said : is_connectors(dataset, document) ? endpoint : NULL;
 }
 
-/* -- all of it --------------------------------------------------------------------------------- */
+/* -- output ------------------------------------------------------------------------------------ */
 
 static enum fc_err write(const struct fc_json_value *dataset, const struct fc_document *document,
                          struct fc_span publisher, struct fc_buf *out)

@@ -10,7 +10,8 @@
 
 enum { PREFIX_BYTES_MAX = 32 };
 
-/* Whether documents are asked as well: for every name in full, and where connectors mean it. */
+/* When the document is checked as well as the index: never, for full IRIs only, or always (where
+ * connectors expect it). */
 enum said { NEVER, IN_FULL, ALWAYS };
 static const struct {
     const char *ns, *word;
@@ -46,7 +47,7 @@ static const struct {
     {FC_EDC, "validUntil", FC_DSP_VALID_UNTIL, IN_FULL},
 };
 
-/* Whether its values are things, which have an identifier. */
+/* Whether the field's values are nodes with an identifier. */
 static bool has_things(enum fc_dsp_field field)
 {
     return field == FC_DSP_TYPE || field == FC_DSP_THEME || field == FC_DSP_PROVIDER ||
@@ -55,8 +56,8 @@ static bool has_things(enum fc_dsp_field field)
 
 /* -- steps ------------------------------------------------------------------------------------- */
 
-/* Between quotes, where dots are no ends; else up to the next step in quotes, for an IRI has dots
- * too. False: its quote does not end, or there is nothing in it. */
+/* A step is quoted, and may then contain dots, or runs up to the next quoted step, because IRIs
+ * contain dots too. False: the quote is unterminated or the step is empty. */
 static bool next_step(const char **at, struct fc_span *step)
 {
     bool quoted = **at == '\'';
@@ -82,7 +83,7 @@ static void append(struct fc_buf *way, struct fc_span text)
     fc_buf_append(way, text.data, text.len);
 }
 
-/* Appends a property's name in full. False: it is no IRI, and has no prefix that is known. */
+/* Appends a property's full IRI. False: the name is not an IRI and has no known prefix. */
 static bool add_property(struct fc_span name, struct fc_buf *way)
 {
     char prefix[PREFIX_BYTES_MAX + 1] = "";
@@ -105,8 +106,8 @@ static bool add_property(struct fc_span name, struct fc_buf *way)
 
 /* -- fields ------------------------------------------------------------------------------------ */
 
-/* What the index has of a way of one property, which is then left out of it where documents are not
- * asked. False: it is a word of nobody's. */
+/* Finds the index field for a one-step path, and removes the step if the document need not be
+ * checked. False: the name is unknown. */
 static bool find_field(bool in_full, bool of_things, enum fc_dsp_field *field, struct fc_buf *way)
 {
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
@@ -127,7 +128,7 @@ static bool find_field(bool in_full, bool of_things, enum fc_dsp_field *field, s
 
 const char *fc_dsp_operand_read(const char *text, enum fc_dsp_field *field, struct fc_buf *way)
 {
-    static const char own[] = "properties.'"; /* EDC's name for all that an asset says */
+    static const char own[] = "properties.'"; /* EDC's name for an asset's properties */
     static const char unknown[] = "is unknown: use the full IRI of the property";
     struct fc_span steps[FC_DSP_WAY_MAX];
     size_t count = 0;

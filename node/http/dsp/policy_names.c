@@ -4,7 +4,7 @@
 
 #include "store/base/crypto.h"
 
-enum { DEPTH_MAX = 2 }; /* of objects within one another: the policies, also those in a "@set" */
+enum { DEPTH_MAX = 2 }; /* object nesting: policies, also inside a "@set" */
 
 /* -- names ------------------------------------------------------------------------------------- */
 
@@ -19,7 +19,7 @@ static uint64_t whole(struct fc_span id)
     return hash_of("fedcat.policy.1", id);
 }
 
-/* What follows a prefix, or the last step of a path. */
+/* Hash of the part after a prefix, or of the last path segment. */
 static uint64_t ending(struct fc_span id)
 {
     size_t at = id.len;
@@ -42,8 +42,8 @@ struct reading {
     size_t at;
     void (*each)(void *ctx, uint64_t form);
     void *ctx;
-    bool hidden; /* something is escaped */
-    bool blank;  /* a policy has no name where it is referred to */
+    bool hidden; /* an escape sequence was found */
+    bool blank;  /* a policy is referenced without a name */
 };
 
 static uint8_t next_byte(struct reading *r)
@@ -54,7 +54,7 @@ static uint8_t next_byte(struct reading *r)
     return r->at < r->text.len ? r->text.data[r->at] : 0;
 }
 
-/* From its quotation mark to behind the other one. */
+/* Reads a string, from its opening quote to just past the closing one. */
 static struct fc_span read_text(struct reading *r)
 {
     size_t start = ++r->at;
@@ -66,7 +66,7 @@ static struct fc_span read_text(struct reading *r)
     return fc_span(r->text.data + start, end - start);
 }
 
-/* A name that reads as an IRI may be one, or a prefix and what follows it. */
+/* A name that looks like an IRI may also be a prefixed name. */
 static void hand_on(struct reading *r, struct fc_span id)
 {
     bool iri = memmem(id.data, id.len, "://", 3) || fc_span_begins(id, fc_span_str("urn:"));
@@ -95,7 +95,7 @@ static bool is_name(struct fc_span key)
     return is;
 }
 
-/* The value of a member "hasPolicy": from its first byte to its end. */
+/* Scans the whole value of a "hasPolicy" member. */
 static void read_policies(struct reading *r)
 {
     unsigned objects = 0, lists = 0;
@@ -126,7 +126,7 @@ static bool has(struct fc_span text, const char *part)
     return memmem(text.data, text.len, part, strlen(part)) != NULL;
 }
 
-/* Whether it is a signed text, or holds one that is no mere signature. */
+/* Whether the document is a JWT, or contains one that is more than a signature. */
 static bool is_wrapped(struct fc_span document)
 {
     static const char start[] = "\"eyJ";
@@ -145,7 +145,7 @@ static bool is_wrapped(struct fc_span document)
     return wrapped;
 }
 
-/* Goes to the value of the next member whose name ends so. */
+/* Advances to the value of the next member whose name has this suffix. */
 static bool find_member(struct reading *r, const char *end)
 {
     size_t len = strlen(end);
@@ -160,7 +160,7 @@ static bool find_member(struct reading *r, const char *end)
     return false;
 }
 
-/* An import writes policies beside the dataset, and what their connector calls them as a uid. */
+/* An import writes policies next to the dataset, with their upstream ids as uid. */
 bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
 {
     struct reading r = {.text = document, .each = each, .ctx = ctx};

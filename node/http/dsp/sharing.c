@@ -5,9 +5,9 @@
 #include "node/http/dsp/entry_dataset.h"
 #include "node/http/dsp/policy_names.h"
 
-enum { LOOKS_MAX = 64 }; /* at entries that had a policy once, for one that still has it */
+enum { LOOKS_MAX = 64 }; /* candidates checked for still having a policy */
 
-/* "<key>#policy", "<key>/policy", and no more below: <key>/1 may be a dataset as well. */
+/* Matches "<key>#policy" and "<key>/policy", but no other path: <key>/1 may be another dataset. */
 static bool is_named_after(const char *policy, struct fc_span key)
 {
     size_t len = strlen(policy);
@@ -15,7 +15,7 @@ static bool is_named_after(const char *policy, struct fc_span key)
            strchr("#/:", policy[key.len]) && !strpbrk(policy + key.len + 1, "#/:");
 }
 
-/* -- reading what is new ----------------------------------------------------------------------- */
+/* -- updating the index ------------------------------------------------------------------------ */
 
 struct noting {
     struct fc_name_index *index;
@@ -60,7 +60,7 @@ static enum fc_err note_policies(void *ctx, struct fc_name_index *index,
     return err == FC_OK ? noting.err : err;
 }
 
-/* -- asking ------------------------------------------------------------------------------------ */
+/* -- look-up ----------------------------------------------------------------------------------- */
 
 struct seeking {
     const struct fc_dsp_sharing *sharing;
@@ -95,8 +95,8 @@ static enum fc_err look_again(void *ctx, const struct fc_hash *participant,
     return err;
 }
 
-/* Looks at entries that had a name of this form, but for those of the key `own`: an entry of the
- * same key is the same dataset, whoever publishes it. Returns how many were looked at. */
+/* Checks the entries indexed under this form, except those with the key `own`: the same key means
+ * the same dataset, whoever publishes it. Returns the number checked. */
 static unsigned look_for(struct seeking *seeking, struct fc_dsp_sharing *sharing, uint64_t own,
                          uint64_t form)
 {
@@ -117,7 +117,8 @@ static unsigned look_for(struct seeking *seeking, struct fc_dsp_sharing *sharing
     return looks;
 }
 
-/* Where many had the very name and have it no more, some that were not looked at may have it. */
+/* If the limit is spent on entries that no longer have the id, an unchecked one may still have it.
+ */
 static bool is_shared(struct fc_dsp_sharing *sharing, const struct fc_entry *entry,
                       const char *policy)
 {

@@ -1,7 +1,7 @@
-/* Which policies several datasets have. People give the policy of all that they offer one
- * identifier, and in the protocol an offer belongs to one dataset: such an identifier is no
- * offer's, unless it is named after the dataset, as <its id>#policy is. Identifiers that one
- * dataset has alone stay what they are, since its provider may know the offer by nothing else. */
+/* Detection of policy ids that several datasets share. Publishers often use one policy id for
+ * everything, but in the protocol an offer belongs to one dataset. A shared id is therefore not
+ * used as an offer id, unless it is derived from the dataset's, like <id>#policy. An id that only
+ * one dataset uses is kept, since the provider may know the offer by no other. */
 #ifndef FC_NODE_HTTP_DSP_SHARING_H
 #define FC_NODE_HTTP_DSP_SHARING_H
 
@@ -9,19 +9,18 @@
 #include "node/http/interop/name_index.h"
 
 struct fc_dsp_sharing {
-    struct fc_name_index *index; /* fc_interop_policy_index; NULL: nobody is asked */
+    struct fc_name_index *index; /* fc_interop_policy_index; NULL: no detection */
     struct fc_replica *replica;
     struct fc_dsp_known *known;
-    uint64_t until_us; /* of the monotonic clock: for as long, what is new may be read */
-    bool waits;        /* until all has been read; else what is known by then counts */
+    uint64_t until_us; /* monotonic deadline for updating the index */
+    bool waits;        /* wait for a complete index; else use it as it is */
 
     bool read;
-    enum fc_err err; /* FC_E_AGAIN: it waits, and what was written meanwhile is not right;
-                      * store errors, FC_E_NOMEM */
-    uint64_t policy, elsewhere; /* the last that was found, and a dataset that has it */
+    enum fc_err err; /* FC_E_AGAIN: still waiting, discard the output; store errors, FC_E_NOMEM */
+    uint64_t policy, elsewhere; /* the last shared id found, and a dataset that has it */
 };
 
-/* What struct fc_dsp_look asks, with the above as its context. */
+/* The `shares` callback of struct fc_dsp_look; its context is the struct above. */
 bool fc_dsp_shares(void *sharing, const struct fc_entry *entry, const char *policy, bool kept);
 
 #endif

@@ -1,4 +1,4 @@
-/* An entry: its name, text, provider and facts. */
+/* Entry page: name, description, provider and details. */
 #include <string.h>
 
 #include "node/control/render/show.h"
@@ -17,12 +17,12 @@ struct shown {
     struct fc_page page;
     struct fc_replica *replica;
     struct fc_hash participant, key_hash;
-    struct fc_span member, country; /* of its certificate */
+    struct fc_span member, country; /* from its certificate */
     struct fc_buf hold;
     struct fc_entry entry;
     struct fc_json_value *parsed;
-    const struct fc_json_value *about; /* in that; NULL: nothing is known of its document */
-    struct fc_query_result *result;    /* with the one hit, which knows its provider's name */
+    const struct fc_json_value *about; /* points into that; NULL: its document is unknown */
+    struct fc_query_result *result;    /* a single hit, for the provider's name */
 };
 
 static void finish(struct shown *shown)
@@ -32,7 +32,7 @@ static void finish(struct shown *shown)
     fc_query_result_destroy(shown->result);
 }
 
-/* -- what is known ----------------------------------------------------------------------------- */
+/* -- loading ----------------------------------------------------------------------------------- */
 
 /* False: there is no such entry. */
 static bool find(struct fc_http_call *call, struct shown *shown)
@@ -77,7 +77,7 @@ static void read_about(struct shown *shown)
     fc_buf_finish(&text);
 }
 
-/* A provider's name may stand in an entry of its own, which searches look up. */
+/* A provider's name may be in a separate entry, which the search resolves. */
 static struct fc_span provider_of(struct shown *shown)
 {
     struct fc_query query;
@@ -100,7 +100,7 @@ static struct fc_span provider_of(struct shown *shown)
     return fc_span(NULL, 0);
 }
 
-/* -- what is shown ----------------------------------------------------------------------------- */
+/* -- rendering --------------------------------------------------------------------------------- */
 
 static void put_paragraphs(struct fc_buf *out, const char *text, const char *language)
 {
@@ -116,7 +116,7 @@ static void put_paragraphs(struct fc_buf *out, const char *text, const char *lan
     fc_markup(out, NULL, "</section>\n");
 }
 
-/* Under which language `texts` have this one, else `otherwise`. */
+/* The language of `text` in `texts`, else `otherwise`. */
 static const char *language_of(const struct fc_json_value *texts, const char *text,
                                const char *otherwise)
 {
@@ -132,7 +132,7 @@ static const char *language_of(const struct fc_json_value *texts, const char *te
     return otherwise;
 }
 
-/* Of a text that the document has in several languages the reader's. */
+/* Picks the reader's language if the document has the text in several. */
 static const char *said(const struct shown *shown, const char *name, const char *names,
                         const char **language)
 {

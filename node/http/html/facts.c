@@ -10,12 +10,12 @@
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
-/* How a field's values are told, as the page's own facts_text.js does. */
+/* How a field's values are formatted; matches the page's facts_text.js. */
 enum form { PLAIN, MESSAGE, COUNTRY, LANGUAGE, DAY, RULE };
 struct shape {
     const char *field;
     enum form form;
-    const char *prefix; /* of messages */
+    const char *prefix; /* of message keys */
 };
 static const struct shape shapes[] = {
     {"kind", MESSAGE, "kind"},
@@ -51,8 +51,8 @@ static const char *last_of(const char *iri)
     return last ? last + 1 : iri;
 }
 
-/* What the page calls a value: "kind.data_service", "theme.TECH" of an IRI's last part. NULL: it
- * has no name of its own. */
+/* The translated label of a value: "kind.data_service", or "theme.TECH" from an IRI's last segment.
+ * NULL: there is none. */
 static const char *message_of(const struct fc_words *words, const char *prefix, const char *text)
 {
     char key[64];
@@ -63,7 +63,7 @@ static const char *message_of(const struct fc_words *words, const char *prefix, 
     return fc_word(words, key);
 }
 
-/* -- rules of use ------------------------------------------------------------------------------ */
+/* -- usage rules ------------------------------------------------------------------------------- */
 
 /* "FR,BE" */
 static void put_places(struct fc_buf *out, const struct fc_words *words, const char *codes)
@@ -76,7 +76,7 @@ static void put_places(struct fc_buf *out, const struct fc_words *words, const c
     }
 }
 
-/* "prohibition sell", "permission use spatial isPartOf EU"; what says nothing more is left out. */
+/* "prohibition sell", "permission use spatial isPartOf EU"; uninformative rules are omitted. */
 static void put_rule(struct fc_buf *out, const struct fc_words *words, const char *rule)
 {
     static const char spatial[] = "permission use spatial ";
@@ -97,7 +97,7 @@ static void put_rule(struct fc_buf *out, const struct fc_words *words, const cha
     }
 }
 
-/* -- one value, and several -------------------------------------------------------------------- */
+/* -- values and lists -------------------------------------------------------------------------- */
 
 static void put_plain(struct fc_buf *out, const char *text)
 {
@@ -155,9 +155,9 @@ static void put_values(struct fc_buf *out, const struct fc_words *words, const s
     }
 }
 
-/* -- all of them ------------------------------------------------------------------------------- */
+/* -- the whole list ---------------------------------------------------------------------------- */
 
-/* Who offers it, with the way to all that they offer; many documents have a name alone. */
+/* The provider, with a link to all its offers; many documents have only a name. */
 static void put_provider(struct fc_page *page, const struct fc_json_value *about,
                          struct fc_span provider)
 {
@@ -216,7 +216,7 @@ static void put_fact(struct fc_page *page, const struct fc_json_value *about, co
     fc_buf_finish(&told);
 }
 
-/* Whom to ask, line by line. */
+/* Contact details, one per line. */
 static void put_contact(struct fc_page *page, const struct fc_json_value *about)
 {
     static const struct {

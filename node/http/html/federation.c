@@ -1,4 +1,4 @@
-/* The federation as text: who governs it, by which id it is known, who takes part. */
+/* Federation page: its governors, id and participants. */
 #include <stdio.h>
 
 #include "node/http/html/pages.h"

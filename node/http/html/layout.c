@@ -6,9 +6,10 @@
 #include "node/http/i18n/files.h"
 #include "store/base/crypto.h"
 
-enum { ABOUT_BYTES = 300 }; /* of a description; previews show less */
+enum { ABOUT_BYTES = 300 }; /* for the description; previews show less */
 
-/* Nothing from elsewhere, no script but ours, no markup out of text. */
+/* Content Security Policy: no external resources, only our scripts, no markup built from strings.
+ */
 static const char policy[] =
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
     "base-uri 'none'; form-action 'self'; frame-ancestors 'none'; "
@@ -58,7 +59,7 @@ void fc_page_finish(struct fc_page *page)
 
 #define TEXT(buf) (int)(buf).len, (const char *)(buf).data
 
-/* With which language's messages: each has an address of its own. */
+/* Links to the page in each language, which has its own URL. */
 static void put_languages(struct fc_buf *out, const struct fc_page *page)
 {
     const char *mark = memchr(page->path.data, '?', page->path.len) ? "&" : "?";
@@ -74,8 +75,8 @@ static void put_languages(struct fc_buf *out, const struct fc_page *page)
               page->catalogue, TEXT(page->path));
 }
 
-/* The address that stands for this text wherever else it is. One that was asked for in a language
- * stands for itself. */
+/* Writes the canonical URL. A page requested in a specific language is its own canonical version.
+ */
 static void put_canonical(struct fc_buf *out, const struct fc_page *page)
 {
     struct fc_span asked;
@@ -137,14 +138,14 @@ static void put_head(struct fc_buf *out, const struct fc_page *page)
 
 /* -- the document ------------------------------------------------------------------------------ */
 
-/* What "{key}" in node/web/index.html stands for, else one of the messages. */
+/* Expands a "{key}" placeholder of node/web/index.html: a part of the page, else a message. */
 static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_span key)
 {
     char name[64], base[FC_HTTP_BASE_BYTES];
     snprintf(name, sizeof name, "%.*s", TEXT(key));
     if (strcmp(name, "root") == 0) {
         fc_markup(out, NULL, "%s", page->root);
-    } else if (strcmp(name, "base") == 0) { /* previews take whole addresses alone */
+    } else if (strcmp(name, "base") == 0) { /* previews need absolute URLs */
         fc_markup(out, NULL, "%s", fc_http_base(page->call, base));
     } else if (strcmp(name, "language") == 0) {
         fc_markup(out, NULL, "%s", fc_words_language(page->words));

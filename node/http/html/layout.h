@@ -1,5 +1,5 @@
-/* One answer of the page's: what is at an address, as text and links that need no JavaScript, and
- * what search engines and previews read in its head. */
+/* Server-rendered page: text and links that work without JavaScript, and the metadata for search
+ * engines and link previews. */
 #ifndef FC_NODE_HTTP_HTML_LAYOUT_H
 #define FC_NODE_HTTP_HTML_LAYOUT_H
 
@@ -8,26 +8,26 @@
 
 struct fc_page {
     struct fc_http_call *call;
-    const struct fc_words *words; /* of the reader */
-    const char *root;             /* before links within the page (fc_http_root) */
-    const char *catalogue;        /* before canonical links */
+    const struct fc_words *words; /* the reader's language */
+    const char *root;             /* prefix of internal links (fc_http_root) */
+    const char *catalogue;        /* prefix of canonical links */
     char base[FC_HTTP_BASE_BYTES];
     struct fc_buf title, about; /* plain text; about: a sentence or two */
     struct fc_buf path;         /* canonical, with the query: "/search?q=a" */
-    struct fc_buf feed;         /* its query, where searches are ("q=a"), with `has_feed` */
+    struct fc_buf feed;         /* the search query ("q=a"), if `has_feed` */
     struct fc_buf head, main;   /* markup */
     bool has_feed;
-    bool unlisted;  /* search engines leave it out, and follow its links */
-    bool own_words; /* its text is the page's own, and there in all languages */
+    bool unlisted;  /* search engines skip it but follow its links */
+    bool own_words; /* the text is our own and exists in all languages */
 };
-/* Where entries have their main address: http.catalogue_url, else this server's. Returns `base`, or
- * what lives as long as the server. */
+/* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
+ * string that lives as long as the server. */
 const char *fc_page_catalogue(const struct fc_http_call *call, char base[FC_HTTP_BASE_BYTES]);
 void fc_page_begin(struct fc_http_call *call, struct fc_page *page);
-/* Answers, and frees what the page has. */
+/* Sends the response and frees the page. */
 void fc_page_reply(struct fc_page *page, unsigned status);
-/* Begins a view that has a title and a line of its own among the messages. */
+/* Starts a view whose title and lead text are message keys. */
 void fc_page_view(struct fc_page *page, const char *path, const char *title, const char *lead);
-void fc_page_finish(struct fc_page *page); /* without an answer */
+void fc_page_finish(struct fc_page *page); /* frees without responding */
 
 #endif

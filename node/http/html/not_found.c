@@ -1,4 +1,4 @@
-/* An address at which there is nothing, or nothing yet, and where else to go. */
+/* "Not found" and "try again later" pages, with links to continue from. */
 #include <string.h>
 
 #include "node/http/html/pages.h"

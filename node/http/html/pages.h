@@ -1,4 +1,4 @@
-/* What is at the page's addresses. */
+/* Request handlers of the server-rendered pages. */
 #ifndef FC_NODE_HTTP_HTML_PAGES_H
 #define FC_NODE_HTTP_HTML_PAGES_H
 
@@ -7,7 +7,7 @@
 
 fc_http_handler fc_page_search, fc_page_provider, fc_page_entry, fc_page_participants,
     fc_page_participant, fc_page_federation, fc_page_sources, fc_page_source;
-/* Says that there is nothing at the address; that what is there cannot be looked up just now. */
+/* Report that the page does not exist, or that it cannot be looked up at the moment. */
 fc_http_handler fc_page_nowhere, fc_page_later;
 
 #endif

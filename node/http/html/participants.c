@@ -1,4 +1,4 @@
-/* Who takes part, and what each of them offers. */
+/* Participant pages: the list, and the offers of each participant. */
 #include <string.h>
 
 #include "node/control/render/show.h"
@@ -14,7 +14,7 @@ static void set_text(struct fc_buf *out, const char *text)
     fc_buf_append(out, text, strlen(text));
 }
 
-/* "?after=<64 digits>": behind which the list goes on. False: from its beginning. */
+/* Reads the cursor "?after=<64 digits>". False: start from the beginning. */
 static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
 {
     struct fc_span text;
@@ -79,7 +79,7 @@ void fc_page_participants(struct fc_http_call *call)
     fc_page_reply(&page, 200);
 }
 
-/* -- one of them ------------------------------------------------------------------------------- */
+/* -- one participant --------------------------------------------------------------------------- */
 
 struct list {
     struct fc_page *page;

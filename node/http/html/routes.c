@@ -1,8 +1,8 @@
-/* The page's addresses. Those whose views live from news and from the reader's own files say what
- * they are, and that they need JavaScript. */
+/* Routes of the web page. Views that depend on live updates or the reader's own files only describe
+ * themselves and ask for JavaScript. */
 #include "node/http/html/pages.h"
 
-/* A view that says what it is, and that it needs JavaScript. */
+/* Sends a view that only describes itself and asks for JavaScript. */
 static void reply_view(struct fc_http_call *call, const char *path, const char *title,
                        const char *lead)
 {

@@ -35,7 +35,7 @@ static void put_list(struct fc_json *json, const char *name, const struct fc_jso
     fc_json_end(json);
 }
 
-/* A thing with a name, or with an address, or both. */
+/* Writes an object with a name, a URL or both. */
 static void put_thing(struct fc_json *json, const char *as, const char *type, struct fc_span name,
                       const char *url)
 {
@@ -118,8 +118,8 @@ static void put_entry(struct fc_json *json, const struct fc_schema_org *linked, 
     fc_json_end(json);
 }
 
-/* JSON in which no byte ends or begins anything of HTML: what stands for such characters can stand
- * in texts alone. */
+/* Appends JSON with the characters that are special in HTML escaped; they can occur only inside
+ * strings. */
 static void put_safely(struct fc_span json, struct fc_buf *out)
 {
     for (size_t i = 0; i < json.len; i++) {

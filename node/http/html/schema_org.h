@@ -1,19 +1,19 @@
-/* An entry in the words of schema.org, for search engines that collect offers and data sets. */
+/* schema.org markup for an entry, for search engines that index offers and datasets. */
 #ifndef FC_NODE_HTTP_HTML_SCHEMA_ORG_H
 #define FC_NODE_HTTP_HTML_SCHEMA_ORG_H
 
 #include "store/json/json.h"
 
 struct fc_schema_org {
-    const struct fc_json_value *about; /* what its document says (fc_show_document_json) */
-    struct fc_span provider;           /* its name; empty: not known */
-    const char *catalogue;             /* the main address of the catalogue, without a slash */
-    const char *address;               /* this entry's there */
+    const struct fc_json_value *about; /* from fc_show_document_json */
+    struct fc_span provider;           /* its name; empty: unknown */
+    const char *catalogue;             /* the catalogue's base URL, without a trailing slash */
+    const char *address;               /* this entry's URL */
     const char *key;
-    uint64_t changed_ms; /* 0: not known */
+    uint64_t changed_ms; /* 0: unknown */
 };
-/* Appends a script element with it: schema.org's Dataset, Service or Organization. Nothing for
- * entries of other kinds, or without a name. */
+/* Appends a script element with a schema.org Dataset, Service or Organization. Appends nothing for
+ * other kinds of entries or those without a name. */
 void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out);
 
 #endif

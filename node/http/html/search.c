@@ -1,4 +1,4 @@
-/* The search and the first page: a field, and hits as links. */
+/* Search page and front page: a search field, and the hits as links. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,7 +12,7 @@
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
-/* Who else has the same, each with a link to its entry. */
+/* Lists the other publishers of the same offer, each with a link to its entry. */
 static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
 {
     if (hit->other_count == 0) {
@@ -66,7 +66,7 @@ static void put_form(struct fc_page *page, struct fc_span text)
               page->root, TEXT(text));
 }
 
-/* What there is, to begin with: the themes that have a name in all languages. */
+/* Lists starting points: the themes that have a label in all languages. */
 static void put_themes(struct fc_page *page, const struct fc_query_facet *themes)
 {
     char key[64];
@@ -89,7 +89,7 @@ static void put_themes(struct fc_page *page, const struct fc_query_facet *themes
     fc_markup(&page->main, NULL, "</ul>\n");
 }
 
-/* The names of the first hits say what is found. */
+/* Uses the names of the first hits as the page's description. */
 static void tell_names(struct fc_page *page, const struct fc_query_result *result)
 {
     for (uint32_t i = 0; i < result->hit_count && i < 5; i++) {
@@ -120,7 +120,7 @@ static void put_result(struct fc_page *page, const struct fc_query_result *resul
     }
 }
 
-/* Names and texts in the reader's language, where documents have them. */
+/* Requests names and descriptions in the reader's language, where available. */
 static void speak(struct fc_query *query, const struct fc_page *page)
 {
     snprintf(query->language, sizeof query->language, "%s", fc_words_language(page->words));
@@ -137,7 +137,7 @@ static void run(struct fc_page *page, struct fc_replica *replica, struct fc_quer
         query->facets = 1u << FC_FACET_THEME;
     }
     enum fc_err err = fc_query_run(replica, query, &result);
-    if (err != FC_OK && !first) { /* the index was made again: from the first page */
+    if (err != FC_OK && !first) { /* the index was rebuilt: restart at the first page */
         query->cursor = fc_span(NULL, 0);
         err = fc_query_run(replica, query, &result);
     }
@@ -146,7 +146,7 @@ static void run(struct fc_page *page, struct fc_replica *replica, struct fc_quer
     }
     if (err == FC_OK) {
         put_result(page, result);
-    } else if (err == FC_E_MISSING) { /* not 503, for which proxies may have a page of their own */
+    } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
         fc_markup(&page->main, page->words,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");
     }
@@ -194,7 +194,7 @@ void fc_page_search(struct fc_http_call *call)
     fc_page_reply(&page, 200);
 }
 
-/* "/provider?id=<IRI or name>": what it offers. */
+/* "/provider?id=<IRI or name>": the provider's offers. */
 void fc_page_provider(struct fc_http_call *call)
 {
     struct fc_page page;

@@ -13,7 +13,7 @@ static void put_field(struct fc_buf *address, const char *name, struct fc_span v
     fc_percent_encode(value, address);
 }
 
-/* One of the values of a facet that are chosen. */
+/* Reads the selected values of a facet; a hit must have one of them. */
 static bool read_facet(const struct fc_http_call *call, enum fc_facet facet, struct fc_query *query,
                        struct fc_buf *address)
 {

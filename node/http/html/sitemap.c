@@ -1,6 +1,5 @@
-/* What there is for search engines to find (sitemaps.org): an index, and lists of each
- * participant's page and entries. A feed is cut by its entries' hashes, so that each list is found
- * and read without those before it. */
+/* Sitemaps (sitemaps.org): an index, and lists of each participant's page and entries. A feed is
+ * partitioned by key hash, so that each list can be read without reading the earlier ones. */
 #include <string.h>
 
 #include "node/http/html/pages.h"
@@ -9,8 +8,8 @@
 #include "store/base/date.h"
 
 enum {
-    ADDRESSES_MAX = 50000, /* of a list; also of lists in the index */
-    PART_ENTRIES = 4096,   /* about, so that one is written at once */
+    ADDRESSES_MAX = 50000, /* URLs per list, and lists in the index */
+    PART_ENTRIES = 4096,   /* approximate; small enough to write in one go */
     BITS_MAX = 24,
 };
 static const char xml[] = "application/xml; charset=utf-8";
@@ -26,7 +25,7 @@ struct list {
     size_t count;
     struct fc_hash participant;
     struct fc_entry_times times;
-    uint32_t part; /* of 2 to the power of `bits`: those whose hash begins with it */
+    uint32_t part; /* the hash prefix, `bits` bits long */
     unsigned bits;
 };
 
@@ -38,7 +37,7 @@ static void put_time(struct fc_buf *out, uint64_t time_ms)
     }
 }
 
-/* In how many bits of their hashes the entries of a feed are told apart by lists. */
+/* The length in bits of the hash prefix that partitions a feed into lists. */
 static unsigned bits_of(uint64_t entries)
 {
     unsigned bits = 0;

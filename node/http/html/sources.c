@@ -1,5 +1,5 @@
-/* Others' catalogues that this node keeps in step. The page of each is what its publisher is sent
- * as a link: when it was read, what came of it, and what is wrong with it. */
+/* Source pages: the third-party catalogues that this node harvests. Each page is meant to be sent
+ * to the source's publisher, and shows when it was harvested, the result, and any problems. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -57,7 +57,7 @@ void fc_page_sources(struct fc_http_call *call)
     fc_page_reply(&page, 200);
 }
 
-/* -- one of them ------------------------------------------------------------------------------- */
+/* -- one source -------------------------------------------------------------------------------- */
 
 static void put_count(struct fc_page *page, const char *name, uint64_t count)
 {

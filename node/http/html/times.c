@@ -24,8 +24,8 @@ uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *re
         times->participant = *participant;
         times->known = fc_replica_history(replica, participant, 0, note_head, heads) == FC_OK;
     }
-    /* What came before the oldest head that is kept would seem to be as new as that, and newer with
-     * each head that is dropped. */
+    /* An entry older than the oldest stored head would get that head's time, and would seem newer
+     * each time a head is dropped. */
     bool kept = times->known && heads->count > 0 && version >= heads->versions[heads->count - 1];
     return kept ? fc_feed_times_of(heads, version) : 0;
 }

@@ -1,11 +1,11 @@
-/* What an entry is called on the page: by its name, or by what is known of it. */
+/* Display titles of entries: the name, or a fallback built from other fields. */
 #ifndef FC_NODE_HTTP_HTML_TITLE_H
 #define FC_NODE_HTTP_HTML_TITLE_H
 
 #include "node/http/i18n/words.h"
 
-/* "https://acme.example/participant" and "did:web:acme.example" are both "acme.example"; of any
- * other text all. */
+/* Returns "acme.example" for both "https://acme.example/participant" and "did:web:acme.example";
+ * any other string is returned whole. */
 struct fc_span fc_title_host(struct fc_span id);
 /* Appends plain text: the name, else kind and provider ("Service · acme.example"), else the key.
  * Each may be empty. */

@@ -4,8 +4,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-/* Bytes of a character that is left out: controls, U+202A to U+202E, U+2066 to U+2069, U+FFFE and
- * U+FFFF. 0: it stays. */
+/* The length of the next character if it must be dropped (controls, U+202A to U+202E, U+2066 to
+ * U+2069, U+FFFE and U+FFFF), else 0. */
 static size_t left_out(struct fc_span rest)
 {
     const uint8_t *at = rest.data;
@@ -59,7 +59,7 @@ void fc_markup_text(struct fc_buf *out, struct fc_span text)
     }
 }
 
-/* "{key}" at `at`; what it stands for. Returns the place behind it. */
+/* Expands the "{key}" at `at` and returns the position after it. */
 static const char *put_word(struct fc_buf *out, const struct fc_words *words, const char *at)
 {
     char key[64];
@@ -112,7 +112,7 @@ struct fc_span fc_text_begin(struct fc_span text, size_t bytes, bool *cut)
     while (end > bytes / 2 && text.data[end] != ' ' && text.data[end] != '\n') {
         end--;
     }
-    if (end == bytes / 2) { /* one long word, or a script without blanks */
+    if (end == bytes / 2) { /* one long word, or a script without spaces */
         end = bytes;
         while (end > 0 && (text.data[end] & 0xc0) == 0x80) {
             end--;

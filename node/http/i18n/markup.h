@@ -1,20 +1,19 @@
-/* HTML and XML from values: text is only ever text. */
+/* HTML and XML formatting that always escapes the inserted values. */
 #ifndef FC_NODE_HTTP_I18N_MARKUP_H
 #define FC_NODE_HTTP_I18N_MARKUP_H
 
 #include "node/http/i18n/words.h"
 
-/* Appends `format`, which is markup, with "%s" and "%.*s" filled in as text, for content and quoted
- * attributes alike; there are no other directives. "{search.title}" is that message as text, or the
- * key itself where there is none; `words` may be NULL where the format has none. */
+/* Appends the markup `format`, with "%s" and "%.*s" escaped for both content and quoted attributes;
+ * no other directives are supported. "{search.title}" inserts that message, escaped, or the key
+ * itself if there is no such message. `words` may be NULL if the format uses no messages. */
 void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Appends text with all escaped that markup would read, and without what XML has no place for or
- * what turns the direction of the text behind it. */
+/* Appends escaped text, without characters that XML forbids or that change the text direction. */
 void fc_markup_text(struct fc_buf *out, struct fc_span text);
-/* " lang=\"fr\"", within a tag; NULL or empty: nothing, for it is not known. */
+/* Appends an attribute such as " lang=\"fr\""; nothing if `language` is NULL or empty. */
 void fc_markup_language(struct fc_buf *out, const char *language);
-/* The first `bytes` of a text at most, up to the end of a word; `*cut`: whether that is not all. */
+/* Truncates text to at most `bytes`, at a word boundary; `*cut`: whether anything was removed. */
 struct fc_span fc_text_begin(struct fc_span text, size_t bytes, bool *cut);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include "node/http/i18n/names.h"
 
-/* UN/CEFACT's codes, and what people write in their place, as in the page's facts_text.js. */
+/* UN/CEFACT unit codes and their common aliases, as in the page's facts_text.js. */
 static const struct {
     const char *message, *units;
 } units[] = {
@@ -30,7 +30,7 @@ static const char *message_of(const char *unit)
     return "price.per.other";
 }
 
-/* "2.40" or "2,40"; false: words, or more digits than a price has. */
+/* Parses "2.40" or "2,40". False: not a number, or too many digits for a price. */
 static bool read_amount(const char *text, double *amount)
 {
     char number[16];

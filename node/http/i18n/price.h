@@ -1,11 +1,11 @@
-/* What an offer costs, in a reader's words: "2,40 € je Stunde". */
+/* Localised price formatting: "2,40 € je Stunde". */
 #ifndef FC_NODE_HTTP_I18N_PRICE_H
 #define FC_NODE_HTTP_I18N_PRICE_H
 
 #include "node/http/i18n/markup.h"
 #include "store/json/json.h"
 
-/* `about`: as fc_show_document_json has it. Appends markup; nothing where no price is said. */
+/* `about`: from fc_show_document_json. Appends markup, or nothing if there is no price. */
 void fc_page_price(const struct fc_json_value *about, const struct fc_words *words,
                    struct fc_buf *out);
 

@@ -52,7 +52,7 @@ const char *fc_words_language(const struct fc_words *words)
     return words->language;
 }
 
-/* That of a tag's first part: "de" for "de-AT". */
+/* Finds the messages for a tag's primary language: "de" for "de-AT". */
 static const struct fc_words *find(struct fc_span tag)
 {
     const struct fc_words *words;

@@ -8,7 +8,7 @@
 #include "store/document/document.h"
 
 struct fc_asset_index {
-    struct fc_name_index *names; /* the beginnings of both hashes */
+    struct fc_name_index *names; /* prefixes of both hashes */
 };
 
 enum fc_err fc_asset_index_create(struct fc_asset_index **out)
@@ -44,7 +44,7 @@ static uint64_t subject_name(struct fc_span subject)
     return fc_get_be64(hash.b);
 }
 
-/* Whether a document is about that, and is not kept under it. */
+/* Whether a document has this subject but is stored under another key. */
 static bool is_about(struct fc_span content, const struct fc_hash *key_hash, struct fc_span subject)
 {
     struct fc_document document;
@@ -87,7 +87,7 @@ size_t fc_asset_index_names(struct fc_asset_index *index)
     return fc_name_index_count(index->names);
 }
 
-/* -- finding ----------------------------------------------------------------------------------- */
+/* -- look-up ----------------------------------------------------------------------------------- */
 
 static int compare(const void *a, const void *b)
 {
@@ -96,7 +96,7 @@ static int compare(const void *a, const void *b)
     return order ? order : (left->key > right->key) - (left->key < right->key);
 }
 
-/* Entries that had this name, each as often as it was said. */
+/* Collects the entries that have had this name, possibly with duplicates. */
 static enum fc_err gather(struct fc_asset_index *index, uint64_t name,
                           const struct fc_hash *participant, struct fc_named **list, size_t *count)
 {
@@ -116,7 +116,7 @@ static enum fc_err gather(struct fc_asset_index *index, uint64_t name,
 
 struct finding {
     struct fc_replica *replica;
-    const struct fc_hash *sha256; /* NULL: by the subject */
+    const struct fc_hash *sha256; /* NULL: match by subject */
     struct fc_span subject;
     unsigned found;
     fc_asset_found *each;
@@ -139,7 +139,7 @@ static enum fc_err check(void *ctx, const struct fc_hash *participant, const str
             err = finding->each(finding->ctx, participant, entry);
         }
     } else if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT) {
-        err = FC_OK; /* it has no content to look at */
+        err = FC_OK; /* it has no content to check */
     }
     fc_buf_finish(&content);
     return err;

@@ -1,5 +1,4 @@
-/* What an export over HTTP knows of other entries and of participants: as of the commit that is
- * read. */
+/* Look-up of other entries and participants for an HTTP export, as of the commit being read. */
 #ifndef FC_NODE_HTTP_INTEROP_DCAT_OTHERS_H
 #define FC_NODE_HTTP_INTEROP_DCAT_OTHERS_H
 
@@ -10,14 +9,14 @@ struct fc_dcat_http_others {
     struct fc_replica *replica;
     struct fc_dcat_members members;
 };
-/* Store errors; FC_E_NOMEM. Finish it either way. */
+/* Store errors; FC_E_NOMEM. Finish it even on error. */
 FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
                                                  struct fc_replica *replica);
 void fc_dcat_http_others_finish(struct fc_dcat_http_others *others);
-/* For node/formats/dcat_export/export.h; `others` stays. */
+/* For node/formats/dcat_export/export.h; `others` is borrowed. */
 struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
 
-/* Whether an export has the entry. */
+/* Whether an export includes the entry. */
 bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *participant,
                         const struct fc_entry *entry);
 

@@ -8,36 +8,36 @@
 #include "store/base/list.h"
 #include "store/replica/news.h"
 
-/* A feed and how far it has been read. */
+/* How far a feed has been indexed. */
 struct progress {
     struct fc_hash participant;
-    fc_version version; /* after this entry */
+    fc_version version; /* resume after this entry */
     struct fc_hash key_hash;
-    fc_version through; /* up to this version of the feed */
-    uint64_t missing;   /* contents that had not come yet then */
+    fc_version through; /* complete up to this version of the feed */
+    uint64_t missing;   /* contents still missing at that time */
 };
 struct row {
     uint64_t name, key;
     uint32_t feed;
-    uint32_t next; /* row + 1 with the same place in `first`, an earlier one; 0: none */
+    uint32_t next; /* previous row in the same bucket, plus 1; 0: none */
 };
 enum { ROWS_FIRST = 1024, FEEDS_MAX = 1 << 20 };
 
 struct fc_name_index {
     pthread_mutex_t mutex;
     struct row *rows;
-    uint32_t *first; /* row + 1, by the low bits of the name */
+    uint32_t *first; /* buckets by the name's low bits: row + 1 */
     size_t count, cap;
     struct progress *feeds;
     size_t feed_count, feed_cap;
 
-    /* while it is brought up to date */
+    /* Set during an update. */
     struct fc_replica *replica;
     fc_names_of *names;
     void *ctx;
     struct fc_buf content;
     uint64_t until_us, entries;
-    uint64_t read; /* entries since all was forgotten, each as often as it changed */
+    uint64_t read; /* entries indexed since the last reset, once per change */
     size_t feed, next_feed;
 };
 
@@ -108,7 +108,7 @@ enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
     return err;
 }
 
-/* -- keeping up -------------------------------------------------------------------------------- */
+/* -- updating ---------------------------------------------------------------------------------- */
 
 static bool has_no_content(enum fc_err err)
 {
@@ -140,7 +140,7 @@ static enum fc_err read_entry(void *ctx, const struct fc_entry *entry)
     return err;
 }
 
-/* Where a feed stands in the list. They come in the same order each time, but for new ones. */
+/* Finds a feed in the list. Feeds are visited in the same order each time, apart from new ones. */
 static enum fc_err find_feed(struct fc_name_index *index, const struct fc_hash *participant)
 {
     for (size_t i = 0; i < index->feed_count; i++) {
@@ -172,7 +172,7 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
     struct progress *progress = &index->feeds[index->feed];
     index->entries += feed->entries;
     if (feed->version < progress->through || feed->missing < progress->missing) {
-        /* It went back, or contents came that were passed over: once more from the start. */
+        /* The feed went back, or skipped contents have arrived: index it again from the start. */
         *progress = (struct progress){.participant = feed->participant};
     }
     if (feed->version == progress->through && feed->missing == progress->missing) {
@@ -187,7 +187,7 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
     return err;
 }
 
-/* What was changed and deleted leaves rows behind: when those are most, all is read anew. */
+/* Changes and deletions leave stale rows; when most rows are stale, the index is rebuilt. */
 static void forget_if_stale(struct fc_name_index *index)
 {
     if (index->read / 2 > index->entries + ROWS_FIRST) {
@@ -225,9 +225,9 @@ size_t fc_name_index_count(struct fc_name_index *index)
     return count;
 }
 
-/* -- finding ----------------------------------------------------------------------------------- */
+/* -- look-up ----------------------------------------------------------------------------------- */
 
-/* Between two calls rows may have moved: then some are met again or not at all, and it ends. */
+/* Rows may move between calls. Some are then repeated or skipped, but the iteration still ends. */
 bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *at,
                         struct fc_named *out)
 {
@@ -254,7 +254,7 @@ struct reading {
     const struct fc_named *named;
     fc_named_entry *each;
     void *ctx;
-    bool past; /* the entries whose hashes begin so */
+    bool past; /* past the entries with this hash prefix */
 };
 
 static enum fc_err hand_on(void *ctx, const struct fc_entry *entry)
@@ -269,7 +269,7 @@ enum fc_err fc_named_read(struct fc_replica *replica, const struct fc_named *nam
                           fc_named_entry *each, void *ctx)
 {
     struct reading reading = {.named = named, .each = each, .ctx = ctx};
-    struct fc_hash after; /* the greatest below all that begin so */
+    struct fc_hash after; /* the greatest hash below this prefix */
     memset(after.b, 0xff, sizeof after.b);
     fc_put_be64(after.b, named->key - 1);
     enum fc_err err = fc_replica_entries(replica, &named->participant,

@@ -1,5 +1,5 @@
-/* The stream over HTTP: its root names volumes, these name parts, and parts have the members. What
- * is finished may be kept for good; what grows has an ETag. */
+/* HTTP routes of the event stream: the root links to volumes, volumes link to parts, and parts
+ * contain the members. Finished pages can be cached for ever; growing pages have an ETag. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,7 +25,7 @@ struct page {
     struct fc_ldes_stream stream;
     struct fc_contexts contexts;
     struct fc_buf tag, content;
-    uint64_t after_us; /* the last member that was looked at */
+    uint64_t after_us; /* the last member processed */
     uint64_t until_us;
 };
 
@@ -93,8 +93,7 @@ static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
     if (activity->kind != FC_ACTIVITY_DELETE) {
         err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash, &hold,
                                &held);
-        /* It has changed again, and that is told in a moment: a member never says something else.
-         */
+        /* The entry has changed again, and a later member will report it: members are immutable. */
         if (err == FC_OK && held.version != activity->version)
             err = FC_E_MISSING;
         fc_buf_clear(&page->content);
@@ -117,7 +116,7 @@ static enum fc_err find_context(void *ctx, const struct fc_hash *publisher, stru
     return fc_replica_content(ctx, publisher, &key_hash, content);
 }
 
-/* Some members at a time, with a pause for others in between. */
+/* Writes members in batches, yielding to other requests in between. */
 static void go_on(struct fc_http_call *call)
 {
     struct page *page = fc_http_kept(call);
@@ -136,7 +135,7 @@ static void go_on(struct fc_http_call *call)
         fc_http_fail_err(call, err, "the stream cannot be read");
 }
 
-/* -- what leads to others ---------------------------------------------------------------------- */
+/* -- index pages ------------------------------------------------------------------------------- */
 
 static enum fc_err say_range(void *ctx, const struct fc_activity_range *range)
 {
@@ -160,7 +159,7 @@ static enum fc_err say_ranges(struct page *page)
                : err;
 }
 
-/* -- tags -------------------------------------------------------------------------------------- */
+/* -- ETags ------------------------------------------------------------------------------------- */
 
 static enum fc_err tag_activity(void *ctx, const struct fc_activity *activity)
 {
@@ -177,8 +176,8 @@ static enum fc_err tag_range(void *ctx, const struct fc_activity_range *range)
     return fc_buf_check(&page->tag);
 }
 
-/* Over all that the page is made of. True: the client holds it, and has its answer; or something
- * went wrong, and it has that. */
+/* Computes the ETag from all of the page's inputs. True: a response has been sent, either 304 or an
+ * error. */
 static bool is_held(struct page *page)
 {
     char digits[65];
@@ -296,7 +295,8 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
     if (!page)
         return;
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
-    /* One that all has left is known to readers who came by earlier, and has nothing. */
+    /* A page whose members have all expired is served empty, because earlier readers know its URL.
+     */
     if (err == FC_E_MISSING && from_ms < page->range.from_ms && page->range.from_ms != UINT64_MAX) {
         page->range = (struct fc_activity_range){from_ms, from_ms};
         err = FC_OK;
@@ -322,7 +322,7 @@ static void get_part(struct fc_http_call *call)
     give_range(call, FC_ACTIVITY_PART);
 }
 
-/* On to the form that is asked for: JSON-LD to whoever names it and does not name TriG before it.
+/* Redirects to the requested format: JSON-LD if the client accepts it and does not list TriG first.
  */
 static void get_either(struct fc_http_call *call)
 {

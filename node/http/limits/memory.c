@@ -13,7 +13,7 @@ struct fc_memory_account {
 struct fc_memory {
     pthread_mutex_t mutex;
     struct fc_memory_usage all, anonymous;
-    void *accounts; /* of the callers that hold something (search.h) */
+    void *accounts; /* tree of the callers with reservations (search.h) */
 };
 
 enum fc_err fc_memory_create(struct fc_memory **out)

@@ -13,7 +13,7 @@ struct fc_http_queued {
     uint64_t deadline_us;
     void *link;
     enum stage stage;
-    unsigned holders; /* whoever asked, and the queue */
+    unsigned holders; /* references: the requester and the queue */
     struct fc_http_queued *next;
 };
 
@@ -23,9 +23,9 @@ struct fc_http_queue {
     int fd;
     bool closed;
     struct fc_http_queued *first, **end;
-    struct fc_http_queued *current; /* the daemon is at it */
-    size_t count, bytes;            /* of those that wait */
-    size_t untaken;                 /* asked, and the answer not taken yet */
+    struct fc_http_queued *current; /* being processed by the daemon */
+    size_t count, bytes;            /* of the waiting requests */
+    size_t untaken;                 /* requests whose response has not been collected */
 };
 
 enum fc_err fc_http_queue_create(void (*answered)(void *link), struct fc_http_queue **out)
@@ -81,7 +81,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
     item->deadline_us = deadline_us;
     item->link = link;
     item->holders = 2;
-    *out = item; /* before the answer may come */
+    *out = item; /* before the response can arrive */
     pthread_mutex_lock(&queue->mutex);
     enum fc_err err = queue->closed                                           ? FC_E_CLOSED
                       : queue->count >= FC_HTTP_QUEUE_MAX                     ? FC_E_AGAIN
@@ -104,7 +104,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
     }
     uint64_t one = 1;
     ssize_t written = write(queue->fd, &one, sizeof one);
-    (void)written; /* it fails only when the count is full, and then the daemon is awake */
+    (void)written; /* fails only on counter overflow, when the daemon is awake anyway */
     return FC_OK;
 }
 
@@ -140,7 +140,7 @@ void fc_http_queue_drop(struct fc_http_queue *queue, struct fc_http_queued *item
 {
     struct fc_buf response = {0};
     enum fc_err err = fc_http_queue_take(queue, item, &response);
-    (void)err; /* whatever came of it */
+    (void)err; /* the outcome is irrelevant */
     fc_buf_finish(&response);
 }
 
@@ -163,7 +163,7 @@ static struct fc_http_queued *pop(struct fc_http_queue *queue)
     return item;
 }
 
-/* Within the mutex; the waker is called after it. */
+/* Called with the mutex held; the waker is called after it is released. */
 static void *end_with(struct fc_http_queued *item, enum stage stage)
 {
     void *link = item->link;
@@ -221,16 +221,16 @@ bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
     return served > 0;
 }
 
-/* -- time and the end -------------------------------------------------------------------------- */
+/* -- timeouts and shutdown --------------------------------------------------------------------- */
 
-/* One that is to be given up; its link, or NULL. */
+/* Abandons one request that is due; returns its link, or NULL. */
 static void *give_up_one(struct fc_http_queue *queue, uint64_t now_us, bool all)
 {
     void *link = NULL;
     pthread_mutex_lock(&queue->mutex);
     struct fc_http_queued *current = queue->current;
     if (queue->first && (all || queue->first->deadline_us <= now_us)) {
-        /* All have the same patience: the first is the next. */
+        /* All requests have the same timeout, so the first expires first. */
         struct fc_http_queued *item = pop(queue);
         link = end_with(item, all ? REFUSED : UNBEGUN);
         let_go(item);

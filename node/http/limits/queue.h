@@ -1,4 +1,5 @@
-/* Requests on their way from HTTP threads to the daemon's, and responses back: a bounded queue. */
+/* Bounded queue that carries requests from the HTTP threads to the daemon thread, and responses
+ * back. */
 #ifndef FC_NODE_HTTP_LIMITS_QUEUE_H
 #define FC_NODE_HTTP_LIMITS_QUEUE_H
 
@@ -8,34 +9,34 @@ enum { FC_HTTP_QUEUE_MAX = 256, FC_HTTP_QUEUE_BYTES_MAX = 64 * 1024 * 1024 };
 
 struct fc_http_queued; /* one request */
 struct fc_http_queue;
-/* `answered` is called, on another thread, when a response is there to be taken. FC_E_IO,
- * FC_E_NOMEM. */
+/* `answered` is called on another thread when a response is ready. FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_http_queue_create(void (*answered)(void *link),
                                              struct fc_http_queue **queue);
-/* NULL is fine; all responses have been taken. */
+/* NULL is fine. All responses must have been collected. */
 void fc_http_queue_destroy(struct fc_http_queue *queue);
 
-/* Takes over `request`. FC_E_AGAIN: too many, or too much; FC_E_CLOSED; FC_E_NOMEM. */
+/* Takes ownership of `request`. FC_E_AGAIN: the queue is full, by count or bytes; FC_E_CLOSED;
+ * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *request,
                                           uint64_t deadline_us, void *link,
                                           struct fc_http_queued **item);
-/* Moves the response into `response`, once `answered` was called. FC_E_AGAIN: time ran out before
- * the daemon came to it, it was not begun; FC_E_IO: time ran out while the daemon was at it;
- * FC_E_CLOSED: the daemon stops. The request is gone then. */
+/* Moves the response into `response` after `answered` was called, and frees the request.
+ * FC_E_AGAIN: it timed out before the daemon started it; FC_E_IO: it timed out while the daemon was
+ * processing it; FC_E_CLOSED: the daemon is stopping. */
 FC_MUST_USE enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queued *item,
                                            struct fc_buf *response);
-/* The same of a response that nobody wants any more. */
+/* Likewise, but discards the response. */
 void fc_http_queue_drop(struct fc_http_queue *queue, struct fc_http_queued *item);
 
-/* The daemon's side. */
+/* For the daemon thread. */
 int fc_http_queue_fd(const struct fc_http_queue *queue);
-/* Answers up to `max`; true when there was one. */
+/* Processes up to `max` requests; true if there was at least one. */
 bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
                          void (*answer)(void *ctx, struct fc_span request,
                                         struct fc_buf *response));
 
-/* The clock's side: gives up on those whose time has run out. */
+/* For the timer thread: abandons the requests that have timed out. */
 void fc_http_queue_expire(struct fc_http_queue *queue, uint64_t now_us);
-void fc_http_queue_close(struct fc_http_queue *queue); /* on all of them, and on those that come */
+void fc_http_queue_close(struct fc_http_queue *queue); /* abandons all, including future ones */
 
 #endif

@@ -6,7 +6,7 @@
 
 enum { PLACES = 16 * 1024 };
 
-/* A place has one answer, which a later one takes the place of. */
+/* Each slot holds one response; a later one replaces it. */
 struct answer {
     struct fc_hash question;
     uint64_t until_us;
@@ -21,7 +21,7 @@ struct fc_response_cache {
     struct answer *oldest, *youngest;
     size_t bytes;
     struct answer *places[PLACES];
-    uint32_t asked[PLACES]; /* a mark of the question that was last not found */
+    uint32_t asked[PLACES]; /* fingerprint of the slot's last miss */
 };
 
 enum fc_err fc_response_cache_create(struct fc_response_cache **answers)
@@ -29,7 +29,7 @@ enum fc_err fc_response_cache_create(struct fc_response_cache **answers)
     *answers = calloc(1, sizeof **answers);
     if (!*answers)
         return FC_E_NOMEM;
-    pthread_mutex_init(&(*answers)->mutex, NULL); /* has nothing to fail at */
+    pthread_mutex_init(&(*answers)->mutex, NULL); /* cannot fail */
     return FC_OK;
 }
 

@@ -17,7 +17,7 @@ struct fc_http_waiters {
     struct fc_arrival_mark mark;
     struct fc_http_waiter *first;
     unsigned count;
-    bool ended; /* nobody may wait any more, and the thread goes */
+    bool ended; /* no new waiters; the thread exits */
 };
 
 static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
@@ -51,7 +51,7 @@ static bool is_due(const struct fc_http_waiters *waiters, const struct fc_http_w
            waiter->after.epoch != waiters->mark.epoch || waiter->after.index < waiters->mark.index;
 }
 
-/* Those that are due, in a list of their own. */
+/* Moves the waiters that are due to a separate list. */
 static struct fc_http_waiter *take_due(struct fc_http_waiters *waiters, uint64_t now_us)
 {
     struct fc_http_waiter *due = NULL;
@@ -81,7 +81,7 @@ static void wake_due(struct fc_http_waiters *waiters, uint64_t now_us)
     struct fc_http_waiter *due = take_due(waiters, now_us);
     pthread_mutex_unlock(&waiters->mutex);
     while (due) {
-        struct fc_http_waiter *next = due->next; /* once woken it is its owner's */
+        struct fc_http_waiter *next = due->next; /* its owner may free it once woken */
         waiters->setup.wake(due->link);
         due = next;
     }

@@ -1,5 +1,5 @@
-/* Answers that are given again. They are kept packed: as they were sent, or by us where they went
- * plain, so that many more have room. */
+/* Serving from the response cache. Responses are stored compressed, even if they were sent
+ * uncompressed, so that many more fit. */
 #include <string.h>
 
 #include "node/http/server/inside.h"

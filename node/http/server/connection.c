@@ -1,4 +1,4 @@
-/* What libmicrohttpd knows of a call's connection. */
+/* Connection details of a request, from libmicrohttpd. */
 #include <microhttpd.h>
 #include <strings.h>
 

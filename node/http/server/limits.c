@@ -1,4 +1,4 @@
-/* What clients may take of the server, and what they have taken. */
+/* Per-client rate and memory limits, and their accounting. */
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 #include "store/os/entropy.h"
@@ -6,7 +6,7 @@
 enum {
     SHARE_BURST = 16,
     SHARE_PERIOD_S = 3600,
-    RATE_SIX_BYTES = 8, /* what an IPv6 client is known by */
+    RATE_SIX_BYTES = 8, /* prefix that identifies an IPv6 client */
     SHARE_SIX_BYTES = 6,
     /* Smaller bodies are never refused; the limit on connections bounds their sum. */
     SMALL_BYTES_MAX = 16 * 1024,
@@ -38,7 +38,7 @@ bool fc_http_is_throttled(struct fc_http *http, const struct fc_http_address *ad
                               fc_clock_mono_us());
 }
 
-/* A proxy says in its last word where what it hands on came from. */
+/* Behind a proxy, the client's IP address is the last value that the proxy added. */
 bool fc_http_share(struct fc_http_call *call)
 {
     struct fc_http *http = call->server;
@@ -65,7 +65,8 @@ bool fc_http_share(struct fc_http_call *call)
     return false;
 }
 
-/* A caller is its token, on any route; without a valid one, its IP address. */
+/* A caller is identified by its token, on any route, or by its IP address if it has no valid one.
+ */
 static void identify(struct fc_http_call *call)
 {
     struct fc_span bearer = fc_bearer(fc_http_header(call, "Authorization")), client;

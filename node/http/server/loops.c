@@ -14,7 +14,7 @@
 
 #include "store/base/list.h"
 
-enum { FILES_MS = 100 }; /* until a newcomer is tried again that there was no file for */
+enum { FILES_MS = 100 }; /* delay before retrying accept() after running out of descriptors */
 
 struct newcomer {
     int fd;
@@ -32,19 +32,19 @@ struct fc_http_loop {
     pthread_t thread;
     bool started;
     atomic_bool ended;
-    int epoll_fd; /* the library's: readable when there is something to do */
+    int epoll_fd; /* libmicrohttpd's; readable when it has work */
     int wake_fd;
     uint32_t connections_max;
-    /* Under the mutex of all: */
-    uint32_t load; /* its connections, and those that it was given */
+    /* Protected by the shared mutex: */
+    uint32_t load; /* its connections, including newly assigned ones */
     struct newcomers given;
     struct fc_http_loop *next;
 };
 
 struct fc_http_loops {
     struct fc_http_loop *first;
-    pthread_mutex_t mutex; /* never held while the library works */
-    int listening;         /* -1: no more */
+    pthread_mutex_t mutex; /* never held while libmicrohttpd runs */
+    int listening;         /* -1: no longer accepting */
 };
 
 enum fc_err fc_http_loops_create(struct fc_http_loops **out)
@@ -53,7 +53,7 @@ enum fc_err fc_http_loops_create(struct fc_http_loops **out)
     if (!*out) {
         return FC_E_NOMEM;
     }
-    pthread_mutex_init(&(*out)->mutex, NULL); /* has nothing to fail at */
+    pthread_mutex_init(&(*out)->mutex, NULL); /* cannot fail */
     (*out)->listening = -1;
     return FC_OK;
 }
@@ -93,7 +93,7 @@ static bool has_room(const struct fc_http_loop *loop)
     return loop->load < loop->connections_max;
 }
 
-/* NULL: none has room. Of equals the one that is awake. */
+/* NULL: all loops are full. Ties go to the loop that is awake. */
 static struct fc_http_loop *least_loaded(struct fc_http_loop *awake)
 {
     struct fc_http_loop *best = has_room(awake) ? awake : NULL;
@@ -105,7 +105,8 @@ static struct fc_http_loop *least_loaded(struct fc_http_loop *awake)
     return best;
 }
 
-/* All that wait and have room. False: the system had no file or no memory for one. */
+/* Accepts and assigns pending connections while there is capacity. False: the system ran out of
+ * descriptors or memory. */
 static bool deal_newcomers(struct fc_http_loop *awake)
 {
     struct fc_http_loop *loop;
@@ -129,7 +130,7 @@ static bool deal_newcomers(struct fc_http_loop *awake)
     return true;
 }
 
-/* False as of deal_newcomers. */
+/* False: as for deal_newcomers. */
 static bool take_newcomers(struct fc_http_loop *loop, bool some_wait)
 {
     pthread_mutex_lock(&loop->all->mutex);
@@ -137,7 +138,7 @@ static bool take_newcomers(struct fc_http_loop *loop, bool some_wait)
     struct newcomers given = loop->given;
     loop->given = (struct newcomers){0};
     pthread_mutex_unlock(&loop->all->mutex);
-    for (size_t i = 0; i < given.count; i++) { /* or it is closed */
+    for (size_t i = 0; i < given.count; i++) { /* closed on failure */
         (void)MHD_add_connection(loop->server, given.list[i].fd,
                                  (struct sockaddr *)&given.list[i].from, given.list[i].len);
     }
@@ -147,8 +148,7 @@ static bool take_newcomers(struct fc_http_loop *loop, bool some_wait)
 
 enum { TO_DO, WOKEN, NEWCOMERS, FDS };
 
-/* Does what there is to do, and says what to wait for next. Returned is for how long, as poll(2)
- * has it. */
+/* Does the pending work and sets up `fds`. Returns the timeout for poll(2). */
 static int work(struct fc_http_loop *loop, struct pollfd fds[FDS])
 {
     MHD_UNSIGNED_LONG_LONG wait_ms = INT32_MAX;
@@ -176,7 +176,7 @@ static void *run(void *arg)
     while (!atomic_load(&loop->ended)) {
         eventfd_t count;
         if (fds[WOKEN].revents) {
-            (void)eventfd_read(loop->wake_fd, &count); /* before the work it stands for */
+            (void)eventfd_read(loop->wake_fd, &count); /* reset before doing the work it signals */
         }
         int wait_ms = work(loop, fds);
         (void)poll(fds, FDS, wait_ms);
@@ -245,5 +245,5 @@ struct fc_http_loop *fc_http_loop_of(const struct fc_http_loops *loops, void *li
 
 void fc_http_loop_wake(struct fc_http_loop *loop)
 {
-    (void)eventfd_write(loop->wake_fd, 1); /* full, it is readable as well */
+    (void)eventfd_write(loop->wake_fd, 1); /* a full counter is readable too */
 }

@@ -1,5 +1,5 @@
-/* The server's address as others know it, and what proxies on the way say of a request. Theirs is
- * believed if the operator named them: anyone else may write what he likes into such a header. */
+/* Reverse proxy support: the server's public URL and the forwarding headers. Only proxies that the
+ * operator configured are trusted, since any client can forge such headers. */
 #include <stdio.h>
 #include <string.h>
 
@@ -36,7 +36,7 @@ bool fc_http_forwarded(const struct fc_http_call *call, const char *header, cons
     return value->len > 0;
 }
 
-/* What may stand in a Host (RFC 9110, 7.2): nothing that would end or split a URL. */
+/* Validates a Host value (RFC 9110, 7.2): it must not contain URL delimiters. */
 static bool host_fits(struct fc_span host)
 {
     static const char allowed[] =
@@ -71,7 +71,7 @@ char *fc_http_base(const struct fc_http_call *call, char out[FC_HTTP_BASE_BYTES]
     return out;
 }
 
-/* A path from the top, of plain names alone: no answer may lead to another host. */
+/* Accepts only an absolute path of plain segments, so that no response can link to another host. */
 static bool prefix_fits(struct fc_span prefix)
 {
     static const char allowed[] =

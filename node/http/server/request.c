@@ -1,4 +1,4 @@
-/* What a handler learns of its request and of the node, and what it may ask for. */
+/* Handler interface: request parameters, node state, and calls to the daemon. */
 #include <stdio.h>
 #include <string.h>
 
@@ -6,7 +6,7 @@
 #include "node/http/server/inside.h"
 #include "node/os/clock.h"
 
-enum { STILL_US = 20 * 1000 * 1000 }; /* a daemon that does not come round for so long is asked */
+enum { STILL_US = 20 * 1000 * 1000 }; /* query the daemon if its snapshot is older */
 
 bool fc_http_is_head(const struct fc_http_call *call)
 {
@@ -56,7 +56,7 @@ bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *particip
            (call->token.any || fc_hash_eq(&call->token.participant, participant));
 }
 
-/* The number in a text; false when it is none, or above `max`. */
+/* Parses an unsigned integer; false if it is invalid or above `max`. */
 static bool read_uint(struct fc_span text, uint64_t max, uint64_t *out)
 {
     uint64_t value = 0;
@@ -149,7 +149,7 @@ bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_h
     return false;
 }
 
-/* -- what there is to tell --------------------------------------------------------------------- */
+/* -- node state -------------------------------------------------------------------------------- */
 
 struct fc_replica *fc_http_replica(struct fc_http_call *call)
 {
@@ -205,7 +205,7 @@ void fc_http_ask(struct fc_http_call *call, enum fc_verb verb, struct fc_span ar
     call->outcome = FC_HTTP_QUESTION;
 }
 
-/* Answers from what the daemon left; FC_E_AGAIN: that is too old. */
+/* Responds from the daemon's last snapshot; FC_E_AGAIN: it is too old. */
 static enum fc_err look(struct fc_http_call *call, enum fc_verb verb, struct fc_span arguments,
                         struct fc_buf *response)
 {

@@ -1,4 +1,4 @@
-/* The API's description (OpenAPI 3.1), as it is served: node/http/v1/openapi.json. */
+/* Embedded OpenAPI 3.1 description: node/http/v1/openapi.json. */
 #ifndef FC_NODE_HTTP_V1_OPENAPI_H
 #define FC_NODE_HTTP_V1_OPENAPI_H
 

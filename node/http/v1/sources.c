@@ -1,5 +1,5 @@
-/* Others' catalogues that this node keeps in step, and what their last harvests brought: what a
- * publisher is sent as a link when something in its catalogue needs a hand. */
+/* /v1/sources: the third-party catalogues that this node harvests and their latest results, which
+ * can be sent to a publisher whose catalogue needs fixing. */
 #include "node/http/v1/sources.h"
 
 #include <inttypes.h>
@@ -72,7 +72,7 @@ static void get_source(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
-/* -- counts ------------------------------------------------------------------------------------ */
+/* -- metrics ----------------------------------------------------------------------------------- */
 
 static void put_family(struct fc_buf *out, const char *name, const char *help,
                        const struct fc_source *list, size_t count,

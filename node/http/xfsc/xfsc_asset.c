@@ -1,5 +1,4 @@
-/* Entries as assets, and by their ids: that of the entry, and that of what its document is about.
- */
+/* XFSC assets: loads entries as assets, and finds them by their own id or their subject's. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +15,7 @@ enum { READING_MS_MAX = 30 * 1000 };
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
-/* FC_E_MISSING, FC_E_WITHHELD and FC_E_CORRUPT in words; other errors are handed on. */
+/* Turns FC_E_MISSING, FC_E_WITHHELD and FC_E_CORRUPT into a message; returns other errors. */
 static enum fc_err say_lack(struct fc_replica *replica, enum fc_err err, struct fc_xfsc_asset *out)
 {
     if (err == FC_E_WITHHELD) {
@@ -57,7 +56,7 @@ enum fc_err fc_xfsc_asset_load(struct fc_replica *replica, const struct fc_hash 
     return say_lack(replica, err, out);
 }
 
-/* -- finding ----------------------------------------------------------------------------------- */
+/* -- look-up ----------------------------------------------------------------------------------- */
 
 bool fc_xfsc_waits(struct fc_http_call *call, struct fc_replica *replica, uint64_t patience_ms,
                    fc_http_handler *again, enum fc_err *err)
@@ -103,7 +102,7 @@ void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence)
 struct by_id {
     struct fc_replica *replica;
     const struct fc_hash *first;
-    bool others; /* than that of `first` are wanted now */
+    bool others; /* now collecting feeds other than `first` */
     fc_asset_found *each;
     void *ctx;
 };
@@ -137,25 +136,25 @@ enum fc_err fc_xfsc_by_id(struct fc_replica *replica, struct fc_span id,
     return err == FC_OK ? fc_precedence_holders(replica, &key_hash, take_holder, &by) : err;
 }
 
-/* -- in the order in which they are shown ------------------------------------------------------ */
+/* -- result order ------------------------------------------------------------------------------ */
 
 enum pass { HELD = 1, WITHHELD = 2, IDENTITIES = 4, ALL = 7 };
 struct mentions {
     struct fc_replica *replica;
     struct fc_span id;
-    const struct fc_hash *first; /* whose entries go before the others; NULL: nobody's */
-    bool skip_preferred;         /* their entries are in the list already */
+    const struct fc_hash *first; /* the participant listed first, or NULL */
+    bool skip_preferred;         /* their entries are already in the list */
     struct mention {
         struct fc_precedence precedence;
         struct fc_hash key_hash;
         fc_version version;
-        bool own; /* of the participant that goes first */
+        bool own; /* belongs to the participant listed first */
         enum pass pass;
     } * list;
     size_t count, cap;
 };
 
-/* Preferred are the entries of the caller and of the owners of the id's domain. */
+/* Entries of the caller and of the owners of the id's domain are preferred. */
 static bool is_preferred(const struct mention *mention)
 {
     return mention->own || mention->precedence.owner;
@@ -195,7 +194,7 @@ static enum fc_err note_mention(void *ctx, const struct fc_hash *participant,
     return FC_OK;
 }
 
-/* The newest of a feed before its others: a renewed credential before the one that it renews. */
+/* Within a feed, newest first, so a renewed credential precedes the one it replaces. */
 static int compare_mentions(const void *a, const void *b)
 {
     const struct mention *left = a, *right = b;
@@ -304,7 +303,7 @@ enum fc_err fc_xfsc_called(struct fc_http_call *call, struct fc_replica *replica
     return err == FC_OK && truncated ? FC_E_BOUND : err;
 }
 
-/* -- of a request ------------------------------------------------------------------------------ */
+/* -- the asset in a request -------------------------------------------------------------------- */
 
 struct finding {
     unsigned count;

@@ -1,18 +1,18 @@
-/* GET /assets/{id}: what is known of an asset, with its document. */
+/* GET /assets/{id}: an asset's metadata and document. */
 #include <stdio.h>
 #include <string.h>
 
 #include "node/http/xfsc/xfsc_versions.h"
 
-/* Several entries may have one id: the first is the answer, the others stand beside it. One whose
- * content was taken down is no answer alone. */
+/* Several entries may have the same id: the first is the response, and the rest are listed as
+ * alternatives. An entry whose content was taken down is never returned on its own. */
 struct holders {
     struct fc_replica *replica;
     struct fc_json *json;
     struct fc_span id;
     struct fc_buf hold;
     unsigned count, shown;
-    char lack[FC_WITHHELD_BYTES]; /* of the first */
+    char lack[FC_WITHHELD_BYTES]; /* why the first has no content */
 };
 enum { HOLDERS_MAX = 100 };
 

@@ -7,11 +7,11 @@
 
 struct reading {
     struct fc_xfsc_history *out;
-    struct fc_hash key_hash; /* under which it was published at the time */
-    enum fc_status later;    /* what a newer head made of the version that comes next; 0: nothing */
-    bool renewed;            /* the key is that of a credential whose place was taken */
-    bool gap;                /* a head's operations are not held */
-    fc_version first;        /* of the heads that are kept */
+    struct fc_hash key_hash; /* its key at that time */
+    enum fc_status later;    /* status that a newer head gave the next version; 0: none */
+    bool renewed;            /* the key is that of a replaced credential */
+    bool gap;                /* a head's operations are not stored */
+    fc_version first;        /* the oldest stored head */
 };
 
 static bool is_credential(struct fc_span media_type)
@@ -35,7 +35,7 @@ static void add_version(struct reading *reading, const struct fc_record *record,
     reading->later = 0;
 }
 
-/* What a head did to the asset. False: it began there. */
+/* Applies a head's operations on the asset. False: the asset was created there. */
 static bool read_ops(struct reading *reading, const struct fc_record *record,
                      const struct fc_head *head, struct fc_ops *ops)
 {
@@ -95,7 +95,7 @@ enum fc_err fc_xfsc_history(struct fc_replica *replica, const struct fc_hash *pa
     if (err == FC_OK && !reading.gap && reading.first == fc_version_make(1, 1)) {
         out->whole = true;
     }
-    if (out->count == 0) { /* it is older than all of them */
+    if (out->count == 0) { /* older than all stored heads */
         (void)!fc_replica_news_arrival(replica, participant, entry->version, &news);
         out->versions[out->count++] = (struct fc_xfsc_version){.time_ms = news.time_ms};
     }

@@ -1,6 +1,6 @@
-/* Participants: who they are stands in their certificates, what they say of themselves in a
- * credential that they publish. Governors admit and revoke; a participant changes that credential.
- */
+/* XFSC participant routes. A participant's identity comes from its certificate, and its
+ * self-description from a credential that it publishes. Governors admit and revoke participants; a
+ * participant can only change that credential. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,18 +13,17 @@
 
 enum {
     PAGE_MAX = 1000,
-    FOUND_MAX = 100,      /* of its credentials about participants, the newest */
-    SELVES_MS_MAX = 5000, /* without an index of the search; then participants are shown without
-                             what is not read yet */
+    FOUND_MAX = 100,      /* newest participant credentials examined */
+    SELVES_MS_MAX = 5000, /* without a search index; then unread ones are omitted */
 };
 
-/* -- what a participant says of itself --------------------------------------------------------- */
+/* -- self-descriptions ------------------------------------------------------------------------- */
 
 struct self {
     struct fc_replica *replica;
-    struct fc_buf credential, key; /* empty: it says nothing */
+    struct fc_buf credential, key; /* empty: no self-description */
     fc_version version;
-    struct fc_span subject; /* it has to be about; empty: the caller has seen to that */
+    struct fc_span subject; /* required subject; empty: the caller checked */
 };
 
 static void self_finish(struct self *self)
@@ -43,7 +42,7 @@ static enum fc_err keep(struct self *self, const struct fc_entry *entry, struct 
     return fc_buf_check(&self->key);
 }
 
-/* The newest credential about a participant. */
+/* Keeps the newest participant credential. */
 static enum fc_err take_self(void *ctx, const struct fc_hash *participant,
                              const struct fc_entry *entry)
 {
@@ -64,8 +63,8 @@ static enum fc_err take_self(void *ctx, const struct fc_hash *participant,
     return err;
 }
 
-/* Of those among its entries that are about a participant, the ones about itself. The search index
- * knows them at once. FC_E_MISSING: there is none. */
+/* Uses the search index to find the participant's credentials about itself. FC_E_MISSING: there is
+ * no index. */
 static enum fc_err take_found(struct self *self, const struct fc_hash *participant,
                               struct fc_span subject)
 {
@@ -100,7 +99,8 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
     return err;
 }
 
-/* A credential under the participant's own id, else one about it; else whatever has that id. */
+/* Prefers a credential under the participant's own id, then one about it, then any entry with that
+ * id. */
 static void read_self(struct fc_http_call *call, const struct fc_participant *participant,
                       struct self *self)
 {
@@ -124,7 +124,7 @@ static void read_self(struct fc_http_call *call, const struct fc_participant *pa
         fc_replica_content(self->replica, &participant->id, &key_hash, &credential) == FC_OK) {
         err = keep(self, &entry, &credential);
     }
-    (void)err; /* the participant is there without it as well */
+    (void)err; /* the participant is shown without it */
     fc_buf_finish(&hold);
     fc_buf_finish(&credential);
 }
@@ -167,7 +167,8 @@ static bool read_page(struct fc_http_call *call, uint64_t *offset, uint64_t *lim
     return false;
 }
 
-/* Until what entries are about is read, unless the search index tells. True: it goes on later. */
+/* Waits until subjects are indexed, unless the search index is available. True: the request resumes
+ * later. */
 static bool waits(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again)
 {
     uint64_t count;
@@ -221,7 +222,7 @@ struct holder {
     struct fc_participant *out;
 };
 
-/* Whether what has that id is how a participant describes itself. */
+/* Checks whether the entry with that id is a participant's self-description. */
 static enum fc_err take_describer(void *ctx, const struct fc_hash *id, const struct fc_entry *entry)
 {
     const struct holder *holder = ctx;
@@ -236,8 +237,8 @@ static enum fc_err take_describer(void *ctx, const struct fc_hash *id, const str
     return same ? FC_E_CLOSED : FC_OK;
 }
 
-/* The participant that the path names: by its DID or URL, or, as the pages of its clients do, by
- * the id of the credential in which it describes itself. False: answered 404. */
+/* Finds the participant that the path names: by DID or URL or, as XFSC's web clients do, by the id
+ * of its self-description. False: 404 has been sent. */
 static bool find_member(struct fc_http_call *call, struct fc_replica *replica,
                         struct fc_participant *out)
 {
@@ -268,7 +269,7 @@ void fc_xfsc_member(struct fc_http_call *call)
     }
 }
 
-/* There are none: who has a token may write. Its clients' pages show an empty list. */
+/* There are no users, only tokens, so XFSC's web clients get an empty list. */
 void fc_xfsc_users(struct fc_http_call *call)
 {
     struct fc_replica *replica = fc_http_replica(call);
@@ -286,10 +287,10 @@ void fc_xfsc_users(struct fc_http_call *call)
     fc_http_reply_json(call, 200, json);
 }
 
-/* -- changing what it says of itself ----------------------------------------------------------- */
+/* -- updating a self-description --------------------------------------------------------------- */
 
-/* The participant that the path names, and that the caller may write for. False: it waits, or was
- * refused. */
+/* Finds the participant that the path names and checks that the caller may write for it. False: the
+ * request is waiting or was refused. */
 static bool begin(struct fc_http_call *call, struct fc_replica *replica, fc_http_handler *again,
                   struct fc_participant *participant)
 {
@@ -318,7 +319,7 @@ static void renewed(struct fc_http_call *call, enum fc_err code, struct fc_span 
     }
 }
 
-/* False: it is no credential of that participant's, and was refused. */
+/* False: the credential is not about that participant, and was refused. */
 static bool describes(struct fc_http_call *call, const struct fc_participant *participant,
                       const struct self *self, const struct fc_document *document)
 {
@@ -338,7 +339,7 @@ static bool describes(struct fc_http_call *call, const struct fc_participant *pa
     return false;
 }
 
-/* The new credential takes the place of the old one, whatever its own id is. */
+/* The new credential replaces the old one, whatever its own id is. */
 static void renew(struct fc_http_call *call, struct fc_replica *replica,
                   const struct fc_participant *participant, const struct fc_document *document,
                   struct fc_span content)
@@ -374,7 +375,7 @@ void fc_xfsc_member_renew(struct fc_http_call *call)
     fc_buf_finish(&hold);
 }
 
-/* -- taking it back ---------------------------------------------------------------------------- */
+/* -- deleting a self-description --------------------------------------------------------------- */
 
 static void withdrawn(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                       struct fc_span body)
@@ -408,7 +409,7 @@ void fc_xfsc_member_withdraw(struct fc_http_call *call)
     read_self(call, &participant, &self);
     struct fc_buf *answer = calloc(1, sizeof *answer);
     struct fc_json *json = fc_json_create();
-    fc_xfsc_participant(json, &participant, fc_buf_span(&self.credential)); /* as it was */
+    fc_xfsc_participant(json, &participant, fc_buf_span(&self.credential)); /* before deletion */
     if (!answer || fc_json_write(json, answer) != FC_OK) {
         destroy_answer(answer);
         fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");

@@ -1,4 +1,4 @@
-/* What requests of XFSC's clients have in common, and how they are refused. */
+/* Request parsing and error responses shared by the XFSC routes. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>

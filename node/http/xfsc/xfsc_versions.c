@@ -1,4 +1,5 @@
-/* The versions of an asset, and who signed them. Contents are held of the current one alone. */
+/* XFSC version routes: an asset's versions and their signers. Only the current version's content is
+ * stored. */
 #include "node/http/xfsc/xfsc_versions.h"
 
 #include <string.h>
@@ -11,7 +12,7 @@
 
 enum { PAGE_SIZE_DEFAULT = 20, PAGE_SIZE_MAX = 100, NUMBER_BYTES = 24 };
 
-/* -- the asset that is meant ------------------------------------------------------------------- */
+/* -- the requested asset ----------------------------------------------------------------------- */
 
 struct meant {
     struct fc_replica *replica;
@@ -45,7 +46,7 @@ static enum fc_err take_first(void *ctx, const struct fc_hash *participant,
     return err == FC_OK ? FC_E_BOUND : err; /* one is enough */
 }
 
-/* `meant` is finished by the caller either way. False: it waits, or was refused. */
+/* The caller must finish `meant` in any case. False: the request is waiting or was refused. */
 static bool find_meant(struct fc_http_call *call, fc_http_handler *again, struct meant *meant)
 {
     struct fc_xfsc_found found;
@@ -59,7 +60,7 @@ static bool find_meant(struct fc_http_call *call, fc_http_handler *again, struct
     return meant->found;
 }
 
-/* What is known of a version whose contents are not held any more. */
+/* Responds with the metadata of a version whose content is no longer stored. */
 static void reply_past(struct fc_http_call *call, const struct meant *meant, uint64_t number)
 {
     const struct fc_xfsc_version *version = &meant->history.versions[meant->history.count - number];
@@ -107,7 +108,7 @@ bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again)
 /* -- lists ------------------------------------------------------------------------------------- */
 
 struct page {
-    uint64_t page, size, version; /* 0: of all versions */
+    uint64_t page, size, version; /* version 0: all versions */
 };
 
 static bool read_page(struct fc_http_call *call, struct page *page)
@@ -132,7 +133,7 @@ static bool is_on(const struct page *page, uint64_t at)
     return at / page->size == page->page;
 }
 
-/* Who issued it is known of the current version; of those before, who signed them into the feed. */
+/* The issuer is known only for the current version; earlier ones show the feed's signer. */
 static void write_issuer(struct fc_json *json, const char *name, const struct meant *meant,
                          bool current)
 {
@@ -195,7 +196,7 @@ void fc_xfsc_versions(struct fc_http_call *call)
 
 /* -- provenance -------------------------------------------------------------------------------- */
 
-/* The statement of PROV-O (W3C) that follows from a signed head. */
+/* Writes the W3C PROV-O statement that a signed head implies. */
 static void write_statement(struct fc_json *json, const struct meant *meant, struct fc_span id,
                             unsigned at)
 {
@@ -248,7 +249,7 @@ static void write_provenance(struct fc_json *json, const struct meant *meant, st
     fc_json_text(json, "provenanceType", first ? "CREATION" : "MODIFICATION");
     fc_json_text(json, "credentialFormat", "JSONLD");
     write_statement(json, meant, id, at);
-    fc_json_bool(json, "verified", true); /* no head is taken in that is not signed */
+    fc_json_bool(json, "verified", true); /* only signed heads are accepted */
     fc_json_end(json);
 }
 
@@ -277,7 +278,7 @@ void fc_xfsc_provenance(struct fc_http_call *call)
     meant_finish(&meant);
 }
 
-/* -- taking the current one back --------------------------------------------------------------- */
+/* -- revoking the current version -------------------------------------------------------------- */
 
 static void reply_revoked(struct fc_http_call *call)
 {

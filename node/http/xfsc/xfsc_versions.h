@@ -1,11 +1,11 @@
-/* Assets by version. */
+/* Access to XFSC assets by version. */
 #ifndef FC_NODE_HTTP_XFSC_XFSC_VERSIONS_H
 #define FC_NODE_HTTP_XFSC_XFSC_VERSIONS_H
 
 #include "node/http/xfsc/xfsc.h"
 
-/* Whether the query asks for no version, or for the current one. False: another was asked for and
- * answered, or it waits and goes on with `again`. */
+/* Whether the query specifies no version or the current one. False: the response for another
+ * version has been sent, or the request is waiting and resumes with `again`. */
 bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again);
 
 #endif

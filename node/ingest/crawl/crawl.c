@@ -13,10 +13,10 @@
 #include "node/ingest/crawl/response.h"
 
 enum {
-    TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a country's catalogue over a slow line */
+    TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a national catalogue over a slow link */
     STALL_MS = 2 * 60 * 1000,
-    REST_MS = 1000,       /* between pages, at most: as long as the last one took */
-    GOT_S = 12 * 60 * 60, /* how long pages are good for a harvest that goes on */
+    REST_MS = 1000,       /* maximum pause between pages; else the last page's duration */
+    GOT_S = 12 * 60 * 60, /* how long an interrupted harvest's pages can be reused */
 };
 const char fc_crawl_accepted[] =
     "text/turtle, application/ld+json;q=0.9, application/rdf+xml;q=0.8, "
@@ -26,11 +26,11 @@ struct walk {
     const struct fc_crawl_setup *setup;
     struct fc_crawl *visit;
     struct fc_fetch *fetch;
-    struct fc_page_list before; /* as the last harvest saw them */
-    struct fc_page_list got;    /* of one that was broken off */
-    void *known;                /* addresses of the visit's pages (search.h) */
-    unsigned files;             /* bodies there are */
-    uint64_t took_ms;           /* the last answer */
+    struct fc_page_list before; /* pages of the last harvest */
+    struct fc_page_list got;    /* pages of an interrupted harvest */
+    void *known;                /* URLs of this crawl's pages (search.h) */
+    unsigned files;             /* number of stored bodies */
+    uint64_t took_ms;           /* duration of the last response */
     char *fault;
     size_t fault_bytes;
 };
@@ -45,7 +45,7 @@ static enum fc_err take_links(struct fc_crawl_page *page, const struct fc_crawl_
     return err;
 }
 
-/* Where what was had before the last break can still be used. */
+/* Reuses a page from an interrupted harvest, if possible. */
 static enum fc_err take_got(struct fc_crawl_page *page, const struct fc_crawl_page *got)
 {
     page->file = got->file;
@@ -54,7 +54,7 @@ static enum fc_err take_got(struct fc_crawl_page *page, const struct fc_crawl_pa
     return err == FC_OK ? take_links(page, got) : err;
 }
 
-/* It is as it was, and so is its body where the source keeps them. */
+/* Reuses an unchanged page, and its body if the source keeps bodies. */
 static enum fc_err take_before(const struct walk *walk, struct fc_crawl_page *page,
                                const struct fc_crawl_page *before)
 {
@@ -64,7 +64,7 @@ static enum fc_err take_before(const struct walk *walk, struct fc_crawl_page *pa
     return err == FC_OK ? take_links(page, before) : err;
 }
 
-/* A body that came is looked at, and stays if it is a page. */
+/* Examines a newly received body, and keeps it if it is a valid page. */
 static enum fc_err take_new(struct walk *walk, struct fc_crawl_page *page,
                             const struct fc_answer *answer)
 {
@@ -121,7 +121,7 @@ static int by_text(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-/* Each address once: pages lead back as well. */
+/* Adds each URL only once, since pages also link backwards. */
 static enum fc_err add(struct walk *walk, const char *url)
 {
     struct fc_crawl *visit = walk->visit;
@@ -137,7 +137,7 @@ static enum fc_err add(struct walk *walk, const char *url)
     return err;
 }
 
-/* A page and what it leads to. `anew`: its body is wanted, whether or not it is as before. */
+/* Fetches a page and queues its links. `anew`: download the body even if it is unchanged. */
 static enum fc_err see(struct walk *walk, size_t index, bool anew)
 {
     struct fc_crawl *visit = walk->visit;
@@ -164,9 +164,9 @@ static enum fc_err see(struct walk *walk, size_t index, bool anew)
     return err;
 }
 
-/* -- all of them ------------------------------------------------------------------------------- */
+/* -- the whole crawl --------------------------------------------------------------------------- */
 
-/* A document that was had before, and cannot be had now. */
+/* Keeps the previous state of a document that is currently unavailable. */
 static enum fc_err leave_as_it_was(struct walk *walk, struct fc_crawl_page *page)
 {
     const struct fc_crawl_page *before = fc_page_list_find(&walk->before, page->url);
@@ -174,7 +174,8 @@ static enum fc_err leave_as_it_was(struct walk *walk, struct fc_crawl_page *page
     return page->lost ? FC_OK : take_before(walk, page, before);
 }
 
-/* A later page that is gone for good costs itself; what was read stays a part of the catalogue. */
+/* A later page that is permanently gone is skipped; the pages already read form a partial
+ * catalogue. */
 static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err err)
 {
     struct fc_crawl *visit = walk->visit;
@@ -184,8 +185,7 @@ static enum fc_err go_on_without(struct walk *walk, size_t index, enum fc_err er
                                                : FC_SOURCE_LACKS_PART;
     if (lack == FC_SOURCE_LACKS_ITSELF && (err == FC_E_AGAIN || err == FC_E_FORMAT))
         return leave_as_it_was(walk, &visit->pages[index]);
-    /* One that is there perhaps, and fails now, may have been there: it does not hold up the rest.
-     */
+    /* A guessed page that fails temporarily may exist, but does not hold up the rest. */
     if (lack == FC_SOURCE_LACKS_NONE && err == FC_E_AGAIN)
         lack = FC_SOURCE_LACKS_PART;
     else if (lack == FC_SOURCE_LACKS_ALL ||
@@ -214,7 +214,7 @@ static enum fc_err see_all(struct walk *walk)
     return err;
 }
 
-/* What was had before the last break, unless that is long ago. */
+/* Loads the pages of an interrupted harvest, unless they are too old. */
 static enum fc_err read_got(struct walk *walk)
 {
     struct stat status;
@@ -238,7 +238,7 @@ static enum fc_err read_got(struct walk *walk)
 
 static void leave(void *url)
 {
-    (void)url; /* the pages' own */
+    (void)url; /* owned by the pages */
 }
 
 enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit, char *fault,

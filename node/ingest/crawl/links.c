@@ -27,7 +27,7 @@ enum fc_err fc_links_add(struct fc_crawl_page *page, const char *from, const cha
     char whole[FC_FETCH_URL_BYTES];
     const char *here = path_in(from);
     if (!fc_fetch_resolve(from, address, whole))
-        return FC_OK; /* no address: nothing comes next */
+        return FC_OK; /* not a URL: no next page */
     const char *path = path_in(whole);
     bool other = path - whole != here - from || memcmp(whole, from, (size_t)(here - from)) != 0;
     if (other && is_same_path(path, here) && (size_t)(here - from) + strlen(path) < sizeof whole) {

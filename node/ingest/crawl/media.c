@@ -7,8 +7,8 @@
 
 enum { HEAD_BYTES = 1024 };
 
-/* Types that mean one thing alone. Others ("text/plain", "application/octet-stream") stand on
- * files of any kind. */
+/* Unambiguous media types. Others ("text/plain", "application/octet-stream") are used for files of
+ * any kind. */
 static const struct {
     const char *type;
     enum fc_rdf_syntax syntax;
@@ -53,7 +53,8 @@ bool fc_media_is_html(const char *type, struct fc_span body)
             !begins(text, "<rdf:"));
 }
 
-/* The beginning counts where it contradicts: servers name types by a file's ending. */
+/* The content overrides a contradicting media type, which servers derive from the file extension.
+ */
 enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body)
 {
     struct fc_span text = skip_blanks(body);

@@ -1,14 +1,13 @@
-/* What came over HTTP, by what servers say of it and by how it begins. */
+/* Syntax detection for HTTP responses, from the media type and the first bytes. */
 #ifndef FC_NODE_INGEST_CRAWL_MEDIA_H
 #define FC_NODE_INGEST_CRAWL_MEDIA_H
 
 #include "store/rdf/parse/read.h"
 
-/* What a media type means by itself; 0: nothing, or more than one thing. */
+/* The syntax that a media type implies; 0 if it is unknown or ambiguous. */
 enum fc_rdf_syntax fc_media_type(const char *type);
-/* `type` in small letters without parameters; 0: neither it nor the address nor the beginning
- * tells.
- */
+/* `type` is lower case without parameters. 0: neither the type, the URL nor the content identifies
+ * the syntax. */
 enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body);
 bool fc_media_is_html(const char *type, struct fc_span body);
 

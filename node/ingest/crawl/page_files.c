@@ -36,7 +36,7 @@ uint64_t fc_page_file_room(const char *folder)
 {
     struct statvfs disk;
     bool known =
-        statvfs(folder, &disk) == 0 && disk.f_blocks > 0; /* some file systems say nothing */
+        statvfs(folder, &disk) == 0 && disk.f_blocks > 0; /* some file systems report no size */
     return known ? (uint64_t)disk.f_bavail * disk.f_frsize / 2 + 1 : UINT64_MAX;
 }
 

@@ -88,7 +88,7 @@ static enum fc_err read_line(struct fc_page_list *list, struct fc_span line)
     const char *url = fc_json_get_text(value, "url");
     if (err == FC_OK && url)
         err = fc_page_list_add(&list->pages, &list->count, &list->cap, url);
-    else if (err == FC_E_JSON) /* cut off by a crash */
+    else if (err == FC_E_JSON) /* truncated by a crash */
         err = FC_OK;
     if (err == FC_OK && url) {
         struct fc_crawl_page *page = &list->pages[list->count - 1];

@@ -11,8 +11,8 @@
 
 enum {
     TRIES = 3,
-    PATIENCE_MS = 60 * 1000, /* how long a busy server is waited for before others have a turn */
-    MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* kinds that ask read the answer in memory */
+    PATIENCE_MS = 60 * 1000, /* wait for a busy server before other sources get a turn */
+    MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* for harvesters that read responses in memory */
 };
 
 void fc_answer_rest(uint64_t ms)
@@ -27,7 +27,7 @@ static bool may_pass(enum fc_err err, unsigned status)
     return err == FC_E_IO || status >= 500 || status == 429 || status == 408;
 }
 
-/* What a status that is no answer means. */
+/* Maps an unsuccessful status to an error and a message. */
 static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fault_bytes)
 {
     unsigned status = answer->status;
@@ -42,7 +42,7 @@ static enum fc_err judge(const struct fc_answer *answer, char *fault, size_t fau
                                             : FC_E_DENIED;
 }
 
-/* One that does not go into what is left of the disk. */
+/* Reports a response that does not fit in the free disk space. */
 static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room, char *fault,
                                 size_t fault_bytes)
 {
@@ -53,7 +53,7 @@ static enum fc_err explain_room(const struct fc_answer *answer, uint64_t room, c
     return FC_E_FULL;
 }
 
-/* An answer that was written to the disk as far as it came. */
+/* Makes one attempt, writing the response to disk as it arrives. */
 static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *wanted, char *fault,
                        size_t fault_bytes)
 {

@@ -1,5 +1,5 @@
-/* One page of a source, asked for as a good guest does: a server that is busy is waited for a
- * while, and what comes goes to the disk as it arrives, however large it is. */
+/* Download of one page of a source. It retries a busy server for a while, and streams the body to
+ * disk, however large it is. */
 #ifndef FC_NODE_INGEST_CRAWL_RESPONSE_H
 #define FC_NODE_INGEST_CRAWL_RESPONSE_H
 
@@ -9,14 +9,14 @@ struct fc_answer {
     struct fc_fetch *fetch;
     const struct fc_crawl_setup *setup;
     const char *url;
-    struct fc_fetch_head known; /* of what is held; empty: nothing */
-    unsigned file;              /* that gets the body (node/ingest/crawl/page_files.h) */
-    /* What came. */
+    struct fc_fetch_head known; /* cache validators; empty: none */
+    unsigned file;              /* receives the body (node/ingest/crawl/page_files.h) */
+    /* Results. */
     struct fc_fetch_head head;
     unsigned status;  /* 200, or 304 without a body */
-    uint64_t took_ms; /* the last try */
+    uint64_t took_ms; /* duration of the last attempt */
 };
-/* Errors and `fault` as of fc_crawl_run; also FC_E_FULL. */
+/* Errors and `fault` as for fc_crawl_run; also FC_E_FULL. */
 FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *answer, char *fault, size_t fault_bytes);
 void fc_answer_rest(uint64_t ms);
 

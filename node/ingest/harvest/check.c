@@ -1,4 +1,4 @@
-/* What an address has to offer, before it becomes a source: needs no node. */
+/* fedcat source check: previews a URL before it is added as a source. Needs no node. */
 #include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>

@@ -14,12 +14,12 @@
 enum {
     TIMEOUT_MS = 10 * 60 * 1000,
     STALL_MS = 60 * 1000,
-    BYTES_MAX = 16 * 1024 * 1024, /* the beginning tells what it is */
+    BYTES_MAX = 16 * 1024 * 1024, /* enough to identify the format */
 };
 
 /* -- web pages --------------------------------------------------------------------------------- */
 
-/* The value of an attribute in a tag, which ends where the text does. */
+/* The value of an attribute; `tag` spans exactly one tag. */
 static struct fc_span attribute(struct fc_span tag, const char *name)
 {
     size_t len = strlen(name), at = 0;
@@ -85,16 +85,16 @@ bool fc_discover_in_page(const char *url, struct fc_span page, char found[FC_FET
     return false;
 }
 
-/* -- asking ------------------------------------------------------------------------------------ */
+/* -- probing ----------------------------------------------------------------------------------- */
 
 struct looking {
     struct fc_find *find;
-    char *asked; /* the address, whole */
+    char *asked; /* the complete URL */
     struct fc_fetch *fetch;
     struct fc_fetch_head *head;
     struct fc_buf body;
-    bool locked; /* a place asked for a credential */
-    bool closed; /* what was found does: there is nothing more to look for */
+    bool locked; /* a probed URL demanded a credential */
+    bool closed; /* the catalogue demands one: stop searching */
 };
 
 static void keep_first(void *ctx, const char *address)
@@ -104,8 +104,8 @@ static void keep_first(void *ctx, const char *address)
         snprintf(first, FC_FETCH_URL_BYTES, "%s", address);
 }
 
-/* Who may see that there is a catalogue may not yet see what is in it: better told now than by the
- * first harvest. Anything else is for that to find out. */
+/* A client that can discover a catalogue may still be denied its contents, which is better reported
+ * now than at the first harvest. Other errors are left to the harvest. */
 static enum fc_err knock(struct looking *looking, const struct fc_source_page *page)
 {
     struct fc_find *find = looking->find;
@@ -132,7 +132,7 @@ static enum fc_err knock(struct looking *looking, const struct fc_source_page *p
     return looking->closed ? FC_E_DENIED : err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Whether there is a catalogue at an address. FC_E_MISSING: something else is, and in `body`. */
+/* Checks for a catalogue at a URL. FC_E_MISSING: something else is there, and is left in `body`. */
 static enum fc_err look(struct looking *looking, const char *url)
 {
     struct fc_find *find = looking->find;
@@ -159,7 +159,7 @@ static enum fc_err look(struct looking *looking, const char *url)
     return !find->kind ? FC_E_MISSING : find->kind->ask ? knock(looking, &page) : FC_OK;
 }
 
-/* Where catalogues may be from a folder's address: those of the most usual kind, the last, first.
+/* Probes the conventional paths below a base URL, starting with the last and most common harvester.
  */
 static bool look_from(struct looking *looking, const char *folder)
 {
@@ -174,7 +174,7 @@ static bool look_from(struct looking *looking, const char *folder)
     return false;
 }
 
-/* A connector's address is that of a folder, though nobody writes the slash. */
+/* A connector's URL is a base URL, although it is written without a trailing slash. */
 static bool look_below(struct looking *looking, const char *url)
 {
     char below[FC_FETCH_URL_BYTES + 1];
@@ -185,7 +185,8 @@ static bool look_below(struct looking *looking, const char *url)
            look_from(looking, below);
 }
 
-/* What a page names, then where they have it: in the address, beside it, and at its host's root. */
+/* Tries the link in the page, then the conventional paths below the URL, next to it, and at the
+ * host's root. */
 static enum fc_err look_around(struct looking *looking)
 {
     char base[FC_FETCH_URL_BYTES], root[FC_FETCH_URL_BYTES], beside[FC_FETCH_URL_BYTES];

@@ -14,8 +14,8 @@ struct work {
     struct fc_progress progress;
 };
 
-struct leading { /* from a page to those that come next */
-    bool exact;  /* addresses are as the kind wants them */
+struct leading { /* collects the links to following pages */
+    bool exact;  /* use the harvester's URLs unchanged */
     struct fc_crawl_page *page;
     const char *from;
     enum fc_err err;
@@ -29,7 +29,7 @@ static void lead_on(void *ctx, const char *address)
                                       : fc_links_add(leading->page, leading->from, address);
 }
 
-/* The first page is most often all there is, and large: it is read once. */
+/* The first page is usually the only one, and large, so it is parsed only once. */
 static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
                         struct fc_crawl_page *page, char *fault, size_t fault_bytes)
 {
@@ -55,7 +55,7 @@ static void show_pages(void *ctx, uint64_t pages, uint64_t bytes)
     fc_progress_show(&work->progress, pages, 0);
 }
 
-/* A document that cannot be had, unless it came from the same address in another form. */
+/* Reports an unavailable document, unless another form of it was fetched from the same URL. */
 static void tell_lost(struct fc_download *gather, const struct fc_crawl_page *lost)
 {
     const struct fc_crawl *visit = &gather->visit;
@@ -130,7 +130,7 @@ void fc_download_finish(struct fc_download *gather)
 
 enum fc_err fc_download_folder_create(char folder[PATH_MAX])
 {
-    const char *given = getenv("TMPDIR"); /* as store/os/spill.h has it */
+    const char *given = getenv("TMPDIR"); /* as in store/os/spill.h */
     snprintf(folder, PATH_MAX, "%s/fedcat-check-XXXXXX", given && *given ? given : "/var/tmp");
     return mkdtemp(folder) ? FC_OK : FC_E_IO;
 }
@@ -138,7 +138,7 @@ enum fc_err fc_download_folder_create(char folder[PATH_MAX])
 static int remove_one(const char *path, const struct stat *status, int type, struct FTW *place)
 {
     (void)status, (void)type, (void)place;
-    (void)remove(path); /* if that fails, it stays in the folder for temporary files */
+    (void)remove(path); /* on failure it stays in the temporary folder */
     return 0;
 }
 

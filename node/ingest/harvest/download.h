@@ -1,4 +1,4 @@
-/* A catalogue got over HTTP and put together from its pages. */
+/* Catalogue download: crawls the pages over HTTP and assembles them into one graph. */
 #ifndef FC_NODE_INGEST_HARVEST_DOWNLOAD_H
 #define FC_NODE_INGEST_HARVEST_DOWNLOAD_H
 
@@ -10,24 +10,24 @@
 
 struct fc_download {
     const struct fc_harvester *kind;
-    const char *url, *folder, *credential; /* as of struct fc_crawl_setup */
+    const char *url, *folder, *credential; /* as in struct fc_crawl_setup */
     bool any_address, anew;
-    const struct fc_cli *cli; /* where progress is shown */
-    const char *contexts;     /* a folder of them (store/rdf/contexts/contexts.h); NULL: none */
-    /* What came of it. */
+    const struct fc_cli *cli; /* for progress output */
+    const char *contexts;     /* context folder (store/rdf/contexts/contexts.h), or NULL */
+    /* Results. */
     struct fc_crawl visit;
-    struct fc_catalogue catalogue; /* empty where the visit is unchanged */
-    bool first_read;               /* the first page is in it */
+    struct fc_catalogue catalogue; /* empty if nothing changed */
+    bool first_read;               /* it already has the first page */
 };
-/* Errors and `fault` as of fc_crawl_run. */
+/* Errors and `fault` as for fc_crawl_run. */
 FC_MUST_USE enum fc_err fc_download_run(struct fc_download *gather, char *fault,
                                         size_t fault_bytes);
-/* All of it was had, and it says nothing that can be taken in: the next time it is asked for again,
- * for it may have been mended. Returns `err`, or what went wrong with that. */
+/* Call when the download succeeded but has nothing usable: it is then fetched again next time, in
+ * case it was fixed. Returns `err`, or an error of its own. */
 FC_MUST_USE enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err);
 void fc_download_finish(struct fc_download *gather);
 
-/* A temporary folder for a crawl of which nothing is kept. FC_E_IO. */
+/* Creates a temporary folder for a crawl that keeps no state. FC_E_IO. */
 FC_MUST_USE enum fc_err fc_download_folder_create(char folder[PATH_MAX]);
 void fc_download_folder_remove(const char *folder);
 

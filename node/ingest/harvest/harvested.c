@@ -7,7 +7,7 @@
 
 enum { ENTRIES_MAX = 10 * 1000 * 1000 };
 
-/* Adds what a source has brought. */
+/* Adds the keys that a source has published. */
 static enum fc_err read_keys(const struct fc_home *home, const char *name,
                              struct fc_harvest_keys *keys)
 {

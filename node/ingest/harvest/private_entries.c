@@ -15,7 +15,7 @@
 enum { NAMED_MAX = 10 };
 
 struct comparison {
-    struct fc_harvest_keys keys, versions; /* of the public entries: hashes of key, and of both */
+    struct fc_harvest_keys keys, versions; /* public entries: hashes of key, and key + content */
     struct fc_private_entries *out;
 };
 
@@ -54,7 +54,7 @@ static enum fc_err compare(void *ctx, const char *key, struct fc_span document)
     return fc_harvest_names_add(&out->reduced, fc_span_str(key));
 }
 
-/* The harvest itself reports those of public entries; the others are private. */
+/* The harvest itself reports the errors of public entries; the others are private. */
 static void ignore_fault(void *ctx, const char *name, const char *text)
 {
     (void)ctx;

@@ -1,5 +1,6 @@
-/* What a source shows only to its credential. Such a source is harvested anonymously, so nothing
- * private can be published; a second crawl with the credential only finds out what is missing. */
+/* Detection of private entries, which a source shows only to its credential. Such a source is
+ * harvested anonymously, so nothing private can be published; a second crawl with the credential
+ * only finds out what is missing. */
 #ifndef FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 #define FC_NODE_INGEST_HARVEST_PRIVATE_ENTRIES_H
 
@@ -13,7 +14,7 @@ struct fc_private_entries {          /* all zero is empty */
     uint64_t public_entries;
 };
 /* Crawls the source of `anonymous` again with the credential, in a temporary folder, and compares.
- * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as of
+ * `shown`: the anonymous crawl succeeded; otherwise everything is hidden. Errors and `fault` as for
  * fc_download_run. Finish `out` in any case. */
 FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool shown,
                                                 const char *credential,
@@ -23,8 +24,8 @@ FC_MUST_USE enum fc_err fc_private_entries_find(const struct fc_download *anonym
 void fc_private_entries_print(const struct fc_private_entries *held_back, struct fc_cli *cli);
 void fc_private_entries_finish(struct fc_private_entries *held_back);
 
-/* Discards a source's cached pages when it changes between anonymous crawls and others: a page that
- * was fetched with the credential must never be reused without it. Errors of files. */
+/* Discards a source's cached pages when it switches between anonymous and authenticated crawls: a
+ * page that was fetched with the credential must never be reused without it. File errors. */
 FC_MUST_USE enum fc_err fc_private_entries_check_cache(const char *folder, bool anonymous);
 
 #endif

@@ -104,7 +104,7 @@ static enum fc_err harvest(struct work *work)
     };
     fc_progress_start(&work->progress, work->cli, "entries:");
     enum fc_err err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
-    if (err == FC_E_DENIED) { /* what is there comes in all the same */
+    if (err == FC_E_DENIED) { /* still publish the remaining entries */
         harvest.keep = true;
         work->source->counts.kept = work->report.counts.gone;
         work->now.count = 0;
@@ -114,7 +114,7 @@ static enum fc_err harvest(struct work *work)
     return err;
 }
 
-/* What came from this federation is not taken back from another. */
+/* Drops the entries that originated in this federation. */
 static enum fc_err settle_origins(struct work *work)
 {
     struct fc_message_status status;
@@ -185,7 +185,7 @@ static enum fc_err bring_in(struct work *work)
     return err;
 }
 
-/* -- what came of it --------------------------------------------------------------------------- */
+/* -- reporting --------------------------------------------------------------------------------- */
 
 static void count(struct work *work)
 {
@@ -206,7 +206,7 @@ static void count(struct work *work)
         .reduced = work->held_back.reduced.count};
 }
 
-/* The one thing that its operator may have to see to. */
+/* Reports the most important problem that the operator may need to fix. */
 static void explain(struct work *work)
 {
     const struct fc_source_counts *counts = &work->source->counts;
@@ -251,7 +251,7 @@ static void conclude(struct work *work, enum fc_err err)
     source->failures = err == FC_OK ? 0 : source->failures + 1;
     if (err == FC_OK)
         source->good_ms = source->ended_ms;
-    if (err != FC_OK || !work->gather.visit.unchanged) /* else what is known of it still holds */
+    if (err != FC_OK || !work->gather.visit.unchanged) /* else the last report still applies */
         snprintf(source->text, sizeof source->text, "%s", work->fault);
     source->next_ms = fc_source_next_ms(source, source->ended_ms, work->gather.visit.retry_ms);
 }
@@ -302,9 +302,9 @@ static enum fc_exit print(struct work *work, enum fc_err err)
     return work->fault[0] && status == FC_EXIT_OK ? FC_EXIT_PARTLY : status;
 }
 
-/* -- all of it --------------------------------------------------------------------------------- */
+/* -- the whole harvest ------------------------------------------------------------------------- */
 
-/* One process at a time. -1: another one is at it, or there is no folder. */
+/* Locks the source. -1: another process holds the lock, or there is no folder. */
 static int lock(const struct work *work)
 {
     char *path = fc_source_path(&work->cli->home, work->source->name, "lock");
@@ -362,7 +362,7 @@ static enum fc_err crawl(struct work *work)
     return filtered ? compare(work, err) : err;
 }
 
-/* The cache goes too: pages that become public again must not count as unchanged. */
+/* Also deletes the cache: pages that become public again must not count as unchanged. */
 static enum fc_err publish_nothing(struct work *work)
 {
     enum fc_err err = fc_crawl_forget(&work->gather.visit);
@@ -418,7 +418,8 @@ static void finish(struct work *work)
     free(work->now.list);
 }
 
-/* One that does not come to its end counts as failed, or it would begin again at once. */
+/* Records the harvest as failed in advance; otherwise one that crashes would restart immediately.
+ */
 static enum fc_err write_begun(const struct fc_home *home, const struct fc_source *source)
 {
     struct fc_source begun = *source;

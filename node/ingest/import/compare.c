@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ITEMS = 256, BYTES = 1024 * 1024 }; /* that wait */
+enum { ITEMS = 256, BYTES = 1024 * 1024 }; /* per batch */
 
 struct item {
-    size_t key, document, document_len; /* where in the texts */
+    size_t key, document, document_len; /* offsets into the texts */
     void *made;
     enum fc_err held;
     bool same;
@@ -16,8 +16,8 @@ struct fc_compare {
     struct item items[ITEMS];
     size_t count;
     struct fc_buf texts;
-    struct fc_hash asked[ITEMS]; /* keys of which the feed may hold something, */
-    size_t asked_items[ITEMS];   /* and whose they are */
+    struct fc_hash asked[ITEMS]; /* keys that the feed may have, */
+    size_t asked_items[ITEMS];   /* and their items */
     size_t asked_count;
 };
 
@@ -72,7 +72,7 @@ static enum fc_err make_way(const struct fc_compare *compare)
     return compare->plan.before_asking ? compare->plan.before_asking(compare->plan.ctx) : FC_OK;
 }
 
-/* What went wrong is asked again alone: then the node's own words are at hand. */
+/* Repeats a failed look-up on its own, to get the node's error message. */
 static enum fc_err ask_again(struct fc_compare *compare, struct item *item)
 {
     const struct fc_publisher *publisher = compare->plan.publisher;

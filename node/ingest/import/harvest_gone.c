@@ -18,7 +18,7 @@ bool fc_harvest_may_delete(const struct fc_harvest *harvest, const struct fc_har
            (gone <= FC_HARVEST_DELETES_FREE || gone * 100 <= held * FC_HARVEST_DELETES_PERCENT);
 }
 
-/* "data.example" of https://data.example/set/1, "urn:isbn" of urn:isbn:1. */
+/* "data.example" for https://data.example/set/1, "urn:isbn" for urn:isbn:1. */
 static struct fc_span host_of(const char *iri)
 {
     const char *mark = strstr(iri, "://"), *colon = strchr(iri, ':');

@@ -1,21 +1,21 @@
-/* Lists of entries, for catalogues that are brought into a feed. */
+/* Lists of entry keys, used when importing a catalogue into a feed. */
 #ifndef FC_NODE_INGEST_IMPORT_HARVEST_KEYS_H
 #define FC_NODE_INGEST_IMPORT_HARVEST_KEYS_H
 
 #include "store/base/crypto.h"
 
-/* By the hashes of their keys. */
+/* A list of key hashes. */
 struct fc_harvest_keys {
     struct fc_hash *list;
     size_t count, cap;
 };
 FC_MUST_USE enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys,
                                             const struct fc_hash *key_hash); /* FC_E_NOMEM */
-void fc_harvest_keys_sort(struct fc_harvest_keys *keys);                     /* each once */
-/* Of a sorted list; NULL has none. */
+void fc_harvest_keys_sort(struct fc_harvest_keys *keys); /* also removes duplicates */
+/* The list must be sorted; NULL counts as empty. */
 bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash);
 
-/* By their keys. */
+/* A list of keys. */
 struct fc_harvest_names {
     char **list; /* owned */
     size_t count, cap;

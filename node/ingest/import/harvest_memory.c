@@ -9,12 +9,12 @@
 #include "store/os/spill.h"
 
 struct name {
-    uint8_t b[16]; /* as much of a hash as tells them apart */
+    uint8_t b[16]; /* a truncated hash */
 };
 struct row {
     struct name key;
-    fc_version version;     /* of the entry that has the document; 0: there is none */
-    struct name statements; /* zero: not known */
+    fc_version version;     /* of the entry with this document; 0: none */
+    struct name statements; /* zero: unknown */
     uint64_t work;
 };
 _Static_assert(sizeof(struct row) == 48, "a row has no padding");
@@ -25,12 +25,12 @@ struct rows {
 };
 struct fc_harvest_memory {
     char *folder, *path;
-    struct fc_hash head; /* whose file it is, and whose documents are in it */
+    struct fc_hash head; /* identifies the feed and the document format */
     struct fc_spill_text before;
-    struct rows there; /* an entry each, in order of their keys */
-    struct rows put;   /* without their versions, */
+    struct rows there; /* one per entry, sorted by key */
+    struct rows put;   /* newly put, without their versions, */
     struct rows signed_as;
-    bool fresh; /* there is something to remember */
+    bool fresh; /* there are changes to save */
 };
 
 static struct name name_of(const struct fc_hash *hash)
@@ -124,7 +124,7 @@ static bool write_row(FILE *out, const struct row *row)
            fwrite(row, sizeof *row, 1, out) == 1;
 }
 
-/* Both in one order; what was put takes the place of what was there. */
+/* Merges both sorted lists; new rows replace old ones. */
 static bool write_rows(const struct fc_harvest_memory *memory, FILE *out)
 {
     const struct rows *there = &memory->there, *put = &memory->put;
@@ -166,7 +166,7 @@ void fc_harvest_memory_save(struct fc_harvest_memory *memory)
     (void)!fc_file_draft_close(&draft, 0600, write_rows(memory, draft.stream));
 }
 
-/* -- what the feed has ------------------------------------------------------------------------- */
+/* -- the feed's entries ------------------------------------------------------------------------ */
 
 enum fc_err fc_harvest_memory_see(struct fc_harvest_memory *memory,
                                   const struct fc_message_entry *entry)
@@ -177,7 +177,7 @@ enum fc_err fc_harvest_memory_see(struct fc_harvest_memory *memory,
     return add(&memory->there, &row);
 }
 
-/* What was remembered of entries that are as they were then. */
+/* Restores the cached hashes of entries that have not changed since. */
 void fc_harvest_memory_seen(struct fc_harvest_memory *memory)
 {
     struct rows *there = &memory->there;

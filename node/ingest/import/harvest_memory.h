@@ -1,7 +1,7 @@
-/* Of which statements the documents in a feed were made, kept from one import to the next in the
- * node's home, as imports/PARTICIPANT: a dataset that says what it said before is known without a
- * document. What is not remembered is compared as ever, so the file may be lost, old or another's.
- */
+/* Import cache: records the statements that each document in a feed was built from, in
+ * imports/PARTICIPANT in the node's home. An unchanged dataset is then recognised without building
+ * its document. Anything not cached is compared in full, so a lost, outdated or foreign file is
+ * harmless. */
 #ifndef FC_NODE_INGEST_IMPORT_HARVEST_MEMORY_H
 #define FC_NODE_INGEST_IMPORT_HARVEST_MEMORY_H
 
@@ -9,34 +9,35 @@
 #include "node/formats/dcat_import/split.h"
 
 struct fc_harvest_memory;
-/* Of the last import into a participant's feed; empty when there is none. FC_E_NOMEM. */
+/* Loads the cache of the last import into a participant's feed; empty if there is none. FC_E_NOMEM.
+ */
 FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
                                                const struct fc_hash *participant,
                                                struct fc_harvest_memory **memory);
 void fc_harvest_memory_close(struct fc_harvest_memory *memory); /* NULL is fine */
 
-/* What the feed has: every entry of it, and then that these were all. FC_E_NOMEM. */
+/* Call `see` for every entry of the feed, then `seen`. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_see(struct fc_harvest_memory *memory,
                                               const struct fc_message_entry *entry);
 void fc_harvest_memory_seen(struct fc_harvest_memory *memory);
 
-/* Whether the feed has the very document that these statements make; its work is filled in then.
- * For any thread. */
+/* Whether the feed has exactly the document that these statements produce; if so, its work is
+ * filled in. Thread-safe. */
 bool fc_harvest_memory_knows(const struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
                              struct fc_dcat_source *source);
-/* It was compared, and the feed had it when its entries were looked at. */
+/* Records that a comparison found the document unchanged in the feed, as of the scan of its
+ * entries. */
 void fc_harvest_memory_same(struct fc_harvest_memory *memory, const struct fc_hash *key_hash,
                             const struct fc_dcat_source *source);
-/* It is on its way into the feed; and, once that is so, under which version: that may be
- * told by one other thread. FC_E_NOMEM. */
+/* Record that a document is being published and, afterwards, its version; one other thread may do
+ * the latter. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_harvest_memory_put(struct fc_harvest_memory *memory,
                                               const struct fc_hash *key_hash,
                                               const struct fc_dcat_source *source);
 FC_MUST_USE enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *memory,
                                                  const struct fc_hash *key_hash,
                                                  fc_version version);
-/* For the next import, if there is anything new to remember. Where it cannot be written the next
- * import takes longer. */
+/* Saves the cache if it has changed. A failure only makes the next import slower. */
 void fc_harvest_memory_save(struct fc_harvest_memory *memory);
 
 #endif

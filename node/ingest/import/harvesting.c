@@ -25,7 +25,7 @@ static void tell(struct fc_harvesting *run, const char *name, const char *text)
     run->harvest->fault(run->harvest->ctx, name, text);
 }
 
-/* Each fault has its turn: those of documents that came before this one are told first. */
+/* Reports errors in order: those of earlier documents come first. */
 static void tell_in_turn(struct fc_harvesting *run, const char *name, const char *text)
 {
     if (run->err == FC_OK)
@@ -39,14 +39,15 @@ static void split_fault(void *ctx, const char *name, const char *text)
     tell_in_turn(ctx, name, text);
 }
 
-/* It was counted when it was handed to the batch, and did not go in. Parts are not counted. */
+/* The document was counted when it entered the batch, but was not published. Parts are not counted.
+ */
 static void batch_fault(void *ctx, const char *iri, const char *text)
 {
     struct fc_harvesting *run = ctx;
     const struct fc_publisher *publisher = run->harvest->publisher;
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));
     struct fc_buf held = {0};
-    tell(run, iri, text); /* before the client says something else */
+    tell(run, iri, text); /* before the client overwrites its message */
     if (fc_part_is(fc_span_str(iri)))
         return;
     bool known = fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) !=
@@ -55,11 +56,11 @@ static void batch_fault(void *ctx, const char *iri, const char *text)
     fc_buf_finish(&held);
 }
 
-/* What goes with a document that was made ahead. */
+/* Data attached to a document that was prepared ahead. */
 struct reading {
     struct fc_dcat_source source;
     bool done;
-    struct fc_document about; /* what it says of itself, once it was read */
+    struct fc_document about; /* its metadata, once parsed */
     struct fc_document_fault fault;
     enum fc_err err;
 };
@@ -71,7 +72,7 @@ static void forget(void *made)
     free(reading);
 }
 
-/* Where all else lies that a document says. */
+/* Copies a string into the storage of the document's metadata. */
 static char *keep(struct fc_document *about, const char *text)
 {
     size_t size = strlen(text) + 1;
@@ -79,7 +80,7 @@ static char *keep(struct fc_document *about, const char *text)
     return kept ? memcpy(kept, text, size) : NULL;
 }
 
-/* What it would say is known where it is plain. */
+/* Skips parsing if the result is already known (`plain`). */
 static void read_document(struct reading *reading, const char *iri, struct fc_span document)
 {
     reading->done = true;
@@ -92,7 +93,7 @@ static void read_document(struct reading *reading, const char *iri, struct fc_sp
     reading->err = reading->about.key && reading->about.media_type ? FC_OK : FC_E_NOMEM;
 }
 
-/* One that is there already is not read unless it turns out to have changed. */
+/* A document whose key is already in the feed is parsed only if it turns out to have changed. */
 static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
                         const struct fc_dcat_source *source)
 {
@@ -107,7 +108,7 @@ static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
     return reading;
 }
 
-/* The document must be found under the IRI that it is known by. */
+/* The document's key must be the IRI that the catalogue uses for it. */
 static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *compared,
                        const struct reading *reading)
 {
@@ -160,14 +161,14 @@ static enum fc_err put_or_leave(void *ctx, const struct fc_compared *compared)
     return err;
 }
 
-/* Documents are sent while the next are made, over the one way that there is to the node. */
+/* Documents are sent while the next ones are built, over the single connection to the node. */
 static enum fc_err await_sent(void *ctx)
 {
     const struct fc_harvesting *run = ctx;
     return fc_batch_wait(run->batch);
 }
 
-/* As it goes into the feed, all of these or none; on the thread that sends. */
+/* Publishes the operations atomically; runs on the sending thread. */
 static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
                         const struct fc_content *contents, uint32_t content_count,
                         uint32_t *changed)
@@ -180,15 +181,15 @@ static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
     return err;
 }
 
-/* Whether a source comes to the key of an entry that somebody has put there in another way: what
- * was there of itself must not go with what comes from elsewhere. */
+/* Whether a source's key collides with an entry that was published in another way. Such an entry
+ * must not be replaced or deleted by harvested content. */
 static bool is_anothers(struct fc_harvesting *run, struct fc_span key)
 {
     const struct fc_publisher *publisher = run->harvest->publisher;
     struct fc_hash key_hash = fc_key_hash(key);
     struct fc_buf held = {0};
     if (!run->harvest->mine || fc_harvest_keys_have(run->harvest->mine, &key_hash) ||
-        fc_dcat_origins_agree(run->rdf, key, fc_span("", 0))) /* it has been nowhere else */
+        fc_dcat_origins_agree(run->rdf, key, fc_span("", 0))) /* it has no origins */
         return false;
     run->err = await_sent(run);
     bool is =
@@ -199,7 +200,7 @@ static bool is_anothers(struct fc_harvesting *run, struct fc_span key)
     return is;
 }
 
-/* Whether a document is this catalogue's to bring. */
+/* Whether this catalogue may publish the document. */
 static bool is_ours(struct fc_harvesting *run, const char *iri)
 {
     struct fc_span key = fc_span_str(iri), whole = fc_part_whole(key);
@@ -216,7 +217,7 @@ static bool is_ours(struct fc_harvesting *run, const char *iri)
     return false;
 }
 
-/* An entry of the catalogue comes; whether it is one to bring. */
+/* Starts an entry of the catalogue; returns whether to publish it. */
 static bool begin(struct fc_harvesting *run, const char *iri)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(iri));

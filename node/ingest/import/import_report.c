@@ -7,7 +7,7 @@
 #include "store/rdf/graph/fault.h"
 
 enum {
-    TOLD_EACH = 8, /* entries that are named for each reason */
+    TOLD_EACH = 8, /* entries named per reason */
     REASONS_MAX = 64,
 };
 
@@ -59,7 +59,7 @@ static enum fc_exit print_json(struct fc_import_report *report)
     return fc_cli_print_json(report->cli, json);
 }
 
-/* Entries by reason, so that one that holds for a thousand is told once. */
+/* Groups entries by reason, so that an error shared by thousands is not printed for each. */
 static void print_faults(const struct fc_faults *faults, const char *full)
 {
     struct {
@@ -107,7 +107,7 @@ static void print_pages(const struct fc_import_report *report)
                   report->name, which, entries, next);
 }
 
-/* The next import of the first would take the second for what is gone from it. */
+/* Warns that the next import of the first catalogue would delete the entries of the second. */
 static void print_beside(const struct fc_import_report *report)
 {
     if (report->counts.beside)

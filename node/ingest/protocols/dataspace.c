@@ -1,13 +1,13 @@
-/* Connectors of the Dataspace Protocol (EDC, Tractus-X and others), asked as a consumer asks them.
+/* Harvester for Dataspace Protocol connectors (EDC, Tractus-X and others), acting as a consumer.
  *
- * The first page is their version document, so that a connector may change its version at any time.
- * It leads to a catalogue request, in the newest version that both sides know. What comes after it
- * is named by a Link header; where there is none and the page is full, as EDC's are with 50
- * datasets, the next ones are asked for by offset and limit: a guess, as a connector may not know
- * those. A catalogue within that says no more than where it is leads to that one.
+ * The first page is the connector's version document, so it may change versions at any time. Next
+ * comes a catalogue request in the newest version that both sides support. Further pages come from
+ * the Link header. If there is none and the page is full (50 datasets for EDC), they are requested
+ * by offset and limit, which is a guess because a connector may not support those. A nested
+ * catalogue that has only an endpoint is followed.
  *
- * A request's page has in its fragment which version it is in, how many datasets come before it,
- * the hash of the last of them, and how many catalogues it is within. */
+ * The URL fragment of a request's page holds the protocol version, the number of preceding
+ * datasets, the hash of the last of them, and the nesting depth. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,16 +21,16 @@
 
 enum {
     PAGE = 50,
-    DEPTH_MAX = 3,      /* of catalogues within one another that are elsewhere */
-    ELSEWHERE_MAX = 50, /* of one page that are asked: nobody sends this node round the world */
+    DEPTH_MAX = 3,      /* nesting of remote sub-catalogues */
+    ELSEWHERE_MAX = 50, /* remote sub-catalogues followed per page, to limit fan-out */
     MARK_DIGITS = 16,
 };
 static const char *const places[] = {".well-known/dspace-version", NULL};
 static const char well_known[] = "/.well-known/dspace-version";
 
-/* The newest first. */
+/* Supported versions, newest first. */
 static const struct version {
-    const char *name, *context, *prefix; /* of its words */
+    const char *name, *context, *prefix; /* prefix: of its terms */
 } versions[] = {
     {"2025-1", "[\"https://w3id.org/dspace/2025/1/context.jsonld\"]", ""},
     {"2024-1", "\"https://w3id.org/dspace/2024/1/context.json\"", "dspace:"},
@@ -43,9 +43,9 @@ enum { VERSIONS = sizeof versions / sizeof versions[0] };
 struct place {
     const struct version *version; /* NULL: the page is a version document */
     uint64_t offset;
-    char last[MARK_DIGITS + 1]; /* of the datasets before it */
+    char last[MARK_DIGITS + 1]; /* hash of the last preceding dataset */
     unsigned depth;
-    size_t address; /* how many bytes the page's address has without all this */
+    size_t address; /* length of the page's URL without the fragment */
 };
 
 static struct place place_of(const char *url)
@@ -108,8 +108,8 @@ static enum fc_source_lack without(const char *url)
 
 /* -- versions ---------------------------------------------------------------------------------- */
 
-/* A list in all releases; older ones put a prefix before each word, and a list of one may be its
- * only item. */
+/* All releases use a list, but older ones prefix each term, and a single item may appear without
+ * the array. */
 static const struct fc_json_value *versions_in(const struct fc_json_value *answer)
 {
     return fc_json_kind(answer) == FC_JSON_OBJECT ? fc_statement_get(answer, "protocolVersions")
@@ -131,7 +131,7 @@ static bool is(const struct fc_source_page *page)
     return is;
 }
 
-/* "v0.8" and "2024-01" as well. */
+/* Also matches "v0.8" and "2024-01". */
 static bool is_version(const char *name, const char *known)
 {
     size_t year = strcspn(known, "-");
@@ -154,8 +154,8 @@ static const struct version *choose(const struct fc_json_value *list, const char
     return NULL;
 }
 
-/* Where a version's requests go. A path is from where the version document is (EDC), unless it
- * begins like that place, as a path from the host's root does. */
+/* The base URL for a version's requests. A path is relative to the version document's location
+ * (EDC), unless it starts with that location's path and so is relative to the host's root. */
 static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_BYTES])
 {
     const char *mark = strstr(from, well_known), *host = strstr(from, "://");
@@ -204,7 +204,7 @@ static enum fc_err check_versions(const struct fc_source_page *page, char *fault
     return err;
 }
 
-/* -- what comes next --------------------------------------------------------------------------- */
+/* -- following pages --------------------------------------------------------------------------- */
 
 static void mark(const struct fc_json_value *dataset, char out[MARK_DIGITS + 1])
 {
@@ -213,7 +213,7 @@ static void mark(const struct fc_json_value *dataset, char out[MARK_DIGITS + 1])
     fc_hex(hash.b, MARK_DIGITS / 2, out);
 }
 
-/* Connectors behind a proxy name their own machine: the query is what counts. */
+/* Connectors behind a proxy link to their internal host, so only the query is used. */
 static void lead_by_link(const struct fc_source_page *page, const struct place *place,
                          const struct fc_source_leads *leads)
 {
@@ -229,7 +229,7 @@ static void lead_by_link(const struct fc_source_page *page, const struct place *
     lead_to(leads, address, (size_t)size, &next);
 }
 
-/* A page that ends where one may end, unless it is the one before it once more. */
+/* Requests the next page if this one looks full and does not repeat the previous one. */
 static void lead_by_offset(const struct fc_source_page *page, const struct fc_json_value *answer,
                            const struct place *place, const struct fc_source_leads *leads)
 {
@@ -245,7 +245,7 @@ static void lead_by_offset(const struct fc_source_page *page, const struct fc_js
         lead_to(leads, page->url, place->address, &next);
 }
 
-/* Where a catalogue within says it is, which says nothing else. */
+/* The endpoint of a nested catalogue that has no content of its own. */
 static const char *elsewhere(const struct fc_json_value *catalogue)
 {
     const struct fc_json_value *service =
@@ -259,8 +259,8 @@ static const char *elsewhere(const struct fc_json_value *catalogue)
     return endpoint ? endpoint : fc_offered_endpoint(service);
 }
 
-/* Leads to the sub-catalogues at other connectors, unless `leads` is NULL. Returns how many of them
- * are beyond the limits. */
+/* Adds links to the sub-catalogues at other connectors, unless `leads` is NULL. Returns how many of
+ * them are beyond the limits. */
 static size_t lead_inside(const struct fc_source_page *page, const struct fc_json_value *answer,
                           const struct place *place, const struct fc_source_leads *leads)
 {
@@ -322,7 +322,7 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     fc_json_free(answer);
 }
 
-/* -- the kind ---------------------------------------------------------------------------------- */
+/* -- the harvester ----------------------------------------------------------------------------- */
 
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              char *fault, size_t fault_bytes)

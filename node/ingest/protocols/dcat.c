@@ -1,4 +1,4 @@
-/* Catalogues in DCAT, in any syntax, with their pages: what portals offer. */
+/* Harvester for DCAT catalogues in any syntax, including paged ones, as portals serve them. */
 #include <stdio.h>
 #include <string.h>
 
@@ -6,13 +6,13 @@
 #include "node/ingest/crawl/media.h"
 #include "node/ingest/protocols/harvesters.h"
 
-/* From the front page of a portal. */
+/* Conventional paths, relative to a portal's front page. */
 static const char *const places[] = {"catalog.ttl", /* CKAN, udata */
                                      "catalog.rdf",
                                      "catalog.jsonld",
                                      "api/feed/dcat-ap/3.0.0.json", /* ArcGIS Hub */
                                      "api/feed/dcat-ap/2.1.1.json",
-                                     "dcat/catalog.ttl", /* this program */
+                                     "dcat/catalog.ttl", /* fedcat */
                                      NULL};
 
 static bool is(const struct fc_source_page *page)

@@ -1,14 +1,14 @@
-/* Services of credentials events, as the clearing houses of Gaia-X have them (node/http/interop's
- * ces_event.h), as sources.
+/* Harvester for credentials event services, such as those of Gaia-X clearing houses
+ * (node/formats/events/ces_event.h).
  *
- * Such a service lists what was announced to it, the oldest first. A page has as many events as it
- * likes; those behind it are asked for by the id of its last one, until none come. An event of v2
- * has the credential, one of v1 says where credentials are and what they hash to: each is a page.
+ * The service lists events oldest first, in pages of any size. Each following page is requested by
+ * the id of the last event, until one is empty. A v2 event contains the credential; a v1 event has
+ * the URLs and hashes of credentials, each of which is crawled as a page.
  *
- * Nobody announces that a credential was withdrawn. It is when the service lists it no longer,
- * which is a year later at most, or when there is nothing any more where an event points. So all of
- * the list is read each time; what it points at is asked for only if it changed, and while it
- * cannot be had it is as it was. */
+ * There is no event for withdrawal. A credential counts as withdrawn when the service no longer
+ * lists it, after a year at most, or when its URL is gone. So the whole list is read each time.
+ * Referenced credentials are downloaded only if they changed, and are kept while temporarily
+ * unavailable. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,12 +19,12 @@
 #include "store/base/percent.h"
 #include "store/document/text.h"
 
-enum { PAGE = 200 }; /* events that are asked for at once */
+enum { PAGE = 200 }; /* events per request */
 static const char path[] = "credentials-events";
 static const char *const places[] = {"v2/credentials-events", "credentials-events", NULL};
 
-/* What an event says of the bytes behind an address, at its end: #sha256:<64 digits>, of their
- * canonical form #jcs:<64 digits>. It is not sent. */
+/* URL fragments, which are not sent, carry the hash from the event: #sha256:<64 digits> for the raw
+ * bytes, #jcs:<64 digits> for their canonical form. */
 static const char *const marks[] = {"#sha256:", "#jcs:"};
 enum { DIGITS = 64 };
 
@@ -67,7 +67,7 @@ static bool is(const struct fc_source_page *page)
     return is;
 }
 
-/* The same list behind an event; what else the address asks for stays. */
+/* Links to the list after an event, keeping the URL's other parameters. */
 static void lead_behind(const char *url, const char *last, const struct fc_source_leads *leads)
 {
     static const char *const own[] = {"page=", "size=", "lastReceivedID="};
@@ -131,7 +131,7 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
 
 static enum fc_err ask(const char *url, struct fc_buf *body)
 {
-    (void)url, (void)body; /* all of it is got */
+    (void)url, (void)body; /* every request is a GET */
     return FC_OK;
 }
 
@@ -182,8 +182,8 @@ static enum fc_err read_events(struct fc_catalogue *catalogue, const struct fc_s
     return err;
 }
 
-/* A credential behind an address. One that was announced anew has another hash by now: of all that
- * events said of it, one is true. */
+/* Reads a referenced credential. If it was announced again, its hash has changed, so matching any
+ * one of the announced hashes is enough. */
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              char *fault, size_t fault_bytes)
 {

@@ -4,7 +4,7 @@
 
 #include "node/ingest/protocols/ldes_source.h"
 
-/* What is more special comes first: pages of every kind may speak of DCAT. */
+/* More specific harvesters come first, since pages of every kind may mention DCAT. */
 const struct fc_harvester *const fc_harvesters[] = {&fc_dataspace_harvester, &fc_events_harvester,
                                                     &fc_oai_harvester,       &fc_ldes_kind,
                                                     &fc_dcat_harvester,      NULL};

@@ -1,14 +1,15 @@
-/* The kinds of sources there are (node/state/sources/harvester.h). */
+/* Registry of harvesters (node/state/sources/harvester.h). */
 #ifndef FC_NODE_INGEST_PROTOCOLS_HARVESTERS_H
 #define FC_NODE_INGEST_PROTOCOLS_HARVESTERS_H
 
 #include "node/state/sources/harvester.h"
 
-/* Ends with NULL. An answer is of the first kind that takes it for its own. */
+/* NULL-terminated. A response belongs to the first harvester that recognises it. */
 extern const struct fc_harvester *const fc_harvesters[];
-/* By its name; "": DCAT, as sources had no kinds once. NULL: this version has no such kind. */
+/* Looks up a harvester by name; "" means DCAT, for sources stored without a kind. NULL: this
+ * version has no such harvester. */
 const struct fc_harvester *fc_harvester(const char *name);
-/* The kind of an answer; NULL: it is no catalogue. */
+/* The harvester for a response; NULL if it is not a catalogue. */
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
 
 extern const struct fc_harvester fc_dcat_harvester;      /* node/ingest/protocols/dcat.c */

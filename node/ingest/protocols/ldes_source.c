@@ -7,14 +7,14 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/protocols/ldes_state.h"
 
-static const char *const places[] = {NULL}; /* a catalogue's address leads to all of it */
+static const char *const places[] = {NULL}; /* no conventional paths */
 
 static bool says(struct fc_span body, const char *text)
 {
     return memmem(body.data, body.len, text, strlen(text)) != NULL;
 }
 
-/* A name with the ending that goes with a media type, for servers whose addresses have none. */
+/* A name with the media type's file extension, for servers whose URLs have none. */
 static const char *name_of(const struct fc_source_page *page)
 {
     static const char *const names[][2] = {
@@ -52,7 +52,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     return err;
 }
 
-/* Down the tree; from the stream's own description, to where the tree begins. */
+/* Follows links down the tree, or from the stream's description to the tree's root. */
 static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads)
 {

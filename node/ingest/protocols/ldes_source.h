@@ -1,4 +1,4 @@
-/* Event streams as sources (node/state/sources/harvester.h). */
+/* Harvester for Linked Data Event Streams (node/state/sources/harvester.h). */
 #ifndef FC_NODE_INGEST_PROTOCOLS_LDES_SOURCE_H
 #define FC_NODE_INGEST_PROTOCOLS_LDES_SOURCE_H
 

@@ -1,14 +1,14 @@
-/* What a Linked Data Event Stream comes to: its members are changes, or versions, of things; this
- * tells what those things are now. DCAT-AP Feeds, and any other stream that says which thing a
- * member is about and when it is from. */
+/* Materialisation of a Linked Data Event Stream: computes the current state of each resource from
+ * the members, which are changes or versions. Supports DCAT-AP Feeds and any other stream that
+ * gives each member's resource and time. */
 #ifndef FC_NODE_INGEST_PROTOCOLS_LDES_STATE_H
 #define FC_NODE_INGEST_PROTOCOLS_LDES_STATE_H
 
 #include "store/rdf/graph/rdf.h"
 
-/* Reads the statements of all pages and makes a graph without names: of each thing what its newest
- * member says, under the thing's own IRI, and nothing of what was deleted. Where members name no
- * thing, each is one. `stream` is sorted by it. FC_E_NOMEM, FC_E_BOUND. */
+/* Builds a default graph from the statements of all pages: each resource gets the statements of its
+ * newest member under its own IRI, and deleted resources are omitted. A member that names no
+ * resource is one itself. Sorts `stream`. FC_E_NOMEM, FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_ldes_state(struct fc_rdf *stream, struct fc_rdf **state);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-/* With a number that has as many digits each time: a graph is sorted by texts. */
+/* Followed by a fixed-width number, because graphs are sorted as strings. */
 static const char came[] = "urn:fedcat:came:";
 
 enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, struct fc_span bytes)

@@ -7,8 +7,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/xml_events.h"
 
-/* Only of a repository that has RDF is a record's root one of RDF's; namespaces that nobody needs
- * are declared everywhere. */
+/* Checks the root element, because unused RDF namespace declarations are common. */
 static bool is_rdf(struct fc_span metadata)
 {
     static const char rdf[] = FC_RDF_NS;
@@ -28,7 +27,7 @@ static enum fc_err tell(struct fc_catalogue *catalogue, const char *key, const c
 
 /* -- RDF --------------------------------------------------------------------------------------- */
 
-/* Read by itself first: one that cannot be read would spoil the others' graph. */
+/* Parses the record separately first, so that an invalid one cannot corrupt the shared graph. */
 static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, struct fc_span metadata)
 {
     struct fc_catalogue alone = {.contexts = catalogue->contexts};
@@ -43,7 +42,7 @@ static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, stru
 
 /* -- Dublin Core ------------------------------------------------------------------------------- */
 
-enum form { TEXT, LINK, AGENT }; /* an address becomes a reference; someone who has a name */
+enum form { TEXT, LINK, AGENT }; /* LINK: a URL becomes a reference; AGENT: a name */
 static const struct element {
     const char *word, *property;
     enum form form;
@@ -60,7 +59,7 @@ static const struct element {
 struct reading {
     struct fc_rdf *rdf;
     fc_rdf_id node;
-    const struct element *element; /* at hand; NULL: none */
+    const struct element *element; /* current element, or NULL */
     char language[40];
     struct fc_buf text;
     bool dataset, landed;
@@ -108,7 +107,7 @@ static enum fc_err say_element(struct reading *r)
         text.len--;
     if (text.len == 0)
         return FC_OK;
-    r->text.data[(size_t)(text.data - r->text.data) + text.len] = 0; /* there is room behind it */
+    r->text.data[(size_t)(text.data - r->text.data) + text.len] = 0; /* space is reserved */
     const char *words = (const char *)text.data;
     bool address = is_address(words);
     struct fc_rdf_term value = {.kind = FC_RDF_LITERAL, .text = text};
@@ -192,7 +191,7 @@ enum fc_err fc_oai_record_add(struct fc_catalogue *catalogue, const char *key,
         err = fc_rdf_intern_iri(catalogue->rdf, key, &id);
     if (err != FC_OK)
         return err;
-    key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data; /* for as long as odd values */
+    key = (const char *)fc_rdf_term(catalogue->rdf, id).text.data; /* outlives diagnostics */
     catalogue->odds.file = key;
     return is_rdf(metadata) ? add_rdf(catalogue, key, metadata)
                             : add_dublin_core(catalogue, key, metadata);

@@ -6,9 +6,9 @@
 
 #include "store/base/list.h"
 
-struct declaration { /* of a namespace, by an element around the one at hand */
+struct declaration { /* a namespace declared by an enclosing element */
     unsigned depth;
-    char *text; /* xmlns:dc="..." with a blank before it */
+    char *text; /* xmlns:dc="..." with a leading space */
     size_t name_len;
 };
 struct reading {
@@ -16,13 +16,13 @@ struct reading {
     unsigned depth;
     struct declaration *declared;
     size_t declared_count, declared_cap;
-    struct fc_buf text; /* of the element at hand */
-    /* The record at hand. */
+    struct fc_buf text; /* of the current element */
+    /* The current record. */
     bool header, metadata, deleted;
     char id[1024];
     struct fc_buf document;
-    unsigned document_depth;      /* of its root, while that is open; 0: it is not */
-    const uint8_t *document_rest; /* behind the root's start */
+    unsigned document_depth;      /* depth of its root while that is open, else 0 */
+    const uint8_t *document_rest; /* just after the root's start tag */
 };
 
 static const char *local(const char *name)
@@ -72,7 +72,7 @@ static void leave(struct reading *r)
         free(r->declared[--r->declared_count].text);
 }
 
-/* Whether a namespace has this name further in. */
+/* Whether an inner declaration shadows this one. */
 static bool is_hidden(const struct reading *r, size_t index, const char **attributes)
 {
     const struct declaration *one = &r->declared[index];
@@ -87,7 +87,7 @@ static bool is_hidden(const struct reading *r, size_t index, const char **attrib
     return false;
 }
 
-/* Its root, with the namespaces that were declared around it. */
+/* Writes the root element with the namespace declarations that it inherits. */
 static enum fc_err begin_document(struct reading *r, const char **attributes, struct fc_span tag)
 {
     size_t end = tag.len > 0 ? tag.len - 1 : 0;
@@ -148,7 +148,7 @@ static unsigned rank(const char *format)
                                            : 0;
 }
 
-/* What an element says that has no others in it. */
+/* Stores the text of a leaf element. */
 static void take_text(struct reading *r, const char *word)
 {
     struct fc_oai_response *answer = r->answer;

@@ -14,7 +14,7 @@
 static const char uid[] = FC_ODRL "uid"; /* node/formats/dsp/upstream.h */
 static const char participant_id[] = "https://w3id.org/dspace/2025/1/participantId";
 
-/* A catalogue, within others. */
+/* A catalogue and its enclosing catalogues. */
 struct part {
     const struct part *outer;
     const struct fc_json_value *node, *participant;
@@ -22,8 +22,8 @@ struct part {
 };
 struct reading {
     struct fc_catalogue *catalogue;
-    const struct part *part; /* at hand */
-    struct fc_buf datasets;  /* JSON, with commas between */
+    const struct part *part; /* current catalogue */
+    struct fc_buf datasets;  /* comma-separated JSON */
     enum fc_err err;
 };
 
@@ -48,7 +48,7 @@ const char *fc_offered_endpoint(const struct fc_json_value *service)
 
 /* -- values ------------------------------------------------------------------------------------ */
 
-/* Offers and services say their ids; the names of other things stay theirs. */
+/* Offers and services store their ids as odrl:uid; other nodes keep their own. */
 enum role { THING, TERM, OFFER, SERVICE };
 
 static enum role role_of(const char *property)
@@ -68,7 +68,7 @@ static enum role role_of(const char *property)
 static void put_value(struct reading *r, struct fc_json *json, const char *key,
                       const struct fc_json_value *value, enum role role);
 
-/* As it is. */
+/* Copies a literal unchanged. */
 static void put_literal(struct reading *r, struct fc_json *json, const char *key,
                         const struct fc_json_value *value)
 {
@@ -78,7 +78,7 @@ static void put_literal(struct reading *r, struct fc_json *json, const char *key
     fc_buf_finish(&text);
 }
 
-/* EDC wrote an endpoint's address under names that nobody else has, until 2025. */
+/* Non-standard names that EDC used for the endpoint URL until 2025. */
 static const char misprints[][40] = {FC_DCAT "endpointUrl", FC_DCT "endpointUrl"};
 
 static bool is_misprint(const char *property)
@@ -100,13 +100,13 @@ static void put_members(struct reading *r, struct fc_json *json, const struct fc
         fc_json_text(json, FC_DCAT "endpointURL", endpoint);
 }
 
-/* A service without an id of its own that lasts: connectors make one up for each answer. */
+/* Drops a service id that is not stable: connectors generate one for each response. */
 static const char *lasting(const char *id, enum role role)
 {
     return role == SERVICE && id && !fc_dsp_upstream_is_key(id) ? NULL : id;
 }
 
-/* Each node in a text of its own, however deep. */
+/* Each node gets a separate writer, so that the depth is not limited. */
 static void put_node(struct reading *r, struct fc_json *json, const char *key,
                      const struct fc_json_value *node, enum role role)
 {
@@ -125,7 +125,7 @@ static void put_node(struct reading *r, struct fc_json *json, const char *key,
     fc_json_destroy(own);
 }
 
-/* What the catalogues around say of a service; NULL: no more than its id. */
+/* A service's description in the enclosing catalogues; NULL if only its id is known. */
 static const struct fc_json_value *find_service(const struct reading *r, const char *id)
 {
     for (const struct part *part = r->part; part; part = part->outer) {
@@ -140,7 +140,7 @@ static const struct fc_json_value *find_service(const struct reading *r, const c
     return NULL;
 }
 
-/* A term that means something between two connectors alone is a text here. */
+/* A term that has meaning only between two connectors becomes a string. */
 static void put_reference(struct reading *r, struct fc_json *json, const char *key, const char *id,
                           enum role role)
 {
@@ -180,7 +180,7 @@ static void put_value(struct reading *r, struct fc_json *json, const char *key,
         fc_json_object(json, key);
         put_value(r, json, "@list", list, THING);
         fc_json_end(json);
-    } else if (type) { /* an action, as old releases write it */
+    } else if (type) { /* an action, in the form of old releases */
         put_reference(r, json, key, strcmp(type, "USE") == 0 ? FC_ODRL "use" : type, role);
     } else if (text && role == SERVICE) { /* its id, in the newest form */
         put_reference(r, json, key, text, role);
@@ -195,7 +195,7 @@ static void put_value(struct reading *r, struct fc_json *json, const char *key,
 
 /* -- datasets ---------------------------------------------------------------------------------- */
 
-/* Pages may overlap, and nodes without a name would be there twice. */
+/* Pages may overlap, which would duplicate blank nodes. */
 static bool is_new(struct reading *r, struct fc_span key)
 {
     struct fc_rdf *rdf = r->catalogue->rdf;
@@ -262,7 +262,7 @@ size_t fc_offered_connector(const char *address)
     return version ? (size_t)(slash - address) : len;
 }
 
-/* One within another has a connector of its own where it says so. */
+/* A nested catalogue may specify its own connector. */
 static struct fc_span connector_of(const struct fc_json_value *node, const struct part *outer)
 {
     const char *address =
@@ -297,7 +297,7 @@ static void read_catalogue(struct reading *r, const struct part *part)
     read_inner(r, part, FC_DCAT "catalog");
 }
 
-/* -- the answer -------------------------------------------------------------------------------- */
+/* -- the response ------------------------------------------------------------------------------ */
 
 static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 {
@@ -317,7 +317,7 @@ static enum fc_err tell(void *ctx, const struct fc_ld_odd *odd)
     return FC_OK;
 }
 
-/* With every word in full. */
+/* Expands the response as JSON-LD. */
 static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
                           struct fc_json_value **value, char *fault, size_t fault_bytes)
 {

@@ -32,12 +32,12 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
     return err;
 }
 
-/* -- into a feed ------------------------------------------------------------------------------- */
+/* -- publishing -------------------------------------------------------------------------------- */
 
 struct running {
     const struct fc_harvest *harvest;
     struct fc_harvest_counts *counts;
-    struct fc_harvest_keys given; /* that the source has now */
+    struct fc_harvest_keys given; /* the source's current keys */
     struct fc_batch *batch;
     struct fc_harvest_names gone;
     uint64_t done;
@@ -64,14 +64,14 @@ static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
     return fc_harvest_names_add(&run->gone, entry->entry.key);
 }
 
-/* It was counted when it was handed to the batch, and did not go in. */
+/* The document was counted when it entered the batch, but was not published. */
 static void tell(void *ctx, const char *key, const char *text)
 {
     struct running *run = ctx;
     const struct fc_publisher *publisher = run->harvest->publisher;
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
     struct fc_buf held = {0};
-    run->harvest->fault(run->harvest->ctx, key, text); /* before the client says something else */
+    run->harvest->fault(run->harvest->ctx, key, text); /* before the client reuses `text` */
     run->counts->failed++;
     bool known = fc_client_content(publisher->client, &publisher->participant, &key_hash, &held) !=
                  FC_E_MISSING;
@@ -117,7 +117,7 @@ static enum fc_err put_all(struct running *run, const struct fc_rdf *rdf)
     return err;
 }
 
-/* What was not deleted is still this source's. */
+/* Entries that were not deleted still belong to this source. */
 static enum fc_err note_kept(struct running *run, bool keep)
 {
     const struct fc_harvest *harvest = run->harvest;

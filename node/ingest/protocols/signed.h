@@ -1,6 +1,5 @@
-/* Documents that a source has whole, credentials above all. They are signed, so it is their bytes
- * that are published, not what they say. A catalogue has them as node/ingest/protocols/newest.h
- * says, by their keys. */
+/* Harvesting of signed documents, mainly credentials, which are published byte for byte rather than
+ * as statements. A catalogue stores them by key as described in node/ingest/protocols/newest.h. */
 #ifndef FC_NODE_INGEST_PROTOCOLS_SIGNED_H
 #define FC_NODE_INGEST_PROTOCOLS_SIGNED_H
 
@@ -8,11 +7,11 @@
 #include "node/ingest/import/harvest.h"
 #include "node/ingest/protocols/newest.h"
 
-/* Adds one; under a key the last that was added counts. One that can be no entry is told among the
- * catalogue's odd values. `place`: where it is from. FC_E_BOUND, FC_E_NOMEM. */
+/* Adds a document; the last one added under a key wins. One that cannot be an entry is reported in
+ * the catalogue's diagnostics. `place`: where it came from. FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place,
                                       struct fc_span bytes);
-/* fc_harvest_run for these; `harvest` has what the source brought before. */
+/* The equivalent of fc_harvest_run for these documents; `harvest` has the source's earlier keys. */
 FC_MUST_USE enum fc_err fc_signed_run(const struct fc_harvest *harvest, const struct fc_rdf *rdf,
                                       struct fc_harvest_counts *counts);
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The number behind a place's last colon, which is cut off; 0: there is none. */
+/* Removes and returns the number after the last colon of a position; 0 if there is none. */
 static unsigned cut_number(char *place)
 {
     char *colon = strrchr(place, ':');

@@ -1,11 +1,11 @@
-/* Where in its file a document is at fault. */
+/* File position of an error in a document. */
 #ifndef FC_NODE_INGEST_PUBLISH_ERROR_POSITION_H
 #define FC_NODE_INGEST_PUBLISH_ERROR_POSITION_H
 
 #include "store/document/document.h"
 
-/* A document may begin within its file: `place` is "FILE", "FILE:LINE" or "FILE:LINE:COLUMN", and
- * so is what comes of it; free it. NULL: out of memory. */
+/* A document may start in the middle of its file. `place` and the result are "FILE", "FILE:LINE" or
+ * "FILE:LINE:COLUMN". Free the result. NULL: out of memory. */
 char *fc_error_position(const char *place, const struct fc_document_fault *fault);
 
 #endif

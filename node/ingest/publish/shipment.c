@@ -5,14 +5,14 @@
 
 enum {
     OPS_BYTES_DELTA = FC_OPS_BYTES_MAX * 9 / 10,
-    OP_OVERHEAD = 64, /* what an op takes beside its texts */
+    OP_OVERHEAD = 64, /* bytes per op beyond its strings */
 };
 
 struct fc_shipment {
     const struct fc_batch_config *config;
     const struct fc_shipment_faults *faults;
     struct fc_shipment_outcome *outcome;
-    /* Of the delta at hand, each with room for ops_max: */
+    /* Arrays for the current delta, each with capacity ops_max: */
     struct fc_spooled *items;
     struct fc_op *ops;
     struct fc_content *contents;
@@ -49,7 +49,7 @@ void fc_shipment_destroy(struct fc_shipment *shipment)
     free(shipment);
 }
 
-/* A fault of these documents, not of the node, the disk or the way there. */
+/* Whether the documents caused the error, rather than the node, the disk or the connection. */
 static bool is_theirs(enum fc_err err)
 {
     return err == FC_E_QUOTA || err == FC_E_BOUND || err == FC_E_FORMAT || err == FC_E_ARG;
@@ -88,7 +88,7 @@ static enum fc_err send_range(struct fc_shipment *shipment, uint32_t from, uint3
         return err;
     }
     if (count == 1 || *full) {
-        /* One more entry than the quota allows: the rest need not be tried one by one. */
+        /* Once the quota is full, the remaining entries need not be tried one by one. */
         *full = *full || err == FC_E_QUOTA;
         shipment->outcome->settled += count;
         counts->failed += count;
@@ -108,7 +108,7 @@ static int compare_numbers(const void *a, const void *b)
     return left->number < right->number ? -1 : left->number > right->number;
 }
 
-/* The next delta: entries that lie side by side, told of in the order of the input. */
+/* Fills the next delta with adjacent entries, which are reported in input order. */
 static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
 {
     struct fc_spooled *item = shipment->items;

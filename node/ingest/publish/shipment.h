@@ -1,5 +1,5 @@
-/* The documents of a spool on their way into a feed, delta by delta. What cannot go together goes
- * apart: a bad one stays behind alone. */
+/* Publication of spooled documents, one delta at a time. A rejected delta is split, so that only
+ * the invalid documents fail. */
 #ifndef FC_NODE_INGEST_PUBLISH_SHIPMENT_H
 #define FC_NODE_INGEST_PUBLISH_SHIPMENT_H
 
@@ -12,16 +12,16 @@ FC_MUST_USE enum fc_err fc_shipment_create(const struct fc_batch_config *config,
                                            struct fc_shipment **shipment);
 void fc_shipment_destroy(struct fc_shipment *shipment); /* NULL is fine */
 
-/* Who is told of the documents that did not go through. */
+/* Callback for the documents that failed. */
 struct fc_shipment_faults {
     void *ctx;
     void (*tell)(void *ctx, const char *place, const char *text);
 };
 struct fc_shipment_outcome {
-    struct fc_batch_counts counts; /* of entries: a delta may hold more than was given */
-    uint64_t settled;              /* documents of which it is known */
+    struct fc_batch_counts counts; /* entries; a delta may hold more than was given */
+    uint64_t settled;              /* documents whose outcome is known */
 };
-/* Sends all of a spool that was put in order. An error that is not the documents' ends it, and is
+/* Sends all documents of a sorted spool. An error that the documents did not cause stops it and is
  * returned. */
 FC_MUST_USE enum fc_err fc_shipment_send(struct fc_shipment *shipment, struct fc_spool *spool,
                                          const struct fc_shipment_faults *faults,

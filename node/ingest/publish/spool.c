@@ -7,12 +7,12 @@
 #include "store/base/list.h"
 #include "store/os/spill.h"
 
-/* The first blocks are memory, and small; what is more may rest in files (store/os/spill.h). */
+/* The first blocks are small and in memory; later ones may be file-backed (store/os/spill.h). */
 enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 8, BLOCK_BYTES_LARGE = 2 * FC_SPILL_BYTES };
 
-/* Where a document lies: a `struct head`, its three texts, its bytes. */
+/* Locates a document: a `struct head`, its three strings, then its bytes. */
 struct row {
-    uint64_t order; /* how its key's hash begins */
+    uint64_t order; /* prefix of its key's hash */
     uint32_t block, at;
 };
 struct head {
@@ -26,10 +26,10 @@ struct block {
     size_t len, cap;
 };
 struct fc_spool {
-    struct block *blocks; /* kept while the spool is */
+    struct block *blocks; /* kept for the spool's lifetime */
     size_t block_count, block_cap;
-    size_t filling; /* which of them */
-    size_t bytes;   /* in all */
+    size_t filling; /* index of the current block */
+    size_t bytes;   /* total */
     struct row *rows;
     size_t count, cap, next;
 };
@@ -53,7 +53,8 @@ void fc_spool_destroy(struct fc_spool *spool)
     free(spool);
 }
 
-/* A block with so much room; NULL: no memory. One document may be larger than others are. */
+/* Finds a block with `len` free bytes; NULL: out of memory. A document may exceed the usual block
+ * size. */
 static struct block *find_room(struct fc_spool *spool, size_t len)
 {
     while (spool->filling < spool->block_count &&

@@ -1,6 +1,5 @@
-/* Documents that wait to be published, as many as a window has room for, given back in the order of
- * their entries: a store that takes them so writes each of its pages once and not for every delta.
- */
+/* Spool: buffers a window of documents for publication and returns them in the store's key order,
+ * so that the store writes each page once instead of once per delta. */
 #ifndef FC_NODE_INGEST_PUBLISH_SPOOL_H
 #define FC_NODE_INGEST_PUBLISH_SPOOL_H
 
@@ -9,7 +8,7 @@
 struct fc_spool;
 
 struct fc_spooled {
-    uint64_t number; /* the how-manieth it was */
+    uint64_t number; /* its position in the input */
     struct fc_hash key_hash;
     const char *place, *key, *media_type;
     struct fc_span bytes;
@@ -17,12 +16,12 @@ struct fc_spooled {
 
 FC_MUST_USE enum fc_err fc_spool_create(struct fc_spool **spool);
 void fc_spool_destroy(struct fc_spool *spool); /* NULL is fine */
-/* Copies all of it. The number is the caller's. */
+/* Copies the document. The caller assigns its number. */
 FC_MUST_USE enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document);
-size_t fc_spool_bytes(const struct fc_spool *spool); /* of all that was added since it was empty */
-/* From here on the documents are read; none is added until it is cleared. */
+size_t fc_spool_bytes(const struct fc_spool *spool); /* total added since it was cleared */
+/* Switches to reading; nothing may be added until the spool is cleared. */
 void fc_spool_sort(struct fc_spool *spool);
-/* The next one, without taking it. False: there is none. Valid until it is cleared. */
+/* Peeks at the next document, which is valid until the spool is cleared. False: there is none. */
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out);
 void fc_spool_take(struct fc_spool *spool);
 void fc_spool_clear(struct fc_spool *spool);
