@@ -6,8 +6,8 @@
 #include "store/os/file.h"
 #include "store/rdf/contexts/published.h"
 
-/* The part of an address that names a file: without its scheme, a fragment and a slash at its end.
- * Empty when it is no address, or would lead out of the folder. */
+/* The part of a URL that names a file: without scheme, fragment and trailing slash. Empty if it is
+ * not a URL or would escape the folder. */
 static struct fc_span path_of(struct fc_span address)
 {
     static const char *const schemes[] = {"https://", "http://"};

@@ -1,5 +1,5 @@
-/* Rows of published.table become JSON again. write-tables says what a row is; what it writes is
- * right, so nothing is checked here. */
+/* Converts rows of published.table back to JSON. write-tables defines the row format; its output is
+ * trusted and not validated here. */
 #include "store/rdf/contexts/published.h"
 
 #include <stdlib.h>
@@ -16,7 +16,7 @@ __asm__(".pushsection .rodata\n"
 extern const uint8_t fc_contexts_first[], fc_contexts_last[];
 
 struct rows {
-    struct fc_span left; /* of the table, from the row at hand on */
+    struct fc_span left; /* the rest of the table, from the current row */
     struct fc_buf *out;
 };
 
@@ -69,7 +69,7 @@ static void put_text(struct fc_buf *out, struct fc_span text)
     put(out, "\"");
 }
 
-/* A value in which * stands for the name; numbers, null and truths are written as they are. */
+/* A value in which * is replaced by the name; numbers, null and booleans are written unquoted. */
 static void put_value(struct fc_buf *out, struct fc_span value, struct fc_span name)
 {
     bool star = value.len > 0 && value.data[value.len - 1] == '*';
@@ -149,7 +149,7 @@ static void put_term(struct rows *rows, size_t depth)
     put(rows->out, "}");
 }
 
-/* The rows of one depth and what is below them. */
+/* The rows at one depth, with their children. */
 static void put_rows(struct rows *rows, size_t depth)
 {
     for (bool first = true; depth_of(line_of(rows->left)) == depth; first = false) {
@@ -160,7 +160,7 @@ static void put_rows(struct rows *rows, size_t depth)
     }
 }
 
-/* Whether there are several contexts, with commas between. */
+/* Whether this is a comma-separated list of contexts. */
 static bool is_list(struct fc_span table)
 {
     for (; depth_of(line_of(table)) > 0; step(&table))
@@ -187,7 +187,7 @@ static void put_contexts(struct rows *rows)
 
 /* -- the table --------------------------------------------------------------------------------- */
 
-/* Whether a text is as a pattern has it, in which a star stands for anything. */
+/* Glob match: a star in the pattern matches anything. */
 static bool fits(struct fc_span pattern, struct fc_span text)
 {
     const uint8_t *star = memchr(pattern.data, '*', pattern.len);

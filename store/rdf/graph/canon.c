@@ -21,9 +21,9 @@ static void name(struct fc_canon_state *c, uint32_t at)
         c->nodes[at].label = c->labels++;
 }
 
-struct way { /* from one of the nodes that are alike */
+struct way { /* starting from one of the indistinguishable nodes */
     struct fc_canon_digest hash;
-    size_t first; /* where the nodes begin that it comes by */
+    size_t first; /* offset of the nodes that it visits */
     uint32_t count;
 };
 
@@ -34,8 +34,8 @@ static int by_way(const void *a, const void *b)
     return order ? order : (x->first > y->first) - (x->first < y->first);
 }
 
-/* After the first walk of a class: each other node of the class that it reached will walk over the
- * same nodes. Whether that alone takes more steps than are left. */
+/* After the first walk of a class, every other node of the class that it reached will walk the same
+ * nodes. Returns whether that alone exceeds the remaining steps. */
 static bool is_hopeless(const struct fc_canon_state *c)
 {
     uint64_t steps = 0, walks = 0;
@@ -88,7 +88,7 @@ static int by_said(const void *a, const void *b, void *ctx)
     return order ? order : (x > y) - (x < y);
 }
 
-/* Where nodes end of which the same is said as of order[from]. */
+/* The end of the run of nodes with the same first-degree hash as order[from]. */
 static size_t class_end(const struct fc_canon_state *c, const uint32_t *order, size_t from,
                         size_t count)
 {

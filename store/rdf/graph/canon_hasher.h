@@ -6,9 +6,9 @@
 #include "store/base/bytes.h"
 
 struct fc_canon_hasher;
-struct fc_canon_hasher *fc_canon_hasher_create(bool sha384);  /* NULL without memory */
+struct fc_canon_hasher *fc_canon_hasher_create(bool sha384);  /* NULL: out of memory */
 void fc_canon_hasher_destroy(struct fc_canon_hasher *hasher); /* NULL is fine */
-/* Returns the length of the hash; 0 without memory. */
+/* Returns the length of the hash; 0: out of memory. */
 size_t fc_canon_hasher_run(struct fc_canon_hasher *hasher, struct fc_span bytes, uint8_t out[48]);
 
 #endif

@@ -1,20 +1,21 @@
-/* Blank nodes of which the same is said are told apart by the paths that lead on from them. */
+/* Hash N-Degree Quads: distinguishes blank nodes with equal first-degree hashes by the paths that
+ * lead from them. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/rdf/graph/canon_state.h"
 #include "store/rdf/graph/nquads.h"
 
-/* What costs about as much time as one step, so that the count of steps bounds the time. */
+/* Amounts of work that cost about one step, so that the step count limits the time. */
 enum { STEP_HASHED_BYTES = 128, STEP_RENAMED_NODES = 8 };
 
 enum { RELATED_SLOTS_MIN = 256, RELATED_SLOTS = 16384 }; /* powers of two */
 
-/* The same few related hashes are asked for again on every path, so they are cached. */
+/* Every path needs the same few related hashes, so they are cached. */
 struct fc_canon_related {
     struct related_key {
         fc_rdf_id property;
-        uint32_t number; /* of the node's label, or the first node that is like it */
+        uint32_t number; /* of the node's label, or the first node with the same hash */
         uint16_t position, naming;
     } key; /* position 0: the slot is empty */
     struct fc_canon_digest hash;
@@ -25,7 +26,7 @@ static void put(struct fc_buf *out, const char *text)
     fc_buf_append(out, text, strlen(text));
 }
 
-struct beside { /* a node that a statement of another leads to */
+struct beside { /* a blank node that shares a statement with another */
     struct fc_canon_digest hash;
     uint32_t node;
 };
@@ -37,7 +38,7 @@ static int by_hash(const void *a, const void *b)
     return order ? order : (x->node > y->node) - (x->node < y->node);
 }
 
-/* "_:" and what it is called so far; nothing when it has no name. */
+/* "_:" and its current label; nothing if it has none. */
 static bool put_name(const struct fc_canon_state *c, uint32_t at, struct fc_buf *out)
 {
     const struct fc_canon_node *node = &c->nodes[at];
@@ -116,14 +117,14 @@ static enum fc_err list_beside(struct fc_canon_state *c, uint32_t at, struct bes
     return c->failed ? FC_E_NOMEM : c->work > c->work_max ? FC_E_BOUND : FC_OK;
 }
 
-/* Whether a path is no longer worth going on with. */
+/* Whether a path can be pruned. */
 static bool is_worse(const struct fc_buf *path, const struct fc_buf *best)
 {
     return best->len > 0 && path->len >= best->len &&
            fc_span_cmp(fc_buf_span(path), fc_buf_span(best)) > 0;
 }
 
-/* One order in which to name nodes that are alike, and what comes behind them. */
+/* Tries one permutation of indistinguishable nodes, recursing into them. */
 static enum fc_err walk(struct fc_canon_state *c, const struct beside *list, size_t count,
                         struct fc_buf *path, const struct fc_buf *best)
 {
@@ -155,7 +156,7 @@ static void swap(struct beside *a, struct beside *b)
     *b = one;
 }
 
-/* The next order of nodes that are alike; false after the last. */
+/* The next permutation; false after the last. */
 static bool permute(struct beside *list, size_t count)
 {
     size_t at = count - 1, other = count - 1;
@@ -192,7 +193,7 @@ static bool are_twins(struct fc_canon_state *c, uint32_t parent, const struct be
     return true;
 }
 
-/* Whether the steps that are left are too few even to list every order of the sorted nodes. */
+/* Whether too few steps remain even to list every permutation of the sorted nodes. */
 static bool has_too_many_orders(const struct fc_canon_state *c, const struct beside *list,
                                 size_t count)
 {
@@ -205,8 +206,8 @@ static bool has_too_many_orders(const struct fc_canon_state *c, const struct bes
     return steps + (double)c->work > (double)c->work_max;
 }
 
-/* Names nodes beside one that are alike, in the order that gives the least path, which is appended.
- */
+/* Labels a node's indistinguishable neighbours in the order that gives the smallest path, and
+ * appends that path. */
 static enum fc_err name_alike(struct fc_canon_state *c, uint32_t parent, struct beside *list,
                               size_t count, struct fc_buf *data)
 {
@@ -247,7 +248,7 @@ static enum fc_err name_alike(struct fc_canon_state *c, uint32_t parent, struct 
     return err;
 }
 
-/* Hash N-Degree Quads (section 4.8.3): of all that a node leads to. */
+/* Hash N-Degree Quads (section 4.8.3): covers everything reachable from a node. */
 enum fc_err fc_canon_hash_around(struct fc_canon_state *c, uint32_t at, struct fc_canon_digest *out)
 {
     struct beside *list = NULL;

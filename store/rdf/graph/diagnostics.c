@@ -6,7 +6,7 @@
 
 #include "store/rdf/graph/fault.h"
 
-enum { TEXT_BYTES = 160 }; /* of a value that is told */
+enum { TEXT_BYTES = 160 }; /* of a reported value */
 
 static const struct {
     const char *name;
@@ -28,8 +28,8 @@ void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *odds)
     *odds = (struct fc_rdf_diagnostics){0};
 }
 
-/* For a person: white space that cannot be seen is written out, and what is long is cut between
- * characters. On the heap. */
+/* Formats a value for display: escapes invisible white space and truncates at a character boundary.
+ * The caller frees the result. */
 static char *shown(struct fc_span text)
 {
     struct fc_buf out = {0};

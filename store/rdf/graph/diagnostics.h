@@ -1,13 +1,12 @@
-/* What is odd in a text that is read all the same: single values that are not what they should be.
- * Equal ones are counted and of each kind the first few are kept, so that a thousand of them are
- * told in a few lines. */
+/* Parser diagnostics: non-fatal warnings about single malformed values. Identical warnings are
+ * counted and only the first few of each kind are kept, so that a thousand fit in a few lines. */
 #ifndef FC_STORE_RDF_GRAPH_DIAGNOSTICS_H
 #define FC_STORE_RDF_GRAPH_DIAGNOSTICS_H
 
 #include "store/json/json.h"
 
-/* What it is called in JSON; whether a value did not go in as it stands; what is said before the
- * text, behind it, and behind what there is instead of it. */
+/* Columns: the name in JSON; whether a value was changed or dropped; the message text before the
+ * value, after it, and after its replacement. */
 #define FC_RDF_DIAGNOSTIC_TABLE(X)                                                                 \
     X(IRI, "iri", true, "<", "> is not a valid IRI: read as <", ">")                               \
     X(RELATIVE, "relative", true, "<", "> is relative: use --base to specify the URL of the file", \
@@ -37,35 +36,35 @@ enum fc_rdf_diagnostic_kind {
 #undef FC_RDF_DIAGNOSTIC_ENUM
         FC_RDF_DIAGNOSTIC_KINDS
 };
-enum { FC_RDF_DIAGNOSTIC_KEPT = 8 }; /* different ones, of each kind */
+enum { FC_RDF_DIAGNOSTIC_KEPT = 8 }; /* distinct diagnostics of each kind */
 
 struct fc_rdf_diagnostic {
-    const char *file; /* borrowed; NULL */
-    unsigned line;    /* of the first; 0: not known */
-    char *text;       /* as it is written; cut when it is long */
-    char *instead;    /* what is read in its place, or what is wrong with it; "" */
+    const char *file; /* borrowed; may be NULL */
+    unsigned line;    /* of the first occurrence; 0: unknown */
+    char *text;       /* the value as written, truncated if long */
+    char *instead;    /* its replacement, or what is wrong with it; may be "" */
     uint64_t count;
 };
 struct fc_rdf_diagnostics { /* all zero is empty */
-    const char *file;       /* where what comes next is from; borrowed to the end */
+    const char *file;       /* the current file; borrowed until finish */
     struct fc_rdf_diagnostic kept[FC_RDF_DIAGNOSTIC_KINDS][FC_RDF_DIAGNOSTIC_KEPT];
-    uint64_t more[FC_RDF_DIAGNOSTIC_KINDS]; /* that are not kept */
-    unsigned lines_before;                  /* in pieces of the file that came before */
-    bool lines_alone; /* N-Triples and N-Quads: one that cannot be read costs that line */
+    uint64_t more[FC_RDF_DIAGNOSTIC_KINDS]; /* count of those not kept */
+    unsigned lines_before;                  /* lines in earlier chunks of the file */
+    bool lines_alone; /* N-Triples and N-Quads: an error skips only its line */
 };
 void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *odds);
-/* Counts one. When it is kept it is returned, for its line to be filled in; else NULL. */
+/* Counts a diagnostic. Returns it if it is kept, so that the caller can set its line; else NULL. */
 struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *odds,
                                                  enum fc_rdf_diagnostic_kind kind,
                                                  struct fc_span text, struct fc_span instead);
-/* How many values did not go in as they stand. */
+/* The number of values that were changed or dropped. */
 uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *odds);
-/* Whether there is anything to tell, be it a note. */
+/* Whether there is anything to report, including notes. */
 bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *odds);
-/* What is wrong and what was done about it. */
+/* Formats the problem and what was done about it. */
 void fc_rdf_diagnostic_say(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
                            struct fc_span instead, char *out, size_t size);
-/* A line each on standard error. `notes`: also what went in as it stands. */
+/* Prints one line each to standard error. `notes`: also for values that were kept unchanged. */
 void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *odds, bool notes);
 /* "values": a list of objects. */
 void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnostics *odds);

@@ -1,4 +1,4 @@
-/* What is wrong with a catalogue, in words. */
+/* Error reports of the RDF parsers. */
 #ifndef FC_STORE_RDF_GRAPH_FAULT_H
 #define FC_STORE_RDF_GRAPH_FAULT_H
 
@@ -8,10 +8,10 @@ struct fc_rdf_fault {
     unsigned line, column; /* 0: not known */
     char text[200];        /* what is wrong and what to do */
 };
-/* Writes a fault's text unless there is one already. */
+/* Sets the error text unless one is already set. */
 void fc_rdf_say(struct fc_rdf_fault *fault, unsigned line, unsigned column, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* A text into `out`, as snprintf does, cut where there is no room. */
+/* Like snprintf, where truncation is intended. */
 void fc_rdf_format(char *out, size_t size, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 

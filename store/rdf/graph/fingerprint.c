@@ -1,7 +1,7 @@
 #include "store/rdf/graph/internal.h"
 
-/* A term as it is held: from its kind on to its texts' end it lies in one piece, save the hash that
- * is drawn anew for each table. */
+/* A stored term is contiguous from its kind to the end of its strings. That excludes its hash,
+ * which is keyed differently in each table. */
 static struct fc_span held_bytes(const struct fc_rdf_held *held)
 {
     const uint8_t *begin = (const uint8_t *)&held->kind;

@@ -1,5 +1,5 @@
-/* What a graph consists of, for store/rdf/graph/rdf.c, which fills it, and store/rdf/graph/order.c,
- * which sorts it and looks things up. */
+/* Graph internals, shared by store/rdf/graph/rdf.c (insertion) and store/rdf/graph/order.c (sorting
+ * and lookup). */
 #ifndef FC_STORE_RDF_GRAPH_INTERNAL_H
 #define FC_STORE_RDF_GRAPH_INTERNAL_H
 
@@ -9,12 +9,12 @@ struct fc_rdf {
     struct fc_rdf_terms terms;
     struct fc_rdf_triple *triples;
     size_t triple_count, triple_cap;
-    struct fc_rdf_quad *named; /* those in graphs that have names */
+    struct fc_rdf_quad *named; /* statements in named graphs */
     size_t named_count, named_cap;
-    uint32_t documents; /* that were read into it */
-    /* Of a large graph that is sorted: where the statements of each few subjects begin. */
+    uint32_t documents; /* the number read into it */
+    /* Subject index of a large sorted graph: the first statement of each group of subjects. */
     size_t *starts, start_count;
-    size_t placed; /* how many statements there were then; 0: it is not known where any is */
+    size_t placed; /* the statement count when it was built; 0: no index */
 };
 
 #endif

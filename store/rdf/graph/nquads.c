@@ -57,7 +57,7 @@ void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
     }
 }
 
-/* Other characters, and what begins like this, are written as numbers. */
+/* Other control characters, and those with this lead byte, get numeric escapes. */
 #define CODED "x-"
 
 static bool is_plain(struct fc_span label)
@@ -86,7 +86,7 @@ static void put_any(struct fc_buf *out, const struct fc_rdf *rdf, fc_rdf_id id)
     fc_buf_append(out, " ", 1);
 }
 
-/* `graph`: FC_RDF_NONE: none is written. */
+/* With `graph` FC_RDF_NONE, no graph name is written. */
 static enum fc_err print(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple,
                          fc_rdf_id graph, struct fc_buf *line, FILE *out)
 {

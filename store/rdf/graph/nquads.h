@@ -1,4 +1,4 @@
-/* Terms in the form that N-Triples and N-Quads call canonical: one way to write each. */
+/* N-Triples and N-Quads writer, in canonical form. */
 #ifndef FC_STORE_RDF_GRAPH_NQUADS_H
 #define FC_STORE_RDF_GRAPH_NQUADS_H
 
@@ -6,12 +6,11 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Appends it; a blank node's label as it is. */
+/* Appends a term; a blank node keeps its label. */
 void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term);
 
-/* Writes all statements, a line each, with the graphs they stand in or without. Blank nodes keep
- * their labels where these can be written, so that pieces of one text stay one. FC_E_IO,
- * FC_E_NOMEM. */
+/* Writes all statements, one per line, with or without graph names. Blank nodes keep their labels
+ * if these are valid, so that chunks of one input stay consistent. FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_nquads_print(const struct fc_rdf *rdf, bool graphs, FILE *out);
 
 #endif

@@ -6,7 +6,7 @@
 #include "store/rdf/graph/internal.h"
 #include "store/rdf/graph/names.h"
 
-enum { FEW = 4096 }; /* statements that are sorted at once, and found without further ado */
+enum { FEW = 4096 }; /* up to this many statements are sorted directly and need no index */
 
 /* -- order ------------------------------------------------------------------------------------- */
 
@@ -35,7 +35,7 @@ static int by_graph(const void *a, const void *b, void *ctx)
     return by_terms(&x->triple, &y->triple, ctx);
 }
 
-/* How many of sorted numbers' tuples there are without those that come again. */
+/* Removes duplicates from sorted tuples and returns the new count. */
 static size_t keep_once(void *list, size_t count, size_t bytes)
 {
     uint8_t *items = list;
@@ -56,7 +56,7 @@ static bool are_gathered(const struct fc_rdf *rdf)
     return i >= rdf->triple_count;
 }
 
-/* Brings the statements of each subject together, wherever they are. False: there is no memory. */
+/* Groups the statements by subject. False: out of memory. */
 static bool gather(struct fc_rdf *rdf)
 {
     size_t place_bytes = (rdf->terms.count + 1) * sizeof(size_t);
@@ -77,7 +77,7 @@ static bool gather(struct fc_rdf *rdf)
     return true;
 }
 
-/* As most are that were cut out of a sorted graph. */
+/* True for most graphs that were extracted from a sorted graph. */
 static bool is_sorted(struct fc_rdf *rdf, const struct fc_rdf_triple *all, size_t count)
 {
     size_t i = 1;
@@ -92,7 +92,7 @@ static int by_subject(const void *a, const void *b)
     return (x->s > y->s) - (x->s < y->s);
 }
 
-/* Those of each subject by their texts. */
+/* Sorts each subject's statements by their terms' text. */
 static void sort_subjects(struct fc_rdf *rdf, size_t from, size_t to)
 {
     struct fc_rdf_triple *all = rdf->triples;
@@ -106,7 +106,10 @@ static void sort_subjects(struct fc_rdf *rdf, size_t from, size_t to)
 
 /* -- on all cores ------------------------------------------------------------------------------ */
 
-enum { PARTS_MIN = 128, PART = 8192 }; /* so many statements, with the rest of the last subject */
+enum {
+    PARTS_MIN = 128,
+    PART = 8192
+}; /* statements per job, extended to the end of the last subject */
 
 struct part {
     size_t from, to;
@@ -122,7 +125,7 @@ static size_t sort_part(void *ctx, void *tools, void *job)
 
 static void *equip(void *ctx)
 {
-    return ctx; /* nothing is needed */
+    return ctx; /* no per-thread state */
 }
 
 static void put_away(void *ctx, void *tools)
@@ -156,7 +159,7 @@ static bool sort_together(struct fc_rdf *rdf)
     return able;
 }
 
-/* First by numbers. */
+/* Sorts by term number first. */
 static void sort_triples(struct fc_rdf *rdf)
 {
     if (!are_gathered(rdf) && (rdf->triple_count <= FEW || !gather(rdf)))
@@ -167,7 +170,7 @@ static void sort_triples(struct fc_rdf *rdf)
 
 /* -- places ------------------------------------------------------------------------------------ */
 
-enum { SUBJECTS = 8 }; /* so many terms in a row have one place in common */
+enum { SUBJECTS = 8 }; /* this many consecutive terms share an index slot */
 
 static void forget_places(struct fc_rdf *rdf)
 {
@@ -176,7 +179,7 @@ static void forget_places(struct fc_rdf *rdf)
     rdf->start_count = rdf->placed = 0;
 }
 
-/* Without memory for it all is found as in a small graph. */
+/* If memory is short, lookups work without the index, as in a small graph. */
 static void note_places(struct fc_rdf *rdf)
 {
     size_t last = rdf->terms.count / SUBJECTS + 1, next = 0;
@@ -208,8 +211,7 @@ void fc_rdf_sort(struct fc_rdf *rdf)
 /* -- looking things up --------------------------------------------------------------------------
  */
 
-/* Where in a sorted graph the first statement is, or would be, that is like another in its first
- * terms. */
+/* Lower bound in a sorted graph: the first statement whose leading terms match. */
 static size_t seek(const struct fc_rdf *rdf, struct fc_rdf_triple like, unsigned terms)
 {
     size_t low = 0, high = rdf->triple_count, near = like.s / SUBJECTS;

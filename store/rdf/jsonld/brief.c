@@ -1,5 +1,4 @@
-/* Values and references as briefly as the term allows that they stand under (API, 6.3), and the
- * places that terms give them. */
+/* Value Compaction (API, 6.3), and the placement of values in containers and nests. */
 #include <string.h>
 #include <strings.h>
 
@@ -49,7 +48,7 @@ static bool same_language(const struct fc_ld_context *context, const struct fc_l
     return strcasecmp(is, wanted) == 0;
 }
 
-/* Whether the term says all that there is to say beside the value itself. */
+/* Whether the term implies everything except the value itself. */
 static bool is_plain(const struct fc_ld_context *context, const struct fc_ld_under *under,
                      const struct fc_ld_item *item)
 {
@@ -120,7 +119,7 @@ enum fc_err fc_ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *contex
 /* -- places
  * ---------------------------------------------------------------------------------------- */
 
-/* Takes the first value of a member out of an object; `*key` is NULL when there is none. */
+/* Removes and returns the first value of a member; `*key` is NULL if there is none. */
 void fc_ld_take_first(struct fc_ld_out *object, struct fc_span name, struct fc_span *key)
 {
     struct fc_ld_out *member = fc_ld_out_get(object, name), *first = member;
@@ -174,7 +173,7 @@ enum fc_err fc_ld_wrap(struct fc_ld *ld, struct fc_ld_context *context, enum fc_
     return err;
 }
 
-/* Where a term's values stand: in the node itself, or in what it is nested in. */
+/* The object that receives a term's values: the node itself or its @nest object. */
 enum fc_err fc_ld_nest(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
                        const struct fc_ld_under *under, struct fc_ld_out **to)
 {

@@ -1,5 +1,4 @@
-/* What the steps of compaction have of one another: inverse.c, shorten.c, compact.c; out.c holds
- * what comes of it. */
+/* Compaction internals, shared by inverse.c, shorten.c and compact.c; out.c builds the output. */
 #ifndef FC_STORE_RDF_JSONLD_COMPACT_H
 #define FC_STORE_RDF_JSONLD_COMPACT_H
 
@@ -7,7 +6,7 @@
 
 /* -- out.c ------------------------------------------------------------------------------------- */
 
-/* JSON that is being put together. */
+/* A JSON value under construction. */
 enum fc_ld_out_kind { FC_LD_OUT_TEXT, FC_LD_OUT_VIEW, FC_LD_OUT_ARRAY, FC_LD_OUT_OBJECT };
 struct fc_ld_out {
     struct fc_ld_out *next;
@@ -18,21 +17,23 @@ struct fc_ld_out {
     struct fc_ld_out *first, *last;
     uint32_t count;
 };
-/* NULL: no memory. */
+/* NULL: out of memory. */
 struct fc_ld_out *fc_ld_out_new(struct fc_ld *ld, enum fc_ld_out_kind kind);
 struct fc_ld_out *fc_ld_out_text(struct fc_ld *ld, struct fc_span text);
-struct fc_ld_out *fc_ld_out_get(const struct fc_ld_out *object, struct fc_span name); /* NULL */
+struct fc_ld_out *fc_ld_out_get(const struct fc_ld_out *object,
+                                struct fc_span name); /* NULL if absent */
 void fc_ld_out_append(struct fc_ld_out *array, struct fc_ld_out *item);
 void fc_ld_out_set(struct fc_ld_out *object, struct fc_span name, struct fc_ld_out *value);
 void fc_ld_out_remove(struct fc_ld_out *object, struct fc_span name);
-/* Add Value (API, "add value"): beside those that are there. `array`: as one, if only of one. */
+/* Add Value (API, "add value"): appends to existing values. `array`: use an array even for one
+ * value. */
 FC_MUST_USE enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object,
                                       struct fc_span name, struct fc_ld_out *value, bool array);
 void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out);
 
 /* -- inverse.c --------------------------------------------------------------------------------- */
 
-struct fc_ld_choice { /* a term that stands for something */
+struct fc_ld_choice { /* a term with an IRI mapping */
     struct fc_ld_choice *next;
     struct fc_span name;
     const struct fc_ld_term *term;
@@ -40,7 +41,7 @@ struct fc_ld_choice { /* a term that stands for something */
 struct fc_ld_choices { /* all terms of a context, the preferred ones first */
     struct fc_ld_choice *list;
     size_t count;
-    struct fc_ld_choice **slots; /* by what they stand for */
+    struct fc_ld_choice **slots; /* by IRI mapping */
     size_t cap;
 };
 FC_MUST_USE enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
@@ -48,7 +49,7 @@ FC_MUST_USE enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *co
 
 enum fc_ld_by { FC_LD_BY_LANGUAGE, FC_LD_BY_TYPE, FC_LD_BY_ANY };
 enum { FC_LD_KEY_BYTES = 80, FC_LD_WANTED_MAX = 24 };
-struct fc_ld_wanted { /* of a term, what is best first */
+struct fc_ld_wanted { /* acceptable for a term, in order of preference */
     unsigned containers[FC_LD_WANTED_MAX];
     size_t container_count;
     enum fc_ld_by by;
@@ -65,24 +66,23 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
 
 /* -- shorten.c --------------------------------------------------------------------------------- */
 
-enum { FC_LD_FOR_REVERSE = 2 }; /* beside FC_LD_AS_WORD */
-/* IRI Compaction (API, 6.2): an IRI or keyword as it is best written for a value; NULL: for none.
- */
+enum { FC_LD_FOR_REVERSE = 2 }; /* in addition to FC_LD_AS_WORD */
+/* IRI Compaction (API, 6.2): the best form of an IRI or keyword for a value, which may be NULL. */
 FC_MUST_USE enum fc_err fc_ld_shorten(struct fc_ld *ld, struct fc_ld_context *context,
                                       struct fc_span iri, const struct fc_ld_item *value,
                                       unsigned how, struct fc_span *out);
 FC_MUST_USE enum fc_err fc_ld_alias(struct fc_ld *ld, struct fc_ld_context *context,
                                     enum fc_ld_keyword keyword, struct fc_span *out);
-/* A node that is no more than a graph, and perhaps its name and index. */
+/* A graph object: only a graph, and perhaps an id and an index. */
 bool fc_ld_is_graph(const struct fc_ld_item *item);
-/* A node of which no more is said than which it is. */
+/* A node reference: only an id. */
 bool fc_ld_is_reference(const struct fc_ld_item *item);
 
 /* -- brief.c ----------------------------------------------------------------------------------- */
 
-/* What a value stands under, which the specification calls the active property. */
+/* The active property. */
 struct fc_ld_under {
-    struct fc_span name; /* data NULL: nothing */
+    struct fc_span name; /* data NULL: none */
     const struct fc_ld_term *term;
     bool whole; /* @graph, @list: always an array */
 };
@@ -93,25 +93,25 @@ unsigned fc_ld_container(const struct fc_ld_under *under); /* a bit for each key
 FC_MUST_USE enum fc_err fc_ld_brief_value(struct fc_ld *ld, struct fc_ld_context *context,
                                           const struct fc_ld_under *under,
                                           const struct fc_ld_item *item, struct fc_ld_out **out);
-/* A reference as a text, where the term says that its texts are ids; else `*out` is NULL. */
+/* A node reference as a string, if the term coerces strings to ids; else `*out` is NULL. */
 FC_MUST_USE enum fc_err fc_ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *context,
                                               const struct fc_ld_under *under,
                                               const struct fc_ld_item *item,
                                               struct fc_ld_out **out);
-/* A member for a keyword. */
+/* Adds a member for a keyword. */
 FC_MUST_USE enum fc_err fc_ld_put_text(struct fc_ld *ld, struct fc_ld_context *context,
                                        struct fc_ld_out *to, enum fc_ld_keyword keyword,
                                        struct fc_span text);
-/* An object that has the value under a keyword, instead of it. */
+/* Replaces a value with an object that has it under a keyword. */
 FC_MUST_USE enum fc_err fc_ld_wrap(struct fc_ld *ld, struct fc_ld_context *context,
                                    enum fc_ld_keyword keyword, struct fc_ld_out **value);
-/* Takes the first value of a member out of an object; `*key` is NULL when there is none. */
+/* Removes and returns the first value of a member; `*key` is NULL if there is none. */
 void fc_ld_take_first(struct fc_ld_out *object, struct fc_span name, struct fc_span *key);
-/* Beside the others that a term has in a map; `key` NULL: under @none. */
+/* Adds a value to a term's map; `key` NULL: under @none. */
 FC_MUST_USE enum fc_err fc_ld_add_to_map(struct fc_ld *ld, struct fc_ld_context *context,
                                          struct fc_ld_out *to, const struct fc_ld_under *under,
                                          struct fc_span key, struct fc_ld_out *value);
-/* Where a term's values stand: in the node itself, or in what it is nested in. */
+/* The object that receives a term's values: the node itself or its @nest object. */
 FC_MUST_USE enum fc_err fc_ld_nest(struct fc_ld *ld, struct fc_ld_context *context,
                                    struct fc_ld_out *node, const struct fc_ld_under *under,
                                    struct fc_ld_out **to);

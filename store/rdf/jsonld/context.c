@@ -1,20 +1,20 @@
-/* Context Processing (API, 4.1). What a list of contexts comes to is a chain: each of them has its
- * own words and leads to the one before it. */
+/* Context Processing (API, 4.1). A list of contexts becomes a chain: each link has its own terms
+ * and points to the previous one. */
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/internal.h"
 
-/* Contexts from elsewhere that led to the one at hand. */
+/* The remote contexts that led to the current one. */
 struct remote {
     const struct remote *before;
     struct fc_span address;
     unsigned depth;
 };
-struct taking { /* how a context is taken in */
+struct taking { /* how a context is processed */
     struct fc_span base_url;
     unsigned how;
-    bool checking; /* whether it could be used, for a term that has it */
+    bool checking; /* validate only: a term's scoped context */
     const struct remote *remote;
 };
 
@@ -32,14 +32,14 @@ static enum fc_err derive(struct fc_ld *ld, struct fc_ld_context *from, struct f
 
 /* -- contexts from elsewhere ------------------------------------------------------------------- */
 
-/* The shared context that `active` is, if it says no more: what it becomes with another one from
- * elsewhere can be shared as well. */
+/* The shared context that `active` equals, if any. Applying a remote context to it gives a result
+ * that can be shared too. */
 static struct fc_ld_context *shared_of(const struct fc_ld *ld, struct fc_ld_context *active)
 {
     return ld->into == &ld->arena && !active->previous ? active->stands_for : NULL;
 }
 
-/* `*context` is NULL when it was not made yet. */
+/* `*context` is NULL if it is not cached yet. */
 static enum fc_err find_made(struct fc_ld *ld, const struct fc_ld_context *active,
                              const struct fc_json_view *local, unsigned how,
                              struct fc_ld_context **context)
@@ -52,7 +52,7 @@ static enum fc_err find_made(struct fc_ld *ld, const struct fc_ld_context *activ
     return fc_ld_spend(ld, steps);
 }
 
-/* In the memory that is being filled. */
+/* Allocates in the current arena. */
 static enum fc_err keep_made(struct fc_ld *ld, struct fc_ld_context *active,
                              const struct fc_json_view *local, unsigned how,
                              struct fc_ld_context *context)
@@ -81,8 +81,8 @@ static enum fc_err compile(struct fc_ld *ld, struct fc_ld_context *shared,
     return err;
 }
 
-/* Whoever reads leniently is not to lose a document for a context that is not its own. `err`: what
- * is returned to others. */
+/* In lenient mode, an error in a remote context must not reject the document. In strict mode, `err`
+ * is returned. */
 static enum fc_err do_without(struct fc_ld *ld, const struct fc_json_view *local, enum fc_err err,
                               const char *text)
 {
@@ -146,7 +146,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
         return do_without(ld, local, err, text);
     }
     struct taking inner = *taking;
-    inner.base_url = document->address; /* what is shared outlives the text that is read */
+    inner.base_url = document->address; /* shared data outlives the input text */
     inner.remote = &here;
     err = apply_loaded(ld, active, document, &inner, result);
     if (err != FC_E_FORMAT)
@@ -157,7 +157,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
 
 /* -- one context ------------------------------------------------------------------------------- */
 
-/* Enters what a context says; a later one takes the place of an earlier one. */
+/* Adds a context's entries; later ones replace earlier ones. */
 static enum fc_err enter(struct fc_ld *ld, struct fc_ld_context *context,
                          const struct fc_json_view *local, struct fc_ld_entries *entries)
 {
@@ -209,7 +209,7 @@ static enum fc_err import(struct fc_ld *ld, struct fc_ld_context *context,
     return enter(ld, context, document->context, entries);
 }
 
-/* A context that a term has must be one, if only to be told before it is used. */
+/* Validates a scoped context, so that errors are reported even before it is used. */
 static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct taking *taking)
 {
@@ -229,7 +229,7 @@ static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
-/* In the order of the text, so that the same text has the same faults. */
+/* In document order, so that the same input gives the same errors. */
 static enum fc_err define_all(struct fc_ld *ld, const struct fc_ld_local *here,
                               const struct fc_json_view *local)
 {
@@ -255,7 +255,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
     if (err == FC_OK)
         err = enter(ld, context, local, &entries);
     if (taking->remote)
-        entries.is[FC_LD_AT_BASE] = NULL; /* it says nothing there */
+        entries.is[FC_LD_AT_BASE] = NULL; /* it has no effect there */
     if (err == FC_OK)
         err = fc_ld_set(ld, context, &entries);
     const struct fc_json_view *protect = entries.is[FC_LD_AT_PROTECTED];
@@ -275,7 +275,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
 
 /* -- any --------------------------------------------------------------------------------------- */
 
-/* null: from here on nothing holds but where the document is from. */
+/* A null context resets everything except the document's base IRI. */
 static enum fc_err forget(struct fc_ld *ld, struct fc_ld_context *active,
                           const struct fc_json_view *local, const struct taking *taking,
                           struct fc_ld_context **result)

@@ -1,4 +1,4 @@
-/* Definitions of terms as they are written and as they are held, looked at. */
+/* Helpers that inspect term definitions, in source and in processed form. */
 #include "store/rdf/jsonld/internal.h"
 
 void fc_ld_read_parts(const struct fc_json_view *value, struct fc_ld_parts *parts)

@@ -98,7 +98,7 @@ static enum fc_err take_keyword(struct fc_ld_object *o, const struct fc_ld_place
 
 /* -- properties -------------------------------------------------------------------------------- */
 
-/* An item for each value in a map, which takes in its key (API, 5.1.2, 13.8). */
+/* Expands each value in a map to an item and applies its key (API, 5.1.2, 13.8). */
 static enum fc_err expand_map(struct fc_ld_object *o, const struct fc_json_view *map,
                               const struct fc_ld_term *term, struct fc_ld_result *out)
 {
@@ -175,8 +175,8 @@ static enum fc_err take_property(struct fc_ld_object *o, const struct fc_json_vi
     return err;
 }
 
-/* A key that means nothing. What stands under it says nothing of the object, but with a context of
- * its own it is a document, or several, and says as much as it does alone. */
+/* An undefined key. Its value adds nothing to the object, but a value with its own context is read
+ * as one or more separate documents. */
 enum fc_err fc_ld_object_unknown(struct fc_ld_object *o, const struct fc_json_view *member)
 {
     struct fc_json_view one;

@@ -1,11 +1,11 @@
-/* Statements straight from the text, without an expanded form between: of nodes that are written
- * plainly, as most are. What is unusual in them is expanded by itself, and so are all other
- * objects. What is said, and in which order, is the same either way. */
+/* Fast path: emits statements directly from the JSON, without building the expanded form, for plain
+ * nodes (most are). Unusual values in them, and all other objects, are expanded normally. Both
+ * paths give the same statements in the same order. */
 #include "store/rdf/jsonld/object.h"
 
 enum { MEMBERS_MAX = 64 }; /* of a plain node */
 
-/* What led to a value; `p` NULL: it stands alone. */
+/* The subject and property that lead to a value; `p` NULL: a top-level value. */
 struct link {
     const struct fc_ld_part *s, *p;
 };
@@ -21,12 +21,13 @@ static enum fc_err say_items(const struct fc_ld_handing *h, const struct link *f
 
 /* -- names ------------------------------------------------------------------------------------- */
 
-struct names { /* what those of an object mean, in their order */
+struct names { /* the meanings of an object's keys, in order */
     struct fc_ld_word *words[MEMBERS_MAX];
     bool plain; /* a node: an id, types, each once, and properties */
 };
 
-/* One property under two names is said in one place. `*seen`: a bit for some of each hash. */
+/* Values of one property under two keys must be emitted together. `*seen`: a bit filter of key
+ * hashes. */
 static bool is_repeated(const struct names *names, size_t count, uint64_t *seen)
 {
     uint32_t hash = names->words[count]->iri_hash;
@@ -61,8 +62,7 @@ static enum fc_err look_through(const struct fc_ld_object *o, struct names *name
 
 /* -- plain nodes ------------------------------------------------------------------------------- */
 
-/* Whether a member's values are what they are written as, one by one: neither a list or a graph,
- * nor in a map. */
+/* Whether a member's values can be emitted one by one: not a list, a graph or a map. */
 static bool is_simple(const struct fc_json_view *member, const struct fc_ld_term *term)
 {
     static const unsigned whole = FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_GRAPH);
@@ -88,7 +88,7 @@ static enum fc_err say_property(const struct fc_ld_handing *h, const struct fc_l
     return err == FC_OK ? say_items(h, &from, &result.items) : err;
 }
 
-/* Takes in what is said of the node itself, and what lies under names without a meaning. */
+/* Processes the node's own keywords and the values of undefined keys. */
 static enum fc_err take_others(struct fc_ld_object *o, const struct names *names)
 {
     const struct fc_json_view *m = o->element->first;

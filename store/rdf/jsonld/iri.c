@@ -1,11 +1,11 @@
-/* IRI expansion (API, 5.2). Where a context is being taken in, term.c first defines what a text
- * depends on; from then on both are the same. */
+/* IRI expansion (API, 5.2). During context processing, term.c first defines the terms that a value
+ * depends on; the rest is the same. */
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/internal.h"
 
-/* Whether a term is a prefix, if only because whoever wrote it meant one. */
+/* Whether a term is a prefix, or in lenient mode was evidently meant as one. */
 static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct fc_ld_term *term,
                              bool *is)
 {
@@ -18,7 +18,7 @@ static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct
     return ld->options.odd(ld->options.ctx, &odd);
 }
 
-/* "ex:a" by the prefix "ex"; whole texts of IRIs and blank nodes stay as they are. */
+/* Expands "ex:a" with the prefix "ex"; absolute IRIs and blank node ids are unchanged. */
 static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context *context,
                                    struct fc_span text, struct fc_ld_iri *iri)
 {
@@ -111,11 +111,11 @@ enum fc_err fc_ld_resolve(struct fc_ld *ld, struct fc_span base, struct fc_span 
         err = fc_buf_check(&ld->buf);
     struct fc_span full = fc_buf_span(&ld->buf);
     if (err != FC_OK || !full.data || (text.data && fc_span_eq(full, text)))
-        return err; /* it stays where it is */
+        return err; /* no copy is needed */
     return fc_ld_join(ld, full, fc_span("", 0), out);
 }
 
-/* Without `vocab`, of all terms only those for keywords count. */
+/* Without `vocab`, only keyword aliases apply. */
 static enum fc_err expand_reference(struct fc_ld *ld, const struct fc_ld_context *context,
                                     struct fc_span text, struct fc_ld_iri *iri)
 {

@@ -1,4 +1,4 @@
-/* Keywords of an object that say something by themselves. */
+/* Expansion of keywords whose values contain no nodes. */
 #include "store/rdf/jsonld/object.h"
 
 static enum fc_err take_id(struct fc_ld_object *o, const struct fc_json_view *member)
@@ -41,8 +41,7 @@ static enum fc_err take_types(struct fc_ld_object *o, const struct fc_json_view 
     return err;
 }
 
-/* Whether the object says that its value is any JSON: by the last type of its first key for types.
- */
+/* Whether the object is a JSON literal, going by the last type in its first @type key. */
 static enum fc_err is_json_value(const struct fc_ld_object *o, bool *json)
 {
     const struct fc_json_view *first = NULL, *last = NULL;

@@ -10,7 +10,7 @@
 
 enum { NUMBER_BYTES = 64 };
 
-/* One digit, a point, and up to fifteen more without zeros at their end. */
+/* One digit, a point, and up to fifteen more without trailing zeros. */
 static void write_double(double value, char out[NUMBER_BYTES])
 {
     char text[NUMBER_BYTES];
@@ -25,7 +25,7 @@ static void write_double(double value, char out[NUMBER_BYTES])
     snprintf(out, NUMBER_BYTES, "%.*sE%d", (int)(end - text), text, atoi(mark + 1));
 }
 
-/* Returns its datatype. Integers keep all their digits, however many a double would hold. */
+/* Returns its datatype. Integers keep all their digits, even beyond a double's precision. */
 static const char *write_number(const struct fc_json_view *value, bool as_double,
                                 char out[NUMBER_BYTES])
 {

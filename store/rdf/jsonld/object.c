@@ -1,4 +1,4 @@
-/* What an object comes to: a node, a value, a list, or nothing. */
+/* The result of expanding an object: a node, a value, a list, or nothing. */
 #include "store/rdf/jsonld/object.h"
 
 enum fc_err fc_ld_object_odd(const struct fc_ld_object *o, enum fc_ld_code code,
@@ -74,7 +74,7 @@ static bool is_json(const struct fc_span *type)
 
 /* -- what it comes to -------------------------------------------------------------------------- */
 
-/* A value that says too much, or what does not go together: without that it is one. */
+/* Repairs a value object by dropping extra or conflicting entries. */
 static enum fc_err check_value(struct fc_ld_object *o, struct fc_ld_item *item)
 {
     static const unsigned fitting = FC_LD_BIT(FC_LD_AT_DIRECTION) | FC_LD_BIT(FC_LD_AT_INDEX) |

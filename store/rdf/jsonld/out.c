@@ -1,4 +1,4 @@
-/* JSON that is put together member by member. */
+/* JSON output builder for compaction. */
 #include <string.h>
 
 #include "store/json/inside.h"
@@ -75,7 +75,7 @@ enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_
         struct fc_ld_out *first = there ? fc_ld_new(ld, sizeof *first) : NULL;
         if (!list || (there && !first))
             return fc_ld_no_memory(ld);
-        if (there) { /* it leaves its place in the object to the list */
+        if (there) { /* the array replaces it in the object */
             *first = *there;
             list->next = there->next;
             list->name = name;

@@ -1,4 +1,4 @@
-/* Items and properties as they come together. */
+/* Builders for expanded items and their properties. */
 #include <string.h>
 
 #include "store/rdf/jsonld/internal.h"
@@ -32,7 +32,7 @@ struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint
 
 /* -- properties -------------------------------------------------------------------------------- */
 
-enum { FEW = 16 }; /* are looked through one by one */
+enum { FEW = 16 }; /* up to this many are searched linearly */
 
 static void put(struct fc_ld_properties *all, struct fc_ld_property *property)
 {

@@ -1,4 +1,4 @@
-/* What all steps share: memory, bounds, and telling what is wrong. */
+/* Reader state shared by all steps: memory, limits and error reporting. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,9 @@
-/* Contexts from elsewhere: asked for once, and kept as they were read. */
+/* Remote context cache: each context is loaded once and kept in parsed form. */
 #include <string.h>
 
 #include "store/rdf/jsonld/internal.h"
 
-/* Keeps it, with its text behind it. */
+/* Caches it, followed by its text. */
 static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span text, bool missing,
                         struct fc_ld_document **document)
 {
@@ -28,7 +28,7 @@ static enum fc_err keep(struct fc_ld *ld, struct fc_span address, struct fc_span
     return FC_OK;
 }
 
-/* Also where another context from elsewhere names it: who reads the document is to know. */
+/* Reported even if another remote context refers to it: the caller needs to know. */
 static enum fc_err tell_missing(struct fc_ld *ld, struct fc_span address, const uint8_t *at)
 {
     static const char text[] = "this context is unknown, and contexts are never fetched: expand "

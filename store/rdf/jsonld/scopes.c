@@ -1,4 +1,4 @@
-/* Which contexts hold in an object: API, 5.1.2, steps 7 to 11. */
+/* Scoped and embedded contexts of an object: API, 5.1.2, steps 7 to 11. */
 #include <stdlib.h>
 
 #include "store/rdf/jsonld/object.h"
@@ -19,7 +19,7 @@ enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
 
 /* -- contexts of an object --------------------------------------------------------------------- */
 
-/* A context that holds for a type alone ends where another node begins. */
+/* A type-scoped context does not propagate into nested nodes. */
 static enum fc_err begins_node(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_json_view *element, bool *begins)
 {
@@ -35,7 +35,7 @@ static enum fc_err begins_node(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
-struct scoped { /* a type with a context of its own */
+struct scoped { /* a type with a scoped context */
     struct fc_span key, type;
     const struct fc_ld_term *term;
 };

@@ -1,4 +1,4 @@
-/* What a context says of everything: @base, @vocab, @language, @direction. */
+/* Context-wide settings: @base, @vocab, @language, @direction. */
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/internal.h"
 
@@ -78,7 +78,7 @@ static enum fc_err set_language(struct fc_ld *ld, struct fc_ld_context *context,
     return err;
 }
 
-/* The entries that only say how the context is to be read. */
+/* The entries that only control how the context is processed. */
 static enum fc_err check_entries(struct fc_ld *ld, const struct fc_ld_entries *entries)
 {
     static const enum fc_ld_keyword modern[] = {FC_LD_AT_IMPORT, FC_LD_AT_DIRECTION,

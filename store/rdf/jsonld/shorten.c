@@ -81,7 +81,7 @@ static void want_graph(struct fc_ld_wanted *wanted, const struct fc_ld_item *gra
         want_both(wanted, BIT(GRAPH) | BIT(INDEX));
     if (graph->has_id)
         want_both(wanted, BIT(GRAPH) | BIT(ID));
-    if (!graph->has_id) /* its name would be lost */
+    if (!graph->has_id) /* its id would be lost */
         want_both(wanted, BIT(GRAPH));
     want(wanted, BIT(SET));
     if (!graph->index.data)
@@ -91,7 +91,7 @@ static void want_graph(struct fc_ld_wanted *wanted, const struct fc_ld_item *gra
     want_both(wanted, BIT(INDEX));
 }
 
-/* Which containers, types and languages say a value best. `key` is room for a language. */
+/* The preferred containers, types and languages for a value. `key` is a buffer for a language. */
 static struct fc_span want_for(struct fc_ld_wanted *wanted, const struct fc_ld_item *value,
                                unsigned how, char key[FC_LD_KEY_BYTES])
 {
@@ -228,7 +228,7 @@ static enum fc_err shorten_by_prefix(struct fc_ld *ld, const struct fc_ld_contex
     return err;
 }
 
-/* An IRI such as "ex:a" that is to stay as it is, where "ex" is a prefix: no text would say it. */
+/* An absolute IRI such as "ex:a" cannot be written if "ex" is also a prefix. */
 static enum fc_err check_confused(struct fc_ld *ld, const struct fc_ld_context *context,
                                   struct fc_span iri)
 {

@@ -3,7 +3,7 @@
 
 #include "store/rdf/jsonld/internal.h"
 
-/* A definition in the making. `dropped`: it stands for nothing, and is left out. */
+/* A definition under construction. `dropped`: it has no mapping and is ignored. */
 struct defining {
     struct fc_ld *ld;
     const struct fc_ld_local *local;
@@ -19,7 +19,7 @@ static enum fc_err drop(struct defining *d, enum fc_ld_code code, const char *te
     return fc_ld_odd(d->ld, code, d->word->name, d->word->entry->at, text);
 }
 
-/* A part that is odd is left out, and the term is read without it. */
+/* Reports and ignores an invalid entry; the term is defined without it. */
 static enum fc_err pass_over(const struct defining *d, enum fc_ld_code code, const char *text)
 {
     return fc_ld_odd(d->ld, code, d->word->name, d->word->entry->at, text);
@@ -30,7 +30,7 @@ static bool ends_with_delimiter(struct fc_span iri)
     return iri.len > 0 && iri.data[iri.len - 1] && strchr(":/?#[]@", iri.data[iri.len - 1]);
 }
 
-/* A colon within, or a slash anywhere: it must mean what it says. */
+/* A term with an inner colon or any slash must expand to itself. */
 static bool looks_like_iri(struct fc_span name)
 {
     const uint8_t *colon = name.len > 2 ? memchr(name.data + 1, ':', name.len - 2) : NULL;
@@ -55,7 +55,7 @@ static enum fc_err need_all(const struct defining *d, struct fc_span text)
     return err;
 }
 
-/* `*iri` means nothing where the text is relative. */
+/* `*iri` is undefined if the value is relative. */
 static enum fc_err expand(const struct defining *d, struct fc_span text, struct fc_ld_iri *iri)
 {
     bool relative = false;
@@ -112,7 +112,7 @@ static enum fc_err set_reverse(struct defining *d)
     return err;
 }
 
-/* A term that looks like an IRI may not stand for another one. */
+/* A term that looks like an IRI must not map to a different one. */
 static enum fc_err check_means_itself(struct defining *d)
 {
     struct fc_ld_iri itself;
@@ -132,7 +132,7 @@ static enum fc_err set_id(struct defining *d)
     const struct fc_json_view *id = d->parts->is[FC_LD_AT_ID];
     struct fc_ld_iri *iri = &d->term->iri;
     struct fc_span name = d->word->name;
-    if (id->kind == FC_JSON_NULL) /* it means nothing, and no context further out gives it back */
+    if (id->kind == FC_JSON_NULL) /* mapped to null, which also hides outer definitions */
         return FC_OK;
     if (id->kind != FC_JSON_TEXT)
         return drop(d, FC_LD_IRI_MAPPING, "the @id of a term must be a string");
@@ -157,7 +157,7 @@ static enum fc_err set_id(struct defining *d)
     return check_means_itself(d);
 }
 
-/* What it stands for by its name alone. */
+/* Derives the IRI mapping from the term itself. */
 static enum fc_err set_by_name(struct defining *d)
 {
     struct fc_span name = d->word->name;
@@ -213,7 +213,7 @@ static enum fc_err set_container(struct defining *d)
     for (const struct fc_json_view *v = fc_ld_listed(container, &one); v; v = v->next) {
         enum fc_ld_keyword keyword =
             v->kind == FC_JSON_TEXT ? fc_ld_keyword(v->text) : FC_LD_NO_KEYWORD;
-        bits |= FC_LD_BIT(keyword); /* no keyword is a bit as well, which belongs to none */
+        bits |= FC_LD_BIT(keyword); /* a non-keyword sets a bit that is in no valid container */
     }
     if (d->term->reverse && (bits & ~reversible))
         return pass_over(d, FC_LD_REVERSE_PROPERTY,
@@ -333,7 +333,7 @@ static enum fc_err define_parts(struct defining *d)
     return err;
 }
 
-/* Whether a name can be defined at all; `*odd`: what is wrong with it. */
+/* Whether a name can be defined; if not, `*odd` is the reason. */
 static bool may_define(const struct fc_ld *ld, const struct fc_ld_word *word,
                        const struct fc_ld_parts *parts, enum fc_ld_code *odd)
 {

@@ -1,5 +1,5 @@
-/* Deserialize JSON-LD to RDF (API, 8.1 to 8.3), straight from the expanded form: equal statements
- * may be handed out twice, and their order is that of the document. */
+/* Deserialize JSON-LD to RDF (API, 8.1 to 8.3), directly from the expanded form: statements are
+ * emitted in document order and may be repeated. */
 #include <string.h>
 
 #include "store/rdf/graph/names.h"
@@ -9,7 +9,7 @@ static enum fc_err hand_node(const struct fc_ld_handing *h, struct fc_ld_item *n
 static enum fc_err hand_value(const struct fc_ld_handing *h, const struct fc_ld_part *s,
                               const struct fc_ld_part *p, struct fc_ld_item *item);
 
-/* Nothing is said of what means nothing, or by it. */
+/* Statements with an undefined term are dropped. */
 enum fc_err fc_ld_say(const struct fc_ld_handing *h, const struct fc_ld_part *s,
                       const struct fc_ld_part *p, const struct fc_ld_part *o)
 {
@@ -21,7 +21,7 @@ enum fc_err fc_ld_say(const struct fc_ld_handing *h, const struct fc_ld_part *s,
 
 /* -- terms ------------------------------------------------------------------------------------- */
 
-/* Filled in where it is: what was just written in small pieces takes ten times as long to copy. */
+/* Filled in place: copying a struct that was just written field by field is ten times slower. */
 static void fill(struct fc_ld_part *part, enum fc_rdf_kind kind, struct fc_span text,
                  const uint8_t *at, uint32_t *note)
 {
@@ -61,7 +61,7 @@ static enum fc_err make_blank(struct fc_ld *ld, const uint8_t *at, uint32_t *not
     return FC_OK;
 }
 
-/* A node without an id gets a name, and keeps it. */
+/* A node without an id is given a blank node label. */
 enum fc_err fc_ld_subject(struct fc_ld *ld, struct fc_ld_item *node, uint32_t *note,
                           struct fc_ld_part *out)
 {
@@ -116,7 +116,7 @@ static enum fc_err lower(struct fc_ld *ld, struct fc_span text, struct fc_span *
     return FC_OK;
 }
 
-/* A node that has the text, its language and its direction. */
+/* A compound literal: a node with the string, its language and its direction. */
 static enum fc_err hand_compound(const struct fc_ld_handing *h, const struct fc_ld_part *s,
                                  const struct fc_ld_part *p, const struct fc_ld_item *item)
 {
@@ -270,7 +270,7 @@ enum fc_err fc_ld_to_rdf(struct fc_ld *ld, const struct fc_ld_items *items, fc_l
     return fc_ld_hand_nodes(&h, items);
 }
 
-/* By the characters that RFC 3987 has, of which readers that mend what people write keep more. */
+/* Checks the characters against RFC 3987; lenient readers accept more. */
 static bool is_iri(struct fc_span text)
 {
     unsigned fragments = 0;

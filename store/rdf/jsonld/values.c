@@ -1,4 +1,4 @@
-/* Values that stand for themselves, and what becomes of the keys of maps. */
+/* Value Expansion, and the handling of map keys. */
 #include <string.h>
 
 #include "store/rdf/jsonld/internal.h"
@@ -58,7 +58,7 @@ enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
 
 /* -- texts by language ------------------------------------------------------------------------- */
 
-/* People also write the value itself there: {"@value": "T", "@language": "en"}. */
+/* Real documents also put a value object there: {"@value": "T", "@language": "en"}. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map)
 {
     for (const struct fc_json_view *m = map->first; m && ld->options.odd; m = m->next) {

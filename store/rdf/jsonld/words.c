@@ -1,5 +1,5 @@
-/* Words of a context in a hash table. A context has those that it defines, and remembers what it
- * was asked for and found further out. */
+/* Term table: a hash table of the terms that a context defines, which also caches lookups in outer
+ * contexts. */
 #include <string.h>
 
 #include "store/rdf/jsonld/internal.h"
@@ -29,13 +29,13 @@ struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct f
     return word;
 }
 
-/* The same with its steps counted: texts may be chosen so that their hashes meet. */
+/* The same, counting probes as steps: input can be crafted to cause hash collisions. */
 static inline struct fc_ld_word *look_up(struct fc_ld *ld, const struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash)
 {
     struct fc_ld_word *word = context->cap ? context->slots[hash & (context->cap - 1)] : NULL;
     for (; word && (word->hash != hash || !fc_span_eq(word->name, name)); word = word->next)
-        ld->steps -= ld->steps > 0; /* the next who spends is refused */
+        ld->steps -= ld->steps > 0; /* the next step fails */
     return word;
 }
 

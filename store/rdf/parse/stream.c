@@ -23,7 +23,7 @@ bool fc_rdf_is_lines(struct fc_span text)
     return true;
 }
 
-/* Tells of lines that are no text, and makes them empty. */
+/* Reports and blanks lines that are not valid UTF-8. */
 static void empty_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_t len)
 {
     unsigned line = stream->odds->lines_before;
@@ -66,7 +66,7 @@ static enum fc_err take_piece(const struct fc_rdf_stream *stream, struct fc_span
     return err;
 }
 
-/* Fills the buffer up to a piece, or until there is a whole line in it. */
+/* Fills the buffer to the chunk size, or until it holds a whole line. */
 static enum fc_err fill(const struct fc_rdf_stream *stream, struct fc_buf *text, size_t *whole)
 {
     const uint8_t *last = NULL;

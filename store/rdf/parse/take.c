@@ -9,7 +9,7 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 
-/* How labels of nameless nodes begin; those that a document writes do not. */
+/* Prefixes of generated blank node labels; labels in a document never have them. */
 #define NAMELESS "?"
 
 enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,
@@ -57,7 +57,7 @@ static enum fc_err intern(struct fc_rdf_reader *reader, const struct fc_rdf_term
 
 /* IRIs. */
 
-/* Whether nothing is to be done about an absolute IRI: most are so, and this is quick. */
+/* Fast path: whether an absolute IRI needs no repair, as most do not. */
 static bool is_plain(struct fc_span text)
 {
     const uint8_t *colon = text.len ? memchr(text.data, ':', text.len) : NULL;
@@ -68,8 +68,8 @@ static bool is_plain(struct fc_span text)
     return fc_bytes_of(FC_BYTE_PLAIN, text) == text.len;
 }
 
-/* "dct:title" where an address belongs. Nobody registered a scheme that is called like one of the
- * vocabularies: what is written so is one of its names. */
+/* A prefixed name such as "dct:title" where an IRI is expected. No registered scheme has the name
+ * of a well-known prefix, so it is expanded. */
 static enum fc_err spell_out(struct fc_rdf_reader *reader, struct fc_buf *iri)
 {
     struct fc_span text = fc_buf_span(iri);
@@ -118,12 +118,12 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
 bool fc_rdf_take_plain(struct fc_rdf_reader *reader, struct fc_span iri, fc_rdf_id *id)
 {
     const struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = iri};
-    if (fc_rdf_recall(reader->rdf, iri, id)) /* it is as it should be, then */
+    if (fc_rdf_recall(reader->rdf, iri, id)) /* it is valid, then */
         return true;
     return is_plain(iri) && fc_rdf_intern(reader->rdf, &term, id) == FC_OK;
 }
 
-/* *relative: it is so to nothing. */
+/* *relative: it is relative and there is no base. */
 static enum fc_err take_iri(struct fc_rdf_reader *reader, struct fc_span text, fc_rdf_id *id,
                             bool *relative)
 {
@@ -157,7 +157,7 @@ enum fc_err fc_rdf_take_node(struct fc_rdf_reader *reader, struct fc_span iri, f
     return err == FC_OK && relative ? fc_rdf_take_nameless(reader, iri, id) : err;
 }
 
-/* "CSV": there is no such file beside the catalogue. */
+/* "CSV" is a file type, not a relative reference to a file. */
 static bool is_word(struct fc_span text)
 {
     for (size_t i = 0; i < text.len; i++) {
@@ -197,7 +197,7 @@ enum fc_err fc_rdf_take_property(struct fc_rdf_reader *reader, struct fc_span ir
     return take_iri(reader, iri, id, &relative);
 }
 
-/* All others. */
+/* Other terms. */
 
 enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span label, fc_rdf_id *id)
 {
@@ -231,7 +231,7 @@ enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label
     return err;
 }
 
-/* The language as it should be written: "de_DE" is the commonest of the others. */
+/* Repairs a language tag; the most common mistake is "de_DE". */
 static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span given,
                                  struct fc_buf *language)
 {
@@ -260,7 +260,7 @@ static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span gi
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, none());
 }
 
-/* A date that is none stays as it is: what was meant would be a guess. */
+/* An invalid date is kept as it is: any repair would be a guess. */
 static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_term *literal)
 {
     static const char date[] = FC_XSD "date", time[] = FC_XSD "dateTime";
@@ -315,7 +315,7 @@ enum fc_err fc_rdf_take_triple(struct fc_rdf_reader *reader, fc_rdf_id s, fc_rdf
         fc_span_str("a statement has a literal where a node is required: skipped"));
 }
 
-/* The end. */
+/* Finishing. */
 
 struct dangling {
     const struct fc_rdf *rdf;

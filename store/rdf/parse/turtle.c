@@ -1,5 +1,5 @@
-/* Turtle, N-Triples, N-Quads and TriG (RDF 1.1). The library for them, serd, dies of nodes nested
- * deeply, tells no line for a statement, and gives up at one odd address. */
+/* Parser for Turtle, N-Triples, N-Quads and TriG (RDF 1.1). The usual library, serd, crashes on
+ * deep nesting, reports no line for a statement, and stops at the first malformed IRI. */
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
@@ -92,14 +92,13 @@ static enum fc_err read_property(struct fc_turtle *r, fc_rdf_id *id)
     return fc_turtle_only(r);
 }
 
-/* Whether `syntax` is read, or anything that people write. */
+/* Whether `syntax` is being read, or the parser is lenient. */
 static bool reads(const struct fc_turtle *r, enum fc_rdf_syntax syntax)
 {
     return r->syntax == syntax || !r->text.strict;
 }
 
-/* Behind an object in N-Quads: the graph's name, if there is one. Only a full stop may follow it.
- */
+/* After an object in N-Quads: the optional graph name. Only a full stop may follow it. */
 static enum fc_err read_name(struct fc_turtle *r)
 {
     uint8_t next = fc_turtle_next(&r->text);
@@ -141,8 +140,8 @@ static enum fc_err read_properties(struct fc_turtle *r, fc_rdf_id subject)
     return err;
 }
 
-/* A statement without its end. `graph`: it may be a graph's name instead, which is then `subject`
- * and is followed by "{". */
+/* A statement without its terminator. `graph`: it may instead be a graph name followed by "{",
+ * which is returned in `subject`. */
 static enum fc_err read_triples(struct fc_turtle *r, bool *graph, fc_rdf_id *subject)
 {
     bool nested = false, empty = true, named = *graph;
@@ -192,7 +191,7 @@ static enum fc_err read_graph(struct fc_turtle *r, fc_rdf_id name)
     return err;
 }
 
-/* Behind "GRAPH". */
+/* After "GRAPH". */
 static enum fc_err read_named_graph(struct fc_turtle *r)
 {
     fc_rdf_id name;
@@ -243,7 +242,7 @@ static enum fc_err read_next(struct fc_turtle *r)
     return read_statement(r);
 }
 
-/* After a fault: tells the line on which the statement begins and goes on behind it. */
+/* Error recovery: reports the line on which the statement starts and continues after it. */
 static void leave_line(struct fc_turtle *r, const uint8_t *start)
 {
     struct fc_rdf_diagnostics *odds = r->reader->odds;
@@ -260,7 +259,8 @@ static void leave_line(struct fc_turtle *r, const uint8_t *start)
     r->depth = 0;
 }
 
-/* Reads what comes, or takes over what was read ahead; that begins with the first statement. */
+/* Parses the next statement, or adopts a block that was parsed ahead; read-ahead starts at the
+ * first statement. */
 static enum fc_err read_or_take(struct fc_turtle *r, struct fc_turtle_parallel **ahead)
 {
     bool taken = false;

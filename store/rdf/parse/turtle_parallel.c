@@ -10,14 +10,14 @@
 enum {
     TEXT_BYTES_MIN = 32 * 1024 * 1024,
     BLOCK_BYTES = 128 * 1024,
-    SEARCH_BYTES = 64 * 1024,        /* for a place to begin */
-    WAITING_BYTES = 8 * 1024 * 1024, /* of text that was read and not taken yet */
-    FAILED_MAX = 16,                 /* blocks more than were taken: the text is not for this */
+    SEARCH_BYTES = 64 * 1024,        /* to search for a block start */
+    WAITING_BYTES = 8 * 1024 * 1024, /* of text parsed ahead and not yet adopted */
+    FAILED_MAX = 16,                 /* more blocks discarded than adopted: stop reading ahead */
 };
 
 struct block {
-    const uint8_t *start, *limit; /* it ends with the statement that begins before its limit */
-    const uint8_t *end;           /* where that was */
+    const uint8_t *start, *limit; /* it ends with the last statement that starts before its limit */
+    const uint8_t *end;           /* where it ended */
     struct fc_rdf *rdf;
     uint64_t text_bytes;
     uint32_t nameless;
@@ -25,7 +25,7 @@ struct block {
 };
 struct fc_turtle_parallel {
     enum fc_err (*read)(struct fc_turtle *r);
-    struct fc_rdf_reader reader; /* as it was when this began, */
+    struct fc_rdf_reader reader; /* a snapshot from the start, */
     struct fc_turtle as;
     struct fc_thread_pool *crew;
     struct block *blocks;
@@ -89,7 +89,7 @@ static size_t read_block(void *ctx, void *tools, void *job)
 
 /* -- blocks ------------------------------------------------------------------------------------ */
 
-/* Where a line begins with an address, behind a full stop; NULL: nowhere near. */
+/* Finds a line that starts with an IRI after a full stop; NULL: none nearby. */
 static const uint8_t *find_start(const uint8_t *from, const uint8_t *end)
 {
     const uint8_t *limit = end - from > SEARCH_BYTES ? from + SEARCH_BYTES : end, *at = from;
@@ -104,7 +104,7 @@ static const uint8_t *find_start(const uint8_t *from, const uint8_t *end)
     return NULL;
 }
 
-/* Of as many blocks as there are cores the reader reads one himself. */
+/* The main parser keeps one block for itself in each round of one block per core. */
 static void put_blocks(struct fc_turtle_parallel *ahead, size_t cores)
 {
     const uint8_t *at = ahead->as.text.at, *end = ahead->as.text.end;
@@ -129,7 +129,7 @@ static void put_blocks(struct fc_turtle_parallel *ahead, size_t cores)
 
 static void *equip(void *ctx)
 {
-    return ctx; /* nothing is needed */
+    return ctx; /* no per-thread state */
 }
 
 static void put_away(void *ctx, void *tools)
@@ -187,7 +187,7 @@ void fc_turtle_parallel_destroy(struct fc_turtle_parallel *ahead)
 
 /* -- taking over ------------------------------------------------------------------------------- */
 
-/* Blank nodes without a label are numbered on. */
+/* Unlabelled blank nodes continue the main parser's numbering. */
 static enum fc_err take_term(struct fc_turtle *r, const struct fc_rdf *from, fc_rdf_id id,
                              fc_rdf_id *own)
 {
@@ -227,7 +227,7 @@ static struct block *next_block(struct fc_turtle_parallel *ahead)
     return ahead->next < ahead->count ? &ahead->blocks[ahead->next] : NULL;
 }
 
-/* The reader went past it, or will read it himself. */
+/* The main parser has passed this block, or will parse it itself. */
 static void drop_block(struct fc_turtle_parallel *ahead)
 {
     struct block *block = fc_thread_pool_take(ahead->crew);

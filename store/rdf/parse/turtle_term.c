@@ -23,7 +23,7 @@ static unsigned line_of(void *ctx, struct fc_span text)
     return fc_turtle_line(&r->text, r->text.word);
 }
 
-/* N-Triples and N-Quads are Turtle without anything that makes it short. */
+/* N-Triples and N-Quads are Turtle without abbreviations. */
 static bool is_long(const struct fc_turtle *r)
 {
     return r->text.strict && (r->syntax == FC_RDF_NTRIPLES || r->syntax == FC_RDF_NQUADS);
@@ -70,7 +70,8 @@ static enum fc_err declare(struct fc_turtle *r, struct fc_span name, struct fc_s
         for (size_t i = r->prefix_count++; i > at; i--)
             r->prefixes[i] = r->prefixes[i - 1];
         *prefix = (struct fc_turtle_prefix){.name = copy};
-    } else if (r->any && r->reader->odds) { /* another file begins, with nodes of its own */
+    } else if (r->any &&
+               r->reader->odds) { /* a concatenated file starts, with its own blank nodes */
         r->reader->document = fc_rdf_next_document(r->reader->rdf);
     }
     r->any = false;
@@ -98,7 +99,7 @@ static enum fc_err set_base(struct fc_turtle *r, struct fc_span iri)
     return err;
 }
 
-/* Behind "@prefix" or "PREFIX", "@base" or "BASE"; `dot`: the former of each. */
+/* After "@prefix" or "PREFIX", "@base" or "BASE"; `dot`: the "@" form. */
 enum fc_err fc_turtle_directive(struct fc_turtle *r, bool prefix, bool dot)
 {
     struct fc_span name = {0}, local, iri;
@@ -125,9 +126,8 @@ enum fc_err fc_turtle_directive(struct fc_turtle *r, bool prefix, bool dot)
 
 /* Terms. */
 
-/* A prefix and what stands behind it, in full in r->full. When the prefix is not declared but is
- * what everyone calls a vocabulary, it is plain what is meant; any other names nothing and stays as
- * it is. */
+/* Expands a prefixed name into r->full. An undeclared but well-known prefix gets its usual meaning;
+ * any other is undefined and left as written. */
 static enum fc_err spell_out(struct fc_turtle *r, struct fc_span prefix, struct fc_span local,
                              bool *known)
 {
@@ -169,7 +169,7 @@ static struct fc_turtle_named *named_of(struct fc_turtle *r, struct fc_span name
     return &r->names[(5 * name.len + 3 * middle + last) % FC_TURTLE_NAMES];
 }
 
-/* Keeps a name unless something was odd about it, which is told each time. */
+/* Caches a name, unless it caused a warning, which must be reported each time. */
 static void keep_named(struct fc_turtle *r, struct fc_span name, struct fc_span prefix,
                        fc_rdf_id id)
 {
@@ -180,8 +180,7 @@ static void keep_named(struct fc_turtle *r, struct fc_span name, struct fc_span 
         *named_of(r, name) = (struct fc_turtle_named){name, id};
 }
 
-/* The same few names make up most of a text: one that was read lately is known by how it is
- * written. */
+/* A few names make up most of a text, so recent ones are cached by their spelling. */
 static enum fc_err read_named(struct fc_turtle *r, bool property, fc_rdf_id *id)
 {
     struct fc_span prefix, local;
@@ -229,7 +228,7 @@ enum fc_err fc_turtle_label(struct fc_turtle *r, fc_rdf_id *id)
     return err == FC_OK ? fc_rdf_take_blank(r->reader, label, id) : err;
 }
 
-/* A blank node without a label; those of the document have no colon. */
+/* An unlabelled blank node; the document's own labels have no colon. */
 enum fc_err fc_turtle_nameless(struct fc_turtle *r, fc_rdf_id *id)
 {
     char label[16];
@@ -259,7 +258,7 @@ enum fc_err fc_turtle_literal(struct fc_turtle *r, fc_rdf_id *id)
         err = fc_turtle_string(&r->text, &r->string, &string, &odd);
     if (err == FC_OK && odd)
         err = fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_TEXT, string, fc_span_str(odd));
-    const uint8_t *word = r->text.word; /* the literal's line is that of its text */
+    const uint8_t *word = r->text.word; /* a literal's line is that of its string */
     if (err == FC_OK && fc_turtle_take(&r->text, '@')) {
         err = fc_turtle_language(&r->text, &language);
         if (err == FC_OK && language.len == 0)
@@ -314,7 +313,7 @@ enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
     reader->ctx = r;
     reader->line_of = line_of;
     if (is_long(r))
-        reader->base = fc_span_str(""); /* nothing in them is relative */
+        reader->base = fc_span_str(""); /* they have no relative IRIs */
     reader->document = fc_rdf_next_document(reader->rdf);
     enum fc_err err = fc_rdf_intern_iri(reader->rdf, FC_RDF_TYPE, &r->type);
     if (err == FC_OK)

@@ -1,5 +1,5 @@
-/* What stands in a statement of Turtle and its kin: names with the prefixes in force, nodes and
- * texts, as terms of a graph. */
+/* Turtle term parser: turns prefixed names, IRIs, blank nodes and literals into the terms of a
+ * graph. */
 #ifndef FC_STORE_RDF_PARSE_TURTLE_TERM_H
 #define FC_STORE_RDF_PARSE_TURTLE_TERM_H
 
@@ -8,7 +8,7 @@
 
 struct fc_turtle_prefix;
 enum { FC_TURTLE_NAMES = 64 };
-struct fc_turtle_named { /* a short name that was read, while its prefix means the same */
+struct fc_turtle_named { /* a cached prefixed name, valid until its prefix changes */
     struct fc_span name; /* as it is written; empty: none */
     fc_rdf_id id;
 };
@@ -18,32 +18,31 @@ struct fc_turtle {
     enum fc_rdf_syntax syntax;
     struct fc_turtle_prefix *prefixes; /* in order of name */
     size_t prefix_count;
-    struct fc_turtle_named names[FC_TURTLE_NAMES]; /* by their ends */
+    struct fc_turtle_named names[FC_TURTLE_NAMES]; /* indexed by their last bytes */
     struct fc_buf base;
-    struct fc_buf word, string, full; /* room for what is read */
-    fc_rdf_id property;               /* whose value comes */
-    fc_rdf_id type, first, rest, nil; /* terms of RDF that have short forms */
+    struct fc_buf word, string, full; /* scratch buffers */
+    fc_rdf_id property;               /* whose value is being read */
+    fc_rdf_id type, first, rest, nil; /* RDF terms that have abbreviations */
     uint32_t nameless;
     unsigned depth;
-    unsigned directives; /* that were read */
+    unsigned directives; /* read so far */
     bool any;            /* statements since the prefixes */
-    bool braced;         /* what comes stands in the { } of a graph */
+    bool braced;         /* inside the { } of a graph */
 };
-/* Begins a text; what is in `reader` says how strictly it is read. FC_E_NOMEM. */
+/* Starts a text; `reader` determines how strict parsing is. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
                                          enum fc_rdf_syntax syntax, struct fc_span bytes);
 void fc_turtle_finish(struct fc_turtle *r);
-/* Gives a text that has just begun the prefixes and the base that are in force in another.
- * FC_E_NOMEM. */
+/* Copies another parser's prefixes and base to one that has just started. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_turtle_inherit(struct fc_turtle *r, const struct fc_turtle *from);
 
-/* FC_E_FORMAT where nothing may be short: in N-Triples and N-Quads. */
+/* FC_E_FORMAT where abbreviations are not allowed: in N-Triples and N-Quads. */
 FC_MUST_USE enum fc_err fc_turtle_only(struct fc_turtle *r);
-/* Behind "@prefix" or "PREFIX", "@base" or "BASE"; `dot`: the former of each. */
+/* After "@prefix" or "PREFIX", "@base" or "BASE"; `dot`: the "@" form. */
 FC_MUST_USE enum fc_err fc_turtle_directive(struct fc_turtle *r, bool prefix, bool dot);
 
-/* Each reads what comes and gives FC_RDF_NONE for what was left out and told. FC_E_FORMAT and
- * FC_E_BOUND with the fault, FC_E_NOMEM. */
+/* Each parses the next term, and gives FC_RDF_NONE for one that was skipped with a warning.
+ * FC_E_FORMAT and FC_E_BOUND with the fault, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_turtle_iri(struct fc_turtle *r, bool property, fc_rdf_id *id);
 FC_MUST_USE enum fc_err fc_turtle_label(struct fc_turtle *r, fc_rdf_id *id);
 FC_MUST_USE enum fc_err fc_turtle_literal(struct fc_turtle *r, fc_rdf_id *id);

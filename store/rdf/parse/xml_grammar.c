@@ -14,28 +14,28 @@ enum { DEPTH_MAX = 512 };
 #define CSW "http://www.opengis.net/cat/csw/"
 
 enum place {
-    OUTSIDE,  /* of the root */
+    OUTSIDE,  /* outside the root element */
     NODES,    /* in rdf:RDF: nodes follow each other */
     NODE,     /* in a node: its properties */
-    PROPERTY, /* in a property: a text, or a node */
+    PROPERTY, /* in a property: a literal or a node */
     LIST,     /* in a property of rdf:parseType="Collection" */
     XML,      /* in one of rdf:parseType="Literal", and below */
-    SAID,     /* in a property whose attributes say all */
-    MARKUP,   /* in a text, where HTML was written as it is */
-    LEFT_OUT, /* in what is odd */
+    SAID,     /* in a property whose attributes give its value */
+    MARKUP,   /* in unescaped HTML inside a literal */
+    LEFT_OUT, /* in a skipped element */
 };
 struct element {
     enum place place;
-    fc_rdf_id subject;   /* NODE: it; else: whose property */
-    fc_rdf_id property;  /* but NODE */
-    fc_rdf_id statement; /* what rdf:ID calls the statement; FC_RDF_NONE */
-    fc_rdf_id cell;      /* LIST: the last one; FC_RDF_NONE */
+    fc_rdf_id subject;   /* NODE: the node; else: the property's subject */
+    fc_rdf_id property;  /* except for NODE */
+    fc_rdf_id statement; /* the statement's rdf:ID, or FC_RDF_NONE */
+    fc_rdf_id cell;      /* LIST: the last cell, or FC_RDF_NONE */
     bool has_node;       /* PROPERTY: its value was a node */
     uint32_t members;    /* NODE: how many rdf:li there were */
     unsigned line;
     char *datatype;     /* owned; NULL */
-    char *language;     /* owned; NULL: that around it */
-    struct fc_buf base; /* empty: that around it */
+    char *language;     /* owned; NULL: inherited */
+    struct fc_buf base; /* empty: inherited */
 };
 struct fc_xml_grammar {
     struct fc_rdf_reader *reader;
@@ -81,7 +81,7 @@ static enum fc_err full_name(struct fc_xml_grammar *r, const char *ns, struct fc
     return fc_buf_check(&r->name);
 }
 
-/* A name without a colon, as XML has it. */
+/* An NCName: an XML name without a colon. */
 static bool is_id(const char *text)
 {
     struct fc_span rest = fc_span_str(text);
@@ -104,7 +104,7 @@ static const char *language_of(const struct fc_xml_grammar *r)
     return "";
 }
 
-/* Attributes that are statements about a node. */
+/* Property attributes of a node. */
 static enum fc_err say_attributes(struct fc_xml_grammar *r, fc_rdf_id node,
                                   const struct fc_xml_attributes *a)
 {
@@ -136,7 +136,7 @@ static enum fc_err make_nameless(struct fc_xml_grammar *r, fc_rdf_id *id)
     return fc_rdf_take_blank(r->reader, fc_span_str(label), id);
 }
 
-/* "#name" in the document; strictly, each once. */
+/* "#name" in the document; in strict mode it must be unique. */
 static enum fc_err take_id(struct fc_xml_grammar *r, const char *name, fc_rdf_id *id)
 {
     struct fc_buf iri = {0};
@@ -232,7 +232,7 @@ static enum fc_err say_rdf(struct fc_xml_grammar *r, fc_rdf_id s, const char *na
     return err == FC_OK ? fc_rdf_take_triple(r->reader, s, p, o) : err;
 }
 
-/* The statement that a property element makes, and the one about it where it has a name. */
+/* Adds the statement of a property element, and its reification if it has an rdf:ID. */
 static enum fc_err say(struct fc_xml_grammar *r, const struct element *property, fc_rdf_id object)
 {
     fc_rdf_id class;
@@ -262,7 +262,7 @@ static enum fc_err take_name(struct fc_xml_grammar *r, struct element *node, con
     return err == FC_OK ? fc_rdf_take_property(r->reader, full, id) : err;
 }
 
-/* rdf:parseType says what is in the element. */
+/* rdf:parseType specifies the element's content. */
 static enum fc_err start_typed(struct fc_xml_grammar *r, struct element *element,
                                const struct fc_xml_attributes *a)
 {
@@ -285,7 +285,7 @@ static enum fc_err start_typed(struct fc_xml_grammar *r, struct element *element
     return err;
 }
 
-/* The value is named by an attribute, or described by others. */
+/* An empty property: attributes identify or describe its value. */
 static enum fc_err start_said(struct fc_xml_grammar *r, struct element *element,
                               const struct fc_xml_attributes *a)
 {
@@ -337,7 +337,7 @@ static enum fc_err start_property(struct fc_xml_grammar *r, struct element *node
 
 /* Elements. */
 
-/* What xml:lang and xml:base say, and the namespaces that are declared. */
+/* Applies xml:lang, xml:base and namespace declarations. */
 static enum fc_err read_frame(struct fc_xml_grammar *r, struct element *element, const char **given)
 {
     enum fc_err err = FC_OK;
@@ -379,8 +379,8 @@ static enum fc_err add_to_list(struct fc_xml_grammar *r, struct element *list, f
     return err == FC_OK ? say_rdf(r, cell, FC_RDF_NS "first", item) : err;
 }
 
-/* An element that is no node but marks up a text: without a namespace, or in that of HTML, or in
- * the midst of words. */
+/* Whether an element is text markup rather than a node: it has no namespace or HTML's, or is in the
+ * middle of text. */
 static bool is_markup(struct fc_xml_grammar *r, const char *name)
 {
     struct fc_span prefix;
@@ -390,7 +390,7 @@ static bool is_markup(struct fc_xml_grammar *r, const char *name)
            (ns && strcmp(ns, "http://www.w3.org/1999/xhtml") == 0);
 }
 
-/* Whether an element where a property belongs has a name of its own, as only nodes have. */
+/* Whether an element in property position has an identifier, which only nodes have. */
 static bool is_named(const struct fc_xml_grammar *r, const char **given)
 {
     for (size_t i = 0; given[i]; i += 2) {
@@ -402,7 +402,7 @@ static bool is_named(const struct fc_xml_grammar *r, const char **given)
     return false;
 }
 
-/* A catalogue service (CSW) has the RDF in an envelope, which says how many records there are. */
+/* A catalogue service (CSW) wraps the RDF in an envelope that gives the number of records. */
 static enum fc_err open_envelope(struct fc_xml_grammar *r, const char **given)
 {
     fc_rdf_id node, class, total;
@@ -424,7 +424,7 @@ static enum fc_err open_envelope(struct fc_xml_grammar *r, const char **given)
     return err;
 }
 
-/* The words of two paragraphs are not one. */
+/* Keep the words of adjacent paragraphs apart. */
 static void part_words(struct fc_xml_grammar *r, const char *name)
 {
     static const char *const blocks[] = {"p", "br", "div", "li", "td"};
@@ -606,7 +606,7 @@ enum fc_err fc_xml_grammar_text(struct fc_xml_grammar *r, unsigned line, struct 
     if (element->place == XML) {
         fc_xml_literal_text(&r->literal, text);
     } else if (element->place == MARKUP || (element->place == PROPERTY && !element->has_node)) {
-        if (r->text.len <= FC_RDF_TERM_BYTES_MAX) /* a longer one is no value, whatever follows */
+        if (r->text.len <= FC_RDF_TERM_BYTES_MAX) /* anything longer is rejected anyway */
             fc_buf_append(&r->text, text.data, text.len);
     } else if (!is_white(text)) {
         r->line = line;

@@ -1,5 +1,4 @@
-/* What the elements of RDF/XML say (RDF 1.1 XML Syntax, section 7), event by event as an XML parser
- * tells them. */
+/* RDF/XML grammar (RDF 1.1 XML Syntax, section 7), driven by XML parser events. */
 #ifndef FC_STORE_RDF_PARSE_XML_GRAMMAR_H
 #define FC_STORE_RDF_PARSE_XML_GRAMMAR_H
 
@@ -11,8 +10,8 @@ FC_MUST_USE enum fc_err fc_xml_grammar_create(struct fc_rdf_reader *reader,
                                               struct fc_xml_grammar **grammar);
 void fc_xml_grammar_destroy(struct fc_xml_grammar *grammar); /* NULL is fine */
 
-/* Each returns FC_OK or what ends the reading: FC_E_FORMAT and FC_E_BOUND with the fault,
- * FC_E_NOMEM. `attributes`: name, value and so on to a NULL. */
+/* Each returns FC_OK or a fatal error: FC_E_FORMAT and FC_E_BOUND with the fault, FC_E_NOMEM.
+ * `attributes`: alternating names and values, ending with NULL. */
 FC_MUST_USE enum fc_err fc_xml_grammar_start(struct fc_xml_grammar *grammar, unsigned line,
                                              const char *name, const char **attributes);
 FC_MUST_USE enum fc_err fc_xml_grammar_end(struct fc_xml_grammar *grammar, const char *name);
@@ -23,7 +22,7 @@ void fc_xml_grammar_instruction(struct fc_xml_grammar *grammar, const char *targ
                                 const char *data);
 /* Whether no element is open. */
 bool fc_xml_grammar_is_outside(const struct fc_xml_grammar *grammar);
-/* Of what is read just now. */
+/* Of the current position. */
 unsigned fc_xml_grammar_line(const struct fc_xml_grammar *grammar);
 
 #endif

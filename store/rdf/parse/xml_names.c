@@ -5,7 +5,7 @@
 
 #include "store/base/list.h"
 
-enum { BINDINGS_MAX = 4096 }; /* each name is looked for among all of them */
+enum { BINDINGS_MAX = 4096 }; /* lookup is linear */
 
 void fc_xml_names_leave(struct fc_xml_names *names, unsigned depth)
 {

@@ -1,5 +1,4 @@
-/* Namespaces of XML as they are in force (Namespaces in XML 1.0), for a reader that goes on where a
- * prefix was forgotten. */
+/* XML namespace scopes (Namespaces in XML 1.0), for a parser that tolerates undeclared prefixes. */
 #ifndef FC_STORE_RDF_PARSE_XML_NAMES_H
 #define FC_STORE_RDF_PARSE_XML_NAMES_H
 
@@ -21,7 +20,7 @@ FC_MUST_USE enum fc_err fc_xml_names_declare(struct fc_xml_names *names, struct 
 void fc_xml_names_leave(struct fc_xml_names *names, unsigned depth);
 /* NULL: not declared. */
 const char *fc_xml_names_find(const struct fc_xml_names *names, struct fc_span prefix);
-/* "dct:title" in two; `prefix` is empty when there is none. */
+/* Splits "dct:title"; `prefix` is empty if there is none. */
 struct fc_span fc_xml_local(const char *name, struct fc_span *prefix);
 
 #endif

@@ -7,10 +7,10 @@
 struct mending {
     struct fc_rdf_reader *reader;
     struct fc_span text;
-    size_t at;    /* what is looked at */
-    size_t taken; /* so much of it is in `out`, once anything is */
+    size_t at;    /* the current position */
+    size_t taken; /* bytes copied to `out`, once copying has begun */
     struct fc_spill_text *out;
-    bool declares; /* the document has names of its own */
+    bool declares; /* the document declares entities */
     size_t counted;
     unsigned line;
 };
@@ -29,7 +29,7 @@ static struct fc_span rest_of(const struct mending *m)
     return fc_span(m->text.data + m->at, m->text.len - m->at);
 }
 
-/* Over what begins here to behind its end, if it does; all else in it stands for itself. */
+/* Skips a construct that starts here, if any; its content is literal. */
 static bool skip(struct mending *m, const char *start, const char *end)
 {
     struct fc_span rest = rest_of(m);
@@ -40,7 +40,7 @@ static bool skip(struct mending *m, const char *start, const char *end)
     return true;
 }
 
-/* The document type: with names of its own in [ ], which are looked at elsewhere. */
+/* Skips the DOCTYPE; entity declarations in [ ] are checked elsewhere. */
 static bool skip_type(struct mending *m)
 {
     struct fc_span rest = rest_of(m);
@@ -52,7 +52,7 @@ static bool skip_type(struct mending *m)
     return skip(m, "<!DOCTYPE", m->declares ? "]" : ">");
 }
 
-/* Names of HTML for characters, in the order of these from U+00A0 on. */
+/* HTML entity names in code point order from U+00A0. */
 static const char latin[] =
     " nbsp iexcl cent pound curren yen brvbar sect uml copy ordf laquo not shy reg macr deg plusmn "
     "sup2 sup3 acute micro para middot cedil sup1 ordm raquo frac14 frac12 frac34 iquest Agrave "
@@ -100,7 +100,7 @@ static enum fc_err replace(struct mending *m, size_t len, const char *with, stru
     return err;
 }
 
-/* An "&": it begins the reference to a character, or it is one. */
+/* An "&" either starts a reference or is a literal ampersand. */
 static enum fc_err look_at_reference(struct mending *m)
 {
     static const char *const xml[] = {"amp", "lt", "gt", "quot", "apos"};
@@ -153,7 +153,8 @@ enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
     return err;
 }
 
-/* Where the declaration names one of these encodings, from "encoding" to behind the quote. */
+/* The span from "encoding" to the closing quote, if the declaration names one of these encodings.
+ */
 static struct fc_span find_latin(struct fc_span text)
 {
     static const char *const names[] = {"iso-8859-1", "iso8859-1", "latin1", "windows-1252",
@@ -174,7 +175,7 @@ static struct fc_span find_latin(struct fc_span text)
 
 enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *out)
 {
-    /* Windows' letters where the standard has controls, which nobody means. */
+    /* Use Windows-1252 letters for the C1 controls, which are never intended. */
     static const uint16_t windows[32] = {
         0x20ac, 0xfffd, 0x201a, 0x192,  0x201e, 0x2026, 0x2020, 0x2021, 0x2c6,  0x2030, 0x160,
         0x2039, 0x152,  0xfffd, 0x17d,  0xfffd, 0xfffd, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
@@ -187,7 +188,7 @@ enum fc_err fc_xml_text_from_latin(struct fc_span text, struct fc_spill_text *ou
         const uint8_t *at = text.data + i;
         uint32_t code = *at;
         if (code == '<' && text.len - i > 5 && memcmp(at, "<?xml", 5) == 0)
-            says = find_latin(fc_span(at, text.len - i)); /* another file begins */
+            says = find_latin(fc_span(at, text.len - i)); /* a concatenated file starts */
         if (at >= says.data && at < says.data + says.len)
             code = ' ';
         if (code >= 0x80 && code < 0xa0)

@@ -7,15 +7,15 @@
 
 struct fc_rdf_turtle {
     FILE *out;
-    struct fc_buf text;               /* of the graph at hand */
-    struct fc_buf subject, predicate; /* of the last statement, which others may go on with */
+    struct fc_buf text;               /* of the current graph */
+    struct fc_buf subject, predicate; /* of the last statement, which the next may continue */
     bool open;                        /* there is such a statement */
     bool ended;                       /* the last one has its full stop */
     uint32_t graphs;
     bool trig;
 };
 
-/* What is written of a graph. */
+/* Writer state for one graph. */
 struct writing {
     struct fc_buf *out;
     const struct fc_rdf *rdf;
@@ -95,7 +95,7 @@ static struct fc_span name_of(const struct writing *w, fc_rdf_id id, char label[
     return fc_span_str(label);
 }
 
-/* Where a node may stand, rdf:nil is an empty list. */
+/* rdf:nil is written as an empty list where a node is allowed. */
 static void put_node(const struct writing *w, fc_rdf_id id)
 {
     static const char nil[] = FC_RDF_NS "nil";
@@ -116,7 +116,7 @@ static size_t digits(const char *text)
     return strspn(text, "0123456789");
 }
 
-/* Whether Turtle's grammar takes a bare text for a value of this type. */
+/* Whether Turtle allows a value of this type without quotes. */
 static bool reads_bare(const char *text, struct fc_span datatype)
 {
     const char *type = (const char *)datatype.data + sizeof FC_XSD - 1;
@@ -135,7 +135,7 @@ static bool reads_bare(const char *text, struct fc_span datatype)
     return rest > 0 && number[whole + 1 + rest] == '\0';
 }
 
-/* A character that is not written as it is; in a text of several lines some are. */
+/* Whether a character needs escaping; multi-line strings need fewer escapes. */
 static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
 {
     char code[8];
@@ -155,8 +155,7 @@ static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
     }
 }
 
-/* Between three quotes, in a text of several lines, there may be two in a row, but not at its end.
- */
+/* A triple-quoted string may contain two quotes in a row, but not at its end. */
 static void put_text(struct fc_buf *out, struct fc_span text, bool lines)
 {
     size_t quotes = 0, i = 0;
@@ -210,7 +209,7 @@ static void put_object(const struct writing *w, fc_rdf_id id)
         put_node(w, id);
 }
 
-/* A statement behind another, with which it has so much in common. */
+/* Writes a statement, abbreviating the terms that it shares with the previous one. */
 static void put_statement(const struct writing *w, const struct fc_rdf_triple *triple, bool subject,
                           bool predicate)
 {
@@ -338,7 +337,7 @@ enum fc_err fc_rdf_turtle_write(const struct fc_rdf *rdf, uint32_t number, struc
     return err == FC_OK ? fc_buf_check(text) : err;
 }
 
-/* An IRI; which blank node it was matters to no other graph. */
+/* Only an IRI is kept; blank node identity does not carry over to another graph. */
 static void remember_term(struct fc_buf *last, const struct fc_rdf *rdf, fc_rdf_id id)
 {
     struct fc_rdf_term term = fc_rdf_term(rdf, id);
@@ -353,7 +352,7 @@ enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, const struct
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     if (count == 0 || !turtle->open ||
         fc_span_eq(fc_buf_span(&turtle->subject), fc_rdf_term(rdf, all->s).text))
-        return fc_rdf_turtle_add(turtle, rdf); /* it goes on with the last statement */
+        return fc_rdf_turtle_add(turtle, rdf); /* it continues the last statement */
     put(&turtle->text, " .\n\n");
     enum fc_err err = hand_on(turtle);
     if (err == FC_OK && fwrite(text.data, 1, text.len, turtle->out) != text.len)

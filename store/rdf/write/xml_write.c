@@ -1,5 +1,5 @@
-/* Statements as RDF/XML. It has no way to write some of them: a property needs a name that is one
- * of XML, and a text may have no control characters. */
+/* RDF/XML writer. Some statements cannot be written: a property must end in an XML name, and a
+ * literal must not contain control characters. */
 #include <stdio.h>
 #include <string.h>
 
@@ -34,7 +34,7 @@ static void put_escaped(struct writing *w, struct fc_span text)
     }
 }
 
-/* The end of an IRI that can stand behind a prefix; empty when none can. */
+/* The suffix of an IRI that can be a local name; empty if there is none. */
 static struct fc_span local_of(struct fc_span iri)
 {
     size_t at = iri.len;
@@ -46,7 +46,7 @@ static struct fc_span local_of(struct fc_span iri)
     return fc_span(iri.data + at, iri.len - at);
 }
 
-/* Words of rdf: that say something else as the name of an element. */
+/* rdf: names that have a syntactic meaning as element names. */
 static bool is_grammar(struct fc_span iri)
 {
     static const char *const words[] = {"RDF",       "ID",     "about",    "parseType",
@@ -88,7 +88,7 @@ static void put_reference(struct writing *w, fc_rdf_id id, const char *attribute
     put(w, "\"");
 }
 
-/* The prefix of our table for a namespace; NULL. */
+/* The well-known prefix of a namespace, or NULL. */
 static const char *prefix_of(struct fc_span ns)
 {
     for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
