@@ -1,4 +1,4 @@
-/* A call that a thread of its own makes while its caller goes on. */
+/* Background call: runs one function on its own thread while the caller continues. */
 #ifndef FC_NODE_OS_BACKGROUND_CALL_H
 #define FC_NODE_OS_BACKGROUND_CALL_H
 
@@ -6,18 +6,18 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-struct fc_background_call { /* all zero: nobody is out */
+struct fc_background_call { /* all zero: idle */
     void (*run)(void *ctx);
     void *ctx;
     pthread_t thread;
-    bool out; /* until it is awaited */
+    bool out; /* started and not yet awaited */
     atomic_bool done;
 };
 
-/* The last one was awaited. Where no thread is to be had the call is made here and now. */
+/* The previous call must have been awaited. Runs synchronously if no thread can be created. */
 void fc_background_call_send(struct fc_background_call *errand, void (*run)(void *ctx), void *ctx);
-/* Whether awaiting it would take no time. */
+/* Whether await would return immediately. */
 bool fc_background_call_is_back(const struct fc_background_call *errand);
-void fc_background_call_await(struct fc_background_call *errand); /* nobody needs to be out */
+void fc_background_call_await(struct fc_background_call *errand); /* does nothing if idle */
 
 #endif

@@ -3,7 +3,7 @@
 #include <arpa/inet.h>
 #include <string.h>
 
-/* The digits after the slash. */
+/* Parses the prefix length after the slash. */
 static bool read_bits(const char *text, unsigned max, unsigned *bits)
 {
     unsigned value = 0;

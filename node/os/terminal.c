@@ -1,6 +1,6 @@
 #include "node/os/terminal.h"
 
-/* How many bytes the UTF-8 character at `at` has; 0 where it is broken or a control character. */
+/* Length in bytes of the UTF-8 character at `at`; 0 if it is invalid or a control character. */
 static size_t printable(const uint8_t *at, size_t left)
 {
     if (at[0] < 0x80) {
@@ -18,7 +18,8 @@ static size_t printable(const uint8_t *at, size_t left)
     return len;
 }
 
-/* U+202A to U+202E, U+2066 to U+2069: the text behind one would be shown in another order. */
+/* Bidirectional controls (U+202A to U+202E, U+2066 to U+2069), which reorder the text after them.
+ */
 static bool turns(const uint8_t *at, size_t len)
 {
     return len == 3 && at[0] == 0xe2 &&
@@ -26,7 +27,7 @@ static bool turns(const uint8_t *at, size_t len)
             (at[1] == 0x81 && at[2] >= 0xa6 && at[2] <= 0xa9));
 }
 
-/* Whether a text has more than so many characters to show. */
+/* Whether the text has more than `columns` characters to show. */
 static bool is_longer(struct fc_span text, unsigned columns)
 {
     unsigned count = 0;
@@ -39,7 +40,7 @@ static bool is_longer(struct fc_span text, unsigned columns)
 
 void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
 {
-    enum { CUT_VISIBLY = 4 }; /* columns: in fewer are codes */
+    enum { CUT_VISIBLY = 4 }; /* narrower fields hold codes, which get no ellipsis */
     unsigned shown = 0;
     size_t at = 0;
     bool cut = columns >= CUT_VISIBLY && is_longer(text, columns);

@@ -1,4 +1,4 @@
-/* Text of strangers on a terminal. */
+/* Safe terminal output of untrusted text. */
 #ifndef FC_NODE_OS_TERMINAL_H
 #define FC_NODE_OS_TERMINAL_H
 
@@ -6,9 +6,9 @@
 
 #include "store/base/bytes.h"
 
-/* Text from a record or a peer, for a terminal: control characters and broken UTF-8 become '?'.
- * What turns the direction of text is left out. Up to `columns` characters, padded to them when
- * `pad`; what is cut ends in an ellipsis, from four columns on. */
+/* Prints text from a record or a peer. Control characters and invalid UTF-8 become '?', and
+ * bidirectional controls are dropped. Prints up to `columns` characters, padded to that width if
+ * `pad`. Truncated text ends in an ellipsis if `columns` is at least four. */
 void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad);
 
 #endif

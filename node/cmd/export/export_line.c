@@ -7,12 +7,12 @@
 
 enum {
     JOBS = 128,
-    WAITING_BYTES = 2 * 1024 * 1024, /* of documents */
+    WAITING_BYTES = 2 * 1024 * 1024, /* limit on the size of queued documents */
 };
 
 struct job {
     struct fc_export_document document;
-    uint8_t *texts; /* its own */
+    uint8_t *texts; /* owned copy of the document's strings */
     void *made;
     bool settled;
 };
@@ -21,7 +21,7 @@ struct fc_export_line {
     struct fc_thread_pool *crew;
     struct job jobs[JOBS];
     size_t added, given;
-    size_t bytes; /* of those between */
+    size_t bytes; /* size of the documents in flight */
 };
 
 static size_t work(void *ctx, void *tools, void *given)
@@ -38,7 +38,7 @@ static size_t work(void *ctx, void *tools, void *given)
 
 static void *equip(void *ctx)
 {
-    return ctx; /* nothing is needed */
+    return ctx; /* no per-thread state */
 }
 
 static void put_away(void *ctx, void *tools)
@@ -55,8 +55,8 @@ static void clear(struct fc_export_line *line, struct job *job)
     *job = (struct job){0};
 }
 
-/* Sends the next one on its way: out, or once more around. All have the same way, so that they keep
- * their order. */
+/* Advances the oldest job: outputs it, or queues it for its second stage. All jobs pass through the
+ * same stages, which keeps them in order. */
 static enum fc_err move_next(struct fc_export_line *line)
 {
     const struct fc_export_line_plan *plan = &line->plan;
@@ -129,7 +129,8 @@ enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
         return FC_E_NOMEM;
     line->plan = *plan;
     const struct fc_thread_pool_plan crew = {.ctx = line,
-                                             .bytes_max = SIZE_MAX, /* that is seen to here */
+                                             .bytes_max =
+                                                 SIZE_MAX, /* limited here, not by the pool */
                                              .equip = equip,
                                              .put_away = put_away,
                                              .work = work};

@@ -1,6 +1,5 @@
-/* Documents on their way out: each is worked on by any of the cores before it is its turn, and they
- * go out in the order in which they came. Where what becomes of one hangs on those before it, that
- * is settled in between, in the same order. */
+/* Export pipeline: converts documents in parallel and outputs them in input order. Work that
+ * depends on earlier documents runs sequentially, between the two parallel stages. */
 #ifndef FC_NODE_CMD_EXPORT_EXPORT_LINE_H
 #define FC_NODE_CMD_EXPORT_EXPORT_LINE_H
 
@@ -12,23 +11,23 @@ struct fc_export_document {
 };
 struct fc_export_line_plan {
     void *ctx;
-    /* What it comes to; changes nothing but that. NULL: out of memory. */
+    /* Converts a document, without side effects. Returns NULL if out of memory. */
     void *(*make)(void *ctx, const struct fc_export_document *document);
     enum fc_err (*give)(void *ctx, const struct fc_export_document *document, void *made);
-    void (*forget)(void *made); /* of each that was made, given or not */
-    /* NULL, or what is settled in order before `write`, which any thread does. */
+    void (*forget)(void *made); /* frees each result of `make`, whether output or not */
+    /* Optional sequential stage, followed by `write`, which runs on any thread. */
     enum fc_err (*settle)(void *ctx, const struct fc_export_document *document, void *made);
     void (*write)(void *ctx, const struct fc_export_document *document, void *made);
 };
 struct fc_export_line;
 FC_MUST_USE enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
                                               struct fc_export_line **line);
-void fc_export_line_destroy(struct fc_export_line *line); /* NULL is fine */
-/* Copies the texts. FC_E_NOMEM, and errors of `give`, perhaps for one that came before. */
+void fc_export_line_destroy(struct fc_export_line *line); /* accepts NULL */
+/* Copies the strings. Errors: FC_E_NOMEM, or those of `give`, possibly for an earlier document. */
 FC_MUST_USE enum fc_err fc_export_line_add(struct fc_export_line *line,
                                            const struct fc_message_entry *entry,
                                            struct fc_span content);
-/* All that were added are out. */
+/* Waits until every added document has been output. */
 FC_MUST_USE enum fc_err fc_export_line_flush(struct fc_export_line *line);
 
 #endif

@@ -4,11 +4,11 @@
 
 #include "store/base/list.h"
 
-enum { ASKED_ALONE = 200 }; /* so many are asked for one by one */
+enum { ASKED_ALONE = 200 }; /* individual lookups before all keys are loaded */
 
 #define SEVERAL UINT32_MAX
 struct fc_holding {
-    uint8_t key[16]; /* of its hash: enough to tell keys apart */
+    uint8_t key[16]; /* hash prefix, long enough to be unique */
     uint32_t feed;   /* or SEVERAL */
 };
 

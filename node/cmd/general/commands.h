@@ -1,11 +1,11 @@
-/* The commands of the program. A command is a file with its `const struct fc_command
- * fc_command_NAME` and a row in commands.c; help, manual page and completion follow. */
+/* Command table. To add a command, define `const struct fc_command fc_command_NAME` in its own file
+ * and list it in commands.c; help, manual page and completion are generated from the table. */
 #ifndef FC_NODE_CMD_GENERAL_COMMANDS_H
 #define FC_NODE_CMD_GENERAL_COMMANDS_H
 
 #include "node/control/cli/cli.h"
 
-/* Ends with NULL; in the order --help shows them. */
+/* NULL-terminated, in the order of --help. */
 extern const struct fc_command *const fc_commands[];
 
 #endif

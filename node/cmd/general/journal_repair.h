@@ -1,5 +1,5 @@
-/* The part of `fedcat verify --repair` that follows the rollback of a store with a damaged journal:
- * a new epoch, and the report of what was lost. */
+/* Journal repair: the part of `fedcat verify --repair` that runs after a store with a damaged
+ * journal was rolled back. It starts a new epoch and reports what was lost. */
 #ifndef FC_NODE_CMD_GENERAL_JOURNAL_REPAIR_H
 #define FC_NODE_CMD_GENERAL_JOURNAL_REPAIR_H
 
@@ -8,7 +8,7 @@
 
 struct fc_journal_repair {
     struct fc_lmdb_damage damage; /* for opening the store */
-    struct fc_buf losses;         /* distinct ones, gathered meanwhile */
+    struct fc_buf losses;         /* distinct losses, collected while opening */
 };
 /* `repair` must not move until it is finished. */
 void fc_journal_repair_init(struct fc_journal_repair *repair);

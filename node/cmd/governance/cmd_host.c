@@ -1,4 +1,4 @@
-/* `host`: many participants on this node, from a table. */
+/* `fedcat host`: hosts many participants on this node, from a CSV file. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -23,7 +23,7 @@ static const struct fc_option options[] = {
 
 /* -- keys -------------------------------------------------------------------------------------- */
 
-/* One that is there stays, and is not `*made`. */
+/* Keeps an existing key, and does not set `*made` for it. */
 static enum fc_exit make_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name,
                              bool sealed, bool *made)
 {
@@ -45,13 +45,13 @@ static void drop_key(struct fc_cli *cli, enum fc_key_kind kind, const char *name
     if (fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path) == FC_EXIT_OK &&
         asprintf(&counter, "%s.count0", path) > 0) {
         unlink(path);
-        unlink(counter); /* a recovery key has none */
+        unlink(counter); /* does not exist for a recovery key */
         free(counter);
     }
     free(path);
 }
 
-/* Where one row failed, nothing is left of the others: no application has left yet. */
+/* Deletes the new keys after a row failed. This is safe because no application has been written. */
 static void drop_made(struct fc_cli *cli, const struct fc_hosted *item)
 {
     if (item->feed_made)
@@ -85,7 +85,7 @@ static enum fc_exit apply(struct fc_cli *cli, const struct fc_ledger *ledger,
     return status;
 }
 
-/* All of them or none. */
+/* Hosts all rows or none. */
 static enum fc_exit host_all(struct fc_cli *cli, const struct input *input,
                              const struct fc_ledger *ledger, struct fc_hosted_list *list)
 {

@@ -1,5 +1,5 @@
-/* `node`: the nodes that an operator runs. The certificate names the first; for the others its feed
- * key signs, and no governor is asked. */
+/* `fedcat node`: manages an operator's nodes. The certificate names the first; the operator's feed
+ * key authorises the others, without the governors. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,7 +42,7 @@ static void check(struct argp_state *state)
                        input->endpoints[i]);
 }
 
-/* -- whose nodes ------------------------------------------------------------------------------- */
+/* -- the operator ------------------------------------------------------------------------------ */
 
 static enum fc_exit key_path(struct fc_cli *cli, const char *as, char **path)
 {
@@ -79,7 +79,7 @@ static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *le
     return FC_EXIT_REFUSED;
 }
 
-/* -- what is shown ----------------------------------------------------------------------------- */
+/* -- listing ----------------------------------------------------------------------------------- */
 
 static enum fc_exit show_json(struct fc_cli *cli, const struct fc_ledger *ledger,
                               const struct fc_participant *owner)
@@ -127,7 +127,7 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
     return FC_EXIT_OK;
 }
 
-/* -- what is signed ---------------------------------------------------------------------------- */
+/* -- adding and dropping ----------------------------------------------------------------------- */
 
 static enum fc_exit sign(struct fc_cli *cli, struct fc_client *client, const char *path,
                          const struct fc_descriptor *descriptor)
@@ -168,7 +168,7 @@ static enum fc_err look(void *ctx, uint64_t index, const struct fc_record *recor
     return FC_OK;
 }
 
-/* The next one stands above those that are held, also of a node that was dropped. */
+/* The new sequence number must exceed those of all stored descriptors, even for a dropped node. */
 static enum fc_exit number(struct fc_cli *cli, struct fc_client *client,
                            struct fc_descriptor *descriptor)
 {
@@ -179,7 +179,7 @@ static enum fc_exit number(struct fc_cli *cli, struct fc_client *client,
                         : fc_client_fail(cli, client, err, "cannot read this node's records");
 }
 
-/* Beyond what the certificate allows, another node would lose its place. */
+/* A node beyond the certificate's quota would displace another. */
 static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_participant *owner)
 {

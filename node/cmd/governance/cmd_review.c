@@ -1,4 +1,4 @@
-/* `review`: a governor looks through what waits, and signs. */
+/* `fedcat review`: lets a governor review and sign pending items. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -98,7 +98,7 @@ static void choose_all(struct fc_review *review)
         review->items[i].chosen = !review->items[i].signed_here;
 }
 
-/* "all", "none" or "1 3 4"; false: it is none of these. */
+/* Parses "all", "none" or "1 3 4"; returns false for anything else. */
 static bool choose_numbers(struct fc_review *review, const char *text)
 {
     if (strcmp(text, "all") == 0)
@@ -139,7 +139,7 @@ static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
 
 /* -- signing ----------------------------------------------------------------------------------- */
 
-/* The item stays as it was when that fails. */
+/* Leaves the item unchanged on failure. */
 static enum fc_exit sign_item(struct fc_cli *cli, const struct fc_signing *signing,
                               struct fc_review_item *item)
 {
@@ -164,7 +164,7 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
 {
     struct fc_signing signing;
     enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
-    bool warned = false; /* once, not for each of many */
+    bool warned = false; /* warn once, not for every item */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
         if (!item->chosen)
@@ -179,7 +179,7 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
     return status;
 }
 
-/* -- all of it --------------------------------------------------------------------------------- */
+/* -- the command ------------------------------------------------------------------------------- */
 
 static enum fc_exit report_json(struct fc_cli *cli, const struct fc_review *review,
                                 const struct fc_ledger *ledger, const char *path, size_t kept)
@@ -209,7 +209,7 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
                            const struct fc_ledger *ledger, const struct fc_review *review)
 {
     size_t kept = 0, complete = 0, written = 0;
-    /* Nothing that was signed is lost where the node refuses it. */
+    /* Write the file first, so that no signature is lost if the node rejects a record. */
     enum fc_exit status = fc_outcome_keep(cli, path, true, review, &written);
     kept = written;
     if (status == FC_EXIT_OK && !input->records)
@@ -284,7 +284,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
                                  const struct fc_ledger *ledger, const struct fc_own_keys *own)
 {
     struct fc_review review = {0};
-    bool any = false, ready = false; /* a file may come back with all that it needs */
+    bool any = false, ready = false; /* a returned file may already be fully signed */
     enum fc_exit status = gather(cli, input, path, ledger, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
     if (status == FC_EXIT_OK && !cli->json)
@@ -315,7 +315,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     fc_passphrase_keep(cli, &passphrase);
-    status = fc_governance_open(cli, input.records, &ledger); /* may turn to the system's node */
+    status =
+        fc_governance_open(cli, input.records, &ledger); /* may switch to the system-wide node */
     char *path = input.out ? strdup(input.out) : fc_home_path(&cli->home, "to-sign.fcr");
     if (status == FC_EXIT_OK && !path)
         status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");

@@ -13,14 +13,14 @@
 #include "store/rdf/parse/stream.h"
 #include "store/rdf/write/write.h"
 
-/* Steps to tell look-alike blank nodes apart. The first take under a second; the others, for each
- * statement, about as long as reading it. */
+/* Step budget for distinguishing similar blank nodes. The fixed part takes under a second; the part
+ * per statement takes about as long as parsing it. */
 enum { CANON_STEPS_MAX = 5500 * 1000, CANON_STATEMENT_STEPS_MAX = 16 };
 
 enum form { TURTLE = 1, NTRIPLES, NQUADS, TRIG, JSON_LD, RDF_XML, CANONICAL };
 static const struct {
     const char *name;
-    bool graphs; /* whether it can name them */
+    bool graphs; /* supports named graphs */
 } forms[] = {
     [TURTLE] = {"turtle", false},      [NTRIPLES] = {"ntriples", false},
     [NQUADS] = {"nquads", true},       [TRIG] = {"trig", true},
@@ -77,12 +77,12 @@ struct work {
     struct fc_contexts contexts;
     const struct input *input;
     FILE *in;
-    FILE *out;           /* standard output; with --strict what goes there once all was right */
-    struct fc_buf begun; /* what was read of it to see what it is */
+    FILE *out;           /* standard output; with --strict, a temporary file */
+    struct fc_buf begun; /* the prefix that was read to detect the format */
     struct fc_rdf_diagnostics odds;
     struct fc_rdf_fault fault;
     bool any;       /* statements were written */
-    bool unwritten; /* what went wrong did so there */
+    bool unwritten; /* the error occurred while writing */
 };
 
 /* Writing. */
@@ -125,7 +125,7 @@ static enum fc_err write_rdf(struct work *work, struct fc_rdf *rdf)
     enum form form = work->input->form ? work->input->form : named > 0 ? TRIG : TURTLE;
     fc_rdf_all(rdf, &count);
     if (count + named == 0 && (work->fault.text[0] || fc_rdf_diagnostics_values(&work->odds) > 0))
-        return FC_OK; /* nothing could be read: then nothing is written, no head either */
+        return FC_OK; /* nothing was parsed: write nothing, not even a header */
     work->any = work->any || count + named > 0;
     if (named > 0 && !forms[form].graphs) {
         char what[96];
@@ -175,7 +175,7 @@ static enum fc_err begin(struct work *work)
     return ferror(work->in) ? FC_E_IO : FC_OK;
 }
 
-/* All of it at once. What stands before a fault is written. */
+/* Converts the whole file in memory. Statements before an error are still written. */
 static enum fc_err convert_whole(struct work *work, enum fc_rdf_syntax syntax)
 {
     struct fc_rdf *rdf = NULL;
@@ -189,7 +189,7 @@ static enum fc_err convert_whole(struct work *work, enum fc_rdf_syntax syntax)
     if (err == FC_OK)
         err = (work->input->strict ? fc_rdf_read_strictly : fc_rdf_read_from)(
             rdf, syntax, fc_spill_text_span(&text), &from, &work->odds, &work->fault);
-    fc_spill_text_finish(&text); /* before more memory is taken to write */
+    fc_spill_text_finish(&text); /* free it before writing allocates more */
     if (err == FC_OK || (!work->input->strict && (err == FC_E_FORMAT || err == FC_E_BOUND))) {
         enum fc_err written = write_piece(work, rdf);
         err = err == FC_OK || work->unwritten ? written : err;
@@ -217,7 +217,7 @@ static enum fc_err convert(struct work *work)
     return fc_rdf_stream_read(&stream, &work->begun, &work->fault);
 }
 
-/* What was held back, now that nothing was wrong. */
+/* Copies the buffered output to standard output, once the input is known to be valid. */
 static enum fc_err let_out(FILE *held)
 {
     char piece[64 * 1024];

@@ -24,7 +24,7 @@ static void set_quotas(struct fc_certificate *certificate, const struct fc_admis
         (uint32_t)pick(terms->nodes, before ? before->quota_nodes : charter->quota_nodes);
 }
 
-/* What every certificate under that charter has. */
+/* Sets the fields that all certificates under this charter share. */
 static void place_under(struct fc_certificate *certificate, const struct fc_hash *hash,
                         const struct fc_charter *charter, const struct fc_admission *terms)
 {
@@ -51,13 +51,12 @@ static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *
     set_quotas(certificate, terms, &charter->charter, standing);
     certificate->floor = standing->floor;
     if (before.recovery_frozen) {
-        /* Two recoveries contradict each other: the applicant's feed key opens a new incarnation.
-         */
+        /* Two recoveries conflict: open a new incarnation with the applicant's feed key. */
         certificate->incarnation = (uint16_t)(fc_ledger_last_incarnation(ledger, &before.id) + 1);
         return;
     }
-    /* Renewed: the feed goes on where it stands; after a removal, which left nothing of it, in a
-     * new incarnation, since its key has signed the first versions of this one. */
+    /* A renewal continues the feed. After a removal, which erased the feed, it needs a new
+     * incarnation, because the key has already signed the first versions of the old one. */
     bool removed = before.revocation && before.revocation->revocation.mode == FC_REVOKE_REMOVE;
     certificate->feed_key = standing->feed_key;
     certificate->incarnation = removed
@@ -65,7 +64,7 @@ static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *
                                    : standing->incarnation;
 }
 
-/* Whoever holds the recovery key is the participant: nobody else's application renews it. */
+/* The recovery key identifies the participant: only an application with that key can renew it. */
 static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
                                 const struct fc_ledger *ledger, const struct fc_certificate *wanted)
 {

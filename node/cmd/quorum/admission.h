@@ -1,4 +1,4 @@
-/* From an application to the certificate that governors sign. */
+/* Admission: turns an application into a certificate for governors to sign. */
 #ifndef FC_NODE_CMD_QUORUM_ADMISSION_H
 #define FC_NODE_CMD_QUORUM_ADMISSION_H
 
@@ -7,11 +7,11 @@
 
 #define FC_ADMISSION_AS_BEFORE UINT64_MAX
 enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
-/* What it grants; FC_ADMISSION_AS_BEFORE: what the certificate before did, else the charter. */
+/* The terms to grant. FC_ADMISSION_AS_BEFORE: as in the previous certificate, else the charter. */
 struct fc_admission {
     uint64_t entries, bytes, ops, nodes, days;
-    fc_version spent; /* the feed starts afresh after this version, see store/ledger/restart.h; 0:
-                         it goes on */
+    fc_version
+        spent; /* restart the feed after this version (store/ledger/restart.h); 0: continue it */
 };
 #define FC_ADMISSION_DEFAULT                                                                       \
     {                                                                                              \
@@ -19,17 +19,17 @@ struct fc_admission {
             FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS, 0                                           \
     }
 
-/* Appends the certificate, not signed yet, that a record of an application asks for. Refused, with
- * the reason printed after `from`, is one that the keys it names did not sign, to another
- * federation, or by others than who holds the participant's recovery key. */
+/* Appends the unsigned certificate for an application. Rejects the application, printing the reason
+ * after `from`, if the keys it names did not sign it, it is for another federation, or its recovery
+ * key is not the participant's. */
 enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
                                       const struct fc_record *application,
                                       const struct fc_ledger *ledger,
                                       const struct fc_admission *terms, struct fc_buf *out);
-/* The same of the first one, under a charter that may still lack signatures. */
+/* The same for a federation's first certificate, whose charter may still lack signatures. */
 enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
                                 const struct fc_record *charter, struct fc_buf *out);
-/* The same of a participant's standing certificate: nothing changes but how long it is valid. */
+/* The same for renewing a participant's current certificate: only its validity changes. */
 enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,
                                   const struct fc_ledger *ledger, const struct fc_admission *terms,
                                   struct fc_buf *out);

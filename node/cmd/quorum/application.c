@@ -19,7 +19,7 @@ enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *a
     return status;
 }
 
-/* A participant's id is that of its first keys; after a recovery others have taken their place. */
+/* A participant's id is derived from its first keys, which a recovery may have replaced. */
 static void identify(const struct fc_applicant *applicant, struct fc_certificate *wanted)
 {
     const struct fc_ledger *ledger = applicant->renewed ? NULL : applicant->ledger;

@@ -1,4 +1,4 @@
-/* Requests for a certificate, signed by the keys they name. */
+/* Applications: requests for a certificate, signed by the keys that they name. */
 #ifndef FC_NODE_CMD_QUORUM_APPLICATION_H
 #define FC_NODE_CMD_QUORUM_APPLICATION_H
 
@@ -12,12 +12,12 @@ struct fc_applicant {
     struct fc_key node_key; /* zero: none */
     struct fc_hash federation;
     const char *feed, *recovery;    /* keys: files, or names in keys/ */
-    const struct fc_hash *renewed;  /* the participant that is renewed; NULL: as `ledger` knows */
-    const struct fc_ledger *ledger; /* tells a participant by its recovery key; or NULL */
+    const struct fc_hash *renewed;  /* the participant to renew; NULL: look in `ledger` */
+    const struct fc_ledger *ledger; /* to find a participant by recovery key; may be NULL */
 };
-/* Whether a certificate can say so; prints what is wrong. */
+/* Checks that the values are valid for a certificate; prints any error. */
 enum fc_exit fc_applicant_check(struct fc_cli *cli, const struct fc_applicant *applicant);
-/* Appends the signed application; `*participant` is who it is for. Prints a failure. */
+/* Appends the signed application and sets `*participant` to its id. Prints any error. */
 enum fc_exit fc_application_make(struct fc_cli *cli, const struct fc_applicant *applicant,
                                  struct fc_buf *record, struct fc_hash *participant);
 

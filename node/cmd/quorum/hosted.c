@@ -9,7 +9,7 @@
 
 enum { COLUMNS = 3, FAULTS_MAX = 20, HASH_DIGITS = 12 };
 
-/* The columns that count, wherever they stand. */
+/* The required columns, in any order. */
 static const char *const names[COLUMNS] = {"name", "country", "url"};
 
 struct member { /* a participant in the ledger */
@@ -43,7 +43,7 @@ void fc_hosted_key(const char *url, char out[FC_HOME_NAME_BYTES_MAX + 1])
     const char *scheme = strstr(url, "://");
     const char *from = scheme ? scheme + 3 : url;
     size_t len = 0;
-    from += strspn(from, "."); /* no key's name begins so */
+    from += strspn(from, "."); /* a key name cannot begin with a dot */
     for (; *from && len < FC_HOME_NAME_BYTES_MAX; from++) {
         char letter = (char)(*from >= 'A' && *from <= 'Z' ? *from - 'A' + 'a' : *from);
         if (strchr(plain, letter))
@@ -51,7 +51,7 @@ void fc_hosted_key(const char *url, char out[FC_HOME_NAME_BYTES_MAX + 1])
         else if (len > 0 && out[len - 1] != '-')
             out[len++] = '-';
     }
-    if (*from) { /* of long ones, the ends may differ alone */
+    if (*from) { /* truncated: add a hash, as long URLs may differ only at the end */
         char hex[65];
         fc_hex(fc_key_hash(fc_span_str(url)).b, 32, hex);
         len -= HASH_DIGITS + 1;
@@ -64,7 +64,7 @@ void fc_hosted_key(const char *url, char out[FC_HOME_NAME_BYTES_MAX + 1])
     out[len] = 0;
 }
 
-/* Says where: "table.csv: row 4, column B (country): ..." */
+/* Reports an error with its position: "table.csv: row 4, column B (country): ..." */
 static void tell(struct reading *in, const struct fc_hosted *item, size_t column, const char *what)
 {
     char letters[FC_TABLE_COLUMN_BYTES];
@@ -112,7 +112,8 @@ static int by_key_name(const void *a, const void *b)
     return strcmp(((const struct fc_hosted *)a)->key, ((const struct fc_hosted *)b)->key);
 }
 
-/* A row that stands twice would be two participants, or one with two names. False: no memory. */
+/* Reports a duplicate row, which would create two participants or one with two names. Returns false
+ * if out of memory. */
 static bool check_once(struct reading *in, const struct fc_hosted *item)
 {
     char text[80];
@@ -124,7 +125,7 @@ static bool check_once(struct reading *in, const struct fc_hosted *item)
     return first != NULL;
 }
 
-/* Whether the keys are here; false also when they cannot be read. */
+/* Reads the recovery key from keys/; returns false if it is missing or unreadable. */
 static bool own_recovery_key(const struct fc_cli *cli, const char *name, struct fc_key *key)
 {
     struct fc_keyfile file;
@@ -148,7 +149,7 @@ static int by_url(const void *a, const void *b)
     return fc_span_cmp(((const struct member *)a)->url, ((const struct member *)b)->url);
 }
 
-/* False: no memory. */
+/* Returns false if out of memory. */
 static bool index_members(struct reading *in)
 {
     size_t count = fc_ledger_participant_count(in->ledger);
@@ -162,7 +163,7 @@ static bool index_members(struct reading *in)
         struct member **same = tsearch(member, &in->members_by_key, by_recovery_key);
         if (!same)
             return false;
-        *same = member; /* the last one counts */
+        *same = member; /* the last one wins */
         if (one.revocation)
             continue;
         same = tsearch(member, &in->members_by_url, by_url);
@@ -186,7 +187,8 @@ static void finish_reading(struct reading *in)
     free(in->members);
 }
 
-/* Who takes part already is left alone; elsewhere, it would be there twice. */
+/* Marks a row that is already a participant. If its keys are not on this node, that is an error:
+ * hosting it here would duplicate it. */
 static void find_member(struct reading *in, struct fc_hosted *item)
 {
     struct member row = {.url = fc_span_str(item->url)};

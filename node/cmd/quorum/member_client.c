@@ -13,7 +13,7 @@ enum { TIMEOUT_MS = 30 * 1000, NODES_WANTED = 16 };
 struct fc_member {
     struct fc_cli *cli;
     struct fc_fetch *fetch;
-    char *base; /* without a slash at its end */
+    char *base; /* without a trailing slash */
 };
 
 bool fc_member_is_url(const char *text)
@@ -56,7 +56,7 @@ enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_membe
     return FC_EXIT_USAGE;
 }
 
-/* What the node says went wrong, else what its status means to who wants to join. */
+/* Prints the node's error message, or else what the HTTP status means for an applicant. */
 static enum fc_exit refuse(const struct fc_member *member, const char *path, unsigned status,
                            const struct fc_buf *body)
 {
@@ -73,7 +73,7 @@ static enum fc_exit refuse(const struct fc_member *member, const char *path, uns
     return detail ? FC_EXIT_REFUSED : FC_EXIT_USAGE;
 }
 
-/* Without `body` it is asked for, else that is handed in. */
+/* Sends a GET request, or a POST if there is a `body`. */
 static enum fc_exit ask(struct fc_member *member, const char *path, const struct fc_span *body,
                         struct fc_buf *out)
 {
@@ -137,7 +137,7 @@ enum fc_exit fc_member_federation(struct fc_member *member, struct fc_bootfile *
     return status;
 }
 
-/* Those that others reach, as far as there is room. */
+/* Adds the nodes that have a public endpoint, up to the limit. */
 static void take_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
 {
     const struct fc_json_value *nodes = fc_json_get(page, "nodes");

@@ -5,7 +5,7 @@
 #include "node/state/home/applications.h"
 #include "store/os/file.h"
 
-/* What others signed and nobody here did stays where it lies. */
+/* An item that came over HTTP and was not signed here stays in applications/. */
 static bool is_kept(const struct fc_review_item *item, bool also_complete)
 {
     bool complete = fc_tally_complete(&item->tally);
@@ -61,8 +61,8 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
         const char *const prefixes[] = {hex};
         size_t bad;
         fc_hex(item->id.b, 32, hex);
-        /* What was signed goes on as a certificate, or in the file; what came in a file is not
-         * there. */
+        /* A signed item lives on as a certificate or in the output file. An item that came from a
+         * file is not in applications/, so ignore that error. */
         if ((item->chosen || fc_tally_complete(&item->tally)) &&
             fc_applications_drop(&cli->home, prefixes, 1, &bad) == FC_E_NOMEM)
             fc_cli_note(cli, "cannot remove %s from the list of applications", hex);

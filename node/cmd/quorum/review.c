@@ -28,7 +28,7 @@ void fc_review_finish(struct fc_review *review)
     *review = (struct fc_review){0};
 }
 
-/* Whose certificate or renewal it would be; false: of nobody's. */
+/* The participant that the record certifies; returns false if it is not a certificate. */
 static bool participant_of(const struct fc_record *record, struct fc_hash *participant)
 {
     union fc_record_any *body = calloc(1, sizeof *body);
@@ -40,7 +40,7 @@ static bool participant_of(const struct fc_record *record, struct fc_hash *parti
     return is;
 }
 
-/* Takes the item over, whatever comes of it. */
+/* Takes ownership of the item, even on failure. */
 static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_review_item *item)
 {
     enum fc_err err = fc_buf_check(&item->record);
@@ -57,7 +57,7 @@ static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_
     return FC_EXIT_OK;
 }
 
-/* Whether a certificate for that participant is there; `sent`: one that a governor sent. */
+/* Whether the review has a certificate for the participant; with `sent`, one from a governor. */
 static bool is_there(const struct fc_review *review, const struct fc_hash *participant, bool sent)
 {
     for (size_t i = 0; i < review->count; i++) {
@@ -69,7 +69,7 @@ static bool is_there(const struct fc_review *review, const struct fc_hash *parti
     return false;
 }
 
-/* Two certificates would share the signatures out between them. */
+/* A second certificate for the same participant would split the signatures between the two. */
 static bool is_answered_by_others(const struct fc_review *review, const struct fc_record *record)
 {
     struct fc_hash participant;
@@ -78,7 +78,7 @@ static bool is_answered_by_others(const struct fc_review *review, const struct f
 
 /* -- applications ------------------------------------------------------------------------------ */
 
-/* A certificate was signed since it came: nobody has to look at it again. */
+/* Whether a certificate was signed after the application arrived, so that it needs no review. */
 static bool is_answered(const struct fc_ledger *ledger, const struct fc_record *record,
                         uint64_t came_ms)
 {
@@ -102,7 +102,7 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
             return FC_EXIT_OK;
     fc_hex(record->hash.b, 32, hex);
     snprintf(name, sizeof name, "application %.12s", hex);
-    /* Of what fails the others are looked at all the same. */
+    /* Skip an application that fails and continue with the others. */
     if (fc_admission_certificate(cli, name, record, ledger, &terms, &item.record) != FC_EXIT_OK ||
         fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
         is_answered_by_others(review, &item.parsed)) {
@@ -114,7 +114,7 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
 
 /* -- records that lack signatures -------------------------------------------------------------- */
 
-/* Another copy of one that is there gives it its signatures; false: there is none. */
+/* Merges the record's signatures into an existing copy; returns false if there is none. */
 static bool merge(struct fc_review *review, const struct fc_record *record, enum fc_err *err)
 {
     for (size_t i = 0; i < review->count; i++) {
@@ -151,7 +151,7 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
                             struct fc_review *review)
 {
     struct fc_record_file file;
-    struct fc_buf carry = {0}; /* the list that goes with the next charter */
+    struct fc_buf carry = {0}; /* the next charter's carry list */
     enum fc_err err = fc_record_file_read(path, &file);
     if (err == FC_E_MISSING)
         return FC_EXIT_MISSING;
@@ -175,7 +175,7 @@ enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct f
     return status;
 }
 
-/* -- what came over HTTP ----------------------------------------------------------------------- */
+/* -- received over HTTP ------------------------------------------------------------------------ */
 
 struct gathering {
     struct fc_cli *cli;
@@ -210,14 +210,14 @@ enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *
 {
     struct gathering at = {cli, ledger, review, FC_EXIT_OK};
     enum fc_err err = fc_applications_each(&cli->home, &at, take_record);
-    if (err == FC_OK) /* those of them that no governor has answered */
+    if (err == FC_OK) /* only applications that no governor has answered */
         err = fc_applications_each(&cli->home, &at, take_application);
     if (at.status != FC_EXIT_OK || err == FC_OK)
         return at.status;
     return fc_cli_fail(cli, err, "applications");
 }
 
-/* -- certificates that end --------------------------------------------------------------------- */
+/* -- expiring certificates --------------------------------------------------------------------- */
 
 enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
                               struct fc_review *review)

@@ -1,4 +1,4 @@
-/* What waits for a governor: applications, records that lack signatures, certificates that end. */
+/* Review queue of a governor: applications, records that lack signatures, expiring certificates. */
 #ifndef FC_NODE_CMD_QUORUM_REVIEW_H
 #define FC_NODE_CMD_QUORUM_REVIEW_H
 
@@ -8,13 +8,13 @@
 struct fc_review_item {
     bool certifies; /* it is a certificate for `participant` */
     struct fc_hash participant;
-    struct fc_hash id;            /* by which it is chosen */
+    struct fc_hash id;            /* selects it in --only */
     const char *what;             /* "application", "signature" or "renewal" */
-    struct fc_buf before, record; /* what goes with it; what is to be signed */
-    struct fc_record parsed;      /* that, in `record` */
+    struct fc_buf before, record; /* accompanying records; the record to sign */
+    struct fc_record parsed;      /* `record`, parsed */
     struct fc_tally tally;
-    bool signed_here; /* by the keys at hand */
-    bool handed_in;   /* came over HTTP, and lies in applications/ alone */
+    bool signed_here; /* by the selected keys */
+    bool handed_in;   /* received over HTTP and stored only in applications/ */
     bool chosen;
 };
 struct fc_review {
@@ -23,20 +23,20 @@ struct fc_review {
 };
 void fc_review_finish(struct fc_review *review);
 
-/* All three fill `review`, and print what is wrong with one of many and leave it out. */
+/* The next three functions add to `review`. They report and skip invalid items. */
 
-/* What came over HTTP: applications that no certificate answers yet, records that others signed. */
+/* Items received over HTTP: applications without a certificate, and partly signed records. */
 enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     struct fc_review *review);
-/* Applications and records of a file; what is held already is left out, and copies are put
- * together. FC_EXIT_MISSING without a word when there is no such file. */
+/* Applications and records from a file. Skips records that the ledger has and merges copies.
+ * Returns FC_EXIT_MISSING silently if the file does not exist. */
 enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
                             struct fc_review *review);
-/* Renewals of certificates that end soon (fc_expiry_soon), of which nothing is there yet. */
+/* Renewals of certificates that expire soon (fc_expiry_soon), unless the review has one already. */
 enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
                               struct fc_review *review);
 
-/* Counts signatures anew, also those by these keys. */
+/* Recounts the signatures and marks the items that these keys have signed. */
 void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
                      const struct fc_key *keys, uint32_t key_count);
 

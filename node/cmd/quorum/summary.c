@@ -22,7 +22,7 @@ static void put_key(FILE *out, const char *what, const struct fc_key *key)
     fprintf(out, "%s %.*s", what, KEY_DIGITS, hex);
 }
 
-/* Whom, what of them can be asked about, and the keys to compare. */
+/* Prints the applicant's identity and the keys to compare. */
 static void put_applicant(FILE *out, const struct fc_certificate *certificate)
 {
     put(out, certificate->name);

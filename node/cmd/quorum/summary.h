@@ -1,4 +1,4 @@
-/* What a governor must know of a record before signing it, in two or three plain lines. */
+/* Record summary: the two or three lines that a governor must read before signing. */
 #ifndef FC_NODE_CMD_QUORUM_SUMMARY_H
 #define FC_NODE_CMD_QUORUM_SUMMARY_H
 
@@ -6,8 +6,8 @@
 
 #include "store/ledger/ledger.h"
 
-/* An application, charter, certificate, revocation or takedown; the lines after the first are
- * indented. `ledger` (or NULL) knows the participants' names. */
+/* Prints an application, charter, certificate, revocation or takedown, indenting the lines after
+ * the first. `ledger` supplies participants' names and may be NULL. */
 void fc_summary_print(const struct fc_record *record, const struct fc_ledger *ledger, FILE *out);
 
 #endif

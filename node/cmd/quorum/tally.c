@@ -30,7 +30,7 @@ static void count_charter(const struct fc_record *record, const struct fc_ledger
     free(charter);
 }
 
-/* The charter that a record was written under, if it lies beside it. */
+/* Finds the charter that the record was written under, if it is in the same file. */
 static bool charter_beside(const struct fc_record *record, const struct fc_record_file *file,
                            struct fc_charter *out)
 {

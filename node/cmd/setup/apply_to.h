@@ -1,5 +1,5 @@
-/* All it takes to join a federation that is there: a node made, its store, and the application of
- * its operator, handed in or written to a file. */
+/* Joining an existing federation: creates the node and its store, then submits the operator's
+ * application or writes it to a file. */
 #ifndef FC_NODE_CMD_SETUP_APPLY_TO_H
 #define FC_NODE_CMD_SETUP_APPLY_TO_H
 
@@ -7,12 +7,12 @@
 #include "node/state/config/bootfile.h"
 
 struct fc_apply_to {
-    const char *source;     /* the address of a member's page, or what the file `boot` came from */
-    const char *federation; /* its id, from elsewhere; NULL: to be compared at the terminal */
+    const char *source;     /* a member node's URL, or the file that `boot` came from */
+    const char *federation; /* the expected id; NULL: ask the user to confirm it */
     struct fc_operator operator;
 };
-/* `boot` is read already, or empty for an address. Given again, what is there stays, and the same
- * application is handed in once more. Prints what fails. */
+/* `boot` is already loaded, or empty if the source is a URL. A repeated call keeps existing files
+ * and resubmits the same application. Prints any error. */
 enum fc_exit fc_apply_to(struct fc_cli *cli, struct fc_apply_to *input, struct fc_bootfile *boot);
 
 #endif

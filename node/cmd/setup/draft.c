@@ -61,7 +61,7 @@ bool fc_draft_complete(const struct fc_draft *draft)
     return fc_tally_complete(&draft->charter_tally) && fc_tally_complete(&draft->certificate_tally);
 }
 
-/* Both records without signatures. */
+/* Writes both records unsigned. */
 static enum fc_exit write_bare(struct fc_cli *cli, struct fc_span charter_body,
                                struct fc_span application, struct fc_record_file *out)
 {

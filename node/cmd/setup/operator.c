@@ -77,7 +77,7 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reac
         fc_ask_text(ask, &address, &operator->address);
 }
 
-/* The port that the address names, on all of the machine's networks. */
+/* Listens on all interfaces, at the announced port. */
 static void listen_for(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTES])
 {
     snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://0.0.0.0%s", strrchr(announced, ':'));
@@ -117,7 +117,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
         .sealed = operator->sealed,
     };
     bool quiet = cli->quiet;
-    cli->quiet = true; /* that the configuration is there already is what was meant */
+    cli->quiet = true; /* an existing configuration is expected */
     status = fc_new_node_make(cli, &plan, &keys);
     cli->quiet = quiet;
     fc_config_free(config);

@@ -1,12 +1,12 @@
-/* Who operates a node and where others reach it: what is asked for when one is founded or joined
- * with. */
+/* Operator details for `setup` and `join`: who runs the node, and its public address. */
 #ifndef FC_NODE_CMD_SETUP_OPERATOR_H
 #define FC_NODE_CMD_SETUP_OPERATOR_H
 
 #include "node/cmd/setup/new_node.h"
 #include "node/control/cli/prompt.h"
 
-/* FC_OPERATOR_OPTIONS in a command's table, where its `struct input` has this as `operator`. */
+/* To use FC_OPERATOR_OPTIONS, a command's `struct input` must have this as its member `operator`.
+ */
 struct fc_operator {
     const char *name, *country, *url, *address, *listen, *region;
     bool sealed;
@@ -29,16 +29,16 @@ struct fc_operator {
             FC_FLAG(operator.sealed)                                                               \
     }
 
-/* Asks for what is missing. `reachable`: others have to reach the node. */
+/* Prompts for missing values. `reachable`: the node needs a public address. */
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable);
-/* Makes the node in its home; what is there stays. */
+/* Creates the node in its home; existing files are kept. */
 enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator);
 /* Appends the operator's application, with the endpoints that the configuration announces. */
 struct fc_hash;
 enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *operator,
                                const struct fc_hash * federation, struct fc_buf *record,
                                struct fc_hash *participant);
-/* "tcp://HOST:PORT" of HOST, HOST:PORT, or that itself. False: it is none of these. */
+/* Turns HOST, HOST:PORT or tcp://HOST:PORT into the last form. Returns false for anything else. */
 enum { FC_OPERATOR_ENDPOINT_BYTES = FC_TEXT_BYTES_MAX + 1 };
 bool fc_operator_endpoint(const char *address, char out[FC_OPERATOR_ENDPOINT_BYTES]);
 

@@ -1,4 +1,4 @@
-/* Entries with their documents, whose contents are got many at a time. */
+/* Listing entries with their documents, which are fetched in batches. */
 #include <stdlib.h>
 
 #include "node/control/cli/client.h"
@@ -7,7 +7,7 @@ enum { SLICE_ENTRIES = 64, SLICE_BYTES = 512 * 1024 };
 
 struct item {
     struct fc_message_entry entry;
-    size_t key, media_type; /* where in the texts */
+    size_t key, media_type; /* offsets into the string buffer */
     enum fc_err held;
     struct fc_buf content;
 };
@@ -36,9 +36,8 @@ static enum fc_err give(struct gathering *all, struct item *item)
     entry->key = fc_span(texts + item->key, entry->key.len);
     entry->media_type = fc_span(texts + item->media_type, entry->media_type.len);
     if (item->held != FC_OK && item->held != FC_E_MISSING && item->held != FC_E_WITHHELD)
-        item->held =
-            fc_client_content(all->client, &item->entry.participant, &entry->key_hash,
-                              &item->content); /* alone: then the node says what is wrong */
+        item->held = fc_client_content(all->client, &item->entry.participant, &entry->key_hash,
+                                       &item->content); /* retry alone to get the node's error */
     return all->wanted->each(all->wanted->ctx, &item->entry, item->held,
                              fc_buf_span(&item->content));
 }

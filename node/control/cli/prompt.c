@@ -17,7 +17,7 @@ void fc_ask_finish(struct fc_ask *ask)
     ask->count = 0;
 }
 
-/* A line without the blanks around it; NULL: there will be none. */
+/* Reads a line and trims it; returns NULL at the end of input. */
 static const char *answer(struct fc_ask *ask, const char *words, const char *otherwise)
 {
     char *line = NULL;

@@ -1,4 +1,4 @@
-/* Plain questions at a terminal. Without one, what is missing is told by its option. */
+/* Interactive prompts. Without a terminal, they report the missing options instead. */
 #ifndef FC_NODE_CONTROL_CLI_PROMPT_H
 #define FC_NODE_CONTROL_CLI_PROMPT_H
 
@@ -8,29 +8,29 @@ enum { FC_ASK_ANSWERS_MAX = 80 };
 struct fc_ask {
     struct fc_cli *cli;
     bool terminal;
-    enum fc_exit status; /* sticks: no more is asked after a failure */
-    char missing[200];   /* options */
+    enum fc_exit status; /* sticky: no more prompts after a failure */
+    char missing[200];   /* names of the missing options */
     char *answers[FC_ASK_ANSWERS_MAX];
     uint32_t count;
 };
 void fc_ask_begin(struct fc_ask *ask, struct fc_cli *cli);
-/* The answers are gone then. */
+/* Frees the answers. */
 void fc_ask_finish(struct fc_ask *ask);
 
-/* Says what is wrong with a text, in one line; FC_EXIT_OK: nothing. */
+/* Validates an answer: prints a one-line error, or returns FC_EXIT_OK. */
 typedef enum fc_exit fc_ask_check(struct fc_cli *cli, const char *what, const char *text);
 struct fc_question {
     const char *option;    /* "--name" */
-    const char *words;     /* what is asked, without ": " */
-    const char *otherwise; /* what an empty answer means; NULL: there must be one */
+    const char *words;     /* the prompt, without ": " */
+    const char *otherwise; /* default for an empty answer; NULL: required */
     fc_ask_check *check;   /* or NULL */
 };
-/* Where *value is NULL, asks until the answer passes, and *value is that: "" where nothing was
- * answered and nothing is otherwise meant. Given values are checked once. */
+/* If *value is NULL, prompts until the answer is valid and stores it there; it is "" if both the
+ * answer and the default are empty. A value that is already set is validated once. */
 void fc_ask_text(struct fc_ask *ask, const struct fc_question *question, const char **value);
-/* Enter means `otherwise`; without a terminal that is what comes of it. */
+/* Returns `otherwise` on Enter or without a terminal. */
 bool fc_ask_yes(struct fc_ask *ask, const char *words, bool otherwise);
-/* Prints what is missing; the status to go on with. */
+/* Prints the missing options and returns the exit status. */
 enum fc_exit fc_ask_end(struct fc_ask *ask);
 
 #endif

@@ -23,7 +23,7 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
     for (uint32_t i = 0; i < count;) {
         int field = facts[i].field;
         enum fc_fact_form form = told[field].form;
-        if (!told[field].name) { /* it is for this program */
+        if (!told[field].name) { /* for internal use */
             i++;
             continue;
         }

@@ -5,7 +5,7 @@
 #include "node/state/home/expiry.h"
 #include "node/state/home/keyfile.h"
 
-/* Public halves of all feed keys here; NULL: none, or out of memory. */
+/* The public keys of all local feed keys; NULL if there are none or out of memory. */
 static struct fc_key *read_keys(const struct fc_home *home, size_t *count)
 {
     char **names = NULL;
@@ -39,7 +39,7 @@ uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
         const struct fc_certificate *certificate = &one.certificate->certificate;
         if (one.revocation || !fc_expiry_soon(certificate->not_after_ms, now_ms))
             continue;
-        if (!keys) /* files are only read when it matters */
+        if (!keys) /* read the files only when needed */
             keys = read_keys(service->home, &key_count);
         bool here = false;
         for (size_t j = 0; j < key_count && !here; j++)

@@ -1,11 +1,12 @@
-/* Certificates of participants whose feed keys are on this node, that end soon or have ended. */
+/* Expiring and expired certificates of the participants whose feed keys are on this node. */
 #ifndef FC_NODE_CONTROL_RPC_EXPIRING_H
 #define FC_NODE_CONTROL_RPC_EXPIRING_H
 
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 
-/* How many there are; the first FC_MESSAGE_ENDINGS_MAX go to `out`, whose spans the ledger has. */
+/* Returns their number and writes the first FC_MESSAGE_ENDINGS_MAX to `out`, whose spans point into
+ * the ledger. */
 uint64_t fc_service_endings(const struct fc_service *service, uint64_t now_ms,
                             struct fc_message_ending out[FC_MESSAGE_ENDINGS_MAX]);
 

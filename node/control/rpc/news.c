@@ -1,4 +1,4 @@
-/* New and changed entries that a search finds: for those who follow it. */
+/* Search subscription: the new and changed entries that match a query, for `search --follow`. */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,9 +7,9 @@
 #include "store/search/run/query.h"
 
 enum {
-    AT_ONCE = 24, /* entries that one search is asked of: their keys fit beside its text */
-    LOOKED_AT = 10 * AT_ONCE,    /* of a request */
-    CONTENT_WAIT_MS = 60 * 1000, /* for what a new entry says; later it is passed by */
+    AT_ONCE = 24,                /* entries tested per search: their keys must fit in the query */
+    LOOKED_AT = 10 * AT_ONCE,    /* entries per request */
+    CONTENT_WAIT_MS = 60 * 1000, /* wait for a new entry's content, then skip it */
 };
 
 struct news {
@@ -36,7 +36,7 @@ static bool is_found(const struct fc_query_result *result, const struct fc_hash 
     return false;
 }
 
-/* Which of the entries gathered so far the search finds. */
+/* Finds which of the collected entries match the query. */
 static enum fc_err match(struct news *news)
 {
     struct fc_query query = news->query;
@@ -70,7 +70,7 @@ static enum fc_err look_at(void *ctx, const struct fc_news *one)
     struct news *news = ctx;
     if (one->entry.state == FC_CONTENT_MISSING &&
         one->accepted_ms + CONTENT_WAIT_MS > news->call->now_ms) {
-        return FC_E_CLOSED; /* it can be found once its content is here, and so can the next */
+        return FC_E_CLOSED; /* stop here until its content arrives */
     }
     if (news->looked_at++ == LOOKED_AT) {
         news->more = true;
@@ -112,11 +112,11 @@ enum fc_err fc_service_news(struct fc_call *call)
         return err;
     }
     if (epoch == now.epoch && fc_replica_index_state(call->replica) != FC_INDEX_READY) {
-        news.more = false; /* it is being made: what came since is told when it can be searched */
+        news.more = false; /* index being rebuilt: report these once it is searchable */
     } else if (epoch == now.epoch) {
         err = fc_replica_news(call->replica, &news.mark, look_at, &news);
         err = err == FC_OK || err == FC_E_CLOSED ? match(&news) : err;
-    } else { /* from now on */
+    } else { /* start from now */
         news.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
     }
     fc_pack_array(&call->body, 6);

@@ -6,10 +6,10 @@
 
 struct fc_snapshots {
     pthread_mutex_t mutex;
-    struct fc_snapshot last;    /* changed by the loop alone, under the mutex */
-    struct fc_service service;  /* without what is the loop's own */
-    uint64_t left_us;           /* 0: nothing yet */
-    struct fc_snapshot forming; /* the loop's */
+    struct fc_snapshot last;    /* written only by the event loop, under the mutex */
+    struct fc_service service;  /* without the fields private to the loop */
+    uint64_t left_us;           /* when it was published; 0: never */
+    struct fc_snapshot forming; /* private to the loop */
 };
 
 static enum fc_err make_room(struct fc_snapshot *snapshot, size_t count)
@@ -65,7 +65,7 @@ void fc_snapshot_finish(struct fc_snapshot *snapshot)
     *snapshot = (struct fc_snapshot){0};
 }
 
-/* -- from the loop to others ------------------------------------------------------------------- */
+/* -- sharing with other threads ---------------------------------------------------------------- */
 
 enum fc_err fc_snapshots_create(struct fc_snapshots **out)
 {

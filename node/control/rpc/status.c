@@ -1,4 +1,4 @@
-/* What a node knows of itself and its peers. */
+/* Status requests: the state of the node and of its peers. */
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring.h"
 #include "node/control/rpc/snapshot.h"
@@ -34,7 +34,7 @@ static void describe_federation(const struct fc_service *service, struct fc_mess
     status->records = fc_ledger_record_count(ledger);
 }
 
-/* Until when this node's operator and those it hosts are admitted. */
+/* Expiry of the certificates of this node's operator and hosted participants. */
 static void describe_certificates(const struct fc_service *service, uint64_t now_ms,
                                   struct fc_message_status *status)
 {
@@ -70,7 +70,7 @@ static enum fc_err describe_store(struct fc_replica *replica, struct fc_message_
     return err;
 }
 
-/* Of the operator of a node; empty when it is not known. */
+/* The name of a node's operator; empty if unknown. */
 static struct fc_span operator_name(const struct fc_ledger *ledger, const struct fc_key *node_key)
 {
     struct fc_node node;
@@ -129,8 +129,8 @@ static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
     return err;
 }
 
-/* Answers from the snapshot that the service was given; without one from what is now, which only
- * the loop may look at. */
+/* Answers from the service's snapshot if it has one, otherwise from the live state, which only the
+ * event loop may read. */
 static enum fc_err answer_from(struct fc_call *call,
                                enum fc_err (*answer)(struct fc_call *call,
                                                      const struct fc_snapshot *now))

@@ -1,4 +1,4 @@
-/* What goes through the whole store: checks, repairs, copies. */
+/* Whole-store requests: verification, repair and backup. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -89,8 +89,8 @@ enum fc_err fc_service_backup(struct fc_call *call)
     return err;
 }
 
-/* A running node's copies leave on threads of their own (node/daemon/loop/background_job.h); this
- * answers when those are all taken. */
+/* A running node makes backups on background threads (node/daemon/loop/background_job.h); this is
+ * reached when they are all busy. */
 enum fc_err fc_service_copy(struct fc_call *call)
 {
     say(call, "other backups of the store are in progress");

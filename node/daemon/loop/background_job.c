@@ -14,7 +14,7 @@
 #include "store/os/file.h"
 
 enum { PLACES = 4, PART_BYTES = 256 * 1024, STUCK_S = 60 };
-/* What room there is at the least, and at the most. */
+/* Limits on the map space reserved for a job. */
 static const uint64_t room_bytes_min = (uint64_t)512 << 20;
 static const uint64_t room_bytes_max = (uint64_t)1 << 40;
 
@@ -22,9 +22,9 @@ struct place {
     struct fc_background_job *aside;
     enum fc_verb verb;
     pthread_t thread;
-    int client; /* -1: the place is free */
+    int client; /* -1: the slot is free */
     struct fc_buf request;
-    struct fc_reader *reader; /* of a check; a copy has the store's own way of reading */
+    struct fc_reader *reader; /* for a verification; a backup reads the store directly */
     atomic_bool ended;
 };
 
@@ -34,9 +34,9 @@ struct fc_background_job {
     struct place list[PLACES];
 };
 
-/* -- copies ------------------------------------------------------------------------------------ */
+/* -- backups ----------------------------------------------------------------------------------- */
 
-struct copy { /* what a thread writes for the other to send */
+struct copy { /* one thread writes the backup, the other sends it */
     struct fc_kv *kv;
     int to_sender;
     enum fc_err err;
@@ -94,7 +94,7 @@ static enum fc_err send_copy(const struct place *place)
         return FC_E_IO;
     }
     enum fc_err err = pass_on(ends[0], place->client);
-    close(ends[0]); /* which ends a writer that is not at its end */
+    close(ends[0]); /* stops a writer that has not finished */
     pthread_join(writer, NULL);
     err = err == FC_OK ? copy.err : err;
     return respond(place->client, err, fc_span(NULL, 0));
@@ -121,13 +121,13 @@ static enum fc_err look(struct place *place)
     return err;
 }
 
-/* -- places ------------------------------------------------------------------------------------ */
+/* -- job slots --------------------------------------------------------------------------------- */
 
-/* The map can grow only when nobody reads it, and to wait for that would stop the node. So before
- * somebody reads for long it gets room for what may be written meanwhile: pages that are being read
- * are not used again, and the file grows. A quarter of what the disk has left, since the store
- * keeps twice what is reserved: what fills the disk would stop more than this node. It costs
- * addresses, no memory; where those are rationed, there is less. */
+/* The map can grow only while it has no readers, and waiting for a long read would stall the node.
+ * So reserve space beforehand for what may be written meanwhile: pages in use by a reader are not
+ * recycled, so the file grows. The target is a quarter of the free disk space (the store maps twice
+ * what is reserved), since filling the disk would harm more than this node. This costs address
+ * space, not memory; if address space is limited, less is reserved. */
 static enum fc_err make_room(const struct fc_background_job *aside)
 {
     struct fc_kv *kv = fc_replica_kv(aside->service.replica);
@@ -146,7 +146,7 @@ static void *work(void *arg)
     struct place *place = arg;
     struct timeval stuck = {.tv_sec = STUCK_S};
     fcntl(place->client, F_SETFL, 0);
-    /* A command that stopped taking does not hold the map for ever. */
+    /* A client that stops reading must not pin the map forever. */
     setsockopt(place->client, SOL_SOCKET, SO_SNDTIMEO, &stuck, sizeof stuck);
     if ((place->verb == FC_VERB_COPY ? send_copy(place) : look(place)) == FC_OK) {
         shutdown(place->client, SHUT_WR);
@@ -195,7 +195,7 @@ static bool start(struct place *place, struct fc_span request, enum fc_verb verb
     return err == FC_OK && pthread_create(&place->thread, NULL, work, place) == 0;
 }
 
-/* A repair writes, and so it is the loop's. */
+/* A repair writes, so it runs on the event loop. */
 bool fc_background_job_is_for(struct fc_span request)
 {
     enum fc_verb verb;

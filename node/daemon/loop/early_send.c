@@ -4,20 +4,20 @@
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
 
-/* As the service reserves for what a request may write. */
+/* The same reservation that the service makes for a request's writes. */
 enum { ROOM_TIMES = 4, ROOM_BYTES = 4 * 1024 * 1024 };
-/* More is no matter of milliseconds, and peers get it together with what comes next. */
+/* Latency matters less for larger deltas, so they take the normal path. */
 enum { REQUEST_BYTES_MAX = 64 * 1024 };
 
 bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request)
 {
-    /* What the core is still to be told comes before it. */
+    /* Events still pending for the core must go first. */
     bool clear = !d->lost && !d->led && !d->backoff_ms && !d->service.changed &&
                  d->returned_count == 0 && d->failed_count == 0;
     return clear && verb == FC_VERB_AUTHOR && request.len <= REQUEST_BYTES_MAX;
 }
 
-/* Has the core tell peers. They hear at once, unless it took something of others in as well. */
+/* Steps the core and sends the delta at once, unless the step also stored records from peers. */
 static enum fc_err lead(struct fc_daemon *d)
 {
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
@@ -40,7 +40,7 @@ static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct f
     if (err != FC_OK) {
         return err;
     }
-    /* It begins no transaction of its own. */
+    /* fc_service_look does not begin a transaction of its own. */
     err = fc_service_look(&d->service, request, fc_clock_wall_ms(), response);
     if (err == FC_OK && d->service.changed) {
         err = lead(d);
@@ -65,9 +65,9 @@ enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request, struc
         return FC_OK;
     }
     fc_effects_clear(&d->effects);
-    d->lost = true; /* the core knows of what is not there */
+    d->lost = true; /* the core has seen uncommitted data */
     response->len = start;
-    if (err == FC_E_MAP_FULL) { /* it has grown */
+    if (err == FC_E_MAP_FULL) { /* the map has grown: retry on the normal path */
         err = fc_early_send_settle(d);
         return err == FC_OK ? fc_service_run(&d->service, request, fc_clock_wall_ms(), response)
                             : err;
@@ -92,7 +92,7 @@ enum fc_err fc_early_send_settle(struct fc_daemon *d)
         fc_replica_abort(d->replica);
     }
     d->led = err != FC_OK;
-    d->lost = true; /* the core counts in the old one */
+    d->lost = true; /* the core still uses the old epoch */
     return err;
 }
 

@@ -1,27 +1,27 @@
-/* A participant's own delta goes ahead of the commit that stores it.
+/* Early send: broadcasts a locally signed delta before the store has committed it.
  *
- * What was signed lies on the disk, in the key's counter, before it leaves the hands that signed it
- * (node/state/home/counter.h), and comes into the store whatever happens. So peers may have it
- * while the store still writes. Nothing else leaves before its commit: what others sent, what was
- * handed in signed, large deltas.
+ * A signed delta is made durable in the key's counter before it leaves the signer
+ * (node/state/home/counter.h), so it reaches the store whatever happens, and peers may receive it
+ * while the store is still writing. Nothing else is sent before its commit: not data from peers,
+ * deltas signed elsewhere or large deltas.
  *
- * A push says which arrival of this node it is. When the commit is refused, or a crash comes first,
- * the next arrival would get the same number, and peers would take it for one they have: then all
- * arrivals get new numbers, in another epoch. */
+ * A push carries this node's arrival number. If the commit fails or the node crashes first, the
+ * next arrival would reuse that number and peers would mistake it for one they have. So the node
+ * then renumbers all arrivals in a new epoch. */
 #ifndef FC_NODE_DAEMON_LOOP_EARLY_SEND_H
 #define FC_NODE_DAEMON_LOOP_EARLY_SEND_H
 
 #include "node/daemon/loop/inside.h"
 
-/* Whether this request may go that way now. */
+/* Whether this request qualifies for an early send now. */
 bool fc_early_send_is_for(const struct fc_daemon *d, enum fc_verb verb, struct fc_span request);
-/* Answers it as fc_service_run does, and with the same errors. */
+/* Handles the request like fc_service_run, with the same errors. */
 FC_MUST_USE enum fc_err fc_early_send_run(struct fc_daemon *d, struct fc_span request,
                                           struct fc_buf *response);
-/* Before anything is written that peers could hear of, in a transaction of its own. Store errors:
- * nothing may be. */
+/* Starts a new epoch, in its own transaction, if an early send was not committed. Call it before
+ * any write that peers could see; if it returns a store error, do not write. */
 FC_MUST_USE enum fc_err fc_early_send_settle(struct fc_daemon *d);
-/* At the start: whether a crash came first. */
+/* At startup: detects whether the node crashed between an early send and its commit. */
 void fc_early_send_look_back(struct fc_daemon *d);
 
 #endif

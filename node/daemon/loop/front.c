@@ -1,6 +1,6 @@
-/* What answers over HTTP, and the configuration that it comes from, which may change while the node
- * runs: another front takes the place of the one there is, at the same socket, and that one ends
- * what it has begun. So a renewed certificate disturbs nobody. */
+/* HTTP front end and configuration reload. On a reload, a new front end takes over the listening
+ * socket while the old one finishes its requests, so renewing a TLS certificate disturbs no client.
+ */
 #include <inttypes.h>
 #include <string.h>
 
@@ -97,7 +97,7 @@ void fc_daemon_announce(struct fc_daemon *d)
     d->service.announced_count = count;
 }
 
-/* -- a changed configuration ------------------------------------------------------------------- */
+/* -- reload ------------------------------------------------------------------------------------ */
 
 static void *leave(void *arg)
 {
@@ -108,7 +108,7 @@ static void *leave(void *arg)
     return NULL;
 }
 
-/* Who was just let in has not asked yet: so it goes on answering for a moment. */
+/* Newly accepted connections have not sent their requests yet, so keep serving them briefly. */
 bool fc_daemon_see_off(struct fc_daemon *d)
 {
     if (d->leaves_us > 0) {
@@ -136,7 +136,7 @@ void fc_daemon_leave(struct fc_daemon *d)
     d->left = false;
 }
 
-/* What the sockets and the core were made with. */
+/* Settings that were used to create the sockets and the core. */
 static bool needs_restart(const struct fc_config *a, const struct fc_config *b)
 {
     bool differs = a->listen_count != b->listen_count || a->peers_max != b->peers_max;

@@ -1,4 +1,4 @@
-/* Answers to commands, and what follows when the store takes no writes. */
+/* Responses to commands, and the handling of store write failures. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -12,7 +12,7 @@ enum { BACKOFF_FIRST_MS = 1000, BACKOFF_MAX_MS = 60000 };
 void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err)
 {
     if (err == FC_E_MAP_FULL) {
-        return; /* it has grown; what was in the batch comes again */
+        return; /* the map has grown; the batch will be received again */
     }
     fc_alerts_store(&d->troubles, err);
     d->backoff_ms = d->backoff_ms ? 2 * d->backoff_ms : BACKOFF_FIRST_MS;
@@ -80,7 +80,7 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
         fc_service_response(allowed, text, fc_span(NULL, 0), response);
         return;
     }
-    /* A repair goes through the whole store while all else waits: only it may change any row. */
+    /* A repair blocks everything else while it runs, because it may change any row. */
     bool takes_time = known && verb == FC_VERB_VERIFY;
     if (takes_time) {
         fc_daemon_take_time(d, true);
@@ -91,7 +91,7 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     }
     if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {
         fc_daemon_note_failure(d, err);
-        d->lost = true; /* the replica was set back under the core */
+        d->lost = true; /* the replica changed without the core's knowledge */
     } else if (d->service.changed) {
         fc_daemon_note_success(d);
     }

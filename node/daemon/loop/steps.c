@@ -34,7 +34,7 @@ static bool was_returned(const struct fc_daemon *d, fc_link link)
 static void give_back(struct fc_daemon *d, fc_link link, struct fc_span bytes)
 {
     if (!fc_list_room(d->returned, d->returned_count, d->returned_cap)) {
-        fc_transport_close(d->transport, link); /* it resumes by cursor */
+        fc_transport_close(d->transport, link); /* the peer resumes from its cursor */
         return;
     }
     struct returned *one = &d->returned[d->returned_count];
@@ -48,7 +48,8 @@ static void give_back(struct fc_daemon *d, fc_link link, struct fc_span bytes)
     d->returned_count++;
 }
 
-/* What follows a message that was not taken is not offered: order is kept. */
+/* Once the transport refuses a message, later ones for that link are returned too, to keep order.
+ */
 static void carry_send(struct fc_daemon *d, const struct fc_effect *effect)
 {
     if (was_returned(d, effect->link) ||

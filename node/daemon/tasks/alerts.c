@@ -8,7 +8,7 @@
 
 enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
 
-/* What the node may use on its disk; 0: it cannot be told. */
+/* Disk space available to the node; 0 if unknown. */
 static uint64_t free_bytes(const struct fc_alerts *alerts)
 {
     char *path = fc_home_path(alerts->service->home, "store");

@@ -7,17 +7,18 @@
 #include "node/state/config/log.h"
 
 struct fc_alerts {
-    struct fc_service *service; /* its `store_fault` is kept here */
+    struct fc_service *service; /* this module updates its `store_fault` */
     const struct fc_log *log;
-    uint64_t free_bytes; /* on the store's disk, when it had too few */
+    uint64_t free_bytes; /* on the store's disk, when it was full */
     uint64_t next_us, behind_next_us;
     bool nameless, behind;
 };
-/* The store did not take a write. */
+/* Reports a failed store write. */
 void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err);
-/* It does again. */
+/* Reports that writes succeed again. */
 void fc_alerts_store_over(struct fc_alerts *alerts);
-/* Once a second. True: there is room on the disk again, so that writing is worth a try at once. */
+/* Call once a second. Returns true if disk space was freed, so that a write is worth retrying now.
+ */
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us);
 
 #endif

@@ -3,12 +3,12 @@
 #include "node/os/clock.h"
 
 enum {
-    PART_US = 10 * 1000,          /* for one, without its commit */
-    PART_BESIDE_US = 3000,        /* with it, where somebody is likely to wait for its end */
-    BEHIND_US = 60 * 1000 * 1000, /* then parts that small are taken not to keep up */
-    BULK_US = 10 * 1000 * 1000,   /* between two parts, for as long as much comes */
-    REST = 9,                     /* parts' times between two: a tenth of one core at most */
-    NEWS_US = 1000 * 1000,        /* between two looks: what comes one by one is told together */
+    PART_US = 10 * 1000,          /* target time per batch, excluding its commit */
+    PART_BESIDE_US = 3000,        /* including the commit, when a writer may be waiting */
+    BEHIND_US = 60 * 1000 * 1000, /* a backlog this old ends the use of short batches */
+    BULK_US = 10 * 1000 * 1000,   /* pause between batches during bulk writes */
+    REST = 9,                     /* pause, in batch times: uses at most 10% of a core */
+    NEWS_US = 1000 * 1000,        /* between checks, to batch single changes */
     LOOK_US = 10 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000,
     WAIT_US = 500 * 1000,
@@ -29,7 +29,7 @@ uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling)
     return is_news(telling) ? telling->next_us : telling->look_us;
 }
 
-/* *took_us: without the commit, which takes its time however little there is to write. */
+/* *took_us excludes the commit, whose cost hardly depends on the batch size. */
 static enum fc_err tell(struct fc_changelog_writer *telling, uint32_t entries, uint64_t *took_us)
 {
     struct fc_replica *replica = telling->replica;
@@ -48,7 +48,7 @@ static enum fc_err tell(struct fc_changelog_writer *telling, uint32_t entries, u
     return err;
 }
 
-/* As many entries as the last part would have done in its time. */
+/* The batch size that would have taken `part_us` at the last batch's rate. */
 static uint32_t fit(uint32_t entries, uint64_t part_us, uint64_t took_us)
 {
     uint64_t fits = (uint64_t)entries * part_us / (took_us + 1);

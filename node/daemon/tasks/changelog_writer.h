@@ -1,5 +1,5 @@
-/* Keeping what followers of the catalogue are told (store/changelog/log.h) in step with it: a part
- * at a turn of the loop, and a small share of the time. */
+/* Changelog writer: keeps the change log (store/changelog/log.h) up to date with the catalogue, one
+ * batch per event loop iteration and using a small share of the time. */
 #ifndef FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 #define FC_NODE_DAEMON_TASKS_CHANGELOG_WRITER_H
 
@@ -10,29 +10,26 @@ struct fc_changelog_writer {
     struct fc_replica *replica;
     const struct fc_log *log;
     struct fc_activity_place place;
-    struct fc_arrival_mark seen; /* up to where nothing more is to be told */
-    uint64_t next_us;            /* not before */
-    uint64_t look_us;            /* when to look again although nothing arrived */
-    uint64_t ended_us;           /* when the last part did */
-    uint64_t behind_us;          /* since when there has been more to tell */
-    uint32_t entries;            /* of the next part, were it alone */
-    uint32_t entries_beside;     /* and beside others who write */
+    struct fc_arrival_mark seen; /* arrivals up to here are fully logged */
+    uint64_t next_us;            /* earliest time of the next batch */
+    uint64_t look_us;            /* when to check again even if nothing arrived */
+    uint64_t ended_us;           /* when the last batch ended */
+    uint64_t behind_us;          /* since when there has been a backlog */
+    uint32_t entries;            /* size of the next batch on an idle node */
+    uint32_t entries_beside;     /* the same, while others are writing */
     bool more, failed;
 };
-/* When the next part is due. */
+/* When the next batch is due. */
 uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling);
-/* What else the node is at. */
+/* The node's other activity. */
 enum fc_changelog_writer_beside {
     FC_CHANGELOG_WRITER_ALONE,
-    FC_CHANGELOG_WRITER_BESIDE_NEWS, /* entries come one by one: each would wait for the part to end
-                                      */
-    FC_CHANGELOG_WRITER_BESIDE_BULK, /* by the thousands: they go first, and it is told afterwards
-                                      */
-    FC_CHANGELOG_WRITER_BESIDE_READ, /* somebody reads the whole store, for whom all pages that
-                               change are kept: it does not go on now */
+    FC_CHANGELOG_WRITER_BESIDE_NEWS, /* single writes, each of which would wait for the batch */
+    FC_CHANGELOG_WRITER_BESIDE_BULK, /* bulk writes: they have priority, the log catches up later */
+    FC_CHANGELOG_WRITER_BESIDE_READ, /* a whole-store read, which pins every changed page: the
+                                        writer pauses */
 };
-/* Does what is due, in a transaction of its own. A failure is told in the log, and it is tried
- * again. */
+/* Runs a batch if one is due, in its own transaction. A failure is logged and retried. */
 void fc_changelog_writer_run(struct fc_changelog_writer *telling, uint64_t now_us,
                              enum fc_changelog_writer_beside beside);
 

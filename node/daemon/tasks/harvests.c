@@ -16,22 +16,22 @@
 
 enum {
     RUNNING_MAX = 3,
-    LOOK_MS = 2000,     /* between looks at what is due */
-    BUSY_MS = 200,      /* the same, while due sources wait for their turn */
-    LISTING_SHARE = 50, /* listing all sources takes at most one part in so many of the time */
+    LOOK_MS = 2000,           /* between checks for due sources */
+    BUSY_MS = 200,            /* the same, while due sources wait for their turn */
+    LISTING_SHARE = 50,       /* listing all sources takes at most 1/N of the time */
     LISTING_PAUSE_MS = 30000, /* but the pause is no longer than this */
     PATIENCE_MS = 5000,
-    LAZY = 10, /* nice */
+    LAZY = 10, /* nice value */
 };
 
 struct running {
-    pid_t pid; /* 0: the place is free */
+    pid_t pid; /* 0: the slot is free */
     char name[FC_HOME_NAME_BYTES_MAX + 1];
-    uint32_t host; /* a hash */
+    uint32_t host; /* hash of the host name */
 };
 struct due {
-    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: it has had its turn */
-    uint32_t host;                         /* a hash */
+    char name[FC_HOME_NAME_BYTES_MAX + 1]; /* empty: already handled */
+    uint32_t host;                         /* hash of the host name */
     uint64_t next_ms;
 };
 struct fc_harvests {
@@ -42,7 +42,7 @@ struct fc_harvests {
     pthread_cond_t wake;
     bool stop;
     struct running running[RUNNING_MAX];
-    struct due *due; /* at the last listing, those first that wait longest */
+    struct due *due; /* as of the last listing, longest waiting first */
     size_t due_count;
     uint64_t list_at_us; /* when the next listing may be made */
 };
@@ -65,14 +65,15 @@ static pid_t start(const struct fc_harvests *harvests, const char *name)
         posix_spawn_file_actions_destroy(&files);
         return 0;
     }
-    bool good = posix_spawn_file_actions_addopen(&files, 0, "/dev/null", 0, 0) == 0 &&
-                posix_spawn_file_actions_addopen(&files, 1, "/dev/null", 1, 0) == 0 &&
-                posix_spawn_file_actions_adddup2(&files, 1, 2) == 0 && /* the report has it */
-                posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
-                posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
-                posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
-                posix_spawn(&pid, "/proc/self/exe", &files, &attributes,
-                            (char *const *)(uintptr_t)arguments, environ) == 0;
+    bool good =
+        posix_spawn_file_actions_addopen(&files, 0, "/dev/null", 0, 0) == 0 &&
+        posix_spawn_file_actions_addopen(&files, 1, "/dev/null", 1, 0) == 0 &&
+        posix_spawn_file_actions_adddup2(&files, 1, 2) == 0 && /* the output is in the report */
+        posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
+        posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
+        posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK) == 0 &&
+        posix_spawn(&pid, "/proc/self/exe", &files, &attributes,
+                    (char *const *)(uintptr_t)arguments, environ) == 0;
     posix_spawn_file_actions_destroy(&files);
     posix_spawnattr_destroy(&attributes);
     if (good)
@@ -89,7 +90,7 @@ static void warn_of_access(const struct fc_harvests *harvests, const struct fc_s
         fc_log_say(harvests->log, FC_LOG_INFO, "source %s: %s", source->name, text);
 }
 
-/* At the start: the next harvest of a source may be days away. */
+/* Called at startup, because a source's next harvest may be days away. */
 static void warn_of_all(const struct fc_harvests *harvests)
 {
     struct fc_source *list;
@@ -102,7 +103,7 @@ static void warn_of_all(const struct fc_harvests *harvests)
     free(list);
 }
 
-/* What its operator wants to know of a harvest, in a line. */
+/* Logs the outcome of a harvest in one line. */
 static void tell(const struct fc_harvests *harvests, const char *name, int status)
 {
     struct fc_source source;
@@ -125,7 +126,7 @@ static void tell(const struct fc_harvests *harvests, const char *name, int statu
                    source.text[0] ? "; " : "", source.text);
 }
 
-/* How many are still under way. */
+/* Returns the number of harvests still running. */
 static unsigned reap(struct fc_harvests *harvests)
 {
     unsigned left = 0;
@@ -144,9 +145,9 @@ static unsigned reap(struct fc_harvests *harvests)
     return left;
 }
 
-/* -- what is due ------------------------------------------------------------------------------- */
+/* -- scheduling -------------------------------------------------------------------------------- */
 
-/* One host is asked by one harvest at a time. */
+/* Only one harvest at a time may contact a host. */
 static bool is_busy(const struct fc_harvests *harvests, const struct due *source)
 {
     for (size_t i = 0; i < RUNNING_MAX; i++) {
@@ -174,7 +175,7 @@ static void run(struct fc_harvests *harvests, const struct due *source)
     }
 }
 
-/* A clock that was ahead makes none wait longer than is usual. */
+/* A harvest dated in the future (the clock was ahead) must not delay the next one. */
 static bool is_due(const struct fc_source *source)
 {
     uint64_t now_ms = fc_clock_wall_ms();
@@ -214,7 +215,7 @@ static void list_due(struct fc_harvests *harvests)
     harvests->list_at_us = began_us + (pause_us > LOOK_MS * 1000ULL ? pause_us : LOOK_MS * 1000ULL);
 }
 
-/* Whether due sources are left waiting. */
+/* Returns whether due sources are still waiting. */
 static bool run_due(struct fc_harvests *harvests, unsigned under_way)
 {
     bool waiting = false;

@@ -9,7 +9,7 @@ struct open_key {
     const char *name;
     struct fc_key key;
     bool due;
-    struct fc_hash participant; /* whose heartbeat is */
+    struct fc_hash participant; /* whose heartbeat is due */
 };
 
 void fc_heartbeats_finish(struct fc_heartbeats *beating)
@@ -46,9 +46,9 @@ static enum fc_err beat(const struct fc_heartbeats *beating, const struct fc_has
     return err;
 }
 
-/* Others may hold less of the feed until there is a new head: nothing of it, where none of the
- * certificate's incarnation was signed yet; not the last one, where that names a renewal that a
- * rotation did not carry over, which nodes of the first release refuse. */
+/* Whether peers may lack part of the feed until it has a new head. They lack all of it if nothing
+ * was signed in the certificate's incarnation yet. They may lack the last head if that names a
+ * renewal that a rotation did not carry over, which nodes of the first release reject. */
 static bool is_outdated(const struct fc_ledger *ledger, const struct fc_held *certificate,
                         const struct fc_feed *feed)
 {
@@ -72,7 +72,7 @@ static bool is_due(struct fc_replica *replica, const struct fc_participant *owne
                              now_ms >= feed.time_ms + heartbeat_ms));
 }
 
-/* Of the next names, those that sign without a passphrase. Returns how many. */
+/* Loads the next keys that need no passphrase. Returns their number. */
 static size_t read_keys(struct fc_heartbeats *beating, struct open_key keys[FC_HEARTBEATS_KEYS])
 {
     size_t count = 0;
@@ -101,7 +101,7 @@ static void find_due(struct fc_replica *replica, struct open_key *keys, size_t c
                 is_due(replica, &owner, now_ms)) {
                 keys[k].due = true;
                 keys[k].participant = owner.id;
-                break; /* a copy of the key under another name has nothing to add */
+                break; /* skip copies of the key under other names */
             }
         }
     }

@@ -5,12 +5,12 @@
 #include "node/os/clock.h"
 
 enum {
-    PART_US = 20 * 1000, /* for one: whoever publishes waits for it to end */
+    PART_US = 20 * 1000, /* target time per batch; publishers wait for it */
     PAUSE_US = 4 * 1000,
-    QUIET_US = 1000 * 1000, /* without news; then parts are */
-    QUIET_PARTS = 5,        /* times as long, for each has a commit to pay */
+    QUIET_US = 1000 * 1000, /* after this long without arrivals, batches are */
+    QUIET_PARTS = 5,        /* this many times larger, to save commits */
     ENTRIES_FIRST = 256,
-    ENTRIES_LEAST = 128, /* with fewer a slow disk does little but sync */
+    ENTRIES_LEAST = 128, /* with fewer, a slow disk spends its time syncing */
     ENTRIES_MOST = 8192,
     TELL_US = 10 * 1000 * 1000,
     RETRY_US = 30 * 1000 * 1000,
@@ -44,7 +44,7 @@ static void tell(struct fc_indexing *indexing, uint64_t now_us, const char *befo
     }
 }
 
-/* Once for each that is made, and again if searches come to wait for it. */
+/* Logs once per rebuild, and again if searches start to wait for it. */
 static void tell_begin(struct fc_indexing *indexing, uint64_t now_us)
 {
     if (!is_made(indexing) || (indexing->told_us > 0 && indexing->waited != is_asked(indexing))) {
@@ -80,7 +80,7 @@ static void fail(struct fc_indexing *indexing, uint64_t now_us, enum fc_err err)
     indexing->next_us = now_us + RETRY_US;
 }
 
-/* As many entries as the last part would have done in its time. */
+/* The batch size that would have taken PART_US at the last batch's rate. */
 static uint32_t fit(uint32_t entries, uint64_t took_us)
 {
     uint64_t fits = (uint64_t)entries * PART_US / (took_us + 1);
@@ -110,7 +110,7 @@ void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
     }
     tell_begin(indexing, now_us);
     bool quiet = is_quiet(indexing, now_us);
-    bool gentle = !quiet && is_asked(indexing); /* nobody waits for it, and others write */
+    bool gentle = !quiet && is_asked(indexing); /* no search waits, and others are writing */
     uint32_t parts = quiet ? QUIET_PARTS : 1;
     uint32_t entries = gentle              ? ENTRIES_LEAST
                        : indexing->entries ? indexing->entries
@@ -122,7 +122,7 @@ void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
         return;
     }
     indexing->failed = false;
-    /* Commands ask for one thing after another. */
+    /* Pause, because a command sends several requests in a row. */
     indexing->next_us = end_us + PAUSE_US + (gentle ? (end_us - now_us) / 2 : 0);
     indexing->entries = fit(entries, (end_us - now_us) / parts);
     tell_part(indexing, end_us);

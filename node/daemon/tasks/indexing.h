@@ -1,5 +1,5 @@
-/* Making the search index again while the node goes on: a part at each turn of the loop, small
- * enough that nobody who asks for something else notices. */
+/* Background rebuild of the search index: one batch per event loop iteration, small enough not to
+ * delay other requests noticeably. */
 #ifndef FC_NODE_DAEMON_TASKS_INDEXING_H
 #define FC_NODE_DAEMON_TASKS_INDEXING_H
 
@@ -9,18 +9,17 @@
 struct fc_indexing {
     struct fc_replica *replica;
     const struct fc_log *log;
-    uint32_t entries;           /* of the next part; 0: not known yet */
-    uint64_t arrivals, news_us; /* what has come, and when that was seen */
-    uint64_t told_us;           /* when the log said how far it is; 0: none is being made */
-    uint64_t next_us;           /* not before */
+    uint32_t entries;           /* size of the next batch; 0: not known yet */
+    uint64_t arrivals, news_us; /* last seen arrival count, and when it changed */
+    uint64_t told_us;           /* when progress was last logged; 0: no rebuild */
+    uint64_t next_us;           /* earliest time of the next batch */
     bool failed;
-    bool waited; /* searches do, for the one that is being made */
+    bool waited; /* searches are waiting for the rebuild */
 };
-/* When the next part is due; UINT64_MAX: there is nothing to do. */
+/* When the next batch is due; UINT64_MAX: there is nothing to do. */
 uint64_t fc_indexing_due_us(const struct fc_indexing *indexing);
-/* Does what is due, in a transaction of its own. A failure is the index's alone: the log says it,
- * and it is tried again. `waits`: somebody reads the whole store, for whom all pages that change
- * are kept; so it does not go on now. */
+/* Runs a batch if one is due, in its own transaction. A failure affects only the index: it is
+ * logged and retried. `waits`: pause, because a whole-store read pins every changed page. */
 void fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits);
 
 #endif

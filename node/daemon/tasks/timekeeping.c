@@ -12,8 +12,8 @@
 
 enum {
     RUN_US = 1000 * 1000,
-    HELD_FEED_US = 10 * 1000,     /* between two looks at all feeds, for each that there is */
-    MOMENT_US = 15 * 1000 * 1000, /* what a command waits for */
+    HELD_FEED_US = 10 * 1000,     /* pause between scans of all feeds, per feed */
+    MOMENT_US = 15 * 1000 * 1000, /* the longest that a command waits */
     MINUTE_US = 60 * 1000 * 1000,
     WITNESS_US = 2 * MINUTE_US,
 };

@@ -1,5 +1,5 @@
-/* What the daemon does about clocks: it signs nothing while its own is in doubt (net/core/clock.h),
- * and says so, and what others hold back. */
+/* Clock monitoring: suspends signing while this node's clock is in doubt (net/core/clock.h), and
+ * logs that and any feeds that other nodes hold back. */
 #ifndef FC_NODE_DAEMON_TASKS_TIMEKEEPING_H
 #define FC_NODE_DAEMON_TASKS_TIMEKEEPING_H
 
@@ -7,21 +7,20 @@
 #include "node/state/config/log.h"
 
 struct fc_timekeeping {
-    struct fc_service *service; /* its clock is kept */
+    struct fc_service *service; /* this module updates its clock state */
     const struct fc_log *log;
-    uint64_t checkpoint_ms; /* between two of this node: others are taken to do likewise */
+    uint64_t checkpoint_ms; /* this node's checkpoint interval, assumed for peers too */
     uint64_t next_us, held_next_us, held_until_ms;
 };
-/* Once a second, or when `next_us` was set to 0. */
+/* Call once a second, or after setting `next_us` to 0. */
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us);
 
 enum { FC_TIMEKEEPING_TEXT_BYTES = 256 };
-/* Whether heads may be signed now: FC_OK; FC_E_AGAIN: in a moment; FC_E_FUTURE. `text` says why
- * not. */
+/* Whether heads may be signed now: FC_OK; FC_E_AGAIN: shortly; FC_E_FUTURE. `text` is the reason.
+ */
 FC_MUST_USE enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now_us,
                                               char text[FC_TIMEKEEPING_TEXT_BYTES]);
-/* Checkpoints are what ends the doubt where a whole federation stood still, so they wait for less
- * long. */
+/* Checkpoints resolve the doubt after a whole federation was idle, so they are allowed sooner. */
 bool fc_timekeeping_may_witness(const struct fc_service *service, uint64_t now_us);
 
 #endif

@@ -44,7 +44,7 @@ bool fc_cosigned_over(const struct fc_ledger *ledger, const struct fc_record *re
     return over;
 }
 
-/* What governors signed under an older charter is over, and could be sent again by anybody. */
+/* Records signed under an older charter are obsolete, and anyone could replay them. */
 static bool is_current(const struct fc_ledger *ledger, const struct fc_record *record)
 {
     const struct fc_held *held = fc_ledger_charter(ledger, NULL);
@@ -57,7 +57,7 @@ static bool is_current(const struct fc_ledger *ledger, const struct fc_record *r
     return current;
 }
 
-/* The signature that counts for a key, if there is one. */
+/* Finds the valid signature by `key`, if any. */
 static bool find_signature(const struct fc_record *record, const struct fc_key *key,
                            struct fc_signature *out)
 {
@@ -70,7 +70,7 @@ static bool find_signature(const struct fc_record *record, const struct fc_key *
     return false;
 }
 
-/* Without signatures that do not count, which anybody can add. */
+/* Writes the record without invalid signatures, which anyone could add. */
 static enum fc_err write_valid(const struct fc_ledger *ledger, const struct fc_record *record,
                                struct fc_buf *out)
 {
@@ -89,7 +89,7 @@ static enum fc_err write_valid(const struct fc_ledger *ledger, const struct fc_r
     return err;
 }
 
-/* `signed_here`, with what the copy that waits here has beyond it. */
+/* Appends `signed_here` plus any further signatures of the pending copy. */
 static enum fc_err add_waiting(const struct fc_home *home, struct fc_span signed_here,
                                struct fc_buf *out)
 {

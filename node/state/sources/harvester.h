@@ -1,7 +1,6 @@
-/* Kinds of sources: how an answer tells which kind it is, how its pages are read, and what comes
- * next. A kind is a constant in the folder that knows its format;
- * node/ingest/protocols/harvesters.c lists them.
- */
+/* Harvester interface, one per source protocol: recognises a response, parses its pages and finds
+ * the next ones. Each harvester is a constant defined next to its format;
+ * node/ingest/protocols/harvesters.c lists them. */
 #ifndef FC_NODE_STATE_SOURCES_HARVESTER_H
 #define FC_NODE_STATE_SOURCES_HARVESTER_H
 
@@ -9,67 +8,68 @@
 
 struct fc_catalogue; /* node/formats/dcat_import/catalogue.h */
 
-/* An answer. */
+/* An HTTP response. */
 struct fc_source_page {
-    const char *url;  /* as it was asked for */
-    const char *from; /* that answered, behind redirects; what is in the page is relative to it */
-    const char *type; /* its media type in small letters, without parameters; "": it does not say */
-    const char *next; /* where its Link header leads; "": nowhere */
+    const char *url;  /* the requested URL */
+    const char *from; /* the URL after redirects: the base for relative references */
+    const char *type; /* media type, lower case, without parameters; "": none */
+    const char *next; /* target of the Link header; "": none */
     struct fc_span body;
 };
-/* Takes the addresses of pages that come next: in full, or as they stand in the page. */
+/* Receives the URLs of the next pages, absolute or as written in the page. */
 struct fc_source_leads {
     void *ctx;
     void (*add)(void *ctx, const char *address);
 };
 
 enum fc_source_lack {
-    FC_SOURCE_LACKS_ALL,  /* there is no catalogue without it */
-    FC_SOURCE_LACKS_PART, /* the rest is good */
-    FC_SOURCE_LACKS_NONE, /* it was only a guess that there is one */
-    /* It is one document among others: once it is gone it is gone, and while it cannot be had, or
-     * is not what it should be, it is as it was. */
+    FC_SOURCE_LACKS_ALL,  /* the harvest fails without it */
+    FC_SOURCE_LACKS_PART, /* the rest is usable */
+    FC_SOURCE_LACKS_NONE, /* its existence was only a guess */
+    /* One document among others: if it is gone it is deleted, and while it is unavailable or
+     * invalid its entry is left unchanged. */
     FC_SOURCE_LACKS_ITSELF,
 };
 
 struct fc_harvester {
     const char *name; /* in source.json */
-    /* Where a catalogue may be from an address that is not its own, relative; ends with NULL. */
+    /* Relative URLs at which to look for the catalogue from a site's URL; NULL-terminated. */
     const char *const *places;
-    /* Whether an answer is of this kind. */
+    /* Whether this harvester handles the response. */
     bool (*is)(const struct fc_source_page *page);
-    /* Adds what the page says to a catalogue, which is empty or has what other pages said. Pages
-     * that change nothing are read all the same where others have changed: a catalogue is put
-     * together from all of them, in the order in which they were led to. FC_E_FORMAT: it is no page
-     * of this kind, with a sentence in `fault`; FC_E_STALE: there is no way on from what was had
-     * before, all of it has to be got anew; errors of fc_catalogue_add. */
+    /* Adds the page's statements to the catalogue, which may contain earlier pages. If any page has
+     * changed, unchanged pages are read too: the catalogue is assembled from all of them, in the
+     * order of discovery. Errors: FC_E_FORMAT if the page is not in this format, with a message in
+     * `fault`; FC_E_STALE if the harvest cannot resume from the saved state and must fetch
+     * everything again; those of fc_catalogue_add. */
     enum fc_err (*read)(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                         char *fault, size_t fault_bytes);
-    /* Names the pages that come next. `catalogue` has what was read from this page alone. */
+    /* Reports the next pages. `catalogue` contains only this page's statements. */
     void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads);
-    /* All pages are in it, and their graphs not yet joined: makes of it what is there now, where
-     * the pages are a history. NULL: they are a catalogue as they are. FC_E_BOUND, FC_E_NOMEM. */
+    /* For pages that form a history: reduces them to the current state, after all were read and
+     * before their graphs are merged. NULL: the pages already are the catalogue. Errors:
+     * FC_E_BOUND, FC_E_NOMEM. */
     enum fc_err (*settle)(struct fc_catalogue *catalogue);
 
-    /* -- of some kinds alone; NULL: the kind has no need of it -- */
+    /* -- optional; NULL if the harvester does not need it -- */
 
-    /* The bodies of its pages stay in the source's folder: only those that changed are got again,
-     * and those that say "immutable" are never asked for. For histories, which grow. */
+    /* Cache page bodies in the source's folder: only changed pages are downloaded again, and those
+     * marked "immutable" are never requested again. For histories, which only grow. */
     bool keeps_pages;
-    /* Whether a page will never change, though its server does not say so. */
+    /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
-    /* What it has are documents that are published as they are (node/ingest/protocols/signed.h),
-     * and no statements. */
+    /* The source has documents to publish unchanged (node/ingest/protocols/signed.h), not
+     * statements. */
     bool documents;
-    /* Appends what is posted to the address of a page; nothing: the page is got. Addresses that
-     * `next` names are then taken as they are, with their fragment, which is not sent: it tells
-     * pages apart that one address has. */
+    /* Appends the POST body for a page's URL; if it appends nothing, the page is fetched with GET.
+     * URLs from `next` then keep their fragment, which is not sent but distinguishes pages that
+     * share a URL. */
     enum fc_err (*ask)(const char *url, struct fc_buf *body);
-    /* What it means when a page behind the first cannot be had. NULL: that a part is missing. */
+    /* What it means if a page after the first is unavailable. NULL: a part is missing. */
     enum fc_source_lack (*without)(const char *url);
-    /* Puts in what the source's folder remembers; remembers it before entries are published, and
-     * `whole` when all of the catalogue is. */
+    /* `recall` loads the state saved in the source's folder. `remember` saves it before entries are
+     * published, and again with `whole` once the whole catalogue is published. */
     enum fc_err (*recall)(struct fc_catalogue *catalogue, const char *folder);
     enum fc_err (*remember)(const struct fc_catalogue *catalogue, const char *folder, bool whole);
 };

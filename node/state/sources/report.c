@@ -1,5 +1,4 @@
-/* What the last harvests of a source brought: the newest with all that was wrong, those before it
- * with their counts. */
+/* Harvest reports of a source: the latest with all its errors, earlier ones with counts only. */
 #include <stdlib.h>
 
 #include "node/state/sources/source.h"
@@ -15,7 +14,7 @@ enum fc_err fc_source_report(const struct fc_home *home, const char *name, struc
     return err;
 }
 
-/* A harvest without its lists. */
+/* Writes a harvest's counts without its lists. */
 static enum fc_err put_counts(struct fc_json *json, const struct fc_json_value *harvest)
 {
     const struct fc_json_value *value;

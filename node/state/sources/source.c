@@ -13,7 +13,7 @@
 
 enum {
     FILE_BYTES_MAX = 64 * 1024,
-    RETRY_MS = 5 * 60 * 1000, /* after the first failure; then twice as long each time */
+    RETRY_MS = 5 * 60 * 1000, /* after the first failure; doubles with each further one */
     RARELY_MS = 24 * 60 * 60 * 1000,
 };
 
@@ -64,7 +64,7 @@ static enum fc_err write_json(const struct fc_home *home, const char *name, cons
     return err;
 }
 
-/* NULL in `*value`, and FC_OK, where there is no such file. */
+/* Returns FC_OK with `*value` NULL if the file does not exist. */
 static enum fc_err read_json(const struct fc_home *home, const char *name, const char *file,
                              struct fc_json_value **value)
 {
@@ -93,7 +93,7 @@ static void get_number(const struct fc_json_value *value, const char *key, uint6
         *out = 0;
 }
 
-/* What was asked for. */
+/* Configuration. */
 
 static enum fc_err make_folder(const struct fc_home *home, const char *name, bool fresh)
 {
@@ -183,7 +183,7 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
     return err;
 }
 
-/* Where it stands. */
+/* Harvest state. */
 
 enum fc_err fc_source_write_state(const struct fc_home *home, const struct fc_source *source)
 {
@@ -218,7 +218,7 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     FC_SOURCE_COUNT_TABLE(GET_COUNT)
 #undef GET_COUNT
     fc_json_free(value);
-    return err == FC_E_FORMAT ? FC_OK : err; /* then it is harvested anew */
+    return err == FC_E_FORMAT ? FC_OK : err; /* a damaged state only causes a full harvest */
 }
 
 /* -- lists ------------------------------------------------------------------------------------- */
@@ -382,7 +382,7 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
     return now_ms + (retry_ms > wait_ms && retry_ms < RARELY_MS ? retry_ms : wait_ms);
 }
 
-/* -- for others -------------------------------------------------------------------------------- */
+/* -- output ------------------------------------------------------------------------------------ */
 
 const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1])
 {
