@@ -27,7 +27,7 @@ tests:
       - {series: 'fedcat_participants{instance="first"}', values: '1x40'}
     alert_rule_test:
       - {eval_time: 8m, alertname: FedcatDown}
-      - {eval_time: 12m, alertname: FedcatDown, exp_alerts: [{exp_labels: {job: fedcat, instance: a, severity: critical}, exp_annotations: {summary: 'a does not answer', description: 'The node is stopped or cannot be reached: journalctl --unit fedcat'}}]}
+      - {eval_time: 12m, alertname: FedcatDown, exp_alerts: [{exp_labels: {job: fedcat, instance: a, severity: critical}, exp_annotations: {summary: 'a is not responding', description: 'The node is stopped or cannot be reached: journalctl --unit fedcat'}}]}
       - {eval_time: 15m, alertname: FedcatAlone}
       - eval_time: 25m
         alertname: FedcatAlone
@@ -35,6 +35,6 @@ tests:
           - exp_labels: {instance: b, severity: warning}
             exp_annotations:
               summary: b has no connection to any peer
-              description: "News reaches it no more, and its own goes nowhere. Look at the network, and at the node's port: fedcat peers"
+              description: "It can neither receive nor send updates. Check the network and the node's port: fedcat peers"
 END
 promtool test rules "$SCRATCH/alerts.yml" >"$SCRATCH/out" 2>&1 || fail "alerts: $(cat "$SCRATCH/out")"

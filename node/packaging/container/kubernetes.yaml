@@ -1,8 +1,8 @@
-# One node in Kubernetes. Put in the image, the address that others dial, and a storage class if the
+# One node in Kubernetes. Set the image, the address that peers dial, and a storage class if the
 # cluster has no default one; then:
 #   kubectl apply -f kubernetes.yaml
-#   kubectl exec -it fedcat-0 -- fedcat setup      (or join), once; the node starts by itself then
-# Two replicas would be one node with two clocks and one key: there is always one.
+#   kubectl exec -it fedcat-0 -- fedcat setup      (or join), once; the node then starts by itself
+# Keep replicas at 1: two pods with the same keys would sign conflicting versions.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -29,7 +29,7 @@ spec:
       containers:
         - name: fedcat
           image: registry.example/fedcat:0.3.0
-          # Before it is set up there is nothing to run: it waits for `fedcat setup` or `fedcat join`.
+          # Wait until `fedcat setup` or `fedcat join` has written the configuration.
           command: ["/bin/sh", "-c", "until [ -s fedcat.yaml ]; do sleep 2; done; exec fedcat run"]
           ports:
             - {name: peers, containerPort: 7400}
@@ -62,7 +62,7 @@ spec:
   ports:
     - {name: http, port: 7480, targetPort: http}
 ---
-# Peers in other places dial this address: name it under `announce` in fedcat.yaml.
+# Peers outside the cluster dial this address: list it under `announce` in fedcat.yaml.
 apiVersion: v1
 kind: Service
 metadata:
