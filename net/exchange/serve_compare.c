@@ -6,6 +6,7 @@
 #include "net/exchange/compare.h"
 #include "net/session/holding.h"
 #include "net/session/state.h"
+#include "store/base/sorted.h"
 
 /* About 1.35 symbols for each item that differs, 1.75 where they are few, and some to spare for an
  * estimate that is a quarter off. */
@@ -116,14 +117,9 @@ static int compare_wanted(const void *a, const void *b)
 static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
 {
     struct finding *finding = ctx;
-    uint32_t low = 0, high = finding->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (memcmp(finding->wanted[middle].item.b, held->item.b, FC_HOLDING_TAG_BYTES) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    uint32_t low = (uint32_t)fc_lower_bound(
+        i, finding->count,
+        memcmp(finding->wanted[i].item.b, held->item.b, FC_HOLDING_TAG_BYTES) < 0);
     for (; low < finding->count; low++) {
         const struct wanted *wanted = &finding->wanted[low];
         bool same = fc_holding_compare(&wanted->item, &held->item) == 0;

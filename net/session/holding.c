@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/ledger/frozen.h"
 
 enum { VERSION_AT = FC_HOLDING_TAG_BYTES, HASH_AT = VERSION_AT + 8 };
@@ -173,15 +174,7 @@ void fc_holding_finish(struct fc_holding *holding)
 static uint32_t first_of_tag(const struct fc_riblt_item *items, uint32_t count,
                              const struct fc_riblt_item *item)
 {
-    uint32_t low = 0, high = count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (compare_tags(&items[middle], item) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return (uint32_t)fc_lower_bound(i, count, compare_tags(&items[i], item) < 0);
 }
 
 /* Whether theirs is no better than the head held here, both of one feed. */

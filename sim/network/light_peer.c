@@ -3,6 +3,7 @@
 
 #include "sim/network/light_priv.h"
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 
 #define NEVER UINT64_MAX
 enum { DIAL_MIN_US = 1000000, DIAL_MAX_US = 60000000, ATTEMPTS_MAX = 6 };
@@ -10,15 +11,7 @@ _Static_assert((DIAL_MIN_US << ATTEMPTS_MAX) >= DIAL_MAX_US, "enough doublings")
 
 static uint32_t place_of(const struct fc_light_node *node, uint32_t peer)
 {
-    uint32_t low = 0, high = node->peer_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (node->peers[middle].node < peer)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return (uint32_t)fc_lower_bound(i, node->peer_count, node->peers[i].node < peer);
 }
 
 struct fc_light_peer *fc_light_peer_find(const struct fc_light_node *node, uint32_t peer)

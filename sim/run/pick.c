@@ -5,6 +5,7 @@
 
 #include "sim/run/priv.h"
 #include "sim/topology/europe.h"
+#include "store/base/sorted.h"
 
 uint64_t fc_run_wait_us(struct fc_run *run, uint64_t mean_us)
 {
@@ -29,12 +30,6 @@ static void draw(struct fc_run *run, uint32_t *from, uint32_t total, uint32_t co
         from[i] = from[other];
         from[other] = kept;
     }
-}
-
-static int ascending(const void *a, const void *b)
-{
-    uint32_t left = *(const uint32_t *)a, right = *(const uint32_t *)b;
-    return (left > right) - (left < right);
 }
 
 static uint32_t share_of(uint32_t total, uint32_t share_ppm)
@@ -128,7 +123,7 @@ uint32_t *fc_run_pick(struct fc_run *run, const struct fc_pick *pick, const uint
         *count = pick_countries(run, pick, may, list);
         break;
     }
-    qsort(list, *count, sizeof *list, ascending);
+    qsort(list, *count, sizeof *list, fc_compare_u32);
     return list;
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/run/priv.h"
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 
 enum { HOST_TRIES = 32, KEY_BYTES = 48 };
 
@@ -58,15 +59,7 @@ static uint32_t draw_feed(struct fc_run *run, const struct fc_workload_spec *wor
         return (uint32_t)fc_rng_below(&run->rng, feeds);
     double at = (double)(fc_rng_next(&run->rng) >> 11) / 9007199254740992.0;
     at *= run->popularity[feeds - 1];
-    uint32_t low = 0, high = feeds - 1;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (run->popularity[middle] <= at)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return (uint32_t)fc_lower_bound(i, feeds - 1, run->popularity[i] <= at);
 }
 
 /* A feed whose node can publish now; FC_NUMBERS_NONE: none was found. */

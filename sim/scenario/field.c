@@ -6,6 +6,7 @@
 
 #include "sim/scenario/fields.h"
 #include "store/base/field_table.h"
+#include "store/base/sorted.h"
 #include "store/record/record.h"
 
 /* -- messages -----------------------------------------------------------------------------------
@@ -277,14 +278,6 @@ static enum fc_err read_texts(const struct fc_field *field, const struct fc_yaml
 /* -- picking nodes ------------------------------------------------------------------------------
  */
 
-static int by_number(const void *a, const void *b)
-{
-    uint32_t x, y;
-    memcpy(&x, a, sizeof x);
-    memcpy(&y, b, sizeof y);
-    return (x > y) - (x < y);
-}
-
 static int by_code(const void *a, const void *b)
 {
     return memcmp(a, b, 2);
@@ -307,7 +300,7 @@ static enum fc_err read_nodes(const struct fc_field *field, const struct fc_yaml
         err = read_quantity(field, FC_QUANTITY_COUNT, &node->nodes[i], &value, fault);
         pick->list[i] = (uint32_t)value;
     }
-    qsort(pick->list, pick->count, sizeof *pick->list, by_number);
+    qsort(pick->list, pick->count, sizeof *pick->list, fc_compare_u32);
     for (uint32_t i = 1; err == FC_OK && i < pick->count; i++)
         if (pick->list[i - 1] == pick->list[i])
             err = fail(fault, FC_E_FORMAT, node, "%s lists %u twice", field->name, pick->list[i]);

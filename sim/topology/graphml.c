@@ -7,6 +7,7 @@
 #include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
 #include "sim/topology/topology.h"
+#include "store/base/ascii.h"
 #include "store/base/hash_map.h"
 
 /* The attributes, the first of each being what is written; the others are what the Topology Zoo and
@@ -56,16 +57,11 @@ static enum fc_err find_site_columns(const struct fc_graph_document *document,
     return err;
 }
 
-static bool is_letter(char letter)
-{
-    return (letter | 0x20) >= 'a' && (letter | 0x20) <= 'z';
-}
-
 /* A code, or the name of a country on the map; anything else is none. */
 static void read_country(const char *text, char country[4])
 {
     memset(country, 0, 4);
-    if (strlen(text) == 2 && is_letter(text[0]) && is_letter(text[1])) {
+    if (strlen(text) == 2 && fc_ascii_letter(text[0]) && fc_ascii_letter(text[1])) {
         country[0] = (char)(text[0] & ~0x20);
         country[1] = (char)(text[1] & ~0x20);
     }

@@ -2,15 +2,10 @@
 
 #include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
+#include "store/base/sorted.h"
 
 /* Nodes and ends of edges that are walked over, some seconds' worth. */
 enum { STEPS_MAX = 40000000, SOURCES_MIN = 20, PAIRS_SEEN_MAX = 4000000 };
-
-static int by_value(const void *a, const void *b)
-{
-    uint32_t left = *(const uint32_t *)a, right = *(const uint32_t *)b;
-    return left < right ? -1 : left > right;
-}
 
 /* `values` are sorted on the way. */
 static void measure_links(uint32_t *values, uint64_t count, struct fc_topology_shape *shape)
@@ -18,7 +13,7 @@ static void measure_links(uint32_t *values, uint64_t count, struct fc_topology_s
     double sum = 0;
     if (count == 0)
         return;
-    qsort(values, count, sizeof *values, by_value);
+    qsort(values, count, sizeof *values, fc_compare_u32);
     for (uint64_t i = 0; i < count; i++)
         sum += values[i];
     shape->link_us_min = values[0];

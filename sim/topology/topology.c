@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/topology/priv.h"
+#include "store/base/ascii.h"
 #include "store/base/hash_map.h"
 #include "store/base/pack.h"
 
@@ -69,14 +70,10 @@ static bool name_is_fine(const char *name)
     return name[0] != ' ' && name[len - 1] != ' ';
 }
 
-static bool is_upper(char letter)
-{
-    return letter >= 'A' && letter <= 'Z';
-}
-
 static bool country_is_fine(const char country[4])
 {
-    return country[0] == 0 || (is_upper(country[0]) && is_upper(country[1]) && country[2] == 0);
+    return country[0] == 0 ||
+           (fc_ascii_upper(country[0]) && fc_ascii_upper(country[1]) && country[2] == 0);
 }
 
 static enum fc_err check_site(const struct fc_topology *topology, uint32_t node,

@@ -1,13 +1,6 @@
 #include "store/base/percent.h"
 
-static int hex_digit(uint8_t c)
-{
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    c |= 0x20;
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
+#include "store/base/ascii.h"
 
 enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out)
 {
@@ -19,8 +12,8 @@ enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
         if (c == '%') {
-            int high = i + 2 < text.len ? hex_digit(text.data[i + 1]) : -1;
-            int low = high >= 0 ? hex_digit(text.data[i + 2]) : -1;
+            int high = i + 2 < text.len ? fc_ascii_hex(text.data[i + 1]) : -1;
+            int low = high >= 0 ? fc_ascii_hex(text.data[i + 2]) : -1;
             c = low >= 0 ? (uint8_t)(high * 16 + low) : 0;
             i += 2;
         } else if (c == '+' && plus) {

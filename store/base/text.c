@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/base/limits.h"
 #include "store/base/pack.h"
 
@@ -40,23 +41,13 @@ bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max)
            (is_printable(text) || (fc_utf8_valid(text) && !has_controls(text)));
 }
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
-static bool is_letter(uint8_t c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
 static bool name_valid(struct fc_span host)
 {
     if (host.len == 0 || host.len > 253)
         return false;
     for (size_t i = 0; i < host.len; i++) {
         uint8_t c = host.data[i];
-        if (!is_digit(c) && !is_letter(c) && c != '.' && c != '-')
+        if (!fc_ascii_digit(c) && !fc_ascii_letter(c) && c != '.' && c != '-')
             return false;
     }
     return true;
@@ -68,7 +59,7 @@ static bool address_valid(struct fc_span host)
         return false;
     for (size_t i = 1; i + 1 < host.len; i++) {
         uint8_t c = host.data[i];
-        bool hex = is_digit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
+        bool hex = fc_ascii_digit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
         if (!hex && c != ':' && c != '.')
             return false;
     }
@@ -81,7 +72,7 @@ static bool port_valid(struct fc_span port)
     if (port.len == 0 || port.len > 5 || port.data[0] == '0')
         return false;
     for (size_t i = 0; i < port.len; i++) {
-        if (!is_digit(port.data[i]))
+        if (!fc_ascii_digit(port.data[i]))
             return false;
         number = number * 10 + (port.data[i] - '0');
     }

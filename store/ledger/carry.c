@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/base/merkle.h"
+#include "store/base/sorted.h"
 #include "store/ledger/priv.h"
 
 static bool commits(const struct fc_charter *charter, const struct fc_carry *carry)
@@ -65,19 +66,10 @@ enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot
 
 static bool carries(const struct slot *carry, const struct fc_hash *record)
 {
-    size_t low = 0, high = carry->fact->held.carry.count;
-    const uint8_t *hashes = carry->fact->held.carry.hashes.data;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        int order = memcmp(hashes + 32 * middle, record->b, 32);
-        if (order == 0)
-            return true;
-        if (order < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return false;
+    const struct fc_carry *list = &carry->fact->held.carry;
+    const uint8_t *hashes = list->hashes.data;
+    size_t at = fc_lower_bound(i, list->count, memcmp(hashes + 32 * i, record->b, 32) < 0);
+    return at < list->count && memcmp(hashes + 32 * at, record->b, 32) == 0;
 }
 
 bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/ledger/pool.h"
 #include "store/ledger/priv.h"
 
@@ -70,21 +71,11 @@ void fc_ledger_verify_with(struct fc_ledger *ledger, struct fc_verifier verifier
 static size_t checkpoint_place(const struct fc_ledger *ledger, const struct fc_hash *hash,
                                bool *found)
 {
-    size_t low = 0, high = ledger->checkpoint_count;
-    *found = false;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        int order = fc_hash_cmp(&ledger->checkpoints[middle]->held.record.hash, hash);
-        if (order == 0) {
-            *found = true;
-            return middle;
-        }
-        if (order < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    struct fact *const *list = ledger->checkpoints;
+    size_t count = ledger->checkpoint_count;
+    size_t at = fc_lower_bound(i, count, fc_hash_cmp(&list[i]->held.record.hash, hash) < 0);
+    *found = at < count && fc_hash_eq(&list[at]->held.record.hash, hash);
+    return at;
 }
 
 /* The one of the same node, or one that a node of this operator's left behind that is one no more.

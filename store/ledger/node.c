@@ -4,21 +4,14 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/ledger/priv.h"
 
 /* -- places by key ----------------------------------------------------------------------------- */
 
 static size_t claim_place(const struct claims *claims, const struct fc_key *key)
 {
-    size_t low = 0, high = claims->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (fc_key_cmp(&claims->list[middle]->key, key) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, claims->count, fc_key_cmp(&claims->list[i]->key, key) < 0);
 }
 
 static struct claim *claim_find(const struct claims *claims, const struct fc_key *key)
@@ -248,15 +241,8 @@ static int compare_descriptors(const struct slot *a, const struct slot *b)
 
 size_t fc_party_descriptor_place(const struct party *party, const struct slot *slot)
 {
-    size_t low = 0, high = party->descriptors.count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (compare_descriptors(party->descriptors.list[middle], slot) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, party->descriptors.count,
+                          compare_descriptors(party->descriptors.list[i], slot) < 0);
 }
 
 enum fc_err fc_ledger_add_descriptor(const struct roll *roll, struct slot *slot,

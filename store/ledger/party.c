@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/sorted.h"
 #include "store/ledger/priv.h"
 
 /* -- certificates ------------------------------------------------------------------------------ */
@@ -371,15 +372,7 @@ static struct slot *standing_revocation(const struct party *party, uint64_t g)
 
 static size_t certified_place(const struct roll *roll, const struct fc_hash *id)
 {
-    size_t low = 0, high = roll->certified_count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (fc_hash_cmp(&roll->certified[middle]->id, id) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, roll->certified_count, fc_hash_cmp(&roll->certified[i]->id, id) < 0);
 }
 
 static void list_certified(struct roll *roll, struct party *party)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/ledger/priv.h"
 
 enum fc_err fc_slots_add(struct slots *slots, struct slot *slot)
@@ -177,15 +178,7 @@ void fc_roll_forget(struct roll *roll, struct slot *slot)
 
 static size_t party_place(const struct roll *roll, const struct fc_hash *id)
 {
-    size_t low = 0, high = roll->party_count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (fc_hash_cmp(&roll->parties[middle]->id, id) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, roll->party_count, fc_hash_cmp(&roll->parties[i]->id, id) < 0);
 }
 
 struct party *fc_ledger_party(const struct roll *roll, const struct fc_hash *id)

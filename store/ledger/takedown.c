@@ -1,4 +1,5 @@
 /* Takedowns of a participant's contents: there may be many, and every entry is asked about. */
+#include "store/base/sorted.h"
 #include "store/ledger/priv.h"
 
 static int compare(const struct fc_takedown *takedown, const struct fc_hash *key,
@@ -12,15 +13,9 @@ static int compare(const struct fc_takedown *takedown, const struct fc_hash *key
 static size_t place(const struct party *party, const struct fc_hash *key,
                     const struct fc_hash *commitment)
 {
-    size_t low = 0, high = party->takedowns.count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (compare(&party->takedowns.list[middle]->fact->held.takedown, key, commitment) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, party->takedowns.count,
+                          compare(&party->takedowns.list[i]->fact->held.takedown, key, commitment) <
+                              0);
 }
 
 size_t fc_party_takedown_place(const struct party *party, const struct slot *slot)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/verify/priv.h"
 
 void fc_verify_report(struct fc_verify *verify, const char *text, const struct fc_hash *participant,
@@ -115,15 +116,7 @@ enum fc_err fc_verify_apply_fixes(struct fc_verify *verify, const struct fc_repl
 /* Lower bound: the first one that is not smaller. */
 static size_t generation_place(const struct fc_verify *verify, uint32_t generation)
 {
-    size_t low = 0, high = verify->generation_count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (verify->generations[middle] < generation)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, verify->generation_count, verify->generations[i] < generation);
 }
 
 size_t fc_verify_generation_count(const struct fc_verify *verify, uint32_t generation)

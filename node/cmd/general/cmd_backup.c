@@ -15,6 +15,7 @@
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
+#include "store/os/path.h"
 
 static const char *const plain_files[] = {"fedcat.yaml", "bootstrap.json"};
 enum { PLAIN_FILES = 2, PLAIN_BYTES_MAX = 4 * 1024 * 1024 };
@@ -24,17 +25,11 @@ struct input {
     bool force;
 };
 
-static char *below(const char *directory, const char *name)
-{
-    char *path = NULL;
-    return asprintf(&path, "%s/%s", directory, name) < 0 ? NULL : path;
-}
-
 static enum fc_err copy_plain(const char *from_directory, const char *to_directory,
                               const char *name, bool keep)
 {
     struct fc_buf bytes = {0};
-    char *from = below(from_directory, name), *to = below(to_directory, name);
+    char *from = fc_path_join(from_directory, name), *to = fc_path_join(to_directory, name);
     enum fc_err err = from && to ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK) {
         err = fc_file_read(from, PLAIN_BYTES_MAX, &bytes);
@@ -63,7 +58,7 @@ static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *i
     if (mkdir(path, 0700) != 0) {
         return refuse_place(cli, errno, path);
     }
-    char *full = realpath(path, NULL), *store = full ? below(full, "store") : NULL;
+    char *full = realpath(path, NULL), *store = full ? fc_path_join(full, "store") : NULL;
     enum fc_err err = store ? fc_client_backup(client, store) : FC_E_NOMEM;
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK) {
@@ -145,7 +140,7 @@ static enum fc_err copy_directory(const char *from, const char *to)
     enum fc_err err = mkdir(to, 0700) == 0 ? FC_OK : fc_file_error(errno);
     for (struct dirent *at = readdir(directory); at && err == FC_OK; at = readdir(directory)) {
         struct stat about;
-        char *source = below(from, at->d_name), *target = below(to, at->d_name);
+        char *source = fc_path_join(from, at->d_name), *target = fc_path_join(to, at->d_name);
         if (!source || !target) {
             err = FC_E_NOMEM;
         } else if (stat(source, &about) == 0 && S_ISREG(about.st_mode)) {
@@ -162,7 +157,7 @@ static void remove_directory(const char *path)
 {
     DIR *directory = opendir(path);
     for (struct dirent *at = directory ? readdir(directory) : NULL; at; at = readdir(directory)) {
-        char *file = below(path, at->d_name);
+        char *file = fc_path_join(path, at->d_name);
         if (file) {
             unlink(file);
         }
@@ -255,7 +250,8 @@ static void report(const struct fc_cli *cli, const struct fc_digest *digest)
 static enum fc_exit restore(struct fc_cli *cli, const struct input *input)
 {
     struct fc_digest digest = {0};
-    char *from = below(input->path, "store"), *fresh = fc_home_path(&cli->home, "store.restore");
+    char *from = fc_path_join(input->path, "store"),
+         *fresh = fc_home_path(&cli->home, "store.restore");
     char *store = fc_home_path(&cli->home, "store");
     enum fc_err err = from && fresh && store ? fc_home_create(&cli->home) : FC_E_NOMEM;
     if (err == FC_OK) {

@@ -5,6 +5,7 @@
 
 #include "node/formats/input/elements.h"
 #include "store/base/limits.h"
+#include "store/base/sorted.h"
 #include "store/document/tree.h"
 
 enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
@@ -67,15 +68,7 @@ typedef void step(struct graph *graph, const struct node *from, struct node *to)
 
 static void refer(struct graph *graph, const struct node *from, const char *id, step *each)
 {
-    size_t low = 0, high = graph->id_count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (strcmp(graph->by_id[middle]->id, id) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    size_t low = fc_lower_bound(i, graph->id_count, strcmp(graph->by_id[i]->id, id) < 0);
     for (; low < graph->id_count && strcmp(graph->by_id[low]->id, id) == 0; low++) {
         each(graph, from, graph->by_id[low]);
     }

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/base/limits.h"
 
 enum { HTTPS_PORT = 443, HOST_BYTES_MAX = 253 };
@@ -14,16 +15,6 @@ struct place {
     char path[FC_KEY_BYTES_MAX + sizeof "/.well-known/did.json"];
     size_t len;
 };
-
-static bool is_letter(uint8_t c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 
 /* Rejects a trailing dot and IP addresses (which the method forbids); international names must be
  * A-labels. */
@@ -38,12 +29,12 @@ static bool read_host(struct fc_span text, struct place *out)
             return false;
         if (c == '.')
             label = i + 1;
-        else if (!is_letter(c) && !is_digit(c) && c != '-' && c != '_')
+        else if (!fc_ascii_letter(c) && !fc_ascii_digit(c) && c != '-' && c != '_')
             return false;
-        out->host[i] = (char)(is_letter(c) ? c | 0x20 : c);
+        out->host[i] = (char)(fc_ascii_letter(c) ? c | 0x20 : c);
     }
     out->host[text.len] = '\0';
-    return label < text.len && !is_digit(text.data[label]);
+    return label < text.len && !fc_ascii_digit(text.data[label]);
 }
 
 static bool read_port(struct fc_span text, struct place *out)
@@ -52,7 +43,7 @@ static bool read_port(struct fc_span text, struct place *out)
     if (text.len == 0 || text.len > 5 || text.data[0] == '0')
         return false;
     for (size_t i = 0; i < text.len; i++) {
-        if (!is_digit(text.data[i]))
+        if (!fc_ascii_digit(text.data[i]))
             return false;
         out->port = 10 * out->port + text.data[i] - '0';
     }
@@ -71,19 +62,12 @@ static bool read_authority(struct fc_span text, const char *colon, struct place 
     return read_host(text, out);
 }
 
-static int hex_digit(uint8_t c)
-{
-    if (is_digit(c))
-        return c - '0';
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
-}
-
 /* Consumes a percent-encoded character. False: it is malformed, or servers might treat it as the
  * end of the path or of a segment. */
 static bool take_encoded(struct fc_span *rest, uint8_t *c)
 {
-    int high = rest->len >= 2 ? hex_digit(rest->data[0]) : -1;
-    int low = rest->len >= 2 ? hex_digit(rest->data[1]) : -1;
+    int high = rest->len >= 2 ? fc_ascii_hex(rest->data[0]) : -1;
+    int low = rest->len >= 2 ? fc_ascii_hex(rest->data[1]) : -1;
     if (high < 0 || low < 0)
         return false;
     *c = (uint8_t)(high << 4 | low);
@@ -107,7 +91,8 @@ static bool add_segment(struct fc_span text, struct place *out)
         text = fc_span(text.data + 1, text.len - 1);
         if (encoded && !take_encoded(&text, &c))
             return false;
-        if (is_letter(c) || is_digit(c) || c == '-' || c == '.' || c == '_' || c == '~') {
+        if (fc_ascii_letter(c) || fc_ascii_digit(c) || c == '-' || c == '.' || c == '_' ||
+            c == '~') {
             out->path[out->len++] = (char)c;
             continue;
         }

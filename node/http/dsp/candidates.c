@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/upstream.h"
+#include "store/base/sorted.h"
 #include "store/document/text.h"
 #include "store/index/postings/index.h"
 #include "store/text/words.h"
@@ -201,13 +202,6 @@ void fc_dsp_candidates_finish(struct fc_dsp_candidates *candidates)
 size_t fc_dsp_candidates_of(const struct fc_dsp_candidates *candidates,
                             const struct fc_hash *participant)
 {
-    size_t low = 0, high = candidates->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (fc_hash_cmp(&candidates->list[middle].participant, participant) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return fc_lower_bound(i, candidates->count,
+                          fc_hash_cmp(&candidates->list[i].participant, participant) < 0);
 }

@@ -3,16 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-static struct fc_span trim(struct fc_span text)
-{
-    while (text.len > 0 && (text.data[0] == ' ' || text.data[0] == '\t')) {
-        text = fc_span(text.data + 1, text.len - 1);
-    }
-    while (text.len > 0 && (text.data[text.len - 1] == ' ' || text.data[text.len - 1] == '\t')) {
-        text.len--;
-    }
-    return text;
-}
+#include "store/base/ascii.h"
 
 struct fc_span fc_forwarded_last(struct fc_span list)
 {
@@ -20,7 +11,7 @@ struct fc_span fc_forwarded_last(struct fc_span list)
     if (comma) {
         list = fc_span(comma + 1, (size_t)(list.data + list.len - comma) - 1);
     }
-    return trim(list);
+    return fc_ascii_trim(list);
 }
 
 bool fc_forwarded_value(struct fc_span header, const char *name, struct fc_span *value)
@@ -30,7 +21,7 @@ bool fc_forwarded_value(struct fc_span header, const char *name, struct fc_span 
     while (rest.len > 0) {
         const uint8_t *end = memchr(rest.data, ';', rest.len);
         size_t len = end ? (size_t)(end - rest.data) : rest.len;
-        struct fc_span pair = trim(fc_span(rest.data, len));
+        struct fc_span pair = fc_ascii_trim(fc_span(rest.data, len));
         rest = fc_span(rest.data + len + (end != NULL), rest.len - len - (end != NULL));
         if (pair.len <= name_len || pair.data[name_len] != '=' ||
             strncasecmp((const char *)pair.data, name, name_len) != 0) {

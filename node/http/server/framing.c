@@ -1,7 +1,8 @@
 #include "node/http/server/framing.h"
 
 #include <string.h>
-#include <strings.h>
+
+#include "store/base/ascii.h"
 
 enum { LINE_END_BYTES = 2 };
 
@@ -46,11 +47,6 @@ static bool is_clean(struct fc_span text, const char *blanks)
     return true;
 }
 
-static bool is_word(struct fc_span text, const char *word)
-{
-    return text.len == strlen(word) && strncasecmp((const char *)text.data, word, text.len) == 0;
-}
-
 /* Whether `next` lies behind what was looked at last, with so many bytes between. */
 static bool follows(struct fc_http_framing *framing, struct fc_span next, size_t between)
 {
@@ -65,7 +61,7 @@ void fc_http_framing_line(struct fc_http_framing *framing, struct fc_span method
                           struct fc_span target, struct fc_span version, bool in_place)
 {
     *framing = (struct fc_http_framing){.begin = method.data};
-    framing->old = is_word(version, "HTTP/1.0");
+    framing->old = fc_ascii_eq(version, "HTTP/1.0");
     framing->host_wanted = !framing->old;
     if (!is_token(method) || !is_clean(target, "")) {
         (void)refuse(framing, "The request line must be a method, a target without spaces and a "
@@ -82,7 +78,7 @@ void fc_http_framing_line(struct fc_http_framing *framing, struct fc_span method
 static bool take_coding(struct fc_http_framing *framing, struct fc_span value)
 {
     framing->codings++;
-    framing->one_chunked = is_word(value, "chunked");
+    framing->one_chunked = fc_ascii_eq(value, "chunked");
     if (framing->codings > 1) {
         return refuse(framing, "The request has more than one Transfer-Encoding header.");
     }
@@ -117,13 +113,13 @@ bool fc_http_framing_field(struct fc_http_framing *framing, struct fc_span name,
     if (!is_clean(value, " \t")) {
         return refuse(framing, "A header value contains a control character.");
     }
-    if (is_word(name, "Host") && framing->hosts++ > 0) {
+    if (fc_ascii_eq(name, "Host") && framing->hosts++ > 0) {
         return refuse(framing, "The request has more than one Host header.");
     }
-    if (is_word(name, "Content-Length") && framing->lengths++ > 0) {
+    if (fc_ascii_eq(name, "Content-Length") && framing->lengths++ > 0) {
         return refuse(framing, "The request has more than one Content-Length header.");
     }
-    return !is_word(name, "Transfer-Encoding") || take_coding(framing, value);
+    return !fc_ascii_eq(name, "Transfer-Encoding") || take_coding(framing, value);
 }
 
 bool fc_http_framing_end(struct fc_http_framing *framing, size_t head_bytes)

@@ -3,6 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/ascii.h"
+
 /* -- queries and paths ------------------------------------------------------------------------- */
 
 /* What comes before the first `end`; `*rest` begins after it. */
@@ -81,22 +83,6 @@ bool fc_pattern_match(const char *pattern, struct fc_span path,
 
 /* -- header fields ----------------------------------------------------------------------------- */
 
-static struct fc_span trim(struct fc_span text)
-{
-    while (text.len > 0 && (text.data[0] == ' ' || text.data[0] == '\t')) {
-        text = fc_span(text.data + 1, text.len - 1);
-    }
-    while (text.len > 0 && (text.data[text.len - 1] == ' ' || text.data[text.len - 1] == '\t')) {
-        text.len--;
-    }
-    return text;
-}
-
-static bool is_word(struct fc_span text, const char *word)
-{
-    return text.len == strlen(word) && strncasecmp((const char *)text.data, word, text.len) == 0;
-}
-
 enum { WEIGHT_MOST = 1000 };
 
 /* "q=0.5" in thousandths among an element's parameters; 1000 when there is none, 0 when it is
@@ -104,12 +90,12 @@ enum { WEIGHT_MOST = 1000 };
 static unsigned quality_of(struct fc_span parameters)
 {
     while (parameters.len > 0) {
-        struct fc_span value = trim(take(&parameters, ';'));
-        struct fc_span name = trim(take(&value, '='));
-        if (!is_word(name, "q")) {
+        struct fc_span value = fc_ascii_trim(take(&parameters, ';'));
+        struct fc_span name = fc_ascii_trim(take(&value, '='));
+        if (!fc_ascii_eq(name, "q")) {
             continue;
         }
-        value = trim(value);
+        value = fc_ascii_trim(value);
         if (value.len == 0 || value.len > 5 || (value.data[0] != '0' && value.data[0] != '1') ||
             (value.len > 1 && value.data[1] != '.')) {
             return 0;
@@ -145,13 +131,13 @@ enum fc_coding fc_coding_choose(const char *accept_encoding)
     int gzip = -1, zstd = -1, any = 0;
     while (rest.len > 0) {
         struct fc_span element = take(&rest, ',');
-        struct fc_span name = trim(take(&element, ';'));
+        struct fc_span name = fc_ascii_trim(take(&element, ';'));
         int quality = (int)quality_of(element);
-        if (is_word(name, "gzip") || is_word(name, "x-gzip")) {
+        if (fc_ascii_eq(name, "gzip") || fc_ascii_eq(name, "x-gzip")) {
             gzip = quality;
-        } else if (is_word(name, "zstd")) {
+        } else if (fc_ascii_eq(name, "zstd")) {
             zstd = quality;
-        } else if (is_word(name, "*")) {
+        } else if (fc_ascii_eq(name, "*")) {
             any = quality;
         }
     }
@@ -169,8 +155,8 @@ static bool is_listed(const char *list, const char *tag, bool weak_too, bool cod
     struct fc_span rest = list ? fc_span_str(list) : fc_span(NULL, 0);
     size_t tag_len = strlen(tag);
     while (rest.len > 0) {
-        struct fc_span element = trim(take(&rest, ','));
-        if (is_word(element, "*")) {
+        struct fc_span element = fc_ascii_trim(take(&rest, ','));
+        if (fc_ascii_eq(element, "*")) {
             return true;
         }
         if (weak_too && element.len > 2 && memcmp(element.data, "W/", 2) == 0) {
@@ -182,7 +168,7 @@ static bool is_listed(const char *list, const char *tag, bool weak_too, bool cod
         }
         struct fc_span suffix = fc_span(element.data + 1 + tag_len, element.len - 2 - tag_len);
         if (suffix.len == 0 ||
-            (codings && (is_word(suffix, "-gzip") || is_word(suffix, "-zstd")))) {
+            (codings && (fc_ascii_eq(suffix, "-gzip") || fc_ascii_eq(suffix, "-zstd")))) {
             return true;
         }
     }
@@ -211,7 +197,7 @@ struct fc_span fc_bearer(const char *authorization)
     if (!authorization || strncasecmp(authorization, scheme, len) != 0) {
         return fc_span(NULL, 0);
     }
-    return trim(fc_span_str(authorization + len));
+    return fc_ascii_trim(fc_span_str(authorization + len));
 }
 
 unsigned fc_accept_weight(const char *accept, const char *media_type)
@@ -225,13 +211,13 @@ unsigned fc_accept_weight(const char *accept, const char *media_type)
     struct fc_span rest = fc_span_str(accept);
     while (rest.len > 0) {
         struct fc_span element = take(&rest, ',');
-        struct fc_span name = trim(take(&element, ';'));
+        struct fc_span name = fc_ascii_trim(take(&element, ';'));
         bool type_wide = name.len == type_len + 2 && name.data[name.len - 1] == '*' &&
                          strncasecmp((const char *)name.data, media_type, type_len + 1) == 0;
-        unsigned close = is_word(name, media_type) ? 3
-                         : type_wide               ? 2
-                         : is_word(name, "*/*")    ? 1
-                                                   : 0;
+        unsigned close = fc_ascii_eq(name, media_type) ? 3
+                         : type_wide                   ? 2
+                         : fc_ascii_eq(name, "*/*")    ? 1
+                                                       : 0;
         if (close > best) {
             best = close;
             quality = quality_of(element);

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/http/v1/v1.h"
+#include "store/base/sorted.h"
 
 /* The ledger keeps one checkpoint for each node; here they stand by node key. */
 struct sightings {
@@ -33,17 +34,10 @@ static enum fc_err gather(const struct fc_ledger *ledger, struct sightings *out)
 static const struct fc_checkpoint *seen_at(const struct sightings *sightings,
                                            const struct fc_key *node_key)
 {
-    size_t low = 0, high = sightings->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        int order = fc_key_cmp(&sightings->list[middle]->node_key, node_key);
-        if (order == 0) {
-            return sightings->list[middle];
-        }
-        low = order < 0 ? middle + 1 : low;
-        high = order < 0 ? high : middle;
-    }
-    return NULL;
+    size_t count = sightings->count;
+    size_t at = fc_lower_bound(i, count, fc_key_cmp(&sightings->list[i]->node_key, node_key) < 0);
+    return at < count && fc_key_eq(&sightings->list[at]->node_key, node_key) ? sightings->list[at]
+                                                                             : NULL;
 }
 
 static void checkpoint_json(struct fc_json *json, const struct fc_checkpoint *checkpoint)

@@ -1,8 +1,8 @@
 #include "node/ingest/crawl/media.h"
 
 #include <string.h>
-#include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/base/list.h"
 
 enum { HEAD_BYTES = 1024 };
@@ -37,20 +37,14 @@ static struct fc_span skip_blanks(struct fc_span body)
     return body;
 }
 
-static bool begins(struct fc_span body, const char *text)
-{
-    size_t len = strlen(text);
-    return body.len >= len && strncasecmp((const char *)body.data, text, len) == 0;
-}
-
 bool fc_media_is_html(const char *type, struct fc_span body)
 {
     struct fc_span text = skip_blanks(body);
-    bool xhtml = begins(text, "<?xml") &&
+    bool xhtml = fc_ascii_begins(text, "<?xml") &&
                  memmem(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES, "<html", 5);
-    return xhtml || begins(text, "<!doctype html") || begins(text, "<html") ||
-           (strcmp(type, "text/html") == 0 && begins(text, "<") && !begins(text, "<?xml") &&
-            !begins(text, "<rdf:"));
+    return xhtml || fc_ascii_begins(text, "<!doctype html") || fc_ascii_begins(text, "<html") ||
+           (strcmp(type, "text/html") == 0 && fc_ascii_begins(text, "<") &&
+            !fc_ascii_begins(text, "<?xml") && !fc_ascii_begins(text, "<rdf:"));
 }
 
 /* The content overrides a contradicting media type, which servers derive from the file extension.
@@ -58,8 +52,8 @@ bool fc_media_is_html(const char *type, struct fc_span body)
 enum fc_rdf_syntax fc_media_syntax(const char *type, const char *url, struct fc_span body)
 {
     struct fc_span text = skip_blanks(body);
-    bool xml = begins(text, "<?xml") || begins(text, "<rdf:");
-    bool json = begins(text, "{") || begins(text, "[");
+    bool xml = fc_ascii_begins(text, "<?xml") || fc_ascii_begins(text, "<rdf:");
+    bool json = fc_ascii_begins(text, "{") || fc_ascii_begins(text, "[");
     if (fc_media_is_html(type, body))
         return 0;
     if (xml)

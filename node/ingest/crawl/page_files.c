@@ -8,6 +8,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "store/base/sorted.h"
+
 static char *path_of(const char *folder, unsigned file)
 {
     char *path;
@@ -64,12 +66,6 @@ bool fc_page_file_is(const char *folder, unsigned file)
     return is;
 }
 
-static int by_number(const void *a, const void *b)
-{
-    unsigned left = *(const unsigned *)a, right = *(const unsigned *)b;
-    return (left > right) - (left < right);
-}
-
 enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *pages, size_t count)
 {
     char *path;
@@ -81,12 +77,12 @@ enum fc_err fc_page_files_keep(const char *folder, const struct fc_crawl_page *p
     for (size_t i = 0; i < count && kept; i++)
         kept[i] = pages[i].file;
     if (kept)
-        qsort(kept, count, sizeof *kept, by_number);
+        qsort(kept, count, sizeof *kept, fc_compare_u32);
     if (all && unlinkat(dirfd(all), "got.ndjson", 0) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
     for (struct dirent *at; all && err == FC_OK && (at = readdir(all));) {
         unsigned file = (unsigned)strtoul(at->d_name, NULL, 10);
-        if (file > 0 && !bsearch(&file, kept, count, sizeof *kept, by_number))
+        if (file > 0 && !bsearch(&file, kept, count, sizeof *kept, fc_compare_u32))
             (void)unlinkat(dirfd(all), at->d_name, 0);
     }
     if (all)

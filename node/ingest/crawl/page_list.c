@@ -10,6 +10,7 @@
 #include "store/base/list.h"
 #include "store/json/json.h"
 #include "store/os/file.h"
+#include "store/os/path.h"
 
 enum { LIST_BYTES_MAX = 256 * 1024 * 1024 };
 
@@ -113,16 +114,10 @@ static int by_url(const void *a, const void *b)
     return strcmp(((const struct fc_crawl_page *)a)->url, ((const struct fc_crawl_page *)b)->url);
 }
 
-static char *path_of(const char *folder, const char *file)
-{
-    char *path;
-    return asprintf(&path, "%s/%s", folder, file) < 0 ? NULL : path;
-}
-
 enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_page_list *list)
 {
     struct fc_buf text = {0};
-    char *path = path_of(folder, file);
+    char *path = fc_path_join(folder, file);
     *list = (struct fc_page_list){.count = 0};
     enum fc_err err = path ? fc_file_read(path, LIST_BYTES_MAX, &text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(&text);
@@ -179,7 +174,7 @@ enum fc_err fc_page_list_note(const char *folder, const char *file,
                               const struct fc_crawl_page *page)
 {
     struct fc_buf line = {0};
-    char *path = path_of(folder, file);
+    char *path = fc_path_join(folder, file);
     enum fc_err err = path ? put_line(page, &line) : FC_E_NOMEM;
     int fd = err == FC_OK ? open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600) : -1;
     if (err == FC_OK)
@@ -195,7 +190,7 @@ enum fc_err fc_page_list_write(const char *folder, const char *file,
                                const struct fc_crawl_page *pages, size_t count)
 {
     struct fc_buf text = {0};
-    char *path = path_of(folder, file);
+    char *path = fc_path_join(folder, file);
     enum fc_err err = path ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = put_line(&pages[i], &text);

@@ -10,6 +10,7 @@
 #include "node/ingest/crawl/links.h"
 #include "node/ingest/crawl/media.h"
 #include "node/state/sources/source.h"
+#include "store/base/ascii.h"
 
 enum {
     TIMEOUT_MS = 10 * 60 * 1000,
@@ -48,16 +49,12 @@ static struct fc_span attribute(struct fc_span tag, const char *name)
     return fc_span(NULL, 0);
 }
 
-static bool says(struct fc_span value, const char *text)
-{
-    return value.len == strlen(text) && strncasecmp((const char *)value.data, text, value.len) == 0;
-}
-
 static bool is_catalogue(struct fc_span tag)
 {
     char type[64] = "";
     struct fc_span value = attribute(tag, "type");
-    if (!says(attribute(tag, "rel"), "alternate") || value.len == 0 || value.len >= sizeof type)
+    if (!fc_ascii_eq(attribute(tag, "rel"), "alternate") || value.len == 0 ||
+        value.len >= sizeof type)
         return false;
     for (size_t i = 0; i < value.len; i++)
         type[i] = (char)(value.data[i] | (value.data[i] >= 'A' && value.data[i] <= 'Z' ? 32 : 0));

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "store/base/list.h"
+#include "store/os/path.h"
 
 static const char system_home[] = "/var/lib/fedcat";
 
@@ -18,12 +19,6 @@ static enum fc_err set(struct fc_home *home, char *path)
 {
     home->path = path;
     return path ? FC_OK : FC_E_NOMEM;
-}
-
-static char *join(const char *directory, const char *name)
-{
-    char *path = NULL;
-    return asprintf(&path, "%s/%s", directory, name) < 0 ? NULL : path;
 }
 
 enum fc_err fc_home_init(struct fc_home *home, const char *path)
@@ -42,7 +37,7 @@ enum fc_err fc_home_init(struct fc_home *home, const char *path)
     }
     env = getenv("XDG_DATA_HOME");
     if (env && *env) {
-        return set(home, join(env, "fedcat"));
+        return set(home, fc_path_join(env, "fedcat"));
     }
     env = getenv("HOME");
     if (!env || !*env) {
@@ -52,7 +47,7 @@ enum fc_err fc_home_init(struct fc_home *home, const char *path)
         home->path = NULL;
         return FC_E_MISSING;
     }
-    return set(home, join(env, ".local/share/fedcat"));
+    return set(home, fc_path_join(env, ".local/share/fedcat"));
 }
 
 void fc_home_finish(struct fc_home *home)
@@ -136,7 +131,7 @@ void fc_home_give_back(const struct fc_home *home)
 
 char *fc_home_path(const struct fc_home *home, const char *name)
 {
-    return join(home->path, name);
+    return fc_path_join(home->path, name);
 }
 
 /* Like mkdir -p for the last component's parents, which keep the usual mode. */

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/base/quick_hash.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
@@ -236,19 +237,15 @@ struct context {
     const struct fc_document *document;
 };
 
-static bool is_upper(uint8_t c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
 /* Where a word begins within a run of letters: "participantOVH", "OVHCloud". */
 static bool begins_word(struct fc_span text, size_t at)
 {
     uint8_t before = text.data[at - 1], c = text.data[at];
     uint8_t next = at + 1 < text.len ? text.data[at + 1] : '\0';
-    if (!is_upper(c))
+    if (!fc_ascii_upper(c))
         return false;
-    return (before >= 'a' && before <= 'z') || (is_upper(before) && next >= 'a' && next <= 'z');
+    return (before >= 'a' && before <= 'z') ||
+           (fc_ascii_upper(before) && next >= 'a' && next <= 'z');
 }
 
 /* Words of an identifier that only capitals part. */

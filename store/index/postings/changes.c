@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/index/postings/bulk.h"
 #include "store/index/postings/doc_pages.h"
 
@@ -74,19 +75,13 @@ enum fc_err fc_changes_remove(struct fc_changes *changes, const struct fc_entry 
     return err == FC_OK ? gather(changes, old, given) : err;
 }
 
-static int by_number(const void *a, const void *b)
-{
-    uint32_t left = *(const uint32_t *)a, right = *(const uint32_t *)b;
-    return (left > right) - (left < right);
-}
-
 static enum fc_err write_gone(struct fc_changes *changes)
 {
     const uint32_t *gone = changes->gone;
     size_t count = changes->gone_count;
     struct fc_doc_pages pages = {.open = false};
     enum fc_err err = FC_OK;
-    qsort(changes->gone, count, sizeof *gone, by_number);
+    qsort(changes->gone, count, sizeof *gone, fc_compare_u32);
     for (size_t i = 0, end; i < count && err == FC_OK; i = end) {
         for (end = i + 1;
              end < count && gone[end] >> FC_DOCS_CHUNK_BITS == gone[i] >> FC_DOCS_CHUNK_BITS;)

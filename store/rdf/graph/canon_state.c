@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/sorted.h"
 #include "store/rdf/graph/nquads.h"
 
 struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes)
@@ -118,11 +119,6 @@ static void put_quad(struct fc_canon_state *c, const struct fc_rdf_quad *quad, u
     fc_buf_append(&c->text, ".\n", 2);
 }
 
-static int by_bytes(const void *a, const void *b)
-{
-    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
-}
-
 /* Appends statements in order of their lines; `links`: which; NULL: the first ones. */
 enum fc_err fc_canon_put_lines(struct fc_canon_state *c, const uint32_t *links, size_t count,
                                uint32_t from, struct fc_buf *out)
@@ -140,7 +136,7 @@ enum fc_err fc_canon_put_lines(struct fc_canon_state *c, const uint32_t *links, 
         c->lines[i] = fc_span(c->text.data + start, end - start);
         start = end;
     }
-    qsort(c->lines, count, sizeof *c->lines, by_bytes);
+    qsort(c->lines, count, sizeof *c->lines, fc_compare_spans);
     for (size_t i = 0; i < count; i++)
         fc_buf_append(out, c->lines[i].data, c->lines[i].len);
     return fc_buf_check(out);

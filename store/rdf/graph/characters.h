@@ -2,16 +2,9 @@
 #ifndef FC_STORE_RDF_GRAPH_CHARACTERS_H
 #define FC_STORE_RDF_GRAPH_CHARACTERS_H
 
+#include "store/base/ascii.h"
 #include "store/base/bytes.h"
 
-static inline bool fc_ascii_letter(uint8_t c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-static inline bool fc_ascii_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
 /* What a byte may be part of, for texts that are gone through one by one. */
 enum {
     FC_BYTE_NAME = 1,  /* ASCII that fc_rdf_in_name has */

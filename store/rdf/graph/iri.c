@@ -3,10 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-static bool is_letter(uint8_t c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
+#include "store/base/ascii.h"
 
 static bool is_hex(uint8_t c)
 {
@@ -18,7 +15,7 @@ static size_t scheme_len(struct fc_span text)
 {
     size_t len = 0;
     while (len < text.len &&
-           (is_letter(text.data[len]) ||
+           (fc_ascii_letter(text.data[len]) ||
             (len > 0 &&
              ((text.data[len] >= '0' && text.data[len] <= '9') || strchr("+-.", text.data[len])) &&
              text.data[len])))

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/sorted.h"
 #include "store/rdf/jsonld/compact.h"
 
 #define BIT(name) FC_LD_BIT(FC_LD_AT_##name)
@@ -212,11 +213,6 @@ static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
 
 /* -- nodes ------------------------------------------------------------------------------------- */
 
-static int by_text(const void *a, const void *b)
-{
-    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
-}
-
 /* Writes the types, and applies the contexts that they have; those say how "@type" is written. */
 static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
                              struct fc_ld_out *node, const struct fc_ld_name *types)
@@ -238,7 +234,7 @@ static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
         fc_ld_out_append(list, text);
     }
     if (err == FC_OK)
-        qsort(names, count, sizeof *names, by_text);
+        qsort(names, count, sizeof *names, fc_compare_spans);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         struct fc_ld_under under = fc_ld_under(ld, before, names[i]);
         if (under.term && under.term->context)

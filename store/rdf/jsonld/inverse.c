@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/rdf/jsonld/compact.h"
 
 /* Shorter terms first, then those that come first by their characters. */
@@ -78,12 +78,6 @@ enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
 
 /* -- selection --------------------------------------------------------------------------------- */
 
-static bool is(struct fc_span text, const char *wanted)
-{
-    return strlen(wanted) == text.len &&
-           strncasecmp(wanted, (const char *)text.data, text.len) == 0;
-}
-
 void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
                         char key[FC_LD_KEY_BYTES])
 {
@@ -108,21 +102,21 @@ static bool fits(const struct fc_ld_context *context, const struct fc_ld_term *t
     struct fc_span type =
         term->type.keyword ? fc_ld_keyword_text(term->type.keyword) : term->type.text;
     if (term->reverse)
-        return by == FC_LD_BY_TYPE && is(wanted, "@reverse");
+        return by == FC_LD_BY_TYPE && fc_ascii_eq(wanted, "@reverse");
     if (by == FC_LD_BY_ANY)
-        return is(wanted, "@none");
+        return fc_ascii_eq(wanted, "@none");
     if (term->type.keyword == FC_LD_AT_NONE)
-        return is(wanted, "@any");
+        return fc_ascii_eq(wanted, "@any");
     if (type.data)
         return by == FC_LD_BY_TYPE && fc_span_eq(type, wanted);
     if (term->has_language || term->has_direction) {
         key_of(term, key);
-        return by == FC_LD_BY_LANGUAGE && is(wanted, key);
+        return by == FC_LD_BY_LANGUAGE && fc_ascii_eq(wanted, key);
     }
-    if (is(wanted, "@none"))
+    if (fc_ascii_eq(wanted, "@none"))
         return true;
     fc_ld_language_key(context->language, context->direction, key);
-    return by == FC_LD_BY_LANGUAGE && key[0] && is(wanted, key);
+    return by == FC_LD_BY_LANGUAGE && key[0] && fc_ascii_eq(wanted, key);
 }
 
 const struct fc_ld_choice *fc_ld_choose(const struct fc_ld_context *context,

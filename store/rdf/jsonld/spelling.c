@@ -1,6 +1,7 @@
 /* What a text looks like: a keyword, an IRI, a name with a prefix. */
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/internal.h"
 
@@ -26,24 +27,19 @@ struct fc_span fc_ld_keyword_text(enum fc_ld_keyword keyword)
     return keywords[keyword];
 }
 
-static bool is_letter(uint8_t c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
 bool fc_ld_like_keyword(struct fc_span text)
 {
     if (text.len < 2 || text.data[0] != '@')
         return false;
     for (size_t i = 1; i < text.len; i++)
-        if (!is_letter(text.data[i]))
+        if (!fc_ascii_letter(text.data[i]))
             return false;
     return true;
 }
 
 bool fc_ld_is_iri(struct fc_span text)
 {
-    if (text.len == 0 || !is_letter(text.data[0]) || !fc_iri_is_absolute(text))
+    if (text.len == 0 || !fc_ascii_letter(text.data[0]) || !fc_iri_is_absolute(text))
         return false;
     for (size_t i = 0; i < text.len; i++)
         if (text.data[i] <= ' ')

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/base/decode.h"
 #include "store/base/pack.h"
 #include "store/rdf/graph/diagnostics.h"
@@ -29,12 +30,6 @@ enum fc_rdf_syntax fc_rdf_syntax(const char *name)
     return 0;
 }
 
-static bool begins(struct fc_span bytes, const char *with)
-{
-    size_t len = strlen(with);
-    return bytes.len >= len && strncasecmp((const char *)bytes.data, with, len) == 0;
-}
-
 enum fc_rdf_syntax fc_rdf_guess(const char *path, struct fc_span bytes)
 {
     size_t len = strlen(path);
@@ -43,16 +38,18 @@ enum fc_rdf_syntax fc_rdf_guess(const char *path, struct fc_span bytes)
         if (len > ending && strcasecmp(path + len - ending, names[i].ending) == 0)
             return names[i].syntax;
     }
-    if (begins(bytes, "\xef\xbb\xbf"))
+    if (fc_ascii_begins(bytes, "\xef\xbb\xbf"))
         bytes = fc_span(bytes.data + 3, bytes.len - 3);
     while (bytes.len > 0 && strchr(" \t\r\n", bytes.data[0]) && bytes.data[0])
         bytes = fc_span(bytes.data + 1, bytes.len - 1);
-    if (begins(bytes, "<?xml") || begins(bytes, "<rdf:RDF") || begins(bytes, "<!"))
+    if (fc_ascii_begins(bytes, "<?xml") || fc_ascii_begins(bytes, "<rdf:RDF") ||
+        fc_ascii_begins(bytes, "<!"))
         return FC_RDF_XML;
-    if (begins(bytes, "{") || begins(bytes, "["))
+    if (fc_ascii_begins(bytes, "{") || fc_ascii_begins(bytes, "["))
         return FC_RDF_JSON_LD;
-    if (begins(bytes, "@prefix") || begins(bytes, "@base") || begins(bytes, "PREFIX") ||
-        begins(bytes, "BASE") || begins(bytes, "<") || begins(bytes, "_:") || begins(bytes, "#"))
+    if (fc_ascii_begins(bytes, "@prefix") || fc_ascii_begins(bytes, "@base") ||
+        fc_ascii_begins(bytes, "PREFIX") || fc_ascii_begins(bytes, "BASE") ||
+        fc_ascii_begins(bytes, "<") || fc_ascii_begins(bytes, "_:") || fc_ascii_begins(bytes, "#"))
         return FC_RDF_TURTLE; /* N-Triples are Turtle */
     return 0;
 }
@@ -144,7 +141,7 @@ enum fc_err fc_rdf_read_from(struct fc_rdf *rdf, enum fc_rdf_syntax syntax, stru
     *fault = (struct fc_rdf_fault){0};
     if (err == FC_OK)
         err = check_text(bytes, fault);
-    if (begins(bytes, "\xef\xbb\xbf"))
+    if (fc_ascii_begins(bytes, "\xef\xbb\xbf"))
         bytes = fc_span(bytes.data + 3, bytes.len - 3);
     fc_rdf_bound_text(rdf, FC_RDF_EXPANDED_BYTES_MAX + (uint64_t)FC_RDF_EXPANSION_MAX * bytes.len);
     if (err == FC_OK) {

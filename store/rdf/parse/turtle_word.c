@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/names.h"
 
@@ -40,22 +41,6 @@ static uint32_t code_at(const struct fc_turtle_text *text, const uint8_t *at, un
     return fc_rdf_code(fc_span(at, (size_t)(text->end - at)), len);
 }
 
-static bool is_digit(uint32_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
-static int hex_value(uint8_t c)
-{
-    const char *digits = "0123456789abcdef", *found = c ? strchr(digits, c | 0x20) : NULL;
-    return found && (is_digit(c) || (c | 0x20) >= 'a') ? (int)(found - digits) : -1;
-}
-
-static bool is_white(uint8_t c)
-{
-    return c == ' ' || c == '\n' || c == '\t' || c == '\r';
-}
-
 /* From `at` on over characters of a name and dots, not over dots at its end. */
 static const uint8_t *over_name(const struct fc_turtle_text *text, const uint8_t *at)
 {
@@ -75,7 +60,7 @@ static const uint8_t *over_name(const struct fc_turtle_text *text, const uint8_t
 uint8_t fc_turtle_next(struct fc_turtle_text *text)
 {
     for (; text->at < text->end; text->at++) {
-        if (is_white(*text->at))
+        if (fc_ascii_space(*text->at))
             continue;
         if (*text->at == '#') {
             while (text->at < text->end && *text->at != '\n' && *text->at != '\r')
@@ -130,7 +115,7 @@ static bool read_code(const struct fc_turtle_text *text, const uint8_t **at, uin
     unsigned digits = (*at)[1] == 'u' ? 4 : 8;
     *code = 0;
     for (unsigned i = 0; i < digits; i++, c++) {
-        int value = c < text->end ? hex_value(*c) : -1;
+        int value = c < text->end ? fc_ascii_hex(*c) : -1;
         if (value < 0)
             return false;
         *code = *code << 4 | (uint32_t)value;
@@ -332,7 +317,7 @@ static const uint8_t *over_local(const struct fc_turtle_text *text, bool *escape
     if (at < text->end && *at != '-') {
         at += fc_bytes_of(FC_BYTE_NAME, fc_span(at, (size_t)(text->end - at)));
         end = at;
-        if (at < text->end && is_white(*at)) /* nearly all */
+        if (at < text->end && fc_ascii_space(*at)) /* nearly all */
             return end;
     }
     for (;;) {
@@ -340,14 +325,15 @@ static const uint8_t *over_local(const struct fc_turtle_text *text, bool *escape
         if (code == '\\' && text->end - at > 1 && at[1] && strchr(may_be_escaped, at[1])) {
             *escaped = true;
             len = 2;
-        } else if (code == '%' && text->end - at > 2 && hex_value(at[1]) >= 0 &&
-                   hex_value(at[2]) >= 0) {
+        } else if (code == '%' && text->end - at > 2 && fc_ascii_hex(at[1]) >= 0 &&
+                   fc_ascii_hex(at[2]) >= 0) {
             len = 3;
         } else if (code == '\\' || (code == '%' && text->strict)) {
             return NULL;
         } else if (code != ':' && code != '.' && code != '%' &&
-                   (at == text->at ? !fc_rdf_begins_name(code) && !is_digit(code) && code != '_'
-                                   : !fc_rdf_in_name(code)) &&
+                   (at == text->at
+                        ? !fc_rdf_begins_name(code) && !fc_ascii_digit(code) && code != '_'
+                        : !fc_rdf_in_name(code)) &&
                    (text->strict || at == text->at || !code || code > '~' ||
                     !strchr(plain, (int)code))) {
             return end;
@@ -396,7 +382,7 @@ enum fc_err fc_turtle_blank(struct fc_turtle_text *text, struct fc_span *label)
     const uint8_t *start = text->at + 2;
     uint32_t first = start <= text->end ? code_at(text, start, &len) : 0;
     const uint8_t *end = start;
-    if (fc_rdf_begins_name(first) || is_digit(first) || first == '_')
+    if (fc_rdf_begins_name(first) || fc_ascii_digit(first) || first == '_')
         end = over_name(text, start);
     if (text->at + 1 >= text->end || text->at[1] != ':' || end == start)
         return fc_turtle_fault(text, text->at, "expected a blank node: \"_:\" and a label");
@@ -411,12 +397,12 @@ enum fc_err fc_turtle_number(struct fc_turtle_text *text, struct fc_span *number
     at += *at == '+' || *at == '-';
     const uint8_t *digits = at;
     *type = FC_XSD "integer";
-    while (at < text->end && is_digit(*at))
+    while (at < text->end && fc_ascii_digit(*at))
         at++;
     size_t whole = (size_t)(at - digits), part = 0;
     dot = at;
     if (at < text->end && *at == '.') {
-        for (at++; at < text->end && is_digit(*at); at++)
+        for (at++; at < text->end && fc_ascii_digit(*at); at++)
             part++;
         bool exponent = at < text->end && (*at | 0x20) == 'e';
         if (part == 0 && !(whole > 0 && exponent))
@@ -428,7 +414,7 @@ enum fc_err fc_turtle_number(struct fc_turtle_text *text, struct fc_span *number
         at++;
         at += at < text->end && (*at == '+' || *at == '-');
         const uint8_t *exponent = at;
-        while (at < text->end && is_digit(*at))
+        while (at < text->end && fc_ascii_digit(*at))
             at++;
         *type = FC_XSD "double";
         part = at > exponent ? part : 0;

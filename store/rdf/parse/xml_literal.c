@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/sorted.h"
 #include "store/rdf/graph/rdf.h"
 
 void fc_xml_literal_finish(struct fc_xml_literal *literal)
@@ -97,11 +98,6 @@ static enum fc_err show(struct fc_xml_literal *literal, const struct fc_xml_name
     return fc_xml_names_declare(&literal->shown, prefix, iri ? iri : "", depth);
 }
 
-static int by_prefix(const void *a, const void *b)
-{
-    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
-}
-
 enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc_xml_names *names,
                                  const char *name, const char **attributes, unsigned depth)
 {
@@ -127,7 +123,7 @@ enum fc_err fc_xml_literal_start(struct fc_xml_literal *literal, const struct fc
     put_str(literal, name);
     if (err == FC_OK) {
         (void)fc_xml_local(name, &prefixes[0]);
-        qsort(prefixes, used, sizeof *prefixes, by_prefix);
+        qsort(prefixes, used, sizeof *prefixes, fc_compare_spans);
         qsort(list, kept, sizeof *list, by_name);
     }
     for (size_t i = 0; i < used && err == FC_OK; i++)

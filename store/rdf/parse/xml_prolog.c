@@ -1,8 +1,8 @@
 /* What of a document type the reader of RDF/XML would pass over without a word: entities that are
  * elsewhere. It fetches nothing, so that they would be empty and the text around them short. */
 #include <string.h>
-#include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/rdf/parse/read.h"
 
 struct scan {
@@ -23,11 +23,6 @@ static enum fc_err refuse(const struct scan *scan, size_t at, const char *before
     return FC_E_FORMAT;
 }
 
-static bool is_space(uint8_t c)
-{
-    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
 /* 0 at the end. */
 static uint8_t now(const struct scan *scan)
 {
@@ -36,7 +31,7 @@ static uint8_t now(const struct scan *scan)
 
 static void skip_space(struct scan *scan)
 {
-    while (is_space(now(scan)))
+    while (fc_ascii_space(now(scan)))
         scan->at++;
 }
 
@@ -94,7 +89,7 @@ static enum fc_err read_entity(struct scan *scan)
         return refuse(scan, start, "parameter entities are not supported", fc_span(NULL, 0),
                       ": replace them with their values");
     size_t name = scan->at;
-    while (scan->at < scan->bytes.len && !is_space(now(scan)) && now(scan) != '>')
+    while (scan->at < scan->bytes.len && !fc_ascii_space(now(scan)) && now(scan) != '>')
         scan->at++;
     size_t len = scan->at - name;
     skip_space(scan);
@@ -128,7 +123,7 @@ static enum fc_err read_subset(struct scan *scan)
 static enum fc_err read_type(struct scan *scan, struct fc_span *external)
 {
     skip_space(scan);
-    while (scan->at < scan->bytes.len && !is_space(now(scan)) && !strchr("[>", now(scan)))
+    while (scan->at < scan->bytes.len && !fc_ascii_space(now(scan)) && !strchr("[>", now(scan)))
         scan->at++; /* the root's name */
     size_t start = scan->at;
     while (scan->at < scan->bytes.len && now(scan) != '>' && now(scan) != '[')
@@ -136,12 +131,6 @@ static enum fc_err read_type(struct scan *scan, struct fc_span *external)
             scan->at++;
     *external = fc_span(scan->bytes.data + start, scan->at - start);
     return take(scan, "[") ? read_subset(scan) : FC_OK;
-}
-
-static bool begins(struct fc_span text, const char *with)
-{
-    size_t len = strlen(with);
-    return text.len >= len && strncasecmp((const char *)text.data, with, len) == 0;
 }
 
 static bool is_ascii(struct fc_span bytes)
@@ -158,13 +147,14 @@ static enum fc_err check_encoding(struct scan *scan, struct fc_span name)
 {
     static const char *const like_ascii[] = {"ISO-8859-", "ISO8859-", "WINDOWS-125", "CP125",
                                              "LATIN"};
-    if ((name.len == 5 || name.len == 4) && (begins(name, "UTF-8") || begins(name, "UTF8")))
+    if ((name.len == 5 || name.len == 4) &&
+        (fc_ascii_begins(name, "UTF-8") || fc_ascii_begins(name, "UTF8")))
         return FC_OK;
-    if (begins(name, "UTF-16")) /* it was, or was never: else there would be zero bytes */
+    if (fc_ascii_begins(name, "UTF-16")) /* it was, or was never: else there would be zero bytes */
         return FC_OK;
-    bool harmless = begins(name, "US-ASCII") || begins(name, "ASCII");
+    bool harmless = fc_ascii_begins(name, "US-ASCII") || fc_ascii_begins(name, "ASCII");
     for (size_t i = 0; i < sizeof like_ascii / sizeof like_ascii[0]; i++)
-        harmless = harmless || begins(name, like_ascii[i]);
+        harmless = harmless || fc_ascii_begins(name, like_ascii[i]);
     if (harmless && is_ascii(scan->bytes))
         return FC_OK;
     return refuse(scan, 0, "unsupported encoding \"", name,
@@ -199,7 +189,7 @@ enum fc_err fc_rdf_xml_prolog(struct fc_span bytes, struct fc_span *external,
     struct scan scan = {.bytes = bytes, .fault = fault};
     enum fc_err err = FC_OK;
     *external = fc_span(NULL, 0);
-    if (take(&scan, "<?xml") && is_space(now(&scan)))
+    if (take(&scan, "<?xml") && fc_ascii_space(now(&scan)))
         err = read_declaration(&scan);
     while (err == FC_OK) {
         skip_space(&scan);

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "store/base/sorted.h"
+
 struct fc_members {
     uint64_t number;   /* of the commit they were compared with last; 0: of that run alone */
     struct fc_hash of; /* the certificates */
@@ -139,14 +141,8 @@ enum fc_err fc_run_member_words(struct fc_run *run, struct fc_span prefix,
     enum fc_err err = get(run, &members);
     if (err != FC_OK)
         return err;
-    uint32_t low = 0, high = members->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (fc_span_cmp(members->list[middle].text, prefix) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    uint32_t low =
+        (uint32_t)fc_lower_bound(i, members->count, fc_span_cmp(members->list[i].text, prefix) < 0);
     *words = members->list + low;
     while (low + *count < members->count &&
            fc_span_begins(members->list[low + *count].text, prefix))

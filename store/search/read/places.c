@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/list.h"
 #include "store/base/quick_hash.h"
+#include "store/base/sorted.h"
 
 /* Identifiers that were looked for: what a page and its facets ask, they ask again. */
 enum { ASKED = 4096 };
@@ -65,14 +67,8 @@ static void set_country(struct fc_provider_place *place, struct fc_span country)
 
 static enum fc_err add(struct fc_places *places, const struct fc_provider_place *place)
 {
-    if (places->count == places->cap) {
-        uint32_t cap = places->cap ? 2 * places->cap : 64;
-        struct fc_provider_place *list = realloc(places->list, cap * sizeof *list);
-        if (!list)
-            return FC_E_NOMEM;
-        places->list = list;
-        places->cap = cap;
-    }
+    if (!fc_list_room(places->list, places->count, places->cap))
+        return FC_E_NOMEM;
     places->list[places->count++] = *place;
     return FC_OK;
 }
@@ -227,14 +223,9 @@ struct range {
 
 static struct range range_of(const struct fc_places *places, const uint8_t id[FC_PLACE_ID_BYTES])
 {
-    uint32_t low = 0, high = places->count, end;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (memcmp(places->list[middle].id, id, FC_PLACE_ID_BYTES) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    uint32_t low = (uint32_t)fc_lower_bound(i, places->count,
+                                            memcmp(places->list[i].id, id, FC_PLACE_ID_BYTES) < 0),
+             end;
     for (end = low; end < places->count; end++)
         if (memcmp(places->list[end].id, id, FC_PLACE_ID_BYTES) != 0)
             break;
@@ -436,14 +427,8 @@ static enum fc_err country_of(struct fc_places *places, const char *country, str
             *docs = places->located[i].docs;
             return FC_OK;
         }
-    if (places->located_count == places->located_cap) {
-        uint32_t cap = places->located_cap ? 2 * places->located_cap : 16;
-        struct fc_located *list = realloc(places->located, cap * sizeof *list);
-        if (!list)
-            return FC_E_NOMEM;
-        places->located = list;
-        places->located_cap = cap;
-    }
+    if (!fc_list_room(places->located, places->located_count, places->located_cap))
+        return FC_E_NOMEM;
     struct fc_located *located = &places->located[places->located_count];
     *located = (struct fc_located){.docs = fc_docs_create()};
     if (!located->docs)

@@ -1,6 +1,7 @@
 /* A word that nobody has: what was perhaps meant. */
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/run/priv.h"
 
@@ -145,15 +146,10 @@ static enum fc_err try_edits(struct respelling *r)
 
 /* -- two letters away -------------------------------------------------------------------------- */
 
-static bool is_digit(uint8_t c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static bool has_digit(struct fc_span word)
 {
     for (size_t i = 0; i < word.len; i++)
-        if (is_digit(word.data[i]))
+        if (fc_ascii_digit(word.data[i]))
             return true;
     return false;
 }
@@ -198,7 +194,7 @@ static bool is_close(struct closeness *closeness, struct fc_span known, size_t *
     closeness->count = shared_bytes(known, fc_span(closeness->text, closeness->count));
     for (size_t i = closeness->count; i < known.len; i++) {
         uint8_t c = known.data[i];
-        if (i < FC_WORD_BYTES_MAX && c >= ' ' && !is_digit(c) && add_letter(closeness, c))
+        if (i < FC_WORD_BYTES_MAX && c >= ' ' && !fc_ascii_digit(c) && add_letter(closeness, c))
             continue;
         closeness->count = i;
         *away = i + 1;
@@ -213,7 +209,7 @@ static struct fc_index_key behind(struct fc_span known, size_t len)
 {
     struct fc_index_key key = fc_index_key_word(fc_span(known.data, len));
     uint8_t *last = &key.b[key.len - 1];
-    *last = is_digit(*last) ? '9' + 1 : (uint8_t)(*last + 1);
+    *last = fc_ascii_digit(*last) ? '9' + 1 : (uint8_t)(*last + 1);
     return key;
 }
 
@@ -291,7 +287,7 @@ enum fc_err fc_run_cut(struct fc_run *run, struct fc_span word, size_t *at)
     enum fc_err err = FC_OK;
     *at = 0;
     for (size_t i = 1; i < word.len && err == FC_OK; i++) {
-        bool sort = is_digit(word.data[i]) != is_digit(word.data[i - 1]);
+        bool sort = fc_ascii_digit(word.data[i]) != fc_ascii_digit(word.data[i - 1]);
         if ((word.data[i] & 0xc0) == 0x80 || (!sort && (i < PART_MIN || word.len - i < PART_MIN)))
             continue;
         err = weigh_cut(run, word, i, &weight);
