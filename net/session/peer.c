@@ -4,21 +4,16 @@
 #include <string.h>
 
 #include "net/session/session.h"
+#include "store/base/sorted.h"
 
 /* Place of `key` in the sorted list, or where it would be. */
 static uint32_t place_of(const struct fc_core *core, const struct fc_key *key)
 {
     uint64_t head = fc_get_be64(key->b);
-    uint32_t low = 0, high = core->peer_count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        uint64_t there = core->peer_heads[middle];
-        if (there < head || (there == head && fc_key_cmp(&core->peers[middle]->key, key) < 0))
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    const uint64_t *heads = core->peer_heads;
+    return (uint32_t)fc_lower_bound(
+        i, core->peer_count,
+        heads[i] < head || (heads[i] == head && fc_key_cmp(&core->peers[i]->key, key) < 0));
 }
 
 struct fc_peer *fc_peer_find(struct fc_core *core, const struct fc_key *key)

@@ -3,7 +3,9 @@
 #include <assert.h>
 #include <stdlib.h>
 
-enum { WAYS = 8, USED_SHIFT = 23, ROOM_FIRST = 16 }; /* a use is dated to some 8 s */
+#include "store/base/list.h"
+
+enum { WAYS = 8, USED_SHIFT = 23 }; /* a use is dated to some 8 s */
 _Static_assert(sizeof(struct fc_group) == 56, "thousands of nodes with thousands of groups");
 
 struct fc_group_place {
@@ -74,19 +76,6 @@ static void grow(struct fc_groups *groups, uint64_t now_us)
     groups->count = kept;
 }
 
-static bool make_room(struct fc_groups *groups)
-{
-    if (groups->count < groups->room)
-        return true;
-    uint32_t room = groups->room ? 2 * groups->room : ROOM_FIRST;
-    struct fc_group *list = realloc(groups->list, room * sizeof *list);
-    if (!list)
-        return false;
-    groups->list = list;
-    groups->room = room;
-    return true;
-}
-
 struct fc_group *fc_groups_add(struct fc_groups *groups, uint32_t id, bool evict, uint64_t now_us)
 {
     uint16_t now = (uint16_t)(now_us >> USED_SHIFT);
@@ -101,7 +90,8 @@ struct fc_group *fc_groups_add(struct fc_groups *groups, uint32_t id, bool evict
         grow(groups, now_us);
         place = oldest(groups, set_of(groups, id), now);
     }
-    if ((place->id != 0 && !evict) || (place->id == 0 && !make_room(groups)))
+    if ((place->id != 0 && !evict) ||
+        (place->id == 0 && !fc_list_room(groups->list, groups->count, groups->room)))
         return NULL;
     *place = (struct fc_group_place){id, place->id == 0 ? groups->count++ : place->at};
     struct fc_group *group = &groups->list[place->at];

@@ -7,18 +7,13 @@
 #include <sys/stat.h>
 
 #include "sim/run/priv.h"
-
-static char *path_in(const struct fc_run *run, const char *name)
-{
-    char *path;
-    return asprintf(&path, "%s/%s", run->config.out_dir, name) < 0 ? NULL : path;
-}
+#include "store/os/path.h"
 
 /* With the latencies that it got when it was read. */
 static enum fc_err write_topology(const struct fc_run *run, const char *name)
 {
     struct fc_topology_fault fault = {{0}};
-    char *path = path_in(run, name);
+    char *path = fc_path_join(run->config.out_dir, name);
     if (!path)
         return FC_E_NOMEM;
     enum fc_err err = fc_topology_save(&run->topology, path, FC_TOPOLOGY_GRAPHML, &fault);
@@ -31,7 +26,7 @@ static enum fc_err write_topology(const struct fc_run *run, const char *name)
 static enum fc_err write_trace(const struct fc_run *run, const struct fc_active_fault *fault,
                                const char *name)
 {
-    char *path = path_in(run, name);
+    char *path = fc_path_join(run->config.out_dir, name);
     FILE *file = path ? fopen(path, "we") : NULL;
     enum fc_err err = file ? FC_OK : path ? fc_results_failure(errno) : FC_E_NOMEM;
     for (uint32_t i = 0; err == FC_OK && i < fault->row_count; i++) {

@@ -187,7 +187,7 @@ static igraph_error_t make(const struct fc_topology_spec *spec, igraph_t *graph)
     return IGRAPH_EINVAL;
 }
 
-static int by_ends(const void *a, const void *b)
+int fc_edge_cmp(const void *a, const void *b)
 {
     const struct fc_edge *left = a, *right = b;
     if (left->a != right->a)
@@ -207,9 +207,10 @@ static enum fc_err take_edges(const igraph_t *graph, struct fc_graph *out)
         uint32_t to = (uint32_t)IGRAPH_TO(graph, (igraph_integer_t)i);
         edges[i] = (struct fc_edge){from < to ? from : to, from < to ? to : from, FC_TOPOLOGY_NONE};
     }
-    qsort(edges, count, sizeof *edges, by_ends);
+    qsort(edges, count, sizeof *edges, fc_edge_cmp);
     for (uint64_t i = 0; i < count; i++)
-        if (edges[i].a != edges[i].b && (kept == 0 || by_ends(&edges[kept - 1], &edges[i]) != 0))
+        if (edges[i].a != edges[i].b &&
+            (kept == 0 || fc_edge_cmp(&edges[kept - 1], &edges[i]) != 0))
             edges[kept++] = edges[i];
     *out = (struct fc_graph){(uint32_t)igraph_vcount(graph), kept, edges};
     return FC_OK;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
 #include "store/base/ascii.h"
 #include "store/base/hash_map.h"
@@ -272,14 +273,6 @@ static enum fc_err make_table(struct fc_topology *topology)
 
 /* -- edges ------------------------------------------------------------------------------------ */
 
-static int by_ends(const void *a, const void *b)
-{
-    const struct fc_edge *left = a, *right = b;
-    if (left->a != right->a)
-        return left->a < right->a ? -1 : 1;
-    return left->b < right->b ? -1 : left->b > right->b;
-}
-
 static enum fc_err tidy_edges(struct fc_topology *topology, struct fc_topology_fault *fault)
 {
     struct fc_edge *edges = topology->edges;
@@ -300,9 +293,9 @@ static enum fc_err tidy_edges(struct fc_topology *topology, struct fc_topology_f
             *edge = (struct fc_edge){edge->b, edge->a, edge->latency_us};
     }
     if (topology->edge_count > 0)
-        qsort(edges, topology->edge_count, sizeof *edges, by_ends);
+        qsort(edges, topology->edge_count, sizeof *edges, fc_edge_cmp);
     for (uint64_t i = 0; i < topology->edge_count; i++) {
-        if (kept == 0 || by_ends(&edges[kept - 1], &edges[i]) != 0)
+        if (kept == 0 || fc_edge_cmp(&edges[kept - 1], &edges[i]) != 0)
             edges[kept++] = edges[i];
         else if (edges[kept - 1].latency_us != edges[i].latency_us)
             return fc_topology_fail(fault, FC_E_FORMAT,

@@ -2,6 +2,7 @@
 
 #include "store/base/merkle.h"
 #include "store/base/pack.h"
+#include "store/base/sorted.h"
 #include "store/proof/proof.h"
 #include "store/proof/proof_priv.h"
 #include "store/replica/replica.h"
@@ -83,20 +84,9 @@ static const struct fc_held *find_carry(const struct fc_ledger *ledger,
 static bool find_hash(struct fc_span hashes, uint32_t count, const struct fc_hash *hash,
                       uint32_t *index)
 {
-    uint32_t low = 0, high = count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        int order = memcmp(hashes.data + (size_t)middle * 32, hash->b, 32);
-        if (order == 0) {
-            *index = middle;
-            return true;
-        }
-        if (order < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return false;
+    size_t at = fc_lower_bound(i, count, memcmp(hashes.data + i * 32, hash->b, 32) < 0);
+    *index = (uint32_t)at;
+    return at < count && memcmp(hashes.data + at * 32, hash->b, 32) == 0;
 }
 
 static enum fc_err put_path(const struct fc_ledger *ledger, const struct fc_charter *charter,

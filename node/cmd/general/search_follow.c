@@ -5,7 +5,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "node/os/socket.h"
+#include "node/control/cli/client.h"
 #include "store/replica/news.h"
 
 enum { EVERY_S = 1, MATCHES_MAX = 1000 };
@@ -20,20 +20,6 @@ struct follow {
     struct fc_news_mark mark;
     sigset_t ending;
 };
-
-/* Whether a node runs: without one the store would be opened here, and be in its way when it
- * starts. */
-static bool is_running(const struct fc_cli *cli)
-{
-    int fd = -1;
-    char *path = fc_home_path(&cli->home, "fedcat.sock");
-    bool running = path && fc_socket_connect(path, &fd) == FC_OK;
-    free(path);
-    if (running) {
-        close(fd);
-    }
-    return running;
-}
 
 /* One question and its answer; `*more`: there is more to ask for at once. */
 static enum fc_err ask(struct follow *follow, struct fc_client *client, struct fc_buf *matches,
@@ -121,7 +107,8 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query,
     sigprocmask(SIG_BLOCK, &follow.ending, NULL);
     do {
         struct fc_client *client = NULL;
-        if (!is_running(cli)) {
+        /* Without a node this process would open the store, and keep a node from starting. */
+        if (!fc_client_node_runs(cli)) {
             if (!away) {
                 fc_cli_note(cli, "the node in %s is not running; waiting for it to start",
                             cli->home.path);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/cmd/quorum/governance.h"
+#include "node/cmd/quorum/own_keys.h"
 
 enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint32_t count,
                              struct fc_signing *out)
@@ -53,14 +54,6 @@ enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "signing");
 }
 
-static bool governs(const struct fc_charter *charter, const struct fc_key *key)
-{
-    for (uint32_t i = 0; i < charter->governor_count; i++)
-        if (fc_key_eq(&charter->governors[i].key, key))
-            return true;
-    return false;
-}
-
 void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,
                      const struct fc_record *record, const struct fc_ledger *ledger)
 {
@@ -70,7 +63,7 @@ void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,
         next && record->type == FC_RECORD_CHARTER && fc_charter_parse(record, next) == FC_OK;
     for (uint32_t i = 0; i < signing->count && (held || is_charter); i++) {
         const struct fc_key *key = &signing->keys[i].public_key;
-        if (!(is_charter && governs(next, key)) && !(held && governs(&held->charter, key)))
+        if (!(is_charter && fc_governs(next, key)) && !(held && fc_governs(&held->charter, key)))
             fc_cli_warn(cli,
                         "%s is not a governor key in the charter: its signature does not count",
                         signing->names[i]);

@@ -8,6 +8,7 @@
 #include "node/cmd/quorum/summary.h"
 #include "node/cmd/setup/enter.h"
 #include "node/cmd/setup/next_steps.h"
+#include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 #include "node/os/terminal.h"
 #include "node/state/home/record_file.h"
@@ -105,7 +106,7 @@ static enum fc_exit enter(struct fc_cli *cli, const struct fc_apply_to *input,
     fc_bootfile_finish(&old);
     if (of_it)
         return FC_EXIT_OK;
-    if (fc_enter_runs(cli)) {
+    if (fc_client_node_runs(cli)) {
         fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
         return FC_EXIT_BUSY;
     }
@@ -151,7 +152,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_apply_to *input,
             printf("Send %s to a governor, who runs fedcat admit on it:\n", path);
         fc_summary_print(&record, NULL, stdout);
         puts("The governors will ask you for these keys to confirm that the application is yours.");
-        fc_next_start(cli, fc_enter_runs(cli));
+        fc_next_start(cli, fc_client_node_runs(cli));
         puts("      The node fetches its certificate automatically once they have signed;\n      "
              "until then fedcat status shows \"not admitted yet\".");
         fc_cli_note(cli,

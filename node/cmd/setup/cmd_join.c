@@ -74,7 +74,7 @@ static enum fc_exit join(struct fc_cli *cli, const char *source)
         fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
         return FC_EXIT_MISSING;
     }
-    if (fc_enter_runs(cli)) {
+    if (fc_client_node_runs(cli)) {
         fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
         return FC_EXIT_BUSY;
     }

@@ -10,6 +10,7 @@
 #include "node/cmd/setup/enter.h"
 #include "node/cmd/setup/next_steps.h"
 #include "node/cmd/setup/operator.h"
+#include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 
 struct input {
@@ -220,7 +221,7 @@ static enum fc_exit go_on(struct fc_cli *cli, const char *path)
     enum fc_exit status = fc_draft_read(cli, path, &draft);
     if (status != FC_EXIT_OK)
         return status;
-    bool complete = fc_draft_complete(&draft), runs = fc_enter_runs(cli);
+    bool complete = fc_draft_complete(&draft), runs = fc_client_node_runs(cli);
     if (complete && !runs)
         status = enter(cli, path, &draft);
     if (status == FC_EXIT_OK && cli->json)

@@ -4,22 +4,9 @@
 #include <unistd.h>
 
 #include "node/control/cli/journal_error.h"
-#include "node/os/socket.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/replica/replica.h"
-
-bool fc_enter_runs(const struct fc_cli *cli)
-{
-    int fd = -1;
-    char *path = fc_home_path(&cli->home, "fedcat.sock");
-    bool runs = path && fc_socket_connect(path, &fd) == FC_OK;
-    if (runs) {
-        close(fd);
-    }
-    free(path);
-    return runs;
-}
 
 static enum fc_err add_charter(struct fc_replica *replica, struct fc_span charter)
 {

@@ -5,8 +5,6 @@
 #include "node/control/cli/cli.h"
 #include "node/state/config/bootfile.h"
 
-/* Whether a node runs in this home: its store is not to be touched then. */
-bool fc_enter_runs(const struct fc_cli *cli);
 /* Opens the store or makes it, puts the charter in, and keeps whom to dial. `source` is what faults
  * are told of. Prints them: it is of another federation, or the charter lacks signatures. */
 enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot);

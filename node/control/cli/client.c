@@ -406,3 +406,15 @@ enum fc_exit fc_client_fail(struct fc_cli *cli, const struct fc_client *client, 
     }
     return fc_cli_fail(cli, err, "%s", what);
 }
+
+bool fc_client_node_runs(const struct fc_cli *cli)
+{
+    int fd = -1;
+    char *path = fc_home_path(&cli->home, "fedcat.sock");
+    bool runs = path && fc_socket_connect(path, &fd) == FC_OK;
+    if (runs) {
+        close(fd);
+    }
+    free(path);
+    return runs;
+}

@@ -126,5 +126,7 @@ FC_MUST_USE enum fc_err fc_client_records(struct fc_client *client,
                                           enum fc_err (*each)(void *ctx, uint64_t index,
                                                               const struct fc_record *record),
                                           void *ctx);
+/* Whether a node accepts connections on the control socket of this home. */
+bool fc_client_node_runs(const struct fc_cli *cli);
 
 #endif

@@ -5,17 +5,24 @@
 
 #include "store/base/list.h"
 
-void fc_faults_keep(struct fc_faults *faults, const struct fc_cli *cli, const char *place,
-                    const char *text)
+bool fc_faults_add(struct fc_faults *faults, const char *place, const char *text)
 {
     struct fc_fault fault = {strdup(place), strdup(text)};
     if (fault.place && fault.text && fc_list_room(faults->list, faults->count, faults->cap)) {
         faults->list[faults->count++] = fault;
-        return;
+        return true;
     }
     free(fault.place);
     free(fault.text);
-    fc_cli_warn(cli, "%s: %s", place, text);
+    return false;
+}
+
+void fc_faults_keep(struct fc_faults *faults, const struct fc_cli *cli, const char *place,
+                    const char *text)
+{
+    if (!fc_faults_add(faults, place, text)) {
+        fc_cli_warn(cli, "%s: %s", place, text);
+    }
 }
 
 void fc_faults_finish(struct fc_faults *faults)

@@ -11,7 +11,9 @@ struct fc_faults { /* all zero is empty */
     struct fc_fault *list;
     size_t count, cap;
 };
-/* Copies both; without memory for it, it is said at once. */
+/* Copies both strings. False when out of memory. */
+bool fc_faults_add(struct fc_faults *faults, const char *place, const char *text);
+/* The same, but prints the error at once when out of memory. */
 void fc_faults_keep(struct fc_faults *faults, const struct fc_cli *cli, const char *place,
                     const char *text);
 void fc_faults_finish(struct fc_faults *faults);

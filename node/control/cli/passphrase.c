@@ -11,18 +11,11 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "node/state/home/keyfile.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
 
 enum { PASSPHRASE_BYTES_MAX = 1024 };
-
-static void wipe(struct fc_buf *passphrase)
-{
-    if (passphrase->data) {
-        fc_wipe(passphrase->data, passphrase->cap);
-    }
-    fc_buf_finish(passphrase);
-}
 
 /* What is wrong with the passphrase itself is never said of the key. */
 static enum fc_err refuse(struct fc_cli *cli, const char *why)
@@ -134,7 +127,7 @@ static enum fc_err from_terminal(struct fc_cli *cli, const char *prompt, bool co
     } else if (confirm && !fc_span_eq(fc_buf_span(out), fc_buf_span(&again))) {
         err = refuse(cli, "the passphrases do not match: nothing was changed");
     }
-    wipe(&again);
+    fc_keyfile_wipe_buf(&again);
     close(tty);
     return err;
 }
@@ -154,7 +147,7 @@ void fc_passphrase_keep(struct fc_cli *cli, struct fc_buf *kept)
 void fc_passphrase_forget(struct fc_cli *cli)
 {
     if (cli->passphrase) {
-        wipe(cli->passphrase);
+        fc_keyfile_wipe_buf(cli->passphrase);
     }
     cli->passphrase = NULL;
 }
@@ -168,7 +161,7 @@ static bool is_kept(const struct fc_cli *cli)
 static void keep(const struct fc_cli *cli, struct fc_buf *passphrase)
 {
     if (cli->passphrase && passphrase->len > 0) {
-        wipe(cli->passphrase);
+        fc_keyfile_wipe_buf(cli->passphrase);
         *cli->passphrase = *passphrase;
         *passphrase = (struct fc_buf){0};
     }
@@ -223,7 +216,7 @@ enum fc_err fc_passphrase_open_key(struct fc_cli *cli, const char *path, struct 
     if (err == FC_OK) {
         keep(cli, &passphrase);
     }
-    wipe(&passphrase);
+    fc_keyfile_wipe_buf(&passphrase);
     if (err != FC_OK) {
         set(status, cli->status);
     }
@@ -263,7 +256,7 @@ enum fc_err fc_passphrase_create_key(struct fc_cli *cli, const char *path, enum 
     if (err == FC_OK) {
         err = make_key(cli, path, kind, &passphrase, public_key);
     }
-    wipe(&passphrase);
+    fc_keyfile_wipe_buf(&passphrase);
     if (err != FC_OK) {
         set(status, cli->status);
     }
@@ -290,7 +283,7 @@ enum fc_exit fc_passphrase_seal_key(struct fc_cli *cli, const char *path)
     if (err == FC_OK) {
         err = told(cli, path, fc_keyfile_seal(path, fc_buf_span(&old), fc_buf_span(&next)));
     }
-    wipe(&old);
-    wipe(&next);
+    fc_keyfile_wipe_buf(&old);
+    fc_keyfile_wipe_buf(&next);
     return err == FC_OK ? FC_EXIT_OK : cli->status;
 }

@@ -4,6 +4,7 @@
 
 #include "store/base/limits.h"
 #include "store/record/record.h"
+#include "store/replica/replica.h"
 
 struct fc_feed_times {
     fc_version versions[FC_HEADS_KEPT]; /* the newest first */
@@ -16,5 +17,8 @@ void fc_feed_times_add(struct fc_feed_times *times, fc_version version, uint64_t
  * is was: never too early, so that nobody who asks for what is new misses it. 0: nothing is known.
  */
 uint64_t fc_feed_times_of(const struct fc_feed_times *times, fc_version version);
+/* Adds the stored heads of a feed. Errors as fc_replica_history. */
+FC_MUST_USE enum fc_err fc_feed_times_read(struct fc_feed_times *times, struct fc_replica *replica,
+                                           const struct fc_hash *participant);
 
 #endif

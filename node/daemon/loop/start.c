@@ -9,6 +9,7 @@
 
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
+#include "node/control/cli/client.h"
 #include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
 #include "node/daemon/loop/early_send.h"
@@ -44,18 +45,6 @@ static enum fc_err catch_signals(struct fc_daemon *d)
     return d->signal_fd < 0 ? FC_E_IO : FC_OK;
 }
 
-static bool is_another_running(const struct fc_cli *cli)
-{
-    char *path = fc_home_path(&cli->home, "fedcat.sock");
-    int fd = -1;
-    bool is = path && fc_socket_connect(path, &fd) == FC_OK;
-    if (is) {
-        close(fd);
-    }
-    free(path);
-    return is;
-}
-
 static enum fc_err open_replica(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "store");
@@ -66,7 +55,7 @@ static enum fc_err open_replica(struct fc_daemon *d)
     if (err == FC_OK) {
         err = fc_kv_lmdb_open(&kv_config, &config.kv);
         /* A command may be at work in the store, which ends soon; another node does not. */
-        bool waits = err == FC_E_LOCKED && !is_another_running(d->cli);
+        bool waits = err == FC_E_LOCKED && !fc_client_node_runs(d->cli);
         for (int waited_ms = 0; waits && err == FC_E_LOCKED && waited_ms < LOCK_WAIT_MS;
              waited_ms += 20) {
             usleep(20000);

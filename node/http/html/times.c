@@ -1,20 +1,5 @@
 #include "node/http/html/times.h"
 
-static enum fc_err note_head(void *ctx, struct fc_span bytes, struct fc_span ops)
-{
-    struct fc_record record;
-    struct fc_head head;
-    (void)ops;
-    enum fc_err err = fc_record_parse(bytes, &record);
-    if (err == FC_OK) {
-        err = fc_head_parse(&record, &head);
-    }
-    if (err == FC_OK) {
-        fc_feed_times_add(ctx, head.version, head.time_ms);
-    }
-    return err;
-}
-
 uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *replica,
                              const struct fc_hash *participant, fc_version version)
 {
@@ -22,7 +7,7 @@ uint64_t fc_entry_changed_ms(struct fc_entry_times *times, struct fc_replica *re
     if (!times->known || !fc_hash_eq(participant, &times->participant)) {
         heads->count = 0;
         times->participant = *participant;
-        times->known = fc_replica_history(replica, participant, 0, note_head, heads) == FC_OK;
+        times->known = fc_feed_times_read(heads, replica, participant) == FC_OK;
     }
     /* An entry older than the oldest stored head would get that head's time, and would seem newer
      * each time a head is dropped. */

@@ -87,20 +87,6 @@ static enum fc_err count_feed(void *ctx, const struct fc_feed *feed)
 
 /* Gathering a page. */
 
-static enum fc_err note_head(void *ctx, struct fc_span record_bytes, struct fc_span ops)
-{
-    struct page *page = ctx;
-    struct fc_record record;
-    struct fc_head head;
-    (void)ops;
-    enum fc_err err = fc_record_parse(record_bytes, &record);
-    if (err == FC_OK)
-        err = fc_head_parse(&record, &head);
-    if (err == FC_OK)
-        fc_feed_times_add(&page->times, head.version, head.time_ms);
-    return err;
-}
-
 static enum fc_err gather_entry(void *ctx, const struct fc_entry *held)
 {
     struct page *page = ctx;
@@ -146,7 +132,7 @@ static enum fc_err gather_feed(void *ctx, const struct fc_feed *feed)
     }
     page->feed_ms = feed->time_ms;
     page->times.count = 0;
-    enum fc_err err = fc_replica_history(page->replica, &feed->participant, 0, note_head, page);
+    enum fc_err err = fc_feed_times_read(&page->times, page->replica, &feed->participant);
     if (err == FC_OK)
         err = fc_replica_entries(page->replica, &feed->participant,
                                  order == 0 ? &page->after.key_hash : NULL, gather_entry, page);

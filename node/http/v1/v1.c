@@ -88,21 +88,6 @@ static void about_json(struct fc_json *json, struct fc_replica *replica,
     fc_buf_finish(&content);
 }
 
-static enum fc_err note_head(void *ctx, struct fc_span bytes, struct fc_span ops)
-{
-    struct fc_record record;
-    struct fc_head head;
-    (void)ops;
-    enum fc_err err = fc_record_parse(bytes, &record);
-    if (err == FC_OK) {
-        err = fc_head_parse(&record, &head);
-    }
-    if (err == FC_OK) {
-        fc_feed_times_add(ctx, head.version, head.time_ms);
-    }
-    return err;
-}
-
 /* When the version that an entry has was signed, and when this node took it in. */
 static void times_json(struct fc_json *json, struct fc_replica *replica,
                        const struct fc_hash *participant, fc_version version)
@@ -110,7 +95,7 @@ static void times_json(struct fc_json *json, struct fc_replica *replica,
     struct fc_feed_times times = {.count = 0};
     struct fc_news news;
     bool known = false;
-    if (fc_replica_history(replica, participant, 0, note_head, &times) != FC_OK) {
+    if (fc_feed_times_read(&times, replica, participant) != FC_OK) {
         times.count = 0;
     }
     for (uint32_t i = 0; i < times.count; i++) {

@@ -3,24 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/cli/faults.h"
 #include "node/ingest/publish/error_position.h"
 #include "node/ingest/publish/shipment.h"
 #include "node/os/background_call.h"
 #include "store/base/hash_map.h"
-#include "store/base/list.h"
 #include "store/record/record.h"
 
 enum {
     WINDOW_BYTES_MIN = 4 * FC_BATCH_DELTA_BYTES, /* of documents that are put in order together */
     WINDOW_BYTES_MAX = 256 * 1024 * 1024,
-};
-
-/* Faults that are told later. */
-struct faults {
-    struct fault {
-        char *place, *text;
-    } * list;
-    size_t count, cap;
 };
 
 struct fc_batch {
@@ -40,18 +32,8 @@ struct fc_batch {
     struct fc_shipment *shipment;
     struct fc_shipment_outcome sent;
     enum fc_err answer;
-    struct faults refused, met_meanwhile; /* told in this order */
+    struct fc_faults refused, met_meanwhile; /* told in this order */
 };
-
-static void faults_finish(struct faults *faults)
-{
-    for (size_t i = 0; i < faults->count; i++) {
-        free(faults->list[i].place);
-        free(faults->list[i].text);
-    }
-    free(faults->list);
-    *faults = (struct faults){0};
-}
 
 static size_t window_for(uint64_t bytes)
 {
@@ -88,8 +70,8 @@ void fc_batch_destroy(struct fc_batch *batch)
     fc_spool_destroy(batch->gathering);
     fc_spool_destroy(batch->sending);
     fc_hash_map_finish(&batch->seen);
-    faults_finish(&batch->refused);
-    faults_finish(&batch->met_meanwhile);
+    fc_faults_finish(&batch->refused);
+    fc_faults_finish(&batch->met_meanwhile);
     free(batch);
 }
 
@@ -105,32 +87,19 @@ static void tell(const struct fc_batch *batch, const char *place, const char *te
     batch->config.fault(batch->config.ctx, place, text);
 }
 
-static void tell_all(const struct fc_batch *batch, struct faults *faults)
+static void tell_all(const struct fc_batch *batch, struct fc_faults *faults)
 {
     for (size_t i = 0; i < faults->count; i++) {
         tell(batch, faults->list[i].place, faults->list[i].text);
     }
-    faults_finish(faults);
-}
-
-/* False without memory. */
-static bool keep_fault(struct faults *faults, const char *place, const char *text)
-{
-    struct fault kept = {strdup(place), strdup(text)};
-    if (kept.place && kept.text && fc_list_room(faults->list, faults->count, faults->cap)) {
-        faults->list[faults->count++] = kept;
-        return true;
-    }
-    free(kept.place);
-    free(kept.text);
-    return false;
+    fc_faults_finish(faults);
 }
 
 /* After those of what was sent before; without memory, out of turn. */
 void fc_batch_fault(struct fc_batch *batch, const char *place, const char *text)
 {
     batch->counts.failed++;
-    if (!batch->under_way || !keep_fault(&batch->met_meanwhile, place, text)) {
+    if (!batch->under_way || !fc_faults_add(&batch->met_meanwhile, place, text)) {
         tell(batch, place, text);
     }
 }
@@ -143,7 +112,7 @@ static void refuse(void *ctx, const char *place, const char *text)
     struct fc_batch *batch = ctx;
     if (!batch->config.ahead) {
         tell(batch, place, text);
-    } else if (!keep_fault(&batch->refused, place, text)) {
+    } else if (!fc_faults_add(&batch->refused, place, text)) {
         batch->answer = FC_E_NOMEM;
     }
 }

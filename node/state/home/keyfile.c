@@ -73,7 +73,7 @@ static enum fc_err write_text(enum fc_key_kind kind, const struct fc_key *pub,
     return err;
 }
 
-static void wipe_buf(struct fc_buf *buf)
+void fc_keyfile_wipe_buf(struct fc_buf *buf)
 {
     if (buf->data) {
         fc_wipe(buf->data, buf->cap);
@@ -102,7 +102,7 @@ enum fc_err fc_keyfile_create(const char *path, enum fc_key_kind kind, const uin
     if (err == FC_OK) {
         *public_key = key.public_key;
     }
-    wipe_buf(&text);
+    fc_keyfile_wipe_buf(&text);
     fc_keyfile_wipe(&key);
     return err;
 }
@@ -173,7 +173,7 @@ static enum fc_err parse_secret(struct fc_span digits, struct fc_span passphrase
         memcpy(kept, seed.data, SECRET_BYTES);
     }
     fc_wipe(raw, sizeof raw);
-    wipe_buf(&seed);
+    fc_keyfile_wipe_buf(&seed);
     return err;
 }
 
@@ -237,7 +237,7 @@ static enum fc_err load(const char *path, bool with_secret, struct fc_span passp
     if (err == FC_OK) {
         err = parse(fc_buf_span(&text), with_secret, passphrase, out, kept);
     }
-    wipe_buf(&text);
+    fc_keyfile_wipe_buf(&text);
     return err;
 }
 
@@ -270,7 +270,7 @@ enum fc_err fc_keyfile_seal(const char *path, struct fc_span passphrase, struct 
         err = fc_file_write(path, fc_buf_span(&text), 0600, false);
     }
     fc_wipe(seed, sizeof seed);
-    wipe_buf(&text);
+    fc_keyfile_wipe_buf(&text);
     fc_keyfile_wipe(&key);
     return err;
 }

@@ -46,5 +46,7 @@ FC_MUST_USE enum fc_err fc_keyfile_seal(const char *path, struct fc_span passphr
 /* The text of a key file. `open` needs the passphrase, `read` leaves a sealed secret closed. */
 FC_MUST_USE enum fc_err fc_keyfile_parse(struct fc_span text, bool with_secret,
                                          struct fc_span passphrase, struct fc_keyfile *out);
+/* Overwrites a buffer that held a secret, and frees it. */
+void fc_keyfile_wipe_buf(struct fc_buf *buf);
 
 #endif

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "store/kv/journal/syncer.h"
+#include "store/os/path.h"
 
 /* The file grows by zeros: a sync has least to do where blocks were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };
@@ -42,15 +43,9 @@ struct fc_journal {
 
 /* the file */
 
-static char *path_in(const char *dir)
-{
-    char *path = NULL;
-    return asprintf(&path, "%s/journal", dir) < 0 ? NULL : path;
-}
-
 static int open_in(const char *dir, int flags, int *fd)
 {
-    char *path = path_in(dir);
+    char *path = fc_path_join(dir, "journal");
     *fd = path ? open(path, flags | O_CLOEXEC | O_NOFOLLOW, 0600) : -1;
     int rc = *fd < 0 ? errno : 0;
     free(path);
@@ -168,7 +163,7 @@ int fc_journal_remove(const char *dir)
     if (ftruncate(fd, 0) != 0 || fsync(fd) != 0)
         rc = errno;
     close(fd);
-    char *path = rc == 0 ? path_in(dir) : NULL;
+    char *path = rc == 0 ? fc_path_join(dir, "journal") : NULL;
     if (path)
         unlink(path);
     free(path);

@@ -10,11 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-char *fc_lmdb_path(const char *dir, const char *name)
-{
-    char *path;
-    return asprintf(&path, "%s/%s", dir, name) < 0 ? NULL : path;
-}
+#include "store/os/path.h"
 
 enum fc_err fc_lmdb_errno(int number)
 {
@@ -48,7 +44,7 @@ enum fc_err fc_lmdb_make_dir(const char *path)
 {
     if (mkdir(path, 0700))
         return errno == EEXIST ? FC_E_KNOWN : fc_lmdb_errno(errno);
-    char *parent = fc_lmdb_path(path, "..");
+    char *parent = fc_path_join(path, "..");
     if (!parent)
         return FC_E_NOMEM;
     enum fc_err err = sync_path(parent);
@@ -58,7 +54,7 @@ enum fc_err fc_lmdb_make_dir(const char *path)
 
 enum fc_err fc_lmdb_lock(const char *dir, int *fd)
 {
-    char *path = fc_lmdb_path(dir, FC_LMDB_OWNER);
+    char *path = fc_path_join(dir, FC_LMDB_OWNER);
     if (!path)
         return FC_E_NOMEM;
     enum fc_err err = FC_OK;
@@ -76,7 +72,7 @@ enum fc_err fc_lmdb_lock(const char *dir, int *fd)
 
 enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set)
 {
-    char *path = fc_lmdb_path(dir, name);
+    char *path = fc_path_join(dir, name);
     if (!path)
         return FC_E_NOMEM;
     int rc = set ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600) : unlink(path);
@@ -91,7 +87,7 @@ enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set)
 
 enum fc_err fc_lmdb_flag_get(const char *dir, const char *name, bool *set)
 {
-    char *path = fc_lmdb_path(dir, name);
+    char *path = fc_path_join(dir, name);
     if (!path)
         return FC_E_NOMEM;
     *set = access(path, F_OK) == 0;
@@ -101,8 +97,8 @@ enum fc_err fc_lmdb_flag_get(const char *dir, const char *name, bool *set)
 
 enum fc_err fc_lmdb_publish(const char *dir)
 {
-    char *draft = fc_lmdb_path(dir, FC_LMDB_DRAFT);
-    char *data = fc_lmdb_path(dir, FC_LMDB_DATA);
+    char *draft = fc_path_join(dir, FC_LMDB_DRAFT);
+    char *data = fc_path_join(dir, FC_LMDB_DATA);
     enum fc_err err = draft && data ? sync_path(draft) : FC_E_NOMEM;
     if (!err && rename(draft, data))
         err = fc_lmdb_errno(errno);
@@ -115,7 +111,7 @@ enum fc_err fc_lmdb_publish(const char *dir)
 
 enum fc_err fc_lmdb_draft_open(const char *path, int *fd)
 {
-    char *draft = fc_lmdb_path(path, FC_LMDB_DRAFT);
+    char *draft = fc_path_join(path, FC_LMDB_DRAFT);
     enum fc_err err = draft ? fc_lmdb_make_dir(path) : FC_E_NOMEM;
     if (!err && (*fd = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)) < 0) {
         err = fc_lmdb_errno(errno);
@@ -127,7 +123,7 @@ enum fc_err fc_lmdb_draft_open(const char *path, int *fd)
 
 enum fc_err fc_lmdb_draft_close(const char *path, int fd, enum fc_err err)
 {
-    char *draft = fc_lmdb_path(path, FC_LMDB_DRAFT);
+    char *draft = fc_path_join(path, FC_LMDB_DRAFT);
     if (!draft && !err)
         err = FC_E_NOMEM;
     if (close(fd) && !err)
@@ -148,7 +144,7 @@ static bool is_at_limit(const char *dir)
 {
     struct rlimit limit;
     struct stat stat_buf;
-    char *path = fc_lmdb_path(dir, FC_LMDB_DATA);
+    char *path = fc_path_join(dir, FC_LMDB_DATA);
     bool at_limit = path && !getrlimit(RLIMIT_FSIZE, &limit) && limit.rlim_cur != RLIM_INFINITY &&
                     !stat(path, &stat_buf) &&
                     (uint64_t)stat_buf.st_size + (64u << 10) > limit.rlim_cur;
@@ -172,7 +168,7 @@ static bool write_is_refused(int fd)
 /* The only question that disks, quotas and file systems all answer is a write. */
 static bool probe_is_refused(const char *dir)
 {
-    char *path = fc_lmdb_path(dir, "room.probe");
+    char *path = fc_path_join(dir, "room.probe");
     if (!path)
         return false;
     int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);

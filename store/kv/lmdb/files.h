@@ -11,8 +11,6 @@
 #define FC_LMDB_OWNER  "owner.lock"
 #define FC_LMDB_REPAIR "repair.unfinished" /* exists while a damaged journal is being repaired */
 
-/* `dir`/`name` on the heap, NULL when out of memory. */
-char *fc_lmdb_path(const char *dir, const char *name);
 /* What an errno of ours or of the library says: FC_E_FULL, FC_E_NOMEM, FC_E_MISSING or FC_E_IO. */
 enum fc_err fc_lmdb_errno(int number);
 /* Makes the directory, 0700, and syncs its parent; an existing one is FC_E_KNOWN. */

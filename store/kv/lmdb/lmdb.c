@@ -17,6 +17,7 @@
 #include "store/kv/lmdb/pages.h"
 #include "store/kv/lmdb/prefetch.h"
 #include "store/kv/lmdb/writeback.h"
+#include "store/os/path.h"
 
 enum { FORMAT = 1, READERS_MAX = 1024, LARGE_COMMIT_CHANGES = 4096 };
 enum {
@@ -326,7 +327,7 @@ static enum fc_err enter(struct lmdb *lmdb, bool create)
 /* The data file appears under its name with its tables in it, or not at all. */
 static enum fc_err create_data(struct lmdb *lmdb)
 {
-    char *draft = fc_lmdb_path(lmdb->dir, FC_LMDB_DRAFT);
+    char *draft = fc_path_join(lmdb->dir, FC_LMDB_DRAFT);
     enum fc_err err = draft ? FC_OK : FC_E_NOMEM;
     if (!err && unlink(draft) && errno != ENOENT)
         err = fc_lmdb_errno(errno);
@@ -1108,7 +1109,7 @@ enum fc_err fc_kv_lmdb_open(const struct fc_kv_lmdb_config *config, struct fc_kv
     lmdb->map_bytes = first_map_bytes(config);
     lmdb->map_bytes_max = config->map_bytes_max;
     lmdb->dir = strdup(config->path);
-    lmdb->data = fc_lmdb_path(config->path, FC_LMDB_DATA);
+    lmdb->data = fc_path_join(config->path, FC_LMDB_DATA);
     enum fc_err err =
         lmdb->dir && lmdb->data ? open_dir(lmdb, config->create, config->damage) : FC_E_NOMEM;
     if (err) {

@@ -8,6 +8,7 @@
 #include "store/kv/journal/changes.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/pages.h"
+#include "store/os/path.h"
 
 static enum fc_err sync_data(const struct fc_lmdb_recovery *recovery)
 {
@@ -32,7 +33,7 @@ enum fc_err fc_lmdb_recovery_mark(const struct fc_lmdb_recovery *recovery)
 
 static enum fc_err read_files(struct fc_lmdb_recovery *recovery, struct fc_journal_state *newest)
 {
-    char *path = fc_lmdb_path(recovery->dir, FC_LMDB_DATA);
+    char *path = fc_path_join(recovery->dir, FC_LMDB_DATA);
     if (!path)
         return FC_E_NOMEM;
     recovery->fd = open(path, O_RDWR | O_CLOEXEC);
