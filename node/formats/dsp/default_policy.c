@@ -14,7 +14,7 @@ static enum fc_err read_default(struct fc_span file, struct fc_buf *out, char *f
     static const char before[] = "{\"hasPolicy\":";
     struct fc_buf document = {0};
     struct fc_statement statement = {.count = 0};
-    struct fc_dsp_scratch scratch = {.blocks = NULL};
+    struct fc_dsp_scratch scratch = {0};
     struct fc_dsp_policies policies = {.count = 0};
     const struct fc_dsp_own own = {.shared = true};
     const struct fc_dsp_value *node = NULL;

@@ -1,13 +1,13 @@
-/* Memory that is taken bit by bit and goes at once, for what is worked out about one dataset. */
+/* Zeroed memory and strings for converting one dataset, allocated from an arena. */
 #ifndef FC_NODE_FORMATS_DSP_SCRATCH_H
 #define FC_NODE_FORMATS_DSP_SCRATCH_H
 
-#include "store/base/bytes.h"
+#include "store/base/arena.h"
 
 struct fc_dsp_known;
 struct fc_dsp_scratch {         /* all zero is empty */
     struct fc_dsp_known *known; /* contexts from elsewhere (node/formats/dsp/known.h); NULL: none */
-    struct fc_dsp_block *blocks;
+    struct fc_arena arena;
     bool failed; /* out of memory: from then on everything gives NULL */
 };
 void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch);
