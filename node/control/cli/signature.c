@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "node/control/render/show.h"
-#include "node/formats/vc_jwt/did_choice.h"
+#include "node/control/rpc/signature.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
 #include "node/formats/vc_proofs/roots.h"
@@ -15,10 +15,7 @@
 
 struct search {
     struct fc_client *client;
-    enum fc_err (*each)(struct search *search, const struct fc_hash *participant,
-                        struct fc_span content);
-    struct fc_did_choice choice;
-    enum fc_err (*give)(void *to, struct fc_span document);
+    fc_signature_entry_fn *each;
     void *to;
 };
 
@@ -31,56 +28,29 @@ static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry)
     enum fc_err err =
         fc_client_content(search->client, &entry->participant, &entry->entry.key_hash, &content);
     if (err == FC_OK)
-        err = search->each(search, &entry->participant, fc_buf_span(&content));
+        err = search->each(search->to, &entry->participant, fc_buf_span(&content));
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
-static enum fc_err read_entries(struct search *search, const char *key)
+static enum fc_err read_entries(void *client, struct fc_span key, fc_signature_entry_fn *each,
+                                void *to)
 {
-    if (strlen(key) > FC_KEY_BYTES_MAX)
-        return FC_E_MISSING;
-    return fc_client_find(search->client, NULL, fc_span_str(key), read_entry, search);
+    struct search search = {client, each, to};
+    enum fc_err err = fc_client_find(client, NULL, key, read_entry, &search);
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err add_document(struct search *search, const struct fc_hash *participant,
-                                struct fc_span content)
+static enum fc_err add_candidate(void *client, const struct fc_hash *participant,
+                                 struct fc_span content, struct fc_did_choice *choice)
 {
     struct fc_message_participant message;
     struct fc_show_participant about = {0};
-    enum fc_err err = fc_client_participant(search->client, participant, &message);
+    enum fc_err err = fc_client_participant(client, participant, &message);
     if (err != FC_OK)
         return err;
     fc_show_participant_read(&message, &about);
-    return fc_did_choice_add(&search->choice, content, about.certificate.name,
-                             about.certificate.url);
-}
-
-static enum fc_err find_document(void *ctx, const char *did, struct fc_buf *out,
-                                 struct fc_credential_source *source)
-{
-    struct search search = {.client = ctx, .each = add_document};
-    fc_did_choice_init(&search.choice, did);
-    enum fc_err err = read_entries(&search, did);
-    if (err == FC_OK)
-        err = fc_did_choice_take(&search.choice, out, source);
-    fc_did_choice_finish(&search.choice);
-    return err;
-}
-
-static enum fc_err give_document(struct search *search, const struct fc_hash *participant,
-                                 struct fc_span content)
-{
-    (void)participant;
-    return search->give(search->to, content);
-}
-
-static enum fc_err find_entries(void *ctx, const char *key,
-                                enum fc_err (*each)(void *to, struct fc_span document), void *to)
-{
-    struct search search = {.client = ctx, .each = give_document, .give = each, .to = to};
-    enum fc_err err = read_entries(&search, key);
-    return err == FC_E_MISSING ? FC_OK : err;
+    return fc_did_choice_add(choice, content, about.certificate.name, about.certificate.url);
 }
 
 /* -- what is said of a document ---------------------------------------------------------------- */
@@ -101,9 +71,10 @@ enum fc_err fc_signature_check(struct fc_client *client, struct fc_span content,
                                const struct fc_roots *roots, struct fc_credential *out)
 {
     const uint64_t now_ms = fc_clock_wall_ms();
-    const struct fc_credential_resolver resolver = {client, find_document, fc_proofs_check_found,
-                                                    roots, now_ms};
-    const struct fc_standing_source source = {client, find_entries, &resolver, now_ms};
+    struct fc_signature_store store = {client, read_entries, add_candidate};
+    const struct fc_credential_resolver resolver = {&store, fc_signature_find_did,
+                                                    fc_proofs_check_found, roots, now_ms};
+    const struct fc_standing_source source = {&store, fc_signature_find_entries, &resolver, now_ms};
     enum fc_err err = fc_credential_check(content, &resolver, now_ms, out);
     return err == FC_OK ? fc_standing_check(&source, content, out) : err;
 }

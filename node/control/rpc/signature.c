@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "node/control/rpc/status_cache.h"
-#include "node/formats/vc_jwt/did_choice.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/document/rules.h"
@@ -12,78 +11,89 @@
 /* -- entries under a key ----------------------------------------------------------------------- */
 
 struct search {
-    struct fc_replica *replica;
-    enum fc_err (*each)(struct search *search, const struct fc_hash *participant,
-                        struct fc_span content);
+    const struct fc_signature_store *store;
+    struct fc_did_choice *choice; /* collects the documents; if NULL, `each` receives them */
+    enum fc_err (*each)(void *to, struct fc_span document);
+    void *to;
+};
+
+static enum fc_err found(void *ctx, const struct fc_hash *participant, struct fc_span content)
+{
+    const struct search *search = ctx;
+    const struct fc_signature_store *store = search->store;
+    return search->choice ? store->add_candidate(store->ctx, participant, content, search->choice)
+                          : search->each(search->to, content);
+}
+
+static enum fc_err look_up(struct search search, const char *key)
+{
+    if (strlen(key) > FC_KEY_BYTES_MAX) {
+        return FC_OK;
+    }
+    return search.store->entries(search.store->ctx, fc_span_str(key), found, &search);
+}
+
+enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *out,
+                                  struct fc_credential_source *source)
+{
     struct fc_did_choice choice;
-    enum fc_err (*give)(void *to, struct fc_span document);
+    fc_did_choice_init(&choice, did);
+    enum fc_err err = look_up((struct search){.store = store, .choice = &choice}, did);
+    if (err == FC_OK) {
+        err = fc_did_choice_take(&choice, out, source);
+    }
+    fc_did_choice_finish(&choice);
+    return err;
+}
+
+enum fc_err fc_signature_find_entries(void *store, const char *key,
+                                      enum fc_err (*each)(void *to, struct fc_span document),
+                                      void *to)
+{
+    return look_up((struct search){.store = store, .each = each, .to = to}, key);
+}
+
+struct holders {
+    struct fc_replica *replica;
+    fc_signature_entry_fn *each;
     void *to;
 };
 
 static enum fc_err read_holder(void *ctx, const struct fc_hash *participant,
                                const struct fc_entry *entry)
 {
-    struct search *search = ctx;
+    const struct holders *holders = ctx;
     struct fc_buf content = {0};
     if (entry->status != FC_STATUS_ACTIVE ||
-        fc_replica_hidden(search->replica, participant, entry->version)) {
+        fc_replica_hidden(holders->replica, participant, entry->version)) {
         return FC_OK;
     }
-    enum fc_err err = fc_replica_content(search->replica, participant, &entry->key_hash, &content);
+    enum fc_err err = fc_replica_content(holders->replica, participant, &entry->key_hash, &content);
     if (err == FC_OK) {
-        err = search->each(search, participant, fc_buf_span(&content));
+        err = holders->each(holders->to, participant, fc_buf_span(&content));
     }
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT ? FC_OK : err;
 }
 
-static enum fc_err read_holders(struct search *search, const char *key)
+static enum fc_err read_holders(void *replica, struct fc_span key, fc_signature_entry_fn *each,
+                                void *to)
 {
-    if (strlen(key) > FC_KEY_BYTES_MAX) {
-        return FC_OK;
-    }
-    struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    return fc_replica_holders(search->replica, &key_hash, read_holder, search);
+    struct fc_hash key_hash = fc_key_hash(key);
+    struct holders holders = {replica, each, to};
+    return fc_replica_holders(replica, &key_hash, read_holder, &holders);
 }
 
-static enum fc_err add_document(struct search *search, const struct fc_hash *participant,
-                                struct fc_span content)
+static enum fc_err add_candidate(void *replica, const struct fc_hash *participant,
+                                 struct fc_span content, struct fc_did_choice *choice)
 {
     struct fc_participant about;
-    enum fc_err err =
-        fc_ledger_participant(fc_replica_ledger(search->replica), participant, &about);
+    enum fc_err err = fc_ledger_participant(fc_replica_ledger(replica), participant, &about);
     if (err != FC_OK) {
         return err;
     }
     const struct fc_certificate *certificate = &about.certificate->certificate;
-    return fc_did_choice_add(&search->choice, content, certificate->name, certificate->url);
-}
-
-static enum fc_err find_document(void *ctx, const char *did, struct fc_buf *out,
-                                 struct fc_credential_source *source)
-{
-    struct search search = {.replica = ctx, .each = add_document};
-    fc_did_choice_init(&search.choice, did);
-    enum fc_err err = read_holders(&search, did);
-    if (err == FC_OK) {
-        err = fc_did_choice_take(&search.choice, out, source);
-    }
-    fc_did_choice_finish(&search.choice);
-    return err;
-}
-
-static enum fc_err give_document(struct search *search, const struct fc_hash *participant,
-                                 struct fc_span content)
-{
-    (void)participant;
-    return search->give(search->to, content);
-}
-
-static enum fc_err find_entries(void *ctx, const char *key,
-                                enum fc_err (*each)(void *to, struct fc_span document), void *to)
-{
-    struct search search = {.replica = ctx, .each = give_document, .give = each, .to = to};
-    return read_holders(&search, key);
+    return fc_did_choice_add(choice, content, certificate->name, certificate->url);
 }
 
 /* -- what is said of a document ---------------------------------------------------------------- */
@@ -91,8 +101,10 @@ static enum fc_err find_entries(void *ctx, const char *key,
 enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
                                   uint64_t now_ms, struct fc_credential *out)
 {
-    const struct fc_credential_resolver resolver = {replica, find_document, fc_proofs_check_found};
-    const struct fc_standing_source source = {replica, find_entries, &resolver, now_ms};
+    struct fc_signature_store store = {replica, read_holders, add_candidate};
+    const struct fc_credential_resolver resolver = {&store, fc_signature_find_did,
+                                                    fc_proofs_check_found};
+    const struct fc_standing_source source = {&store, fc_signature_find_entries, &resolver, now_ms};
     return fc_standing_check(&source, content, out);
 }
 
@@ -100,8 +112,9 @@ enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span c
                                     const struct fc_signature_setup *setup,
                                     struct fc_credential *out)
 {
-    const struct fc_credential_resolver resolver = {.ctx = replica,
-                                                    .document = find_document,
+    struct fc_signature_store store = {replica, read_holders, add_candidate};
+    const struct fc_credential_resolver resolver = {.ctx = &store,
+                                                    .document = fc_signature_find_did,
                                                     .proofs = fc_proofs_check_found,
                                                     .roots = setup->roots,
                                                     .now_ms = setup->now_ms,
@@ -144,8 +157,10 @@ static bool names_list(const struct fc_query_hit *hit)
 enum fc_err fc_signature_of_hits(struct fc_replica *replica, const struct fc_query_result *result,
                                  uint64_t now_ms, enum fc_standing_state *states)
 {
-    const struct fc_credential_resolver resolver = {replica, find_document, fc_proofs_check_found};
-    const struct fc_standing_source source = {replica, find_entries, &resolver, now_ms};
+    struct fc_signature_store store = {replica, read_holders, add_candidate};
+    const struct fc_credential_resolver resolver = {&store, fc_signature_find_did,
+                                                    fc_proofs_check_found};
+    const struct fc_standing_source source = {&store, fc_signature_find_entries, &resolver, now_ms};
     struct fc_standing_lists *lists = fc_standing_create(&source);
     enum fc_err err = lists ? FC_OK : FC_E_NOMEM;
     struct fc_status_cache *known = fc_status_cache_of(replica, now_ms);

@@ -3,11 +3,29 @@
 #ifndef FC_NODE_CONTROL_RPC_SIGNATURE_H
 #define FC_NODE_CONTROL_RPC_SIGNATURE_H
 
-#include "node/formats/vc_jwt/credential.h"
+#include "node/formats/vc_jwt/did_choice.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "store/replica/replica.h"
 
 struct fc_query_result;
+
+typedef enum fc_err fc_signature_entry_fn(void *to, const struct fc_hash *participant,
+                                          struct fc_span content);
+/* Where DID documents and status lists are looked up: in a replica, or through a node's socket. */
+struct fc_signature_store {
+    void *ctx;
+    /* Calls `each` for every active, visible entry under a key whose content is available. */
+    enum fc_err (*entries)(void *ctx, struct fc_span key, fc_signature_entry_fn *each, void *to);
+    /* Calls fc_did_choice_add with the name and URL of the participant's certificate. */
+    enum fc_err (*add_candidate)(void *ctx, const struct fc_hash *participant,
+                                 struct fc_span content, struct fc_did_choice *choice);
+};
+/* The callbacks of struct fc_credential_resolver and struct fc_standing_source; `store` is a struct
+ * fc_signature_store. */
+FC_MUST_USE enum fc_err fc_signature_find_did(void *store, const char *did, struct fc_buf *out,
+                                              struct fc_credential_source *source);
+FC_MUST_USE enum fc_err fc_signature_find_entries(
+    void *store, const char *key, enum fc_err (*each)(void *to, struct fc_span document), void *to);
 
 struct fc_signature_setup { /* beside the replica */
     uint64_t now_ms;
