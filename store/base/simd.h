@@ -30,16 +30,4 @@ static inline unsigned fc_simd_first(fc_simd found)
     return (halves[0] ? 0 : 8) + bit / 8;
 }
 
-/* Skips from `at` to the first byte that a JSON string must escape: a quote, a backslash or a
- * control character. May stop early within the last sixteen bytes before `end`. */
-static inline const uint8_t *fc_simd_skip_plain(const uint8_t *at, const uint8_t *end)
-{
-    for (unsigned step = 16; step == 16 && end - at >= 16; at += step) {
-        const fc_simd some = fc_simd_at(at);
-        step =
-            fc_simd_first((fc_simd)((some == '"') | (some == '\\') | (some < (fc_simd){0} + ' ')));
-    }
-    return at;
-}
-
 #endif

@@ -57,11 +57,6 @@ static inline struct fc_tree_root *fc_tree_root_create(size_t more)
         *root = (struct fc_tree_root){.arena = arena};
     return root;
 }
-static inline void fc_tree_root_destroy(struct fc_tree_root *root)
-{
-    struct fc_arena arena = root->arena;
-    fc_arena_finish(&arena);
-}
 
 /* Objects are asked for many names that they do not have: most of these need no look at their
  * members. */
@@ -92,14 +87,5 @@ static inline void fc_tree_put(struct fc_tree *within, struct fc_tree *value)
     within->last = value;
     within->count++;
 }
-
-/* Once an array has all its items. False without memory. */
-bool fc_tree_list_items(struct fc_tree *array, struct fc_arena *arena);
-/* What a number is, from its digits; a very long one stays what it was. */
-void fc_tree_set_number(struct fc_tree *value, const char *text, size_t len);
-
-/* Reads what nearly all documents are: JSON in which nothing is odd, and not too much of it. False:
- * it is something else, which fc_tree_load looks at more closely, or there is no memory. */
-bool fc_tree_read_plain(struct fc_span text, struct fc_tree **top);
 
 #endif

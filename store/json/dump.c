@@ -109,9 +109,12 @@ static enum fc_err rewrite(struct fc_span bytes, int depth, struct fc_buf *out)
 
 enum fc_err fc_json_compact(struct fc_span bytes, struct fc_buf *out)
 {
-    size_t len = fc_json_is_compact(bytes);
+    /* Most stored documents are compact already, and can be copied. */
+    const unsigned rewritten = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_NUMBER | FC_JSON_SEEN_ESCAPE;
+    size_t len;
+    enum fc_err err = fc_json_regular_len(bytes, rewritten, &len);
     if (len == 0)
-        return rewrite(bytes, FLAT, out);
+        return err == FC_OK ? rewrite(bytes, FLAT, out) : err;
     fc_buf_append(out, bytes.data, len);
     return fc_buf_check(out);
 }

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/json/scan.h"
+
 static bool is_in_number(uint8_t c)
 {
     return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.' || c == 'e' || c == 'E';
@@ -26,14 +28,11 @@ static bool is_beyond(struct fc_span number)
 
 bool fc_numbers_beyond(struct fc_span text, size_t *at, struct fc_span *number)
 {
-    bool quoted = false;
     for (size_t i = *at; i < text.len; i++) {
         uint8_t c = text.data[i];
-        if (quoted && c == '\\') {
-            i++;
-        } else if (c == '"') {
-            quoted = !quoted;
-        } else if (!quoted && (c == '-' || (c >= '0' && c <= '9'))) {
+        if (c == '"') {
+            i = (size_t)(fc_json_closing_quote(text.data + i, text.data + text.len) - text.data);
+        } else if (c == '-' || (c >= '0' && c <= '9')) {
             size_t from = i;
             while (i < text.len && is_in_number(text.data[i]))
                 i++;

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/json/inside.h"
 #include "store/json/numbers.h"
-#include "store/json/plain.h"
 
 /* What people meet, in their words; the rest as the library says it. */
 static void say(const json_error_t *error, char *out, size_t size)
@@ -51,8 +51,10 @@ enum fc_err fc_strict_check(struct fc_span text, struct fc_strict_fault *fault)
 {
     json_error_t error;
     *fault = (struct fc_strict_fault){0};
-    if (fc_plain_json(text))
-        return FC_OK;
+    size_t len;
+    enum fc_err err = fc_json_regular_len(text, 0, &len);
+    if (err != FC_OK || len > 0) /* jansson only sees what may be wrong, and describes it */
+        return err;
     json_t *loaded = json_loadb((const char *)text.data, text.len, JSON_REJECT_DUPLICATES, &error);
     if (!loaded && json_error_code(&error) == json_error_numeric_overflow)
         loaded = load_without_large(text, &error);

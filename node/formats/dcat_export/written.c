@@ -4,6 +4,7 @@
 
 #include "store/base/limits.h"
 #include "store/base/pack.h"
+#include "store/json/parser.h"
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
@@ -19,8 +20,7 @@ enum {
 
 struct reading {
     struct fc_rdf_reader reader;
-    const uint8_t *at, *end;
-    struct fc_buf text, extra; /* without escapes */
+    struct fc_json_parser parser;
     fc_rdf_id type;
     fc_rdf_id subject, property; /* at hand */
     fc_rdf_id properties[PROPERTIES_MAX];
@@ -35,57 +35,16 @@ struct reading {
 static bool take(struct reading *r, const char *what)
 {
     size_t len = strlen(what);
-    if ((size_t)(r->end - r->at) < len || memcmp(r->at, what, len) != 0)
+    if ((size_t)(r->parser.end - r->parser.at) < len || memcmp(r->parser.at, what, len) != 0)
         return false;
-    r->at += len;
+    r->parser.at += len;
     return true;
 }
 
-/* What stands behind a backslash, as one character; 0: it is none that is written so. */
-static uint8_t unescape(struct reading *r)
+static bool take_text(struct reading *r, struct fc_span *text)
 {
-    static const char codes[] = "\"\\/bfnrt", meant[] = "\"\\/\b\f\n\r\t";
-    const char *code = r->at < r->end ? strchr(codes, *r->at) : NULL;
-    if (!code || !*code)
-        return 0;
-    r->at++;
-    return (uint8_t)meant[code - codes];
-}
-
-/* The rest of a text that has escapes. */
-static bool take_escaped(struct reading *r, struct fc_buf *hold, struct fc_span *text)
-{
-    fc_buf_clear(hold);
-    while (r->at < r->end && *r->at != '"') {
-        const uint8_t *from = r->at;
-        while (r->at < r->end && *r->at != '"' && *r->at != '\\')
-            r->at++;
-        fc_buf_append(hold, from, (size_t)(r->at - from));
-        if (r->at < r->end && *r->at == '\\') {
-            r->at++;
-            uint8_t character = unescape(r);
-            if (!character)
-                return false;
-            fc_buf_append(hold, &character, 1);
-        }
-    }
-    *text = fc_buf_span(hold);
-    if (hold->failed)
-        r->err = FC_E_NOMEM;
-    return !hold->failed && take(r, "\"");
-}
-
-/* In quotes; valid until the next that goes into `hold`. */
-static bool take_text(struct reading *r, struct fc_buf *hold, struct fc_span *text)
-{
-    if (!take(r, "\""))
-        return false;
-    const uint8_t *quote = memchr(r->at, '"', (size_t)(r->end - r->at));
-    if (!quote || memchr(r->at, '\\', (size_t)(quote - r->at)))
-        return quote && take_escaped(r, hold, text);
-    *text = fc_span(r->at, (size_t)(quote - r->at));
-    r->at = quote + 1;
-    return true;
+    const unsigned never_written = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_ESCAPE;
+    return fc_json_parser_string(&r->parser, text) && !(r->parser.seen & never_written);
 }
 
 /* -- terms ------------------------------------------------------------------------------------- */
@@ -123,8 +82,7 @@ static bool take_name(struct reading *r, fc_rdf_id *id)
 {
     struct fc_span name;
     char room[NAME_BYTES];
-    return take_text(r, &r->text, &name) && spell_out(&name, room) &&
-           fc_rdf_take_plain(&r->reader, name, id);
+    return take_text(r, &name) && spell_out(&name, room) && fc_rdf_take_plain(&r->reader, name, id);
 }
 
 /* As JSON-LD has them: a scheme, and no white space; none that would be taken for a prefix. */
@@ -141,7 +99,7 @@ static bool is_iri(struct fc_span text)
 static bool take_id(struct reading *r, fc_rdf_id *id, size_t *bytes)
 {
     struct fc_span text;
-    if (!take_text(r, &r->text, &text))
+    if (!take_text(r, &text))
         return false;
     *bytes = text.len;
     if (fc_rdf_take_plain(&r->reader, text, id))
@@ -179,16 +137,16 @@ static bool read_value(struct reading *r)
     char room[NAME_BYTES];
     size_t bytes;
     fc_rdf_id id;
-    if (r->at < r->end && *r->at == '"')
-        return take_text(r, &r->text, &text) && say_literal(r, text, none, none);
+    if (r->parser.at < r->parser.end && *r->parser.at == '"')
+        return take_text(r, &text) && say_literal(r, text, none, none);
     if (take(r, "{\"@id\":"))
         return take_id(r, &id, &bytes) && take(r, "}") && say(r, id);
-    if (!take(r, "{\"@value\":") || !take_text(r, &r->text, &text))
+    if (!take(r, "{\"@value\":") || !take_text(r, &text))
         return false;
     if (take(r, ",\"@language\":"))
-        return take_text(r, &r->extra, &extra) && fc_rdf_language_ok(extra) && take(r, "}") &&
+        return take_text(r, &extra) && fc_rdf_language_ok(extra) && take(r, "}") &&
                say_literal(r, text, none, extra);
-    return take(r, ",\"@type\":") && take_text(r, &r->extra, &extra) && spell_out(&extra, room) &&
+    return take(r, ",\"@type\":") && take_text(r, &extra) && spell_out(&extra, room) &&
            fc_rdf_iri_ok(extra) && take(r, "}") && say_literal(r, text, extra, none);
 }
 
@@ -256,7 +214,7 @@ static bool read_node(struct reading *r)
     if (!take(r, "{\"@id\":") || !take_id(r, &r->subject, &bytes) || bytes > FC_KEY_BYTES_MAX)
         return false;
     while (take(r, ",")) {
-        bool type = r->at < r->end - 1 && r->at[1] == '@';
+        bool type = r->parser.at < r->parser.end - 1 && r->parser.at[1] == '@';
         if ((type && typed) || !read_property(r))
             return false;
         typed = typed || type;
@@ -284,19 +242,11 @@ static bool read_nodes(struct reading *r, struct fc_span key)
     while (take(r, ","))
         if (!read_node(r))
             return false;
-    return take(r, "]}\n") && r->at == r->end && !r->reader.nameless && !has_described_class(r);
+    return take(r, "]}\n") && r->parser.at == r->parser.end && !r->reader.nameless &&
+           !has_described_class(r);
 }
 
 /* -- documents --------------------------------------------------------------------------------- */
-
-/* On one line, without a character that JSON wants to be escaped. */
-static bool is_one_line(struct fc_span document)
-{
-    bool control = false;
-    for (size_t i = 0; i + 1 < document.len; i++)
-        control |= document.data[i] < ' ';
-    return !control && fc_utf8_valid(document);
-}
 
 static unsigned no_line(void *ctx, struct fc_span text)
 {
@@ -310,12 +260,14 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
 {
     struct fc_rdf_diagnostics odds = {0}; /* one odd value costs that value */
     struct fc_rdf_fault fault = {0};
-    struct reading r = {.end = document.data + document.len};
+    struct fc_arena arena = {0};
+    struct reading r = {.parser = {.end = document.data + document.len, .arena = &arena}};
     size_t head;
     *read = false;
-    if (document.len > BYTES_MAX || !fc_rdf_json_begins(document, &head) || !is_one_line(document))
+    if (document.len > BYTES_MAX || !fc_rdf_json_begins(document, &head) ||
+        !fc_utf8_valid(document))
         return FC_OK;
-    r.at = document.data + head;
+    r.parser.at = document.data + head;
     r.reader = (struct fc_rdf_reader){
         .rdf = rdf, .fault = &fault, .odds = &odds, .graph = FC_RDF_NONE, .line_of = no_line};
     fc_rdf_trust_text(rdf, document);
@@ -323,11 +275,10 @@ enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct 
     r.classes[r.class_count++] = r.type;
     *read = r.err == FC_OK && read_nodes(&r, key);
     fc_rdf_trust_text(rdf, fc_span("", 0));
-    fc_buf_finish(&r.text);
-    fc_buf_finish(&r.extra);
+    fc_arena_finish(&arena);
     fc_rdf_diagnostics_finish(&odds);
-    if (r.err == FC_E_NOMEM)
-        return r.err;
+    if (r.err == FC_E_NOMEM || r.parser.err == FC_E_NOMEM)
+        return FC_E_NOMEM;
     if (!*read)
         return fc_rdf_empty(rdf);
     fc_rdf_sort(rdf);

@@ -1,5 +1,6 @@
-/* Documents as imports write them (node/formats/dcat_import/split.h), read without a processor of
- * JSON-LD: their context is always the same, and so is how they say things. */
+/* Fast path for exporting the documents that an import wrote (node/formats/dcat_import/split.h).
+ * Their context and layout are fixed, so they need no JSON-LD processor. The "fedcat export" rows
+ * of tests/bench/imports measure it. */
 #ifndef FC_NODE_FORMATS_DCAT_EXPORT_WRITTEN_H
 #define FC_NODE_FORMATS_DCAT_EXPORT_WRITTEN_H
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/base/simd.h"
+#include "store/json/scan.h"
 
 static bool is_blank(uint8_t c)
 {
@@ -37,7 +37,7 @@ struct fc_span fc_elements_trim(struct fc_span text)
 static size_t string_end(struct fc_span text, size_t pos)
 {
     for (pos++; pos < text.len; pos += 1 + (text.data[pos] == '\\')) {
-        pos = (size_t)(fc_simd_skip_plain(text.data + pos, text.data + text.len) - text.data);
+        pos = (size_t)(fc_json_mark(text.data + pos, text.data + text.len) - text.data);
         if (pos == text.len || text.data[pos] == '\n') {
             return pos;
         }

@@ -1,4 +1,5 @@
-/* Where the values in a text begin and end, also in one that is no JSON. */
+/* Finds the boundaries of the documents in a file without parsing them, so that a syntax error in
+ * one document does not affect the others. */
 #ifndef FC_NODE_FORMATS_INPUT_ELEMENTS_H
 #define FC_NODE_FORMATS_INPUT_ELEMENTS_H
 

@@ -18,9 +18,7 @@ static const uint8_t *over_space(const uint8_t *at, const uint8_t *end)
 /* Behind the text that begins at a quote; NULL: it does not end. */
 static const uint8_t *over_text(const uint8_t *at, const uint8_t *end)
 {
-    at = fc_json_mark(at + 1, end);
-    while (at < end && *at != '"')
-        at = fc_json_mark(at + (*at == '\\' && end - at > 1 ? 2 : 1), end);
+    at = fc_json_closing_quote(at, end);
     return at < end ? at + 1 : NULL;
 }
 

@@ -1,4 +1,4 @@
-/* Documents are read in two ways, plainly and by a library, and say the same in both. */
+/* Loading document trees, strictly and leniently, and finding members in them. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,7 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/document/text.h"
 #include "store/document/tree_priv.h"
+#include "store/json/view.h"
 #include "tests/support/rng.h"
 
 static const char document[] =
@@ -18,64 +20,93 @@ static const char document[] =
     "\"x:t\":\"B\xc3\xa4ume \\\"und\\\" \\n\\\\\",\"n\":[0,-1,12.50,-0.5e3,123456789012345678901],"
     "\"https://a.example/v1#b\":[true,false,null],\"a/b:c\":{},\"l\":[]},{\"@id\":\"urn:2\","
     "\"x:t\":\"\xf0\x9f\x8c\xb3 \\u20ac \\ud83c\\udf33 \\/\",\"t\":\"\"}]} \n";
-static const char wrapped[] = "[\"\\ud800\",%.*s]"; /* half a character: the library's */
 
-struct texts {
-    struct fc_span plain, odd;
-};
-
-static bool same_scalar(const struct fc_tree *a, const struct fc_tree *b)
+static bool same(const struct fc_tree *tree, const struct fc_json_view *view, struct fc_span text)
 {
-    char one[FC_TREE_SCALAR_BYTES] = "", other[FC_TREE_SCALAR_BYTES] = "";
-    const char *text = fc_tree_text(a), *said = fc_tree_text(b);
-    return fc_tree_scalar(a, one) == fc_tree_scalar(b, other) && strcmp(one, other) == 0 &&
-           !text == !said && (!text || strcmp(text, said) == 0);
-}
-
-static bool same(const struct fc_tree *a, const struct fc_tree *b, const struct texts *texts)
-{
-    const struct fc_tree *one, *other;
-    void *at = NULL, *there = NULL;
-    const char *name;
-    if (fc_tree_is_object(a) != fc_tree_is_object(b) || fc_tree_is_array(a) != fc_tree_is_array(b))
+    if (view->kind == FC_JSON_TEXT)
+        return fc_tree_text(tree) && fc_span_eq(fc_span_str(tree->text), view->text);
+    if (view->kind == FC_JSON_BOOL)
+        return tree->kind == FC_TREE_BOOL && tree->integer == view->truth;
+    if (view->kind == FC_JSON_NULL)
+        return tree->kind == FC_TREE_OTHER;
+    if (view->kind == FC_JSON_INT || view->kind == FC_JSON_REAL)
+        return (tree->kind == FC_TREE_REAL ? tree->real : (double)tree->integer) ==
+               fc_json_view_real(view);
+    const struct fc_tree *child = tree->first;
+    bool object = view->kind == FC_JSON_OBJECT;
+    if (object != fc_tree_is_object(tree) || tree->count != view->count ||
+        (object && fc_tree_source(tree, text).data != view->at))
         return false;
-    if (!fc_tree_is_object(a) && !fc_tree_is_array(a))
-        return same_scalar(a, b);
-    for (size_t i = 0; fc_tree_is_array(a) && i < fc_tree_count(a); i++)
-        if (fc_tree_count(a) != fc_tree_count(b) ||
-            !same(fc_tree_at(a, i), fc_tree_at(b, i), texts))
+    for (view = view->first; view; view = view->next, child = child->next)
+        if (!same(child, view, text) ||
+            (object && (!fc_span_eq(fc_span_str(child->key), view->name) ||
+                        child->local != fc_iri_local(child->key))))
             return false;
-    while ((name = fc_tree_next(a, &at, &one))) {
-        const char *named = fc_tree_next(b, &there, &other);
-        if (!named || strcmp(name, named) != 0 || strcmp(one->local, other->local) != 0 ||
-            !same(one, other, texts))
-            return false;
-    }
-    return !fc_tree_next(b, &there, &other) &&
-           fc_span_eq(fc_tree_source(a, texts->plain), fc_tree_source(b, texts->odd));
-}
-
-/* False: it is not read plainly. */
-static bool compare(const char *text, size_t len)
-{
-    char odd[2 * sizeof document];
-    int size = snprintf(odd, sizeof odd, wrapped, (int)len, text);
-    const struct texts texts = {fc_span(text, len), fc_span(odd, (size_t)size)};
-    struct fc_strict_fault fault;
-    struct fc_tree *plain, *whole, *none;
-    if (!fc_tree_read_plain(texts.plain, &plain))
-        return false;
-    assert_false(fc_tree_read_plain(texts.odd, &none));
-    if (fc_tree_load(texts.odd, false, &whole, &fault) != FC_OK)
-        fail_msg("read, and no JSON: %.*s", (int)len, text);
-    if (!same(plain, fc_tree_at(whole, 1), &texts))
-        fail_msg("read in two ways: %.*s", (int)len, text);
-    fc_tree_destroy(plain);
-    fc_tree_destroy(whole);
     return true;
 }
 
-static void most_is_read_plainly(void **state)
+/* Returns whether strict loading accepts the text; if so, the tree must equal the view. */
+static bool compare(const char *bytes, size_t len)
+{
+    const struct fc_span text = fc_span(bytes, len);
+    struct fc_strict_fault fault;
+    struct fc_json_fault view_fault;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *view;
+    struct fc_tree *tree;
+    if (fc_tree_load(text, true, &tree, &fault) != FC_OK)
+        return false;
+    if (fc_strict_check(text, &fault) != FC_OK ||
+        fc_json_view_read(&arena, text, NULL, &view, &view_fault) != FC_OK ||
+        !same(tree, view, text))
+        fail_msg("the tree and the view differ: %.*s", (int)len, bytes);
+    fc_tree_destroy(tree);
+    fc_arena_finish(&arena);
+    return true;
+}
+
+/* Stored documents are indexed by these results. */
+static void lenient_loading_accepts_more(void **state)
+{
+    static const char *const cases[][2] = {
+        {"{\"a\":\"first\",\"a\":\"second\"}", "first"},
+        {"{\"a\\u0000b\":\"x\\u0000y\"}", "x"},
+        {"{\"a\":\"x\\ud83cy\"}", "x?y"},
+        {"{\"a\":\"\\udf33\"}", "\xed\xbc\xb3"},
+        {"{\"a\":\"\\ud83c\\u0041\"}", "\xf0\x9f\x81\x81"},
+        {"{\"a\":\"\xc0\x80\"}", "\xc0\x80"},
+        {"{\v\"a\":\f\"x\"}", "x"},
+        {"{\"a\":\"x\"} \"unclosed", "x"},
+        {"{\"a\":\"x\"} \"closed\"", NULL},
+        {"{\"a\":\"\xc3\"}", NULL},
+        {"{\"a\":\"x\"}\xff", NULL},
+    };
+    struct fc_strict_fault fault;
+    struct fc_tree *tree;
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_span text = fc_span_str(cases[i][0]);
+        assert_int_equal(fc_tree_load(text, true, &tree, &fault), FC_E_JSON);
+        assert_int_equal(fc_tree_load(text, false, &tree, &fault), cases[i][1] ? FC_OK : FC_E_JSON);
+        if (cases[i][1])
+            assert_string_equal(fc_tree_text(fc_tree_exact(tree, "a")), cases[i][1]);
+        fc_tree_destroy(tree);
+    }
+}
+
+static void duplicates_are_found_in_objects_of_any_size(void **state)
+{
+    char text[4096] = "{";
+    size_t len = 1;
+    (void)state;
+    for (unsigned count = 0; count < 200; count++) {
+        len += (size_t)sprintf(text + len, "\"k%u\":1,", count);
+        assert_true(compare(text, len + (size_t)sprintf(text + len, "\"last\":1}")));
+        assert_false(compare(text, len + (size_t)sprintf(text + len, "\"k%u\":1}", count / 2)));
+    }
+}
+
+static void strict_loading_refuses_errors(void **state)
 {
     static const char *const others[] = {"",
                                          "1",
@@ -131,18 +162,18 @@ static size_t change(uint64_t *rng, char *text, size_t len)
     return len;
 }
 
-static void both_ways_say_the_same(void **state)
+static void trees_equal_views(void **state)
 {
     enum { ROUNDS = 50000 };
     char text[sizeof document + 8];
     uint64_t rng = 20;
-    unsigned plain = 0;
+    unsigned accepted = 0;
     (void)state;
     for (unsigned i = 0; i < ROUNDS; i++) {
         memcpy(text, document, sizeof document);
-        plain += compare(text, change(&rng, text, sizeof document - 1));
+        accepted += compare(text, change(&rng, text, sizeof document - 1));
     }
-    assert_in_range(plain, ROUNDS / 10, ROUNDS);
+    assert_in_range(accepted, ROUNDS / 10, ROUNDS);
 }
 
 static void members_are_found_by_either_name(void **state)
@@ -178,8 +209,10 @@ static void members_are_found_by_either_name(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(most_is_read_plainly),
-        cmocka_unit_test(both_ways_say_the_same),
+        cmocka_unit_test(strict_loading_refuses_errors),
+        cmocka_unit_test(trees_equal_views),
+        cmocka_unit_test(lenient_loading_accepts_more),
+        cmocka_unit_test(duplicates_are_found_in_objects_of_any_size),
         cmocka_unit_test(members_are_found_by_either_name),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -25,6 +25,14 @@ static bool comes_out_as_it_is(struct fc_span text, size_t len)
     return is;
 }
 
+static size_t compact_len(struct fc_span text)
+{
+    const unsigned rewritten = FC_JSON_SEEN_SPACE | FC_JSON_SEEN_NUMBER | FC_JSON_SEEN_ESCAPE;
+    size_t len;
+    assert_int_equal(fc_json_regular_len(text, rewritten, &len), FC_OK);
+    return len;
+}
+
 static void what_is_compact(void **state)
 {
     static const struct {
@@ -34,7 +42,7 @@ static void what_is_compact(void **state)
         {"{}", true},
         {"[]\n", true},
         {"{\"a\":\"b\",\"c\":[\"\\\"\\\\\\b\\f\\n\\r\\t/\",true,false,null,{}]} \t\r\n", true},
-        {"\"\xc3\xbc\x7f\"", true},
+        {"[\"\xc3\xbc\x7f\"]", true},
         {"", false},
         {" {}", false},
         {"{} {}", false},
@@ -53,13 +61,13 @@ static void what_is_compact(void **state)
         {"{\"a\"}", false},
         {"{\"a\":true,\"a\":true}", false},
         {"{\"a\":true,\"b\":{\"a\":true}}", true},
-        {"[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]", false},
+        {"[[[[[[[[[[[[[[[[[]]]]]]]]]]]]]]]]]", true},
         {"nulls", false},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_span text = fc_span_str(cases[i].text);
-        size_t len = fc_json_is_compact(text);
+        size_t len = compact_len(text);
         if ((len > 0) != cases[i].is || (len > 0 && !comes_out_as_it_is(text, len)))
             fail_msg("%s: %zu", cases[i].text, len);
     }
@@ -81,7 +89,7 @@ static void of_any_text(void **state)
             seed = seed * 1664525 + 1013904223;
             strcat(text, pieces[(seed >> 16) % PIECES]);
         }
-        size_t len = fc_json_is_compact(fc_span_str(text));
+        size_t len = compact_len(fc_span_str(text));
         compact += len > 0;
         if (len > 0 && !comes_out_as_it_is(fc_span_str(text), len))
             fail_msg("%s", text);

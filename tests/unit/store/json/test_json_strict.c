@@ -1,5 +1,4 @@
-/* Whatever is plain is right by the library that decides, and documents as they are published are
- * plain. */
+/* The parser accepts valid documents by itself, and never one that jansson refuses. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,7 +9,7 @@
 #include <jansson.h>
 #include <string.h>
 
-#include "store/json/plain.h"
+#include "store/json/inside.h"
 #include "tests/support/rng.h"
 
 static const char document[] =
@@ -19,23 +18,38 @@ static const char document[] =
     "\"t\":\"B\xc3\xa4ume \\\"und\\\" \\n\\\\\",\"n\":[0,-1,12.50,-0.5],\"b\":[true,false,null],"
     "\"e\":{},\"l\":[]},{\"@id\":\"urn:2\",\"t\":\"\xf0\x9f\x8c\xb3 \xe2\x82\xac\"}]} \n";
 
-static void documents_are_plain(void **state)
+static bool is_regular(struct fc_span text)
+{
+    size_t len;
+    assert_int_equal(fc_json_regular_len(text, 0, &len), FC_OK);
+    return len > 0;
+}
+
+static void only_valid_documents_are_regular(void **state)
 {
     static const char *const others[] = {
-        "",          "1",          "\"a\"",     "{",
-        "[1,]",      "{\"a\":1,}", "[01]",      "[1e5]",
-        "[-]",       "[1.]",       "[.5]",      "[\"\\u0041\"]",
-        "[\"\\x\"]", "[\"\t\"]",   "[1] 2",     "[tru]",
-        "[1 2]",     "{\"a\" 1}",  "{a:1}",     "[\"\xff\"]",
-        "[\"a]",     "[+1]",       "[\"a\\",    "{\"a\":1,\"a\":2}",
-        "[nullx]",   "[}",         "{\"a\":1]", "[123456789012345678901234567890]",
+        "",          "1",
+        "\"a\"",     "{",
+        "[1,]",      "{\"a\":1,}",
+        "[01]",      "[1e]",
+        "[-]",       "[1.]",
+        "[.5]",      "[\"\\u0000\"]",
+        "[\"\\x\"]", "[\"\t\"]",
+        "[1] 2",     "[tru]",
+        "[1 2]",     "{\"a\" 1}",
+        "{a:1}",     "[\"\xff\"]",
+        "[\"a]",     "[+1]",
+        "[\"a\\",    "{\"a\":1,\"a\":2}",
+        "[nullx]",   "[}",
+        "{\"a\":1]", "[\"\\ud83c\"]",
+        "[\v]",      "{\"a\":1,\"\\u0061\":2}",
     };
     (void)state;
-    assert_true(fc_plain_json(fc_span_str(document)));
-    assert_false(fc_plain_json(fc_span("[]\0", 3)));
+    assert_true(is_regular(fc_span_str(document)));
+    assert_false(is_regular(fc_span("[]\0", 3)));
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-        if (fc_plain_json(fc_span_str(others[i])))
-            fail_msg("%s is plain", others[i]);
+        if (is_regular(fc_span_str(others[i])))
+            fail_msg("%s is regular", others[i]);
 }
 
 /* A document with some bytes changed, put in or left out. */
@@ -61,32 +75,33 @@ static size_t change(uint64_t *rng, char *text, size_t len)
     return len;
 }
 
-static void what_is_plain_is_right(void **state)
+static void jansson_accepts_what_is_regular(void **state)
 {
     enum { ROUNDS = 200000 };
     char text[sizeof document + 8];
     uint64_t rng = 18;
-    unsigned plain = 0;
+    unsigned regular = 0;
     (void)state;
     for (unsigned i = 0; i < ROUNDS; i++) {
         memcpy(text, document, sizeof document);
         size_t len = change(&rng, text, sizeof document - 1);
-        if (!fc_plain_json(fc_span(text, len)))
+        if (!is_regular(fc_span(text, len)))
             continue;
-        json_t *loaded = json_loadb(text, len, JSON_REJECT_DUPLICATES, NULL);
-        if (!loaded)
-            fail_msg("plain and wrong: %.*s", (int)len, text);
+        json_error_t error;
+        json_t *loaded = json_loadb(text, len, JSON_REJECT_DUPLICATES, &error);
+        if (!loaded && json_error_code(&error) != json_error_numeric_overflow)
+            fail_msg("regular and wrong: %.*s", (int)len, text);
         json_decref(loaded);
-        plain++;
+        regular++;
     }
-    assert_in_range(plain, ROUNDS / 10, ROUNDS);
+    assert_in_range(regular, ROUNDS / 10, ROUNDS);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(documents_are_plain),
-        cmocka_unit_test(what_is_plain_is_right),
+        cmocka_unit_test(only_valid_documents_are_regular),
+        cmocka_unit_test(jansson_accepts_what_is_regular),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,151 @@
+/* Builds a view (store/json/view.h) with the parser, and rejects duplicate names. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/base/pack.h"
+#include "store/json/inside.h"
+#include "store/json/view.h"
+
+static void *allocate(struct fc_json_parser *parser, size_t size)
+{
+    void *memory = fc_arena_take(parser->arena, size);
+    if (!memory)
+        parser->err = fc_arena_fault(parser->arena);
+    return memory;
+}
+
+uint32_t fc_json_view_hash(struct fc_span name)
+{
+    uint64_t hash = name.len * 0x9e3779b97f4a7c15u;
+    size_t at = 0;
+    for (; name.len - at >= 8; at += 8) {
+        hash = (hash ^ fc_bytes_word(name.data + at, 8)) * 0xbf58476d1ce4e5b9u;
+        hash ^= hash >> 31;
+    }
+    uint64_t rest = name.len > at ? fc_bytes_word(name.data + at, name.len - at) : 0;
+    hash = (hash ^ rest) * 0x94d049bb133111ebu;
+    return (uint32_t)(hash ^ hash >> 32);
+}
+
+static int by_name(const void *a, const void *b)
+{
+    const struct fc_json_view *x = *(const struct fc_json_view *const *)a;
+    const struct fc_json_view *y = *(const struct fc_json_view *const *)b;
+    return fc_span_cmp(x->name, y->name);
+}
+
+static bool same_name(const struct fc_json_view *a, const struct fc_json_view *b)
+{
+    return a->hash == b->hash && fc_span_eq(a->name, b->name);
+}
+
+/* Rejects duplicate names with a hash table, or by sorting if the hashes were made to collide. */
+static bool check_many(struct fc_json_parser *parser, const struct fc_json_view *object)
+{
+    size_t cap = 1, steps = 0, count = 0;
+    while (cap < 2 * (size_t)object->count)
+        cap *= 2;
+    const struct fc_json_view **slots = allocate(parser, cap * sizeof *slots);
+    if (!slots)
+        return false;
+    memset(slots, 0, cap * sizeof *slots);
+    for (const struct fc_json_view *m = object->first; m && steps < 16 * cap; m = m->next) {
+        size_t at = m->hash & (cap - 1);
+        for (; slots[at]; at = (at + 1) & (cap - 1), steps++)
+            if (same_name(slots[at], m))
+                return fc_json_parser_fail(parser);
+        slots[at] = m;
+    }
+    if (steps < 16 * cap)
+        return true;
+    for (const struct fc_json_view *m = object->first; m; m = m->next)
+        slots[count++] = m;
+    qsort(slots, count, sizeof *slots, by_name);
+    for (size_t i = 1; i < count; i++)
+        if (fc_span_eq(slots[i]->name, slots[i - 1]->name))
+            return fc_json_parser_fail(parser);
+    return true;
+}
+
+static bool check_names(struct fc_json_parser *parser, const struct fc_json_view *object)
+{
+    enum { FEW = 12 };
+    if (object->count > FEW)
+        return check_many(parser, object);
+    for (const struct fc_json_view *a = object->first; a; a = a->next)
+        for (const struct fc_json_view *b = a->next; b; b = b->next)
+            if (same_name(a, b))
+                return fc_json_parser_fail(parser);
+    return true;
+}
+
+static bool read_value(struct fc_json_parser *parser, struct fc_json_view *value, unsigned depth);
+
+/* Reads the elements of an array or object after its opening bracket. */
+static bool read_elements(struct fc_json_parser *parser, struct fc_json_view *parent,
+                          unsigned depth)
+{
+    const bool object = parent->kind == FC_JSON_OBJECT;
+    const struct fc_json_view **link = &parent->first;
+    while (fc_json_parser_more(parser, object, parent->count)) {
+        struct fc_json_view *value = allocate(parser, sizeof *value);
+        if (!value)
+            return false;
+        *value = (struct fc_json_view){0};
+        if (object && !fc_json_parser_name(parser, &value->name))
+            return false;
+        value->hash = object ? fc_json_view_hash(value->name) : 0;
+        if (!read_value(parser, value, depth))
+            return false;
+        *link = value;
+        link = &value->next;
+        parent->count++;
+    }
+    return parser->err == FC_OK && (!object || check_names(parser, parent));
+}
+
+static bool read_value(struct fc_json_parser *parser, struct fc_json_view *value, unsigned depth)
+{
+    (void)fc_json_parser_peek(parser);
+    value->at = parser->at;
+    value->kind = fc_json_parser_value(parser, &value->text);
+    if (value->kind == FC_JSON_BOOL || value->kind == FC_JSON_NULL)
+        value->truth = *value->at == 't';
+    if (value->kind != FC_JSON_ARRAY && value->kind != FC_JSON_OBJECT)
+        return value->kind != FC_JSON_NONE;
+    if (depth < FC_JSON_VIEW_DEPTH_MAX)
+        return read_elements(parser, value, depth + 1);
+    parser->at = value->at;
+    parser->err = FC_E_BOUND;
+    return false;
+}
+
+const struct fc_json_view *fc_json_view_build(struct fc_json_parser *parser)
+{
+    uint8_t first = fc_json_parser_peek(parser);
+    if (first != '{' && first != '[') {
+        (void)fc_json_parser_fail(parser);
+        return NULL;
+    }
+    struct fc_json_view *top = allocate(parser, sizeof *top);
+    if (top)
+        *top = (struct fc_json_view){0};
+    return top && read_value(parser, top, 0) ? top : NULL;
+}
+
+enum fc_err fc_json_regular_len(struct fc_span text, unsigned unwanted, size_t *len)
+{
+    *len = 0;
+    if (text.len == 0)
+        return FC_OK;
+    struct fc_arena arena = {0};
+    struct fc_json_parser parser = {.at = text.data, .end = text.data + text.len, .arena = &arena};
+    bool regular =
+        fc_json_view_build(&parser) && !(parser.seen & (unwanted | FC_JSON_SEEN_IRREGULAR));
+    const uint8_t *value_end = parser.at;
+    fc_arena_finish(&arena);
+    (void)fc_json_parser_peek(&parser);
+    if (regular && parser.at == parser.end && fc_utf8_valid(text))
+        *len = (size_t)(value_end - text.data);
+    return parser.err == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
+}
