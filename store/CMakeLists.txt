@@ -14,7 +14,7 @@ target_link_libraries(fc_base PUBLIC fc_options Threads::Threads
                       PRIVATE PkgConfig::SODIUM fc_msgpack PkgConfig::ZSTD)
 
 add_folders(fc_json json)
-target_link_libraries(fc_json PUBLIC fc_base PRIVATE PkgConfig::JANSSON m)
+target_link_libraries(fc_json PUBLIC fc_base PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM m)
 
 add_folders(fc_rdf rdf)
 set(contexts ${CMAKE_CURRENT_SOURCE_DIR}/rdf/contexts/published.table)
@@ -28,8 +28,7 @@ set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Rel
 
 add_folders(fc_store kv/core record text document ledger proof memo index replica changelog verify)
 target_link_libraries(fc_store PUBLIC fc_json
-                      PRIVATE PkgConfig::YAJL PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring
-                              ${STEMMER})
+                      PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 
 # The files of index/thesaurus/words/ are compiled into one table, which the program contains.
 file(GLOB words CONFIGURE_DEPENDS index/thesaurus/words/*.yaml)

@@ -1,6 +1,7 @@
 # Figures beside their limits: ./tests/bench/run builds and runs this.
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3) # FTS5, to hold the search against
 pkg_check_modules(SERD REQUIRED IMPORTED_TARGET serd-0>=0.30) # which reads as it does
+pkg_check_modules(YAJL REQUIRED IMPORTED_TARGET yajl>=2.1) # the peer for reading JSON
 file(GLOB sources CONFIGURE_DEPENDS *.c)
 add_executable(fedcat-bench ${sources})
 target_link_libraries(fedcat-bench PRIVATE fc_test_support PkgConfig::ZMQ PkgConfig::LMDB
