@@ -4,6 +4,7 @@
 
 #include "store/base/crypto.h"
 #include "store/document/text.h"
+#include "store/json/base64.h"
 
 enum { DISCLOSURES_MAX = 128, DEPTH_MAX = 16 };
 

@@ -1,6 +1,7 @@
 #include "store/base/crypto.h"
 #include "store/document/disclosure.h"
 #include "store/document/priv.h"
+#include "store/json/base64.h"
 
 #include <stdarg.h>
 #include <stdio.h>

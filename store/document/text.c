@@ -7,57 +7,10 @@
 
 #include "store/base/simd.h"
 
-static int sextet(uint8_t c)
+static bool is_base64url(uint8_t c)
 {
-    if (c >= 'A' && c <= 'Z')
-        return c - 'A';
-    if (c >= 'a' && c <= 'z')
-        return c - 'a' + 26;
-    if (c >= '0' && c <= '9')
-        return c - '0' + 52;
-    if (c == '-')
-        return 62;
-    return c == '_' ? 63 : -1;
-}
-
-enum fc_err fc_base64url_decode(struct fc_span text, struct fc_buf *out)
-{
-    uint32_t bits = 0;
-    unsigned held = 0;
-    if (text.len == 0)
-        return FC_OK;
-    if (text.len % 4 == 1)
-        return FC_E_FORMAT;
-    uint8_t *to = fc_buf_extend(out, text.len / 4 * 3 + (text.len % 4 ? text.len % 4 - 1 : 0));
-    if (!to)
-        return FC_E_NOMEM;
-    for (size_t i = 0; i < text.len; i++) {
-        int value = sextet(text.data[i]);
-        if (value < 0)
-            return FC_E_FORMAT;
-        bits = bits << 6 | (uint32_t)value;
-        held += 6;
-        if (held >= 8) {
-            held -= 8;
-            *to++ = (uint8_t)(bits >> held);
-            bits &= (1u << held) - 1;
-        }
-    }
-    return bits == 0 ? FC_OK : FC_E_FORMAT; /* left-over bits: another text for the same bytes */
-}
-
-enum fc_err fc_base64_any_decode(const char *text, struct fc_buf *out)
-{
-    struct fc_buf url = {0};
-    size_t len = strcspn(text, "=");
-    uint8_t *to = fc_buf_extend(&url, len);
-    for (size_t i = 0; to && i < len; i++)
-        to[i] = (uint8_t)(text[i] == '+' ? '-' : text[i] == '/' ? '_' : text[i]);
-    enum fc_err err = fc_buf_check(&url);
-    if (err == FC_OK)
-        err = fc_base64url_decode(fc_buf_span(&url), out);
-    fc_buf_finish(&url);
-    return err;
+    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
+           c == '_';
 }
 
 static bool is_blank(uint8_t c)
@@ -85,7 +38,7 @@ bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
             if (++part == 3)
                 return false;
             parts[part].data = text.data + i + 1;
-        } else if (sextet(text.data[i]) < 0) {
+        } else if (!is_base64url(text.data[i])) {
             return false;
         } else {
             parts[part].len++;
@@ -288,31 +241,4 @@ bool fc_time_read(const char *text, uint64_t *out_ms)
         return false;
     *out_ms = (uint64_t)seconds * 1000 + ms;
     return true;
-}
-
-struct fc_json_size fc_json_measure(struct fc_span text)
-{
-    struct fc_json_size size = {.values = 1};
-    size_t depth = 0;
-    bool quoted = false;
-    for (size_t i = 0; i < text.len; i++) {
-        uint8_t c = text.data[i];
-        if (quoted) {
-            if (c == '\\')
-                i++;
-            else if (c == '"')
-                quoted = false;
-        } else if (c == '"') {
-            quoted = true;
-        } else if (c == '{' || c == '[') {
-            size.values++;
-            if (++depth > size.depth)
-                size.depth = depth;
-        } else if (c == ',') {
-            size.values++;
-        } else if ((c == '}' || c == ']') && depth > 0) {
-            depth--;
-        }
-    }
-    return size;
 }

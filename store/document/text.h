@@ -4,12 +4,6 @@
 
 #include "store/base/bytes.h"
 
-/* Appends what base64url (RFC 4648, without padding) says; FC_E_FORMAT, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_base64url_decode(struct fc_span text, struct fc_buf *out);
-
-/* The same of either alphabet, padded or not. */
-FC_MUST_USE enum fc_err fc_base64_any_decode(const char *text, struct fc_buf *out);
-
 /* The parts of a compact JWT (RFC 7519), white space around it ignored; false: it is none. */
 struct fc_jwt {
     struct fc_span header, payload, signature;
@@ -34,11 +28,5 @@ void fc_time_text(int64_t seconds, char out[32]);
 /* A date, or a date and time with or without an offset (then UTC), as RFC 3339 and XML Schema
  * write them from the year 1970 on, to Unix milliseconds. False: it is none. */
 bool fc_time_read(const char *text, uint64_t *out_ms);
-
-/* What a JSON text would cost to read, before any memory is taken for it. */
-struct fc_json_size {
-    size_t values, depth; /* at least as many values as there are; how deep they nest */
-};
-struct fc_json_size fc_json_measure(struct fc_span text);
 
 #endif

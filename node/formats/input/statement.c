@@ -4,6 +4,7 @@
 
 #include "store/document/rules.h"
 #include "store/document/text.h"
+#include "store/json/base64.h"
 
 /* -- values ------------------------------------------------------------------------------------ */
 

@@ -5,6 +5,7 @@
 
 #include "node/formats/vc_jwt/signer.h"
 #include "node/formats/vc_jwt/verdict.h"
+#include "store/json/base64.h"
 
 /* Names the member that is not as it has to be. */
 static void refuse(struct fc_credential *one, enum fc_credential_state state, const char *member)

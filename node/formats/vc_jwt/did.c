@@ -5,6 +5,7 @@
 
 #include "node/formats/vc_jwt/multibase.h"
 #include "store/document/text.h"
+#include "store/json/base64.h"
 
 enum {
     JWK_BYTES_MAX = 16 * 1024,

@@ -7,6 +7,7 @@
 #include "node/formats/vc_jwt/signer.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "store/document/disclosure.h"
+#include "store/json/base64.h"
 
 /* -- taken apart ------------------------------------------------------------------------------- */
 

@@ -13,6 +13,7 @@
 #include "node/formats/vc_proofs/internal.h"
 #include "store/document/text.h"
 #include "store/document/tree.h"
+#include "store/json/base64.h"
 
 struct detached {
     struct fc_span header; /* as it is signed */

@@ -6,6 +6,7 @@
 #include "node/formats/vc_jwt/token.h"
 #include "node/os/gzip.h"
 #include "store/document/text.h"
+#include "store/json/base64.h"
 
 enum {
     BITS_BYTES_MIN = 16 * 1024,       /* so that a place tells nothing (BSL, section 2.2) */

@@ -14,6 +14,7 @@
 #include "store/document/document.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
+#include "store/json/base64.h"
 #include "tests/support/data.h"
 
 static struct fc_span load(const char *path)

@@ -12,6 +12,7 @@
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/did_choice.h"
 #include "store/document/text.h"
+#include "store/json/base64.h"
 #include "tests/support/data.h"
 
 #define NOW_MS 1790000000000u /* 2026-09-21 */
