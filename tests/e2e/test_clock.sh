@@ -61,7 +61,7 @@ skew 31536000
 eventually 30 publish alone
 skew 0
 publish later >/dev/null
-grep -q "other nodes hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRATCH/said")"
+grep -q "hold this feed back until" "$SCRATCH/said" || fail "said: $(cat "$SCRATCH/said")"
 fc three status | grep -q "^held back   by other nodes until" || fail "status does not say it"
 fc three status --json | grep -q '"feeds_held_back":1' || fail "status --json does not say it"
 eventually 30 grep -q "other nodes hold back the feed" "$SCRATCH/three.log"
@@ -70,7 +70,7 @@ page=$(sed -n 's/.*answers at //p' "$SCRATCH/three.log" | tail -n 1)
 curl -s -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
     -d '{"id":"https://offers.example/http"}' \
     "$page/v1/participants/$(fc three status --json | field operator)/entries" |
-    jq -e '.note | test("other nodes hold this feed back until")' >/dev/null || fail "HTTP does not say it"
+    jq -e '.note | test("hold this feed back until")' >/dev/null || fail "HTTP does not say it"
 start one
 in_sync() { [ "$(fc three status --json | field sync)" = "in sync" ]; }
 eventually 30 in_sync

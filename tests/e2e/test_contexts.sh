@@ -16,7 +16,7 @@ says() { # NUMBER TEXT: in the catalogue over HTTP, and in the one that is expor
 printf '{"@context":["https://firma.example/terms",{"dcat":"http://www.w3.org/ns/dcat#"}],
 "@id":"https://firma.example/weather","@type":"dcat:Dataset","dcat:version":"7","beiname":"Sonne"}' >data.json
 fc solo publish data.json >/dev/null 2>err
-grep -q 'the context https://firma.example/terms is not known here: .* in 1 document ' err
+grep -q 'the context https://firma.example/terms is unknown: .* in 1 document ' err
 says 1 'dcat:version "7"'
 says 0 '"Sonne"'
 
@@ -25,7 +25,7 @@ terms() { printf '{"@id":"https://firma.example/terms","@context":{"beiname":"%s
 terms http://purl.org/dc/terms/alternative
 fc solo publish terms.json >/dev/null
 says 1 'dct:alternative "Sonne"'
-fc solo publish data.json 2>&1 | grep 'not known' && fail "it is known"
+fc solo publish data.json 2>&1 | grep 'is unknown' && fail "it is known"
 terms http://www.w3.org/2004/02/skos/core#altLabel
 fc solo publish terms.json >/dev/null
 says 1 'skos:altLabel "Sonne"'

@@ -135,7 +135,7 @@ said '"detail":"no identifier'
 bearer=(-H "Authorization: Bearer $token")
 for type in text/html application/xml image/svg+xml application/vc+jwt 'x/(y+json'; do
     status 415 "${bearer[@]}" -H "Content-Type: $type" --data-binary "@$SCRATCH/doc" "$entries"
-    said '"code":"MEDIA_TYPE".*This is JSON'
+    said '"code":"MEDIA_TYPE".*The body is JSON'
 done
 for type in application/vc application/vp application/vc+ld+json 'application/VC+JSON; charset=utf-8' text/json \
     application/octet-stream 'text/plain;charset=UTF-8'; do

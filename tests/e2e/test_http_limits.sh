@@ -84,7 +84,7 @@ expect 60 curl -s --cacert "$SCRATCH/other.pem" "$url/healthz"
 status 000 "http://${url#https://}/healthz"
 eventually 30 grep -q "a client sent plain HTTP to $url, which accepts only HTTPS" "$SCRATCH/solo.log"
 status 000 "http://${url#https://}/healthz" # and is not told of again at once
-[ "$(grep -c "a client asks for http:" "$SCRATCH/solo.log")" = 1 ] || fail "the log is filled with it"
+[ "$(grep -c "a client sent plain HTTP" "$SCRATCH/solo.log")" = 1 ] || fail "the log is filled with it"
 status 200 --cacert "$SCRATCH/node.pem" "$url/healthz"
 for version in 1.2 1.3; do
     status 200 --cacert "$SCRATCH/node.pem" "--tlsv$version" --tls-max $version "$url/healthz"

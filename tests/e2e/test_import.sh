@@ -23,7 +23,7 @@ cat >"$SCRATCH/entity.rdf" <<'END'
 END
 
 found solo other
-refused 2 'entity.rdf:3: the entity "x" is elsewhere' fc solo import "$SCRATCH/entity.rdf"
+refused 2 'entity.rdf:3: the entity "x" is external' fc solo import "$SCRATCH/entity.rdf"
 expect 4 fc solo get https://b.example/1 2>/dev/null
 printf '%s\n' '@prefix dcat: <http://www.w3.org/ns/dcat#> .' \
     '<https://b.example/1> a dcat:Dataset ; dcat:landingPage <https://b.example/a b> .' >"$SCRATCH/odd.ttl"

@@ -74,7 +74,7 @@ for path in "/v1/participants/$who/entries" /xfsc/assets; do
     [[ $(printf '\xef\xbb\xbf{"id":"%s","type":"x"}' "$name" | post "$path") = 20? ]] || fail "$(cat "$SCRATCH/body")"
     [ "$(fc solo get "$name")" = "{\"id\":\"$name\",\"type\":\"x\"}" ] || fail "bytes of $name"
     [ "$(printf '[{"id":"u:1"},{"id":"u:2"}]' | post "$path")" = 400 ] || fail "two at $path"
-    grep -q "2 documents in one" "$SCRATCH/body" || fail "$(cat "$SCRATCH/body")"
+    grep -q "contains 2 documents" "$SCRATCH/body" || fail "$(cat "$SCRATCH/body")"
 done
 
 # usage

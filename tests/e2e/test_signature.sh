@@ -44,7 +44,7 @@ for mode in running stopped; do
     [ $mode = running ] || stop solo
     document "PS256, did:web, with a certificate" | fc solo publish - >/dev/null
     is "not verifiable here"
-    fc solo get $key --about | grep -q "^signature  *not verifiable here: no DID document of $did"
+    fc solo get $key --about | grep -q "^signature  *not verifiable here: the replica has no DID document of $did"
 
     jq -r ".documents[\"$did\"]" "$vectors" | fc solo publish - >/dev/null
     is verified

@@ -36,7 +36,7 @@ found solo
 portal stadt 1 25
 
 # what an address has can be seen before anything is done, and without a node
-refused 5 'private network: give --any-address' "$FEDCAT" source check "$stadt/"
+refused 5 'private network: use --any-address' "$FEDCAT" source check "$stadt/"
 says 'catalog.ttl: 25 entries, 3 pages' "$FEDCAT" source check "$stadt" --any-address
 refused 2 'not a valid URL' "$FEDCAT" source check 'not a place'
 refused 4 'there is no source "rathaus"' fc solo source run rathaus

@@ -39,7 +39,7 @@ found solo
 mapfile -t many < <(seq -f 'asset-%g' 49)
 connector edc departments my-asset 'Traffic data 2024' urn:x:iri 86cee14d-1fe7-4227-9a7b-a7b59513127d "${many[@]}"
 edc=$address
-refused 5 'private network: give --any-address' "$FEDCAT" source check "$edc"
+refused 5 'private network: use --any-address' "$FEDCAT" source check "$edc"
 fc solo source add "$edc" --name edc --any-address >/dev/null 2>&1
 eventually 60 is edc good
 cp "$SCRATCH/edc/offered.json" "$SCRATCH/offered.json"

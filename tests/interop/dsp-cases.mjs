@@ -337,7 +337,7 @@ const cases = {
                 },
             }),
         ),
-        leftOut: /its action is/,
+        leftOut: /its action has more than one term/,
     },
     // one policy, as people have it in all that they offer
     "a policy of several datasets": dataset(offer({ "@id": "https://policies.example/ns#open" })),
@@ -355,7 +355,7 @@ const cases = {
     "the same in another document": dataset(offer({ "@id": "Y2QtMg==:cGVnZWw=:ZTM3NzY0" })),
     "a policy elsewhere": {
         ...dataset({ "@id": "https://policies.example/7" }),
-        leftOut: /not in the document/,
+        leftOut: /contains only its IRI/,
     },
 };
 

@@ -138,7 +138,7 @@ static void a_catalogue_comes_in_and_goes(void **state)
         {"import two.ttl --max-delete 101%", FC_EXIT_USAGE, NULL, "a percentage such as 20%"},
         {"import two.ttl --prefix https://y.example/", FC_EXIT_USAGE, "2 failed",
          "does not begin with the specified prefix"},
-        {"import two.ttl --dry-run", 0, "would be: 2 new", NULL},
+        {"import two.ttl --dry-run", 0, "dry run: 2 new", NULL},
         {"import two.ttl", 0, "2 new, 0 changed, 0 unchanged, 0 deleted, 0 failed", NULL},
         {"import two.ttl --json", 0, "\"unchanged\":2", NULL},
         {"import one.ttl --max-delete 0", FC_EXIT_REFUSED, NULL,

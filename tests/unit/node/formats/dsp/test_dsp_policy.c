@@ -108,7 +108,7 @@ static void test_contexts(void **state)
     expect(
         DATASET("{\"@import\":" W3C "," EX "}", LIMIT("\"ex:a\"", "\"eq\"", ",\"rightOperand\":1")),
         "\"leftOperand\":\"https://ex.example/#a\"");
-    expect(DATASET("[{" EX "},null]", RULE(",\"ex:a\":1")), "\"ex:a\" is no IRI");
+    expect(DATASET("[{" EX "},null]", RULE(",\"ex:a\":1")), "\"ex:a\" is not a valid property IRI");
     expect(DATASET("{\"a\":\"b\",\"b\":\"a\"}", RULE(",\"a\":1")), "[{\"action\":\"use\"}]");
     /* a type's own context holds for the node that has it, and none within */
     expect(DATASET("[" W3C ",{" EX
@@ -143,7 +143,7 @@ static void test_what_is_about_the_dataset(void **state)
            "\"@type\":\"Offer\",\"permission\"");
     expect(DATASET(W3C, RULE(",\"target\":\"urn:d\"")),
            "{\"action\":\"use\",\"target\":\"urn:d\"}");
-    expect(DATASET(W3C, RULE(",\"target\":\"urn:e\"")), "it is about urn:e");
+    expect(DATASET(W3C, RULE(",\"target\":\"urn:e\"")), "it targets urn:e");
     expect(DATASET(W3C, "{\"duty\":{\"action\":\"inform\"},\"permission\":{\"action\":\"use\"}}"),
            "\"obligation\":[{\"action\":\"" ODRL "inform\"}]");
 }
@@ -168,7 +168,7 @@ static void test_what_is_left_out(void **state)
     (void)state;
     static const char *const cases[][2] = {
         {"\"default: allow\"", "it is a string"},
-        {"{\"@id\":\"urn:elsewhere\"}", "urn:elsewhere: it is not in the document"},
+        {"{\"@id\":\"urn:elsewhere\"}", "urn:elsewhere: the document contains only its IRI"},
         {"{\"@type\":\"Agreement\",\"permission\":{\"action\":\"use\"}}",
          "it is not an ODRL Offer"},
         {"{\"@type\":\"Offer\"}", "it has no ODRL permission or prohibition"},

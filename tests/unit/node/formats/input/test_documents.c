@@ -266,8 +266,8 @@ static void test_single(void **state)
         {"\xef\xbb\xbf{\"a\":1}", "{\"a\":1}", NULL},
         {"[ {\"a\":1} ]", "{\"a\":1}", NULL},
         {"{\"a\":", "{\"a\":", NULL}, /* for whoever reads it to say */
-        {"[{\"a\":1},{\"a\":2}]", NULL, "2 documents in one"},
-        {"{\"a\":1}{\"a\":2}", NULL, "2 documents in one"},
+        {"[{\"a\":1},{\"a\":2}]", NULL, "contains 2 documents"},
+        {"{\"a\":1}{\"a\":2}", NULL, "contains 2 documents"},
         {"[]", NULL, "0 documents"},
         {"[{\"a\":1},]", NULL, "extra comma"},
     };

@@ -64,7 +64,7 @@ static void assets_are_written(void **state)
         {"POST /xfsc/assets", NULL, offer, 401, ""},
         {"POST /xfsc/assets", TOKEN, "no document", 400, ""},
         {"POST /xfsc/assets", TOKEN, "[{\"id\":\"u:1\"},{\"id\":\"u:2\"}]", 400,
-         "2 documents in one"},
+         "contains 2 documents"},
         {"POST /xfsc/assets", TOKEN, offer, 201, "https://x.example/new"},
         {"POST /xfsc/assets", TOKEN, offer, 409, ""},
         {"POST /xfsc/assets", TOKEN, unissued, 422, "has no issuer"},

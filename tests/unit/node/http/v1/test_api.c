@@ -105,7 +105,7 @@ static void searches_are_answered(void **state)
         /* told as far as there is room, and no half of a character */
         {"GET /v1/search?x\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9"
          "\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9\u00e9=1",
-         NULL, NULL, 400, "\u00e9\u00e9\\\" here: "},
+         NULL, NULL, 400, "\u00e9\u00e9\\\". Supported"},
         {"POST /v1/search", "Content-Type: application/json\r\n", "{\"q\":\"example\"}", 200,
          "\"total\":1"},
         {"POST /v1/search", "Content-Type: application/json\r\n", "{\"q\":", 400, ""},
@@ -160,7 +160,7 @@ static void writing_takes_a_token_and_a_document(void **state)
         {"POST /v1/participants/@/entries", TOKEN, "{\"id\":", 400, "line 1, column"},
         {"POST /v1/participants/@/entries", TOKEN, "{\"type\":\"x\"}", 400, "SUBJECT"},
         {"POST /v1/participants/@/entries", TOKEN "Content-Type: text/html\r\n", offer, 415,
-         "This is JSON"},
+         "The body is JSON"},
         {"POST /v1/participants/@/entries",
          TOKEN "Content-Type: multipart/form-data; boundary=x\r\n", "--x", 415,
          "--data-binary @FILE"},
