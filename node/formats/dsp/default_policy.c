@@ -1,4 +1,4 @@
-/* The operator's own policy, which stands in where a document has none. */
+/* Default policy: the operator's policy for documents that have none. */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,7 +7,7 @@
 
 enum { FILE_BYTES_MAX = 64 * 1024 };
 
-/* As the one policy of an entry that is about nothing. */
+/* Reads the file as the only policy of a dummy entry. */
 static enum fc_err read_default(struct fc_span file, struct fc_buf *out, char *fault,
                                 size_t fault_bytes)
 {
@@ -85,7 +85,7 @@ enum fc_err fc_dsp_policy_default_write(struct fc_json *json, struct fc_span pol
     static const char before[] = "[{\"@id\":\"";
     struct fc_buf own = {0};
     struct fc_span rest = fc_span(policy.data + sizeof before - 1, policy.len - sizeof before + 1);
-    const uint8_t *end = memchr(rest.data, '"', rest.len); /* of the identifier that it has there */
+    const uint8_t *end = memchr(rest.data, '"', rest.len); /* end of its identifier */
     fc_buf_append(&own, before, sizeof before - 1);
     enum fc_err err = fc_dsp_offer_id(key, policy, NULL, &own);
     fc_buf_append(&own, end, rest.len - (size_t)(end - rest.data));

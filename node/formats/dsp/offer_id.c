@@ -1,4 +1,4 @@
-/* What an offer is called whose policy is not its dataset's alone, or has no name. */
+/* Offer ids, generated for policies that are unnamed or shared between datasets. */
 #include <string.h>
 
 #include "node/formats/dsp/policy.h"
@@ -7,9 +7,9 @@
 
 enum { DIGITS = 32, UUID_BYTES = 36 };
 
-/* EDC calls an offer "<definition>:<asset>:<random>", each in padded Base64. A provider's EDC looks
- * for the first two, and the third is another one in each of its catalogues. Returns how long the
- * first two are, with their colons; 0: it is none of EDC's. */
+/* EDC's offer ids are "<definition>:<asset>:<random>", each part in padded Base64. A provider's EDC
+ * uses the first two; the third differs in every catalogue. Returns the length of the first two
+ * with their colons, or 0 if this is not an EDC id. */
 static size_t connectors_part(const char *id)
 {
     size_t at = 0, last = 0;
@@ -28,7 +28,7 @@ static size_t connectors_part(const char *id)
     return last;
 }
 
-/* As a UUID is written. */
+/* Appends the digits in UUID format. */
 static void append_uuid(const char digits[DIGITS + 1], struct fc_buf *out)
 {
     static const uint8_t groups[] = {8, 4, 4, 4, 12};

@@ -7,13 +7,14 @@
 #include "node/formats/vc_jwt/verdict.h"
 #include "store/json/base64.h"
 
-/* Names the member that is not as it has to be. */
+/* Sets a verdict that names the invalid member. */
 static void refuse(struct fc_credential *one, enum fc_credential_state state, const char *member)
 {
     fc_verdict(one, state, FC_CREDENTIAL_BINDING, member, NULL);
 }
 
-/* All that is in front of it has to be what its holder saw: no claim more and none less. */
+/* Everything before the binding must be exactly what the holder signed, with no claim added or
+ * removed. */
 static bool is_of(const struct fc_tree *payload, const struct fc_jwt *shown)
 {
     const char *said = fc_tree_text(fc_tree_exact(payload, "sd_hash"));
@@ -26,7 +27,7 @@ static bool is_of(const struct fc_tree *payload, const struct fc_jwt *shown)
     return same;
 }
 
-/* The key that the credential names as its holder's: itself, or by the DID that has it. */
+/* Finds the holder's key that the credential names, either inline or through a DID. */
 static enum fc_err find_key(const struct fc_token *token,
                             const struct fc_credential_resolver *resolver, struct fc_did_key *key)
 {

@@ -36,7 +36,7 @@ enum fc_err fc_roots_create(struct fc_roots **roots)
     struct fc_roots *made = *roots = calloc(1, sizeof *made);
     X509_STORE *store = made ? X509_STORE_new() : NULL;
     if (store) {
-        /* An authority below another one may be all that an operator trusts. */
+        /* An operator may trust only an intermediate authority. */
         X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN);
         made->store = store;
         return FC_OK;
@@ -77,7 +77,7 @@ enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file)
     return err;
 }
 
-/* -- what stands beside a key ------------------------------------------------------------------ */
+/* -- reading chains ---------------------------------------------------------------------------- */
 
 bool fc_certificates_read(const struct fc_tree *holder, struct fc_certificates *out)
 {
@@ -101,7 +101,7 @@ void fc_certificates_finish(struct fc_certificates *certificates)
     certificates->count = 0;
 }
 
-/* -- judging them ------------------------------------------------------------------------------ */
+/* -- verifying chains -------------------------------------------------------------------------- */
 
 static void print_subject(X509 *certificate, char *subject, size_t size)
 {
@@ -142,7 +142,7 @@ static enum fc_chain_state verify(STACK_OF(X509) * chain, const struct fc_roots 
     return state;
 }
 
-/* False: one of them is none. */
+/* False: one of them is not a valid certificate. */
 static bool read_all(const struct fc_certificates *certificates, STACK_OF(X509) * chain,
                      struct fc_chain *out)
 {
@@ -174,7 +174,7 @@ void fc_certificates_judge(const struct fc_certificates *certificates,
     else
         out->state = roots ? verify(chain, roots, now_ms) : FC_CHAIN_UNJUDGED;
     if (out->state == FC_CHAIN_UNREADABLE || out->state == FC_CHAIN_OTHER_KEY)
-        out->count = 0; /* they say nothing of who signed */
+        out->count = 0; /* they do not identify the signer */
     sk_X509_pop_free(chain, X509_free);
     ERR_clear_error();
 }

@@ -9,7 +9,7 @@
 #include "store/document/disclosure.h"
 #include "store/json/base64.h"
 
-/* -- taken apart ------------------------------------------------------------------------------- */
+/* -- parsing ----------------------------------------------------------------------------------- */
 
 static struct fc_tree *load_part(struct fc_span part, struct fc_buf *bytes, enum fc_err *err)
 {
@@ -58,14 +58,15 @@ void fc_token_close(struct fc_token *token)
     free(token->did);
 }
 
-/* -- what it says of itself -------------------------------------------------------------------- */
+/* -- issuer and key ---------------------------------------------------------------------------- */
 
 const char *fc_token_id(const struct fc_tree *value)
 {
     return fc_tree_is_object(value) ? fc_tree_id(value) : fc_tree_text(value);
 }
 
-/* Whoever speaks must be one and the same wherever the token names it. NULL and *clash when not. */
+/* The issuer must be the same wherever the token names it. Otherwise returns NULL and sets *clash.
+ */
 static const char *issuer_of(const struct fc_token *token, bool *clash)
 {
     const char *said[] = {
@@ -84,7 +85,7 @@ static const char *issuer_of(const struct fc_token *token, bool *clash)
     return issuer;
 }
 
-/* Whose key signed: the DID before the fragment of "kid", else the issuer's. */
+/* Finds the signer's DID: the part of "kid" before the fragment, else the issuer. */
 static enum fc_err name_key(struct fc_token *token, const char *issuer)
 {
     const char *kid = fc_tree_text(fc_tree_exact(token->header, "kid"));
@@ -98,9 +99,9 @@ static enum fc_err name_key(struct fc_token *token, const char *issuer)
 
 /* -- its header -------------------------------------------------------------------------------- */
 
-/* "typ" is a media type, mostly without its "application/" (RFC 7515, section 4.1.9): "vc+jwt" and
- * "vp+jwt" by VC-JOSE-COSE, and what drafts of it had; "JWT" by VC 1.1. A token for a login or an
- * access is none, whatever it holds (RFC 8725, section 3.11). */
+/* "typ" is a media type, usually without "application/" (RFC 7515, section 4.1.9): "vc+jwt" and
+ * "vp+jwt" in VC-JOSE-COSE, the types of its drafts, and "JWT" in VC 1.1. A login or access token
+ * is never a credential, whatever it contains (RFC 8725, section 3.11). */
 static bool is_credential_type(const char *type)
 {
     static const char *const any[] = {"JWT", "JOSE"}, *const own[] = {"vc", "vp", "dc"};
@@ -116,12 +117,12 @@ static bool is_credential_type(const char *type)
     return false;
 }
 
-/* What is in it, "cty", may be of any more special type; a JWT within the JWT is no credential. */
+/* The content type, "cty", may be any more specific type; a nested JWT is not a credential. */
 static bool check_type(const struct fc_token *token, const char *name, struct fc_credential *one)
 {
     const struct fc_tree *value = fc_tree_exact(token->header, name);
     const char *type = fc_tree_text(value);
-    char shown[61]; /* a name, not whatever somebody wrote there */
+    char shown[61]; /* sanitised: this is untrusted input */
     bool content = strcmp(name, "cty") == 0;
     if (!value || (type && (content ? strcasecmp(type, "JWT") != 0 : is_credential_type(type))))
         return true;
@@ -131,8 +132,8 @@ static bool check_type(const struct fc_token *token, const char *name, struct fc
     return false;
 }
 
-/* What a header may say for a signature to be looked at; extensions change what is signed
- * (RFC 7515 section 4.1.11, RFC 7797). False with the verdict. */
+/* Checks that the header allows verification; extensions change what is signed (RFC 7515 section
+ * 4.1.11, RFC 7797). False: the verdict has been set. */
 static bool check_header(const struct fc_token *token, enum fc_jose_alg *alg,
                          struct fc_credential *one)
 {
@@ -165,8 +166,7 @@ static bool has_text(const struct fc_tree *value, const char *wanted)
     return false;
 }
 
-/* A verifier's domain is the "aud" that it is for (RFC 7519, section 4.1.3), its challenge the
- * "nonce". */
+/* A verifier's domain must match "aud" (RFC 7519, section 4.1.3), and its challenge "nonce". */
 void fc_token_asked(const struct fc_tree *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *one)
 {
@@ -179,7 +179,7 @@ void fc_token_asked(const struct fc_tree *payload, const struct fc_credential_as
         fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_ASKED, wrong, NULL);
 }
 
-/* Those in the header go before those beside the key; an address alone takes nobody's place. */
+/* Certificates in the header override those attached to the key; a mere URL does not. */
 static void judge_certificates(const struct fc_credential_resolver *resolver,
                                const struct fc_certificates *certificates,
                                const struct fc_did_key *key, struct fc_credential *one)
@@ -202,7 +202,7 @@ static enum fc_err judge_signature(const struct fc_token *token,
     struct fc_certificates certificates = {0};
     struct fc_did_key key = {0};
     enum fc_err err = fc_base64url_decode(token->jwt.signature, &signature);
-    if (err == FC_E_FORMAT) { /* it is no key's */
+    if (err == FC_E_FORMAT) { /* malformed signature */
         fc_buf_clear(&signature);
         err = FC_OK;
     }
@@ -212,7 +212,7 @@ static enum fc_err judge_signature(const struct fc_token *token,
         judge_certificates(resolver, &certificates, &key, one);
     if (err == FC_OK && key.key)
         err = fc_signer_check(&key, alg, input, fc_buf_span(&signature), one);
-    if (err == FC_OK && resolver && token->jwt.binding.len == 0) /* else it is asked for there */
+    if (err == FC_OK && resolver && token->jwt.binding.len == 0) /* else checked in the binding */
         fc_token_asked(token->payload, &resolver->asked, one);
     fc_certificates_finish(&certificates);
     fc_did_key_finish(&key);

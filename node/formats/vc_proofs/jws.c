@@ -1,12 +1,11 @@
-/* JsonWebSignature2020: a detached JWS whose payload is not encoded (RFC 7797).
+/* JsonWebSignature2020: a detached JWS with an unencoded payload (RFC 7797).
  *
- * Gaia-X's clearing houses up to Tagus, and those who signed for them, used it in three ways:
- *   - as it is specified: over the hash of the proof's options and that of the document, 64 bytes;
- *   - over the document's hash alone, as 64 hexadecimal digits, which is how the notary's
- *     credentials verify and published examples sign: all that the document says is covered, when
- * and what for it was signed is not;
- *   - clearing houses of 2022 over the text in their credential's subject's "hash", which is of
- *     another document: nothing else in that credential is covered, so it counts as not judged. */
+ * Gaia-X clearing houses up to Tagus, and their clients, signed three different payloads:
+ * - as specified: the hashes of the proof's options and of the document, 64 bytes;
+ * - only the document's hash, as 64 hexadecimal digits, as in the notary's credentials and in
+ *   published examples: this covers the document, but not the time and purpose of the proof;
+ * - in 2022, the "hash" string in the credential's subject, which is the hash of another
+ *   document: this covers nothing else, so the credential counts as not verifiable. */
 #include <string.h>
 
 #include "node/formats/vc_jwt/verdict.h"
@@ -16,12 +15,12 @@
 #include "store/json/base64.h"
 
 struct detached {
-    struct fc_span header; /* as it is signed */
+    struct fc_span header; /* the signed bytes */
     struct fc_buf signature;
     enum fc_jose_alg alg;
 };
 
-/* False with the verdict. */
+/* False: the verdict has been set. */
 static bool check_header(const struct fc_tree *header, struct detached *jws,
                          struct fc_credential *one)
 {
@@ -43,7 +42,7 @@ static bool check_header(const struct fc_tree *header, struct detached *jws,
     return false;
 }
 
-/* "header..signature". FC_E_FORMAT: it is none. */
+/* Splits "header..signature". FC_E_FORMAT: it is malformed. */
 static enum fc_err split(struct fc_span text, struct detached *jws, struct fc_tree **header)
 {
     struct fc_strict_fault fault;
@@ -77,7 +76,7 @@ static enum fc_err try_payload(const struct detached *jws, const struct fc_did_k
     return err;
 }
 
-/* Whether only the subject's "hash" is signed: then the verdict says so. */
+/* Checks whether only the subject's "hash" is signed, and sets the verdict if so. */
 static enum fc_err try_subject(const struct fc_proofs *of, const struct detached *jws,
                                const struct fc_did_key *key, struct fc_credential *one, bool *is)
 {
@@ -105,7 +104,7 @@ static enum fc_err check(struct fc_proofs *of, const struct fc_suite *suite,
     if (err != FC_OK || done)
         return err;
     err = fc_suite_signed_bytes(of, suite, proof, false, &hashes);
-    bool alone = err == FC_E_FORMAT; /* the proof's own members mean nothing in its contexts */
+    bool alone = err == FC_E_FORMAT; /* the contexts do not define the proof's members */
     if (alone) {
         fc_buf_clear(&hashes);
         err = fc_suite_document_hash(of, suite, proof, false, &hashes);

@@ -9,7 +9,7 @@
 #include "store/json/base64.h"
 
 enum {
-    BITS_BYTES_MIN = 16 * 1024,       /* so that a place tells nothing (BSL, section 2.2) */
+    BITS_BYTES_MIN = 16 * 1024,       /* for holder privacy (BSL, section 2.2) */
     BITS_BYTES_MAX = 4 * 1024 * 1024, /* 33 million credentials */
 };
 
@@ -20,7 +20,7 @@ void fc_status_list_finish(struct fc_status_list *list)
 
 /* -- one document ------------------------------------------------------------------------------ */
 
-/* A credential as it was signed: the object, or what is in the token. */
+/* A credential as it was signed: the JSON object, or the payload of the token. */
 struct reading {
     struct fc_token token;
     struct fc_tree *root;
@@ -59,7 +59,7 @@ static bool is_for(const struct fc_tree *subject, const char *wanted)
     return false;
 }
 
-/* Returns the encoded bits and notes what they are for; NULL: it is no status list. */
+/* Returns the encoded bits and records their purpose; NULL if it is not a status list. */
 static const char *read_subject(const struct fc_tree *statement, struct fc_status_list *list)
 {
     const struct fc_tree *subject = fc_tree_at(fc_tree_exact(statement, "credentialSubject"), 0);
@@ -70,7 +70,8 @@ static const char *read_subject(const struct fc_tree *statement, struct fc_statu
     return typed ? fc_tree_text(fc_tree_exact(subject, "encodedList")) : NULL;
 }
 
-/* In Multibase, which the draft did without. Sets the gap if they cannot be read. FC_E_NOMEM. */
+/* Decodes the bits, with or without (as in the draft) a Multibase prefix. Sets the gap if they are
+ * invalid. FC_E_NOMEM. */
 static enum fc_err read_bits(const char *text, struct fc_status_list *list)
 {
     struct fc_buf packed = {0};
@@ -83,12 +84,12 @@ static enum fc_err read_bits(const char *text, struct fc_status_list *list)
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* -- those under its address ------------------------------------------------------------------- */
+/* -- the entries under its URL ----------------------------------------------------------------- */
 
 struct search {
     const struct fc_standing_source *source;
     const char *issuer;
-    struct fc_status_list *best; /* its gap: the nearest that any came to being one */
+    struct fc_status_list *best; /* its gap is that of the closest candidate */
 };
 
 /* A verdict has only the start of a long DID, such as a did:jwk with an RSA key. Such a DID
@@ -109,7 +110,7 @@ static enum fc_err is_by(const struct fc_credential *by, const char *issuer, boo
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* Whether the issuer signed it, and it is in force. */
+/* Checks that the issuer signed it and that it is currently valid. */
 static enum fc_err judge(const struct search *search, struct fc_span document,
                          struct fc_status_list *list)
 {
@@ -159,7 +160,7 @@ static enum fc_err merge(struct fc_buf *bits, struct fc_span more)
     return fc_buf_check(bits);
 }
 
-/* Every entry under the address is examined; each participant has at most one. Only lists that the
+/* Every entry under the URL is examined; each participant has at most one. Only lists that the
  * issuer signed are decompressed. */
 static enum fc_err look_at(void *ctx, struct fc_span document)
 {

@@ -11,18 +11,18 @@
 
 enum { FILE_BYTES_MAX = 512 * 1024 * 1024, UUID_CHARACTERS = 36 };
 
-struct ids { /* in order, which is that of what lasts of them */
+struct ids { /* sorted, and so also by their stable prefix */
     struct fc_span *list;
     size_t count, cap;
 };
 
-/* "MQ==:MQ==:" before a UUID in Base 64. */
+/* The stable prefix is "MQ==:MQ==:", before a UUID in Base64. */
 size_t fc_offer_id_lasts(struct fc_span id)
 {
     const uint8_t *first = id.len ? memchr(id.data, ':', id.len) : NULL;
     const uint8_t *last = first ? memrchr(id.data, ':', id.len) : NULL;
     struct fc_buf made_up = {0};
-    if (!last || last == first) /* three parts, and perhaps "urn:" before them */
+    if (!last || last == first) /* three parts, optionally after "urn:" */
         return 0;
     size_t lasts = (size_t)(last - id.data) + 1;
     bool is = fc_base64_decode(fc_span(id.data + lasts, id.len - lasts), &made_up) == FC_OK &&
@@ -50,7 +50,7 @@ static void sort(struct ids *ids)
         qsort(ids->list, ids->count, sizeof *ids->list, by_bytes);
 }
 
-/* The id that begins like this one. */
+/* Finds the id with this prefix. */
 static const struct fc_span *find(const struct ids *ids, struct fc_span begins)
 {
     size_t low = 0, high = ids->count;
@@ -87,7 +87,7 @@ static enum fc_err read_ids(const char *folder, struct fc_buf *text, struct ids 
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
-/* Another name for an offer's id; FC_RDF_NONE: it stays as it is. */
+/* The replacement for an offer's id; FC_RDF_NONE: it is unchanged. */
 static enum fc_err rename_one(struct fc_rdf *rdf, const struct ids *ids, fc_rdf_id id,
                               fc_rdf_id *name)
 {
@@ -106,7 +106,7 @@ enum fc_err fc_offer_ids_recall(struct fc_rdf *rdf, const char *folder)
     enum fc_err err = read_ids(folder, &text, &ids);
     size_t count;
     fc_rdf_all(rdf, &count);
-    /* New terms come behind those that are there, and are not renamed. */
+    /* New terms are appended after the existing ones, and are not renamed. */
     fc_rdf_id *names = calloc((size_t)terms + count + 1, sizeof *names);
     err = err == FC_OK && !names ? FC_E_NOMEM : err;
     if (names)
