@@ -242,7 +242,8 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
     enum fc_err err = fc_hash_map_add(&batch->seen, key, place, strlen(place) + 1);
     if (err == FC_OK && document->id_bytes > 0 && batch->config.publisher)
         fc_cli_note(batch->config.publisher->cli,
-                    "%s: its identifier has %zu bytes, and a key %d at most: the entry's key is %s",
+                    "%s: its identifier has %zu bytes, but the limit for a key is %d: the entry's "
+                    "key is %s",
                     place, document->id_bytes, FC_KEY_BYTES_MAX, document->key);
     *good = err == FC_OK;
     return err;
