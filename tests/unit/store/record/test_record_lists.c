@@ -49,11 +49,12 @@ static void the_api_lists_them(void **state)
         if (type != FC_RECORD_APPLICATION)
             add(names, sizeof names, "%s\n              \"%s\"", type > 1 ? "," : "",
                 fc_record_type_name((enum fc_record_type)type));
-    assert_true(fc_golden_between("node/http/v1/openapi.json",
-                                  "\"description\": \"Go on from here.\"\n          },\n"
-                                  "          \"type\": {\n            \"type\": \"string\",\n"
-                                  "            \"enum\": [",
-                                  names, "\n            ]"));
+    assert_true(
+        fc_golden_between("node/http/v1/openapi.json",
+                          "\"description\": \"The cursor to continue from.\"\n          },\n"
+                          "          \"type\": {\n            \"type\": \"string\",\n"
+                          "            \"enum\": [",
+                          names, "\n            ]"));
 }
 
 int main(void)

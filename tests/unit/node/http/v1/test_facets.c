@@ -14,9 +14,9 @@
     "            \"name\": \"" name "\",\n"                                                        \
     "            \"in\": \"query\",\n"                                                             \
     "            \"required\": false,\n"                                                           \
-    "            \"description\": \"Only entries that have one of these values; as `facets` "      \
-    "tells them, or as people call them: `DE`, `Germany` and `Allemagne` are one. The facet "      \
-    "itself is counted as though nothing were chosen.\",\n"                                        \
+    "            \"description\": \"Return only entries with one of these values. "                \
+    "Use the values from `facets` or common names: `DE`, `Germany` and `Allemagne` are "           \
+    "equivalent. This facet's own counts ignore the filter.\",\n"                                  \
     "            \"schema\": {\n"                                                                  \
     "              \"type\": \"array\",\n"                                                         \
     "              \"items\": {\n"                                                                 \
@@ -56,9 +56,9 @@ static const struct {
     {"node/http/v1/openapi.json",
      "                  \"provider\",\n                  \"description\",\n",
      FC_FACET_DOCUMENT_TABLE(FIELD), "                  \"state\",\n"},
-    {"docs/api.md", "or left out, that may have meant more |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
+    {"docs/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
      " | one of the values given"},
-    {"docs/searching.md", "| field | or | its values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
+    {"docs/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
      "\n`key` takes"},
 };
 

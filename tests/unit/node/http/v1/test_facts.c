@@ -30,7 +30,8 @@ static void the_description_follows_the_table(void **state)
     (void)state;
     assert_true(fc_golden_between(
         "node/http/v1/openapi.json",
-        "\"What a buyer asks, as far as the document says it.\",\n        \"properties\": {",
+        "\"Facts about the offer, as far as the document states them.\",\n"
+        "        \"properties\": {",
         &FC_FACT_TABLE(PROPERTY)[1], "\n        },\n        \"additionalProperties\": true"));
 }
 
