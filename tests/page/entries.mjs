@@ -13,10 +13,10 @@ export async function entryAndProof() {
   await open(entry("/gpu-lyon"));
   const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download" }).click()]);
   ok(readFileSync(await saved.path()).equals(readFileSync("node/samples/fr/nimbus-cloud/gpu-lyon.json")), "not the bytes that were published");
-  ok(await page.getByText("Nimbus Cloud SAS").first().isVisible() && await page.getByText("by its provider's own entry").isVisible(), "neither the provider's name nor its country");
+  ok(await page.getByText("Nimbus Cloud SAS").first().isVisible() && await page.getByText("from the provider's own entry").isVisible(), "neither the provider's name nor its country");
   await page.getByRole("button", { name: "Check in this browser" }).click();
   await page.locator(".notice.good", { hasText: "Published by Hub Loire SAS, unchanged" }).waitFor();
-  await page.getByText("Hub Loire SAS is not the provider that the document names. That Nimbus Cloud SAS agrees is not proven.").waitFor();
+  await page.getByText("Hub Loire SAS is not the provider that the document names. This does not prove that Nimbus Cloud SAS agrees.").waitFor();
   ok(await page.locator(".steps .held").count() >= 6 && await page.locator(".steps .broken").count() === 0, "a step is missing");
   const meta = await api(`/v1/participants/${entry("/gpu-lyon").split("/")[2]}/entries/${entry("/gpu-lyon").split("/")[3]}/meta`);
   ok(Date.parse(meta.signed) <= Date.parse(meta.accepted) + 1000 && await page.locator(`.beside time[datetime="${meta.signed}"]`).count() > 0 && await page.locator(`.beside time[datetime="${meta.accepted}"]`).count() > 0, "not the entry's own times");
@@ -24,13 +24,13 @@ export async function entryAndProof() {
   const [proof] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save the proof" }).click()]);
   fc("nl", "check-proof", await proof.path(), "--federation", status.federation);
 
-  await page.locator("summary", { hasText: "The federation you trust" }).click();
-  await page.getByLabel("The federation you trust").fill("7".repeat(64));
-  await page.getByText("another id").waitFor();
+  await page.locator("summary", { hasText: "Id of the federation you trust" }).click();
+  await page.getByLabel("Id of the federation you trust").fill("7".repeat(64));
+  await page.getByText("a different id").waitFor();
   await page.getByRole("button", { name: "Check in this browser" }).click();
-  await page.locator(".notice.bad", { hasText: "does not hold" }).waitFor();
-  ok((await page.locator(".steps .broken").textContent()).includes("another federation"), "it does not say why");
-  await page.getByLabel("The federation you trust").fill(status.federation);
+  await page.locator(".notice.bad", { hasText: "The proof is not valid" }).waitFor();
+  ok((await page.locator(".steps .broken").textContent()).includes("a different federation"), "it does not say why");
+  await page.getByLabel("Id of the federation you trust").fill(status.federation);
   await page.getByRole("button", { name: "Remember" }).click();
   await page.reload();
   await page.getByText("asked this browser to remember").waitFor();
@@ -40,7 +40,7 @@ export async function entryAndProof() {
     await route.fulfill({ response: answer, body });
   });
   await page.getByRole("button", { name: "Check in this browser" }).click();
-  await page.locator(".notice.bad", { hasText: "does not hold" }).waitFor();
+  await page.locator(".notice.bad", { hasText: "The proof is not valid" }).waitFor();
   await sound(page, "entry-changed");
   await close();
 }
@@ -71,13 +71,13 @@ export async function offers() {
   const { page, open, close } = await reader();
   const fact = (name) => page.locator("dl > div, dl", { has: page.locator(`dt:text-is("${name}")`) }).first();
   await open(entry("/gpu-lyon"));
-  for (const [name, words] of [["Price", "€2.40 per hour"], ["Certifications", "SecNumCloud 3.2"], ["Data lies in", "France"], ["For whom", "Laboratoires"], ["Contact", "ventes@nimbus-cloud.example"]])
+  for (const [name, words] of [["Price", "€2.40 per hour"], ["Certifications", "SecNumCloud 3.2"], ["Data stored in", "France"], ["Intended for", "Laboratoires"], ["Contact", "ventes@nimbus-cloud.example"]])
     ok((await fact(name).innerText()).includes(words), `${name} is not told`);
   ok(await page.locator("h1").getAttribute("lang") === "fr" && await page.locator(".prose").getAttribute("lang") === "fr", "what is French is not marked");
   const provider = "provider=https%3A%2F%2Fnimbus-cloud.example%2Fparticipant", theirs = await api(`/v1/search?${provider}&limit=0`);
   ok(await page.locator("#others ~ ul.lines > li a", { hasText: "Kubernetes" }).count() === 1 && await page.locator("#others ~ ul.lines > li", { hasText: "GPU" }).count() === 0, "other offers of the provider are not listed");
   await open(entry("/traduction"));
-  ok((await fact("Rules of use").innerText()).includes("not to be sold on"), "what is forbidden is not told");
+  ok((await fact("Rules of use").innerText()).includes("no resale"), "what is forbidden is not told");
   for (const [language, title] of [["fr", "Images thoraciques annotées"], ["en", "Annotated chest images"]]) {
     await open(`${entry("/imagerie-poumon")}?lang=${language}`);
     ok(await page.locator("h1").innerText() === title && await page.locator("h1").getAttribute("lang") === language, `not in the reader's language: ${await page.locator("h1").innerText()}`);
@@ -95,7 +95,7 @@ export async function offers() {
   ok(await page.locator(".hit .snippet").innerText() === "Nameless beds" && await page.locator(".hit .deciding").count() === 0, "a whole text goes on, or a licence is told by its address");
   await page.locator(".hit h2 a").click();
   await page.getByRole("heading", { level: 1, name: "Data set · Hub of beds" }).waitFor();
-  ok((await fact("Renewed").innerText()).includes("every two years") && !(await page.getByText("c_b7f6a4f3", { exact: true }).count()), "codes stand for words");
+  ok((await fact("Updated").innerText()).includes("every two years") && !(await page.getByText("c_b7f6a4f3", { exact: true }).count()), "codes stand for words");
 
   await open(`/search?${provider}&sort=name`);
   const buttons = page.locator(".hit .compare");
@@ -122,18 +122,18 @@ export async function offers() {
   await open(entry("/gpu-lyon"));
   await page.locator("header a", { hasText: "Nimbus Cloud SAS" }).click();
   await page.getByRole("heading", { name: `${theirs.total} offers` }).waitFor();
-  await page.getByRole("heading", { name: "By its own word" }).waitFor();
-  await page.getByText("That is no certificate of the provider's own.").waitFor();
+  await page.getByRole("heading", { name: "In its own words" }).waitFor();
+  await page.getByText("This does not certify the provider itself.").waitFor();
   await sound(page, "provider");
   await open(entry("/nimbus-cloud.example/credentials/participant"));
   await page.getByRole("link", { name: "What it offers" }).click();
-  await page.getByRole("heading", { name: "By its own word" }).waitFor();
+  await page.getByRole("heading", { name: "In its own words" }).waitFor();
   await open(`/participants/${loire.participant}`); /* which offers nothing under its own name */
   await page.getByRole("link", { name: "What it offers" }).click();
   await page.getByRole("heading", { name: "Certificate" }).waitFor();
   await open(`/participants/${loire.participant}`);
-  await page.getByLabel("Key, an address or identifier").fill("https://nowhere.example/x");
-  await page.getByRole("button", { name: "Have it proven" }).click();
+  await page.getByLabel("Key (a URL or identifier)").fill("https://nowhere.example/x");
+  await page.getByRole("button", { name: "Get a proof" }).click();
   await page.locator(".notice.good", { hasText: "Proven: Hub Loire SAS published no such entry" }).waitFor();
   await sound(page, "absence");
   await close([/451 /]);
@@ -205,7 +205,7 @@ export async function signatures() {
   const did = "did:web:hub-fr.example", mine = signer(did), id = (name) => `https://hub-fr.example/signed/${name}`;
   const subject = (name) => ({ id: id(name), credentialSubject: { id: `${id(name)}#it`, type: "gx:ServiceOffering", "gx:name": `Signed ${name}` } });
   put("fr", mine.sign(subject("alone")));
-  await says(id("alone"), /^Cannot be checked/, /There is no DID document of did:web:hub-fr\.example in the catalogue\./);
+  await says(id("alone"), /^Cannot be checked/, /The catalogue has no DID document for did:web:hub-fr\.example\./);
   const translated = { de: "Im Katalog steht kein DID-Dokument von", fr: "Il n'y a pas de document DID de" };
   for (const [language, words] of Object.entries(translated)) {
     await open(`${await placeOf(id("alone"))}?lang=${language}`);
@@ -219,31 +219,31 @@ export async function signatures() {
   ok((await line.locator("[lang=en]").innerText()) === `no DID document of ${did} is in the replica`, "a reason that the page does not know is not said");
   await page.unroute("**/meta");
   put("fr", mine.document);
-  await says(id("alone"), /^Right signed by did:web:hub-fr\.example/, /The key was published by Hub Loire SAS, whose certificate names this identity\./);
+  await says(id("alone"), /^Valid signed by did:web:hub-fr\.example/, /The key was published by Hub Loire SAS, whose certificate names this identity\./);
   await sound(page, "signature-verified");
   put("fr", mine.sign({ ...subject("old"), validFrom: "2020-01-01T00:00:00Z", validUntil: "2021-01-01T00:00:00Z" }));
-  await says(id("old"), /^Right/, /Expired on January 1, 2021\./);
+  await says(id("old"), /^Valid/, /Expired on January 1, 2021\./);
   const list = (first) => mine.sign({ id: id("list"), type: ["VerifiableCredential", "BitstringStatusListCredential"],
     credentialSubject: { id: `${id("list")}#it`, type: "BitstringStatusList", statusPurpose: "revocation", encodedList: `u${gzipSync(Buffer.concat([Buffer.of(first), Buffer.alloc(16383)])).toString("base64url")}` } });
   const listed = { type: "BitstringStatusListEntry", statusPurpose: "revocation", statusListIndex: "2", statusListCredential: id("list") };
   put("fr", mine.sign({ ...subject("listed"), credentialStatus: listed }));
-  await says(id("listed"), /^Right/, /Whether it was revoked is not known: the status list \S+ is not in the catalogue\./);
+  await says(id("listed"), /^Valid/, /Revocation status unknown: the status list \S+ is not in the catalogue\./);
   put("fr", list(0));
-  await says(id("listed"), /^Right/);
+  await says(id("listed"), /^Valid/);
   ok(!/revoked/i.test(await line.innerText()), "what is not revoked says so");
   put("fr", list(0x20));
-  await says(id("listed"), /^Right/, /Revoked by its issuer\./);
+  await says(id("listed"), /^Valid/, /Revoked by its issuer\./);
   await open(`/search?q=${encodeURIComponent('"Signed listed"')}`);
   ok(await page.locator(".hit .badge.bad", { hasText: "Revoked" }).count() === 1, "a hit does not say that it was revoked");
   put("fr", signer(did).sign(subject("false")));
-  await says(id("false"), /^Wrong/, /not made with that key/);
+  await says(id("false"), /^Invalid/, /does not match this key/);
   ok(await line.locator(".badge.bad").count() === 1, "a wrong signature looks harmless");
   await sound(page, "signature-wrong");
   put("fr", cases.cases.find((it) => it.name === "did:key, P-256").document);
-  await says("https://alpha.example/vc/1", /^Right/, /The identity is the key itself\./);
+  await says("https://alpha.example/vc/1", /^Valid/, /The identity is the key itself\./);
   put("fr", cases.documents["did:web:alpha.example"]);
   put("fr", cases.cases.find((it) => it.name === "PS256, did:web, with a certificate").document);
-  await says("https://alpha.example/vc/1", /^Right/, /certificate does not name this identity/, /CN=alpha\.example; its issuer was not checked/);
+  await says("https://alpha.example/vc/1", /^Valid/, /certificate does not name this identity/, /CN=alpha\.example; its issuer was not checked/);
   await open(entry("/gpu-lyon"));
   ok(/itself is not signed/.test(await line.innerText()), "an unsigned document does not say so");
   await close();

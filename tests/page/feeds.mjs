@@ -38,7 +38,7 @@ export async function frozen() {
   ok(await page.locator("ul.lines li", { hasText: "Hidden" }).locator(`a[href^="/entry/"]`).allInnerTexts().then((it) => it.join() === late), "the list does not say which are hidden");
   await sound(page, "frozen");
   await open(await placeOf(late));
-  await page.getByText("froze this feed before this entry was put").first().waitFor();
+  await page.getByText("froze this feed before this entry was published").first().waitFor();
   await page.locator("header .badge", { hasText: "Hidden" }).waitFor();
   ok(!(await page.locator("pre.code[tabindex]").count()) && !(await page.getByText("Offer put-later").count()), "a hidden document is shown");
   await sound(page, "hidden");
@@ -92,7 +92,7 @@ async function crowd(page, count) {
 
 export async function manyNodes() {
   await until(async () => (await api("/v1/peers")).peers.filter((it) => it.state === "open" && it.in_sync).length === 2, "the others are not linked again");
-  for (const [count, words, wanted] of [[197, "", 1], [198, "Listed are 200 of 201 nodes, ", 1], [997, "Listed are 200 of 1,000 nodes, ", 1], [998, "The map shows 1,000 of 1,001 nodes. Listed are 200 of 1,001 nodes, ", 2], [5200, "The map shows 1,000 of more than 5,000 nodes.", 5]]) {
+  for (const [count, words, wanted] of [[197, "", 1], [198, "Showing 200 of 201 nodes, ", 1], [997, "Showing 200 of 1,000 nodes, ", 1], [998, "The map shows 1,000 of 1,001 nodes. Showing 200 of 1,001 nodes, ", 2], [5200, "The map shows 1,000 of more than 5,000 nodes.", 5]]) {
     const { page, open, close } = await reader(), pages = await crowd(page, count);
     await open("/federation");
     await page.locator("svg.map[role=img]").waitFor();
@@ -102,7 +102,7 @@ export async function manyNodes() {
     if (words) ok((await page.locator("#cut").innerText()).startsWith(words), await page.locator("#cut").innerText());
     ok(pages() === wanted, `${pages()} pages were asked for`);
     const states = await page.locator("tbody tr").evaluateAll((rows) => rows.slice(0, 3).map((row) => row.querySelector("td .badge").innerText));
-    ok(count > 5000 || states.join() === "This node,Linked, in sync,Linked, in sync", `the linked ones are not first: ${states}`);
+    ok(count > 5000 || states.join() === "This node,Connected, in sync,Connected, in sync", `the linked ones are not first: ${states}`);
     if (count === 998) await sound(page, "federation-many");
     await close();
   }

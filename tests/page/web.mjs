@@ -65,9 +65,9 @@ async function searching() {
   ok((await page.locator(".hit", { hasText: "Revoked" }).count()) + Number(await page.locator("[data-facet=state] label", { hasText: "Revoked" }).count()) > 0, "a revoked entry does not say so");
 
   await page.locator("#query").fill('"gpu kind:card');
-  await page.getByText("is none of service, data-service").waitFor();
+  await page.getByText("is not one of service, data-service").waitFor();
   await page.locator("#query").fill('5G/6G & "gpu ly');
-  await page.getByText("Nothing has all of your words").waitFor();
+  await page.getByText("No entry matches all of your words").waitFor();
   await page.waitForFunction(() => document.querySelector(".hit")?.offsetWidth > 600); /* not squeezed into the place for the facets */
   ok(!(await page.getByText("0 entries found").count()), "nothing is said to be found above a list of it");
   await page.locator("#query").fill("krankenhuas");
@@ -79,7 +79,7 @@ async function searching() {
   await page.locator("#query").fill('"gpu & ly');
   await page.locator(".count", { hasText: "1 entry found" }).waitFor();
   await page.locator("#query").fill("Bekanntmachung über den Ort der Auslegung. ".repeat(400));
-  await page.getByText("Your text is very long").waitFor();
+  await page.getByText("Your query is too long").waitFor();
   await page.locator("#query").fill("zzzzqqq");
   await page.getByRole("heading", { name: "Nothing matches" }).waitFor();
   await sound(page, "search-none");
@@ -179,9 +179,9 @@ async function changes() {
   await page.locator(".change", { hasText: "https://live.example/one" }).locator(".badge.good", { hasText: "Checked" }).waitFor();
   await page.getByRole("button", { name: "Pause" }).press("Enter");
   publish("de", "two");
-  await page.getByText("1 waits").waitFor({ timeout: 20000 });
+  await page.getByText("1 waiting").waitFor({ timeout: 20000 });
   ok(!(await page.getByText("https://live.example/two").count()), "paused, and it shows");
-  await page.getByRole("button", { name: "Go on" }).press("Enter");
+  await page.getByRole("button", { name: "Resume" }).press("Enter");
   await live(page, "two");
   await page.locator(".change", { hasText: "https://live.example/two" }).locator(".badge.good", { hasText: "Checked" }).waitFor();
   await sound(page, "changes");
@@ -190,7 +190,7 @@ async function changes() {
   process.kill(Number(firstPid), "SIGTERM");
   await page.getByText("No connection").waitFor({ timeout: 20000 });
   await page.getByRole("link", { name: "Participants" }).click();
-  await page.getByRole("heading", { name: "The node does not answer" }).waitFor({ timeout: 20000 });
+  await page.getByRole("heading", { name: "The node is not responding" }).waitFor({ timeout: 20000 });
   await sound(page, "stopped");
   for (let left = 300; alive(firstPid); left--) { /* it holds its home and its port until its end */
     ok(left > 0, "the node does not stop");
