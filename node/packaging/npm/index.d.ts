@@ -1,10 +1,10 @@
 /** A federation's id: its 64 hexadecimal digits, or the 32 bytes. */
 export type FederationId = string | Uint8Array;
 
-/** Checks one Ed25519 signature. One of your own may remember its answers. */
+/** Verifies one Ed25519 signature. A custom implementation may cache its results. */
 export type Verify = (key: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean;
 
-/** Thrown for what does not hold; `step` says where in a proof. */
+/** Thrown when verification fails. For a proof, `step` is the step that failed. */
 export class Fault extends Error {
   code: "FORMAT" | "FEDERATION" | "QUORUM" | "SIGNATURE" | "ROOT" | "DENIED";
   step?: Step["step"];
@@ -12,23 +12,23 @@ export class Fault extends Error {
 
 /* -- proofs -------------------------------------------------------------------------------------- */
 
-/** What a proof shows: that the participant signed a state in which the entry was, or was not. */
+/** Result of a valid proof: the participant signed a state in which the entry was present, or absent. */
 export interface Shown {
   present: boolean;
   key: string;
   participant: Uint8Array;
-  /** The participant's legal name, country and address, as governors certified them. */
+  /** The participant's legal name, country and URL, as governors certified them. */
   name: string;
   country: string;
   url: string;
-  /** What is signed of the entry; undefined if it is not there. */
+  /** The entry's signed fields; undefined if the entry is absent. */
   leaf?: { version: bigint; status: number; mediaType: string; size: number; commitment: Uint8Array; keyHash: Uint8Array };
-  /** The document, if the proof has it. */
+  /** The document, if the proof includes it. */
   content?: Uint8Array;
   version: bigint;
   /** When the participant signed, in ms since 1970. */
   timeMs: number;
-  /** When another node last saw these governors in force, in ms since 1970; 0: none says so. */
+  /** When another node last saw these governors in force, in ms since 1970; 0 if the proof has no checkpoint. */
   checkpointMs: number;
   charterName: string;
   charterVersion: number;
@@ -39,10 +39,10 @@ export interface Step {
   [fact: string]: unknown;
 }
 
-/** Checks a proof, as `fedcat check-proof` does. Throws Fault if anything in it does not hold. */
+/** Checks a proof, as `fedcat check-proof` does. Throws Fault if it is invalid. */
 export function check(proof: Uint8Array, federation: FederationId, verify?: Verify): Shown;
 
-/** The same step by step, to show them as they hold. */
+/** Like `check`, but yields each step as it succeeds, to show progress. */
 export function checkSteps(proof: Uint8Array, federation: FederationId, verify?: Verify): Generator<Step, Shown>;
 
 /* -- changes ------------------------------------------------------------------------------------- */
@@ -55,24 +55,24 @@ export interface Change {
 }
 
 /**
- * - `checked`: genuine, and the next after the last one
- * - `missing`: genuine, but changes are missing before it: read the feed anew
- * - `repeated`: no newer than what was checked
- * - `reordered`: older than what came before, after changes were missing
- * - `altered`: not what was signed
- * - `foreign`: of another federation, or not signed by the participant it names
+ * - `checked`: authentic, and directly follows the previous change
+ * - `missing`: authentic, but earlier changes are missing; read the feed again
+ * - `repeated`: not newer than the last verified change
+ * - `reordered`: arrived out of order, after a gap
+ * - `altered`: differs from what was signed
+ * - `foreign`: belongs to another federation, or is not signed by the participant it names
  * - `contested`: the participant signed two different histories
  * - `refused`: signed, but against the federation's rules
- * - `unproven`: its certificate is new here: hand the change in again with a proof
- * - `revoked`: governors ended what the participant may say
- * - `other`: no change of a feed
+ * - `unproven`: its certificate is unknown; pass the change again with a proof
+ * - `revoked`: governors revoked the participant's right to publish
+ * - `other`: not a change to a feed
  */
 export type Verdict = "checked" | "missing" | "repeated" | "reordered" | "altered" | "foreign" | "contested" | "refused" | "unproven" | "revoked" | "other";
 
 export interface Operation {
   op: "put" | "status" | "delete";
   key: string;
-  /** By which the API finds the entry. */
+  /** The hash that identifies the entry in API paths. */
   key_hash: string;
   status?: "active" | "deprecated" | "ended" | "revoked";
   media_type?: string;
@@ -80,22 +80,22 @@ export interface Operation {
   commitment?: string;
 }
 
-/** All of it is read from the signed bytes, never from what the node says about them. */
+/** Result of verifying a change. All fields come from the signed bytes, never from the node's description. */
 export interface Told {
   verdict: Verdict;
-  /** The verdict in words. */
+  /** A human-readable explanation of the verdict. */
   why: string;
   participant?: string;
-  /** Of a feed that was frozen (`revoked`): the last that is valid. */
+  /** The feed's version. For a frozen feed (`revoked`), the last valid version. */
   version?: string;
   timeMs?: number;
   /** The governors' reason. */
   reason?: string;
-  /** The version that was held before. */
+  /** The previously stored version. */
   after?: string;
-  /** What changed; undefined if the node does not have it. */
+  /** The operations; undefined if the node does not have them. */
   ops?: Operation[];
-  /** Of a charter: its version and its name. */
+  /** For a charter: its version and name. */
   charter?: number;
   name?: string;
 }
@@ -109,25 +109,25 @@ export interface Feed {
   standing: "good" | "contested" | "frozen" | "removed";
 }
 
-/** Follows all feeds of a federation with 176 bytes of each. It has no network and no clock of its own. */
+/** Follows all feeds of a federation with 176 bytes of state per feed. It uses no network and no clock. */
 export class Follower {
-  /** `state`: what `save` returned before. Throws Fault if it was damaged or is of another federation. */
+  /** `state`: a result of `save`. Throws Fault if it is damaged or belongs to another federation. */
   constructor(federation: FederationId, options?: { state?: Uint8Array; verify?: Verify });
-  /** Starts a feed at the head in a proof, or starts it anew after changes were missing; read its entries afterwards. */
+  /** Starts a feed at the head in a proof, or restarts it after a gap. Read the feed's entries afterwards. */
   begin(proof: Uint8Array): Told;
   take(change: Change, proof?: Uint8Array): Told;
   save(): Uint8Array;
-  /** Where to go on, for `after`; undefined: from the start. */
+  /** The value for `after` in the next request; undefined means from the beginning. */
   readonly cursor: string | undefined;
-  /** Equal to `fedcat digest` at a node with the same catalogue. */
+  /** Equal to `fedcat digest` on a node with the same catalogue. */
   digest(): string;
   feeds(): Feed[];
-  /** Participants that were silent for three times as long as they promised: or the node keeps their news back. */
+  /** Participants not heard from for three heartbeat intervals. The node may be withholding their updates. */
   overdue(nowMs: number): string[];
 }
 
-/** Each verdict in words. */
+/** A human-readable explanation of each verdict. */
 export const reasons: Readonly<Record<Verdict, string>>;
 
-/** What cannot be known from changes alone, in words. */
+/** Explanations of what cannot be verified from changes alone. */
 export const unknowable: Readonly<Record<"withheld" | "revocation" | "root", string>>;

@@ -18,22 +18,22 @@ const SILENT_INTERVALS = 3; /* as nodes say of a participant that it is silent *
 
 /** @type {Record<Verdict, string>} */
 export const reasons = {
-  checked: "genuine, and the next after the last one",
-  missing: "genuine, but changes missing before it",
-  repeated: "no newer than what was checked",
-  reordered: "older than what came before: one of the changes that were missing, or an earlier one",
-  altered: "not what was signed",
-  foreign: "of another federation, or not signed by the participant it names",
+  checked: "authentic, and directly follows the previous change",
+  missing: "authentic, but there are changes missing before it",
+  repeated: "not newer than the last verified change",
+  reordered: "out of order: one of the missing changes, or an earlier one",
+  altered: "differs from what was signed",
+  foreign: "belongs to another federation, or is not signed by the participant it names",
   contested: "the participant signed two different histories",
   refused: "signed, but against the federation's rules",
-  unproven: "its certificate is new here: a proof is needed",
-  revoked: "governors ended what the participant may say",
-  other: "no change of a feed",
+  unproven: "its certificate is unknown; pass the change again with a proof",
+  revoked: "governors revoked the participant's right to publish",
+  other: "not a change to a feed",
 };
 
 /* What no follower can know from changes alone. */
 export const unknowable = {
-  withheld: "Whether the node keeps news back. It shows when a feed's heartbeat is overdue.",
+  withheld: "Whether the node withholds updates. An overdue heartbeat is a sign of this.",
   revocation: "Whether governors revoked a participant and the node hides it.",
   root: "Whether the state that a head signs follows from its operations. A proof of an entry shows what is in it.",
 };
@@ -151,7 +151,7 @@ export class Follower {
     return this.#guard(() => {
       const shown = this.#prove(proof), head = shown.head.fields, about = this.#about(shown.head);
       const held = this.#feeds.get(about.participant);
-      if (held && head.version < held.version) return tell("repeated", about, "this proof is older than what is held");
+      if (held && head.version < held.version) return tell("repeated", about, "this proof is older than the stored state");
       if (held?.version === head.version && !equal(held.head, shown.head.hash)) return this.#contest(held, about);
       const refused = this.#refusal(held, shown.certificate, shown.head);
       if (refused) return refused;
@@ -232,7 +232,7 @@ export class Follower {
     const proven = this.#guard(() => this.#prove(proof), "unproven");
     if ("why" in proven) return tell("unproven", about, proven.why);
     const { certificate } = proven;
-    if (!equal(certificate.hash, head.certificate)) return tell("unproven", about, "the proof is of another certificate");
+    if (!equal(certificate.hash, head.certificate)) return tell("unproven", about, "the proof is for a different certificate");
     if (!equal(only.signer, certificate.fields.feedKey) || !equal(head.participant, certificate.fields.participant)) return tell("foreign", about);
     return this.#follow(held, certificate, record, opsBytes, about);
   }
@@ -251,7 +251,7 @@ export class Follower {
     if (refused) return refused;
     const same = held && incarnationOf(held.version) === incarnationOf(head.version), next = same && head.version === held.version + 1n;
     if (held?.version === head.version || (next && !equal(head.previous, held.head))) return this.#contest(held, about);
-    if (same && head.timeMs < held.timeMs) return tell("refused", about, "its time is before that of the one before");
+    if (same && head.timeMs < held.timeMs) return tell("refused", about, "it is dated earlier than the previous change");
     /* Only a participant's very first head stands on nothing: a new incarnation's first one names none before. */
     const first = !held && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
     const whole = Boolean((next || first) && opsBytes), ops = opsBytes && readOps(opsBytes);
@@ -286,7 +286,7 @@ export class Follower {
    */
   #settle(record, about) {
     this.#hold(record, undefined, record.fields.version);
-    return tell("refused", about, "the feed is frozen: nodes only settle which of its versions stands");
+    return tell("refused", about, "the feed is frozen: nodes only agree on which of its versions is final");
   }
 
   /**
@@ -348,7 +348,7 @@ export class Follower {
     const about = { charter: charter.version, name: charter.name };
     if (before && charter.version <= before.fields.version) return tell("repeated", about);
     if (charter.version === 1 ? !equal(record.hash, this.#federation) : !equal(charter.federation, this.#federation)) return tell("foreign", about);
-    if (charter.version > 1 && !(before && equal(charter.previous, before.hash))) return tell("missing", about, "charters before it are missing: the next proof has them");
+    if (charter.version > 1 && !(before && equal(charter.previous, before.hash))) return tell("missing", about, "earlier charters are missing; the next proof contains them");
     if (this.#votes(record, charter) < charter.quorum || (before && this.#votes(record, before.fields) < before.fields.quorum))
       return tell("refused", about, "too few governors signed it");
     this.#charter = { bytes, record };
@@ -362,7 +362,7 @@ export class Follower {
   #revocation(bytes) {
     const record = open(bytes, "revocation", this.#federation), { participant, charter, g, mode, lastValid, reason } = record.fields;
     const id = toHex(participant), about = { participant: id, reason, version: lastValid > 0n ? versionText(lastValid) : undefined }, held = this.#feeds.get(id) ?? newFeed(participant.slice());
-    if (!this.#charter || !equal(charter, this.#charter.record.hash)) return tell("other", about, "it was signed under another charter than the one held here");
+    if (!this.#charter || !equal(charter, this.#charter.record.hash)) return tell("other", about, "it was signed under a different charter from the stored one");
     if (this.#votes(record, this.#charter.record.fields) < this.#charter.record.fields.admit) return tell("refused", about, "too few governors signed it");
     if (g < held.g || held.standing === standings.removed) return tell("repeated", about);
     this.#feeds.set(id, Object.assign(held, { g, standing: mode === 1 ? standings.frozen : standings.removed }));
