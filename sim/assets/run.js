@@ -53,9 +53,9 @@
     const deltas = Report.table("deltas.csv").filter((it) => it.last_us !== null);
     const end = Report.runs[0].measures.run_us;
     return deltas.length === 0 ? null : {
-      title: "Time to the last node, by publication", note: "Each point is a delta; on a logarithmic scale.", canvas: deltas.length > 2000,
+      title: "Time to the last node, by publication", note: "Each point is a delta. The scale is logarithmic.", canvas: deltas.length > 2000,
       label: `Time to the last node of ${deltas.length} deltas over the run`,
-      head: ["delta", "published (min:s)", "to half of the nodes", "to the last node", "hops at most"],
+      head: ["delta", "published (min:s)", "to half of the nodes", "to the last node", "maximum hops"],
       rows: () => deltas.map((it) => [it.delta, clock(it.published_us), say(it.p50_us, "us"), say(it.last_us, "us"), it.hops_max]),
       option: (colours) => Report.base(colours, {
         xAxis: Report.timeAxis(end),
@@ -114,7 +114,7 @@
     ]);
     return series.length === 0 ? null : {
       title: "Convergence", full: true,
-      note: "Nodes up, and nodes that have lacked a delta for more than a second; times of faults are shaded.",
+      note: "Nodes up, and nodes that have lacked a delta for more than a second; fault periods are shaded.",
       label: `Nodes behind over time, at most ${Math.max(...series.map((it) => it.nodes_behind))}; ${faults.length} faults`,
       head: ["virtual time (min:s)", "nodes up", "nodes behind", "deltas they lack", "converged"],
       rows: () => series.map((it) => [clock(it.time_us), it.nodes_up, it.nodes_behind, it.missing, share(it.converged)]),
@@ -140,7 +140,7 @@
     const most = Math.max(...counts.keys());
     const bars = Array.from({ length: most + 1 }, (_, i) => [i, counts.get(i) ?? 0]);
     return {
-      title: "Degree of the overlay", note: "Nodes by the number of their links, at the end of the run.",
+      title: "Degree of the overlay", note: "Nodes by number of links, at the end of the run.",
       label: `Degree distribution: mean ${Report.digits(Report.runs[0].measures.degree_mean ?? 0)}, maximum ${most}`,
       head: ["links", "nodes"], rows: () => bars.filter((it) => it[1] > 0),
       option: (colours) => Report.base(colours, {

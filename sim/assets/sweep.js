@@ -66,7 +66,7 @@
 
     const plot = {
       title: "", note: "", label: "", full: true, tall: true, tableTitle: "Data for this plot",
-      head: ["setting", "runs", "mean", "95 % from", "to", "least", "greatest"],
+      head: ["setting", "runs", "mean", "95 % from", "to", "minimum", "maximum"],
       rows: () => [...curves().found].flatMap(([name, list]) => list.map(({ x, row }) => [
         `${view.over} ${x}${name === "mean" ? "" : `, ${name}`}`, row.runs, ...[row.mean, row.ci95_low, row.ci95_high, row.min, row.max].map((it) => it === null ? "" : said(it)),
       ])),
@@ -100,7 +100,7 @@
     };
     const heading = () => {
       plot.title = `${info().text.charAt(0).toUpperCase()}${info().text.slice(1)}`;
-      plot.note = `Over ${view.over}; means of the runs with bands of 95 % confidence (Student's t)${signed.has(view.measure) ? "" : ", clipped to the possible range"}.`;
+      plot.note = `Over ${view.over}; means of the runs with 95 % confidence bands (Student's t)${signed.has(view.measure) ? "" : ", clipped to the possible range"}.`;
       plot.label = `${plot.title}, over ${view.over}: ${[...curves().found].map(([name, list]) => `${name}: ${list.map((it) => `${it.x}: ${said(it.row.mean)}`).join("; ")}`).join(". ")}`;
     };
     const update = () => {

@@ -156,7 +156,7 @@ async function brokenPage(page) {
   const alert = page.getByRole("alert");
   assert.match(await alert.textContent(), /Seed 2, federation\.nodes 20: an invariant was violated at 2\.500000 s: n3 <b>differs<\/b>/);
   assert.match(await alert.locator("pre").textContent(), /^fedcat-sim replay sample --nodes 20 --seed 2 --until 2\.500000$/);
-  const rows = await page.locator("section[aria-labelledby=broken-runs] tbody tr").allTextContents();
+  const rows = await page.locator("section[aria-labelledby=failed-runs] tbody tr").allTextContents();
   assert.equal(rows.length, 2);
   assert.match(rows[1], /^5federation\.nodes 20, links\.loss 5 %5\.500000 s: .*--until 5\.500000$/);
   await page.getByText("Scenario", { exact: true }).click();
