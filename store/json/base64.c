@@ -13,7 +13,7 @@ static void encode(struct fc_span bytes, int variant, struct fc_buf *out)
     out->len--; /* the terminating NUL */
 }
 
-static enum fc_err decode(struct fc_span text, int variant, struct fc_buf *out)
+enum fc_err fc_base64_decode(struct fc_span text, struct fc_buf *out)
 {
     if (text.len == 0)
         return FC_OK;
@@ -25,6 +25,8 @@ static enum fc_err decode(struct fc_span text, int variant, struct fc_buf *out)
     if (!bytes)
         return FC_E_NOMEM;
     const char *chars = (const char *)text.data;
+    int variant = chars[text.len - 1] == '=' ? sodium_base64_VARIANT_ORIGINAL
+                                             : sodium_base64_VARIANT_ORIGINAL_NO_PADDING;
     bool valid =
         sodium_base642bin(bytes, capacity, chars, text.len, NULL, &len, NULL, variant) == 0;
     out->len -= valid ? capacity - len : capacity;
@@ -36,22 +38,45 @@ void fc_base64_encode(struct fc_span bytes, struct fc_buf *out)
     encode(bytes, sodium_base64_VARIANT_ORIGINAL, out);
 }
 
-enum fc_err fc_base64_decode(struct fc_span text, struct fc_buf *out)
-{
-    bool padded = text.len > 0 && text.data[text.len - 1] == '=';
-    return decode(
-        text, padded ? sodium_base64_VARIANT_ORIGINAL : sodium_base64_VARIANT_ORIGINAL_NO_PADDING,
-        out);
-}
-
 void fc_base64url_encode(struct fc_span bytes, struct fc_buf *out)
 {
     encode(bytes, sodium_base64_VARIANT_URLSAFE_NO_PADDING, out);
 }
 
+static int url_digit(uint8_t c)
+{
+    if (c >= 'A' && c <= 'Z')
+        return c - 'A';
+    if (c >= 'a' && c <= 'z')
+        return c - 'a' + 26;
+    if (c >= '0' && c <= '9')
+        return c - '0' + 52;
+    return c == '-' ? 62 : c == '_' ? 63 : -1;
+}
+
+/* Every JWT passes through this decoder, and libsodium's constant-time one is several times slower:
+ * see read_base64url_mb_per_s in tests/bench/bench_read.c. */
 enum fc_err fc_base64url_decode(struct fc_span text, struct fc_buf *out)
 {
-    return decode(text, sodium_base64_VARIANT_URLSAFE_NO_PADDING, out);
+    uint32_t bits = 0;
+    unsigned count = 0;
+    if (text.len < 2 || text.len % 4 == 1)
+        return text.len == 0 ? FC_OK : FC_E_FORMAT;
+    uint8_t *to = fc_buf_extend(out, text.len * 3 / 4);
+    if (!to)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < text.len; i++) {
+        int digit = url_digit(text.data[i]);
+        if (digit < 0)
+            return FC_E_FORMAT;
+        bits = bits << 6 | (uint32_t)digit;
+        count += 6;
+        if (count >= 8) {
+            count -= 8;
+            *to++ = (uint8_t)(bits >> count);
+        }
+    }
+    return bits & ((1u << count) - 1) ? FC_E_FORMAT : FC_OK;
 }
 
 enum fc_err fc_base64_any_decode(const char *text, struct fc_buf *out)

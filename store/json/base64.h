@@ -1,4 +1,4 @@
-/* Base64 (RFC 4648), implemented by libsodium. All functions append to `out`. The decoders reject
+/* Base64 (RFC 4648), mostly by libsodium. All functions append to `out`. The decoders reject
  * white space and unused bits that are not zero; they fail with FC_E_FORMAT or FC_E_NOMEM. */
 #ifndef FC_STORE_JSON_BASE64_H
 #define FC_STORE_JSON_BASE64_H

@@ -2,6 +2,7 @@
  * back for each statement and keeps none, and yajl, which only checks JSON. */
 #include <malloc.h>
 #include <serd/serd.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include <yajl/yajl_parse.h>
 
 #include "node/formats/vc_proofs/graph.h"
+#include "store/json/base64.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/nquads.h"
 #include "store/rdf/parse/read.h"
@@ -266,13 +268,38 @@ static void figures(struct bench *bench, const char *name, enum fc_rdf_syntax sy
                  "twice the text");
 }
 
+/* Decoding a JWT's payload, compared with libsodium. */
+static void base64url_figure(struct bench *bench)
+{
+    struct fc_buf text = {0}, out = {0};
+    fc_base64url_encode(fc_span_str(credential), &text);
+    double start = bench_cpu_s();
+    for (int i = 0; i < CREDENTIALS; i++) {
+        fc_buf_clear(&out);
+        bench_check(fc_base64url_decode(fc_buf_span(&text), &out), "base64url");
+    }
+    double between = bench_cpu_s(), mb = (double)text.len * CREDENTIALS / 1e6;
+    for (int i = 0; i < CREDENTIALS; i++)
+        if (sodium_base642bin(out.data, out.len, (const char *)text.data, text.len, NULL, NULL,
+                              NULL, sodium_base64_VARIANT_URLSAFE_NO_PADDING) != 0)
+            bench_die("libsodium cannot decode the text");
+    double limit = mb / (bench_cpu_s() - between);
+    bench_figure(bench, "read_base64url_mb_per_s", mb / (between - start), "MB/s", BENCH_HIGHER,
+                 limit, "libsodium");
+    fc_buf_finish(&text);
+    fc_buf_finish(&out);
+}
+
 void bench_read(struct bench *bench)
 {
     static const char *const names[] = {
         "read_turtle_mb_per_s", "read_turtle_memory",   "read_ntriples_mb_per_s",
         "read_ntriples_memory", "read_jsonld_mb_per_s", "read_jsonld_memory",
         "canonical_us",         "credential_us",        NULL};
+    static const char *const base64_names[] = {"read_base64url_mb_per_s", NULL};
     double whole, order;
+    if (bench_wants(bench, base64_names))
+        base64url_figure(bench);
     if (!bench_wants(bench, names))
         return;
     struct fc_buf turtle = make(put_turtle,
