@@ -54,7 +54,7 @@ cat "$home"/feed.key* >"$SCRATCH/before"
 rm -f "$SCRATCH/signed"
 sign=(at_home sign "$SCRATCH/prepared" --key "$home/feed.key" --out "$SCRATCH/signed")
 chmod 644 "$SCRATCH/pass"
-refused 1 "passphrase.s file .*pass: file permissions are too open" "${sign[@]}"
+refused 1 "passphrase file .*pass: file permissions are too open" "${sign[@]}"
 chmod 600 "$SCRATCH/pass"
 mv "$SCRATCH/pass" "$SCRATCH/right"
 printf 'wrong\n' >"$SCRATCH/pass"

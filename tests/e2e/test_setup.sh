@@ -55,14 +55,14 @@ ending 0
 fc hub admit "$SCRATCH/provider/application.fcr" --days 12 --key operator --submit --quiet \
     --out "$SCRATCH/short.cert" >/dev/null
 eventually 20 ending 1
-fc provider status | grep -q "Alpha SARL: the certificate ends in 1"
+fc provider status | grep -q "Alpha SARL: the certificate expires in 1"
 stop provider
 start provider
-grep -q "the certificate of Alpha SARL ends in 1" "$SCRATCH/provider.log"
+grep -q "the certificate of Alpha SARL expires in 1" "$SCRATCH/provider.log"
 curl -s "$(page_of provider)/metrics" >"$SCRATCH/metrics"
 grep -q "^fedcat_ending_certificates 1$" "$SCRATCH/metrics"
 fc provider publish "$SCRATCH/docs" --quiet >"$SCRATCH/out" 2>&1
-grep -q "the certificate of Alpha SARL ends" "$SCRATCH/out"
+grep -q "the certificate of Alpha SARL expires" "$SCRATCH/out"
 token=$(fc provider token new web --any 2>/dev/null)
 curl -s -D "$SCRATCH/headers" -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
     -d '{"id":"https://offers.example/http"}' \

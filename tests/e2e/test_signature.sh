@@ -100,7 +100,7 @@ for mode in running stopped; do
     stands unknown '.status_why == "MISSING"'
     jq -r '.lists["https://alpha.example/status/1"][0]' "$vectors" | fc solo publish - >/dev/null
     stands revoked '.status_why == null and .status_list == "https://alpha.example/status/1"'
-    fc solo get $key --about | grep -q "^  status *revoked, by the list https://alpha.example/status/1$"
+    fc solo get $key --about | grep -q "^  status *revoked, according to the list https://alpha.example/status/1$"
     jq -r '.revocations[] | select(.name == "another place") | .document' "$vectors" |
         fc solo publish - >/dev/null
     stands valid '.status_why == null'
@@ -124,7 +124,7 @@ jq -r ".documents[\"$did\"]" "$vectors" | fc solo publish - >/dev/null
 jq -r '.chains[0].document' "$vectors" | fc solo publish - >/dev/null
 over_http $key '.signature | .certificates == ["CN=alpha.example", "CN=Below", "CN=Top"] and
     .certificates_state == "trusted"'
-fc solo get $key --about | grep -q "^  chain *they lead to a root that is trusted here$"
+fc solo get $key --about | grep -q "^  chain *leads to a root that this node trusts$"
 echo hello >"$SCRATCH/roots/none.pem"
 refused 2 "credential_roots: $SCRATCH/roots/none.pem: it contains no certificate" fc solo run --check
 rm "$SCRATCH/roots/none.pem"

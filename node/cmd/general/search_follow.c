@@ -16,12 +16,12 @@ struct follow {
     enum fc_exit (*show)(void *ctx, struct fc_client *client, const struct fc_hash *participant,
                          const struct fc_hash *key_hash);
     void *ctx;
-    uint64_t epoch; /* 0: nothing was heard of the node yet */
+    uint64_t epoch; /* 0: no response from the node yet */
     struct fc_news_mark mark;
     sigset_t ending;
 };
 
-/* One question and its answer; `*more`: there is more to ask for at once. */
+/* Makes one request; sets `*more` if further results are ready. */
 static enum fc_err ask(struct follow *follow, struct fc_client *client, struct fc_buf *matches,
                        uint32_t *count, bool *more)
 {
@@ -55,7 +55,7 @@ static enum fc_err ask(struct follow *follow, struct fc_client *client, struct f
     return err == FC_OK ? fc_buf_check(matches) : err;
 }
 
-/* All that came since the last time. */
+/* Shows all matches since the last poll. */
 static enum fc_exit tell(struct follow *follow, struct fc_client *client)
 {
     bool more = true;
@@ -70,7 +70,7 @@ static enum fc_exit tell(struct follow *follow, struct fc_client *client)
         }
         fc_buf_finish(&matches);
         if (err == FC_E_CLOSED) {
-            return FC_EXIT_OK; /* it is stopping: what is left comes once it is back */
+            return FC_EXIT_OK; /* the node is stopping: resume when it is back */
         }
         if (err != FC_OK) {
             status = fc_client_fail(follow->cli, client, err, "search");
@@ -79,7 +79,7 @@ static enum fc_exit tell(struct follow *follow, struct fc_client *client)
     return status;
 }
 
-/* False: a signal asks for the end. */
+/* Returns false if a termination signal arrived. */
 static bool wait_a_while(const struct follow *follow)
 {
     const struct timespec pause = {.tv_sec = EVERY_S};
@@ -96,7 +96,8 @@ enum fc_exit fc_search_follow(struct fc_cli *cli, struct fc_span query,
     struct fc_client *first = NULL;
     enum fc_exit status = FC_EXIT_OK;
     bool away = false;
-    if (fc_client_open(cli, &first) != FC_OK) { /* says whether there is a node at all, and where */
+    if (fc_client_open(cli, &first) !=
+        FC_OK) { /* fails if there is no node; also locates its home */
         return cli->status;
     }
     fc_client_close(first);

@@ -16,7 +16,7 @@
 
 /* -- which federation -------------------------------------------------------------------------- */
 
-/* Its name is as good as the id, for the charter hashes to that. */
+/* The name is as trustworthy as the id, because the charter hashes to the id. */
 static void show_federation(const struct fc_bootfile *boot, const char *source)
 {
     struct fc_record record;
@@ -33,7 +33,7 @@ static void show_federation(const struct fc_bootfile *boot, const char *source)
     free(charter);
 }
 
-/* Everything else is checked against the id, so that is what somebody has to compare. */
+/* Everything else is verified against the id, so the user must confirm that. */
 static enum fc_exit compare(struct fc_ask *ask, const struct fc_apply_to *input,
                             const struct fc_bootfile *boot)
 {
@@ -67,7 +67,7 @@ static enum fc_exit compare(struct fc_ask *ask, const struct fc_apply_to *input,
 
 /* -- the application --------------------------------------------------------------------------- */
 
-/* The one that this node's operator signed before, to the same federation; false: none. */
+/* Loads this operator's earlier application to the same federation; returns false if none. */
 static bool signed_before(const char *path, const struct fc_hash *federation, struct fc_buf *out)
 {
     struct fc_record_file file;
@@ -96,7 +96,7 @@ static enum fc_exit sign_new(struct fc_cli *cli, const struct fc_apply_to *input
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
 }
 
-/* A node is of one federation; one that is in this one already may run. */
+/* A node belongs to one federation. If it is already in this one, it may be running. */
 static enum fc_exit enter(struct fc_cli *cli, const struct fc_apply_to *input,
                           struct fc_bootfile *boot)
 {

@@ -1,5 +1,4 @@
-/* `setup`: a federation founded with its first running node, in one command that can be given
- * again. */
+/* `fedcat setup`: founds a federation and its first node. It can be repeated to resume. */
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -54,7 +53,7 @@ static void ask_governors(struct fc_ask *ask, struct input *input)
         fc_ask_text(ask, &more, &text);
         if (!text || !*text)
             break;
-        char *copy = strdup(text); /* it is cut up to be read */
+        char *copy = strdup(text); /* parsing modifies it */
         struct fc_governor governor;
         if (copy && fc_governance_governor(ask->cli, copy, &governor) == FC_EXIT_OK)
             input->others[input->other_count++] =
@@ -110,7 +109,7 @@ static enum fc_exit write_charter(struct fc_cli *cli, const struct input *input,
     return status;
 }
 
-/* The governor's key: the one that is named, else one beside the operator's. */
+/* Finds the governor key: the one given with --key, else one named like the operator's keys. */
 static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char **path)
 {
     struct fc_key public_key;
@@ -146,7 +145,7 @@ static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *d
     return status;
 }
 
-/* The node enters its federation with what is signed by enough. */
+/* Enters the node into its federation with the fully signed records. */
 static enum fc_exit enter(struct fc_cli *cli, const char *path, const struct fc_draft *draft)
 {
     struct fc_bootfile boot = {.federation = draft->charter->hash};
@@ -156,7 +155,7 @@ static enum fc_exit enter(struct fc_cli *cli, const char *path, const struct fc_
     if (status != FC_EXIT_OK)
         return status;
     bool quiet = cli->quiet;
-    cli->quiet = true; /* held already is fine */
+    cli->quiet = true; /* "already stored" is expected */
     status = fc_governance_submit(cli, draft->certificate->bytes, NULL);
     cli->quiet = quiet;
     return status;

@@ -22,7 +22,7 @@ static enum fc_err add_charter(struct fc_replica *replica, struct fc_span charte
     return err == FC_E_KNOWN || err == FC_E_STALE ? FC_OK : err;
 }
 
-/* Opens the store or makes it for that federation, and puts the charter in. */
+/* Opens the store, or creates it for this federation, and adds the charter. */
 static enum fc_exit make_store(struct fc_cli *cli, const char *source,
                                const struct fc_bootfile *boot)
 {

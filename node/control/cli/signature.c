@@ -174,11 +174,11 @@ static void print_chain(const struct fc_chain *chain, FILE *out)
     static const char *const says[] = {
         [FC_CHAIN_NONE] = "",
         [FC_CHAIN_UNJUDGED] = "", /* as ever */
-        [FC_CHAIN_TRUSTED] = "they lead to a root that is trusted here",
-        [FC_CHAIN_UNTRUSTED] = "they lead to no root that is trusted here",
-        [FC_CHAIN_EXPIRED] = "one of them is not in force today",
-        [FC_CHAIN_OTHER_KEY] = "they are of another key",
-        [FC_CHAIN_UNREADABLE] = "they cannot be read",
+        [FC_CHAIN_TRUSTED] = "leads to a root that this node trusts",
+        [FC_CHAIN_UNTRUSTED] = "does not lead to a root that this node trusts",
+        [FC_CHAIN_EXPIRED] = "a certificate has expired or is not yet valid",
+        [FC_CHAIN_OTHER_KEY] = "the certificate is for a different key",
+        [FC_CHAIN_UNREADABLE] = "cannot be parsed",
     };
     for (uint32_t i = 0; i < chain->count; i++)
         print_line(out, i == 0 ? "  certificate" : "  issued by", chain->subjects[i]);
@@ -189,18 +189,18 @@ static void print_chain(const struct fc_chain *chain, FILE *out)
 static void print_standing(const struct fc_standing *standing, FILE *out)
 {
     static const char *const gaps[FC_STANDING_GAPS] = {
-        [FC_STANDING_MISSING] = "it is not in the replica",
-        [FC_STANDING_FORM] = "it is no status list",
-        [FC_STANDING_SIGNER] = "it is not signed by the issuer",
-        [FC_STANDING_PERIOD] = "it has expired, or is not yet valid",
-        [FC_STANDING_UNVOUCHED] = "its key is not known to be the issuer's",
-        [FC_STANDING_PLACE] = "it has no place for this",
+        [FC_STANDING_MISSING] = "the list is not in the replica",
+        [FC_STANDING_FORM] = "the entry is not a status list",
+        [FC_STANDING_SIGNER] = "the list is not signed by the issuer",
+        [FC_STANDING_PERIOD] = "the list has expired or is not yet valid",
+        [FC_STANDING_UNVOUCHED] = "the list's key is not known to belong to the issuer",
+        [FC_STANDING_PLACE] = "the list has no position for this credential",
         [FC_STANDING_MANY] = "the document names more status lists than are checked",
     };
     if (standing->state == FC_STANDING_NONE)
         return;
     fprintf(out, "%-14s%s%s", "  status", fc_standing_state_name(standing->state),
-            standing->list[0] ? ", by the list " : "");
+            standing->list[0] ? ", according to the list " : "");
     fc_terminal_put(out, fc_span_str(standing->list), FC_KEY_BYTES_MAX, false);
     fprintf(out, "%s%s\n", standing->gap ? ": " : "", standing->gap ? gaps[standing->gap] : "");
 }

@@ -1,5 +1,5 @@
-/* Whether an entry's document is signed by whom it says, and was not taken back, where the replica
- * is at hand; DID documents and status lists are looked up among its entries. */
+/* Signature and revocation checks of an entry's document, using the replica to look up DID
+ * documents and status lists. */
 #ifndef FC_NODE_CONTROL_RPC_SIGNATURE_H
 #define FC_NODE_CONTROL_RPC_SIGNATURE_H
 
@@ -27,20 +27,20 @@ FC_MUST_USE enum fc_err fc_signature_find_did(void *store, const char *did, stru
 FC_MUST_USE enum fc_err fc_signature_find_entries(
     void *store, const char *key, enum fc_err (*each)(void *to, struct fc_span document), void *to);
 
-struct fc_signature_setup { /* beside the replica */
+struct fc_signature_setup { /* inputs other than the replica */
     uint64_t now_ms;
-    const struct fc_roots *roots;     /* of certificates; NULL: none are set */
-    struct fc_credential_asked asked; /* of who presents it */
+    const struct fc_roots *roots;     /* trusted root certificates; NULL: none */
+    struct fc_credential_asked asked; /* what is required of the presenter */
 };
-/* fc_credential_check, with what status lists say; a reader's replica will do
- * (store/replica/reader.h). FC_E_NOMEM, the store's. */
+/* fc_credential_check plus the status list check. A reader's replica is sufficient
+ * (store/replica/reader.h). Errors: FC_E_NOMEM, the store's. */
 FC_MUST_USE enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span content,
                                                 const struct fc_signature_setup *setup,
                                                 struct fc_credential *out);
-/* The latter alone, of a document whose signature nobody asked about. */
+/* Only the status list check, without verifying the document's signature. */
 FC_MUST_USE enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
                                               uint64_t now_ms, struct fc_credential *out);
-/* What lists say of the documents that a search found: one state for each hit. */
+/* The status list check for search results: one state per hit. */
 FC_MUST_USE enum fc_err fc_signature_of_hits(struct fc_replica *replica,
                                              const struct fc_query_result *result, uint64_t now_ms,
                                              enum fc_standing_state *states);

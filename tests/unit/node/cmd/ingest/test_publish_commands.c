@@ -36,7 +36,7 @@ static int teardown(void **state)
 static void documents_are_published_and_deleted(void **state)
 {
     static const struct command_case cases[] = {
-        {"publish", FC_EXIT_USAGE, NULL, "name"},
+        {"publish", FC_EXIT_USAGE, NULL, "missing argument"},
         {"publish none.json", FC_EXIT_USAGE, "0 published, 0 unchanged, 1 failed", "none.json: "},
         {"publish bad.json", FC_EXIT_USAGE, "1 failed", "bad.json:1:"},
         {"publish bare.json", FC_EXIT_USAGE, "1 failed", "no identifier"},
@@ -52,13 +52,13 @@ static void documents_are_published_and_deleted(void **state)
         {"publish 1.json --as 'Nimbus Cloud'", 0, "1 unchanged", NULL},
         {"publish 1.json --as nobody", FC_EXIT_MISSING, NULL, "no participant is named \"nobody\""},
         {"publish 1.json --key alice.key", FC_EXIT_USAGE, NULL, "alice.key"},
-        {"set-status", FC_EXIT_USAGE, NULL, "name"},
+        {"set-status", FC_EXIT_USAGE, NULL, "missing argument"},
         {"set-status gone https://x.example/1", FC_EXIT_USAGE, NULL,
          "active, deprecated, ended or revoked"},
         {"set-status ended https://x.example/1 https://x.example/9", FC_EXIT_PARTLY,
          "1 changed, 1 not found", "https://x.example/9: no such entry"},
         {"set-status ended https://x.example/1", 0, "0 changed", NULL},
-        {"delete", FC_EXIT_USAGE, NULL, "name"},
+        {"delete", FC_EXIT_USAGE, NULL, "missing argument"},
         {"delete https://x.example/9", FC_EXIT_MISSING, "0 deleted, 1 not found", "no such entry"},
         {"delete https://x.example/1", 0, "1 deleted, 0 not found", NULL},
     };
@@ -116,7 +116,7 @@ static void an_export_is_whole_or_the_old_one(void **state)
         {"bootstrap", 0, "\"fedcat\"", ""},
         {"bootstrap --out none/all.json", FC_EXIT_MISSING, NULL, "none/all.json"},
         /* after all that it still holds the entry */
-        {"import all --format jsonld --dry-run", 0, "0 new", "\"key\" is no term"},
+        {"import all --format jsonld --dry-run", 0, "0 new", "\"key\" is neither a term"},
     };
     COMMANDS_HOLD(shell, cases);
 }

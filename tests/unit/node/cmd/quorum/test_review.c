@@ -84,7 +84,7 @@ static void who_has_no_node_signs_a_file(void **state)
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes", FC_EXIT_USAGE,
          "", "requires FILE and --out"},
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes --out back.fcr",
-         0, "1 in back.fcr: send it back", NULL},
+         0, "1 written to back.fcr: send it back", NULL},
         {"review back.fcr", 0, "1 complete and submitted", NULL},
     };
     COMMANDS_HOLD(*state, cases);
@@ -118,10 +118,10 @@ static void what_ends_is_told_and_renewed(void **state)
         {"publish offer.json --quiet", 0, "Nimbus Cloud: ", NULL},
         {"admit app.fcr --days 12 --key alice.key --key bruno.key --submit --quiet --out soon.fcr",
          0, "2 of 2", NULL},
-        {"status", 0, "Nimbus Cloud: the certificate ends in 1", NULL},
+        {"status", 0, "Nimbus Cloud: the certificate expires in 1", NULL},
         {"status --json", 0, "\"certificates_ending_count\":1", NULL},
         {"publish offer.json --quiet", 0,
-         "Nimbus Cloud: ", "the certificate of Nimbus Cloud ends in 1"},
+         "Nimbus Cloud: ", "the certificate of Nimbus Cloud expires in 1"},
         {"review --key alice.key --key bruno.key --yes", 0, "renew until ", NULL},
         {"status --json", 0, "\"certificates_ending_count\":0", NULL},
         {"publish offer.json --quiet", 0, "Nimbus Cloud: ", NULL},

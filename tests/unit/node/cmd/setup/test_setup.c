@@ -66,9 +66,9 @@ static void what_is_missing_is_told_by_its_options(void **state)
 {
     static const struct command_case cases[] = {
         {"setup", FC_EXIT_USAGE, NULL, "specify --federation, --name, --country, --url, --address"},
-        {FOUND, FC_EXIT_USAGE, NULL, "give --address"},
+        {FOUND, FC_EXIT_USAGE, NULL, "specify --address"},
         {FOUND "--address 'a b'", FC_EXIT_USAGE, NULL, "invalid address \"a b\""},
-        {FOUND "--address a.example --country fr", FC_EXIT_USAGE, NULL, "not \"fr\""},
+        {FOUND "--address a.example --country fr", FC_EXIT_USAGE, NULL, "invalid country \"fr\""},
         {FOUND "--listen 7400", FC_EXIT_USAGE, NULL, "invalid endpoint \"7400\""},
         {FOUND "--address a.example founding.fcr", FC_EXIT_MISSING, NULL,
          "no federation is being founded"},
@@ -106,7 +106,7 @@ static void questions_are_asked_until_they_are_answered(void **state)
         NULL};
     struct command_shell *shell = *state;
     assert_int_equal(command_typed(shell, "setup", typed), 0);
-    assert_non_null(strstr(shell->out, "not \"france\""));
+    assert_non_null(strstr(shell->out, "invalid country \"france\""));
     assert_non_null(strstr(shell->out, "Typed is founded"));
     assert_int_equal(command_run(shell, NULL, "charter show"), 0);
     assert_non_null(strstr(shell->out, "Alice Martin"));
