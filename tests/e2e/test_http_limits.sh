@@ -290,7 +290,7 @@ for i in $(seq 239); do
     cp "$SCRATCH/late.app" "$SCRATCH/solo/applications/$(printf %064x "$i").fcr"
 done
 status 503 --data-binary "@$SCRATCH/late.app" "$url/v1/applications"
-has body "256 applications wait"
+has body "256 applications, .* are already waiting"
 has head "^retry-after: 86400"
 oldest="$SCRATCH/solo/applications/$(printf %064x 9).fcr"
 touch -d '25 hours ago' "$oldest" # the oldest makes room after a day

@@ -111,7 +111,7 @@ fc solo get https://odd.example/1 | grep -q '"dcat:landingPage":{"@id":"https://
 expect 3 fc solo import --keep odd.ttl --json >json
 grep -q '"unchanged":1,.*"failed":\[\],"values":\[{"kind":"iri","note":false,"file":"odd.ttl","line":4,' json || fail "$(cat json)"
 printf '{"@context":{"dcat":"http://www.w3.org/ns/dcat#"},"@id":"https://odd.example/2",\n"note":1,"@type":"dcat:Dataset"}' >key.jsonld
-told 0 '^key.jsonld:2: "note" is no term' key.jsonld
+told 0 '^key.jsonld:2: "note" is neither a term' key.jsonld
 [ -z "$(fc solo import --keep --quiet key.jsonld 2>&1 >/dev/null)" ]
 {
     echo "$prefixes"

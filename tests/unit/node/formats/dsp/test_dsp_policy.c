@@ -177,7 +177,7 @@ static void test_what_is_left_out(void **state)
         {"{\"permission\":{\"action\":{\"@id\":\"use\",\"refinement\":{}}}}", "or a refinement"},
         {"{\"permission\":{\"assignee\":\"urn:x\"}}", "one of its rules has no action"},
         {"{\"permission\":{\"@id\":\"urn:rule\"}}", "one of its rules has no action"},
-        {LIMIT("\"count\"", "\"about\"", ",\"rightOperand\":1"), "\"about\" is no operator"},
+        {LIMIT("\"count\"", "\"about\"", ",\"rightOperand\":1"), "\"about\" is not an operator"},
         {LIMIT("\"count\"", "\"eq\"", ""), "it has an invalid constraint"},
         {LIMIT("\"count\"", "\"eq\"", ",\"rightOperand\":null"), "it has an invalid constraint"},
         {LIMIT("\"cx-policy:Level\"", "\"eq\"", ",\"rightOperand\":1"),

@@ -110,7 +110,7 @@ static void searches_are_answered(void **state)
          "\"total\":1"},
         {"POST /v1/search", "Content-Type: application/json\r\n", "{\"q\":", 400, ""},
         {"POST /v1/search", "Content-Type: application/json\r\n", "{\"query\":\"x\"}", 400,
-         "\"query\\\", only q, clauses, "},
+         "\"query\\\". Supported members: q, clauses, "},
     };
     RUNNING_HOLDS(*state, cases);
 }
