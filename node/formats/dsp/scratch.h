@@ -6,19 +6,19 @@
 
 struct fc_dsp_known;
 struct fc_dsp_scratch {         /* all zero is empty */
-    struct fc_dsp_known *known; /* contexts from elsewhere (node/formats/dsp/known.h); NULL: none */
+    struct fc_dsp_known *known; /* external contexts (node/formats/dsp/known.h), or NULL */
     struct fc_arena arena;
-    bool failed; /* out of memory: from then on everything gives NULL */
+    bool failed; /* out of memory: all later calls return NULL */
 };
 void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch);
-void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size); /* all zero */
-/* Two texts as one. */
+void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size); /* zeroed */
+/* Concatenates two strings. */
 const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b);
-/* The span as a text; NULL as well when there is a NUL in it. */
+/* Copies the span to a string; also NULL if it contains a NUL. */
 const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span);
 
-/* A sentence of parts, the last of which is NULL. Of each no more than fits in one is said, in
- * whole characters. */
+/* Builds a message from a NULL-terminated list of parts. Long parts are truncated at a character
+ * boundary. */
 const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts);
 #define FC_DSP_SAY(scratch, ...)                                                                   \
     fc_dsp_scratch_say(scratch, (const char *const[]){__VA_ARGS__, NULL})

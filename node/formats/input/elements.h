@@ -5,22 +5,22 @@
 
 #include "store/base/bytes.h"
 
-/* Past blanks, and the marks that are left between files that were put together. */
+/* Skips white space and the byte order marks between concatenated files. */
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos);
-/* Without the blanks at its end. */
+/* Removes trailing white space. */
 struct fc_span fc_elements_trim(struct fc_span text);
-/* Past the object or array that begins at `pos`. A bracket that was forgotten within is taken to be
- * there when one around it closes. */
+/* Skips the object or array that begins at `pos`. A missing inner bracket is implied when an outer
+ * one closes. */
 size_t fc_elements_value_end(struct fc_span text, size_t pos);
 
-/* Elements of an array as they stand, also of one that is no JSON. */
+/* Iterator over the raw elements of an array, even a malformed one. */
 struct fc_elements {
     struct fc_span text;
     size_t pos;
-    bool ended; /* by its bracket */
+    bool ended; /* its closing bracket was found */
 };
 struct fc_elements fc_elements_of(struct fc_span array);
-/* False at the end. What a comma too many leaves open has no bytes. */
+/* False at the end. An extra comma yields an empty element. */
 bool fc_elements_next(struct fc_elements *elements, struct fc_span *element);
 
 #endif
