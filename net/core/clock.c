@@ -3,7 +3,7 @@
 #include "net/session/session.h"
 #include "store/replica/checkpoint.h"
 
-/* The latest times that two operators signed; fewer: zeros. */
+/* The latest times signed by two operators; zero if there are fewer. */
 struct latest {
     struct {
         struct fc_hash who;
@@ -26,12 +26,11 @@ static void note(struct latest *latest, const struct fc_hash *who, uint64_t time
 }
 
 struct said {
-    struct latest before, after; /* long before this clock's time, and after it */
+    struct latest before, after; /* signed long before this clock's time, and after it */
     bool now;
 };
 
-/* A checkpoint follows the one before after an interval, a quarter more at most; twice that is
- * long. */
+/* Checkpoints are one interval apart, plus at most a quarter; twice that counts as long. */
 static void sort(struct said *said, const struct fc_hash *who, uint64_t time_ms, uint64_t wall_ms,
                  uint64_t interval_ms)
 {
@@ -68,7 +67,7 @@ static void listen(struct fc_core *core, uint64_t least_ms, uint64_t wall_ms, st
     }
 }
 
-/* A clock that was right goes on being right until it jumps. */
+/* A clock that was right is trusted until it jumps. */
 static bool still_believed(const struct fc_clock_watch *watch, int64_t offset_ms)
 {
     int64_t jumped_ms = offset_ms - watch->offset_ms;

@@ -7,7 +7,7 @@
 
 struct contact {
     uint64_t reached_ms;
-    size_t place; /* from the own key on, round: not every node is to name the same ones */
+    size_t place; /* circular distance from our key, so that nodes list different contacts */
     size_t index; /* in the ledger */
 };
 

@@ -9,8 +9,8 @@
 #include "net/exchange/sync.h"
 #include "net/exchange/want.h"
 
-/* Questions are short and answers are not. All that one batch of steps answers is in memory at
- * once, for nothing leaves before the batch is committed: so it is bounded. */
+/* Requests are small and responses are not. All responses of one batch of steps stay in memory
+ * until the batch is committed, so their size is limited. */
 static bool may_ask(struct fc_core *core, struct fc_session *session)
 {
     if (session->answered_in != core->batch) {
@@ -101,7 +101,7 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
         core->view_ops->on_message(core->view, &session->key, message->opaque.bytes, core->now_us);
         break;
     case FC_WIRE_SPREAD:
-        if (session->active) /* else the spread does not know of this peer */
+        if (session->active) /* otherwise the spread module does not know this peer */
             core->spread_ops->on_message(core->spread, &session->key, message->opaque.bytes,
                                          core->now_us);
         break;
@@ -130,8 +130,8 @@ static void dispatch(struct fc_core *core, struct fc_session *session,
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "a message before its time");
 }
 
-/* Above its rate a peer's message is dropped: the peer's marks will show the gap, and the cursor
- * closes it. One that keeps on loses its link. */
+/* Messages above a peer's rate limit are dropped: its marks will reveal the gap, and the cursor
+ * closes it. A peer that persists loses its link. */
 static bool within_rate(struct fc_core *core, struct fc_session *session, size_t len)
 {
     if (fc_bucket_take(&session->messages, 1, core->now_us) &&
@@ -143,13 +143,13 @@ static bool within_rate(struct fc_core *core, struct fc_session *session, size_t
     if (!fc_bucket_take(&session->dropped, 1, core->now_us))
         fc_session_close(core, session, FC_GOODBYE_BUSY, "sends far more than its share");
     session->sync.needed = true;
-    fc_catchup_closed(core, session); /* a block may be among what is dropped */
+    fc_catchup_closed(core, session); /* a sync block may have been dropped */
     fc_want_closed(core, session);
     return false;
 }
 
-/* Pushes of a peer that sends faster than this node takes in are let go: the newest of them is
- * found through the cursor, and in one piece. */
+/* Pushes are dropped if a peer sends faster than this node can apply them: the newest is then
+ * fetched through the cursor, in one piece. */
 static bool is_let_go(struct fc_session *session, const struct fc_event *event,
                       const struct fc_wire *message)
 {
@@ -160,7 +160,8 @@ static bool is_let_go(struct fc_session *session, const struct fc_event *event,
     return true;
 }
 
-/* A peer asks for more when it has taken what came before. Of small feeds it asks for the next. */
+/* A peer requests more when it has processed the previous data, or for small feeds the next feed.
+ */
 static bool tells_of_the_line(const struct fc_session *session, const struct fc_wire *message)
 {
     return message->kind == FC_WIRE_MORE ||
@@ -171,7 +172,7 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
 {
     struct fc_session *session = fc_session_find(core, event->link);
     struct fc_wire message;
-    if (!session) { /* closed in a batch that was lost, with all that was to be carried out */
+    if (!session) { /* closed in an aborted batch, whose effects were lost */
         fc_effects_close(core->effects, event->link);
         return;
     }

@@ -1,4 +1,4 @@
-/* Which message goes where. */
+/* Message dispatcher. */
 #ifndef FC_NET_DISPATCH_H
 #define FC_NET_DISPATCH_H
 

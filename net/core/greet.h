@@ -1,4 +1,4 @@
-/* Opens sessions: hellos, and charters where the two ends know different ones. */
+/* Session handshake: hellos, then charters if the two ends know different ones. */
 #ifndef FC_NET_GREET_H
 #define FC_NET_GREET_H
 

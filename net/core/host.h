@@ -1,4 +1,4 @@
-/* What views and spreads may ask of the core. */
+/* Host interface: the core's services for view and spread modules. */
 #ifndef FC_NET_HOST_H
 #define FC_NET_HOST_H
 

@@ -59,7 +59,7 @@ static void host_drop(void *ctx, const struct fc_key *key)
     peer->wanted = false;
     core->peers_changed = true;
     if (!peer->session || peer->session->state != FC_SESSION_OPEN)
-        return; /* the view has not heard of this one: it is asked when it opens */
+        return; /* the view does not know this one yet; it is asked when the session opens */
     fc_session_close(core, peer->session, FC_GOODBYE_SPARE, "not among the active peers");
     peer->attempts = 0;
 }

@@ -1,4 +1,4 @@
-/* Keeps sessions alive, and tells peers how far the own arrival log goes. */
+/* Keep-alive pings, which also report the end of this node's arrival log. */
 #ifndef FC_NET_PING_H
 #define FC_NET_PING_H
 

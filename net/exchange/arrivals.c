@@ -12,7 +12,7 @@ struct fc_relayed {
     struct fc_bucket bucket;
 };
 
-/* Twice the places. A bucket that is full says no more than a new one, and is dropped. */
+/* Doubles the table. A full token bucket equals a new one, and is dropped. */
 static bool relayed_grow(struct fc_core *core)
 {
     uint32_t cap = core->relayed_cap ? 2 * core->relayed_cap : FC_RELAYED_LEAST;
@@ -30,7 +30,8 @@ static bool relayed_grow(struct fc_core *core)
     return true;
 }
 
-/* One participant's heads are passed on at a bounded rate; above it peers get them by cursor. */
+/* Each participant's heads are forwarded at a limited rate; above it, peers fetch them by cursor.
+ */
 static bool may_relay(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_relayed *place;
@@ -67,9 +68,9 @@ static enum fc_err gather(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
-/* What peers hold of a feed was older than what is held here, and may be better now that it is
- * frozen or an incarnation was taken back. Then it says nothing any more that this node was once
- * where a peer is. */
+/* Peers' older heads of a feed may win now that it is frozen or an incarnation was rolled back.
+ * Having once been in a peer's state then no longer proves that this node has all that the peer
+ * has. */
 static void compare_frozen(struct fc_core *core, const struct fc_arrival *arrival)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
@@ -93,7 +94,7 @@ static void compare_frozen(struct fc_core *core, const struct fc_arrival *arriva
         core->sessions[i]->sync.audit = true;
 }
 
-/* `is_theirs`: it is the record that came from there, and no other that arrived meanwhile. */
+/* `is_theirs`: it is the record from that peer, not another that arrived meanwhile. */
 static void tell(struct fc_core *core, const struct fc_source *from,
                  const struct fc_arrival *arrival, bool is_theirs)
 {
@@ -140,7 +141,7 @@ void fc_arrivals_tell(struct fc_core *core, const struct fc_source *from,
         core->seen_index = 0;
         for (uint32_t i = 0; i < core->session_count; i++)
             core->sessions[i]->pushed = core->sessions[i]->told = core->sessions[i]->deferred = 0;
-        fc_cursor_restart_all(core); /* a repair may have dropped what cursors say is held */
+        fc_cursor_restart_all(core); /* a repair may have dropped data that cursors count as held */
         fc_history_finish(&core->history);
     }
     core->digest_known = false;

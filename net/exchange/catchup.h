@@ -1,4 +1,4 @@
-/* Brings whole feeds up to date, a few at once, each from one peer. */
+/* Catch-up: brings whole feeds up to date, a few at a time, each from one peer. */
 #ifndef FC_NET_CATCHUP_H
 #define FC_NET_CATCHUP_H
 
@@ -6,18 +6,19 @@
 
 enum {
     FC_LOADS_MAX = 8,       /* feeds being caught up at once */
-    FC_CREDIT = 4,          /* blocks under way of each */
-    FC_CREDIT_BATCHES = 16, /* of one from each peer, where many are taken in one transaction */
-    FC_BLOCK_US = 15 * FC_SECOND_US, /* to wait for the next block from a peer */
+    FC_CREDIT = 4,          /* blocks in flight for each */
+    FC_CREDIT_BATCHES = 16, /* for one feed per peer, when many are applied in one transaction */
+    FC_BLOCK_US = 15 * FC_SECOND_US, /* timeout for a peer's next block */
     FC_LOADS_LOST_MAX = 3,
-    FC_THROUGH_MAX = 24, /* whole feeds that wait to be taken in together, where events come in
-                            batches: so many, with so many bytes, or for so long */
+    FC_THROUGH_MAX = 24, /* When events are batched, completed feeds wait to be applied together: up
+                            to this many feeds, bytes, or time */
     FC_THROUGH_BYTES = 8 * 1024 * 1024,
     FC_THROUGH_US = FC_SECOND_US / 4,
-    FC_SLOW_US = 60 * FC_SECOND_US, /* after that a load must have brought so much a second */
+    FC_SLOW_US =
+        60 * FC_SECOND_US, /* after that a transfer must reach this many bytes per second */
     FC_SLOW_BYTES_PER_S = 32 * 1024,
-    FC_PAUSED_BYTES_MIN = 1024 * 1024, /* of a whole feed that broke off: less comes again */
-    FC_PAUSED_S = 3600,                /* for which more is kept */
+    FC_PAUSED_BYTES_MIN = 1024 * 1024, /* an interrupted full sync with less than this restarts */
+    FC_PAUSED_S = 3600,                /* how long a larger one is kept */
     FC_WALK_QUEUE_MAX = 65536,
     FC_BACKOFFS_MAX = 256,
     FC_BACKOFF_US = FC_SECOND_US,
@@ -29,7 +30,7 @@ enum fc_load_stage {
     FC_STAGE_BLOCKS,
     FC_STAGE_FOLLOW,
     FC_STAGE_WALK,
-    FC_STAGE_THROUGH, /* all has come: it is taken in with a TICK */
+    FC_STAGE_THROUGH, /* fully received: it is applied at the next TICK */
 };
 struct fc_catchup { /* one feed being brought up to date from one peer */
     bool used;
@@ -38,31 +39,31 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     uint64_t id;
     enum fc_load_stage stage;
     struct fc_load *load;
-    struct fc_buf head; /* the signed head the peer leads to */
+    struct fc_buf head; /* the signed head that the peer is serving */
     struct fc_hash head_hash;
-    bool whole;  /* asked for the whole feed, whatever is held */
+    bool whole;  /* requested the whole feed, regardless of what is held */
     bool walked; /* the tree was walked once */
     bool wide;   /* has FC_CREDIT_BATCHES */
-    bool rest;   /* goes on with what came before, perhaps from another peer */
-    bool sound;  /* the first pass of a whole feed is on its way, and all of it was taken so far */
-    fc_version since; /* the head's that the pass began under */
+    bool rest;   /* resumes an earlier transfer, perhaps from another peer */
+    bool sound;  /* the first pass of a full sync is in progress, with nothing rejected so far */
+    fc_version since; /* of the head that the pass started under */
     uint32_t restarts;
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
     uint64_t deadline_us;
     uint64_t begun_us, bytes_in;
     struct fc_prefix *queue; /* of a walk */
     uint32_t queue_count, queue_cap;
-    uint32_t asked; /* the first so many of the queue are asked for */
+    uint32_t asked; /* this many at the front of the queue were requested */
 };
 
-/* To a head of that version, as the peer has announced it. */
+/* Catches up to a head of this version, which the peer announced. */
 void fc_catchup_begin(struct fc_core *core, struct fc_catchup *load, struct fc_session *session,
                       const struct fc_hash *participant, fc_version version);
 void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block);
 void fc_catchup_nodes(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_nodes *nodes);
-void fc_catchup_settle(struct fc_core *core); /* takes in those that are through, if it is time */
+void fc_catchup_settle(struct fc_core *core); /* applies completed transfers when due */
 void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char *why);
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session);
 void fc_catchup_reset(struct fc_core *core);
@@ -70,21 +71,21 @@ void fc_catchup_reset(struct fc_core *core);
 /* catchup_schedule.c: which feed next, and from whom */
 void fc_catchup_schedule(struct fc_core *core);
 
-/* catchup_paused.c: whole feeds that broke off wait for a peer to send the rest */
+/* catchup_paused.c: interrupted full syncs wait for a peer to send the rest */
 struct fc_paused {
     struct fc_hash participant;
     struct fc_load *load;
     fc_version since;
     uint64_t until_us;
 };
-/* Takes `load->load` over where that is worth it; the one that has waited longest makes room. */
+/* Takes over `load->load` if it is worth keeping; the oldest paused sync is evicted. */
 void fc_paused_keep(struct fc_core *core, struct fc_catchup *load);
-/* Hands over what waits of its feed, if anything does. */
+/* Hands over the paused sync of its feed, if any. */
 void fc_paused_take(struct fc_core *core, struct fc_catchup *load);
 void fc_paused_expire(struct fc_core *core, uint64_t now_us); /* FC_NEVER: all */
 uint64_t fc_paused_deadline_us(const struct fc_core *core);
 
-/* walk.c: down the peer's state tree, where it differs from the one held */
+/* walk.c: descends the peer's state tree where it differs from ours */
 enum fc_err fc_walk_begin(struct fc_core *core, struct fc_catchup *load);
 void fc_walk_ask(struct fc_core *core, struct fc_catchup *load);
 /* FC_E_BOUND: too much differs, the whole feed is cheaper. FC_E_FORMAT and the errors of
@@ -92,7 +93,7 @@ void fc_walk_ask(struct fc_core *core, struct fc_catchup *load);
 enum fc_err fc_walk_take(struct fc_core *core, struct fc_catchup *load,
                          const struct fc_wire_list *places);
 
-/* catchup_backoff.c: feeds that could not be caught up are left alone for a while */
+/* catchup_backoff.c: backoff for feeds whose catch-up failed */
 struct fc_backoff {
     struct fc_hash participant;
     uint32_t attempts;

@@ -25,7 +25,7 @@ uint32_t fc_backoff_doublings(const struct fc_core *core, const struct fc_hash *
     return attempts < FC_BACKOFF_DOUBLINGS_MAX ? attempts : FC_BACKOFF_DOUBLINGS_MAX;
 }
 
-/* Of too many the one that ends first gives way. NULL: core->err is set. */
+/* When the list is full, the entry that expires first is evicted. NULL: core->err is set. */
 static struct fc_backoff *make_room(struct fc_core *core)
 {
     uint32_t at = 0;

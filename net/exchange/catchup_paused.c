@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-/* They stay in the order in which they came. */
+/* Keeps them in arrival order. */
 static void take_out(struct fc_core *core, uint32_t place)
 {
     core->paused_count--;
@@ -24,7 +24,7 @@ void fc_paused_keep(struct fc_core *core, struct fc_catchup *load)
     if (!core->paused)
         core->paused = calloc(FC_LOADS_MAX, sizeof *core->paused);
     if (!core->paused)
-        return; /* it comes again */
+        return; /* it will be fetched again */
     if (core->paused_count == FC_LOADS_MAX)
         drop_first(core);
     fc_load_pause(load->load);

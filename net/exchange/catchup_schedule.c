@@ -13,7 +13,7 @@ static bool is_loading(const struct fc_core *core, const struct fc_hash *partici
     return false;
 }
 
-/* Whether a waiting head may be loaded now; notes when to look again. */
+/* Whether a pending head may be fetched now; records when to check again. */
 static bool is_ripe(struct fc_core *core, const struct fc_pending *pending)
 {
     if (pending->wait != FC_WAIT_LOAD || is_loading(core, &pending->participant))
@@ -26,8 +26,8 @@ static bool is_ripe(struct fc_core *core, const struct fc_pending *pending)
     return at_us <= core->now_us;
 }
 
-/* The next head of one session that is worth loading. What was held by others since goes on its way
- * here: it is dropped, or waits for something else. */
+/* A session's next head that is worth fetching. Heads that have since been obtained from other
+ * peers are dropped, or wait for something else. */
 static struct fc_pending *candidate(struct fc_core *core, struct fc_session *session)
 {
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
@@ -46,8 +46,8 @@ static struct fc_pending *candidate(struct fc_core *core, struct fc_session *ses
     return NULL;
 }
 
-/* A peer that sends next to nothing must not keep others from being asked for their feeds. Each new
- * attempt gets twice the time, so that a slow but honest line is served in the end. */
+/* A very slow peer must not block catch-up from others. Each new attempt gets twice the time, so
+ * that a slow but honest link eventually succeeds. */
 static bool gives_way(struct fc_core *core, const struct fc_catchup *load)
 {
     uint64_t patience_us = (uint64_t)FC_SLOW_US << fc_backoff_doublings(core, &load->participant);
@@ -75,13 +75,13 @@ static void time_out(struct fc_core *core)
             continue;
         struct fc_session *session = load->session;
         fc_catchup_failed(core, load, "no answer");
-        /* Others have the same feeds, and there are few places for loads. */
+        /* Other peers have the same feeds, and transfer slots are scarce. */
         if (++session->loads_lost >= FC_LOADS_LOST_MAX)
             fc_session_close(core, session, FC_GOODBYE_SILENT, "announces what it does not serve");
     }
 }
 
-/* The next head worth loading, in turn from all sessions. */
+/* The next head worth fetching, round-robin over all sessions. */
 static struct fc_pending *next_candidate(struct fc_core *core, struct fc_session **from)
 {
     struct fc_pending *pending = NULL;
@@ -109,7 +109,7 @@ static bool loads_room(struct fc_core *core)
     return core->loads != NULL;
 }
 
-/* Those that are through need nothing from a peer any more. */
+/* Completed transfers need nothing more from a peer. */
 static uint32_t count_loading(const struct fc_core *core)
 {
     uint32_t count = 0;

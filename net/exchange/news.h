@@ -1,4 +1,4 @@
-/* What peers push or announce. */
+/* Handlers for updates that peers push or announce. */
 #ifndef FC_NET_NEWS_H
 #define FC_NET_NEWS_H
 

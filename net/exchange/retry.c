@@ -12,11 +12,11 @@ bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at)
     return open;
 }
 
-/* True when something of this session's waits no longer for a record. */
+/* True if one of this session's pending records no longer waits for another record. */
 static bool retry_session(struct fc_core *core, struct fc_session *session)
 {
     bool progress = false;
-    /* From the end: what must go on waiting is put back there, where the loop has been. */
+    /* Backwards: items that must keep waiting are put back behind the loop's position. */
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
         if (i >= session->pending_count || session->pending[i].wait != FC_WAIT_RECORD)
             continue;
@@ -45,7 +45,7 @@ void fc_retry_unknown(struct fc_core *core)
     }
 }
 
-/* What was announced has come from nobody: the peer is asked for it by cursor. */
+/* An announced record never arrived: request it from the peer by cursor. */
 static void overdue(struct fc_session *session, uint32_t at)
 {
     struct fc_pending taken = fc_pending_take(session, at);

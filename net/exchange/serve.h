@@ -1,4 +1,4 @@
-/* Answers to what peers ask. */
+/* Serves peers' requests. */
 #ifndef FC_NET_SERVE_H
 #define FC_NET_SERVE_H
 
@@ -9,17 +9,17 @@ enum {
     FC_SERVED_STEP_BYTES = 2 * FC_BLOCK_BYTES,
 };
 
-struct fc_served { /* a feed on its way to the peer, as credit allows */
+struct fc_served { /* a feed being sent to the peer, as credit allows */
     bool used, first;
     uint64_t id;
     struct fc_hash participant;
-    fc_version since, start; /* of the pass; what the next one follows on. 0: not known yet */
+    fc_version since, start; /* of this pass, where the next one starts; 0: not known yet */
     enum fc_wire_mode mode;
     struct fc_resume at;
     uint32_t credit;
 };
 
-/* What arrived here after that, as a page. */
+/* Sends a page of the arrivals after that position. */
 void fc_serve_page(struct fc_core *core, struct fc_session *session, uint64_t after);
 void fc_serve_sync(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_sync *sync);

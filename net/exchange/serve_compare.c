@@ -8,8 +8,8 @@
 #include "net/session/state.h"
 #include "store/base/sorted.h"
 
-/* About 1.35 symbols for each item that differs, 1.75 where they are few, and some to spare for an
- * estimate that is a quarter off. */
+/* About 1.35 symbols per differing item, 1.75 if there are few, plus a margin for an estimate that
+ * is off by a quarter. */
 static uint64_t symbols_for(uint64_t differing)
 {
     return differing + differing / 2 + 8;
@@ -58,7 +58,7 @@ static void send_items(struct fc_core *core, struct fc_session *session,
     fc_session_send(core, session, &message);
 }
 
-/* Symbols, unless so much is likely to differ that all items are shorter. */
+/* Sends symbols, unless the expected difference is so large that listing all items is shorter. */
 static void answer(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_compare *asked, struct fc_holding *own)
 {
@@ -89,7 +89,7 @@ void fc_serve_compare(struct fc_core *core, struct fc_session *session,
     if (!fc_core_store_failed(core, err) && err == FC_OK)
         answer(core, session, asked, &own);
     fc_holding_finish(&own);
-    /* The peer may hold what is lacking here, which only a comparison of our own shows. */
+    /* The peer may have records that we lack, which only our own comparison reveals. */
     if (core->now_us - session->sync.compared_us > FC_AUDIT_REST_US)
         session->sync.audit = true;
 }
@@ -113,7 +113,7 @@ static int compare_wanted(const void *a, const void *b)
     return fc_holding_compare(&((const struct wanted *)a)->item, &((const struct wanted *)b)->item);
 }
 
-/* For a head that was asked for, the one that is held now will do if it is newer. */
+/* For a requested head, the current one is sent instead if it is newer. */
 static enum fc_err find_wanted(void *ctx, const struct fc_held_item *held)
 {
     struct finding *finding = ctx;

@@ -1,13 +1,14 @@
-/* Asks peers for what is lacking here: by comparison, or page by page from the cursor on. */
+/* Anti-entropy: requests missing records from peers, by comparison or page by page from the cursor.
+ */
 #ifndef FC_NET_SYNC_H
 #define FC_NET_SYNC_H
 
 #include "net/session/session.h"
 
 enum {
-    FC_SYNCS_MAX = 4,                 /* peers asked at once */
-    FC_AUDIT_US = 120 * FC_SECOND_US, /* between comparisons with one neighbour after another */
-    FC_AUDIT_TRUST_US = 600 * FC_SECOND_US, /* after one, the own history is taken for complete */
+    FC_SYNCS_MAX = 4,                       /* peers asked at once */
+    FC_AUDIT_US = 120 * FC_SECOND_US,       /* between comparisons with successive neighbours */
+    FC_AUDIT_TRUST_US = 600 * FC_SECOND_US, /* after one, our own history is assumed complete */
 };
 
 void fc_sync_open(struct fc_core *core, struct fc_session *session);

@@ -1,4 +1,4 @@
-/* Others' checkpoints beside this node's own history. */
+/* Witness checks: compares other nodes' checkpoints with this node's state history. */
 #ifndef FC_NET_WITNESS_H
 #define FC_NET_WITNESS_H
 
@@ -7,11 +7,11 @@
 enum {
     FC_WITNESS_MAX = 256,        /* nodes whose last checkpoints did not agree */
     FC_WITNESS_MISSES = 3,       /* in a row until status shows it */
-    FC_WITNESS_WAIT_MS = 30000,  /* for a state to come here that another node was in already */
-    FC_WITNESS_LATE_MS = 300000, /* a node whose state was left here so long ago is behind */
+    FC_WITNESS_WAIT_MS = 30000,  /* wait this long to reach a state that another node was in */
+    FC_WITNESS_LATE_MS = 300000, /* a node in a state that this node left so long ago is behind */
 };
 
-/* Checkpoints of one node that matched no state of this one, and one that may yet. */
+/* One node's checkpoints that matched no state of this node, and one that may still match. */
 struct fc_doubt {
     struct fc_core_witness about;
     uint32_t misses;

@@ -1,32 +1,32 @@
-/* What comparing with others has shown: how far they hold what this node holds. */
+/* Audit results: how closely other nodes' data matches this node's. */
 #ifndef FC_NET_AUDIT_H
 #define FC_NET_AUDIT_H
 
 #include "store/base/crypto.h"
 
-/* Comparisons of all that is held with a peer, beyond what cursors say: on contact, and with a
- * neighbour now and then. */
+/* Full comparisons with a peer, independent of cursors: on connection, and periodically with a
+ * neighbour. */
 struct fc_core_audit {
-    uint64_t count;   /* that came to an end */
-    uint64_t found;   /* of them, those that found something lacking here against the cursor */
-    uint64_t fetched; /* records that were lacking, and asked for */
+    uint64_t count;   /* completed */
+    uint64_t found;   /* those that found missing records that the cursor counted as received */
+    uint64_t fetched; /* missing records that were requested */
     uint64_t last_ms; /* wall clock; 0: none yet */
     struct fc_key peer;
-    uint32_t lacking; /* in the last one: held there, and neither here nor on its way */
-    uint32_t ahead;   /* held here, and not there */
+    uint32_t lacking; /* in the last one: at the peer, but neither here nor in flight */
+    uint32_t ahead;   /* here, but not at the peer */
 };
 
-/* What others' checkpoints say beside this node's own states. Those of which nothing is listed
- * match one it was in at about their time. */
+/* Other nodes' checkpoints compared with this node's states. A node that is not listed matches a
+ * state that this node was in at about that time. */
 enum fc_witness_view {
-    FC_WITNESS_BEHIND,   /* what it shows was this node's state up to as_of_ms */
-    FC_WITNESS_OTHER,    /* what it shows was never this node's state, three times in a row */
-    FC_WITNESS_WITHHELD, /* the same, and fewer feeds than this node has held for long */
+    FC_WITNESS_BEHIND,   /* its state was this node's state until as_of_ms */
+    FC_WITNESS_OTHER,    /* its state was never this node's state, three times in a row */
+    FC_WITNESS_WITHHELD, /* the same, with fewer feeds than this node has long held */
 };
 struct fc_core_witness {
     struct fc_key node_key;
     enum fc_witness_view view;
-    /* Time of the first checkpoint that said so, without one since that agrees. */
+    /* Time of the first such checkpoint since the last one that agreed. */
     uint64_t since_ms;
     uint64_t time_ms;  /* of the last one */
     uint64_t as_of_ms; /* FC_WITNESS_BEHIND */

@@ -1,4 +1,4 @@
-/* What a core is made with. */
+/* Configuration of the protocol core. */
 #ifndef FC_NET_CONFIG_H
 #define FC_NET_CONFIG_H
 
@@ -6,13 +6,14 @@
 #include "net/view/view.h"
 #include "store/replica/replica.h"
 
-/* What a node takes in, for those who measure it. Called within a step; both may be NULL. */
+/* Observer callbacks, for measuring what a node receives. Called within a step; both may be NULL.
+ */
 struct fc_core_observer {
     void *ctx;
     /* A delta was pushed here by a peer; it may be held already. */
     void (*pushed)(void *ctx, const struct fc_key *from, const struct fc_hash *participant,
                    fc_version version);
-    /* A head is held now; `from` is NULL for this node's own. */
+    /* A head was stored; `from` is NULL for this node's own. */
     void (*accepted)(void *ctx, const struct fc_key *from, const struct fc_arrival *head);
 };
 
@@ -26,10 +27,10 @@ struct fc_core_config {
     uint32_t bootstrap_count;
     const struct fc_view_ops *view;     /* NULL: fc_view_all */
     const struct fc_spread_ops *spread; /* NULL: fc_spread_flood */
-    uint32_t spread_fanout;             /* of modules that have one; 0: the module's own */
-    uint32_t peers_active_max;          /* 0: the view's own */
-    bool batches; /* each transaction takes many events and ends with a TICK: feeds that are through
-                     wait for it, and are taken in together; the search index is not tidied */
+    uint32_t spread_fanout;             /* for modules that have one; 0: the module's default */
+    uint32_t peers_active_max;          /* 0: the view's default */
+    bool batches; /* each transaction covers many events and ends with a TICK: completed feeds wait
+                     for it and are applied together; the search index is not compacted */
     struct fc_core_observer observer;
 };
 

@@ -3,10 +3,10 @@
 #include "net/session/peer.h"
 #include "net/session/pending.h"
 
-enum { ROWS_READ_AGAIN_MAX = 32 }; /* beyond that a comparison is shorter than their pages */
+enum { ROWS_READ_AGAIN_MAX = 32 }; /* above that, a comparison is cheaper than paging */
 
-/* A checkpoint of a node that is no member's any more may wait for good; it is no part of what
- * nodes hold in common. */
+/* A former member's checkpoint may stay pending forever; it is not part of the state that nodes
+ * share. */
 static bool lacks_nothing(const struct fc_session *session)
 {
     for (uint32_t i = 0; i < session->pending_count; i++)
@@ -64,7 +64,7 @@ void fc_cursor_back(struct fc_session *session, uint64_t index)
         sync->reached = index - 1;
     sync->needed = true;
     if (sync->state != FC_SYNC_IDLE)
-        sync->again = true; /* the answer under way starts above the new place */
+        sync->again = true; /* the response in flight starts after the new position */
     else
         sync->compare_first = sync->index - sync->reached > ROWS_READ_AGAIN_MAX;
 }
@@ -82,7 +82,7 @@ void fc_cursor_restart_all(struct fc_core *core)
         sync->needed = true;
         sync->auditing = false;
         if (sync->state != FC_SYNC_IDLE)
-            sync->again = true; /* the answer under way starts above the new place */
+            sync->again = true; /* the response in flight starts after the new position */
     }
 }
 

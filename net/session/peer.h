@@ -1,4 +1,4 @@
-/* Whom this node has to do with, linked or not: when to dial, and whom to avoid. */
+/* Peer table: all known peers, connected or not, with dial backoff and temporary bans. */
 #ifndef FC_NET_PEER_H
 #define FC_NET_PEER_H
 
@@ -7,7 +7,7 @@
 enum {
     FC_DIAL_MIN_US = FC_SECOND_US,
     FC_DIAL_MAX_US = 60 * FC_SECOND_US,
-    FC_STEADY_US = 30 * FC_SECOND_US, /* open so long, a link's failures are forgotten */
+    FC_STEADY_US = 30 * FC_SECOND_US, /* a link that stays open this long clears its failures */
     FC_AVOID_US = 60 * FC_SECOND_US,  /* doubled with each strike */
     FC_AVOID_DOUBLINGS_MAX = 10,
     FC_PEERS_KEPT = 4096,
@@ -19,7 +19,7 @@ struct fc_peer {
     bool wanted;                /* by the view */
     bool dialling;
     uint32_t attempts, endpoint_next;
-    uint64_t dial_at_us; /* when dialling: when to give it up */
+    uint64_t dial_at_us; /* when dialling: the deadline */
     /* The cursor that the last session ended with; epoch 0: none. */
     uint64_t cursor_epoch, cursor_index;
     uint32_t strikes;
@@ -31,7 +31,7 @@ struct fc_peer {
 struct fc_peer *fc_peer_find(struct fc_core *core, const struct fc_key *key);
 struct fc_peer *fc_peer_get(struct fc_core *core, const struct fc_key *key); /* NULL: NOMEM */
 void fc_peer_dial_later(struct fc_core *core, struct fc_peer *peer);
-void fc_peer_strike(struct fc_core *core, struct fc_peer *peer); /* avoids it for a time */
+void fc_peer_strike(struct fc_core *core, struct fc_peer *peer); /* bans it for a time */
 void fc_peer_run(struct fc_core *core);
 uint64_t fc_peer_deadline_us(struct fc_core *core);
 void fc_peer_membership(struct fc_core *core); /* endpoints may be known now */

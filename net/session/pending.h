@@ -1,21 +1,22 @@
-/* Records of a peer that cannot be taken in yet. They hold its cursor below them. */
+/* Pending records: a peer's records that cannot be accepted yet. Its cursor stays below them. */
 #ifndef FC_NET_PENDING_H
 #define FC_NET_PENDING_H
 
 #include "net/session/session.h"
 
 enum {
-    FC_PENDING_MAX = 2048, /* records of one peer that wait */
+    FC_PENDING_MAX = 2048, /* pending records per peer */
     FC_PENDING_BYTES_MAX = 8 * 1024 * 1024,
-    FC_NEWS_US = 4 * FC_SECOND_US, /* for what was announced to come; then the cursor fetches it */
-    FC_PUSH_US = 3 * FC_SECOND_US, /* for a push of what a link without news has told of */
+    FC_NEWS_US = 4 * FC_SECOND_US, /* wait for an announced record; then the cursor fetches it */
+    FC_PUSH_US =
+        3 * FC_SECOND_US, /* wait for a push of a record reported over a non-broadcast link */
 };
 
 enum fc_wait {
-    FC_WAIT_RECORD, /* names a record that is not held */
-    FC_WAIT_TIME,   /* a head from the future */
+    FC_WAIT_RECORD, /* refers to a missing record */
+    FC_WAIT_TIME,   /* a future-dated head */
     FC_WAIT_LOAD,   /* a head whose feed must be caught up */
-    FC_WAIT_NEWS,   /* was announced; no bytes of it are here */
+    FC_WAIT_NEWS,   /* announced but not received */
 };
 struct fc_pending {
     enum fc_wait wait;
@@ -32,31 +33,31 @@ struct fc_pending {
 /* Where a record came from. */
 struct fc_source {
     struct fc_session *session;
-    bool pushed;  /* as news; else it was asked for, or said on opening */
+    bool pushed;  /* broadcast; otherwise it was requested, or sent in the handshake */
     uint32_t tag; /* of the push */
 };
 
 bool fc_pending_has_room(const struct fc_session *session);
-/* False: no room. The cursor stays where it is then, and the record is asked for again. */
+/* False: the list is full. The cursor then stays where it is, and the record is requested again. */
 bool fc_pending_add(struct fc_core *core, const struct fc_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head);
 /* The peer announced it, and it is not here. */
 bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,
                          const struct fc_spread_item *item);
-/* Taken out of the list, for fc_pending_finish. Another record stands at this place then. */
+/* Removes it from the list, for fc_pending_finish. Another record takes its position. */
 struct fc_pending fc_pending_take(struct fc_session *session, uint32_t at);
 void fc_pending_finish(struct fc_pending *taken);
-/* It, or something newer, is here or was refused: nothing waits for it any more. */
+/* It or a newer record was accepted or refused: stop waiting for it. */
 void fc_pending_drop_news(struct fc_core *core, struct fc_session *session,
                           const struct fc_spread_item *item);
 /* Heads of this feed up to `version`, from all peers. */
 void fc_pending_drop_feed(struct fc_core *core, const struct fc_hash *participant,
                           fc_version version);
-/* All that this peer told of the feed: it does not hold it. */
+/* Everything that this peer announced for the feed, which it does not hold. */
 void fc_pending_drop_here(struct fc_core *core, struct fc_session *session,
                           const struct fc_hash *participant);
 void fc_pending_clear(struct fc_session *session);
-/* The cursor that holds for the next session, which does not know what is pending in this one. */
+/* The cursor to save for the next session, which will not know this one's pending records. */
 uint64_t fc_pending_cursor(const struct fc_session *session);
 
 #endif

@@ -24,7 +24,7 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint8_t
     spread->host.settle(spread->host.ctx, &to->key, true);
 }
 
-/* More than can be remembered is to be announced: all of it is left to the cursor. */
+/* Too many announcements to queue: leave all of them to the cursor. */
 static void give_up(struct fc_spread *spread, uint8_t link)
 {
     struct fc_recent *recent = NULL;
@@ -71,7 +71,7 @@ static struct fc_spread_news news_of(const struct fc_recent *recent)
                                    .far = recent->far};
 }
 
-/* False: it was not taken. */
+/* False: the link did not accept it. */
 static bool announce(struct fc_spread *spread, uint8_t link, struct fc_buf *items, uint32_t count,
                      bool last)
 {

@@ -8,7 +8,7 @@ uint8_t fc_tree_link_of(const struct fc_spread *spread, const struct fc_key *key
     return FC_GROUP_NONE;
 }
 
-/* Asked once in an event: a message speaks of thousands of groups. */
+/* Looked up once per event: one message can cover thousands of groups. */
 uint64_t fc_tree_round_us(struct fc_spread *spread, uint8_t link)
 {
     struct fc_tree_link *of = &spread->links[link];
@@ -34,7 +34,7 @@ uint64_t fc_tree_hop_us(struct fc_spread *spread)
     return spread->hop_us;
 }
 
-/* An unmeasured link counts as long as the others on average. */
+/* An unmeasured link is assumed to have the average latency of the others. */
 uint32_t fc_tree_way(struct fc_spread *spread, uint8_t link)
 {
     uint64_t round_us = fc_tree_round_us(spread, link);

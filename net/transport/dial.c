@@ -5,8 +5,8 @@
 #include "net/transport/priv.h"
 #include "store/base/text.h"
 
-/* Of the time for a handshake, how much an address has to take the connection while there are
- * others: enough for a first packet that was lost. */
+/* The share of the handshake timeout that one address gets while others remain: enough to survive a
+ * lost first packet. */
 enum { SHARE = 4 };
 _Static_assert(FC_ADDRESSES_MAX - 1 <= SHARE, "the last is reached within the time of one");
 
@@ -28,7 +28,7 @@ static bool try_address(struct fc_transport *t, struct fc_transport_link *link,
     return link->monitor && fc_transport_socket_connect(link->dealer, endpoint);
 }
 
-/* False: none is left that could be tried. */
+/* False: no address is left to try. */
 static bool try_next(struct fc_transport *t, struct fc_transport_link *link)
 {
     struct fc_dial *dial = link->dial;
@@ -51,7 +51,7 @@ void fc_dial_next(struct fc_transport *t, struct fc_transport_link *link)
         fc_link_down(t, link);
 }
 
-/* Addresses that were known before are taken when the new ones are not here soon. */
+/* Previously known addresses are used if the new lookup is slow. */
 static bool waits(struct fc_transport *t, struct fc_dial *dial)
 {
     uint64_t waited_ms = t->now_ms - dial->began_ms;

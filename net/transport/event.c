@@ -6,7 +6,7 @@
 
 enum { SPARE_MAX = 64 };
 
-/* Bytes on the wire: the frame's head (ZMTP 3), and a box around flags and message (CurveZMQ). */
+/* Bytes on the wire: the frame header (ZMTP 3), and the CurveZMQ box around flags and message. */
 static size_t wire_bytes(size_t len)
 {
     size_t boxed = len + 33;

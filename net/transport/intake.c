@@ -17,16 +17,16 @@ enum { LOOK_MS = 100 };
 struct watched {
     int fd; /* -1: free */
     struct fc_far_end far;
-    uint64_t taken, unread; /* of what the kernel counted; as of the last look */
+    uint64_t taken, unread; /* from the kernel's counters, as of the last check */
 };
 struct fc_intake {
     struct fc_intake_bounds bounds;
     pthread_t thread;
-    pthread_mutex_t lock; /* for what follows */
+    pthread_mutex_t lock; /* guards the fields below */
     struct watched *list;
     uint32_t count, cap;
     uint32_t open;
-    int wake_fd; /* written when there is something to look at again, or the thread is to end */
+    int wake_fd; /* written to request another check, or to stop the thread */
     bool stopping;
 };
 
@@ -52,7 +52,7 @@ void fc_far_end_shut(int fd, const struct fc_far_end *far)
 
 /* -- the thread -------------------------------------------------------------------------------- */
 
-/* False: the kernel does not count that far. */
+/* False: the kernel does not provide this counter. */
 static bool counts(int fd, struct tcp_info *info)
 {
     socklen_t len = sizeof *info;
@@ -107,7 +107,8 @@ static void *watch_main(void *arg)
 static void wake(const struct fc_intake *intake)
 {
     const uint64_t one = 1;
-    ssize_t written = write(intake->wake_fd, &one, sizeof one); /* full: it is awake */
+    ssize_t written =
+        write(intake->wake_fd, &one, sizeof one); /* counter full: the thread is already awake */
     (void)written;
 }
 
@@ -147,7 +148,7 @@ void fc_intake_destroy(struct fc_intake *intake)
     free(intake);
 }
 
-/* A place in the list; its end: there is no memory. */
+/* A free slot in the list; its end: out of memory. */
 static uint32_t place_free(struct fc_intake *intake)
 {
     uint32_t at = 0;

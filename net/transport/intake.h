@@ -1,7 +1,7 @@
-/* How much has come in over each connection that nobody has read. ZeroMQ's own bound on a queue is
- * of no use (net/transport/socket.c says why), and the frames of an unfinished message are kept
- * without one. The kernel counts what came; a thread of its own compares, for the bound matters
- * most while the thread that reads does not, and ends connections that exceed it. */
+/* Receive backlog monitor: limits the unread bytes on each connection. ZeroMQ's own queue limit is
+ * unusable (see net/transport/socket.c), and it buffers the frames of an unfinished message without
+ * limit. A separate thread compares the kernel's byte counts with what was read, and closes
+ * connections over the limit; the limit matters most while the reading thread is busy. */
 #ifndef FC_NET_TRANSPORT_INTAKE_H
 #define FC_NET_TRANSPORT_INTAKE_H
 
@@ -10,17 +10,17 @@
 #include "store/base/bytes.h"
 #include "store/base/err.h"
 
-/* A connection: its descriptor may be another socket's by now, for ZeroMQ closes them itself. */
+/* A connection. ZeroMQ closes descriptors itself, so this one may have been reused. */
 struct fc_far_end {
     struct sockaddr_storage peer; /* zeroed beyond its length */
     socklen_t len;                /* 0: closed */
 };
 struct fc_far_end fc_far_end_of(int fd);
-/* Shuts the socket down if it is still that one. */
+/* Shuts the socket down if the descriptor still refers to it. */
 void fc_far_end_shut(int fd, const struct fc_far_end *far);
 
 struct fc_intake_bounds {
-    uint64_t crowded; /* above it fc_intake_took says so */
+    uint64_t crowded; /* above this, fc_intake_took returns true */
     uint64_t link, all;
 };
 struct fc_intake;
@@ -28,12 +28,13 @@ FC_MUST_USE enum fc_err fc_intake_create(const struct fc_intake_bounds *bounds,
                                          struct fc_intake **intake); /* FC_E_NOMEM, FC_E_IO */
 void fc_intake_destroy(struct fc_intake *intake);                    /* NULL is fine */
 
-/* From when it is open on. Returns its number here; 0, which all below take for none: no memory. */
+/* Starts monitoring an open connection and returns its number. 0: out of memory; the functions
+ * below ignore 0. */
 uint32_t fc_intake_watch(struct fc_intake *intake, int fd);
 void fc_intake_leave(struct fc_intake *intake, uint32_t number);
-/* A message of so many bytes was read. True: many more wait behind it. */
+/* Records that a message of this size was read. True: many more are waiting. */
 bool fc_intake_took(struct fc_intake *intake, uint32_t number, size_t bytes);
-/* All that was to go out over it is on its way: the line takes more than it is given. */
+/* Whether the send queue is empty: the link has spare capacity. */
 bool fc_intake_is_clear(struct fc_intake *intake, uint32_t number);
 
 #endif

@@ -1,5 +1,5 @@
-/* Where connections are taken. ZeroMQ binds numbers and "*": the addresses of a name are found
- * here, and every one that is this machine's is listened on. */
+/* Listening sockets. ZeroMQ binds only numeric addresses and "*", so names are resolved here and
+ * every local address is bound. */
 #include <errno.h>
 #include <poll.h>
 #include <stdio.h>
@@ -42,7 +42,7 @@ static enum fc_err bind_at(struct fc_transport *t, const char *endpoint, bool ip
     return err;
 }
 
-/* False: there is none, or nobody who knows: a machine that starts may have no name server yet. */
+/* False: it has no address, or DNS did not answer, as can happen during boot. */
 static bool find_addresses(struct fc_transport *t, const char *host, struct fc_addresses *out)
 {
     struct pollfd tick = {.fd = t->timer_fd, .events = POLLIN};
@@ -56,7 +56,7 @@ static bool find_addresses(struct fc_transport *t, const char *host, struct fc_a
     return out->count > 0;
 }
 
-/* All of a name's addresses have one port, also where any will do. */
+/* All addresses of a name share one port, even if it is chosen automatically. */
 static enum fc_err listen_by_name(struct listening *at)
 {
     char host[FC_HOST_BYTES_MAX + 1] = "", endpoint[FC_ENDPOINT_BYTES_MAX + 1];
@@ -129,7 +129,7 @@ enum fc_err fc_transport_listen(struct fc_transport *t, const struct fc_transpor
     }
     if (err != FC_OK)
         return err;
-    /* After the binds: they report to the monitor too, and would wait for it to be read. */
+    /* After the binds: they also report to the monitor, and would block until it is read. */
     t->router_monitor = fc_monitor_open(t->sockets, t->router, FC_SOCKET_ROUTER, "inproc://router");
     return t->router_monitor ? FC_OK : FC_E_IO;
 }

@@ -5,7 +5,7 @@
 #include <netdb.h>
 #include <string.h>
 
-/* False: of neither family. */
+/* False: neither IPv4 nor IPv6. */
 static bool read_address(const struct sockaddr *from, struct fc_address *out)
 {
     const void *bytes = NULL;

@@ -1,5 +1,4 @@
-/* Which addresses a host's name has: asked of the system, or of whatever a test puts in its place.
- */
+/* Blocking host name lookup, through the system resolver or a test's replacement. */
 #ifndef FC_NET_TRANSPORT_LOOKUP_H
 #define FC_NET_TRANSPORT_LOOKUP_H
 
@@ -15,14 +14,14 @@ struct fc_address {
 };
 struct fc_lookup {
     void *ctx;
-    /* Writes at most `max` addresses in the order of preference (RFC 6724) and returns how many;
-     * 0: it has none; FC_LOOKUP_UNANSWERED: nobody could tell. May take as long as it likes, and is
-     * called by several threads at once. */
+    /* Writes at most `max` addresses in order of preference (RFC 6724) and returns their number; 0:
+     * there are none; FC_LOOKUP_UNANSWERED: no name server answered. May block indefinitely, and is
+     * called from several threads at once. */
     size_t (*find)(void *ctx, const char *host, struct fc_address *list, size_t max);
 };
 extern const struct fc_lookup fc_lookup_system;
-/* The addresses of a network interface, as "eth0", that mean something without its name; 0: there
- * are none, or no such interface. */
+/* The addresses of a network interface such as "eth0" that need no scope id; 0: there are none, or
+ * no such interface. */
 size_t fc_lookup_interface(const char *name, struct fc_address *list, size_t max);
 
 #endif

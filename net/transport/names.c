@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 enum {
-    FOUND_MAX = 64,     /* of a look-up; with fewer one family could crowd out the other */
+    FOUND_MAX = 64,     /* per lookup; with fewer, one family could crowd out the other */
     RETRY_MIN_MS = 1000 /* after a name was not found */
 };
 
@@ -23,9 +23,9 @@ struct name {
 struct fc_names {
     pthread_mutex_t lock;
     struct fc_lookup lookup;
-    int wake_fd; /* -1: nobody waits any more */
+    int wake_fd; /* -1: the owner is gone */
     uint32_t threads;
-    uint64_t now_ms, answered_ms; /* when a name server last told something */
+    uint64_t now_ms, answered_ms; /* when a name server last answered */
     struct name *list[FC_NAMES_KEPT];
     uint32_t count;
 };
@@ -41,7 +41,7 @@ enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd, struct 
     return FC_OK;
 }
 
-/* By whoever is the last to leave: the owner, or a thread after it. */
+/* Called by the last user: the owner, or a thread that outlives it. */
 static void leave(struct fc_names *names)
 {
     bool last = names->wake_fd < 0 && names->threads == 0;
@@ -65,7 +65,7 @@ void fc_names_destroy(struct fc_names *names)
 
 /* -- look-ups ---------------------------------------------------------------------------------- */
 
-/* Families take turns, beginning with the preferred one. */
+/* Alternates the address families, starting with the preferred one. */
 static void interleave(const struct fc_address *found, size_t count, struct fc_addresses *out)
 {
     bool ipv6 = found[0].ipv6;
@@ -92,9 +92,9 @@ static struct name *next_waiting(struct fc_names *names)
     return oldest;
 }
 
-/* A failure stands for as long as it took to find out: so a name that is never answered keeps a
- * thread busy half of the time at most, and one that failed because the network was not up yet is
- * asked for again soon. */
+/* A failure is cached for as long as the lookup took. So a name that never resolves occupies a
+ * thread at most half of the time, and one that failed because the network was not up yet is
+ * retried soon. */
 static void settle(struct fc_names *names, struct name *name, const struct fc_address *found,
                    size_t count)
 {
@@ -123,7 +123,7 @@ static void *look_up(void *arg)
     pthread_mutex_lock(&names->lock);
     while ((name = next_waiting(names)) != NULL) {
         const uint64_t one = 1;
-        name->stage = UNDER_WAY; /* it stays where it is, and its host as it is */
+        name->stage = UNDER_WAY; /* the entry does not move, and its host does not change */
         pthread_mutex_unlock(&names->lock);
         size_t count = names->lookup.find(names->lookup.ctx, name->host, found, FOUND_MAX);
         pthread_mutex_lock(&names->lock);
@@ -156,7 +156,7 @@ static void ask(struct fc_names *names, struct name *name)
 
 /* -- what is known ----------------------------------------------------------------------------- */
 
-/* A place for one more: where there is none, that of the name not used for longest. NULL: none. */
+/* A slot for a new name, evicting the least recently used if needed. NULL: none. */
 static struct name **make_room(struct fc_names *names)
 {
     struct name **oldest = NULL;
@@ -228,7 +228,7 @@ enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_
     return err;
 }
 
-/* While it is asked for again it stays unanswered. */
+/* It stays unanswered during the retry. */
 static bool is_unanswered(const struct fc_names *names, const struct name *name)
 {
     return names->now_ms < name->used_ms + FC_NAMES_WANTED_MS &&
@@ -251,8 +251,8 @@ uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX
     return count;
 }
 
-/* Nobody may ask for them again, once peers have dialled us: then it would never be known that name
- * servers answer again. */
+/* Once peers have dialled us, nothing may look these names up again, and we would never learn that
+ * DNS has recovered. */
 static void ask_again(struct fc_names *names)
 {
     for (uint32_t i = 0; i < names->count; i++) {

@@ -1,6 +1,6 @@
-/* The addresses of hosts' names, found on threads of their own: a name server that does not answer
- * holds up nobody but who asked for that name. What was found is kept for a minute, and where
- * nothing is found any more, for as long as that is so. */
+/* Asynchronous DNS resolver with a cache. Lookups run on their own threads, so an unresponsive name
+ * server delays only the callers that need that name. Results are cached for a minute, and for as
+ * long as later lookups fail. */
 #ifndef FC_NET_TRANSPORT_NAMES_H
 #define FC_NET_TRANSPORT_NAMES_H
 
@@ -8,12 +8,12 @@
 #include "net/transport/lookup.h"
 
 enum {
-    FC_ADDRESSES_MAX = 5, /* of a name: more are not tried */
+    FC_ADDRESSES_MAX = 5, /* per name: more are not tried */
     FC_LOOKUPS_MAX = 16,  /* at a time; others wait */
     FC_NAMES_KEPT = 1024,
     FC_NAMES_FRESH_MS = 60 * 1000,
-    FC_NAMES_PATIENCE_MS = 4 * 1000,    /* an answer that takes longer is taken for none */
-    FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* since it was last asked for a name counts */
+    FC_NAMES_PATIENCE_MS = 4 * 1000,    /* a slower answer counts as none */
+    FC_NAMES_WANTED_MS = 3 * 60 * 1000, /* a name counts for this long after its last use */
 };
 
 struct fc_addresses { /* in the order in which to try them: RFC 8305, section 4 */
@@ -25,18 +25,18 @@ struct fc_names;
 /* `wake_fd`, an eventfd, is written when a look-up has ended; borrowed. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_names_create(const struct fc_lookup *lookup, int wake_fd,
                                         struct fc_names **names);
-/* Waits for nobody: look-ups that are under way end by themselves. NULL is fine. */
+/* Does not block: lookups in progress end on their own. NULL is fine. */
 void fc_names_destroy(struct fc_names *names);
 
-/* FC_OK; FC_E_AGAIN: being looked up, and `addresses` is what was known before, if anything;
- * FC_E_MISSING: the name has none, or too much is being looked up. Numbers are addresses already.
- * `now_ms` of any clock that only goes forward. */
+/* FC_OK; FC_E_AGAIN: a lookup is in progress, and `addresses` has any earlier result; FC_E_MISSING:
+ * the name has no address, or too many lookups are in progress. Numeric addresses are returned
+ * directly. `now_ms` is from any monotonic clock. */
 FC_MUST_USE enum fc_err fc_names_get(struct fc_names *names, const char *host, uint64_t now_ms,
                                      struct fc_addresses *addresses);
-/* To be told the time now and then while look-ups may be under way. */
+/* Call periodically while lookups may be in progress. */
 void fc_names_tick(struct fc_names *names, uint64_t now_ms);
-/* How many names are asked for while no name server answers. `host`, if not NULL, becomes the first
- * of them. */
+/* The number of names in use that no name server answers for. `host`, if not NULL, receives the
+ * first of them. */
 uint32_t fc_names_unanswered(struct fc_names *names, char host[FC_HOST_BYTES_MAX + 1]);
 
 #endif

@@ -1,7 +1,7 @@
-/* Keys, ids and numbers of light nodes and their deltas: each follows from the other. */
+/* Reversible mappings between the keys, ids and numbers of light nodes and their deltas. */
 #include "sim/network/light_priv.h"
 
-#define SCATTER 0x9e3779b1u /* odd: one to one; keys in no order of the nodes */
+#define SCATTER 0x9e3779b1u /* odd, so one to one; scrambles the order of keys */
 #define GATHER  0x0e8b2f51u
 #define MIX     0x9e3779b97f4a7c15u
 #define UNMIX   0xf1de83e19937733du

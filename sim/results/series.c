@@ -1,4 +1,5 @@
-/* Time goes on: who is behind at the end of each interval, and which faults are over for good. */
+/* Time series: which nodes are behind at the end of each interval, and which faults have fully
+ * healed. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -47,7 +48,7 @@ static void note_state(struct fc_results *results, uint32_t node, uint8_t state)
         (struct fc_result_change){results->interval_now, node, state};
 }
 
-/* The end of an interval: which nodes lack something for longer than is usual. */
+/* At the end of an interval: finds the nodes that have lacked a delta for unusually long. */
 static void sample(struct fc_results *results, uint64_t at_us)
 {
     uint64_t *behind = results->scratch;
@@ -79,7 +80,7 @@ static void sample(struct fc_results *results, uint64_t at_us)
     }
 }
 
-/* Faults whose older deltas are everywhere among the nodes that are up need no more counting. */
+/* A fault needs no more tracking once its older deltas are on all running nodes. */
 static void settle_faults(struct fc_results *results)
 {
     for (uint32_t f = 0; f < results->fault_count && results->fault_active > 0; f++) {

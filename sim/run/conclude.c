@@ -1,4 +1,4 @@
-/* What a run comes to: its summary, and whether that is what the scenario expects. */
+/* Run summary, and its check against the scenario's expectations. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,7 +23,7 @@ static void record_links(struct fc_run *run)
     free(peers);
 }
 
-/* The overlay as a graph of its own, of those that are up. False: out of memory. */
+/* Builds the overlay graph of the running nodes. False: out of memory. */
 static bool overlay_of(const struct fc_run *run, struct fc_topology *graph)
 {
     struct fc_topology_fault fault;
@@ -49,7 +49,7 @@ static bool overlay_of(const struct fc_run *run, struct fc_topology *graph)
     return made && fc_topology_index(graph, &fault) == FC_OK;
 }
 
-/* What the graph library knows of the overlay. */
+/* Overlay statistics from the graph library. */
 static void describe_overlay(const struct fc_run *run, struct fc_summary *summary)
 {
     enum { NODES_MAX = 20000, SOURCES = 200 };

@@ -1,4 +1,4 @@
-/* Faults of links. */
+/* Link faults. */
 #include "sim/run/priv.h"
 
 void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

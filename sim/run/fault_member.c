@@ -3,7 +3,7 @@
 
 #include "sim/run/priv.h"
 
-enum { HEARD_US = 1000000 }; /* after which an operator looks whether it was admitted */
+enum { HEARD_US = 1000000 }; /* after which an operator checks whether it was admitted */
 
 static uint32_t someone_up(struct fc_run *run)
 {
@@ -51,7 +51,7 @@ uint32_t fc_run_newcomers(const struct fc_scenario *scenario)
     return count;
 }
 
-/* Each goes through a node that is drawn for it. */
+/* Each joins through a randomly chosen node. */
 static void govern(struct fc_run *run, const struct fc_active_fault *fault,
                    void (*act)(struct fc_run *run, uint32_t owner, uint32_t at,
                                fc_version last_valid),
@@ -73,7 +73,7 @@ static void govern(struct fc_run *run, const struct fc_active_fault *fault,
             feed.version = 0;
         act(run, owner, at, feed.version);
     }
-    someone_up(run); /* one more than is needed: a seed gives the run that it always gave */
+    someone_up(run); /* one extra draw, so that existing seeds give the same runs */
 }
 
 static void leave(struct fc_run *run, uint32_t owner)
@@ -109,7 +109,7 @@ void fc_fault_remove(struct fc_run *run, struct fc_active_fault *fault, enum fc_
     govern(run, fault, remove_feed, true);
 }
 
-/* For good. Those that were there from the start stay. */
+/* Permanently. The initial nodes stay. */
 void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     struct fc_world *world = run->fleet.world;
@@ -132,7 +132,7 @@ static void readmit(struct fc_run *run, uint32_t owner, uint32_t at, fc_version 
     fc_world_admit(run->fleet.world, owner, at);
 }
 
-/* The owners open their incarnations at their own nodes, as soon as they hear of them. */
+/* The owners open their new incarnations at their own nodes as soon as they learn of them. */
 static void open_incarnations(struct fc_run *run, const struct fc_active_fault *fault,
                               enum fc_phase phase)
 {
@@ -162,7 +162,7 @@ void fc_fault_renew(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
     govern(run, fault, renew, false);
 }
 
-/* With a certificate that was given for a moment only. */
+/* Uses a very short-lived certificate. */
 static void let_end(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
 {
     (void)last_valid;
@@ -186,7 +186,7 @@ void fc_fault_takedown(struct fc_run *run, struct fc_active_fault *fault, enum f
     govern(run, fault, take_down, true);
 }
 
-/* Each half of the federation may hear of another charter first. */
+/* Each half of the federation may receive a different charter first. */
 void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)fault;
@@ -200,7 +200,7 @@ void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_
         fc_world_rotate_twice(run->fleet.world, at, other);
 }
 
-/* As the command does: a new certificate, and at once the head that opens its incarnation. */
+/* Like the command: a new certificate, then immediately the head that opens its incarnation. */
 static void recover(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
 {
     struct fc_world *world = run->fleet.world;

@@ -1,4 +1,4 @@
-/* Faults of nodes: they go and come back, their disks are full, their clocks wrong. */
+/* Node faults: crashes and restarts, full disks, clock skew. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,8 +44,8 @@ void fc_fault_skew(struct fc_run *run, struct fc_active_fault *fault, enum fc_ph
         fc_world_skew(run->fleet.world, fault->nodes[i], skew_ms);
 }
 
-/* A head from the future waits until its time has come: by then the last of those that may have
- * been signed by clocks ahead of others. */
+/* A future-dated head waits until its time: this is when the last head signed by a fast clock
+ * becomes valid. */
 uint64_t fc_fault_due_us(const struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
@@ -75,7 +75,8 @@ void fc_fault_churn(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
 {
     const struct fc_fault_spec *spec = &fault->spec;
     uint64_t now_us = fc_run_now_us(run);
-    uint64_t per_hour_ppm = (uint64_t)fault->count * spec->per_hour; /* nodes an hour, millionths */
+    uint64_t per_hour_ppm =
+        (uint64_t)fault->count * spec->per_hour; /* nodes per hour, in millionths */
     if (fault->ended || per_hour_ppm == 0 || now_us > run->scenario->run_us)
         return;
     if (phase == FC_PHASE_NEXT) {
@@ -90,7 +91,7 @@ void fc_fault_churn(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
     fc_fault_go_on(run, fault, now_us + 1 + fc_run_wait_us(run, (uint64_t)mean_us));
 }
 
-/* `time_s node up|down`, whole; node numbers of nine digits fit. */
+/* Parses a whole line `time_s node up|down`; node numbers have up to nine digits. */
 static bool read_row(const char *line, uint32_t nodes, struct fc_churn_row *row)
 {
     char what[8];
@@ -140,7 +141,7 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
         }
         fault->rows[fault->row_count++] = row;
     }
-    if (err == FC_OK && ferror(file)) { /* a directory, for one */
+    if (err == FC_OK && ferror(file)) { /* a directory, for example */
         snprintf(run->error->text, sizeof run->error->text, "%s: %s", fault->spec.path,
                  strerror(errno));
         err = FC_E_MISSING;
@@ -153,7 +154,7 @@ enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *faul
 void fc_fault_trace(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     uint64_t start_us = fault->spec.at_us;
-    fault->begun = false; /* it is over with its file, whatever comes of the run */
+    fault->begun = false; /* it ends with its file, regardless of the run */
     while (phase != FC_PHASE_END && fault->row_next < fault->row_count) {
         const struct fc_churn_row *row = &fault->rows[fault->row_next];
         if (start_us + row->at_us > fc_run_now_us(run)) {

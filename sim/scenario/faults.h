@@ -1,14 +1,14 @@
-/* What can go wrong in a run, a row each. From it follow how scenarios are read and checked, what
- * `fedcat-sim list --keys` and docs/simulating-scenarios.md say of it, and what happens. */
+/* Fault table: one row for each fault that a run can inject. It drives scenario parsing and
+ * validation, `fedcat-sim list --keys`, docs/simulating-scenarios.md and execution. */
 #ifndef FC_SIM_FAULTS_H
 #define FC_SIM_FAULTS_H
 
 enum fc_fault_trait {
-    /* Which keys go with a fault, beside `at`. */
-    FC_WITH_FOR = 1 << 0,      /* it lasts; else it is over as soon as it has happened */
-    FC_WITH_PICK = 1 << 1,     /* share, count, nodes or countries: whom it befalls */
-    FC_WITH_COUNT = 1 << 2,    /* of newcomers */
-    FC_WITH_PARTS = 1 << 3,    /* in place of a pick */
+    /* The keys that a fault accepts besides `at`. */
+    FC_WITH_FOR = 1 << 0,      /* it has a duration; otherwise it is instantaneous */
+    FC_WITH_PICK = 1 << 1,     /* share, count, nodes or countries: the affected nodes */
+    FC_WITH_COUNT = 1 << 2,    /* of joining nodes */
+    FC_WITH_PARTS = 1 << 3,    /* instead of a node selection */
     FC_WITH_SKEW = 1 << 4,     /* of clocks */
     FC_WITH_FACTOR = 1 << 5,   /* of latencies */
     FC_WITH_LOSS = 1 << 6,     /* of messages */
@@ -16,14 +16,14 @@ enum fc_fault_trait {
     FC_WITH_RATE = 1 << 8,     /* rate: of faults */
     FC_WITH_DOWN = 1 << 9,
     FC_WITH_PATH = 1 << 10,
-    /* What else holds of it. */
-    FC_FAULT_OF_SOME = 1 << 11, /* who it befalls must be said */
-    FC_FAULT_OF_FULL = 1 << 12, /* light nodes do not know it */
-    FC_FAULT_MENDED = 1 << 13,  /* ends with the run, even one for good */
+    /* Other traits. */
+    FC_FAULT_OF_SOME = 1 << 11, /* a node selection is required */
+    FC_FAULT_OF_FULL = 1 << 12, /* not supported by light nodes */
+    FC_FAULT_MENDED = 1 << 13,  /* ends with the run, even if permanent */
 };
 
-/* X(with, id, name, word, traits, what it is): `with` is handed through. What it does is
- * fc_fault_NAME, in one of the files sim/run/fault*.c. */
+/* X(with, id, name, word, traits, description): `with` is passed through. fc_fault_NAME, in one of
+ * sim/run/fault*.c, implements it. */
 #define FC_FAULT_TABLE(X, with)                                                                    \
     X(with, CRASH, crash, "crash", FC_WITH_FOR | FC_WITH_PICK,                                     \
       "The nodes stop and lose unsynced data. They restart after `for`")                           \
@@ -82,7 +82,7 @@ enum fc_fault_kind {
         FC_FAULT_KINDS
 };
 
-/* X(id, word, what they do), of nodes that break the rules; sim/run/lie.c does it. */
+/* X(id, word, description) of Byzantine behaviours; sim/run/lie.c implements them. */
 #define FC_DISHONESTY_TABLE(X)                                                                     \
     X(FORK, "fork", "Sign two heads at one version and show them to different peers")              \
     X(WITHHOLD, "withhold", "Neither forward nor serve other participants' data")                  \

@@ -20,7 +20,7 @@ void fc_buf_quoted(struct fc_buf *out, const char *text)
     fc_buf_text(out, "\"");
 }
 
-/* Letters that must change, come or go to make one of the other; up to `max`. */
+/* Edit distance, up to `max`. */
 static unsigned distance(const char *a, const char *b, unsigned max)
 {
     unsigned row[64];
@@ -45,7 +45,7 @@ const char *fc_nearest(const char *name, const char *(*known)(const void *ctx, u
                        const void *ctx)
 {
     const char *best = NULL, *candidate;
-    unsigned least = (unsigned)strlen(name) / 3 + 2; /* farther is no slip of the hand */
+    unsigned least = (unsigned)strlen(name) / 3 + 2; /* anything farther is not a typo */
     for (uint32_t i = 0; (candidate = known(ctx, i)); i++) {
         unsigned far = distance(name, candidate, least);
         if (far < least && far < strlen(candidate)) {
@@ -62,7 +62,7 @@ void fc_text_fit(const char *text, char *out, size_t out_bytes)
     memcpy(out, text, len);
     if (text[len] != 0)
         while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80)
-            len--; /* to where the letter begins that does not fit */
+            len--; /* back to the start of the character that does not fit */
     out[len] = 0;
     if (!fc_utf8_valid(fc_span(out, len)))
         for (size_t i = 0; i < len; i++)

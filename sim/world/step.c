@@ -1,4 +1,4 @@
-/* A node takes a step, and what it decided is carried out after the commit. */
+/* Runs one step of a node and carries out its effects after the commit. */
 #include <assert.h>
 #include <stdlib.h>
 
@@ -82,7 +82,7 @@ enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
 
 /* -- effects ---------------------------------------------------------------------------------- */
 
-/* A key or an endpoint that is nobody's: silence. */
+/* An unknown key or endpoint gets no response. */
 static void dial_nobody(struct fc_world *world, const struct fc_world_node *node,
                         const struct fc_key *key)
 {

@@ -1,5 +1,6 @@
-/* ICU takes an unknown language for the root, whose order most languages have, but NULL for the
- * process's own; its keys end in a zero byte, and it says how long one is if there is no room. */
+/* ICU maps an unknown language to the root collation, which most languages share, but NULL to the
+ * process's locale. Its sort keys end in a zero byte, and it returns the length needed if the
+ * buffer is too small. */
 #include "store/document/collation.h"
 
 #include <stdlib.h>
@@ -14,7 +15,7 @@ struct fc_collation {
     char order[FC_COLLATION_ORDER_BYTES];
 };
 
-/* Its first part alone: others could say how to sort, in ICU's own words. */
+/* Only the primary subtag: others could carry ICU collation options. */
 static void set_language(const char *tag, char out[4])
 {
     char code[4] = "";

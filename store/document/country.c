@@ -992,7 +992,7 @@ static const struct country countries[] = {
 };
 enum { COUNTRIES = sizeof countries / sizeof countries[0], NAME_BYTES_MAX = 120 };
 
-/* Codes that are in use beside those of the standard: of the Union's own, and of the street. */
+/* Codes in use besides the standard's: the EU's own, and informal ones. */
 static const char *const others[][2] = {{"EL", "GR"}, {"UK", "GB"}, {"ROM", "RO"}, {"KOS", "XK"}};
 
 static const char *by_code(const char *code)
@@ -1001,7 +1001,7 @@ static const char *by_code(const char *code)
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
         if (strcmp(others[i][0], code) == 0)
             return others[i][1];
-    for (size_t i = 0; i < COUNTRIES && len == 2; i++) /* most are such */
+    for (size_t i = 0; i < COUNTRIES && len == 2; i++) /* the common case */
         if (countries[i].alpha2[0] == code[0] && countries[i].alpha2[1] == code[1])
             return countries[i].alpha2;
     for (size_t i = 0; i < COUNTRIES && len == 3; i++)
@@ -1046,6 +1046,6 @@ const char *fc_country_find(struct fc_span text)
     said[text.len] = '\0';
     const char *coded = fc_country_code(said, code) ? by_code(code) : NULL;
     if (coded)
-        return coded; /* else it may be a name yet, as the Estonian "Tai" */
+        return coded; /* otherwise it may still be a name, like the Estonian "Tai" */
     return fc_country_named(fc_span_str(fc_iri_ok(said) ? fc_iri_local(said) : said));
 }

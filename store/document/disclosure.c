@@ -12,13 +12,13 @@ struct folding {
     struct fc_hash hashes[DISCLOSURES_MAX];
     bool placed[DISCLOSURES_MAX];
     size_t count, placed_count;
-    bool clash;                   /* a name is taken, or may not be given */
+    bool clash;                   /* a name is duplicated or reserved */
     const struct fc_tree *claims; /* [salt, name, value] or [salt, value] each */
 };
 
 /* -- what stands behind the token -------------------------------------------------------------- */
 
-/* Each has to be an array by itself: side by side they might make others. */
+/* Each must be an array by itself: concatenated, they could form different ones. */
 static enum fc_err append_claim(struct fc_span part, struct fc_buf *all)
 {
     struct fc_strict_fault fault;
@@ -50,7 +50,7 @@ static enum fc_err gather(struct folding *folding, struct fc_span text, struct f
 
 /* -- their places ------------------------------------------------------------------------------ */
 
-/* The claim with that hash, if it is of that many parts and nowhere else yet. */
+/* The claim with this hash, if it has that many elements and is still unused. */
 static const struct fc_tree *claim_of(struct folding *folding, const struct fc_tree *hash,
                                       size_t parts)
 {
@@ -85,7 +85,7 @@ static void place_members(struct folding *folding, struct fc_tree *object)
     }
 }
 
-/* The payload and its claims are this call's own, whatever the readers of a tree return. */
+/* This call owns the payload and its claims, although tree accessors return const. */
 static struct fc_tree *own(const struct fc_tree *value)
 {
     return (struct fc_tree *)(uintptr_t)value;

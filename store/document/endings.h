@@ -1,5 +1,5 @@
-/* What inflections add to words in languages that Snowball has no algorithm for: the commonest
- * endings are cut off, as far as a word remains. Of folded words. */
+/* Light stemmer for languages without a Snowball algorithm: strips the most common inflectional
+ * suffixes from a folded word, as long as a stem remains. */
 #ifndef FC_STORE_ENDINGS_H
 #define FC_STORE_ENDINGS_H
 
@@ -9,7 +9,7 @@
 #define FC_ENDINGS_TABLE(X) X("pl") X("cs") X("sk") X("sl") X("hr") X("bg") X("et") X("lv") X("mt")
 enum { FC_ENDINGS_LANGUAGES = 9 };
 
-/* The word without its ending, a part of it; `language` counts from 0 in the table. */
+/* The word without its suffix, as a subspan; `language` is an index into the table. */
 struct fc_span fc_without_ending(int language, struct fc_span word);
 
 #endif

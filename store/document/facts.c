@@ -8,14 +8,14 @@
 #include "store/document/priv.h"
 #include "store/text/theme.h"
 
-/* One question, and where its answers go. */
+/* One field to extract, and where its values go. */
 struct asking {
     struct fc_doc *r;
     enum fc_document_field field;
     enum fc_fact_form form;
     const struct fc_document_rule *rule;
-    const char *language; /* of texts that do not say theirs; NULL: not known */
-    uint32_t before;      /* facts that were there */
+    const char *language; /* for untagged texts; NULL: unknown */
+    uint32_t before;      /* facts that already existed */
     size_t bytes_max;
 };
 
@@ -93,7 +93,7 @@ static const char *language_of(const char *text)
     return alpha2 ? alpha2 : fc_language_ok(text) ? text : NULL;
 }
 
-/* A text as its field tells it; NULL: it is none of its kind. */
+/* Normalises a text for its field; NULL: it is not valid for that field. */
 static const char *as_told(enum fc_document_field field, const char *text,
                            char contact[FC_CONTACT_BYTES])
 {
@@ -116,7 +116,7 @@ static const char *as_told(enum fc_document_field field, const char *text,
         return fc_contact_email(text, contact);
     case FC_FACT_PHONE:
         return fc_contact_phone(text, contact);
-    case FC_FACT_OFFER_ID: /* connectors also make them of three words in Base64 */
+    case FC_FACT_OFFER_ID: /* connectors also build them from three Base64 words */
         return strpbrk(text, " \n{") || !strchr(text, ':') ? NULL : text;
     case FC_FACT_CONTACT:
         return strchr(text, '@') || fc_iri_ok(text) ? NULL : text;
@@ -204,7 +204,7 @@ static void take(struct asking *asking, const struct fc_tree *value, const char 
     }
 }
 
-/* Of a node itself, or, where that says nothing, of all it points at. */
+/* From the node itself or, if it has no value, from all nodes that it refers to. */
 static void visit(struct asking *asking, const struct fc_tree *node, unsigned hops)
 {
     uint32_t before = asking->r->out->fact_count;
@@ -263,7 +263,7 @@ static bool mentions_dataspace(const struct fc_tree *value, unsigned depth)
     return false;
 }
 
-/* Where a connector answers: the address of a node that says it speaks the Dataspace Protocol. */
+/* A connector's endpoint: the URL of a node that claims to support the Dataspace Protocol. */
 static void find_connector(struct asking *asking, const struct fc_tree *node, unsigned hops)
 {
     static const char *const via[] = {"endpoint", "distribution", "accessService", "service",
@@ -306,7 +306,7 @@ static enum fc_document_field rule_of(enum fc_document_field field)
     }
 }
 
-/* Before 2024 an offering did not name what it consists of: that stood beside it. */
+/* Before 2024 an offering did not refer to its resources: they were listed beside it. */
 static void ask_resources(struct asking *asking)
 {
     const struct fc_doc *r = asking->r;
@@ -353,7 +353,7 @@ static void ask_fact(struct fc_doc *r, enum fc_document_field field)
         find_payment(&asking, r->main->node, 6);
 }
 
-/* Where data lie is asked of an offer, an address and a number in a register of a company. */
+/* Data locations apply to offers; postal addresses and registration numbers to companies. */
 static bool is_asked(enum fc_document_field field, bool offer)
 {
     if (field == FC_FACT_LOCATIONS)
@@ -369,7 +369,7 @@ void fc_doc_facts(struct fc_doc *r)
             ask_fact(r, (enum fc_document_field)field);
     if (!r->lenient)
         return;
-    if (r->out->license) /* a result of a search has nothing else that tells it */
+    if (r->out->license) /* a search result has no other source for it */
         fc_doc_keep_fact(r, FC_FIELD_LICENSE, r->out->license);
     ask_fact(r, FC_FIELD_IDENTIFIER);
     ask_fact(r, FC_FIELD_SOURCE);

@@ -1,10 +1,10 @@
-/* What a buyer asks beside name, provider and terms: price, certifications, where data lie, whom to
- * write to, how to get it. A row each: from it follow the rules' fields, the API and the page's
- * names for them. Where documents say it stands in store/document/rules.c. */
+/* Fact table: what a buyer needs besides name, provider and terms, such as price, certifications,
+ * data location, contact and access. It defines the rules' fields, the API and the page's labels.
+ * store/document/rules.c specifies where documents keep each fact. */
 #ifndef FC_STORE_FACTS_H
 #define FC_STORE_FACTS_H
 
-/* X(id, name in the API, how it is told, whether results of searches tell it, what it is). */
+/* X(id, name in the API, value type, whether search results include it, description). */
 #define FC_FACT_TABLE(X)                                                                           \
     X(NAMES, "names", SAID, true, "The name in each available language, by language tag.")         \
     X(DESCRIPTIONS, "descriptions", SAID, false,                                                   \

@@ -1,4 +1,4 @@
-/* Names of members, told from one another by a number before their letters are compared. */
+/* Member names with a precomputed hash, which is compared before the characters. */
 #ifndef FC_STORE_DOCUMENT_NAME_H
 #define FC_STORE_DOCUMENT_NAME_H
 
@@ -7,7 +7,7 @@
 
 struct fc_name {
     const char *text; /* NULL: none */
-    uint32_t mark;    /* of its length, its first letter, one in the middle, and its last */
+    uint32_t mark;    /* hash of its length and its first, middle and last characters */
 };
 
 static inline uint32_t fc_name_mark(const char *text, size_t len)
@@ -22,7 +22,7 @@ static inline struct fc_name fc_name(const char *text)
     return (struct fc_name){text, fc_name_mark(text, strlen(text))};
 }
 
-/* The same of a literal that is not empty, worked out by the compiler: for tables. */
+/* The same for a non-empty literal, computed at compile time for tables. */
 #define FC_NAME(literal)                                                                           \
     {                                                                                              \
         literal, ((sizeof(literal) - 1) & 255) << 24 | (literal)[0] << 16 |                        \

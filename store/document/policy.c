@@ -12,8 +12,8 @@ struct reading {
     void *ctx;
 };
 
-/* "odrl:use", {"@id": "..."} or {"@value": "..."}: what remains without its namespace, as of
- * "...iso:code:3166:EU" or "_:EU"; dates and plain texts stay. */
+/* The local name in "odrl:use", {"@id": "..."} or {"@value": "..."}, also for "...iso:code:3166:EU"
+ * or "_:EU"; dates and plain strings are unchanged. */
 static const char *name_of(const struct fc_tree *value)
 {
     const char *text = fc_tree_text(value);

@@ -1,7 +1,6 @@
-/* Where an issuer says later that it took a credential back: W3C's "Bitstring Status List 1.0",
- * section 2.1, and its draft "StatusList2021". Each such place is a fact, "revocation 94567
- * https://a.example/status/3 did:web:a.example": what for, which place, of which list, and whose
- * credential it is. */
+/* Credential status entries, which locate an issuer's revocation list: W3C "Bitstring Status List
+ * 1.0", section 2.1, and its draft "StatusList2021". Each entry becomes a fact such as "revocation
+ * 94567 https://a.example/status/3 did:web:a.example": purpose, index, list and issuer. */
 #include <stdio.h>
 #include <string.h>
 
@@ -20,7 +19,8 @@ static bool is_place(const struct fc_tree *entry)
            fc_tree_has_type(entry, "StatusList2021Entry");
 }
 
-/* Places are of one bit: of a wider one no number is kept, so that nobody takes it for another. */
+/* Only one-bit statuses are supported: no index is kept for a wider one, so that it cannot be
+ * misread. */
 static bool read_place(const struct fc_tree *entry, char out[FC_TREE_SCALAR_BYTES])
 {
     const struct fc_tree *index = fc_tree_get(entry, "statusListIndex");

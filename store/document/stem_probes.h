@@ -1,6 +1,7 @@
-/* Words whose stems tell the releases of Snowball apart, which has no version call. For each
- * language: words that are known to change between 2.2, 3.0 and 3.1, and common inflections. They
- * are folded, as the stemmer gets them. Editing a list makes every node rebuild its index. */
+/* Stemmer probes: words whose stems distinguish the releases of Snowball, which has no version
+ * call. For each language: words that are known to change between 2.2, 3.0 and 3.1, and common
+ * inflections. They are folded, as the stemmer gets them. Editing a list makes every node rebuild
+ * its index. */
 #ifndef FC_STORE_STEM_PROBES_H
 #define FC_STORE_STEM_PROBES_H
 

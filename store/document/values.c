@@ -3,7 +3,7 @@
 #include "store/document/priv.h"
 #include "store/text/html.h"
 
-/* The node that a reference means, or the value itself. */
+/* The node that a reference points to, or the value itself. */
 const struct fc_tree *fc_doc_resolve(const struct fc_doc *r, const struct fc_tree *value)
 {
     const char *id = fc_tree_is_object(value) ? fc_tree_id(value) : fc_tree_text(value);
@@ -93,7 +93,7 @@ const char *fc_doc_value_text(struct fc_doc_question *q, const struct fc_tree *v
     return text && text[0] != '\0' ? text : NULL;
 }
 
-/* The answer a node gives to a rule, itself or through what it points at. */
+/* Applies a rule to a node, directly or through its references. */
 const char *fc_doc_answer(struct fc_doc_question *q, const struct fc_tree *node, unsigned hops)
 {
     const char *text = NULL;
@@ -124,7 +124,7 @@ char *fc_doc_copy(struct fc_doc *r, const char *text, size_t bytes_max)
     size_t len = text ? strlen(text) : 0;
     if (len == 0)
         return NULL;
-    /* What was written as HTML is longer than what it says: it is read before it is cut. */
+    /* HTML is longer than its text, so it is converted before it is truncated. */
     bool html = fc_html_may_be(fc_span(text, len)) && !fc_iri_ok(text);
     len = html ? len : cut(text, len, bytes_max);
     char *copy = fc_arena_take(&r->out->arena, len + 1);

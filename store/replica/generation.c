@@ -1,4 +1,5 @@
-/* Generations: rows of one state of one feed, told apart by the first four bytes of their keys. */
+/* Generations: the rows of one state of one feed, identified by the first four bytes of their keys.
+ */
 #include <string.h>
 
 #include "store/replica/indexes.h"
@@ -8,7 +9,7 @@ static const char mark_drop[] = "drop:", mark_kept[] = "kept:";
 
 enum { NAMED_TURNS = 4 };
 
-struct mark_key { /* of META: what is known of a generation */
+struct mark_key { /* in META: a generation's metadata */
     uint8_t b[9];
 };
 
@@ -59,8 +60,8 @@ enum fc_err fc_replica_generation_keep(struct fc_replica *replica, uint32_t gene
     return err == FC_OK ? fc_indexes_generation_keep(replica, generation) : err;
 }
 
-/* A generation that follows from the feed's name, so that its rows are the same in other stores;
- * 0 when others have taken it. */
+/* A generation number derived from the feed's id, so that its rows are the same in other stores; 0
+ * if it is already in use. */
 static enum fc_err draw_named(struct fc_replica *replica, const struct fc_hash *participant,
                               uint32_t *generation)
 {

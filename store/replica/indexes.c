@@ -150,7 +150,7 @@ enum fc_err fc_indexes_settle(struct fc_replica *replica, uint32_t generation, b
                         : err;
 }
 
-/* What a second one has to take out waits until it is whole. */
+/* A second index defers its purging until it is complete. */
 enum fc_err fc_indexes_tidy(struct fc_replica *replica, uint32_t rows_max, bool *more)
 {
     enum fc_err err = fc_index_tidy(replica->index, rows_max, more);

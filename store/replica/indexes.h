@@ -1,26 +1,25 @@
-/* A replica's search index, and the second one that it has while that is made again: whatever
- * happens to entries and generations is told to both, as store/index/postings/index.h describes it.
- */
+/* A replica's search indexes: the active one, and a second one during a rebuild. All changes to
+ * entries and generations are applied to both (see store/index/postings/index.h). */
 #ifndef FC_STORE_REPLICA_INDEXES_H
 #define FC_STORE_REPLICA_INDEXES_H
 
 #include "store/replica/priv.h"
 
-/* Reads both from the store; the second is made or destroyed as it says. */
+/* Loads both from the store, creating or destroying the second as needed. */
 FC_MUST_USE enum fc_err fc_indexes_open(struct fc_replica *replica, struct fc_txn *txn);
 void fc_indexes_enter(struct fc_replica *replica); /* its transaction, or none */
 bool fc_indexes_changed(const struct fc_replica *replica);
 FC_MUST_USE enum fc_err fc_indexes_write(struct fc_replica *replica);
 void fc_indexes_committed(struct fc_replica *replica);
 
-/* [w] A second one, which is to be cleared and filled. The first is whole. */
+/* [w] Starts a second index, to be cleared and filled. The first is complete. */
 FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
-/* [w] The second is whole: it is asked from here on, and the first is to be cleared. */
+/* [w] The second is complete: it becomes active, and the first is to be cleared. */
 void fc_indexes_change_places(struct fc_replica *replica);
-/* [w] Nothing more is to be done with the second. */
+/* [w] Finishes with the second index. */
 FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
-/* [w] Neither is to be trusted, or with `complete` the store is empty: there is one, with nothing.
- */
+/* [w] Resets to a single empty index: neither can be trusted or, with `complete`, the store is
+ * empty. */
 FC_MUST_USE enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete);
 
 FC_MUST_USE enum fc_err fc_indexes_put(struct fc_replica *replica, uint32_t generation,

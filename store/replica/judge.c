@@ -1,4 +1,4 @@
-/* What a head is to those that are held, and who may speak. */
+/* Head validation: how a head relates to the stored ones, and who may sign it. */
 #include <assert.h>
 
 #include "store/ledger/frozen.h"
@@ -21,8 +21,8 @@ static enum fc_err kept_get(struct fc_txn *txn, const struct fc_hash *participan
     return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
-/* A kept head that cannot stand beside this one: another of the same version, or a neighbour of
- * which one of the two says it never was. Appends its record; FC_E_MISSING when there is none. */
+/* Finds a stored head that conflicts with this one: a different head of the same version, or an
+ * adjacent one that is inconsistent with it. Appends its record; FC_E_MISSING if there is none. */
 static enum fc_err find_rival(struct fc_replica *replica, const struct fc_record *record,
                               const struct fc_head *head, struct fc_buf *rival)
 {
@@ -66,8 +66,8 @@ static enum fc_err relate_apart(struct fc_replica *replica, const struct fc_reco
     return err == FC_E_MISSING ? otherwise : err;
 }
 
-/* Of a feed that is not held only the very first head can be applied as a delta: a later
- * incarnation's first head stands on entries that are not here. */
+/* For a feed that is not held, only the very first head can be applied as a delta: a later
+ * incarnation's first head builds on entries that are not here. */
 static enum fc_err relate_first(const struct fc_replica *replica, const struct fc_head *head)
 {
     const struct fc_held *certificate = fc_ledger_find(replica->ledger, &head->certificate);
@@ -100,7 +100,7 @@ enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record
     return head->version == held->version + 1 ? FC_OK : FC_E_GAP;
 }
 
-/* A newcomer takes a contested feed as it finds it: nodes agree that it is contested, not on its
+/* A new node accepts a contested feed as it finds it: nodes agree that it is contested, not on its
  * content. */
 static bool newcomer(const struct fc_replica_row *row, const struct fc_head *head)
 {
@@ -108,8 +108,8 @@ static bool newcomer(const struct fc_replica_row *row, const struct fc_head *hea
            fc_version_incarnation(row->feed.version) < fc_version_incarnation(head->version);
 }
 
-/* A frozen feed goes over to the best head there is, which may be older than the one held: its
- * state comes as a whole, since no delta leads back. */
+/* A frozen feed switches to the best known head, which may be older than the stored one; that needs
+ * a full sync, since no delta leads backwards. */
 static enum fc_err relate_frozen(struct fc_replica *replica, const struct fc_record *record,
                                  const struct fc_head *head, const struct fc_freeze *freeze,
                                  const struct fc_replica_row *row)

@@ -1,4 +1,4 @@
-/* Filling a ledger from the store. */
+/* Loading a ledger from the store. */
 #include <string.h>
 
 #include "store/replica/priv.h"
@@ -13,13 +13,13 @@ static enum fc_err refill_one(struct fc_ledger *ledger, struct fc_txn *txn,
     enum fc_err err = fc_kv_get(txn, FC_TABLE_RECORD, fc_span(hash->b, sizeof hash->b), &bytes);
     *waits = false;
     if (err == FC_E_MISSING || (err == FC_OK && fc_record_parse(bytes, &record) != FC_OK))
-        return FC_OK; /* damaged: fc_replica_verify says so, peers have it */
+        return FC_OK; /* damaged: fc_replica_verify reports it, and peers have a copy */
     if (err != FC_OK)
         return err;
     struct fc_ledger_change change = {0};
     err = fc_ledger_add(ledger, &record, &change);
     fc_buf_finish(&change.evidence);
-    /* What another record stands in for now may be refused until that one is here again. */
+    /* A superseded record may be refused until the record that supersedes it is loaded. */
     *waits = err != FC_OK && err != FC_E_KNOWN && err != FC_E_STALE;
     return err == FC_E_NOMEM ? err : FC_OK;
 }
@@ -44,7 +44,7 @@ static enum fc_err refill_pass(struct fc_ledger *ledger, struct fc_txn *txn, str
     return FC_OK;
 }
 
-/* Of one type; FC_RECORD_HEAD: of all but heads. */
+/* Loads one type; FC_RECORD_HEAD: all types except heads. */
 static enum fc_err list_arrived(struct fc_txn *txn, enum fc_record_type type, struct fc_buf *hashes)
 {
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_ARRIVAL, (struct fc_span){0});
@@ -74,7 +74,7 @@ static void pin_again(void *ctx, struct fc_span key)
     if (key.len != 33)
         return;
     memcpy(charter.b, key.data + 1, sizeof charter.b);
-    /* A pin of a charter that is not held comes to bear when it is. */
+    /* A pin of a missing charter takes effect when the charter arrives. */
     (void)!fc_ledger_pin(ctx, &charter);
 }
 
@@ -144,7 +144,7 @@ enum fc_err fc_replica_ledger_note(struct fc_replica *replica)
     return fc_kv_put(replica->txn, FC_TABLE_META, key, fc_span(note, sizeof note));
 }
 
-/* FC_E_MISSING: it must be filled from its records. */
+/* FC_E_MISSING: it must be rebuilt from its records. */
 static enum fc_err open_noted(struct fc_replica *replica, struct fc_txn *txn,
                               struct fc_ledger **ledger)
 {
@@ -164,7 +164,7 @@ static enum fc_err open_noted(struct fc_replica *replica, struct fc_txn *txn,
     return err;
 }
 
-/* Records in the store were checked when they came. */
+/* Stored records were verified on arrival. */
 static void trust(void *ctx, struct fc_verify_job *jobs, size_t count)
 {
     (void)ctx;

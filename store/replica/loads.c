@@ -1,4 +1,4 @@
-/* The loads of a replica, as its other files see them. */
+/* A replica's full syncs (loads) in progress: the interface for its other files. */
 #include <stdlib.h>
 
 #include "store/replica/load_priv.h"

@@ -21,7 +21,8 @@ static void make_salt(const struct fc_packing *packing, uint8_t salt[FC_SALT_BYT
     memcpy(salt, from.b, FC_SALT_BYTES);
 }
 
-/* The bytes that a takedown covers: put again they would be another content, and be shown. */
+/* Detects bytes that a takedown covers: published again, they would be a new content and be shown.
+ */
 static bool is_taken_down(const struct fc_packing *packing)
 {
     const struct fc_entry *old = &packing->old;
@@ -48,7 +49,7 @@ static size_t work(struct fc_workers_job *job, struct fc_codec *codec)
 {
     struct fc_packing *packing = (struct fc_packing *)(void *)job;
     pack(packing, codec);
-    return 0; /* all are kept until the delta is signed, however many are taken */
+    return 0; /* all are kept until the delta is signed, however many the caller has taken */
 }
 
 static void pack_together(struct fc_thread_pool *crew, struct fc_packing *packings, uint32_t count)

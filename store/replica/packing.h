@@ -1,5 +1,6 @@
-/* What an author's puts come to: nothing, where the same is held; else a salt, a commitment and a
- * frame to keep. Each is worked out apart from all others, many on all cores. */
+/* Packing an author's puts: a put that matches the stored content yields nothing; any other yields
+ * a salt, a commitment and a frame to store. Puts are independent, so large batches use all cores.
+ */
 #ifndef FC_STORE_REPLICA_PACKING_H
 #define FC_STORE_REPLICA_PACKING_H
 
@@ -8,20 +9,21 @@
 struct fc_packing {
     struct fc_workers_job job;
     struct fc_replica *replica;
-    const struct fc_hash *salt_secret; /* as of struct fc_author */
+    const struct fc_hash *salt_secret; /* as in struct fc_author */
     struct fc_hash key_hash;
     struct fc_span plain;
-    bool may_be_same; /* as `old`, whose texts are not read */
+    bool may_be_same; /* like `old`, whose strings are not read */
     struct fc_entry old;
-    /* What came of it: */
+    /* Results: */
     enum fc_err err;
     bool same;
     uint8_t salt[FC_SALT_BYTES];
     struct fc_hash commitment;
     struct fc_buf frame;
 };
-/* What stands above the line is set. Both without a secret and with few, in the caller's thread. */
+/* The caller sets the fields above the results. Without a secret, or for few puts, the work is done
+ * on the caller's thread. */
 void fc_packing_run(struct fc_packing *packings, uint32_t count);
-void fc_packing_finish(struct fc_packing *packings, uint32_t count); /* what is within */
+void fc_packing_finish(struct fc_packing *packings, uint32_t count); /* frees the members */
 
 #endif

@@ -9,12 +9,12 @@
 
 struct job {
     struct fc_workers_job job;
-    const atomic_bool *ended; /* nobody wants it any more */
+    const atomic_bool *ended; /* no longer needed */
     struct fc_content content;
     uint64_t size;
-    bool named; /* the result has the commitment that it must come to */
+    bool named; /* the result holds the expected commitment */
     struct fc_precheck_content result;
-    struct fc_buf out; /* the content in the form that it did not come in */
+    struct fc_buf out; /* the content converted to its other form */
 };
 struct fc_precheck {
     struct fc_thread_pool *crew;
@@ -46,7 +46,7 @@ static size_t work(struct fc_workers_job *given, struct fc_codec *codec)
     return job->out.cap;
 }
 
-/* As many as there is room for. */
+/* Queues as many as fit. */
 static void put_more(struct fc_precheck *ahead)
 {
     while (ahead->put < ahead->count && !fc_thread_pool_full(ahead->crew)) {
@@ -65,7 +65,7 @@ static bool add(struct fc_precheck *list, struct job job)
     return true;
 }
 
-/* Takes the list's memory. */
+/* Takes ownership of the list. */
 static struct fc_precheck *start(struct fc_replica *replica, struct fc_precheck *list, bool whole)
 {
     list->crew = whole ? fc_workers_call(replica, list->count) : NULL;
@@ -132,7 +132,8 @@ void fc_precheck_end(struct fc_precheck *ahead)
 {
     if (!ahead)
         return;
-    ahead->ended = true; /* some bytes of a peer's may open to a megabyte, and that for thousands */
+    ahead->ended =
+        true; /* a few bytes from a peer may decompress to a megabyte, thousands of times */
     while (fc_thread_pool_take(ahead->crew)) {
     }
     for (size_t i = 0; i < ahead->put; i++)

@@ -1,4 +1,4 @@
-/* Removing rows of generations that were dropped, some at a time. */
+/* Incremental purging of the rows of dropped generations. */
 #include <assert.h>
 
 #include "store/replica/indexes.h"

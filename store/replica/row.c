@@ -101,7 +101,7 @@ enum fc_err fc_replica_rows_each(struct fc_replica *replica,
                                  enum fc_err (*each)(void *ctx, const struct fc_replica_row *row),
                                  void *ctx)
 {
-    uint8_t from[33] = {0}; /* a byte more than a key: just above the last one */
+    uint8_t from[33] = {0}; /* one byte longer than a key: sorts just after the last one */
     struct fc_replica_row row;
     enum fc_err err = FC_OK;
     for (size_t len = 32; err == FC_OK; len = sizeof from) {

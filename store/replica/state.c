@@ -1,4 +1,4 @@
-/* What a replica is beside its tables, and reading from them. */
+/* A replica's in-memory state, and reads from its tables. */
 #include <assert.h>
 
 #include "store/replica/priv.h"
@@ -137,7 +137,7 @@ void fc_replica_read_end(struct fc_replica_read *read)
     *read = (struct fc_replica_read){0};
 }
 
-/* The index is written last: nothing of it has to be remembered for the way back. */
+/* The index is written last, so it needs no undo information. */
 enum fc_err fc_replica_release(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_undo_release(replica->txn);

@@ -14,7 +14,7 @@ struct reference {
     uint16_t point;
 };
 static const struct reference references[] = {
-    /* in the order of their bytes */
+    /* in byte order */
     {"AElig", 0xc6},     {"Aacute", 0xc1},   {"Acirc", 0xc2},     {"Agrave", 0xc0},
     {"Alpha", 0x391},    {"Aring", 0xc5},    {"Atilde", 0xc3},    {"Auml", 0xc4},
     {"Beta", 0x392},     {"Ccedil", 0xc7},   {"Chi", 0x3a7},      {"Dagger", 0x2021},
@@ -86,7 +86,7 @@ static int compare(const void *name, const void *reference)
     return strcmp(name, ((const struct reference *)reference)->name);
 }
 
-/* What windows-1252 has there: so browsers read these numbers. */
+/* The windows-1252 characters that browsers substitute for these numbers. */
 static int32_t as_meant(int32_t point)
 {
     static const uint16_t points[32] = {
@@ -112,7 +112,8 @@ static int32_t by_number(const char *digits, size_t len)
     return *end == '\0' && end > text + hex && point <= 0x10ffff ? as_meant((int32_t)point) : 0;
 }
 
-/* "&eacute;" at the beginning of `text`: its character, and how long it is; 0: there is none. */
+/* Parses a reference such as "&eacute;" at the start of `text`: its character and length; 0: there
+ * is none. */
 static int32_t reference_at(const char *text, size_t len, size_t *taken)
 {
     char name[NAME_MAX_LEN + 1];
@@ -137,7 +138,7 @@ static int32_t reference_at(const char *text, size_t len, size_t *taken)
 
 enum effect { NONE, INLINE, CELL, BREAK, BLOCK, ITEM, HIDDEN };
 
-/* Ends are looked for again and again where there are none: all of it within a bound. */
+/* Limits the total time spent searching for terminators that are missing. */
 struct source {
     const char *text;
     size_t len, looks;
@@ -146,7 +147,7 @@ struct source {
 static enum effect effect_of(const char *name, size_t len)
 {
     static const struct {
-        const char *names; /* each between two blanks */
+        const char *names; /* each between two spaces */
         enum effect effect;
     } elements[] = {
         {" a abbr acronym b bdi bdo big button cite code del dfn em font i img input ins kbd label "
@@ -205,7 +206,7 @@ static bool goes_on(const struct source *in, size_t at)
     return next < in->len && (in->text[next] == '=' || in->text[next] == '>');
 }
 
-/* Past the '>' that ends a tag, of which values in quotes may hold others; 0: there is none. */
+/* Skips past the '>' that ends a tag, ignoring any in quoted values; 0: there is none. */
 static size_t end_of_tag(struct source *in, size_t at)
 {
     char quote = '\0';
@@ -230,7 +231,7 @@ static size_t find(struct source *in, size_t at, const char *what, size_t len)
     return 0;
 }
 
-/* A tag of an element of HTML, with what it hides, or a comment. */
+/* Skips an HTML tag with any hidden content, or a comment. */
 static struct tag tag_at(struct source *in, size_t start)
 {
     struct tag tag = {.effect = NONE, .closes = start + 1 < in->len && in->text[start + 1] == '/'};
@@ -263,7 +264,7 @@ struct out {
     size_t len;
 };
 
-/* Ends the line, once, and leaves one free after blocks; never at the beginning. */
+/* Adds one line break, or an empty line after blocks; never at the start. */
 static void end_line(struct out *out, unsigned lines)
 {
     unsigned there = 0;
@@ -277,7 +278,7 @@ static void end_line(struct out *out, unsigned lines)
         out->text[out->len++] = '\n';
 }
 
-/* White space in HTML is one blank. */
+/* HTML white space collapses to one space. */
 static void put_blank(struct out *out)
 {
     if (out->len > 0 && out->text[out->len - 1] != ' ' && out->text[out->len - 1] != '\n')
@@ -303,7 +304,7 @@ static void put_point(struct out *out, int32_t point)
 {
     if (point == 0xa0 || point == '\n' || point == '\t')
         put_blank(out);
-    else if (point != 0xad) /* where a word may be broken: nobody sees it */
+    else if (point != 0xad) /* an invisible word break */
         out->len += fc_character_write(point, out->text + out->len);
 }
 
@@ -326,7 +327,7 @@ size_t fc_html_read(char *text, size_t len)
     struct source in = {text, len, 16 * len};
     if (!fc_html_may_be(fc_span(text, len)))
         return len;
-    bool html = has_tags(&in); /* else lines are the writer's own */
+    bool html = has_tags(&in); /* otherwise the author's line breaks are kept */
     for (size_t at = 0, taken = 0; at < len; at += taken) {
         struct tag tag = {.effect = NONE};
         int32_t point = text[at] == '&' ? reference_at(text + at, len - at, &taken) : 0;

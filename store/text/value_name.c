@@ -8,7 +8,7 @@ struct value {
     const char *code, *names;
 };
 
-/* As Unicode's CLDR has them in the languages of the page and some more. */
+/* From Unicode CLDR, in the page's languages and a few more. */
 static const struct value languages[] = {
     {"ar", "|araabia|arab|araba|arabcina|arabe|arabia|arabic|arabisch|arabisk|arabiska|arabo|"
            "arabscina|arabski|arabstina|arabu|araibis|arapca|arapski|gharbi|αραβικα|арабски|"

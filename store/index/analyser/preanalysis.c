@@ -5,10 +5,10 @@
 
 enum {
     BLOCK_BYTES = 256 * 1024,
-    KEPT_BYTES_MAX = 64 * 1024 * 1024, /* most of a chunk of documents of a KB each */
+    KEPT_BYTES_MAX = 64 * 1024 * 1024, /* enough for most of a chunk of 1 KB documents */
 };
 
-/* What is known of one entry: its row, terms and words follow. */
+/* The header for one entry; its row, terms and words follow. */
 struct known {
     struct fc_hash key_hash;
     uint32_t languages, row, terms, words; /* the lengths of these three */
@@ -18,7 +18,7 @@ struct block {
     size_t len, cap;
     uint8_t data[];
 };
-struct queue { /* of a generation, in the order in which its entries came */
+struct queue { /* one generation's entries, in arrival order */
     struct queue *next;
     uint32_t generation;
     struct block *first, *last;
@@ -90,7 +90,7 @@ bool fc_preanalysis_is_idle(const struct fc_preanalysis *early)
     return !early->queues;
 }
 
-/* Room for so many bytes at the end. */
+/* Reserves this many bytes at the end. */
 static uint8_t *extend(struct fc_preanalysis *early, struct queue *queue, size_t len)
 {
     struct block *block = queue->last;
@@ -115,7 +115,7 @@ static void write_span(uint8_t **at, struct fc_span bytes)
     *at += bytes.len;
 }
 
-/* Of a generation that was given up meanwhile there is no queue any more. */
+/* A generation that was abandoned meanwhile has no queue. */
 static enum fc_err keep(struct fc_preanalysis *early, const struct fc_team_terms *terms)
 {
     struct queue *queue = *queue_of(early, terms->generation);

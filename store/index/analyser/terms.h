@@ -1,11 +1,11 @@
-/* What an entry says, as the search index takes it: words by field, values of facets, a name. */
+/* Index terms of an entry: words by field, facet values and a name. */
 #ifndef FC_STORE_INDEX_ANALYSER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_TERMS_H
 
 #include "store/index/analyser/facets.h"
 #include "store/record/entry.h"
 
-/* What is counted of what is found. */
+/* The facets, by which results are counted. */
 enum fc_facet {
 #define FC_FACET_ENUM(id, ...) FC_FACET_##id,
     FC_FACET_TABLE(FC_FACET_ENUM)
@@ -14,16 +14,16 @@ enum fc_facet {
 enum { FC_FACETS = FC_FACET_PARTICIPANT + 1, FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
 
 enum {
-    FC_INDEX_TERMS_MAX = 32768, /* of one document; what follows is not found */
+    FC_INDEX_TERMS_MAX = 32768, /* per document; the rest is not indexed */
     FC_INDEX_FACETS_MAX = 8,    /* values of one facet of one document */
-    FC_INDEX_VALUE_BYTES = 64,  /* of a facet's value; what is longer is cut */
+    FC_INDEX_VALUE_BYTES = 64,  /* of a facet value; longer ones are truncated */
     FC_INDEX_PROVIDER_BYTES = 120,
-    FC_INDEX_NAME_BYTES = 32,     /* of a folded name, to find it by */
-    FC_INDEX_WRITTEN_BYTES = 255, /* of a name as it is written, to sort by */
+    FC_INDEX_NAME_BYTES = 32,     /* of a folded name, for lookup */
+    FC_INDEX_WRITTEN_BYTES = 255, /* of a name as written, for sorting */
 };
 #define FC_DAY_ZERO 0x40000000
 
-/* What a document says: a head and items (tag, length, bytes), tags 0..FC_TIERS-1 terms. */
+/* Encoded terms: a header and items (tag, length, bytes); tags 0..FC_TIERS-1 are words. */
 enum {
     FC_TAG_FACET = 0x10, /* + enum fc_facet */
     FC_TAG_PROVIDER = 0x20,
@@ -36,7 +36,7 @@ struct fc_terms {
     uint32_t generation;
     fc_version version;
     enum fc_status status;
-    uint32_t from, until; /* days + FC_DAY_ZERO; 0: not said */
+    uint32_t from, until; /* days + FC_DAY_ZERO; 0: not specified */
     struct fc_span items;
 };
 FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);

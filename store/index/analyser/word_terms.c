@@ -21,7 +21,7 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
     if (language >= 0 && fc_small_word(word) & 1u << language)
-        return 0; /* the stem of "para" is that of "Paris" */
+        return 0; /* "para" has the same stem as "Paris" */
     struct fc_span stem = fc_stem(stemmer, language, word);
     size_t count = fc_span_eq(stem, word) ? 0 : put(out, 0, stem, false);
     size_t part_count = fc_compound_parts(stemmer, language, word, parts);

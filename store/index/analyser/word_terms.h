@@ -1,12 +1,12 @@
-/* What a word of a text is found by beside itself: its stem, and the stems of a compound's parts.
- */
+/* Derived terms of a word: its stem, and the stems of a compound's parts. */
 #ifndef FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_WORD_TERMS_H
 
 #include "store/index/thesaurus/compounds.h"
 #include "store/text/words.h"
 
-/* Behind the stem of a part, "haus" of "Parkhaus": who wants the very word does not mean it. */
+/* Appended to the stem of a part ("haus" in "Parkhaus"), so that exact word searches do not match
+ * it. */
 enum { FC_TERM_PART = 1 };
 
 enum { FC_WORD_TERMS_MAX = 1 + FC_COMPOUND_PARTS_MAX };
@@ -14,26 +14,26 @@ struct fc_word_terms {
     uint8_t len[FC_WORD_TERMS_MAX];
     char text[FC_WORD_TERMS_MAX][FC_WORD_BYTES_MAX + 1];
 };
-/* Of a folded word; returns how many. */
+/* For a folded word; returns the number of terms. */
 size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span word,
                      struct fc_word_terms *out);
-/* The most that a word may come to, from its length. */
+/* An upper limit on a word's terms, from its length. */
 uint32_t fc_word_terms_max(int language, size_t len);
 
-/* Words with their terms as they were worked out: texts say the same ones over and over. */
+/* Cache of words and their terms, since texts repeat the same words. */
 enum { FC_WORDS_KNOWN = 8 * 1024, FC_KNOWN_WORD_BYTES = 48 };
 struct fc_word_known {
     uint32_t hash;
     int8_t language;
     uint8_t count, len[1 + FC_WORD_TERMS_MAX]; /* of the word, and of each of its terms */
-    uint8_t tiers; /* of the document `stamp` that have it, a bit each: their keeper's own */
+    uint8_t tiers; /* a bit for each tier of document `stamp` that has it; managed by the caller */
     uint32_t stamp;
-    char text[FC_KNOWN_WORD_BYTES]; /* one behind the other */
+    char text[FC_KNOWN_WORD_BYTES]; /* concatenated */
 };
 struct fc_words_known { /* all zero: none */
     struct fc_word_known words[FC_WORDS_KNOWN];
 };
-/* NULL: it is too long to be kept. */
+/* NULL: too long to cache. */
 struct fc_word_known *fc_word_know(struct fc_words_known *known, struct fc_stemmer *stemmer,
                                    int language, struct fc_span word);
 

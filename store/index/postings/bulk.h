@@ -1,4 +1,4 @@
-/* Many entries, gathered and then written to the index together. */
+/* Bulk indexing: collects many entries in memory and writes them to the index together. */
 #ifndef FC_STORE_INDEX_POSTINGS_BULK_H
 #define FC_STORE_INDEX_POSTINGS_BULK_H
 
@@ -8,21 +8,22 @@
 struct fc_bulk;
 FC_MUST_USE enum fc_err fc_bulk_create(struct fc_index *index, struct fc_bulk **bulk);
 void fc_bulk_destroy(struct fc_bulk *bulk); /* NULL is fine */
-/* Gathers entries that wait in a generation that is staged or filling, up to `max`, until there are
- * none (*done) or it is full: write then. */
+/* Collects up to `max` pending entries of a staged or filling generation, until none is left
+ * (*done) or the buffer is full; then write it. */
 FC_MUST_USE enum fc_err fc_bulk_add(struct fc_bulk *bulk, uint32_t generation, uint32_t max,
                                     uint32_t *added, bool *done);
-/* Gathers one entry: as the next document, unless it is one that goes. Write when it is full. */
+/* Collects one entry as the next document, unless it is being deleted. Write when the buffer is
+ * full. */
 FC_MUST_USE enum fc_err fc_bulk_put(struct fc_bulk *bulk, struct fc_team_entry entry);
 FC_MUST_USE enum fc_err fc_bulk_write(struct fc_bulk *bulk);
 
-/* What a load gathers may also be written over many transactions, without writing the same rows in
- * each of them: all but the words at once, and these when it is full, some at a time. */
+/* A full sync can also be written over many transactions without rewriting the same rows in each:
+ * everything but the words immediately, and the words in batches once the buffer is full. */
 bool fc_bulk_full(const struct fc_bulk *bulk);
 FC_MUST_USE enum fc_err fc_bulk_write_documents(struct fc_bulk *bulk);
 FC_MUST_USE enum fc_err fc_bulk_words_begin(struct fc_bulk *bulk);
 FC_MUST_USE enum fc_err fc_bulk_words_write(struct fc_bulk *bulk, uint32_t words_max, bool *more);
-/* Gathers the words of documents from `*doc` on once more, `max` of them, up to `end`. */
+/* Collects again the words of up to `max` documents from `*doc` to `end`. */
 FC_MUST_USE enum fc_err fc_bulk_recall(struct fc_bulk *bulk, uint32_t *doc, uint32_t end,
                                        uint32_t max);
 

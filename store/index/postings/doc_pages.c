@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* A page without documents goes. */
+/* An empty page is deleted. */
 enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index)
 {
     static const uint8_t none[FC_DOC_PAGE_BYTES];

@@ -1,7 +1,7 @@
-/* An index that is made again: the rows of before go, then the entries of all feeds come, a part at
- * a time. A feed's generation is held from the start, and has a mark up to which its entries are
- * indexed: those above wait, like a load's, and all else about them is as ever. So entries may
- * come, change and go between two parts, and nothing has to be done when it ends. */
+/* Incremental index rebuild: the old rows are deleted, then all feeds' entries are indexed in
+ * batches. Each feed's generation is current from the start and has a mark up to which it is
+ * indexed; entries above the mark are pending, as in a full sync, and otherwise handled normally.
+ * So entries may be added, changed and deleted between batches, and no final step is needed. */
 #include "store/index/postings/fill.h"
 
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #include "store/index/postings/merge_priv.h"
 #include "store/index/postings/word_prefixes.h"
 
-/* One that is to be asked has the table to itself. */
+/* An index that will be queried has the table to itself. */
 static bool is_anothers(const struct fc_index *index, struct fc_span key)
 {
     return index->role != FC_INDEX_ASKED && !index->other_side &&
@@ -25,7 +25,8 @@ enum fc_err fc_index_clear(struct fc_index *index, uint32_t rows_max, bool *more
         if (!(scan.key.len == 1 && scan.key.data[0] == FC_INDEX_INFO))
             fc_kv_scan_del(&scan);
     *more = left == 0;
-    index->stale = index->changed = true; /* so no version takes what is left for an index */
+    index->stale = index->changed =
+        true; /* so that no version mistakes the remaining rows for an index */
     return fc_kv_scan_end(&scan);
 }
 
@@ -54,7 +55,7 @@ enum fc_err fc_index_fill_load(struct fc_index *index, uint32_t generation,
     return fc_index_generation_new(index, generation, participant);
 }
 
-/* The next generation that is not through; FC_E_MISSING: all are. */
+/* The next unfinished generation; FC_E_MISSING: all are done. */
 static enum fc_err next_filling(struct fc_index *index)
 {
     struct fc_index_key from = fc_index_key_doc(FC_INDEX_GENERATION, index->filled_below);
@@ -84,15 +85,15 @@ static enum fc_err add_feeds(struct fc_index *index, struct fc_bulk *bulk, uint3
 
 /* -- words are held back ----------------------------------------------------------------------- */
 
-/* What is gathered over several parts and written when a chunk of documents is full: each part
- * would else write most rows of words once more. It is lost with the process, and then recalled
- * from the documents between held_from and held_to. */
+/* Postings buffered across batches and written when a chunk of documents is full; otherwise each
+ * batch would rewrite most word rows. After a restart they are recomputed from the documents
+ * between held_from and held_to. */
 struct filler {
     struct fc_bulk *bulk;
-    uint32_t has_below; /* of the documents that are held back */
+    uint32_t has_below; /* of the buffered documents */
     enum { GATHERING, CLOSING, WRITING } doing;
 };
-enum { WORDS_PER_ENTRY = 16 }; /* that take as long to write as an entry to gather, about */
+enum { WORDS_PER_ENTRY = 16 }; /* writing about this many takes as long as collecting one entry */
 
 static void filler_destroy(void *data)
 {

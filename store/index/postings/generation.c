@@ -1,4 +1,5 @@
-/* Generations in the index: what of them is found, and when what was loaded is indexed. */
+/* Generations in the index: which of their documents are visible, and when a full sync is indexed.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,7 +29,7 @@ void fc_index_judge(const struct fc_ledger *ledger, bool aside, struct fc_index_
                             : who.revocation->revocation.last_valid;
 }
 
-/* Takes the documents of later versions than `seen_max` out of `docs`. */
+/* Removes documents with versions above `seen_max` from `docs`. */
 static enum fc_err hide_later(struct fc_index *index, uint32_t generation, fc_version seen_max,
                               struct fc_docs *docs)
 {
@@ -51,7 +52,7 @@ static enum fc_err hide_later(struct fc_index *index, uint32_t generation, fc_ve
     return fc_kv_scan_end(&scan);
 }
 
-/* Makes those documents of a generation that are in `members` the ones of it in a set. */
+/* Replaces a generation's documents in a set with those in `members`. */
 static enum fc_err set_members(struct fc_index *index, enum fc_docs_set set,
                                const struct fc_docs *all, const struct fc_docs *members)
 {
@@ -130,7 +131,7 @@ void fc_index_forget_ahead(struct fc_index *index, uint32_t generation)
     index->early = NULL;
 }
 
-/* All that waits in a generation; what is more than there is room for is written. */
+/* Collects all pending entries of a generation, writing whenever the buffer is full. */
 static enum fc_err add_all(struct fc_bulk *bulk, uint32_t generation)
 {
     uint32_t added;
@@ -156,7 +157,7 @@ static enum fc_err index_rest(struct fc_index *index, uint32_t generation)
     return err;
 }
 
-/* Of a small feed what waits is made rows of its own, which one merge takes in with others'. */
+/* A small feed's pending entries become separate rows, to be merged together with other feeds'. */
 enum { FEW = 256 };
 
 static enum fc_err add_rest(struct fc_index *index, uint32_t generation, const struct fc_hash *upto)
@@ -184,8 +185,8 @@ static enum fc_err add_rest(struct fc_index *index, uint32_t generation, const s
     return fc_kv_scan_end(&scan);
 }
 
-/* Loads come side by side, and end soon after one another: what all of them have by now is written
- * together. */
+/* Full syncs run in parallel and end close together, so their entries so far are written together.
+ */
 enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)(void *ctx),
                                         void *ctx)
 {
@@ -202,7 +203,7 @@ enum fc_err fc_index_generation_through(struct fc_index *index, uint32_t (*next)
     return err;
 }
 
-/* Loads fill chunks: so a large one writes each row of the index once. */
+/* Full syncs fill whole chunks, so that a large one writes each index row once. */
 enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx), void *ctx)
 {
     struct fc_bulk *bulk = NULL;
@@ -221,8 +222,7 @@ enum fc_err fc_index_follow(struct fc_index *index, uint32_t (*next)(void *ctx),
     if (err == FC_OK)
         err = fc_bulk_write(bulk);
     fc_bulk_destroy(bulk);
-    /* What was counted and is no longer there, of loads that were given up, is no reason to look
-     * again at every commit. */
+    /* Counts left over from abandoned syncs must not cause a rescan at every commit. */
     if (room > 0)
         index->staged = 0;
     return err;
@@ -236,7 +236,7 @@ enum fc_err fc_index_generation_keep(struct fc_index *index, uint32_t generation
     struct fc_index_generation row;
     if (fc_index_idle(index))
         return FC_OK;
-    /* What was staged is merged before it can be found: searches do not read those rows. */
+    /* Staged entries are merged before they become visible: searches do not read those rows. */
     enum fc_err err = fc_index_merge_staged(index);
     bool few = index->staged <= FEW;
     if (err == FC_OK && !few)
@@ -285,7 +285,7 @@ enum fc_err fc_index_settle(struct fc_index *index, uint32_t generation,
 
 /* -- tidying ----------------------------------------------------------------------------------- */
 
-/* The next entry of a generation that is indexed; FC_E_MISSING. */
+/* The next indexed entry of a generation; FC_E_MISSING. */
 static enum fc_err next_entry(struct fc_index *index, uint32_t generation, struct fc_hash *key_hash)
 {
     static const struct fc_hash first;
@@ -331,7 +331,7 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
         (*left)--;
     }
     fc_buf_finish(&hold);
-    /* Rows PURGED still speak of the generation, which they need not be asked about. */
+    /* PURGED rows still refer to the generation, which is harmless. */
     if (err == FC_E_MISSING)
         err = delete_generation(index, generation);
     return err;

@@ -1,9 +1,9 @@
-/* Row INFO: what an index is beside its other rows, and which of the table's two is asked. */
+/* The INFO row: index metadata, including which of the table's two indexes is queried. */
 #include "store/index/postings/priv.h"
 
 enum { ARRIVALS_AT = 33, INFO_BYTES = 41, INFO_FILLING_BYTES = 49 };
-enum wholeness { STALE, WHOLE, FILLING };  /* as the row has it; others are stale */
-enum { STANDING_AT = 28, ROLE_SHIFT = 4 }; /* the byte with that, and with its role */
+enum wholeness { STALE, WHOLE, FILLING };  /* as stored in the row; other values mean stale */
+enum { STANDING_AT = 28, ROLE_SHIFT = 4 }; /* the byte that holds that and the index's role */
 
 static const uint8_t other_key[] = {FC_INDEX_OTHER_SIDE, FC_INDEX_INFO};
 
@@ -47,7 +47,7 @@ enum fc_err fc_index_forget(struct fc_txn *txn)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* FC_E_MISSING also when it is of another version than `index`, or of other arrivals. */
+/* FC_E_MISSING also if its version differs from `index`, or it is for other arrivals. */
 static enum fc_err get_row(const struct fc_index *index, struct fc_txn *txn, bool other_side,
                            struct fc_span *row)
 {
@@ -109,7 +109,7 @@ enum fc_err fc_index_open_second(struct fc_index *second, const struct fc_index 
 {
     struct fc_span row;
     if (asked->stale || asked->filling)
-        return FC_E_MISSING; /* all that is in the table goes */
+        return FC_E_MISSING; /* the whole table is cleared */
     enum fc_err err = get_row(asked, txn, !asked->other_side, &row);
     if (err == FC_OK && role_of(row) != FC_INDEX_NEXT && role_of(row) != FC_INDEX_RETIRED)
         return FC_E_MISSING;

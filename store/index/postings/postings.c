@@ -31,7 +31,7 @@ static enum fc_err append_row(struct fc_postings *postings, const struct fc_inde
                : err;
 }
 
-/* `*had`: there was such a row already. */
+/* `*had`: the row already existed. */
 static enum fc_err extend_row(struct fc_postings *postings, const struct fc_index_key *key,
                               const struct fc_lexicon_row *row, bool *had)
 {
@@ -53,11 +53,11 @@ static enum fc_err extend_row(struct fc_postings *postings, const struct fc_inde
     return err == FC_OK ? fc_index_row_put(index, key, fc_buf_span(value)) : err;
 }
 
-/* `made`: a byte each, set for those that were not there before. */
+/* `made`: a byte each, set for new rows. */
 static enum fc_err write_rows(struct fc_postings *postings, uint32_t rows, uint8_t *made)
 {
     struct fc_index_key key = fc_index_key_item(0, postings->chunk, (struct fc_span){0});
-    bool later = false; /* rows of this chunk or of another: none can be appended */
+    bool later = false; /* rows of this or another chunk exist: cannot append */
     enum fc_err err =
         find_key(postings->index->txn, fc_span(key.b, key.len - 1), FC_INDEX_POSTINGS, &later);
     for (uint32_t i = 0; i < rows && err == FC_OK; i++) {
@@ -86,7 +86,7 @@ static enum fc_err add_places(struct fc_index *index, struct fc_span word,
     return fc_word_places_put(index, word, places);
 }
 
-/* The least word at the fronts of the tiers, and which of them have it, a bit each; 0: the end. */
+/* The smallest word at the front of the tiers, and a bit for each tier that has it; 0: the end. */
 static unsigned next_word(const struct fc_lexicon *lexicon, const uint32_t at[FC_TIERS],
                           struct fc_span *word)
 {
@@ -106,7 +106,7 @@ static unsigned next_word(const struct fc_lexicon *lexicon, const uint32_t at[FC
     return tiers;
 }
 
-/* Word by word. `fresh`: there is none, and no postings. */
+/* Word by word. `fresh`: there are no words or postings yet. */
 static enum fc_err write_words(struct fc_postings *postings, const uint8_t *made, bool fresh)
 {
     struct fc_index *index = postings->index;

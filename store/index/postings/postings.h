@@ -1,5 +1,5 @@
-/* Writing what a lexicon has gathered of a chunk: a row for each term of each field, and the
- * dictionary, which counts the rows of a word. */
+/* Postings writer: writes a lexicon's postings for one chunk, as a row for each term of each field,
+ * and the dictionary, which counts each word's rows. */
 #ifndef FC_STORE_INDEX_POSTINGS_POSTINGS_H
 #define FC_STORE_INDEX_POSTINGS_POSTINGS_H
 
@@ -13,11 +13,11 @@ struct fc_postings {
     uint32_t at[FC_TIERS]; /* the next row of each field, with _some */
     struct fc_buf hold;
 };
-/* [w] All of it at once, in the order of the keys. */
+/* [w] Writes everything at once, in key order. */
 FC_MUST_USE enum fc_err fc_postings_write(struct fc_postings *postings);
 
-/* The same over several transactions. Each word is written with all its rows and its place in the
- * dictionary, so to begin anew changes nothing of what is there. */
+/* The same over several transactions. Each word is written with all its rows and its dictionary
+ * entry, so restarting is idempotent. */
 FC_MUST_USE enum fc_err fc_postings_begin(struct fc_postings *postings);
 /* [w] `*more`: words are left. */
 FC_MUST_USE enum fc_err fc_postings_write_some(struct fc_postings *postings, uint32_t words_max,

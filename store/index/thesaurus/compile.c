@@ -1,12 +1,12 @@
-/* Makes the table of concepts of what people wrote in store/index/thesaurus/words/. Part of the
- * build:
+/* Thesaurus compiler: builds the concept table from the files in store/index/thesaurus/words/. It
+ * runs during the build:
  *
- *     fc-concepts TABLE small.yaml WORDS.yaml...
+ * fc-concepts TABLE small.yaml WORDS.yaml...
  *
- * The first file has words without a meaning of their own, which phrases are found without. Each
- * other is a field. Its lines are "concept:" at the margin and, further in, "xx: a word, another"
- * for each language; "see: concept, concept" names what is close. `?` before a word says that it
- * means other things as well. Whatever is wrong is told with its line, and ends the build. */
+ * The first file lists stop words, which are ignored in phrases. Each other file is a subject
+ * field, with unindented "concept:" lines and, indented, "xx: a word, another" for each language;
+ * "see: concept, concept" lists related concepts. `?` before a word marks it as ambiguous. Any
+ * error is reported with its line and fails the build. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,7 +20,7 @@
 #include "store/text/value_name.h"
 #include "store/text/words.h"
 
-/* What the numbers of the table hold, see store/index/thesaurus/table.h. */
+/* Limits of the table's fields; see store/index/thesaurus/table.h. */
 enum {
     CONCEPTS_MAX = 16 * 1024,
     WORDS_MAX = 512 * 1024,
@@ -40,7 +40,7 @@ struct concept {
     char *see;
 };
 struct word {
-    uint64_t hash, terms; /* of its stems, and of what documents are looked up by */
+    uint64_t hash, terms; /* of its stems, and of its index terms */
     uint32_t text, concept, language, line;
     bool loose;
 };
@@ -81,7 +81,7 @@ static struct fc_span text_of(const struct table *table, uint32_t place)
     return fc_span(table->texts.data + place + 1, table->texts.data[place]);
 }
 
-/* Once each: many languages have the same words. */
+/* Deduplicated: many languages have the same words. */
 static uint32_t keep(struct table *table, struct fc_span text)
 {
     uint32_t place = (uint32_t)table->texts.len;
@@ -133,7 +133,7 @@ static void add_small(struct table *table, int language, const char *text)
         form_of(table, fc_span(word.text, word.len))->small |= 1u << language;
 }
 
-/* Also those of phrases: they are words of that language. */
+/* Also the words of phrases: they belong to that language. */
 static void add_forms(struct table *table, int language, const char *text)
 {
     struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
@@ -277,7 +277,7 @@ static bool is_same(struct fc_span a, struct fc_span b)
                       fc_span(other, fc_fold(b, other, sizeof other)));
 }
 
-/* One word of one language means one thing, or says that it does not. */
+/* A word in one language has one concept, unless it is marked as ambiguous. */
 static void check_words(struct table *table, const struct word *word, const struct word *other)
 {
     char text[2 * UINT8_MAX];
@@ -293,7 +293,7 @@ static void check_words(struct table *table, const struct word *word, const stru
           "write ? before it in both, or keep it in one: ", text);
 }
 
-/* A quarter of them free. */
+/* Keeps a quarter of the slots free. */
 static uint32_t slots_for(uint32_t count)
 {
     return 4 * count / 3 + 1;
@@ -355,7 +355,8 @@ static void put_forms(const struct table *table, bool small, struct fc_buf *out,
     uint32_t count = 0;
     for (uint32_t i = 0; i < table->slots; i++)
         count += table->forms[i].text && languages_of(&table->forms[i], small);
-    /* Every word of every text is looked for, and most are not there: that ends at a free slot. */
+    /* Every word of every text is looked up and most are absent, so probes must soon reach a free
+     * slot. */
     *slots = (small ? 4 : 2) * count + 1;
     uint32_t(*rows)[2] = calloc(*slots, sizeof *rows);
     need(rows);
@@ -383,7 +384,7 @@ struct names {
     uint32_t *marks, slots, count;
 };
 
-/* Names between bars; with no slots they are counted. */
+/* Names between bars; without slots they are only counted. */
 static void put_names(struct names *names, const char *list)
 {
     for (const char *end; list[0] && (end = strchr(list + 1, '|')); list = end) {
@@ -428,7 +429,7 @@ static uint32_t write_names(struct fc_buf *out)
 
 /* -- the whole --------------------------------------------------------------------------------- */
 
-/* Texts that rows name, and no others. */
+/* Only the strings that rows refer to. */
 static void put_texts(struct table *table, struct fc_buf *out)
 {
     struct fc_buf texts = table->texts;

@@ -7,7 +7,7 @@
 
 enum { SHORTEST = 3, SHORTEST_REST = 4 };
 
-/* What stands between two parts, the longest first; languages that write words together. */
+/* Linking elements between two parts, longest first, for the languages that form compounds. */
 static const struct {
     char code[3];
     const char *binders[6];
@@ -43,8 +43,8 @@ struct apart {
     struct fc_span *parts;
 };
 
-/* The last part, or the whole: as it stands, or in another form of it. A last part may be one that
- * need not be found, as in "ziekenhuizenlijst". */
+/* The last part or the whole word, exact or inflected. A last part may be a stop word, as in
+ * "ziekenhuizenlijst". */
 static bool is_word(const struct apart *apart, struct fc_span word)
 {
     struct fc_concept_word found;
@@ -58,7 +58,7 @@ static bool is_word(const struct apart *apart, struct fc_span word)
                            &found);
 }
 
-/* The length of a first part without what binds it to the next; 0: it is no word. */
+/* The length of a first part without its linking element; 0: it is not a word. */
 static size_t first_part(const struct apart *apart, struct fc_span word, const uint32_t *known_to)
 {
     if (known_to[word.len] & 1u << apart->language)
@@ -73,7 +73,7 @@ static size_t first_part(const struct apart *apart, struct fc_span word, const u
     return 0;
 }
 
-/* Looks up the beginnings that leave a rest, by their lengths; most words begin with none. */
+/* Looks up the prefixes that leave a remainder, by length; most words have none. */
 static bool find_beginnings(const struct apart *apart, struct fc_span word, uint32_t *known_to)
 {
     uint32_t any = 0;
@@ -85,7 +85,7 @@ static bool find_beginnings(const struct apart *apart, struct fc_span word, uint
     return any & 1u << apart->language;
 }
 
-/* The longest first part whose rest is a word, or words again. */
+/* The longest first part whose remainder is a word or another compound. */
 static size_t take_apart(const struct apart *apart, struct fc_span word, size_t number)
 {
     uint32_t known_to[FC_WORD_BYTES_MAX + 1];

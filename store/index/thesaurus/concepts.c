@@ -2,9 +2,8 @@
 
 #include "store/index/thesaurus/table.h"
 
-/* The build names the table, as it does for store/base/dictionary.c, and a header with its measures
- * and its sum: the same text with another table must not look like the same source to a compiler
- * cache. */
+/* The build supplies the table's path, as for store/base/dictionary.c, and a header with its sizes
+ * and checksum, so that a compiler cache notices when the table changes. */
 #include FC_CONCEPTS_HEADER
 __asm__("# " FC_CONCEPTS_TABLE_SUM "\n"
         ".pushsection .rodata\n"
@@ -142,7 +141,7 @@ void fc_concept_phrase_add(struct fc_concept_phrase *phrase, struct fc_span stem
     phrase->others += !small;
 }
 
-/* As store/index/thesaurus/phrase.c puts stems together. */
+/* Must match how store/index/thesaurus/phrase.c joins stems. */
 bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int language)
 {
     bool whole = phrase->small > 0 && phrase->others < 2;

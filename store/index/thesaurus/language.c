@@ -5,7 +5,7 @@
 
 enum { WORDS_READ_MAX = 100, KNOWN = 12, RARE = 12 };
 
-/* That a language has a word at all speaks for it; the more so, the fewer others have it. */
+/* A word is evidence for each language that has it, the stronger the fewer languages do. */
 static void count(struct fc_language_guess *guess, uint32_t languages)
 {
     uint32_t share = languages ? RARE / (uint32_t)__builtin_popcount(languages) : 0;

@@ -1,8 +1,7 @@
-/* The table of concepts as the build makes it and the program reads it: numbers of big-endian
- * bytes, then texts, each behind a byte with its length. Places of texts count from the first. What
- * words are found by is not in it but worked out again: their hashes lead to the few that it may
- * be. How many rows each part has, and where they begin, is in a header that the build writes
- * beside it: what a compiler knows need not be read for each word. */
+/* Binary format of the thesaurus table: big-endian numbers, then strings, each after a length byte.
+ * String offsets count from the first string. Lookup keys are not stored but recomputed: their
+ * hashes select a few candidates. The row counts and offsets of the sections are in a generated
+ * header, so that they are compile-time constants. */
 #ifndef FC_STORE_INDEX_THESAURUS_TABLE_H
 #define FC_STORE_INDEX_THESAURUS_TABLE_H
 
@@ -15,7 +14,7 @@ enum fc_concepts_part {
     FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bit, loose (1) */
     FC_CONCEPTS_STEMS, /* by hash: word + 1, or 0 (3), the last byte of its mark (1) */
     FC_CONCEPTS_FORMS, /* by hash: its mark, or 0 (4), languages that have it (4) */
-    FC_CONCEPTS_SMALL, /* the same of those in which it has no meaning of its own */
+    FC_CONCEPTS_SMALL, /* the same for the languages in which it is a stop word */
     FC_CONCEPTS_NAMES, /* by hash: the mark of a name of a country, theme..., or 0 (4) */
     FC_CONCEPTS_TEXTS,
 };
@@ -24,9 +23,9 @@ enum fc_concepts_part {
         16, 6, 4, 8, 8, 4, 1                                                                       \
     }
 
-/* A hash of what comes byte by byte (FNV-1a, mixed at its end). One half says where a row stands or
- * follows, the other is kept to tell it from its neighbours: together they take another text for it
- * once in a billion, where one half alone would once in 20,000. */
+/* Incremental hash (FNV-1a with a final mix). One half selects the slot and the other is stored as
+ * a fingerprint: together they give a false match once in a billion, where one half alone would
+ * once in 20,000. */
 static inline uint64_t fc_concept_hash_end(uint64_t hash)
 {
     hash = (hash ^ hash >> 32) * 0xff51afd7ed558ccdu;
@@ -40,11 +39,11 @@ static inline uint32_t fc_concept_slot(uint64_t hash, uint32_t slots)
 {
     return (uint32_t)(hash >> 32) % slots;
 }
-static inline uint32_t fc_concept_mark(uint64_t hash) /* never 0, which is a free slot's */
+static inline uint32_t fc_concept_mark(uint64_t hash) /* never 0, which marks a free slot */
 {
     return (uint32_t)hash ? (uint32_t)hash : 1;
 }
-/* Of a text's words, a blank between them, whatever stands there. */
+/* Hashes a text's words joined by single spaces, whatever separates them. */
 static inline uint64_t fc_concept_hash_words(struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);

@@ -1,4 +1,4 @@
-/* A tree as it was before what a log has noted. */
+/* B+tree snapshots: a tree as it was before the changes in a log. */
 #include "store/kv/core/btree_priv.h"
 
 static enum fc_err put_all(const struct fc_btree *from, struct fc_pool *pool,

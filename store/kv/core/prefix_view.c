@@ -8,10 +8,11 @@ struct cursor {
     struct fc_kv_cursor base;
     struct fc_kv_cursor *whole;
     uint8_t byte;
-    bool moved; /* else it stands before the side's first row */
+    bool moved; /* otherwise it is before the view's first row */
 };
 struct key {
-    uint8_t b[FC_KV_KEY_BYTES_MAX + 1]; /* with the last it is too long, and refused as such */
+    uint8_t
+        b[FC_KV_KEY_BYTES_MAX + 1]; /* a key that uses the last byte is too long, and is refused */
 };
 
 static const struct fc_kv_ops side_ops;
@@ -111,7 +112,7 @@ static void side_cursor_close(struct fc_kv_cursor *base)
     free(cursor);
 }
 
-/* Of where the whole table's cursor has come to. */
+/* Maps the underlying cursor's position into the view. */
 static enum fc_err within(const struct cursor *cursor, enum fc_err err, struct fc_span *found)
 {
     if (err != FC_OK)

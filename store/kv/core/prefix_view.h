@@ -1,6 +1,5 @@
-/* The other side of a table: a transaction as it is seen by who keeps his rows there under keys
- * that all begin with one byte, which he neither gives nor gets. So two of a kind share a table.
- * Other tables are seen as they are. */
+/* Key-prefixed view of a table: a transaction wrapper that adds a one-byte prefix to every key and
+ * strips it again, so that two users can share a table. Other tables are unaffected. */
 #ifndef FC_STORE_KV_CORE_PREFIX_VIEW_H
 #define FC_STORE_KV_CORE_PREFIX_VIEW_H
 
@@ -10,10 +9,10 @@ struct fc_kv_prefix_view {
     struct fc_txn base;
     struct fc_txn *whole;
     enum fc_table table;
-    uint8_t byte; /* not the greatest */
+    uint8_t byte; /* must not be the largest byte */
 };
-/* For reading, writing and cursors, as long as `side` and `whole` last; that alone is committed or
- * aborted, and cursors are closed before. Keys are a byte shorter than they may be otherwise. */
+/* Supports reads, writes and cursors while `side` and `whole` exist. Commit or abort only `whole`,
+ * after closing the cursors. The maximum key length is one byte less than usual. */
 struct fc_txn *fc_kv_prefix_view(struct fc_kv_prefix_view *side, struct fc_txn *whole,
                                  enum fc_table table, uint8_t byte);
 

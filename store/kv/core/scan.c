@@ -43,7 +43,7 @@ bool fc_kv_scan_next(struct fc_kv_scan *scan)
 
 void fc_kv_scan_del(struct fc_kv_scan *scan)
 {
-    uint8_t key[FC_KV_KEY_BYTES_MAX]; /* what is deleted may not lie in the store */
+    uint8_t key[FC_KV_KEY_BYTES_MAX]; /* the key to delete must not point into the store */
     memcpy(key, scan->key.data, scan->key.len);
     scan->err = fc_kv_del(scan->txn, scan->table, fc_span(key, scan->key.len));
 }

@@ -1,10 +1,11 @@
-/* What a transaction changed, as bytes from which it can be done again. */
+/* Redo log encoding: a transaction's changes as bytes that can be replayed. */
 #ifndef FC_STORE_KV_JOURNAL_CHANGES_H
 #define FC_STORE_KV_JOURNAL_CHANGES_H
 
 #include "store/base/bytes.h"
 
-/* Of one transaction. A larger one writes most of its pages side by side, and gains nothing. */
+/* Per transaction. A larger one writes mostly contiguous pages and gains nothing from the journal.
+ */
 enum { FC_JOURNAL_CHANGES_BYTES_MAX = 256 * 1024 };
 
 struct fc_journal_change {
@@ -13,9 +14,10 @@ struct fc_journal_change {
     struct fc_span key; /* 1 to 255 bytes */
     struct fc_span value;
 };
-/* Sets `changes->failed` when they are too many, as when there is no memory for them. */
+/* Sets `changes->failed` if there are too many changes or memory runs out. */
 void fc_journal_change_add(struct fc_buf *changes, const struct fc_journal_change *change);
-/* Takes the first off `*changes`, into which it points. False: none is there, or not whole. */
+/* Removes the first change from `*changes`; the result points into it. False: none is left, or it
+ * is truncated. */
 bool fc_journal_change_take(struct fc_span *changes, struct fc_journal_change *change);
 
 #endif

@@ -11,15 +11,15 @@
 #include "store/kv/journal/syncer.h"
 #include "store/os/path.h"
 
-/* The file grows by zeros: a sync has least to do where blocks were written before. */
+/* The file is extended with zeros: syncs are fastest on blocks that were written before. */
 enum { GROWTH_BYTES = 128 * 1024 };
-/* With less on the disk, commits go without: a store cannot be opened while there is no room to do
- * them again. */
+/* With less free disk space, commits bypass the journal: a store cannot be opened without room to
+ * replay them. */
 enum { FREE_BYTES_LEAST = 64 * 1024 * 1024 };
 
 struct commit {
     struct fc_journal_state state;
-    void *held;     /* NULL: it is too late for that, and this one never becomes a base */
+    void *held;     /* NULL: too late to pin, so this one never becomes a base */
     size_t at, len; /* of its record in the file */
 };
 
@@ -29,15 +29,15 @@ struct fc_journal {
     int fd; /* -1: there is no file */
     size_t file_bytes;
     enum fc_journal_mark mark; /* the highest that the store's file may carry */
-    /* The base that the latest record names, and all commits after it. None: the store's last
-     * commit was synced by itself. */
+    /* The base that the latest record names, and all later commits. Empty: the store synced its
+     * last commit itself. */
     struct commit commits[FC_JOURNAL_COMMITS_MAX + 1];
     uint32_t count;
-    struct commit next; /* between begin and end; `len` is 0 where it is not noted */
+    struct commit next; /* between begin and end; `len` is 0 if it is not journalled */
     uint32_t next_base; /* which of the commits its record names */
-    bool in_doubt;      /* the record of `next` may be on the disk, and it was not committed */
-    bool wary;          /* a commit failed: the next goes without */
-    int failure;        /* of a sync, or to remove the file: what is on the disk is not known */
+    bool in_doubt;      /* the record of `next` may be on disk but was not committed */
+    bool wary;          /* a commit failed: the next bypasses the journal */
+    int failure;        /* a sync or the file's removal failed: the state on disk is unknown */
     struct fc_buf blocks;
 };
 
@@ -84,7 +84,7 @@ static int set_mark(struct fc_journal *journal, enum fc_journal_mark mark, bool 
     return rc;
 }
 
-/* The sync also covers a store that was copied here a moment ago, and is to be a base. */
+/* The sync also covers a store that was just copied here and will be a base. */
 static int make_file(struct fc_journal *journal)
 {
     if (set_mark(journal, FC_JOURNAL_IDLE, true) != 0)
@@ -153,7 +153,7 @@ int fc_journal_read(const char *dir, struct fc_journal_left *left)
     return rc;
 }
 
-/* Its name may come back after a power cut, its records must not. */
+/* The file may reappear after a power cut, but its records must not. */
 int fc_journal_remove(const char *dir)
 {
     int fd;
@@ -213,7 +213,7 @@ static int hold(const struct fc_journal *journal, struct commit *commit)
     return rc;
 }
 
-/* The latest commit that is whole on the disk. */
+/* The latest commit that is complete on disk. */
 static uint32_t best_base(const struct fc_journal *journal)
 {
     uint64_t synced = fc_syncer_synced(&journal->syncer);
@@ -224,7 +224,7 @@ static uint32_t best_base(const struct fc_journal *journal)
     return base;
 }
 
-/* The first place where `len` bytes touch no record that the latest one needs. */
+/* The first offset where `len` bytes overlap no record that the latest one needs. */
 static size_t find_place(const struct fc_journal *journal, size_t len)
 {
     size_t at = 0;
@@ -238,7 +238,7 @@ static size_t find_place(const struct fc_journal *journal, size_t len)
     return at;
 }
 
-/* Puts the next commit's record together, and finds it a place. False: it goes without. */
+/* Builds the next commit's record and allocates space for it. False: it bypasses the journal. */
 static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
 {
     if (changes->failed || journal->wary)
@@ -260,8 +260,9 @@ static bool plan(struct fc_journal *journal, const struct fc_buf *changes)
     return true;
 }
 
-/* Else a crash would commit what was said to have failed, in place of what came after it. The only
- * record is not erased but marked as not needed: a needed journal without records is damaged. */
+/* Otherwise recovery would replay a commit that was reported as failed, instead of the ones after
+ * it. The only record is not erased but marked as not needed: a needed journal without records is
+ * damaged. */
 static void end_doubt(struct fc_journal *journal)
 {
     if (!journal->in_doubt)
@@ -297,8 +298,8 @@ static int failure(const struct fc_journal *journal)
     return journal->failure ? journal->failure : fc_syncer_failure(&journal->syncer);
 }
 
-/* Before a commit that has no record. Were the store's own sync to fail, it would take the pages of
- * earlier commits with it. That sync makes the mark durable before the commit is. */
+/* Before a commit without a record. If the store's own sync failed, it would lose the pages of
+ * earlier commits too. That sync makes the mark durable before the commit is. */
 static int step_aside(struct fc_journal *journal)
 {
     int rc = journal->failure ? journal->failure : fc_syncer_catch_up(&journal->syncer);
@@ -329,7 +330,7 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
 {
     bool noted = journal->next.len > 0;
     journal->wary = !committed;
-    if (!committed) { /* on a full disk, the pages that are held may be all the room there is */
+    if (!committed) { /* on a full disk, the pinned pages may be the only free space */
         journal->in_doubt = noted;
         (void)!fc_journal_settle(journal); /* or before the next commit */
         return;
@@ -337,7 +338,7 @@ void fc_journal_end(struct fc_journal *journal, bool committed)
     forget(journal, noted ? journal->next_base : journal->count);
     if (!noted)
         return;
-    (void)hold(journal, &journal->next); /* the base holds its pages as well */
+    (void)hold(journal, &journal->next); /* the base pins its pages too */
     journal->commits[journal->count++] = journal->next;
     fc_syncer_written(&journal->syncer, journal->commits[0].state.number + journal->count - 1);
 }

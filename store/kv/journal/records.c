@@ -49,7 +49,7 @@ void fc_journal_record_write(uint64_t number, const struct fc_journal_state *bas
     }
 }
 
-/* The record that begins at `at`, put together. FC_E_MISSING: none does, or it is not whole. */
+/* Reassembles the record at `at`. FC_E_MISSING: none starts there, or it is incomplete. */
 static enum fc_err read_record(struct fc_span file, size_t at, struct fc_buf *record)
 {
     uint64_t number = fc_get_be64(file.data + at);

@@ -1,9 +1,9 @@
-/* The journal's file: a record for each commit, in whole blocks, wherever there was room.
+/* Journal file format: one record per commit, in whole blocks, at any free offset.
  *
- * Every block begins with the commit's number, its own place in the record, and the record's
- * length (8, 4 and 4 bytes, big-endian), so that nothing a publisher wrote can pass for the start
- * of a record. What follows in the blocks is, put together: a hash of the rest, the commit's
- * number, the number and the head of its base, the changes. */
+ * Every block starts with the commit number, the block's index in the record and the record's
+ * length (8, 4 and 4 bytes, big-endian), so that published data cannot be mistaken for the start of
+ * a record. The concatenated payloads are: a hash of the rest, the commit number, the number and
+ * head of its base, and the changes. */
 #ifndef FC_STORE_KV_JOURNAL_RECORDS_H
 #define FC_STORE_KV_JOURNAL_RECORDS_H
 
@@ -19,22 +19,22 @@ enum {
 /* The store as a commit left it. */
 struct fc_journal_state {
     uint64_t number;
-    uint8_t head[FC_JOURNAL_HEAD_BYTES]; /* what the store's own file says of it, at its start */
+    uint8_t head[FC_JOURNAL_HEAD_BYTES]; /* the header at the start of the store's file */
 };
 
-/* Appends the blocks for commit `number`. `base` is an earlier one that is whole on the disk. */
+/* Appends the blocks for commit `number`. `base` is an earlier commit that is complete on disk. */
 void fc_journal_record_write(uint64_t number, const struct fc_journal_state *base,
                              struct fc_span changes, struct fc_buf *blocks);
 
-/* What a file holds: the base of its latest record, and all commits from there to that one. */
+/* A parsed journal: the base of its latest record, and all commits from there to that record. */
 struct fc_journal_left {
     struct fc_journal_state base;
     uint64_t last;   /* the latest record's number; 0: there is none */
-    uint32_t count;  /* last - base.number, unless some of these records are gone: then 0 */
+    uint32_t count;  /* last - base.number, or 0 if some of these records are missing */
     uint32_t intact; /* records that follow the base without a gap */
-    struct fc_buf changes[FC_JOURNAL_COMMITS_MAX]; /* from the base on; empty where one is gone */
+    struct fc_buf changes[FC_JOURNAL_COMMITS_MAX]; /* from the base on; empty for a missing one */
 };
-/* Of any bytes. FC_E_NOMEM. `left` is to be finished in either case. */
+/* Accepts any bytes. FC_E_NOMEM. Always finish `left`. */
 FC_MUST_USE enum fc_err fc_journal_records_read(struct fc_span file, struct fc_journal_left *left);
 void fc_journal_left_finish(struct fc_journal_left *left);
 

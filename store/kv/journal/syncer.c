@@ -51,7 +51,7 @@ int fc_syncer_catch_up(struct fc_syncer *syncer)
     return syncer->failure;
 }
 
-/* False when the thread is to end. */
+/* False when the thread should exit. */
 static bool await_work(struct fc_syncer *syncer)
 {
     pthread_mutex_lock(&syncer->mutex);
@@ -78,7 +78,7 @@ static void *run(void *arg)
 
 void fc_syncer_written(struct fc_syncer *syncer, uint64_t number)
 {
-    if (syncer->synced == syncer->written) /* any commits between were synced by themselves */
+    if (syncer->synced == syncer->written) /* any commits in between were synced by the store */
         syncer->synced = number - 1;
     syncer->written = number;
     if (!syncer->running)

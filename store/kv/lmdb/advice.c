@@ -5,7 +5,7 @@
 void fc_lmdb_advice_init(struct fc_lmdb_advice *advice)
 {
     *advice = (struct fc_lmdb_advice){.map = NULL};
-    (void)pthread_mutex_init(&advice->mutex, NULL); /* has nothing to fail at */
+    (void)pthread_mutex_init(&advice->mutex, NULL); /* cannot fail */
 }
 
 void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice)
@@ -13,7 +13,7 @@ void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice)
     pthread_mutex_destroy(&advice->mutex);
 }
 
-/* Advice that is not taken costs time, and nothing else. */
+/* If the advice is ignored, only time is lost. */
 static void tell(const struct fc_lmdb_advice *advice)
 {
     if (advice->map)

@@ -1,7 +1,7 @@
-/* What the system is told of how the map is read. Unasked, it reads up to megabytes around each
- * page that is missed. That suits who goes through a table; but in a store larger than memory each
- * look-up of a search would push out what the next one needs. So a large store's pages are read one
- * by one, except while somebody goes through many. For any thread. */
+/* Read-ahead advice (madvise) for the memory map. By default the kernel reads up to megabytes
+ * around each missing page. That suits table scans, but in a store larger than memory each search
+ * lookup would evict pages that the next one needs. So read-ahead is off for a large store, except
+ * during scans. Thread-safe. */
 #ifndef FC_STORE_KV_LMDB_ADVICE_H
 #define FC_STORE_KV_LMDB_ADVICE_H
 
@@ -11,17 +11,17 @@
 
 struct fc_lmdb_advice {
     pthread_mutex_t mutex;
-    void *map; /* NULL: the system is told nothing */
+    void *map; /* NULL: no advice is given */
     size_t bytes;
-    unsigned passes; /* that go on */
+    unsigned passes; /* in progress */
 };
 void fc_lmdb_advice_init(struct fc_lmdb_advice *advice);
 void fc_lmdb_advice_finish(struct fc_lmdb_advice *advice);
-/* The map of a store that is large. NULL before it is moved or goes. */
+/* Sets the map of a large store. Set NULL before it is moved or unmapped. */
 void fc_lmdb_advice_map(struct fc_lmdb_advice *advice, void *map, size_t bytes);
-/* What was given; for one in a transaction, under whom it does not move. */
+/* The current map; call within a transaction, during which it cannot move. */
 void *fc_lmdb_advice_mapped(struct fc_lmdb_advice *advice);
-/* Somebody begins, or ends, to go through many pages. */
+/* Marks the start or the end of a scan. */
 void fc_lmdb_advice_pass(struct fc_lmdb_advice *advice, bool begins);
 
 #endif

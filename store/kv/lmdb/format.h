@@ -1,5 +1,5 @@
-/* The pages of LMDB's trees, for the files here that read them without the library. The format is
- * LMDB 0.9's (data version 1) with 64-bit words of the machine's own order. */
+/* LMDB's on-disk page format, for the files here that read pages without the library: LMDB 0.9
+ * (data version 1), with 64-bit words in native byte order. */
 #ifndef FC_STORE_KV_LMDB_FORMAT_H
 #define FC_STORE_KV_LMDB_FORMAT_H
 
@@ -32,7 +32,7 @@ struct node_header {
     uint16_t key_len;
 };
 enum { NODE_BIG = 1, NODE_TABLE = 2 };
-/* How a table's keys are compared and its values kept; above are flags of the environment. */
+/* Flags for a table's key order and value storage; higher bits are environment flags. */
 enum { TABLE_KIND = 0x7f, TABLE_INTEGER_KEYS = 8 };
 
 struct table {
@@ -55,7 +55,7 @@ struct node {
     uint16_t flags;
     uint64_t child;
     uint32_t data_len;
-    struct fc_span data; /* what is in the page of it: all, or a page number */
+    struct fc_span data; /* the data in the page: the value, or an overflow page number */
 };
 
 /* The slot of `index` is within the page. FC_E_CORRUPT. */

@@ -6,15 +6,15 @@
 #include "store/kv/lmdb/format.h"
 
 enum {
-    TRIED = 4,            /* rows, to see whether the others need fetching */
-    WAYS_MAX = 512,       /* that are gone side by side */
+    TRIED = 4,            /* rows sampled to see whether the others need prefetching */
+    WAYS_MAX = 512,       /* descents made in parallel */
     VALUE_PAGES_MAX = 16, /* of one value */
 };
 
-/* Where the way to a row leads next. */
+/* The state of one descent to a row. */
 struct way {
     uint64_t page;
-    uint32_t pages; /* 0: it has ended */
+    uint32_t pages; /* 0: finished */
 };
 
 static struct way way_to(const struct fc_lmdb_map *map, uint64_t page, uint64_t pages)
@@ -41,7 +41,7 @@ static bool find_node(const uint8_t *page, uint32_t page_bytes, const struct pag
     return node_at(page, page_bytes, header, low, node) == FC_OK;
 }
 
-/* Touches the page that a way has come to. */
+/* Touches the current page of a descent. */
 static struct way step(const struct fc_lmdb_map *map, struct way way, struct fc_span key)
 {
     const struct way end = {0};
@@ -61,8 +61,8 @@ static struct way step(const struct fc_lmdb_map *map, struct way way, struct fc_
     return way_to(map, first, (HEADER_BYTES + (uint64_t)node.data_len - 1) / map->page_bytes + 1);
 }
 
-/* How often this thread has waited for a page. mincore(2) would tell without waiting, but is not
- * among what systemd lets a service call. */
+/* This thread's major page faults. mincore(2) would answer without blocking, but systemd's system
+ * call filter does not allow it. */
 static long waits(void)
 {
     struct rusage usage;
@@ -85,7 +85,7 @@ static bool some_are_out(const struct fc_lmdb_map *map, const struct table *tabl
     return false;
 }
 
-/* Advice that is not taken costs time, and nothing else. */
+/* If the advice is ignored, only time is lost. */
 static void ask(const struct fc_lmdb_map *map, const struct way *ways, size_t count)
 {
     for (size_t i = 0; i < count; i++)
@@ -94,7 +94,7 @@ static void ask(const struct fc_lmdb_map *map, const struct way *ways, size_t co
                           (size_t)ways[i].pages * map->page_bytes, MADV_WILLNEED);
 }
 
-/* Values are asked for, and not waited for. */
+/* Values are requested asynchronously. */
 static void go_down(const struct fc_lmdb_map *map, const struct table *table,
                     const struct fc_kv_keys *keys, size_t first, size_t count)
 {

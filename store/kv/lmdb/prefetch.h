@@ -1,11 +1,11 @@
-/* Fetching the pages of many rows at once.
+/* Batched page prefetching for many rows.
  *
- * LMDB finds a row by touching its way down the map, and waits for each page that is not in memory.
- * A disk answers hundreds of requests in the time of a few, so here the ways to all rows are gone
- * side by side, a level of the tree at a time, and the system is asked for a whole level before its
- * first page is touched. Some rows are tried first: where they are in memory, that is all it costs.
+ * LMDB finds a row by descending through the map, and blocks on each page that is not in memory. A
+ * disk serves hundreds of requests in the time of a few, so this descends to all rows in parallel,
+ * one tree level at a time, and requests a whole level before touching its first page. A few rows
+ * are sampled first: if they are in memory, nothing more is done.
  *
- * Nothing follows from what is read: a damaged page ends the way through it. For any thread. */
+ * Nothing depends on the data read: a damaged page only ends that descent. Thread-safe. */
 #ifndef FC_STORE_KV_LMDB_PREFETCH_H
 #define FC_STORE_KV_LMDB_PREFETCH_H
 
@@ -16,7 +16,8 @@ struct fc_lmdb_map {
     uint32_t page_bytes; /* the system's */
     uint64_t pages;      /* in use */
 };
-/* `table` is its row in the table of tables, of a commit whose pages stay as they are meanwhile. */
+/* `table` is the table's row in the main database, from a commit whose pages do not change
+ * meanwhile. */
 void fc_lmdb_prefetch(const struct fc_lmdb_map *map, struct fc_span table,
                       const struct fc_kv_keys *keys);
 

@@ -52,8 +52,8 @@ static bool covers(const struct fc_journal_left *left, uint64_t newest)
     return left->last > 0 && newest >= left->base.number && newest <= left->last;
 }
 
-/* An unmarked file beyond the journal ended with a commit that was synced by itself. One before the
- * base is not the file that the journal was kept for. */
+/* An unmarked file that is ahead of the journal ended with a commit that the store synced itself.
+ * One that is behind the base is not the file that this journal belongs to. */
 static bool needs_journal(const struct fc_lmdb_recovery *recovery, uint64_t newest)
 {
     return recovery->mark == FC_JOURNAL_NEEDED ||

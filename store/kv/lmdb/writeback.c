@@ -3,7 +3,7 @@
 #include <fcntl.h>
 #include <time.h>
 
-/* Without waiting for anything, so that faults are left for the library's sync to find. */
+/* Does not wait, so that errors are left for the library's sync to report. */
 static void *hand_on(void *arg)
 {
     const struct timespec pause = {.tv_nsec = 2 * 1000 * 1000};

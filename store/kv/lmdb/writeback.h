@@ -1,6 +1,6 @@
-/* The library writes all pages of a commit and then syncs: the disk idles during the first, the
- * processor during the second. Beside a large commit a thread hands the disk what has been written
- * so far. It changes nothing of what is durable when: the system might have done the same. */
+/* Early writeback for large commits. LMDB writes all pages and then syncs, so first the disk idles
+ * and then the CPU. A thread starts writeback of the pages written so far. Durability is
+ * unaffected: the kernel could have done the same. */
 #ifndef FC_STORE_KV_LMDB_WRITEBACK_H
 #define FC_STORE_KV_LMDB_WRITEBACK_H
 
@@ -8,13 +8,13 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 
-struct fc_lmdb_writeback { /* all zero: none goes on */
+struct fc_lmdb_writeback { /* all zero: not running */
     int fd;
     bool running;
     atomic_bool ending;
     pthread_t thread;
 };
-/* Where no thread is to be had the commit takes its time. */
+/* If no thread can be started, the commit is just slower. */
 void fc_lmdb_writeback_begin(struct fc_lmdb_writeback *writeback, int fd);
 void fc_lmdb_writeback_end(struct fc_lmdb_writeback *writeback);
 

@@ -57,7 +57,7 @@ void fc_nquads_put(struct fc_buf *out, const struct fc_rdf_term *term)
     }
 }
 
-/* Other control characters, and those with this lead byte, get numeric escapes. */
+/* Blank node labels with other characters, or with this prefix, are encoded as numbers. */
 #define CODED "x-"
 
 static bool is_plain(struct fc_span label)

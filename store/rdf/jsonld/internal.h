@@ -151,7 +151,7 @@ struct fc_ld_word { /* a string that was looked up or defined in a context */
     const struct fc_json_view *entry; /* its definition in the current context */
     const struct fc_ld_term *term;    /* NULL: none */
     bool expanded, relative;          /* `iri` is known; it equals the name itself */
-    bool property;                    /* it is itself a keyword */
+    bool property;                    /* it is the name of a property */
     uint32_t iri_hash;
     uint32_t note;        /* for the consumer of statements with this property */
     struct fc_ld_iri iri; /* its expansion as a property */

@@ -1,6 +1,6 @@
-/* Which term says an IRI best: Inverse Context Creation and Term Selection (API, 4.3 and 4.4). The
- * terms that stand for an IRI are kept in the order in which they are preferred, and each is looked
- * at when it is asked for: what the specification keeps in four levels of maps follows from it. */
+/* Inverse Context Creation and Term Selection (API, 4.3 and 4.4). The terms for an IRI are kept in
+ * order of preference and tested on demand, which replaces the specification's four levels of maps.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "store/base/ascii.h"
 #include "store/rdf/jsonld/compact.h"
 
-/* Shorter terms first, then those that come first by their characters. */
+/* Shorter terms first, then lexicographic order. */
 static int by_length(const void *a, const void *b)
 {
     const struct fc_ld_choice *x = a, *y = b;
@@ -38,7 +38,7 @@ static struct fc_span meant(const struct fc_ld_term *term)
     return term->iri.keyword ? fc_ld_keyword_text(term->iri.keyword) : term->iri.text;
 }
 
-/* Whether this definition is the one in force, and no other hides it. */
+/* Whether this definition is in force and not shadowed. */
 static bool holds(struct fc_ld *ld, const struct fc_ld_context *context,
                   const struct fc_ld_choice *choice)
 {
@@ -66,7 +66,7 @@ enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
         if (meant(list[i].term).data && holds(ld, context, &list[i]))
             list[kept++] = list[i];
     qsort(list, kept, sizeof *list, by_length);
-    for (size_t i = kept; i-- > 0;) { /* the preferred ones come to stand in front */
+    for (size_t i = kept; i-- > 0;) { /* preferred terms end up first */
         struct fc_ld_choice **slot = &slots[fc_json_view_hash(meant(list[i].term)) & (cap - 1)];
         list[i].next = *slot;
         *slot = &list[i];
@@ -87,7 +87,7 @@ void fc_ld_language_key(struct fc_span language, enum fc_ld_direction direction,
              directions[direction]);
 }
 
-/* Under which language a term stands that has one, or a direction. */
+/* The language key of a term that has a language or a direction. */
 static void key_of(const struct fc_ld_term *term, char key[FC_LD_KEY_BYTES])
 {
     fc_ld_language_key(term->language, term->direction, key);

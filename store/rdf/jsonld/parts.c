@@ -1,12 +1,12 @@
-/* Long documents, part by part. Most are a list of nodes under one context, each of which means the
- * same by itself: then no more of it is held than a part. */
+/* Incremental reading of long documents. Most are a list of independent nodes under one context, so
+ * only one part needs to be in memory at a time. */
 #include <string.h>
 
 #include "store/base/pack.h"
 #include "store/json/scan.h"
 #include "store/rdf/jsonld/object.h"
 
-enum { PART_BYTES = 32 * 1024 }; /* of long ones, at least, and up to the end of a node */
+enum { PART_BYTES = 32 * 1024 }; /* minimum size of a part, which ends at the end of a node */
 
 static const uint8_t *over_space(const uint8_t *at, const uint8_t *end)
 {
@@ -15,15 +15,15 @@ static const uint8_t *over_space(const uint8_t *at, const uint8_t *end)
     return at;
 }
 
-/* Behind the text that begins at a quote; NULL: it does not end. */
+/* Skips the string that starts at a quote; NULL: it is unterminated. */
 static const uint8_t *over_text(const uint8_t *at, const uint8_t *end)
 {
     at = fc_json_closing_quote(at, end);
     return at < end ? at + 1 : NULL;
 }
 
-/* Behind an object or an array, by its brackets alone: what is wrong in it shows when it is read.
- * NULL: it does not end. */
+/* Skips an object or array by matching brackets only; errors show when it is parsed. NULL: it is
+ * unterminated. */
 static const uint8_t *over_value(const uint8_t *at, const uint8_t *end)
 {
     size_t depth = 0;
@@ -40,7 +40,7 @@ static const uint8_t *over_value(const uint8_t *at, const uint8_t *end)
     return NULL;
 }
 
-/* Behind a list of nothing but objects; NULL: it is none. */
+/* Skips an array that contains only objects; NULL: it is something else. */
 static const uint8_t *over_nodes(const uint8_t *at, const uint8_t *end)
 {
     if (at == end || *at != '[')
@@ -53,7 +53,7 @@ static const uint8_t *over_nodes(const uint8_t *at, const uint8_t *end)
     return at && at < end && *at == ']' ? at + 1 : NULL;
 }
 
-/* A member's name, behind which `*at` then is. */
+/* Reads a member's name and advances `*at` past it. */
 static struct fc_span over_name(const uint8_t **at, const uint8_t *end)
 {
     const uint8_t *start = *at,
@@ -63,7 +63,8 @@ static struct fc_span over_name(const uint8_t **at, const uint8_t *end)
     return behind ? fc_span(start + 1, (size_t)(behind - start) - 2) : fc_span("", 0);
 }
 
-/* Behind a context that is an object, a list or an address without escapes; NULL: it is none. */
+/* Skips a context that is an object, an array or a URL without escapes; NULL: it is something else.
+ */
 static const uint8_t *over_context(const uint8_t *at, const uint8_t *end)
 {
     if (at == end || (*at != '"' && *at != '{' && *at != '['))
@@ -73,7 +74,7 @@ static const uint8_t *over_context(const uint8_t *at, const uint8_t *end)
     return escaped ? NULL : behind;
 }
 
-/* Behind an object of "@context" and "@graph" alone, each once; NULL: it is no such object. */
+/* Skips an object with exactly "@context" and "@graph"; NULL: it is something else. */
 static const uint8_t *over_graph(struct fc_ld_rest *rest, const uint8_t *at, const uint8_t *end)
 {
     do {
@@ -114,7 +115,7 @@ void fc_ld_open(struct fc_ld *ld, struct fc_span text, size_t *used)
 
 /* -- one part ---------------------------------------------------------------------------------- */
 
-/* What holds in the nodes. It is worked out anew for each part, whose memory it is in. */
+/* The nodes' active context. It is recomputed for each part, in that part's memory. */
 static enum fc_err enter(struct fc_ld *ld, struct fc_ld_context **context)
 {
     struct fc_span text = ld->rest.context;
@@ -131,7 +132,7 @@ static enum fc_err enter(struct fc_ld *ld, struct fc_ld_context **context)
                         : err;
 }
 
-/* A node, behind which `*at` then is. */
+/* Reads a node and advances `*at` past it. */
 static enum fc_err read_node(struct fc_ld *ld, const uint8_t **at, const struct fc_json_view **node)
 {
     struct fc_json_fault fault;

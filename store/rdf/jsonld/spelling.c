@@ -1,4 +1,4 @@
-/* What a text looks like: a keyword, an IRI, a name with a prefix. */
+/* Lexical tests: keywords, IRIs and compact IRIs. */
 #include <string.h>
 
 #include "store/base/ascii.h"

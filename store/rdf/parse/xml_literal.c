@@ -62,8 +62,7 @@ static void put_escaped(struct fc_xml_literal *literal, struct fc_span text, boo
     }
 }
 
-/* An attribute as it is ordered: by namespace, then by name; declarations of namespaces come first,
- * by prefix. */
+/* Sort key of an attribute: namespace, then name; namespace declarations come first, by prefix. */
 struct attribute {
     const char *name, *value;
     const char *ns; /* "" for none */
@@ -82,7 +81,7 @@ static bool declares(const char *name)
     return strncmp(name, "xmlns", 5) == 0 && (name[5] == '\0' || name[5] == ':');
 }
 
-/* Declares the namespace of a name unless the text around it does already. */
+/* Declares the namespace of a name unless an enclosing element in the output already does. */
 static enum fc_err show(struct fc_xml_literal *literal, const struct fc_xml_names *names,
                         struct fc_span prefix, unsigned depth)
 {

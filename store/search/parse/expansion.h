@@ -1,6 +1,6 @@
-/* What the words of a search box mean: which are of no meaning of their own, and which concepts the
- * others stand for. A word counts in its own language only; one that means several things counts
- * where another word of the query is of the same field. */
+/* Query expansion: finds the stop words in a query and the thesaurus concepts of the other words. A
+ * word counts only in its own language; an ambiguous word counts only if another query word is from
+ * the same subject field. */
 #ifndef FC_STORE_SEARCH_PARSE_EXPANSION_H
 #define FC_STORE_SEARCH_PARSE_EXPANSION_H
 
@@ -12,12 +12,12 @@ enum { FC_EXPANSION_WORDS_MAX = 64 };
 
 struct fc_expansion_word {
     struct fc_word word;
-    bool small;       /* need not be found */
-    uint16_t concept; /* FC_CONCEPT_NONE: none that is certain */
-    uint8_t first;    /* of the words that together are the concept: how far it is behind it */
+    bool small;       /* a stop word: it need not match */
+    uint16_t concept; /* FC_CONCEPT_NONE: no certain concept */
+    uint8_t first;    /* its offset in the phrase that forms the concept */
 };
-/* `reader`: as of fc_stem_language, what is preferred where the words leave it open; -1: not known.
- */
+/* `reader`: the language (as in fc_stem_language) to prefer if the words are inconclusive; -1:
+ * unknown. */
 void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
                   size_t count);
 

@@ -1,8 +1,8 @@
-/* What is asked of the index. What a person types (docs/searching.md) becomes the structured form
- * that programs fill in themselves.
+/* Search queries: the structured form, which programs build directly, and the parser for the text
+ * syntax (docs/searching.md).
  *
- * A query is a list of clauses that all must hold; a clause is a list of terms of which one must
- * hold, or, negated, none may. With no clause that is not negated it is asked of the whole
+ * A query is a list of clauses that must all match. A clause is a list of terms of which one must
+ * match or, if negated, none may. A query with only negated clauses starts from the whole
  * catalogue. */
 #ifndef FC_STORE_SEARCH_PARSE_QUESTION_H
 #define FC_STORE_SEARCH_PARSE_QUESTION_H
@@ -14,19 +14,19 @@ enum {
     FC_QUERY_TEXT_BYTES_MAX = 3072, /* of all its values together */
     FC_QUERY_TERMS_MAX = 160,
     FC_QUERY_CLAUSES_MAX = 160,
-    FC_QUERY_TYPED_TERMS_MAX = 64,   /* of a text that someone typed, so that filters have room */
+    FC_QUERY_TYPED_TERMS_MAX = 64,   /* for typed text, leaving room for filters */
     FC_QUERY_TYPED_BYTES_MAX = 1024, /* beside it */
     FC_QUERY_LIMIT_MAX = 200,
-    FC_QUERY_OFFSET_MAX = 10000, /* for callers that page by number: a cursor has no such end */
+    FC_QUERY_OFFSET_MAX = 10000, /* for offset paging; cursors have no such limit */
     FC_QUERY_FACET_VALUES_MAX = 100,
     FC_QUERY_CURSOR_BYTES_MAX = 160,
     FC_QUERY_MARKS_MAX = 16,
-    FC_QUERY_SNIPPET_BYTES = 240, /* about; at most twice that */
+    FC_QUERY_SNIPPET_BYTES = 240, /* approximate; at most twice that */
     FC_QUERY_ALSO_MAX = 64,
     FC_QUERY_DECLINED_MAX = 32,
 };
 
-/* Where a term is looked for. ANY is name, keyword, provider and description together. */
+/* The field that a term is searched in. ANY is name, keyword, provider and description together. */
 enum fc_query_field {
     FC_QUERY_ANY,
     FC_QUERY_NAME,
@@ -39,21 +39,21 @@ enum fc_query_field {
 #undef FC_QUERY_ENUM
         FC_QUERY_STATE,   /* active, deprecated, ended, revoked, contested */
     FC_QUERY_PARTICIPANT, /* hexadecimal id, 8 digits or more, or words of the legal name */
-    FC_QUERY_VALID_FROM,  /* days; RANGE alone */
+    FC_QUERY_VALID_FROM,  /* days; RANGE only */
     FC_QUERY_VALID_UNTIL,
-    FC_QUERY_KEY, /* the entry's key, as it is, or its hash in 64 digits */
+    FC_QUERY_KEY, /* the entry's exact key, or its hash in 64 digits */
 };
 enum { FC_QUERY_FIELDS = FC_QUERY_KEY + 1 };
-const char *fc_query_field_name(enum fc_query_field field); /* as it is typed; "" for ANY */
+const char *fc_query_field_name(enum fc_query_field field); /* its name in queries; "" for ANY */
 /* FC_E_MISSING when there is no such field. */
 FC_MUST_USE enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field);
 
 enum fc_query_match {
     FC_QUERY_WORD,   /* all words of the value, folded, in any inflection */
     FC_QUERY_EXACT,  /* the word as typed, folded but not stemmed */
-    FC_QUERY_PREFIX, /* words that begin so */
+    FC_QUERY_PREFIX, /* words with this prefix */
     FC_QUERY_TYPO,   /* words at most 1 (from 4 letters) or 2 (from 8) edits away */
-    FC_QUERY_PHRASE, /* the words one after another in one text; alone in its clause */
+    FC_QUERY_PHRASE, /* consecutive words in one text; the only term in its clause */
     FC_QUERY_EQUAL,  /* the whole value; what NAME, facets and KEY take */
     FC_QUERY_RANGE,  /* low..high, both included */
 };
@@ -61,52 +61,53 @@ enum fc_query_match {
 struct fc_query_term {
     enum fc_query_field field;
     enum fc_query_match match;
-    uint16_t at, len;  /* the value in the query's text */
+    uint16_t at, len;  /* the value's position in the query's text */
     int32_t low, high; /* RANGE: days since 1970-01-01 */
 };
 struct fc_query_clause {
     uint16_t first, count; /* terms */
     bool negated;
-    bool chosen;  /* from a facet's values, which are counted as though nothing were chosen */
-    bool instead; /* of all clauses before it: what holds this one is found as well */
-    bool typed;   /* a word of a search box: also found by what means the same in any language, and
-                     where little is found, what has most of such words fills the page up */
+    bool chosen;  /* a facet selection; that facet is counted as if nothing were selected */
+    bool instead; /* an alternative to all earlier clauses: its matches are added */
+    bool typed; /* a search box word: it also matches synonyms in any language, and if there are few
+                   hits, documents with most of these words fill the page */
 };
 
 enum fc_query_sort {
-    FC_QUERY_BEST,   /* by field and rarity, then the newest here */
-    FC_QUERY_NEWEST, /* in the order in which they came here */
+    FC_QUERY_BEST,   /* by field and rarity, then newest arrival first */
+    FC_QUERY_NEWEST, /* in order of arrival at this node */
     FC_QUERY_OLDEST,
-    FC_QUERY_NAME_UP, /* in the order of the reader's language */
+    FC_QUERY_NAME_UP, /* in the collation of the reader's language */
     FC_QUERY_NAME_DOWN,
 };
 
 const char *fc_facet_name(enum fc_facet facet);
-enum fc_query_field fc_facet_field(enum fc_facet facet); /* what filters by it, with EQUAL */
+enum fc_query_field fc_facet_field(
+    enum fc_facet facet); /* the field that filters by it, with EQUAL */
 
-/* In the caller's memory; nothing to free. */
+/* Caller-allocated; nothing to free. */
 struct fc_query {
     struct fc_query_clause clauses[FC_QUERY_CLAUSES_MAX];
     struct fc_query_term terms[FC_QUERY_TERMS_MAX];
-    struct { /* words that typed ones are not to be found by, in the text */
+    struct { /* expansions to exclude, stored in the text */
         uint16_t at, len;
     } declined[FC_QUERY_DECLINED_MAX];
     uint16_t clause_count, term_count, text_len, declined_count;
     char text[FC_QUERY_TEXT_BYTES_MAX];
     enum fc_query_sort sort;
-    uint32_t limit;        /* hits wanted, up to FC_QUERY_LIMIT_MAX; 0: counts alone */
-    uint32_t offset;       /* hits left out before them; not together with a cursor */
+    uint32_t limit;        /* hits wanted, up to FC_QUERY_LIMIT_MAX; 0: counts only */
+    uint32_t offset;       /* hits to skip; not with a cursor */
     uint32_t facets;       /* 1 << enum fc_facet: those to count */
-    uint32_t facet_values; /* of each; 0: 20 */
-    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* of who reads: names and snippets are in it where
-                                                  the document has them; empty: any */
-    bool snippets;         /* read the contents of hits for names and snippets */
-    bool together;         /* a dataset that several entries hold is one hit, which names them all
-                              (store/search/read/duplicates.h); `total` counts entries all the same */
-    struct fc_span cursor; /* from the page before; empty: from the first. Borrowed */
+    uint32_t facet_values; /* values per facet; 0: 20 */
+    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* the reader's language, preferred for names and
+                                                  snippets; empty: any */
+    bool snippets; /* read the contents of hits for names and snippets */
+    bool together; /* merge entries that hold the same dataset into one hit that lists them all
+                      (store/search/read/duplicates.h); `total` still counts entries */
+    struct fc_span cursor; /* from the previous page; empty: the first page. Borrowed */
 };
 
-/* What there is to tell of a query, by name: for those who say it in another language. */
+/* Codes for query warnings, so that clients can translate them. */
 #define FC_QUERY_NOTE_TABLE(X)                                                                     \
     X(NONE, "")                                                                                    \
     X(LONG, "long")                                                                                \
@@ -122,40 +123,41 @@ enum fc_query_note { FC_QUERY_NOTE_TABLE(FC_QUERY_NOTE_ENUM) };
 const char *fc_query_note_name(enum fc_query_note note);
 
 struct fc_query_fault {
-    uint16_t at, len; /* bytes of the text that are meant */
+    uint16_t at, len; /* the byte range in the text */
     enum fc_query_note note;
-    const char *meant; /* a field, or the values of one; or NULL */
-    char text[200];    /* what is wrong and what to do; with FC_OK what to tell beside the hits, or
-                          empty */
+    const char *meant; /* a field name or a field's values; may be NULL */
+    char text[200]; /* what is wrong and what to do; with FC_OK a warning to show with the hits, or
+                       empty */
 };
 
 /* Empty: everything, best first, 20 hits, with snippets, no facets. */
 void fc_query_init(struct fc_query *query);
-/* Adds what `text` asks for, of whatever length: what no longer fits is left out, which `fault`, if
- * not NULL, says. FC_E_FORMAT: it is not UTF-8. */
+/* Parses `text` and adds its clauses. Text beyond the limits is dropped, which `fault` reports
+ * unless NULL. FC_E_FORMAT: it is not UTF-8. */
 FC_MUST_USE enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
                                        struct fc_query_fault *fault);
-/* The value as documents have it, of a field whose values are a closed list (kind, state): in any
- * case, with '-' or '_' for a blank. False: it is none of them, or no country. Other fields: as it
- * is. */
+/* Normalises the value of an enumerated field (kind, state): case is ignored, and '-' or '_' may
+ * replace a space. False: not a valid value, or not a country. Other fields' values are unchanged.
+ */
 bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_span *known);
-const char *fc_query_values(enum fc_query_field field); /* that list in words; NULL: it is open */
-/* How many characters a text has before one of its bytes. */
+const char *fc_query_values(
+    enum fc_query_field field); /* the valid values as text; NULL: any value */
+/* Converts a byte offset in a text to a character offset. */
 uint32_t fc_query_character(struct fc_span text, uint16_t at);
-/* For programs: a clause, and terms for the clause added last. FC_E_BOUND; FC_E_ARG where the field
- * does not take such a match, or a value is empty or not UTF-8. */
+/* Query building: adds a clause, and terms to the last clause. FC_E_BOUND; FC_E_ARG if the field
+ * does not support the match type, or a value is empty or not UTF-8. */
 FC_MUST_USE enum fc_err fc_query_clause(struct fc_query *query, bool negated);
 FC_MUST_USE enum fc_err fc_query_choice(struct fc_query *query); /* a clause of a facet's values */
 FC_MUST_USE enum fc_err fc_query_term(struct fc_query *query, enum fc_query_field field,
                                       enum fc_query_match match, struct fc_span value);
-/* Typed words are not looked for as `word`, which an answer said that they were. */
+/* Excludes `word`, which an earlier result listed, from query expansion. */
 FC_MUST_USE enum fc_err fc_query_decline(struct fc_query *query, struct fc_span word);
-/* Words that were typed have to be there, as those of programs have. */
+/* Makes typed words match without expansion, like terms added by programs. */
 void fc_query_demand(struct fc_query *query);
-/* How a value of a field with fixed ones is looked for, where nothing is said: as a whole, or of a
- * participant that is not named by its id, by its words. */
+/* The default match type of a field with fixed values: the whole value, or its words for a
+ * participant that is not given by id. */
 enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span value);
-/* Whether there is anything to look for in a value. */
+/* Whether a value contains anything searchable. */
 bool fc_query_has_word(struct fc_span value);
 FC_MUST_USE enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field,
                                        int32_t low_day, int32_t high_day);

@@ -4,7 +4,7 @@
 
 #include "store/text/name_list.h"
 
-/* `facet.name.*` and `field.*` of node/web/i18n, where they are one word. */
+/* `facet.name.*` and `field.*` from node/web/i18n, if they are a single word. */
 static const struct {
     enum fc_query_field field;
     const char *names;

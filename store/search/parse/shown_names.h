@@ -1,12 +1,13 @@
-/* Fields and states as the page calls them, in its languages: who reads "Land" there types
- * "Land:Frankreich". tests/unit/store/search/parse/test_shown_names.c holds it to node/web/i18n. */
+/* Localised field and state names, as on the web page: a user who sees "Land" can type
+ * "Land:Frankreich". tests/unit/store/search/parse/test_shown_names.c checks them against
+ * node/web/i18n. */
 #ifndef FC_STORE_SEARCH_PARSE_SHOWN_NAMES_H
 #define FC_STORE_SEARCH_PARSE_SHOWN_NAMES_H
 
 #include "store/search/parse/question.h"
 
-/* FC_E_MISSING: it is no such name. */
+/* FC_E_MISSING: unknown name. */
 FC_MUST_USE enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
-const char *fc_state_named(struct fc_span text); /* NULL: it is no state */
+const char *fc_state_named(struct fc_span text); /* NULL: not a state */
 
 #endif

@@ -1,4 +1,4 @@
-/* Names in the order in which the index has them: their first letters, without accents. */
+/* Sorting by name in index order: by the first letters, without accents. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -58,7 +58,7 @@ static enum fc_err list_names(struct fc_run *run, const struct named *last,
     return err;
 }
 
-/* Moves to the next name row in order; `at` is where it stands. FC_E_MISSING at the end. */
+/* Moves to the next name row; `at` is the current position. FC_E_MISSING at the end. */
 static enum fc_err step(struct fc_kv_cursor *cursor, bool up, struct fc_index_key *at,
                         uint32_t *doc)
 {
@@ -104,7 +104,7 @@ static enum fc_err walk_merged(struct fc_run *run, const struct named *from, uin
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Of one that is gone, by the name that it had. */
+/* For a deleted document, uses its former name. */
 static enum fc_err find_last(struct fc_run *run, const struct fc_name_cursor *cursor,
                              struct named *last)
 {
@@ -119,7 +119,7 @@ static enum fc_err find_last(struct fc_run *run, const struct fc_name_cursor *cu
     return FC_OK;
 }
 
-/* Those whose names wait to be merged are sorted in. */
+/* Merges in the documents whose names are still in pending rows. */
 enum fc_err fc_run_by_folded_name(struct fc_run *run, const struct fc_name_cursor *cursor,
                                   uint32_t wanted, struct fc_ranked *list, uint32_t *count)
 {

@@ -20,8 +20,7 @@ enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_
     return FC_OK;
 }
 
-/* How many of the documents come before the cursor's, which has its name for as long as it is
- * there. */
+/* The number of documents before the cursor's; a document's name never changes. */
 static enum fc_err find_place(struct fc_run *run, const struct fc_collation *collation,
                               const struct fc_name_cursor *cursor, const uint32_t *docs,
                               size_t count, size_t *before)

@@ -5,13 +5,13 @@
 struct kept {
     struct fc_concept_docs docs;
     size_t bytes;
-    uint32_t used; /* when it was asked for last */
+    uint32_t used; /* time of last use */
 };
 struct fc_concept_cache {
     uint64_t number; /* of the commit */
     size_t bytes, count;
     uint32_t clock;
-    struct kept *places[]; /* a concept's sides beside one another */
+    struct kept *places[]; /* a concept's sides are adjacent */
 };
 
 void fc_concept_docs_finish(struct fc_concept_docs *docs)

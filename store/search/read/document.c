@@ -1,4 +1,4 @@
-/* What a document that was found says: read once, and kept for the next search. */
+/* Reading the documents of hits, through the hit cache. */
 #include <string.h>
 
 #include "store/search/read/run.h"
@@ -21,7 +21,7 @@ static struct fc_span entry_key(const void *ctx, size_t index, uint8_t room[FC_K
     const struct wanted *wanted = ctx;
     struct fc_index_doc place;
     if (fc_run_doc(wanted->run, wanted->docs[index], &place) != FC_OK)
-        return (struct fc_span){0}; /* whoever reads it is told */
+        return (struct fc_span){0}; /* the error is reported when it is read */
     struct fc_entry_key key = fc_entry_key(place.generation, &place.key_hash);
     return fc_span(memcpy(room, key.b, sizeof key.b), sizeof key.b);
 }
@@ -61,7 +61,7 @@ static enum fc_err read_content(struct fc_run *run, const struct fc_index_doc *p
         err = fc_content_unpack(codec, frame, (size_t)entry->size, plain);
     if (err == FC_E_NOMEM)
         return err;
-    if (err != FC_OK) /* a content that is damaged: fc_replica_verify reports it */
+    if (err != FC_OK) /* a damaged content: fc_replica_verify reports it */
         fc_buf_clear(plain);
     return FC_OK;
 }
@@ -97,7 +97,7 @@ enum fc_err fc_run_cached_hit(struct fc_run *run, const struct fc_index_doc *pla
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* What one document says; `plain` holds it, if it is not kept elsewhere. */
+/* One document's display fields; `plain` backs them unless they are cached. */
 static enum fc_err hit_at(struct fc_run *run, uint32_t doc, struct fc_buf *plain,
                           const struct fc_cached_hit **cached)
 {
@@ -114,8 +114,8 @@ static enum fc_err hit_at(struct fc_run *run, uint32_t doc, struct fc_buf *plain
 
 /* -- its name ---------------------------------------------------------------------------------- */
 
-/* What turns the direction of text around, also of what stands behind it: U+202A to U+202E and
- * U+2066 to U+2069 (Unicode Standard Annex 9). */
+/* Bidirectional controls, which also affect the following text: U+202A to U+202E and U+2066 to
+ * U+2069 (Unicode Standard Annex 9). */
 static bool turns(struct fc_span text, size_t at)
 {
     const uint8_t *c = text.data + at;
@@ -125,7 +125,7 @@ static bool turns(struct fc_span text, size_t at)
            (c[1] == 0x81 && c[2] >= 0xa6 && c[2] <= 0xa9);
 }
 
-/* How many bytes at the beginning are of ASCII and one line already, up to the end of a word. */
+/* The length of the prefix that is already single-line ASCII, up to the end of a word. */
 static size_t plain_line(struct fc_span text, size_t max)
 {
     size_t len = 0;
@@ -138,8 +138,8 @@ static size_t plain_line(struct fc_span text, size_t max)
     return len;
 }
 
-/* One line without controls, of at most `max` bytes, cut between words: what people copy of it is
- * found again. Where there are none, between characters. */
+/* Makes one line without control characters, of at most `max` bytes. It is cut between words, so
+ * that copied text can be searched for, or else between characters. */
 static struct fc_span one_line(struct fc_run *run, struct fc_span text, size_t max)
 {
     uint8_t *out = fc_run_take(run, (text.len < max ? text.len : max) + 1);

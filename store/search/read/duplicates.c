@@ -6,18 +6,18 @@
 #include "store/search/read/names.h"
 #include "store/text/domain.h"
 
-enum { SOURCES_MAX = 8 }; /* of one document that are looked at */
+enum { SOURCES_MAX = 8 }; /* examined for each document */
 
 struct holding {
     struct fc_duplicate twin;
-    struct fc_hash identity; /* of its identifier and publisher; zero: it lacks one of them */
+    struct fc_hash identity; /* hash of its identifier and publisher; zero: it lacks one of them */
     struct fc_span publisher, publisher_name;
     struct fc_span sources[SOURCES_MAX];
     uint32_t source_count;
     struct fc_span name, url; /* of its participant, as governors signed them */
     uint64_t since_ms;
-    uint32_t group; /* the least place of those that hold the same */
-    bool named;     /* by another participant's entry */
+    uint32_t group; /* the lowest index in its group of duplicates */
+    bool named;     /* named by another participant's entry */
 };
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -52,7 +52,7 @@ static void read_participant(struct fc_run *run, struct holding *holding)
     holding->twin.origin.member = holding->name;
 }
 
-/* `*holds` is false for one whose content is not here. */
+/* `*holds` is false if the content is missing. */
 static enum fc_err read_holding(struct fc_run *run, uint32_t doc, struct fc_buf *plain,
                                 struct holding *holding, bool *holds)
 {
@@ -97,7 +97,7 @@ static bool is_same(const struct holding *a, const struct holding *b)
            (!fc_hash_is_zero(&a->identity) && fc_hash_eq(&a->identity, &b->identity));
 }
 
-/* Whether what `a` says leads to the participant of `b`, which is another. */
+/* Whether `a` refers to the participant of `b`, and that is a different one. */
 static bool names(const struct holding *a, const struct holding *b)
 {
     if (fc_hash_eq(&a->twin.origin.participant, &b->twin.origin.participant))
@@ -160,11 +160,11 @@ static void give(const struct holding *list, uint32_t count, uint32_t number,
         twins[i] = sorted[i]->twin;
 }
 
-/* Those that can be found and have the same name; more than FC_DUPLICATES_MAX: too many to tell. */
+/* The searchable documents with the same name; above FC_DUPLICATES_MAX, detection gives up. */
 static enum fc_err list_namesakes(struct fc_run *run, uint32_t doc,
                                   uint32_t list[FC_DUPLICATES_MAX], size_t *count)
 {
-    enum { LOOKED_AT = 8 * FC_DUPLICATES_MAX }; /* also such as are hidden */
+    enum { LOOKED_AT = 8 * FC_DUPLICATES_MAX }; /* including hidden ones */
     struct fc_index_doc place;
     struct fc_docs *docs = fc_docs_create();
     char name[FC_INDEX_NAME_BYTES];

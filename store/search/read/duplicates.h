@@ -1,23 +1,23 @@
-/* Entries that hold one dataset: one that several catalogues have, and several participants offer.
- * They have one name, and the same key, or the same identifier and publisher, or one gives the
- * other's address as its source; what holds for two pairs holds for all of them.
+/* Duplicate detection: entries that describe the same dataset, offered by several participants.
+ * Duplicates have the same name, and also the same key, or the same identifier and publisher, or
+ * one gives the other's URL as its source. The relation is transitive.
  *
- * First goes whom the others' entries name, as publisher or source or by the domain of an address;
- * then whoever was admitted first. What an entry says of its own participant does not count, so
- * that nobody gets before another by what he writes. */
+ * The preferred entry is that of the participant whom the others name (as publisher, as source or
+ * by a URL's domain), then that of the participant admitted first. An entry's claims about its own
+ * participant are ignored, so that nobody can promote their own entry. */
 #ifndef FC_STORE_SEARCH_READ_DUPLICATES_H
 #define FC_STORE_SEARCH_READ_DUPLICATES_H
 
 #include "store/search/read/run.h"
 
-/* Of a name that more entries have, none is taken for another. */
+/* If more entries share a name, none is treated as a duplicate. */
 enum { FC_DUPLICATES_MAX = FC_QUERY_OTHERS_MAX + 1 };
 
 struct fc_duplicate {
     uint32_t doc;
-    struct fc_query_origin origin; /* kept with the result */
+    struct fc_query_origin origin; /* owned by the result */
 };
-/* All that hold what `doc` holds, itself among them, in that order. */
+/* All duplicates of `doc`, including itself, in order of preference. */
 FC_MUST_USE enum fc_err fc_run_duplicates(struct fc_run *run, uint32_t doc,
                                           struct fc_duplicate twins[FC_DUPLICATES_MAX],
                                           uint32_t *count);

@@ -1,6 +1,5 @@
-/* What searches show of documents, kept for the next search: the same ones are found again and
- * again, and to read one costs more than to find it. By commitment, which says what a content is;
- * within a bound of memory, in which those looked at last stay. */
+/* Hit cache: the display fields of recently found documents. The same hits recur, and reading one
+ * costs more than finding it. Keyed by content commitment; memory is limited, with LRU eviction. */
 #ifndef FC_STORE_SEARCH_READ_HIT_CACHE_H
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
@@ -15,30 +14,30 @@ enum {
 struct fc_cached_text { /* not the name */
     enum fc_document_tier tier;
     int language;                         /* as of fc_stem */
-    char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* as it is said; may be empty */
+    char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* as written; may be empty */
     struct fc_span text;
 };
-struct fc_cached_hit { /* spans with NULL data: the document says nothing */
+struct fc_cached_hit { /* spans with NULL data: absent from the document */
     struct fc_span name, kind, provider, provider_name, country; /* provider: its identifier */
     int language;                                                /* the document's */
-    uint64_t valid_until_ms;                                     /* 0: it does not say */
+    uint64_t valid_until_ms;                                     /* 0: not specified */
     const struct fc_cached_text *texts;
     uint32_t text_count;
-    const struct fc_document_fact *facts; /* its names in all languages, and what results tell */
+    const struct fc_document_fact
+        *facts; /* its names in all languages, and the facts shown in results */
     uint32_t fact_count;
 };
 
 struct fc_hit_cache;
 struct fc_hit_cache *fc_hit_cache_create(void);        /* NULL without memory */
 void fc_hit_cache_destroy(struct fc_hit_cache *cache); /* NULL is fine */
-/* Borrowed until the next call; NULL: it is not here. */
+/* Borrowed until the next call; NULL: not cached. */
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
                                               const struct fc_hash *commitment);
-/* Reads a document and keeps what it says; one that cannot be read says nothing. FC_E_NOMEM. */
+/* Parses and caches a document; an unreadable one gives empty fields. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache,
                                           const struct fc_hash *commitment, struct fc_span plain,
                                           const struct fc_cached_hit **cached);
-size_t fc_hit_cache_bytes(
-    const struct fc_hit_cache *cache); /* what is kept, as counted for the bound */
+size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache); /* as counted against the limit */
 
 #endif

@@ -4,14 +4,14 @@
 #include <string.h>
 
 struct order {
-    char name[FC_COLLATION_ORDER_BYTES]; /* as of fc_collation_order; empty: free */
-    uint32_t used;                       /* when it was asked for last */
+    char name[FC_COLLATION_ORDER_BYTES]; /* from fc_collation_order; empty: a free slot */
+    uint32_t used;                       /* time of last use */
     uint32_t *docs;
     size_t count;
     struct fc_docs *having; /* the same as a set */
 };
 struct fc_name_orders {
-    uint64_t epoch, number; /* of the index, and of the commit last looked at; 0: of one run */
+    uint64_t epoch, number; /* of the index and of the last commit seen; 0: valid for one search */
     uint32_t clock;
     struct order list[FC_NAME_ORDERS_MAX];
 };
@@ -30,7 +30,7 @@ void fc_name_orders_destroy(struct fc_name_orders *orders)
     free(orders);
 }
 
-/* Numbers of documents are given anew with another index, and after a transaction that was lost. */
+/* Document numbers are reassigned with a new index and after an aborted transaction. */
 static enum fc_err enter(struct fc_run *run, struct fc_name_orders **out)
 {
     struct fc_query_memory *memory = run->memory;
@@ -77,7 +77,7 @@ static void take_out(struct order *order, const struct fc_docs *gone)
     order->count = kept;
 }
 
-/* From the last to the first: what stands behind each moves once. */
+/* Inserts from last to first, so that each later element moves only once. */
 static enum fc_err put_in(struct fc_run *run, const struct fc_collation *collation,
                           struct order *order, const uint32_t *fresh, size_t count)
 {
@@ -112,9 +112,7 @@ static enum fc_err make(struct fc_run *run, const struct fc_collation *collation
 static enum fc_err keep_up(struct fc_run *run, const struct fc_collation *collation,
                            struct order *order)
 {
-    enum {
-        FEW = 16
-    }; /* of so many documents one may be new: to place it costs more than to read */
+    enum { FEW = 16 }; /* at most one in this many may be new: inserting costs more than reading */
     struct fc_docs *gone = fc_docs_copy(order->having), *came = fc_docs_copy(run->seen);
     enum fc_err err = gone && came ? FC_OK : FC_E_NOMEM;
     uint32_t *fresh = NULL;

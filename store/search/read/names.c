@@ -18,7 +18,7 @@ enum fc_err fc_run_written_name(struct fc_run *run, uint32_t doc, struct fc_span
 /* -- sorting ----------------------------------------------------------------------------------- */
 
 struct keyed {
-    uint64_t head; /* the key's first bytes, to compare at once */
+    uint64_t head; /* the key's first bytes, for fast comparison */
     uint32_t doc, len;
     size_t at;
 };

@@ -1,4 +1,4 @@
-/* The memory of a result: blocks that go with it. */
+/* Result memory: blocks that are freed with the result. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +8,7 @@ struct block {
     struct block *next;
     size_t used, size;
 };
-struct owned { /* what a result is allocated as */
+struct owned { /* the actual allocation behind a result */
     struct fc_query_result result;
     struct block *blocks;
 };

@@ -1,4 +1,4 @@
-/* What a search answers, and the memory that lives as long. */
+/* Search results, and the memory that they own. */
 #ifndef FC_STORE_SEARCH_READ_RESULT_H
 #define FC_STORE_SEARCH_READ_RESULT_H
 
@@ -10,12 +10,12 @@ struct fc_query_mark { /* what matched, in a text of the hit */
     uint16_t at, len;
 };
 struct fc_query_text {
-    struct fc_span text; /* UTF-8, one line, no controls, nothing that turns its direction */
-    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag; empty: it is not said */
+    struct fc_span text; /* UTF-8, one line, no control or bidirectional characters */
+    char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* a tag; empty: not specified */
     struct fc_query_mark marks[FC_QUERY_MARKS_MAX];
     uint32_t mark_count;
 };
-enum fc_query_source { /* who says so */
+enum fc_query_source { /* the source of the information */
                        FC_SAID_NOWHERE,
                        FC_SAID_DOCUMENT, /* the entry's own document */
                        FC_SAID_PROVIDER, /* the provider's own entry, or certificate */
@@ -35,26 +35,27 @@ struct fc_query_hit {
     enum fc_status status;
     enum fc_content_state content;
     bool contested;
-    uint64_t time_ms;     /* the participant's, signed: the feed is known as of then */
-    uint64_t accepted_ms; /* this node's clock when it took that in */
+    uint64_t time_ms;     /* signed by the participant: the feed is current as of then */
+    uint64_t accepted_ms; /* this node's clock when it received that */
     uint32_t score;       /* comparable within one result */
-    bool partial;         /* has some of the words that were typed: not counted in the total */
-    /* With snippets; empty where the document says nothing. */
+    bool partial;         /* matches only some of the typed words: not counted in the total */
+    /* Set with snippets; empty if absent from the document. */
     struct fc_query_text name, snippet;
-    struct fc_span kind, provider, country; /* of the provider its name, else what it goes by */
+    struct fc_span kind, provider, country; /* the provider's name, else its identifier */
     enum fc_query_source provider_from, country_from;
-    /* Who the provider is by its own word: its entry, or a participant with a zero key. All zero:
-     * it is not known here. */
+    /* The provider's self-description: its entry, or a participant with a zero key. All zero:
+     * unknown. */
     struct fc_hash provider_participant, provider_key_hash;
-    uint64_t valid_until_ms; /* as the document or its credential says; 0: neither does */
-    const struct fc_document_fact *facts; /* what decides (store/document/facts.h) */
+    uint64_t valid_until_ms; /* from the document or its credential; 0: neither has it */
+    const struct fc_document_fact *facts; /* key facts (store/document/facts.h) */
     uint32_t fact_count;
-    const struct fc_query_origin *others; /* of whom one can have the same; with `together` alone */
+    const struct fc_query_origin
+        *others; /* duplicates from other participants; only with `together` */
     uint32_t other_count;
 };
 struct fc_query_value {
-    struct fc_span value; /* what EQUAL takes */
-    struct fc_span name;  /* for people; of a participant its legal name */
+    struct fc_span value; /* the value for EQUAL */
+    struct fc_span name;  /* for display; a participant's legal name */
     uint64_t count;
 };
 struct fc_query_facet {
@@ -63,15 +64,14 @@ struct fc_query_facet {
     uint32_t value_count;
     uint64_t others; /* distinct values that are not listed */
 };
-struct fc_query_also { /* how else a word was looked for, where something has it */
+struct fc_query_also { /* an expansion of a query word that had matches */
     struct fc_span typed, word;
-    const char *language; /* ISO 639-1, of `word`; "" where it is what was perhaps meant */
+    const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
 };
 struct fc_query_result {
     uint64_t total;    /* entries that match, exact unless `at_most` */
-    bool at_most;      /* a phrase was too frequent to be looked up in every text that has its
-                          words */
-    uint64_t entries;  /* that can be found at all */
+    bool at_most;      /* a phrase was too frequent to check in every text that has its words */
+    uint64_t entries;  /* searchable entries */
     uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
     struct fc_query_hit *hits;
     uint32_t hit_count;

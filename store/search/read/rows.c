@@ -1,4 +1,4 @@
-/* Rows of the index, and of what waits to be merged into it, as searches ask for them. */
+/* Reading index rows and pending (unmerged) rows for searches. */
 #include <string.h>
 
 #include "store/search/read/unmerged.h"
@@ -23,7 +23,7 @@ enum fc_err fc_run_doc(struct fc_run *run, uint32_t doc, struct fc_index_doc *ou
     return err == FC_OK ? fc_index_doc_parse(row, doc, out) : err;
 }
 
-/* Adds documents whose rows wait that say an item, or one that begins so. */
+/* Adds the documents whose pending rows have an item, or an item with this prefix. */
 void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool prefix,
                     struct fc_docs *docs)
 {
@@ -45,7 +45,7 @@ void fc_run_pending(struct fc_run *run, uint8_t tag, struct fc_span item, bool p
     }
 }
 
-/* What one chunk has of an item; nothing when it has no row of it. */
+/* An item's postings in one chunk; nothing if it has no row. */
 enum fc_err fc_run_item_chunk(struct fc_run *run, uint8_t tag, uint32_t chunk, struct fc_span item,
                               struct fc_docs *docs)
 {
@@ -88,7 +88,7 @@ enum fc_err fc_run_item(struct fc_run *run, uint8_t tag, struct fc_span item, st
     return err;
 }
 
-/* All rows of one chunk whose keys begin so. */
+/* All rows of one chunk with this key prefix. */
 enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_index_key from,
                                 struct fc_docs *docs)
 {
@@ -114,7 +114,7 @@ enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation, struct fc
     return fc_index_docs_all(run->txn, fc_index_span(&prefix), docs);
 }
 
-/* Read once for a commit; where that may still change, once for a search. */
+/* Read once per commit, or once per search if the commit may still change. */
 static struct fc_docs **spoken_of(struct fc_run *run, int language)
 {
     struct fc_query_memory *memory = run->memory;
@@ -145,7 +145,7 @@ enum fc_err fc_run_spoken(struct fc_run *run, int language, const struct fc_docs
     return err;
 }
 
-/* Most documents have texts in one language: the first that has most of them leaves few to look at.
+/* Most documents have texts in one language, so starting with the most common leaves few to check.
  */
 enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages, struct fc_docs *docs,
                               struct fc_docs *to)

@@ -7,15 +7,15 @@
 #include "store/document/text.h"
 
 enum {
-    DOCUMENTS = 8, /* that are asked, the newest */
+    DOCUMENTS = 8, /* sampled, newest first */
     COMMITS = 1000,
     SLOTS = 256,
     NEAR = 8,         /* slots that a value may be in */
-    NAME_BYTES = 128, /* longer ones are shown as they are counted */
+    NAME_BYTES = 128, /* longer values are shown in folded form */
 };
 
 struct slot {
-    uint64_t number; /* of the commit that was asked; 0: empty */
+    uint64_t number; /* of the commit that was sampled; 0: empty */
     enum fc_facet facet;
     uint8_t value_len, name_len;
     char value[FC_INDEX_VALUE_BYTES], name[NAME_BYTES];
@@ -35,7 +35,7 @@ static bool is_of(const struct slot *slot, enum fc_facet facet, struct fc_span v
            fc_span_eq(fc_span(slot->value, slot->value_len), value);
 }
 
-/* Where a value is, else the slot that was filled longest ago among its own. */
+/* Finds a value's slot, or else the oldest of its candidate slots. */
 static struct slot *slot_of(struct fc_spellings *spellings, enum fc_facet facet,
                             struct fc_span value)
 {
@@ -57,7 +57,7 @@ struct votes {
     uint32_t count;
 };
 
-/* Adds the one among a document's texts that is counted as `value`. */
+/* Adds the document's text that folds to `value`. */
 static void add_vote(enum fc_facet facet, struct fc_span value, char *const *texts, uint32_t count,
                      struct votes *votes)
 {
@@ -88,7 +88,7 @@ static enum fc_err ask_document(struct fc_run *run, uint32_t doc, enum fc_facet 
     return err;
 }
 
-/* The most frequent; of equally frequent ones that of the newest document. NULL: there is none. */
+/* The most frequent spelling; on a tie, that of the newest document. NULL: there is none. */
 static const char *commonest(const struct votes *votes)
 {
     uint32_t best = 0, most = 0;

@@ -7,12 +7,12 @@
 
 enum { NONE = UINT32_MAX };
 
-struct item { /* of a row: where it is said, and the next with the same place in the table */
+struct item { /* an item of a row: its location, and the next in the hash chain */
     uint32_t hash, row, at, next;
 };
 
 struct fc_unmerged_items {
-    uint64_t number; /* of the commit; 0: of one search */
+    uint64_t number; /* of the commit; 0: valid for one search */
     uint32_t mask, count;
     uint32_t *table;
     struct item *list;
@@ -39,7 +39,7 @@ static uint32_t count_items(const struct fc_run *run)
     return count;
 }
 
-/* Backwards, so that rows come in their order. */
+/* Backwards, so that chains are in row order. */
 static void fill(const struct fc_run *run, struct fc_unmerged_items *items)
 {
     for (uint32_t row = run->pending_count; row-- > 0;) {
@@ -76,7 +76,7 @@ static struct fc_unmerged_items *create(const struct fc_run *run)
     return items;
 }
 
-/* Rows of one commit are always the same, and stand in the same order. */
+/* The rows of one commit, and their order, never change. */
 const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run)
 {
     struct fc_unmerged_items **kept = run->number ? &run->memory->unmerged : &run->unmerged;
@@ -89,7 +89,7 @@ const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run)
     return *kept;
 }
 
-/* The next from `i` on that says an item; NONE. */
+/* The next entry from `i` that has an item, or NONE. */
 static uint32_t next_of(const struct fc_run *run, const struct fc_unmerged_items *items, uint32_t i,
                         uint32_t hash, uint8_t tag, struct fc_span item)
 {

@@ -1,5 +1,5 @@
-/* What rows that wait to be merged say, found without reading them all: a search asks for thousands
- * of words, in all languages. */
+/* In-memory index of pending (unmerged) rows. It avoids scanning them all for each of the thousands
+ * of words, in all languages, that a search looks up. */
 #ifndef FC_STORE_SEARCH_READ_UNMERGED_H
 #define FC_STORE_SEARCH_READ_UNMERGED_H
 
@@ -7,11 +7,11 @@
 
 struct fc_unmerged_items;
 void fc_unmerged_items_destroy(struct fc_unmerged_items *items); /* NULL is fine */
-/* The items of run->pending, kept for the commit that is searched. NULL without memory. */
+/* The items of run->pending, cached for the commit being searched. NULL: out of memory. */
 const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run);
-/* Whether any of them has a word, in whatever text. */
+/* Whether any of them has a word, in any field. */
 bool fc_run_waits(struct fc_run *run, struct fc_span word);
-/* Adds the documents of run->pending that say an item. */
+/* Adds the documents of run->pending that have an item. */
 void fc_unmerged_find(const struct fc_run *run, const struct fc_unmerged_items *items, uint8_t tag,
                       struct fc_span item, struct fc_docs *docs);
 

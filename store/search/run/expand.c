@@ -1,5 +1,5 @@
-/* Documents that say a concept, whatever their language. A word counts in texts of its own
- * language: an English gift is no poison. */
+/* Concept search: finds the documents that mention a concept in any language. A word counts only in
+ * texts of its own language: English "gift" must not match German "Gift" (poison). */
 #include <string.h>
 
 #include "store/document/country.h"
@@ -14,7 +14,7 @@ static enum fc_err tier_docs(struct fc_run *run, uint8_t tier, struct fc_span te
                              const struct fc_word_places *places, struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
-    if (places->tiers & 1u << tier) /* most words of a concept stand nowhere */
+    if (places->tiers & 1u << tier) /* most words of a concept occur in no document */
         fc_run_prefetch_item(run, tier, term, places->chunks);
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         if (places->chunks & fc_word_chunk(chunk))
@@ -23,7 +23,7 @@ static enum fc_err tier_docs(struct fc_run *run, uint8_t tier, struct fc_span te
     return err;
 }
 
-/* Adds to `tiers` where one stem stands, and makes what is needed of them. */
+/* Adds one stem's postings to `tiers`, allocating them as needed. */
 static enum fc_err stem_docs(struct fc_run *run, struct fc_span stem,
                              struct fc_docs *tiers[FC_TIERS])
 {
@@ -49,7 +49,7 @@ static void destroy(struct fc_docs *tiers[FC_TIERS])
     }
 }
 
-/* Moves what `from` has into `to`. */
+/* Moves the contents of `from` into `to`. */
 static void unite(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
 {
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
@@ -76,7 +76,7 @@ static enum fc_err word_docs(struct fc_run *run, int language, struct fc_span te
     return stem_docs(run, fc_span(part, stem.len + 1), tiers);
 }
 
-/* The first of words with a blank between them; the others remain. */
+/* Splits off the first of some space-separated words. */
 static struct fc_span take_word(struct fc_span *words)
 {
     const uint8_t *blank = memchr(words->data, ' ', words->len);
@@ -161,7 +161,7 @@ static enum fc_err add_placed(struct fc_run *run, enum fc_query_field field, con
 }
 
 struct names {
-    const char *country, *theme, *language, *kind; /* NULL: it names none */
+    const char *country, *theme, *language, *kind; /* NULL: it is not such a name */
 };
 
 static void find_names(struct fc_span text, struct names *names)
@@ -175,8 +175,8 @@ static void find_names(struct fc_span text, struct names *names)
         names->language = fc_language_named(text);
 }
 
-/* "Frankreich" is also where something is offered, "Gesundheit" a theme, "Deutsch" a language and
- * "Datensatz" a kind. In another form a name is known by its concept: "w Polsce". */
+/* "Frankreich" also matches the country facet, "Gesundheit" a theme, "Deutsch" a language and
+ * "Datensatz" a kind. An inflected name ("w Polsce") is recognised by its concept. */
 enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t concept,
                          struct fc_unit *unit)
 {
@@ -205,7 +205,7 @@ enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t conc
 
 /* -- a concept --------------------------------------------------------------------------------- */
 
-/* One of its words that something has: which, and the terms that it is found by. */
+/* One of its words that occurs in documents, with its index terms. */
 static void note_word(struct fc_buf *words, uint32_t number, struct fc_span terms)
 {
     const uint8_t head[2] = {(uint8_t)number, (uint8_t)terms.len};
@@ -213,8 +213,8 @@ static void note_word(struct fc_buf *words, uint32_t number, struct fc_span term
     fc_buf_append(words, terms.data, terms.len);
 }
 
-/* What says it; with `loose`, what has a word that means other things as well: "Entwicklung" is
- * rarely a trend. */
+/* The documents that mention it; with `loose`, those with an ambiguous word for it: "Entwicklung"
+ * rarely means a trend. */
 static enum fc_err gather(struct fc_run *run, uint16_t concept, bool loose,
                           struct fc_concept_docs *out)
 {
@@ -248,8 +248,8 @@ static enum fc_err enter_cache(struct fc_run *run)
     return memory->concepts ? FC_OK : FC_E_NOMEM;
 }
 
-/* Borrowed from what is kept; or, where the query declines words, gathered into `own`, which is the
- * caller's in any case. */
+/* Borrowed from the cache or, if the query excludes words, collected into `own`, which the caller
+ * always frees. */
 static enum fc_err docs_of(struct fc_run *run, uint16_t concept, struct fc_concept_docs *own,
                            const struct fc_concept_docs **docs)
 {
@@ -269,7 +269,7 @@ static enum fc_err docs_of(struct fc_run *run, uint16_t concept, struct fc_conce
     return err;
 }
 
-/* What is marked in the texts of hits. */
+/* Adds the forms to highlight in hits. */
 static void mark(struct fc_run *run, struct fc_span terms)
 {
     while (terms.len > 0)

@@ -1,4 +1,4 @@
-/* Phrases: the index knows words, so the texts are read for what stands between them. */
+/* Phrase matching. The index has no word positions, so candidate texts are read. */
 #include <string.h>
 
 #include "store/document/rules.h"
@@ -19,7 +19,7 @@ static bool field_has(enum fc_query_field field, enum fc_document_tier tier)
     return field == FC_QUERY_ANY || field == fields[tier];
 }
 
-/* Whether the words follow one another from where `text` stands. */
+/* Whether the words follow one another from the current position of `text`. */
 static bool follows(struct fc_word_reader text, struct fc_span phrase)
 {
     struct fc_word_reader wanted = fc_word_reader(phrase);
@@ -43,8 +43,8 @@ static void look_for(void *ctx, const struct fc_document_text *text)
     while (!looking->found && fc_word_next(&reader, &word));
 }
 
-/* A name that stands in the provider's own entry or in a certificate is looked in as though the
- * document had it. */
+/* A name from the provider's own entry or a certificate is searched as if it were in the document.
+ */
 static enum fc_err look_in_provider(struct fc_run *run, uint32_t doc,
                                     const struct fc_document *document, struct looking *looking)
 {

@@ -1,4 +1,4 @@
-/* A word that nobody has: what was perhaps meant. */
+/* Spelling correction for words that occur in no document. */
 #include <string.h>
 
 #include "store/base/ascii.h"
@@ -7,7 +7,7 @@
 
 enum { SHORTEST = 4, LONG = 8, LETTER_MAX = 4 };
 
-/* Letters that may be missing or wrong, by the script that a word begins in. */
+/* Candidate letters, by the script of the word's first letter. */
 static const char *const alphabets[] = {
     "abcdefghijklmnopqrstuvwxyz",
     "αβγδεζηθικλμνξοπρστυφχψω",
@@ -17,16 +17,16 @@ static const char *const alphabets[] = {
 struct respelling {
     struct fc_run *run;
     struct fc_span word;
-    uint32_t languages; /* that it may be in, where anything tells */
-    size_t begun;       /* bytes of it that some word of documents begins with */
+    uint32_t languages; /* its possible languages, if known */
+    size_t begun;       /* the length of its longest prefix that starts an indexed word */
     char *out;
     size_t len;
     uint32_t best;
 };
 
-/* With a letter changed a short word is soon another one, and names are short: "Kiel" is no "Kiez",
- * and "Lyon" no Finnish "työn". So it has to begin alike, and be one that is there or of a
- * language that may be meant. */
+/* One edit easily turns a short word into another, and names are short: "Kiel" is not "Kiez", nor
+ * "Lyon" the Finnish "työn". So a candidate must start alike, and be indexed or in a plausible
+ * language. */
 static bool may_be_meant(const struct respelling *r, struct fc_span word, uint32_t rows,
                          uint32_t languages)
 {
@@ -35,7 +35,7 @@ static bool may_be_meant(const struct respelling *r, struct fc_span word, uint32
            (word.data[0] == r->word.data[0] && (rows > 0 || languages & r->languages));
 }
 
-/* More for what stands in more places, and for what catalogues are about. */
+/* Scores frequent words and thesaurus words higher. */
 static void weigh(struct respelling *r, struct fc_span word, uint32_t rows)
 {
     struct fc_known_word known = fc_known_word(word);
@@ -47,7 +47,7 @@ static void weigh(struct respelling *r, struct fc_span word, uint32_t rows)
     r->best = weight;
 }
 
-/* A word that begins with `same` bytes of the one that was typed. */
+/* A word that shares its first `same` bytes with the typed one. */
 static enum fc_err try_word(struct respelling *r, struct fc_span word, size_t same)
 {
     struct fc_word_places places = {0};
@@ -67,7 +67,7 @@ static size_t shared_bytes(struct fc_span a, struct fc_span b)
     return shared;
 }
 
-/* By the words on either side of where it would stand. */
+/* Uses the indexed words on either side of its sort position. */
 static enum fc_err find_begun(struct respelling *r)
 {
     struct fc_index_key key = fc_index_key_word(r->word);
@@ -118,7 +118,7 @@ static enum fc_err try_with(struct respelling *r, size_t from, size_t to, const 
     return try_word(r, fc_span(made, r->word.len - (to - from) + len), from);
 }
 
-/* All words one letter away: one too many, two that changed places, one missing, another. */
+/* All words one edit away: deletion, transposition, insertion, substitution. */
 static enum fc_err try_edits(struct respelling *r)
 {
     const char *word = (const char *)r->word.data, *alphabet = alphabet_of(r->word);
@@ -154,18 +154,18 @@ static bool has_digit(struct fc_span word)
     return false;
 }
 
-/* Going through the words of documents in order: of each, a row for every letter says how far it is
- * from the beginnings of the word that was typed, and the next word has the first rows in common
- * (Levenshtein, with neighbours swapped as one, as of fc_word_edits). */
+/* Edit distance over the sorted dictionary: each letter of a word has a row of distances to the
+ * prefixes of the typed word, and the next word reuses the rows of their common prefix
+ * (Damerau-Levenshtein, as in fc_word_edits). */
 struct closeness {
     struct fc_span word;
     uint8_t rows[FC_WORD_BYTES_MAX + 1][FC_WORD_BYTES_MAX + 1];
     uint8_t text[FC_WORD_BYTES_MAX]; /* that the rows are of */
     size_t count;                    /* of them */
 };
-enum { FAR = 2 }; /* edits; what is further is another word */
+enum { FAR = 2 }; /* the maximum number of edits */
 
-/* The row of one more letter; false: nothing that begins so is close. */
+/* Computes the row for one more letter; false: no word with this prefix is close. */
 static bool add_letter(struct closeness *closeness, uint8_t c)
 {
     struct fc_span word = closeness->word;
@@ -186,9 +186,9 @@ static bool add_letter(struct closeness *closeness, uint8_t c)
     return least <= FAR;
 }
 
-/* Whether a word is close. `*away`: how many of its bytes alone say that it is not, so that no
- * other is that begins with them; or 0. A word with digits is a name or a number, and meant by
- * nobody who typed none; one that ends in FC_TERM_PART is none. */
+/* Whether a word is close. `*away`: the length of a prefix that rules out every word that starts
+ * with it, or 0. A word with digits is a name or number, and is suggested only if the user typed
+ * digits; one that ends in FC_TERM_PART is not a word. */
 static bool is_close(struct closeness *closeness, struct fc_span known, size_t *away)
 {
     closeness->count = shared_bytes(known, fc_span(closeness->text, closeness->count));
@@ -204,7 +204,7 @@ static bool is_close(struct closeness *closeness, struct fc_span known, size_t *
     return closeness->rows[known.len][closeness->word.len] <= FAR;
 }
 
-/* Where words go on that begin otherwise. Of digits all are left out at once. */
+/* The first key after all words with this prefix. All digits are skipped at once. */
 static struct fc_index_key behind(struct fc_span known, size_t len)
 {
     struct fc_index_key key = fc_index_key_word(fc_span(known.data, len));
@@ -213,11 +213,11 @@ static struct fc_index_key behind(struct fc_span known, size_t len)
     return key;
 }
 
-/* Words of documents two letters away; the first letter is taken to be right. Beginnings that lead
- * away are passed over: many words are numbers and hashes. */
+/* Finds indexed words two edits away, assuming that the first letter is right. Hopeless prefixes
+ * are skipped: many words are numbers and hashes. */
 static enum fc_err try_dictionary(struct respelling *r)
 {
-    enum { STEPS = 4 }; /* that take no longer than to look for where it goes on */
+    enum { STEPS = 4 }; /* stepping over this many is no slower than a seek */
     struct fc_index_key from = fc_index_key_word(fc_span(r->word.data, 1));
     struct closeness closeness = {.word = r->word};
     struct fc_span key, row;
@@ -264,7 +264,7 @@ enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word, uint32_t l
 
 /* -- words that were written together ---------------------------------------------------------- */
 
-/* What both halves stand for at least, of one cut. */
+/* The lesser score of the two halves of one split. */
 static enum fc_err weigh_cut(struct fc_run *run, struct fc_span word, size_t at, uint32_t *weight)
 {
     struct fc_span halves[] = {fc_span(word.data, at), fc_span(word.data + at, word.len - at)};

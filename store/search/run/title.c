@@ -3,7 +3,7 @@
 #include "store/search/read/names.h"
 #include "store/search/run/priv.h"
 
-/* Of a longer name the words must be there, before any document is read for it. */
+/* For a longer name, its words must match before any document is read. */
 static enum fc_err have_words(struct fc_run *run, const struct fc_query_term *term,
                               struct fc_docs *docs)
 {
@@ -11,7 +11,7 @@ static enum fc_err have_words(struct fc_run *run, const struct fc_query_term *te
     struct fc_docs *having = NULL;
     words.match = FC_QUERY_EXACT;
     struct fc_span name = fc_run_value(run, term);
-    if (!fc_query_has_word(name) || !memchr(name.data, ' ', name.len)) /* none, or an address */
+    if (!fc_query_has_word(name) || !memchr(name.data, ' ', name.len)) /* none, or a URL */
         return FC_OK;
     enum fc_err err = fc_run_words(run, &words, NULL, &having);
     if (err == FC_OK)

@@ -1,5 +1,5 @@
-/* A dataset that several entries hold is shown once: where the first of them stands in the order of
- * the answer, and as the one that goes before the others. */
+/* Collapsing duplicates: a dataset that several entries hold is shown once, at the position of the
+ * first of them, and as the preferred entry. */
 #include <string.h>
 
 #include "store/search/read/duplicates.h"
@@ -8,10 +8,10 @@
 struct joining {
     struct fc_run *run;
     const struct fc_ranked *page;
-    uint32_t whole, count; /* as they were: those that match, and with some of the words */
+    uint32_t whole, count; /* before collapsing: full matches and partial matches */
 };
 
-/* Whether the answer has it, on this page or another; of what fills the page up, on this one. */
+/* Whether it is in the result on any page; for partial matches, on this page. */
 static bool is_answer(const struct joining *joining, bool partial, uint32_t doc)
 {
     if (!partial)
@@ -22,7 +22,7 @@ static bool is_answer(const struct joining *joining, bool partial, uint32_t doc)
     return false;
 }
 
-/* Scores of equal names hardly differ; of equal scores the newest goes first. */
+/* Equal names have nearly equal scores; on a tie the newest is first. */
 static bool stands_before(const struct fc_run *run, uint32_t a, uint32_t b)
 {
     bool up = run->query->sort == FC_QUERY_OLDEST || run->query->sort == FC_QUERY_NAME_UP;
@@ -42,7 +42,7 @@ static enum fc_err name_others(struct fc_run *run, uint32_t shown, const struct 
     return FC_OK;
 }
 
-/* What is shown at this place; *shown is false where another place has it. */
+/* The entry to show at this position; *shown is false if it is shown elsewhere. */
 static enum fc_err join(const struct joining *joining, uint32_t i, struct fc_ranked *ranked,
                         struct fc_query_hit *hit, bool *shown)
 {

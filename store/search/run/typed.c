@@ -1,5 +1,5 @@
-/* The words of a search box. Each has to be found, in any language, but for small words; a compound
- * may be found by its parts, and what nobody has is looked for as it was perhaps meant. */
+/* Matching search box words. Every word except stop words must match, in any language. A compound
+ * may match by its parts, and a word that occurs nowhere gets spelling correction. */
 #include <string.h>
 
 #include "store/index/thesaurus/compounds.h"
@@ -10,10 +10,10 @@
 
 struct typed_word {
     struct fc_span text;  /* as it was typed */
-    struct fc_word whole; /* folded; of a part the compound */
-    uint16_t prefix;      /* a term that it may begin with, while it is being typed; or 0 */
+    struct fc_word whole; /* folded; for a part, the whole compound */
+    uint16_t prefix;      /* a prefix term, while the word is still being typed; or 0 */
     bool part, respelled;
-    bool field; /* perhaps one that was mistyped, which a note tells */
+    bool field; /* possibly mistyped, which a note reports */
 };
 struct typed {
     struct fc_run *run;
@@ -21,8 +21,8 @@ struct typed {
     struct fc_expansion_word senses[FC_EXPANSION_WORDS_MAX];
     struct typed_word words[FC_EXPANSION_WORDS_MAX];
     size_t count;
-    uint32_t languages; /* that it may be in */
-    bool alone;         /* one word, and nobody knows it: it may be a name */
+    uint32_t languages; /* its possible languages */
+    bool alone;         /* a single unknown word: it may be a name */
 };
 
 static struct fc_span folded(const struct fc_word *word)
@@ -67,7 +67,7 @@ static enum fc_err is_anywhere(struct typed *typed, struct fc_span word, bool *i
     return err;
 }
 
-/* Whether any document has a word that begins so: it may still be typed. */
+/* Whether any indexed word has this prefix: the user may still be typing. */
 static enum fc_err begins_any(struct typed *typed, struct fc_span word, bool *does)
 {
     struct fc_index_key key = fc_index_key_word(word);
@@ -85,7 +85,7 @@ static void add_word(struct typed *typed, const struct fc_word *word, const stru
     typed->words[typed->count++] = *how;
 }
 
-/* In the language of the query; false: it is no compound there. */
+/* Splits a compound in the query's language; false: it is not one. */
 static bool add_parts(struct typed *typed, const struct fc_word *word, struct typed_word *how)
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
@@ -143,13 +143,13 @@ static enum fc_err read_word(struct typed *typed, const struct fc_word *word,
     return err;
 }
 
-/* Whose language to prefer where words leave it open; -1: not known. */
+/* The language to prefer if the words are inconclusive; -1: unknown. */
 static int reader_of(const struct fc_query *query)
 {
     return query->language[0] ? fc_stem_language(query->language) : -1;
 }
 
-/* All of them where nothing tells. */
+/* All languages if there is no evidence. */
 static void find_languages(struct typed *typed)
 {
     const struct fc_query *query = typed->run->query;
@@ -198,7 +198,7 @@ static enum fc_err read_words(struct typed *typed)
 
 /* -- where it is ------------------------------------------------------------------------------- */
 
-/* Behind what was typed itself. */
+/* Ranked below the typed word itself. */
 static void put_behind(struct fc_unit *unit)
 {
     for (unsigned tier = 0; tier < FC_TIERS; tier++) {
@@ -221,7 +221,7 @@ static enum fc_err copy_behind(const struct fc_unit *from, struct fc_unit *to)
     return FC_OK;
 }
 
-/* All words that are one concept, as they were typed. */
+/* All the words of one concept, as typed. */
 static struct fc_span typed_text(struct typed *typed, size_t from)
 {
     char text[UINT8_MAX];
@@ -256,7 +256,7 @@ static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit
     return err;
 }
 
-/* How many words are one concept: together they count as one and a half. */
+/* The number of words that form one concept; together they weigh one and a half. */
 static uint32_t words_together(const struct typed *typed, size_t i)
 {
     uint32_t count = 1;

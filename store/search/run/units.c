@@ -1,4 +1,4 @@
-/* Words that rank: where documents have each of them. */
+/* Ranking words: the postings of each. */
 #include "store/search/run/priv.h"
 
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more)
@@ -37,7 +37,7 @@ uint32_t fc_run_rarity(const struct fc_run *run, const struct fc_docs *docs)
     return weight > 1000 ? 1000 : weight;
 }
 
-/* A rarer word takes the place of the most frequent one when there is no room. */
+/* When the list is full, a rarer word replaces the most frequent one. */
 static void take_place(struct fc_run *run, struct fc_unit *unit)
 {
     uint32_t place = run->unit_count;
