@@ -69,7 +69,7 @@ uint64_t fc_fault_due_us(const struct fc_run *run)
     return ahead_us + behind_us > 0 && apart_us > due_us ? apart_us : due_us;
 }
 
-/* -- going and coming ------------------------------------------------------------------------- */
+/* -- crashes and restarts ---------------------------------------------------------------------- */
 
 void fc_fault_churn(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {

@@ -88,7 +88,7 @@ void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_
     out->len -= bytes.len / 2 * 3 + 1 - len;
 }
 
-/* -- the whole --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
 enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *hold, struct fc_span *text)
 {

@@ -182,7 +182,7 @@ static enum fc_err look_up(struct following *f, const struct fc_hash *participan
     return look(f, participant, key_hash, err == FC_OK ? &entry : NULL);
 }
 
-/* -- what is to be looked at from the start ---------------------------------------------------- */
+/* -- scheduling full scans --------------------------------------------------------------------- */
 
 static void want_sweep(struct following *f)
 {
@@ -356,7 +356,7 @@ static enum fc_err go_on_with_feed(struct following *f)
     return known_put(f, place);
 }
 
-/* -- what there is to look at ------------------------------------------------------------------ */
+/* -- finding work ------------------------------------------------------------------------------ */
 
 static enum fc_err take_record(struct following *f, const struct fc_arrival *arrival)
 {
@@ -520,7 +520,7 @@ static enum fc_err look_for_awaited(struct following *f)
     return FC_OK;
 }
 
-/* -- all of it --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
 /* After a restore or a repair, anything may have changed, and later activities are lost: clients
  * that have read a part to its end would not read it again. A full scan also runs once a day, to

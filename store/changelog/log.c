@@ -134,7 +134,7 @@ static enum fc_err last_put(struct fc_activity_log *log, const struct fc_activit
                        last_members, last);
 }
 
-/* -- telling ----------------------------------------------------------------------------------- */
+/* -- reporting --------------------------------------------------------------------------------- */
 
 void fc_activity_break(struct fc_activity_log *log)
 {
@@ -197,7 +197,7 @@ enum fc_err fc_activity_share(struct fc_activity_log *log, struct fc_activity_la
     return last_put(log, last);
 }
 
-/* -- what ends --------------------------------------------------------------------------------- */
+/* -- expiry ------------------------------------------------------------------------------------ */
 
 static enum fc_err forget(struct fc_activity_log *log, uint64_t time_us)
 {

@@ -16,7 +16,7 @@ struct folding {
     const struct fc_tree *claims; /* [salt, name, value] or [salt, value] each */
 };
 
-/* -- what stands behind the token -------------------------------------------------------------- */
+/* -- the disclosures after the token ----------------------------------------------------------- */
 
 /* Each must be an array by itself: concatenated, they could form different ones. */
 static enum fc_err append_claim(struct fc_span part, struct fc_buf *all)

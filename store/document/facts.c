@@ -37,7 +37,7 @@ static bool is_enough(const struct asking *asking)
            (is_answered(asking) && asking->form <= FC_FACT_FLAG && asking->form != FC_FACT_LIST);
 }
 
-/* -- what is kept ------------------------------------------------------------------------------ */
+/* -- the cache --------------------------------------------------------------------------------- */
 
 static bool has(const struct asking *asking, const char *language, const char *text)
 {
@@ -281,7 +281,7 @@ static void find_connector(struct asking *asking, const struct fc_tree *node, un
     }
 }
 
-/* -- all of it --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
 void fc_doc_keep_fact(struct fc_doc *r, enum fc_document_field field, const char *text)
 {

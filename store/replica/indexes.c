@@ -58,7 +58,7 @@ void fc_indexes_committed(struct fc_replica *replica)
     fc_index_committed(replica->second);
 }
 
-/* -- made again -------------------------------------------------------------------------------- */
+/* -- rebuilding -------------------------------------------------------------------------------- */
 
 enum fc_err fc_indexes_begin_next(struct fc_replica *replica)
 {
@@ -99,7 +99,7 @@ enum fc_err fc_indexes_reset(struct fc_replica *replica, bool complete)
     return err == FC_OK ? fc_index_reset(replica->index, fc_get_be64(draw.b), complete) : err;
 }
 
-/* -- what is told to both ---------------------------------------------------------------------- */
+/* -- updates to both indexes ------------------------------------------------------------------- */
 
 enum fc_err fc_indexes_put(struct fc_replica *replica, uint32_t generation,
                            const struct fc_entry *old, const struct fc_entry *entry,

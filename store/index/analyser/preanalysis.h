@@ -20,6 +20,6 @@ FC_MUST_USE enum fc_err fc_preanalysis_take(struct fc_preanalysis *early, uint32
                                             const struct fc_hash *key_hash, struct fc_span row,
                                             struct fc_team_terms *terms, bool *known);
 void fc_preanalysis_forget(struct fc_preanalysis *early, uint32_t generation);
-bool fc_preanalysis_is_idle(const struct fc_preanalysis *early); /* discards all of its results */
+bool fc_preanalysis_is_idle(const struct fc_preanalysis *early); /* it holds no results any more */
 
 #endif

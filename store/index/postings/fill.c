@@ -83,7 +83,7 @@ static enum fc_err add_feeds(struct fc_index *index, struct fc_bulk *bulk, uint3
     return err;
 }
 
-/* -- words are held back ----------------------------------------------------------------------- */
+/* -- buffered words ---------------------------------------------------------------------------- */
 
 /* Postings buffered across batches and written when a chunk of documents is full; otherwise each
  * batch would rewrite most word rows. After a restart they are recomputed from the documents

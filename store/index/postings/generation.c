@@ -108,7 +108,7 @@ static enum fc_err change(struct fc_index *index, uint32_t generation,
     return err == FC_OK ? show(index, generation, row) : err;
 }
 
-/* -- what was loaded --------------------------------------------------------------------------- */
+/* -- full syncs -------------------------------------------------------------------------------- */
 
 enum fc_err fc_index_look_ahead(struct fc_index *index, uint32_t generation,
                                 const struct fc_entry *entry, struct fc_span plain)

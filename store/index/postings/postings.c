@@ -159,7 +159,7 @@ enum fc_err fc_postings_write(struct fc_postings *postings)
     return err;
 }
 
-/* -- some at a time ---------------------------------------------------------------------------- */
+/* -- in batches -------------------------------------------------------------------------------- */
 
 enum fc_err fc_postings_begin(struct fc_postings *postings)
 {

@@ -427,7 +427,7 @@ static uint32_t write_names(struct fc_buf *out)
     return names.slots;
 }
 
-/* -- the whole --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
 /* Only the strings that rows refer to. */
 static void put_texts(struct table *table, struct fc_buf *out)

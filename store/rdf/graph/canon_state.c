@@ -27,7 +27,7 @@ void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)
 {
     char digits[10];
     size_t at = sizeof digits;
-    do { /* snprintf would take longer than the hash that the label goes into */
+    do { /* snprintf would take longer than hashing the label */
         digits[--at] = (char)('0' + number % 10);
         number /= 10;
     } while (number > 0);
@@ -36,7 +36,7 @@ void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)
     fc_buf_append(out, digits + at, sizeof digits - at);
 }
 
-/* What is to be named (section 4.4.3, steps 1 and 2). */
+/* Collecting the blank nodes (section 4.4.3, steps 1 and 2). */
 
 void fc_canon_nodes_of(const struct fc_canon_state *c, const struct fc_rdf_quad *quad,
                        uint32_t nodes[3])
@@ -46,7 +46,7 @@ void fc_canon_nodes_of(const struct fc_canon_state *c, const struct fc_rdf_quad 
     nodes[2] = quad->graph == FC_RDF_NONE ? FC_CANON_NONE : c->node_of[quad->graph];
 }
 
-/* Whether nodes[i] stands among those before it: a statement counts once for each node. */
+/* Whether nodes[i] repeats an earlier one: a statement counts once for each node. */
 static bool is_repeated(const uint32_t nodes[3], size_t i)
 {
     return nodes[i] == FC_CANON_NONE || (i > 0 && nodes[i] == nodes[0]) ||
@@ -95,7 +95,8 @@ enum fc_err fc_canon_list_nodes(struct fc_canon_state *c)
 
 /* Statements as lines. */
 
-/* Seen from a node it is "_:a" and all others are "_:z"; from nowhere they have their labels. */
+/* With a reference node, that node is "_:a" and all others are "_:z"; without one, nodes have their
+ * labels. */
 static void put_term(struct fc_canon_state *c, fc_rdf_id id, uint32_t from)
 {
     uint32_t node = c->node_of[id];
@@ -119,7 +120,7 @@ static void put_quad(struct fc_canon_state *c, const struct fc_rdf_quad *quad, u
     fc_buf_append(&c->text, ".\n", 2);
 }
 
-/* Appends statements in order of their lines; `links`: which; NULL: the first ones. */
+/* Appends statements in sorted line order; `links` selects them (NULL: the first ones). */
 enum fc_err fc_canon_put_lines(struct fc_canon_state *c, const uint32_t *links, size_t count,
                                uint32_t from, struct fc_buf *out)
 {
@@ -127,7 +128,7 @@ enum fc_err fc_canon_put_lines(struct fc_canon_state *c, const uint32_t *links, 
     fc_buf_clear(&c->text);
     for (size_t i = 0; i < count; i++) {
         put_quad(c, &c->quads[links ? links[i] : i], from);
-        c->lines[i].len = c->text.len; /* the text may still move */
+        c->lines[i].len = c->text.len; /* the buffer may still be reallocated */
     }
     if (c->text.failed)
         return FC_E_NOMEM;

@@ -1,14 +1,14 @@
-/* Characters that names are made of, which XML and Turtle have in common (NameChar, PN_CHARS). */
+/* Character classes for names, shared by XML and Turtle (NameChar, PN_CHARS). */
 #ifndef FC_STORE_RDF_GRAPH_CHARACTERS_H
 #define FC_STORE_RDF_GRAPH_CHARACTERS_H
 
 #include "store/base/ascii.h"
 #include "store/base/bytes.h"
 
-/* What a byte may be part of, for texts that are gone through one by one. */
+/* Byte classes, for scanning text byte by byte. */
 enum {
     FC_BYTE_NAME = 1,  /* ASCII that fc_rdf_in_name has */
-    FC_BYTE_IRI = 2,   /* what may stand in an IRI */
+    FC_BYTE_IRI = 2,   /* allowed in an IRI */
     FC_BYTE_PLAIN = 4, /* the same without the percent sign */
 };
 extern const uint8_t fc_byte_class[256];
@@ -25,7 +25,7 @@ static inline bool fc_bytes_plain(const uint8_t *at)
     memcpy(found, &others, sizeof found);
     return (found[0] | found[1]) == 0;
 }
-/* How many bytes from the first on are of a class. */
+/* The number of leading bytes in a class. */
 static inline size_t fc_bytes_of(unsigned class, struct fc_span text)
 {
     size_t at = 0;
@@ -36,12 +36,12 @@ static inline size_t fc_bytes_of(unsigned class, struct fc_span text)
         at++;
     return at;
 }
-/* The first character of valid UTF-8 and how many bytes it has; 0 and 1 at the end. */
+/* Decodes the first character of valid UTF-8 and its length; 0 and 1 at the end. */
 uint32_t fc_rdf_code(struct fc_span text, unsigned *len);
 void fc_rdf_put_code(struct fc_buf *out, uint32_t code); /* appends it, as UTF-8 */
 /* A letter of any script. */
 bool fc_rdf_begins_name(uint32_t code);
-/* Those, digits, "-", "_" and marks. */
+/* Letters, digits, "-", "_" and combining marks. */
 bool fc_rdf_in_name(uint32_t code);
 
 #endif

@@ -104,7 +104,7 @@ static void sort_subjects(struct fc_rdf *rdf, size_t from, size_t to)
     }
 }
 
-/* -- on all cores ------------------------------------------------------------------------------ */
+/* -- parallel sorting -------------------------------------------------------------------------- */
 
 enum {
     PARTS_MIN = 128,

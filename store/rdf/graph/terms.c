@@ -118,7 +118,7 @@ static enum fc_err enter(struct fc_rdf_terms *terms, size_t at, uint32_t hash, f
     return terms->count * 4 > terms->slot_cap * 3 ? make_slots(terms, 2 * terms->slot_cap) : FC_OK;
 }
 
-/* -- what may be a term ------------------------------------------------------------------------ */
+/* -- term validation --------------------------------------------------------------------------- */
 
 /* As fc_iri_ok has it: a scheme, a colon, and something behind it; most terms are looked at so. */
 bool fc_rdf_iri_ok(struct fc_span text)
@@ -177,7 +177,7 @@ static enum fc_err check_term(const struct fc_rdf_terms *terms, const struct sou
     return fine ? FC_OK : FC_E_FORMAT;
 }
 
-/* -- new ones ---------------------------------------------------------------------------------- */
+/* -- adding terms ------------------------------------------------------------------------------ */
 
 /* An arena is aligned for anything, which is a tenth of what short texts take. */
 static void *take(struct fc_rdf_terms *terms, size_t size)
@@ -224,7 +224,7 @@ static enum fc_err add(struct fc_rdf_terms *terms, const struct sought *sought, 
     return FC_OK;
 }
 
-/* -- the face ---------------------------------------------------------------------------------- */
+/* -- public interface -------------------------------------------------------------------------- */
 
 enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms)
 {

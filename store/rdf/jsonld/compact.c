@@ -1,5 +1,5 @@
-/* Compaction (API, 6.1 and 6.3), with compactArrays and without compactToRelative: what is absolute
- * stays so, and a list of one is its value where the context has no @set for it. */
+/* Compaction (API, 6.1 and 6.3), with compactArrays and without compactToRelative: absolute IRIs
+ * stay absolute, and a one-item array becomes its item unless the context specifies @set. */
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -39,7 +39,7 @@ static enum fc_err compact_items(struct fc_ld *ld, struct fc_ld_context *context
 
 /* -- maps -------------------------------------------------------------------------------------- */
 
-/* The key under which an item stands in a map, which is taken out of what it is there. */
+/* The map key for an item, which is removed from the compacted item. */
 static enum fc_err key_of(struct fc_ld *ld, struct fc_ld_context *context,
                           const struct fc_ld_under *under, struct fc_ld_item *item,
                           struct fc_ld_out **compacted, struct fc_span *key)
@@ -184,7 +184,7 @@ static enum fc_err add_properties(struct fc_ld *ld, struct fc_ld_context *contex
     return err;
 }
 
-/* Those whose term says that it leads back stand beside the others, the rest under @reverse. */
+/* Properties with a reverse term go beside the others, the rest under @reverse. */
 static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
                                struct fc_ld_out *node, const struct fc_ld_properties *reverse)
 {
@@ -213,7 +213,7 @@ static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
 
 /* -- nodes ------------------------------------------------------------------------------------- */
 
-/* Writes the types, and applies the contexts that they have; those say how "@type" is written. */
+/* Writes the types and applies their scoped contexts, which determine the alias of "@type". */
 static enum fc_err add_types(struct fc_ld *ld, struct fc_ld_context **context,
                              struct fc_ld_out *node, const struct fc_ld_name *types)
 {
@@ -320,9 +320,9 @@ static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
     return err != FC_OK || *out ? err : compact_node(ld, context, &under, item, out);
 }
 
-/* -- the whole --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
-/* The nodes at the top: one by itself, else a graph of them. */
+/* The top-level nodes: a single node by itself, several as a graph. */
 static enum fc_err compact_top(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_ld_items *items, struct fc_ld_out **out)
 {

@@ -30,7 +30,7 @@ static enum fc_err derive(struct fc_ld *ld, struct fc_ld_context *from, struct f
     return fc_ld_spend(ld, 4);
 }
 
-/* -- contexts from elsewhere ------------------------------------------------------------------- */
+/* -- remote contexts --------------------------------------------------------------------------- */
 
 /* The shared context that `active` equals, if any. Applying a remote context to it gives a result
  * that can be shared too. */
@@ -273,7 +273,7 @@ static enum fc_err apply_object(struct fc_ld *ld, struct fc_ld_context *active,
     return err;
 }
 
-/* -- any --------------------------------------------------------------------------------------- */
+/* -- general case ------------------------------------------------------------------------------ */
 
 /* A null context resets everything except the document's base IRI. */
 static enum fc_err forget(struct fc_ld *ld, struct fc_ld_context *active,

@@ -272,7 +272,7 @@ static enum fc_err expand_members(struct fc_ld_object *o, const struct fc_ld_pla
     return err;
 }
 
-/* -- the whole --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
 static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *value, struct fc_ld_result *out)

@@ -125,7 +125,7 @@ static enum fc_err say_node(const struct fc_ld_handing *h, const struct link *fr
     return err;
 }
 
-/* -- any --------------------------------------------------------------------------------------- */
+/* -- general case ------------------------------------------------------------------------------ */
 
 static enum fc_err say_object(const struct fc_ld_handing *h, const struct link *from,
                               const struct fc_ld_place *place, const struct fc_json_view *object)

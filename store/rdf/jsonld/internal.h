@@ -235,7 +235,7 @@ struct fc_ld_local { /* a context being processed */
 FC_MUST_USE enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local *local,
                                      struct fc_ld_word *word);
 
-/* -- elsewhere.c ------------------------------------------------------------------------------- */
+/* -- remote_context.c -------------------------------------------------------------------------- */
 
 /* Loads the document at a URL; `at` is the value that refers to it. */
 FC_MUST_USE enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address,

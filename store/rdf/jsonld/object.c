@@ -72,7 +72,7 @@ static bool is_json(const struct fc_span *type)
     return type->data && fc_span_eq(*type, fc_span_str("@json"));
 }
 
-/* -- what it comes to -------------------------------------------------------------------------- */
+/* -- the result -------------------------------------------------------------------------------- */
 
 /* Repairs a value object by dropping extra or conflicting entries. */
 static enum fc_err check_value(struct fc_ld_object *o, struct fc_ld_item *item)

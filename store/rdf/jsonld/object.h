@@ -87,7 +87,7 @@ FC_MUST_USE enum fc_err fc_ld_element(struct fc_ld *ld, const struct fc_ld_place
 /* Expands a document; if it is only a graph, the result is the graph's contents. */
 struct fc_ld_items fc_ld_opened(const struct fc_ld_result *result);
 
-/* -- straight.c -------------------------------------------------------------------------------- */
+/* -- fast_path.c ------------------------------------------------------------------------------- */
 
 /* Emits the statements of a top-level value, as fc_ld_element would expand it. */
 FC_MUST_USE enum fc_err fc_ld_straight(const struct fc_ld_handing *h,

@@ -116,7 +116,7 @@ enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, str
     return FC_OK;
 }
 
-/* -- telling ----------------------------------------------------------------------------------- */
+/* -- reporting --------------------------------------------------------------------------------- */
 
 enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span name,
                          const uint8_t *at, const char *text)

@@ -193,7 +193,7 @@ static enum fc_err choose(struct fc_ld *ld, struct fc_ld_context *context, struc
     return err;
 }
 
-/* -- by its beginning -------------------------------------------------------------------------- */
+/* -- by prefix --------------------------------------------------------------------------------- */
 
 static bool is_free(struct fc_ld *ld, const struct fc_ld_context *context, struct fc_span name)
 {

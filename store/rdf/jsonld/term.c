@@ -37,7 +37,7 @@ static bool looks_like_iri(struct fc_span name)
     return colon || memchr(name.data, '/', name.len);
 }
 
-/* -- what it depends on ------------------------------------------------------------------------ */
+/* -- dependencies ------------------------------------------------------------------------------ */
 
 static enum fc_err need(const struct defining *d, struct fc_span name)
 {
@@ -68,7 +68,7 @@ static enum fc_err expand(const struct defining *d, struct fc_span text, struct 
     return err;
 }
 
-/* -- what it stands for ------------------------------------------------------------------------ */
+/* -- IRI mapping ------------------------------------------------------------------------------- */
 
 static enum fc_err set_type(struct defining *d)
 {
@@ -194,7 +194,7 @@ static enum fc_err set_iri(struct defining *d)
     return set_by_name(d);
 }
 
-/* -- how its values are read ------------------------------------------------------------------- */
+/* -- value coercion and containers ------------------------------------------------------------- */
 
 static enum fc_err set_container(struct defining *d)
 {
@@ -299,7 +299,7 @@ static enum fc_err set_prefix(struct defining *d)
                : FC_OK;
 }
 
-/* -- the whole --------------------------------------------------------------------------------- */
+/* -- entry points ------------------------------------------------------------------------------ */
 
 static enum fc_err check_parts(struct defining *d)
 {

@@ -56,7 +56,7 @@ enum fc_err fc_ld_value(struct fc_ld *ld, struct fc_ld_context *context,
     return fc_ld_reference(ld, context, term, value, &item->id);
 }
 
-/* -- texts by language ------------------------------------------------------------------------- */
+/* -- language maps ----------------------------------------------------------------------------- */
 
 /* Real documents also put a value object there: {"@value": "T", "@language": "en"}. */
 bool fc_ld_is_language_map(const struct fc_ld *ld, const struct fc_json_view *map)

@@ -185,7 +185,7 @@ void fc_turtle_parallel_destroy(struct fc_turtle_parallel *ahead)
     free(ahead);
 }
 
-/* -- taking over ------------------------------------------------------------------------------- */
+/* -- adopting blocks --------------------------------------------------------------------------- */
 
 /* Unlabelled blank nodes continue the main parser's numbering. */
 static enum fc_err take_term(struct fc_turtle *r, const struct fc_rdf *from, fc_rdf_id id,

@@ -7,7 +7,7 @@
 #include "store/rdf/graph/characters.h"
 #include "store/rdf/graph/names.h"
 
-/* Places. */
+/* Positions. */
 
 void fc_turtle_start(struct fc_turtle_text *text, struct fc_span bytes)
 {
@@ -41,7 +41,7 @@ static uint32_t code_at(const struct fc_turtle_text *text, const uint8_t *at, un
     return fc_rdf_code(fc_span(at, (size_t)(text->end - at)), len);
 }
 
-/* From `at` on over characters of a name and dots, not over dots at its end. */
+/* Skips name characters and dots from `at`, except trailing dots. */
 static const uint8_t *over_name(const struct fc_turtle_text *text, const uint8_t *at)
 {
     unsigned len;
@@ -55,7 +55,7 @@ static const uint8_t *over_name(const struct fc_turtle_text *text, const uint8_t
     return end;
 }
 
-/* Words as such. */
+/* Keywords and punctuation. */
 
 uint8_t fc_turtle_next(struct fc_turtle_text *text)
 {
@@ -69,7 +69,7 @@ uint8_t fc_turtle_next(struct fc_turtle_text *text)
                 break;
         } else if (!text->strict && text->end - text->at >= 3 &&
                    memcmp(text->at, "\xef\xbb\xbf", 3) == 0) {
-            text->at += 2; /* another file begins */
+            text->at += 2; /* a concatenated file starts */
         } else {
             return *text->at;
         }
@@ -106,7 +106,7 @@ bool fc_turtle_take_word(struct fc_turtle_text *text, const char *word, bool any
 
 /* Escapes. */
 
-/* The number in \uXXXX or \UXXXXXXXX at `at`, and behind it; false: there is none. */
+/* Reads the number in \uXXXX or \UXXXXXXXX at `at` and advances past it; false: there is none. */
 static bool read_code(const struct fc_turtle_text *text, const uint8_t **at, uint32_t *code)
 {
     const uint8_t *c = *at + 2;
@@ -124,8 +124,8 @@ static bool read_code(const struct fc_turtle_text *text, const uint8_t **at, uin
     return true;
 }
 
-/* Appends the character that is escaped at `at`. JSON's pairs of surrogates stand for one; alone
- * they stand for none. */
+/* Appends the character escaped at `at`. A JSON-style surrogate pair is one character; a lone
+ * surrogate is invalid. */
 static bool put_escaped(const struct fc_turtle_text *text, const uint8_t **at, struct fc_buf *room)
 {
     uint32_t code, second;
@@ -143,10 +143,10 @@ static bool put_escaped(const struct fc_turtle_text *text, const uint8_t **at, s
     return true;
 }
 
-/* Addresses. */
+/* IRIs. */
 
-/* Where it ends; NULL when it does not. One that has white space or a line's end in it and then
- * what stands between addresses lacks its own end. */
+/* Finds the end of an IRI; NULL if it is unterminated. One that contains white space or a line
+ * break followed by statement syntax is taken to be unterminated. */
 static const uint8_t *address_end(const struct fc_turtle_text *text, bool *plain)
 {
     bool broken = false, spaced = false, nested = false;
@@ -197,10 +197,10 @@ enum fc_err fc_turtle_address(struct fc_turtle_text *text, struct fc_buf *room, 
     return fc_buf_check(room);
 }
 
-/* Texts. */
+/* Strings. */
 
-/* Where a text in single quotes ends; NULL when it does not. One that has a line's end in it must
- * be followed by what follows a text, or else it lacks its own end. */
+/* Finds the end of a short string; NULL if it is unterminated. One that contains a line break must
+ * be followed by a token that can follow a string, or it is taken to be unterminated. */
 static const uint8_t *short_end(struct fc_turtle_text *text, uint8_t quote, bool *escaped,
                                 const char **odd)
 {
@@ -307,8 +307,8 @@ enum fc_err fc_turtle_language(struct fc_turtle_text *text, struct fc_span *tag)
 
 /* Names. */
 
-/* Over the part of a name behind the colon; NULL: it has a percent sign or a backslash of its own.
- * A slash and its like must be escaped, but nothing else can be meant. */
+/* Skips the local part of a name; NULL: it has a stray percent sign or backslash. A slash and
+ * similar characters should be escaped, but are unambiguous without. */
 static const uint8_t *over_local(const struct fc_turtle_text *text, bool *escaped)
 {
     static const char may_be_escaped[] = "_~.-!$&'()*+,;=/?#@%", plain[] = "/=?&+~!$*";

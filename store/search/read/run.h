@@ -103,7 +103,7 @@ struct fc_ranked { /* a document of the page, in its order */
 /* A row of the index. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_run_get(struct fc_run *run, const struct fc_index_key *key,
                                    struct fc_span *row);
-/* The row that holds a document's position, and its slot there. FC_E_MISSING. */
+/* The row that holds a document, and the document's record in it. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_run_row(struct fc_run *run, uint32_t doc, struct fc_span *row);
 FC_MUST_USE enum fc_err fc_run_doc(struct fc_run *run, uint32_t doc, struct fc_index_doc *out);
 /* Allocates memory owned by the result. Out of memory: returns NULL and sets run->err. */

@@ -144,7 +144,7 @@ static enum fc_err try_edits(struct respelling *r)
     return err;
 }
 
-/* -- two letters away -------------------------------------------------------------------------- */
+/* -- two edits away ---------------------------------------------------------------------------- */
 
 static bool has_digit(struct fc_span word)
 {
@@ -262,7 +262,7 @@ enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word, uint32_t l
     return err;
 }
 
-/* -- words that were written together ---------------------------------------------------------- */
+/* -- run-together words ------------------------------------------------------------------------ */
 
 /* The lesser score of the two halves of one split. */
 static enum fc_err weigh_cut(struct fc_run *run, struct fc_span word, size_t at, uint32_t *weight)

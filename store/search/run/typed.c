@@ -36,7 +36,7 @@ static void set_word(struct fc_word *word, struct fc_span text)
     memcpy(word->text, text.data, text.len);
 }
 
-/* -- what was typed ---------------------------------------------------------------------------- */
+/* -- typed words ------------------------------------------------------------------------------- */
 
 /* Whether any document, name or concept has the word in some form. */
 static enum fc_err is_anywhere(struct typed *typed, struct fc_span word, bool *is)
