@@ -8,6 +8,7 @@
 #include "store/base/ascii.h"
 #include "store/base/hash_map.h"
 #include "store/base/pack.h"
+#include "store/base/sorted.h"
 
 enum fc_err fc_topology_fail(struct fc_topology_fault *fault, enum fc_err err, const char *format,
                              ...)
@@ -367,14 +368,9 @@ static uint32_t edge_us(const struct fc_topology *topology, uint32_t a, uint32_t
         a = b;
         b = other;
     }
-    uint64_t low = first[a], high = first[a + 1];
-    while (low < high) {
-        uint64_t middle = (low + high) / 2;
-        if (topology->neighbours[middle] < b)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const uint32_t *neighbours = topology->neighbours;
+    uint64_t low =
+        first[a] + fc_lower_bound(i, first[a + 1] - first[a], neighbours[first[a] + i] < b);
     bool found = low < first[a + 1] && topology->neighbours[low] == b;
     return found ? topology->neighbour_us[low] : FC_TOPOLOGY_NONE;
 }

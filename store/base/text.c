@@ -95,3 +95,11 @@ bool fc_endpoint_valid(struct fc_span endpoint)
     struct fc_span port = fc_span(endpoint.data + colon, endpoint.len - colon);
     return (name_valid(host) || address_valid(host)) && port_valid(port);
 }
+
+size_t fc_utf8_length(struct fc_span text)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < text.len; i++)
+        count += (text.data[i] & 0xc0) != 0x80;
+    return count;
+}

@@ -8,5 +8,7 @@
 bool fc_endpoint_valid(struct fc_span endpoint);
 /* UTF-8 without control characters, `len_min` to `len_max` bytes: the rule for text in records. */
 bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
+/* The number of code points in UTF-8 text. */
+size_t fc_utf8_length(struct fc_span text);
 
 #endif

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/base/text.h"
+
 /* For each language the endings, longest first, as folded words have them. A second row is cut off
  * what the first has left: Estonian puts cases behind a vowel that belongs to them. */
 static const char *const endings[FC_ENDINGS_LANGUAGES][2] = {
@@ -21,21 +23,13 @@ static const char *const endings[FC_ENDINGS_LANGUAGES][2] = {
     {"ijiet iet at in i a u"},
 };
 
-static size_t letters(struct fc_span word)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < word.len; i++)
-        count += (word.data[i] & 0xc0) != 0x80;
-    return count;
-}
-
 /* The list is in order of length in the longest word's favour: the first that fits is cut. */
 static struct fc_span cut(const char *list, struct fc_span word, size_t shortest)
 {
     for (const char *ending = list; ending && *ending;) {
         size_t len = strcspn(ending, " ");
         if (len < word.len && memcmp(word.data + word.len - len, ending, len) == 0 &&
-            letters(fc_span(word.data, word.len - len)) >= shortest)
+            fc_utf8_length(fc_span(word.data, word.len - len)) >= shortest)
             return fc_span(word.data, word.len - len);
         ending += len + (ending[len] == ' ');
     }

@@ -2,13 +2,7 @@
 
 #include <stdlib.h>
 
-bool fc_governs(const struct fc_charter *charter, const struct fc_key *key)
-{
-    for (uint32_t i = 0; i < charter->governor_count; i++)
-        if (fc_key_eq(&charter->governors[i].key, key))
-            return true;
-    return false;
-}
+#include "store/proof/proof.h"
 
 static enum fc_exit add(struct fc_cli *cli, struct fc_own_keys *own, const char *name,
                         const struct fc_charter *must_govern)
@@ -23,7 +17,7 @@ static enum fc_exit add(struct fc_cli *cli, struct fc_own_keys *own, const char 
     if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", is_file ? name : in_home);
     } else if (own->count < FC_GOVERNANCE_KEYS_MAX &&
-               (!must_govern || fc_governs(must_govern, &key.public_key))) {
+               (!must_govern || fc_proof_governs(must_govern, &key.public_key))) {
         own->names[own->count] = name;
         own->keys[own->count++] = key.public_key;
     }

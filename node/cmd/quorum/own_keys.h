@@ -18,7 +18,5 @@ struct fc_own_keys {
 enum fc_exit fc_own_keys_find(struct fc_cli *cli, const char *const *names, uint32_t count,
                               const struct fc_charter *charter, struct fc_own_keys *out);
 void fc_own_keys_finish(struct fc_own_keys *own);
-/* Whether the charter lists `key` as a governor. */
-bool fc_governs(const struct fc_charter *charter, const struct fc_key *key);
 
 #endif

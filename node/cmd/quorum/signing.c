@@ -4,6 +4,7 @@
 
 #include "node/cmd/quorum/governance.h"
 #include "node/cmd/quorum/own_keys.h"
+#include "store/proof/proof.h"
 
 enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint32_t count,
                              struct fc_signing *out)
@@ -63,7 +64,8 @@ void fc_signing_warn(const struct fc_cli *cli, const struct fc_signing *signing,
         next && record->type == FC_RECORD_CHARTER && fc_charter_parse(record, next) == FC_OK;
     for (uint32_t i = 0; i < signing->count && (held || is_charter); i++) {
         const struct fc_key *key = &signing->keys[i].public_key;
-        if (!(is_charter && fc_governs(next, key)) && !(held && fc_governs(&held->charter, key)))
+        if (!(is_charter && fc_proof_governs(next, key)) &&
+            !(held && fc_proof_governs(&held->charter, key)))
             fc_cli_warn(cli,
                         "%s is not a governor key in the charter: its signature does not count",
                         signing->names[i]);

@@ -330,3 +330,24 @@ void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out)
     *out = (struct fc_message_status){0};
     fc_fields_unpack(in, status, out);
 }
+
+enum fc_err fc_message_participant_of(struct fc_replica *replica, const struct fc_participant *from,
+                                      struct fc_message_participant *out)
+{
+    *out = (struct fc_message_participant){
+        .id = from->id,
+        .certificate = from->certificate->record.bytes,
+        .recovery_frozen = from->recovery_frozen,
+        .contested = from->contested,
+        .unsettled = from->unsettled,
+    };
+    if (from->revocation) {
+        out->revoked = from->revocation->revocation.mode;
+    }
+    enum fc_err err = fc_replica_feed(replica, &from->id, &out->feed);
+    if (err == FC_E_MISSING) {
+        out->feed = (struct fc_feed){.participant = from->id};
+        err = FC_OK;
+    }
+    return err;
+}

@@ -107,5 +107,9 @@ struct fc_message_status {
 };
 void fc_message_put_status(struct fc_buf *out, const struct fc_message_status *in);
 void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out);
+/* Describes a participant and its feed, which is empty if the replica has none. Store errors. */
+FC_MUST_USE enum fc_err fc_message_participant_of(struct fc_replica *replica,
+                                                  const struct fc_participant *from,
+                                                  struct fc_message_participant *out);
 
 #endif

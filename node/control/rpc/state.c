@@ -24,21 +24,8 @@ enum fc_err fc_service_digest(struct fc_call *call)
 static enum fc_err put_participant(struct fc_call *call, const struct fc_participant *participant,
                                    struct fc_buf *out)
 {
-    struct fc_message_participant message = {
-        .id = participant->id,
-        .certificate = participant->certificate->record.bytes,
-        .recovery_frozen = participant->recovery_frozen,
-        .contested = participant->contested,
-        .unsettled = participant->unsettled,
-    };
-    if (participant->revocation) {
-        message.revoked = participant->revocation->revocation.mode;
-    }
-    enum fc_err err = fc_replica_feed(call->replica, &participant->id, &message.feed);
-    if (err == FC_E_MISSING) {
-        message.feed = (struct fc_feed){.participant = participant->id};
-        err = FC_OK;
-    }
+    struct fc_message_participant message;
+    enum fc_err err = fc_message_participant_of(call->replica, participant, &message);
     if (err == FC_OK) {
         fc_message_put_participant(out, &message);
     }

@@ -39,7 +39,7 @@ static void get_participants(struct fc_http_call *call)
         if (!more) {
             left--;
             last = participant.id;
-            good = fc_api_participant_read(replica, &participant, &message) == FC_OK;
+            good = fc_message_participant_of(replica, &participant, &message) == FC_OK;
             participant_json(json, &message);
         }
     }

@@ -192,28 +192,6 @@ bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *aft
     return true;
 }
 
-enum fc_err fc_api_participant_read(struct fc_replica *replica,
-                                    const struct fc_participant *participant,
-                                    struct fc_message_participant *out)
-{
-    *out = (struct fc_message_participant){
-        .id = participant->id,
-        .certificate = participant->certificate->record.bytes,
-        .recovery_frozen = participant->recovery_frozen,
-        .contested = participant->contested,
-        .unsettled = participant->unsettled,
-    };
-    if (participant->revocation) {
-        out->revoked = participant->revocation->revocation.mode;
-    }
-    enum fc_err err = fc_replica_feed(replica, &participant->id, &out->feed);
-    if (err == FC_E_MISSING) {
-        out->feed = (struct fc_feed){.participant = participant->id};
-        err = FC_OK;
-    }
-    return err;
-}
-
 bool fc_api_participant(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *id,
                         struct fc_message_participant *out)
 {
@@ -225,7 +203,7 @@ bool fc_api_participant(struct fc_http_call *call, struct fc_replica *replica, s
         fc_http_fail(call, 404, "PARTICIPANT", "No participant has this id.");
         return false;
     }
-    enum fc_err err = fc_api_participant_read(replica, &participant, out);
+    enum fc_err err = fc_message_participant_of(replica, &participant, out);
     if (err != FC_OK) {
         fc_http_fail_err(call, err, "the feed cannot be read");
     }

@@ -44,11 +44,6 @@ enum { FC_API_TAG_BYTES = 48 };
 char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES]);
 /* "limit" and "after" of a page. False: the call has been answered. */
 bool fc_api_page(struct fc_http_call *call, uint64_t *limit, struct fc_hash *after, bool *resumed);
-/* What is known of a participant; feed version 0: nothing of its feed is held. Spans are the
- * ledger's. */
-FC_MUST_USE enum fc_err fc_api_participant_read(struct fc_replica *replica,
-                                                const struct fc_participant *participant,
-                                                struct fc_message_participant *out);
 /* The participant a path names, with its feed if one is held (version 0: none). False: answered. */
 bool fc_api_participant(struct fc_http_call *call, struct fc_replica *replica, struct fc_hash *id,
                         struct fc_message_participant *out);

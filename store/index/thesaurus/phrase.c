@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/base/text.h"
 #include "store/text/words.h"
 
 static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
@@ -17,18 +18,10 @@ static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
     return true;
 }
 
-static size_t letters(struct fc_span word)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < word.len; i++)
-        count += (word.data[i] & 0xc0) != 0x80;
-    return count;
-}
-
 static bool says_too_little(struct fc_span stem, struct fc_span word)
 {
     enum { LETTERS = 3, LOST = 2 };
-    return letters(stem) <= LETTERS && letters(word) >= letters(stem) + LOST;
+    return fc_utf8_length(stem) <= LETTERS && fc_utf8_length(word) >= fc_utf8_length(stem) + LOST;
 }
 
 void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,

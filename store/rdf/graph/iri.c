@@ -5,11 +5,6 @@
 
 #include "store/base/ascii.h"
 
-static bool is_hex(uint8_t c)
-{
-    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-}
-
 /* How long the scheme is, with its colon; 0: there is none. */
 static size_t scheme_len(struct fc_span text)
 {
@@ -153,8 +148,8 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out)
     text = unwrap(text);
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        bool percent =
-            c == '%' && !(i + 2 < text.len && is_hex(text.data[i + 1]) && is_hex(text.data[i + 2]));
+        bool percent = c == '%' && !(i + 2 < text.len && fc_ascii_hex(text.data[i + 1]) >= 0 &&
+                                     fc_ascii_hex(text.data[i + 2]) >= 0);
         static const char digits[] = "0123456789ABCDEF";
         if (c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c) && !percent) {
             fc_buf_append(out, &c, 1);

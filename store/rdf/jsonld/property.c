@@ -34,6 +34,8 @@ struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint
 
 enum { FEW = 16 }; /* up to this many are searched linearly */
 
+/* This table is not store/base/hash_table.h: it lives in the document's arena, under its memory
+ * limit, and each probe counts against the document's step limit. */
 static void put(struct fc_ld_properties *all, struct fc_ld_property *property)
 {
     uint32_t at = property->hash & (all->cap - 1);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/base/text.h"
 #include "store/index/thesaurus/language.h"
 
 enum { CANDIDATES_MAX = 8 };
@@ -106,14 +107,6 @@ static size_t join(const struct reading *reading, size_t from, size_t count,
     return len;
 }
 
-static size_t letters(const uint8_t *from, const uint8_t *to)
-{
-    size_t count = 0;
-    for (; from < to; from++)
-        count += (*from & 0xc0) != 0x80;
-    return count;
-}
-
 /* Whether a word may be another form of one in the table, of which inflection leaves all but the
  * end. Stems alone take "Sicherheit" for a form of "sichern". */
 static bool is_inflected(int language, struct fc_span typed, struct fc_span word)
@@ -124,11 +117,12 @@ static bool is_inflected(int language, struct fc_span typed, struct fc_span word
     size_t same = 0;
     while (same < typed.len && same < word.len && typed.data[same] == word.data[same])
         same++;
-    size_t lost = letters(word.data + same, word.data + word.len);
-    if (lost > 0 && letters(typed.data, typed.data + typed.len) < TYPED_MIN)
+    size_t lost = fc_utf8_length(fc_span(word.data + same, word.len - same));
+    if (lost > 0 && fc_utf8_length(typed) < TYPED_MIN)
         return false;
-    return (lost <= 1 || (lost <= LOST_MAX && letters(word.data, word.data + same) >= SAME_MIN)) &&
-           letters(typed.data + same, typed.data + typed.len) <=
+    return (lost <= 1 ||
+            (lost <= LOST_MAX && fc_utf8_length(fc_span(word.data, same)) >= SAME_MIN)) &&
+           fc_utf8_length(fc_span(typed.data + same, typed.len - same)) <=
                (is_short ? (size_t)SHORT_MAX : (size_t)LONG_MAX);
 }
 

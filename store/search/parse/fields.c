@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "store/base/pack.h"
+#include "store/base/text.h"
 #include "store/document/country.h"
 #include "store/document/rules.h"
 #include "store/index/postings/priv.h"
@@ -122,10 +123,7 @@ const char *fc_query_values(enum fc_query_field field)
 
 uint32_t fc_query_character(struct fc_span text, uint16_t at)
 {
-    uint32_t count = 0;
-    for (size_t i = 0; i < at && i < text.len; i++)
-        count += (text.data[i] & 0xc0) != 0x80;
-    return count;
+    return (uint32_t)fc_utf8_length(fc_span(text.data, at < text.len ? at : text.len));
 }
 
 enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field)
