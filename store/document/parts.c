@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/list.h"
+
 enum fc_err fc_doc_fail(struct fc_doc *r, enum fc_err err, const char *format, ...)
 {
     va_list args;
@@ -76,15 +78,9 @@ char *fc_doc_expand_short(struct fc_doc *r, const struct fc_doc_subject *subject
 static void add_subject(struct fc_doc *r, const struct fc_tree *node,
                         const struct fc_tree *credential)
 {
-    if (r->subject_count == r->subject_cap) {
-        size_t cap = r->subject_cap ? r->subject_cap * 2 : 16;
-        struct fc_doc_subject *subjects = realloc(r->subjects, cap * sizeof *subjects);
-        if (!subjects) {
-            fc_doc_fail(r, FC_E_NOMEM, "out of memory");
-            return;
-        }
-        r->subjects = subjects;
-        r->subject_cap = cap;
+    if (!fc_list_room(r->subjects, r->subject_count, r->subject_cap)) {
+        fc_doc_fail(r, FC_E_NOMEM, "out of memory");
+        return;
     }
     const struct fc_document_kind *kind = fc_doc_kind_of(node);
     if (credential) {

@@ -177,8 +177,7 @@ static bool read_values(struct reading *r, bool (*read)(struct reading *r))
     return take(r, "]");
 }
 
-/* What makes a credential of a node. */
-static bool is_credential(struct fc_span name)
+bool fc_dcat_is_credential_property(struct fc_span name)
 {
     static const char *const ends[] = {"credentialSubject", "verifiableCredential"};
     for (size_t i = 0; i < 2; i++) {
@@ -196,7 +195,7 @@ static bool read_property(struct reading *r)
         return read_values(r, read_class);
     }
     if (!take_name(r, &r->property) || r->property == r->type || !take(r, ":") ||
-        is_credential(fc_rdf_term(r->reader.rdf, r->property).text) ||
+        fc_dcat_is_credential_property(fc_rdf_term(r->reader.rdf, r->property).text) ||
         r->property_count == PROPERTIES_MAX)
         return false;
     for (size_t i = 0; i < r->property_count; i++) /* a name that is there twice */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/formats/dcat_export/written.h"
 #include "store/base/limits.h"
 #include "store/rdf/graph/names.h"
 
@@ -54,18 +55,6 @@ static bool is_detail(struct fc_span class)
     return is_one(class, names, sizeof names / sizeof names[0]);
 }
 
-/* Properties that make a node a credential, in any vocabulary. */
-static bool is_credential(struct fc_span property)
-{
-    static const char *const ends[] = {"credentialSubject", "verifiableCredential"};
-    for (size_t i = 0; i < 2; i++) {
-        size_t len = strlen(ends[i]);
-        if (property.len >= len && memcmp(property.data + property.len - len, ends[i], len) == 0)
-            return true;
-    }
-    return false;
-}
-
 bool fc_dcat_is_subject(const struct fc_rdf *rdf, fc_rdf_id entry)
 {
     struct fc_span iri = fc_rdf_term(rdf, entry).text;
@@ -78,7 +67,7 @@ bool fc_dcat_is_subject(const struct fc_rdf *rdf, fc_rdf_id entry)
         return false;
     for (size_t i = 0; i < count; before = all[i++].p) {
         struct fc_span class = fc_rdf_term(rdf, all[i].o).text;
-        if (all[i].p != before && is_credential(fc_rdf_term(rdf, all[i].p).text))
+        if (all[i].p != before && fc_dcat_is_credential_property(fc_rdf_term(rdf, all[i].p).text))
             return false;
         if (all[i].p != type)
             continue;

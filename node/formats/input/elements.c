@@ -2,18 +2,14 @@
 
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/json/scan.h"
-
-static bool is_blank(uint8_t c)
-{
-    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
 
 size_t fc_elements_skip_blanks(struct fc_span text, size_t pos)
 {
     static const char mark[] = "\xef\xbb\xbf";
     while (pos < text.len) {
-        if (is_blank(text.data[pos])) {
+        if (fc_ascii_space(text.data[pos])) {
             pos++;
         } else if (text.len - pos >= 3 && memcmp(text.data + pos, mark, 3) == 0) {
             pos += 3;
@@ -26,7 +22,7 @@ size_t fc_elements_skip_blanks(struct fc_span text, size_t pos)
 
 struct fc_span fc_elements_trim(struct fc_span text)
 {
-    while (text.len > 0 && is_blank(text.data[text.len - 1])) {
+    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1])) {
         text.len--;
     }
     return text;

@@ -6,8 +6,10 @@
 
 #include "node/formats/dsp/vocabulary.h"
 #include "store/base/list.h"
+#include "store/base/sorted.h"
 #include "store/json/base64.h"
 #include "store/os/file.h"
+#include "store/os/path.h"
 
 enum { FILE_BYTES_MAX = 512 * 1024 * 1024, UUID_CHARACTERS = 36 };
 
@@ -31,11 +33,6 @@ size_t fc_offer_id_lasts(struct fc_span id)
     return is ? lasts : 0;
 }
 
-static int by_bytes(const void *a, const void *b)
-{
-    return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
-}
-
 static enum fc_err add(struct ids *ids, struct fc_span id)
 {
     if (!fc_list_room(ids->list, ids->count, ids->cap))
@@ -47,33 +44,20 @@ static enum fc_err add(struct ids *ids, struct fc_span id)
 static void sort(struct ids *ids)
 {
     if (ids->count > 1)
-        qsort(ids->list, ids->count, sizeof *ids->list, by_bytes);
+        qsort(ids->list, ids->count, sizeof *ids->list, fc_compare_spans);
 }
 
 /* Finds the id with this prefix. */
 static const struct fc_span *find(const struct ids *ids, struct fc_span begins)
 {
-    size_t low = 0, high = ids->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (fc_span_cmp(ids->list[middle], begins) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    size_t low = fc_lower_bound(i, ids->count, fc_span_cmp(ids->list[i], begins) < 0);
     return low < ids->count && fc_span_begins(ids->list[low], begins) ? &ids->list[low] : NULL;
-}
-
-static char *path_of(const char *folder)
-{
-    char *path;
-    return asprintf(&path, "%s/offers", folder) < 0 ? NULL : path;
 }
 
 /* `ids` borrows from `text`. */
 static enum fc_err read_ids(const char *folder, struct fc_buf *text, struct ids *ids)
 {
-    char *path = path_of(folder);
+    char *path = fc_path_join(folder, "offers");
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(text);
     while (err == FC_OK && left.len > 0) {
@@ -142,7 +126,7 @@ static enum fc_err collect(const struct fc_rdf *rdf, struct ids *ids)
 static enum fc_err write_ids(const char *folder, const struct ids *ids, const struct ids *more)
 {
     struct fc_buf text = {0};
-    char *path = path_of(folder);
+    char *path = fc_path_join(folder, "offers");
     for (size_t i = 0; i < ids->count + more->count; i++) {
         const struct fc_span *id = i < ids->count ? &ids->list[i] : &more->list[i - ids->count];
         if (i >= ids->count && find(ids, fc_span(id->data, fc_offer_id_lasts(*id))))
