@@ -16,7 +16,7 @@ set_source_files_properties(scenario/shipped.c PROPERTIES
                             COMPILE_DEFINITIONS FC_SHIPPED_FILES="${shipped_files}")
 install(FILES ${scenarios} DESTINATION ${CMAKE_INSTALL_DATADIR}/fedcat/scenarios COMPONENT sim)
 add_library(fc_sim STATIC ${sources})
-target_link_libraries(fc_sim PUBLIC fc_net PRIVATE fc_lmdb PkgConfig::IGRAPH m PkgConfig::YAML PkgConfig::JANSSON)
+target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
 set_source_files_properties(results/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
                             FC_ASSETS="${CMAKE_CURRENT_SOURCE_DIR}/assets")

@@ -13,6 +13,9 @@ set_source_files_properties(base/dictionary.c PROPERTIES OBJECT_DEPENDS ${dictio
 target_link_libraries(fc_base PUBLIC fc_options Threads::Threads
                       PRIVATE PkgConfig::SODIUM fc_msgpack PkgConfig::ZSTD)
 
+add_folders(fc_config config)
+target_link_libraries(fc_config PUBLIC fc_base PRIVATE PkgConfig::YAML)
+
 add_folders(fc_json json)
 target_link_libraries(fc_json PUBLIC fc_base PRIVATE PkgConfig::JANSSON PkgConfig::SODIUM m)
 

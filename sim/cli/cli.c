@@ -14,53 +14,61 @@
 #include "sim/scenario/text.h"
 #include "store/base/list.h"
 
-/* -- which scenario --------------------------------------------------------------------------- */
-
-enum { OPT_SMALL = 1024, OPT_SET, OPT_STORE };
-static const struct argp_option choice_options[] = {
-    {0, 0, 0, 0, "Which scenario:", 1},
-    {"nodes", 'n', "N", 0, "Short for --set federation.nodes=N", 1},
-    {"seed", 's', "S", 0, "Short for --set seed=S: everything random follows from it", 1},
-    {"store", OPT_STORE, "memory|lmdb", 0, "Short for --set federation.store=...", 1},
-    {"set", OPT_SET, "KEY=VALUE", 0,
-     "Change a value of the scenario, as `fedcat-sim list --keys` names it; may be repeated", 1},
-    {"small", OPT_SMALL, NULL, 0, "The scenario's own small variant: seconds", 1},
-    {0},
-};
-
-static error_t parse_choice(int key, char *arg, struct argp_state *state)
+int fc_cli_dispatch(const char *program, const char *about, const char *examples,
+                    const struct fc_cli_command *commands, int argc, char **argv)
 {
-    struct fc_cli_choice *choice = state->input;
-    switch (key) {
-    case 'n':
-        choice->nodes = arg;
-        break;
-    case 's':
-        choice->seed = arg;
-        break;
-    case OPT_STORE:
-        choice->store = arg;
-        break;
-    case OPT_SMALL:
-        choice->small = true;
-        break;
-    case OPT_SET:
-        if (!fc_list_room_of(choice->sets, choice->set_count))
-            argp_failure(state, FC_EXIT_FAILED, 0, "out of memory");
-        choice->sets[choice->set_count++] = arg;
-        break;
-    case ARGP_KEY_ARG:
-        if (choice->name)
-            argp_error(state, "one scenario at a time, not '%s' too", arg);
-        choice->name = arg;
-        break;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
-    return 0;
+    const char *word = argc > 1 ? argv[1] : "";
+    for (const struct fc_cli_command *command = commands; command->name; command++)
+        if (strcmp(word, command->name) == 0) {
+            char title[64]; /* argp's name for the program */
+            snprintf(title, sizeof title, "%s %s", program, word);
+            argv[1] = title;
+            return command->run(argc - 1, argv + 1);
+        }
+    bool help = strcmp(word, "--help") == 0 || strcmp(word, "help") == 0 ||
+                strcmp(word, "-h") == 0 || strcmp(word, "-?") == 0;
+    FILE *out = help ? stdout : stderr;
+    if (!help && argc > 1)
+        fprintf(out, "%s: unknown command '%s'\n\n", program, word);
+    fprintf(out, "Usage: %s COMMAND [OPTION...]\n%s\n\n", program, about);
+    for (; commands->name; commands++)
+        fprintf(out, "  %-10s %s\n", commands->name, commands->summary);
+    fprintf(out, "\nRun `%s COMMAND --help` for details. Examples:\n%s", program, examples);
+    return help ? EXIT_SUCCESS : FC_EXIT_USAGE;
 }
 
-const struct argp fc_cli_choice_argp = {choice_options, parse_choice, NULL, NULL, NULL, NULL, NULL};
+/* -- which scenario --------------------------------------------------------------------------- */
+
+static void add_set(const struct fc_option *option, const char *arg, struct argp_state *state)
+{
+    struct fc_cli_choice *choice = state->input;
+    if (!fc_list_room_of(choice->sets, choice->set_count))
+        argp_failure(state, FC_EXIT_FAILED, ENOMEM, "--%s", option->name);
+    choice->sets[choice->set_count++] = arg;
+}
+
+bool fc_cli_parse_choice(struct fc_options options, struct fc_cli_choice *choice, int argc,
+                         char **argv)
+{
+    struct input {
+        struct fc_cli_choice choice;
+    };
+    static const struct fc_option table[] = {
+        {"nodes", 'n', "N", "Short for --set federation.nodes=N", FC_TEXT(choice.nodes)},
+        {"seed", 's', "S", "Short for --set seed=S, which determines all random choices",
+         FC_TEXT(choice.seed)},
+        {"store", 0, "memory|lmdb", "Short for --set federation.store=...", FC_TEXT(choice.store)},
+        {"set", 0, "KEY=VALUE",
+         "Override a scenario value (see `fedcat-sim list --keys`); may be repeated",
+         FC_CALL(add_set)},
+        {"small", 0, NULL, "Use the scenario's small variant, which runs in seconds",
+         FC_FLAG(choice.small)},
+        {0}};
+    options.common = table;
+    options.common_title = "Scenario options:";
+    options.common_input = choice;
+    return fc_options_read(&options, argc, argv) == 0;
+}
 
 void fc_cli_choice_finish(struct fc_cli_choice *choice)
 {
@@ -313,18 +321,6 @@ void fc_cli_print_failure(const struct fc_summary *summary)
                 strtod(summary->failure, NULL));
 }
 
-uint64_t fc_cli_number(const char *text, uint64_t min, uint64_t max, const char *what,
-                       const struct argp_state *state)
-{
-    char *end;
-    errno = 0;
-    unsigned long long value = strtoull(text, &end, 10);
-    if (*text < '0' || *text > '9' || *end != 0 || errno == ERANGE || value < min || value > max)
-        argp_error(state, "%s must be a number from %" PRIu64 " to %" PRIu64 ", not '%s'", what,
-                   min, max, text);
-    return value;
-}
-
 /* A seed with blanks around it, and on behind it. */
 static bool read_seed(const char **text, uint64_t *seed)
 {
@@ -368,8 +364,9 @@ uint64_t *fc_cli_seeds(const char *text, uint32_t *count)
             seeds[*count] = first + *count;
     }
     if (!seeds)
-        fprintf(stderr,
-                "fedcat-sim: seeds are written 1..10, or 1,5,9, at most a million of them\n");
+        fprintf(
+            stderr,
+            "fedcat-sim: seeds must be a range (1..10) or a list (1,5,9) of at most a million\n");
     return seeds;
 }
 

@@ -1,18 +1,23 @@
-/* What the commands of fedcat-sim share: which scenario, with which changes, and how people see it.
- */
+/* Code shared by the commands of fedcat-sim: scenario options, progress and result output. */
 #ifndef FC_SIM_CLI_H
 #define FC_SIM_CLI_H
-
-#include <argp.h>
 
 #include "sim/cli/commands.h"
 #include "sim/cli/scratch.h"
 #include "sim/run/run.h"
+#include "store/config/option.h"
 
 enum { FC_EXIT_FAILED = 1, FC_EXIT_USAGE = 2 };
 
-/* The options that choose a scenario and change it: a child of a command's argp, whose input is
- * this. Zero it first; finish it at the end. */
+/* Runs the command that argv[1] names, or prints the help. `commands` ends with {0}. */
+struct fc_cli_command {
+    const char *name, *summary;
+    int (*run)(int argc, char **argv);
+};
+int fc_cli_dispatch(const char *program, const char *about, const char *examples,
+                    const struct fc_cli_command *commands, int argc, char **argv);
+
+/* The scenario that the command line selects, and the changes to it. Zero it first. */
 struct fc_cli_choice {
     const char *name;  /* a scenario, or a file */
     const char **sets; /* key=value, in their order; borrowed from argv */
@@ -20,7 +25,12 @@ struct fc_cli_choice {
     const char *nodes, *seed, *store; /* short for --set; NULL: as the scenario says */
     bool small;
 };
-extern const struct argp fc_cli_choice_argp;
+/* The SCENARIO row for the option table of a `struct input` that has a `choice`. */
+#define FC_CLI_SCENARIO                                                                            \
+    FC_ARGUMENT(choice.name, "missing scenario; `fedcat-sim list` shows the built-in ones")
+/* Parses a command line that has the scenario options besides the command's own. */
+bool fc_cli_parse_choice(struct fc_options options, struct fc_cli_choice *choice, int argc,
+                         char **argv);
 void fc_cli_choice_finish(struct fc_cli_choice *choice);
 /* Opens and changes the scenario; on failure says why on stderr and returns an exit status, else 0.
  */
@@ -48,9 +58,6 @@ void fc_cli_meter_end(struct fc_cli_meter *meter);
 void fc_cli_print_summary(const struct fc_summary *summary, const struct fc_scenario *scenario);
 /* Says on stderr what was broken and the one command that shows it again. */
 void fc_cli_print_failure(const struct fc_summary *summary);
-/* An option's number, read whole; else the program ends with what `what` takes. */
-uint64_t fc_cli_number(const char *text, uint64_t min, uint64_t max, const char *what,
-                       const struct argp_state *state);
 /* "1..10", "1,5,9" or "7": seeds, ascending as written. NULL with a line on stderr; `*count` of
  * them, the caller's to free. */
 uint64_t *fc_cli_seeds(const char *text, uint32_t *count);

@@ -7,11 +7,10 @@
 #include "sim/cli/batch.h"
 #include "sim/cli/cli.h"
 #include "sim/run/check.h"
+#include "store/config/quantity.h"
 
-struct options {
-    uint64_t first, count;
-    double for_s;
-    uint32_t workers;
+struct input {
+    uint64_t first, count, for_s, workers;
     bool json, quiet, keep_going, on_disk;
     const char *print;
     /* so far */
@@ -21,72 +20,46 @@ struct options {
     bool shown;
 };
 
-enum { OPT_JSON = 256, OPT_FIRST, OPT_FOR, OPT_PRINT, OPT_KEEP, OPT_STORE };
-static const struct argp_option options_table[] = {
-    {"count", 'c', "N", 0, "Seeds to try (1000)", 0},
-    {"first", OPT_FIRST, "S", 0, "The first of them (1)", 0},
-    {"for", OPT_FOR, "SECONDS", 0, "Start no more after so long; without --count, any number", 0},
-    {"jobs", 'j', "N", 0, "Processes at once (one for each core)", 0},
-    {"keep-going", OPT_KEEP, NULL, 0, "Go on after a failure", 0},
-    {"print", OPT_PRINT, "S", 0, "Print the scenario of seed S, and run nothing", 0},
-    {"store", OPT_STORE, "memory|lmdb", 0, "Where replicas are; lmdb: on disk (memory)", 0},
-    {"json", OPT_JSON, NULL, 0, "A summary for each seed, as a line of JSON", 0},
-    {"quiet", 'q', NULL, 0, "No progress", 0},
-    {0},
-};
+static void set_store(const struct fc_option *option, const char *arg, struct argp_state *state)
+{
+    struct input *options = state->input;
+    options->on_disk = strcmp(arg, "lmdb") == 0;
+    if (!options->on_disk && strcmp(arg, "memory") != 0)
+        argp_error(state, "--%s must be memory or lmdb, not '%s'", option->name, arg);
+}
+
+static void set_print(const struct fc_option *option, const char *arg, struct argp_state *state)
+{
+    uint64_t seed;
+    ((struct input *)state->input)->print = arg;
+    if (fc_number_read(arg, UINT64_MAX, &seed) != FC_OK)
+        argp_error(state, "--%s must be a seed (a whole number), not '%s'", option->name, arg);
+}
+
+static const struct fc_option table[] = {
+    {"count", 'c', "N", "Number of seeds (default: 1000)", FC_NUMBER(count, 100000000), .min = 1},
+    {"first", 0, "S", "First seed (default: 1)", FC_NUMBER(first, UINT64_MAX / 2)},
+    {"for", 0, "SECONDS", "Start no new run after this time; lifts the default --count",
+     FC_NUMBER(for_s, 100000000), .min = 1},
+    {"jobs", 'j', "N", "Parallel processes (default: one per core)", FC_NUMBER(workers, 1024),
+     .min = 1},
+    {"keep-going", 0, NULL, "Continue after a failure", FC_FLAG(keep_going)},
+    {"print", 0, "S", "Print the scenario of seed S without running it", FC_CALL(set_print)},
+    {"store", 0, "memory|lmdb", "Keep replicas in memory (default) or on disk", FC_CALL(set_store)},
+    {"json", 0, NULL, "Print a line of JSON with the summary of each seed", FC_FLAG(json)},
+    {"quiet", 'q', NULL, "Do not show progress", FC_FLAG(quiet)},
+    {0}};
 static const char doc[] =
-    "Plays random small federations, each from one seed: random links, workloads, crashes, "
-    "partitions, full disks, skewed clocks, governance, dishonest nodes. While they run and at the "
-    "end every promise of the protocol is checked: nothing acknowledged is lost, nothing unsigned "
-    "is held, no honest node signs twice, honest nodes converge and know it, replicas are sound.\n"
-    "A failure says what broke, when and where, and the command that shows it.\v"
+    "Runs small random federations, each generated from a seed: links, workloads, crashes, "
+    "partitions, full disks, skewed clocks, governance and dishonest nodes. The protocol's "
+    "invariants are checked during and after each run: nothing acknowledged is lost, nothing "
+    "unsigned is stored, no honest node signs twice, honest nodes converge and know it, and "
+    "replicas are consistent.\n"
+    "A failure reports what broke, when and where, and the command that reproduces it.\v"
     "Examples:\n"
     "  fedcat-sim check\n"
     "  fedcat-sim check --for 3600 --first 100000\n"
     "  fedcat-sim check --print 17 > seed-17.yaml\n";
-
-static error_t parse(int key, char *arg, struct argp_state *state)
-{
-    struct options *options = state->input;
-    switch (key) {
-    case 'c':
-        options->count = fc_cli_number(arg, 1, 100000000, "--count", state);
-        break;
-    case 'j':
-        options->workers = (uint32_t)fc_cli_number(arg, 1, 1024, "--jobs", state);
-        break;
-    case 'q':
-        options->quiet = true;
-        break;
-    case OPT_FIRST:
-        options->first = fc_cli_number(arg, 0, UINT64_MAX / 2, "--first", state);
-        break;
-    case OPT_FOR:
-        options->for_s = (double)fc_cli_number(arg, 1, 100000000, "--for", state);
-        break;
-    case OPT_KEEP:
-        options->keep_going = true;
-        break;
-    case OPT_PRINT:
-        options->print = arg;
-        fc_cli_number(arg, 0, UINT64_MAX, "--print", state);
-        break;
-    case OPT_STORE:
-        options->on_disk = strcmp(arg, "lmdb") == 0;
-        if (!options->on_disk && strcmp(arg, "memory") != 0)
-            argp_error(state, "--store '%s': say memory or lmdb", arg);
-        break;
-    case OPT_JSON:
-        options->json = true;
-        break;
-    case ARGP_KEY_ARG:
-        argp_error(state, "check takes no '%s'; see --help", arg);
-        break;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
-    return 0;
-}
 
 static int print_scenario(const char *seed)
 {
@@ -106,7 +79,7 @@ static int print_scenario(const char *seed)
 
 /* On disk where the scenario can be there: nodes that fork cannot. Returns what the command that
  * repeats it needs. */
-static const char *choose_store(const struct options *options, struct fc_scenario *scenario)
+static const char *choose_store(const struct input *options, struct fc_scenario *scenario)
 {
     for (uint32_t i = 0; i < scenario->dishonest_count; i++)
         if (scenario->dishonest[i].kind == FC_DISHONEST_FORK)
@@ -119,7 +92,7 @@ static const char *choose_store(const struct options *options, struct fc_scenari
 /* In a process of its own. */
 static int work(void *ctx, uint32_t job, FILE *out)
 {
-    const struct options *options = ctx;
+    const struct input *options = ctx;
     char seed[32], command[128];
     struct fc_scenario scenario;
     struct fc_scenario_error wrong;
@@ -150,7 +123,7 @@ static int work(void *ctx, uint32_t job, FILE *out)
     return passed ? EXIT_SUCCESS : FC_EXIT_FAILED;
 }
 
-static void clear_line(struct options *options)
+static void clear_line(struct input *options)
 {
     if (options->shown)
         fprintf(stderr, "\r\033[K");
@@ -159,7 +132,7 @@ static void clear_line(struct options *options)
 
 static bool done(void *ctx, uint32_t job, struct fc_span said, int status)
 {
-    struct options *options = ctx;
+    struct input *options = ctx;
     struct fc_summary *summary = calloc(1, sizeof *summary);
     bool known = summary && fc_summary_parse(said, summary) == FC_OK;
     if (known && options->json)
@@ -188,15 +161,15 @@ static bool done(void *ctx, uint32_t job, struct fc_span said, int status)
 
 static void progress(void *ctx, uint32_t told, double elapsed_s)
 {
-    struct options *options = ctx;
+    struct input *options = ctx;
     if (options->quiet || elapsed_s < 2 || elapsed_s - options->shown_s < 0.2 ||
         !isatty(STDERR_FILENO))
         return;
     options->shown_s = elapsed_s;
     options->shown = true;
     double left_s = told ? elapsed_s * (double)(options->count - told) / told : 0;
-    if (options->for_s > 0 && options->for_s - elapsed_s < left_s)
-        left_s = options->for_s - elapsed_s;
+    if (options->for_s > 0 && (double)options->for_s - elapsed_s < left_s)
+        left_s = (double)options->for_s - elapsed_s;
     fprintf(stderr, "\r%u of %" PRIu64 " seeds, %u broken, %.0f s left ", told, options->count,
             options->failed, left_s);
     fflush(stderr);
@@ -204,19 +177,18 @@ static void progress(void *ctx, uint32_t told, double elapsed_s)
 
 int fc_cmd_check(int argc, char **argv)
 {
-    static const struct argp argp = {options_table, parse, NULL, doc, NULL, NULL, NULL};
-    struct options options = {.first = 1};
+    struct input options = {.first = 1};
     uint32_t ran = 0;
-    argp_err_exit_status = FC_EXIT_USAGE;
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    struct fc_options syntax = {.doc = doc, .own = table, .input = &options};
+    if (fc_options_read(&syntax, argc, argv) != 0)
         return FC_EXIT_USAGE;
     if (options.print)
         return print_scenario(options.print);
     if (options.count == 0)
         options.count = options.for_s > 0 ? 100000000 : 1000;
     struct fc_batch batch = {.count = (uint32_t)options.count,
-                             .workers = options.workers,
-                             .for_s = options.for_s,
+                             .workers = (uint32_t)options.workers,
+                             .for_s = (double)options.for_s,
                              .ctx = &options,
                              .work = work,
                              .done = done,

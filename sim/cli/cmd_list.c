@@ -4,40 +4,22 @@
 
 #include "sim/cli/cli.h"
 
-struct options {
+struct input {
     bool keys, markdown;
     const char *show;
 };
 
-enum { OPT_KEYS = 256, OPT_MARKDOWN };
-static const struct argp_option options_table[] = {
-    {"keys", OPT_KEYS, NULL, 0, "Print every key a scenario may have, with units and defaults", 0},
-    {"markdown", OPT_MARKDOWN, NULL, 0, "The keys as Markdown", 0},
-    {0},
-};
-static const char doc[] = "Lists the scenarios that come with the program, one line each; with a "
-                          "NAME prints that one, to "
-                          "copy and change.\v"
+static const struct fc_option table[] = {
+    {"keys", 0, NULL, "Print all scenario keys with their units and defaults", FC_FLAG(keys)},
+    {"markdown", 0, NULL, "Print the keys as Markdown", FC_FLAG(markdown)},
+    FC_ARGUMENT(show, NULL),
+    {0}};
+static const char doc[] = "Lists the built-in scenarios, or prints the scenario NAME so that you "
+                          "can copy and edit it.\v"
                           "Examples:\n"
                           "  fedcat-sim list\n"
                           "  fedcat-sim list churn > mine.yaml\n"
                           "  fedcat-sim list --keys | less\n";
-
-static error_t parse(int key, char *arg, struct argp_state *state)
-{
-    struct options *options = state->input;
-    if (key == OPT_KEYS)
-        options->keys = true;
-    else if (key == OPT_MARKDOWN)
-        options->keys = options->markdown = true;
-    else if (key == ARGP_KEY_ARG && !options->show)
-        options->show = arg;
-    else if (key == ARGP_KEY_ARG)
-        argp_error(state, "one scenario at a time, not '%s' too", arg);
-    else
-        return ARGP_ERR_UNKNOWN;
-    return 0;
-}
 
 static int show(const char *name)
 {
@@ -47,7 +29,8 @@ static int show(const char *name)
             fwrite(file.text.data, 1, file.text.len, stdout);
             return EXIT_SUCCESS;
         }
-    fprintf(stderr, "fedcat-sim: there is no scenario '%s'; `fedcat-sim list` shows them\n", name);
+    fprintf(stderr,
+            "fedcat-sim: unknown scenario '%s'; `fedcat-sim list` shows the built-in ones\n", name);
     return FC_EXIT_USAGE;
 }
 
@@ -70,12 +53,11 @@ static int list_all(void)
 
 int fc_cmd_list(int argc, char **argv)
 {
-    static const struct argp argp = {options_table, parse, "[NAME]", doc, NULL, NULL, NULL};
-    struct options options = {0};
-    argp_err_exit_status = FC_EXIT_USAGE;
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    struct input options = {0};
+    struct fc_options syntax = {"[NAME]", doc, table, .input = &options};
+    if (fc_options_read(&syntax, argc, argv) != 0)
         return FC_EXIT_USAGE;
-    if (options.keys) {
+    if (options.keys || options.markdown) {
         struct fc_buf text = {0};
         fc_scenario_reference(options.markdown, &text);
         fwrite(text.data, 1, text.len, stdout);

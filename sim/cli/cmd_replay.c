@@ -4,65 +4,39 @@
 
 #include "sim/cli/cli.h"
 
-struct options {
+struct input {
     struct fc_cli_choice choice;
     const char *node;
     double until_s, from_s;
     uint64_t lines; /* printed */
 };
 
-enum { OPT_UNTIL = 256, OPT_FROM, OPT_NODE };
-static const struct argp_option options_table[] = {
-    {0, 0, 0, 0, "What to see:", 2},
-    {"until", OPT_UNTIL, "SECONDS", 0, "Stop there; default: play it whole", 2},
-    {"from", OPT_FROM, "SECONDS", 0, "Print from here on; default: the last two seconds", 2},
-    {"node", OPT_NODE, "NAME", 0, "Only lines that name this node", 2},
-    {0},
-};
+static void set_time(const struct fc_option *option, const char *arg, struct argp_state *state)
+{
+    char *end;
+    double value = strtod(arg, &end);
+    end += *end == 's';
+    if (end == arg || *end != 0 || !(value >= 0 && value < 1e9))
+        argp_error(state, "--%s must be a time in seconds, such as 12.5, not '%s'", option->name,
+                   arg);
+    memcpy((char *)state->input + option->place, &value, sizeof value);
+}
+
+static const struct fc_option table[] = {
+    {"until", 0, "SECONDS", "Stop at this time (default: the end of the run)", FC_CALL(set_time),
+     .place = FC_PLACE(double, until_s)},
+    {"from", 0, "SECONDS", "Print from this time on (default: the last two seconds)",
+     FC_CALL(set_time), .place = FC_PLACE(double, from_s)},
+    {"node", 0, "NAME", "Print only lines that mention this node", FC_TEXT(node)},
+    FC_CLI_SCENARIO,
+    {0}};
 static const char doc[] =
-    "Plays a run again up to a moment and prints every message, what nodes log and what befalls "
-    "them before it. When a promise of the protocol breaks, `run` and `check` print the command "
-    "that shows it this way.\v"
+    "Repeats a run up to a given time and prints the messages, log lines and faults that lead up "
+    "to it. When a protocol invariant is violated, `run` and `check` print the replay command "
+    "for it.\v"
     "Examples:\n"
     "  fedcat-sim replay check --seed 17 --until 12.304\n"
     "  fedcat-sim replay churn --small --seed 3 --until 30 --from 20 --node n7\n";
-
-static double seconds(const char *text, const struct argp_state *state)
-{
-    char *end;
-    double value = strtod(text, &end);
-    if (*end == 's')
-        end++;
-    if (end == text || *end != 0 || !(value >= 0 && value < 1e9))
-        argp_error(state, "a moment is given in seconds, like 12.5, not '%s'", text);
-    return value;
-}
-
-static error_t parse(int key, char *arg, struct argp_state *state)
-{
-    struct options *options = state->input;
-    switch (key) {
-    case ARGP_KEY_INIT:
-        state->child_inputs[0] = &options->choice;
-        break;
-    case OPT_UNTIL:
-        options->until_s = seconds(arg, state);
-        break;
-    case OPT_FROM:
-        options->from_s = seconds(arg, state);
-        break;
-    case OPT_NODE:
-        options->node = arg;
-        break;
-    case ARGP_KEY_END:
-        if (!options->choice.name)
-            argp_error(state, "say which scenario; `fedcat-sim list` shows them");
-        break;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
-    return 0;
-}
 
 /* As a word of its own: n1 is not in n10. */
 static bool names(const char *line, const char *node)
@@ -78,7 +52,7 @@ static bool names(const char *line, const char *node)
 
 static void print_line(void *ctx, const char *text)
 {
-    struct options *options = ctx;
+    struct input *options = ctx;
     if (strtod(text, NULL) < options->from_s || (options->node && !names(text, options->node)))
         return;
     puts(text);
@@ -101,7 +75,7 @@ static bool is_known(const struct fc_scenario *scenario, const char *name)
                   : spec->nodes == 0 || number < named;
 }
 
-static bool is_fine(const struct options *options, const struct fc_scenario *scenario)
+static bool is_fine(const struct input *options, const struct fc_scenario *scenario)
 {
     const struct fc_federation_spec *spec = &scenario->federation;
     if (options->node && !is_known(scenario, options->node)) {
@@ -117,7 +91,7 @@ static bool is_fine(const struct options *options, const struct fc_scenario *sce
     return true;
 }
 
-static int play(struct options *options, const struct fc_scenario *scenario)
+static int play(struct input *options, const struct fc_scenario *scenario)
 {
     struct fc_run_error error;
     struct fc_summary *summary = calloc(1, sizeof *summary);
@@ -152,12 +126,10 @@ static int play(struct options *options, const struct fc_scenario *scenario)
 
 int fc_cmd_replay(int argc, char **argv)
 {
-    static const struct argp_child children[] = {{&fc_cli_choice_argp, 0, NULL, 0}, {0}};
-    static const struct argp argp = {options_table, parse, "SCENARIO", doc, children, NULL, NULL};
-    struct options options = {.from_s = -1};
+    struct input options = {.from_s = -1};
     struct fc_scenario scenario;
-    argp_err_exit_status = FC_EXIT_USAGE;
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    struct fc_options syntax = {"SCENARIO", doc, table, .input = &options};
+    if (!fc_cli_parse_choice(syntax, &options.choice, argc, argv))
         return FC_EXIT_USAGE;
     int status = fc_cli_open(&options.choice, &scenario);
     if (status == 0) {

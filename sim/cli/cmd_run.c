@@ -5,70 +5,35 @@
 
 #include "sim/cli/cli.h"
 
-struct options {
+struct input {
     struct fc_cli_choice choice;
     const char *out, *events;
     bool json, quiet, trace;
 };
 
-enum { OPT_JSON = 256, OPT_TRACE, OPT_EVENTS };
-static const struct argp_option options_table[] = {
-    {0, 0, 0, 0, "What to keep and show:", 2},
-    {"output", 'o', "DIR", 0,
-     "Write the results there: summary, deltas, series, nodes and links, as CSV and JSON, for "
-     "`fedcat-sim report DIR` and your own tools",
-     2},
-    {"events", OPT_EVENTS, "FILE", 0, "Write each event as a line of JSON", 2},
-    {"json", OPT_JSON, NULL, 0, "Print the summary as one JSON object", 2},
-    {"trace", OPT_TRACE, NULL, 0, "Print each message, readable, and what nodes log", 2},
-    {"quiet", 'q', NULL, 0, "No progress", 2},
-    {0},
-};
+static const struct fc_option table[] = {
+    {"output", 'o', "DIR",
+     "Write the summary, deltas, series, nodes and links to DIR as CSV and JSON, for "
+     "`fedcat-sim report DIR` or your own tools",
+     FC_TEXT(out)},
+    {"events", 0, "FILE", "Write each event as a line of JSON", FC_TEXT(events)},
+    {"json", 0, NULL, "Print the summary as one JSON object", FC_FLAG(json)},
+    {"trace", 0, NULL, "Print every message and log line", FC_FLAG(trace)},
+    {"quiet", 'q', NULL, "Do not show progress", FC_FLAG(quiet)},
+    FC_CLI_SCENARIO,
+    {0}};
 static const char doc[] =
-    "Plays a scenario: a name that `fedcat-sim list` shows, or a file (with a / or ending in "
-    ".yaml). The nodes run the very code of the daemon over a virtual network and clock; a "
-    "scenario "
-    "and a seed give the same run, and trace hash, each time.\n"
-    "Status 0: every promise of the protocol held and every expectation of the scenario was met; "
-    "1: not so; 2: the command line or the scenario is wrong.\v"
+    "Runs a scenario: a name from `fedcat-sim list`, or a file (a path that contains / or ends in "
+    ".yaml). The nodes run the daemon's own code on a virtual network and clock. The same "
+    "scenario and seed always give the same run and trace hash.\n"
+    "Exit status: 0 if all protocol invariants held and all expectations were met; 1 if not; 2 if "
+    "the command line or the scenario is invalid.\v"
     "Examples:\n"
     "  fedcat-sim run first-run\n"
     "  fedcat-sim run churn --nodes 200 --seed 7 --output churn/\n"
     "  fedcat-sim run first-run --set links.loss='5 %' --set run.for=1h\n"
     "  fedcat-sim run first-run --nodes 3 --trace | less\n"
     "  fedcat-sim run ./mine.yaml --json | jq .measures.delivery\n";
-
-static error_t parse(int key, char *arg, struct argp_state *state)
-{
-    struct options *options = state->input;
-    switch (key) {
-    case ARGP_KEY_INIT:
-        state->child_inputs[0] = &options->choice;
-        break;
-    case 'o':
-        options->out = arg;
-        break;
-    case OPT_EVENTS:
-        options->events = arg;
-        break;
-    case OPT_JSON:
-        options->json = true;
-        break;
-    case OPT_TRACE:
-        options->trace = true;
-        break;
-    case 'q':
-        options->quiet = true;
-        break;
-    case ARGP_KEY_END:
-        if (!options->choice.name)
-            argp_error(state, "say which scenario; `fedcat-sim list` shows them");
-        break;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
-    return 0;
-}
 
 static void print_line(void *ctx, const char *text)
 {
@@ -77,7 +42,7 @@ static void print_line(void *ctx, const char *text)
 }
 
 /* Before the run, which may take an hour. */
-static bool can_write(const struct options *options)
+static bool can_write(const struct input *options)
 {
     if (!options->out || fc_results_prepare(options->out) == FC_OK)
         return true;
@@ -85,7 +50,7 @@ static bool can_write(const struct options *options)
     return false;
 }
 
-static int play(const struct options *options, const struct fc_scenario *scenario)
+static int play(const struct input *options, const struct fc_scenario *scenario)
 {
     struct fc_cli_meter meter;
     struct fc_run_error error;
@@ -134,12 +99,10 @@ static int play(const struct options *options, const struct fc_scenario *scenari
 
 int fc_cmd_run(int argc, char **argv)
 {
-    static const struct argp_child children[] = {{&fc_cli_choice_argp, 0, NULL, 0}, {0}};
-    static const struct argp argp = {options_table, parse, "SCENARIO", doc, children, NULL, NULL};
-    struct options options = {0};
+    struct input options = {0};
     struct fc_scenario scenario;
-    argp_err_exit_status = FC_EXIT_USAGE;
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    struct fc_options syntax = {"SCENARIO", doc, table, .input = &options};
+    if (!fc_cli_parse_choice(syntax, &options.choice, argc, argv))
         return FC_EXIT_USAGE;
     int status = fc_cli_open(&options.choice, &scenario);
     if (status == 0) {

@@ -18,13 +18,14 @@ struct vary {
     char *values[VALUES_MAX];
     uint32_t count;
 };
-struct options {
+struct input {
     struct fc_cli_choice choice;
     struct vary vary[VARY_MAX];
     uint32_t vary_count;
     uint64_t *seeds;
     uint32_t seed_count;
-    uint32_t shard, shards, workers;
+    uint32_t shard, shards;
+    uint64_t workers;
     const char *out;
     bool csv, quiet;
     /* under way */
@@ -38,32 +39,15 @@ struct options {
     bool shown, lost, has_scenario; /* has_scenario: a line has it */
 };
 
-enum { OPT_VARY = 256, OPT_SEEDS, OPT_SHARD, OPT_CSV };
-static const struct argp_option options_table[] = {
-    {0, 0, 0, 0, "What to vary:", 2},
-    {"vary", OPT_VARY, "KEY=V1,V2,...", 0,
-     "Values of a key of the scenario; with several --vary, all combinations", 2},
-    {"seeds", OPT_SEEDS, "A..B", 0, "Seeds for each combination: 1..10, or 1,5,9 (1..5)", 2},
-    {"shard", OPT_SHARD, "I/N", 0,
-     "Only every N-th run, beginning with the I-th (1 to N): for several machines, whose outputs "
-     "are joined with cat; as CSV the first has the header",
-     2},
-    {"jobs", 'j', "N", 0, "Processes at once (one for each core)", 2},
-    {0, 0, 0, 0, "What to write:", 3},
-    {"output", 'o', "FILE", 0, "Summaries there, a line of JSON each, for `fedcat-sim report`", 3},
-    {"csv", OPT_CSV, NULL, 0, "Summaries as CSV, on standard output or in FILE", 3},
-    {"quiet", 'q', NULL, 0, "No progress, no table", 3},
-    {0},
-};
 static const char doc[] =
-    "Plays a scenario for all combinations of values and seeds, each run in a process of its own, "
-    "over all cores, and prints means with their 95 % confidence intervals over the seeds.\v"
+    "Runs a scenario for every combination of values and seeds, each run in its own process, on "
+    "all cores. Prints the means over the seeds with their 95 % confidence intervals.\v"
     "Examples:\n"
     "  fedcat-sim sweep first-run --vary federation.active=3,5,7 --seeds 1..10\n"
     "  fedcat-sim sweep churn --small --vary federation.spread=plumtree,flood \\\n"
     "      --vary links.loss=0%,1%,5% --seeds 1..20 --output loss.jsonl\n"
     "  fedcat-sim report loss.jsonl --output loss.html\n"
-    "On a cluster (Slurm), and joined after:\n"
+    "On a Slurm cluster, joining the results afterwards:\n"
     "  #SBATCH --array=1-16\n"
     "  N=$SLURM_ARRAY_TASK_ID\n"
     "  fedcat-sim sweep churn --seeds 1..64 --shard $N/16 -o part-$N.jsonl\n"
@@ -71,13 +55,14 @@ static const char doc[] =
     "With GNU parallel:\n"
     "  parallel fedcat-sim sweep churn --shard {}/8 -o part-{}.jsonl ::: {1..8}\n";
 
-static void add_vary(struct options *options, const char *arg, struct argp_state *state)
+static void add_vary(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
+    struct input *options = state->input;
     const char *list = strchr(arg, '=');
     struct fc_span value;
     if (!list || list == arg || options->vary_count == VARY_MAX)
-        argp_error(state, "--vary takes KEY=V1,V2,..., at most %d of them, not '%s'", VARY_MAX,
-                   arg);
+        argp_error(state, "--%s takes KEY=V1,V2,... and may be given %d times, not '%s'",
+                   option->name, VARY_MAX, arg);
     struct vary *vary = &options->vary[options->vary_count++];
     vary->key = arg;
     vary->key_len = (size_t)(list++ - arg);
@@ -86,8 +71,8 @@ static void add_vary(struct options *options, const char *arg, struct argp_state
             strndup((const char *)value.data, value.len);
         if (text && value.len > 1 && text[0] == '0' && strspn(text, "0123456789") == value.len)
             argp_error(state,
-                       "--vary %s: '%s' begins with a zero; a comma stands between values, and "
-                       "numbers are written in digits alone",
+                       "--vary %s: '%s' begins with a zero; commas separate values, so write "
+                       "numbers in digits only",
                        arg, text);
     }
     if (vary->count == 0)
@@ -99,78 +84,66 @@ static bool is_seed(const char *assignment)
     return strncmp(assignment, "seed", 4) == 0 && (assignment[4] == '=' || assignment[4] == ' ');
 }
 
-/* One place says which seeds: the others would be passed over. */
-static void set_seeds(struct options *options, const struct argp_state *state)
+/* Seeds may be specified in one way only, since the others would be ignored. */
+static void check_seeds(struct argp_state *state)
 {
+    struct input *options = state->input;
     const char *seed = options->choice.seed;
     for (uint32_t i = 0; i < options->choice.set_count; i++)
         if (is_seed(options->choice.sets[i]))
-            argp_error(state, "the seeds of a sweep are said with --seeds, not --set seed");
+            argp_error(state, "specify the seeds of a sweep with --seeds, not --set seed");
     for (uint32_t i = 0; i < options->vary_count; i++)
         if (is_seed(options->vary[i].key))
-            argp_error(state, "the seeds of a sweep are said with --seeds, not --vary seed");
+            argp_error(state, "specify the seeds of a sweep with --seeds, not --vary seed");
     if (seed && options->seeds)
-        argp_error(state, "--seed says one seed and --seeds several; keep one of them");
+        argp_error(state, "--seed and --seeds conflict; keep one of them");
     if (!options->seeds)
         options->seeds = fc_cli_seeds(seed ? seed : "1..5", &options->seed_count);
     if (!options->seeds)
         exit(FC_EXIT_USAGE);
 }
 
-static void set_shard(struct options *options, const char *arg, struct argp_state *state)
+static void set_shard(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
+    struct input *options = state->input;
     int end = 0; /* nine digits, which fit */
     if (sscanf(arg, "%9u/%9u%n", &options->shard, &options->shards, &end) != 2 || arg[end] != 0 ||
         options->shard < 1 || options->shard > options->shards)
-        argp_error(state, "--shard takes I/N with I from 1 to N, not '%s'", arg);
+        argp_error(state, "--%s takes I/N with I from 1 to N, not '%s'", option->name, arg);
 }
 
-static error_t parse(int key, char *arg, struct argp_state *state)
+static void set_seeds(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
-    struct options *options = state->input;
-    switch (key) {
-    case ARGP_KEY_INIT:
-        state->child_inputs[0] = &options->choice;
-        break;
-    case OPT_VARY:
-        add_vary(options, arg, state);
-        break;
-    case OPT_SEEDS:
-        free(options->seeds);
-        options->seeds = fc_cli_seeds(arg, &options->seed_count);
-        if (!options->seeds)
-            exit(FC_EXIT_USAGE);
-        break;
-    case OPT_SHARD:
-        set_shard(options, arg, state);
-        break;
-    case 'j':
-        options->workers = (uint32_t)fc_cli_number(arg, 1, 1024, "--jobs", state);
-        break;
-    case 'o':
-        options->out = arg;
-        break;
-    case OPT_CSV:
-        options->csv = true;
-        break;
-    case 'q':
-        options->quiet = true;
-        break;
-    case ARGP_KEY_END:
-        if (!options->choice.name)
-            argp_error(state, "say which scenario; `fedcat-sim list` shows them");
-        set_seeds(options, state);
-        break;
-    default:
-        return ARGP_ERR_UNKNOWN;
-    }
-    return 0;
+    struct input *options = state->input;
+    (void)option;
+    free(options->seeds);
+    options->seeds = fc_cli_seeds(arg, &options->seed_count);
+    if (!options->seeds)
+        exit(FC_EXIT_USAGE);
 }
+
+static const struct fc_option table[] = {
+    {"vary", 0, "KEY=V1,V2,...", "Values for a scenario key; repeat --vary for all combinations",
+     FC_CALL(add_vary)},
+    {"seeds", 0, "A..B", "Seeds for each combination: 1..10 or 1,5,9 (default: 1..5)",
+     FC_CALL(set_seeds)},
+    {"shard", 0, "I/N",
+     "Do only every N-th run, starting with run I (1 to N), to share a sweep among machines. "
+     "Join the outputs with cat; only the first has the CSV header",
+     FC_CALL(set_shard)},
+    {"jobs", 'j', "N", "Parallel processes (default: one per core)", FC_NUMBER(workers, 1024),
+     .min = 1},
+    {"output", 'o', "FILE", "Write the summaries as JSON lines, for `fedcat-sim report`",
+     FC_TEXT(out)},
+    {"csv", 0, NULL, "Write the summaries as CSV, to standard output or FILE", FC_FLAG(csv)},
+    {"quiet", 'q', NULL, "Do not show progress or the table", FC_FLAG(quiet)},
+    FC_CLI_SCENARIO,
+    {0}};
 
 /* -- one run ---------------------------------------------------------------------------------- */
 
 /* Seeds change fastest, then the last key. */
-static void settings(const struct options *options, uint32_t job, uint64_t *seed,
+static void settings(const struct input *options, uint32_t job, uint64_t *seed,
                      char sets[VARY_MAX][FC_SCENARIO_TEXT_MAX])
 {
     *seed = options->seeds[job % options->seed_count];
@@ -184,7 +157,7 @@ static void settings(const struct options *options, uint32_t job, uint64_t *seed
 }
 
 /* On failure `out` is empty. */
-static enum fc_err vary(const struct options *options, uint32_t job, struct fc_scenario *out,
+static enum fc_err vary(const struct input *options, uint32_t job, struct fc_scenario *out,
                         char sets[VARY_MAX][FC_SCENARIO_TEXT_MAX], struct fc_scenario_error *error)
 {
     uint64_t seed;
@@ -203,7 +176,7 @@ static enum fc_err vary(const struct options *options, uint32_t job, struct fc_s
 
 /* Every combination, before the first run: a slip in the last value would come to light after all
  * the others have been played. */
-static int try_all(const struct options *options)
+static int try_all(const struct input *options)
 {
     char sets[VARY_MAX][FC_SCENARIO_TEXT_MAX];
     struct fc_scenario scenario;
@@ -227,7 +200,7 @@ static int try_all(const struct options *options)
     return 0;
 }
 
-static enum fc_err prepare(const struct options *options, uint32_t job, struct fc_scenario *out,
+static enum fc_err prepare(const struct input *options, uint32_t job, struct fc_scenario *out,
                            struct fc_cli_choice *choice, char sets[VARY_MAX][FC_SCENARIO_TEXT_MAX],
                            struct fc_scenario_error *error)
 {
@@ -249,7 +222,7 @@ static enum fc_err prepare(const struct options *options, uint32_t job, struct f
 
 static int work(void *ctx, uint32_t number, FILE *out)
 {
-    const struct options *options = ctx;
+    const struct input *options = ctx;
     char texts[VARY_MAX][FC_SCENARIO_TEXT_MAX];
     struct fc_scenario scenario;
     struct fc_cli_choice choice;
@@ -285,13 +258,13 @@ static int work(void *ctx, uint32_t number, FILE *out)
 
 /* -- all of them ------------------------------------------------------------------------------ */
 
-static FILE *target(const struct options *options)
+static FILE *target(const struct input *options)
 {
     return options->file ? options->file : options->csv ? stdout : NULL;
 }
 
 /* At once, so that what is through is kept whatever comes. False: no more can be written. */
-static bool put(const struct options *options, struct fc_span text)
+static bool put(const struct input *options, struct fc_span text)
 {
     FILE *file = target(options);
     if (fwrite(text.data, 1, text.len, file) == text.len && fflush(file) == 0)
@@ -302,8 +275,7 @@ static bool put(const struct options *options, struct fc_span text)
 }
 
 /* The first line of JSON has the scenario, before it is varied. */
-static bool write_line(struct options *options, const struct fc_summary *summary,
-                       struct fc_span json)
+static bool write_line(struct input *options, const struct fc_summary *summary, struct fc_span json)
 {
     struct fc_buf line = {0};
     if (!target(options))
@@ -325,7 +297,7 @@ static bool write_line(struct options *options, const struct fc_summary *summary
     return done;
 }
 
-static void clear_line(struct options *options)
+static void clear_line(struct input *options)
 {
     if (options->shown)
         fprintf(stderr, "\r\033[K");
@@ -334,7 +306,7 @@ static void clear_line(struct options *options)
 
 static bool done(void *ctx, uint32_t job, struct fc_span said, int status)
 {
-    struct options *options = ctx;
+    struct input *options = ctx;
     struct fc_summary *summary = calloc(1, sizeof *summary);
     uint32_t line;
     (void)job;
@@ -353,7 +325,7 @@ static bool done(void *ctx, uint32_t job, struct fc_span said, int status)
 
 static void progress(void *ctx, uint32_t told, double elapsed_s)
 {
-    struct options *options = ctx;
+    struct input *options = ctx;
     if (options->quiet || elapsed_s < 2 || elapsed_s - options->shown_s < 0.2 ||
         !isatty(STDERR_FILENO))
         return;
@@ -384,7 +356,7 @@ static void name_group(const struct fc_join_group *group, struct fc_buf *out)
     fc_buf_append(out, "-", group->set_count == 0);
 }
 
-static void print_table(struct options *options)
+static void print_table(struct input *options)
 {
     struct fc_buf name = {0};
     int width = 6;
@@ -410,7 +382,7 @@ static void print_table(struct options *options)
     fc_buf_finish(&name);
 }
 
-static int plan(struct options *options)
+static int plan(struct input *options)
 {
     uint64_t total = options->seed_count;
     for (uint32_t i = 0; i < options->vary_count; i++)
@@ -426,7 +398,7 @@ static int plan(struct options *options)
     return options->jobs ? 0 : FC_EXIT_FAILED;
 }
 
-static bool begin_output(struct options *options)
+static bool begin_output(struct input *options)
 {
     struct fc_buf header = {0};
     options->file = options->out ? fopen(options->out, "w") : NULL;
@@ -442,13 +414,13 @@ static bool begin_output(struct options *options)
     return done;
 }
 
-static int play(struct options *options)
+static int play(struct input *options)
 {
     uint32_t ran = 0;
     if (!begin_output(options))
         return FC_EXIT_FAILED;
     struct fc_batch batch = {.count = options->job_count,
-                             .workers = options->workers,
+                             .workers = (uint32_t)options->workers,
                              .ctx = options,
                              .work = work,
                              .done = done,
@@ -470,11 +442,9 @@ static int play(struct options *options)
 
 int fc_cmd_sweep(int argc, char **argv)
 {
-    static const struct argp_child children[] = {{&fc_cli_choice_argp, 0, NULL, 0}, {0}};
-    static const struct argp argp = {options_table, parse, "SCENARIO", doc, children, NULL, NULL};
-    struct options *options = calloc(1, sizeof *options);
-    argp_err_exit_status = FC_EXIT_USAGE;
-    if (!options || argp_parse(&argp, argc, argv, 0, NULL, options) != 0)
+    struct input *options = calloc(1, sizeof *options);
+    struct fc_options syntax = {"SCENARIO", doc, table, .input = options, .check = check_seeds};
+    if (!options || !fc_cli_parse_choice(syntax, &options->choice, argc, argv))
         return FC_EXIT_USAGE;
     int status = fc_cli_open(&options->choice, &options->scenario);
     if (status == 0) {

@@ -1,4 +1,3 @@
-#include <argp.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,17 +6,12 @@
 #include "sim/cli/cli.h"
 #include "sim/topology/topology.h"
 
-enum { EXIT_USAGE = 2, SETTINGS_MAX = 64 };
-enum { OPT_FORMAT = 256, OPT_FROM, OPT_JSON, OPT_SOURCES, OPT_PARAM = 512 };
+enum { SETTINGS_MAX = 64 };
 
-struct options {
-    const char *kind;
-    const char *files[2];
-    unsigned file_count;
-    const char *output;
+struct input {
+    const char *kind, *file, *output;
     enum fc_topology_format format, from;
-    uint64_t seed;
-    uint32_t sources;
+    uint64_t seed, sources;
     bool json;
     struct {
         const char *name, *value;
@@ -31,59 +25,33 @@ static int fail(const struct fc_topology_fault *fault)
     return EXIT_FAILURE;
 }
 
-static enum fc_topology_format format_of(const char *name, const struct argp_state *state)
+static void set_format(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
+    struct input *options = state->input;
     static const char *const names[] = {[FC_TOPOLOGY_GRAPHML] = "graphml",
                                         [FC_TOPOLOGY_EDGES] = "edges",
                                         [FC_TOPOLOGY_SITES] = "sites",
                                         [FC_TOPOLOGY_MATRIX] = "matrix"};
-    for (int i = FC_TOPOLOGY_GRAPHML; i <= FC_TOPOLOGY_MATRIX; i++)
-        if (strcmp(names[i], name) == 0)
-            return (enum fc_topology_format)i;
-    argp_error(state, "a format is graphml, edges, sites or matrix, not '%s'", name);
-    return FC_TOPOLOGY_BY_NAME;
+    for (enum fc_topology_format i = FC_TOPOLOGY_GRAPHML; i <= FC_TOPOLOGY_MATRIX; i++)
+        if (strcmp(names[i], arg) == 0) {
+            *(strcmp(option->name, "from") == 0 ? &options->from : &options->format) = i;
+            return;
+        }
+    argp_error(state, "--%s must be graphml, edges, sites or matrix, not '%s'", option->name, arg);
 }
 
-/* Applied when the kind is known. */
-static void note_setting(struct options *options, const char *name, const char *value,
-                         const struct argp_state *state)
+/* Settings are applied later, when the kind of topology is known. */
+static void add_setting(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
+    struct input *options = state->input;
     if (options->setting_count == SETTINGS_MAX)
         argp_error(state, "too many options");
-    options->settings[options->setting_count].name = name;
-    options->settings[options->setting_count++].value = value;
+    options->settings[options->setting_count].name = option->name;
+    options->settings[options->setting_count++].value = arg ? arg : "yes";
 }
 
-static error_t parse_common(int key, char *arg, struct argp_state *state)
-{
-    struct options *options = state->input;
-    switch (key) {
-    case OPT_FORMAT:
-        options->format = format_of(arg, state);
-        return 0;
-    case OPT_FROM:
-        options->from = format_of(arg, state);
-        return 0;
-    case OPT_JSON:
-        options->json = true;
-        return 0;
-    case OPT_SOURCES:
-        options->sources =
-            (uint32_t)fc_cli_number(arg, 1, FC_TOPOLOGY_NODES_MAX, "--sources", state);
-        return 0;
-    case 'o':
-        options->output = arg;
-        return 0;
-    case 's':
-        options->seed = fc_cli_number(arg, 0, UINT64_MAX, "--seed", state);
-        return 0;
-    }
-    if (key >= OPT_PARAM && key < OPT_PARAM + SETTINGS_MAX) {
-        note_setting(options, fc_topology_params[key - OPT_PARAM].name, arg ? arg : "yes", state);
-        return 0;
-    }
-    return ARGP_ERR_UNKNOWN;
-}
+static const char format_doc[] =
+    "Output format: graphml, edges, sites or matrix (default: by file extension)";
 
 /* "t.graphml: 100 nodes, 291 edges, digest 0123456789abcdef" */
 static void say_what(const struct fc_topology *topology, const char *path)
@@ -114,11 +82,11 @@ static int save(const struct fc_topology *topology, const char *path,
 /* -- generate --------------------------------------------------------------------------------- */
 
 static const char generate_doc[] =
-    "Makes a topology and writes it as GraphML, an edge list, or CSV. It follows from the "
-    "parameters and the seed alone, on every machine.";
+    "Generates a topology and writes it as GraphML, an edge list or CSV. The same parameters and "
+    "seed give the same topology on every machine.";
 static const char generate_examples[] =
-    "Random graphs are drawn until one is connected. Latencies are one way, in whole microseconds, "
-    "and frozen into the file.\n\n"
+    "Random graphs are drawn until one is connected. Latencies are one-way, in whole "
+    "microseconds, and stored in the file.\n\n"
     "Examples:\n"
     "  fedcat-sim topology generate map --nodes 1000 -o europe.graphml\n"
     "  fedcat-sim topology generate two-tier --countries DE,FR -o tiers.graphml\n"
@@ -127,18 +95,15 @@ static const char generate_examples[] =
     "  fedcat-sim topology generate regular --degree 5 --seed 7 -o r5.graphml\n"
     "  fedcat-sim topology generate map --format matrix -o latencies.csv\n";
 
-/* The kinds come from their table. */
-static char *generate_filter(int key, const char *text, void *input)
+/* The help text with the list of kinds; on the heap, or NULL. */
+static char *generate_help(void)
 {
-    (void)input;
-    if (key != ARGP_KEY_HELP_POST_DOC)
-        return (char *)(uintptr_t)text;
     char *out = NULL;
     size_t len = 0;
     FILE *file = open_memstream(&out, &len);
     if (!file)
-        return (char *)(uintptr_t)text;
-    fprintf(file, "Kinds, each with its own options besides nodes and latency:\n");
+        return NULL;
+    fprintf(file, "%s\vKinds, with their options besides --nodes and --latency:\n", generate_doc);
     for (int kind = 0; kind < FC_TOPOLOGY_KINDS; kind++) {
         fprintf(file, "  %-16s %s", fc_topology_kind_name((enum fc_topology_kind)kind),
                 fc_topology_kind_summary((enum fc_topology_kind)kind));
@@ -155,53 +120,19 @@ static char *generate_filter(int key, const char *text, void *input)
     return out;
 }
 
-static error_t parse_generate(int key, char *arg, struct argp_state *state)
-{
-    struct options *options = state->input;
-    if (key == ARGP_KEY_ARG) {
-        if (options->kind)
-            argp_error(state, "'%s' is one word too many", arg);
-        options->kind = arg;
-        return 0;
-    }
-    if (key == ARGP_KEY_END) {
-        if (!options->kind)
-            argp_error(state, "which kind? For example: map, barabasi-albert");
-        return 0;
-    }
-    return parse_common(key, arg, state);
-}
-
-static void fill_generate(struct argp_option *out)
-{
-    static const struct argp_option fixed[] = {
-        {"seed", 's', "S", 0, "Everything random follows from it (1)", 0},
-        {"output", 'o', "FILE", 0, "Where to; its ending says the format (standard output)", 0},
-        {"format", OPT_FORMAT, "F", 0, "graphml, edges, sites or matrix, whatever the ending", 0},
-    };
-    int key = OPT_PARAM;
-    for (const struct fc_topology_param *param = fc_topology_params; param->name; param++)
-        *out++ = (struct argp_option){
-            param->name,    key++,
-            param->value,   strcmp(param->name, "giant") == 0 ? OPTION_ARG_OPTIONAL : 0,
-            param->summary, 0};
-    memcpy(out, fixed, sizeof fixed);
-    out[sizeof fixed / sizeof fixed[0]] = (struct argp_option){0};
-}
-
 /* What does not fit together is a matter of usage. */
-static int make(const struct options *options, struct fc_topology *out)
+static int make(const struct input *options, struct fc_topology *out)
 {
     struct fc_topology_spec spec;
     struct fc_topology_fault fault = {{0}};
     enum fc_topology_kind kind;
     enum fc_err err = fc_topology_kind_find(options->kind, &kind);
     if (err != FC_OK) {
-        fprintf(stderr, "fedcat-sim topology: no kind '%s'; there are", options->kind);
+        fprintf(stderr, "fedcat-sim topology: unknown kind '%s'; valid kinds:", options->kind);
         for (int i = 0; i < FC_TOPOLOGY_KINDS; i++)
             fprintf(stderr, "%s %s", i ? "," : "", fc_topology_kind_name((enum fc_topology_kind)i));
         fprintf(stderr, "\n");
-        return EXIT_USAGE;
+        return FC_EXIT_USAGE;
     }
     fc_topology_spec_init(&spec, kind);
     for (unsigned i = 0; i < options->setting_count && err == FC_OK; i++)
@@ -212,18 +143,32 @@ static int make(const struct options *options, struct fc_topology *out)
     if (err == FC_OK)
         return EXIT_SUCCESS;
     fail(&fault);
-    return err == FC_E_NOMEM || err == FC_E_AGAIN ? EXIT_FAILURE : EXIT_USAGE;
+    return err == FC_E_NOMEM || err == FC_E_AGAIN ? EXIT_FAILURE : FC_EXIT_USAGE;
 }
 
 static int generate(int argc, char **argv)
 {
-    struct argp_option list[SETTINGS_MAX];
-    fill_generate(list);
-    const struct argp argp = {list, parse_generate,  "KIND", generate_doc,
-                              NULL, generate_filter, NULL};
-    struct options options = {.output = "-", .seed = 1};
+    struct fc_option table[SETTINGS_MAX] = {
+        FC_ARGUMENT(kind, "missing kind of topology, such as map or barabasi-albert"),
+        {"seed", 's', "S", "Random seed (default: 1)", FC_NUMBER(seed, UINT64_MAX)},
+        {"output", 'o', "FILE", "Write to FILE (default: standard output)", FC_TEXT(output)},
+        {"format", 0, "F", format_doc, FC_CALL(set_format)}};
+    struct fc_option *row = &table[4];
+    for (const struct fc_topology_param *param = fc_topology_params; param->name; param++)
+        *row++ =
+            (struct fc_option){param->name,
+                               0,
+                               param->value,
+                               param->summary,
+                               FC_CALL(add_setting),
+                               .flags = param->type == FC_TOPOLOGY_FLAG ? OPTION_ARG_OPTIONAL : 0};
+    struct input options = {.output = "-", .seed = 1};
     struct fc_topology topology;
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    char *doc = generate_help();
+    error_t error =
+        fc_options_read(&(struct fc_options){"KIND", doc, table, .input = &options}, argc, argv);
+    free(doc);
+    if (error)
         return EXIT_FAILURE;
     int status = make(&options, &topology);
     if (status == EXIT_SUCCESS) {
@@ -235,54 +180,21 @@ static int generate(int argc, char **argv)
 
 /* -- reading files ---------------------------------------------------------------------------- */
 
-enum { LATENCY = OPT_PARAM - 1, INFLATION = OPT_PARAM - 2, HOP = OPT_PARAM - 3 };
-#define READING_OPTIONS                                                                            \
-    {"from", OPT_FROM, "F", 0, "graphml or edges, whatever the ending", 0},                        \
-        {"latency",                                                                                \
-         LATENCY,                                                                                  \
-         "TIME",                                                                                   \
-         0,                                                                                        \
-         "For edges that have none: 10ms, 5ms..80ms or map (the map where both ends have "         \
-         "coordinates, else 10ms)",                                                                \
-         0},                                                                                       \
-        {"inflation",                                                                              \
-         INFLATION,                                                                                \
-         "X",                                                                                      \
-         0,                                                                                        \
-         "With map: a fibre's length over the great circle's "                                     \
-         "(1.5)",                                                                                  \
-         0},                                                                                       \
-    {                                                                                              \
-        "hop", HOP, "TIME", 0, "With map: added to each latency (1ms)", 0                          \
-    }
+static const struct fc_option input_options[] = {
+    {"from", 0, "F", "Input format: graphml or edges (default: by file extension)",
+     FC_CALL(set_format)},
+    {"latency", 0, "TIME",
+     "Latency of edges that have none: 10ms, 5ms..80ms or map (default: map if both ends have "
+     "coordinates, else 10ms)",
+     FC_CALL(add_setting)},
+    {"inflation", 0, "X", "With map: ratio of fibre length to great-circle distance (default: 1.5)",
+     FC_CALL(add_setting)},
+    {"hop", 0, "TIME", "With map: added to each latency (default: 1ms)", FC_CALL(add_setting)},
+    {"seed", 's', "S", "Random seed for a range of latencies (default: 1)",
+     FC_NUMBER(seed, UINT64_MAX)},
+    {0}};
 
-static error_t parse_files(int key, char *arg, struct argp_state *state, unsigned count)
-{
-    struct options *options = state->input;
-    switch (key) {
-    case LATENCY:
-        note_setting(options, "latency", arg, state);
-        return 0;
-    case INFLATION:
-        note_setting(options, "inflation", arg, state);
-        return 0;
-    case HOP:
-        note_setting(options, "hop", arg, state);
-        return 0;
-    case ARGP_KEY_ARG:
-        if (options->file_count == count)
-            argp_error(state, "'%s' is one word too many", arg);
-        options->files[options->file_count++] = arg;
-        return 0;
-    case ARGP_KEY_END:
-        if (options->file_count < count)
-            argp_error(state, count == 1 ? "which file?" : "from which file, and into which?");
-        return 0;
-    }
-    return parse_common(key, arg, state);
-}
-
-static int load(const struct options *options, struct fc_topology *out)
+static int load(const struct input *options, struct fc_topology *out)
 {
     struct fc_topology_spec spec;
     struct fc_topology_fault fault = {{0}};
@@ -292,12 +204,12 @@ static int load(const struct options *options, struct fc_topology *out)
         if (fc_topology_spec_set(&spec, options->settings[i].name, options->settings[i].value,
                                  &fault) != FC_OK) {
             fail(&fault);
-            return EXIT_USAGE;
+            return FC_EXIT_USAGE;
         }
         chosen = true;
     }
-    if (fc_topology_load(options->files[0], options->from, chosen ? &spec.latency : NULL,
-                         options->seed, out, &fault) != FC_OK)
+    if (fc_topology_load(options->file, options->from, chosen ? &spec.latency : NULL, options->seed,
+                         out, &fault) != FC_OK)
         return fail(&fault);
     return EXIT_SUCCESS;
 }
@@ -305,38 +217,32 @@ static int load(const struct options *options, struct fc_topology *out)
 /* -- convert ---------------------------------------------------------------------------------- */
 
 static const char convert_doc[] =
-    "Reads a topology and writes it in another format, checked and with its latencies frozen in "
+    "Checks a topology and writes it in another format, with its latencies stored in "
     "whole microseconds.\v"
-    "GraphML: edges have latency_us, or latency_ms or weight in milliseconds; nodes name, country, "
-    "lat, lon and hub. An edge list has lines 'a b latency_us', # begins a comment; it keeps names "
-    "and edges, GraphML keeps everything. 'sites' and 'matrix' are CSV and only written.\n\n"
+    "In GraphML, edges have latency_us, or latency_ms or weight in milliseconds; nodes have name, "
+    "country, lat, lon and hub. An edge list has lines 'a b latency_us' and # comments; it keeps "
+    "only names and edges. 'sites' and 'matrix' are CSV formats for output only.\n\n"
     "Examples:\n"
     "  fedcat-sim topology convert zoo.graphml zoo.edges\n"
     "  fedcat-sim topology convert links.txt l.graphml --latency 5ms..80ms --seed 7\n"
     "  fedcat-sim topology convert europe.graphml europe.csv --format matrix\n";
-static const struct argp_option convert_options[] = {
-    READING_OPTIONS,
-    {"seed", 's', "S", 0, "A range of latencies is drawn from it (1)", 0},
-    {"format", OPT_FORMAT, "F", 0, "graphml, edges, sites or matrix, whatever the ending", 0},
-    {0},
-};
-
-static error_t parse_convert(int key, char *arg, struct argp_state *state)
-{
-    return parse_files(key, arg, state, 2);
-}
+static const struct fc_option convert_options[] = {
+    {"format", 0, "F", format_doc, FC_CALL(set_format)},
+    FC_ARGUMENT(file, "missing input and output files"),
+    FC_ARGUMENT(output, "missing output file"),
+    {0}};
 
 static int convert(int argc, char **argv)
 {
-    static const struct argp argp = {
-        convert_options, parse_convert, "FROM TO", convert_doc, NULL, NULL, NULL};
-    struct options options = {.seed = 1};
+    struct input options = {.seed = 1};
+    struct fc_options syntax = {"FROM TO",        convert_doc, convert_options, input_options,
+                                "Input options:", &options,    &options};
     struct fc_topology topology;
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    if (fc_options_read(&syntax, argc, argv) != 0)
         return EXIT_FAILURE;
     int status = load(&options, &topology);
     if (status == EXIT_SUCCESS) {
-        status = save(&topology, options.files[1], options.format);
+        status = save(&topology, options.output, options.format);
         fc_topology_finish(&topology);
     }
     return status;
@@ -345,25 +251,19 @@ static int convert(int argc, char **argv)
 /* -- describe --------------------------------------------------------------------------------- */
 
 static const char describe_doc[] =
-    "Says what a topology is like: size, degrees, diameter, paths, clustering, latencies.\v"
+    "Describes a topology: size, degrees, diameter, paths, clustering and latencies.\v"
     "Paths are measured from every node, or in a large graph from evenly spaced ones; the diameter "
     "is then the longest path that was seen.\n\n"
     "Examples:\n"
     "  fedcat-sim topology describe ba.graphml\n"
     "  fedcat-sim topology describe links.txt --latency 20ms --json\n";
-static const struct argp_option describe_options[] = {
-    READING_OPTIONS,
-    {"seed", 's', "S", 0, "A range of latencies is drawn from it (1)", 0},
-    {"sources", OPT_SOURCES, "N", 0,
-     "Measure paths from at most so many nodes (as many as take some seconds)", 0},
-    {"json", OPT_JSON, NULL, 0, "Print one JSON object", 0},
-    {0},
-};
-
-static error_t parse_describe(int key, char *arg, struct argp_state *state)
-{
-    return parse_files(key, arg, state, 1);
-}
+static const struct fc_option describe_options[] = {
+    {"sources", 0, "N",
+     "Measure paths from at most N nodes (default: as many as take a few seconds)",
+     FC_NUMBER(sources, FC_TOPOLOGY_NODES_MAX), .min = 1},
+    {"json", 0, NULL, "Print one JSON object", FC_FLAG(json)},
+    FC_ARGUMENT(file, "missing topology file"),
+    {0}};
 
 static void print_json(const struct fc_topology *topology, const struct fc_topology_shape *shape,
                        const char *digest)
@@ -442,20 +342,20 @@ static void print_text(const struct fc_topology *topology, const struct fc_topol
 
 static int describe(int argc, char **argv)
 {
-    static const struct argp argp = {
-        describe_options, parse_describe, "FILE", describe_doc, NULL, NULL, NULL};
-    struct options options = {.seed = 1};
+    struct input options = {.seed = 1};
+    struct fc_options syntax = {"FILE",           describe_doc, describe_options, input_options,
+                                "Input options:", &options,     &options};
     struct fc_topology topology;
     struct fc_topology_shape shape;
     char digest[65];
-    if (argp_parse(&argp, argc, argv, 0, NULL, &options) != 0)
+    if (fc_options_read(&syntax, argc, argv) != 0)
         return EXIT_FAILURE;
     int status = load(&options, &topology);
     if (status != EXIT_SUCCESS)
         return status;
-    enum fc_err err = fc_topology_describe(&topology, options.sources, &shape);
+    enum fc_err err = fc_topology_describe(&topology, (uint32_t)options.sources, &shape);
     if (err != FC_OK) {
-        fprintf(stderr, "fedcat-sim topology: %s: %s\n", options.files[0], fc_err_text(err));
+        fprintf(stderr, "fedcat-sim topology: %s: %s\n", options.file, fc_err_text(err));
         fc_topology_finish(&topology);
         return EXIT_FAILURE;
     }
@@ -464,54 +364,22 @@ static int describe(int argc, char **argv)
     if (options.json)
         print_json(&topology, &shape, digest);
     else
-        print_text(&topology, &shape, options.files[0], digest);
+        print_text(&topology, &shape, options.file, digest);
     fc_topology_shape_finish(&shape);
     fc_topology_finish(&topology);
     return EXIT_SUCCESS;
 }
 
-/* -- the command ------------------------------------------------------------------------------ */
-
-static const struct {
-    const char *name;
-    char title[32]; /* argp names itself by it */
-    int (*run)(int argc, char **argv);
-    const char *summary;
-} verbs[] = {
-    {"generate", "fedcat-sim topology generate", generate, "make one of a kind, from a seed"},
-    {"describe", "fedcat-sim topology describe", describe, "say what one in a file is like"},
-    {"convert", "fedcat-sim topology convert", convert,
-     "check a file and write it in another format"},
-};
-
-static void print_help(FILE *out)
-{
-    fprintf(out, "Usage: fedcat-sim topology VERB ...\n"
-                 "Who can talk to whom in a simulation, where they stand and how far apart.\n\n");
-    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++)
-        fprintf(out, "  %-10s %s\n", verbs[i].name, verbs[i].summary);
-    fprintf(out, "\nfedcat-sim topology VERB --help says more, with examples. To begin with:\n"
-                 "  fedcat-sim topology generate map --nodes 1000 -o europe.graphml\n"
-                 "  fedcat-sim topology describe europe.graphml\n");
-}
-
 int fc_cmd_topology(int argc, char **argv)
 {
-    argp_err_exit_status = EXIT_USAGE;
-    if (argc > 1 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0 ||
-                     strcmp(argv[1], "-?") == 0)) {
-        print_help(stdout);
-        return EXIT_SUCCESS;
-    }
-    for (size_t i = 0; argc > 1 && i < sizeof verbs / sizeof verbs[0]; i++)
-        if (strcmp(argv[1], verbs[i].name) == 0) {
-            char title[sizeof verbs[i].title];
-            memcpy(title, verbs[i].title, sizeof title);
-            argv[1] = title;
-            return verbs[i].run(argc - 1, argv + 1);
-        }
-    if (argc > 1)
-        fprintf(stderr, "fedcat-sim topology: there is no '%s'\n\n", argv[1]);
-    print_help(stderr);
-    return EXIT_USAGE;
+    static const struct fc_cli_command commands[] = {
+        {"generate", "Generate a topology from a seed", generate},
+        {"describe", "Print the statistics of a topology file", describe},
+        {"convert", "Check a file and write it in another format", convert},
+        {0}};
+    return fc_cli_dispatch("fedcat-sim topology",
+                           "A topology defines the nodes' locations, links and latencies.",
+                           "  fedcat-sim topology generate map --nodes 1000 -o europe.graphml\n"
+                           "  fedcat-sim topology describe europe.graphml\n",
+                           commands, argc, argv);
 }

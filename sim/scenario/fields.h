@@ -4,10 +4,10 @@
 #ifndef FC_SIM_SCENARIO_FIELDS_H
 #define FC_SIM_SCENARIO_FIELDS_H
 
-#include "sim/scenario/quantity.h"
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/text.h"
-#include "sim/scenario/yaml.h"
+#include "store/config/quantity.h"
+#include "store/config/yaml.h"
 
 enum fc_field_kind {
     FC_FIELD_QUANTITY,  /* uint32_t, uint64_t or int64_t */

@@ -1,9 +1,11 @@
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/topology/europe.h"
 #include "sim/topology/priv.h"
+#include "store/config/quantity.h"
 
 static const struct {
     const char *name, *summary;
@@ -99,78 +101,36 @@ void fc_topology_spec_init(struct fc_topology_spec *spec, enum fc_topology_kind 
 
 /* -- values ----------------------------------------------------------------------------------- */
 
-static bool read_number(const char *text, uint64_t min, uint64_t max, uint64_t *out)
+static bool read_quantity(enum fc_quantity_kind kind, const char *text, uint32_t min, uint32_t max,
+                          uint32_t *out)
 {
-    char *end;
-    if (*text < '0' || *text > '9' || strlen(text) > 18)
+    uint64_t value;
+    enum fc_quantity_syntax syntax =
+        kind == FC_QUANTITY_COUNT ? FC_QUANTITY_INTEGER : FC_QUANTITY_DECIMAL;
+    if (fc_quantity_read(kind, syntax, text, max, &value) != FC_OK || value < min)
         return false;
-    *out = strtoull(text, &end, 10);
-    return *end == 0 && *out >= min && *out <= max;
+    *out = (uint32_t)value;
+    return true;
 }
 
-/* A decimal such as "1.5" in units of 10^-digits; more digits are refused. */
-static bool read_decimal(const char *text, const char **end, unsigned digits, uint64_t *out)
+static bool read_time(const char *text, uint32_t min_us, uint32_t *us)
 {
-    uint64_t value = 0;
-    unsigned after = 0;
-    bool point = false, any = false;
-    for (; (*text >= '0' && *text <= '9') || (*text == '.' && !point); text++) {
-        if (*text == '.') {
-            point = true;
-            continue;
-        }
-        if (value > UINT64_MAX / 100 || (point && after == digits))
-            return false;
-        value = value * 10 + (uint64_t)(*text - '0');
-        after += point;
-        any = true;
-    }
-    for (; after < digits; after++) {
-        if (value > UINT64_MAX / 100)
-            return false;
-        value *= 10;
-    }
-    *end = text;
-    *out = value;
-    return any;
+    return read_quantity(FC_QUANTITY_DURATION, text, min_us, FC_TOPOLOGY_LATENCY_MAX_US, us);
 }
 
-/* "10ms", "250us", "1.5s" */
-static bool read_time(const char *text, const char **end, uint32_t *us)
-{
-    static const struct {
-        const char *unit;
-        unsigned digits;
-    } units[] = {{"us", 0}, {"ms", 3}, {"s", 6}};
-    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        uint64_t value;
-        size_t len = strlen(units[i].unit);
-        if (read_decimal(text, end, units[i].digits, &value) &&
-            strncmp(*end, units[i].unit, len) == 0) {
-            *end += len;
-            *us = (uint32_t)value;
-            return value <= FC_TOPOLOGY_LATENCY_MAX_US;
-        }
-    }
-    return false;
-}
-
+/* "map", "10ms" or "5ms..80ms" */
 static bool read_latency(const char *text, struct fc_latency *latency)
 {
-    const char *end;
+    const char *dots = strstr(text, "..");
+    char first[64];
     if (strcmp(text, "map") == 0) {
         latency->kind = FC_LATENCY_MAP;
         return true;
     }
-    if (!read_time(text, &end, &latency->min_us) || latency->min_us == 0)
-        return false;
-    latency->max_us = latency->min_us;
-    latency->kind = FC_LATENCY_CONSTANT;
-    if (*end == 0)
-        return true;
-    latency->kind = FC_LATENCY_UNIFORM;
-    return strncmp(end, "..", 2) == 0 && read_time(end + 2, &end, &latency->max_us) && *end == 0 &&
-           latency->max_us >= latency->min_us;
+    latency->kind = dots ? FC_LATENCY_UNIFORM : FC_LATENCY_CONSTANT;
+    snprintf(first, sizeof first, "%.*s", dots ? (int)(dots - text) : 0, text);
+    return read_time(dots ? first : text, 1, &latency->min_us) &&
+           read_time(dots ? dots + 2 : text, latency->min_us, &latency->max_us);
 }
 
 static bool read_probability(const char *text, double *out)
@@ -206,25 +166,6 @@ static enum fc_err read_countries(const char *text, struct fc_topology_spec *spe
     return FC_OK;
 }
 
-static bool read_uint32(const char *text, uint32_t min, uint32_t max, uint32_t *out)
-{
-    uint64_t value;
-    if (!read_number(text, min, max, &value))
-        return false;
-    *out = (uint32_t)value;
-    return true;
-}
-
-static bool read_permille(const char *text, uint32_t *out)
-{
-    uint64_t value;
-    const char *end;
-    if (!read_decimal(text, &end, 3, &value) || *end != 0 || value < 1000 || value > 10000)
-        return false;
-    *out = (uint32_t)value;
-    return true;
-}
-
 static bool read_yes(const char *text, bool *out)
 {
     *out = strcmp(text, "yes") == 0;
@@ -243,18 +184,17 @@ static bool read_value(const struct fc_topology_param *param, uint64_t min, cons
                        struct fc_topology_spec *spec)
 {
     void *at = (uint8_t *)spec + param->offset;
-    const char *end;
     switch (param->type) {
     case FC_TOPOLOGY_COUNT:
-        return read_uint32(text, (uint32_t)min, (uint32_t)param->max, at);
+        return read_quantity(FC_QUANTITY_COUNT, text, (uint32_t)min, (uint32_t)param->max, at);
     case FC_TOPOLOGY_WIDE:
-        return read_number(text, min, param->max, at);
+        return fc_number_read(text, param->max, at) == FC_OK && *(uint64_t *)at >= min;
     case FC_TOPOLOGY_TIME:
-        return read_time(text, &end, at) && *end == 0;
+        return read_time(text, 0, at);
     case FC_TOPOLOGY_LATENCY:
         return read_latency(text, at);
     case FC_TOPOLOGY_FACTOR:
-        return read_permille(text, at);
+        return read_quantity(FC_QUANTITY_FACTOR, text, 1000, 10000, at);
     case FC_TOPOLOGY_SHARE:
         return read_probability(text, at);
     case FC_TOPOLOGY_FLAG:

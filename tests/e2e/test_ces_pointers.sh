@@ -172,4 +172,4 @@ follow 0 --any-address
 is events 0
 
 expect 2 fc b follow "$U" --once --patience soon 2>"$SCRATCH/err"
-told "is no duration"
+told "is not a duration"

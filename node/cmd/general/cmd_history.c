@@ -5,7 +5,6 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
-#include "node/os/number.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
 

@@ -10,7 +10,6 @@
 #include "node/formats/vc_jwt/credential.h"
 #include "node/http/v1/search_form.h"
 #include "node/os/clock.h"
-#include "node/os/number.h"
 #include "node/os/terminal.h"
 #include "store/document/stem.h"
 

@@ -4,7 +4,6 @@
 #include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
-#include "node/os/number.h"
 #include "node/state/home/applications.h"
 #include "store/base/date.h"
 #include "store/os/file.h"

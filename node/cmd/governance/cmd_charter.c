@@ -4,7 +4,6 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/os/number.h"
 #include "store/base/merkle.h"
 #include "store/os/file.h"
 

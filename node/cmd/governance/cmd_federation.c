@@ -3,7 +3,6 @@
 #include "node/cmd/quorum/founding.h"
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/cli.h"
-#include "node/os/number.h"
 
 /* `federation new`: the first charter, whose hash is the federation's id for ever. */
 struct input {

@@ -7,7 +7,6 @@
 #include "node/formats/input/documents.h"
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/follow.h"
-#include "node/os/number.h"
 
 enum { EVERY_MS = 60 * 1000, EVERY_MS_MIN = 1000 };
 

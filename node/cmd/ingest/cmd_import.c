@@ -6,8 +6,8 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/import/import_report.h"
 #include "node/ingest/publish/context_folder.h"
-#include "node/os/number.h"
 #include "store/base/list.h"
+#include "store/config/quantity.h"
 #include "store/document/text.h"
 #include "store/os/spill.h"
 

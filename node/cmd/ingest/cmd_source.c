@@ -9,8 +9,8 @@
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/publish/publisher.h"
 #include "node/os/clock.h"
-#include "node/os/number.h"
 #include "store/base/date.h"
+#include "store/config/quantity.h"
 
 struct input {
     const char *verb, *what, *as, *name, *limit, *token_file;

@@ -7,8 +7,8 @@
 
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
-#include "node/os/number.h"
 #include "store/base/pack.h"
+#include "store/config/quantity.h"
 
 /* Adds records until nothing more is taken: a file may hold them in any order. */
 static enum fc_err fill(struct fc_ledger *ledger, const struct fc_record_file *file)

@@ -30,7 +30,7 @@ static void check_endpoints(struct argp_state *state, const struct fc_config_for
 {
     for (uint32_t i = 0; i < count; i++) {
         if (!form->fits(list[i])) {
-            argp_error(state, "\"%s\" is %s; example: %s", list[i], form->noun, form->like);
+            argp_error(state, "\"%s\" is not %s, such as %s", list[i], form->noun, form->like);
         }
     }
 }

@@ -7,9 +7,9 @@
 
 #include <stdio.h>
 
-#include "node/control/cli/option.h"
 #include "node/state/home/home.h"
 #include "store/base/crypto.h"
+#include "store/config/option.h"
 #include "store/json/json.h"
 #include "store/record/record.h"
 

@@ -26,7 +26,7 @@ static bool is_network(const char *text)
     return fc_network_read(text, &network);
 }
 
-/* Browsers write them without a slash at the end (RFC 6454, 6.2), people with one as well. */
+/* Browsers send origins without a trailing slash (RFC 6454, 6.2); one is accepted here. */
 static bool is_origin(const char *text)
 {
     static const char scheme[] = "abcdefghijklmnopqrstuvwxyz0123456789+-.";
@@ -62,13 +62,13 @@ static bool is_region(const char *text)
 }
 
 const struct fc_config_form
-    fc_config_form_listen = {fc_config_endpoint_fits, "no endpoint", "tcp://host:7400"},
-    fc_config_form_announce = {can_be_dialled, "no endpoint that others can dial",
+    fc_config_form_listen = {fc_config_endpoint_fits, "an endpoint", "tcp://host:7400"},
+    fc_config_form_announce = {can_be_dialled, "an endpoint that peers can connect to",
                                "tcp://node.example:7400"},
-    fc_config_form_network = {is_network, "no address or network", "192.0.2.7"},
-    fc_config_form_origin = {is_origin, "no origin", "https://catalogue.example"},
-    fc_config_form_address = {is_address, "no address with a port", "127.0.0.1:7480"},
-    fc_config_form_url = {fc_config_url_fits, "no address of http or https",
+    fc_config_form_network = {is_network, "an IP address or network", "192.0.2.7"},
+    fc_config_form_origin = {is_origin, "an origin", "https://catalogue.example"},
+    fc_config_form_address = {is_address, "an address with a port", "127.0.0.1:7480"},
+    fc_config_form_url = {fc_config_url_fits, "an http or https URL",
                           "https://data.example/catalogue/"},
-    fc_config_form_region = {is_region, "no text without control characters", "DE"},
-    fc_config_form_key = {fc_home_name_fits, "no name for a key", "operator"};
+    fc_config_form_region = {is_region, "a string without control characters", "DE"},
+    fc_config_form_key = {fc_home_name_fits, "a valid key name", "operator"};

@@ -1,4 +1,4 @@
-/* What the texts in fedcat.yaml have to look like. */
+/* Validators for the string values of fedcat.yaml. */
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_FORM_H
 #define FC_NODE_STATE_CONFIG_CONFIG_FORM_H
 
@@ -6,7 +6,7 @@
 
 struct fc_config_form {
     bool (*fits)(const char *text);
-    const char *noun, *like; /* for a message: "no endpoint", "tcp://host:7400" */
+    const char *noun, *like; /* for a message: "an endpoint", "tcp://host:7400" */
 };
 extern const struct fc_config_form fc_config_form_listen, fc_config_form_announce,
     fc_config_form_network, fc_config_form_origin, fc_config_form_address, fc_config_form_url,

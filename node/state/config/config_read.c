@@ -3,12 +3,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <yaml.h>
 
 #include "node/state/config/config_form.h"
-#include "node/state/config/config_number.h"
 #include "node/state/config/config_priv.h"
-#include "node/state/config/config_syntax.h"
+#include "store/config/quantity.h"
+#include "store/config/yaml.h"
 #include "store/os/file.h"
 
 enum {
@@ -25,17 +24,17 @@ enum {
 
 enum kind { SECTION, TEXT, WORD, COUNT, SECONDS, LIST };
 struct field {
-    const char *name;    /* after that of its section: "http.listen" */
+    const char *name;    /* with its section: "http.listen" */
     size_t offset;       /* in struct fc_config */
-    size_t count_offset; /* of a LIST: where the number of its items stands */
+    size_t count_offset; /* of a LIST: the offset of its item count */
     const char *const *words;
     const char *takes; /* the same words, for a message */
     enum kind kind;
-    uint32_t min, max; /* of a text its bytes, of a list its items, of a number itself */
+    uint32_t min, max; /* bytes of a string, items of a list, or the value of a number */
     bool unset_at_0;   /* of a number: 0 is the default */
     const struct fc_config_form *form; /* of a text, or the items of a LIST; NULL: any */
 };
-enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* that are looked at once more */
+enum { HTTP_LISTEN, HTTP_CERTIFICATE, HTTP_KEY, OTHERS }; /* indexes for check_http() */
 
 #define AS(type, member) .kind = (type), .offset = offsetof(struct fc_config, member)
 #define LIST_IN(member)  AS(LIST, member), .count_offset = offsetof(struct fc_config, member##_count)
@@ -82,9 +81,8 @@ enum { FIELDS = sizeof fields / sizeof fields[0] };
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
 
 struct reader {
-    yaml_document_t document;
     struct fc_config *config;
-    size_t lines[FIELDS]; /* where each is; 0: not there */
+    size_t lines[FIELDS]; /* 0: not given */
     char *fault;
     size_t fault_bytes;
 };
@@ -92,94 +90,84 @@ struct reader {
 __attribute__((format(printf, 3, 4))) static enum fc_err fail(struct reader *reader, size_t line,
                                                               const char *format, ...)
 {
-    FILE *out = fmemopen(reader->fault, reader->fault_bytes, "w");
     va_list arguments;
-    if (!out) {
-        return FC_E_NOMEM;
-    }
+    size_t used = (size_t)snprintf(reader->fault, reader->fault_bytes, "line %zu: ", line);
     va_start(arguments, format);
-    (void)fprintf(out, "line %zu: ", line);
-    (void)vfprintf(out, format, arguments);
+    if (used < reader->fault_bytes) {
+        (void)vsnprintf(reader->fault + used, reader->fault_bytes - used, format, arguments);
+    }
     va_end(arguments);
-    (void)fclose(out);
-    reader->fault[reader->fault_bytes - 1] = 0; /* which a text that fills it lacks */
     return FC_E_FORMAT;
 }
 
-/* What stands there, for a message. */
+/* A node's text, for a message. */
 struct shown {
-    char text[FC_CONFIG_SHOWN_BYTES];
+    char text[64];
 };
-static struct shown show(const yaml_node_t *node)
+static struct shown show(const struct fc_yaml_node *node)
 {
-    struct shown shown = {.text = "several values"};
-    if (node->type == YAML_SCALAR_NODE) {
-        fc_config_show(fc_span(node->data.scalar.value, node->data.scalar.length), shown.text);
-    }
+    struct shown shown;
+    const char *collection = node->kind == FC_YAML_LIST ? "[...]" : "{...}";
+    fc_yaml_show(node->text ? node->text : collection, shown.text, sizeof shown.text);
     return shown;
 }
 
-/* -- values ------------------------------------------------------------------------------------ */
-
-/* `~`, `null` and nothing at all, which are no text unless in quotes. */
-static bool is_null(const yaml_node_t *node)
+/* Checks that a node is a scalar of `min` to `max` bytes in the field's form. */
+static enum fc_err check_text(struct reader *reader, const struct fc_yaml_node *node,
+                              const struct field *field, size_t min, size_t max)
 {
-    static const char *const nulls[] = {"", "~", "null", "Null", "NULL"};
-    for (size_t i = 0; i < sizeof nulls / sizeof nulls[0]; i++) {
-        if (node->type == YAML_SCALAR_NODE && node->data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
-            strcmp((const char *)node->data.scalar.value, nulls[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The text of a scalar of `min` to `max` bytes, in the field's form. */
-static enum fc_err read_text(struct reader *reader, const yaml_node_t *node,
-                             const struct field *field, size_t min, size_t max, const char **out)
-{
-    size_t line = node->start_mark.line + 1, len = node->data.scalar.length;
     const char *name = field->name;
-    *out = NULL;
-    if (node->type != YAML_SCALAR_NODE) {
-        return fail(reader, line, "%s takes one value, not several", name);
+    if (node->kind != FC_YAML_SCALAR) {
+        return fail(reader, node->line, "%s must be a single value, not a list or a map", name);
     }
-    *out = (const char *)node->data.scalar.value;
-    if (is_null(node) && (min > 0 || len > 0)) {
-        return fail(reader, line, "%s has no value; leave the line out, or write one", name);
-    }
-    if (strlen(*out) != len) {
-        return fail(reader, line, "%s has a zero byte in it", name);
+    size_t len = strlen(node->text);
+    if (fc_yaml_is_null(node) && (min > 0 || len > 0)) {
+        return fail(reader, node->line, "%s has no value; add one or remove the line", name);
     }
     if (len < min || len > max) {
-        return fail(reader, line, "%s takes %zu to %zu bytes, not %zu", name, min, max, len);
+        return fail(reader, node->line, "%s must be %zu to %zu bytes long, not %zu", name, min, max,
+                    len);
     }
-    if (field->form && len > 0 && !field->form->fits(*out)) {
-        return fail(reader, line, "%s: \"%s\" is %s; one looks like %s", name, show(node).text,
+    if (field->form && len > 0 && !field->form->fits(node->text)) {
+        return fail(reader, node->line, "%s: \"%s\" is not %s, such as %s", name, show(node).text,
                     field->form->noun, field->form->like);
     }
     return FC_OK;
 }
 
-static enum fc_err read_number(struct reader *reader, const yaml_node_t *node,
+/* A YAML integer (1024, +1024, 0x400; clamped to 64 bits) or, for `seconds`, a duration (2 min). */
+static bool parse_number(const char *text, bool seconds, uint64_t *out)
+{
+    const char *digits = text + strspn(text, " ");
+    digits += *digits == '+';
+    size_t prefix = digits[0] == '0' && (digits[1] == 'x' || digits[1] == 'X') ? 2 : 0;
+    size_t len = prefix + strspn(digits + prefix, prefix ? "0123456789abcdefABCDEF" : "0123456789");
+    if (len > prefix && digits[len + strspn(digits + len, " ")] == 0) {
+        *out = strtoumax(digits, NULL, 0);
+        return prefix || len == 1 || digits[0] != '0'; /* 010 is 8 in YAML 1.1, and 10 in 1.2 */
+    }
+    if (!seconds || strpbrk(text, "+-.") ||
+        fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_SPACED, text, INT64_MAX, out) != FC_OK ||
+        *out % 1000 != 0) {
+        return false;
+    }
+    *out /= 1000;
+    return true;
+}
+
+static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node *node,
                                const struct field *field, uint32_t *out)
 {
-    const char *text;
     uint64_t value;
-    bool seconds = field->kind == SECONDS;
-    enum fc_err err = read_text(reader, node, field, 1, PATH_BYTES_MAX, &text);
-    if (err != FC_OK) {
-        return err;
-    }
-    size_t line = node->start_mark.line + 1;
-    if (!(seconds ? fc_config_seconds : fc_config_count)(text, &value)) {
-        return fail(reader, line, "%s: '%s' is no %s", field->name, show(node).text,
-                    seconds ? "time in whole seconds; write it like 90, 90 s or 2 min"
-                            : "whole number; write it in digits alone, like 1024");
+    if (!parse_number(node->text, field->kind == SECONDS, &value)) {
+        return fail(reader, node->line, "%s: '%s' is not %s", field->name, show(node).text,
+                    field->kind == SECONDS
+                        ? "a duration in whole seconds, such as 90, 90 s or 2 min"
+                        : "a whole number; use digits only, such as 1024");
     }
     if (value > field->max) {
-        return fail(reader, line, "%s is at most %" PRIu32 ", not '%s'", field->name, field->max,
-                    show(node).text);
+        return fail(reader, node->line, "%s must be at most %" PRIu32 ", not '%s'", field->name,
+                    field->max, show(node).text);
     }
     if (value != 0 || !field->unset_at_0) {
         *out = (uint32_t)value;
@@ -187,96 +175,83 @@ static enum fc_err read_number(struct reader *reader, const yaml_node_t *node,
     return FC_OK;
 }
 
-static enum fc_err read_word(struct reader *reader, const yaml_node_t *node,
+static enum fc_err read_word(struct reader *reader, const struct fc_yaml_node *node,
                              const struct field *field, unsigned *out)
 {
-    const char *text;
-    enum fc_err err = read_text(reader, node, field, 1, PATH_BYTES_MAX, &text);
-    if (err != FC_OK) {
-        return err;
-    }
     for (unsigned i = 0; field->words[i]; i++) {
-        if (strcmp(text, field->words[i]) == 0) {
+        if (strcmp(node->text, field->words[i]) == 0) {
             *out = i;
             return FC_OK;
         }
     }
-    return fail(reader, node->start_mark.line + 1, "%s is %s, not '%s'", field->name, field->takes,
+    return fail(reader, node->line, "%s must be %s, not '%s'", field->name, field->takes,
                 show(node).text);
 }
 
-static enum fc_err read_list(struct reader *reader, const yaml_node_t *node,
+static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *node,
                              const struct field *field, char ***list, uint32_t *count)
 {
-    size_t line = node->start_mark.line + 1;
     const char *items[HTTP_CORS_MAX];
-    if (node->type != YAML_SEQUENCE_NODE) {
-        return fail(reader, line,
-                    is_null(node) ? "%s has no value%.0s; write it like %s: ['%s']"
-                                  : "%s is a list, not '%s'; write it like %s: ['%s']",
-                    field->name, show(node).text,
-                    strrchr(field->name, '.') ? strrchr(field->name, '.') + 1 : field->name,
-                    field->form->like);
+    if (node->kind != FC_YAML_LIST) {
+        return fail(reader, node->line,
+                    fc_yaml_is_null(node) ? "%s has no value%.0s; expected a list such as ['%s']"
+                                          : "%s must be a list, not '%s'; for example ['%s']",
+                    field->name, show(node).text, field->form->like);
     }
-    const yaml_node_item_t *start = node->data.sequence.items.start;
-    size_t given = (size_t)(node->data.sequence.items.top - start);
-    if (given < field->min || given > field->max) {
-        return fail(reader, line, "%s takes %" PRIu32 " to %" PRIu32 " items, not %zu", field->name,
-                    field->min, field->max, given);
+    if (node->count < field->min || node->count > field->max) {
+        return fail(reader, node->line,
+                    "%s must have %" PRIu32 " to %" PRIu32 " items, not %" PRIu32, field->name,
+                    field->min, field->max, node->count);
     }
-    for (size_t i = 0; i < given; i++) {
-        const yaml_node_t *item = yaml_document_get_node(&reader->document, start[i]);
-        enum fc_err err = read_text(reader, item, field, 1, ITEM_BYTES_MAX, &items[i]);
+    for (uint32_t i = 0; i < node->count; i++) {
+        enum fc_err err = check_text(reader, &node->nodes[i], field, 1, ITEM_BYTES_MAX);
         if (err != FC_OK) {
             return err;
         }
+        items[i] = node->nodes[i].text;
     }
-    char **copy = fc_config_list_copy(items, (uint32_t)given);
+    char **copy = fc_config_list_copy(items, node->count);
     if (!copy) {
         return FC_E_NOMEM;
     }
     fc_home_names_free(*list, *count);
     *list = copy;
-    *count = (uint32_t)given;
+    *count = node->count;
     return FC_OK;
 }
 
-/* -- the file ---------------------------------------------------------------------------------- */
-
-static enum fc_err read_section(struct reader *reader, const yaml_node_t *node,
+static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node *node,
                                 const char *section);
 
-static enum fc_err read_field(struct reader *reader, const yaml_node_t *node,
+static enum fc_err read_field(struct reader *reader, const struct fc_yaml_node *node,
                               const struct field *field)
 {
-    uint8_t *at = (uint8_t *)reader->config + field->offset;
-    const char *text = "";
-    enum fc_err err;
-    switch (field->kind) {
-    case SECTION:
+    uint8_t *config = (uint8_t *)reader->config;
+    void *at = config + field->offset, *count = config + field->count_offset;
+    if (field->kind == SECTION) {
         return read_section(reader, node, field->name);
-    case COUNT:
-    case SECONDS:
-        return read_number(reader, node, field, (uint32_t *)(void *)at);
-    case WORD:
-        return read_word(reader, node, field, (unsigned *)(void *)at);
-    case LIST:
-        return read_list(reader, node, field, (char ***)(void *)at,
-                         (uint32_t *)(void *)((uint8_t *)reader->config + field->count_offset));
-    case TEXT:
-        break;
     }
-    err = read_text(reader, node, field, field->min, field->max, &text);
-    char *copy = err == FC_OK ? strdup(text) : NULL;
+    if (field->kind == LIST) {
+        return read_list(reader, node, field, at, count);
+    }
+    enum fc_err err = field->kind == TEXT ? check_text(reader, node, field, field->min, field->max)
+                                          : check_text(reader, node, field, 1, PATH_BYTES_MAX);
+    if (err != FC_OK) {
+        return err;
+    }
+    if (field->kind != TEXT) {
+        return field->kind == WORD ? read_word(reader, node, field, at)
+                                   : read_number(reader, node, field, at);
+    }
+    char *copy = strdup(node->text);
     if (copy) {
-        char **held = (char **)(void *)at;
-        free(*held);
-        *held = copy;
+        free(*(char **)at);
+        *(char **)at = copy;
     }
-    return err == FC_OK && !copy ? FC_E_NOMEM : err;
+    return copy ? FC_OK : FC_E_NOMEM;
 }
 
-/* A field's name within a section; NULL: it is in another one. */
+/* A field's name within a section; NULL if it belongs to another section. */
 static const char *name_in(const struct field *field, const char *section)
 {
     const char *dot = strchr(field->name, '.'), *name = dot ? dot + 1 : field->name;
@@ -284,28 +259,28 @@ static const char *name_in(const struct field *field, const char *section)
     return len == strlen(section) && strncmp(field->name, section, len) == 0 ? name : NULL;
 }
 
-/* The field of a section that a key names; NULL: there is none. */
-static const struct field *find_field(const char *section, const yaml_node_t *key)
+static const struct field *find_field(const char *section, const char *key)
 {
-    for (size_t i = 0; key->type == YAML_SCALAR_NODE && i < FIELDS; i++) {
+    for (size_t i = 0; i < FIELDS; i++) {
         const char *name = name_in(&fields[i], section);
-        if (name && strcmp(name, (const char *)key->data.scalar.value) == 0) {
+        if (name && strcmp(name, key) == 0) {
             return &fields[i];
         }
     }
     return NULL;
 }
 
-/* Where else the key belongs, or which ones there are. */
-static enum fc_err fail_at_key(struct reader *reader, const char *section, const yaml_node_t *key)
+/* Reports the section in which the key belongs, or else the valid keys. */
+static enum fc_err fail_at_key(struct reader *reader, const char *section,
+                               const struct fc_yaml_node *key)
 {
     static const char *const sections[] = {"", "log", "http"};
-    size_t line = key->start_mark.line + 1, len = 0;
+    size_t len = 0;
     char names[400];
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
-        if (find_field(sections[i], key)) {
-            return fail(reader, line, "%s belongs %s%s", show(key).text,
-                        sections[i][0] ? "under " : "to the left margin, under no other key",
+        if (find_field(sections[i], key->text)) {
+            return fail(reader, key->line, "%s belongs %s%s", key->text,
+                        sections[i][0] ? "under " : "at the top level, without indentation",
                         sections[i]);
         }
     }
@@ -315,20 +290,15 @@ static enum fc_err fail_at_key(struct reader *reader, const char *section, const
             len += (size_t)snprintf(names + len, sizeof names - len, "%s%s", len ? ", " : "", name);
         }
     }
-    return fail(reader, line, "there is no %s%s%s; there are %s", section, section[0] ? "." : "",
-                key->type == YAML_SCALAR_NODE ? show(key).text : "key that is a list", names);
+    return fail(reader, key->line, "unknown key %s%s%s; valid keys: %s", section,
+                section[0] ? "." : "", show(key).text, names);
 }
 
-static enum fc_err read_section(struct reader *reader, const yaml_node_t *node, const char *section)
+static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node *node,
+                                const char *section)
 {
-    if (is_null(node)) {
-        return FC_OK; /* all of its lines are comments */
-    }
-    if (node->type != YAML_MAPPING_NODE) {
-        return fail(reader, node->start_mark.line + 1,
-                    node->type == YAML_SCALAR_NODE
-                        ? "%s takes fields with values, like %s, not '%s'"
-                        : "%s takes fields with values, like %s, and this is a list",
+    if (node->kind != FC_YAML_MAP && !fc_yaml_is_null(node)) { /* null: only comments */
+        return fail(reader, node->line, "%s must contain keys with values, such as %s, not '%s'",
                     section[0] ? section : "the file",
                     strcmp(section, "http") == 0  ? "threads: 2"
                     : strcmp(section, "log") == 0 ? "level: info"
@@ -336,25 +306,18 @@ static enum fc_err read_section(struct reader *reader, const yaml_node_t *node, 
                     show(node).text);
     }
     enum fc_err err = FC_OK;
-    for (const yaml_node_pair_t *pair = node->data.mapping.pairs.start;
-         err == FC_OK && pair < node->data.mapping.pairs.top; pair++) {
-        const yaml_node_t *key = yaml_document_get_node(&reader->document, pair->key);
-        const struct field *field = find_field(section, key);
-        size_t line = key->start_mark.line + 1;
+    for (uint32_t i = 0; err == FC_OK && i < node->count; i++) {
+        const struct field *field = find_field(section, node->keys[i].text);
         if (!field) {
-            return fail_at_key(reader, section, key);
+            return fail_at_key(reader, section, &node->keys[i]);
         }
-        size_t *first = &reader->lines[field - fields];
-        if (*first) {
-            return fail(reader, line, "%s is there twice, first in line %zu", field->name, *first);
-        }
-        *first = line;
-        err = read_field(reader, yaml_document_get_node(&reader->document, pair->value), field);
+        reader->lines[field - fields] = node->keys[i].line;
+        err = read_field(reader, &node->nodes[i], field);
     }
     return err;
 }
 
-/* Links go on behind it with a slash of their own. */
+/* The paths that are appended to a base URL begin with a slash. */
 static void cut_slash(char *url)
 {
     size_t len = strlen(url);
@@ -363,7 +326,7 @@ static void cut_slash(char *url)
     }
 }
 
-/* What one field says of another. */
+/* Normalises the http section, and checks the fields that depend on each other. */
 static enum fc_err check_http(struct reader *reader)
 {
     const struct fc_config_http *http = &reader->config->http;
@@ -372,80 +335,28 @@ static enum fc_err check_http(struct reader *reader)
     cut_slash(http->catalogue_url);
     if (!http->tls_certificate[0] != !http->tls_key[0]) {
         return fail(reader, reader->lines[http->tls_key[0] ? HTTP_KEY : HTTP_CERTIFICATE],
-                    "http: tls_certificate and tls_key go together, and here is one alone");
+                    "http: tls_certificate and tls_key go together; set both or neither");
     }
     return FC_OK;
-}
-
-static enum fc_err fail_to_parse(struct reader *reader, const yaml_parser_t *parser,
-                                 struct fc_span text)
-{
-    char why[FC_CONFIG_SYNTAX_ERROR_BYTES];
-    const struct fc_config_syntax_error unread = {
-        .letter = parser->error == YAML_READER_ERROR,
-        .offset = parser->problem_offset,
-        .value = parser->problem_value,
-        .problem = parser->problem,
-        .context = parser->context,
-        .line = parser->problem_mark.line + 1,
-        .context_line = parser->context_mark.line + 1,
-    };
-    if (parser->error == YAML_MEMORY_ERROR) {
-        return FC_E_NOMEM;
-    }
-    size_t line = fc_config_syntax_error(&unread, text, why);
-    return fail(reader, line, "%s", why);
-}
-
-/* A document after the first would be left out in silence. */
-static enum fc_err check_end(struct reader *reader, yaml_parser_t *parser, struct fc_span text)
-{
-    yaml_document_t next;
-    if (!yaml_parser_load(parser, &next)) {
-        return fail_to_parse(reader, parser, text);
-    }
-    const yaml_node_t *root = yaml_document_get_root_node(&next);
-    enum fc_err err = !root || is_null(root)
-                          ? FC_OK
-                          : fail(reader, root->start_mark.line + 1,
-                                 "the file is one document, and a line of --- or ... ends it "
-                                 "before this: take that out");
-    yaml_document_delete(&next);
-    return err;
-}
-
-static enum fc_err read_document(struct reader *reader, struct fc_span text)
-{
-    yaml_parser_t parser;
-    if (!yaml_parser_initialize(&parser)) {
-        return FC_E_NOMEM;
-    }
-    yaml_parser_set_input_string(&parser, text.len ? text.data : (const uint8_t *)"", text.len);
-    enum fc_err err = FC_OK;
-    if (yaml_parser_load(&parser, &reader->document)) {
-        const yaml_node_t *root = yaml_document_get_root_node(&reader->document);
-        err = root ? read_section(reader, root, "") : FC_OK; /* none: comments at most */
-        err = err == FC_OK ? check_http(reader) : err;
-        err = err == FC_OK ? check_end(reader, &parser, text) : err;
-        yaml_document_delete(&reader->document);
-    } else {
-        err = fail_to_parse(reader, &parser, text);
-    }
-    yaml_parser_delete(&parser);
-    return err;
 }
 
 enum fc_err fc_config_parse(struct fc_span text, struct fc_config **config, char *fault,
                             size_t fault_bytes)
 {
     struct reader reader = {.fault = fault, .fault_bytes = fault_bytes};
+    struct fc_yaml_node root;
+    struct fc_yaml_fault syntax;
     fault[0] = 0;
-    enum fc_err err = fc_config_default(config);
+    *config = NULL;
+    enum fc_err err = fc_yaml_parse_lenient(text, &root, &syntax);
     if (err != FC_OK) {
-        return err;
+        return err == FC_E_NOMEM ? err : fail(&reader, syntax.cause_line, "%s", syntax.text);
     }
+    err = fc_config_default(config);
     reader.config = *config;
-    err = read_document(&reader, text);
+    err = err == FC_OK ? read_section(&reader, &root, "") : err;
+    err = err == FC_OK ? check_http(&reader) : err;
+    fc_yaml_finish(&root);
     if (err != FC_OK) {
         fc_config_free(*config);
         *config = NULL;

@@ -352,8 +352,8 @@ static void wrong_files_are_told(void **state)
          "t:4:3: topology.edges_per_node is invalid: 3 edges per node need at least 4 nodes"},
         {"topology: {latency: 5 ms..9 ms}\n",
          "t:1:21: topology.latency is invalid: a range of latencies is drawn for edges"},
-        {"run: {for: 1 s, for: 2 s}\n", "t:1:17: key 'for' is given twice, first in line 1"},
-        {"run: {for: &x 1 s}\n", "t:1:12: anchors are not taken here"},
+        {"run: {for: 1 s, for: 2 s}\n", "t:1:17: duplicate key 'for', first used on line 1"},
+        {"run: {for: &x 1 s}\n", "t:1:12: anchors are not supported"},
         {"run: {for: [}\n", "t:1:13: not YAML: "},
         {"\"\\e[2J\": 1\n", "t:1:1: unknown key '?[2J'"},
     };

@@ -160,7 +160,7 @@ static void an_entry_is_found_and_shown(void **state)
         {"get https://x.example/1 --participant Nimbus", FC_EXIT_MISSING, NULL,
          "no participant is named \"Nimbus\""},
         {"get https://x.example/2", FC_EXIT_MISSING, NULL, "https://x.example/2: "},
-        {"get https://x.example/1 https://x.example/2", FC_EXIT_USAGE, NULL, "Too many arguments"},
+        {"get https://x.example/1 https://x.example/2", FC_EXIT_USAGE, NULL, "unexpected argument"},
         {"get", FC_EXIT_USAGE, NULL, "missing argument: the entry's key"},
         {"list", 0, "https://x.example/1", NULL},
         {"list --long --participant 'Nimbus Cloud'", 0, "unsigned", NULL},

@@ -56,7 +56,7 @@ static void a_federation_has_terms_that_can_be(void **state)
         {FOUND "Alice,FR,alice.key --governor Bob,FR,bruno.key --quorum 1", FC_EXIT_USAGE, NULL,
          "more than half"},
         {FOUND "Alice,FR,alice.key --admit 2", FC_EXIT_USAGE, NULL, "2 of 1 governors to admit"},
-        {FOUND "Alice,FR,alice.key --heartbeat 6", FC_EXIT_USAGE, NULL, "\"6\" is no duration"},
+        {FOUND "Alice,FR,alice.key --heartbeat 6", FC_EXIT_USAGE, NULL, "'6' is not a duration"},
         {FOUND "Alice,FR,alice.key --quota-bytes '4 GB'", FC_EXIT_USAGE, NULL, "4 GB"},
         {FOUND "'Alice, of Paris,FR,alice.key' --key alice.key", 0, "complete", NULL},
         {"show f.fcr", 0, "Alice, of Paris", NULL},
@@ -217,7 +217,7 @@ static void applications_wait_for_a_governor(void **state)
         {"applications save", FC_EXIT_USAGE, NULL, "save requires one id"},
         {"applications drop", FC_EXIT_USAGE, NULL, "drop requires exactly one of"},
         {"applications list --all", FC_EXIT_USAGE, NULL, "only valid with drop"},
-        {"applications drop --older-than 7", FC_EXIT_USAGE, NULL, "\"7\" is no duration"},
+        {"applications drop --older-than 7", FC_EXIT_USAGE, NULL, "'7' is not a duration"},
         {"applications save 12345678", FC_EXIT_MISSING, NULL, "no pending application has this id"},
         {"applications save x", FC_EXIT_USAGE, NULL, "x: invalid or ambiguous application id"},
     };

@@ -1,22 +1,21 @@
-#include "sim/scenario/quantity.h"
+#include "store/config/quantity.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/scenario/yaml.h"
+#include "store/config/yaml.h"
 
-/* `times` of the counted unit make one of this; `parts` of this make one counted unit. */
 struct unit {
     const char *name;
-    uint64_t times;
-    bool written; /* fc_quantity_write may use it */
+    uint64_t times; /* base units in one of this unit */
+    bool written;   /* fc_quantity_write may use it */
 };
 struct form {
     const char *name;
-    const char *text;    /* what to write, for messages */
-    const char *counted; /* the unit values are whole numbers of */
-    unsigned decimals;   /* digits after the point that the bare unit of this kind has */
+    const char *text;    /* description with examples, for messages */
+    const char *counted; /* the base unit */
+    unsigned decimals;   /* decimal places when formatted */
     const struct unit *units;
 };
 
@@ -51,14 +50,14 @@ static const struct form forms[FC_QUANTITY_KINDS] = {
     [FC_QUANTITY_DURATION] = {"duration",
                               "a duration with its unit: 250 us, 20 ms, 10 s, 5 min, 1 h or 2 d",
                               "1 us", 0, durations},
-    [FC_QUANTITY_OFFSET] = {"time", "a time forward or back: 250 ms, -5 s, 10 min or 1 h", "1 ms",
-                            0, offsets},
+    [FC_QUANTITY_OFFSET] = {"time", "a time offset: 250 ms, -5 s, 10 min or 1 h", "1 ms", 0,
+                            offsets},
     [FC_QUANTITY_SIZE] = {"size", "a size: 512, 4 KB, 1 MiB or 8 GB", "1 byte", 0, sizes},
     [FC_QUANTITY_SHARE] = {"share", "a share: 20 % or 0.2", "0.0001 %", 4, shares},
     [FC_QUANTITY_RATIO] = {"ratio", "a ratio: 1.15", "0.000001", 6, ratios},
     [FC_QUANTITY_FACTOR] = {"factor", "a factor: 2 or 2.5", "0.001", 3, factors},
     [FC_QUANTITY_RATE] = {"rate", "a rate: 10/s, 1/min or 5/h", "1/h", 0, rates},
-    [FC_QUANTITY_TURNOVER] = {"turnover", "a share of the nodes in a time: 20 %/h", "0.0001 %/h", 4,
+    [FC_QUANTITY_TURNOVER] = {"turnover", "a share of the nodes per hour: 20 %/h", "0.0001 %/h", 4,
                               turnovers},
     [FC_QUANTITY_BANDWIDTH] = {"bandwidth", "a bandwidth: 64 kbit/s, 100 Mbit/s or 1 Gbit/s",
                                "1 bit/s", 0, bandwidths},
@@ -74,52 +73,29 @@ const char *fc_quantity_form(enum fc_quantity_kind kind)
     return forms[kind].text;
 }
 
-static enum fc_err fail(struct fc_quantity_fault *fault, enum fc_err err, const char *text,
-                        const char *says, const char *more)
-{
-    char shown[48];
-    fc_yaml_show(text, shown, sizeof shown);
-    snprintf(fault->text, sizeof fault->text, "'%s' %s%s", shown, says, more);
-    return err;
-}
+struct decimal {
+    uint64_t mantissa; /* the value is mantissa / 10^places */
+    unsigned places;
+    bool overflow;
+};
 
-static bool is_digit(char c)
+/* Returns the end of the number, or NULL if there is none. `bare_point` allows .5 and 5. */
+static const char *read_decimal(const char *text, bool bare_point, struct decimal *out)
 {
-    return c >= '0' && c <= '9';
-}
-
-static bool add_digit(uint64_t *mantissa, char digit)
-{
-    return !__builtin_mul_overflow(*mantissa, 10u, mantissa) &&
-           !__builtin_add_overflow(*mantissa, (uint64_t)(digit - '0'), mantissa);
-}
-
-/* Digits, and more after a point: mantissa / 10^decimals. NULL when it is none, or too long. */
-static const char *read_number(const char *at, uint64_t *mantissa, unsigned *decimals)
-{
-    *mantissa = 0;
-    *decimals = 0;
-    if (!is_digit(*at))
+    static const char digits[] = "0123456789";
+    size_t whole = strspn(text, digits), point = text[whole] == '.';
+    size_t places = strspn(text + whole + point, digits);
+    const char *end = text + whole + point + places;
+    if (bare_point ? whole + places == 0 : whole == 0 || (point && places == 0))
         return NULL;
-    for (; is_digit(*at); at++)
-        if (!add_digit(mantissa, *at))
-            return NULL;
-    if (*at != '.')
-        return at;
-    const char *last = ++at;
-    for (const char *digit = at; is_digit(*digit); digit++)
-        if (*digit != '0')
-            last = digit + 1; /* zeros at the end say nothing */
-    if (!is_digit(*at))
-        return NULL;
-    for (; is_digit(*at); at++) {
-        if (at >= last)
-            continue;
-        if (!add_digit(mantissa, *at))
-            return NULL;
-        (*decimals)++;
-    }
-    return at;
+    while (places > 0 && text[whole + places] == '0')
+        places--;
+    *out = (struct decimal){.places = (unsigned)places};
+    for (const char *at = text; at < text + whole + point + places; at++)
+        if (*at != '.' && (__builtin_mul_overflow(out->mantissa, 10u, &out->mantissa) ||
+                           __builtin_add_overflow(out->mantissa, *at - '0', &out->mantissa)))
+            out->overflow = true;
+    return end;
 }
 
 static const char *skip_blanks(const char *at)
@@ -129,7 +105,7 @@ static const char *skip_blanks(const char *at)
     return at;
 }
 
-/* The unit that the text is, blanks within and after it aside. */
+/* Spaces around the unit and its slash are ignored. */
 static const struct unit *find_unit(const struct unit *units, const char *text)
 {
     for (const struct unit *unit = units; unit->name; unit++) {
@@ -146,50 +122,82 @@ static const struct unit *find_unit(const struct unit *units, const char *text)
     return NULL;
 }
 
-static enum fc_err scale(uint64_t mantissa, unsigned decimals, uint64_t times, uint64_t *value)
+/* FC_E_FORMAT; FC_E_BOUND: too large; FC_E_ARG: finer than the base unit. */
+static enum fc_err scan(enum fc_quantity_kind kind, enum fc_quantity_syntax syntax,
+                        const char *text, uint64_t *value)
 {
-    bool exact = true;
-    while (decimals > 0 && times % 10 == 0) {
+    struct decimal number;
+    const char *at = skip_blanks(text);
+    bool minus = kind == FC_QUANTITY_OFFSET && *at == '-';
+    if (syntax != FC_QUANTITY_SPACED &&
+        strpbrk(text, syntax == FC_QUANTITY_INTEGER ? " +-." : " +-"))
+        return FC_E_FORMAT;
+    if (minus || (kind == FC_QUANTITY_OFFSET && *at == '+'))
+        at = skip_blanks(at + 1);
+    at = read_decimal(at, syntax == FC_QUANTITY_DECIMAL, &number);
+    const struct unit *unit = at ? find_unit(forms[kind].units, at) : NULL;
+    if (!unit && (!at || number.mantissa != 0 || *skip_blanks(at) != 0))
+        return FC_E_FORMAT;
+    uint64_t times = unit ? unit->times : 1;
+    for (; number.places > 0 && times % 10 == 0; number.places--)
         times /= 10;
-        decimals--;
-    }
-    if (__builtin_mul_overflow(mantissa, times, value))
+    if (number.overflow || __builtin_mul_overflow(number.mantissa, times, value))
         return FC_E_BOUND;
-    for (; decimals > 0; decimals--) {
-        exact = exact && *value % 10 == 0;
-        *value /= 10;
-    }
-    return exact ? FC_OK : FC_E_FORMAT;
+    for (; number.places > 0; number.places--, *value /= 10)
+        if (*value % 10 != 0)
+            return FC_E_ARG;
+    if (kind == FC_QUANTITY_OFFSET && *value > INT64_MAX)
+        return FC_E_BOUND;
+    *value = minus ? -*value : *value;
+    return FC_OK;
+}
+
+enum fc_err fc_quantity_read(enum fc_quantity_kind kind, enum fc_quantity_syntax syntax,
+                             const char *text, uint64_t max, uint64_t *value)
+{
+    uint64_t read = 0;
+    enum fc_err err = scan(kind, syntax, text, &read);
+    if (err != FC_OK || read > max)
+        return err == FC_E_FORMAT ? err : FC_E_BOUND;
+    *value = read;
+    return FC_OK;
+}
+
+enum fc_err fc_number_read(const char *text, uint64_t max, uint64_t *out)
+{
+    return fc_quantity_read(FC_QUANTITY_COUNT, FC_QUANTITY_INTEGER, text, max, out);
+}
+
+enum fc_err fc_number_share(const char *text, uint64_t *out, bool *percent)
+{
+    *percent = strchr(text, '%') != NULL;
+    if (!*percent)
+        return fc_number_read(text, UINT32_MAX, out);
+    enum fc_err err = fc_quantity_read(FC_QUANTITY_SHARE, FC_QUANTITY_INTEGER, text, 1000000, out);
+    if (err == FC_OK)
+        *out /= 10000;
+    return err;
 }
 
 enum fc_err fc_quantity_parse(enum fc_quantity_kind kind, const char *text, uint64_t *value,
                               struct fc_quantity_fault *fault)
 {
-    const struct form *form = &forms[kind];
-    const char *at = skip_blanks(text);
-    bool minus = kind == FC_QUANTITY_OFFSET && *at == '-';
-    uint64_t mantissa;
-    unsigned decimals;
-    if (kind == FC_QUANTITY_OFFSET && (*at == '-' || *at == '+'))
-        at = skip_blanks(at + 1);
-    at = read_number(at, &mantissa, &decimals);
-    const struct unit *unit = at ? find_unit(form->units, at) : NULL;
-    uint64_t times = unit ? unit->times : 1;
-    if (at && !unit && mantissa == 0 && *skip_blanks(at) == 0)
-        unit = form->units; /* nothing needs no unit */
-    if (!unit)
-        return fail(fault, FC_E_FORMAT, text, "is not ", form->text);
-    enum fc_err err = scale(mantissa, decimals, times, value);
-    if (err == FC_E_FORMAT)
-        return fail(fault, FC_E_BOUND, text, "is no whole multiple of ", form->counted);
-    if (err != FC_OK || (kind == FC_QUANTITY_OFFSET && *value > INT64_MAX))
-        return fail(fault, FC_E_BOUND, text, "is too large", "");
-    if (minus)
-        *value = -*value;
-    return FC_OK;
+    char shown[48];
+    enum fc_err err = scan(kind, FC_QUANTITY_SPACED, text, value);
+    if (err == FC_OK)
+        return FC_OK;
+    fc_yaml_show(text, shown, sizeof shown);
+    if (err == FC_E_ARG)
+        snprintf(fault->text, sizeof fault->text, "'%s' is not a whole multiple of %s", shown,
+                 forms[kind].counted);
+    else
+        snprintf(fault->text, sizeof fault->text, "'%s' is %s%s", shown,
+                 err == FC_E_BOUND ? "too large" : "not ",
+                 err == FC_E_BOUND ? "" : forms[kind].text);
+    return err == FC_E_FORMAT ? err : FC_E_BOUND;
 }
 
-/* value / 10^decimals without zeros at the end. */
+/* value / 10^decimals without trailing zeros. */
 static void write_decimal(uint64_t value, unsigned decimals, const char *unit,
                           char out[FC_QUANTITY_TEXT_MAX])
 {

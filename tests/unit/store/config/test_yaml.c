@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/scenario/yaml.h"
+#include "store/config/yaml.h"
 
 static enum fc_err parse(const char *text, struct fc_yaml_node *root, struct fc_yaml_fault *fault)
 {
@@ -75,24 +75,24 @@ static void what_is_refused_and_where(void **state)
         uint32_t line, column;
         const char *says;
     } cases[] = {
-        {"a: 1\nb: 2\na: 3\n", FC_E_FORMAT, 3, 1, "key 'a' is given twice, first in line 1"},
-        {"a: {b: 1, b: 2}\n", FC_E_FORMAT, 1, 11, "key 'b' is given twice"},
-        {"a: &x 1\n", FC_E_FORMAT, 1, 4, "anchors are not taken"},
-        {"a: &x [1]\n", FC_E_FORMAT, 1, 4, "anchors are not taken"},
-        {"a: *x\n", FC_E_FORMAT, 1, 4, "aliases are not taken"},
-        {"&x a: 1\n", FC_E_FORMAT, 1, 1, "anchors are not taken"},
-        {"*x : 1\n", FC_E_FORMAT, 1, 1, "a key must be a word"},
-        {"? [1, 2]\n: 3\n", FC_E_FORMAT, 1, 3, "a key must be a word"},
-        {"a: !!int 5\n", FC_E_FORMAT, 1, 4, "tags are not taken"},
-        {"a: !mine {b: 1}\n", FC_E_FORMAT, 1, 4, "tags are not taken"},
-        {"a: 1\n---\nb: 2\n", FC_E_FORMAT, 2, 1, "a second document begins"},
+        {"a: 1\nb: 2\na: 3\n", FC_E_FORMAT, 3, 1, "duplicate key 'a', first used on line 1"},
+        {"a: {b: 1, b: 2}\n", FC_E_FORMAT, 1, 11, "duplicate key 'b'"},
+        {"a: &x 1\n", FC_E_FORMAT, 1, 4, "anchors are not supported"},
+        {"a: &x [1]\n", FC_E_FORMAT, 1, 4, "anchors are not supported"},
+        {"a: *x\n", FC_E_FORMAT, 1, 4, "aliases are not supported"},
+        {"&x a: 1\n", FC_E_FORMAT, 1, 1, "anchors are not supported"},
+        {"*x : 1\n", FC_E_FORMAT, 1, 1, "aliases are not supported"},
+        {"? [1, 2]\n: 3\n", FC_E_FORMAT, 1, 3, "a key cannot be a list"},
+        {"a: !!int 5\n", FC_E_FORMAT, 1, 4, "tags are not supported"},
+        {"a: !mine {b: 1}\n", FC_E_FORMAT, 1, 4, "tags are not supported"},
+        {"a: 1\n---\nb: 2\n", FC_E_FORMAT, 2, 1, "only one YAML document"},
         {"a: [1, 2\n", FC_E_FORMAT, 2, 1, "not YAML: "},
         {"a: 1\n b: 2\n", FC_E_FORMAT, 2, 3, "not YAML: "},
         {"a: 'x\n", FC_E_FORMAT, 2, 1, "not YAML: "},
         {"a: \"\\q\"\n", FC_E_FORMAT, 1, 5, "not YAML: "},
-        {"a: \"x\\0y\"\n", FC_E_FORMAT, 1, 4, "without a zero"},
-        {"a: 1\nb: \x01\n", FC_E_FORMAT, 2, 4, "a byte here stands for no letter"},
-        {"a: 1\nb: \xff\n", FC_E_FORMAT, 2, 4, "a byte here stands for no letter"},
+        {"a: \"x\\0y\"\n", FC_E_FORMAT, 1, 4, "without NUL"},
+        {"a: 1\nb: \x01\n", FC_E_FORMAT, 2, 4, "control character"},
+        {"a: 1\nb: \xff\n", FC_E_FORMAT, 2, 4, "invalid UTF-8"},
         {"a: [[[[[[[[1]]]]]]]]\n", FC_E_BOUND, 1, 11, "too deep"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -105,6 +105,20 @@ static void what_is_refused_and_where(void **state)
         assert_null(root.nodes);
         fc_yaml_finish(&root);
     }
+}
+
+static void lenient_parsing_resolves_aliases(void **state)
+{
+    (void)state;
+    struct fc_yaml_node root;
+    struct fc_yaml_fault fault;
+    const char *text = "&k a: &x [!!str 1, {b: 2}]\nc: *x\nd: {*k : *k}\n---\n# empty\n";
+    assert_int_equal(fc_yaml_parse_lenient(fc_span_str(text), &root, &fault), FC_OK);
+    assert_string_equal(fc_yaml_find(&fc_yaml_find(&root, "c")->nodes[1], "b")->text, "2");
+    assert_string_equal(fc_yaml_find(fc_yaml_find(&root, "d"), "a")->text, "a");
+    fc_yaml_finish(&root);
+    assert_int_equal(fc_yaml_parse_lenient(fc_span_str("a: &x [*x]"), &root, &fault), FC_E_FORMAT);
+    assert_non_null(strstr(fault.text, "undefined alias"));
 }
 
 static void bounds_hold_at_their_edge(void **state)
@@ -193,6 +207,7 @@ int main(void)
         cmocka_unit_test(a_tree_with_places),
         cmocka_unit_test(nothing_is_an_empty_map),
         cmocka_unit_test(what_is_refused_and_where),
+        cmocka_unit_test(lenient_parsing_resolves_aliases),
         cmocka_unit_test(bounds_hold_at_their_edge),
         cmocka_unit_test(no_more_values_than_the_bound),
         cmocka_unit_test(depth_alone_takes_no_time),

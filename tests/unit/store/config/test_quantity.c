@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "sim/scenario/quantity.h"
+#include "store/config/quantity.h"
 #include "tests/support/rng.h"
 
 static void values_in_every_unit(void **state)
@@ -91,8 +91,8 @@ static void what_is_none_is_told(void **state)
         {FC_QUANTITY_COUNT, "-1", FC_E_FORMAT, "'-1' is not a whole number"},
         {FC_QUANTITY_COUNT, "1e3", FC_E_FORMAT, "'1e3' is not a whole number"},
         {FC_QUANTITY_COUNT, "0x10", FC_E_FORMAT, "is not a whole number"},
-        {FC_QUANTITY_COUNT, "2.5", FC_E_BOUND, "'2.5' is no whole multiple of 1"},
-        {FC_QUANTITY_COUNT, "18446744073709551616", FC_E_FORMAT, "is not a whole number"},
+        {FC_QUANTITY_COUNT, "2.5", FC_E_BOUND, "'2.5' is not a whole multiple of 1"},
+        {FC_QUANTITY_COUNT, "18446744073709551616", FC_E_BOUND, "is too large"},
         {FC_QUANTITY_DURATION, "10", FC_E_FORMAT, "'10' is not a duration with its unit: 250 us"},
         {FC_QUANTITY_DURATION, "10 sec", FC_E_FORMAT, "'10 sec' is not a duration"},
         {FC_QUANTITY_DURATION, "10 S", FC_E_FORMAT, "is not a duration"},
@@ -101,19 +101,19 @@ static void what_is_none_is_told(void **state)
         {FC_QUANTITY_DURATION, "5. s", FC_E_FORMAT, "is not a duration"},
         {FC_QUANTITY_DURATION, "1 s 5 ms", FC_E_FORMAT, "is not a duration"},
         {FC_QUANTITY_DURATION, "-1 s", FC_E_FORMAT, "is not a duration"},
-        {FC_QUANTITY_DURATION, "0.1 us", FC_E_BOUND, "'0.1 us' is no whole multiple of 1 us"},
+        {FC_QUANTITY_DURATION, "0.1 us", FC_E_BOUND, "'0.1 us' is not a whole multiple of 1 us"},
         {FC_QUANTITY_DURATION, "999999999999 d", FC_E_BOUND, "is too large"},
-        {FC_QUANTITY_OFFSET, "5", FC_E_FORMAT, "is not a time forward or back"},
+        {FC_QUANTITY_OFFSET, "5", FC_E_FORMAT, "is not a time offset"},
         {FC_QUANTITY_OFFSET, "--5 s", FC_E_FORMAT, "is not a time"},
         {FC_QUANTITY_OFFSET, "9223372036854775808 ms", FC_E_BOUND, "is too large"},
         {FC_QUANTITY_SIZE, "4 kb", FC_E_FORMAT, "'4 kb' is not a size: 512, 4 KB"},
-        {FC_QUANTITY_SIZE, "0.5", FC_E_BOUND, "is no whole multiple of 1 byte"},
+        {FC_QUANTITY_SIZE, "0.5", FC_E_BOUND, "is not a whole multiple of 1 byte"},
         {FC_QUANTITY_SHARE, "20 percent", FC_E_FORMAT, "is not a share: 20 % or 0.2"},
-        {FC_QUANTITY_SHARE, "0.00001 %", FC_E_BOUND, "is no whole multiple of 0.0001 %"},
+        {FC_QUANTITY_SHARE, "0.00001 %", FC_E_BOUND, "is not a whole multiple of 0.0001 %"},
         {FC_QUANTITY_RATIO, "1.15x", FC_E_FORMAT, "is not a ratio"},
-        {FC_QUANTITY_FACTOR, "1.0001", FC_E_BOUND, "is no whole multiple of 0.001"},
+        {FC_QUANTITY_FACTOR, "1.0001", FC_E_BOUND, "is not a whole multiple of 0.001"},
         {FC_QUANTITY_RATE, "10", FC_E_FORMAT, "is not a rate: 10/s, 1/min or 5/h"},
-        {FC_QUANTITY_RATE, "0.01/h", FC_E_BOUND, "is no whole multiple of 1/h"},
+        {FC_QUANTITY_RATE, "0.01/h", FC_E_BOUND, "is not a whole multiple of 1/h"},
         {FC_QUANTITY_TURNOVER, "20 %", FC_E_FORMAT, "20 %/h"},
         {FC_QUANTITY_BANDWIDTH, "100 Mb/s", FC_E_FORMAT, "is not a bandwidth"},
         {FC_QUANTITY_BANDWIDTH, "100 MB/s", FC_E_FORMAT, "100 Mbit/s"},
@@ -185,12 +185,61 @@ static void what_is_written_reads_back(void **state)
     }
 }
 
+static enum fc_err duration(const char *text, uint64_t *ms)
+{
+    return fc_quantity_read(FC_QUANTITY_OFFSET, FC_QUANTITY_INTEGER, text, INT64_MAX, ms);
+}
+
+static enum fc_err size(const char *text, uint64_t max, uint64_t *bytes)
+{
+    return fc_quantity_read(FC_QUANTITY_SIZE, FC_QUANTITY_INTEGER, text, max, bytes);
+}
+
+static void numbers_are_read_whole(void **state)
+{
+    (void)state;
+    uint64_t value;
+    assert_int_equal(fc_number_read("42", 42, &value), FC_OK);
+    assert_int_equal(value, 42);
+    assert_int_equal(fc_number_read("43", 42, &value), FC_E_BOUND);
+    assert_int_equal(fc_number_read("99999999999999999999999", UINT64_MAX, &value), FC_E_BOUND);
+    assert_int_equal(fc_number_read("-1", UINT64_MAX, &value), FC_E_FORMAT);
+    assert_int_equal(fc_number_read("", UINT64_MAX, &value), FC_E_FORMAT);
+    assert_int_equal(fc_number_read("4x", UINT64_MAX, &value), FC_E_FORMAT);
+    assert_int_equal(duration("90d", &value), FC_OK);
+    assert_int_equal(value, 90ull * 86400000);
+    assert_int_equal(duration("12min", &value), FC_OK);
+    assert_int_equal(value, 720000);
+    assert_int_equal(duration("2m", &value), FC_OK);
+    assert_int_equal(value, 120000);
+    assert_int_equal(duration("1,5h", &value), FC_E_FORMAT);
+    assert_int_equal(size("4GiB", UINT64_MAX, &value), FC_OK);
+    assert_int_equal(value, 4ull << 30);
+    assert_int_equal(size("4GiB", 4000000000, &value), FC_E_BOUND);
+    assert_int_equal(size("500", 500, &value), FC_OK);
+    assert_int_equal(value, 500);
+    assert_int_equal(size("1,024", UINT64_MAX, &value), FC_E_FORMAT);
+    assert_int_equal(size("4 G", UINT64_MAX, &value), FC_E_FORMAT);
+    assert_int_equal(duration("5 h", &value), FC_E_FORMAT);
+    assert_int_equal(duration("6", &value), FC_E_FORMAT); /* of what? */
+    assert_int_equal(duration("0", &value), FC_OK);
+    assert_int_equal(value, 0);
+    assert_int_equal(duration("9223372036854775807d", &value), FC_E_BOUND);
+    assert_int_equal(fc_number_read("1.000", UINT64_MAX, &value), FC_E_FORMAT);
+    assert_int_equal(duration("-5s", &value), FC_E_FORMAT);
+    bool percent;
+    assert_int_equal(fc_number_share("20%", &value, &percent), FC_OK);
+    assert_true(percent && value == 20);
+    assert_int_equal(fc_number_share("101%", &value, &percent), FC_E_BOUND);
+    assert_int_equal(fc_number_share("101", &value, &percent), FC_OK);
+    assert_true(!percent && value == 101);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(values_in_every_unit),
-        cmocka_unit_test(what_is_none_is_told),
-        cmocka_unit_test(written_for_people),
+        cmocka_unit_test(numbers_are_read_whole),     cmocka_unit_test(values_in_every_unit),
+        cmocka_unit_test(what_is_none_is_told),       cmocka_unit_test(written_for_people),
         cmocka_unit_test(what_is_written_reads_back),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,8 +1,9 @@
-#include "node/control/cli/option.h"
+#include "store/config/option.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
-#include "node/os/number.h"
+#include "store/config/quantity.h"
 
 enum { OWN = 0x1000, COMMON = 0x2000 }; /* keys of options without a letter */
 
@@ -20,11 +21,11 @@ static int key_of(const struct fc_option *options, size_t at, int first)
     return options[at].letter ? options[at].letter : first + (int)at;
 }
 
-/* Appends them as argp wants them; returns the next place. */
+/* Appends the options in argp's format; returns the next free entry. */
 static struct argp_option *convert(const struct fc_option *options, int first,
                                    struct argp_option *out)
 {
-    for (size_t i = 0; i < count(options); i++) {
+    for (size_t i = 0; options && options[i].kind != FC_OPTION_NONE; i++) {
         const struct fc_option *from = &options[i];
         if (from->name) {
             *out++ = (struct argp_option){from->name, key_of(options, i, first),
@@ -55,26 +56,36 @@ static const struct fc_option *argument(const struct fc_option *options, unsigne
     return NULL;
 }
 
-static void take_text(const struct fc_option *option, char *arg, char *input,
-                      struct argp_state *state)
+static void take_quantity(const struct fc_option *option, const char *arg, uint64_t *value,
+                          struct argp_state *state)
 {
-    uint32_t *have = (void *)(input + option->count_place);
-    if (*have == option->max) {
-        argp_error(state, "more than %u times --%s", *have, option->name);
+    enum fc_quantity_kind kind = option->kind == FC_OPTION_NUMBER ? FC_QUANTITY_COUNT
+                                 : option->kind == FC_OPTION_SIZE ? FC_QUANTITY_SIZE
+                                                                  : FC_QUANTITY_OFFSET;
+    const char *dashes = option->name ? "--" : "", *name = option->name ? option->name : "argument";
+    enum fc_err err = fc_quantity_read(kind, FC_QUANTITY_INTEGER, arg, option->max, value);
+    if (err == FC_OK && *value >= option->min) {
+        return;
+    }
+    if (kind == FC_QUANTITY_COUNT) {
+        argp_error(state, "%s%s must be a number from %" PRIu64 " to %" PRIu64 ", not '%s'", dashes,
+                   name, option->min, option->max, arg);
     } else {
-        ((const char **)(void *)(input + option->place))[(*have)++] = arg;
+        argp_error(state, "%s%s: '%s' is %s", dashes, name, arg,
+                   err == FC_E_BOUND          ? "too large"
+                   : kind == FC_QUANTITY_SIZE ? "not a size such as 500MB, 4GiB or 1024 (bytes)"
+                                              : "not a duration such as 30min, 6h or 90d");
     }
 }
 
 static error_t take(const struct fc_option *option, char *arg, char *input,
                     struct argp_state *state)
 {
-    void *place = input + option->place;
-    unsigned long long max = option->max;
+    void *place = input + option->place, *count_place = input + option->count_place;
     switch (option->kind) {
     case FC_OPTION_NONE:
     case FC_OPTION_REST:
-        return ARGP_ERR_UNKNOWN; /* argp comes again with all that are left */
+        return ARGP_ERR_UNKNOWN; /* argp calls again with all remaining arguments */
     case FC_OPTION_FLAG:
         *(bool *)place = true;
         break;
@@ -82,22 +93,21 @@ static error_t take(const struct fc_option *option, char *arg, char *input,
         *(const char **)place = arg ? arg : "";
         break;
     case FC_OPTION_TEXTS:
-        take_text(option, arg, input, state);
+        if (*(uint32_t *)count_place == option->max) {
+            argp_error(state, "--%s is given more than %" PRIu64 " times", option->name,
+                       option->max);
+            return EINVAL;
+        }
+        ((const char **)place)[(*(uint32_t *)count_place)++] = arg;
         break;
     case FC_OPTION_NUMBER:
-        if (fc_number_read(arg, max, place) != FC_OK) {
-            argp_error(state, "\"%s\" is not a number up to %llu, in digits alone", arg, max);
-        }
-        break;
     case FC_OPTION_SIZE:
-        if (fc_number_size(arg, max, place) != FC_OK) {
-            argp_error(state, "\"%s\" is no size: 500MB, 4GiB or a number of bytes", arg);
-        }
-        break;
     case FC_OPTION_DURATION:
-        if (fc_number_duration(arg, place) != FC_OK || *(uint64_t *)place > max) {
-            argp_error(state, "\"%s\" is no duration: 6h, 30min, 90d", arg);
-        }
+        take_quantity(option, arg, place, state);
+        break;
+    case FC_OPTION_CALL:
+        state->input = input;
+        option->call(option, arg, state);
         break;
     }
     return 0;
@@ -141,6 +151,9 @@ static error_t parse(int key, char *arg, struct argp_state *state)
         return end(options, state);
     } else if (key == ARGP_KEY_ARG) {
         option = argument(options->own, state->arg_num);
+        if (!option) {
+            argp_error(state, "unexpected argument '%s'", arg);
+        }
     } else if (!(option = find(options->own, key, OWN)) &&
                (option = find(options->common, key, COMMON))) {
         return take(option, arg, options->common_input, state);
@@ -156,9 +169,13 @@ error_t fc_options_read(struct fc_options *options, int argc, char **argv)
         return ENOMEM;
     }
     struct argp_option *at = convert(options->own, OWN, list);
-    *at++ = (struct argp_option){.doc = "Common options:", .group = 90};
+    if (options->common) {
+        *at++ = (struct argp_option){.doc = options->common_title ? options->common_title
+                                                                  : "Common options:",
+                                     .group = FC_OPTION_GROUP_COMMON};
+    }
     at = convert(options->common, COMMON, at);
-    *at = (struct argp_option){.key = 'h', .flags = OPTION_HIDDEN, .doc = "As --help", .group = 90};
+    *at = (struct argp_option){.key = 'h', .flags = OPTION_HIDDEN, .doc = "Same as --help"};
     const struct argp argp = {
         .options = list, .parser = parse, .args_doc = options->args, .doc = options->doc};
     error_t error = argp_parse(&argp, argc, argv, 0, NULL, options);
