@@ -23,10 +23,5 @@ bool fc_language_ok(const char *text);
 /* A country code out of "DE", "be", "BE-BRU", "FR-HDF" or an IRI that ends in one: upper case,
  * two or three letters. False when it is none. */
 bool fc_country_code(const char *text, char out[4]);
-/* RFC 3339, UTC. */
-void fc_time_text(int64_t seconds, char out[32]);
-/* A date, or a date and time with or without an offset (then UTC), as RFC 3339 and XML Schema
- * write them from the year 1970 on, to Unix milliseconds. False: it is none. */
-bool fc_time_read(const char *text, uint64_t *out_ms);
 
 #endif

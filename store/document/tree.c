@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/base/date.h"
 #include "store/document/text.h"
 #include "store/document/tree_priv.h"
 

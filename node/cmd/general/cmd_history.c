@@ -4,7 +4,6 @@
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
-#include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
 
@@ -42,7 +41,7 @@ static void print_text(struct fc_cli *cli, const struct fc_head *head, struct fc
                        bool known)
 {
     enum { SHOWN_MAX = 5 };
-    char version[FC_VERSION_TEXT_BYTES], time[FC_CLOCK_TEXT_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES];
     struct fc_op op;
     uint32_t total = ops->count;
     printf("%s%-8s%s  %s  %" PRIu64 " %s%s\n", fc_cli_bold(cli),

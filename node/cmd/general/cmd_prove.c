@@ -5,7 +5,6 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
-#include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/config/bootfile.h"
 #include "store/base/date.h"
@@ -154,7 +153,7 @@ static enum fc_err find_federation(struct fc_cli *cli, const struct input *input
 
 static void print_proof_text(struct fc_cli *cli, const struct fc_proof *proof)
 {
-    char version[FC_VERSION_TEXT_BYTES], time[FC_CLOCK_TEXT_BYTES];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES];
     printf("%s%s%s  ", fc_cli_green(cli), proof->present ? "proven" : "proven absent",
            fc_cli_plain(cli));
     fc_terminal_put(stdout, proof->key, FC_KEY_BYTES_MAX, false);

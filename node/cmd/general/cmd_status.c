@@ -115,7 +115,7 @@ static void endings_text(const struct fc_cli *cli, const struct fc_message_statu
 static void clock_text(const struct fc_message_status *status)
 {
     const struct fc_held_back *held = &status->held_back;
-    char text[FC_CLOCK_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
+    char text[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
     if (status->clock.view != FC_CLOCK_GOOD) {
         printf("clock       %s: the latest signature from peers is dated %s%s\n",
                status->clock.view == FC_CLOCK_AHEAD ? "seems to be ahead" : "is behind",

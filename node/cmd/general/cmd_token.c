@@ -4,7 +4,6 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/os/clock.h"
 #include "node/state/home/token.h"
 #include "store/base/date.h"
 
@@ -103,7 +102,7 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
 
 static void show(struct fc_cli *cli, const struct fc_token *token)
 {
-    char scope[65], created[FC_CLOCK_TEXT_BYTES], used[FC_CLOCK_TEXT_BYTES];
+    char scope[65], created[FC_DATE_TEXT_BYTES], used[FC_DATE_TEXT_BYTES];
     fc_hex(token->participant.b, 32, scope);
     if (!cli->json) {
         printf("%-24s  %-24s  %s  %s%s\n", token->name, token->any ? "any" : scope,

@@ -4,7 +4,6 @@
 #include "node/cmd/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/os/clock.h"
 #include "store/base/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */
@@ -64,7 +63,7 @@ static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *recor
 {
     struct walk *walk = ctx;
     const struct input *input = walk->input;
-    char line[FC_RECORD_LINE_BYTES], when[FC_CLOCK_TEXT_BYTES];
+    char line[FC_RECORD_LINE_BYTES], when[FC_DATE_TEXT_BYTES];
     const char *type = fc_record_type_name(record->type);
     if (input->type ? strcmp(type, input->type) != 0
                     : record->type == FC_RECORD_HEAD && !input->heads)

@@ -8,7 +8,6 @@
 #include "node/ingest/harvest/discover.h"
 #include "node/ingest/harvest/run.h"
 #include "node/ingest/publish/publisher.h"
-#include "node/os/clock.h"
 #include "store/base/date.h"
 #include "store/config/quantity.h"
 
@@ -58,7 +57,7 @@ static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source 
 
 static void show(struct fc_cli *cli, const struct fc_source *source)
 {
-    char last[FC_CLOCK_TEXT_BYTES], next[FC_CLOCK_TEXT_BYTES];
+    char last[FC_DATE_TEXT_BYTES], next[FC_DATE_TEXT_BYTES];
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
     if (cli->json) {
         struct fc_json *json = fc_json_create();

@@ -4,7 +4,6 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
-#include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
 
@@ -41,7 +40,7 @@ static void put_applicant(FILE *out, const struct fc_certificate *certificate)
 
 static void put_certificate(FILE *out, const struct fc_certificate *certificate)
 {
-    char until[FC_CLOCK_TEXT_BYTES];
+    char until[FC_DATE_TEXT_BYTES];
     fprintf(out, "%s until %.10s: ", certificate->g > 1 ? "renew" : "admit",
             fc_date_text(certificate->not_after_ms, until));
     put_applicant(out, certificate);

@@ -3,7 +3,6 @@
 #include "node/control/cli/bundle.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
-#include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
 
@@ -92,7 +91,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct shown *shown, st
 
 static void print_text(const struct shown *shown, struct fc_ops *ops)
 {
-    char version[FC_VERSION_TEXT_BYTES], time[FC_CLOCK_TEXT_BYTES], hex[65];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES], hex[65];
     struct fc_op op;
     fc_hex(shown->head.participant.b, 32, hex);
     printf("%s of participant %.16s\n  version       %s, %s\n  entries       %" PRIu64

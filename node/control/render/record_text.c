@@ -62,7 +62,7 @@ static void show_hash(const struct shown *at, const char *name, const uint8_t by
 
 static void show_time(const struct shown *at, const char *name, uint64_t wall_ms)
 {
-    char text[FC_CLOCK_TEXT_BYTES];
+    char text[FC_DATE_TEXT_BYTES];
     if (at->json) {
         fc_json_time(at->json, name, wall_ms);
     } else if (wall_ms > 0) {

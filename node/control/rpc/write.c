@@ -7,7 +7,6 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/held_back.h"
 #include "node/control/rpc/parts.h"
-#include "node/os/clock.h"
 #include "node/state/home/author.h"
 #include "node/state/home/expiry.h"
 #include "store/base/date.h"
@@ -33,7 +32,7 @@ __attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call,
 /* What a publisher should hear although it went well. In ASCII: it may become a header of HTTP. */
 static void say_standing(struct fc_call *call, const struct fc_hash *participant)
 {
-    char text[FC_CLOCK_TEXT_BYTES + FC_EXPIRY_TEXT_BYTES];
+    char text[FC_DATE_TEXT_BYTES + FC_EXPIRY_TEXT_BYTES];
     struct fc_participant owner;
     struct fc_feed feed;
     uint64_t held_ms = fc_replica_feed_kept(call->replica, participant, &feed) == FC_OK

@@ -21,7 +21,7 @@ enum {
 static void say_clock(const struct fc_timekeeping *keeping)
 {
     const struct fc_core_clock *clock = &keeping->service->clock;
-    char others[FC_CLOCK_TEXT_BYTES];
+    char others[FC_DATE_TEXT_BYTES];
     fc_date_text(clock->others_ms, others);
     switch (clock->view) {
     case FC_CLOCK_GOOD:
@@ -44,7 +44,7 @@ static void say_clock(const struct fc_timekeeping *keeping)
 
 static void say_held(const struct fc_timekeeping *keeping, const struct fc_held_back *held)
 {
-    char until[FC_CLOCK_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
+    char until[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES], participant[65];
     fc_hex(held->participant.b, sizeof held->participant.b, participant);
     fc_log_say(keeping->log, FC_LOG_WARNING,
                "other nodes hold back the feed of participant %.8s until %s: version %s was signed "
@@ -78,7 +78,7 @@ enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now
                                   char text[FC_TIMEKEEPING_TEXT_BYTES])
 {
     const struct fc_core_clock *clock = &service->clock;
-    char own[FC_CLOCK_TEXT_BYTES], others[FC_CLOCK_TEXT_BYTES], wait[64] = "";
+    char own[FC_DATE_TEXT_BYTES], others[FC_DATE_TEXT_BYTES], wait[64] = "";
     if (clock->view != FC_CLOCK_AHEAD)
         return FC_OK;
     uint64_t left_us = clock->until_us > now_us ? clock->until_us - now_us : 0;

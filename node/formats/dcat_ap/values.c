@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/date.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
@@ -21,92 +22,28 @@ static bool all_of(struct fc_span text, const char *set)
 
 /* Dates. */
 
-/* So many digits, as a number; steps over them. */
-static bool take_number(const char **at, unsigned count, unsigned *number)
-{
-    *number = 0;
-    for (unsigned i = 0; i < count; i++, ++*at) {
-        if (**at < '0' || **at > '9')
-            return false;
-        *number = *number * 10 + (unsigned)(**at - '0');
-    }
-    return true;
-}
-
-static bool take(const char **at, const char *any)
-{
-    if (!**at || !strchr(any, **at))
-        return false;
-    ++*at;
-    return true;
-}
-
-static bool is_day(unsigned year, unsigned month, unsigned day)
-{
-    static const unsigned char days[] = {31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    bool leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
-    return month >= 1 && month <= 12 && day >= 1 && day <= days[month - 1] &&
-           (month != 2 || day < 29 || leap);
-}
-
-/* "Z", "+02:00", or as ISO 8601 has it and XML Schema has not: "+0200", "+02". */
-static bool take_zone(const char **at, char zone[8])
-{
-    unsigned hours, minutes = 0;
-    char sign = **at;
-    zone[0] = '\0';
-    if (!sign)
-        return true;
-    if (take(at, "Zz")) {
-        fc_rdf_format(zone, 8, "Z");
-        return !**at;
-    }
-    if (!take(at, "+-") || !take_number(at, 2, &hours))
-        return false;
-    bool colon = take(at, ":");
-    if ((**at || colon) && !take_number(at, 2, &minutes))
-        return false;
-    fc_rdf_format(zone, 8, "%c%02u:%02u", sign, hours, minutes);
-    return !**at && (hours < 14 || (hours == 14 && minutes == 0)) && minutes < 60;
-}
-
-/* The type of a date, and the date as XML Schema writes it; NULL: it is none. */
+/* The datatype of a date, with its XML Schema form in `room`; NULL if it is not a date. */
 static const char *date_type(const char *text, char room[FC_DCAT_ROOM_BYTES])
 {
-    const char *at = text;
-    unsigned year, month, day, hour, minute, second = 0;
-    char zone[8], fraction[16] = "";
-    if (!take_number(&at, 4, &year))
+    static const char *const types[] = {FC_XSD "gYear", FC_XSD "gYearMonth", FC_XSD "date",
+                                        FC_XSD "dateTime"};
+    struct fc_date date;
+    char time[32] = "", zone[8] = "";
+    if (!fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, &date))
         return NULL;
-    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", text);
-    if (!*at)
-        return FC_XSD "gYear";
-    bool dash = take(&at, "-");
-    if (!take_number(&at, 2, &month))
-        return NULL;
-    if (!*at && dash)
-        return is_day(2000, month, 1) ? FC_XSD "gYearMonth" : NULL;
-    if ((dash && !take(&at, "-")) || !take_number(&at, 2, &day) || !is_day(year, month, day))
-        return NULL;
-    if (!take(&at, "Tt ")) {
-        if (!take_zone(&at, zone))
-            return NULL;
-        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s", year, month, day, zone);
-        return FC_XSD "date";
-    }
-    if (!take_number(&at, 2, &hour) || !take(&at, ":") || !take_number(&at, 2, &minute) ||
-        (take(&at, ":") && !take_number(&at, 2, &second)))
-        return NULL;
-    if (*at == '.' && strspn(at + 1, digits) > 0) {
-        size_t len = 1 + strspn(at + 1, digits);
-        fc_rdf_format(fraction, sizeof fraction, "%.*s", (int)len, at);
-        at += len;
-    }
-    if (hour > 23 || minute > 59 || second > 59 || !take_zone(&at, zone))
-        return NULL;
-    fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02uT%02u:%02u:%02u%s%s", year, month, day,
-                  hour, minute, second, fraction, zone);
-    return FC_XSD "dateTime";
+    if (date.precision == FC_DATE_TIME)
+        fc_rdf_format(time, sizeof time, "T%02u:%02u:%02u%.*s", date.hour, date.minute, date.second,
+                      date.fraction.len < 15 ? (int)date.fraction.len : 15,
+                      date.fraction.len ? (const char *)date.fraction.data : "");
+    if (date.zone)
+        fc_rdf_format(zone, sizeof zone, date.zone == 'Z' ? "%c" : "%c%02u:%02u", date.zone,
+                      date.zone_hours, date.zone_minutes);
+    if (date.precision < FC_DATE_DAY)
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%s", text);
+    else
+        fc_rdf_format(room, FC_DCAT_ROOM_BYTES, "%04u-%02u-%02u%s%s", date.year, date.month,
+                      date.day, time, zone);
+    return types[date.precision];
 }
 
 /* P1DT2H and its like (XML Schema 1.1 section 3.3.6.2). */

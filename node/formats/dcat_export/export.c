@@ -6,6 +6,7 @@
 
 #include "node/formats/dcat_export/agents.h"
 #include "node/formats/dcat_export/entry.h"
+#include "store/base/date.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"

@@ -7,6 +7,7 @@
 #include "node/formats/vc_jwt/binding.h"
 #include "node/formats/vc_jwt/token.h"
 #include "node/formats/vc_jwt/verdict.h"
+#include "store/base/date.h"
 #include "store/document/text.h"
 
 struct checking {

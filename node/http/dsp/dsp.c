@@ -178,7 +178,7 @@ static void reply_catalog(struct fc_http_call *call, struct fc_replica *replica,
     struct fc_interop *interop = fc_http_interop(call);
     struct fc_json *json = fc_json_create();
     struct fc_buf list = {0};
-    char as_of[FC_CLOCK_TEXT_BYTES];
+    char as_of[FC_DATE_TEXT_BYTES];
     if (scan->done && scan->passed == scan->skip && scan->more) {
         fc_interop_remember(interop, &scan->query.hash, asking->offset + scan->count, &scan->last);
     }
@@ -369,7 +369,7 @@ static void get_dataset(struct fc_http_call *call)
     struct fc_buf body = {0};
     struct fc_feed feed = {.version = 0};
     enum fc_dsp_outcome outcome;
-    char as_of[FC_CLOCK_TEXT_BYTES], lack[FC_WITHHELD_BYTES];
+    char as_of[FC_DATE_TEXT_BYTES], lack[FC_WITHHELD_BYTES];
     if (!replica) {
         return;
     }

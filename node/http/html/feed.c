@@ -7,10 +7,8 @@
 #include "node/http/html/pages.h"
 #include "node/http/html/search_params.h"
 #include "node/http/html/times.h"
-#include "node/http/i18n/date.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/search_form.h"
-#include "node/os/clock.h"
 #include "store/base/date.h"
 #include "store/base/percent.h"
 #include "store/replica/news.h"
@@ -138,7 +136,7 @@ static struct fc_span author_of(const struct fc_query_hit *hit)
 static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *out)
 {
     const struct fc_query_hit *hit = &feed->result->hits[i];
-    char id[192], time[FC_CLOCK_TEXT_BYTES], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
+    char id[192], time[FC_DATE_TEXT_BYTES], url[FC_HTTP_BASE_BYTES + FC_API_PAGE_PATH_BYTES];
     entry_id(hit, id);
     fc_markup(out, NULL,
               "<entry>\n<id>%s</id>\n<title>%.*s</title>\n<updated>%s</updated>\n"
@@ -158,7 +156,7 @@ static void put_atom_entry(const struct feed *feed, uint32_t i, struct fc_buf *o
 static void put_atom(const struct feed *feed, struct fc_buf *out)
 {
     uint64_t newest_ms = 0;
-    char time[FC_CLOCK_TEXT_BYTES];
+    char time[FC_DATE_TEXT_BYTES];
     for (uint32_t i = 0; i < feed->count; i++) {
         newest_ms = feed->changed_ms[i] > newest_ms ? feed->changed_ms[i] : newest_ms;
     }
@@ -258,7 +256,7 @@ static void note_state(const struct feed *feed, struct fc_span body)
 {
     struct fc_http_call *call = feed->call;
     uint64_t arrived = arrived_ms(feed), since_ms;
-    char tag[33], date[FC_HTTP_DATE_BYTES];
+    char tag[33], date[FC_DATE_TEXT_BYTES];
     const char *since = fc_http_header(call, "If-Modified-Since");
     fc_hex(fc_hash("fedcat.asset.1", body).b, 16, tag);
     if (arrived > 0 && arrived + SETTLED_MS < fc_http_now_ms(call)) {

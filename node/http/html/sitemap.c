@@ -4,7 +4,6 @@
 
 #include "node/http/html/pages.h"
 #include "node/http/html/times.h"
-#include "node/os/clock.h"
 #include "store/base/date.h"
 
 enum {
@@ -31,7 +30,7 @@ struct list {
 
 static void put_time(struct fc_buf *out, uint64_t time_ms)
 {
-    char text[FC_CLOCK_TEXT_BYTES];
+    char text[FC_DATE_TEXT_BYTES];
     if (time_ms > 0) {
         fc_markup(out, NULL, "<lastmod>%s</lastmod>", fc_date_text(time_ms, text));
     }

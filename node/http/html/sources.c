@@ -6,7 +6,6 @@
 
 #include "node/http/html/pages.h"
 #include "node/http/v1/sources.h"
-#include "node/os/clock.h"
 #include "store/base/date.h"
 
 static const char *const results[] = {
@@ -22,7 +21,7 @@ static void set_text(struct fc_buf *out, const char *text)
 
 static void put_time(struct fc_page *page, const char *name, uint64_t time_ms)
 {
-    char text[FC_CLOCK_TEXT_BYTES], *at = fc_date_text(time_ms, text);
+    char text[FC_DATE_TEXT_BYTES], *at = fc_date_text(time_ms, text);
     if (time_ms > 0)
         fc_markup(&page->main, page->words,
                   "<div><dt>%s</dt><dd><time datetime=\"%s\">%.*s %.*s UTC</time></dd></div>\n",

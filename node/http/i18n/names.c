@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/http/i18n/files.h"
+#include "store/base/date.h"
 #include "store/json/json.h"
 
 /* Read once for the whole process, and never freed. */
@@ -73,28 +74,17 @@ const char *fc_name_and(const struct fc_words *words)
 
 /* -- days -------------------------------------------------------------------------------------- */
 
-static bool read_day(struct fc_span time, unsigned *year, unsigned *month, unsigned *day)
-{
-    char text[11] = "";
-    int end = 0;
-    if (time.len < 10 || (time.len > 10 && time.data[10] != 'T')) {
-        return false;
-    }
-    memcpy(text, time.data, 10);
-    return sscanf(text, "%4u-%2u-%2u%n", year, month, day, &end) == 3 && end == 10 && *month > 0 &&
-           *month <= 12;
-}
-
 void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_buf *out)
 {
-    unsigned year, month, day;
+    struct fc_date date;
     const struct fc_json_value *names = names_in(words);
     const char *form = fc_json_get_text(names, "date");
-    if (!form || !read_day(time, &year, &month, &day)) {
+    if (!form || (time.len > 10 && time.data[10] != 'T') ||
+        !fc_date_parse(time, FC_DATE_PREFIX, &date)) {
         fc_buf_append(out, time.data, time.len);
         return;
     }
-    const char *name = fc_json_as_text(fc_json_at(fc_json_get(names, "months"), month - 1));
+    const char *name = fc_json_as_text(fc_json_at(fc_json_get(names, "months"), date.month - 1));
     while (*form) { /* "{day}. {month} {year}" */
         char part[16];
         size_t plain = strcspn(form, "{");
@@ -103,7 +93,7 @@ void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_bu
         if (*form == '\0') {
             break;
         }
-        snprintf(part, sizeof part, "%u", form[1] == 'd' ? day : year);
+        snprintf(part, sizeof part, "%u", form[1] == 'd' ? date.day : date.year);
         const char *text = form[1] == 'm' && name ? name : part;
         fc_buf_append(out, text, strlen(text));
         form += strcspn(form, "}") + 1;

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/date.h"
 #include "store/document/document.h"
 #include "store/document/text.h"
 

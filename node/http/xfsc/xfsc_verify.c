@@ -4,6 +4,7 @@
 #include "node/control/rpc/signature.h"
 #include "node/formats/input/statement.h"
 #include "node/http/xfsc/xfsc.h"
+#include "store/base/date.h"
 #include "store/document/document.h"
 #include "store/document/status.h"
 #include "store/document/text.h"

@@ -5,6 +5,7 @@
 
 #include "node/formats/dcat_ap/ldes_names.h"
 #include "node/formats/dcat_import/origins.h"
+#include "store/base/date.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 

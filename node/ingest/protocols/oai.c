@@ -16,7 +16,6 @@
 #include "node/ingest/protocols/newest.h"
 #include "node/ingest/protocols/oai_record.h"
 #include "node/ingest/protocols/oai_response.h"
-#include "node/os/clock.h"
 #include "store/base/date.h"
 #include "store/base/percent.h"
 #include "store/document/text.h"
@@ -56,7 +55,7 @@ static struct place place_of(const char *url)
 static void day_before(const char *date, char out[DAY_BYTES])
 {
     uint64_t ms;
-    char text[FC_CLOCK_TEXT_BYTES];
+    char text[FC_DATE_TEXT_BYTES];
     if (fc_time_read(date, &ms) && ms > DAY_MS)
         snprintf(out, DAY_BYTES, "%.10s", fc_date_text(ms - DAY_MS, text));
 }

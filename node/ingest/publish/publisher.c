@@ -219,7 +219,7 @@ uint64_t fc_publisher_held_until(struct fc_publisher *publisher)
 
 void fc_publisher_close(struct fc_publisher *publisher)
 {
-    char until[FC_CLOCK_TEXT_BYTES];
+    char until[FC_DATE_TEXT_BYTES];
     uint64_t until_ms = fc_publisher_held_until(publisher);
     if (until_ms) {
         fc_cli_warn(publisher->cli,

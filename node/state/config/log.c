@@ -54,7 +54,7 @@ static void say_json(enum fc_log_level level, const char *text)
 
 void fc_log_say(const struct fc_log *log, enum fc_log_level level, const char *format, ...)
 {
-    char text[1024], time[FC_CLOCK_TEXT_BYTES];
+    char text[1024], time[FC_DATE_TEXT_BYTES];
     va_list args;
     if (level > __atomic_load_n(&log->level, __ATOMIC_RELAXED)) {
         return;

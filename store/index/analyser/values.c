@@ -1,6 +1,7 @@
 /* Values of documents as the index keeps and compares them. */
 #include <string.h>
 
+#include "store/base/date.h"
 #include "store/base/quick_hash.h"
 #include "store/document/country.h"
 #include "store/index/analyser/analyser.h"
@@ -32,32 +33,12 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
     return len;
 }
 
-static bool digits(struct fc_span text, size_t at, size_t count, int32_t *value)
-{
-    *value = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (at + i >= text.len || text.data[at + i] < '0' || text.data[at + i] > '9')
-            return false;
-        *value = *value * 10 + (text.data[at + i] - '0');
-    }
-    return true;
-}
-
 bool fc_index_day(struct fc_span text, int32_t *day)
 {
-    static const uint8_t lengths[] = {31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    int32_t year, month, date;
-    if (!digits(text, 0, 4, &year) || !digits(text, 5, 2, &month) || !digits(text, 8, 2, &date) ||
-        text.data[4] != '-' || text.data[7] != '-' || month < 1 || month > 12 || date < 1 ||
-        date > lengths[month - 1])
+    struct fc_date date;
+    if (!fc_date_parse(text, FC_DATE_PREFIX, &date))
         return false;
-    if (text.len > 10 && text.data[10] != 'T' && text.data[10] != 't' && text.data[10] != ' ')
-        return false;
-    /* Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms". */
-    year -= month <= 2;
-    int32_t era = (year >= 0 ? year : year - 399) / 400, of_era = year - era * 400;
-    int32_t of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + date - 1;
-    *day = era * 146097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year - 719468;
+    *day = fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day);
     return true;
 }
 

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/date.h"
 #include "store/base/pack.h"
 #include "store/rdf/graph/characters.h"
-#include "store/rdf/graph/date.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 
@@ -264,9 +264,11 @@ static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span gi
 static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_term *literal)
 {
     static const char date[] = FC_XSD "date", time[] = FC_XSD "dateTime";
+    struct fc_date parsed;
     bool is_time = fc_span_eq(literal->datatype, fc_span(time, sizeof time - 1));
     if ((!is_time && !fc_span_eq(literal->datatype, fc_span(date, sizeof date - 1))) ||
-        fc_rdf_date_ok(literal->text, is_time))
+        (fc_date_parse(literal->text, FC_DATE_XSD, &parsed) &&
+         (parsed.precision == FC_DATE_TIME) == is_time))
         return FC_OK;
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATE, literal->text,
                              fc_span_str(is_time ? "2026-03-31T10:00:00Z" : "2026-03-31"));

@@ -1,8 +1,6 @@
 #include "store/search/parse/days.h"
 
-#include <stdio.h>
-
-#include "store/index/postings/priv.h"
+#include "store/base/date.h"
 
 enum { PARTS_MAX = 3, YEAR_DIGITS = 4, ISO_LEN = 10 };
 
@@ -35,11 +33,13 @@ static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
     return count > 0 && parts[count - 1].digits > 0 ? count : 0;
 }
 
+/* Like the index, this takes 29 February of a common year for 1 March. */
 static bool day_at(int32_t year, int32_t month, int32_t date, int32_t *day)
 {
-    char text[40];
-    snprintf(text, sizeof text, "%04d-%02d-%02d", (int)year, (int)month, (int)date);
-    return fc_index_day(fc_span_str(text), day);
+    if (year > 9999 || !fc_date_valid(FC_DATE_LEAP_YEAR, (unsigned)month, (unsigned)date))
+        return false;
+    *day = fc_date_days(year, month, date);
+    return true;
 }
 
 bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last)

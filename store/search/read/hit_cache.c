@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/date.h"
 #include "store/document/rules.h"
 #include "store/document/stem.h"
 #include "store/document/text.h"

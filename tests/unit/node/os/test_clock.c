@@ -25,7 +25,7 @@ static void times_are_for_people(void **state)
 static void dates_are_those_of_the_calendar(void **state)
 {
     const time_t step = 11 * 86400 + 3677, end = 253402300799;
-    char text[FC_CLOCK_TEXT_BYTES], expected[FC_CLOCK_TEXT_BYTES];
+    char text[FC_DATE_TEXT_BYTES], expected[FC_DATE_TEXT_BYTES];
     (void)state;
     for (time_t at = 0; at <= end; at = at < end && at + step > end ? end : at + step) {
         struct tm utc;

@@ -11,6 +11,7 @@
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/did_choice.h"
+#include "store/base/date.h"
 #include "store/document/text.h"
 #include "store/json/base64.h"
 #include "tests/support/data.h"

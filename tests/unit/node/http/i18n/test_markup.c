@@ -10,8 +10,8 @@
 
 #include "node/http/html/schema_org.h"
 #include "node/http/html/title.h"
-#include "node/http/i18n/date.h"
 #include "node/http/i18n/markup.h"
+#include "store/base/date.h"
 
 static void assert_text(struct fc_buf *out, const char *wanted)
 {
@@ -100,7 +100,7 @@ static void dates_are_read_as_written(void **state)
                                       "Sun, 06 ovD 1994 08:49:37 GMT",
                                       "Sunday, 06-Nov-94 08:49:37 GMT",
                                       "Sun, 06 Nov 1894 08:49:37 GMT"};
-    char text[FC_HTTP_DATE_BYTES];
+    char text[FC_DATE_TEXT_BYTES];
     uint64_t time_ms = 0;
     (void)state;
     assert_string_equal(fc_http_date(784111777999, text), "Sun, 06 Nov 1994 08:49:37 GMT");
