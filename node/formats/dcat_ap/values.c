@@ -46,7 +46,7 @@ static const char *date_type(const char *text, char room[FC_DCAT_ROOM_BYTES])
     return types[date.precision];
 }
 
-/* P1DT2H and its like (XML Schema 1.1 section 3.3.6.2). */
+/* A duration such as P1DT2H (XML Schema 1.1 section 3.3.6.2). */
 static bool is_duration(const char *c)
 {
     static const char day_parts[] = "YMD", time_parts[] = "HMS";
@@ -88,7 +88,7 @@ static bool is_decimal(struct fc_span text)
            !(text.len == 1 && dot);
 }
 
-/* A whole number of bytes, which older profiles had as a decimal, and JSON as a double. */
+/* An integer byte count. Older profiles write it as a decimal, and JSON as a double. */
 static bool is_count(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
 {
     const char *start = (const char *)text.data;
@@ -102,10 +102,10 @@ static bool is_count(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
     return end && !*end && number >= 0 && number < 1e15 && number == strtod(room, NULL);
 }
 
-/* File types: names that people write, in the EU's vocabulary and IANA's. */
+/* File types: common names, mapped to the EU and IANA vocabularies. */
 
 static const struct {
-    const char *name, *file_type, *media_type; /* NULL: there is none */
+    const char *name, *file_type, *media_type; /* NULL: no equivalent */
 } types[] = {
     {"csv", "CSV", "text/csv"},
     {"tsv", "TSV", "text/tab-separated-values"},
@@ -155,7 +155,7 @@ static const struct {
 };
 enum { TYPES = sizeof types / sizeof types[0] };
 
-/* "text/csv" and its like, without parameters. */
+/* A media type such as "text/csv", without parameters. */
 static bool is_media_type(struct fc_span text)
 {
     static const char *const tops[] = {"application/", "audio/", "font/", "image/",
@@ -168,7 +168,7 @@ static bool is_media_type(struct fc_span text)
     return top > 0 && len > top && len < 128 && strcspn(start + top, "/<>\"{}|\\^`% ") >= len - top;
 }
 
-/* The type's IRI in `room`; false: nobody calls one so. */
+/* Writes the type's IRI to `room`; false if the name is unknown. */
 static bool find_type(struct fc_span text, bool media, char room[FC_DCAT_ROOM_BYTES])
 {
     static const char iana[] = "https://www.iana.org/assignments/media-types/";
@@ -193,7 +193,7 @@ static bool find_type(struct fc_span text, bool media, char room[FC_DCAT_ROOM_BY
     return true;
 }
 
-/* Languages: "de", "deu". Of "de-AT" the vocabulary has no more than German. */
+/* Languages: "de", "deu". The vocabulary has no regional variants, so "de-AT" is German. */
 static bool find_language(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
 {
     static const char *const languages[][2] = {
@@ -216,8 +216,8 @@ static bool find_language(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
 
 /* All kinds. */
 
-/* The datatype that a value of this kind has when its text is right, and the text; NULL: it is not.
- */
+/* Returns the datatype for a valid literal of this kind and writes its lexical form; NULL if it is
+ * invalid. */
 static const char *type_for(enum fc_dcat_value kind, struct fc_span text,
                             char room[FC_DCAT_ROOM_BYTES])
 {
@@ -236,7 +236,7 @@ static const char *type_for(enum fc_dcat_value kind, struct fc_span text,
     return text.len % 2 == 0 && all_of(text, "0123456789abcdefABCDEF") ? FC_XSD "hexBinary" : NULL;
 }
 
-/* An address in quotation marks, as it should be written. */
+/* Repairs an IRI that was written as a string literal. */
 static bool mend(struct fc_span text, char room[FC_DCAT_ROOM_BYTES])
 {
     struct fc_buf iri = {0};

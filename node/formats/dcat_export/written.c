@@ -12,9 +12,9 @@
 #include "store/rdf/write/write.h"
 
 enum {
-    BYTES_MAX = 128 * 1024, /* few values fit in more than readers of documents take */
-    PROPERTIES_MAX = 64,    /* of a node */
-    CLASSES_MAX = 16,       /* different ones */
+    BYTES_MAX = 128 * 1024, /* too small to exceed the document reader's limit on values */
+    PROPERTIES_MAX = 64,    /* per node */
+    CLASSES_MAX = 16,       /* distinct classes */
     NAME_BYTES = 256,
 };
 
@@ -22,7 +22,7 @@ struct reading {
     struct fc_rdf_reader reader;
     struct fc_json_parser parser;
     fc_rdf_id type;
-    fc_rdf_id subject, property; /* at hand */
+    fc_rdf_id subject, property; /* current statement */
     fc_rdf_id properties[PROPERTIES_MAX];
     size_t property_count;
     fc_rdf_id classes[CLASSES_MAX];
@@ -61,7 +61,7 @@ static const struct fc_rdf_prefix *prefix_of(struct fc_span name, size_t *len)
     return colon && prefix->prefix ? prefix : NULL;
 }
 
-/* "dct:title" in full; an IRI stays as it is. */
+/* Expands a prefixed name such as "dct:title"; an IRI is left unchanged. */
 static bool spell_out(struct fc_span *name, char room[NAME_BYTES])
 {
     size_t len;
@@ -77,7 +77,7 @@ static bool spell_out(struct fc_span *name, char room[NAME_BYTES])
     return true;
 }
 
-/* A property or a class. */
+/* Reads the name of a property or class. */
 static bool take_name(struct reading *r, fc_rdf_id *id)
 {
     struct fc_span name;
@@ -85,7 +85,8 @@ static bool take_name(struct reading *r, fc_rdf_id *id)
     return take_text(r, &name) && spell_out(&name, room) && fc_rdf_take_plain(&r->reader, name, id);
 }
 
-/* As JSON-LD has them: a scheme, and no white space; none that would be taken for a prefix. */
+/* An IRI as JSON-LD defines it: with a scheme that cannot be mistaken for a prefix, and no white
+ * space. */
 static bool is_iri(struct fc_span text)
 {
     size_t len;
@@ -165,7 +166,7 @@ static bool read_class(struct reading *r)
     return say(r, id);
 }
 
-/* One, or several in a list. */
+/* Reads one value or an array of them. */
 static bool read_values(struct reading *r, bool (*read)(struct reading *r))
 {
     if (!take(r, "["))
@@ -198,7 +199,7 @@ static bool read_property(struct reading *r)
         fc_dcat_is_credential_property(fc_rdf_term(r->reader.rdf, r->property).text) ||
         r->property_count == PROPERTIES_MAX)
         return false;
-    for (size_t i = 0; i < r->property_count; i++) /* a name that is there twice */
+    for (size_t i = 0; i < r->property_count; i++) /* reject a duplicate name */
         if (r->properties[i] == r->property)
             return false;
     r->properties[r->property_count++] = r->property;
@@ -221,7 +222,8 @@ static bool read_node(struct reading *r)
     return take(r, "}");
 }
 
-/* A class that is itself described would have had its place before what leads to it. */
+/* A class that is itself described would come before the nodes that use it in the full reader's
+ * order. */
 static bool has_described_class(const struct reading *r)
 {
     size_t count;
@@ -257,7 +259,7 @@ static unsigned no_line(void *ctx, struct fc_span text)
 enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key, struct fc_span document,
                                  bool *read)
 {
-    struct fc_rdf_diagnostics odds = {0}; /* one odd value costs that value */
+    struct fc_rdf_diagnostics odds = {0}; /* an invalid value loses only that value */
     struct fc_rdf_fault fault = {0};
     struct fc_arena arena = {0};
     struct reading r = {.parser = {.end = document.data + document.len, .arena = &arena}};

@@ -6,10 +6,10 @@
 
 #include "store/rdf/graph/rdf.h"
 
-/* Reads what is said of an entry into an empty graph, which is what store/rdf/parse/read.h would
- * read, in the same order, and sorted. `*read` false: the document is written in another way, or
- * larger than most; the graph is empty then. Whoever reads what such a document says of itself
- * (store/document/document.h) finds no fault, and takes it for DCAT. FC_E_NOMEM. */
+/* Reads an entry's statements into an empty graph and sorts it; the result and its order are the
+ * same as with store/rdf/parse/read.h. `*read` false: the document has another layout or is
+ * unusually large, and the graph stays empty. If it is true, the document reader
+ * (store/document/document.h) would accept the document as DCAT. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_dcat_written_read(struct fc_rdf *rdf, struct fc_span key,
                                              struct fc_span document, bool *read);
 /* Whether a property, in any vocabulary, marks its subject as a credential or presentation. */

@@ -28,8 +28,8 @@ struct fc_span fc_elements_trim(struct fc_span text)
     return text;
 }
 
-/* Past a text in quotes. None has a line's end in it: one that was not closed ends there, so that
- * it costs no more than its own document. */
+/* Skips a quoted string. An unterminated one ends at the line break, so that it breaks only its own
+ * document. */
 static size_t string_end(struct fc_span text, size_t pos)
 {
     for (pos++; pos < text.len; pos += 1 + (text.data[pos] == '\\')) {
@@ -47,7 +47,7 @@ static size_t string_end(struct fc_span text, size_t pos)
 size_t fc_elements_value_end(struct fc_span text, size_t pos)
 {
     enum { OPEN_MAX = 64 };
-    uint8_t open[OPEN_MAX]; /* the brackets that close them */
+    uint8_t open[OPEN_MAX]; /* the expected closing brackets */
     size_t depth = 0;
     while (pos < text.len) {
         uint8_t c = text.data[pos];
@@ -66,7 +66,7 @@ size_t fc_elements_value_end(struct fc_span text, size_t pos)
                 to--;
             }
             if (to == 0 && c == ']') {
-                return pos; /* of an array around all this */
+                return pos; /* closes an enclosing array */
             }
             depth = to > 0 ? to - 1 : depth;
         }

@@ -11,15 +11,15 @@ static const char *text_of(struct fc_proofs *of, const struct fc_json_view *proo
     return fc_proofs_text(of, fc_json_view_get(proof, name));
 }
 
-/* The member keeps the proof from being one. */
+/* Sets a verdict that names the invalid member. */
 static void refuse(struct fc_credential *one, const char *member)
 {
     fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, member, NULL);
 }
 
-/* -- what a proof says of itself (DI, 2.1 and 4.4) --------------------------------------------- */
+/* -- proof options (DI, 2.1 and 4.4) ----------------------------------------------------------- */
 
-/* Data Integrity wants an offset, which the reader of times does without as the older types do. */
+/* Data Integrity requires a time zone offset; the time parser and the older proof types do not. */
 static bool read_stamp(const char *text, bool older, uint64_t *ms)
 {
     enum { SHORTEST = 20, OFFSET = 6 };
@@ -51,7 +51,7 @@ static bool times_ok(struct fc_proofs *of, const struct fc_json_view *proof,
     return true;
 }
 
-/* One text, alone or as the only one of a list. */
+/* Whether the value is this string, or an array of only this string. */
 static bool says(const struct fc_json_view *value, const char *wanted)
 {
     if (!wanted)
@@ -111,7 +111,7 @@ static enum fc_err check_signature(struct fc_proofs *of, const struct fc_json_vi
     return err;
 }
 
-/* Why there is nothing that it could have signed. */
+/* Sets the verdict when the signed bytes cannot be computed. */
 static enum fc_err explain(struct fc_proofs *of, enum fc_err err, struct fc_credential *one)
 {
     struct fc_json_view gap = {.kind = FC_JSON_TEXT, .text = fc_buf_span(&of->gap)};
@@ -150,7 +150,7 @@ static void name_kind(struct fc_proofs *of, const struct fc_json_view *proof,
                       struct fc_credential *one)
 {
     const char *type = text_of(of, proof, "type"), *suite = text_of(of, proof, "cryptosuite");
-    char shown[61]; /* a name, not whatever somebody wrote there */
+    char shown[61]; /* sanitised: this is untrusted input */
     fc_verdict_copy(shown, sizeof shown, suite ? suite : type);
     if (shown[0])
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_PROOF_KIND, shown, NULL);

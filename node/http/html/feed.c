@@ -1,5 +1,5 @@
-/* A search as a feed: Atom (RFC 4287, paged as in RFC 5005) and JSON Feed 1.1. What came to this
- * node last comes first; an entry has the same id at every node. */
+/* Search feeds: Atom (RFC 4287, paged as in RFC 5005) and JSON Feed 1.1. Entries are ordered by
+ * arrival at this node, newest first, and have the same id on every node. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,7 +15,7 @@
 
 enum {
     ITEMS_DEFAULT = 50,
-    SETTLED_MS = 2000, /* after which no more can come in the second that a date names */
+    SETTLED_MS = 2000, /* after this, nothing more arrives within a date's second */
     ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 64,
 };
 #define TEXT(span) (int)(span).len, (const char *)(span).data
@@ -25,14 +25,14 @@ struct feed {
     struct fc_replica *replica;
     const struct fc_words *words;
     char base[FC_HTTP_BASE_BYTES], id[192];
-    const char *path;    /* of this form */
+    const char *path;    /* of this format */
     struct fc_buf query; /* "q=storage&country=FR" */
     struct fc_buf title;
-    struct fc_buf self, next; /* addresses; next empty: this is the last page */
+    struct fc_buf self, next; /* URLs; next is empty on the last page */
     uint64_t limit;
     struct fc_query_result *result;
-    uint32_t count;       /* of its hits those that match in full, which come first */
-    uint64_t *changed_ms; /* of each */
+    uint32_t count;       /* the full matches, which come first */
+    uint64_t *changed_ms; /* per hit */
 };
 
 static void finish(struct feed *feed)
@@ -45,9 +45,9 @@ static void finish(struct feed *feed)
     free(feed->changed_ms);
 }
 
-/* -- what both forms say ----------------------------------------------------------------------- */
+/* -- common to both formats -------------------------------------------------------------------- */
 
-/* The federation's name, and what is searched for. */
+/* Builds the title from the federation's name and the query. */
 static void name_feed(struct feed *feed)
 {
     bool disputed;
@@ -90,8 +90,8 @@ static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cu
     }
 }
 
-/* When a hit changed. One that did so longer ago than is known counts as old as its participant's
- * certificate, so that it does not come up again as new. */
+/* When a hit last changed. If that is too long ago to be known, uses the date of its participant's
+ * certificate, so that it does not reappear as new. */
 static uint64_t changed_ms(struct feed *feed, struct fc_entry_times *times,
                            const struct fc_query_hit *hit)
 {
@@ -233,9 +233,9 @@ static void put_json(const struct feed *feed, struct fc_buf *out)
     fc_buf_finish(&page);
 }
 
-/* -- answering --------------------------------------------------------------------------------- */
+/* -- responding -------------------------------------------------------------------------------- */
 
-/* When this node took in what came last of the page. */
+/* When the page's newest entry arrived at this node. */
 static uint64_t arrived_ms(const struct feed *feed)
 {
     uint64_t last_ms = 0;
@@ -251,7 +251,7 @@ static uint64_t arrived_ms(const struct feed *feed)
     return last_ms;
 }
 
-/* Says by what the client may know that it holds all of it: its ETag, else the date. */
+/* Sets the validators for conditional requests: the ETag, else the date. */
 static void note_state(const struct feed *feed, struct fc_span body)
 {
     struct fc_http_call *call = feed->call;
@@ -271,7 +271,7 @@ static void note_state(const struct feed *feed, struct fc_span body)
     }
 }
 
-/* What is asked, read and found. False: the call has been answered. */
+/* Parses and runs the query. False: a response has already been sent. */
 static bool run(struct feed *feed)
 {
     static const char *const names[] = {FC_FACET_TABLE(FC_FACET_NAME) "q", "limit", "cursor",
@@ -290,7 +290,7 @@ static bool run(struct feed *feed)
                      "The search is too complex, or names a field without a valid value.");
         return false;
     }
-    query.sort = FC_QUERY_NEWEST; /* whatever the text asks for */
+    query.sort = FC_QUERY_NEWEST; /* overrides any sort in the query text */
     query.limit = (uint32_t)feed->limit;
     (void)fc_http_query(call, "cursor", &query.cursor);
     enum fc_err err = fc_query_run(feed->replica, &query, &feed->result);

@@ -72,7 +72,7 @@ const char *fc_name_and(const struct fc_words *words)
     return text ? text : ", ";
 }
 
-/* -- days -------------------------------------------------------------------------------------- */
+/* -- dates ------------------------------------------------------------------------------------- */
 
 void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_buf *out)
 {
@@ -100,7 +100,7 @@ void fc_name_day(const struct fc_words *words, struct fc_span time, struct fc_bu
     }
 }
 
-/* -- sums -------------------------------------------------------------------------------------- */
+/* -- amounts ----------------------------------------------------------------------------------- */
 
 /* "0.0120" is 0.012, but 2.4 is 2.40. */
 static void write_amount(double amount, char out[48])

@@ -27,14 +27,14 @@ char *fc_ldes_range_address(const struct fc_ldes_stream *stream, enum fc_activit
     return out;
 }
 
-/* The same in all forms of the stream. */
+/* The stream's IRI, which is the same in all formats. */
 static char *stream_iri(const struct fc_ldes_stream *stream, char out[FC_LDES_ADDRESS_BYTES])
 {
     snprintf(out, FC_LDES_ADDRESS_BYTES, "%s/ldes#feed", stream->base);
     return out;
 }
 
-/* -- saying ------------------------------------------------------------------------------------ */
+/* -- statements -------------------------------------------------------------------------------- */
 
 struct saying {
     struct fc_rdf *rdf;
@@ -81,7 +81,7 @@ enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span tit
         iri(&say, FC_PROV "wasInfluencedBy", fc_dcat_origin(&stream->federation, origin));
     if (say.err == FC_OK)
         say.err = fc_dcat_say_text(say.rdf, self, FC_DCT "title", title, NULL, NULL);
-    /* ldes-client fetches a shape of which nothing is said here, and ends where it cannot. */
+    /* ldes-client tries to fetch a shape that is not described here, and stops if that fails. */
     say.s = shape;
     iri(&say, FC_RDF_TYPE, "http://www.w3.org/ns/shacl#NodeShape");
     return say.err;
@@ -133,7 +133,7 @@ enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page
 
 /* -- members ----------------------------------------------------------------------------------- */
 
-/* A series is a dataset of datasets, by the vocabulary itself. */
+/* The vocabulary defines a series as a kind of dataset. */
 static enum fc_err class_fits(struct fc_rdf *rdf, const char *key, bool *fits)
 {
     static const char *const classes[] = {
@@ -154,7 +154,7 @@ static enum fc_err class_fits(struct fc_rdf *rdf, const char *key, bool *fits)
     return err;
 }
 
-/* A term of another graph. Blank nodes belong to their member and are called after it. */
+/* Copies a term from another graph. Blank nodes are scoped to their member and named after it. */
 static enum fc_err intern(struct fc_ldes_stream *stream, const struct fc_rdf *from, fc_rdf_id id,
                           fc_rdf_id *out)
 {

@@ -9,9 +9,9 @@
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 
-enum { PATHS_MAX = 8 }; /* several streams may be in one source */
+enum { PATHS_MAX = 8 }; /* a source may have several streams */
 
-/* What became of a term, as a member: */
+/* The state of a term as a stream member. */
 enum fate { NO_MEMBER, LAST, SUPERSEDED, DELETED };
 
 struct paths {
@@ -21,14 +21,14 @@ struct paths {
 struct settling {
     struct fc_rdf *stream, *state;
     struct paths times, things, deletions;
-    uint8_t *fates;     /* of each term */
-    fc_rdf_id *thing;   /* that a member is about */
-    fc_rdf_id *last;    /* of a thing: its newest member so far; FC_RDF_NONE */
+    uint8_t *fates;     /* per term */
+    fc_rdf_id *thing;   /* per member: the resource it is about */
+    fc_rdf_id *last;    /* per resource: its newest member so far, or FC_RDF_NONE */
     bool *graphs;       /* whether a graph has this name */
-    fc_rdf_id *renamed; /* terms in the new graph; FC_RDF_NONE: not there yet */
+    fc_rdf_id *renamed; /* ids in the new graph; FC_RDF_NONE: not copied yet */
 };
 
-/* -- which is the newest ----------------------------------------------------------------------- */
+/* -- finding the newest member ----------------------------------------------------------------- */
 
 static void add_path(struct paths *paths, fc_rdf_id id)
 {
@@ -67,7 +67,7 @@ static bool is_deletion(const struct settling *s, fc_rdf_id member)
     return false;
 }
 
-/* By time, and where that is the same to the millisecond by what was written. */
+/* Compares by time, and by lexical form if the times are equal to the millisecond. */
 static int compare_times(const struct settling *s, fc_rdf_id a, fc_rdf_id b)
 {
     uint64_t a_ms = 0, b_ms = 0;
@@ -83,7 +83,7 @@ static int compare_times(const struct settling *s, fc_rdf_id a, fc_rdf_id b)
 static void take_member(struct settling *s, fc_rdf_id member)
 {
     fc_rdf_id thing = object_of(s, member, &s->things);
-    if (s->fates[member] != NO_MEMBER) /* it is in several pages */
+    if (s->fates[member] != NO_MEMBER) /* repeated on several pages */
         return;
     if (thing == FC_RDF_NONE || fc_rdf_term(s->stream, thing).kind == FC_RDF_LITERAL)
         thing = member;
@@ -116,9 +116,9 @@ static void take_members(struct settling *s)
             take_member(s, all[i].o);
 }
 
-/* -- what it says ------------------------------------------------------------------------------ */
+/* -- copying statements ------------------------------------------------------------------------ */
 
-/* A member without a graph of its own is a version of the thing, and goes by its name. */
+/* A member without its own graph is a version of the resource, and takes the resource's IRI. */
 static enum fc_err copy_term(struct settling *s, fc_rdf_id id, fc_rdf_id *out)
 {
     if (s->fates[id] == LAST && !s->graphs[id])
@@ -150,7 +150,7 @@ static bool is_of(const struct settling *s, fc_rdf_id id, const char *ns)
     return term.kind == FC_RDF_IRI && fc_span_begins(term.text, fc_span_str(ns));
 }
 
-/* The stream's own frame, and what members say of themselves as such. */
+/* Whether a statement is metadata of the stream or of its members. */
 static bool is_frame(const struct settling *s, const struct fc_rdf_triple *triple)
 {
     uint8_t fate = s->fates[triple->s];
@@ -162,14 +162,14 @@ static bool is_frame(const struct settling *s, const struct fc_rdf_triple *tripl
     return is_of(s, word, FC_TREE) || is_of(s, word, FC_LDES);
 }
 
-/* Where a thing has been it says itself; others' members do not say it for it. */
+/* Only a resource's own member may state its origins. */
 static bool is_foreign_origin(const struct settling *s, const struct fc_rdf_quad *quad)
 {
     return s->fates[quad->graph] == LAST && quad->triple.s != s->thing[quad->graph] &&
            fc_dcat_is_origin(s->stream, &quad->triple);
 }
 
-/* What a stream is attributed to, its things are. */
+/* Resources inherit the origin of their stream. */
 static enum fc_err copy_origins(struct settling *s)
 {
     size_t count, about;

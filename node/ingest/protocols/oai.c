@@ -1,13 +1,13 @@
-/* Repositories (OAI-PMH 2.0), as libraries, archives and some data portals have them.
+/* Harvester for OAI-PMH 2.0 repositories, as run by libraries, archives and some data portals.
  *
- * One says of itself whether it tells of deletions, then which forms its records have. Their list
- * comes piece by piece, each with a token that leads to the next. Where deletions are told for
- * good, the pieces are a history: they are kept, and from then on only what changed since the day
- * before is asked for, since records may turn up late in their own index. Else the whole list is
- * asked for each time, and what is not in it is gone.
+ * It first asks whether the repository reports deletions, then which metadata formats it has. The
+ * record list arrives in pages linked by resumption tokens. If deletions are reported persistently,
+ * the pages form a history: they are kept, and later harvests request only the changes since the
+ * previous day, since records may reach the repository's index late. Otherwise the whole list is
+ * requested each time, and records missing from it are deleted.
  *
- * A page of the list has in its fragment, which is not sent: whether it is a history, the records'
- * form, the day from which the list after it goes on, and the one from which its own does. */
+ * The URL fragment of a list page, which is not sent, holds: whether it is a history, the metadata
+ * format, the start day of the next list, and the start day of its own. */
 #include <stdio.h>
 #include <string.h>
 
@@ -51,7 +51,7 @@ static struct place place_of(const char *url)
     return place;
 }
 
-/* The day before that of an answer; nothing where it has no date. */
+/* The day before a response's date; empty if it has no date. */
 static void day_before(const char *date, char out[DAY_BYTES])
 {
     uint64_t ms;
@@ -80,14 +80,14 @@ static bool is(const struct fc_source_page *page)
 
 static enum fc_err ask(const char *url, struct fc_buf *body)
 {
-    (void)url, (void)body; /* all of it is got */
+    (void)url, (void)body; /* every request is a GET */
     return FC_OK;
 }
 
 static enum fc_source_lack without(const char *url)
 {
     (void)url;
-    return FC_SOURCE_LACKS_ALL; /* there is no way past a piece */
+    return FC_SOURCE_LACKS_ALL; /* a missing page breaks the token chain */
 }
 
 static bool read_answer(const struct fc_source_page *page, struct fc_oai_response *answer,
@@ -103,7 +103,7 @@ static bool read_answer(const struct fc_source_page *page, struct fc_oai_respons
     return err == FC_OK;
 }
 
-/* The pieces of a list, then what changed since it was begun. */
+/* Links to the next page of the list, then to the changes since the list was started. */
 static void lead_on(const struct fc_source_page *page, const struct fc_oai_response *answer,
                     const struct place *place, const struct fc_source_leads *leads)
 {
@@ -154,7 +154,7 @@ static void next(const struct fc_catalogue *catalogue, const struct fc_source_pa
     }
 }
 
-/* Once the day is over that the list after it goes on from. */
+/* A page is final once the start day of the next list is over. */
 static bool is_finished(const struct fc_source_page *page)
 {
     struct fc_oai_response answer = {.records = 0};
@@ -170,13 +170,13 @@ struct reading {
     const char *url;
 };
 
-/* Identifiers are addresses or any texts; the latter mean something in their repository alone. */
+/* Identifiers are IRIs or arbitrary strings; the latter are unique only within their repository. */
 static enum fc_err keep(void *ctx, const char *id, struct fc_span metadata)
 {
     struct reading *reading = ctx;
     struct fc_catalogue *catalogue = reading->catalogue;
     struct fc_buf key = {0};
-    bool own = strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* with the repository's name in it */
+    bool own = strncmp(id, "oai:", 4) == 0 && fc_iri_ok(id); /* includes the repository's name */
     if (own || fc_dsp_upstream_is_key(id)) {
         fc_buf_append(&key, id, strlen(id));
     } else {
