@@ -78,7 +78,7 @@ has three later >/dev/null
 ! has one later >/dev/null 2>&1 || fail "it is not held back"
 
 # The way out: governors have the feed start afresh, with the key that it has.
-spent=$(fc three status | sed -n 's/^held back .* whose version \([0-9.]*\) is dated ahead.*/\1/p')
+spent=$(fc three status | sed -n 's/^held back .* whose version \([0-9.]*\) is dated .*/\1/p')
 [ -n "$spent" ] || fail "status does not name the version"
 fc three apply --name "Operator of three" --country DE --url https://three.example \
     --federation "$SCRATCH/charter.fcr" --out "$SCRATCH/again.app" >/dev/null 2>&1

@@ -175,12 +175,12 @@ refused 2 "broken.ttl:3:" fc solo import broken.ttl
 head -n 20 "$data/ckan.rdf" >cut.rdf
 refused 2 "cut.rdf:2[0-9]*: " fc solo import cut.rdf
 printf '{"@context":"https://x.example/c.jsonld","@id":"https://a.example/"}' >remote.jsonld
-refused 2 'remote.jsonld:1: the context https://x.example/c.jsonld is not known' fc solo import remote.jsonld
+refused 2 'remote.jsonld:1: the context https://x.example/c.jsonld is unknown' fc solo import remote.jsonld
 # What else there is can be read, and nothing is deleted for what may only not be understood.
 printf '{"@context":["https://x.example/c.jsonld",{"dcat":"http://www.w3.org/ns/dcat#"}],
 "@id":"https://far.example/1","@type":"dcat:Dataset","title":"T"}' >partly.jsonld
 expect 3 fc solo import --dry-run partly.jsonld >out 2>err
-grep -q '^partly.jsonld:1: the context https://x.example/c.jsonld is not known' err
+grep -q '^partly.jsonld:1: the context https://x.example/c.jsonld is unknown' err
 grep -q ' 1 new, .* 0 deleted' out || fail "$(cat out)"
 printf '{"@graph":[\n{"@id":}]}' >broken.jsonld
 refused 2 "broken.jsonld:2:" fc solo import broken.jsonld

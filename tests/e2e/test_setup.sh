@@ -67,7 +67,7 @@ token=$(fc provider token new web --any 2>/dev/null)
 curl -s -D "$SCRATCH/headers" -H "Authorization: Bearer $token" -H "Content-Type: application/json" \
     -d '{"id":"https://offers.example/http"}' \
     "$(page_of provider)/v1/participants/$(fc provider status --json | field operator)/entries" >"$SCRATCH/out"
-jq -e '.changed and (.note | test("certificate expires in 1.*governors can renew it"))' "$SCRATCH/out" >/dev/null ||
+jq -e '.changed and (.note | test("certificate expires in 1.*ask the governors to renew it"))' "$SCRATCH/out" >/dev/null ||
     fail "who publishes over HTTP is not told: $(cat "$SCRATCH/out")"
 grep -qi "^Fedcat-Note: .*expires in 1" "$SCRATCH/headers"
 fc provider join "$page" --federation "$id" --quiet >/dev/null
