@@ -189,7 +189,7 @@ refused 2 "specify --format" fc solo import unknown
 printf '<https://a.example/> <https://b.example/> "\xff" .\n' >latin.ttl
 refused 2 "latin.ttl:1: not UTF-8" fc solo import latin.ttl
 printf '<https://a.example/> <https://b.example/> "\0" .\n' >zero.ttl
-refused 2 "zero.ttl:1: a zero byte" fc solo import zero.ttl
+refused 2 "zero.ttl:1: zero byte" fc solo import zero.ttl
 refused 4 "nothere.ttl: not found" fc solo import nothere.ttl
 expect 4 fc solo import a b 2>/dev/null
 expect 2 fc solo import 2>/dev/null
