@@ -1,4 +1,4 @@
-/* How a JSON tree lies in memory: for what reads texts into one. */
+/* In-memory layout of a JSON tree, for the code that builds one. */
 #ifndef FC_STORE_DOCUMENT_TREE_PRIV_H
 #define FC_STORE_DOCUMENT_TREE_PRIV_H
 
@@ -7,7 +7,7 @@
 
 enum {
     FC_TREE_DEPTH_MAX = 64,
-    FC_TREE_VALUES_MAX = 1024 * 1024, /* as many as a document has bytes: any document fits */
+    FC_TREE_VALUES_MAX = 1024 * 1024, /* one per byte of a document, so that any document fits */
 };
 
 enum fc_tree_kind {
@@ -23,32 +23,32 @@ enum fc_tree_kind {
 struct fc_tree {
     enum fc_tree_kind kind;
     unsigned count;                /* of an array or object */
-    const char *key, *local;       /* of a member, and what remains without its namespace */
-    uint32_t key_mark, local_mark; /* as of struct fc_name */
-    struct fc_tree *next;          /* beside it */
-    struct fc_arena *arena;        /* that it lies in */
+    const char *key, *local;       /* of a member, and its local name without the namespace */
+    uint32_t key_mark, local_mark; /* as in struct fc_name */
+    struct fc_tree *next;          /* next sibling */
+    struct fc_arena *arena;        /* the parent */
     union {
         const char *text;
         int64_t integer;
         double real;
         struct {
             uint64_t names;               /* of an object: a bit for each mark in it */
-            struct fc_tree *first, *last; /* within it */
+            struct fc_tree *first, *last; /* its children */
             union {
                 const struct fc_tree **items; /* of an array */
                 struct {
-                    uint32_t from, to; /* of an object: where it stands */
+                    uint32_t from, to; /* of an object: its position in the text */
                 };
             };
         };
     };
 };
-struct fc_tree_root { /* in the arena that it holds */
+struct fc_tree_root { /* allocated in its own arena */
     struct fc_arena arena;
     struct fc_tree *top;
 };
 
-/* With room for so many bytes behind it; NULL without memory. */
+/* Allocates a tree with this many extra bytes after it; NULL: out of memory. */
 static inline struct fc_tree_root *fc_tree_root_create(size_t more)
 {
     struct fc_arena arena = {0};
@@ -58,8 +58,7 @@ static inline struct fc_tree_root *fc_tree_root_create(size_t more)
     return root;
 }
 
-/* Objects are asked for many names that they do not have: most of these need no look at their
- * members. */
+/* Bit filter on member names: most lookups are for absent names and need not scan the members. */
 static inline uint64_t fc_tree_bit(uint32_t mark)
 {
     return 1ull << (mark * 0x9e3779b1u >> 26);
@@ -75,7 +74,7 @@ static inline void fc_tree_set_name(struct fc_tree *member, const char *key, siz
         member->local_mark = fc_name_mark(local, len - (size_t)(local - key));
 }
 
-/* Puts a value behind the last one of an array or object. */
+/* Appends a value to an array or object. */
 static inline void fc_tree_put(struct fc_tree *within, struct fc_tree *value)
 {
     if (within->kind == FC_TREE_OBJECT)

@@ -1,5 +1,5 @@
-/* A value that was read, written again. Numbers keep what they were: 19.99 is
- * no 19.989999999999998, though both are the same double. */
+/* JSON serialisation of parsed values. Numbers keep their form: 19.99 does not become
+ * 19.989999999999998, although both are the same double. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -9,7 +9,7 @@
 
 enum { FLAT = -1, INDENT = 2 };
 
-/* `depth` is how many arrays and objects are around the value; FLAT: all on one line. */
+/* `depth` is the value's nesting level; FLAT: all on one line. */
 static void dump(const struct fc_json_value *value, int depth, struct fc_buf *out);
 
 static void put(const char *text, struct fc_buf *out)

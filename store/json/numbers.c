@@ -14,7 +14,7 @@ static bool is_in_number(uint8_t c)
     return (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.' || c == 'e' || c == 'E';
 }
 
-/* Something always follows a number in an object or array: reading it ends there. */
+/* In an object or array a delimiter always follows a number, so parsing stops there. */
 static bool is_beyond(struct fc_span number)
 {
     const char *text = (const char *)number.data;

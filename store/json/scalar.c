@@ -1,4 +1,4 @@
-/* How a text and a number look in JSON. */
+/* JSON formatting of strings and numbers. */
 #include <assert.h>
 #include <float.h>
 #include <math.h>
@@ -12,7 +12,7 @@
 
 /* -- texts ------------------------------------------------------------------------------------- */
 
-/* What in a string has to be escaped: RFC 8259, 7. */
+/* The characters that a string must escape: RFC 8259, 7. */
 static void put_escaped(struct fc_buf *out, uint8_t c)
 {
     static const char digits[] = "0123456789abcdef";
@@ -54,15 +54,15 @@ void fc_json_quote(struct fc_span text, struct fc_buf *out)
 
 /* -- numbers ----------------------------------------------------------------------------------- */
 
-enum { DIGITS_MAX = 17 }; /* tell any two doubles apart */
+enum { DIGITS_MAX = 17 }; /* enough to distinguish any two doubles */
 
 /* value = 0.d1d2d3... * 10^point */
 struct digits {
-    char text[DIGITS_MAX + 1]; /* without a zero at its end */
+    char text[DIGITS_MAX + 1]; /* without trailing zeros */
     int count, point;
 };
 
-/* Neither printf's nor strtod's decimal point, which depend on the locale, is looked at. */
+/* Ignores the locale-dependent decimal point of printf and strtod. */
 static void round_to(double value, int count, struct digits *out)
 {
     char text[64];
@@ -84,7 +84,7 @@ static bool reads_as(const struct digits *digits, double value)
     return strtod(text, NULL) == value;
 }
 
-/* The next larger number of as many digits. */
+/* The next larger number with the same number of digits. */
 static void step_up(struct digits *digits)
 {
     int i = digits->count - 1;
@@ -99,9 +99,9 @@ static void step_up(struct digits *digits)
     }
 }
 
-/* Whether a number of so many digits reads back. The nearest does if any does, but at a power of
- * two: below it doubles lie twice as close, so that the nearest may miss where the next larger one
- * does not. */
+/* Whether a number with this many digits round-trips. If any does, the nearest does, except at a
+ * power of two: doubles below it are twice as dense, so the nearest may fail where the next larger
+ * succeeds. */
 static bool fits(double value, int count, struct digits *out)
 {
     round_to(value, count, out);
@@ -112,8 +112,8 @@ static bool fits(double value, int count, struct digits *out)
     return reads_as(out, value);
 }
 
-/* A decimal number of up to 15 digits comes back from a double as it was (C11, 5.2.4.2.2: DBL_DIG),
- * so that with 15 digits there are zeros behind a shorter one. That does not hold below DBL_MIN. */
+/* A decimal number of up to 15 digits round-trips through a double (C11, 5.2.4.2.2: DBL_DIG), so a
+ * shorter one printed with 15 digits has trailing zeros. That does not hold below DBL_MIN. */
 static void shortest(double value, struct digits *out)
 {
     int low = value < DBL_MIN ? 1 : DBL_DIG, high = DIGITS_MAX;

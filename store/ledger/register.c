@@ -1,4 +1,4 @@
-/* What a roll holds: records by hash, parties by id. */
+/* Lookup tables of a roll: records by hash, parties by id. */
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-/* Values of documents as the index keeps and compares them. */
+/* Normalisation of document values for the index. */
 #include <string.h>
 
 #include "store/base/date.h"

@@ -15,7 +15,7 @@ enum { SLOTS_MIN = 256, CHUNK_BYTES = 64 * 1024 };
 
 /* -- hashes ------------------------------------------------------------------------------------ */
 
-/* A term as it is held. */
+/* A term in normalised form. */
 struct sought {
     const struct fc_rdf_term *term;
     struct fc_span extra; /* a literal's language, or else its datatype */
@@ -23,7 +23,7 @@ struct sought {
     uint32_t hash;
 };
 
-/* xsd:string says nothing, nor does a datatype beside a language. */
+/* xsd:string is implicit, and so is the datatype of a language-tagged string. */
 static struct sought seek(const struct fc_rdf_terms *terms, const struct fc_rdf_term *term)
 {
     static const char string[] = FC_XSD "string";
@@ -61,7 +61,7 @@ static uint8_t mark_of(uint32_t hash)
     return (uint8_t)(hash >> 25 | 0x80);
 }
 
-/* Where the term is, or a free place for it. */
+/* Finds the term's slot, or a free slot for it. */
 static size_t slot_of(const struct fc_rdf_terms *terms, const struct sought *sought)
 {
     size_t at = sought->hash & (terms->slot_cap - 1);
@@ -83,7 +83,7 @@ static void give_slots(struct fc_rdf_terms *terms)
     fc_spill_free(terms->slots, terms->slot_cap * sizeof *terms->slots);
 }
 
-/* All terms, into a table that is empty. */
+/* Inserts all terms into an empty table. */
 static void enter_all(struct fc_rdf_terms *terms)
 {
     for (fc_rdf_id id = 0; id < terms->count; id++) {
@@ -94,7 +94,7 @@ static void enter_all(struct fc_rdf_terms *terms)
     }
 }
 
-/* A larger table in the place of the one that is there. */
+/* Replaces the table with a larger one. */
 static enum fc_err make_slots(struct fc_rdf_terms *terms, size_t cap)
 {
     uint8_t *marks = fc_spill_alloc(cap * sizeof *marks);
@@ -111,7 +111,7 @@ static enum fc_err make_slots(struct fc_rdf_terms *terms, size_t cap)
     return FC_OK;
 }
 
-/* The newest term, at a free place. */
+/* Inserts the newest term into a free slot. */
 static enum fc_err enter(struct fc_rdf_terms *terms, size_t at, uint32_t hash, fc_rdf_id id)
 {
     put(terms, at, hash, id);
@@ -120,7 +120,7 @@ static enum fc_err enter(struct fc_rdf_terms *terms, size_t at, uint32_t hash, f
 
 /* -- term validation --------------------------------------------------------------------------- */
 
-/* As fc_iri_ok has it: a scheme, a colon, and something behind it; most terms are looked at so. */
+/* Fast path for fc_iri_ok: a scheme, a colon and at least one more character. */
 bool fc_rdf_iri_ok(struct fc_span text)
 {
     size_t colon = 0;
@@ -179,7 +179,7 @@ static enum fc_err check_term(const struct fc_rdf_terms *terms, const struct sou
 
 /* -- adding terms ------------------------------------------------------------------------------ */
 
-/* An arena is aligned for anything, which is a tenth of what short texts take. */
+/* Arena alignment would waste a tenth of the memory of short strings. */
 static void *take(struct fc_rdf_terms *terms, size_t size)
 {
     size_t align = alignof(struct fc_rdf_held);
@@ -241,7 +241,7 @@ enum fc_err fc_rdf_terms_init_part(struct fc_rdf_terms *terms, const struct fc_r
     return make_slots(terms, SLOTS_MIN);
 }
 
-/* After a large part the next one would wait for a large table to be cleared. */
+/* Otherwise each part after a large one would pay for clearing a large table. */
 enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms)
 {
     enum { KEPT = 16 * SLOTS_MIN };
@@ -280,7 +280,7 @@ void fc_rdf_terms_expect(struct fc_rdf_terms *terms, size_t text_bytes)
     while (count * 4 > cap * 3)
         cap *= 2;
     if (cap > terms->slot_cap)
-        (void)!make_slots(terms, cap); /* it grows when it must */
+        (void)!make_slots(terms, cap); /* it grows when needed */
 }
 
 static uint32_t end_of(struct fc_span iri)
@@ -291,7 +291,7 @@ static uint32_t end_of(struct fc_span iri)
     return end;
 }
 
-/* Where an IRI that is used often may be found without its hash. */
+/* A cache slot that finds a frequent IRI without hashing it. */
 static struct fc_rdf_recent *recent_of(struct fc_rdf_terms *terms, struct fc_span iri)
 {
     return &terms->recent[((end_of(iri) + (uint32_t)iri.len) * 0x9e3779b1u) >> 24];
@@ -336,7 +336,7 @@ enum fc_err fc_rdf_terms_intern(struct fc_rdf_terms *terms, const struct fc_rdf_
     return err;
 }
 
-/* One that the part has of its own may say the same. */
+/* The part may already have an equal term of its own. */
 static bool is_same(const struct fc_rdf_held *a, const struct fc_rdf_held *b)
 {
     return a == b || (a->hash == b->hash && a->kind == b->kind && a->text_len == b->text_len &&
@@ -344,7 +344,7 @@ static bool is_same(const struct fc_rdf_held *a, const struct fc_rdf_held *b)
                       memcmp(a->texts, b->texts, (size_t)a->text_len + 1 + a->extra_len) == 0);
 }
 
-/* Whether it is there; else where it belongs. */
+/* Whether it exists; if not, the slot for it. */
 static bool find_held(const struct fc_rdf_terms *terms, const struct fc_rdf_held *held, size_t *at,
                       fc_rdf_id *id)
 {

@@ -1,12 +1,12 @@
-/* The terms of a graph: each is held once and has a number. What store/rdf/graph/rdf.h promises of
- * terms, for store/rdf/graph/rdf.c. */
+/* Term dictionary: interns the terms of a graph and numbers them. It implements the term functions
+ * of store/rdf/graph/rdf.h for store/rdf/graph/rdf.c. */
 #ifndef FC_STORE_RDF_GRAPH_TERMS_H
 #define FC_STORE_RDF_GRAPH_TERMS_H
 
 #include "store/base/arena.h"
 #include "store/rdf/graph/rdf.h"
 
-struct fc_rdf_held { /* its texts follow it, each with a NUL */
+struct fc_rdf_held { /* followed by its NUL-terminated strings */
     uint32_t hash;
     enum fc_rdf_kind kind;
     uint32_t text_len, extra_len; /* extra: datatype or language */
@@ -15,29 +15,29 @@ struct fc_rdf_held { /* its texts follow it, each with a NUL */
 };
 
 enum { FC_RDF_RECENT = 256 };
-struct fc_rdf_recent { /* an IRI, known by its end and length before its text is looked at */
+struct fc_rdf_recent { /* a cached IRI, matched by its last bytes and length before its text */
     uint32_t end, len;
     fc_rdf_id id;
 };
 struct fc_rdf_terms {
-    uint64_t key[2];       /* of the hash table: nobody can choose texts that meet in it */
+    uint64_t key[2];       /* of the hash table, so that collisions cannot be crafted */
     struct fc_arena texts; /* holds the terms, */
-    uint8_t *chunk;        /* packed more closely in parts of it */
+    uint8_t *chunk;        /* packed tightly into its blocks */
     size_t chunk_left;
     struct fc_rdf_held **list;
     size_t count, cap;
-    /* The hash table, at most three quarters full. That a term is new shows in the marks alone,
-     * which are few enough to stay near the processor: most are. */
-    uint8_t *marks; /* a part of the hash that is in the slot; 0: none is */
+    /* The hash table, at most three quarters full. Most terms are new, which the marks alone show,
+     * and these are small enough to stay in the CPU cache. */
+    uint8_t *marks; /* a part of the slot's hash; 0: empty */
     fc_rdf_id *slots;
     size_t slot_cap;
     struct fc_rdf_recent recent[FC_RDF_RECENT];
     struct fc_span trusted;
-    uint64_t text_left; /* bytes that terms may still be given in */
+    uint64_t text_left; /* the remaining budget for term input, in bytes */
 };
-/* FC_E_NOMEM, FC_E_IO: no entropy. Finish it in any case. */
+/* FC_E_NOMEM, FC_E_IO: no entropy. Always finish it. */
 FC_MUST_USE enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms);
-/* Of a part of a graph (fc_rdf_create_part). FC_E_NOMEM. */
+/* For a part of a graph (fc_rdf_create_part). FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_terms_init_part(struct fc_rdf_terms *terms,
                                                const struct fc_rdf_terms *whole);
 FC_MUST_USE enum fc_err fc_rdf_terms_empty(struct fc_rdf_terms *terms);
@@ -53,16 +53,16 @@ static inline struct fc_rdf_term fc_rdf_held_view(const struct fc_rdf_held *held
         out.datatype = extra;
     return out;
 }
-/* As the functions of store/rdf/graph/rdf.h that are called so. */
+/* Like the functions with these names in store/rdf/graph/rdf.h. */
 FC_MUST_USE enum fc_err fc_rdf_terms_intern(struct fc_rdf_terms *terms,
                                             const struct fc_rdf_term *term, fc_rdf_id *id);
-/* A term of the whole; FC_E_NOMEM. */
+/* Adds a term of the whole graph; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *held,
                                             fc_rdf_id *id);
 /* The same, copied. FC_E_BOUND: there are too many. */
 FC_MUST_USE enum fc_err fc_rdf_terms_adopt(struct fc_rdf_terms *terms,
                                            const struct fc_rdf_held *held, fc_rdf_id *id);
-/* Some of its terms, which get numbers from 0 on; all others are gone. */
+/* Keeps some of its terms, renumbered from 0, and drops all others. */
 void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen, size_t count);
 void fc_rdf_terms_foresee(const struct fc_rdf_terms *terms, const struct fc_rdf_term *term);
 void fc_rdf_terms_expect(struct fc_rdf_terms *terms, size_t text_bytes);

@@ -9,7 +9,7 @@ struct part {
     unsigned digits;
 };
 
-/* "31.12.2026" as 31, 12 and 2026. 0: there is something else in it. */
+/* Splits "31.12.2026" into 31, 12 and 2026. 0: it contains something else. */
 static unsigned read_parts(struct fc_span text, struct part parts[PARTS_MAX])
 {
     unsigned count = 0;

@@ -1,12 +1,12 @@
-/* Days as people write them: 2026-12-31, 31.12.2026, 31/12/2026, a month (2026-12, 12/2026) or a
- * year. Day before month, as in all of Europe, where the year stands last. */
+/* Date parser for queries: 2026-12-31, 31.12.2026, 31/12/2026, a month (2026-12, 12/2026) or a
+ * year. If the year is last, the day comes before the month, as in Europe. */
 #ifndef FC_STORE_SEARCH_PARSE_DAYS_H
 #define FC_STORE_SEARCH_PARSE_DAYS_H
 
 #include "store/base/bytes.h"
 
-/* The first and the last day that are meant, since 1970-01-01; a time behind an ISO date does not
- * count. False: it is no such text. */
+/* The first and last day of the period, since 1970-01-01; a time after an ISO date is ignored.
+ * False: not a date. */
 bool fc_days_read(struct fc_span text, int32_t *first, int32_t *last);
 
 #endif
