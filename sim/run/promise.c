@@ -354,7 +354,7 @@ static void compare_readers(struct fc_run *run, uint32_t a, uint32_t b)
         fc_ledger_participant_at(ledger, i, &party);
         struct fc_hash one = shown_of(run, a, &party.id), other = shown_of(run, b, &party.id);
         if (!fc_hash_eq(&one, &other))
-            fc_promise_broken(run, "readers see another %s at %s than at %s",
+            fc_promise_broken(run, "readers' views of %s differ between %s and %s",
                               fc_world_owner_name(world, &party.id), fc_world_name(world, a),
                               fc_world_name(world, b));
     }
@@ -364,7 +364,7 @@ static void compare_readers(struct fc_run *run, uint32_t a, uint32_t b)
 
 static void found(void *ctx, const struct fc_damage *damage)
 {
-    fc_promise_broken(ctx, "a replica is not sound: %s", damage->text);
+    fc_promise_broken(ctx, "a replica failed verification: %s", damage->text);
 }
 
 struct shown {
@@ -475,14 +475,14 @@ static enum fc_err find_difference(void *ctx, const struct fc_feed *feed)
     if (other.version == feed->version && fc_hash_eq(&other.head_hash, &feed->head_hash) &&
         feed->missing == 0)
         return FC_OK;
-    snprintf(found->text, sizeof found->text,
-             ": of %s %u.%llu (%llu contents missing) and %u.%llu, which says of it: %s",
-             owner == FC_WORLD_NONE ? "nobody" : fc_world_name(world, owner),
-             fc_version_incarnation(feed->version),
-             (unsigned long long)fc_version_seq(feed->version), (unsigned long long)feed->missing,
-             fc_version_incarnation(other.version),
-             (unsigned long long)fc_version_seq(other.version),
-             fc_promise_verdict(found->run, found->b, found->a, &feed->participant));
+    snprintf(
+        found->text, sizeof found->text,
+        ": feed %s is at %u.%llu (%llu contents missing) and at %u.%llu; the second's verdict: %s",
+        owner == FC_WORLD_NONE ? "nobody" : fc_world_name(world, owner),
+        fc_version_incarnation(feed->version), (unsigned long long)fc_version_seq(feed->version),
+        (unsigned long long)feed->missing, fc_version_incarnation(other.version),
+        (unsigned long long)fc_version_seq(other.version),
+        fc_promise_verdict(found->run, found->b, found->a, &feed->participant));
     return FC_E_AGAIN;
 }
 
@@ -519,10 +519,10 @@ static void tell_apart(struct fc_run *run)
         if (err == FC_OK && find_record(&found))
             err = FC_E_AGAIN;
     }
-    fc_promise_broken(run, "%s and %s do not hold the same %.0f s after the run%s",
+    fc_promise_broken(run, "%s and %s still differ %.0f s after the run%s",
                       fc_fleet_name(&run->fleet, found.a), fc_fleet_name(&run->fleet, found.b),
                       (double)(fc_run_now_us(run) - run->scenario->run_us) / 1e6,
-                      err == FC_E_AGAIN ? found.text : ", in what is contested");
+                      err == FC_E_AGAIN ? found.text : " in their contested feeds");
 }
 
 void fc_promise_end(struct fc_run *run, bool converged)
@@ -535,6 +535,6 @@ void fc_promise_end(struct fc_run *run, bool converged)
     }
     check_all(run);
     if (!fc_promise_all_know(run))
-        fc_promise_broken(run, "%s holds everything and does not know that it is in sync",
+        fc_promise_broken(run, "%s holds everything but does not report that it is in sync",
                           fc_fleet_name(&run->fleet, who_does_not_know(run)));
 }

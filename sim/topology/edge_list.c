@@ -55,7 +55,7 @@ static enum fc_err read_node(struct reader *reader, struct fc_span word, uint32_
 {
     struct fc_topology *out = reader->out;
     if (word.len >= FC_TOPOLOGY_NAME_MAX)
-        return fail(reader, FC_E_FORMAT, "a name has at most 63 bytes");
+        return fail(reader, FC_E_FORMAT, "a name must have at most 63 bytes");
     if (!fc_utf8_valid(word))
         return fail(reader, FC_E_FORMAT, "a name is not UTF-8");
     enum fc_err err = grow_sites(reader);
@@ -82,8 +82,9 @@ static enum fc_err read_latency(struct reader *reader, struct fc_span word, uint
         value = value * 10 + (uint64_t)(word.data[i] - '0');
     }
     if (!fine || value < 1 || value > FC_TOPOLOGY_LATENCY_MAX_US)
-        return fail(reader, FC_E_FORMAT,
-                    "a latency is whole microseconds from 1 to 60000000, after the two nodes");
+        return fail(
+            reader, FC_E_FORMAT,
+            "the latency after the two nodes must be whole microseconds from 1 to 60000000");
     *out = (uint32_t)value;
     return FC_OK;
 }
@@ -125,11 +126,11 @@ static enum fc_err read_line(struct reader *reader, struct fc_span line)
         size_t from = at;
         while (at < line.len && !is_blank(line.data[at])) {
             if (line.data[at] < 0x20 || line.data[at] == 0x7f)
-                return fail(reader, FC_E_FORMAT, "a byte that is no text");
+                return fail(reader, FC_E_FORMAT, "invalid byte: not a text file");
             at++;
         }
         if (count == WORDS_MAX)
-            return fail(reader, FC_E_FORMAT, "more than a line 'a b latency_us' has");
+            return fail(reader, FC_E_FORMAT, "too many fields: expected 'a b latency_us'");
         words[count++] = fc_span(line.data + from, at - from);
     }
     return count > 0 ? read_edge(reader, words, count) : FC_OK;
@@ -151,7 +152,7 @@ enum fc_err fc_edge_list_parse(struct fc_span text, const char *where, struct fc
     }
     fc_hash_map_finish(&reader.names);
     if (err == FC_OK && out->node_count == 0)
-        err = fc_topology_fail(fault, FC_E_FORMAT, "%.100s: there is no edge in it", where);
+        err = fc_topology_fail(fault, FC_E_FORMAT, "%.100s: the file contains no edges", where);
     if (err != FC_OK)
         fc_topology_finish(out);
     return err;
@@ -168,15 +169,16 @@ enum fc_err fc_edge_list_write(const struct fc_topology *topology, struct fc_buf
     static const char head[] = "# The nodes in their order, then the edges: a b latency_us\n";
     char line[2 * FC_TOPOLOGY_NAME_MAX + 16];
     if (topology->whole)
-        return fc_topology_fail(fault, FC_E_ARG,
-                                "a whole topology has no edges to list: write GraphML, or its "
-                                "matrix of latencies");
+        return fc_topology_fail(
+            fault, FC_E_ARG,
+            "a whole topology has no edges to list: write GraphML or a latency matrix");
     fc_buf_append(out, head, sizeof head - 1);
     for (uint32_t i = 0; i < topology->node_count; i++) {
         const char *name = topology->sites[i].name;
         if (!fits(name))
             return fc_topology_fail(
-                fault, FC_E_ARG, "the name '%s' has a blank or begins with #: write GraphML", name);
+                fault, FC_E_ARG, "the name '%s' contains a space or starts with #: write GraphML",
+                name);
         int len = snprintf(line, sizeof line, "%s\n", name);
         fc_buf_append(out, line, (size_t)len);
     }

@@ -270,7 +270,7 @@ enum fc_err fc_graphml_parse(struct fc_span text, const char *where, struct fc_t
     /* Entities are how a small document becomes a large one, or reads another file. */
     if (memmem(text.data, text.len, "<!DOCTYPE", 9) || memchr(text.data, 0, text.len))
         return fc_topology_fail(fault, FC_E_FORMAT,
-                                "%s: GraphML here is UTF-8 without a document type", where);
+                                "%s: GraphML must be UTF-8 without a document type", where);
     enum fc_err err = fc_graph_read(text, &document, &inner);
     if (err == FC_OK)
         err = read_sites(document, out, &inner);

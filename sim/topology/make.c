@@ -34,13 +34,14 @@ static enum fc_err check_torus(struct fc_topology_spec *spec, struct fc_topology
             return blame(
                 fault, "nodes",
                 fc_topology_fail(fault, FC_E_ARG,
-                                 "%u nodes make no rectangle: take a number that is not prime",
+                                 "%u nodes cannot form a grid: use a number that is not prime",
                                  spec->nodes));
     }
     if (spec->nodes % spec->rows != 0)
         return blame(fault, "rows",
-                     fc_topology_fail(fault, FC_E_ARG, "%u nodes cannot stand in %u equal rows",
-                                      spec->nodes, spec->rows));
+                     fc_topology_fail(fault, FC_E_ARG,
+                                      "%u nodes cannot be divided into %u equal rows", spec->nodes,
+                                      spec->rows));
     return FC_OK;
 }
 
@@ -55,7 +56,7 @@ static enum fc_err check_erdos(struct fc_topology_spec *spec, struct fc_topology
                                     spec->nodes, pairs);
         if (spec->edges + 1 < spec->nodes && !spec->giant)
             return fc_topology_fail(fault, FC_E_ARG,
-                                    "%u nodes need at least %u edges to hold together, or giant",
+                                    "%u nodes need at least %u edges to be connected; or use giant",
                                     spec->nodes, spec->nodes - 1);
         return FC_OK;
     }
@@ -66,10 +67,10 @@ static enum fc_err check_erdos(struct fc_topology_spec *spec, struct fc_topology
         spec->probability = mean < 1 ? round(mean * 1e6) / 1e6 : 1;
     }
     if (pairs * spec->probability > FC_TOPOLOGY_EDGES_MAX)
-        return fc_topology_fail(fault, FC_E_BOUND,
-                                "about %.0f edges would come out, more than %d: take a smaller "
-                                "probability",
-                                pairs * spec->probability, FC_TOPOLOGY_EDGES_MAX);
+        return fc_topology_fail(
+            fault, FC_E_BOUND,
+            "this would create about %.0f edges, more than %d: use a smaller probability",
+            pairs * spec->probability, FC_TOPOLOGY_EDGES_MAX);
     return FC_OK;
 }
 
@@ -82,15 +83,15 @@ static enum fc_err check_degree(const struct fc_topology_spec *spec,
     if ((uint64_t)spec->degree * spec->nodes / 2 > FC_TOPOLOGY_EDGES_MAX)
         return fc_topology_fail(fault, FC_E_BOUND, "more than %d edges", FC_TOPOLOGY_EDGES_MAX);
     if (spec->kind == FC_TOPOLOGY_WATTS_STROGATZ && spec->degree % 2 != 0)
-        return fc_topology_fail(
-            fault, FC_E_ARG, "degree %u is odd: half of the links go to either side", spec->degree);
+        return fc_topology_fail(fault, FC_E_ARG,
+                                "degree %u must be even: half of the links go to either side",
+                                spec->degree);
     if ((uint64_t)spec->degree * spec->nodes % 2 != 0)
         return fc_topology_fail(fault, FC_E_ARG,
-                                "%u nodes of %u links each cannot be: one of the two must be even",
+                                "%u nodes cannot have %u links each: one of the two must be even",
                                 spec->nodes, spec->degree);
     if (spec->degree == 1 && spec->nodes > 2 && !spec->giant)
-        return refuse(fault,
-                      "with one link each, pairs never hold together: take degree 2 or more");
+        return refuse(fault, "a graph of degree 1 is never connected: use degree 2 or more");
     return FC_OK;
 }
 
@@ -112,11 +113,12 @@ static enum fc_err check_latency(const struct fc_topology_spec *spec,
     bool on_map = spec->kind == FC_TOPOLOGY_MAP || spec->kind == FC_TOPOLOGY_TWO_TIER;
     if (whole && spec->latency.kind == FC_LATENCY_UNIFORM)
         return blame(fault, "latency",
-                     refuse(fault, "a range of latencies is drawn for edges, and where any pair "
-                                   "may talk there are none: give one latency or map"));
+                     refuse(fault, "a latency range needs edges, and a whole topology has none: "
+                                   "specify one latency or map"));
     if (spec->countries[0] && !on_map && spec->latency.kind != FC_LATENCY_MAP)
-        return blame(fault, "countries",
-                     refuse(fault, "countries choose places on the map: they need latency map"));
+        return blame(
+            fault, "countries",
+            refuse(fault, "countries selects locations on the map and requires latency map"));
     return FC_OK;
 }
 
@@ -125,7 +127,7 @@ static enum fc_err check(struct fc_topology_spec *spec, struct fc_topology_fault
 {
     if (spec->nodes < 1 || spec->nodes > FC_TOPOLOGY_NODES_MAX)
         return blame(fault, "nodes",
-                     fc_topology_fail(fault, FC_E_BOUND, "a topology has 1 to %d nodes",
+                     fc_topology_fail(fault, FC_E_BOUND, "a topology must have 1 to %d nodes",
                                       FC_TOPOLOGY_NODES_MAX));
     enum fc_err err = check_latency(spec, fault);
     if (err != FC_OK)
@@ -250,8 +252,8 @@ static enum fc_err make_connected(const struct fc_topology_spec *spec, struct fc
             return err;
     }
     return fc_topology_fail(fault, FC_E_AGAIN,
-                            "%d graphs were drawn and all fell apart, the last into %u parts with "
-                            "%u nodes in the largest: ask for more links, or for the giant part",
+                            "all %d random graphs were disconnected, the last with %u components "
+                            "and %u nodes in the largest: add links, or use giant",
                             TRIES, parts, largest);
 }
 

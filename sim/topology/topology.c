@@ -89,12 +89,12 @@ static enum fc_err check_site(const struct fc_topology *topology, uint32_t node,
                                 node, FC_TOPOLOGY_NAME_MAX - 1);
     if (!country_is_fine(site->country))
         return fc_topology_fail(fault, FC_E_FORMAT,
-                                "node '%s': a country is a code of two upper-case letters",
+                                "node '%s': a country must be a code of two upper-case letters",
                                 site->name);
     if (site->placed && (site->latitude_udeg < -90000000 || site->latitude_udeg > 90000000 ||
                          site->longitude_udeg < -180000000 || site->longitude_udeg > 180000000))
         return fc_topology_fail(fault, FC_E_FORMAT,
-                                "node '%s': latitude is -90 to 90, longitude -180 to 180",
+                                "node '%s': latitude must be -90 to 90, longitude -180 to 180",
                                 site->name);
     if (site->hub != FC_TOPOLOGY_NONE &&
         (site->hub >= topology->node_count || topology->sites[site->hub].hub != site->hub))
@@ -125,18 +125,19 @@ static enum fc_err check_latency(const struct fc_topology *topology,
     switch (latency->kind) {
     case FC_LATENCY_CONSTANT:
         if (latency->min_us < 1 || latency->min_us > FC_TOPOLOGY_LATENCY_MAX_US)
-            return fc_topology_fail(fault, FC_E_BOUND, "a latency is 1 us to 60 s");
+            return fc_topology_fail(fault, FC_E_BOUND, "a latency must be 1 us to 60 s");
         return FC_OK;
     case FC_LATENCY_UNIFORM:
-        return fc_topology_fail(fault, FC_E_ARG,
-                                "a range of latencies needs edges to draw them for; where all "
-                                "may talk it is one latency or the map");
+        return fc_topology_fail(
+            fault, FC_E_ARG,
+            "a latency range needs edges; for a whole topology use one latency or the map");
     case FC_LATENCY_MAP:
         break;
     }
     if (latency->inflation_permille < 1000 || latency->inflation_permille > 10000 ||
         latency->hop_us > FC_TOPOLOGY_LATENCY_MAX_US)
-        return fc_topology_fail(fault, FC_E_BOUND, "inflation is 1 to 10, a hop at most 60 s");
+        return fc_topology_fail(fault, FC_E_BOUND,
+                                "inflation must be 1 to 10, and a hop at most 60 s");
     for (uint32_t i = 0; i < topology->node_count; i++)
         if (!topology->sites[i].placed)
             return fc_topology_fail(fault, FC_E_FORMAT,
@@ -149,13 +150,13 @@ static enum fc_err check(const struct fc_topology *topology, struct fc_topology_
 {
     enum fc_err err = FC_OK;
     if (topology->node_count == 0)
-        return fc_topology_fail(fault, FC_E_FORMAT, "there is no node");
+        return fc_topology_fail(fault, FC_E_FORMAT, "the topology has no nodes");
     if (topology->node_count > FC_TOPOLOGY_NODES_MAX)
         return fc_topology_fail(fault, FC_E_BOUND, "more than %d nodes", FC_TOPOLOGY_NODES_MAX);
     if (topology->edge_count > FC_TOPOLOGY_EDGES_MAX)
         return fc_topology_fail(fault, FC_E_BOUND, "more than %d edges", FC_TOPOLOGY_EDGES_MAX);
     if (topology->whole && topology->edge_count > 0)
-        return fc_topology_fail(fault, FC_E_FORMAT, "it is whole and has edges: one or the other");
+        return fc_topology_fail(fault, FC_E_FORMAT, "a whole topology cannot also have edges");
     for (uint32_t i = 0; i < topology->node_count && err == FC_OK; i++)
         err = check_site(topology, i, fault);
     if (err == FC_OK)
@@ -282,14 +283,15 @@ static enum fc_err tidy_edges(struct fc_topology *topology, struct fc_topology_f
     for (uint64_t i = 0; i < topology->edge_count; i++) {
         struct fc_edge *edge = &edges[i];
         if (edge->a >= topology->node_count || edge->b >= topology->node_count)
-            return fc_topology_fail(fault, FC_E_FORMAT, "an edge ends at no node");
+            return fc_topology_fail(fault, FC_E_FORMAT, "an edge refers to an unknown node");
         if (edge->a == edge->b)
             return fc_topology_fail(fault, FC_E_FORMAT, "node '%s' has an edge to itself",
                                     sites[edge->a].name);
         if (edge->latency_us < 1 || edge->latency_us > FC_TOPOLOGY_LATENCY_MAX_US)
-            return fc_topology_fail(fault, FC_E_FORMAT,
-                                    "the edge between '%s' and '%s': a latency is 1 us to 60 s",
-                                    sites[edge->a].name, sites[edge->b].name);
+            return fc_topology_fail(
+                fault, FC_E_FORMAT,
+                "the edge between '%s' and '%s': a latency must be 1 us to 60 s",
+                sites[edge->a].name, sites[edge->b].name);
         if (edge->a > edge->b)
             *edge = (struct fc_edge){edge->b, edge->a, edge->latency_us};
     }

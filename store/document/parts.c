@@ -133,7 +133,7 @@ static void take_statement(struct fc_doc *r, const struct fc_tree *value, unsign
     struct fc_span inside = text ? fc_jwt_in_data_url(text) : fc_span(NULL, 0);
     struct fc_jwt jwt;
     if (wraps > FC_DOC_WRAPS_MAX) {
-        fc_doc_fail(r, FC_E_BOUND, "credentials are wrapped into one another more than %d times",
+        fc_doc_fail(r, FC_E_BOUND, "credentials are nested more than %d levels deep",
                     FC_DOC_WRAPS_MAX);
         return;
     }
@@ -215,7 +215,7 @@ static bool disclose(struct fc_doc *r, struct fc_tree *payload, struct fc_span d
         fc_doc_fail(r, err == FC_E_DENIED || err == FC_E_UNKNOWN ? FC_E_JSON : err,
                     "disclosures of an SD-JWT: %s",
                     err == FC_E_UNKNOWN ? "not hashed with sha-256"
-                                        : "one cannot be read, or is none of its own");
+                                        : "one is malformed or does not belong to this JWT");
     return err == FC_OK;
 }
 
@@ -223,7 +223,7 @@ static void take_token(struct fc_doc *r, struct fc_span token, unsigned wraps)
 {
     struct fc_jwt jwt;
     if (!fc_jwt_split(token, &jwt)) {
-        fc_doc_fail(r, FC_E_JSON, "an enveloped credential is no compact JWT");
+        fc_doc_fail(r, FC_E_JSON, "an enveloped credential is not a compact JWT");
         return;
     }
     /* Room for the two trees, what is disclosed, and for one reference each. */
@@ -371,15 +371,15 @@ void fc_doc_choose_key(struct fc_doc *r)
             "no identifier: give the credential an \"id\", or its subject an \"id\", that is an "
             "IRI such as https://... or did:...");
     else if (strlen(key) > FC_KEY_BYTES_MAX && !r->lenient)
-        fc_doc_fail(r, FC_E_BOUND, "the identifier has %zu bytes, at most %d are possible",
-                    strlen(key), FC_KEY_BYTES_MAX);
+        fc_doc_fail(r, FC_E_BOUND, "the identifier has %zu bytes; the limit is %d", strlen(key),
+                    FC_KEY_BYTES_MAX);
 }
 
 void fc_doc_take_apart(struct fc_doc *r, struct fc_span bytes)
 {
     struct fc_jwt jwt;
     if (bytes.len > FC_CONTENT_BYTES_MAX) {
-        fc_doc_fail(r, FC_E_BOUND, "%zu bytes: at most %d are taken", bytes.len,
+        fc_doc_fail(r, FC_E_BOUND, "the document has %zu bytes; the limit is %d", bytes.len,
                     FC_CONTENT_BYTES_MAX);
         return;
     }

@@ -21,10 +21,10 @@ static void say(const json_error_t *error, char *out, size_t size)
         return;
     }
     if (code == json_error_null_character || code == json_error_null_byte_in_key)
-        text = "there is a zero character (\\u0000) in this text: take it out";
+        text = "this string contains a null character (\\u0000): remove it";
     else if (strcmp(text, "string or '}' expected near '}'") == 0 ||
              strcmp(text, "unexpected token near ']'") == 0)
-        text = "there is a comma too many before this bracket";
+        text = "trailing comma before this bracket";
     snprintf(out, size, "%.*s", (int)size - 1, text);
 }
 

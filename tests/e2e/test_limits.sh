@@ -13,7 +13,7 @@ repeat() { # COUNT TEXT
 
 # -- canonical form
 for i in {1..12}; do for j in {1..12}; do echo "_:n$i <u:p> _:n$j ."; done; done >clique.nt
-refused 1 'too much alike.*limit of [0-9]* steps.*--max-steps' convert clique.nt --to canonical
+refused 1 'too similar.*limit of [0-9]* steps.*--max-steps' convert clique.nt --to canonical
 echo "<u:s> <u:p> ($(repeat 100 ' 1')) ." >list.ttl
 refused 1 'limit of 1000 steps' convert list.ttl --to canonical --max-steps 1000
 [ "$(convert list.ttl --to canonical | wc -l)" = 201 ] || fail "a list of equal values"

@@ -70,7 +70,7 @@ static void need(const void *memory)
 {
     if (memory)
         return;
-    fputs("fc-concepts: there is not enough memory\n", stderr);
+    fputs("fc-concepts: out of memory\n", stderr);
     exit(1);
 }
 
@@ -155,7 +155,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
     fc_phrase_stems(table->stemmer, language, fc_span_str(text), FC_PHRASE_TERMS, is_small_word,
                     table, &terms);
     if (stems.words == 0 || stems.words > FC_CONCEPT_WORDS_MAX || strlen(text) > UINT8_MAX) {
-        fault(table, table->file, table->line, "a word or up to five are wanted, not: ", text);
+        fault(table, table->file, table->line, "expected one to five words, not: ", text);
         return;
     }
     add_forms(table, language, text);
@@ -164,7 +164,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
         if (table->words[i].language == (uint32_t)language && table->words[i].terms == looked_up)
             return; /* another form of it */
     if (table->word_count == WORDS_MAX || concept->count == CONCEPT_WORDS_MAX) {
-        fault(table, table->file, table->line, "there is no room for more words: ", text);
+        fault(table, table->file, table->line, "too many words: ", text);
         return;
     }
     table->words[table->word_count++] = (struct word){
@@ -202,7 +202,7 @@ static void read_value(struct table *table, struct concept *concept, const char 
         return;
     }
     if (language < 0) {
-        fault(table, table->file, table->line, "this is no official language of the EU: ", name);
+        fault(table, table->file, table->line, "not an official EU language: ", name);
         return;
     }
     concept->languages |= 1u << language;
@@ -220,7 +220,7 @@ static struct concept *begin_concept(struct table *table, const char *name)
         need(NULL);
     for (uint32_t i = 0; i < table->concept_count; i++)
         if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
-            fault(table, table->file, table->line, "this concept stands twice: ", name);
+            fault(table, table->file, table->line, "duplicate concept: ", name);
     struct concept *concept = &table->concepts[table->concept_count++];
     *concept = (struct concept){.name = keep(table, fc_span_str(name)),
                                 .first = table->word_count,
@@ -236,7 +236,7 @@ static void read_line(struct table *table, struct concept **concept, char *line)
     if (name[0] == '\0' || name[0] == '#')
         return;
     if (!colon || (inside && !*concept) || (!inside && colon[1] != '\0')) {
-        fault(table, table->file, table->line, "this is no line of a concept: ", name);
+        fault(table, table->file, table->line, "invalid line in a concept: ", name);
         return;
     }
     *colon = '\0';
@@ -318,7 +318,7 @@ static uint16_t find_concept(struct table *table, const struct concept *from, co
     for (uint32_t i = 0; i < table->concept_count; i++)
         if (fc_span_eq(text_of(table, table->concepts[i].name), fc_span_str(name)))
             return (uint16_t)i;
-    fault(table, from->file, from->line, "see names no concept: ", name);
+    fault(table, from->file, from->line, "see refers to an unknown concept: ", name);
     return FC_CONCEPT_NONE;
 }
 
