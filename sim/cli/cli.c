@@ -259,24 +259,24 @@ static void print_dissemination(const struct fc_summary *summary)
     print_value(summary, "  / direct to the farthest", FC_MEASURE_LAST_RATIO_P99);
     print_value(summary, "message redundancy", FC_MEASURE_RMR);
     print_value(summary, "last delivery hop, mean", FC_MEASURE_LDH_MEAN);
-    print_value(summary, "control messages for a delta", FC_MEASURE_CONTROL);
-    print_value(summary, "bytes / what had to be sent", FC_MEASURE_BYTES_RATIO);
+    print_value(summary, "control messages per delta", FC_MEASURE_CONTROL);
+    print_value(summary, "bytes / minimum possible", FC_MEASURE_BYTES_RATIO);
 }
 
 static void print_rest(const struct fc_summary *summary)
 {
-    print_value(summary, "links of a node, mean", FC_MEASURE_DEGREE_MEAN);
+    print_value(summary, "links per node, mean", FC_MEASURE_DEGREE_MEAN);
     print_value(summary, "hops between two nodes, mean", FC_MEASURE_PATH_MEAN);
     print_value(summary, "clustering", FC_MEASURE_CLUSTERING);
     print_value(summary, "converged after a fault, at most", FC_MEASURE_CONVERGE_MAX_US);
-    print_value(summary, "bytes of healing / missing", FC_MEASURE_HEAL_RATIO);
+    print_value(summary, "bytes to recover / missing", FC_MEASURE_HEAL_RATIO);
     print_value(summary, "events", FC_MEASURE_EVENTS);
-    print_as(summary, "events a second, here", FC_MEASURE_EVENTS_PER_S, "");
-    print_value(summary, "memory of a node", FC_MEASURE_RSS_PER_NODE);
-    print_value(summary, "rows of a replica", FC_MEASURE_ROWS);
-    print_value(summary, "  / in the middle of the run", FC_MEASURE_ROWS_GROWTH);
-    print_value(summary, "time it took", FC_MEASURE_WALL_US);
-    print_value(summary, "  of a processor", FC_MEASURE_CPU_US);
+    print_as(summary, "events per second, wall clock", FC_MEASURE_EVENTS_PER_S, "");
+    print_value(summary, "memory per node", FC_MEASURE_RSS_PER_NODE);
+    print_value(summary, "rows per replica", FC_MEASURE_ROWS);
+    print_value(summary, "  / halfway through the run", FC_MEASURE_ROWS_GROWTH);
+    print_value(summary, "wall-clock time", FC_MEASURE_WALL_US);
+    print_value(summary, "  CPU time", FC_MEASURE_CPU_US);
 }
 
 static void print_expectations(const struct fc_summary *summary)
@@ -287,7 +287,7 @@ static void print_expectations(const struct fc_summary *summary)
         snprintf(label, sizeof label, "expected %.40s", expect->name);
         fc_wording_value(expect->unit, expect->limit, limit);
         fc_wording_expect(summary, expect, value);
-        printf("  %-36s %s %s, and it is: %s%s\n", label, expect->at_least ? "at least" : "at most",
+        printf("  %-36s %s %s, actual: %s%s\n", label, expect->at_least ? "at least" : "at most",
                limit, value, expect->met ? "" : "   NOT MET");
     }
 }
@@ -317,7 +317,7 @@ void fc_cli_print_failure(const struct fc_summary *summary)
         return;
     fprintf(stderr, "BROKEN at %s\n", summary->failure);
     if (rest)
-        fprintf(stderr, "see it again: fedcat-sim replay %s --until %.6f\n", rest + 5,
+        fprintf(stderr, "to reproduce: fedcat-sim replay %s --until %.6f\n", rest + 5,
                 strtod(summary->failure, NULL));
 }
 
@@ -376,7 +376,7 @@ bool fc_cli_make_scratch(const struct fc_scenario *scenario, struct fc_scratch *
     enum fc_err err =
         scenario->federation.store == FC_STORE_LMDB ? fc_scratch_create(scratch) : FC_OK;
     if (err != FC_OK)
-        fprintf(stderr, "fedcat-sim: a directory for LMDB in %s: %s\n",
+        fprintf(stderr, "fedcat-sim: cannot create a directory for LMDB in %s: %s\n",
                 getenv("TMPDIR") ? getenv("TMPDIR") : "/tmp",
                 err == FC_E_IO ? strerror(errno) : fc_err_text(err));
     return err == FC_OK;

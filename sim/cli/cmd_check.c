@@ -149,8 +149,9 @@ static bool done(void *ctx, uint32_t job, struct fc_span said, int status)
             fc_cli_print_failure(summary);
         else
             fprintf(stderr,
-                    "BROKEN: seed %" PRIu64 " ended with %s %d\nsee it again: fedcat-sim replay "
-                    "check --seed %" PRIu64 "%s\n",
+                    "BROKEN: seed %" PRIu64
+                    " ended with %s %d\nto reproduce: fedcat-sim replay check --seed %" PRIu64
+                    "%s\n",
                     options->first + job, status < 0 ? "signal" : "status",
                     status < 0 ? -status : status, options->first + job,
                     options->on_disk ? " --store lmdb" : "");

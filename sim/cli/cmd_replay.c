@@ -117,7 +117,7 @@ static int play(struct input *options, const struct fc_scenario *scenario)
         fprintf(stderr, "BROKEN at %s\n", summary->failure);
     else if (options->lines == 0)
         fprintf(stderr, "fedcat-sim: nothing happened from %g s on%s%s\n", options->from_s,
-                options->node ? " that names " : "", options->node ? options->node : "");
+                options->node ? " that mentions " : "", options->node ? options->node : "");
     bool passed = err == FC_OK && summary->failure[0] == 0;
     fc_scratch_destroy(&scratch);
     free(summary);

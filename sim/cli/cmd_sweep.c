@@ -317,7 +317,7 @@ static bool done(void *ctx, uint32_t job, struct fc_span said, int status)
         options->lost = !write_line(options, summary, said) ||
                         fc_join_add(&options->join, said, &line) != FC_OK;
     } else if (status < 0) {
-        fprintf(stderr, "fedcat-sim: a run was ended by signal %d\n", -status);
+        fprintf(stderr, "fedcat-sim: a run was killed by signal %d\n", -status);
     }
     free(summary);
     return !options->lost && status != FC_EXIT_USAGE;
@@ -388,7 +388,8 @@ static int plan(struct input *options)
     for (uint32_t i = 0; i < options->vary_count; i++)
         total *= options->vary[i].count;
     if (total > JOBS_MAX) {
-        fprintf(stderr, "fedcat-sim: that is %" PRIu64 " runs, more than %d\n", total, JOBS_MAX);
+        fprintf(stderr, "fedcat-sim: the sweep has %" PRIu64 " runs; the limit is %d\n", total,
+                JOBS_MAX);
         return FC_EXIT_USAGE;
     }
     options->jobs = calloc(total, sizeof *options->jobs);
@@ -435,7 +436,7 @@ static int play(struct input *options)
         fprintf(stderr, "fedcat-sim: %s\n", fc_err_text(err));
     print_table(options);
     if (options->failed != 0)
-        fprintf(stderr, "%u of %u runs broke a promise or missed what was expected\n",
+        fprintf(stderr, "%u of %u runs violated an invariant or missed an expectation\n",
                 options->failed, ran);
     return err == FC_OK && options->failed == 0 ? EXIT_SUCCESS : FC_EXIT_FAILED;
 }

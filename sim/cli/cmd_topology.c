@@ -318,7 +318,7 @@ static void print_text(const struct fc_topology *topology, const struct fc_topol
                topology->region_count == 1 ? "country" : "countries");
     printf("\n");
     if (topology->whole)
-        printf("  links        any pair may talk\n");
+        printf("  links        any pair can connect\n");
     else
         printf("  links        %" PRIu64 ", in %u %s\n", topology->edge_count, shape->components,
                shape->components == 1 ? "part" : "parts");

@@ -4,8 +4,8 @@
 
 #include "store/base/text.h"
 
-/* For each language the endings, longest first, as folded words have them. A second row is cut off
- * what the first has left: Estonian puts cases behind a vowel that belongs to them. */
+/* The suffixes of each language, folded, longest first. A second row is stripped from what the
+ * first leaves: Estonian case endings follow a linking vowel. */
 static const char *const endings[FC_ENDINGS_LANGUAGES][2] = {
     {"owego owych owymi owemu iego iemu iami iach iej iem ami ach owi iom ymi imi ego emu ych ich "
      "owe owa owy om em ow ej ie ia ii iu ym im y i a e o u"},
@@ -23,7 +23,7 @@ static const char *const endings[FC_ENDINGS_LANGUAGES][2] = {
     {"ijiet iet at in i a u"},
 };
 
-/* The list is in order of length in the longest word's favour: the first that fits is cut. */
+/* The list is sorted longest first, so the first match is stripped. */
 static struct fc_span cut(const char *list, struct fc_span word, size_t shortest)
 {
     for (const char *ending = list; ending && *ending;) {

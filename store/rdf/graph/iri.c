@@ -5,7 +5,7 @@
 
 #include "store/base/ascii.h"
 
-/* How long the scheme is, with its colon; 0: there is none. */
+/* The length of the scheme, including its colon; 0: there is none. */
 static size_t scheme_len(struct fc_span text)
 {
     size_t len = 0;
@@ -23,12 +23,12 @@ bool fc_iri_is_absolute(struct fc_span text)
     return scheme_len(text) > 0;
 }
 
-/* The parts of a reference, each with the mark it begins with; one that is absent is empty. */
+/* The components of a reference, each with its leading delimiter; absent ones are empty. */
 struct parts {
     struct fc_span scheme, authority, path, query, fragment;
 };
 
-/* Takes from the front of `rest` up to the first of the characters in `ends`. */
+/* Consumes `rest` up to the first of the characters in `ends`. */
 static struct fc_span take_until(struct fc_span *rest, const char *ends)
 {
     size_t len = 0;
@@ -62,7 +62,7 @@ static void append(struct fc_buf *out, struct fc_span text)
         fc_buf_append(out, text.data, text.len);
 }
 
-/* Appends a path without its "." and "..": section 5.2.4. What is before `start` is not its own. */
+/* Appends a path with dot segments removed (section 5.2.4). Output before `start` is left alone. */
 static void append_path(struct fc_buf *out, struct fc_span path)
 {
     size_t start = out->len;
@@ -88,7 +88,7 @@ static void append_path(struct fc_buf *out, struct fc_span path)
     }
 }
 
-/* The base's path to its last slash, and the reference behind it: section 5.2.3. */
+/* Merges paths (section 5.2.3): the base's up to its last slash, then the reference. */
 static void append_merged(struct fc_buf *out, const struct parts *base, struct fc_span path)
 {
     struct fc_buf merged = {0};
@@ -131,7 +131,7 @@ static bool is_space(uint8_t c)
     return c <= ' ';
 }
 
-/* Without white space around it, and without the marks that are put around an address in texts. */
+/* Strips surrounding white space and the delimiters that people put around a URL. */
 static struct fc_span unwrap(struct fc_span text)
 {
     while (text.len > 0 && (is_space(text.data[0]) || text.data[0] == '<'))
@@ -155,7 +155,7 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out)
             fc_buf_append(out, &c, 1);
             continue;
         }
-        /* XML makes a space of every white space in an attribute: so it is the same everywhere. */
+        /* XML turns all white space in an attribute into spaces, so do the same in every syntax. */
         c = is_space(c) ? ' ' : c;
         const char escaped[] = {'%', digits[c >> 4], digits[c & 15]};
         fc_buf_append(out, escaped, sizeof escaped);

@@ -9,11 +9,11 @@ enum { CANDIDATES_MAX = 8 };
 
 struct candidate {
     uint16_t concept;
-    /* That have it; in which it means other things as well; that have the very word, not only its
-     * stem. */
+    /* Language sets: those that have the word; where it is ambiguous; those with the exact word,
+     * not just its stem. */
     uint32_t languages, loose, exact;
 };
-struct sense { /* what words from one on may be, the more of them the better */
+struct sense { /* candidate concepts starting at each word; longer matches are better */
     struct candidate candidates[CANDIDATES_MAX];
     size_t count, words;
 };
@@ -21,10 +21,10 @@ struct reading {
     struct fc_stemmer *stemmer;
     struct fc_expansion_word *words;
     size_t count;
-    uint32_t scores[FC_STEM_LANGUAGES]; /* for each language, what speaks for it */
-    uint32_t
-        small[FC_EXPANSION_WORDS_MAX]; /* in which languages a word has no meaning of its own */
-    uint32_t known[FC_EXPANSION_WORDS_MAX]; /* that have it at all, as the table knows */
+    uint32_t scores[FC_STEM_LANGUAGES];     /* the evidence for each language */
+    uint32_t small[FC_EXPANSION_WORDS_MAX]; /* the languages in which a word is a stop word */
+    uint32_t known[FC_EXPANSION_WORDS_MAX]; /* the languages that have the word, according to the
+                                               table */
 };
 
 /* -- languages --------------------------------------------------------------------------------- */
@@ -50,7 +50,7 @@ static uint32_t best_score(const struct reading *reading, uint32_t languages)
     return best;
 }
 
-/* In the language that most speaks for; of a query that has nothing else, none is. */
+/* Marks stop words in the most likely language; if the query has nothing else, none is marked. */
 static void find_small(struct reading *reading)
 {
     uint32_t best = best_score(reading, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
@@ -90,7 +90,7 @@ static void add_candidate(struct sense *sense, const struct fc_concept_word *fou
         candidate->exact |= language;
 }
 
-/* Those from `from` on, a blank between them; 0: too long. */
+/* Joins the words from `from` with spaces; 0: too long. */
 static size_t join(const struct reading *reading, size_t from, size_t count,
                    char out[FC_PHRASE_BYTES_MAX])
 {
@@ -107,8 +107,8 @@ static size_t join(const struct reading *reading, size_t from, size_t count,
     return len;
 }
 
-/* Whether a word may be another form of one in the table, of which inflection leaves all but the
- * end. Stems alone take "Sicherheit" for a form of "sichern". */
+/* Whether a word may be an inflected form of one in the table, which differs only in its ending.
+ * Stems alone would take "Sicherheit" for a form of "sichern". */
 static bool is_inflected(int language, struct fc_span typed, struct fc_span word)
 {
     static const char short_endings[] = "en de fr nl it es pt da sv no ca";
@@ -151,7 +151,7 @@ static void look_up(const struct reading *reading, size_t from, size_t count, ui
 
 enum { SMALL_BETWEEN = 2, PHRASE_MAX = FC_CONCEPT_WORDS_MAX + SMALL_BETWEEN };
 
-/* For each number of words from one on, the languages in which they may be something together. */
+/* For each phrase length, the languages in which the words may form a phrase. */
 static void find_languages(const struct reading *reading, size_t from, size_t most,
                            uint32_t languages[PHRASE_MAX])
 {
@@ -169,7 +169,7 @@ static void find_languages(const struct reading *reading, size_t from, size_t mo
     }
 }
 
-/* Phrases go before the words that they are made of. */
+/* Phrases take precedence over their words. */
 static void longest(const struct reading *reading, size_t from, struct sense *sense)
 {
     uint32_t languages[PHRASE_MAX];
@@ -202,15 +202,15 @@ static bool is_supported(const struct sense *senses, size_t count, size_t self, 
     return false;
 }
 
-/* In the language, of those that have it, that most speaks for. */
+/* In the most likely language among those that have it. */
 static bool is_loose(const struct reading *reading, const struct candidate *candidate)
 {
     return candidate->loose &&
            best_score(reading, candidate->loose) == best_score(reading, candidate->languages);
 }
 
-/* Where the language that most speaks for has the word, others do not say what it means: Spanish
- * "datos" are no Lithuanian dates. */
+/* If the most likely language has the word, other languages are ignored: Spanish "datos" is not
+ * Lithuanian for dates. */
 static bool is_foreign(const struct reading *reading, const struct sense *sense, size_t at,
                        const struct candidate *candidate)
 {
@@ -218,8 +218,8 @@ static bool is_foreign(const struct reading *reading, const struct sense *sense,
            best_score(reading, candidate->languages) < best_score(reading, reading->known[at]);
 }
 
-/* The very word and not its stem alone, then the language that the others are in, then what most
- * languages mean by it. Two that are equal: neither. */
+/* Prefers an exact word to a stem, then the language of the other words, then the meaning in most
+ * languages. On a tie, neither wins. */
 static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at)
 {
     const struct sense *sense = &senses[at];

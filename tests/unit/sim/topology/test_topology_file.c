@@ -170,7 +170,7 @@ static void what_cannot_be_written_is_said(void **state)
     topology_make("ring nodes=5", 1, &topology);
     strcpy(topology.sites[0].name, "a b");
     assert_int_equal(fc_topology_save(&topology, path, FC_TOPOLOGY_BY_NAME, &fault), FC_E_ARG);
-    assert_non_null(strstr(fault.text, "'a b' has a blank"));
+    assert_non_null(strstr(fault.text, "'a b' contains a space"));
     assert_null(fopen(path, "rb"));
     fc_topology_finish(&topology);
     free(path);
@@ -223,20 +223,21 @@ static void faults_of_edge_lists_have_a_line(void **state)
     static const struct {
         const char *text, *says;
     } bad[] = {
-        {"", "there is no edge in it"},
-        {"# nothing\n", "there is no edge in it"},
+        {"", "the file contains no edges"},
+        {"# nothing\n", "the file contains no edges"},
         {"a b 1\na a 2\n", ".edges:2: an edge from a node to itself"},
-        {"a b c\n", ".edges:1: a latency is whole microseconds"},
-        {"a b 0\n", ".edges:1: a latency is whole microseconds"},
-        {"a b -5\n", ".edges:1: a latency is whole microseconds"},
-        {"a b 60000001\n", ".edges:1: a latency is whole microseconds"},
-        {"a b 99999999999999999999\n", ".edges:1: a latency is whole microseconds"},
-        {"\n\na b 1 2\n", ".edges:3: more than a line"},
+        {"a b c\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
+        {"a b 0\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
+        {"a b -5\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
+        {"a b 60000001\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
+        {"a b 99999999999999999999\n",
+         ".edges:1: the latency after the two nodes must be whole microseconds"},
+        {"\n\na b 1 2\n", ".edges:3: too many fields"},
         {"a b 1\nb a 2\n", "'a' and 'b' have two edges with different latencies"},
         {"a\xff b\n", ".edges:1: a name is not UTF-8"},
-        {"a\x01 b\n", ".edges:1: a byte that is no text"},
+        {"a\x01 b\n", ".edges:1: invalid byte"},
         {"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa b\n",
-         ".edges:1: a name has at most 63 bytes"},
+         ".edges:1: a name must have at most 63 bytes"},
     };
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct fc_topology topology;
@@ -332,7 +333,7 @@ static void faults_of_graphml_are_said(void **state)
         {"latency_us", "int",
          "<node id=\"9\"><data key=\"n\">a</data><data key=\"y\">1</data></node>" TAIL,
          "node 'a' needs a latitude"},
-        {"latency_us", "int", TAIL, "there is no node"},
+        {"latency_us", "int", TAIL, "the topology has no nodes"},
         {"latency_us", "int", "", ".graphml:8: Extra content"},
     };
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {

@@ -40,7 +40,7 @@ static void mistakes_are_named_where_they_are(void **state)
         const char *says;
     } rows[] = {
         {"", 1, "end of file"},
-        {"{\n  \"a\": 1,\n}", 3, "a comma too many"},
+        {"{\n  \"a\": 1,\n}", 3, "trailing comma"},
         {"{\"a\": 1\n \"b\": 2}", 2, "'}' expected"},
         {"{'a': 1}", 1, "string or '}' expected"},
         {"{\"a\": 1} // done", 1, "end of file expected"},
