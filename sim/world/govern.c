@@ -185,24 +185,6 @@ static enum fc_err certify(struct fc_world *world, const struct fc_certificate *
     return err;
 }
 
-/* Above every certificate of the participant, and every revocation. */
-static void look_back(const struct fc_ledger *ledger, const struct fc_hash *participant,
-                      uint64_t *g, uint16_t *incarnation)
-{
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_CERTIFICATE &&
-            fc_hash_eq(&held->certificate.participant, participant)) {
-            *g = held->certificate.g > *g ? held->certificate.g : *g;
-            if (held->certificate.incarnation > *incarnation)
-                *incarnation = held->certificate.incarnation;
-        }
-        if (held->record.type == FC_RECORD_REVOCATION &&
-            fc_hash_eq(&held->revocation.participant, participant) && held->revocation.g > *g)
-            *g = held->revocation.g;
-    }
-}
-
 /* What `fedcat admit` writes, by what is known at that node and not by what is so. */
 static struct fc_certificate next_certificate(const struct fc_world *world,
                                               const struct fc_world_node *node,
@@ -210,9 +192,8 @@ static struct fc_certificate next_certificate(const struct fc_world *world,
 {
     struct fc_certificate next = certificate_of(world, node);
     struct fc_participant before;
-    uint64_t g = 0;
-    uint16_t last = 0;
-    look_back(ledger, &node->participant, &g, &last);
+    uint64_t g = fc_ledger_last_g(ledger, &node->participant);
+    uint16_t last = fc_ledger_last_incarnation(ledger, &node->participant);
     next.g = g + 1;
     if (fc_ledger_participant(ledger, &node->participant, &before) != FC_OK)
         return next;
@@ -288,9 +269,7 @@ void fc_world_revoke(struct fc_world *world, uint32_t owner, uint32_t at, fc_ver
     const struct fc_world_node *node = world->nodes[owner];
     struct fc_replica *replica = world->nodes[at]->replica;
     struct fc_feed held = {0};
-    uint64_t g = 0;
-    uint16_t last = 0;
-    look_back(fc_replica_ledger(replica), &node->participant, &g, &last);
+    uint64_t g = fc_ledger_last_g(fc_replica_ledger(replica), &node->participant);
     if (fc_replica_feed_kept(replica, &node->participant, &held) != FC_OK)
         held.version = 0;
     struct fc_revocation revocation = {

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/ascii.h"
 #include "store/base/simd.h"
 
 static bool is_base64url(uint8_t c)
@@ -11,18 +12,13 @@ static bool is_base64url(uint8_t c)
            c == '_';
 }
 
-static bool is_blank(uint8_t c)
-{
-    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
 bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
 {
     struct fc_span parts[3] = {{0}};
     unsigned part = 0;
-    while (text.len > 0 && is_blank(text.data[0]))
+    while (text.len > 0 && fc_ascii_space(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
-    while (text.len > 0 && is_blank(text.data[text.len - 1]))
+    while (text.len > 0 && fc_ascii_space(text.data[text.len - 1]))
         text.len--;
     const uint8_t *tilde = text.len ? memchr(text.data, '~', text.len) : NULL;
     struct fc_span behind = {0};
@@ -67,11 +63,6 @@ struct fc_span fc_jwt_in_data_url(const char *url)
     return fc_span(NULL, 0);
 }
 
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
 /* A blank, a control, or one of <>"{}|\^` */
 static bool is_barred(uint8_t c)
 {
@@ -94,9 +85,9 @@ static bool are_barred(const char *bytes)
 bool fc_iri_ok(const char *text)
 {
     const char *c = text;
-    if (!is_letter(*c))
+    if (!fc_ascii_letter(*c))
         return false;
-    while (is_letter(*c) || (*c >= '0' && *c <= '9') || *c == '+' || *c == '-' || *c == '.')
+    while (fc_ascii_letter(*c) || (*c >= '0' && *c <= '9') || *c == '+' || *c == '-' || *c == '.')
         c++;
     if (*c != ':' || c[1] == '\0')
         return false;
@@ -122,7 +113,7 @@ const char *fc_iri_local(const char *text)
 bool fc_language_ok(const char *text)
 {
     size_t letters = 0;
-    while (is_letter(text[letters]))
+    while (fc_ascii_letter(text[letters]))
         letters++;
     if (letters < 2 || letters > 3)
         return false;
@@ -134,7 +125,7 @@ static bool is_subdivision(const char *text)
 {
     enum { LONGEST = 3 };
     size_t len = 1;
-    while (is_letter(text[len]) || (text[len] >= '0' && text[len] <= '9'))
+    while (fc_ascii_letter(text[len]) || (text[len] >= '0' && text[len] <= '9'))
         len++;
     return text[0] == '-' && text[len] == '\0' && len > 1 && len <= 1 + LONGEST;
 }
@@ -143,7 +134,7 @@ bool fc_country_code(const char *text, char out[4])
 {
     const char *code = fc_iri_ok(text) ? fc_iri_local(text) : text;
     size_t len = 0;
-    while (len < 4 && is_letter(code[len]))
+    while (len < 4 && fc_ascii_letter(code[len]))
         len++;
     if (len < 2 || len > 3 || (code[len] != '\0' && (len != 2 || !is_subdivision(code + len))))
         return false;

@@ -10,6 +10,8 @@
 /* Versions that may be signed until the renewal has arrived. */
 enum { FC_RESTART_MARGIN = 1000000 };
 
+/* The highest g among its certificates and revocations, including those not in force, or 0. */
+uint64_t fc_ledger_last_g(const struct fc_ledger *ledger, const struct fc_hash *participant);
 /* The highest incarnation among its certificates, including those not in force; 0: it has none. */
 uint16_t fc_ledger_last_incarnation(const struct fc_ledger *ledger,
                                     const struct fc_hash *participant);

@@ -5,6 +5,7 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
+#include "store/ledger/restart.h"
 
 /* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
 struct input {
@@ -176,7 +177,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
             .federation = participant.certificate->certificate.federation,
             .charter = charter->record.hash,
             .participant = participant.id,
-            .g = fc_governance_last_g(ledger, &participant.id),
+            .g = fc_ledger_last_g(ledger, &participant.id),
             .mode = input.remove ? FC_REVOKE_REMOVE : FC_REVOKE_FREEZE,
             .reason = fc_span_str(input.reason ? input.reason : "")};
         enum fc_err err = FC_OK;

@@ -41,7 +41,7 @@ static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *
 {
     struct fc_participant before;
     place_under(certificate, &charter->record.hash, &charter->charter, terms);
-    certificate->g = fc_governance_last_g(ledger, &certificate->participant) + 1;
+    certificate->g = fc_ledger_last_g(ledger, &certificate->participant) + 1;
     if (fc_ledger_participant(ledger, &certificate->participant, &before) != FC_OK ||
         !before.certificate) {
         set_quotas(certificate, terms, &charter->charter, NULL);

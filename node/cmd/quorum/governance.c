@@ -260,21 +260,6 @@ enum fc_exit fc_governance_key(struct fc_cli *cli, const char *kind, const char 
     return status;
 }
 
-uint64_t fc_governance_last_g(const struct fc_ledger *ledger, const struct fc_hash *participant)
-{
-    uint64_t g = 0;
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_CERTIFICATE &&
-            fc_hash_eq(&held->certificate.participant, participant) && held->certificate.g > g)
-            g = held->certificate.g;
-        if (held->record.type == FC_RECORD_REVOCATION &&
-            fc_hash_eq(&held->revocation.participant, participant) && held->revocation.g > g)
-            g = held->revocation.g;
-    }
-    return g;
-}
-
 enum fc_exit fc_governance_participant(struct fc_cli *cli, const struct fc_ledger *ledger,
                                        const char *name, struct fc_participant *out)
 {

@@ -90,8 +90,6 @@ enum fc_exit fc_governance_lacks(struct fc_cli *cli, const char *path,
 /* A participant by id, a prefix of it of 4 digits or more, or legal name. Prints a failure. */
 enum fc_exit fc_governance_participant(struct fc_cli *cli, const struct fc_ledger *ledger,
                                        const char *name, struct fc_participant *out);
-/* The highest g of its certificates and revocations, those that do not stand too; 0. */
-uint64_t fc_governance_last_g(const struct fc_ledger *ledger, const struct fc_hash *participant);
 /* A version as history shows it, such as 1.42. FC_E_FORMAT. */
 enum fc_err fc_governance_version(const char *text, fc_version *out);
 /* "NAME,COUNTRY,KEY" with KEY 64 digits or a key file. The spans borrow from `text`. */
