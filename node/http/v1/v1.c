@@ -17,7 +17,7 @@
 void fc_api_note_feed(struct fc_http_call *call, struct fc_replica *replica,
                       const struct fc_feed *feed)
 {
-    char text[128], version[FC_VERSION_TEXT_BYTES], signed_at[FC_CLOCK_TEXT_BYTES];
+    char text[128], version[FC_VERSION_TEXT_BYTES], signed_at[FC_DATE_TEXT_BYTES];
     struct fc_participant participant;
     bool contested = fc_ledger_participant(fc_replica_ledger(replica), &feed->participant,
                                            &participant) == FC_OK &&
