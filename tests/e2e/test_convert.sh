@@ -56,7 +56,7 @@ grep -q '^some.nt:2: ' err || fail "$(cat err)"
 printf '_:a <https://e/p> "1" .\n_:a <https://e/p> "B\344ume" .\n_:a <https://e/p> "3" .\n' >latin.nt
 expect 3 convert latin.nt --to nquads >out 2>err
 printf '_:a <https://e/p> "1" .\n_:a <https://e/p> "3" .\n' | cmp - out
-grep -q '^latin.nt:2: .*not UTF-8' err || fail "$(cat err)"
+grep -q '^latin.nt:2: .*invalid UTF-8' err || fail "$(cat err)"
 printf '<https://e/1> <https://e/p> 1 .\n<https://e/1> <https://e/p> "2 .\n' >cut.ttl
 expect 3 convert cut.ttl --to ntriples >out 2>err
 [ "$(wc -l <out)" = 1 ] || fail "$(cat out)"

@@ -1,4 +1,4 @@
-/* `source`: others' catalogues that this node keeps in step. */
+/* `fedcat source`: manages the external catalogues that this node harvests. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -43,7 +43,7 @@ static const struct fc_option options[] = {
     FC_ARGUMENT(what, NULL),
     {0}};
 
-/* -- the parts --------------------------------------------------------------------------------- */
+/* -- subcommands ------------------------------------------------------------------------------- */
 
 static enum fc_exit find(struct fc_cli *cli, const char *text, struct fc_source *source)
 {
@@ -168,7 +168,7 @@ static enum fc_exit write_new(struct fc_cli *cli, const struct input *input,
     return FC_EXIT_OK;
 }
 
-/* The file as the running node finds it, once it can be read. */
+/* Checks that the token file is readable, and resolves its path for the running node. */
 static enum fc_exit read_token(struct fc_cli *cli, const char *file, char **path, char **credential)
 {
     char fault[400];
@@ -305,7 +305,7 @@ static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struc
     return fc_source_harvest(cli, source, &order);
 }
 
-/* All that are not paused; the worst status. */
+/* Harvests all sources that are not paused; returns the worst exit status. */
 static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
 {
     struct fc_source *list;

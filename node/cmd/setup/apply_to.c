@@ -14,7 +14,7 @@
 #include "node/state/home/record_file.h"
 #include "store/os/file.h"
 
-/* -- which federation -------------------------------------------------------------------------- */
+/* -- confirming the federation ----------------------------------------------------------------- */
 
 /* The name is as trustworthy as the id, because the charter hashes to the id. */
 static void show_federation(const struct fc_bootfile *boot, const char *source)
@@ -113,7 +113,7 @@ static enum fc_exit enter(struct fc_cli *cli, const struct fc_apply_to *input,
     return fc_enter(cli, input->source, boot);
 }
 
-/* -- what is said ------------------------------------------------------------------------------ */
+/* -- output ------------------------------------------------------------------------------------ */
 
 static enum fc_exit report_json(struct fc_cli *cli, const struct fc_apply_to *input,
                                 const struct fc_bootfile *boot, const char *path,
@@ -162,7 +162,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_apply_to *input,
     return status;
 }
 
-/* -- all of it --------------------------------------------------------------------------------- */
+/* -- entry point ------------------------------------------------------------------------------- */
 
 static enum fc_exit ask_operator(struct fc_ask *ask, struct fc_operator *operator)
 {

@@ -37,7 +37,7 @@ static const struct fc_option options[] = {
     FC_ARGUMENT(copy, NULL),
     {0}};
 
-/* -- questions --------------------------------------------------------------------------------- */
+/* -- prompts ----------------------------------------------------------------------------------- */
 
 static void ask_governors(struct fc_ask *ask, struct input *input)
 {
@@ -161,7 +161,7 @@ static enum fc_exit enter(struct fc_cli *cli, const char *path, const struct fc_
     return status;
 }
 
-/* -- what is said ------------------------------------------------------------------------------ */
+/* -- output ------------------------------------------------------------------------------------ */
 
 static enum fc_exit report_json(struct fc_cli *cli, const char *path, const struct fc_draft *draft)
 {

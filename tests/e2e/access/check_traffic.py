@@ -55,7 +55,7 @@ class Redirects(unittest.TestCase):
             EMPTY_PAGE if it.path == "/next" else (307, {"Location": "/next"}, "moved")))
         self.assertEqual(fedcat("follow", moved.url, "--once").returncode, 0)
         loop = serve(self, lambda _: (302, {"Location": "/again"}, ""))
-        self.assertIn("more than 5 times", fedcat("follow", loop.url, "--once").stdout)
+        self.assertIn("more than 5 redirects", fedcat("follow", loop.url, "--once").stdout)
         self.assertEqual(len(loop.paths), 6)
 
 

@@ -85,7 +85,7 @@ static void keys_are_made_shown_and_kept(void **state)
     static const struct command_case cases[] = {
         {"key list", 0, NULL, NULL},
         {"key", FC_EXIT_USAGE, NULL, "missing subcommand: new, show, seal or list"},
-        {"key new", FC_EXIT_USAGE, NULL, "new what?"},
+        {"key new", FC_EXIT_USAGE, NULL, "new requires a key kind"},
         {"key new boss alice", FC_EXIT_USAGE, NULL, "governor, feed, recovery or node"},
         {"key new governor", FC_EXIT_USAGE, NULL, "a governor key needs a name"},
         {"key new governor 'alice b'", FC_EXIT_USAGE, NULL, "invalid key name \"alice b\""},
@@ -104,7 +104,8 @@ static void a_node_is_made_once(void **state)
 {
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
-        {"init --listen localhost:7400", FC_EXIT_USAGE, NULL, "the form is tcp://host:7400"},
+        {"init --listen localhost:7400", FC_EXIT_USAGE, NULL,
+         "not an endpoint, such as tcp://host:7400"},
         {"init --listen tcp://127.0.0.1:* --region DE --quiet", 0, "recovery_key", NULL},
         {"run", FC_EXIT_MISSING, NULL, "has not joined a federation yet"},
         {"join none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},

@@ -42,7 +42,8 @@ static void a_federation_has_terms_that_can_be(void **state)
         {"federation new", FC_EXIT_USAGE, NULL, "--name and at least one --governor"},
         {"federation", FC_EXIT_USAGE, NULL, "missing subcommand: new\n"},
         {"federation old", FC_EXIT_USAGE, NULL, "unknown subcommand \"old\": expected new\n"},
-        {FOUND "'Alice FR,alice.key'", FC_EXIT_USAGE, NULL, "not \"Alice FR,alice.key\""},
+        {FOUND "'Alice FR,alice.key'", FC_EXIT_USAGE, NULL,
+         "invalid governor \"Alice FR,alice.key\""},
         {FOUND "alice.key", FC_EXIT_USAGE, NULL, "NAME,COUNTRY,KEY"},
         {FOUND "Alice,France,alice.key", FC_EXIT_USAGE, NULL,
          "invalid country \"France\": expected two capital letters"},
@@ -71,7 +72,7 @@ static void an_application_says_what_a_certificate_can(void **state)
     struct command_shell *shell = *state;
     static const struct command_case cases[] = {
         {"apply --name New", FC_EXIT_USAGE, NULL, "--name, --country and --url are required"},
-        {APPLY "--country de", FC_EXIT_USAGE, NULL, "not \"de\""},
+        {APPLY "--country de", FC_EXIT_USAGE, NULL, "invalid country \"de\""},
         {APPLY "--country DE --endpoint new.example:7400", FC_EXIT_USAGE, NULL, "tcp://HOST:PORT"},
         {APPLY "--country DE --endpoint tcp://x:1 --node-key none", FC_EXIT_USAGE, NULL,
          "--endpoint cannot be combined with --node-key none"},
@@ -99,7 +100,7 @@ static void signatures_gather_in_a_file(void **state)
         {"admit cert.fcr", FC_EXIT_USAGE, NULL, "cert.fcr contains no application"},
         {"admit app.fcr --key 'a b'", FC_EXIT_USAGE, "", "invalid key name \"a b\""},
         {"admit app.fcr --key node/keys/feed-operator.key", FC_EXIT_USAGE, "",
-         "takes a governor key"},
+         "a governor key is required"},
         {"admit app.fcr --key alice.key --out one.fcr", 0, "1 of 2", ""},
         {"submit one.fcr", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
         {"cosign one.fcr --key alice.key", 0, "1 of 2", ""},
@@ -243,7 +244,7 @@ static void a_charter_is_followed_by_the_next(void **state)
     static const struct command_case cases[] = {
         {"charter", FC_EXIT_USAGE, NULL, "missing subcommand: sign, show, rotate or pin"},
         {"charter show", 0, "Carla", NULL},
-        {"charter pin", FC_EXIT_USAGE, NULL, "needs a charter's hash"},
+        {"charter pin", FC_EXIT_USAGE, NULL, "charter pin requires a hash"},
         {"charter pin 12", FC_EXIT_USAGE, NULL, "12"},
         {"charter sign", FC_EXIT_USAGE, NULL, ""},
         {"charter sign cert.fcr --key carla.key", FC_EXIT_USAGE, NULL, "cert.fcr"},
