@@ -187,14 +187,6 @@ static igraph_error_t make(const struct fc_topology_spec *spec, igraph_t *graph)
     return IGRAPH_EINVAL;
 }
 
-int fc_edge_cmp(const void *a, const void *b)
-{
-    const struct fc_edge *left = a, *right = b;
-    if (left->a != right->a)
-        return left->a < right->a ? -1 : 1;
-    return left->b < right->b ? -1 : left->b > right->b;
-}
-
 /* Loops and second edges, as a ring of two has them, are left out. */
 static enum fc_err take_edges(const igraph_t *graph, struct fc_graph *out)
 {

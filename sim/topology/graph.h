@@ -77,7 +77,5 @@ FC_MUST_USE enum fc_err fc_graph_set(struct fc_graph_document *document,
 FC_MUST_USE enum fc_err fc_graph_set_text(struct fc_graph_document *document, const char *name,
                                           uint32_t node, const char *text);
 FC_MUST_USE enum fc_err fc_graph_set_true(struct fc_graph_document *document, const char *name);
-/* Orders two struct fc_edge by their ends, for qsort. */
-int fc_edge_cmp(const void *a, const void *b);
 
 #endif

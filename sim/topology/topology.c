@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/topology/graph.h"
 #include "sim/topology/priv.h"
 #include "store/base/ascii.h"
 #include "store/base/hash_map.h"
@@ -437,4 +436,12 @@ struct fc_hash fc_topology_digest(const struct fc_topology *topology)
         add_number(&hasher, topology->edges[i].latency_us);
     }
     return fc_hasher_end(&hasher);
+}
+
+int fc_edge_cmp(const void *a, const void *b)
+{
+    const struct fc_edge *left = a, *right = b;
+    if (left->a != right->a)
+        return left->a < right->a ? -1 : 1;
+    return left->b < right->b ? -1 : left->b > right->b;
 }

@@ -36,6 +36,8 @@ struct fc_edge {
     uint32_t a, b; /* a < b; edges ascend by (a, b) */
     uint32_t latency_us;
 };
+/* Orders two struct fc_edge by their ends, for qsort. */
+int fc_edge_cmp(const void *a, const void *b);
 /* Where latencies come from. On a whole topology it is asked for each pair, on a graph it has been
  * applied to each edge. */
 enum fc_latency_kind {
