@@ -74,7 +74,7 @@ grep -q 'standard output' err || fail "$(cat err)"
 # a date that is none is kept, and told
 printf '<https://e/1> <https://e/p> "2026-02-29"^^<http://www.w3.org/2001/XMLSchema#date> .\n' >date.ttl
 convert date.ttl --to ntriples 2>err | grep -q '"2026-02-29"' || fail "a date that is none is gone"
-grep -q '^date.ttl:1: "2026-02-29" is no date.*write dates like 2026-03-31' err || fail "$(cat err)"
+grep -q '^date.ttl:1: "2026-02-29" is not a valid date.*write dates like 2026-03-31' err || fail "$(cat err)"
 
 # --strict writes all of it or nothing, and tells of everything that is in its way
 strictly() { # WORDS ARGUMENTS...

@@ -194,7 +194,7 @@ static void searching_from_a_shell(void **state)
         {"search --limit 0", 0, "1 of 1 entries", NULL},
         {"search example --facets=state", 0, "state  active 1", NULL},
         {"search --json nothing", 0, "\"total\":0", NULL},
-        {"search --limit many", FC_EXIT_USAGE, NULL, "a number up to"},
+        {"search --limit many", FC_EXIT_USAGE, NULL, "must be a number from 0 to 200"},
         {"search --facets=colour", FC_EXIT_USAGE, NULL, "the facets are"},
         {"search example -beta", FC_EXIT_USAGE, NULL, "put -- before the words"},
         {"search -- example -beta", 0, "1 of 1 entries", NULL},
