@@ -90,8 +90,8 @@ strictly 'odd.ttl:1: <https://e/a b>.* odd.ttl:2: the prefix "dct:".* odd.ttl:2:
 printf '{"@id":"https://e/1","https://e/p":"x",\n"title":"y"}' >key.jsonld
 strictly 'key.jsonld:2: "title"' key.jsonld
 printf '<https://e/1> <https://e/p> "1" .\n<https://e/1> <https://e/p> 2 .\n' >short.nt
-strictly 'fedcat convert: short.nt:2: only Turtle' short.nt
-strictly 'fedcat convert: short.nt:2: only Turtle' short.nt --to ntriples
+strictly 'fedcat convert: short.nt:2: this abbreviation is only allowed in Turtle' short.nt
+strictly 'fedcat convert: short.nt:2: this abbreviation is only allowed in Turtle' short.nt --to ntriples
 strictly 'date.ttl:1: "2026-02-29"' date.ttl
 strictly 'one.trig: .*ntriples has no named graphs' one.trig --to ntriples
 
