@@ -19,7 +19,7 @@ static bool may_ask(struct fc_core *core, struct fc_session *session)
     }
     if (session->answered < FC_ANSWERED_BYTES_MAX)
         return true;
-    fc_session_close(core, session, FC_GOODBYE_BUSY, "asks for more at once than it can take");
+    fc_session_close(core, session, FC_GOODBYE_BUSY, "requested too much data at once");
     return false;
 }
 
@@ -127,7 +127,8 @@ static void dispatch(struct fc_core *core, struct fc_session *session,
     else if (session->state == FC_SESSION_OPEN)
         dispatch_open(core, session, message);
     else
-        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "a message before its time");
+        fc_session_close(core, session, FC_GOODBYE_PROTOCOL,
+                         "a message before the handshake finished");
 }
 
 /* Messages above a peer's rate limit are dropped: its marks will reveal the gap, and the cursor
@@ -141,7 +142,7 @@ static bool within_rate(struct fc_core *core, struct fc_session *session, size_t
         fc_effects_log(core->effects, FC_LOG_WARNING, "peer %s exceeds its rate limit",
                        fc_short_key(&session->key).text);
     if (!fc_bucket_take(&session->dropped, 1, core->now_us))
-        fc_session_close(core, session, FC_GOODBYE_BUSY, "sends far more than its share");
+        fc_session_close(core, session, FC_GOODBYE_BUSY, "kept exceeding its rate limit");
     session->sync.needed = true;
     fc_catchup_closed(core, session); /* a sync block may have been dropped */
     fc_want_closed(core, session);
@@ -188,7 +189,7 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
     if (err == FC_OK)
         dispatch(core, session, &message);
     else if (err == FC_E_VERSION)
-        fc_session_punish(core, session, "a message of a kind that is not known here");
+        fc_session_punish(core, session, "unknown message type");
     else
         fc_session_punish(core, session, fc_err_text(err));
 }

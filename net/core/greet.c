@@ -169,9 +169,10 @@ static bool acceptable(struct fc_core *core, struct fc_session *session,
     else if (hello->version_min > FC_WIRE_VERSION_REST || hello->version_max < FC_WIRE_VERSION)
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "no protocol version in common");
     else if (!fc_hash_eq(&hello->federation, &federation))
-        fc_session_close(core, session, FC_GOODBYE_FEDERATION, "of another federation");
+        fc_session_close(core, session, FC_GOODBYE_FEDERATION, "belongs to another federation");
     else if (!fc_key_eq(&hello->node_key, &session->key))
-        fc_session_close(core, session, FC_GOODBYE_KEY, "the node key is not the link's");
+        fc_session_close(core, session, FC_GOODBYE_KEY,
+                         "the node key does not match the link's key");
     return session->state != FC_SESSION_CLOSED;
 }
 
@@ -210,7 +211,7 @@ void fc_greet_charters(struct fc_core *core, struct fc_session *session,
     const struct fc_source from = {.session = session};
     struct fc_unpack at;
     if (session->state != FC_SESSION_CHARTERS) {
-        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "charters out of place");
+        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "unexpected charters message");
         return;
     }
     fc_wire_items(&at, &charters->records);

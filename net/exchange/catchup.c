@@ -193,7 +193,7 @@ static bool take_head(struct fc_core *core, struct fc_catchup *load, struct fc_s
         return false;
     if (err == FC_E_FORMAT || err == FC_E_BOUND || err == FC_E_SIGNATURE ||
         !fc_hash_eq(&head.participant, &load->participant)) {
-        fc_session_punish(core, load->session, "a head no honest peer holds");
+        fc_session_punish(core, load->session, "an invalid head");
         return false;
     }
     if (err == FC_E_KNOWN || err == FC_E_STALE) {
@@ -292,7 +292,8 @@ static bool first_block(struct fc_core *core, struct fc_catchup *load,
     }
     bool whole = block->mode == FC_MODE_WHOLE;
     if (load->whole && !whole) {
-        fc_session_punish(core, load->session, "something else in place of a whole feed");
+        fc_session_punish(core, load->session,
+                          "sent something other than the requested whole feed");
         return false;
     }
     load->whole = whole;
@@ -329,7 +330,7 @@ static bool next_block(struct fc_core *core, struct fc_catchup *load,
         if (fc_core_store_failed(core, err))
             return false;
     } else if (block->mode == FC_MODE_WHOLE && (!load->whole || load->stage == FC_STAGE_FOLLOW)) {
-        fc_session_punish(core, load->session, "a whole feed in place of changes");
+        fc_session_punish(core, load->session, "sent a whole feed instead of changes");
         return false;
     }
     if (err != FC_OK)

@@ -314,7 +314,7 @@ static void take_items(struct fc_core *core, struct fc_session *session,
     }
     compare->more = sketch->more && count != 0;
     if (!ascend(&compare->after, items, count) || ++compare->lists > FC_COMPARE_LISTS_MAX) {
-        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "items that do not ascend, or end");
+        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "an unsorted or endless item list");
     } else {
         if (count != 0)
             compare->after = items[count - 1];

@@ -209,7 +209,7 @@ void fc_sync_page(struct fc_core *core, struct fc_session *session, const struct
         return;
     }
     if (!rows_fit(page) || (!compared && page->next <= sync->reached && page->next < page->index)) {
-        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "a page that does not fit");
+        fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "an inconsistent sync page");
         return;
     }
     if (compared)
