@@ -177,7 +177,7 @@ static void faults_say_what_and_where(void **state)
          "\"Set\" is neither a term"},
         {FC_RDF_JSON_LD, "{\"@id\":\"relative\",\"https://b/\":1}", 1, "<relative> is relative"},
         {FC_RDF_JSON_LD, "{\"@id\":\"https://a/\",\"https://b/\":{\"@value\":{}}}", 1,
-         "\"https://b/\": an object"},
+         "\"https://b/\": expected a scalar value"},
         {FC_RDF_JSON_LD,
          "{\"@id\":\"https://a/\",\"https://b/\":{\"@value\":\"x\",\"@type\":\"no type\"}}", 1,
          "\"no type\" is not a valid datatype"},
