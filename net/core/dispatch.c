@@ -101,7 +101,7 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
         core->view_ops->on_message(core->view, &session->key, message->opaque.bytes, core->now_us);
         break;
     case FC_WIRE_SPREAD:
-        if (session->active) /* otherwise the spread module does not know this peer */
+        if (session->active) /* otherwise the broadcast module does not know this peer */
             core->spread_ops->on_message(core->spread, &session->key, message->opaque.bytes,
                                          core->now_us);
         break;
@@ -131,8 +131,8 @@ static void dispatch(struct fc_core *core, struct fc_session *session,
                          "a message before the handshake finished");
 }
 
-/* Messages above a peer's rate limit are dropped: its marks will reveal the gap, and the cursor
- * closes it. A peer that persists loses its link. */
+/* Messages above a peer's rate limit are dropped: its marks will reveal the gap, and anti-entropy
+ * (net/exchange/sync.h) closes it. A peer that persists loses its link. */
 static bool within_rate(struct fc_core *core, struct fc_session *session, size_t len)
 {
     if (fc_bucket_take(&session->messages, 1, core->now_us) &&
@@ -150,7 +150,7 @@ static bool within_rate(struct fc_core *core, struct fc_session *session, size_t
 }
 
 /* Pushes are dropped if a peer sends faster than this node can apply them: the newest is then
- * fetched through the cursor, in one piece. */
+ * fetched by anti-entropy, in one piece. */
 static bool is_let_go(struct fc_session *session, const struct fc_event *event,
                       const struct fc_wire *message)
 {

@@ -255,7 +255,7 @@ static void applied(struct fc_core *core, const struct fc_source *from,
     if (!fc_core_store_failed(core, err) && err == FC_OK && feed.missing != 0)
         fc_want_soon(core, from->session);
     if (bad != 0)
-        fc_session_punish(core, from->session, "contents that do not match the signed delta");
+        fc_session_punish(core, from->session, "documents that do not match the signed delta");
 }
 
 bool fc_accept_delta(struct fc_core *core, const struct fc_source *from, uint64_t index,

@@ -30,8 +30,8 @@ static bool relayed_grow(struct fc_core *core)
     return true;
 }
 
-/* Each participant's heads are forwarded at a limited rate; above it, peers fetch them by cursor.
- */
+/* Each participant's heads are forwarded at a limited rate; above it, peers fetch them by
+ * anti-entropy. */
 static bool may_relay(struct fc_core *core, const struct fc_hash *participant)
 {
     struct fc_relayed *place;

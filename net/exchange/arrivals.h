@@ -1,4 +1,5 @@
-/* Arrival notifications: reports new records to the spread module, the view and the observer. */
+/* Arrival notifications: reports new records to the broadcast (spread) module, the membership view
+ * and the observer. */
 #ifndef FC_NET_ARRIVALS_H
 #define FC_NET_ARRIVALS_H
 

@@ -26,8 +26,8 @@ static bool is_ripe(struct fc_core *core, const struct fc_pending *pending)
     return at_us <= core->now_us;
 }
 
-/* A session's next head that is worth fetching. Heads that have since been obtained from other
- * peers are dropped, or wait for something else. */
+/* A session's next head that is worth fetching. Each is validated again first; one that no longer
+ * needs a catch-up is dropped, or waits for something else. */
 static struct fc_pending *candidate(struct fc_core *core, struct fc_session *session)
 {
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {

@@ -45,7 +45,7 @@ void fc_retry_unknown(struct fc_core *core)
     }
 }
 
-/* An announced record never arrived: request it from the peer by cursor. */
+/* An announced record never arrived: request it from the peer's arrival log. */
 static void overdue(struct fc_session *session, uint32_t at)
 {
     struct fc_pending taken = fc_pending_take(session, at);

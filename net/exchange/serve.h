@@ -13,7 +13,8 @@ struct fc_served { /* a feed being sent to the peer, as credit allows */
     bool used, first;
     uint64_t id;
     struct fc_hash participant;
-    fc_version since, start; /* of this pass, where the next one starts; 0: not known yet */
+    fc_version since; /* this pass sends the changes after it */
+    fc_version start; /* where the next pass starts; 0: not known yet */
     enum fc_wire_mode mode;
     struct fc_resume at;
     uint32_t credit;

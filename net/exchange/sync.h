@@ -1,5 +1,5 @@
-/* Anti-entropy: requests missing records from peers, by comparison or page by page from the cursor.
- */
+/* Anti-entropy: requests missing records from peers, by comparison or page by page from the sync
+ * cursor (this node's position in the peer's arrival log). */
 #ifndef FC_NET_SYNC_H
 #define FC_NET_SYNC_H
 

@@ -213,7 +213,8 @@ static bool take(struct fc_core *core, struct fc_session *session,
         struct fc_content content;
         fc_wire_get_content(&at, &participant, &content);
         if (!was_asked(asked, &participant, &content.key_hash)) {
-            fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "contents not asked for");
+            fc_session_close(core, session, FC_GOODBYE_PROTOCOL,
+                             "documents that were not requested");
             return false;
         }
         enum fc_err err = fc_replica_put_content(core->config.replica, &participant, &content);

@@ -1,11 +1,11 @@
-/* Requests missing contents from peers. */
+/* Requests missing documents from peers. */
 #ifndef FC_NET_WANT_H
 #define FC_NET_WANT_H
 
 #include "net/session/session.h"
 
 enum {
-    FC_WANTS_MAX = 2, /* content requests in flight */
+    FC_WANTS_MAX = 2, /* document requests in flight */
     FC_WANT_BACKOFF_US = FC_SECOND_US / 2,
     FC_WANT_DOUBLINGS_MAX = 7,
 };

@@ -4,8 +4,8 @@
 
 #include "store/base/crypto.h"
 
-/* Full comparisons with a peer, independent of cursors: on connection, and periodically with a
- * neighbour. */
+/* Full comparisons with a peer, independent of sync cursors (net/session/cursor.h): on connection,
+ * and periodically with a neighbour. */
 struct fc_core_audit {
     uint64_t count;   /* completed */
     uint64_t found;   /* those that found missing records that the cursor counted as received */

@@ -20,7 +20,7 @@ struct fc_peer {
     bool dialling;
     uint32_t attempts, endpoint_next;
     uint64_t dial_at_us; /* when dialling: the deadline */
-    /* The cursor that the last session ended with; epoch 0: none. */
+    /* The sync cursor that the last session ended with; epoch 0: none. */
     uint64_t cursor_epoch, cursor_index;
     uint32_t strikes;
     uint64_t avoid_until_us;

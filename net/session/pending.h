@@ -1,4 +1,5 @@
-/* Pending records: a peer's records that cannot be accepted yet. Its cursor stays below them. */
+/* Pending records: a peer's records that cannot be accepted yet. The sync cursor (this node's
+ * position in the peer's arrival log) stays below them. */
 #ifndef FC_NET_PENDING_H
 #define FC_NET_PENDING_H
 
@@ -7,7 +8,7 @@
 enum {
     FC_PENDING_MAX = 2048, /* pending records per peer */
     FC_PENDING_BYTES_MAX = 8 * 1024 * 1024,
-    FC_NEWS_US = 4 * FC_SECOND_US, /* wait for an announced record; then the cursor fetches it */
+    FC_NEWS_US = 4 * FC_SECOND_US, /* wait for an announced record; then anti-entropy fetches it */
     FC_PUSH_US =
         3 * FC_SECOND_US, /* wait for a push of a record reported over a non-broadcast link */
 };
@@ -53,7 +54,7 @@ void fc_pending_drop_news(struct fc_core *core, struct fc_session *session,
 /* Heads of this feed up to `version`, from all peers. */
 void fc_pending_drop_feed(struct fc_core *core, const struct fc_hash *participant,
                           fc_version version);
-/* Everything that this peer announced for the feed, which it does not hold. */
+/* Drops this peer's pending records of a feed, because the peer does not have that feed. */
 void fc_pending_drop_here(struct fc_core *core, struct fc_session *session,
                           const struct fc_hash *participant);
 void fc_pending_clear(struct fc_session *session);

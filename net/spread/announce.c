@@ -24,7 +24,7 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint8_t
     spread->host.settle(spread->host.ctx, &to->key, true);
 }
 
-/* Too many announcements to queue: leave all of them to the cursor. */
+/* Too many announcements to queue: leave all of them to anti-entropy (net/exchange/sync.h). */
 static void give_up(struct fc_spread *spread, uint8_t link)
 {
     struct fc_recent *recent = NULL;

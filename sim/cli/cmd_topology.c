@@ -187,9 +187,11 @@ static const struct fc_option input_options[] = {
      "Latency of edges that have none: 10ms, 5ms..80ms or map (default: map if both ends have "
      "coordinates, else 10ms)",
      FC_CALL(add_setting)},
-    {"inflation", 0, "X", "With map: ratio of fibre length to great-circle distance (default: 1.5)",
+    {"inflation", 0, "X",
+     "Ratio of fibre length to great-circle distance, for --latency map (default: 1.5)",
      FC_CALL(add_setting)},
-    {"hop", 0, "TIME", "With map: added to each latency (default: 1ms)", FC_CALL(add_setting)},
+    {"hop", 0, "TIME", "Delay added to each latency, for --latency map (default: 1ms)",
+     FC_CALL(add_setting)},
     {"seed", 's', "S", "Random seed for a range of latencies (default: 1)",
      FC_NUMBER(seed, UINT64_MAX)},
     {0}};

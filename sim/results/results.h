@@ -76,7 +76,7 @@ void fc_results_payload(struct fc_results *results, uint64_t at_us, uint32_t fro
 struct fc_results_delta {
     uint32_t node, feed;
     uint64_t version;            /* greater than any before of that feed */
-    uint64_t bytes;              /* encoded signed delta + contents as they travel */
+    uint64_t bytes;              /* encoded signed delta + documents as they travel */
     uint64_t farthest_direct_us; /* one way, to the farthest honest node that is up; 0: unknown */
 };
 /* Wanted by every honest node that has been up, the publisher aside; what is down at the end and

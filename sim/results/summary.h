@@ -40,7 +40,7 @@
     X(BYTES_MEMBERSHIP, "bytes_membership_per_node", "B", "the same: membership")                  \
     X(BYTES_SYNC, "bytes_sync_per_node", "B", "the same: catch-up and anti-entropy")               \
     X(BYTES_OTHER, "bytes_other_per_node", "B", "the same: everything else")                       \
-    X(BYTES_FLOOR, "bytes_floor", "B", "(encoded delta + contents) x nodes that needed it")        \
+    X(BYTES_FLOOR, "bytes_floor", "B", "(encoded delta + documents) x nodes that needed it")       \
     X(BYTES_RATIO, "bytes_ratio", "1", "bytes / bytes_floor")                                      \
     X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
     X(DEGREE_MAX, "degree_max", "", "final overlay: links per node, maximum")                      \

@@ -42,7 +42,7 @@ struct fc_publication {
     uint32_t count;
     uint64_t content_bytes; /* of all ops */
     fc_version version;     /* out */
-    uint64_t bytes;         /* out: encoded signed delta + contents, as they travel */
+    uint64_t bytes;         /* out: encoded signed delta + documents, as they travel */
 };
 
 /* All nodes made and down, members where the scenario seeds them. FC_E_ARG with a line. */

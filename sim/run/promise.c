@@ -477,7 +477,7 @@ static enum fc_err find_difference(void *ctx, const struct fc_feed *feed)
         return FC_OK;
     snprintf(
         found->text, sizeof found->text,
-        ": feed %s is at %u.%llu (%llu contents missing) and at %u.%llu; the second's verdict: %s",
+        ": feed %s is at %u.%llu (%llu documents missing) and at %u.%llu; the second's verdict: %s",
         owner == FC_WORLD_NONE ? "nobody" : fc_world_name(world, owner),
         fc_version_incarnation(feed->version), (unsigned long long)fc_version_seq(feed->version),
         (unsigned long long)feed->missing, fc_version_incarnation(other.version),

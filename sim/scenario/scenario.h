@@ -118,7 +118,7 @@ struct fc_dishonest_spec {
 struct fc_expect_spec {
     uint32_t delivery_ppm_min;    /* of (delta, honest live node) pairs */
     uint32_t redundancy_ppm_max;  /* payload pushes beyond one for each node */
-    uint32_t bytes_ratio_ppm_max; /* all bytes / ((delta + contents) x nodes) */
+    uint32_t bytes_ratio_ppm_max; /* all bytes / ((delta + documents) x nodes) */
     uint32_t last_ratio_ppm_max;  /* p99 of time to the last node / direct latency to farthest */
     uint64_t converge_us_max;     /* after the last fault healed */
     uint32_t heal_bytes_ratio_ppm_max; /* bytes after healing / bytes missing */

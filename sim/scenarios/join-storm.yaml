@@ -1,5 +1,5 @@
-# New nodes join through a single node, and later through any member. Existing members must not lose
-# their links to the new nodes.
+# New nodes join through a single node, and later through any member. They must not displace the
+# links between existing members.
 about: Two hundred nodes join within five seconds, fifty more a minute later
 federation: {nodes: 200, start: join, join_over: 5 s, feeds: 50}
 topology: {kind: map}

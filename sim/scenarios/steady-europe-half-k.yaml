@@ -1,4 +1,4 @@
-# Like steady-europe-4k but with small contents, so that announcements, membership and checkpoints
+# Like steady-europe-4k but with small documents, so that announcements, membership and checkpoints
 # are a larger share of the traffic.
 about: A thousand nodes on the European map, one delta a second with half a kilobyte of content
 size: large

@@ -15,7 +15,7 @@ enum {
 struct following {
     struct fc_activity_log log;
     struct fc_activity_place *place;
-    struct fc_buf hold, told; /* lookups of an entry and of its key's last activity */
+    struct fc_buf hold, told; /* buffers for an entry and for its key's last activity */
     uint32_t left;            /* entries left to examine */
 };
 

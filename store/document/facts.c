@@ -37,7 +37,7 @@ static bool is_enough(const struct asking *asking)
            (is_answered(asking) && asking->form <= FC_FACT_FLAG && asking->form != FC_FACT_LIST);
 }
 
-/* -- the cache --------------------------------------------------------------------------------- */
+/* -- storing facts ----------------------------------------------------------------------------- */
 
 static bool has(const struct asking *asking, const char *language, const char *text)
 {

@@ -26,7 +26,7 @@ struct fc_tree {
     const char *key, *local;       /* of a member, and its local name without the namespace */
     uint32_t key_mark, local_mark; /* as in struct fc_name */
     struct fc_tree *next;          /* next sibling */
-    struct fc_arena *arena;        /* the parent */
+    struct fc_arena *arena;        /* the arena that holds it */
     union {
         const char *text;
         int64_t integer;

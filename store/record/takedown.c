@@ -1,4 +1,4 @@
-/* Takedown records: one content is withheld on all nodes. */
+/* Takedown records: one document is withheld on all nodes. */
 #include "store/record/body_rows.h"
 
 static const struct fc_field fields[] = {

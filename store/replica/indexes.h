@@ -16,7 +16,7 @@ void fc_indexes_committed(struct fc_replica *replica);
 FC_MUST_USE enum fc_err fc_indexes_begin_next(struct fc_replica *replica);
 /* [w] The second is complete: it becomes active, and the first is to be cleared. */
 void fc_indexes_change_places(struct fc_replica *replica);
-/* [w] Finishes with the second index. */
+/* [w] Discards the second index once it needs no more work. */
 FC_MUST_USE enum fc_err fc_indexes_end_second(struct fc_replica *replica);
 /* [w] Resets to a single empty index: neither can be trusted or, with `complete`, the store is
  * empty. */

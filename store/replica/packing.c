@@ -21,8 +21,8 @@ static void make_salt(const struct fc_packing *packing, uint8_t salt[FC_SALT_BYT
     memcpy(salt, from.b, FC_SALT_BYTES);
 }
 
-/* Detects bytes that a takedown covers: published again, they would be a new content and be shown.
- */
+/* Detects bytes that a takedown covers: published again, they would be a new document and be
+ * shown. */
 static bool is_taken_down(const struct fc_packing *packing)
 {
     const struct fc_entry *old = &packing->old;

@@ -1,6 +1,6 @@
-/* Packing an author's puts: a put that matches the stored content yields nothing; any other yields
- * a salt, a commitment and a frame to store. Puts are independent, so large batches use all cores.
- */
+/* Packing an author's puts: a put that matches the stored document yields nothing; any other yields
+ * a salt, a commitment and a frame to store. Puts are independent, so large batches use all
+ * cores. */
 #ifndef FC_STORE_REPLICA_PACKING_H
 #define FC_STORE_REPLICA_PACKING_H
 

@@ -1,4 +1,4 @@
-/* Parallel content checks: decompresses and hashes the contents of a large delta or sync block
+/* Parallel document checks: decompresses and hashes the documents of a large delta or sync block
  * while earlier entries are being written. */
 #ifndef FC_STORE_REPLICA_PRECHECK_H
 #define FC_STORE_REPLICA_PRECHECK_H
@@ -6,7 +6,7 @@
 #include "store/replica/priv.h"
 
 struct fc_precheck;
-/* For the puts of `ops` that have a content in `change`. NULL: too few, so the caller checks each
+/* For the puts of `ops` that have a document in `change`. NULL: too few, so the caller checks each
  * entry itself. */
 struct fc_precheck *fc_precheck_begin(const struct fc_change *change, struct fc_ops ops);
 /* The same for the items that have one, up to the first that cannot be read. */

@@ -1,4 +1,4 @@
-/* Worker threads that pack or check contents ahead of the writer. They stay while there is much
+/* Worker threads that pack or check documents ahead of the writer. They stay while there is much
  * work; fc_replica_tidy stops them. */
 #ifndef FC_STORE_REPLICA_WORKERS_H
 #define FC_STORE_REPLICA_WORKERS_H

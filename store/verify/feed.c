@@ -35,7 +35,7 @@ static enum fc_err check_content(struct feed_check *check, struct fc_span key,
     case FC_CONTENT_PRESENT:
         if (content_holds(check, key, entry))
             return FC_OK;
-        fc_verify_report(verify, "a stored content is damaged", check->participant,
+        fc_verify_report(verify, "a stored document is damaged", check->participant,
                          &entry->key_hash, false);
         check->row.feed.missing += verify->repair ? 1 : 0;
         err = fc_verify_fix(verify, FC_FIX_DELETE, FC_TABLE_CONTENT, key);
@@ -45,7 +45,7 @@ static enum fc_err check_content(struct feed_check *check, struct fc_span key,
         err = fc_kv_get(verify->txn, FC_TABLE_LOCAL, fc_span(missing.b, sizeof missing.b), &value);
         if (err != FC_E_MISSING)
             return err;
-        fc_verify_report(verify, "a content is missing but not listed as missing",
+        fc_verify_report(verify, "a document is missing but not listed as missing",
                          check->participant, &entry->key_hash, true);
         return fc_verify_fix(verify, FC_FIX_MISS, FC_TABLE_ENTRY, key);
     case FC_CONTENT_REFUSED:
@@ -141,7 +141,7 @@ static enum fc_err check_stray_content(void *ctx, struct fc_span key, struct fc_
     if (key.len == sizeof(struct fc_entry_key) && entry_at(check, key.data + 4, &entry) &&
         entry.state == FC_CONTENT_PRESENT)
         return FC_OK;
-    return stray(check, "a content does not belong to any entry", FC_TABLE_CONTENT, key);
+    return stray(check, "a document does not belong to any entry", FC_TABLE_CONTENT, key);
 }
 
 static enum fc_err check_stray_missing(void *ctx, struct fc_span key, struct fc_span value)
@@ -151,7 +151,7 @@ static enum fc_err check_stray_missing(void *ctx, struct fc_span key, struct fc_
     if (key.len == sizeof(struct fc_missing_key) && value.len == 40 &&
         entry_at(check, key.data + 5, &entry) && entry.state == FC_CONTENT_MISSING)
         return FC_OK;
-    return stray(check, "a content listed as missing does not belong to any entry", FC_TABLE_LOCAL,
+    return stray(check, "a document listed as missing does not belong to any entry", FC_TABLE_LOCAL,
                  key);
 }
 

@@ -43,7 +43,7 @@ void fc_analyser_destroy(struct fc_analyser *analyser); /* NULL is fine */
 /* Writes an entry's terms into analyser->terms. `plain` with NULL data: no content. */
 FC_MUST_USE enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
                                    const struct fc_entry *entry, struct fc_span plain);
-/* The same for the stored content; a damaged content counts as none. */
+/* The same for the stored document; a damaged one counts as none. */
 FC_MUST_USE enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
                                          const struct fc_entry *entry, struct fc_span frame);
 /* Writes its tier terms, unstemmed, into analyser->words, so that a bulk load stems each word once.

@@ -331,7 +331,7 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
         (*left)--;
     }
     fc_buf_finish(&hold);
-    /* PURGED rows still refer to the generation, which is harmless. */
+    /* PURGED rows may still refer to the generation; they need not be checked. */
     if (err == FC_E_MISSING)
         err = delete_generation(index, generation);
     return err;

@@ -57,7 +57,7 @@ static enum fc_err extend_row(struct fc_postings *postings, const struct fc_inde
 static enum fc_err write_rows(struct fc_postings *postings, uint32_t rows, uint8_t *made)
 {
     struct fc_index_key key = fc_index_key_item(0, postings->chunk, (struct fc_span){0});
-    bool later = false; /* rows of this or another chunk exist: cannot append */
+    bool later = false; /* rows of this or a later chunk exist: cannot append */
     enum fc_err err =
         find_key(postings->index->txn, fc_span(key.b, key.len - 1), FC_INDEX_POSTINGS, &later);
     for (uint32_t i = 0; i < rows && err == FC_OK; i++) {

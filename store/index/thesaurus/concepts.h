@@ -17,8 +17,8 @@ enum {
 
 /* Spans point to static data. */
 struct fc_concept {
-    struct fc_span name;                /* unique, in English */
-    uint16_t field;                     /* computing, health...: the name of a word file */
+    struct fc_span name; /* unique, in English */
+    uint16_t field;      /* subject field (computing, health...), one per word file */
     uint16_t near[FC_CONCEPT_NEAR_MAX]; /* related concepts, or NONE */
 };
 struct fc_concept_word {

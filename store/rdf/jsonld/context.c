@@ -135,7 +135,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
     }
     if (err == FC_OK && here.depth > FC_LD_CONTEXTS_MAX)
         return fc_ld_refuse(ld, FC_LD_CONTEXT_OVERFLOW, local->text, local->at,
-                            "too many contexts refer to one another");
+                            "the chain of remote contexts is too long");
     if (err == FC_OK)
         err = fc_ld_load(ld, here.address, local, &document);
     if (err != FC_OK || document->missing)

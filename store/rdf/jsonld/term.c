@@ -243,7 +243,7 @@ static enum fc_err set_index(struct defining *d)
     enum fc_err err = may ? expand(d, index->text, &iri) : FC_OK;
     if (err == FC_OK && (!iri.text.data || !fc_ld_is_iri(iri.text)))
         err = pass_over(d, FC_LD_TERM_DEFINITION,
-                        "its @index is not a property, or the term has no @container");
+                        "its @index is not a property, or its @container lacks @index");
     d->term->index = index->text;
     return err;
 }

@@ -23,7 +23,7 @@ bool fc_rdf_is_lines(struct fc_span text)
     return true;
 }
 
-/* Reports and blanks lines that are not valid UTF-8. */
+/* Reports and blanks lines that are not valid UTF-8 or contain a zero byte. */
 static void empty_lines(const struct fc_rdf_stream *stream, uint8_t *text, size_t len)
 {
     unsigned line = stream->odds->lines_before;

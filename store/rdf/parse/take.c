@@ -9,7 +9,8 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 
-/* Prefixes of generated blank node labels; labels in a document never have them. */
+/* Label prefix of blank nodes that replace a node whose IRI is unknown; labels in a document never
+ * have it. */
 #define NAMELESS "?"
 
 enum fc_err fc_rdf_diagnostic(struct fc_rdf_reader *reader, enum fc_rdf_diagnostic_kind kind,

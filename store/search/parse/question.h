@@ -101,7 +101,7 @@ struct fc_query {
     uint32_t facet_values; /* values per facet; 0: 20 */
     char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* the reader's language, preferred for names and
                                                   snippets; empty: any */
-    bool snippets; /* read the contents of hits for names and snippets */
+    bool snippets; /* read the documents of hits for names and snippets */
     bool together; /* merge entries that hold the same dataset into one hit that lists them all
                       (store/search/read/duplicates.h); `total` still counts entries */
     struct fc_span cursor; /* from the previous page; empty: the first page. Borrowed */

@@ -20,7 +20,8 @@ enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_
     return FC_OK;
 }
 
-/* The number of documents before the cursor's; a document's name never changes. */
+/* The number of documents before the paging cursor's document; if that was deleted, the name saved
+ * in the cursor is used. */
 static enum fc_err find_place(struct fc_run *run, const struct fc_collation *collation,
                               const struct fc_name_cursor *cursor, const uint32_t *docs,
                               size_t count, size_t *before)

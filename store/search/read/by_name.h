@@ -18,7 +18,7 @@ struct fc_name_cursor { /* a page starts after this position */
     uint8_t name[FC_CURSOR_NAME_BYTES];
 };
 
-/* Up to `wanted` documents after the cursor. */
+/* Up to `wanted` documents after the paging cursor. */
 FC_MUST_USE enum fc_err fc_run_by_name(struct fc_run *run, const struct fc_name_cursor *cursor,
                                        uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 FC_MUST_USE enum fc_err fc_run_by_folded_name(struct fc_run *run,

@@ -61,7 +61,7 @@ static enum fc_err read_content(struct fc_run *run, const struct fc_index_doc *p
         err = fc_content_unpack(codec, frame, (size_t)entry->size, plain);
     if (err == FC_E_NOMEM)
         return err;
-    if (err != FC_OK) /* a damaged content: fc_replica_verify reports it */
+    if (err != FC_OK) /* a damaged document: fc_replica_verify reports it */
         fc_buf_clear(plain);
     return FC_OK;
 }

@@ -112,7 +112,7 @@ static enum fc_err make(struct fc_run *run, const struct fc_collation *collation
 static enum fc_err keep_up(struct fc_run *run, const struct fc_collation *collation,
                            struct order *order)
 {
-    enum { FEW = 16 }; /* at most one in this many may be new: inserting costs more than reading */
+    enum { FEW = 16 }; /* if over 1 in FEW documents is new, sorting all again is cheaper */
     struct fc_docs *gone = fc_docs_copy(order->having), *came = fc_docs_copy(run->seen);
     enum fc_err err = gone && came ? FC_OK : FC_E_NOMEM;
     uint32_t *fresh = NULL;

@@ -311,7 +311,7 @@ enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span 
     return err;
 }
 
-/* -- close words ------------------------------------------------------------------------------- */
+/* -- related concepts -------------------------------------------------------------------------- */
 
 static enum fc_err gather_around(struct fc_run *run, uint16_t concept, struct fc_docs *around)
 {

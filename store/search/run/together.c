@@ -8,7 +8,7 @@
 struct joining {
     struct fc_run *run;
     const struct fc_ranked *page;
-    uint32_t whole, count; /* before collapsing: full matches and partial matches */
+    uint32_t whole, count; /* before collapsing: full matches; full and partial matches together */
 };
 
 /* Whether it is in the result on any page; for partial matches, on this page. */

@@ -13,7 +13,7 @@ struct typed_word {
     struct fc_word whole; /* folded; for a part, the whole compound */
     uint16_t prefix;      /* a prefix term, while the word is still being typed; or 0 */
     bool part, respelled;
-    bool field; /* possibly mistyped, which a note reports */
+    bool field; /* possibly a mistyped field name, which a note reports */
 };
 struct typed {
     struct fc_run *run;
