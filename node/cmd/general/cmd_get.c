@@ -149,8 +149,9 @@ const struct fc_command fc_command_get = {
     .family = "catalogue",
     .args = "KEY",
     .summary = "Print an entry's document, byte for byte",
-    .help = "--json prints the entry's metadata, the age of its feed, a summary of the document, "
-            "whether its signature is valid, and the document itself. Signatures (VC-JWT, Data "
+    .help = "--json prints the entry's metadata, when its feed was last signed, a summary of the "
+            "document, whether its signature is valid, and the document itself. Signatures "
+            "(VC-JWT, Data "
             "Integrity, JsonWebSignature2020) are verified against did:key, did:jwk and DID "
             "documents in the catalogue; nothing is fetched from the network.",
     .example = "fedcat get https://offers.cloud.example/compute-1",

@@ -165,7 +165,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_list = {
     .name = "list",
     .family = "catalogue",
-    .summary = "List entries by feed, with the age of each feed",
+    .summary = "List entries by feed, with the time since each feed was signed",
     .help = "--json prints one object per line.",
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,

@@ -57,7 +57,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_participants = {
     .name = "participants",
     .family = "catalogue",
-    .summary = "List participants with the age and state of their feeds",
+    .summary = "List participants, with the state and freshness of each feed",
     .help = "States: ok; contested (its owner signed two different heads with the same version); "
             "frozen; revoked; expired; silent (no heartbeat for three intervals). --json prints "
             "one object per line.",

@@ -15,8 +15,9 @@ struct input {
 static const struct fc_option options[] = {
     {"check", 'c', NULL, "Check the configuration and the files it names, then exit",
      FC_FLAG(check)},
-    {"log-format", 'f', "FORMAT", "text or json (overrides the configuration)", FC_TEXT(format)},
-    {"log-level", 'l', "LEVEL", "error, warning, info or debug", FC_TEXT(level)},
+    {"log-format", 'f', "FORMAT", "Log format: text or json (overrides the configuration)",
+     FC_TEXT(format)},
+    {"log-level", 'l', "LEVEL", "Log level: error, warning, info or debug", FC_TEXT(level)},
     {0}};
 
 static void check(struct argp_state *state)

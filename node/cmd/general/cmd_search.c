@@ -32,7 +32,7 @@ static const struct fc_option options[] = {
      FC_NUMBER(limit, FC_QUERY_LIMIT_MAX)},
     {"facets", 'f', "LIST",
      "Also count by " FC_FACET_DOCUMENT_NAMES
-     "state, provider, participant; a comma-separated list (default: all)",
+     "state, provider, participant; a comma-separated list, or all of them if LIST is omitted",
      FC_TEXT(facet_names), .flags = OPTION_ARG_OPTIONAL},
     {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
      FC_FLAG(exact)},

@@ -12,14 +12,16 @@ struct input {
 
 static const struct fc_option options[] = {
     {"quota-entries", 0, "N",
-     "Maximum entries (default: unchanged, or the charter's for a new participant)",
+     "Maximum number of entries (default: unchanged, or the charter's for a new participant)",
      FC_NUMBER(terms.entries, FC_NUMBER_MAX)},
-    {"quota-bytes", 0, "N", "Maximum bytes of content (same default)",
+    {"quota-bytes", 0, "N",
+     "Maximum total size of documents in bytes (default: unchanged, or the charter's)",
      FC_SIZE(terms.bytes, FC_NUMBER_MAX)},
-    {"quota-ops", 0, "N", "Maximum operations per delta (same default)",
+    {"quota-ops", 0, "N", "Maximum operations per delta (default: unchanged, or the charter's)",
      FC_NUMBER(terms.ops, FC_OPS_MAX)},
-    {"quota-nodes", 0, "N", "Maximum nodes (same default)", FC_NUMBER(terms.nodes, UINT32_MAX)},
-    {"days", 0, "N", "Validity in days (default: 1095)",
+    {"quota-nodes", 0, "N", "Maximum number of nodes (default: unchanged, or the charter's)",
+     FC_NUMBER(terms.nodes, UINT32_MAX)},
+    {"days", 0, "N", "Validity of the certificate in days (default: 1095)",
      FC_NUMBER(terms.days, FC_ADMISSION_DAYS_MAX)},
     {"restart-after", 0, "VERSION",
      "Restart the feed after this version, such as 1.57. Use it when other nodes hold back "

@@ -16,21 +16,23 @@ struct input {
 
 static const struct fc_option options[] = {
     {"name", 'n', "LEGAL NAME", "The participant's legal name", FC_TEXT(name)},
-    {"country", 0, "CC", "Its country code, two capital letters", FC_TEXT(country)},
-    {"url", 0, "DID|URL", "Its website or DID", FC_TEXT(url)},
+    {"country", 0, "CC", "The participant's country code, two capital letters", FC_TEXT(country)},
+    {"url", 0, "DID|URL", "The participant's website URL or DID", FC_TEXT(url)},
     {"keys", 'k', "NAME", "Name of the feed and recovery keys in keys/ (default: operator)",
      FC_TEXT(key_name)},
-    {"feed", 0, "FILE", "The feed key, if it is not in keys/", FC_TEXT(feed)},
-    {"recovery", 0, "FILE", "The recovery key, if it is not in keys/", FC_TEXT(recovery)},
+    {"feed", 0, "FILE", "Feed key file, if the key is not in keys/", FC_TEXT(feed)},
+    {"recovery", 0, "FILE", "Recovery key file, if the key is not in keys/", FC_TEXT(recovery)},
     {"endpoint", 'e', "tcp://HOST:PORT",
-     "Public endpoint of its node (may be repeated; default: outgoing connections only)",
+     "Public endpoint of the participant's node (may be repeated; default: outgoing connections "
+     "only)",
      FC_TEXTS(endpoints, endpoint_count)},
     {"node-key", 0, "KEY|none", "Its first node's key (default: this node's)", FC_TEXT(node_key)},
     {"participant", 'p', "ID",
      "Renew this participant, whose feed key was replaced (default: the participant that has this "
      "recovery key)",
      FC_TEXT(participant)},
-    {"federation", 'f', "ID|FILE", "The federation's id or first charter", FC_TEXT(federation)},
+    {"federation", 'f', "ID|FILE", "The federation's id, or a file that contains its first charter",
+     FC_TEXT(federation)},
     {"out", 'o', "FILE", "Output file (default: application.fcr)", FC_TEXT(out)},
     {0}};
 

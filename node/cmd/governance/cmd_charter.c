@@ -23,7 +23,7 @@ static const struct fc_option options[] = {
      FC_TEXTS(add, add_count)},
     {"drop", 0, "NAME|KEY", "rotate: remove a governor (may be repeated)",
      FC_TEXTS(drop, drop_count)},
-    {"quorum", 0, "N", "rotate: signatures required for the following charter",
+    {"quorum", 0, "N", "rotate: signatures required to replace the new charter",
      FC_NUMBER(quorum, FC_GOVERNORS_MAX)},
     {"admit", 0, "N", "rotate: signatures required to admit, revoke and take down",
      FC_NUMBER(admit, FC_GOVERNORS_MAX)},

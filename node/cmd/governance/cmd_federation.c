@@ -26,7 +26,7 @@ static const struct fc_option options[] = {
      FC_DURATION(heartbeat_ms)},
     {"quota-entries", 0, "N", "Maximum entries per participant (default: 2500000)",
      FC_NUMBER(entries, FC_NUMBER_MAX)},
-    {"quota-bytes", 0, "N", "Maximum bytes of content per participant (default: 16 GiB)",
+    {"quota-bytes", 0, "N", "Maximum bytes of documents per participant (default: 16 GiB)",
      FC_SIZE(bytes, FC_NUMBER_MAX)},
     {"quota-ops", 0, "N", "Maximum operations per delta (default: 8192)",
      FC_NUMBER(ops, FC_OPS_MAX)},

@@ -234,7 +234,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
         fc_cli_note(cli,
                     descriptor.retired
                         ? "%.16s... is no longer a node of %.*s"
-                        : "%.16s... is now a node of %.*s: all member nodes will accept it",
+                        : "%.16s... is now a node of %.*s: the federation's nodes will accept it",
                     input->which, (int)owner->certificate->certificate.name.len,
                     (const char *)owner->certificate->certificate.name.data);
     return status;

@@ -17,7 +17,7 @@ struct input {
 static const struct fc_option options[] = {
     {"freeze", 0, NULL, "Keep the entries up to the last valid version (default)", FC_FLAG(freeze)},
     {"remove", 0, NULL, "Drop all of the feed's entries everywhere", FC_FLAG(remove)},
-    {"reason", 0, "TEXT", "The reason, which is public", FC_TEXT(reason)},
+    {"reason", 0, "TEXT", "Reason for the revocation, visible to everyone", FC_TEXT(reason)},
     {"last-valid", 0, "VERSION",
      "With --freeze: the last valid version as fedcat history shows it, such as 1.42 (default: the "
      "latest on this node)",

@@ -14,7 +14,7 @@ struct input {
 static const struct fc_option options[] = {
     {"local", 0, NULL, "Take down on this node only, without governors", FC_FLAG(local)},
     {"lift", 0, NULL, "With --local: undo the takedown", FC_FLAG(lift)},
-    {"reason", 0, "TEXT", "The reason, which is public", FC_TEXT(reason)},
+    {"reason", 0, "TEXT", "Reason for the takedown, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(participant, NULL),
     FC_ARGUMENT(key, "missing argument: expected PARTICIPANT KEY"),

@@ -21,7 +21,7 @@ struct input {
 };
 
 static const struct fc_option prepare_options[] = {
-    {"participant", 'p', "WHO", "The feed (participant id, id prefix or name)",
+    {"participant", 'p', "WHO", "Feed to prepare the delta for (participant id, id prefix or name)",
      FC_TEXT(participant)},
     {"out", 'o', "FILE", "Write the prepared delta to this file", FC_TEXT(out)},
     {"delete", 'd', "KEY", "Delete this entry (may be repeated)", FC_TEXTS(deletes, delete_count)},

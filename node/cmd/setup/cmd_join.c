@@ -130,13 +130,14 @@ const struct fc_command fc_command_join = {
     .family = "life",
     .args = "https://NODE|FILE|ENDPOINT",
     .summary = "Join a federation: create this node and apply for admission",
-    .help = "With a URL, shows which federation that member node belongs to, prompts for missing "
-            "options, creates the keys and configuration, and submits the application to that "
-            "node. Running it again resubmits the application, which is how a certificate is "
-            "renewed. FILE is a bootstrap file (see fedcat bootstrap) or the federation's first "
-            "charter; ENDPOINT is tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. With either of these and "
-            "--name, the application is written to a file. Without further options, the node must "
-            "already exist, and the command only sets its federation or adds nodes to dial.",
+    .help =
+        "With a URL, shows which federation the node at that URL belongs to, prompts for missing "
+        "options, creates the keys and configuration, and submits the application to that "
+        "node. Running it again resubmits the application, which is how a certificate is "
+        "renewed. FILE is a bootstrap file (see fedcat bootstrap) or the federation's first "
+        "charter; ENDPOINT is tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. With either of these and "
+        "--name, the application is written to a file. Without further options, the node must "
+        "already exist, and the command only sets its federation or adds nodes to dial.",
     .example = "fedcat join https://catalogue.nimbus.example",
     .options = join_options,
     .home = FC_HOME_NEW_NODE,

@@ -14,8 +14,9 @@ struct fc_operator {
 #define FC_OPERATOR_OPTIONS                                                                        \
     {"name", 'n', "LEGAL NAME", "The legal name of the company or authority that runs the node",   \
      FC_TEXT(operator.name)},                                                                      \
-        {"country", 0, "CC", "Its country code, two capital letters", FC_TEXT(operator.country)},  \
-        {"url", 0, "DID|URL", "Its website or DID", FC_TEXT(operator.url)},                        \
+        {"country", 0, "CC", "The operator's country code, two capital letters",                   \
+         FC_TEXT(operator.country)},                                                               \
+        {"url", 0, "DID|URL", "The operator's website URL or DID", FC_TEXT(operator.url)},         \
         {"address", 0, "HOST[:PORT]",                                                              \
          "Public address of the node (default port: 7400; without it: outgoing connections only)", \
          FC_TEXT(operator.address)},                                                               \

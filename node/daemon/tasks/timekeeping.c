@@ -25,7 +25,7 @@ static void say_clock(const struct fc_timekeeping *keeping)
     fc_date_text(clock->others_ms, others);
     switch (clock->view) {
     case FC_CLOCK_GOOD:
-        fc_log_say(keeping->log, FC_LOG_INFO, "this node's clock agrees with its peers again");
+        fc_log_say(keeping->log, FC_LOG_INFO, "this node's clock is trusted again");
         break;
     case FC_CLOCK_AHEAD:
         fc_log_say(keeping->log, FC_LOG_WARNING,

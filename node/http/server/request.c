@@ -247,7 +247,7 @@ void fc_http_look(struct fc_http_call *call, enum fc_verb verb, fc_http_then *th
     } else if (err == FC_E_AGAIN) {
         fc_http_ask(call, verb, none, then);
     } else {
-        fc_http_fail_err(call, err, "the node did not respond");
+        fc_http_fail_err(call, err, "the node's state cannot be read");
     }
     fc_buf_finish(&response);
 }

@@ -194,7 +194,7 @@ static bool begin(struct fc_http_call *call, struct fc_replica *replica, bool st
     } else if (other) {
         fc_http_fail(
             call, 410, "CURSOR",
-            "The cursor belongs to another changelog (the node was restored or repaired, or this "
+            "The cursor belongs to another arrival log (the node was restored or repaired, or this "
             "is another node). Read everything again without \"after\", then continue from there.");
     }
     return stream || !other;
@@ -223,7 +223,7 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
         fc_http_reply_json(call, 200, page.json);
     } else {
         fc_json_destroy(page.json);
-        fc_http_fail_err(call, err, "the changelog cannot be read");
+        fc_http_fail_err(call, err, "the arrival log cannot be read");
     }
 }
 
@@ -235,7 +235,7 @@ static void look_again(struct fc_http_call *call)
         return;
     }
     if (fc_replica_arrival_mark(replica).epoch != following->at.epoch) {
-        fc_http_fail(call, 410, "CURSOR", "The changelog was reset. Read everything again.");
+        fc_http_fail(call, 410, "CURSOR", "The arrival log was reset. Read everything again.");
         return;
     }
     reply_page(call, replica, following);
@@ -251,7 +251,7 @@ static void put_reset(struct fc_buf *out, struct following *following, struct fc
     following->at = (struct fc_arrival_mark){.epoch = now.epoch};
     fc_json_object(json, NULL);
     fc_json_text(json, "cursor", cursor_text(following->at, cursor));
-    fc_json_text(json, "detail", "the changelog was reset: everything is sent again");
+    fc_json_text(json, "detail", "the arrival log was reset: everything is sent again");
     fc_json_end(json);
     put_event(out, cursor, "reset", json);
     fc_json_destroy(json);

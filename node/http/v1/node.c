@@ -151,7 +151,7 @@ static void catalogue_metrics(struct fc_buf *out, const struct fc_message_status
            status->disputed);
     metric(out, "fedcat_feeds", "gauge", "Feeds for which a head is stored.", status->digest.feeds);
     metric(out, "fedcat_entries", "gauge", "Entries in all feeds.", status->digest.entries);
-    metric(out, "fedcat_content_bytes", "gauge", "Total size of all entry contents, as published.",
+    metric(out, "fedcat_content_bytes", "gauge", "Total size of all documents, as published.",
            status->digest.bytes);
     metric(out, "fedcat_missing_contents", "gauge",
            "Entries whose content has not been received yet.", status->missing);
@@ -191,8 +191,8 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
     metric(out, "fedcat_received_bytes_total", "counter", "Bytes received from peers.",
            status->bytes_in);
     metric(out, "fedcat_sent_bytes_total", "counter", "Bytes sent to peers.", status->bytes_out);
-    metric(out, "fedcat_unanswered_hosts", "gauge", "Peer host names that DNS does not resolve.",
-           status->unanswered);
+    metric(out, "fedcat_unanswered_hosts", "gauge",
+           "Peer host names for which no name server responds.", status->unanswered);
     metric(out, "fedcat_clock_doubtful", "gauge",
            "1 while peers' signatures contradict this node's clock.",
            status->clock.view != FC_CLOCK_GOOD);
@@ -248,7 +248,8 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     fc_http_stats_of(call, &stats);
     catalogue_metrics(&out, &status);
     metric(&out, "fedcat_index_ready", "gauge",
-           "1 if the search index is ready, 0 while it is being rebuilt.", status.index_ready);
+           "1 if the search index is usable, 0 while searches wait for a rebuild.",
+           status.index_ready);
     metric(&out, "fedcat_indexed_entries", "gauge", "Entries indexed so far.", status.indexed);
     metric(&out, "fedcat_index_waiting_entries", "gauge",
            "Entries not yet merged into the index, which searches scan one by one.",

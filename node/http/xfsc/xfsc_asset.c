@@ -80,7 +80,7 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
     if (err == FC_E_AGAIN) {
         fc_http_set(call, "Retry-After", "10");
         fc_xfsc_refuse(call, 503, "server_error",
-                       "This node is still indexing the subjects of its entries; try again later.");
+                       "This node is still building its asset index; try again later.");
     } else if (err != FC_OK) {
         fc_xfsc_refuse_err(call, err, "The assets cannot be read");
     }
@@ -93,10 +93,11 @@ void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence)
         fc_xfsc_refuse(call, 404, "not_found_error", "%s", sentence);
         return;
     }
-    fc_xfsc_refuse(call, 404, "not_found_error",
-                   "%s The index has reached its limit of %d subjects and hashes, so some assets "
-                   "are found only by their key.",
-                   sentence, FC_NAMES_MAX);
+    fc_xfsc_refuse(
+        call, 404, "not_found_error",
+        "%s The index has reached its limit of %d credential subjects and hashes, so some assets "
+        "are found only by their key.",
+        sentence, FC_NAMES_MAX);
 }
 
 struct by_id {
