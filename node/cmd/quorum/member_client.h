@@ -1,5 +1,5 @@
-/* HTTP client for a member node, used to join: fetches the federation's charter and nodes to dial,
- * and submits records for its governors to sign. */
+/* HTTP client for joining through an existing node: fetches the federation's charter and nodes to
+ * dial, and submits records for its governors to sign. */
 #ifndef FC_NODE_CMD_QUORUM_MEMBER_CLIENT_H
 #define FC_NODE_CMD_QUORUM_MEMBER_CLIENT_H
 

@@ -61,7 +61,7 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
         const char *const prefixes[] = {hex};
         size_t bad;
         fc_hex(item->id.b, 32, hex);
-        /* A signed item lives on as a certificate or in the output file. An item that came from a
+        /* A signed item is now a certificate or in the output file. An item that came from a
          * file is not in applications/, so ignore that error. */
         if ((item->chosen || fc_tally_complete(&item->tally)) &&
             fc_applications_drop(&cli->home, prefixes, 1, &bad) == FC_E_NOMEM)

@@ -7,7 +7,7 @@
 #include "node/state/config/bootfile.h"
 
 struct fc_apply_to {
-    const char *source;     /* a member node's URL, or the file that `boot` came from */
+    const char *source;     /* an existing node's URL, or the file that `boot` came from */
     const char *federation; /* the expected id; NULL: ask the user to confirm it */
     struct fc_operator operator;
 };

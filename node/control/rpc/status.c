@@ -129,8 +129,8 @@ static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
     return err;
 }
 
-/* Answers from the service's snapshot if it has one, otherwise from the live state, which only the
- * event loop may read. */
+/* Answers from the service's snapshot if it has one, otherwise from the current state, which only
+ * the event loop may read. */
 static enum fc_err answer_from(struct fc_call *call,
                                enum fc_err (*answer)(struct fc_call *call,
                                                      const struct fc_snapshot *now))

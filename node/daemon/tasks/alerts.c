@@ -64,7 +64,7 @@ static void warn_behind(void *ctx, const struct fc_feed_behind *feed)
     alerts->behind = true;
 }
 
-/* Only a repair or a restore puts a feed behind its key, so this ends once none is behind. */
+/* Only a repair or a restore puts a feed behind its key, so this ends once no feed is behind. */
 static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
 {
     const struct fc_service *service = alerts->service;

@@ -56,7 +56,7 @@ uint8_t fc_dcat_kind_of(const struct fc_rdf *rdf, const struct fc_dcat_names *na
     if (catalogue) /* may be a sub-catalogue (node/formats/dcat_import/subcatalogues.h) */
         return kind | FC_DCAT_IS_CATALOGUE | (within ? FC_DCAT_IS_ENTRY : 0) |
                (lists ? FC_DCAT_IS_FRAME : 0);
-    if (entry && !fc_part_is(fc_rdf_term(rdf, of->s).text)) /* a sub-catalogue */
+    if (entry && !fc_part_is(fc_rdf_term(rdf, of->s).text)) /* a part is not a separate entry */
         kind |= FC_DCAT_IS_ENTRY;
     return kind;
 }

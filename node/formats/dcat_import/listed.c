@@ -19,7 +19,7 @@ bool fc_dcat_is_entry(const struct fc_rdf *rdf, fc_rdf_id id)
         return fc_rdf_object(rdf, id, FC_DCAT "inCatalog") != FC_RDF_NONE;
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (fc_rdf_has_type(rdf, id, entries[i]))
-            return !fc_part_is(fc_rdf_term(rdf, id).text); /* a sub-catalogue */
+            return !fc_part_is(fc_rdf_term(rdf, id).text); /* a part is not a separate entry */
     return false;
 }
 

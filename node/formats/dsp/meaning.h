@@ -56,7 +56,7 @@ const struct fc_dsp_value *fc_dsp_only(const struct fc_dsp_value *values);
 size_t fc_dsp_count(const struct fc_dsp_value *values);
 /* The identifier of a node or the string of a literal, or NULL. */
 const char *fc_dsp_name(const struct fc_dsp_value *value);
-/* Whether a node has nothing but an identifier. */
+/* Whether a node has only an identifier. */
 bool fc_dsp_is_reference(const struct fc_dsp_value *value);
 /* Total bytes of the names and strings in the values, including nested ones. */
 size_t fc_dsp_weight(const struct fc_dsp_value *values);

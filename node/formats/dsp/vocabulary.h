@@ -1,4 +1,4 @@
-/* Built-in JSON-LD contexts, looked up by URL because none is ever fetched: those of ODRL, the
+/* Built-in JSON-LD contexts, looked up by URL and never downloaded: those of ODRL, the
  * Dataspace Protocol, its connectors, and credentials. */
 #ifndef FC_NODE_FORMATS_DSP_VOCABULARY_H
 #define FC_NODE_FORMATS_DSP_VOCABULARY_H

@@ -1,5 +1,5 @@
-/* Routes of the web page. Views that depend on live updates or the reader's own files only describe
- * themselves and ask for JavaScript. */
+/* Routes of the web page. Views that depend on streamed updates or the reader's own files only
+ * describe themselves and ask for JavaScript. */
 #include "node/http/html/pages.h"
 
 /* Sends a view that only describes itself and asks for JavaScript. */

@@ -54,7 +54,7 @@ bool fc_xfsc_ready(struct fc_http_call *call, struct fc_replica *replica, fc_htt
 FC_MUST_USE enum fc_err fc_xfsc_called(struct fc_http_call *call, struct fc_replica *replica,
                                        struct fc_span id, const struct fc_hash *first,
                                        fc_asset_found *each, void *ctx);
-/* Answers 404 with this sentence, and adds if the index of subjects and hashes is full. */
+/* Responds 404 with this message, plus a note if the asset index is full. */
 void fc_xfsc_refuse_missing(struct fc_http_call *call, const char *sentence);
 struct fc_xfsc_found {
     bool about;     /* the first is about the id and has another key */

@@ -1,6 +1,6 @@
-/* Version history of an asset, reconstructed from the stored heads of its feed. If a change does
- * nothing but replace one credential with another, the new one is the next version: this is how
- * renewed credentials, which often have new ids, are published. */
+/* Version history of an asset, reconstructed from the stored heads of its feed. If a change only
+ * replaces one credential with another, the new one is the next version: this is how renewed
+ * credentials, which often have new ids, are published. */
 #ifndef FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
 #define FC_NODE_HTTP_XFSC_XFSC_HISTORY_H
 

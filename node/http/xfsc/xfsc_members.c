@@ -14,7 +14,7 @@
 enum {
     PAGE_MAX = 1000,
     FOUND_MAX = 100,      /* newest participant credentials examined */
-    SELVES_MS_MAX = 5000, /* without a search index; then unread ones are omitted */
+    SELVES_MS_MAX = 5000, /* wait without a search index; then self-descriptions may be missing */
 };
 
 /* -- self-descriptions ------------------------------------------------------------------------- */
