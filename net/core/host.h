@@ -7,4 +7,8 @@
 struct fc_view_host fc_host_view(struct fc_core *core);
 struct fc_spread_host fc_host_spread(struct fc_core *core);
 
+/* Callbacks that both hosts use. `ctx` is the core. */
+uint64_t fc_host_random(void *ctx, uint64_t below);
+uint64_t fc_host_round_trip_us(void *ctx, const struct fc_key *key);
+
 #endif

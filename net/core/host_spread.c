@@ -159,7 +159,7 @@ static void host_missing(void *ctx, const struct fc_key *key, const struct fc_sp
         fc_pending_add_news(ctx, session, item);
 }
 
-static uint64_t host_round_trip_us(void *ctx, const struct fc_key *key)
+uint64_t fc_host_round_trip_us(void *ctx, const struct fc_key *key)
 {
     const struct fc_session *session = fc_session_of(ctx, key);
     return session ? session->round_trip_us : 0;
@@ -179,7 +179,7 @@ static void host_punish(void *ctx, const struct fc_key *key, const char *why)
         fc_session_punish(ctx, session, why);
 }
 
-static uint64_t host_random(void *ctx, uint64_t below)
+uint64_t fc_host_random(void *ctx, uint64_t below)
 {
     struct fc_core *core = ctx;
     return fc_rng_below(&core->rng, below);
@@ -197,9 +197,9 @@ struct fc_spread_host fc_host_spread(struct fc_core *core)
                                    .send = host_send,
                                    .holds = host_holds,
                                    .missing = host_missing,
-                                   .round_trip_us = host_round_trip_us,
+                                   .round_trip_us = fc_host_round_trip_us,
                                    .drop = host_drop,
                                    .punish = host_punish,
-                                   .random = host_random,
+                                   .random = fc_host_random,
                                    .fanout = core->config.spread_fanout};
 }

@@ -10,12 +10,6 @@ static const struct fc_ledger *ledger_of(void *ctx)
     return fc_replica_ledger(core->config.replica);
 }
 
-static uint64_t host_random(void *ctx, uint64_t below)
-{
-    struct fc_core *core = ctx;
-    return fc_rng_below(&core->rng, below);
-}
-
 static bool host_find_node(void *ctx, const struct fc_key *key, struct fc_view_node *out)
 {
     return fc_view_ledger_find(ledger_of(ctx), key, out);
@@ -33,7 +27,7 @@ static void host_node_at(void *ctx, size_t index, struct fc_view_node *out)
 
 static bool host_draw_node(void *ctx, struct fc_view_node *out)
 {
-    return fc_view_ledger_draw(ledger_of(ctx), host_random, ctx, out);
+    return fc_view_ledger_draw(ledger_of(ctx), fc_host_random, ctx, out);
 }
 
 static void host_dial(void *ctx, const struct fc_key *key)
@@ -88,12 +82,6 @@ static void host_retire(void *ctx, const struct fc_key *key)
         core->spread_ops->on_leaving(core->spread, key, core->now_us);
 }
 
-static uint64_t host_round_trip_us(void *ctx, const struct fc_key *key)
-{
-    const struct fc_session *session = fc_session_of(ctx, key);
-    return session ? session->round_trip_us : 0;
-}
-
 static void host_punish(void *ctx, const struct fc_key *key, const char *why)
 {
     struct fc_core *core = ctx;
@@ -122,9 +110,9 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .send = host_send_view,
                                  .activate = host_activate,
                                  .retire = host_retire,
-                                 .round_trip_us = host_round_trip_us,
+                                 .round_trip_us = fc_host_round_trip_us,
                                  .punish = host_punish,
-                                 .random = host_random,
+                                 .random = fc_host_random,
                                  .self = core->config.node_key,
                                  .active_max = core->config.peers_active_max,
                                  .bootstrap = core->bootstrap,

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/reserve.h"
+
 enum { CHILDREN_MAX = 256 };
 
 /* False: more differs than is worth walking to. */
@@ -12,17 +14,9 @@ static bool enqueue(struct fc_core *core, struct fc_catchup *load, const struct 
     uint64_t needed = (uint64_t)load->queue_count + count;
     if (needed > FC_WALK_QUEUE_MAX)
         return false;
-    if (needed > load->queue_cap) {
-        uint32_t cap = load->queue_cap ? load->queue_cap : CHILDREN_MAX;
-        while (cap < needed)
-            cap *= 2;
-        struct fc_prefix *queue = realloc(load->queue, cap * sizeof *queue);
-        if (!queue) {
-            core->err = FC_E_NOMEM;
-            return true;
-        }
-        load->queue = queue;
-        load->queue_cap = cap;
+    if (!fc_reserve(load->queue, load->queue_cap, needed, CHILDREN_MAX)) {
+        core->err = FC_E_NOMEM;
+        return true;
     }
     if (count != 0)
         memcpy(load->queue + load->queue_count, prefixes, count * sizeof *prefixes);

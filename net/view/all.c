@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/view/pick.h"
 #include "net/view/view.h"
 #include "store/base/list.h"
 
@@ -89,21 +90,12 @@ static void want(struct fc_view *view, const struct fc_key *key, bool at_once, u
         place->due_us = at_once ? now_us : now_us + OTHER_DIALS_US;
 }
 
-static bool has_endpoint(const struct fc_view *view, const struct fc_key *key)
-{
-    struct fc_view_node node;
-    for (uint32_t i = 0; i < view->host.bootstrap_count; i++)
-        if (fc_key_eq(&view->host.bootstrap[i].key, key))
-            return true;
-    return view->host.find_node(view->host.ctx, key, &node) && node.can_dial;
-}
-
 /* Those that have left the registry, so that others can have their places. */
 static void forget_gone(struct fc_view *view)
 {
     for (uint32_t i = view->count; i-- > 0;) {
         struct place place = view->places[i];
-        if ((!place.wanted && place.open) || has_endpoint(view, &place.key))
+        if ((!place.wanted && place.open) || fc_view_can_dial(&view->host, &place.key))
             continue;
         view->places[i] = view->places[--view->count];
         if (place.wanted)

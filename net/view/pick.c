@@ -119,3 +119,12 @@ bool fc_view_unnote(struct fc_view_notes *notes, const struct fc_key *key)
         notes->next = 0;
     return true;
 }
+
+bool fc_view_can_dial(const struct fc_view_host *host, const struct fc_key *key)
+{
+    struct fc_view_node node;
+    for (uint32_t i = 0; i < host->bootstrap_count; i++)
+        if (fc_key_eq(&host->bootstrap[i].key, key))
+            return true;
+    return host->find_node(host->ctx, key, &node) && node.can_dial;
+}

@@ -28,4 +28,7 @@ bool fc_view_noted(const struct fc_view_notes *notes, const struct fc_key *key, 
 /* Takes it out; false when it was not there. */
 bool fc_view_unnote(struct fc_view_notes *notes, const struct fc_key *key);
 
+/* Whether the node is a bootstrap node or has announced an endpoint. */
+bool fc_view_can_dial(const struct fc_view_host *host, const struct fc_key *key);
+
 #endif

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/list.h"
+#include "store/base/splitmix.h"
 
 static uint64_t hash_of(const struct fc_sip_key *key, const struct fc_riblt_item *item)
 {
@@ -14,15 +15,6 @@ static uint64_t hash_of(const struct fc_sip_key *key, const struct fc_riblt_item
 static uint32_t check_of(uint64_t hash)
 {
     return (uint32_t)(hash >> 32);
-}
-
-/* splitmix64 (Steele, Lea, Flood, OOPSLA 2014) */
-static uint64_t next_random(uint64_t *state)
-{
-    uint64_t z = (*state += 0x9e3779b97f4a7c15u);
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
-    return z ^ z >> 31;
 }
 
 /* The largest r with r * r <= value; the processor's root is a guess, put right here. */
@@ -55,7 +47,7 @@ void fc_riblt_step(struct fc_riblt_walk *walk)
         walk->at = UINT32_MAX;
         return;
     }
-    uint64_t n = (next_random(&walk->state) >> 40) + 1;
+    uint64_t n = (fc_splitmix_next(&walk->state) >> 40) + 1;
     uint64_t s = root(UINT64_MAX / n) - (1u << 20);
     if (s > UINT32_MAX) /* below 2^20: u is 1 */
         s = 0;

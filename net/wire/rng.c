@@ -1,14 +1,8 @@
 #include "net/wire/rng.h"
 
-/* splitmix64 between the seed and the state, so that a seed of zeros is as good as any. */
-static uint64_t mix(uint64_t *state)
-{
-    uint64_t z = *state += 0x9e3779b97f4a7c15u;
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
-    return z ^ z >> 31;
-}
+#include "store/base/splitmix.h"
 
+/* SplitMix64 between the seed and the state, so that a seed of zeros is as good as any. */
 void fc_rng_init(struct fc_rng *rng, const uint8_t seed[32])
 {
     uint64_t state = 0;
@@ -17,7 +11,7 @@ void fc_rng_init(struct fc_rng *rng, const uint8_t seed[32])
         for (int j = 0; j < 8; j++)
             word = word << 8 | seed[8 * i + j];
         state ^= word;
-        rng->s[i] = mix(&state);
+        rng->s[i] = fc_splitmix_next(&state);
     }
 }
 

@@ -33,7 +33,7 @@ struct state {
     double started_s;
 };
 
-static double now_s(void)
+double fc_batch_now_s(void)
 {
     struct timespec now;
     clock_gettime(CLOCK_MONOTONIC, &now);
@@ -130,7 +130,7 @@ static bool may_start(const struct state *state)
 {
     const struct fc_batch *batch = state->batch;
     return !state->stop && state->next < batch->count && state->running < state->worker_count &&
-           (batch->for_s <= 0 || now_s() - state->started_s < batch->for_s);
+           (batch->for_s <= 0 || fc_batch_now_s() - state->started_s < batch->for_s);
 }
 
 static enum fc_err run(struct state *state)
@@ -143,7 +143,8 @@ static enum fc_err run(struct state *state)
             break;
         listen_to(state);
         if (state->batch->progress)
-            state->batch->progress(state->batch->ctx, state->told, now_s() - state->started_s);
+            state->batch->progress(state->batch->ctx, state->told,
+                                   fc_batch_now_s() - state->started_s);
     }
     while (state->running != 0) { /* something failed: none is left behind */
         kill(state->workers[0].pid, SIGKILL);
@@ -161,7 +162,8 @@ static uint32_t workers_of(const struct fc_batch *batch)
 
 enum fc_err fc_batch_run(const struct fc_batch *batch, uint32_t *ran)
 {
-    struct state state = {.batch = batch, .worker_count = workers_of(batch), .started_s = now_s()};
+    struct state state = {
+        .batch = batch, .worker_count = workers_of(batch), .started_s = fc_batch_now_s()};
     state.workers = calloc(state.worker_count, sizeof *state.workers);
     state.polls = calloc(state.worker_count, sizeof *state.polls);
     state.ended = calloc(batch->count + 1u, sizeof *state.ended);

@@ -23,4 +23,7 @@ struct fc_batch {
 /* How many jobs ran. FC_E_NOMEM, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_batch_run(const struct fc_batch *batch, uint32_t *ran);
 
+/* Seconds on the monotonic clock. */
+double fc_batch_now_s(void);
+
 #endif

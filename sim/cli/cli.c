@@ -9,9 +9,11 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/cli/batch.h"
 #include "sim/results/wording.h"
 #include "sim/run/check.h"
 #include "sim/scenario/text.h"
+#include "store/base/append.h"
 #include "store/base/list.h"
 
 int fc_cli_dispatch(const char *program, const char *about, const char *examples,
@@ -145,23 +147,18 @@ uint32_t fc_cli_sets(const struct fc_cli_choice *choice,
     return count;
 }
 
-static void append(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 /* In single quotes where a shell would see more in it. */
 static void append_word(struct fc_buf *out, const char *word)
 {
     bool plain = word[0] != 0 && word[strspn(word, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTU"
                                                    "VWXYZ0123456789_-./=:,%+")] == 0;
-    append(out, plain ? " " : " '");
+    fc_buf_text(out, plain ? " " : " '");
     for (const char *at = word; *at; at++)
         if (*at == '\'')
-            append(out, "'\\''");
+            fc_buf_text(out, "'\\''");
         else
             fc_buf_append(out, at, 1);
-    append(out, plain ? "" : "'");
+    fc_buf_text(out, plain ? "" : "'");
 }
 
 void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
@@ -169,22 +166,22 @@ void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
 {
     char seed[32];
     snprintf(seed, sizeof seed, "%" PRIu64, scenario->seed);
-    append(out, "fedcat-sim ");
-    append(out, verb);
+    fc_buf_text(out, "fedcat-sim ");
+    fc_buf_text(out, verb);
     append_word(out, choice->name);
-    append(out, choice->small ? " --small" : "");
-    append(out, " --seed ");
-    append(out, seed);
+    fc_buf_text(out, choice->small ? " --small" : "");
+    fc_buf_text(out, " --seed ");
+    fc_buf_text(out, seed);
     if (choice->nodes) {
-        append(out, " --nodes");
+        fc_buf_text(out, " --nodes");
         append_word(out, choice->nodes);
     }
     if (choice->store) {
-        append(out, " --store");
+        fc_buf_text(out, " --store");
         append_word(out, choice->store);
     }
     for (uint32_t i = 0; i < choice->set_count; i++) {
-        append(out, " --set");
+        fc_buf_text(out, " --set");
         append_word(out, choice->sets[i]);
     }
     fc_buf_append(out, "", 1);
@@ -192,22 +189,16 @@ void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
 
 /* -- progress --------------------------------------------------------------------------------- */
 
-static double now_s(void)
-{
-    struct timespec now;
-    clock_gettime(CLOCK_MONOTONIC, &now);
-    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
-}
-
 void fc_cli_meter_start(struct fc_cli_meter *meter, bool quiet)
 {
-    *meter = (struct fc_cli_meter){.on = !quiet && isatty(STDERR_FILENO), .started_s = now_s()};
+    *meter =
+        (struct fc_cli_meter){.on = !quiet && isatty(STDERR_FILENO), .started_s = fc_batch_now_s()};
 }
 
 void fc_cli_meter_show(void *ctx, const struct fc_run_progress *progress)
 {
     struct fc_cli_meter *meter = ctx;
-    double at_s = now_s();
+    double at_s = fc_batch_now_s();
     if (!meter->on || at_s - meter->started_s < 2 || at_s - meter->shown_s < 0.2)
         return;
     meter->shown_s = at_s;

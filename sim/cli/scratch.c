@@ -12,6 +12,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "store/os/file.h"
+
 enum { OPEN_MAX_FDS = 16, PATH_BYTES_MAX = 4096 };
 
 static int remove_one(const char *path, const struct stat *stat, int type, struct FTW *walk)
@@ -38,18 +40,6 @@ static char *make_dir(void)
     return whole;
 }
 
-static bool write_all(int fd, const char *bytes, size_t len)
-{
-    while (len > 0) {
-        ssize_t wrote = write(fd, bytes, len);
-        if (wrote < 0 && errno != EINTR)
-            return false;
-        bytes += wrote > 0 ? wrote : 0;
-        len -= wrote > 0 ? (size_t)wrote : 0;
-    }
-    return true;
-}
-
 /* In the child: out of the terminal's and the group's reach, and holding nothing open that others
  * wait to see closed. It makes the directory itself: there is no moment at which one is there and
  * nobody would remove it. */
@@ -66,7 +56,7 @@ _Noreturn static void keep(int lifeline, int answer)
     path = make_dir();
     if (!path)
         _exit(errno);
-    bool told = write_all(1, path, strlen(path) + 1);
+    bool told = fc_file_write_all(1, fc_span(path, strlen(path) + 1)) == FC_OK;
     close(1);
     while (told && read(0, &byte, 1) < 0 && errno == EINTR)
         continue;

@@ -302,21 +302,12 @@ static void on_open_for(struct fc_view *view, struct place *place)
     send(view, &key, &message);
 }
 
-static bool can_dial(struct fc_view *view, const struct fc_key *key)
-{
-    struct fc_view_node node;
-    for (uint32_t i = 0; i < view->host.bootstrap_count; i++)
-        if (fc_key_eq(&view->host.bootstrap[i].key, key))
-            return true;
-    return view->host.find_node(view->host.ctx, key, &node) && node.can_dial;
-}
-
 /* Begins a link for a purpose, or uses the one that is there. NULL: it cannot. */
 static struct place *reach(struct fc_view *view, const struct fc_key *key, enum purpose purpose)
 {
     struct place *place = find(view, key);
     bool is_open = place && (place->state == CONTACT || place->state == ACTIVE);
-    if ((place && !is_open) || (!place && !can_dial(view, key)))
+    if ((place && !is_open) || (!place && !fc_view_can_dial(&view->host, key)))
         return NULL;
     if (!place)
         place = add(view, key);
@@ -364,7 +355,7 @@ static void fill(struct fc_view *view)
         take_out(&left, &key);
         if (fc_view_noted(&view->tried, &key, view->now_us))
             continue;
-        if (!can_dial(view, &key)) {
+        if (!fc_view_can_dial(&view->host, &key)) {
             take_out(&view->passive, &key);
             continue;
         }

@@ -10,6 +10,7 @@
 #include "sim/results/assets.h"
 #include "sim/results/join.h"
 #include "sim/results/results.h"
+#include "store/base/append.h"
 
 /* What a file may take up in the page. Tables of more have every nth row shown; a list of changes
  * would say something else then, and is left out. */
@@ -52,32 +53,27 @@ static void add_escaped(struct fc_buf *out, struct fc_span text)
     }
 }
 
-static void add_text(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 static void add_string(struct fc_buf *out, const char *text)
 {
-    add_text(out, "\"");
+    fc_buf_text(out, "\"");
     add_escaped(out, fc_span_str(text));
-    add_text(out, "\"");
+    fc_buf_text(out, "\"");
 }
 
 static void add_measures(struct fc_buf *out)
 {
-    add_text(out, "\"measures\":[");
+    fc_buf_text(out, "\"measures\":[");
     for (int i = 0; i < FC_MEASURE_COUNT; i++) {
         const struct fc_measure_info *info = fc_measure_info((enum fc_measure)i);
-        add_text(out, i > 0 ? ",{\"name\":" : "{\"name\":");
+        fc_buf_text(out, i > 0 ? ",{\"name\":" : "{\"name\":");
         add_string(out, info->name);
-        add_text(out, ",\"unit\":");
+        fc_buf_text(out, ",\"unit\":");
         add_string(out, info->unit);
-        add_text(out, ",\"text\":");
+        fc_buf_text(out, ",\"text\":");
         add_string(out, info->text);
-        add_text(out, "}");
+        fc_buf_text(out, "}");
     }
-    add_text(out, "]");
+    fc_buf_text(out, "]");
 }
 
 /* -- a run's directory ------------------------------------------------------------------------ */
@@ -155,14 +151,14 @@ static enum fc_err add_part(const char *dir, const struct part *part, struct fc_
     }
     uint64_t step = (uint64_t)about.st_size / PART_BYTES_MAX + 1;
     bool whole = step == 1, shown = whole || part->thins;
-    add_text(out, ",");
+    fc_buf_text(out, ",");
     add_string(out, part->name);
     snprintf(number, sizeof number, ":{\"step\":%lu,", shown ? (unsigned long)step : 0ul);
-    add_text(out, number);
-    add_text(out, "\"text\":\"");
+    fc_buf_text(out, number);
+    fc_buf_text(out, "\"text\":\"");
     if (shown)
         err = add_lines(file, path, part, step, out, error);
-    add_text(out, "\"}");
+    fc_buf_text(out, "\"}");
 out:
     if (file)
         (void)fclose(file);
@@ -239,13 +235,13 @@ static enum fc_err add_summaries(const char *path, bool is_dir, struct fc_join *
 static void add_runs(const struct fc_join *join, struct fc_buf *out)
 {
     struct fc_buf text = {0};
-    add_text(out, "\"runs\":\"");
+    fc_buf_text(out, "\"runs\":\"");
     for (uint32_t i = 0; i < join->run_count; i++) {
         fc_buf_clear(&text);
         fc_summary_write_json(&join->runs[i], &text);
         add_escaped(out, fc_buf_span(&text));
     }
-    add_text(out, "\"");
+    fc_buf_text(out, "\"");
     out->failed = out->failed || text.failed;
     fc_buf_finish(&text);
 }
@@ -256,9 +252,9 @@ static void add_joined(struct fc_join *join, struct fc_buf *out)
     if (fc_join_finish_groups(join) != FC_OK)
         out->failed = true;
     fc_join_write_csv(join, &text);
-    add_text(out, ",\"joined\":\"");
+    fc_buf_text(out, ",\"joined\":\"");
     add_escaped(out, fc_buf_span(&text));
-    add_text(out, "\"");
+    fc_buf_text(out, "\"");
     out->failed = out->failed || text.failed;
     fc_buf_finish(&text);
 }
@@ -279,23 +275,23 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
     if (err == FC_OK && join.run_count == 0)
         err = fail(FC_E_MISSING, error, "%s: contains no runs", paths[0]);
     if (err == FC_OK) {
-        add_text(out, "{\"version\":");
+        fc_buf_text(out, "{\"version\":");
         add_string(out, FEDCAT_VERSION);
-        add_text(out, one ? ",\"kind\":\"run\"," : ",\"kind\":\"sweep\",");
+        fc_buf_text(out, one ? ",\"kind\":\"run\"," : ",\"kind\":\"sweep\",");
         add_measures(out);
-        add_text(out, ",");
+        fc_buf_text(out, ",");
         add_runs(&join, out);
         if (!one)
             add_joined(&join, out);
         if (!one && scenario.len > 0) {
-            add_text(out, ",\"scenario\":\"");
+            fc_buf_text(out, ",\"scenario\":\"");
             add_escaped(out, fc_buf_span(&scenario));
-            add_text(out, "\"");
+            fc_buf_text(out, "\"");
         }
-        add_text(out, ",\"files\":{\"\":0");
+        fc_buf_text(out, ",\"files\":{\"\":0");
         for (size_t i = 0; one && err == FC_OK && i < sizeof parts / sizeof parts[0]; i++)
             err = add_part(paths[0], &parts[i], out, error);
-        add_text(out, "}}");
+        fc_buf_text(out, "}}");
     }
     if (err == FC_OK && fc_buf_check(out) != FC_OK)
         err = fail(FC_E_NOMEM, error, "out of memory");

@@ -4,11 +4,6 @@
 
 #include "store/base/pack.h"
 
-void fc_buf_text(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_buf_quoted(struct fc_buf *out, const char *text)
 {
     fc_buf_text(out, "\"");

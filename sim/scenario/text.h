@@ -2,10 +2,9 @@
 #ifndef FC_SIM_TEXT_H
 #define FC_SIM_TEXT_H
 
-#include "store/base/bytes.h"
+#include "store/base/append.h"
 
-/* Appends text; as a double-quoted YAML scalar. */
-void fc_buf_text(struct fc_buf *out, const char *text);
+/* Appends text as a double-quoted YAML scalar. */
 void fc_buf_quoted(struct fc_buf *out, const char *text);
 
 /* The closest known name; NULL: none is close. */

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "sim/topology/priv.h"
+#include "store/base/append.h"
 
 enum { MATRIX_NODES_MAX = 5000 };
 
@@ -116,25 +117,20 @@ enum fc_err fc_topology_load(const char *path, enum fc_topology_format format,
 
 /* -- writing ---------------------------------------------------------------------------------- */
 
-static void print(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 /* RFC 4180: a field in quotes, with quotes in it doubled. */
 static void print_field(struct fc_buf *out, const char *text)
 {
     if (!strpbrk(text, "\",")) {
-        print(out, text);
+        fc_buf_text(out, text);
         return;
     }
-    print(out, "\"");
+    fc_buf_text(out, "\"");
     for (; *text; text++) {
         if (*text == '"')
-            print(out, "\"");
+            fc_buf_text(out, "\"");
         fc_buf_append(out, text, 1);
     }
-    print(out, "\"");
+    fc_buf_text(out, "\"");
 }
 
 static void print_degrees(struct fc_buf *out, int32_t udeg)
@@ -142,30 +138,30 @@ static void print_degrees(struct fc_buf *out, int32_t udeg)
     char text[24];
     uint32_t size = (uint32_t)(udeg < 0 ? -udeg : udeg);
     snprintf(text, sizeof text, "%s%u.%06u", udeg < 0 ? "-" : "", size / FC_UDEG, size % FC_UDEG);
-    print(out, text);
+    fc_buf_text(out, text);
 }
 
 static enum fc_err write_sites(const struct fc_topology *topology, struct fc_buf *out)
 {
-    print(out, "node,name,country,latitude,longitude,hub\n");
+    fc_buf_text(out, "node,name,country,latitude,longitude,hub\n");
     for (uint32_t i = 0; i < topology->node_count; i++) {
         const struct fc_site *site = &topology->sites[i];
         char number[16];
         snprintf(number, sizeof number, "%u,", i);
-        print(out, number);
+        fc_buf_text(out, number);
         print_field(out, site->name);
-        print(out, ",");
-        print(out, site->country);
-        print(out, ",");
+        fc_buf_text(out, ",");
+        fc_buf_text(out, site->country);
+        fc_buf_text(out, ",");
         if (site->placed)
             print_degrees(out, site->latitude_udeg);
-        print(out, ",");
+        fc_buf_text(out, ",");
         if (site->placed)
             print_degrees(out, site->longitude_udeg);
-        print(out, ",");
+        fc_buf_text(out, ",");
         if (site->hub != FC_TOPOLOGY_NONE)
             print_field(out, topology->sites[site->hub].name);
-        print(out, "\n");
+        fc_buf_text(out, "\n");
     }
     return fc_buf_check(out);
 }
@@ -177,12 +173,12 @@ static enum fc_err write_matrix(const struct fc_topology *topology, struct fc_bu
     if (topology->node_count > MATRIX_NODES_MAX)
         return fc_topology_fail(fault, FC_E_BOUND, "a matrix can be written for at most %d nodes",
                                 MATRIX_NODES_MAX);
-    print(out, "latency_us");
+    fc_buf_text(out, "latency_us");
     for (uint32_t i = 0; i < topology->node_count; i++) {
-        print(out, ",");
+        fc_buf_text(out, ",");
         print_field(out, topology->sites[i].name);
     }
-    print(out, "\n");
+    fc_buf_text(out, "\n");
     for (uint32_t a = 0; a < topology->node_count; a++) {
         print_field(out, topology->sites[a].name);
         for (uint32_t b = 0; b < topology->node_count; b++) {
@@ -190,9 +186,9 @@ static enum fc_err write_matrix(const struct fc_topology *topology, struct fc_bu
             uint32_t us = fc_topology_latency_us(topology, a, b);
             if (us != FC_TOPOLOGY_NONE)
                 snprintf(text, sizeof text, ",%u", us);
-            print(out, text);
+            fc_buf_text(out, text);
         }
-        print(out, "\n");
+        fc_buf_text(out, "\n");
     }
     return fc_buf_check(out);
 }

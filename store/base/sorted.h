@@ -2,7 +2,7 @@
 #ifndef FC_STORE_BASE_SORTED_H
 #define FC_STORE_BASE_SORTED_H
 
-#include "store/base/bytes.h"
+#include "store/base/crypto.h"
 
 /* The first index `i` in [0, count) for which the expression `is_before` is false, or `count`. The
  * expression must be true for a leading range of indexes and false for the rest:
@@ -30,6 +30,10 @@ static inline int fc_compare_u32(const void *a, const void *b)
 static inline int fc_compare_spans(const void *a, const void *b)
 {
     return fc_span_cmp(*(const struct fc_span *)a, *(const struct fc_span *)b);
+}
+static inline int fc_compare_hashes(const void *a, const void *b)
+{
+    return fc_hash_cmp(a, b);
 }
 
 #endif

@@ -39,7 +39,9 @@ static bool same_name(const struct fc_json_view *a, const struct fc_json_view *b
     return a->hash == b->hash && fc_span_eq(a->name, b->name);
 }
 
-/* Rejects duplicate names with a hash table, or by sorting if the hashes were made to collide. */
+/* Rejects duplicate names with a hash table, or by sorting if the hashes were made to collide.
+ * The table is not store/base/hash_table.h: it lives in the parser's memory, and its probes are
+ * counted. */
 static bool check_many(struct fc_json_parser *parser, const struct fc_json_view *object)
 {
     size_t cap = 1, steps = 0, count = 0;

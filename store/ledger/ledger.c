@@ -278,11 +278,6 @@ const struct fc_held *fc_ledger_record_at(const struct fc_ledger *ledger, size_t
     return index < ledger->checkpoint_count ? &ledger->checkpoints[index]->held : NULL;
 }
 
-static int compare_hashes(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 bool fc_ledger_is_stray(const struct fc_ledger *ledger, const struct fc_held *held)
 {
     const struct slots *charters = &ledger->roll->charters;
@@ -307,7 +302,7 @@ enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out
             if (!fc_ledger_is_stray(ledger, held))
                 hashes[count++] = held->record.hash;
         }
-        qsort(hashes, count, sizeof *hashes, compare_hashes);
+        qsort(hashes, count, sizeof *hashes, fc_compare_hashes);
         *out = fc_hash("fedcat.ledger.1", fc_span(hashes, count * sizeof *hashes));
         free(hashes);
         if (ledger->still)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/base/quick_hash.h"
+#include "store/base/splitmix.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/record/part.h"
@@ -14,16 +15,9 @@
 
 enum { FACT_CONTESTED = 0x40, FACT_FROM, FACT_UNTIL, FACT_COLUMN = 0x50 /* + enum fc_facet */ };
 
-static uint64_t mix(uint64_t z)
-{
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
-    return z ^ z >> 31;
-}
-
 static uint64_t fact(uint64_t entry, uint8_t tag, struct fc_span bytes)
 {
-    return mix(entry ^ fc_quick_hash(tag, bytes));
+    return fc_splitmix_scramble(entry ^ fc_quick_hash(tag, bytes));
 }
 
 static uint64_t entry_of(const struct fc_hash *participant, const struct fc_hash *key_hash)

@@ -88,3 +88,9 @@ void bench_figure(struct bench *bench, const char *name, double value, const cha
     bench->printed++;
     fflush(stdout);
 }
+
+int bench_compare_doubles(const void *a, const void *b)
+{
+    double x = *(const double *)a, y = *(const double *)b;
+    return (x > y) - (x < y);
+}

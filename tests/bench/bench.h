@@ -40,4 +40,6 @@ void bench_search(struct bench *bench);    /* search_*: the index beside SQLite 
 void bench_read(struct bench *bench);      /* read_*, canonical_us, credential_us: documents */
 void bench_flood(struct bench *bench);     /* flood_*: the simulator */
 
+int bench_compare_doubles(const void *a, const void *b); /* for qsort */
+
 #endif

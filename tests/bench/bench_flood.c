@@ -25,14 +25,6 @@ struct result {
     uint64_t under_way;
 };
 
-/* Processor time: the work is one thread's, and other programs' shall not count. */
-static double spent_s(void)
-{
-    struct timespec now;
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
-}
-
 /* Each node in DEGREE / 2 random rings. */
 static size_t make_edges(uint32_t nodes, struct fc_rng *rng, uint32_t (**out)[2])
 {
@@ -69,14 +61,14 @@ static double queue_per_s(uint64_t under_way, struct fc_rng *rng)
         at.at_us = fc_rng_next(rng) % EVERY_US;
         bench_check(fc_queue_put(&queue, &at), "queue");
     }
-    double start_s = spent_s();
+    double start_s = bench_cpu_s();
     for (int i = 0; i < ROUNDS; i++) {
         if (!fc_queue_take(&queue, UINT64_MAX, &at))
             bench_die("the queue lost an event");
         at.at_us += EVERY_US / 2 + fc_rng_next(rng) % (EVERY_US / 2);
         bench_check(fc_queue_put(&queue, &at), "queue");
     }
-    double took_s = spent_s() - start_s;
+    double took_s = bench_cpu_s() - start_s;
     fc_queue_finish(&queue);
     return ROUNDS / took_s;
 }
@@ -110,13 +102,13 @@ static struct result play(const struct flood *flood)
     }
     fc_network_run(network, fc_network_now_us(network) + 10 * SECOND);
     fc_network_get_stats(network, &before);
-    double start_s = spent_s();
+    double start_s = bench_cpu_s();
     for (uint32_t i = 0; i < flood->messages; i++) {
         fc_light_publish(light, (uint32_t)fc_rng_below(&rng, flood->nodes), 0, SIZE);
         fc_network_run(network, fc_network_now_us(network) + EVERY_US);
     }
     fc_network_run(network, fc_network_now_us(network) + SECOND);
-    double took_s = spent_s() - start_s;
+    double took_s = bench_cpu_s() - start_s;
     fc_network_get_stats(network, &after);
     for (uint32_t i = 0; i < flood->messages; i++)
         if (fc_light_delta(light, i)->delivered < flood->nodes * UINT64_C(99) / 100)

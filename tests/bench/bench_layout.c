@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "store/base/crypto.h"
+#include "store/base/sorted.h"
 #include "store/kv/core/scan.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "tests/bench/bench.h"
@@ -74,11 +75,6 @@ static void write_entry(struct model *model, struct fc_txn *txn, const struct fc
     }
 }
 
-static int by_hash(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 /* Entries first, first + step..., in one commit. */
 static void write_delta(struct model *model, uint64_t first, uint32_t count, uint32_t step)
 {
@@ -88,7 +84,7 @@ static void write_delta(struct model *model, uint64_t first, uint32_t count, uin
         uint64_t number = first + (uint64_t)i * step;
         hashes[i] = fc_hash("model", fc_span(&number, sizeof number));
     }
-    qsort(hashes, count, sizeof *hashes, by_hash);
+    qsort(hashes, count, sizeof *hashes, fc_compare_hashes);
     bench_check(fc_kv_reserve(model->kv, 64 << 20), "room");
     bench_check(fc_kv_begin(model->kv, true, &txn), "begin");
     for (uint32_t i = 0; i < count; i++)

@@ -42,13 +42,6 @@ struct many {
     double step_s, commit_s;
 };
 
-static double cpu_s(void)
-{
-    struct timespec now;
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-    return (double)now.tv_sec + (double)now.tv_nsec / 1e9;
-}
-
 static double allocated_bytes(void)
 {
     struct mallinfo2 info = mallinfo2();
@@ -317,10 +310,10 @@ static void finish(struct many *many, uint32_t messages)
 static double idle_us(struct many *many)
 {
     struct fc_event tick = {.kind = FC_EVENT_TICK};
-    double start = cpu_s();
+    double start = bench_cpu_s();
     for (uint32_t i = 0; i < IDLE_STEPS; i++)
         step(many, &many->nodes[i % many->node_count], &tick);
-    return (cpu_s() - start) * 1e6 / IDLE_STEPS;
+    return (bench_cpu_s() - start) * 1e6 / IDLE_STEPS;
 }
 
 void bench_many(struct bench *bench)
@@ -341,18 +334,18 @@ void bench_many(struct bench *bench)
     bench_note(bench, "%.0f bytes for each member, shared by all nodes",
                (allocated_bytes() - empty) / members);
     author_all(&many, versions);
-    double before = allocated_bytes(), start = cpu_s();
+    double before = allocated_bytes(), start = bench_cpu_s();
     open_all(&many, nodes);
-    double opened = allocated_bytes(), opened_s = cpu_s();
+    double opened = allocated_bytes(), opened_s = bench_cpu_s();
     bench_figure(bench, "many_node_bytes", (opened - before) / nodes, "B", BENCH_LOWER, 0, NULL);
     bench_figure(bench, "many_open_us", (opened_s - start) * 1e6 / nodes, "us", BENCH_LOWER, 0,
                  NULL);
     double idle = idle_us(&many);
-    start = cpu_s();
+    start = bench_cpu_s();
     deliver_all(&many, versions);
     double deliveries = (double)nodes * versions * feeds;
-    bench_figure(bench, "many_delivery_us", (cpu_s() - start) * 1e6 / deliveries, "us", BENCH_LOWER,
-                 0, NULL);
+    bench_figure(bench, "many_delivery_us", (bench_cpu_s() - start) * 1e6 / deliveries, "us",
+                 BENCH_LOWER, 0, NULL);
     bench_figure(bench, "many_delta_bytes", (allocated_bytes() - opened) / deliveries, "B",
                  BENCH_LOWER, 0, NULL);
     bench_figure(bench, "many_idle_us", idle, "us", BENCH_LOWER, 0, NULL);

@@ -16,6 +16,7 @@
 #include "store/rdf/graph/nquads.h"
 #include "store/rdf/parse/read.h"
 #include "tests/bench/bench.h"
+#include "tests/support/memory.h"
 
 enum { DATASETS = 20000, ROUNDS = 9, CREDENTIALS = 2000 };
 
@@ -89,20 +90,6 @@ static struct fc_rdf *read_text(enum fc_rdf_syntax syntax, struct fc_span text)
     return rdf;
 }
 
-/* A figure of /proc/self/status in bytes. */
-static double own_bytes(const char *name)
-{
-    char line[128];
-    double kib = -1;
-    FILE *status = fopen("/proc/self/status", "re");
-    while (status && kib < 0 && fgets(line, sizeof line, status))
-        if (strncmp(line, name, strlen(name)) == 0)
-            kib = strtod(line + strlen(name), NULL);
-    if (status)
-        (void)fclose(status);
-    return kib * 1024;
-}
-
 /* How many bytes reading holds at most for each of the text, which is there before. */
 static double read_memory(enum fc_rdf_syntax syntax, struct fc_span text)
 {
@@ -116,9 +103,9 @@ static double read_memory(enum fc_rdf_syntax syntax, struct fc_span text)
         FILE *peak = fopen("/proc/self/clear_refs", "we");
         if (!peak || fputs("5", peak) < 0 || fclose(peak) != 0)
             _exit(1);
-        double before = own_bytes("VmRSS:");
+        double before = own_memory("VmRSS:");
         (void)read_text(syntax, text);
-        ratio = (own_bytes("VmHWM:") - before) / (double)text.len;
+        ratio = (own_memory("VmHWM:") - before) / (double)text.len;
         _exit(write(ends[1], &ratio, sizeof ratio) != sizeof ratio);
     }
     if (child < 0 || read(ends[0], &ratio, sizeof ratio) != sizeof ratio ||
@@ -167,12 +154,6 @@ static void limit_read(enum fc_rdf_syntax syntax, const struct fc_buf *text)
         serd_read(syntax == FC_RDF_TURTLE ? SERD_TURTLE : SERD_NTRIPLES, text);
 }
 
-static int by_size(const void *a, const void *b)
-{
-    double left = *(const double *)a, right = *(const double *)b;
-    return (left > right) - (left < right);
-}
-
 /* MB/s of both, in the mean of turns that they take: what else the machine does slows both. */
 static void read_rates(enum fc_rdf_syntax syntax, const struct fc_buf *text, double *ours,
                        double *limit)
@@ -186,8 +167,8 @@ static void read_rates(enum fc_rdf_syntax syntax, const struct fc_buf *text, dou
         took[0][i] = between - start;
         took[1][i] = bench_cpu_s() - between;
     }
-    qsort(took[0], ROUNDS, sizeof took[0][0], by_size);
-    qsort(took[1], ROUNDS, sizeof took[1][0], by_size);
+    qsort(took[0], ROUNDS, sizeof took[0][0], bench_compare_doubles);
+    qsort(took[1], ROUNDS, sizeof took[1][0], bench_compare_doubles);
     *ours = (double)text->len / 1e6 / took[0][ROUNDS / 2];
     *limit = (double)text->len / 1e6 / took[1][ROUNDS / 2];
 }

@@ -8,6 +8,7 @@
 
 #include "node/os/clock.h"
 #include "store/base/pack.h"
+#include "tests/bench/bench.h"
 #include "tests/bench/daemons.h"
 #include "tests/bench/limits.h"
 #include "tests/bench/offers.h"
@@ -195,12 +196,6 @@ static bool found(struct federation *fed, uint64_t number)
     return total > 0;
 }
 
-static int by_value(const void *a, const void *b)
-{
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* From before an entry is handed to a until b has it: its content, or, with `searched`, a hit. */
 static void sight_times(struct federation *fed, const struct fc_hash *participant, uint64_t from,
                         bool searched, double times[PUBLISHES])
@@ -217,7 +212,7 @@ static void sight_times(struct federation *fed, const struct fc_hash *participan
         times[i] = (bench_now_s() - start) * 1e3;
         usleep(20000);
     }
-    qsort(times, PUBLISHES, sizeof times[0], by_value);
+    qsort(times, PUBLISHES, sizeof times[0], bench_compare_doubles);
 }
 
 static void sight_figures(struct bench *bench, const char *median, const char *p99,

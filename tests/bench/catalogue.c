@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/support/rng.h"
+
 enum { LANGUAGES = 6, RANKS = 60000, PROVIDERS = 2000 };
 
 static const char *const codes[LANGUAGES] = {"en", "de", "fr", "it", "es", "nl"};
@@ -27,18 +29,10 @@ static const char *const countries[] = {"FR", "DE", "IT", "ES", "NL", "BE", "PL"
 static const char *const labels[] = {"SC",       "L1", "L2",          "L3",
                                      "ISO27001", "C5", "SecNumCloud", "EUCS"};
 
-static uint64_t next(uint64_t *state)
-{
-    uint64_t z = *state += 0x9e3779b97f4a7c15u;
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
-    return z ^ z >> 31;
-}
-
 /* 0..count-1, n times as often as n times as far down. */
 static uint32_t zipf(uint64_t *state, uint32_t count)
 {
-    double u = (double)(next(state) >> 11) / 9007199254740992.0;
+    double u = (double)(test_rng(state) >> 11) / 9007199254740992.0;
     uint32_t rank = (uint32_t)(exp(u * log((double)count + 1)) - 1);
     return rank < count ? rank : count - 1;
 }
@@ -89,17 +83,17 @@ void catalogue_write(uint64_t number, uint32_t revision, struct fc_buf *out)
         "\",\"type\":[\"VerifiableCredential\",\"gx:ServiceOffering\"],\"issuer\":"
         "\"did:web:p%u.example\",\"validFrom\":\"20%02u-%02u-%02uT10:00:00Z\",\"validUntil\":"
         "\"20%02u-%02u-28T23:59:59Z\",\"credentialSubject\":{\"id\":\"",
-        provider, 24 + (unsigned)(next(&state) % 3), 1 + (unsigned)(next(&state) % 12),
-        1 + (unsigned)(next(&state) % 28), 27 + (unsigned)(next(&state) % 3),
-        1 + (unsigned)(next(&state) % 12));
+        provider, 24 + (unsigned)(test_rng(&state) % 3), 1 + (unsigned)(test_rng(&state) % 12),
+        1 + (unsigned)(test_rng(&state) % 28), 27 + (unsigned)(test_rng(&state) % 3),
+        1 + (unsigned)(test_rng(&state) % 12));
     catalogue_key(number, out);
     say(out,
         "#cs\",\"type\":\"gx:ServiceOffering\",\"gx:providedBy\":{\"id\":"
         "\"https://p%u.example/participant.json#cs\"},\"gx:name\":\"",
         provider);
-    prose(out, &state, language, 2 + (unsigned)(next(&state) % 3), " ");
+    prose(out, &state, language, 2 + (unsigned)(test_rng(&state) % 3), " ");
     say(out, "\",\"gx:keyword\":[\"");
-    prose(out, &state, language, 2 + (unsigned)(next(&state) % 4), "\",\"");
+    prose(out, &state, language, 2 + (unsigned)(test_rng(&state) % 4), "\",\"");
     say(out, "\"],\"dcat:theme\":\"theme-%u\",\"gx:labelLevel\":\"%s\",\"dct:language\":\"%s\",",
         zipf(&state, 40), labels[zipf(&state, 8)], codes[language]);
     say(out,
@@ -107,10 +101,10 @@ void catalogue_write(uint64_t number, uint32_t revision, struct fc_buf *out)
         "\"https://legal.p%u.example/%u\",\"gx:hash\":\"%016llx%016llx\"},"
         "\"gx:legalAddress\":{\"type\":\"gx:Address\",\"gx:countryCode\":\"%s\"},"
         "\"gx:description\":{\"@language\":\"%s\",\"@value\":\"",
-        provider, (unsigned)(next(&state) % 9), (unsigned long long)next(&state),
-        (unsigned long long)next(&state), countries[zipf(&state, 14)], codes[language]);
-    if (next(&state) % 10 != 0)
+        provider, (unsigned)(test_rng(&state) % 9), (unsigned long long)test_rng(&state),
+        (unsigned long long)test_rng(&state), countries[zipf(&state, 14)], codes[language]);
+    if (test_rng(&state) % 10 != 0)
         say(out, "%s ", CATALOGUE_COMMON);
-    prose(out, &state, language, 40 + (unsigned)(next(&state) % 100), " ");
+    prose(out, &state, language, 40 + (unsigned)(test_rng(&state) % 100), " ");
     say(out, ".\"}}}");
 }

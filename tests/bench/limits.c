@@ -139,12 +139,6 @@ static void sink(const unsigned char *public, const unsigned char *secret, int o
     _exit(0);
 }
 
-static int by_value(const void *a, const void *b)
-{
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 static double ping(void *socket)
 {
     static double times[PINGS];
@@ -155,7 +149,7 @@ static double ping(void *socket)
         must(zmq_recv(socket, answer, sizeof answer, 0) == 1, "receive");
         times[i] = (bench_now_s() - start) * 1e3;
     }
-    qsort(times, PINGS, sizeof times[0], by_value);
+    qsort(times, PINGS, sizeof times[0], bench_compare_doubles);
     return times[PINGS / 2];
 }
 

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/support/rng.h"
+
 enum { OFFER_BYTES = 2084 };
 
 static const char *const words[] = {
@@ -28,17 +30,9 @@ static const char *const countries[] = {"FR", "DE", "IT", "ES", "NL", "BE", "PL"
 static const char *const domains[] = {"health",       "industry-4-0", "finance",  "public-sector",
                                       "smart-living", "energy",       "mobility", "agriculture"};
 
-static uint64_t next(uint64_t *state)
-{
-    uint64_t z = *state += 0x9e3779b97f4a7c15u;
-    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9u;
-    z = (z ^ z >> 27) * 0x94d049bb133111ebu;
-    return z ^ z >> 31;
-}
-
 static const char *word(uint64_t *state)
 {
-    return words[next(state) % (sizeof words / sizeof words[0])];
+    return words[test_rng(state) % (sizeof words / sizeof words[0])];
 }
 
 __attribute__((format(printf, 2, 3))) static void say(struct fc_buf *out, const char *format, ...)
@@ -65,9 +59,9 @@ static void prose(struct fc_buf *out, uint64_t *state, size_t until)
     unsigned run = 0;
     while (out->len < until) {
         if (first)
-            say(out, "%s %s", openings[next(state) % 6], word(state));
+            say(out, "%s %s", openings[test_rng(state) % 6], word(state));
         else if (run % 4 == 3)
-            say(out, " %s %s", joins[next(state) % 8], word(state));
+            say(out, " %s %s", joins[test_rng(state) % 8], word(state));
         else
             say(out, " %s", word(state));
         first = false;
@@ -89,9 +83,9 @@ static void head(struct fc_buf *out, uint64_t number, uint32_t revision, uint64_
         "\",\"type\":[\"VerifiableCredential\",\"gx:ServiceOffering\"],\"issuer\":"
         "\"did:web:provider-%03u.example\",\"validFrom\":\"20%02u-%02u-%02uT%02u:%02u:00Z\","
         "\"validUntil\":\"20%02u-12-31T23:59:59Z\",",
-        provider, 24 + (unsigned)(next(state) % 3), 1 + (unsigned)(next(state) % 12),
-        1 + (unsigned)(next(state) % 28), (unsigned)(next(state) % 24),
-        (unsigned)(next(state) % 60), 28 + (unsigned)(next(state) % 3));
+        provider, 24 + (unsigned)(test_rng(state) % 3), 1 + (unsigned)(test_rng(state) % 12),
+        1 + (unsigned)(test_rng(state) % 28), (unsigned)(test_rng(state) % 24),
+        (unsigned)(test_rng(state) % 60), 28 + (unsigned)(test_rng(state) % 3));
     say(out, "\"credentialSubject\":{\"id\":\"");
     offer_key(number, out);
     say(out,
@@ -99,10 +93,10 @@ static void head(struct fc_buf *out, uint64_t number, uint32_t revision, uint64_
         "\"https://provider-%03u.example/participant.json#cs\"},",
         provider);
     say(out, "\"gx:name\":\"%s %s %s %u\",\"gx:version\":\"%u.%u.%u\",", word(state), word(state),
-        word(state), (unsigned)(next(state) % 9000), 1 + revision, (unsigned)(next(state) % 20),
-        (unsigned)(next(state) % 40));
+        word(state), (unsigned)(test_rng(state) % 9000), 1 + revision,
+        (unsigned)(test_rng(state) % 20), (unsigned)(test_rng(state) % 40));
     say(out, "\"gx:keyword\":[\"%s\",\"%s\",\"%s\",\"%s\"],\"dcat:theme\":\"%s\",", word(state),
-        word(state), word(state), word(state), domains[next(state) % 8]);
+        word(state), word(state), word(state), domains[test_rng(state) % 8]);
 }
 
 static void terms(struct fc_buf *out, uint64_t *state)
@@ -110,35 +104,35 @@ static void terms(struct fc_buf *out, uint64_t *state)
     say(out,
         "\"gx:serviceOfferingTermsAndConditions\":{\"type\":\"gx:TermsAndConditions\","
         "\"gx:url\":\"https://legal.example/%s/%s-%u\",\"gx:hash\":\"%016llx%016llx\"},",
-        word(state), word(state), (unsigned)(next(state) % 900), (unsigned long long)next(state),
-        (unsigned long long)next(state));
+        word(state), word(state), (unsigned)(test_rng(state) % 900),
+        (unsigned long long)test_rng(state), (unsigned long long)test_rng(state));
     say(out,
         "\"gx:dataAccountExport\":{\"type\":\"gx:DataAccountExport\",\"gx:requestType\":\"API\","
         "\"gx:accessType\":\"digital\",\"gx:formatType\":\"application/json\"},"
         "\"gx:endpoint\":{\"type\":\"gx:Endpoint\",\"gx:endpointURL\":"
         "\"https://api.%s.example/v%u/%s\",\"gx:standardConformity\":\"https://%s.example/std\"},"
         "\"gx:legalAddress\":{\"type\":\"gx:Address\",\"gx:countryCode\":\"%s\"},",
-        word(state), 1 + (unsigned)(next(state) % 4), word(state), word(state),
-        countries[next(state) % 10]);
+        word(state), 1 + (unsigned)(test_rng(state) % 4), word(state), word(state),
+        countries[test_rng(state) % 10]);
     say(out,
         "\"gx:servicePolicy\":{\"@type\":\"odrl:Offer\",\"odrl:permission\":[{\"odrl:action\":"
         "\"odrl:use\",\"odrl:constraint\":{\"odrl:leftOperand\":\"odrl:spatial\","
         "\"odrl:operator\":\"odrl:eq\",\"odrl:rightOperand\":\"%s\"}}]},",
-        countries[next(state) % 10]);
+        countries[test_rng(state) % 10]);
 }
 
 void offer_write(uint64_t number, uint32_t revision, struct fc_buf *out)
 {
     uint64_t state = number * 1000003 + revision;
     size_t start = out->len;
-    size_t goal = OFFER_BYTES - 120 + next(&state) % 241;
+    size_t goal = OFFER_BYTES - 120 + test_rng(&state) % 241;
     head(out, number, revision, &state);
     terms(out, &state);
     say(out, "\"gx:integrity\":\"sha256-");
     for (int i = 0; i < 4; i++)
-        say(out, "%016llx", (unsigned long long)next(&state));
-    say(out, "\",\"gx:serial\":\"%016llx%08x\",", (unsigned long long)next(&state),
-        (unsigned)next(&state));
+        say(out, "%016llx", (unsigned long long)test_rng(&state));
+    say(out, "\",\"gx:serial\":\"%016llx%08x\",", (unsigned long long)test_rng(&state),
+        (unsigned)test_rng(&state));
     say(out, "\"gx:description\":{\"@language\":\"en\",\"@value\":\"");
     prose(out, &state, start + goal - 8);
     say(out, "\"}}}");

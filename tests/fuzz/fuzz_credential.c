@@ -5,14 +5,9 @@
 
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/did.h"
+#include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-
-static void require(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 static enum fc_err give(void *ctx, const char *did, struct fc_buf *out,
                         struct fc_credential_source *source)

@@ -4,14 +4,9 @@
 
 #include "store/document/document.h"
 #include "store/document/rules.h"
+#include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-
-static void require(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 static void check(const struct fc_document *document)
 {

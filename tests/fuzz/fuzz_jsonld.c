@@ -5,14 +5,9 @@
 #include <string.h>
 
 #include "store/rdf/jsonld/jsonld.h"
+#include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-
-static void require(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 enum { NAMES_MAX = 64 };
 struct sum {

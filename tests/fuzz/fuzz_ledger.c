@@ -8,17 +8,11 @@
 #include <string.h>
 
 #include "store/ledger/ledger.h"
+#include "tests/support/keys.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 enum { RECORDS_MAX = 64 };
-
-static void yes(void *ctx, struct fc_verify_job *jobs, size_t count)
-{
-    (void)ctx;
-    for (size_t i = 0; i < count; i++)
-        jobs[i].valid = true;
-}
 
 static void ask_participants(const struct fc_ledger *ledger)
 {
@@ -104,8 +98,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         at += length;
         if (!ledger && fc_record_parse(bytes, &record) == FC_OK) {
             bool first = fc_hash_is_zero(&record.federation);
-            enum fc_err err = fc_ledger_create(first ? &record.hash : &record.federation,
-                                               (struct fc_verifier){NULL, yes}, &ledger);
+            enum fc_err err =
+                fc_ledger_create(first ? &record.hash : &record.federation,
+                                 (struct fc_verifier){NULL, fc_test_accept_signatures}, &ledger);
             if (err != FC_OK)
                 return 0;
         }

@@ -4,19 +4,13 @@
 #include <string.h>
 
 #include "store/proof/proof.h"
+#include "tests/support/keys.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static void believe(void *ctx, struct fc_verify_job *jobs, size_t count)
-{
-    (void)ctx;
-    for (size_t i = 0; i < count; i++)
-        jobs[i].valid = true;
-}
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    const struct fc_verifier credulous = {NULL, believe};
+    const struct fc_verifier credulous = {NULL, fc_test_accept_signatures};
     struct fc_hash federation;
     struct fc_proof proof;
     if (size < 33)

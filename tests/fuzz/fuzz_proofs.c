@@ -6,16 +6,11 @@
 
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
+#include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
 #define NOW_MS 1790000000000u
-
-static void require(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 struct parts {
     struct fc_span document, did, list;

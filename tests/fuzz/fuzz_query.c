@@ -5,14 +5,9 @@
 #include "store/base/pack.h"
 #include "store/index/postings/priv.h"
 #include "store/search/run/query.h"
+#include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-
-static void require(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 static void read_query(struct fc_span text)
 {

@@ -14,15 +14,10 @@
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
 #include "store/record/part.h"
+#include "tests/support/require.h"
 #include "tests/support/written.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-
-static void require(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 static struct fc_rdf *read_with(enum fc_rdf_syntax syntax, struct fc_span bytes, const char *base,
                                 struct fc_rdf_diagnostics *odds)

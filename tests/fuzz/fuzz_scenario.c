@@ -3,14 +3,9 @@
 #include <string.h>
 
 #include "sim/scenario/scenario.h"
+#include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
-
-static void must(bool fine)
-{
-    if (!fine)
-        abort();
-}
 
 static void reads_back(const struct fc_scenario *scenario)
 {
@@ -18,9 +13,9 @@ static void reads_back(const struct fc_scenario *scenario)
     struct fc_scenario_error error;
     struct fc_buf text = {0}, second = {0};
     fc_scenario_write(scenario, &text);
-    must(fc_scenario_parse("again", fc_buf_span(&text), &again, &error) == FC_OK);
+    require(fc_scenario_parse("again", fc_buf_span(&text), &again, &error) == FC_OK);
     fc_scenario_write(&again, &second);
-    must(fc_span_eq(fc_buf_span(&text), fc_buf_span(&second)));
+    require(fc_span_eq(fc_buf_span(&text), fc_buf_span(&second)));
     fc_scenario_finish(&again);
     fc_buf_finish(&text);
     fc_buf_finish(&second);
@@ -33,9 +28,9 @@ static void assign(struct fc_scenario *scenario, struct fc_span data)
     char *text = (char *)fc_span_dup(data);
     fc_scenario_write(scenario, &before);
     if (fc_scenario_set(scenario, text, &error) != FC_OK) {
-        must(error.text[0] != 0);
+        require(error.text[0] != 0);
         fc_scenario_write(scenario, &after);
-        must(fc_span_eq(fc_buf_span(&before), fc_buf_span(&after)));
+        require(fc_span_eq(fc_buf_span(&before), fc_buf_span(&after)));
     } else if (fc_scenario_check(scenario, &error) == FC_OK) {
         reads_back(scenario);
     }
@@ -54,12 +49,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (err == FC_OK)
         reads_back(&scenario);
     else
-        must(error.text[0] != 0 && !scenario.about);
+        require(error.text[0] != 0 && !scenario.about);
     /* The first line as an assignment, to what the rest says or to the defaults. */
     if (err != FC_OK && line)
         err = fc_scenario_parse("rest", fc_span(line, size - first.len), &scenario, &error);
     if (err != FC_OK)
-        must(fc_scenario_init(&scenario, "defaults") == FC_OK);
+        require(fc_scenario_init(&scenario, "defaults") == FC_OK);
     assign(&scenario, first);
     fc_scenario_finish(&scenario);
     return 0;

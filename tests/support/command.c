@@ -15,15 +15,10 @@
 
 #include "node/cmd/general/commands.h"
 #include "store/os/file.h"
+#include "tests/support/require.h"
 #include "tests/support/tempdir.h"
 
 enum { WORDS_MAX = 32, OUTPUT_BYTES_MAX = 16 << 20, PATIENCE_S = 120 };
-
-static void must(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 void command_shell_init(struct command_shell *shell)
 {
@@ -40,7 +35,7 @@ void command_shell_finish(struct command_shell *shell)
 void command_file(const struct command_shell *shell, const char *name, const char *text)
 {
     char *path = tempdir_path(shell->dir, name);
-    must(fc_file_write(path, fc_span_str(text), 0600, false) == FC_OK);
+    require(fc_file_write(path, fc_span_str(text), 0600, false) == FC_OK);
     free(path);
 }
 
@@ -52,7 +47,7 @@ static int split(char *line, char **words)
         const char *ends = *line == '\'' ? "'" : " ";
         line += *line == '\'';
         words[count++] = line;
-        must(count < WORDS_MAX);
+        require(count < WORDS_MAX);
         line += strcspn(line, ends);
         if (*line)
             *line++ = 0;
@@ -65,17 +60,17 @@ static int split(char *line, char **words)
 static int scratch(const char *text)
 {
     int fd = memfd_create("command", MFD_CLOEXEC);
-    must(fd >= 0 && fc_file_write_all(fd, fc_span_str(text ? text : "")) == FC_OK);
-    must(lseek(fd, 0, SEEK_SET) == 0);
+    require(fd >= 0 && fc_file_write_all(fd, fc_span_str(text ? text : "")) == FC_OK);
+    require(lseek(fd, 0, SEEK_SET) == 0);
     return fd;
 }
 
 static char *all_of(int fd)
 {
     off_t len = lseek(fd, 0, SEEK_END);
-    must(len >= 0 && len < OUTPUT_BYTES_MAX);
+    require(len >= 0 && len < OUTPUT_BYTES_MAX);
     char *text = calloc(1, (size_t)len + 1);
-    must(text && pread(fd, text, (size_t)len, 0) == len);
+    require(text && pread(fd, text, (size_t)len, 0) == len);
     close(fd);
     return text;
 }
@@ -86,11 +81,11 @@ static void be_program(const struct command_shell *shell, char *line, const int 
     char name[] = "fedcat", *words[WORDS_MAX + 1] = {name};
     char *home = tempdir_path(shell->dir, "node");
     prctl(PR_SET_PDEATHSIG, SIGKILL); /* when the test fails */
-    must(chdir(shell->dir) == 0 && setenv("FEDCAT_HOME", home, 1) == 0);
+    require(chdir(shell->dir) == 0 && setenv("FEDCAT_HOME", home, 1) == 0);
     free(home);
     unsetenv("FEDCAT_PASSPHRASE_FILE");
     for (int i = 0; i < 3; i++)
-        must(dup2(fds[i], i) == i);
+        require(dup2(fds[i], i) == i);
     exit(fc_cli_main(1 + split(line, words + 1), words, fc_commands));
 }
 
@@ -98,10 +93,10 @@ static pid_t begin(const struct command_shell *shell, const char *line, const in
                    unsigned patience_s)
 {
     char *copy = strdup(line);
-    must(copy != NULL);
+    require(copy != NULL);
     fflush(NULL);
     pid_t pid = fork();
-    must(pid >= 0);
+    require(pid >= 0);
     if (pid == 0) {
         alarm(patience_s);
         setsid(); /* there is no terminal to ask at, wherever the test runs */
@@ -125,7 +120,7 @@ int command_run(struct command_shell *shell, const char *input, const char *line
 {
     const int fds[3] = {scratch(input), scratch(NULL), scratch(NULL)};
     int status;
-    must(waitpid(begin(shell, line, fds, PATIENCE_S), &status, 0) > 0);
+    require(waitpid(begin(shell, line, fds, PATIENCE_S), &status, 0) > 0);
     free(shell->out);
     free(shell->err);
     close(fds[0]);
@@ -143,14 +138,14 @@ static void converse(int terminal, pid_t pid, const char *const *typed, struct f
         over = waitpid(pid, status, WNOHANG) == pid; /* what it showed last is read after that */
         while (poll(&at, 1, over ? 0 : 20) > 0 && (at.revents & POLLIN)) {
             uint8_t *room = fc_buf_extend(shown, 256);
-            must(room != NULL);
+            require(room != NULL);
             ssize_t got = read(terminal, room, 256);
-            must(got >= 0);
+            require(got >= 0);
             shown->len -= 256 - (size_t)got;
         }
         if (!over && *typed && shown->len > 1 &&
             memcmp(shown->data + shown->len - 2, ": ", 2) == 0) {
-            must(fc_file_write_all(terminal, fc_span_str(*typed++)) == FC_OK);
+            require(fc_file_write_all(terminal, fc_span_str(*typed++)) == FC_OK);
             fc_buf_append(shown, "\n", 1);
         }
     }
@@ -159,27 +154,27 @@ static void converse(int terminal, pid_t pid, const char *const *typed, struct f
 int command_typed(struct command_shell *shell, const char *line, const char *const *typed)
 {
     int terminal = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC), status = 0;
-    must(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
+    require(terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0);
     int own = open(ptsname(terminal), O_RDWR | O_NOCTTY | O_CLOEXEC);
     struct fc_buf shown = {0};
     struct termios mode;
     char *copy = strdup(line);
-    must(own >= 0 && copy != NULL);
+    require(own >= 0 && copy != NULL);
     fflush(NULL);
     pid_t pid = fork();
-    must(pid >= 0);
+    require(pid >= 0);
     if (pid == 0) {
-        must(setsid() > 0 && ioctl(own, TIOCSCTTY, 0) == 0);
+        require(setsid() > 0 && ioctl(own, TIOCSCTTY, 0) == 0);
         be_program(shell, copy, (const int[]){own, own, own});
     }
     converse(terminal, pid, typed, &shown, &status);
-    must(tcgetattr(own, &mode) == 0);
+    require(tcgetattr(own, &mode) == 0);
     close(own);
     close(terminal);
     free(copy);
     free(shell->out);
     fc_buf_append(&shown, "", 1);
-    must(fc_buf_check(&shown) == FC_OK);
+    require(fc_buf_check(&shown) == FC_OK);
     shell->out = (char *)shown.data;
     return !(mode.c_lflag & ECHO) ? -1
            : WIFEXITED(status)    ? WEXITSTATUS(status)
@@ -224,6 +219,29 @@ void command_shell_found(struct command_shell *shell)
     };
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         const struct command_case one = {lines[i], 0, "", ""};
-        must(command_cases(shell, &one, 1));
+        require(command_cases(shell, &one, 1));
     }
+}
+
+int command_setup(void **state)
+{
+    static struct command_shell shell;
+    command_shell_init(&shell);
+    *state = &shell;
+    return 0;
+}
+
+int command_setup_founded(void **state)
+{
+    static struct command_shell shell;
+    command_shell_init(&shell);
+    command_shell_found(&shell);
+    *state = &shell;
+    return 0;
+}
+
+int command_teardown(void **state)
+{
+    command_shell_finish(*state);
+    return 0;
 }

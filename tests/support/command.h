@@ -38,4 +38,13 @@ int command_cases(struct command_shell *shell, const struct command_case *cases,
 #define COMMANDS_HOLD(shell, cases)                                                                \
     assert_true(command_cases(shell, cases, sizeof(cases) / sizeof(cases)[0]))
 
+/* A cmocka setup: the state is a new shell. */
+int command_setup(void **state);
+
+/* The same after command_shell_found. */
+int command_setup_founded(void **state);
+
+/* The teardown for both. */
+int command_teardown(void **state);
+
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "store/base/merkle.h"
+#include "store/base/sorted.h"
 
 static void must(enum fc_err err)
 {
@@ -116,18 +117,13 @@ void fc_test_federation_finish(struct fc_test_federation *fed)
     fc_buf_finish(&fed->carry_record);
 }
 
-static int compare_hashes(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 static void make_carry(struct fc_test_federation *fed, const struct fc_hash *carried,
                        uint32_t count)
 {
     struct fc_buf body = {0}, hashes = {0};
     fc_buf_append(&hashes, carried, count * sizeof *carried);
     if (count > 1)
-        qsort(hashes.data, count, sizeof *carried, compare_hashes);
+        qsort(hashes.data, count, sizeof *carried, fc_compare_hashes);
     struct fc_carry carry = {fed->id, fed->charter.version, count, fc_buf_span(&hashes)};
     must(fc_carry_body(&carry, &body));
     fc_buf_clear(&fed->carry_record);
@@ -379,4 +375,11 @@ struct fc_op fc_test_put(const char *key, const char *content, uint8_t salt[FC_S
         .status = FC_STATUS_ACTIVE,
         .commitment = fc_commitment(salt, fc_span_str(content)),
     };
+}
+
+void fc_test_accept_signatures(void *ctx, struct fc_verify_job *jobs, size_t count)
+{
+    (void)ctx;
+    for (size_t i = 0; i < count; i++)
+        jobs[i].valid = true;
 }

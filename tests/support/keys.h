@@ -103,4 +103,7 @@ void fc_test_evidence(const struct fc_test_federation *fed, const struct fc_buf 
 /* A put of `content` under a salt that follows from key and content. */
 struct fc_op fc_test_put(const char *key, const char *content, uint8_t salt[FC_SALT_BYTES]);
 
+/* A verifier that calls every signature valid. */
+void fc_test_accept_signatures(void *ctx, struct fc_verify_job *jobs, size_t count);
+
 #endif

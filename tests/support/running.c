@@ -11,15 +11,10 @@
 
 #include "store/os/file.h"
 #include "store/record/record.h"
+#include "tests/support/require.h"
 #include "tests/support/tempdir.h"
 
 enum { START_MS = 30 * 1000, STEP_MS = 5, ANSWER_BYTES_MAX = 16 << 20 };
-
-static void must(int condition)
-{
-    if (!condition)
-        abort();
-}
 
 /* The text behind `label`, up to a character of `ends`; false: it is not there. */
 static int cut_out(const char *text, const char *label, const char *ends, char *out, size_t size)
@@ -42,7 +37,7 @@ static void wait_for_port(struct running *node, const char *log)
     char port[8] = "";
     for (int waited = 0; !port[0]; waited += STEP_MS) {
         struct fc_buf text = {0};
-        must(waited < START_MS && waitpid(node->pid, NULL, WNOHANG) == 0);
+        require(waited < START_MS && waitpid(node->pid, NULL, WNOHANG) == 0);
         usleep(STEP_MS * 1000);
         if (fc_file_read(log, ANSWER_BYTES_MAX, &text) == FC_OK) {
             fc_buf_append(&text, "", 1);
@@ -60,12 +55,12 @@ void running_init(struct running *node)
     command_shell_init(&node->shell);
     command_shell_found(&node->shell);
     command_file(&node->shell, "offer.json", "{\"id\":\"https://x.example/1\",\"type\":\"x\"}");
-    must(command_run(&node->shell, NULL, "publish offer.json") == 0);
-    must(command_run(&node->shell, NULL, "participants --json") == 0);
-    must(cut_out(node->shell.out, "\"participant\":\"", "\"", node->participant, 65));
+    require(command_run(&node->shell, NULL, "publish offer.json") == 0);
+    require(command_run(&node->shell, NULL, "participants --json") == 0);
+    require(cut_out(node->shell.out, "\"participant\":\"", "\"", node->participant, 65));
     fc_hex(fc_key_hash(fc_span_str("https://x.example/1")).b, 32, node->key_hash);
-    must(command_run(&node->shell, NULL, "token new test --any") == 0);
-    must(cut_out(node->shell.out, "", "\n", node->token, sizeof node->token));
+    require(command_run(&node->shell, NULL, "token new test --any") == 0);
+    require(cut_out(node->shell.out, "", "\n", node->token, sizeof node->token));
     running_start(node, "run");
 }
 
@@ -81,7 +76,7 @@ void running_start(struct running *node, const char *line)
 int running_finish(struct running *node)
 {
     int status = 0;
-    must(kill(node->pid, SIGTERM) == 0 && waitpid(node->pid, &status, 0) == node->pid);
+    require(kill(node->pid, SIGTERM) == 0 && waitpid(node->pid, &status, 0) == node->pid);
     command_shell_finish(&node->shell);
     free(node->answer);
     return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
@@ -109,13 +104,13 @@ static char *receive_all(int fd)
     ssize_t got;
     do {
         uint8_t *room = fc_buf_extend(&bytes, 65536);
-        must(room && bytes.len < ANSWER_BYTES_MAX);
+        require(room && bytes.len < ANSWER_BYTES_MAX);
         got = recv(fd, room, 65536, 0);
-        must(got >= 0);
+        require(got >= 0);
         bytes.len -= 65536 - (size_t)got;
     } while (got > 0);
     fc_buf_append(&bytes, "", 1);
-    must(fc_buf_check(&bytes) == FC_OK);
+    require(fc_buf_check(&bytes) == FC_OK);
     return (char *)bytes.data;
 }
 
@@ -129,7 +124,7 @@ static int ask(struct running *node, const char *request, const char *headers,
                              .sin_port = htons((uint16_t)node->port),
                              .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    must(out && fd >= 0 && connect(fd, (struct sockaddr *)&at, sizeof at) == 0);
+    require(out && fd >= 0 && connect(fd, (struct sockaddr *)&at, sizeof at) == 0);
     put_filled(node, request, out);
     fprintf(out, " HTTP/1.1\r\nHost: 127.0.0.1:%u\r\nConnection: close\r\n", node->port);
     put_filled(node, headers ? headers : "", out);
@@ -137,9 +132,9 @@ static int ask(struct running *node, const char *request, const char *headers,
         fprintf(out, "Content-Length: %zu\r\n", body->len);
     fputs("\r\n", out);
     if (body)
-        must(fwrite(body->data, 1, body->len, out) == body->len);
-    must(fclose(out) == 0);
-    must(send(fd, text, size, MSG_NOSIGNAL) == (ssize_t)size);
+        require(fwrite(body->data, 1, body->len, out) == body->len);
+    require(fclose(out) == 0);
+    require(send(fd, text, size, MSG_NOSIGNAL) == (ssize_t)size);
     free(text);
     free(node->answer);
     node->answer = receive_all(fd);
@@ -157,9 +152,9 @@ int running_post(struct running *node, const char *path, const char *file)
 {
     char *place = tempdir_path(node->shell.dir, file), request[200];
     struct fc_buf bytes = {0};
-    must(fc_file_read(place, ANSWER_BYTES_MAX, &bytes) == FC_OK);
+    require(fc_file_read(place, ANSWER_BYTES_MAX, &bytes) == FC_OK);
     const struct fc_span body = fc_buf_span(&bytes);
-    must((size_t)snprintf(request, sizeof request, "POST %s", path) < sizeof request);
+    require((size_t)snprintf(request, sizeof request, "POST %s", path) < sizeof request);
     int status = ask(node, request, NULL, &body);
     fc_buf_finish(&bytes);
     free(place);

@@ -39,3 +39,15 @@ char *tempdir_path(const char *dir, const char *name)
         abort();
     return path;
 }
+
+int tempdir_setup(void **state)
+{
+    *state = tempdir_create();
+    return 0;
+}
+
+int tempdir_teardown(void **state)
+{
+    tempdir_destroy(*state);
+    return 0;
+}

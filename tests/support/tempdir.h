@@ -11,4 +11,10 @@ void tempdir_clear(const char *path);
 /* `dir`/`name` on the heap; free with free(). */
 char *tempdir_path(const char *dir, const char *name);
 
+/* A cmocka setup: the state is the path of a new directory. */
+int tempdir_setup(void **state);
+
+/* Its teardown. */
+int tempdir_teardown(void **state);
+
 #endif

@@ -36,17 +36,6 @@ static size_t work(void *ctx, void *tools, void *given)
     return job->document.content.len;
 }
 
-static void *equip(void *ctx)
-{
-    return ctx; /* no per-thread state */
-}
-
-static void put_away(void *ctx, void *tools)
-{
-    (void)ctx;
-    (void)tools;
-}
-
 static void clear(struct fc_export_line *line, struct job *job)
 {
     if (job->made)
@@ -131,8 +120,6 @@ enum fc_err fc_export_line_create(const struct fc_export_line_plan *plan,
     const struct fc_thread_pool_plan crew = {.ctx = line,
                                              .bytes_max =
                                                  SIZE_MAX, /* limited here, not by the pool */
-                                             .equip = equip,
-                                             .put_away = put_away,
                                              .work = work};
     enum fc_err err = fc_thread_pool_create(&crew, &line->crew);
     if (err != FC_OK) {

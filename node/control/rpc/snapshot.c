@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/reserve.h"
+
 struct fc_snapshots {
     pthread_mutex_t mutex;
     struct fc_snapshot last;    /* written only by the event loop, under the mutex */
@@ -14,16 +16,7 @@ struct fc_snapshots {
 
 static enum fc_err make_room(struct fc_snapshot *snapshot, size_t count)
 {
-    if (count <= snapshot->peer_cap) {
-        return FC_OK;
-    }
-    struct fc_peer_info *grown = realloc(snapshot->peers, count * sizeof *grown);
-    if (!grown) {
-        return FC_E_NOMEM;
-    }
-    snapshot->peers = grown;
-    snapshot->peer_cap = count;
-    return FC_OK;
+    return fc_reserve(snapshot->peers, snapshot->peer_cap, count, 1) ? FC_OK : FC_E_NOMEM;
 }
 
 static enum fc_err ask_core(const struct fc_core *core, struct fc_snapshot *snapshot)

@@ -5,6 +5,7 @@
 
 #include "node/formats/dcat_ap/values.h"
 #include "store/base/list.h"
+#include "store/base/reserve.h"
 #include "store/rdf/graph/names.h"
 
 /* A property or a class as the rules write it, "dct:title", and of which statements it is. */
@@ -75,13 +76,8 @@ static bool name_all(struct conforming *c, size_t from, size_t to)
 {
     size_t count, end;
     const struct fc_rdf_triple *all = fc_rdf_all(c->rdf, &count);
-    if (2 * (to - from) > c->name_cap) {
-        struct name *names = realloc(c->names, 2 * (to - from) * sizeof *names);
-        if (!names)
-            return false;
-        c->names = names;
-        c->name_cap = 2 * (to - from);
-    }
+    if (!fc_reserve(c->names, c->name_cap, 2 * (to - from), 2))
+        return false;
     c->property_count = c->class_count = 0;
     for (size_t i = from; i < to; i = end) {
         for (end = i + 1; end < to && all[end].p == all[i].p;)

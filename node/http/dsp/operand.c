@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/formats/dsp/vocabulary.h"
+#include "store/base/append.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 
@@ -78,11 +79,6 @@ static bool is_keyword(struct fc_span step)
            fc_span_eq(step, fc_span_str("@value"));
 }
 
-static void append(struct fc_buf *way, struct fc_span text)
-{
-    fc_buf_append(way, text.data, text.len);
-}
-
 /* Appends a property's full IRI. False: the name is not an IRI and has no known prefix. */
 static bool add_property(struct fc_span name, struct fc_buf *way)
 {
@@ -95,8 +91,8 @@ static bool add_property(struct fc_span name, struct fc_buf *way)
         memcpy(prefix, name.data, len);
         ns = fc_dsp_vocabulary_prefix(prefix);
     }
-    append(way, fc_span_str(ns ? ns : ""));
-    append(way, ns && colon ? fc_span(colon + 1, name.len - len - 1) : name);
+    fc_buf_put(way, fc_span_str(ns ? ns : ""));
+    fc_buf_put(way, ns && colon ? fc_span(colon + 1, name.len - len - 1) : name);
     fc_buf_append(way, "", 1);
     const char *full = way->failed ? "" : (const char *)way->data + start;
     bool is_iri = way->failed || (fc_iri_ok(full) && fc_dsp_vocabulary_is_iri(full));
@@ -143,7 +139,7 @@ const char *fc_dsp_operand_read(const char *text, enum fc_dsp_field *field, stru
     } while (*at);
     size_t properties = count - is_keyword(steps[count - 1]);
     for (size_t i = 0; i < properties; i++) {
-        append(way, fc_span_str(i ? "\n" : ""));
+        fc_buf_put(way, fc_span_str(i ? "\n" : ""));
         bool in_full = memchr(steps[i].data, ':', steps[i].len);
         if (!add_property(steps[i], way) || (properties > 1 && !in_full)) {
             return unknown;
@@ -158,8 +154,8 @@ const char *fc_dsp_operand_read(const char *text, enum fc_dsp_field *field, stru
         return unknown;
     }
     if (properties < count && (properties == 0 || way->len > 0)) {
-        append(way, fc_span_str(properties ? "\n" : ""));
-        append(way, steps[count - 1]);
+        fc_buf_put(way, fc_span_str(properties ? "\n" : ""));
+        fc_buf_put(way, steps[count - 1]);
     }
     return NULL;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/http/i18n/files.h"
+#include "store/base/append.h"
 #include "store/base/crypto.h"
 
 enum { ABOUT_BYTES = 300 }; /* for the description; previews show less */
@@ -30,18 +31,13 @@ void fc_page_begin(struct fc_http_call *call, struct fc_page *page)
     page->words = fc_words_choose(asked, fc_http_header(call, "Accept-Language"));
 }
 
-static void set_text(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_page_view(struct fc_page *page, const char *path, const char *title, const char *lead)
 {
     title = fc_word(page->words, title);
     lead = fc_word(page->words, lead);
-    set_text(&page->path, path);
-    set_text(&page->title, title);
-    set_text(&page->about, lead);
+    fc_buf_text(&page->path, path);
+    fc_buf_text(&page->title, title);
+    fc_buf_text(&page->about, lead);
     page->own_words = true;
     fc_markup(&page->main, NULL, "<h1>%s</h1>\n<p class=\"lead\">%s</p>\n", title, lead);
 }

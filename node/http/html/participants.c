@@ -4,15 +4,11 @@
 #include "node/control/render/show.h"
 #include "node/http/html/pages.h"
 #include "node/http/i18n/names.h"
+#include "store/base/append.h"
 #include "store/document/document.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 #define TEXT(span) (int)(span).len, (const char *)(span).data
-
-static void set_text(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
 
 /* Reads the cursor "?after=<64 digits>". False: start from the beginning. */
 static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
@@ -48,9 +44,9 @@ void fc_page_participants(struct fc_http_call *call)
     fc_page_begin(call, &page);
     bool resumed = read_after(call, &after);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    set_text(&page.path, "/participants");
-    set_text(&page.title, fc_word(page.words, "participants.title"));
-    set_text(&page.about, fc_word(page.words, "participants.lead"));
+    fc_buf_text(&page.path, "/participants");
+    fc_buf_text(&page.title, fc_word(page.words, "participants.title"));
+    fc_buf_text(&page.about, fc_word(page.words, "participants.lead"));
     page.own_words = !resumed;
     page.unlisted = resumed;
     fc_markup(&page.main, page.words,

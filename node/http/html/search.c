@@ -8,6 +8,7 @@
 #include "node/http/html/title.h"
 #include "node/http/i18n/names.h"
 #include "node/http/server/text.h"
+#include "store/base/append.h"
 #include "store/base/percent.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
@@ -156,11 +157,6 @@ static void run(struct fc_page *page, struct fc_replica *replica, struct fc_quer
     fc_query_result_destroy(result);
 }
 
-static void set_text(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_page_search(struct fc_http_call *call)
 {
     struct fc_page page;
@@ -174,12 +170,12 @@ void fc_page_search(struct fc_http_call *call)
     fc_query_init(&query);
     bool good = fc_search_params_read(call, &query, &page.feed), any = page.feed.len > 0;
     (void)fc_http_query(call, "q", &text);
-    set_text(&page.path, any ? "/search?" : "/");
+    fc_buf_text(&page.path, any ? "/search?" : "/");
     fc_buf_append(&page.path, page.feed.data, page.feed.len);
     if (text.len > 0) {
         fc_buf_append(&page.title, text.data, text.len);
     } else {
-        set_text(&page.title, fc_word(page.words, "search.title"));
+        fc_buf_text(&page.title, fc_word(page.words, "search.title"));
     }
     page.has_feed = good;
     page.unlisted = any || fc_http_query(call, "cursor", &cursor);
@@ -189,7 +185,7 @@ void fc_page_search(struct fc_http_call *call)
         run(&page, replica, &query);
     }
     if (page.about.len == 0) {
-        set_text(&page.about, fc_word(page.words, "search.lead"));
+        fc_buf_text(&page.about, fc_word(page.words, "search.lead"));
     }
     fc_page_reply(&page, 200);
 }
@@ -223,9 +219,9 @@ void fc_page_provider(struct fc_http_call *call)
         return;
     }
     struct fc_span name = result->hits[0].provider;
-    set_text(&page.path, "/provider?id=");
+    fc_buf_text(&page.path, "/provider?id=");
     fc_percent_encode(id, &page.path);
-    set_text(&page.feed, "provider=");
+    fc_buf_text(&page.feed, "provider=");
     fc_percent_encode(id, &page.feed);
     fc_buf_append(&page.title, name.data, name.len);
     page.has_feed = true;

@@ -6,6 +6,7 @@
 
 #include "node/http/html/pages.h"
 #include "node/http/v1/sources.h"
+#include "store/base/append.h"
 #include "store/base/date.h"
 
 static const char *const results[] = {
@@ -13,11 +14,6 @@ static const char *const results[] = {
     FC_SOURCE_END_TABLE(RESULT)
 #undef RESULT
 };
-
-static void set_text(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
 
 static void put_time(struct fc_page *page, const char *name, uint64_t time_ms)
 {
@@ -39,9 +35,9 @@ void fc_page_sources(struct fc_http_call *call)
         return;
     }
     fc_page_begin(call, &page);
-    set_text(&page.path, "/sources");
-    set_text(&page.title, fc_word(page.words, "sources.title"));
-    set_text(&page.about, fc_word(page.words, "sources.lead"));
+    fc_buf_text(&page.path, "/sources");
+    fc_buf_text(&page.title, fc_word(page.words, "sources.title"));
+    fc_buf_text(&page.about, fc_word(page.words, "sources.lead"));
     page.own_words = true;
     page.unlisted = true;
     fc_markup(&page.main, page.words,
@@ -130,7 +126,7 @@ void fc_page_source(struct fc_http_call *call)
     }
     fc_page_begin(call, &page);
     fc_markup(&page.path, NULL, "/sources/%s", source.name);
-    set_text(&page.title, source.name);
+    fc_buf_text(&page.title, source.name);
     char shown[FC_SOURCE_URL_BYTES_MAX + 1];
     const char *url = fc_source_url(source.catalogue, shown);
     page.unlisted = true;

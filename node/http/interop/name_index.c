@@ -67,6 +67,8 @@ void fc_name_index_destroy(struct fc_name_index *index)
 
 /* -- rows -------------------------------------------------------------------------------------- */
 
+/* These chains are not store/base/hash_table.h: a caller resumes a lookup from a row number after
+ * the index has changed, which invalidates a probe of that table. No benchmark compares the two. */
 static void link_row(struct fc_name_index *index, size_t at)
 {
     uint32_t *first = &index->first[index->rows[at].name & (index->cap - 1)];

@@ -4,6 +4,8 @@
 #include <search.h>
 #include <stdlib.h>
 
+#include "store/base/sorted.h"
+
 struct fc_memory_account {
     struct fc_hash caller; /* first: the key of the tree */
     struct fc_memory_usage usage;
@@ -37,19 +39,14 @@ void fc_memory_destroy(struct fc_memory *memory)
     }
 }
 
-static int by_caller(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
-
 static enum fc_err open_account(struct fc_memory *memory, struct fc_memory_claim *claim)
 {
-    struct fc_memory_account **found = tfind(&claim->caller, &memory->accounts, by_caller);
+    struct fc_memory_account **found = tfind(&claim->caller, &memory->accounts, fc_compare_hashes);
     struct fc_memory_account *account = found ? *found : calloc(1, sizeof *account);
     if (!account)
         return FC_E_NOMEM;
     account->caller = claim->caller;
-    if (!found && !tsearch(account, &memory->accounts, by_caller)) {
+    if (!found && !tsearch(account, &memory->accounts, fc_compare_hashes)) {
         free(account);
         return FC_E_NOMEM;
     }
@@ -138,7 +135,7 @@ void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim)
     if (claim->anonymous)
         subtract(&memory->anonymous, claim->usage);
     if (--account->claims == 0) {
-        tdelete(account, &memory->accounts, by_caller);
+        tdelete(account, &memory->accounts, fc_compare_hashes);
         free(account);
     }
     pthread_mutex_unlock(&memory->mutex);

@@ -3,17 +3,13 @@
 #include <stdlib.h>
 
 #include "store/base/list.h"
-
-static int by_hash(const void *a, const void *b)
-{
-    return fc_hash_cmp(a, b);
-}
+#include "store/base/sorted.h"
 
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys)
 {
     size_t kept = 0;
     if (keys->count > 1)
-        qsort(keys->list, keys->count, sizeof *keys->list, by_hash);
+        qsort(keys->list, keys->count, sizeof *keys->list, fc_compare_hashes);
     for (size_t i = 0; i < keys->count; i++)
         if (kept == 0 || !fc_hash_eq(&keys->list[i], &keys->list[kept - 1]))
             keys->list[kept++] = keys->list[i];
@@ -23,7 +19,7 @@ void fc_harvest_keys_sort(struct fc_harvest_keys *keys)
 bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash)
 {
     return keys && keys->count > 0 &&
-           bsearch(key_hash, keys->list, keys->count, sizeof *keys->list, by_hash);
+           bsearch(key_hash, keys->list, keys->count, sizeof *keys->list, fc_compare_hashes);
 }
 
 enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys, const struct fc_hash *key_hash)

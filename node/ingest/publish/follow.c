@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "node/os/clock.h"
+#include "store/base/append.h"
 #include "store/base/percent.h"
 #include "store/os/file.h"
 
@@ -203,27 +204,22 @@ uint64_t fc_follow_backoff_ms(unsigned failures)
 
 /* -- a page ------------------------------------------------------------------------------------ */
 
-static void append(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_follow_url(const char *url, const char *type, const char *last, struct fc_buf *out)
 {
     char size[32];
-    append(out, url);
+    fc_buf_text(out, url);
     if (!strstr(url, "credentials-events")) {
-        append(out,
-               url[strlen(url) - 1] == '/' ? "v2/credentials-events" : "/v2/credentials-events");
+        fc_buf_text(out, url[strlen(url) - 1] == '/' ? "v2/credentials-events"
+                                                     : "/v2/credentials-events");
     }
     snprintf(size, sizeof size, "%cpage=0&size=%d", strchr(url, '?') ? '&' : '?', FC_FOLLOW_PAGE);
-    append(out, size);
+    fc_buf_text(out, size);
     if (type) {
-        append(out, "&type=");
+        fc_buf_text(out, "&type=");
         fc_percent_encode(fc_span_str(type), out);
     }
     if (last[0]) {
-        append(out, "&lastReceivedID=");
+        fc_buf_text(out, "&lastReceivedID=");
         fc_percent_encode(fc_span_str(last), out);
     }
     fc_buf_append(out, "", 1);

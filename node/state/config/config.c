@@ -6,6 +6,7 @@
 
 #include "net/transport/endpoint.h"
 #include "node/state/config/config_priv.h"
+#include "store/base/append.h"
 
 const char *const fc_config_formats[] = {
     [FC_LOG_TEXT] = "text", [FC_LOG_JSON] = "json", [FC_LOG_JSON + 1] = NULL};
@@ -111,11 +112,6 @@ void fc_config_free(struct fc_config *config)
     free(config);
 }
 
-static void append(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 /* A character of valid UTF-8, and on to the next. */
 static uint32_t next_character(const char **text)
 {
@@ -149,15 +145,15 @@ static bool all_plain(const char *text)
 
 static void append_escaped(struct fc_buf *out, const char *text)
 {
-    append(out, "\"");
+    fc_buf_text(out, "\"");
     while (*text) {
         char escape[16];
         uint32_t c = next_character(&text);
         bool as_is = c >= ' ' && c < 0x7f && c != '"' && c != '\\';
         snprintf(escape, sizeof escape, as_is ? "%c" : "\\U%08x", (unsigned)c);
-        append(out, escape);
+        fc_buf_text(out, escape);
     }
-    append(out, "\"");
+    fc_buf_text(out, "\"");
 }
 
 /* A quoted YAML scalar. */
@@ -167,21 +163,21 @@ static void append_quoted(struct fc_buf *out, const char *text)
         append_escaped(out, text);
         return;
     }
-    append(out, "'");
+    fc_buf_text(out, "'");
     for (; *text; text++) {
         fc_buf_append(out, *text == '\'' ? "''" : text, *text == '\'' ? 2 : 1);
     }
-    append(out, "'");
+    fc_buf_text(out, "'");
 }
 
 static void append_list(struct fc_buf *out, const char *name, char *const *list, uint32_t count)
 {
-    append(out, name);
-    append(out, count ? ":\n" : ": []\n");
+    fc_buf_text(out, name);
+    fc_buf_text(out, count ? ":\n" : ": []\n");
     for (uint32_t i = 0; i < count; i++) {
-        append(out, "    - ");
+        fc_buf_text(out, "    - ");
         append_quoted(out, list[i]);
-        append(out, "\n");
+        fc_buf_text(out, "\n");
     }
 }
 
@@ -201,9 +197,9 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
     char numbers[256];
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         if (texts[i].given) {
-            append(out, texts[i].name);
+            fc_buf_text(out, texts[i].name);
             append_quoted(out, texts[i].value);
-            append(out, "\n");
+            fc_buf_text(out, "\n");
         }
     }
     append_list(out, "  proxies", http->proxies, http->proxies_count);
@@ -213,39 +209,42 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
              "limit\n  request_seconds: %u\n  rate_per_second: %u # 0: the default\n",
              http->threads, http->connections_max, http->connections_per_address_max,
              http->request_seconds, http->rate_per_second);
-    append(out, numbers);
+    fc_buf_text(out, numbers);
 }
 
 enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
 {
     char number[128];
-    append(out, "# fedcat node configuration. See fedcat.yaml(5) for all settings.\n\n# Endpoints "
+    fc_buf_text(out,
+                "# fedcat node configuration. See fedcat.yaml(5) for all settings.\n\n# Endpoints "
                 "to listen on; empty: outgoing connections only.\n");
     append_list(out, "listen", config->listen, config->listen_count);
-    append(out,
-           "# Public endpoints, if they differ (behind a gateway, or with a wildcard address).\n");
+    fc_buf_text(
+        out,
+        "# Public endpoints, if they differ (behind a gateway, or with a wildcard address).\n");
     append_list(out, "announce", config->announce, config->announce_count);
-    append(out, "region: ");
+    fc_buf_text(out, "region: ");
     append_quoted(out, config->region);
-    append(out, "\n# The operator's feed key: keys/feed-<operator>.key\noperator: ");
+    fc_buf_text(out, "\n# The operator's feed key: keys/feed-<operator>.key\noperator: ");
     append_quoted(out, config->operator_name);
-    append(out, "\nlog:\n  format: ");
-    append(out, fc_config_formats[config->log.format]);
-    append(out, "        # text or json\n  level: ");
-    append(out, fc_config_levels[config->log.level]);
-    append(out, "         # error, warning, info or debug\n");
+    fc_buf_text(out, "\nlog:\n  format: ");
+    fc_buf_text(out, fc_config_formats[config->log.format]);
+    fc_buf_text(out, "        # text or json\n  level: ");
+    fc_buf_text(out, fc_config_levels[config->log.level]);
+    fc_buf_text(out, "         # error, warning, info or debug\n");
     if (config->credential_roots[0]) {
-        append(out, "credential_roots: ");
+        fc_buf_text(out, "credential_roots: ");
         append_quoted(out, config->credential_roots);
-        append(out, "\n");
+        fc_buf_text(out, "\n");
     }
-    append(out, "\n# The HTTP API, by default at 127.0.0.1:7480; listen: '' disables it. To serve "
+    fc_buf_text(out,
+                "\n# The HTTP API, by default at 127.0.0.1:7480; listen: '' disables it. To serve "
                 "other\n# machines, configure TLS or put a proxy in front.\nhttp:\n");
     append_http(out, &config->http);
     snprintf(number, sizeof number,
              "checkpoint_seconds: %u # minimum time between checkpoints; 0: none\npeers_max: %u    "
              "     # 0: the default\n",
              config->checkpoint_seconds, config->peers_max);
-    append(out, number);
+    fc_buf_text(out, number);
     return fc_buf_check(out);
 }

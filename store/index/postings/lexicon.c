@@ -7,6 +7,7 @@
 
 #include "store/base/hash_table.h"
 #include "store/base/quick_hash.h"
+#include "store/base/reserve.h"
 #include "store/base/wide.h"
 #include "store/index/analyser/word_terms.h"
 #include "store/index/postings/docs.h"
@@ -192,15 +193,8 @@ static enum fc_err make_room(struct fc_lexicon *lexicon)
         !fc_buf_extend(&lexicon->spelt, MOST))
         return FC_E_NOMEM;
     lexicon->spelt.len -= MOST;
-    if (lexicon->item_cap - lexicon->item_count >= WAITING_MAX)
-        return FC_OK;
-    uint32_t cap = lexicon->item_cap ? 2 * lexicon->item_cap : 4096;
-    uint32_t *items = realloc(lexicon->items, cap * sizeof *items);
-    if (!items)
-        return FC_E_NOMEM;
-    lexicon->items = items;
-    lexicon->item_cap = cap;
-    return FC_OK;
+    size_t needed = (size_t)lexicon->item_count + WAITING_MAX;
+    return fc_reserve(lexicon->items, lexicon->item_cap, needed, 4096) ? FC_OK : FC_E_NOMEM;
 }
 
 static struct word *find_or_add(struct fc_lexicon *lexicon, const struct waiting *waiting)

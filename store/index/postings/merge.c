@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/base/quick_hash.h"
+#include "store/base/reserve.h"
 #include "store/base/wide.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/merge_priv.h"
@@ -82,15 +83,8 @@ static void fetch(const struct fc_merge *merge)
 /* Room for the items of a batch. */
 static enum fc_err make_room(struct fc_merge *merge)
 {
-    if (merge->item_cap - merge->item_count >= FC_MERGE_BATCH)
-        return FC_OK;
-    uint32_t cap = merge->item_cap ? 2 * merge->item_cap : 4096;
-    uint32_t *items = realloc(merge->items, cap * sizeof *items);
-    if (!items)
-        return FC_E_NOMEM;
-    merge->items = items;
-    merge->item_cap = cap;
-    return FC_OK;
+    size_t needed = (size_t)merge->item_count + FC_MERGE_BATCH;
+    return fc_reserve(merge->items, merge->item_cap, needed, 4096) ? FC_OK : FC_E_NOMEM;
 }
 
 /* Nothing when the document was there already. There must be room for an item. */

@@ -1,5 +1,6 @@
 #include <assert.h>
 
+#include "store/base/reserve.h"
 #include "store/kv/core/btree_priv.h"
 
 enum { SPARE_NOTES_MAX = 1024, SPARE_SLOTS_MAX = 64 * 1024 };
@@ -54,15 +55,7 @@ enum { NOTES_A_LEVEL = 16 };
 enum fc_err fc_btree_log_reserve(struct fc_btree_log *log, unsigned height)
 {
     uint32_t wanted = log->count + NOTES_A_LEVEL * (height + 2);
-    if (wanted <= log->cap)
-        return FC_OK;
-    uint32_t cap = 2 * log->cap > wanted ? 2 * log->cap : wanted;
-    struct fc_change_note *notes = realloc(log->notes, cap * sizeof *notes);
-    if (!notes)
-        return FC_E_NOMEM;
-    log->notes = notes;
-    log->cap = cap;
-    return FC_OK;
+    return fc_reserve(log->notes, log->cap, wanted, wanted) ? FC_OK : FC_E_NOMEM;
 }
 
 static struct fc_change_note *note(struct fc_btree_log *log, enum fc_change_kind kind,

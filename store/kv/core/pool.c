@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/base/quick_hash.h"
+#include "store/kv/core/btree_priv.h"
 
 enum { CHAINS_LEAST = 16, CHAINS_MOST = 1 << 30 };
 
@@ -81,6 +82,9 @@ static uint32_t hash_of(struct fc_span key, struct fc_span value)
     return (uint32_t)fc_quick_hash(fc_quick_hash(0, key), value);
 }
 
+/* These chains are not store/base/hash_table.h: rows are separate allocations with no array
+ * position, and adding one must succeed when the table cannot grow. No benchmark compares the two.
+ */
 static struct entry **chain_of(struct fc_pool *pool, uint32_t hash)
 {
     return &pool->heads[hash & (pool->chains - 1)];
@@ -107,12 +111,6 @@ static void grow(struct fc_pool *pool)
     free(heads);
 }
 
-static void put_bytes(uint8_t *to, struct fc_span from)
-{
-    if (from.len)
-        memcpy(to, from.data, from.len);
-}
-
 static struct fc_row *add(struct fc_pool *pool, struct fc_span key, struct fc_span value,
                           uint32_t hash)
 {
@@ -128,8 +126,8 @@ static struct fc_row *add(struct fc_pool *pool, struct fc_span key, struct fc_sp
     pool->count++;
     struct fc_row *row = row_of(entry);
     *row = (struct fc_row){.refs = 1, .kind = FC_ROW_POOL, .key_len = (uint8_t)key.len};
-    put_bytes(row->bytes, key);
-    put_bytes(row->bytes + key.len, value);
+    fc_row_copy(row->bytes, key);
+    fc_row_copy(row->bytes + key.len, value);
     return row;
 }
 

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/append.h"
+
 __asm__(".pushsection .rodata\n"
         "fc_contexts_first:\n"
         ".incbin \"" FC_CONTEXTS_TABLE "\"\n"
@@ -52,11 +54,6 @@ static struct fc_span next_word(struct fc_span *line)
 
 /* -- JSON -------------------------------------------------------------------------------------- */
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 static bool is(struct fc_span word, const char *text)
 {
     return fc_span_eq(word, fc_span_str(text));
@@ -64,9 +61,9 @@ static bool is(struct fc_span word, const char *text)
 
 static void put_text(struct fc_buf *out, struct fc_span text)
 {
-    put(out, "\"");
+    fc_buf_text(out, "\"");
     fc_buf_append(out, text.data, text.len);
-    put(out, "\"");
+    fc_buf_text(out, "\"");
 }
 
 /* A value in which * is replaced by the name; numbers, null and booleans are written unquoted. */
@@ -78,25 +75,25 @@ static void put_value(struct fc_buf *out, struct fc_span value, struct fc_span n
         fc_buf_append(out, value.data, value.len);
         return;
     }
-    put(out, "\"");
+    fc_buf_text(out, "\"");
     fc_buf_append(out, value.data, value.len - star);
     if (star)
         fc_buf_append(out, name.data, name.len);
-    put(out, "\"");
+    fc_buf_text(out, "\"");
 }
 
 /* "+@set", "+@graph,@id" */
 static void put_container(struct fc_buf *out, struct fc_span word)
 {
     bool many = memchr(word.data, ',', word.len) != NULL;
-    put(out, many ? "\"@container\":[" : "\"@container\":");
+    fc_buf_text(out, many ? "\"@container\":[" : "\"@container\":");
     for (size_t at = 1, end; at < word.len; at = end + 1) {
         for (end = at; end < word.len && word.data[end] != ',';)
             end++;
-        put(out, at > 1 ? "," : "");
+        fc_buf_text(out, at > 1 ? "," : "");
         put_text(out, fc_span(word.data + at, end - at));
     }
-    put(out, many ? "]" : "");
+    fc_buf_text(out, many ? "]" : "");
 }
 
 /* What follows a term's own @id in its row. */
@@ -108,10 +105,10 @@ static void put_part(struct fc_buf *out, struct fc_span part, struct fc_span nam
         put_container(out, part);
     } else if (equal) {
         put_text(out, fc_span(part.data, len));
-        put(out, ":");
+        fc_buf_text(out, ":");
         put_value(out, fc_span(equal + 1, part.len - len - 1), name);
     } else {
-        put(out, "\"@type\":");
+        fc_buf_text(out, "\"@type\":");
         put_value(out, part, name);
     }
 }
@@ -126,27 +123,27 @@ static void put_term(struct rows *rows, size_t depth)
     step(&rows->left);
     bool inner = depth_of(line_of(rows->left)) > depth, comma = !is(value, "-");
     put_text(rows->out, name);
-    put(rows->out, ":");
+    fc_buf_text(rows->out, ":");
     if (line.len == 0 && !inner) {
         put_value(rows->out, value, name);
         return;
     }
-    put(rows->out, comma ? "{\"@id\":" : "{");
+    fc_buf_text(rows->out, comma ? "{\"@id\":" : "{");
     if (comma)
         put_value(rows->out, value, name);
     while ((part = next_word(&line)).len > 0) {
         if (is(part, "{}"))
             continue;
-        put(rows->out, comma ? "," : "");
+        fc_buf_text(rows->out, comma ? "," : "");
         put_part(rows->out, part, name);
         comma = true;
     }
     if (inner) {
-        put(rows->out, comma ? ",\"@context\":{" : "\"@context\":{");
+        fc_buf_text(rows->out, comma ? ",\"@context\":{" : "\"@context\":{");
         put_rows(rows, depth + 1);
-        put(rows->out, "}");
+        fc_buf_text(rows->out, "}");
     }
-    put(rows->out, "}");
+    fc_buf_text(rows->out, "}");
 }
 
 /* The rows at one depth, with their children. */
@@ -155,7 +152,7 @@ static void put_rows(struct rows *rows, size_t depth)
     for (bool first = true; depth_of(line_of(rows->left)) == depth; first = false) {
         if (line_of(rows->left).data[depth] == ',')
             return;
-        put(rows->out, first ? "" : ",");
+        fc_buf_text(rows->out, first ? "" : ",");
         put_term(rows, depth);
     }
 }
@@ -172,17 +169,17 @@ static bool is_list(struct fc_span table)
 static void put_contexts(struct rows *rows)
 {
     bool list = is_list(rows->left);
-    put(rows->out, list ? "{\"@context\":[{" : "{\"@context\":{");
+    fc_buf_text(rows->out, list ? "{\"@context\":[{" : "{\"@context\":{");
     put_rows(rows, 1);
     while (depth_of(line_of(rows->left)) == 1) {
         struct fc_span line = line_of(rows->left); /* " , ADDRESS" */
-        put(rows->out, "},");
+        fc_buf_text(rows->out, "},");
         put_text(rows->out, fc_span(line.data + 3, line.len - 3));
         step(&rows->left);
-        put(rows->out, ",{");
+        fc_buf_text(rows->out, ",{");
         put_rows(rows, 1);
     }
-    put(rows->out, list ? "}]}" : "}}");
+    fc_buf_text(rows->out, list ? "}]}" : "}}");
 }
 
 /* -- the table --------------------------------------------------------------------------------- */

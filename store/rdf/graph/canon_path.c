@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/append.h"
 #include "store/rdf/graph/canon_state.h"
 #include "store/rdf/graph/nquads.h"
 
@@ -20,11 +21,6 @@ struct fc_canon_related {
     } key; /* position 0: the slot is empty */
     struct fc_canon_digest hash;
 };
-
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
 
 struct beside { /* a blank node that shares a statement with another */
     struct fc_canon_digest hash;
@@ -61,7 +57,7 @@ static struct fc_canon_digest hash_beside(struct fc_canon_state *c, uint32_t nod
         fc_nquads_put(input, &property);
     }
     if (!put_name(c, node, input))
-        put(input, c->nodes[node].said.hex);
+        fc_buf_text(input, c->nodes[node].said.hex);
     c->failed = c->failed || input->failed;
     c->work += input->len / STEP_HASHED_BYTES;
     return fc_canon_digest(c, fc_buf_span(input));
@@ -142,9 +138,9 @@ static enum fc_err walk(struct fc_canon_state *c, const struct beside *list, siz
         if (err != FC_OK)
             return err;
         fc_canon_put_label(path, "b", i);
-        put(path, "<");
-        put(path, around.hex);
-        put(path, ">");
+        fc_buf_text(path, "<");
+        fc_buf_text(path, around.hex);
+        fc_buf_text(path, ">");
     }
     return c->work > c->work_max ? FC_E_BOUND : fc_buf_check(path);
 }
@@ -260,7 +256,7 @@ enum fc_err fc_canon_hash_around(struct fc_canon_state *c, uint32_t at, struct f
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
         for (end = i + 1; end < count && strcmp(list[i].hash.hex, list[end].hash.hex) == 0;)
             end++;
-        put(&data, list[i].hash.hex);
+        fc_buf_text(&data, list[i].hash.hex);
         err = name_alike(c, at, list + i, end - i, &data);
     }
     c->depth--;

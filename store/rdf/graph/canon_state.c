@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/append.h"
 #include "store/base/sorted.h"
 #include "store/rdf/graph/nquads.h"
 
@@ -18,11 +19,6 @@ struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span 
     return out;
 }
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)
 {
     char digits[10];
@@ -32,7 +28,7 @@ void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)
         number /= 10;
     } while (number > 0);
     fc_buf_append(out, "_:", 2);
-    put(out, prefix);
+    fc_buf_text(out, prefix);
     fc_buf_append(out, digits + at, sizeof digits - at);
 }
 
@@ -106,7 +102,7 @@ static void put_term(struct fc_canon_state *c, fc_rdf_id id, uint32_t from)
     else if (from == FC_CANON_NONE)
         fc_canon_put_label(&c->text, "c14n", c->nodes[node].label);
     else
-        put(&c->text, node == from ? "_:a" : "_:z");
+        fc_buf_text(&c->text, node == from ? "_:a" : "_:z");
     fc_buf_append(&c->text, " ", 1);
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/base/append.h"
 #include "store/base/ascii.h"
 
 /* The length of the scheme, including its colon; 0: there is none. */
@@ -56,12 +57,6 @@ static struct parts split(struct fc_span text)
     return parts;
 }
 
-static void append(struct fc_buf *out, struct fc_span text)
-{
-    if (text.len > 0)
-        fc_buf_append(out, text.data, text.len);
-}
-
 /* Appends a path with dot segments removed (section 5.2.4). Output before `start` is left alone. */
 static void append_path(struct fc_buf *out, struct fc_span path)
 {
@@ -79,7 +74,7 @@ static void append_path(struct fc_buf *out, struct fc_span path)
             while (out->len > start && out->data[--out->len] != '/')
                 ;
         if (!here && !up)
-            append(out, fc_span(path.data, len));
+            fc_buf_put(out, fc_span(path.data, len));
         else if (last && slash)
             fc_buf_append(out, "/", 1);
         path = fc_span(path.data + len, path.len - len);
@@ -97,8 +92,8 @@ static void append_merged(struct fc_buf *out, const struct parts *base, struct f
         len--;
     if (base->path.len == 0 && base->authority.len > 0)
         fc_buf_append(&merged, "/", 1);
-    append(&merged, fc_span(base->path.data, len));
-    append(&merged, path);
+    fc_buf_put(&merged, fc_span(base->path.data, len));
+    fc_buf_put(&merged, path);
     if (merged.failed)
         out->failed = true;
     else
@@ -110,20 +105,20 @@ void fc_iri_resolve(struct fc_span base_text, struct fc_span reference, struct f
 {
     struct parts base = split(base_text), given = split(reference);
     if (given.scheme.len > 0) {
-        append(out, reference);
+        fc_buf_put(out, reference);
         return;
     }
-    append(out, base.scheme);
-    append(out, given.authority.len > 0 ? given.authority : base.authority);
+    fc_buf_put(out, base.scheme);
+    fc_buf_put(out, given.authority.len > 0 ? given.authority : base.authority);
     if (given.authority.len > 0 || (given.path.len > 0 && given.path.data[0] == '/'))
         append_path(out, given.path);
     else if (given.path.len > 0)
         append_merged(out, &base, given.path);
     else
-        append(out, base.path);
+        fc_buf_put(out, base.path);
     bool same = given.path.len + given.authority.len + given.query.len == 0;
-    append(out, same ? base.query : given.query);
-    append(out, given.fragment);
+    fc_buf_put(out, same ? base.query : given.query);
+    fc_buf_put(out, given.fragment);
 }
 
 static bool is_space(uint8_t c)

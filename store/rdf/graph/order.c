@@ -123,22 +123,10 @@ static size_t sort_part(void *ctx, void *tools, void *job)
     return 0;
 }
 
-static void *equip(void *ctx)
-{
-    return ctx; /* no per-thread state */
-}
-
-static void put_away(void *ctx, void *tools)
-{
-    (void)ctx;
-    (void)tools;
-}
-
 /* False: it was not done. */
 static bool sort_together(struct fc_rdf *rdf)
 {
-    const struct fc_thread_pool_plan plan = {
-        .ctx = rdf, .bytes_max = 1, .equip = equip, .put_away = put_away, .work = sort_part};
+    const struct fc_thread_pool_plan plan = {.ctx = rdf, .bytes_max = 1, .work = sort_part};
     const struct fc_rdf_triple *all = rdf->triples;
     size_t count = rdf->triple_count, least = count / FC_THREAD_POOL_JOBS + 1;
     struct fc_thread_pool *crew = NULL;

@@ -57,6 +57,7 @@ enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
     struct fc_ld_choice *list = fc_ld_new(ld, (count + 1) * sizeof *list);
     while (cap < 2 * count)
         cap *= 2;
+    /* Not store/base/hash_table.h: this table lives in the arena, under its memory limit. */
     struct fc_ld_choice **slots = fc_ld_new(ld, cap * sizeof(struct fc_ld_choice *));
     if (!made || !list || !slots)
         return fc_ld_no_memory(ld);

@@ -1,6 +1,7 @@
 /* JSON output builder for compaction. */
 #include <string.h>
 
+#include "store/base/append.h"
 #include "store/json/inside.h"
 #include "store/rdf/jsonld/compact.h"
 
@@ -97,11 +98,6 @@ enum fc_err fc_ld_out_add(struct fc_ld *ld, struct fc_ld_out *object, struct fc_
     return FC_OK;
 }
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out)
 {
     bool object = value->kind == FC_LD_OUT_OBJECT;
@@ -113,15 +109,15 @@ void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out)
         fc_json_view_write(value->view, out);
         return;
     }
-    put(out, object ? "{" : "[");
+    fc_buf_text(out, object ? "{" : "[");
     for (const struct fc_ld_out *item = value->first; item; item = item->next) {
         if (item != value->first)
-            put(out, ",");
+            fc_buf_text(out, ",");
         if (object) {
             fc_json_quote(item->name, out);
-            put(out, ":");
+            fc_buf_text(out, ":");
         }
         fc_ld_out_write(item, out);
     }
-    put(out, object ? "}" : "]");
+    fc_buf_text(out, object ? "}" : "]");
 }

@@ -1,6 +1,7 @@
 /* Value Expansion, and the handling of map keys. */
 #include <string.h>
 
+#include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/internal.h"
 
 bool fc_ld_names_node(const struct fc_ld_term *term, const struct fc_json_view *value)
@@ -101,12 +102,6 @@ enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
 
 /* -- keys of maps ------------------------------------------------------------------------------ */
 
-static bool is_graph(const struct fc_ld_item *item)
-{
-    return item->kind == FC_LD_NODE && item->has_graph && !item->types && !item->reverse &&
-           !item->included.first && item->properties.count == 0;
-}
-
 static enum fc_err wrap_in_graph(struct fc_ld *ld, struct fc_ld_item **item)
 {
     struct fc_ld_item *graph = fc_ld_item(ld, FC_LD_NODE, (*item)->at);
@@ -170,7 +165,7 @@ enum fc_err fc_ld_take_key(struct fc_ld *ld, struct fc_ld_context *context,
     struct fc_ld_word *word;
     struct fc_ld_iri iri;
     enum fc_err err = fc_ld_expand_key(ld, context, key->name, key->hash, &word);
-    if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_GRAPH)) && !is_graph(*at))
+    if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_GRAPH)) && !fc_ld_is_graph(*at))
         err = wrap_in_graph(ld, at);
     struct fc_ld_item *item = *at;
     if (err != FC_OK || word->iri.keyword == FC_LD_AT_NONE)

@@ -1,5 +1,5 @@
 /* Term table: a hash table of the terms that a context defines, which also caches lookups in outer
- * contexts. */
+ * contexts. It is not store/base/hash_table.h, for the reasons given in property.c. */
 #include <string.h>
 
 #include "store/rdf/jsonld/internal.h"

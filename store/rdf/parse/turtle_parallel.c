@@ -127,17 +127,6 @@ static void put_blocks(struct fc_turtle_parallel *ahead, size_t cores)
     }
 }
 
-static void *equip(void *ctx)
-{
-    return ctx; /* no per-thread state */
-}
-
-static void put_away(void *ctx, void *tools)
-{
-    (void)ctx;
-    (void)tools;
-}
-
 enum fc_err fc_turtle_parallel_create(const struct fc_turtle *r,
                                       enum fc_err (*read)(struct fc_turtle *),
                                       struct fc_turtle_parallel **out)
@@ -149,11 +138,8 @@ enum fc_err fc_turtle_parallel_create(const struct fc_turtle *r,
     struct fc_turtle_parallel *ahead = calloc(1, sizeof *ahead);
     if (!ahead)
         return FC_E_NOMEM;
-    const struct fc_thread_pool_plan plan = {.ctx = ahead,
-                                             .bytes_max = WAITING_BYTES,
-                                             .equip = equip,
-                                             .put_away = put_away,
-                                             .work = read_block};
+    const struct fc_thread_pool_plan plan = {
+        .ctx = ahead, .bytes_max = WAITING_BYTES, .work = read_block};
     ahead->read = read;
     ahead->reader = *r->reader;
     ahead->as = (struct fc_turtle){.reader = &ahead->reader,

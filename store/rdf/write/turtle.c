@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/append.h"
 #include "store/rdf/graph/blank.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
@@ -24,17 +25,6 @@ struct writing {
 };
 
 /* -- terms ------------------------------------------------------------------------------------- */
-
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
-static void put_span(struct fc_buf *out, struct fc_span text)
-{
-    if (text.len > 0)
-        fc_buf_append(out, text.data, text.len);
-}
 
 static bool is_word(struct fc_span text)
 {
@@ -65,13 +55,13 @@ static void put_iri(struct fc_buf *out, struct fc_span iri)
     const struct fc_rdf_prefix *prefix = prefix_of(iri, &local);
     struct fc_span name = prefix ? fc_span(iri.data + local, iri.len - local) : iri;
     if (prefix && is_word(name)) {
-        put(out, prefix->prefix);
-        put(out, ":");
-        put_span(out, name);
+        fc_buf_text(out, prefix->prefix);
+        fc_buf_text(out, ":");
+        fc_buf_put(out, name);
     } else {
-        put(out, "<");
-        put_span(out, iri);
-        put(out, ">");
+        fc_buf_text(out, "<");
+        fc_buf_put(out, iri);
+        fc_buf_text(out, ">");
     }
 }
 
@@ -79,7 +69,7 @@ static void put_predicate(struct fc_buf *out, struct fc_span iri)
 {
     static const char type[] = FC_RDF_TYPE;
     if (fc_span_eq(iri, fc_span(type, sizeof type - 1)))
-        put(out, "a");
+        fc_buf_text(out, "a");
     else
         put_iri(out, iri);
 }
@@ -102,9 +92,9 @@ static void put_node(const struct writing *w, fc_rdf_id id)
     char label[LABEL_BYTES];
     struct fc_span name = name_of(w, id, label);
     if (fc_span_eq(name, fc_span(nil, sizeof nil - 1)))
-        put(w->out, "()");
+        fc_buf_text(w->out, "()");
     else if (name.data[0] == '_')
-        put_span(w->out, name);
+        fc_buf_put(w->out, name);
     else
         put_iri(w->out, name);
 }
@@ -142,16 +132,16 @@ static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
     if (lines && character && strchr("\n\r\t\f", character))
         fc_buf_append(out, &character, 1);
     else if (character == '\\')
-        put(out, "\\\\");
+        fc_buf_text(out, "\\\\");
     else if (character == '\b')
-        put(out, "\\b");
+        fc_buf_text(out, "\\b");
     else if (character == '\t')
-        put(out, "\\t");
+        fc_buf_text(out, "\\t");
     else if (character == '\f')
-        put(out, "\\f");
+        fc_buf_text(out, "\\f");
     else {
         snprintf(code, sizeof code, "\\u%04X", character);
-        put(out, code);
+        fc_buf_text(out, code);
     }
 }
 
@@ -164,13 +154,13 @@ static void put_text(struct fc_buf *out, struct fc_span text, bool lines)
         while (i < text.len && text.data[i] >= ' ' && text.data[i] != '"' && text.data[i] != '\\' &&
                text.data[i] != 0x7f)
             i++;
-        put_span(out, fc_span(text.data + from, i - from));
+        fc_buf_put(out, fc_span(text.data + from, i - from));
         if (i == text.len)
             break;
         uint8_t character = text.data[i++];
         quotes = character != '"' ? 0 : i - 1 > from ? 1 : quotes + 1;
         if (character == '"')
-            put(out, quotes >= 3 || i == text.len ? "\\\"" : "\"");
+            fc_buf_text(out, quotes >= 3 || i == text.len ? "\\\"" : "\"");
         else
             put_escaped(out, character, lines);
     }
@@ -183,17 +173,17 @@ static void put_literal(struct fc_buf *out, const struct fc_rdf_term *literal)
         text.len > 0 && (memchr(text.data, '"', text.len) || memchr(text.data, '\n', text.len) ||
                          memchr(text.data, '\r', text.len));
     if (literal->datatype.len > 0 && reads_bare((const char *)text.data, literal->datatype)) {
-        put_span(out, text);
+        fc_buf_put(out, text);
         return;
     }
-    put(out, lines ? "\"\"\"" : "\"");
+    fc_buf_text(out, lines ? "\"\"\"" : "\"");
     put_text(out, text, lines);
-    put(out, lines ? "\"\"\"" : "\"");
+    fc_buf_text(out, lines ? "\"\"\"" : "\"");
     if (literal->language.len > 0) {
-        put(out, "@");
-        put_span(out, literal->language);
+        fc_buf_text(out, "@");
+        fc_buf_put(out, literal->language);
     } else if (literal->datatype.len > 0) {
-        put(out, "^^");
+        fc_buf_text(out, "^^");
         put_iri(out, literal->datatype);
     }
 }
@@ -215,13 +205,13 @@ static void put_statement(const struct writing *w, const struct fc_rdf_triple *t
 {
     if (!subject) {
         put_node(w, triple->s);
-        put(w->out, "\n\t");
+        fc_buf_text(w->out, "\n\t");
     } else {
-        put(w->out, predicate ? " ,\n\t\t" : " ;\n\t");
+        fc_buf_text(w->out, predicate ? " ,\n\t\t" : " ;\n\t");
     }
     if (!subject || !predicate) {
         put_predicate(w->out, fc_rdf_term(w->rdf, triple->p).text);
-        put(w->out, " ");
+        fc_buf_text(w->out, " ");
     }
     put_object(w, triple->o);
 }
@@ -232,7 +222,7 @@ static void put_statements(const struct writing *w, const struct fc_rdf_triple *
     for (size_t i = 1; i < count; i++) {
         bool subject = triples[i].s == triples[i - 1].s;
         if (!subject)
-            put(w->out, " .\n\n");
+            fc_buf_text(w->out, " .\n\n");
         put_statement(w, &triples[i], subject, triples[i].p == triples[i - 1].p);
     }
 }
@@ -259,7 +249,7 @@ static void remember(const struct writing *w, struct fc_buf *last, fc_rdf_id id)
 {
     char label[LABEL_BYTES];
     fc_buf_clear(last);
-    put_span(last, name_of(w, id, label));
+    fc_buf_put(last, name_of(w, id, label));
 }
 
 static void put_run(struct fc_rdf_turtle *turtle, const struct writing *w,
@@ -270,7 +260,7 @@ static void put_run(struct fc_rdf_turtle *turtle, const struct writing *w,
     const struct fc_rdf_triple *last = &triples[count - 1];
     bool subject = turtle->open && goes_on(w, &turtle->subject, triples->s);
     if (!subject)
-        put(w->out, turtle->open ? " .\n\n" : turtle->ended ? " " : "\n");
+        fc_buf_text(w->out, turtle->open ? " .\n\n" : turtle->ended ? " " : "\n");
     put_statement(w, triples, subject, subject && goes_on(w, &turtle->predicate, triples->p));
     put_statements(w, triples, count);
     remember(w, &turtle->subject, last->s);
@@ -281,7 +271,7 @@ static void put_run(struct fc_rdf_turtle *turtle, const struct writing *w,
 static void end_statement(struct fc_rdf_turtle *turtle)
 {
     if (turtle->open)
-        put(&turtle->text, " .\n\n");
+        fc_buf_text(&turtle->text, " .\n\n");
     turtle->ended = turtle->ended || turtle->open;
     turtle->open = false;
 }
@@ -293,13 +283,13 @@ static void put_graph(struct fc_rdf_turtle *turtle, const struct writing *w,
     struct fc_span name = name_of(w, quads->graph, label);
     bool blank = name.data[0] == '_';
     end_statement(turtle);
-    put(w->out, blank ? "\n" : "\n<");
-    put_span(w->out, name);
-    put(w->out, blank ? " {\n" : "> {\n");
+    fc_buf_text(w->out, blank ? "\n" : "\n<");
+    fc_buf_put(w->out, name);
+    fc_buf_text(w->out, blank ? " {\n" : "> {\n");
     for (size_t i = 0; i < count; i++)
         put_run(turtle, w, &quads[i].triple, 1);
     end_statement(turtle);
-    put(w->out, "}\n");
+    fc_buf_text(w->out, "}\n");
 }
 
 enum fc_err fc_rdf_turtle_add(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf)
@@ -342,7 +332,7 @@ static void remember_term(struct fc_buf *last, const struct fc_rdf *rdf, fc_rdf_
 {
     struct fc_rdf_term term = fc_rdf_term(rdf, id);
     fc_buf_clear(last);
-    put_span(last, term.kind == FC_RDF_BLANK ? fc_span_str("_:") : term.text);
+    fc_buf_put(last, term.kind == FC_RDF_BLANK ? fc_span_str("_:") : term.text);
 }
 
 enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, const struct fc_rdf *rdf,
@@ -353,7 +343,7 @@ enum fc_err fc_rdf_turtle_add_written(struct fc_rdf_turtle *turtle, const struct
     if (count == 0 || !turtle->open ||
         fc_span_eq(fc_buf_span(&turtle->subject), fc_rdf_term(rdf, all->s).text))
         return fc_rdf_turtle_add(turtle, rdf); /* it continues the last statement */
-    put(&turtle->text, " .\n\n");
+    fc_buf_text(&turtle->text, " .\n\n");
     enum fc_err err = hand_on(turtle);
     if (err == FC_OK && fwrite(text.data, 1, text.len, turtle->out) != text.len)
         err = FC_E_IO;
@@ -378,11 +368,11 @@ enum fc_err fc_rdf_turtle_create(FILE *out, struct fc_rdf_turtle **turtle)
         return FC_E_NOMEM;
     (*turtle)->out = out;
     for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++) {
-        put(&(*turtle)->text, "@prefix ");
-        put(&(*turtle)->text, prefix->prefix);
-        put(&(*turtle)->text, ": <");
-        put(&(*turtle)->text, prefix->ns);
-        put(&(*turtle)->text, "> .\n");
+        fc_buf_text(&(*turtle)->text, "@prefix ");
+        fc_buf_text(&(*turtle)->text, prefix->prefix);
+        fc_buf_text(&(*turtle)->text, ": <");
+        fc_buf_text(&(*turtle)->text, prefix->ns);
+        fc_buf_text(&(*turtle)->text, "> .\n");
     }
     return FC_OK;
 }

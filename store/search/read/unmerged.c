@@ -7,6 +7,8 @@
 
 enum { NONE = UINT32_MAX };
 
+/* These chains are not store/base/hash_table.h: a common word has an entry for every row, and with
+ * linear probing each insertion would step over all earlier ones. No benchmark compares the two. */
 struct item { /* an item of a row: its location, and the next in the hash chain */
     uint32_t hash, row, at, next;
 };

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/reserve.h"
 #include "store/search/read/by_name.h"
 #include "store/search/read/members.h"
 #include "store/search/read/name_order.h"
@@ -35,13 +36,8 @@ static enum fc_err read_pending(struct fc_run *run)
     uint32_t cap = 0;
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(&kind, 1));
     while (fc_kv_scan_next(&scan) && scan.key.len == 5) {
-        if (run->pending_count == cap) {
-            cap = cap ? 2 * cap : FC_INDEX_PENDING_MAX;
-            struct fc_unmerged *more = realloc(run->pending, cap * sizeof *more);
-            if (!more)
-                return FC_E_NOMEM;
-            run->pending = more;
-        }
+        if (!fc_reserve(run->pending, cap, run->pending_count + 1, FC_INDEX_PENDING_MAX))
+            return FC_E_NOMEM;
         scan.err = add_pending(run, fc_get_be32(scan.key.data + 1), scan.value);
     }
     return fc_kv_scan_end(&scan);

@@ -118,12 +118,6 @@ static int start(void (*be)(struct setup *setup, int client), struct setup *setu
     return ends[0];
 }
 
-static int by_value(const void *a, const void *b)
-{
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 int main(int argc, char **argv)
 {
     static double times[WARM + COUNT_MAX];
@@ -148,7 +142,7 @@ int main(int argc, char **argv)
         times[i] = (bench_now_s() - begun) * 1e3;
         usleep(PAUSE_US);
     }
-    qsort(times + WARM, count, sizeof *times, by_value);
+    qsort(times + WARM, count, sizeof *times, bench_compare_doubles);
     printf("%f %f\n", times[WARM + count / 2], times[WARM + count * 99 / 100]);
     return 0;
 }

@@ -18,6 +18,7 @@
 
 #include "store/base/crypto.h"
 #include "store/base/pack.h"
+#include "tests/bench/bench.h"
 #include "tests/bench/daemons.h"
 #include "tests/bench/offers.h"
 
@@ -166,12 +167,6 @@ static bool visible(const struct fc_hash *participant, const struct fc_hash *key
     return err == FC_OK;
 }
 
-static int by_value(const void *a, const void *b)
-{
-    double x = *(const double *)a, y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* Milliseconds from before an offer is handed to the source until the replica has it: the median
  * and the 99th percentile. The first few do not count. */
 static void publish(void)
@@ -192,7 +187,7 @@ static void publish(void)
         times[i] = (bench_now_s() - start) * 1e3;
         usleep(20000);
     }
-    qsort(times + WARM, all.published, sizeof times[0], by_value);
+    qsort(times + WARM, all.published, sizeof times[0], bench_compare_doubles);
     printf("%f %f ", times[WARM + all.published / 2], times[WARM + all.published * 99 / 100]);
 }
 

@@ -13,6 +13,7 @@
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
 #include "sim/world/world.h"
+#include "tests/support/inside.h"
 #include "tests/support/messages.h"
 #include "tests/support/rng.h"
 
@@ -346,13 +347,6 @@ static void the_host_keeps_its_word(void **state)
     }
 }
 
-static bool holds(struct fc_world *world, uint32_t node, uint32_t owner)
-{
-    struct fc_feed feed;
-    struct fc_hash id = fc_world_participant(world, owner);
-    return fc_replica_feed(fc_world_replica(world, node), &id, &feed) == FC_OK;
-}
-
 /* Both ends catch up by cursor, at the latest with the next ping; and modules hear nothing of such
  * a link, whatever the peer takes it for. */
 static void a_link_that_is_not_active_is_asked_over(void **state)
@@ -364,9 +358,9 @@ static void a_link_that_is_not_active_is_asked_over(void **state)
     struct fc_world *world = begin(&config, 2);
     assert_int_equal(fc_world_put(world, 0, "urn:offer:1", "{}"), FC_OK);
     fc_world_run(world, SECOND_US / 2);
-    assert_false(holds(world, 1, 0));
+    assert_false(fc_test_holds(world, 1, 0));
     fc_world_run(world, 13 * SECOND_US);
-    assert_true(holds(world, 1, 0));
+    assert_true(fc_test_holds(world, 1, 0));
     uint64_t rng = 1;
     for (int i = 0; i < 20; i++)
         say(world, &rng, 0, 1);
@@ -384,7 +378,7 @@ static void a_spread_may_drop_anything(void **state)
     assert_int_equal(fc_world_put(world, 0, "urn:offer:1", "{}"), FC_OK);
     fc_world_run(world, SECOND_US / 2);
     for (uint32_t i = 0; i < 4; i++)
-        assert_true(holds(world, i, 0));
+        assert_true(fc_test_holds(world, i, 0));
     mood = PLAIN;
     fc_world_destroy(world);
 }

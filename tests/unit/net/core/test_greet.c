@@ -6,11 +6,10 @@
 
 #include <cmocka.h>
 
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { VERSIONS = 3 };
 
-static struct core_peers all;
 static struct fc_hash charters[VERSIONS + 1]; /* by version */
 
 /* The next charter carries certificates over, but not that of peer 1. */
@@ -31,13 +30,6 @@ static int begin(void **state)
     for (uint64_t version = 2; version <= VERSIONS; version++)
         rotate(version);
     assert_int_equal(core_node_step(&all.node, (struct fc_event){.kind = FC_EVENT_LOCAL}), FC_OK);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -96,7 +88,7 @@ static void those_the_other_cannot_have_are_sent(void **state)
         assert_int_equal(first_sent(), cases[i].first);
         enum fc_session_state expected = cases[i].first ? FC_SESSION_CHARTERS : FC_SESSION_OPEN;
         assert_int_equal(core_peers_session(&all, 0)->state, expected);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -147,7 +139,7 @@ static void who_is_not_carried_over_is_shown_out(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(those_the_other_cannot_have_are_sent),
         TEST(it_opens_when_both_are_through),

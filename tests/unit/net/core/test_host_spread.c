@@ -8,9 +8,8 @@
 
 #include "net/core/push.h"
 #include "net/session/pending.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
-static struct core_peers all;
 static struct fc_spread_host *host;
 static struct fc_key key;
 
@@ -23,14 +22,6 @@ static int begin(void **state)
     fc_test_publish_one(&all.node.store, &all.self, "urn:1", "{\"a\":1}");
     assert_int_equal(core_node_step(&all.node, (struct fc_event){.kind = FC_EVENT_LOCAL}), FC_OK);
     core_peers_begin(&all);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_end(&all);
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -161,7 +152,7 @@ static void a_peer_is_dropped_or_punished(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown_in_step)
     const struct CMUnitTest tests[] = {
         TEST(an_item_is_held_in_its_version_or_a_newer_one),
         TEST(a_head_goes_with_its_delta_and_contents),

@@ -6,23 +6,14 @@
 #include <cmocka.h>
 
 #include "net/core/ping.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { EPOCH = 1 }; /* of the peers' hellos */
-
-static struct core_peers all;
 
 static int begin(void **state)
 {
     core_peers_init(&all, 1, (struct fc_core_config){.spread = &core_peers_spread});
     *state = core_peers_open(&all, 0);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -125,7 +116,7 @@ static void a_mark_waits_for_announcements(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(round_trips_are_measured_in_the_mean), TEST(three_without_an_answer_are_enough),
         TEST(a_ping_is_answered_with_its_nonce),    TEST(a_hole_is_shown_at_once),

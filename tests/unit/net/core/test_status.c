@@ -7,21 +7,12 @@
 #include <cmocka.h>
 
 #include "net/session/pending.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
     core_peers_init(&all, 3, (struct fc_core_config){0});
     *state = core_peers_open(&all, 0);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -101,7 +92,7 @@ static void missing_contents_are_counted(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(links_come_before_dials),
         TEST(being_behind_is_counted),

@@ -7,23 +7,7 @@
 #include <cmocka.h>
 
 #include "net/exchange/accept.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
-
-static int begin(void **state)
-{
-    core_peers_init(&all, 2, (struct fc_core_config){.spread = &core_peers_spread});
-    *state = core_peers_open(&all, 0);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
-    return 0;
-}
+#include "tests/support/peers_case.h"
 
 /* -- records ----------------------------------------------------------------------------------- */
 
@@ -203,7 +187,7 @@ static void each_record_meets_its_fate(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof records / sizeof *records; i++) {
         struct fc_buf record = {0};
-        begin(state);
+        peers_setup(state);
         struct fc_session *session = *state;
         const struct fc_source from = {.session = session, .pushed = true, .tag = 1};
         uint64_t arrivals = fc_replica_arrival_mark(all.node.store.replica).index;
@@ -217,7 +201,7 @@ static void each_record_meets_its_fate(void **state)
         assert_int_equal(core->spread->told[FC_SPREAD_PUSHED], records[i].fate == TAKEN);
         core_peers_end(&all);
         fc_buf_finish(&record);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -346,7 +330,7 @@ static void a_feed_that_signs_twice_is_contested(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, peers_setup, peers_teardown)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_record_meets_its_fate),
         TEST(a_batch_is_taken_whole_or_not_at_all),

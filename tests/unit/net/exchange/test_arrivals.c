@@ -8,25 +8,9 @@
 
 #include "net/exchange/arrivals.h"
 #include "net/session/cursor.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { EPOCH = 1 }; /* of the peers' hellos */
-
-static struct core_peers all;
-
-static int begin(void **state)
-{
-    core_peers_init(&all, 2, (struct fc_core_config){.spread = &core_peers_spread});
-    *state = core_peers_open(&all, 0);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
-    return 0;
-}
 
 static void a_push_moves_the_cursor(void **state)
 {
@@ -64,13 +48,13 @@ static void malformed_deltas_cost_the_link(void **state)
         size_t len;
     } cases[] = {{"x", 1}, {"\x92\xc4\x01x\xc4\x01\x90", 7}, {"\x90", 1}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        begin(state);
+        peers_setup(state);
         struct fc_wire delta = {
             .kind = FC_WIRE_DELTA,
             .delta = {.mark = {EPOCH, 0, 1}, .delta = fc_span(cases[i].bytes, cases[i].len)}};
         core_peers_hear(&all, 0, &delta);
         assert_true(core_peers_left(&all, 0, FC_GOODBYE_INVALID));
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -162,7 +146,7 @@ static void a_new_epoch_tells_all_again(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, peers_setup, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(a_push_moves_the_cursor),
         TEST(a_push_that_waits_is_asked_for_again),

@@ -8,10 +8,8 @@
 #include <cmocka.h>
 
 #include "net/exchange/catchup.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 #include "tests/support/rng.h"
-
-static struct core_peers all;
 
 /* What peer 0 would serve of its own feed. */
 struct served {
@@ -71,13 +69,6 @@ static int begin(void **state)
     core_peers_init(&all, 2, (struct fc_core_config){0});
     core_peers_open(&all, 0);
     publish("urn:1");
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -388,7 +379,7 @@ static void each_block_meets_its_fate(void **state)
         assert_int_equal(all.node.core->loads[0].used,
                          cases[i].fate == IGNORED || cases[i].fate == WALKED);
         served_finish(&served);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -449,7 +440,7 @@ static void each_part_of_a_walk_meets_its_fate(void **state)
         assert_false(all.node.core->loads[0].used);
         fc_buf_finish(&places);
         served_finish(&served);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -512,7 +503,7 @@ static void one_feed_is_loaded_from_one_peer(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(a_feed_is_taken_when_it_leads_to_its_root),
         TEST(a_batch_takes_feeds_in_at_its_end),

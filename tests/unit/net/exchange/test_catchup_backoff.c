@@ -6,22 +6,12 @@
 #include <cmocka.h>
 
 #include "net/exchange/catchup.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
     core_peers_init(&all, 0, (struct fc_core_config){0});
     *state = core_peers_begin(&all);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_end(&all);
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -71,7 +61,7 @@ static void of_too_many_the_first_to_end_gives_way(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown_in_step)
     const struct CMUnitTest tests[] = {
         TEST(each_failure_doubles_the_rest),
         TEST(of_too_many_the_first_to_end_gives_way),

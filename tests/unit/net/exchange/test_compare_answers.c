@@ -11,11 +11,10 @@
 #include "net/exchange/compare.h"
 #include "net/session/cursor.h"
 #include "net/session/holding.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { EPOCH = 1 }; /* of the peers' hellos */
 
-static struct core_peers all;
 static struct fc_wire asked; /* the last COMPARE or FETCH; its runs are gone with the next step */
 
 /* The peer's log goes further than the cursor: what is held is compared. */
@@ -29,13 +28,6 @@ static int begin(void **state)
     core_peers_hear(&all, 0, &ping);
     assert_true(core_node_sent(&all.node, FC_WIRE_COMPARE, &asked));
     *state = session;
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -92,7 +84,7 @@ static void items_ascend(void **state)
         core_peers_hear(&all, 0, &answer);
         assert_int_equal(core_peers_left(&all, 0, FC_GOODBYE_PROTOCOL), !cases[i].fits);
         assert_int_equal(core_peers_messages(&all, FC_WIRE_FETCH), cases[i].fits);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -211,7 +203,7 @@ static void only_what_was_asked_for_may_come(void **state)
         assert_true(core_peers_left(&all, 0, FC_GOODBYE_PROTOCOL));
         fc_buf_finish(&list);
         fc_test_party_finish(&newcomer);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -230,7 +222,7 @@ static void answers_to_nothing_are_not_read(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(who_lacks_nothing_is_in_sync),
         TEST(the_log_may_have_begun_anew),

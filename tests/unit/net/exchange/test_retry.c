@@ -8,24 +8,15 @@
 #include "net/exchange/retry.h"
 #include "net/session/cursor.h"
 #include "net/session/pending.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { EPOCH = 1 }; /* of the peers' hellos */
-
-static struct core_peers all;
 
 static int begin(void **state)
 {
     core_peers_init(&all, 2, (struct fc_core_config){.spread = &core_peers_spread});
     *state = core_peers_open(&all, 0);
     core_peers_open(&all, 1);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -151,7 +142,7 @@ static void each_waits_for_its_own_time(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(what_waited_is_taken_when_it_can_be),
         TEST(a_lie_is_found_out_later),

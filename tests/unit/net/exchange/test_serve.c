@@ -9,23 +9,7 @@
 #include <cmocka.h>
 
 #include "net/exchange/serve.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
-
-static int begin(void **state)
-{
-    core_peers_init(&all, 2, (struct fc_core_config){.spread = &core_peers_spread});
-    *state = core_peers_open(&all, 0);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
-    return 0;
-}
+#include "tests/support/peers_case.h"
 
 /* Asks as peer 0; the answer must be of this kind, and the only one. */
 static struct fc_wire ask(const struct fc_wire *question, enum fc_wire_kind kind)
@@ -427,7 +411,7 @@ static void what_is_not_here_is_left_out(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, peers_setup, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(a_page_has_what_arrived_above_the_cursor),
         TEST(another_epoch_gets_no_rows),

@@ -8,23 +8,14 @@
 #include "net/exchange/sync.h"
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { EPOCH = 1 }; /* of the peers' hellos */
-
-static struct core_peers all;
 
 static int begin(void **state)
 {
     core_peers_init(&all, CORE_PEERS_MAX, (struct fc_core_config){0});
     *state = core_peers_open(&all, 0);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -84,7 +75,7 @@ static void a_page_must_fit_what_it_says(void **state)
         core_peers_hear(&all, 0, &page);
         assert_int_equal(core_peers_left(&all, 0, FC_GOODBYE_PROTOCOL), !cases[i].fits);
         fc_buf_finish(&rows);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -199,7 +190,7 @@ static void who_holds_the_same_is_not_asked(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(a_gap_is_asked_for_from_the_cursor_on),
         cmocka_unit_test(a_page_must_fit_what_it_says),

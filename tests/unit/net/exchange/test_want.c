@@ -8,9 +8,7 @@
 #include <cmocka.h>
 
 #include "net/exchange/want.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
@@ -18,13 +16,6 @@ static int begin(void **state)
     core_peers_init(&all, 2, (struct fc_core_config){0});
     core_peers_open(&all, 0);
     core_peers_open(&all, 1);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -202,7 +193,7 @@ static void silence_is_an_answer_too(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(who_pushed_is_asked_first),
         TEST(requests_are_bounded_and_share_nothing),

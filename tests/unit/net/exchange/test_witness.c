@@ -8,11 +8,9 @@
 
 #include "net/exchange/witness.h"
 #include "net/session/state.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { SECOND_MS = 1000, MINUTE_MS = 60 * SECOND_MS };
-
-static struct core_peers all;
 
 static void pass(uint64_t for_ms)
 {
@@ -26,13 +24,6 @@ static int begin(void **state)
     (void)state;
     core_peers_init(&all, 3, (struct fc_core_config){0});
     pass(SECOND_MS);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -206,7 +197,7 @@ static void of_the_time_before_nothing_is_said(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(who_holds_the_same_agrees),
         TEST(a_state_may_still_come_here),

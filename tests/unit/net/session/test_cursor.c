@@ -7,11 +7,9 @@
 
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
-#include "tests/support/core_peers.h"
+#include "tests/support/peers_case.h"
 
 enum { EPOCH = 7 };
-
-static struct core_peers all;
 
 static int begin(void **state)
 {
@@ -19,14 +17,6 @@ static int begin(void **state)
     *state = core_peers_open(&all, 0);
     core_peers_open(&all, 1);
     core_peers_begin(&all);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_end(&all);
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -167,13 +157,20 @@ static void in_sync_is_noted_with_its_time(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_mark_moves_the_cursor_only_without_a_gap, begin, end),
-        cmocka_unit_test_setup_teardown(a_closed_gap_takes_what_came_above_it, begin, end),
-        cmocka_unit_test_setup_teardown(a_second_gap_is_not_passed_over, begin, end),
-        cmocka_unit_test_setup_teardown(an_answer_that_will_not_do_moves_nothing, begin, end),
-        cmocka_unit_test_setup_teardown(it_goes_back_below_what_may_be_missing, begin, end),
-        cmocka_unit_test_setup_teardown(all_begin_anew_and_so_do_those_to_come, begin, end),
-        cmocka_unit_test_setup_teardown(in_sync_is_noted_with_its_time, begin, end),
+        cmocka_unit_test_setup_teardown(a_mark_moves_the_cursor_only_without_a_gap, begin,
+                                        peers_teardown_in_step),
+        cmocka_unit_test_setup_teardown(a_closed_gap_takes_what_came_above_it, begin,
+                                        peers_teardown_in_step),
+        cmocka_unit_test_setup_teardown(a_second_gap_is_not_passed_over, begin,
+                                        peers_teardown_in_step),
+        cmocka_unit_test_setup_teardown(an_answer_that_will_not_do_moves_nothing, begin,
+                                        peers_teardown_in_step),
+        cmocka_unit_test_setup_teardown(it_goes_back_below_what_may_be_missing, begin,
+                                        peers_teardown_in_step),
+        cmocka_unit_test_setup_teardown(all_begin_anew_and_so_do_those_to_come, begin,
+                                        peers_teardown_in_step),
+        cmocka_unit_test_setup_teardown(in_sync_is_noted_with_its_time, begin,
+                                        peers_teardown_in_step),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }

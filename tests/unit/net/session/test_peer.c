@@ -6,22 +6,12 @@
 #include <cmocka.h>
 
 #include "net/session/peer.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
     core_peers_init(&all, 1, (struct fc_core_config){0});
     *state = core_peers_begin(&all);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_end(&all);
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -167,7 +157,7 @@ static void who_is_not_wanted_any_more_is_left_alone(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown_in_step)
     const struct CMUnitTest tests[] = {
         TEST(each_key_has_one_peer),        TEST(keys_that_begin_alike_are_others),
         TEST(the_longest_unused_gives_way), TEST(strikes_double_up_to_a_bound),

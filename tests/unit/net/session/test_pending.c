@@ -9,9 +9,7 @@
 
 #include "net/session/cursor.h"
 #include "net/session/pending.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
@@ -19,14 +17,6 @@ static int begin(void **state)
     *state = core_peers_open(&all, 0);
     core_peers_open(&all, 1);
     core_peers_begin(&all);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_end(&all);
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -207,7 +197,7 @@ static void a_head_from_the_future_waits_for_its_time(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown_in_step)
     const struct CMUnitTest tests[] = {
         TEST(the_newest_head_of_a_feed_waits),
         TEST(records_and_bytes_have_a_bound),

@@ -10,23 +10,13 @@
 #include "net/session/peer.h"
 #include "net/session/session.h"
 #include "tests/support/child.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
     core_peers_init(&all, 1, (struct fc_core_config){0});
     *state = core_peers_open(&all, 0);
     core_peers_begin(&all);
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_end(&all);
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -210,7 +200,7 @@ static void a_message_beyond_a_frame_stays_here(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown_in_step)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_declared_states_follow),
         TEST(a_reader_that_never_reads_is_let_go),

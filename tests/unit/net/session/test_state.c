@@ -7,21 +7,12 @@
 #include <cmocka.h>
 
 #include "net/session/state.h"
-#include "tests/support/core_peers.h"
-
-static struct core_peers all;
+#include "tests/support/peers_case.h"
 
 static int begin(void **state)
 {
     (void)state;
     core_peers_init(&all, 1, (struct fc_core_config){0});
-    return 0;
-}
-
-static int end(void **state)
-{
-    (void)state;
-    core_peers_finish(&all);
     return 0;
 }
 
@@ -86,7 +77,7 @@ static void only_a_removal_takes_a_head_out(void **state)
             fc_hash_eq(&after.heads, mode == FC_REVOKE_REMOVE ? &without.heads : &with.heads));
         assert_false(fc_hash_eq(&after.records, &with.records));
         fc_buf_finish(&revocation);
-        end(state);
+        peers_teardown(state);
     }
 }
 
@@ -147,7 +138,7 @@ static void only_faults_of_the_store_end_a_step(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
     const struct CMUnitTest tests[] = {
         TEST(digests_follow_what_is_held),
         cmocka_unit_test(only_a_removal_takes_a_head_out),

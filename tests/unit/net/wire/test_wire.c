@@ -11,6 +11,7 @@
 #include <msgpack.h>
 
 #include "tests/support/golden.h"
+#include "tests/support/json_hex.h"
 #include "tests/support/messages.h"
 
 static const enum fc_wire_kind last_kind = FC_WIRE_REST;
@@ -208,16 +209,6 @@ static void large_counts_cost_nothing(void **state)
     assert_int_not_equal(fc_wire_decode(fc_span(bytes, sizeof bytes), &message), FC_OK);
 }
 
-static json_t *hex(const void *bytes, size_t len)
-{
-    char *text = malloc(2 * len + 1);
-    assert_non_null(text);
-    fc_hex(bytes, len, text);
-    json_t *value = json_string(text);
-    free(text);
-    return value;
-}
-
 /* As msgpack-c's own unpacker sees it. */
 static json_t *render(const msgpack_object *object)
 {
@@ -227,7 +218,7 @@ static json_t *render(const msgpack_object *object)
     if (object->type == MSGPACK_OBJECT_STR)
         return json_stringn(object->via.str.ptr, object->via.str.size);
     if (object->type == MSGPACK_OBJECT_BIN)
-        return json_pack("{s:o}", "bin", hex(object->via.bin.ptr, object->via.bin.size));
+        return json_pack("{s:o}", "bin", hex(fc_span(object->via.bin.ptr, object->via.bin.size)));
     if (object->type == MSGPACK_OBJECT_NIL)
         return json_null();
     assert_int_equal(object->type, MSGPACK_OBJECT_ARRAY);
@@ -247,8 +238,9 @@ static json_t *vector_of(enum fc_wire_kind kind)
     assert_int_equal(msgpack_unpack_next(&unpacked, (const char *)bytes.data, bytes.len, &end),
                      MSGPACK_UNPACK_SUCCESS);
     assert_int_equal(end, bytes.len);
-    json_t *vector = json_pack("{s:s,s:o,s:o}", "message", fc_wire_kind_name(kind), "value",
-                               render(&unpacked.data), "bytes", hex(bytes.data, bytes.len));
+    json_t *vector =
+        json_pack("{s:s,s:o,s:o}", "message", fc_wire_kind_name(kind), "value",
+                  render(&unpacked.data), "bytes", hex(fc_span(bytes.data, bytes.len)));
     assert_non_null(vector);
     msgpack_unpacked_destroy(&unpacked);
     fc_buf_finish(&bytes);

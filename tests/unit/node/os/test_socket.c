@@ -17,18 +17,6 @@
 #include "node/os/socket.h"
 #include "tests/support/tempdir.h"
 
-static int setup(void **state)
-{
-    *state = tempdir_create();
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    tempdir_destroy(*state);
-    return 0;
-}
-
 static void one_listens_at_a_time(void **state)
 {
     char *path = tempdir_path(*state, "socket");
@@ -144,8 +132,9 @@ static void a_frame_that_is_cut_off(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(one_listens_at_a_time, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_path_has_a_longest_length, setup, teardown),
+        cmocka_unit_test_setup_teardown(one_listens_at_a_time, tempdir_setup, tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_path_has_a_longest_length, tempdir_setup,
+                                        tempdir_teardown),
         cmocka_unit_test(frames_come_as_they_went),
         cmocka_unit_test(many_frames_at_once),
         cmocka_unit_test(a_frame_that_is_cut_off),

@@ -11,6 +11,7 @@
 
 #include "store/base/limits.h"
 #include "store/base/pack.h"
+#include "tests/support/repack.h"
 
 #define BYTES(text) fc_span(text, sizeof text - 1)
 
@@ -306,26 +307,6 @@ static void test_end(void **state)
     fc_unpack_init(&in, BYTES("\x01\x01"));
     assert_int_equal(fc_unpack_uint(&in, 1), 1);
     assert_int_equal(fc_unpack_end(&in), FC_E_FORMAT);
-}
-
-/* Writes what it reads: the other half of "nothing that is not canonical is accepted". */
-static void rewrite(struct fc_unpack *in, struct fc_buf *out)
-{
-    uint8_t tag = in->data[in->pos];
-    if (fc_unpack_nil(in)) {
-        fc_pack_nil(out);
-    } else if (tag < 0x80 || (tag >= 0xcc && tag <= 0xcf)) {
-        fc_pack_uint(out, fc_unpack_uint(in, UINT64_MAX));
-    } else if (tag >= 0xc4 && tag <= 0xc6) {
-        fc_pack_bin(out, fc_unpack_bin(in, SIZE_MAX));
-    } else if ((tag & 0xe0) == 0xa0 || (tag >= 0xd9 && tag <= 0xdb)) {
-        fc_pack_str(out, fc_unpack_str(in, SIZE_MAX));
-    } else {
-        uint32_t count = fc_unpack_array(in, 0, UINT32_MAX);
-        fc_pack_array(out, count);
-        for (uint32_t i = 0; i < count; i++)
-            rewrite(in, out);
-    }
 }
 
 /* Random bytes with a taste for tags. What passes is written back alike, and msgpack-c, which

@@ -8,6 +8,7 @@
 
 #include "store/base/merkle.h"
 #include "tests/support/ledger.h"
+#include "tests/support/ledger_heads.h"
 
 struct scene {
     struct fc_test_federation fed;
@@ -93,22 +94,6 @@ static bool is_node(const struct fc_test_box *box)
 {
     struct fc_node node;
     return fc_ledger_node(scene.ledger, &box->pub, &node) == FC_OK;
-}
-
-/* A head at a version, under a party's certificate as it stands, complete for an incarnation's
- * first. `salt` makes it another one. */
-static struct fc_head head_at(const struct fc_test_party *party, uint16_t incarnation, uint64_t seq,
-                              uint64_t salt)
-{
-    struct fc_head head = {.federation = party->certificate.federation,
-                           .certificate = party->certificate_hash,
-                           .participant = party->id,
-                           .version = fc_version_make(incarnation, seq),
-                           .time_ms = FC_TEST_NOW_MS + salt,
-                           .ops = fc_ops_hash(fc_span(NULL, 0))};
-    if (seq != party->certificate.floor + 1)
-        head.previous = fc_key_hash(fc_span_str("the one before"));
-    return head;
 }
 
 static struct fc_buf *make_head(const struct fc_test_party *party, uint16_t incarnation,

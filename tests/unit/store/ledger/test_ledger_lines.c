@@ -9,6 +9,7 @@
 
 #include "store/ledger/restart.h"
 #include "tests/support/ledger.h"
+#include "tests/support/ledger_heads.h"
 
 struct scene {
     struct fc_test_federation fed;
@@ -81,20 +82,6 @@ static struct fc_test_party renewed(const struct fc_test_party *party, uint64_t 
     }
     fc_test_certify(&next, &scene.fed);
     return next;
-}
-
-static struct fc_head head_at(const struct fc_test_party *party, uint16_t incarnation, uint64_t seq,
-                              uint64_t salt)
-{
-    struct fc_head head = {.federation = party->certificate.federation,
-                           .certificate = party->certificate_hash,
-                           .participant = party->id,
-                           .version = fc_version_make(incarnation, seq),
-                           .time_ms = FC_TEST_NOW_MS + salt,
-                           .ops = fc_ops_hash(fc_span(NULL, 0))};
-    if (seq != party->certificate.floor + 1)
-        head.previous = fc_key_hash(fc_span_str("the one before"));
-    return head;
 }
 
 static enum fc_err judge(const struct fc_test_party *party, uint16_t incarnation, uint64_t seq)

@@ -10,35 +10,7 @@
 
 #include "store/ledger/pool.h"
 #include "tests/support/ledger.h"
-
-static uint64_t left = UINT64_MAX; /* allocations until one fails */
-
-void *__real_malloc(size_t size);
-void *__real_calloc(size_t count, size_t size);
-void *__real_realloc(void *old, size_t size);
-void *__wrap_malloc(size_t size);
-void *__wrap_calloc(size_t count, size_t size);
-void *__wrap_realloc(void *old, size_t size);
-
-static bool fails(void)
-{
-    return left != UINT64_MAX && left-- == 0;
-}
-
-void *__wrap_malloc(size_t size)
-{
-    return fails() ? NULL : __real_malloc(size);
-}
-
-void *__wrap_calloc(size_t count, size_t size)
-{
-    return fails() ? NULL : __real_calloc(count, size);
-}
-
-void *__wrap_realloc(void *old, size_t size)
-{
-    return fails() ? NULL : __real_realloc(old, size);
-}
+#include "tests/support/nomem.h"
 
 enum { OTHERS = 2, FAILURES_MAX = 2000 };
 
@@ -117,10 +89,9 @@ static bool add_with(struct scene *scene, const struct fc_buf *bytes, uint64_t a
     struct fc_ledger_change change = {0};
     struct fc_record record = fc_test_parse(bytes);
     assert_int_equal(fc_ledger_pool_open(scene->pool, &scene->fed.id, &id, &ledger), FC_OK);
-    left = allocations;
+    nomem_fail(allocations);
     enum fc_err err = fc_ledger_add(ledger, &record, &change);
-    bool spared = left != UINT64_MAX; /* none failed */
-    left = UINT64_MAX;
+    bool spared = !nomem_stop(); /* none failed */
     fc_buf_finish(&change.evidence);
     if (err == FC_OK)
         assert_non_null(fc_ledger_find(ledger, &record.hash));
@@ -160,10 +131,9 @@ static void what_is_broken_is_not_found(void **state)
         struct fc_ledger *again;
         fc_ledger_destroy(scene.others[1]);
         scene.others[1] = NULL;
-        left = i;
+        nomem_fail(i);
         enum fc_err err = fc_ledger_add(scene.others[0], &record, &change);
-        spared = left != UINT64_MAX;
-        left = UINT64_MAX;
+        spared = !nomem_stop();
         assert_true(err == FC_OK || err == FC_E_NOMEM);
         fc_ledger_destroy(scene.others[0]);
         scene.others[0] = NULL;

@@ -16,13 +16,6 @@
 
 enum { PARTIES = 10000, NODES = 3 };
 
-static void yes(void *ctx, struct fc_verify_job *jobs, size_t count)
-{
-    (void)ctx;
-    for (size_t i = 0; i < count; i++)
-        jobs[i].valid = true;
-}
-
 static double seconds(void)
 {
     struct timespec now;
@@ -134,7 +127,9 @@ static void grows_with_its_members(void **state)
     fc_test_federation_init(&fed, "scale", 3);
     for (uint32_t i = 0; i < PARTIES; i++)
         make_party(&fed, i, &all, ends, &count);
-    assert_int_equal(fc_ledger_create(&fed.id, (struct fc_verifier){NULL, yes}, &ledger), FC_OK);
+    assert_int_equal(
+        fc_ledger_create(&fed.id, (struct fc_verifier){NULL, fc_test_accept_signatures}, &ledger),
+        FC_OK);
     double start = seconds();
     add(ledger, fc_buf_span(&fed.charter_record));
     for (size_t i = 0; i < count; i++)
@@ -163,7 +158,9 @@ static void seven_years_fit_into_a_charter(void **state)
     struct fc_ledger *ledger;
     struct fc_buf record = {0}, carried = {0};
     fc_test_federation_init(&fed, "years", 3);
-    assert_int_equal(fc_ledger_create(&fed.id, (struct fc_verifier){NULL, yes}, &ledger), FC_OK);
+    assert_int_equal(
+        fc_ledger_create(&fed.id, (struct fc_verifier){NULL, fc_test_accept_signatures}, &ledger),
+        FC_OK);
     add(ledger, fc_buf_span(&fed.charter_record));
     for (uint32_t i = 0; i < YEARS * PARTIES; i++) {
         fc_buf_clear(&record);

@@ -20,18 +20,6 @@
 #include "tests/support/data.h"
 #include "tests/support/tempdir.h"
 
-static int setup(void **state)
-{
-    *state = tempdir_create();
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    tempdir_destroy(*state);
-    return 0;
-}
-
 static void holds(const char *path, const char *expected)
 {
     struct fc_buf bytes = {0};
@@ -219,14 +207,20 @@ static void a_dash_is_standard_input_and_output(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(a_file_is_read_up_to_its_bound, setup, teardown),
-        cmocka_unit_test_setup_teardown(what_cannot_be_read, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_file_is_replaced_or_refused, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_pipe_is_written_to_and_stays, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_link_stays_a_link, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_draft_takes_its_place_when_it_is_whole, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_full_disk_leaves_the_old_file, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_dash_is_standard_input_and_output, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_file_is_read_up_to_its_bound, tempdir_setup,
+                                        tempdir_teardown),
+        cmocka_unit_test_setup_teardown(what_cannot_be_read, tempdir_setup, tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_file_is_replaced_or_refused, tempdir_setup,
+                                        tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_pipe_is_written_to_and_stays, tempdir_setup,
+                                        tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_link_stays_a_link, tempdir_setup, tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_draft_takes_its_place_when_it_is_whole, tempdir_setup,
+                                        tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_full_disk_leaves_the_old_file, tempdir_setup,
+                                        tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_dash_is_standard_input_and_output, tempdir_setup,
+                                        tempdir_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

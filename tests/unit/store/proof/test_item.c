@@ -12,6 +12,7 @@
 
 #include "store/proof/item.h"
 #include "tests/support/golden.h"
+#include "tests/support/json_hex.h"
 
 static const struct fc_item sample = {
     .key = {(const uint8_t *)"urn:a", 5},
@@ -160,21 +161,12 @@ static void nodes_must_add_up(void **state)
 /* -- vectors -------------------------------------------------------------------------------------
  */
 
-static json_t *hex(const void *data, size_t len)
-{
-    char *text = malloc(2 * len + 1);
-    assert_non_null(text);
-    fc_hex(data, len, text);
-    json_t *value = json_string(text);
-    free(text);
-    return value;
-}
-
 static json_t *vector_item(const char *about, const struct fc_item *item)
 {
     struct fc_buf bytes = {0};
     fc_item_write(item, &bytes);
-    json_t *made = json_pack("{s:s, s:o}", "about", about, "bytes", hex(bytes.data, bytes.len));
+    json_t *made =
+        json_pack("{s:s, s:o}", "about", about, "bytes", hex(fc_span(bytes.data, bytes.len)));
     fc_buf_finish(&bytes);
     return made;
 }
@@ -202,7 +194,7 @@ static json_t *vectors_make(void)
     json_t *walk = json_pack("{s:s, s:o}", "about",
                              "child 0 a bucket of 16, hash 01 and zeros; child 1 an inner node of "
                              "21 with children 3 (20, hash 02) and 15 (1, hash 03)",
-                             "bytes", hex(bytes.data, bytes.len));
+                             "bytes", hex(fc_span(bytes.data, bytes.len)));
     fc_buf_finish(&bytes);
     return json_pack("{s:s, s:o, s:o}", "about", "items and nodes of catch-up", "items", items,
                      "nodes", walk);

@@ -10,6 +10,7 @@
 
 #include "store/base/pack.h"
 #include "store/proof/proof.h"
+#include "tests/support/json_hex.h"
 #include "tests/support/replica.h"
 
 static const char present_key[] = "https://acme.example/offers/17";
@@ -510,16 +511,6 @@ static void test_as_many_charters_as_fit(void **state)
 /* -- vectors ---------------------------------------------------------------------------------- */
 
 static const char vectors_path[] = FEDCAT_SOURCE_DIR "/tests/vectors/proofs.json";
-
-static json_t *hex(struct fc_span bytes)
-{
-    char *text = malloc(2 * bytes.len + 1);
-    assert_non_null(text);
-    fc_hex(bytes.data, bytes.len, text);
-    json_t *string = json_string(text);
-    free(text);
-    return string;
-}
 
 static json_t *vector(struct scene *scene, const char *name, const char *key)
 {

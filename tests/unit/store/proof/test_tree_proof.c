@@ -12,6 +12,7 @@
 #include "store/kv/core/mem.h"
 #include "store/proof/tree.h"
 #include "tests/support/golden.h"
+#include "tests/support/json_hex.h"
 #include "tests/support/rng.h"
 #include "tests/support/tree_model.h"
 
@@ -285,16 +286,6 @@ static void test_sizes(void **state)
 }
 
 /* -- vectors ---------------------------------------------------------------------------------- */
-
-static json_t *hex(struct fc_span bytes)
-{
-    char *text = malloc(2 * bytes.len + 1);
-    assert_non_null(text);
-    fc_hex(bytes.data, bytes.len, text);
-    json_t *string = json_string(text);
-    free(text);
-    return string;
-}
 
 static json_t *vector_entry(const struct fc_entry *entry)
 {

@@ -17,19 +17,10 @@
 #include "store/base/merkle.h"
 #include "store/base/pack.h"
 #include "store/record/entry.h"
+#include "tests/support/json_hex.h"
 #include "tests/support/keys.h"
 
 enum { NOW_S = 1790000000 };
-
-static json_t *hex(struct fc_span bytes)
-{
-    char *text = malloc(2 * bytes.len + 1);
-    assert_non_null(text);
-    fc_hex(bytes.data, bytes.len, text);
-    json_t *value = json_string(text);
-    free(text);
-    return value;
-}
 
 static json_t *hex32(const void *bytes)
 {

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 
 #include "tests/support/golden.h"
+#include "tests/support/json_hex.h"
 #include "tests/support/replica.h"
 
 #define assert_ok(expression) assert_int_equal((expression), FC_OK)
@@ -36,16 +37,6 @@ struct scene {
     struct fc_buf first; /* certificate */
     json_t *records;
 };
-
-static json_t *hex(struct fc_span bytes)
-{
-    char *text = malloc(2 * bytes.len + 1);
-    assert_non_null(text);
-    fc_hex(bytes.data, bytes.len, text);
-    json_t *value = json_string(text);
-    free(text);
-    return value;
-}
 
 static json_t *version_text(fc_version version)
 {

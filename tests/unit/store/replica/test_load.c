@@ -4,11 +4,7 @@
 #include <string.h>
 
 #include "store/proof/item.h"
-
-static struct fc_hash hash_of(const char *key)
-{
-    return fc_key_hash(fc_span_str(key));
-}
+#include "tests/support/many_entries.h"
 
 /* `count` entries from number `from` on, in one delta. */
 static void publish_range(struct fc_test_case *test, unsigned from, unsigned count,

@@ -15,26 +15,12 @@
 #include "tests/support/command.h"
 #include "tests/support/lose_row.h"
 
-static int setup(void **state)
-{
-    static struct command_shell shell;
-    command_shell_init(&shell);
-    *state = &shell;
-    return 0;
-}
-
 static int setup_founded(void **state)
 {
-    setup(state);
+    command_setup(state);
     command_shell_found(*state);
     command_file(*state, "offer.json", "{\"id\":\"https://x.example/1\",\"price\":19.99}");
     return command_run(*state, NULL, "publish offer.json");
-}
-
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
 }
 
 /* -- before there is a node -------------------------------------------------------------------- */
@@ -280,12 +266,16 @@ static void damage_is_named_and_mended(void **state)
 int main(void)
 {
     const struct CMUnitTest fresh[] = {
-        cmocka_unit_test_setup_teardown(each_command_helps, setup, teardown),
-        cmocka_unit_test_setup_teardown(help_is_given_however_it_is_asked_for, setup, teardown),
-        cmocka_unit_test_setup_teardown(without_a_node_it_is_said_what_makes_one, setup, teardown),
-        cmocka_unit_test_setup_teardown(keys_are_made_shown_and_kept, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_node_is_made_once, setup, teardown),
-        cmocka_unit_test_setup_teardown(tokens_are_for_who_has_a_name, setup, teardown),
+        cmocka_unit_test_setup_teardown(each_command_helps, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(help_is_given_however_it_is_asked_for, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(without_a_node_it_is_said_what_makes_one, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(keys_are_made_shown_and_kept, command_setup,
+                                        command_teardown),
+        cmocka_unit_test_setup_teardown(a_node_is_made_once, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(tokens_are_for_who_has_a_name, command_setup,
+                                        command_teardown),
     };
     const struct CMUnitTest founded[] = {
         cmocka_unit_test(an_entry_is_found_and_shown), cmocka_unit_test(searching_from_a_shell),
@@ -293,5 +283,5 @@ int main(void)
         cmocka_unit_test(damage_is_named_and_mended),  cmocka_unit_test(a_backup_comes_back),
     };
     int failed = cmocka_run_group_tests(fresh, NULL, NULL);
-    return failed + cmocka_run_group_tests(founded, setup_founded, teardown);
+    return failed + cmocka_run_group_tests(founded, setup_founded, command_teardown);
 }

@@ -28,12 +28,6 @@ static int setup(void **state)
     return command_run(&shell, NULL, "publish offer.json");
 }
 
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 #define FOUND "federation new --out f.fcr --name F --governor "
 
 static void a_federation_has_terms_that_can_be(void **state)
@@ -292,5 +286,5 @@ int main(void)
         cmocka_unit_test(a_charter_is_followed_by_the_next),
         cmocka_unit_test(what_was_admitted_is_taken_back),
     };
-    return cmocka_run_group_tests(tests, setup, teardown);
+    return cmocka_run_group_tests(tests, setup, command_teardown);
 }

@@ -12,21 +12,6 @@
 #include "node/cmd/quorum/hosted.h"
 #include "tests/support/command.h"
 
-static int setup(void **state)
-{
-    static struct command_shell shell;
-    command_shell_init(&shell);
-    command_shell_found(&shell);
-    *state = &shell;
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 static void keys_are_named_after_the_address(void **state)
 {
     static const char *const cases[][2] = {
@@ -103,7 +88,7 @@ static void a_table_is_admitted_and_grows(void **state)
 
 int main(void)
 {
-#define EACH(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
+#define EACH(test) cmocka_unit_test_setup_teardown(test, command_setup_founded, command_teardown)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(keys_are_named_after_the_address),
         EACH(faults_are_told_by_row_and_column),

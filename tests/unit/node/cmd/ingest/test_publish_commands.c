@@ -27,12 +27,6 @@ static int setup(void **state)
     return 0;
 }
 
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 static void documents_are_published_and_deleted(void **state)
 {
     static const struct command_case cases[] = {
@@ -170,5 +164,5 @@ int main(void)
         cmocka_unit_test(an_export_is_whole_or_the_old_one),
         cmocka_unit_test(a_catalogue_comes_in_and_goes),
     };
-    return cmocka_run_group_tests(tests, setup, teardown);
+    return cmocka_run_group_tests(tests, setup, command_teardown);
 }

@@ -13,21 +13,6 @@
 #include "node/state/home/expiry.h"
 #include "tests/support/command.h"
 
-static int setup(void **state)
-{
-    static struct command_shell shell;
-    command_shell_init(&shell);
-    command_shell_found(&shell);
-    *state = &shell;
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 #define DAY_MS ((uint64_t)24 * 3600 * 1000)
 
 static void an_end_is_told_a_month_before(void **state)
@@ -131,7 +116,7 @@ static void what_ends_is_told_and_renewed(void **state)
 
 int main(void)
 {
-#define EACH(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
+#define EACH(test) cmocka_unit_test_setup_teardown(test, command_setup_founded, command_teardown)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_end_is_told_a_month_before),
         EACH(two_governors_sign_one_after_the_other),

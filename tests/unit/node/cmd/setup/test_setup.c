@@ -18,20 +18,6 @@
 #include "tests/support/command.h"
 #include "tests/support/tempdir.h"
 
-static int setup(void **state)
-{
-    static struct command_shell shell;
-    command_shell_init(&shell);
-    *state = &shell;
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 #define FOUND                                                                                      \
     "setup --federation Typed --name 'Nimbus Cloud' --country FR --url https://nimbus.example "
 
@@ -209,7 +195,7 @@ static void who_joins_compares_first_and_is_asked_then(void **state)
 
 int main(void)
 {
-#define EACH(test) cmocka_unit_test_setup_teardown(test, setup, teardown)
+#define EACH(test) cmocka_unit_test_setup_teardown(test, command_setup, command_teardown)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_address_is_a_host_with_or_without_a_port),
         EACH(what_is_missing_is_told_by_its_options),

@@ -15,20 +15,6 @@
 #include "tests/support/command.h"
 #include "tests/support/tempdir.h"
 
-static int setup(void **state)
-{
-    static struct command_shell shell;
-    command_shell_init(&shell);
-    *state = &shell;
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 #define MAKE "key new governor --seal --out "
 #define USE                                                                                        \
     "federation new --name F --governor Alice,FR,a.key --out f.fcr --key a.key --passphrase-file "
@@ -121,10 +107,10 @@ static void from_a_file(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(typed_at_a_terminal, setup, teardown),
-        cmocka_unit_test_setup_teardown(sealed_anew, setup, teardown),
-        cmocka_unit_test_setup_teardown(given_up, setup, teardown),
-        cmocka_unit_test_setup_teardown(from_a_file, setup, teardown),
+        cmocka_unit_test_setup_teardown(typed_at_a_terminal, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(sealed_anew, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(given_up, command_setup, command_teardown),
+        cmocka_unit_test_setup_teardown(from_a_file, command_setup, command_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -14,6 +14,7 @@
 
 #include "node/control/cli/cli.h"
 #include "store/os/file.h"
+#include "tests/support/command.h"
 #include "tests/support/lose_row.h"
 #include "tests/support/running.h"
 #include "tests/support/tempdir.h"
@@ -85,21 +86,6 @@ static void what_a_disk_lost_is_mended_while_it_runs(void **state)
     COMMANDS_HOLD(&node->shell, cases);
 }
 
-static int setup_stopped(void **state)
-{
-    static struct command_shell shell;
-    command_shell_init(&shell);
-    command_shell_found(&shell);
-    *state = &shell;
-    return 0;
-}
-
-static int teardown_stopped(void **state)
-{
-    command_shell_finish(*state);
-    return 0;
-}
-
 static void a_mistake_in_its_configuration_is_named(void **state)
 {
     static const struct {
@@ -137,5 +123,5 @@ int main(void)
         cmocka_unit_test(a_mistake_in_its_configuration_is_named),
     };
     int failed = cmocka_run_group_tests(running, running_setup, running_teardown);
-    return failed + cmocka_run_group_tests(stopped, setup_stopped, teardown_stopped);
+    return failed + cmocka_run_group_tests(stopped, command_setup_founded, command_teardown);
 }

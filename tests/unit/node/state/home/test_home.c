@@ -102,24 +102,13 @@ static void what_root_has_stays(void **state)
     free(below);
 }
 
-static int setup(void **state)
-{
-    *state = tempdir_create();
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    tempdir_destroy(*state);
-    return 0;
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(what_root_makes_is_the_owners, setup, teardown),
-        cmocka_unit_test_setup_teardown(a_chosen_directory_stays, setup, teardown),
-        cmocka_unit_test_setup_teardown(what_root_has_stays, setup, teardown),
+        cmocka_unit_test_setup_teardown(what_root_makes_is_the_owners, tempdir_setup,
+                                        tempdir_teardown),
+        cmocka_unit_test_setup_teardown(a_chosen_directory_stays, tempdir_setup, tempdir_teardown),
+        cmocka_unit_test_setup_teardown(what_root_has_stays, tempdir_setup, tempdir_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

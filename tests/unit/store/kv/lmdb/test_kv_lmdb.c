@@ -29,18 +29,6 @@
 
 enum { SMALL_MAP = 256 << 10 };
 
-static int setup(void **state)
-{
-    *state = tempdir_create();
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    tempdir_destroy(*state);
-    return 0;
-}
-
 static enum fc_err open_with(const char *dir, bool create, uint64_t map_bytes, uint64_t max,
                              struct fc_kv **kv)
 {
@@ -838,7 +826,7 @@ static void a_large_store_is_read_ahead_for_passes_alone(void **state)
 
 #define TEST(test)                                                                                 \
     {                                                                                              \
-#test, test, setup, teardown, NULL                                                         \
+#test, test, tempdir_setup, tempdir_teardown, NULL                                         \
     }
 
 int main(void)

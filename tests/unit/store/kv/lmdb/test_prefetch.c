@@ -63,12 +63,6 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
-{
-    tempdir_destroy(*state);
-    return 0;
-}
-
 static void push_out(const char *dir)
 {
     char *path = tempdir_path(dir, "data.mdb");
@@ -172,5 +166,5 @@ int main(void)
         cmocka_unit_test(damage_leads_nowhere_outside),
     };
     setenv("TMPDIR", "/var/tmp", 0); /* /tmp may be in memory */
-    return cmocka_run_group_tests(tests, set_up, tear_down);
+    return cmocka_run_group_tests(tests, set_up, tempdir_teardown);
 }

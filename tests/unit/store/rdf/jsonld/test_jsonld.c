@@ -11,6 +11,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "store/base/append.h"
 #include "store/rdf/jsonld/jsonld.h"
 
 #define V         "https://v.example/"
@@ -207,21 +208,16 @@ static void faults_have_code_and_place(void **state)
 
 /* -- texts that stand for far more than they say ----------------------------------------------- */
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 static void nested_lists(struct fc_buf *out)
 {
-    put(out, "{\"u:a\":");
+    fc_buf_text(out, "{\"u:a\":");
     for (int i = 0; i < 100000; i++)
-        put(out, "[");
+        fc_buf_text(out, "[");
 }
 
 static void contexts_that_include_themselves(struct fc_buf *out)
 {
-    put(out, "{\"@context\":\"https://c.example/self\"}");
+    fc_buf_text(out, "{\"@context\":\"https://c.example/self\"}");
 }
 
 /* Each type brings a context along, and no two nodes have the same ones: much to do, and no more
@@ -230,23 +226,23 @@ static void types_with_contexts(struct fc_buf *out)
 {
     enum { TYPES = 400 };
     char one[200];
-    put(out, "{\"@context\":{\"@vocab\":\"u:\"");
+    fc_buf_text(out, "{\"@context\":{\"@vocab\":\"u:\"");
     for (int i = 0; i < TYPES; i++) {
         (void)snprintf(one, sizeof one,
                        ",\"t%d\":{\"@context\":{\"@propagate\":true,\"p%d\":\"u:x\"}}", i, i);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "},\"@graph\":[");
+    fc_buf_text(out, "},\"@graph\":[");
     for (int n = 0; n < 2000; n++) {
-        put(out, n ? ",{\"@type\":[\"t0\"" : "{\"@type\":[\"t0\"");
+        fc_buf_text(out, n ? ",{\"@type\":[\"t0\"" : "{\"@type\":[\"t0\"");
         for (int i = 1; i < TYPES; i++) {
             (void)snprintf(one, sizeof one, ",\"t%d\"", i == n % TYPES ? 0 : i);
-            put(out, one);
+            fc_buf_text(out, one);
         }
         (void)snprintf(one, sizeof one, "],\"q%d\":1}", n);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "]}");
+    fc_buf_text(out, "]}");
 }
 
 /* Each word of the context is another name for @type. */
@@ -254,48 +250,48 @@ static void types_under_many_names(struct fc_buf *out)
 {
     enum { NAMES = 100000 };
     char one[40];
-    put(out, "{\"@context\":{\"x\":null");
+    fc_buf_text(out, "{\"@context\":{\"x\":null");
     for (int i = 0; i < NAMES; i++) {
         (void)snprintf(one, sizeof one, ",\"t%d\":\"@type\"", i);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "}");
+    fc_buf_text(out, "}");
     for (int i = 0; i < NAMES; i++) {
         (void)snprintf(one, sizeof one, ",\"t%d\":\"u:%d\"", i, i);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "}");
+    fc_buf_text(out, "}");
 }
 
 static void terms_with_contexts(struct fc_buf *out)
 {
     enum { TERMS = 50000 };
     char one[60];
-    put(out, "{\"@context\":{\"x\":null");
+    fc_buf_text(out, "{\"@context\":{\"x\":null");
     for (int i = 0; i < TERMS; i++) {
         (void)snprintf(one, sizeof one, ",\"t%d\":{\"@id\":\"u:%d\",\"@context\":{}}", i, i);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "}");
+    fc_buf_text(out, "}");
     for (int i = 0; i < TERMS; i++) {
         (void)snprintf(one, sizeof one, ",\"t%d\":1", i);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "}");
+    fc_buf_text(out, "}");
 }
 
 static void a_prefix_for_much(struct fc_buf *out)
 {
     char one[40];
-    put(out, "{\"@context\":{\"p\":\"u:");
+    fc_buf_text(out, "{\"@context\":{\"p\":\"u:");
     for (int i = 0; i < 4000; i++)
-        put(out, "x");
-    put(out, "#\"},\"@graph\":[");
+        fc_buf_text(out, "x");
+    fc_buf_text(out, "#\"},\"@graph\":[");
     for (int i = 0; i < 200000; i++) {
         (void)snprintf(one, sizeof one, "%s{\"@id\":\"p:%d\"}", i ? "," : "", i);
-        put(out, one);
+        fc_buf_text(out, one);
     }
-    put(out, "]}");
+    fc_buf_text(out, "]}");
 }
 
 static void poisoned_texts_end_quickly(void **state)

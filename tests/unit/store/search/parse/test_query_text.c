@@ -1,8 +1,9 @@
 /* What people type and paste into the search box, and what becomes of it. */
-#include "tests/support/replica_case.h"
+#include "tests/support/search_world.h"
 
 #include <string.h>
 
+#include "store/base/append.h"
 #include "store/replica/priv.h"
 #include "store/search/run/query.h"
 #include "store/text/words.h"
@@ -15,26 +16,21 @@ static const char *const signs[] = {
     [FC_QUERY_PHRASE] = "'", [FC_QUERY_EQUAL] = ":", [FC_QUERY_RANGE] = "..",
 };
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 /* "cloud -beta (country:FR|country:DE)": a word for each term, with its field and how it matches;
  * behind "or" is what a title adds. */
 static void write_query(const struct fc_query *query, struct fc_buf *out)
 {
     for (uint16_t i = 0; i < query->clause_count; i++) {
         const struct fc_query_clause *clause = &query->clauses[i];
-        put(out, i ? " " : "");
-        put(out, clause->instead ? "or " : clause->negated ? "-" : "");
+        fc_buf_text(out, i ? " " : "");
+        fc_buf_text(out, clause->instead ? "or " : clause->negated ? "-" : "");
         for (uint16_t k = 0; k < clause->count; k++) {
             const struct fc_query_term *term = &query->terms[clause->first + k];
-            put(out, k ? "|" : "");
-            put(out, fc_query_field_name(term->field));
-            put(out, term->field != FC_QUERY_ANY && term->match == FC_QUERY_WORD
-                         ? "/"
-                         : signs[term->match]);
+            fc_buf_text(out, k ? "|" : "");
+            fc_buf_text(out, fc_query_field_name(term->field));
+            fc_buf_text(out, term->field != FC_QUERY_ANY && term->match == FC_QUERY_WORD
+                                 ? "/"
+                                 : signs[term->match]);
             fc_buf_append(out, query->text + term->at, term->len);
         }
     }
@@ -142,7 +138,7 @@ static void put_words(struct fc_buf *out, unsigned count, const char *end)
     static const char letters[] = "abcdefghijklmnopqrstuvwxyz";
     for (unsigned i = 0; i < count; i++) {
         fc_buf_append(out, letters + i % 20, 7);
-        put(out, end);
+        fc_buf_text(out, end);
     }
 }
 
@@ -178,7 +174,7 @@ static void test_long_pastes(void **state)
     assert_non_null(strstr(fault.text, "is too long"));
 
     for (unsigned i = 0; i < 8000; i++)
-        put(&signs_alone, "?- \"");
+        fc_buf_text(&signs_alone, "?- \"");
     fc_query_init(&query);
     assert_ok(fc_query_parse(&query, fc_buf_span(&signs_alone), &fault));
     assert_int_equal(fc_query_parse(&query, fc_span_str("\xff"), &fault), FC_E_FORMAT);
@@ -190,32 +186,13 @@ static void test_long_pastes(void **state)
 
 /* -- what is found ----------------------------------------------------------------------------- */
 
-struct world {
-    struct fc_test_federation fed;
-    struct fc_test_party acme;
-    struct fc_test_node node;
-};
-
 static int setup(void **state)
 {
     struct world *world = calloc(1, sizeof *world);
     if (!world)
         return -1;
-    fc_test_federation_init(&world->fed, "typed", 3);
-    fc_test_party_init(&world->acme, &world->fed, "acme");
-    fc_test_node_init_index(&world->node, *(const enum fc_test_backend *)*state, &world->fed, "n");
-    fc_test_admit(&world->node, &world->fed, &world->acme);
+    world_init(world, "typed", *(const enum fc_test_backend *)*state);
     *state = world;
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    struct world *world = *state;
-    fc_test_node_finish(&world->node);
-    fc_test_party_finish(&world->acme);
-    fc_test_federation_finish(&world->fed);
-    free(world);
     return 0;
 }
 
@@ -223,7 +200,7 @@ static void key_of(unsigned number, struct fc_buf *out)
 {
     char digits[] = {(char)('0' + number / 100), (char)('0' + number / 10 % 10),
                      (char)('0' + number % 10), '\0'};
-    put(out, "https://x.example/");
+    fc_buf_text(out, "https://x.example/");
     fc_buf_append(out, digits, sizeof digits);
 }
 
@@ -231,12 +208,12 @@ static void publish(struct world *world, unsigned number, struct fc_span title)
 {
     struct fc_buf key = {0}, content = {0};
     key_of(number, &key);
-    put(&content, "{\"id\":\"");
-    put(&content, (const char *)key.data);
-    put(&content, "\",\"type\":\"gx:ServiceOffering\",\"name\":\"");
+    fc_buf_text(&content, "{\"id\":\"");
+    fc_buf_text(&content, (const char *)key.data);
+    fc_buf_text(&content, "\",\"type\":\"gx:ServiceOffering\",\"name\":\"");
     for (size_t i = 0; i < title.len; i++) {
         if (title.data[i] == '"' || title.data[i] == '\\')
-            put(&content, "\\");
+            fc_buf_text(&content, "\\");
         fc_buf_append(&content, title.data + i, 1);
     }
     fc_buf_append(&content, "\"}", 3);
@@ -324,11 +301,11 @@ static void make_title(uint64_t *seed, struct fc_buf *out)
 {
     unsigned parts = 1 + test_rng_below(seed, 7);
     if (test_rng_below(seed, 4) == 0)
-        put(out, between[test_rng_below(seed, COUNT(between))]);
+        fc_buf_text(out, between[test_rng_below(seed, COUNT(between))]);
     for (unsigned i = 0; i < parts; i++) {
-        put(out, words[test_rng_below(seed, COUNT(words))]);
+        fc_buf_text(out, words[test_rng_below(seed, COUNT(words))]);
         if (i + 1 < parts || test_rng_below(seed, 4) == 0)
-            put(out, between[test_rng_below(seed, COUNT(between))]);
+            fc_buf_text(out, between[test_rng_below(seed, COUNT(between))]);
     }
 }
 
@@ -367,9 +344,9 @@ static void test_titles_find_their_entries(void **state)
         if (last.len == 0)
             continue;
         fc_buf_append(&typing, title.data, title.len);
-        put(&typing, " OR ");
+        fc_buf_text(&typing, " OR ");
         fc_buf_append(&typing, last.data, last.len);
-        put(&typing, "*");
+        fc_buf_text(&typing, "*");
         if (!finds(world, fc_buf_span(&typing), i))
             fail_msg("not found while typing: %.*s", (int)typing.len, (const char *)typing.data);
         fc_buf_finish(&typing);
@@ -423,9 +400,9 @@ static void test_names_that_are_cut(void **state)
     struct fc_buf title = {0};
     struct fc_query query;
     struct fc_query_result *result;
-    put(&title, "Bekanntmachung");
+    fc_buf_text(&title, "Bekanntmachung");
     for (unsigned i = 0; i < 30; i++)
-        put(&title, " Musterhausen");
+        fc_buf_text(&title, " Musterhausen");
     publish(world, 1, fc_buf_span(&title));
     fc_query_init(&query);
     assert_ok(fc_query_parse(&query, fc_span_str("bekanntmachung"), NULL));
@@ -450,23 +427,23 @@ static void test_addresses(void **state)
     assert_false(finds(world, fc_span_str("https://x.example/007"), 8));
     assert_true(finds(world, fc_span_str("key:https://x.example/007"), 7));
     assert_true(finds(world, fc_span_str("https://x.example/007#subject"), 7));
-    put(&link, "http://127.0.0.1:7480/entry/");
+    fc_buf_text(&link, "http://127.0.0.1:7480/entry/");
     fc_hex(world->acme.id.b, 32, digits);
-    put(&link, digits);
+    fc_buf_text(&link, digits);
     assert_true(finds(world, fc_buf_span(&link), 8)); /* all of that participant */
     fc_hex(hash.b, 32, digits);
-    put(&link, "/");
-    put(&link, digits);
+    fc_buf_text(&link, "/");
+    fc_buf_text(&link, digits);
     assert_true(finds(world, fc_buf_span(&link), 7));
     assert_false(finds(world, fc_buf_span(&link), 8));
-    put(&link, "?lang=de");
+    fc_buf_text(&link, "?lang=de");
     assert_true(finds(world, fc_buf_span(&link), 7));
     fc_buf_finish(&link);
 }
 
 #define ON(f, name, at)                                                                            \
     {                                                                                              \
-#f name, f, setup, teardown, &fc_test_backends[at]                                         \
+#f name, f, setup, world_teardown, &fc_test_backends[at]                                   \
     }
 
 int main(void)

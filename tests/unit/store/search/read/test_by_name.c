@@ -1,6 +1,6 @@
 /* Results by name: in the order of the reader's language, over whole names, page by page, however
  * many there are. */
-#include "tests/support/replica_case.h"
+#include "tests/support/search_world.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,12 +9,6 @@
 #include "store/search/read/by_name.h"
 #include "store/search/run/query.h"
 #include "store/text/words.h"
-
-struct world {
-    struct fc_test_federation fed;
-    struct fc_test_party acme;
-    struct fc_test_node node;
-};
 
 /* In the order of their own language. */
 static const struct {
@@ -71,13 +65,6 @@ static void start(struct world *world, enum fc_test_backend backend)
     fc_test_admit(&world->node, &world->fed, &world->acme);
     for (size_t i = 0; i < LISTS; i++)
         publish_list(world, lists[i].language, lists[i].names);
-}
-
-static void stop(struct world *world)
-{
-    fc_test_node_finish(&world->node);
-    fc_test_party_finish(&world->acme);
-    fc_test_federation_finish(&world->fed);
 }
 
 /* -- asking ------------------------------------------------------------------------------------ */
@@ -168,7 +155,7 @@ static void names_have_the_order_of_the_readers_language(void **state)
         expect(&world, "de", "language:sv", 2, "Älvsbyn|Åmål|Arboga|Öl|Olja|Zink|");
         expect(&world, "", "language:sv", 20, "Älvsbyn|Åmål|Arboga|Öl|Olja|Zink|");
     }
-    stop(&world);
+    world_finish(&world);
 }
 
 static void pages_go_on_while_the_catalogue_changes(void **state)
@@ -192,7 +179,7 @@ static void pages_go_on_while_the_catalogue_changes(void **state)
         assert_false(next_page(&world, &asking, "language:sv", 20, found));
         assert_string_equal(found, "Arboga|Olja|Zink|Åmål|Ånge|Älvsbyn|Öl|Örebro|");
         expect(&world, "sv", "language:sv", 3, "Arboga|Zink|Åby|Ånge|Älvsbyn|Öl|Örebro|");
-        stop(&world);
+        world_finish(&world);
     }
 }
 
@@ -216,7 +203,7 @@ static void cursors_of_older_releases_go_on(void **state)
     asking.cursor_len = 2 * (NAME_AT + len);
     assert_false(next_page(&world, &asking, "language:sv", 4, found));
     assert_string_equal(found, "Arboga|Olja|Zink|Åmål|Älvsbyn|Öl|");
-    stop(&world);
+    world_finish(&world);
 }
 
 /* What is too many to keep the order of goes by first letters without accents. */
@@ -239,7 +226,7 @@ static void a_very_large_catalogue_goes_by_folded_names(void **state)
         assert_ok(fc_replica_index_merge(world.node.replica, true));
         assert_ok(fc_replica_commit(world.node.replica));
     }
-    stop(&world);
+    world_finish(&world);
 }
 
 #define BOTH(test)                                                                                 \

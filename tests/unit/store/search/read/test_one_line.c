@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "store/base/append.h"
 #include "store/search/read/run.h"
 #include "tests/support/rng.h"
 
@@ -16,27 +17,22 @@ static const char *pick(uint64_t *rng, const char *const list[4])
     return list[test_rng_below(rng, 20) == 0 ? test_rng_below(rng, 4) : 0];
 }
 
-static void append(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 static void make(uint64_t *rng, struct fc_buf *text, struct fc_buf *line)
 {
     static const char *const letters[] = {"a", "~", "\xc3\xa9", "\xe2\x82\xac"};
     static const char *const gaps[] = {" ", "  ", "\x7f", " \n\xc2\x85"};
     struct fc_buf word = {0};
     bool full = false;
-    append(text, test_rng_below(rng, 8) == 0 ? " " : "");
+    fc_buf_text(text, test_rng_below(rng, 8) == 0 ? " " : "");
     for (uint32_t words = 1 + test_rng_below(rng, 70); words > 0; words--) {
         fc_buf_clear(&word);
         for (uint32_t count = 1 + test_rng_below(rng, 9); count > 0; count--)
-            append(&word, pick(rng, letters));
+            fc_buf_text(&word, pick(rng, letters));
         fc_buf_append(text, word.data, word.len);
-        append(text, words > 1 || test_rng_below(rng, 2) ? pick(rng, gaps) : "");
+        fc_buf_text(text, words > 1 || test_rng_below(rng, 2) ? pick(rng, gaps) : "");
         full = full || line->len + (line->len > 0) + word.len > FC_QUERY_SNIPPET_BYTES;
         if (!full) {
-            append(line, line->len > 0 ? " " : "");
+            fc_buf_text(line, line->len > 0 ? " " : "");
             fc_buf_append(line, word.data, word.len);
         }
     }

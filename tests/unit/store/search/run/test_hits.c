@@ -1,17 +1,11 @@
 /* What a result tells of each hit: its name in the reader's language, what decides, and where the
  * provider speaks for itself. */
-#include "tests/support/replica_case.h"
+#include "tests/support/search_world.h"
 
 #include <string.h>
 
 #include "store/document/rules.h"
 #include "store/search/run/query.h"
-
-struct world {
-    struct fc_test_federation fed;
-    struct fc_test_party acme;
-    struct fc_test_node node;
-};
 
 static const char offer[] =
     "{\"id\":\"https://x.example/offer\",\"type\":\"gx:ServiceOffering\","
@@ -32,23 +26,10 @@ static int setup(void **state)
     struct world *world = calloc(1, sizeof *world);
     if (!world)
         return -1;
-    fc_test_federation_init(&world->fed, "hits", 3);
-    fc_test_party_init(&world->acme, &world->fed, "acme");
-    fc_test_node_init_index(&world->node, fc_test_backends[0], &world->fed, "n");
-    fc_test_admit(&world->node, &world->fed, &world->acme);
+    world_init(world, "hits", fc_test_backends[0]);
     fc_test_publish_one(&world->node, &world->acme, "https://x.example/offer", offer);
     fc_test_publish_one(&world->node, &world->acme, "https://x.example/who", company);
     *state = world;
-    return 0;
-}
-
-static int teardown(void **state)
-{
-    struct world *world = *state;
-    fc_test_node_finish(&world->node);
-    fc_test_party_finish(&world->acme);
-    fc_test_federation_finish(&world->fed);
-    free(world);
     return 0;
 }
 
@@ -124,9 +105,9 @@ static void the_providers_own_entry_is_named(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(names_are_in_the_readers_language, setup, teardown),
-        cmocka_unit_test_setup_teardown(what_decides_is_told, setup, teardown),
-        cmocka_unit_test_setup_teardown(the_providers_own_entry_is_named, setup, teardown),
+        cmocka_unit_test_setup_teardown(names_are_in_the_readers_language, setup, world_teardown),
+        cmocka_unit_test_setup_teardown(what_decides_is_told, setup, world_teardown),
+        cmocka_unit_test_setup_teardown(the_providers_own_entry_is_named, setup, world_teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

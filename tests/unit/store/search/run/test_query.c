@@ -1,17 +1,11 @@
 /* Questions as programs ask them: values chosen from facets, and what texts are shown. */
-#include "tests/support/replica_case.h"
+#include "tests/support/search_world.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "store/replica/priv.h"
 #include "store/search/run/query.h"
-
-struct world {
-    struct fc_test_federation fed;
-    struct fc_test_party acme;
-    struct fc_test_node node;
-};
 
 static void put(struct world *world, const char *key, const char *name, const char *country,
                 const char *theme)
@@ -31,29 +25,9 @@ static int setup(void **state)
     struct world *world = calloc(1, sizeof *world);
     if (!world)
         return -1;
-    fc_test_federation_init(&world->fed, "query", 3);
-    fc_test_party_init(&world->acme, &world->fed, "acme");
-    fc_test_node_init_index(&world->node, *(const enum fc_test_backend *)*state, &world->fed, "n");
-    fc_test_admit(&world->node, &world->fed, &world->acme);
+    world_init(world, "query", *(const enum fc_test_backend *)*state);
     *state = world;
     return 0;
-}
-
-static int teardown(void **state)
-{
-    struct world *world = *state;
-    fc_test_node_finish(&world->node);
-    fc_test_party_finish(&world->acme);
-    fc_test_federation_finish(&world->fed);
-    free(world);
-    return 0;
-}
-
-static void merge(struct world *world)
-{
-    assert_ok(fc_replica_begin(world->node.replica));
-    assert_ok(fc_replica_index_merge(world->node.replica, true));
-    assert_ok(fc_replica_commit(world->node.replica));
 }
 
 static void choose(struct fc_query *query, enum fc_facet facet, const char *a, const char *b)
@@ -126,7 +100,7 @@ static void test_choices(void **state)
     put(world, "4", "tide", "DE", "health");
     put(world, "5", "for the wind", "NL", "energy");
     check_choices(world); /* from rows that wait */
-    merge(world);
+    world_merge(world);
     check_choices(world);
 }
 
@@ -198,7 +172,7 @@ static void test_umlauts(void **state)
     put(world, "2", "F\xc3\xa4hre", "DE", "energy");
     put(world, "3", "queue", "DE", "energy");
     put(world, "4", "que blu", "FR", "energy");
-    merge(world);
+    world_merge(world);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_query query;
         struct fc_query_result *result;
@@ -255,7 +229,7 @@ static void test_umlauts_written_out(void **state)
     put(world, "4", "Stra\u00dfe", "DE", "energy");
     put(world, "5", "Geruest", "DE", "energy");
     check_written_out(world); /* from rows that wait */
-    merge(world);
+    world_merge(world);
     check_written_out(world);
 }
 
@@ -279,7 +253,7 @@ static void test_names(void **state)
 
 #define ON(f, name, at)                                                                            \
     {                                                                                              \
-#f name, f, setup, teardown, &fc_test_backends[at]                                         \
+#f name, f, setup, world_teardown, &fc_test_backends[at]                                   \
     }
 
 int main(void)

@@ -1,15 +1,9 @@
 /* The order of more documents than are scored one by one. */
-#include "tests/support/replica_case.h"
+#include "tests/support/search_world.h"
 
 #include <stdio.h>
 
 #include "store/search/run/query.h"
-
-struct world {
-    struct fc_test_federation fed;
-    struct fc_test_party acme;
-    struct fc_test_node node;
-};
 
 /* A quarter has two words, and a quarter a third one. Each word stands in the name of a few, and
  * else in the description; the newest have none in their name. */
@@ -39,10 +33,7 @@ static int set_up(void **state)
     static struct world world;
     struct fc_test_batch batch = {0};
     fc_version version;
-    fc_test_federation_init(&world.fed, "ranking", 3);
-    fc_test_party_init(&world.acme, &world.fed, "acme");
-    fc_test_node_init_index(&world.node, fc_test_backends[0], &world.fed, "n");
-    fc_test_admit(&world.node, &world.fed, &world.acme);
+    world_init(&world, "ranking", fc_test_backends[0]);
     for (unsigned offer = 0; offer < OFFERS; offer++) {
         put(&batch, offer);
         if ((offer + 1) % NAMED == 0)
@@ -55,10 +46,7 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    struct world *world = *state;
-    fc_test_node_finish(&world->node);
-    fc_test_party_finish(&world->acme);
-    fc_test_federation_finish(&world->fed);
+    world_finish(*state);
     return 0;
 }
 

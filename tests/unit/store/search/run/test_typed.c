@@ -1,6 +1,6 @@
 /* Words of a search box: found in all languages, by their parts, as they were meant; and what has
  * some of them where few have all. */
-#include "tests/support/replica_case.h"
+#include "tests/support/search_world.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -9,12 +9,6 @@
 #include "store/search/run/query.h"
 #include "store/text/words.h"
 #include "tests/support/rng.h"
-
-struct world {
-    struct fc_test_federation fed;
-    struct fc_test_party acme;
-    struct fc_test_node node;
-};
 
 static const struct {
     const char *key, *language, *name, *text;
@@ -51,13 +45,6 @@ static void start(struct world *world, enum fc_test_backend backend)
                  key, offers[i].language, offers[i].name, offers[i].text);
         fc_test_publish_one(&world->node, &world->acme, key, content);
     }
-}
-
-static void stop(struct world *world)
-{
-    fc_test_node_finish(&world->node);
-    fc_test_party_finish(&world->acme);
-    fc_test_federation_finish(&world->fed);
 }
 
 struct asking {
@@ -122,7 +109,7 @@ static void words_are_found_in_all_languages(void **state)
     expect(&world, plain, "description:ziekenhuis", "ziekenhuis ");
     expect(&world, plain, "electronic signature", "signature ");
     expect(&world, (struct asking){.without = "hôpital"}, "Krankenhaus", "klinik ziekenhuis ");
-    stop(&world);
+    world_finish(&world);
 }
 
 /* A word counts in texts of its own language. */
@@ -134,7 +121,7 @@ static void a_brand_is_no_fire(void **state)
     expect(&world, exact, "Fichiers", "stockage ");
     expect(&world, exact, "Lesen", ""); /* whose German stem is a French article */
     expect(&world, (struct asking){.reader = "fr"}, "incendie", "brand ");
-    stop(&world);
+    world_finish(&world);
 }
 
 /* Finnish children have the stem of Lapland; a Portuguese weather is time as well, and so only
@@ -146,7 +133,7 @@ static void what_is_only_like_a_word_is_not_found(void **state)
     start(&world, *(const enum fc_test_backend *)*state);
     expect(&world, plain, "Kinder", "");
     expect(&world, plain, "Wetter", "| tempo ");
-    stop(&world);
+    world_finish(&world);
 }
 
 /* A country, a language or a kind is where, how and what things are offered. */
@@ -165,7 +152,7 @@ static void names_that_the_page_shows_can_be_typed(void **state)
     expect(&world, plain, "Speicherdienst", "speicher stockage ");
     expect(&world, plain, "\"Szpitale\" Polnisch", "zoo ");
     expect(&world, plain, "provder:Krankenhausverzeichnis", "klinik | hopital ziekenhuis zoo ");
-    stop(&world);
+    world_finish(&world);
 }
 
 static void small_words_and_one_too_many_empty_no_page(void **state)
@@ -179,14 +166,7 @@ static void small_words_and_one_too_many_empty_no_page(void **state)
     expect(&world, plain, "Objektspeicher Zebrafisch", "| speicher stockage fishes zoo ");
     expect(&world, plain, "Objektspeicher AND Zebrafisch", "");
     expect(&world, (struct asking){.exact = true}, "Objektspeicher Zebrafisch", "");
-    stop(&world);
-}
-
-static void merge(struct world *world)
-{
-    assert_ok(fc_replica_begin(world->node.replica));
-    assert_ok(fc_replica_index_merge(world->node.replica, true));
-    assert_ok(fc_replica_commit(world->node.replica));
+    world_finish(&world);
 }
 
 static void what_nobody_has_is_looked_for_as_it_was_meant(void **state)
@@ -197,7 +177,7 @@ static void what_nobody_has_is_looked_for_as_it_was_meant(void **state)
     start(&world, *(const enum fc_test_backend *)*state);
     expect(&world, asking, "Krankenhuas", "klinik hopital ziekenhuis "); /* not merged yet */
     expect(&world, asking, "zikenhuis", "klinik hopital ziekenhuis ");
-    merge(&world);
+    world_merge(&world);
     ask(&world, &asking, "Krankenhuas", found);
     assert_string_equal(found, "klinik hopital ziekenhuis ");
     assert_true(asking.result->also_count > 0);
@@ -205,7 +185,7 @@ static void what_nobody_has_is_looked_for_as_it_was_meant(void **state)
     assert_true(fc_span_eq(asking.result->also[0].word, fc_span_str("krankenhaus")));
     assert_string_equal(asking.result->also[0].language, "");
     fc_query_result_destroy(asking.result);
-    stop(&world);
+    world_finish(&world);
 }
 
 /* A short word alone may be a name: one that is near has to be there. */
@@ -215,12 +195,12 @@ static void a_short_word_is_not_made_another_one(void **state)
     struct asking asking = {.reader = "fr"};
     char found[256];
     start(&world, *(const enum fc_test_backend *)*state);
-    merge(&world);
+    world_merge(&world);
     ask(&world, &asking, "Pyon", found);
     assert_int_equal(asking.result->also_count, 0);
     fc_query_result_destroy(asking.result);
     expect(&world, (struct asking){.reader = "fr"}, "Lyan", "stockage ");
-    stop(&world);
+    world_finish(&world);
 }
 
 /* Two letters may be wrong in a long word, and no digits: with others it is another name. */
@@ -231,12 +211,12 @@ static void a_long_word_may_have_two_mistakes(void **state)
     start(&world, *(const enum fc_test_backend *)*state);
     fc_test_publish_one(&world.node, &world.acme, "x:zoo",
                         "{\"type\":\"ServiceOffering\",\"name\":\"Qxzzqjx7\"}");
-    merge(&world);
+    world_merge(&world);
     expect(&world, plain, "Objekdspaicher", "speicher stockage ");
     expect(&world, plain, "Objekdspaiche7", "");
     expect(&world, plain, "Qxzzqjx7", "zoo ");
     expect(&world, plain, "Qxzzqjxj", "");
-    stop(&world);
+    world_finish(&world);
 }
 
 /* Against all words compared one by one: what begins alike is passed over together. */
@@ -258,7 +238,7 @@ static void the_nearest_word_is_found_among_many(void **state)
     }
     sprintf(content + len, "\"}");
     fc_test_publish_one(&world.node, &world.acme, "x:zoo", content);
-    merge(&world);
+    world_merge(&world);
     for (unsigned i = WORDS; i < WORDS + 100; i++) {
         struct asking asking = {0};
         struct fc_span typed = fc_span_str(words[i]);
@@ -277,7 +257,7 @@ static void the_nearest_word_is_found_among_many(void **state)
         fc_query_result_destroy(asking.result);
     }
     assert_true(near > 10);
-    stop(&world);
+    world_finish(&world);
 }
 
 /* What was gathered for a search serves the next one, and none of what comes later. */
@@ -295,7 +275,7 @@ static void what_is_published_next_is_found_as_well(void **state)
     expect(&world, (struct asking){.without = "sairaala"}, "hospital",
            "klinik hopital ziekenhuis ");
     expect(&world, plain, "hospital", "klinik hopital ziekenhuis zoo ");
-    stop(&world);
+    world_finish(&world);
 }
 
 static void words_that_stand_together_come_first(void **state)
@@ -308,7 +288,7 @@ static void words_that_stand_together_come_first(void **state)
     assert_int_equal(asking.result->total, 2);
     assert_true(fc_span_eq(asking.result->hits[0].key, fc_span_str("x:fishes")));
     fc_query_result_destroy(asking.result);
-    stop(&world);
+    world_finish(&world);
 }
 
 #define BOTH(test)                                                                                 \
