@@ -1,4 +1,4 @@
-/* Host interface: the core's services for view and spread modules. */
+/* Host interface: the core's services for membership (view) and broadcast (spread) modules. */
 #ifndef FC_NET_HOST_H
 #define FC_NET_HOST_H
 

@@ -54,7 +54,7 @@ void fc_pending_drop_news(struct fc_core *core, struct fc_session *session,
 /* Heads of this feed up to `version`, from all peers. */
 void fc_pending_drop_feed(struct fc_core *core, const struct fc_hash *participant,
                           fc_version version);
-/* Drops this peer's pending records of a feed, because the peer does not have that feed. */
+/* Drops this peer's pending records of a feed, because the peer cannot serve them. */
 void fc_pending_drop_here(struct fc_core *core, struct fc_session *session,
                           const struct fc_hash *participant);
 void fc_pending_clear(struct fc_session *session);

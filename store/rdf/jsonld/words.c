@@ -35,7 +35,7 @@ static inline struct fc_ld_word *look_up(struct fc_ld *ld, const struct fc_ld_co
 {
     struct fc_ld_word *word = context->cap ? context->slots[hash & (context->cap - 1)] : NULL;
     for (; word && (word->hash != hash || !fc_span_eq(word->name, name)); word = word->next)
-        ld->steps -= ld->steps > 0; /* the next step fails */
+        ld->steps -= ld->steps > 0; /* at 0, the next counted step fails */
     return word;
 }
 

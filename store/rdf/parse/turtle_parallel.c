@@ -12,7 +12,7 @@ enum {
     BLOCK_BYTES = 128 * 1024,
     SEARCH_BYTES = 64 * 1024,        /* to search for a block start */
     WAITING_BYTES = 8 * 1024 * 1024, /* of text parsed ahead and not yet adopted */
-    FAILED_MAX = 16,                 /* more blocks discarded than adopted: stop reading ahead */
+    FAILED_MAX = 16,                 /* stop once discarded blocks exceed adopted ones by this */
 };
 
 struct block {

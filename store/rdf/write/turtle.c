@@ -125,7 +125,7 @@ static bool reads_bare(const char *text, struct fc_span datatype)
     return rest > 0 && number[whole + 1 + rest] == '\0';
 }
 
-/* Whether a character needs escaping; multi-line strings need fewer escapes. */
+/* Appends a character as an escape; a multi-line string keeps line breaks and tabs as they are. */
 static void put_escaped(struct fc_buf *out, uint8_t character, bool lines)
 {
     char code[8];
