@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/base/pack.h"
+#include "store/base/text.h"
 
 void fc_buf_quoted(struct fc_buf *out, const char *text)
 {
@@ -53,11 +54,8 @@ const char *fc_nearest(const char *name, const char *(*known)(const void *ctx, u
 
 void fc_text_fit(const char *text, char *out, size_t out_bytes)
 {
-    size_t len = strnlen(text, out_bytes - 1);
+    size_t len = fc_utf8_fit(fc_span(text, strnlen(text, out_bytes)), out_bytes - 1);
     memcpy(out, text, len);
-    if (text[len] != 0)
-        while (len > 0 && ((uint8_t)text[len] & 0xc0) == 0x80)
-            len--; /* back to the start of the character that does not fit */
     out[len] = 0;
     if (!fc_utf8_valid(fc_span(out, len)))
         for (size_t i = 0; i < len; i++)

@@ -103,3 +103,11 @@ size_t fc_utf8_length(struct fc_span text)
         count += (text.data[i] & 0xc0) != 0x80;
     return count;
 }
+
+size_t fc_utf8_fit(struct fc_span text, size_t bytes_max)
+{
+    size_t len = text.len < bytes_max ? text.len : bytes_max;
+    while (len > 0 && len < text.len && (text.data[len] & 0xc0) == 0x80)
+        len--;
+    return len;
+}

@@ -10,5 +10,7 @@ bool fc_endpoint_valid(struct fc_span endpoint);
 bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
 /* The number of code points in UTF-8 text. */
 size_t fc_utf8_length(struct fc_span text);
+/* The length of the longest prefix of at most `bytes_max` bytes that splits no character. */
+size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
 
 #endif

@@ -1,5 +1,6 @@
 #include <string.h>
 
+#include "store/base/text.h"
 #include "store/document/priv.h"
 #include "store/text/html.h"
 
@@ -111,14 +112,6 @@ const char *fc_doc_answer(struct fc_doc_question *q, const struct fc_tree *node,
     return text;
 }
 
-static size_t cut(const char *text, size_t len, size_t bytes_max)
-{
-    if (len > bytes_max)
-        for (len = bytes_max; len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80;)
-            len--; /* not within a character */
-    return len;
-}
-
 char *fc_doc_copy(struct fc_doc *r, const char *text, size_t bytes_max)
 {
     size_t len = text ? strlen(text) : 0;
@@ -126,7 +119,7 @@ char *fc_doc_copy(struct fc_doc *r, const char *text, size_t bytes_max)
         return NULL;
     /* HTML is longer than its text, so it is converted before it is truncated. */
     bool html = fc_html_may_be(fc_span(text, len)) && !fc_iri_ok(text);
-    len = html ? len : cut(text, len, bytes_max);
+    len = html ? len : fc_utf8_fit(fc_span(text, len), bytes_max);
     char *copy = fc_arena_take(&r->out->arena, len + 1);
     if (!copy) {
         fc_doc_fail(r, FC_E_NOMEM, "out of memory");
@@ -136,7 +129,7 @@ char *fc_doc_copy(struct fc_doc *r, const char *text, size_t bytes_max)
     copy[len] = '\0';
     if (html) {
         len = fc_html_read(copy, len);
-        copy[cut(copy, len, bytes_max)] = '\0';
+        copy[fc_utf8_fit(fc_span(copy, len), bytes_max)] = '\0';
     }
     return copy[0] != '\0' ? copy : NULL;
 }

@@ -31,15 +31,14 @@ static enum fc_err version_put(struct fc_replica *replica, uint32_t generation,
     return fc_kv_put(replica->txn, FC_TABLE_BYVER, fc_span(key.b, sizeof key.b), fc_span("", 0));
 }
 
-static enum fc_err missing_put(struct fc_replica *replica, struct fc_replica_row *row,
-                               const struct fc_entry *entry)
+enum fc_err fc_missing_put(struct fc_txn *txn, const struct fc_replica_row *row,
+                           const struct fc_entry *entry)
 {
     struct fc_missing_key key = fc_missing_key(row->feed.generation, &entry->key_hash);
     uint8_t value[40];
     memcpy(value, row->feed.participant.b, 32);
     fc_put_be64(value + 32, entry->size);
-    row->feed.missing++;
-    return fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, sizeof key.b),
+    return fc_kv_put(txn, FC_TABLE_LOCAL, fc_span(key.b, sizeof key.b),
                      fc_span(value, sizeof value));
 }
 
@@ -118,8 +117,10 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
         err = version_put(replica, generation, entry);
     if (err == FC_OK && comes)
         err = content_put(replica, row, &entry->key_hash, put->frame, put->fresh);
-    if (err == FC_OK && entry->state == FC_CONTENT_MISSING)
-        err = missing_put(replica, row, entry);
+    if (err == FC_OK && entry->state == FC_CONTENT_MISSING) {
+        row->feed.missing++;
+        err = fc_missing_put(replica->txn, row, entry);
+    }
     row->feed.entries++;
     row->feed.bytes += entry->size;
     return err;

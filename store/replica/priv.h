@@ -121,6 +121,9 @@ struct fc_missing_key { /* of LOCAL: 'M', generation, H(key) */
     uint8_t b[37];
 };
 struct fc_missing_key fc_missing_key(uint32_t generation, const struct fc_hash *key_hash);
+/* Records that the entry's content is missing. The caller updates the row's count. */
+FC_MUST_USE enum fc_err fc_missing_put(struct fc_txn *txn, const struct fc_replica_row *row,
+                                       const struct fc_entry *entry);
 struct fc_local_key { /* of LOCAL: 'T', participant, H(key); or 'P', charter */
     uint8_t b[65];
     size_t len;

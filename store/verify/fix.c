@@ -46,17 +46,6 @@ enum fc_err fc_verify_fix(struct fc_verify *verify, enum fc_fix_kind kind, enum 
     return fc_buf_check(&verify->fixes);
 }
 
-static enum fc_err miss(struct fc_verify *verify, const struct fc_replica_row *row,
-                        const struct fc_entry *entry)
-{
-    struct fc_missing_key key = fc_missing_key(row->feed.generation, &entry->key_hash);
-    uint8_t value[40];
-    memcpy(value, row->feed.participant.b, 32);
-    fc_put_be64(value + 32, entry->size);
-    return fc_kv_put(verify->txn, FC_TABLE_LOCAL, fc_span(key.b, sizeof key.b),
-                     fc_span(value, sizeof value));
-}
-
 static enum fc_err lose(struct fc_verify *verify, const struct fc_replica_row *row,
                         struct fc_span key, bool write)
 {
@@ -73,7 +62,7 @@ static enum fc_err lose(struct fc_verify *verify, const struct fc_replica_row *r
             err = fc_kv_put(verify->txn, FC_TABLE_ENTRY, key, fc_buf_span(&out));
     }
     if (err == FC_OK)
-        err = miss(verify, row, &entry);
+        err = fc_missing_put(verify->txn, row, &entry);
     fc_buf_finish(&hold);
     fc_buf_finish(&out);
     return err;

@@ -8,6 +8,7 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "store/base/date.h"
+#include "store/base/text.h"
 #include "store/record/body.h"
 
 /* Where the walk puts what it meets: lines to `out`, or members to `json`. */
@@ -302,9 +303,7 @@ static bool participant_name(const struct fc_ledger *ledger, const struct fc_key
  * that. */
 static void copy_text(char *out, size_t size, struct fc_span text)
 {
-    size_t len = text.len < size ? text.len : size - 1;
-    while (len > 0 && len < text.len && (text.data[len] & 0xc0) == 0x80)
-        len--;
+    size_t len = fc_utf8_fit(text, size - 1);
     if (len > 0)
         memcpy(out, text.data, len);
     out[len] = 0;

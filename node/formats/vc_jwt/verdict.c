@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/base/text.h"
+
 const char *fc_credential_state_name(enum fc_credential_state state)
 {
     switch (state) {
@@ -40,12 +42,7 @@ const char *fc_standing_gap_name(enum fc_standing_gap gap)
 
 void fc_verdict_copy(char *out, size_t size, const char *text)
 {
-    size_t len = text ? strlen(text) : 0;
-    if (len >= size) {
-        len = size - 1;
-        while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
-            len--;
-    }
+    size_t len = text ? fc_utf8_fit(fc_span_str(text), size - 1) : 0;
     memcpy(out, text ? text : "", len);
     out[len] = '\0';
 }

@@ -4,6 +4,8 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "store/base/text.h"
+
 /* The length of the next character if it must be dropped (controls, U+202A to U+202E, U+2066 to
  * U+2069, U+FFFE and U+FFFF), else 0. */
 static size_t left_out(struct fc_span rest)
@@ -113,10 +115,7 @@ struct fc_span fc_text_begin(struct fc_span text, size_t bytes, bool *cut)
         end--;
     }
     if (end == bytes / 2) { /* one long word, or a script without spaces */
-        end = bytes;
-        while (end > 0 && (text.data[end] & 0xc0) == 0x80) {
-            end--;
-        }
+        end = fc_utf8_fit(text, bytes);
     }
     return fc_span(text.data, end);
 }

@@ -3,6 +3,7 @@
 
 #include "store/base/ascii.h"
 #include "store/base/quick_hash.h"
+#include "store/base/text.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
@@ -286,15 +287,6 @@ static void add_facet(struct fc_analyser *analyser, enum fc_facet facet, const c
     analyser->facets[facet] += analyser->term_count - before;
 }
 
-static struct fc_span cut(const char *text, size_t max)
-{
-    size_t len = strlen(text);
-    if (len > max)
-        for (len = max; len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80;)
-            len--;
-    return fc_span(text, len);
-}
-
 static void add_equal(struct fc_analyser *analyser, struct fc_span value)
 {
     uint8_t term[FC_INDEX_EQUAL_BYTES];
@@ -310,7 +302,8 @@ static void add_provider(struct fc_analyser *analyser, const struct fc_document 
     for (size_t i = 0; i < 2; i++) {
         if (!both[i] || both[i][0] == '\0')
             continue;
-        struct fc_span value = cut(both[i], FC_INDEX_PROVIDER_BYTES);
+        struct fc_span value = fc_span_str(both[i]);
+        value.len = fc_utf8_fit(value, FC_INDEX_PROVIDER_BYTES);
         add_equal(analyser, fc_span_str(both[i]));
         if (value.len < strlen(both[i]))
             add_equal(analyser, value); /* what the facet offers to filter by */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/text.h"
 #include "store/os/spill.h"
 #include "store/rdf/jsonld/internal.h"
 
@@ -122,9 +123,7 @@ enum fc_err fc_ld_refuse(struct fc_ld *ld, enum fc_ld_code code, struct fc_span 
                          const uint8_t *at, const char *text)
 {
     struct fc_ld_fault *fault = &ld->fault;
-    size_t len = name.len;
-    while (len > 80 || (len < name.len && len > 0 && (name.data[len] & 0xc0) == 0x80))
-        len--;
+    size_t len = fc_utf8_fit(name, 80);
     *fault = (struct fc_ld_fault){.code = code};
     snprintf(fault->text, sizeof fault->text, "\"%.*s%s\": %s", (int)len, (const char *)name.data,
              len < name.len ? "…" : "", text);

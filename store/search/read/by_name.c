@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/text.h"
 #include "store/search/read/name_order.h"
 
 enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_cursor *cursor)
@@ -12,9 +13,7 @@ enum fc_err fc_run_name_cursor(struct fc_run *run, uint32_t doc, struct fc_name_
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     *cursor = (struct fc_name_cursor){.given = true, .doc = doc};
-    cursor->len = name.len < sizeof cursor->name ? name.len : sizeof cursor->name;
-    while (cursor->len < name.len && cursor->len > 0 && (name.data[cursor->len] & 0xc0) == 0x80)
-        cursor->len--;
+    cursor->len = fc_utf8_fit(name, sizeof cursor->name);
     if (cursor->len > 0)
         memcpy(cursor->name, name.data, cursor->len);
     return FC_OK;
