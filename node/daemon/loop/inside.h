@@ -12,7 +12,7 @@
 #include "node/daemon/loop/daemon.h"
 #include "node/daemon/tasks/alerts.h"
 #include "node/daemon/tasks/changelog_writer.h"
-#include "node/daemon/tasks/harvests.h"
+#include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
 #include "node/daemon/tasks/timekeeping.h"
 #include "node/daemon/tasks/upkeep.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dcat_export/whole.h"
+#include "node/formats/dcat_export/reassemble.h"
 #include "node/formats/dcat_export/written.h"
 #include "store/document/document.h"
 #include "store/document/text.h"

@@ -40,7 +40,7 @@ struct fc_dsp_offer {
     /* set by who wants them, after reading */
     const struct fc_dsp_entries *entries;
     struct fc_dsp_services *services; /* gets those that the dataset names */
-    struct fc_dsp_known *known;       /* contexts from elsewhere (node/formats/dsp/known.h) */
+    struct fc_dsp_known *known; /* contexts from elsewhere (node/formats/dsp/context_cache.h) */
     char *reason; /* FC_DSP_REASON_BYTES: why the protocol's form cannot hold it, as a sentence */
 };
 /* FC_DSP_OTHER, or FC_DSP_DATASET: it may be one. FC_E_NOMEM. Finish it either way. */

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "node/formats/dsp/known.h"
+#include "node/formats/dsp/context_cache.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/rdf/graph/iri.h"
 

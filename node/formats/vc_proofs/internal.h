@@ -57,7 +57,7 @@ FC_MUST_USE enum fc_err fc_proofs_check_jws(struct fc_proofs *of, const struct f
                                             const struct fc_did_key *key,
                                             struct fc_credential *one);
 
-/* -- one.c: one proof -------------------------------------------------------------------------- */
+/* -- verify_proof.c: one proof ----------------------------------------------------------------- */
 
 /* FC_OK with the verdict on one proof, regardless of who signed it; FC_E_NOMEM, FC_E_BOUND,
  * resolver errors. `*signer`: the verification method's identifier without its fragment, or NULL.

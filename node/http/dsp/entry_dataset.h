@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 #define FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 
-#include "node/formats/dsp/known.h"
+#include "node/formats/dsp/context_cache.h"
 #include "node/http/dsp/query.h"
 #include "store/replica/replica.h"
 

@@ -4,7 +4,7 @@
 #define FC_NODE_HTTP_DSP_SCAN_H
 
 #include "node/control/rpc/withheld.h"
-#include "node/formats/dsp/known.h"
+#include "node/formats/dsp/context_cache.h"
 #include "node/http/dsp/candidates.h"
 #include "node/http/dsp/sharing.h"
 #include "store/replica/replica.h"

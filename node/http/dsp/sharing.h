@@ -5,7 +5,7 @@
 #ifndef FC_NODE_HTTP_DSP_SHARING_H
 #define FC_NODE_HTTP_DSP_SHARING_H
 
-#include "node/formats/dsp/known.h"
+#include "node/formats/dsp/context_cache.h"
 #include "node/http/interop/name_index.h"
 
 struct fc_dsp_sharing {

@@ -168,7 +168,8 @@ void fc_http_call_answered(struct fc_http_call *call);
 /* Gives back the view of the replica, and what works on it. */
 void fc_http_call_leave(struct fc_http_call *call);
 
-/* node/http/server/cached_response.c: of an answer that is finished, where that was asked for. */
+/* node/http/server/respond_from_cache.c: of an answer that is finished, where that was asked for.
+ */
 void fc_http_again_keep(const struct fc_http_call *call);
 
 /* node/http/server/reply.c: chooses a coding for the answer and sets the headers that follow from

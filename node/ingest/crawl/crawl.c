@@ -8,9 +8,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "node/ingest/crawl/fetch_retry.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/ingest/crawl/page_list.h"
-#include "node/ingest/crawl/response.h"
 
 enum {
     TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a national catalogue over a slow link */

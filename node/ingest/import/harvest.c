@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/listed.h"
-#include "node/ingest/import/harvest_gone.h"
-#include "node/ingest/import/harvesting.h"
+#include "node/ingest/import/deletions.h"
+#include "node/ingest/import/import_run.h"
 #include "store/record/part.h"
 
 /* What is gone. */

@@ -3,7 +3,7 @@
 #ifndef FC_NODE_INGEST_IMPORT_HARVEST_H
 #define FC_NODE_INGEST_IMPORT_HARVEST_H
 
-#include "node/ingest/import/harvest_keys.h"
+#include "node/ingest/import/key_list.h"
 #include "node/ingest/publish/publisher.h"
 #include "store/rdf/graph/rdf.h"
 

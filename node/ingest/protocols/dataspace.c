@@ -14,9 +14,9 @@
 #include <string.h>
 
 #include "node/formats/input/statement.h"
+#include "node/ingest/protocols/dsp_to_dcat.h"
 #include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/offer_ids.h"
-#include "node/ingest/protocols/offered.h"
 #include "store/base/crypto.h"
 
 enum {

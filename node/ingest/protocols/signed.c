@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/formats/input/documents.h"
-#include "node/ingest/import/harvest_gone.h"
+#include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/batch.h"
 
 enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, struct fc_span bytes)

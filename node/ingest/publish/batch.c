@@ -5,7 +5,7 @@
 
 #include "node/control/cli/faults.h"
 #include "node/ingest/publish/error_position.h"
-#include "node/ingest/publish/shipment.h"
+#include "node/ingest/publish/upload.h"
 #include "node/os/background_call.h"
 #include "store/base/hash_map.h"
 #include "store/record/record.h"

@@ -4,7 +4,7 @@
 #define FC_STORE_RDF_PARSE_TURTLE_TERM_H
 
 #include "store/rdf/parse/take.h"
-#include "store/rdf/parse/turtle_word.h"
+#include "store/rdf/parse/turtle_lexer.h"
 
 struct fc_turtle_prefix;
 enum { FC_TURTLE_NAMES = 64 };

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dsp/known.h"
+#include "node/formats/dsp/context_cache.h"
 #include "node/http/dsp/token.h"
 
 #define assert_ok(expression) assert_int_equal((expression), FC_OK)

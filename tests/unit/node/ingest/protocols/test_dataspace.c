@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/ingest/protocols/dsp_to_dcat.h"
 #include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/offer_ids.h"
-#include "node/ingest/protocols/offered.h"
 
 #define ROOT    "https://p.example/api/dsp"
 #define REQUEST ROOT "/2025-1/catalog/request"

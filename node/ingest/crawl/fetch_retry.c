@@ -1,4 +1,4 @@
-#include "node/ingest/crawl/response.h"
+#include "node/ingest/crawl/fetch_retry.h"
 
 #include <errno.h>
 #include <inttypes.h>

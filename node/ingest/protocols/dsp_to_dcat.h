@@ -1,8 +1,8 @@
 /* Conversion of a connector's catalogue response to DCAT statements. Ids are kept as described in
  * node/formats/dsp/upstream.h. The provider is added to every dataset, since each becomes a
  * separate entry. */
-#ifndef FC_NODE_INGEST_PROTOCOLS_OFFERED_H
-#define FC_NODE_INGEST_PROTOCOLS_OFFERED_H
+#ifndef FC_NODE_INGEST_PROTOCOLS_DSP_TO_DCAT_H
+#define FC_NODE_INGEST_PROTOCOLS_DSP_TO_DCAT_H
 
 #include "node/formats/dcat_import/catalogue.h"
 

@@ -1,4 +1,4 @@
-#include "node/ingest/protocols/offered.h"
+#include "node/ingest/protocols/dsp_to_dcat.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* Publication of spooled documents, one delta at a time. A rejected delta is split, so that only
  * the invalid documents fail. */
-#ifndef FC_NODE_INGEST_PUBLISH_SHIPMENT_H
-#define FC_NODE_INGEST_PUBLISH_SHIPMENT_H
+#ifndef FC_NODE_INGEST_PUBLISH_UPLOAD_H
+#define FC_NODE_INGEST_PUBLISH_UPLOAD_H
 
 #include "node/ingest/publish/batch.h"
 #include "node/ingest/publish/spool.h"

@@ -1,4 +1,4 @@
-#include "node/ingest/import/harvest_gone.h"
+#include "node/ingest/import/deletions.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Harvest scheduler of a running node. Each due source is harvested by a child process, which
  * isolates its time and memory use and talks to the node like any other command. */
-#ifndef FC_NODE_DAEMON_TASKS_HARVESTS_H
-#define FC_NODE_DAEMON_TASKS_HARVESTS_H
+#ifndef FC_NODE_DAEMON_TASKS_HARVEST_SCHEDULE_H
+#define FC_NODE_DAEMON_TASKS_HARVEST_SCHEDULE_H
 
 #include "node/state/config/log.h"
 #include "node/state/home/home.h"

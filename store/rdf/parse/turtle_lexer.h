@@ -1,8 +1,8 @@
 /* Turtle and N-Triples lexer: IRIs, names, strings, language tags and numbers (RDF 1.1 Turtle,
  * section 6.5). Unless `strict`, an invalid token is accepted if its meaning is clear, and *odd
  * describes the problem. */
-#ifndef FC_STORE_RDF_PARSE_TURTLE_WORD_H
-#define FC_STORE_RDF_PARSE_TURTLE_WORD_H
+#ifndef FC_STORE_RDF_PARSE_TURTLE_LEXER_H
+#define FC_STORE_RDF_PARSE_TURTLE_LEXER_H
 
 #include "store/rdf/parse/read.h"
 

@@ -1,4 +1,4 @@
-#include "node/formats/dsp/known.h"
+#include "node/formats/dsp/context_cache.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "store/rdf/parse/turtle_word.h"
+#include "store/rdf/parse/turtle_lexer.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,7 +1,7 @@
 /* Per-request cache of locally available JSON-LD contexts (store/rdf/contexts/contexts.h). Each is
  * loaded when a document first references it. */
-#ifndef FC_NODE_FORMATS_DSP_KNOWN_H
-#define FC_NODE_FORMATS_DSP_KNOWN_H
+#ifndef FC_NODE_FORMATS_DSP_CONTEXT_CACHE_H
+#define FC_NODE_FORMATS_DSP_CONTEXT_CACHE_H
 
 #include "store/json/json.h"
 

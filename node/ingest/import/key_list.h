@@ -1,6 +1,6 @@
 /* Lists of entry keys, used when importing a catalogue into a feed. */
-#ifndef FC_NODE_INGEST_IMPORT_HARVEST_KEYS_H
-#define FC_NODE_INGEST_IMPORT_HARVEST_KEYS_H
+#ifndef FC_NODE_INGEST_IMPORT_KEY_LIST_H
+#define FC_NODE_INGEST_IMPORT_KEY_LIST_H
 
 #include "store/base/crypto.h"
 

@@ -1,4 +1,4 @@
-#include "node/daemon/tasks/harvests.h"
+#include "node/daemon/tasks/harvest_schedule.h"
 
 #include <inttypes.h>
 #include <pthread.h>

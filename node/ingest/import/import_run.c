@@ -1,4 +1,4 @@
-#include "node/ingest/import/harvesting.h"
+#include "node/ingest/import/import_run.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "node/ingest/harvest/harvested.h"
+#include "node/ingest/harvest/source_keys.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "node/ingest/import/harvest_memory.h"
+#include "node/ingest/import/import_cache.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "node/ingest/import/harvest_keys.h"
+#include "node/ingest/import/key_list.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* Deletion of the entries that a catalogue no longer contains, with safety checks. */
-#ifndef FC_NODE_INGEST_IMPORT_HARVEST_GONE_H
-#define FC_NODE_INGEST_IMPORT_HARVEST_GONE_H
+#ifndef FC_NODE_INGEST_IMPORT_DELETIONS_H
+#define FC_NODE_INGEST_IMPORT_DELETIONS_H
 
 #include "node/ingest/import/harvest.h"
 

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "node/ingest/import/harvest_memory.h"
+#include "node/ingest/import/import_cache.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/read.h"
 #include "tests/support/tempdir.h"

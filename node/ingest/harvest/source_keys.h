@@ -1,7 +1,7 @@
 /* Per-source key lists, so that a source deletes only the entries it published: sources/NAME/keys
  * holds the hashes of their keys. */
-#ifndef FC_NODE_INGEST_HARVEST_HARVESTED_H
-#define FC_NODE_INGEST_HARVEST_HARVESTED_H
+#ifndef FC_NODE_INGEST_HARVEST_SOURCE_KEYS_H
+#define FC_NODE_INGEST_HARVEST_SOURCE_KEYS_H
 
 #include "node/ingest/import/harvest.h"
 #include "node/state/sources/source.h"

@@ -1,4 +1,4 @@
-#include "node/formats/dcat_export/whole.h"
+#include "node/formats/dcat_export/reassemble.h"
 
 #include <stdlib.h>
 

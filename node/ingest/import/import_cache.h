@@ -2,8 +2,8 @@
  * imports/PARTICIPANT in the node's home. An unchanged dataset is then recognised without building
  * its document. Anything not cached is compared in full, so a lost, outdated or foreign file is
  * harmless. */
-#ifndef FC_NODE_INGEST_IMPORT_HARVEST_MEMORY_H
-#define FC_NODE_INGEST_IMPORT_HARVEST_MEMORY_H
+#ifndef FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
+#define FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
 
 #include "node/control/cli/client.h"
 #include "node/formats/dcat_import/split.h"

@@ -1,4 +1,4 @@
-#include "node/ingest/publish/shipment.h"
+#include "node/ingest/publish/upload.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Reassembly of entries that were split into parts (node/formats/dcat_import/parts.h). */
-#ifndef FC_NODE_FORMATS_DCAT_EXPORT_WHOLE_H
-#define FC_NODE_FORMATS_DCAT_EXPORT_WHOLE_H
+#ifndef FC_NODE_FORMATS_DCAT_EXPORT_REASSEMBLE_H
+#define FC_NODE_FORMATS_DCAT_EXPORT_REASSEMBLE_H
 
 #include "node/formats/dcat_export/export.h"
 
