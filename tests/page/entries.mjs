@@ -216,7 +216,7 @@ export async function signatures() {
     await route.fulfill({ response, json: { ...meta, signature: { ...meta.signature, why_code: "LATER" } } });
   });
   await open(`${await placeOf(id("alone"))}?lang=de`);
-  ok((await line.locator("[lang=en]").innerText()) === `no DID document of ${did} is in the replica`, "a reason that the page does not know is not said");
+  ok((await line.locator("[lang=en]").innerText()) === `the replica has no DID document of ${did}`, "a reason that the page does not know is not said");
   await page.unroute("**/meta");
   put("fr", mine.document);
   await says(id("alone"), /^Valid signed by did:web:hub-fr\.example/, /The key was published by Hub Loire SAS, whose certificate names this identity\./);

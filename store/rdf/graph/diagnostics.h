@@ -23,9 +23,8 @@
       "\" is not a valid date, so date searches will not find it: write dates like ", "")          \
     X(TEXT, "text", true, "\"", "\" ", "")                                                         \
     X(CONTEXT, "context", true, "the context ",                                                    \
-      " is unknown, and contexts are never fetched: terms that only it defines are skipped. Save " \
-      "it "                                                                                        \
-      "in the contexts folder, or expand the file",                                                \
+      " is unknown, and contexts are never fetched: its terms are skipped. Save it in the "        \
+      "contexts folder",                                                                           \
       "")                                                                                          \
     X(KEY, "key", false, "\"", "\" is neither a term of the context nor an IRI: ignored", "")      \
     X(PLACE, "place", true, "\"", "\": ", "")

@@ -44,7 +44,7 @@ static void a_charter_of_one_digit_is_a_fault_of_the_file(void **state)
     struct fc_bootfile boot;
     char fault[100];
     assert_int_equal(fc_bootfile_parse(fc_span_str(text), &boot, fault, sizeof fault), FC_E_FORMAT);
-    assert_string_equal(fault, "its charter is no hexadecimal text");
+    assert_string_equal(fault, "the charter is not a hexadecimal string");
 }
 
 int main(void)

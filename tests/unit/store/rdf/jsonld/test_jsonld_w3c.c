@@ -314,7 +314,7 @@ static bool comes_in(struct suite *suite, const struct fc_json_value *test)
     (void)fclose(out);
     const struct fc_ld_fault as = {.line = fault.line, .column = fault.column};
     const char *wrong = NULL;
-    if (!strstr(fault.text, "none is fetched") && !strstr(fault.text, "zero byte") &&
+    if (!strstr(fault.text, "are never fetched") && !strstr(fault.text, "zero byte") &&
         (err == FC_OK || !has_type(test, "jld:NegativeEvaluationTest")))
         wrong = judge(test, err, &as, quads, said);
     if (wrong)
