@@ -65,7 +65,7 @@ void fc_run_also(struct fc_run *run, struct fc_span typed, struct fc_span word,
         if (fc_span_eq(result->also[i].typed, typed) && fc_span_eq(result->also[i].word, word))
             return; /* in another language */
     result->also[result->also_count++] =
-        (struct fc_query_also){typed, fc_run_keep(run, word), language};
+        (struct fc_query_also){fc_run_keep(run, typed), fc_run_keep(run, word), language};
 }
 
 void fc_query_result_destroy(struct fc_query_result *result)
