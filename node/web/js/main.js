@@ -182,5 +182,5 @@ try {
   setInterval(() => { if (document.visibilityState === "visible") footer(); }, 20000);
 } catch (error) {
   main.append(h("div", { class: "plain", role: "alert" }, h("h1", {}, "fedcat"), h("p", {},
-    "The page could not be loaded whole. Load it anew; if that does not help, the node may be stopped. "), h("p", {}, String(error.message ?? error))));
+    "The page did not load completely. Reload it; if that does not help, the node may be down. "), h("p", {}, String(error.message ?? error))));
 }
