@@ -5,7 +5,10 @@
 #include <string.h>
 
 #include "node/os/clock.h"
+#include "store/base/hash_table.h"
 #include "store/base/list.h"
+#include "store/base/quick_hash.h"
+#include "store/os/entropy.h"
 #include "store/replica/news.h"
 
 /* How far a feed has been indexed. */
@@ -19,14 +22,15 @@ struct progress {
 struct row {
     uint64_t name, key;
     uint32_t feed;
-    uint32_t next; /* previous row in the same bucket, plus 1; 0: none */
+    uint32_t next; /* previous row with the same name, plus 1; 0: none */
 };
-enum { ROWS_FIRST = 1024, FEEDS_MAX = 1 << 20 };
+enum { STALE_ROWS_ALLOWED = 1024, FEEDS_MAX = 1 << 20 };
 
 struct fc_name_index {
     pthread_mutex_t mutex;
     struct row *rows;
-    uint32_t *first; /* buckets by the name's low bits: row + 1 */
+    struct fc_hash_table newest; /* the last row of each name */
+    uint64_t hash_key[2];        /* secret, so that collisions cannot be crafted */
     size_t count, cap;
     struct progress *feeds;
     size_t feed_count, feed_cap;
@@ -45,9 +49,10 @@ enum fc_err fc_name_index_create(struct fc_name_index **out)
 {
     struct fc_name_index *index = calloc(1, sizeof *index);
     *out = NULL;
-    if (!index || pthread_mutex_init(&index->mutex, NULL) != 0) {
+    enum fc_err err = index ? fc_entropy_fill(index->hash_key, sizeof index->hash_key) : FC_E_NOMEM;
+    if (err != FC_OK || pthread_mutex_init(&index->mutex, NULL) != 0) {
         free(index);
-        return FC_E_NOMEM;
+        return err != FC_OK ? err : FC_E_NOMEM;
     }
     *out = index;
     return FC_OK;
@@ -59,7 +64,7 @@ void fc_name_index_destroy(struct fc_name_index *index)
         pthread_mutex_destroy(&index->mutex);
         fc_buf_finish(&index->content);
         free(index->rows);
-        free(index->first);
+        fc_hash_table_finish(&index->newest);
         free(index->feeds);
         free(index);
     }
@@ -67,32 +72,21 @@ void fc_name_index_destroy(struct fc_name_index *index)
 
 /* -- rows -------------------------------------------------------------------------------------- */
 
-/* These chains are not store/base/hash_table.h: a caller resumes a lookup from a row number after
- * the index has changed, which invalidates a probe of that table. No benchmark compares the two. */
-static void link_row(struct fc_name_index *index, size_t at)
+static uint32_t hash_of(const struct fc_name_index *index, uint64_t name)
 {
-    uint32_t *first = &index->first[index->rows[at].name & (index->cap - 1)];
-    index->rows[at].next = *first;
-    *first = (uint32_t)at + 1;
+    return (uint32_t)fc_quick_hash_keyed(index->hash_key, fc_span(&name, sizeof name), 0);
 }
 
-static enum fc_err grow(struct fc_name_index *index)
+/* The last row with this name, plus 1; 0: none. */
+static uint32_t newest_row(const struct fc_name_index *index, uint64_t name)
 {
-    size_t cap = index->cap ? 2 * index->cap : ROWS_FIRST;
-    uint32_t *first = calloc(cap, sizeof *first);
-    struct row *rows = first ? realloc(index->rows, cap * sizeof *rows) : NULL;
-    if (!rows) {
-        free(first);
-        return FC_E_NOMEM;
+    struct fc_hash_probe probe = fc_hash_table_probe(&index->newest, hash_of(index, name));
+    while (fc_hash_probe_next(&probe)) {
+        if (index->rows[probe.value].name == name) {
+            return probe.value + 1;
+        }
     }
-    free(index->first);
-    index->first = first;
-    index->rows = rows;
-    index->cap = cap;
-    for (size_t i = 0; i < index->count; i++) {
-        link_row(index, i);
-    }
-    return FC_OK;
+    return 0;
 }
 
 enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
@@ -101,13 +95,20 @@ enum fc_err fc_name_index_add(struct fc_name_index *index, uint64_t name,
     if (index->count == FC_NAMES_MAX) {
         return FC_OK;
     }
-    enum fc_err err = index->count == index->cap ? grow(index) : FC_OK;
-    if (err == FC_OK) {
-        index->rows[index->count] = (struct row){
-            .name = name, .key = fc_get_be64(key_hash->b), .feed = (uint32_t)index->feed};
-        link_row(index, index->count++);
+    if (!fc_list_room(index->rows, index->count, index->cap) ||
+        fc_hash_table_reserve(&index->newest, 1) != FC_OK) {
+        return FC_E_NOMEM;
     }
-    return err;
+    uint32_t hash = hash_of(index, name), previous = newest_row(index, name);
+    if (previous > 0) {
+        fc_hash_table_remove(&index->newest, hash, previous - 1);
+    }
+    index->rows[index->count] = (struct row){.name = name,
+                                             .key = fc_get_be64(key_hash->b),
+                                             .feed = (uint32_t)index->feed,
+                                             .next = previous};
+    fc_hash_table_add(&index->newest, hash, (uint32_t)index->count++);
+    return FC_OK;
 }
 
 /* -- updating ---------------------------------------------------------------------------------- */
@@ -192,10 +193,8 @@ static enum fc_err update_feed(void *ctx, const struct fc_feed *feed)
 /* Changes and deletions leave stale rows; when most rows are stale, the index is rebuilt. */
 static void forget_if_stale(struct fc_name_index *index)
 {
-    if (index->read / 2 > index->entries + ROWS_FIRST) {
-        if (index->cap > 0) {
-            memset(index->first, 0, index->cap * sizeof *index->first);
-        }
+    if (index->read / 2 > index->entries + STALE_ROWS_ALLOWED) {
+        fc_hash_table_clear(&index->newest);
         index->read = index->count = index->feed_count = 0;
     }
 }
@@ -235,13 +234,10 @@ bool fc_name_index_next(struct fc_name_index *index, uint64_t name, uint32_t *at
 {
     pthread_mutex_lock(&index->mutex);
     uint32_t next = 0;
-    if (*at == 0 && index->cap > 0) {
-        next = index->first[name & (index->cap - 1)];
-    } else if (*at > 0 && *at <= index->count) {
+    if (*at == 0) {
+        next = newest_row(index, name);
+    } else if (*at <= index->count && index->rows[*at - 1].name == name) {
         next = index->rows[*at - 1].next;
-    }
-    while (next > 0 && index->rows[next - 1].name != name) {
-        next = index->rows[next - 1].next;
     }
     if (next > 0) {
         const struct row *row = &index->rows[next - 1];

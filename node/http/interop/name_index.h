@@ -6,9 +6,10 @@
 #include "store/base/crypto.h"
 #include "store/replica/replica.h"
 
-enum { FC_NAMES_MAX = 8 * 1024 * 1024 }; /* 28 bytes each */
+enum { FC_NAMES_MAX = 8 * 1024 * 1024 }; /* at most 40 bytes each */
 
 struct fc_name_index;
+/* FC_E_NOMEM, FC_E_IO: no entropy. */
 FC_MUST_USE enum fc_err fc_name_index_create(struct fc_name_index **index);
 void fc_name_index_destroy(struct fc_name_index *index); /* NULL is fine */
 
