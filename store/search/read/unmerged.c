@@ -1,22 +1,23 @@
 #include "store/search/read/unmerged.h"
 
 #include <stdlib.h>
-#include <string.h>
 
+#include "store/base/hash_table.h"
 #include "store/base/quick_hash.h"
 
 enum { NONE = UINT32_MAX };
 
-/* These chains are not store/base/hash_table.h: a common word has an entry for every row, and with
- * linear probing each insertion would step over all earlier ones. No benchmark compares the two. */
-struct item { /* an item of a row: its location, and the next in the hash chain */
-    uint32_t hash, row, at, next;
+/* An item of a row. Items with the same hash form a list in row order, and the table holds only the
+ * first, because a common word occurs in every row. */
+struct item {
+    uint32_t row, at, next;
+    uint32_t last; /* of the list; set in its first item */
 };
 
 struct fc_unmerged_items {
     uint64_t number; /* of the commit; 0: valid for one search */
-    uint32_t mask, count;
-    uint32_t *table;
+    uint32_t count;
+    struct fc_hash_table table;
     struct item *list;
 };
 
@@ -24,7 +25,7 @@ void fc_unmerged_items_destroy(struct fc_unmerged_items *items)
 {
     if (!items)
         return;
-    free(items->table);
+    fc_hash_table_finish(&items->table);
     free(items->list);
     free(items);
 }
@@ -41,40 +42,50 @@ static uint32_t count_items(const struct fc_run *run)
     return count;
 }
 
-/* Backwards, so that chains are in row order. */
-static void fill(const struct fc_run *run, struct fc_unmerged_items *items)
+/* The first entry with the hash of this item, or NONE. The seed is an address, which the author of
+ * a document does not know, so that words cannot be chosen to fill one part of the table. */
+static uint32_t first_of(const struct fc_unmerged_items *items, uint8_t tag, struct fc_span item,
+                         uint32_t *hash)
 {
-    for (uint32_t row = run->pending_count; row-- > 0;) {
+    *hash = (uint32_t)fc_quick_hash((uintptr_t)items + tag, item);
+    struct fc_hash_probe probe = fc_hash_table_probe(&items->table, *hash);
+    return fc_hash_probe_next(&probe) ? probe.value : NONE;
+}
+
+/* False: out of memory. */
+static bool fill(const struct fc_run *run, struct fc_unmerged_items *items)
+{
+    for (uint32_t row = 0; row < run->pending_count; row++) {
         struct fc_span all = run->pending[row].terms.items, left = all, bytes;
         uint8_t tag;
         for (uint32_t at = 0; fc_terms_next(&left, &tag, &bytes);
              at = (uint32_t)(left.data - all.data)) {
-            uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes),
-                     *place = &items->table[hash & items->mask];
-            items->list[items->count] = (struct item){hash, row, at, *place};
-            *place = items->count++;
+            uint32_t hash, first = first_of(items, tag, bytes, &hash), added = items->count++;
+            items->list[added] = (struct item){row, at, NONE, added};
+            if (first != NONE) {
+                items->list[items->list[first].last].next = added;
+                items->list[first].last = added;
+            } else if (fc_hash_table_reserve(&items->table, 1) == FC_OK) {
+                fc_hash_table_add(&items->table, hash, added);
+            } else {
+                return false;
+            }
         }
     }
+    return true;
 }
 
 static struct fc_unmerged_items *create(const struct fc_run *run)
 {
     struct fc_unmerged_items *items = calloc(1, sizeof *items);
-    uint32_t count = count_items(run), size = 64;
-    while (size < count)
-        size *= 2;
     if (!items)
         return NULL;
     items->number = run->number;
-    items->mask = size - 1;
-    items->table = malloc(size * sizeof *items->table);
-    items->list = calloc(count + (size_t)1, sizeof *items->list);
-    if (!items->table || !items->list) {
+    items->list = calloc(count_items(run) + (size_t)1, sizeof *items->list);
+    if (!items->list || !fill(run, items)) {
         fc_unmerged_items_destroy(items);
         return NULL;
     }
-    memset(items->table, 0xff, size * sizeof *items->table);
-    fill(run, items);
     return items;
 }
 
@@ -93,12 +104,10 @@ const struct fc_unmerged_items *fc_run_unmerged(struct fc_run *run)
 
 /* The next entry from `i` that has an item, or NONE. */
 static uint32_t next_of(const struct fc_run *run, const struct fc_unmerged_items *items, uint32_t i,
-                        uint32_t hash, uint8_t tag, struct fc_span item)
+                        uint8_t tag, struct fc_span item)
 {
     for (; i != NONE; i = items->list[i].next) {
         const struct item *found = &items->list[i];
-        if (found->hash != hash)
-            continue;
         const struct fc_span *all = &run->pending[found->row].terms.items;
         struct fc_span left = fc_span(all->data + found->at, all->len - found->at), bytes;
         uint8_t other;
@@ -111,9 +120,8 @@ static uint32_t next_of(const struct fc_run *run, const struct fc_unmerged_items
 void fc_unmerged_find(const struct fc_run *run, const struct fc_unmerged_items *items, uint8_t tag,
                       struct fc_span item, struct fc_docs *docs)
 {
-    uint32_t hash = (uint32_t)fc_quick_hash(tag, item);
-    uint32_t i = next_of(run, items, items->table[hash & items->mask], hash, tag, item);
-    for (; i != NONE; i = next_of(run, items, items->list[i].next, hash, tag, item))
+    uint32_t hash, i = next_of(run, items, first_of(items, tag, item, &hash), tag, item);
+    for (; i != NONE; i = next_of(run, items, items->list[i].next, tag, item))
         fc_docs_add(docs, run->pending[items->list[i].row].doc);
 }
 
@@ -122,9 +130,8 @@ bool fc_run_waits(struct fc_run *run, struct fc_span word)
     const struct fc_unmerged_items *items = run->pending_count > 0 ? fc_run_unmerged(run) : NULL;
     bool waits = false;
     for (uint8_t tier = 0; items && tier < FC_TIERS && !waits; tier++) {
-        uint32_t hash = (uint32_t)fc_quick_hash(tier, word),
-                 first = items->table[hash & items->mask];
-        waits = next_of(run, items, first, hash, tier, word) != NONE;
+        uint32_t hash, first = first_of(items, tier, word, &hash);
+        waits = next_of(run, items, first, tier, word) != NONE;
     }
     return waits;
 }
