@@ -4,27 +4,27 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/hash_table.h"
+#include "store/base/list.h"
 #include "store/base/quick_hash.h"
 #include "store/kv/core/btree_priv.h"
-
-enum { CHAINS_LEAST = 16, CHAINS_MOST = 1 << 30 };
 
 /* What stands before a row of the pool's. */
 struct entry {
     struct fc_pool *pool;
-    struct entry *next; /* in the chain */
+    uint32_t position; /* in the pool's list */
     uint32_t hash;
     uint32_t value_len;
 };
 
 struct fc_pool {
     size_t refs;
-    size_t count;
-    size_t chains; /* a power of two */
+    struct entry **list;
+    size_t count, cap;
+    struct fc_hash_table table; /* of positions in the list */
     uint64_t stamp;
     void *spare;
     void (*destroy)(void *spare);
-    struct entry **heads;
 };
 
 static struct fc_row *row_of(struct entry *entry)
@@ -40,15 +40,9 @@ static struct entry *entry_of(struct fc_row *row)
 struct fc_pool *fc_pool_create(void)
 {
     struct fc_pool *pool = calloc(1, sizeof *pool);
-    if (!pool)
-        return NULL;
-    pool->refs = 1;
-    pool->chains = CHAINS_LEAST;
-    pool->heads = calloc(pool->chains, sizeof(struct entry *));
-    if (pool->heads)
-        return pool;
-    free(pool);
-    return NULL;
+    if (pool)
+        pool->refs = 1;
+    return pool;
 }
 
 struct fc_pool *fc_pool_retain(struct fc_pool *pool)
@@ -63,7 +57,8 @@ static void destroy_if_unused(struct fc_pool *pool)
         return;
     if (pool->spare)
         pool->destroy(pool->spare);
-    free(pool->heads);
+    fc_hash_table_finish(&pool->table);
+    free(pool->list);
     free(pool);
 }
 
@@ -82,48 +77,31 @@ static uint32_t hash_of(struct fc_span key, struct fc_span value)
     return (uint32_t)fc_quick_hash(fc_quick_hash(0, key), value);
 }
 
-/* These chains are not store/base/hash_table.h: rows are separate allocations with no array
- * position, and adding one must succeed when the table cannot grow. No benchmark compares the two.
- */
-static struct entry **chain_of(struct fc_pool *pool, uint32_t hash)
+/* Room for one more entry. False: out of memory. */
+static bool reserve(struct fc_pool *pool)
 {
-    return &pool->heads[hash & (pool->chains - 1)];
+    if (pool->count == pool->cap)
+        pool->cap = fc_list_double(&pool->list, sizeof(struct entry *), pool->cap);
+    return pool->count < pool->cap && fc_hash_table_reserve(&pool->table, 1) == FC_OK;
 }
 
-/* Twice the chains; without the memory for it they only get longer. */
-static void grow(struct fc_pool *pool)
+static void place(struct fc_pool *pool, struct entry *entry, uint32_t position)
 {
-    size_t old = pool->chains;
-    struct entry **heads = pool->heads;
-    struct entry **made = calloc(old * 2, sizeof(struct entry *));
-    if (!made)
-        return;
-    pool->heads = made;
-    pool->chains = old * 2;
-    for (size_t i = 0; i < old; i++) {
-        for (struct entry *entry = heads[i], *next; entry; entry = next) {
-            struct entry **chain = chain_of(pool, entry->hash);
-            next = entry->next;
-            entry->next = *chain;
-            *chain = entry;
-        }
-    }
-    free(heads);
+    entry->position = position;
+    pool->list[position] = entry;
+    fc_hash_table_add(&pool->table, entry->hash, position);
 }
 
 static struct fc_row *add(struct fc_pool *pool, struct fc_span key, struct fc_span value,
                           uint32_t hash)
 {
+    if (!reserve(pool))
+        return NULL;
     struct entry *entry = malloc(sizeof *entry + sizeof(struct fc_row) + key.len + value.len);
     if (!entry)
         return NULL;
-    if (pool->count >= pool->chains && pool->chains < CHAINS_MOST)
-        grow(pool);
-    struct entry **chain = chain_of(pool, hash);
-    *entry = (struct entry){
-        .pool = pool, .next = *chain, .hash = hash, .value_len = (uint32_t)value.len};
-    *chain = entry;
-    pool->count++;
+    *entry = (struct entry){.pool = pool, .hash = hash, .value_len = (uint32_t)value.len};
+    place(pool, entry, (uint32_t)pool->count++);
     struct fc_row *row = row_of(entry);
     *row = (struct fc_row){.refs = 1, .kind = FC_ROW_POOL, .key_len = (uint8_t)key.len};
     fc_row_copy(row->bytes, key);
@@ -143,8 +121,10 @@ struct fc_row *fc_pool_take(struct fc_pool *pool, struct fc_span key, struct fc_
 {
     assert(key.len <= UINT8_MAX && value.len <= UINT32_MAX && key.len + value.len > 0);
     uint32_t hash = hash_of(key, value);
-    for (struct entry *entry = *chain_of(pool, hash); entry; entry = entry->next) {
-        if (entry->hash == hash && same(entry, key, value)) {
+    struct fc_hash_probe probe = fc_hash_table_probe(&pool->table, hash);
+    while (fc_hash_probe_next(&probe)) {
+        struct entry *entry = pool->list[probe.value];
+        if (same(entry, key, value)) {
             row_of(entry)->refs++;
             return row_of(entry);
         }
@@ -164,11 +144,12 @@ void fc_pool_row_release(struct fc_row *row)
         return;
     struct entry *entry = entry_of(row);
     struct fc_pool *pool = entry->pool;
-    struct entry **link = chain_of(pool, entry->hash);
-    while (*link != entry)
-        link = &(*link)->next;
-    *link = entry->next;
-    pool->count--;
+    struct entry *last = pool->list[--pool->count];
+    fc_hash_table_remove(&pool->table, entry->hash, entry->position);
+    if (last != entry) { /* it fills the gap */
+        fc_hash_table_remove(&pool->table, last->hash, last->position);
+        place(pool, last, entry->position);
+    }
     free(entry);
     destroy_if_unused(pool);
 }
