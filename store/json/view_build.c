@@ -1,7 +1,7 @@
 /* Builds a view (store/json/view.h) with the parser, and rejects duplicate names. */
 #include <stdlib.h>
-#include <string.h>
 
+#include "store/base/hash_table.h"
 #include "store/base/pack.h"
 #include "store/json/inside.h"
 #include "store/json/view.h"
@@ -39,34 +39,50 @@ static bool same_name(const struct fc_json_view *a, const struct fc_json_view *b
     return a->hash == b->hash && fc_span_eq(a->name, b->name);
 }
 
-/* Rejects duplicate names with a hash table, or by sorting if the hashes were made to collide.
- * The table is not store/base/hash_table.h: it lives in the parser's memory, and its probes are
- * counted. */
+static bool sorted_has_duplicate(const struct fc_json_view **members, size_t count)
+{
+    qsort(members, count, sizeof(const struct fc_json_view *), by_name);
+    for (size_t i = 1; i < count; i++)
+        if (fc_span_eq(members[i]->name, members[i - 1]->name))
+            return true;
+    return false;
+}
+
+/* Uses the table, which has room for all, or sorts if the hashes were made to collide. */
+static bool has_duplicate(struct fc_hash_table *table, const struct fc_json_view **members,
+                          uint32_t count)
+{
+    uint64_t steps = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        struct fc_hash_probe probe = fc_hash_table_probe(table, members[i]->hash);
+        while (fc_hash_probe_next(&probe))
+            if (same_name(members[probe.value], members[i]))
+                return true;
+        steps += probe.at - probe.hash;
+        if (steps > 16 * (uint64_t)table->cap)
+            return sorted_has_duplicate(members, count);
+        fc_hash_table_add(table, probe.hash, i);
+    }
+    return false;
+}
+
 static bool check_many(struct fc_json_parser *parser, const struct fc_json_view *object)
 {
-    size_t cap = 1, steps = 0, count = 0;
-    while (cap < 2 * (size_t)object->count)
-        cap *= 2;
-    const struct fc_json_view **slots = allocate(parser, cap * sizeof *slots);
-    if (!slots)
+    struct fc_hash_table table = {0};
+    uint32_t count = 0;
+    const struct fc_json_view **members =
+        allocate(parser, object->count * sizeof(const struct fc_json_view *));
+    if (!members)
         return false;
-    memset(slots, 0, cap * sizeof *slots);
-    for (const struct fc_json_view *m = object->first; m && steps < 16 * cap; m = m->next) {
-        size_t at = m->hash & (cap - 1);
-        for (; slots[at]; at = (at + 1) & (cap - 1), steps++)
-            if (same_name(slots[at], m))
-                return fc_json_parser_fail(parser);
-        slots[at] = m;
-    }
-    if (steps < 16 * cap)
-        return true;
     for (const struct fc_json_view *m = object->first; m; m = m->next)
-        slots[count++] = m;
-    qsort(slots, count, sizeof *slots, by_name);
-    for (size_t i = 1; i < count; i++)
-        if (fc_span_eq(slots[i]->name, slots[i - 1]->name))
-            return fc_json_parser_fail(parser);
-    return true;
+        members[count++] = m;
+    if (fc_hash_table_reserve(&table, count) != FC_OK) {
+        parser->err = FC_E_NOMEM;
+        return false;
+    }
+    bool duplicate = has_duplicate(&table, members, count);
+    fc_hash_table_finish(&table);
+    return !duplicate || fc_json_parser_fail(parser);
 }
 
 static bool check_names(struct fc_json_parser *parser, const struct fc_json_view *object)
