@@ -3,6 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/base/hash_table.h"
+#include "store/base/list.h"
+#include "store/base/quick_hash.h"
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/jsonld.h"
@@ -32,10 +35,11 @@ struct reading {
     struct fc_span bytes;  /* of this document */
     unsigned lines_before; /* in documents before it */
     bool strict; /* what is malformed is left out without a word, as the specification has it */
-    const uint8_t *at;   /* where what is taken stands, when its text does not say so */
-    struct taken *taken; /* a hash table */
-    size_t taken_count, taken_cap;
-    struct waiting waiting[WAITING]; /* a ring */
+    const uint8_t *at; /* where what is taken stands, when its text does not say so */
+    struct taken *taken;
+    size_t taken_cap;
+    struct fc_hash_table taken_table; /* of positions in `taken`; its count is theirs */
+    struct waiting waiting[WAITING];  /* a ring */
     unsigned next, waiting_count;
 };
 
@@ -53,30 +57,20 @@ static unsigned line_of(void *ctx, struct fc_span text)
 
 /* -- terms ------------------------------------------------------------------------------------- */
 
-static struct taken *find(const struct reading *r, struct fc_span text, bool node)
+static uint32_t hash_of(struct fc_span text, bool node)
 {
-    size_t at = ((uintptr_t)text.data * 0x9e3779b97f4a7c15u >> 20) + text.len + node;
-    for (;; at++) {
-        struct taken *taken = &r->taken[at & (r->taken_cap - 1)];
-        if (!taken->text ||
-            (taken->text == text.data && taken->len == text.len && taken->node == node))
-            return taken;
-    }
+    return (uint32_t)fc_quick_hash(2 * text.len + node, fc_span(&text.data, sizeof text.data));
 }
 
-static enum fc_err grow(struct reading *r)
+static const struct taken *find(const struct reading *r, struct fc_span text, bool node)
 {
-    size_t cap = r->taken_cap;
-    struct taken *before = r->taken, *grown = calloc(cap ? 2 * cap : 256, sizeof *grown);
-    if (!grown)
-        return FC_E_NOMEM;
-    r->taken = grown;
-    r->taken_cap = cap ? 2 * cap : 256;
-    for (size_t i = 0; i < cap; i++)
-        if (before[i].text)
-            *find(r, fc_span(before[i].text, before[i].len), before[i].node) = before[i];
-    free(before);
-    return FC_OK;
+    struct fc_hash_probe probe = fc_hash_table_probe(&r->taken_table, hash_of(text, node));
+    while (fc_hash_probe_next(&probe)) {
+        const struct taken *taken = &r->taken[probe.value];
+        if (taken->text == text.data && taken->len == text.len && taken->node == node)
+            return taken;
+    }
+    return NULL;
 }
 
 static enum fc_err take_new(struct reading *r, const struct fc_rdf_term *term, bool node,
@@ -84,12 +78,15 @@ static enum fc_err take_new(struct reading *r, const struct fc_rdf_term *term, b
 {
     if (term->kind == FC_RDF_IRI && fc_rdf_take_plain(r->reader, term->text, id))
         return FC_OK;
-    enum fc_err err = 2 * r->taken_count >= r->taken_cap ? grow(r) : FC_OK;
-    struct taken *taken = err == FC_OK ? find(r, term->text, node) : NULL;
-    if (err != FC_OK || taken->text) {
-        *id = err == FC_OK ? taken->id : FC_RDF_NONE;
-        return err;
-    }
+    const struct taken *taken = find(r, term->text, node);
+    *id = taken ? taken->id : FC_RDF_NONE;
+    if (taken)
+        return FC_OK;
+    uint32_t position = r->taken_table.count;
+    if (!fc_list_room(r->taken, position, r->taken_cap) ||
+        fc_hash_table_reserve(&r->taken_table, 1) != FC_OK)
+        return FC_E_NOMEM;
+    enum fc_err err;
     bool word = !node && !memchr(term->text.data, ':', term->text.len);
     if (term->kind == FC_RDF_BLANK)
         err = fc_rdf_take_blank(r->reader, term->text, id);
@@ -101,8 +98,8 @@ static enum fc_err take_new(struct reading *r, const struct fc_rdf_term *term, b
         err = fc_rdf_diagnostic(r->reader, FC_RDF_DIAGNOSTIC_KEY, term->text, fc_span("", 0));
     if (word)
         *id = FC_RDF_NONE;
-    *taken = (struct taken){term->text.data, term->text.len, node, *id};
-    r->taken_count++;
+    r->taken[position] = (struct taken){term->text.data, term->text.len, node, *id};
+    fc_hash_table_add(&r->taken_table, hash_of(term->text, node), position);
     return err;
 }
 
@@ -221,9 +218,8 @@ static enum fc_err read_document(struct reading *r, size_t *used)
     enum fc_err err = FC_OK;
     fc_ld_open(r->ld, r->bytes, used);
     while (err == FC_OK && more) {
-        if (r->taken_count > 0)
-            memset(r->taken, 0, r->taken_cap * sizeof *r->taken);
-        r->taken_count = 0;
+        if (r->taken_table.count > 0)
+            fc_hash_table_clear(&r->taken_table);
         err = fc_ld_next(r->ld, take, r, &more);
         while (err == FC_OK && r->waiting_count > 0)
             err = take_waiting(r);
@@ -273,13 +269,12 @@ enum fc_err fc_rdf_read_json(struct fc_rdf_reader *reader, struct fc_span bytes)
     reader->ctx = &r;
     reader->line_of = line_of;
     reader->base = fc_span("", 0);
-    enum fc_err err = grow(&r);
-    if (err == FC_OK)
-        err = fc_ld_create(&options, &r.ld);
+    enum fc_err err = fc_ld_create(&options, &r.ld);
     if (err == FC_OK)
         err = read_documents(&r, bytes);
     reader->graph = FC_RDF_NONE;
     fc_ld_destroy(r.ld);
     free(r.taken);
+    fc_hash_table_finish(&r.taken_table);
     return err;
 }
