@@ -33,16 +33,16 @@ void fc_ld_out_write(const struct fc_ld_out *value, struct fc_buf *out);
 
 /* -- inverse.c --------------------------------------------------------------------------------- */
 
-struct fc_ld_choice { /* a term with an IRI mapping */
-    struct fc_ld_choice *next;
+struct fc_ld_choice {          /* a term with an IRI mapping */
+    struct fc_ld_choice *next; /* with the same hash of its IRI mapping */
+    struct fc_ld_choice *last; /* of those; set in the first */
     struct fc_span name;
     const struct fc_ld_term *term;
 };
 struct fc_ld_choices { /* all terms of a context, the preferred ones first */
     struct fc_ld_choice *list;
     size_t count;
-    struct fc_ld_choice **slots; /* by IRI mapping */
-    size_t cap;
+    struct fc_ld_table firsts; /* by IRI mapping */
 };
 FC_MUST_USE enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
                                       const struct fc_ld_choices **choices);

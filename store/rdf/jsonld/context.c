@@ -215,16 +215,14 @@ static enum fc_err check_scoped(struct fc_ld *ld, struct fc_ld_context *context,
 {
     struct taking inner = {taking->base_url, FC_LD_OVERRIDE, true, taking->remote};
     enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < context->cap && err == FC_OK; i++) {
-        for (const struct fc_ld_word *word = context->slots[i]; word && err == FC_OK;
-             word = word->next) {
-            struct fc_ld_context *unused;
-            if (!word->entry || !word->term || !word->term->context)
-                continue;
-            err = apply(ld, context, word->term->context, &inner, &unused);
-            if (err == FC_E_FORMAT)
-                ld->fault.code = FC_LD_SCOPED_CONTEXT;
-        }
+    for (uint32_t i = 0; i < context->words.index.count && err == FC_OK; i++) {
+        const struct fc_ld_word *word = context->words.items[i];
+        struct fc_ld_context *unused;
+        if (!word->entry || !word->term || !word->term->context)
+            continue;
+        err = apply(ld, context, word->term->context, &inner, &unused);
+        if (err == FC_E_FORMAT)
+            ld->fault.code = FC_LD_SCOPED_CONTEXT;
     }
     return err;
 }

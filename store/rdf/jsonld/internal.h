@@ -1,11 +1,12 @@
-/* JSON-LD processor internals, in dependency order: spelling, reader, words, iri, definition, term,
- * remote_context, settings, context, property, values, the files in store/rdf/jsonld/object.h,
- * expand; literal, to_rdf; fast_path, parts. */
+/* JSON-LD processor internals, in dependency order: spelling, reader, table, words, iri,
+ * definition, term, remote_context, settings, context, property, values, the files in
+ * store/rdf/jsonld/object.h, expand; literal, to_rdf; fast_path, parts. */
 #ifndef FC_STORE_RDF_JSONLD_INTERNAL_H
 #define FC_STORE_RDF_JSONLD_INTERNAL_H
 
 #include <string.h>
 
+#include "store/base/hash_table.h"
 #include "store/rdf/jsonld/jsonld.h"
 
 /* -- spelling.c -------------------------------------------------------------------------------- */
@@ -124,6 +125,23 @@ struct fc_span fc_ld_named(const struct fc_json_view *value);
 /* A value as a list: the items of an array, or `*one`, set to the single value. */
 const struct fc_json_view *fc_ld_listed(const struct fc_json_view *value, struct fc_json_view *one);
 
+/* -- table.c ----------------------------------------------------------------------------------- */
+
+struct fc_ld_table { /* all zero is empty */
+    struct fc_hash_table
+        index;    /* of positions in `items`. In the arena: never reserve or finish it */
+    void **items; /* in the order in which they were added */
+};
+/* Errors as from fc_ld_no_memory. */
+FC_MUST_USE enum fc_err fc_ld_table_add(struct fc_ld *ld, struct fc_ld_table *table, uint32_t hash,
+                                        void *item);
+/* The slots that a probe has passed over. They count as steps, because input can be crafted to
+ * cause hash collisions. */
+static inline uint32_t fc_ld_table_skipped(const struct fc_hash_probe *probe)
+{
+    return probe->table->cap > 0 ? probe->at - probe->hash - 1 : 0;
+}
+
 /* -- words.c ----------------------------------------------------------------------------------- */
 
 struct fc_ld_iri { /* neither: undefined */
@@ -144,9 +162,7 @@ struct fc_ld_term { /* a term definition (API, 4.1) */
 
 enum fc_ld_state { FC_LD_KNOWN, FC_LD_PENDING, FC_LD_AT_WORK };
 struct fc_ld_word { /* a string that was looked up or defined in a context */
-    struct fc_ld_word *next;
     struct fc_span name;
-    uint32_t hash;
     enum fc_ld_state state;
     const struct fc_json_view *entry; /* its definition in the current context */
     const struct fc_ld_term *term;    /* NULL: none */
@@ -166,8 +182,7 @@ struct fc_ld_context {                /* an active context; immutable once built
     struct fc_ld_context *outer;      /* has the terms that are not defined here */
     struct fc_ld_context *previous;   /* restored in the next nested node; may be NULL */
     struct fc_ld_context *stands_for; /* the equal shared context; may be NULL */
-    struct fc_ld_word **slots;
-    uint32_t count, cap;
+    struct fc_ld_table words;
     struct fc_span base, vocab, language; /* data NULL: none */
     enum fc_ld_direction direction;
     uint32_t protected_count;

@@ -22,14 +22,14 @@ static size_t collect(const struct fc_ld_context *context, struct fc_ld_choice *
 {
     size_t count = 0;
     for (const struct fc_ld_context *c = context; c; c = c->outer)
-        for (uint32_t i = 0; i < c->cap; i++)
-            for (const struct fc_ld_word *word = c->slots[i]; word; word = word->next) {
-                if (!word->entry || !word->term)
-                    continue;
-                if (list)
-                    list[count] = (struct fc_ld_choice){.name = word->name, .term = word->term};
-                count++;
-            }
+        for (uint32_t i = 0; i < c->words.index.count; i++) {
+            const struct fc_ld_word *word = c->words.items[i];
+            if (!word->entry || !word->term)
+                continue;
+            if (list)
+                list[count] = (struct fc_ld_choice){.name = word->name, .term = word->term};
+            count++;
+        }
     return count;
 }
 
@@ -46,34 +46,43 @@ static bool holds(struct fc_ld *ld, const struct fc_ld_context *context,
            choice->term;
 }
 
+/* Appends a choice to those with its hash. */
+static enum fc_err enter(struct fc_ld *ld, struct fc_ld_table *firsts, struct fc_ld_choice *choice)
+{
+    struct fc_hash_probe probe =
+        fc_hash_table_probe(&firsts->index, fc_json_view_hash(meant(choice->term)));
+    struct fc_ld_choice *first = fc_hash_probe_next(&probe) ? firsts->items[probe.value] : choice;
+    enum fc_err err = fc_ld_spend(ld, 1 + (uint64_t)fc_ld_table_skipped(&probe));
+    if (first != choice)
+        first->last->next = choice;
+    else if (err == FC_OK)
+        err = fc_ld_table_add(ld, firsts, probe.hash, choice);
+    first->last = choice;
+    return err;
+}
+
 enum fc_err fc_ld_choices(struct fc_ld *ld, struct fc_ld_context *context,
                           const struct fc_ld_choices **out)
 {
     *out = context->choices;
     if (context->choices)
         return FC_OK;
-    size_t count = collect(context, NULL), kept = 0, cap = 8;
+    size_t count = collect(context, NULL), kept = 0;
     struct fc_ld_choices *made = fc_ld_new(ld, sizeof *made);
     struct fc_ld_choice *list = fc_ld_new(ld, (count + 1) * sizeof *list);
-    while (cap < 2 * count)
-        cap *= 2;
-    /* Not store/base/hash_table.h: this table lives in the arena, under its memory limit. */
-    struct fc_ld_choice **slots = fc_ld_new(ld, cap * sizeof(struct fc_ld_choice *));
-    if (!made || !list || !slots)
+    if (!made || !list)
         return fc_ld_no_memory(ld);
-    enum fc_err err = fc_ld_spend(ld, count + cap);
+    enum fc_err err = fc_ld_spend(ld, count);
     collect(context, list);
     for (size_t i = 0; i < count; i++)
         if (meant(list[i].term).data && holds(ld, context, &list[i]))
             list[kept++] = list[i];
     qsort(list, kept, sizeof *list, by_length);
-    for (size_t i = kept; i-- > 0;) { /* preferred terms end up first */
-        struct fc_ld_choice **slot = &slots[fc_json_view_hash(meant(list[i].term)) & (cap - 1)];
-        list[i].next = *slot;
-        *slot = &list[i];
-    }
-    *made = (struct fc_ld_choices){list, kept, slots, cap};
-    *out = context->choices = made;
+    *made = (struct fc_ld_choices){.list = list, .count = kept};
+    for (size_t i = 0; i < kept && err == FC_OK; i++)
+        err = enter(ld, &made->firsts, &list[i]);
+    if (err == FC_OK)
+        *out = context->choices = made;
     return err;
 }
 
@@ -124,7 +133,11 @@ const struct fc_ld_choice *fc_ld_choose(const struct fc_ld_context *context,
                                         const struct fc_ld_choices *choices, struct fc_span iri,
                                         const struct fc_ld_wanted *wanted)
 {
-    const struct fc_ld_choice *first = choices->slots[fc_json_view_hash(iri) & (choices->cap - 1)];
+    struct fc_hash_probe probe =
+        fc_hash_table_probe(&choices->firsts.index, fc_json_view_hash(iri));
+    if (!fc_hash_probe_next(&probe))
+        return NULL;
+    const struct fc_ld_choice *first = choices->firsts.items[probe.value];
     for (size_t c = 0; c < wanted->container_count; c++)
         for (size_t v = 0; v < wanted->value_count; v++)
             for (const struct fc_ld_choice *choice = first; choice; choice = choice->next)

@@ -144,8 +144,8 @@ struct fc_ld_property {
 };
 struct fc_ld_properties {
     struct fc_ld_property *first, *last;
-    uint32_t count, cap;
-    struct fc_ld_property **slots; /* a hash table, once there are many */
+    uint32_t count;
+    struct fc_ld_table *table; /* once there are many */
 };
 enum fc_ld_kind { FC_LD_NODE, FC_LD_VALUE, FC_LD_LIST };
 struct fc_ld_item {

@@ -34,27 +34,15 @@ struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint
 
 enum { FEW = 16 }; /* up to this many are searched linearly */
 
-/* This table is not store/base/hash_table.h: it lives in the document's arena, under its memory
- * limit, and each probe counts against the document's step limit. */
-static void put(struct fc_ld_properties *all, struct fc_ld_property *property)
+static enum fc_err make_table(struct fc_ld *ld, struct fc_ld_properties *all)
 {
-    uint32_t at = property->hash & (all->cap - 1);
-    while (all->slots[at])
-        at = (at + 1) & (all->cap - 1);
-    all->slots[at] = property;
-}
-
-static enum fc_err grow(struct fc_ld *ld, struct fc_ld_properties *all)
-{
-    uint32_t cap = all->cap ? 2 * all->cap : 4 * FEW;
-    struct fc_ld_property **slots = fc_ld_new(ld, cap * sizeof(struct fc_ld_property *));
-    if (!slots)
+    all->table = fc_ld_new(ld, sizeof *all->table);
+    if (!all->table)
         return fc_ld_no_memory(ld);
-    all->slots = slots;
-    all->cap = cap;
-    for (struct fc_ld_property *property = all->first; property; property = property->next)
-        put(all, property);
-    return FC_OK;
+    enum fc_err err = FC_OK;
+    for (struct fc_ld_property *each = all->first; each && err == FC_OK; each = each->next)
+        err = fc_ld_table_add(ld, all->table, each->hash, each);
+    return err;
 }
 
 static bool is(const struct fc_ld_property *property, struct fc_span iri, uint32_t hash)
@@ -67,15 +55,18 @@ static struct fc_ld_property *find(const struct fc_ld_properties *all, struct fc
 {
     struct fc_ld_property *property = all->first;
     *steps = 1;
-    if (all->cap == 0) {
+    if (!all->table) {
         while (property && !is(property, iri, hash))
             property = property->next;
         return property;
     }
-    uint32_t at = hash & (all->cap - 1);
-    for (; all->slots[at] && !is(all->slots[at], iri, hash); at = (at + 1) & (all->cap - 1))
-        ++*steps;
-    return all->slots[at];
+    struct fc_hash_probe probe = fc_hash_table_probe(&all->table->index, hash);
+    property = NULL;
+    while (!property && fc_hash_probe_next(&probe))
+        if (is(all->table->items[probe.value], iri, hash))
+            property = all->table->items[probe.value];
+    *steps += fc_ld_table_skipped(&probe);
+    return property;
 }
 
 enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *all, struct fc_span iri,
@@ -99,9 +90,9 @@ enum fc_err fc_ld_property(struct fc_ld *ld, struct fc_ld_properties *all, struc
         all->first = property;
     all->last = property;
     all->count++;
-    if (all->cap > 0 && 2 * all->count <= all->cap)
-        put(all, property);
+    if (all->table)
+        err = fc_ld_table_add(ld, all->table, hash, property);
     else if (all->count > FEW)
-        err = grow(ld, all);
+        err = make_table(ld, all);
     return err;
 }

@@ -1,5 +1,5 @@
 /* Term table: a hash table of the terms that a context defines, which also caches lookups in outer
- * contexts. It is not store/base/hash_table.h, for the reasons given in property.c. */
+ * contexts. */
 #include <string.h>
 
 #include "store/rdf/jsonld/internal.h"
@@ -11,8 +11,7 @@ struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_contex
         return NULL;
     *context = *outer;
     context->outer = outer;
-    context->slots = NULL;
-    context->count = context->cap = 0;
+    context->words = (struct fc_ld_table){0};
     context->made = NULL;
     context->choices = NULL;
     context->ready = false;
@@ -20,41 +19,33 @@ struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_contex
     return context;
 }
 
+static inline struct fc_ld_word *find(const struct fc_ld_context *context, struct fc_span name,
+                                      struct fc_hash_probe *probe)
+{
+    while (fc_hash_probe_next(probe)) {
+        struct fc_ld_word *word = context->words.items[probe->value];
+        if (fc_span_eq(word->name, name))
+            return word;
+    }
+    return NULL;
+}
+
 struct fc_ld_word *fc_ld_word_here(const struct fc_ld_context *context, struct fc_span name,
                                    uint32_t hash)
 {
-    struct fc_ld_word *word = context->cap ? context->slots[hash & (context->cap - 1)] : NULL;
-    while (word && (word->hash != hash || !fc_span_eq(word->name, name)))
-        word = word->next;
-    return word;
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
+    return find(context, name, &probe);
 }
 
-/* The same, counting probes as steps: input can be crafted to cause hash collisions. */
+/* The same, counting steps. At 0, the next counted step fails. */
 static inline struct fc_ld_word *look_up(struct fc_ld *ld, const struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash)
 {
-    struct fc_ld_word *word = context->cap ? context->slots[hash & (context->cap - 1)] : NULL;
-    for (; word && (word->hash != hash || !fc_span_eq(word->name, name)); word = word->next)
-        ld->steps -= ld->steps > 0; /* at 0, the next counted step fails */
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
+    struct fc_ld_word *word = find(context, name, &probe);
+    uint32_t skipped = fc_ld_table_skipped(&probe);
+    ld->steps -= skipped < ld->steps ? skipped : ld->steps;
     return word;
-}
-
-static enum fc_err grow(struct fc_ld *ld, struct fc_ld_context *context)
-{
-    uint32_t cap = context->cap ? 2 * context->cap : 8;
-    struct fc_ld_word **slots = fc_ld_new(ld, cap * sizeof(struct fc_ld_word *));
-    if (!slots)
-        return fc_ld_no_memory(ld);
-    for (uint32_t i = 0; i < context->cap; i++) {
-        for (struct fc_ld_word *word = context->slots[i], *next; word; word = next) {
-            next = word->next;
-            word->next = slots[word->hash & (cap - 1)];
-            slots[word->hash & (cap - 1)] = word;
-        }
-    }
-    context->slots = slots;
-    context->cap = cap;
-    return FC_OK;
 }
 
 static struct fc_ld_word *look_out(struct fc_ld *ld, const struct fc_ld_context *context,
@@ -78,20 +69,14 @@ enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context, struct f
         return err;
     const struct fc_ld_word *known = look_out(ld, context->outer, name, hash);
     err = fc_ld_spend(ld, 1);
-    if (err == FC_OK && context->count == context->cap)
-        err = grow(ld, context);
     if (err != FC_OK)
         return err;
     *out = word = fc_ld_new(ld, sizeof *word);
     if (!word)
         return fc_ld_no_memory(ld);
     word->name = name;
-    word->hash = hash;
     word->term = known ? known->term : NULL;
-    word->next = context->slots[hash & (context->cap - 1)];
-    context->slots[hash & (context->cap - 1)] = word;
-    context->count++;
-    return FC_OK;
+    return fc_ld_table_add(ld, &context->words, hash, word);
 }
 
 const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_context *context,
