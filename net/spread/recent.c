@@ -13,9 +13,8 @@ void fc_recents_finish(struct fc_recents *recents)
     *recents = (struct fc_recents){0};
 }
 
-/* These chains are not store/base/hash_table.h, whose removal reinserts a cluster: with it, 20,000
- * additions and 100,000 lookups took 69% more instructions. No benchmark covers this table alone.
- */
+/* These chains are faster than store/base/hash_table.h, whose removal reinserts a cluster: see
+ * table_recent_ns in tests/bench/bench_tables.c. */
 static uint16_t *chain_of(const struct fc_recents *recents, uint64_t id)
 {
     return &recents->chains[(id * 0x9e3779b97f4a7c15u) >> 32 & (recents->cap - 1)];

@@ -44,7 +44,8 @@ static struct sought seek(const struct fc_rdf_terms *terms, const struct fc_rdf_
 /* -- the table --------------------------------------------------------------------------------- */
 
 /* This table is not store/base/hash_table.h: it takes 5 bytes a slot instead of 8, in file-backed
- * memory, because a graph can be larger than RAM. tests/bench/imports measures that memory. */
+ * memory, because a graph can be larger than RAM. See table_terms_bytes in
+ * tests/bench/bench_tables.c. */
 
 static bool is(const struct fc_rdf_held *held, const struct sought *sought)
 {
