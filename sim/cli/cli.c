@@ -265,7 +265,7 @@ static void print_rest(const struct fc_summary *summary)
     print_as(summary, "events per second, wall clock", FC_MEASURE_EVENTS_PER_S, "");
     print_value(summary, "memory per node", FC_MEASURE_RSS_PER_NODE);
     print_value(summary, "rows per replica", FC_MEASURE_ROWS);
-    print_value(summary, "  / halfway through the run", FC_MEASURE_ROWS_GROWTH);
+    print_value(summary, "  / at the run's midpoint", FC_MEASURE_ROWS_GROWTH);
     print_value(summary, "wall-clock time", FC_MEASURE_WALL_US);
     print_value(summary, "  CPU time", FC_MEASURE_CPU_US);
 }

@@ -61,7 +61,7 @@
     X(RSS_BYTES, "rss_bytes", "B", "peak resident memory")                                         \
     X(RSS_PER_NODE, "rss_bytes_per_node", "B", "the same / nodes")                                 \
     X(ROWS, "rows", "", "rows per replica at the end, mean")                                       \
-    X(ROWS_GROWTH, "rows_growth", "1", "the same / rows per replica halfway through the run")
+    X(ROWS_GROWTH, "rows_growth", "1", "the same / rows per replica at the midpoint of the run")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,

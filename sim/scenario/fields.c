@@ -466,7 +466,7 @@ static const struct fc_field expect_fields[] = {
      RATIO(EXPECT, growth_ppm_max),
      .max = 1000 * ALL_PPM,
      NOT_ASKED(UINT32),
-     .help = "At most: rows per replica at the end / halfway through the run"},
+     .help = "At most: rows per replica at the end / at the midpoint of the run"},
     {.name = "memory",
      AT(EXPECT, memory_bytes_max),
      .quantity = FC_QUANTITY_SIZE,
