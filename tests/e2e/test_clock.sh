@@ -3,6 +3,7 @@
 # is held back by the others, which is said too. RELEASED: the program of these others, when it is
 # another one.
 . "$(dirname "$0")/lib.sh"
+[ -x "${RELEASED:-$FEDCAT}" ] || skip "there is no $RELEASED; tests/release/build makes it"
 
 skew() {
     echo "$1" >"$SCRATCH/skew"
