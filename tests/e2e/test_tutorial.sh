@@ -30,6 +30,7 @@ enter() {
         local node=${BASH_REMATCH[1]}
         sed -i "s|^http:.*|&\n  listen: '127.0.0.1:${http_port[$node]}'|" "$node/fedcat.yaml"
         eval "$typed"
+        # shellcheck disable=SC2034,SC2004 # lib.sh declares PID, and stops these nodes
         PID[$node]=$!
         eventually 60 fedcat peers --home "$node"
     elif [[ $typed =~ ^fedcat\ (participants|search|history) ]]; then
