@@ -53,7 +53,23 @@ require() {
 fc() {
     local node=$1
     shift
-    "${PROGRAM[$node]:-$FEDCAT}" "$@" --home "$SCRATCH/$node"
+    local command=("${PROGRAM[$node]:-$FEDCAT}" "$@" --home "$SCRATCH/$node")
+    if [ "$1 ${2:-}" = "source run" ]; then after_own_harvest "${command[@]}"; else "${command[@]}"; fi
+}
+
+# after_own_harvest COMMAND...: a running node starts harvests by itself, and `source run` is refused
+# with status 6 while one of them has the source. This waits for its turn.
+after_own_harvest() {
+    local status errors output until=$((SECONDS + 60))
+    while :; do
+        status=0
+        { errors=$("$@" 2>&1 >&"$output") || status=$?; } {output}>&1
+        exec {output}>&-
+        [[ $status = 6 && $errors = *"another process"* && $SECONDS -lt $until ]] || break
+        sleep 0.1
+    done
+    [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+    return $status
 }
 
 # expect STATUS COMMAND...: the command ends with that status
