@@ -49,7 +49,7 @@ const types = { charter: 1, cert: 3, revoke: 4, head: 9 };
 /* { bytes, hash } of a record of ours: its fields, signed by each of `signers`. */
 export function record(type, fields, signers) {
   const body = pack([1, ...fields]), id = hash(`fedcat.${type}.1`, body);
-  const signatures = signers.toSorted((a, b) => compare(a.id, b.id)).map((it) => [it.id, new Uint8Array(sign(null, id, it.secret))]);
+  const signatures = [...signers].sort((a, b) => compare(a.id, b.id)).map((it) => [it.id, new Uint8Array(sign(null, id, it.secret))]);
   return { bytes: pack([types[type], body, signatures]), hash: id };
 }
 
@@ -57,7 +57,7 @@ export function record(type, fields, signers) {
 
 export class Federation {
   constructor(seed) {
-    this.governors = [key(seed), key(seed + 1)].toSorted((a, b) => compare(a.id, b.id));
+    this.governors = [key(seed), key(seed + 1)].sort((a, b) => compare(a.id, b.id));
     this.charters = [this.charter(1, none, none)];
     this.id = this.charters[0].hash;
   }

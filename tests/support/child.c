@@ -34,10 +34,12 @@ static int write_file(const char *path, const char *text)
 /* A user namespace, in which this user may mount. */
 static int unshare_user(void)
 {
-    char map[64];
-    snprintf(map, sizeof map, "0 %u 1", (unsigned)geteuid());
+    char user[64], group[64];
+    snprintf(user, sizeof user, "0 %u 1", (unsigned)geteuid());
+    snprintf(group, sizeof group, "0 %u 1", (unsigned)getegid());
     return unshare(CLONE_NEWUSER | CLONE_NEWNS) == 0 &&
-           write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", map);
+           write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", user) &&
+           write_file("/proc/self/gid_map", group);
 }
 
 int child_mount_tmpfs(const char *dir, unsigned long bytes)
