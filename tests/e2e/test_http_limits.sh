@@ -139,9 +139,9 @@ has held "^6 *$"
 eventually 30 curl -sf "$url/healthz"
 
 run_with 'connections_per_address_max: 3'
-hold 4 3
-has held "^1 *$" # the fourth is closed at once
-status 200 "$url/healthz"
+hold 20 5
+has held "^17 *$" # all but three are closed, even if they arrive together
+eventually 30 curl -sf "$url/healthz"
 
 # -- time: a head, and a body, that do not come to their end
 run_with 'request_seconds: 1'

@@ -115,12 +115,12 @@ static bool same(const struct fc_http_address *a, const struct fc_http_address *
     return a->six == b->six && memcmp(a->bytes, b->bytes, sizeof a->bytes) == 0;
 }
 
-uint32_t fc_watches_from(struct fc_watches *watches, const struct fc_http_address *from)
+uint32_t fc_watch_count_older(struct fc_watches *watches, const struct fc_watch *watch)
 {
     uint32_t count = 0;
     pthread_mutex_lock(&watches->mutex);
-    for (const struct fc_watch *at = watches->first; at; at = at->next) {
-        count += same(&at->from, from);
+    for (const struct fc_watch *at = watch->next; at; at = at->next) {
+        count += same(&at->from, &watch->from);
     }
     pthread_mutex_unlock(&watches->mutex);
     return count;

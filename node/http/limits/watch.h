@@ -26,8 +26,8 @@ void fc_watch_answered(struct fc_watches *watches, struct fc_watch *watch, uint6
 /* Whether a first line has ever come. */
 bool fc_watch_spoke(const struct fc_watch *watch);
 
-/* How many there are from that address. */
-uint32_t fc_watches_from(struct fc_watches *watches, const struct fc_http_address *from);
+/* The number of open connections from the same address that began before this one. */
+uint32_t fc_watch_count_older(struct fc_watches *watches, const struct fc_watch *watch);
 
 /* Shuts the sockets of requests that are not whole after `patience_us`, and of connections that
  * have been without one for twice as long. The former are told so first unless `silent` (what is

@@ -77,6 +77,11 @@ static void connection_comes(struct fc_http *http, struct MHD_Connection *connec
     fc_http_connection_address(connection, &address);
     fc_http_add(&http->stats.connections, 1);
     *slot = fd >= 0 ? fc_watch_begin(http->watches, fd, &address, fc_clock_mono_us()) : NULL;
+    /* Not in on_arrival: version 1.0 calls that for a whole burst before any of it is counted. */
+    uint32_t allowed = http->setup.config->connections_per_address_max;
+    if (*slot && allowed > 0 && fc_watch_count_older(http->watches, *slot) >= allowed) {
+        (void)shutdown(fd, SHUT_RDWR);
+    }
 }
 
 /* Whoever asks for http where https is spoken: the library has found the first bytes to be no TLS
@@ -108,17 +113,11 @@ static void connection_goes(struct fc_http *http, struct MHD_Connection *connect
     *slot = NULL;
 }
 
-/* Newcomers are turned away at the end, and where an address has as many connections as it may. The
- * library counts those of one thread only. */
+/* Refuses new connections while the server stops. */
 static enum MHD_Result on_arrival(void *cls, const struct sockaddr *from, socklen_t from_len)
 {
-    const struct fc_http *http = cls;
-    uint32_t allowed = http->setup.config->connections_per_address_max;
-    struct fc_http_address address;
-    (void)from_len;
-    bool too_many = allowed > 0 && fc_http_address_read(from, &address) &&
-                    fc_watches_from(http->watches, &address) >= allowed;
-    return too_many || fc_http_is_stopping(http) ? MHD_NO : MHD_YES;
+    (void)from, (void)from_len;
+    return fc_http_is_stopping(cls) ? MHD_NO : MHD_YES;
 }
 
 static void on_connection(void *cls, struct MHD_Connection *connection, void **slot,
