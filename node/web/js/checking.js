@@ -1,4 +1,4 @@
-/* Checks the changes that the page shows, one after the other in the order of the log. */
+/* Change verification: checks the displayed changes one at a time, in log order. */
 import { getBytes } from "./api.js";
 import { h, icon } from "./dom.js";
 import { t } from "./i18n.js";
@@ -16,7 +16,7 @@ const marks = { checked: "checked", missing: "missing", altered: "invalid", fore
 const tones = { checked: "good", missing: "warn", invalid: "bad" };
 
 /**
- * Each proof has the governors' signatures once more.
+ * Caches results, because every proof repeats the governors' signatures.
  * @returns {Verify}
  */
 function verifyOnce() {
@@ -32,7 +32,7 @@ function verifyOnce() {
 }
 
 /**
- * What the node says of a change beside the signed bytes is what the page shows.
+ * Whether the unsigned summary that the page displays matches the signed bytes.
  * @type {(ops?: { op: string, key: string, status?: string }[]) => string | undefined}
  */
 const brief = (ops) => JSON.stringify(ops?.map(({ op, key, status }) => [op, key, status]));
@@ -69,14 +69,14 @@ export class Checking {
    */
   async #mark(change) {
     const told = await this.#take(change);
-    if (change.type !== "head") return undefined; /* the follower learns from it who governs */
-    /* Of a feed's first change here nobody expects those before it. */
+    if (change.type !== "head") return undefined; /* only needed for the follower to track the governors */
+    /* Earlier changes are not expected for the first change seen of a feed. */
     const mark = told.verdict === "missing" && !told.after ? "checked" : marks[told.verdict];
     return mark && mark !== "invalid" && !isShown(change, told) ? "invalid" : mark;
   }
 
   /**
-   * A badge for a change of a feed, or undefined: nothing can be said of it.
+   * A badge for a change of a feed, or undefined if it cannot be checked.
    * @param {Change} change
    * @returns {Promise<HTMLElement | undefined>}
    */

@@ -1,4 +1,4 @@
-/* Offers that were chosen to be compared, up to four; they last as long as the browser's tab. */
+/* Comparison list: up to four selected offers, kept for the life of the browser tab. */
 import { h, icon, replace, say, unrooted } from "./dom.js";
 import { t } from "./i18n.js";
 
@@ -42,7 +42,7 @@ function change(list) {
 /** @type {(id: string) => void} */
 export const forget = (id) => change(chosen.filter((it) => it !== id));
 
-/* Asked of each view that is shown: the bar is no part of any. */
+/* Called on every navigation, because the bar belongs to no view. */
 export const showBar = () => { if (chosen.length || document.getElementById("comparing")) bar(); };
 
 /**

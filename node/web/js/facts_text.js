@@ -1,4 +1,4 @@
-/* What a buyer asks, in words: the facts that /v1 tells of an offer. */
+/* Formatting of an offer's facts from /v1, such as price, licence and policy. */
 import { h } from "./dom.js";
 import { country, currency, current, date, known, list, t, tongue } from "./i18n.js";
 import { hostOf } from "./search_facets.js";
@@ -12,7 +12,7 @@ import { hostOf } from "./search_facets.js";
 const same = (a, b) => a.slice(0, 2).toLowerCase() === b.slice(0, 2).toLowerCase();
 
 /**
- * { text, language } in the reader's language where it is there, else as the document begins.
+ * { text, language } in the reader's language if available, else the document's first.
  * @param {Record<string, string>} [texts]
  * @param {string} [plain]
  * @param {string} [language]
@@ -82,7 +82,7 @@ export const languagesOf = (tags) => list(tags.map(tongue));
 export const formatsOf = (codes) => codes.map((it) => it.replaceAll("_", " ")).join(", ");
 
 /**
- * A rule of a policy as a sentence; undefined: one that says nothing more, or is not known here.
+ * A rule of a policy as a sentence; undefined if it is trivial or unknown.
  * @param {string} rule
  * @returns {string | undefined}
  */
@@ -100,7 +100,7 @@ const LONG = 40;
 const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
 
 /**
- * The two or three facts that decide, the strongest first.
+ * The two or three most important facts, in that order.
  * @param {Facts} [facts]
  * @returns {string[]}
  */

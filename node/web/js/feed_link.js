@@ -1,4 +1,4 @@
-/* The search that is shown, as a feed: a link for people, and those in the head that readers look for. */
+/* Feed links for the current search: a visible one, and autodiscovery links in the document head. */
 import { h, rooted } from "./dom.js";
 import { t } from "./i18n.js";
 

@@ -1,11 +1,11 @@
-/* An offer's answers to what a buyer asks: rows of the entry's page and of a comparison. */
+/* Offer facts: the rows of the entry page and of the comparison table. */
 import { h, icon, say } from "./dom.js";
 import { formatsOf, inLanguage, inWords, languagesOf, licenceOf, link, placesOf, priceOf, providerLink, ruleOf } from "./facts_text.js";
 import { country, date, list, t } from "./i18n.js";
 import { isSaid, valueName } from "./search_facets.js";
 /** @import { About, Content, Negotiation, Row } from "../types.js" */
 
-/* The kinds of entries that one can have, and so compare. */
+/* The entry kinds that are offers, and so can be compared. */
 export const offers = ["service", "dataset", "data service", "resource"];
 
 /** @type {(text: string) => string} */
@@ -16,7 +16,7 @@ const badges = (words) => h("span", { class: "row" }, words.map((it) => h("span"
 const some = (words, show) => !!words?.length && show(words);
 
 /**
- * Where a country comes from that the document does not say.
+ * A country, with its source if it is not from the document itself.
  * @type {(about: About) => Content[]}
  */
 const located = (about) => [country(about.country), about.country_from && h("div", { class: "small muted" }, t(`country.by_${about.country_from}`))];
@@ -28,7 +28,7 @@ const priced = (about) => {
 };
 
 /**
- * What each answers, in the order in which it is asked; of the first ones it is told when nothing is said.
+ * The rows in display order. The first ones are shown even if the offer has no value.
  * @type {[name: string, show: (about: About) => Content][]}
  */
 const rows = [
@@ -73,7 +73,7 @@ export const factList = (list) => h("dl", { class: "facts" }, list.map(pair));
 export const keyFacts = (list) => h("dl", { class: "key-facts" }, list.map((it) => h("div", {}, pair(it))));
 
 /**
- * What is asked first of an offer, and the rest.
+ * An offer's key facts, and the rest.
  * @param {About} about
  * @param {boolean} offered
  * @returns {{ first: Row[], rest: Row[] }}
@@ -90,7 +90,7 @@ export function glance(about, offered) {
 /* -- how to get it ------------------------------------------------------------------------------- */
 
 /**
- * A value to take along into another program; `followed`: people go there as well.
+ * A value with a copy button; with `followed`, it is also a link.
  * @param {string} text
  * @param {boolean} [followed]
  * @returns {HTMLElement}
@@ -118,7 +118,7 @@ export function copied(text, followed = false) {
 export const mailto = (address) => `mailto:${address.replace(/[%?#&=,;\s]/g, encodeURIComponent)}`;
 
 /**
- * Whom to ask, line by line.
+ * Contact details, one per line.
  * @type {(about: About) => HTMLElement[]}
  */
 export const contactOf = (about) => [about.contact_name, about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email),
@@ -126,7 +126,7 @@ export const contactOf = (about) => [about.contact_name, about.contact_email && 
   .filter(Boolean).map((it) => h("div", {}, it));
 
 /**
- * An offer that names nobody is asked about where its provider can be reached.
+ * An offer without a contact falls back to its provider's.
  * @param {About} about
  * @returns {HTMLElement[]}
  */
@@ -141,7 +141,7 @@ export function contact(about) {
 const mail = (address, title) => h("a", { class: "button main", href: `${mailto(address)}?subject=${encodeURIComponent(title)}` }, t("offer.write"));
 
 /**
- * What a buyer's own connector has to be told, in the order in which it asks.
+ * The values that a buyer's connector needs, in the order it asks for them.
  * @type {(negotiation: Negotiation) => Row[]}
  */
 const connecting = ({ connector, participant_id: participant, asset_id: asset, offer_ids: offers }) => [["connector", [copied(connector), h("div", { class: "small muted" }, t("offer.negotiate"))]],

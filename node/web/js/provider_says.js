@@ -1,10 +1,10 @@
-/* Whom to ask about an offer that names nobody. */
+/* Fallback contact for an offer that has none. */
 import { entryPath, get } from "./api.js";
 import { contactOf, offers } from "./offer_facts.js";
 /** @import { About, Entry, Hit, Participant } from "../types.js" */
 
 /**
- * What the provider's own entry says of it, else its certificate; `hit`: the offer, as a search knows it.
+ * The provider's details from its own entry, else from its certificate. `hit` is the offer's search hit.
  * @param {About} about
  * @param {Partial<Hit>} [hit]
  * @param {AbortSignal} [signal]

@@ -1,4 +1,4 @@
-/* What a search took of the words that were typed: how else it looked for them, and what it took for text. */
+/* Search notes: how the query was interpreted and expanded. */
 import { h, icon } from "./dom.js";
 import { known, rich, t } from "./i18n.js";
 /** @import { Content, SearchPage } from "../types.js" */
@@ -10,7 +10,7 @@ const quoted = (text, at = 0, length = 0) => {
 };
 
 /**
- * What there is to tell of the text itself, in the reader's language.
+ * The note about the query text, in the reader's language.
  * @param {SearchPage} page
  * @param {string} text
  * @returns {Content}
@@ -23,7 +23,7 @@ export function note(page, text) {
 }
 
 /**
- * "Also searched for: hôpital, ziekenhuis", each to be taken away; `drop` gets the word.
+ * "Also searched for: hôpital, ziekenhuis", each removable; `drop` is called with the word.
  * @param {SearchPage} page
  * @param {(word: string) => void} drop
  * @param {boolean} [unfolded]

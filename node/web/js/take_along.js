@@ -1,4 +1,4 @@
-/* A result as a file: a table for spreadsheets, or what /v1 said. */
+/* Download of search results, as CSV or as the JSON of /v1. */
 import { entryLink } from "./api.js";
 import { h, icon, replace, rooted, save, say } from "./dom.js";
 import { formatsOf, licenceOf, placesOf, priceOf } from "./facts_text.js";
@@ -9,7 +9,7 @@ import { calledBy, told } from "./states.js";
 const MOST = 10000;
 
 /**
- * What a spreadsheet would take for a formula stays text (OWASP, CSV injection); the wide signs of East Asia too.
+ * Escapes values that a spreadsheet would run as formulas (OWASP, CSV injection), including full-width forms.
  * @type {(text: string) => string}
  */
 const safe = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
@@ -25,7 +25,7 @@ const columns = () => [
 ];
 
 /**
- * Where numbers have a comma, spreadsheets part columns by semicolons.
+ * In locales with a decimal comma, spreadsheets separate columns with semicolons.
  * @param {Hit[]} hits
  * @returns {string}
  */

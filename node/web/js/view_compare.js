@@ -1,4 +1,4 @@
-/* Up to four offers side by side; the address says which. */
+/* Comparison view: up to four offers side by side, selected by the URL. */
 import { entryLink, entryPath, get } from "./api.js";
 import { compareLink, forget, MOST } from "./comparing.js";
 import { h, icon, replace } from "./dom.js";
@@ -45,7 +45,7 @@ function heading(it, ids, go) {
 const said = (value) => Array.isArray(value) ? value.some(Boolean) : Boolean(value);
 
 /**
- * Rows that none answers are left out.
+ * Rows without any value are omitted.
  * @param {Offer[]} offers
  * @returns {[name: string, values: Content[]][]}
  */
@@ -69,7 +69,7 @@ export async function open({ place, signal, go }) {
     replace(place, h("div", { class: "stack" }, h("h1", {}, t("compare.title")), h("p", { class: "lead" }, t("compare.lead")), body));
   };
   await show();
-  const update = async () => { /* what was taken away had the focus */
+  const update = async () => { /* the removed column had the focus */
     await show();
     /** @type {HTMLElement | null} */
     const first = place.querySelector("thead button") ?? place.querySelector("a");

@@ -1,4 +1,4 @@
-/* A provider: who it is by its own credential and its certificate, and what it offers. */
+/* Provider view: its self-description, its certificate and its offers. */
 import { entryPath, get, participantNames } from "./api.js";
 import { h, replace } from "./dom.js";
 import { inLanguage, link } from "./facts_text.js";
@@ -44,7 +44,7 @@ async function ownWord(id, hits, signal) {
   const [entry, member] = await Promise.all([
     key ? get(`${entryPath(participant, key)}/meta`, { signal }).catch(() => undefined) : undefined,
     get(`/v1/participants/${participant}`, { signal }).catch(() => undefined)]);
-  if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id)) return {}; /* the address may say anything */
+  if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id)) return {}; /* the URL is untrusted */
   return { entry, participant: member };
 }
 
@@ -68,7 +68,7 @@ function said({ entry }) {
 }
 
 /**
- * Its own certificate, or that of who published its credential: two different things.
+ * The provider's own certificate, or that of the participant who published its credential.
  * @param {Participant} participant
  * @param {boolean} [own]
  * @returns {HTMLElement}

@@ -14,7 +14,7 @@ import { incarnationOf, openRecord, seqOf, versionText } from "./record.js";
 
 /** @typedef {{ participant: string, version: string, timeMs: number }} AboutHead */
 
-const SILENT_INTERVALS = 3; /* as nodes say of a participant that it is silent */
+const SILENT_INTERVALS = 3; /* missed heartbeats after which nodes call a participant silent */
 
 /** @type {Record<Verdict, string>} */
 export const reasons = {
@@ -106,7 +106,7 @@ export class Follower {
   }
 
   /**
-   * Where to go on in the node's log, for `after`; undefined: from the start.
+   * Where to resume in the node's log, for `after`; undefined: from the start.
    * @returns {string | undefined}
    */
   get cursor() {
@@ -132,7 +132,7 @@ export class Follower {
   }
 
   /**
-   * Feeds whose heartbeat is overdue: the participant is silent, or the node keeps its news back.
+   * Feeds whose heartbeat is overdue: the participant is silent, or the node withholds updates.
    * @param {number} nowMs
    * @returns {string[]}
    */
@@ -252,7 +252,7 @@ export class Follower {
     const same = held && incarnationOf(held.version) === incarnationOf(head.version), next = same && head.version === held.version + 1n;
     if (held?.version === head.version || (next && !equal(head.previous, held.head))) return this.#contest(held, about);
     if (same && head.timeMs < held.timeMs) return tell("refused", about, "it is dated earlier than the previous change");
-    /* Only a participant's very first head stands on nothing: a new incarnation's first one names none before. */
+    /* Only a participant's very first head starts from an empty feed; a new incarnation's first head also has no predecessor. */
     const first = !held && certificate && incarnationOf(head.version) === 1 && seqOf(head.version) === certificate.fields.floor + 1;
     const whole = Boolean((next || first) && opsBytes), ops = opsBytes && readOps(opsBytes);
     const after = held && versionText(held.version);
@@ -261,7 +261,7 @@ export class Follower {
   }
 
   /**
-   * Why this certificate lets nobody sign this head here, or undefined.
+   * Why the certificate does not allow this head, or undefined if it does.
    * @param {HeldFeed | undefined} held
    * @param {Records["certificate"] | undefined} certificate
    * @param {Records["head"]} record
@@ -279,7 +279,7 @@ export class Follower {
   }
 
   /**
-   * Of the heads of a frozen feed, nodes go over to the best that one of them has, which may be an older one.
+   * For a frozen feed, nodes converge on the best head that any of them has, which may be an older one.
    * @param {Records["head"]} record
    * @param {AboutHead} about
    * @returns {Told}
@@ -316,7 +316,7 @@ export class Follower {
   /* -- governance -------------------------------------------------------------------------------- */
 
   /**
-   * What a proof shows, unless it is of a charter that does not lead here or on from here.
+   * Checks a proof, and rejects it if its charters do not include the known one.
    * @param {Uint8Array} proof
    * @returns {Proven}
    */

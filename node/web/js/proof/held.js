@@ -1,4 +1,4 @@
-/* What a follower holds, as one run of bytes: 176 of each feed, behind the charter in force and the
+/* Serialised follower state: 176 bytes per feed, after the charter in force and the
  * place in the log of changes.
  *
  *     federation (32) ‖ epoch (8) ‖ index (8) ‖ length of the charter's record (8) ‖ that record ‖
