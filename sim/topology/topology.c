@@ -55,6 +55,7 @@ void fc_topology_finish(struct fc_topology *topology)
     drop_index(topology);
     free(topology->sites);
     free(topology->edges);
+    free(topology->notes);
     *topology = (struct fc_topology){0};
 }
 
@@ -292,7 +293,7 @@ static enum fc_err tidy_edges(struct fc_topology *topology, struct fc_topology_f
                 "the edge between '%s' and '%s': a latency must be 1 us to 60 s",
                 sites[edge->a].name, sites[edge->b].name);
         if (edge->a > edge->b)
-            *edge = (struct fc_edge){edge->b, edge->a, edge->latency_us};
+            *edge = (struct fc_edge){edge->b, edge->a, edge->latency_us, edge->bandwidth_bps};
     }
     if (topology->edge_count > 0)
         qsort(edges, topology->edge_count, sizeof *edges, fc_edge_cmp);
@@ -435,6 +436,12 @@ struct fc_hash fc_topology_digest(const struct fc_topology *topology)
         add_number(&hasher, topology->edges[i].b);
         add_number(&hasher, topology->edges[i].latency_us);
     }
+    /* Known speeds come last, so that they leave the digest of a topology without any alone. */
+    for (uint64_t i = 0; i < topology->edge_count; i++)
+        if (topology->edges[i].bandwidth_bps > 0) {
+            add_number(&hasher, i);
+            add_number(&hasher, topology->edges[i].bandwidth_bps);
+        }
     return fc_hasher_end(&hasher);
 }
 

@@ -35,6 +35,7 @@ struct fc_site {
 struct fc_edge {
     uint32_t a, b; /* a < b; edges ascend by (a, b) */
     uint32_t latency_us;
+    uint64_t bandwidth_bps; /* bits per second in each direction; 0: unknown */
 };
 /* Orders two struct fc_edge by their ends, for qsort. */
 int fc_edge_cmp(const void *a, const void *b);
@@ -52,6 +53,13 @@ struct fc_latency {
     uint32_t hop_us;             /* routers and the last mile, for each message */
 };
 
+/* One thing that was guessed, defaulted or dropped when a file was loaded. */
+struct fc_topology_note {
+    const char *kind; /* static and stable, for programs: "self_loops" */
+    uint64_t count;   /* of the nodes, edges or values concerned */
+    char text[320];   /* one line, without a full stop */
+};
+
 struct fc_topology {
     uint32_t node_count;
     struct fc_site *sites;
@@ -61,6 +69,8 @@ struct fc_topology {
     struct fc_latency latency;
     uint32_t region_count; /* the countries that occur, ascending */
     char (*regions)[4];
+    uint32_t note_count; /* the load report; not part of the digest */
+    struct fc_topology_note *notes;
 
     /* Made from the above by fc_topology_index. */
     uint64_t *first; /* node_count + 1: where a node's neighbours begin */
