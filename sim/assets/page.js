@@ -81,6 +81,23 @@
     const command = replay(run);
     return make("div", { class: "failure", role: "alert" }, make("strong", {}, where), run.failure, command ? copied(command, "Command to replay it") : null);
   }
+  /**
+   * The warnings of one run or of all runs of a sweep, one item per code.
+   * @param {{warnings?: {code: string, text: string, count: number}[]}[]} runs
+   * @returns {HTMLElement[]} one section, or none
+   */
+  function warnings(runs) {
+    const byCode = new Map();
+    for (const it of runs.flatMap((run) => run.warnings ?? [])) {
+      if (!byCode.has(it.code)) byCode.set(it.code, { ...it, runs: 0 });
+      byCode.get(it.code).runs++;
+    }
+    const often = (it) => runs.length > 1 ? `, in ${it.runs} of ${runs.length} runs`
+      : it.count > 1 ? `, ${it.count.toLocaleString("en")} times` : "";
+    const items = [...byCode.values()].map((it) =>
+      make("li", {}, `${it.text} (`, make("code", {}, it.code), `${often(it)})`));
+    return items.length ? [section("Warnings", make("ul", { class: "failure warnings" }, ...items))] : [];
+  }
   function scenario(yaml) {
     return yaml ? make("details", {}, make("summary", {}, "Scenario"), make("pre", { tabindex: "0", role: "region", "aria-label": "Scenario" }, yaml)) : null;
   }
@@ -153,6 +170,7 @@
     main.append(make("h1", {}, first.name), make("p", { class: "about" }, first.about || ""),
       facts([["Nodes", m.nodes.toLocaleString("en")], ["Deltas", m.deltas.toLocaleString("en")], ["Virtual time", `${clock(m.run_us)} min:s`], ["Seed", first.seed], ...Object.entries(first.set ?? {})]));
     if (first.failure) main.append(broken(first, "A protocol invariant was violated at "));
+    main.append(...warnings([first]));
     const map = Report.mapPlot();
     main.append(section("Summary", tiles()), ...[expectations(), repeat()].filter((it) => it),
       section("What happened", make("div", { class: "plots" }, ...[map, ...Report.runPlots()].filter((it) => it).map(Report.figure))),
@@ -169,6 +187,7 @@
       if (failed.length > 1) main.append(section("Failed runs", Report.tableOf("Every run that violated an invariant, with the command to replay it", ["seed", "settings", "violation", "command"],
         failed.map((it) => [it.seed, settings(it), it.failure, replay(it) ?? it.command ?? ""]), 500)));
     }
+    main.append(...warnings(Report.runs));
     const plot = Report.sweepPlot();
     plot.element = Report.figure(plot);
     const names2 = ["delivery", "latency_p50_us", "last_p99_us", "rmr", "bytes_ratio", "events_per_s"];

@@ -304,6 +304,8 @@ void fc_cli_print_summary(const struct fc_summary *summary, const struct fc_scen
 void fc_cli_print_failure(const struct fc_summary *summary)
 {
     const char *rest = strstr(summary->command, " run ");
+    (void)fflush(stdout); /* so that both streams stay in order in one file */
+    fc_warnings_print(&summary->warnings, stderr);
     if (summary->failure[0] == 0)
         return;
     fprintf(stderr, "BROKEN at %s\n", summary->failure);

@@ -56,7 +56,7 @@ void fc_cli_meter_end(struct fc_cli_meter *meter);
 
 /* The result for people. */
 void fc_cli_print_summary(const struct fc_summary *summary, const struct fc_scenario *scenario);
-/* Says on stderr what was broken and the one command that shows it again. */
+/* Prints to stderr the warnings, a violated invariant and the command that reproduces it. */
 void fc_cli_print_failure(const struct fc_summary *summary);
 /* "1..10", "1,5,9" or "7": seeds, ascending as written. NULL with a line on stderr; `*count` of
  * them, the caller's to free. */

@@ -3,6 +3,7 @@
 #ifndef FC_SIM_SUMMARY_H
 #define FC_SIM_SUMMARY_H
 
+#include "sim/results/warnings.h"
 #include "store/base/bytes.h"
 
 /* name, unit (of an integer; "real" ones have "1", a plain number), what it says. Latencies are
@@ -106,6 +107,7 @@ struct fc_summary {
     uint32_t set_count;
     struct fc_summary_expect expects[FC_SUMMARY_EXPECTS_MAX];
     uint32_t expect_count;
+    struct fc_warnings warnings;
     double value[FC_MEASURE_COUNT]; /* NAN: none */
 };
 void fc_summary_init(struct fc_summary *summary); /* no value, no text */

@@ -68,6 +68,21 @@ static int add_lists(json_t *root, const struct fc_summary *summary)
     return lost;
 }
 
+static int add_warnings(json_t *root, const struct fc_warnings *warnings)
+{
+    json_t *list = json_array();
+    int lost = 0;
+    for (uint32_t i = 0; i < warnings->count; i++) {
+        const struct fc_warning *warning = &warnings->list[i];
+        json_t *item = json_object();
+        lost |= json_object_set_new(item, "code", text_of(warning->code));
+        lost |= json_object_set_new(item, "text", text_of(warning->text));
+        lost |= json_object_set_new(item, "count", number_of((double)warning->count, true));
+        lost |= json_array_append_new(list, item);
+    }
+    return lost | json_object_set_new(root, "warnings", list);
+}
+
 static void write_json(const struct fc_summary *summary, json_t *scenario, struct fc_buf *out)
 {
     json_t *root = json_object();
@@ -81,6 +96,7 @@ static void write_json(const struct fc_summary *summary, json_t *scenario, struc
     if (scenario)
         lost |= json_object_set_new(root, "scenario", scenario);
     lost |= add_lists(root, summary);
+    lost |= add_warnings(root, &summary->warnings);
     char *line = lost == 0 ? json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(15)) : NULL;
     json_decref(root);
     if (line) {
@@ -203,6 +219,22 @@ static enum fc_err read_expects(json_t *array, struct fc_summary *out)
     return FC_OK;
 }
 
+static enum fc_err read_warnings(const json_t *array, struct fc_warnings *out)
+{
+    if (array && !json_is_array(array))
+        return FC_E_FORMAT;
+    for (size_t i = 0; i < json_array_size(array); i++) {
+        const json_t *item = json_array_get(array, i);
+        const char *code = json_string_value(json_object_get(item, "code"));
+        const char *text = json_string_value(json_object_get(item, "text"));
+        json_int_t count = json_integer_value(json_object_get(item, "count"));
+        if (!code || !text)
+            return FC_E_FORMAT;
+        fc_warn(out, code, count > 0 ? (uint64_t)count : 1, "%s", text);
+    }
+    return FC_OK;
+}
+
 static enum fc_err read_measures(const json_t *object, struct fc_summary *out)
 {
     enum fc_err err = json_is_object(object) ? FC_OK : FC_E_FORMAT;
@@ -237,6 +269,8 @@ static enum fc_err read_root(const json_t *root, struct fc_summary *out)
         err = read_expects(json_object_get(root, "expect"), out);
     if (err == FC_OK)
         err = read_measures(json_object_get(root, "measures"), out);
+    if (err == FC_OK)
+        err = read_warnings(json_object_get(root, "warnings"), &out->warnings);
     return err;
 }
 

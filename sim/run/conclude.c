@@ -43,7 +43,8 @@ static bool overlay_of(const struct fc_run *run, struct fc_topology *graph)
     for (uint32_t i = 0; made && i < links; i++) {
         uint32_t a, b;
         fc_results_link_at(run->results, i, &a, &b);
-        graph->edges[graph->edge_count++] = (struct fc_edge){number[a], number[b], 1};
+        graph->edges[graph->edge_count++] =
+            (struct fc_edge){.a = number[a], .b = number[b], .latency_us = 1};
     }
     free(number);
     return made && fc_topology_index(graph, &fault) == FC_OK;
@@ -156,6 +157,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         summary->value[FC_MEASURE_ROWS_GROWTH] = summary->value[FC_MEASURE_ROWS] / run->rows_midway;
     }
     check_expectations(run, summary);
+    fc_warnings_merge(&summary->warnings, &run->warnings);
     return run->config.out_dir ? fc_run_write(run, summary) : FC_OK;
 }
 

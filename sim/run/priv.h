@@ -55,6 +55,7 @@ struct fc_run {
     const struct fc_scenario *scenario; /* `own` */
     struct fc_scenario own;             /* with as many nodes as a topology's file has */
     struct fc_run_error *error;
+    struct fc_warnings warnings; /* add with fc_warn(); they end up in the summary */
     struct fc_topology topology;
     struct fc_fleet fleet;
     struct fc_results *results;
