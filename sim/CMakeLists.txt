@@ -16,6 +16,8 @@ set_source_files_properties(scenario/shipped.c PROPERTIES
                             COMPILE_DEFINITIONS FC_SHIPPED_FILES="${shipped_files}")
 install(FILES ${scenarios} DESTINATION ${CMAKE_INSTALL_DATADIR}/fedcat/scenarios COMPONENT sim)
 add_library(fc_sim STATIC ${sources})
+# Fused multiply-add would make traces differ between processors: see network/sample.h.
+target_compile_options(fc_sim PRIVATE -ffp-contract=off)
 target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
 set_source_files_properties(results/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
