@@ -45,6 +45,12 @@ static bool in_region(const struct fc_run *run, uint32_t node, const uint8_t *ch
     return region != FC_TOPOLOGY_NONE && chosen[region];
 }
 
+static bool is_candidate(const struct fc_run *run, const struct fc_pick *pick, const uint8_t *may,
+                         uint32_t node)
+{
+    return (!may || may[node]) && fc_classes_match(&run->classes, node, pick->class_name);
+}
+
 /* Nodes of the countries named, or of a share of all countries. */
 static uint32_t pick_countries(struct fc_run *run, const struct fc_pick *pick, const uint8_t *may,
                                uint32_t *out)
@@ -71,7 +77,7 @@ static uint32_t pick_countries(struct fc_run *run, const struct fc_pick *pick, c
                 is_named((const char(*)[3])pick->countries, pick->count, topology->regions[i]);
     }
     for (uint32_t i = 0; i < run->fleet.nodes; i++)
-        if (in_region(run, i, chosen) && (!may || may[i]))
+        if (in_region(run, i, chosen) && is_candidate(run, pick, may, i))
             out[kept++] = i;
     free(chosen);
     free(order);
@@ -79,20 +85,25 @@ static uint32_t pick_countries(struct fc_run *run, const struct fc_pick *pick, c
 }
 
 /* Those a pick may choose from, in order. */
-static uint32_t *candidates(const struct fc_run *run, const uint8_t *may, uint32_t *count)
+static uint32_t *candidates(const struct fc_run *run, const struct fc_pick *pick,
+                            const uint8_t *may, uint32_t *count)
 {
     uint32_t *list = calloc(run->fleet.nodes + 1u, sizeof *list);
     *count = 0;
     for (uint32_t i = 0; list && i < run->fleet.nodes; i++)
-        if (!may || may[i])
+        if (is_candidate(run, pick, may, i))
             list[(*count)++] = i;
     return list;
 }
 
 uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick)
 {
+    uint32_t class = fc_classes_find(&run->classes, pick->class_name);
+    uint32_t total = class == FC_CLASS_NONE ? run->fleet.nodes : run->classes.list[class].size;
     if (pick->kind == FC_PICK_SHARE)
-        return share_of(run->fleet.nodes, pick->share_ppm);
+        return share_of(total, pick->share_ppm);
+    if (pick->kind == FC_PICK_ALL && class != FC_CLASS_NONE)
+        return total;
     return pick->kind == FC_PICK_COUNT || pick->kind == FC_PICK_LIST ? pick->count : 1;
 }
 
@@ -100,7 +111,7 @@ uint32_t *fc_run_pick(struct fc_run *run, const struct fc_pick *pick, const uint
                       uint32_t *count)
 {
     uint32_t left, total = run->fleet.nodes;
-    uint32_t *list = candidates(run, may, &left);
+    uint32_t *list = candidates(run, pick, may, &left);
     *count = 0;
     if (!list)
         return NULL;

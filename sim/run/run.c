@@ -231,6 +231,7 @@ static enum fc_err make_fleet(struct fc_run *run)
     struct fc_fleet_config config = {
         .scenario = run->scenario,
         .topology = &run->topology,
+        .classes = &run->classes,
         .lmdb_dir = run->config.lmdb_dir,
         .observer = {.ctx = run,
                      .sent = on_sent,
@@ -320,6 +321,8 @@ static enum fc_err begin(struct fc_run *run)
     if (err == FC_OK)
         err = allocate(run);
     if (err == FC_OK)
+        err = fc_classes_init(&run->classes, run->scenario, run->total, run->error);
+    if (err == FC_OK)
         err = make_results(run);
     if (err == FC_OK)
         err = make_fleet(run);
@@ -389,6 +392,7 @@ static void finish(struct fc_run *run)
     fc_lie_finish(run);
     fc_fleet_finish(&run->fleet);
     fc_promise_finish(run);
+    fc_classes_finish(&run->classes);
     fc_topology_finish(&run->topology);
     fc_results_destroy(run->results);
     free(run->honest);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/scenario/classes.h"
 #include "sim/scenario/fields.h"
 #include "sim/topology/europe.h"
 #include "sim/topology/route.h"
@@ -106,6 +107,16 @@ static bool topology_fits(const struct check *check)
     return clash(check, key, "is invalid: %s", fault.text);
 }
 
+static bool jitter_fits(const struct check *check)
+{
+    const struct fc_links_spec *links = &check->scenario->links;
+    if (links->jitter_kind == FC_JITTER_PARETO && links->jitter_shape_milli != 0 &&
+        links->jitter_shape_milli <= 1000)
+        return clash(check, "links.jitter_shape",
+                     "must be above 1 for pareto, or there is no mean");
+    return true;
+}
+
 static bool workload_fits(const struct check *check)
 {
     const struct fc_scenario *scenario = check->scenario;
@@ -165,7 +176,7 @@ static bool fault_fits(const struct check *check, uint32_t index)
 {
     const struct fc_fault_spec *fault = &check->scenario->faults[index];
     const char *word = fc_fault_name(fault->kind);
-    bool picked = fault->pick.kind != FC_PICK_ALL;
+    bool picked = fault->pick.kind != FC_PICK_ALL || fault->pick.class_name[0];
     if (check->scenario->federation.kind == FC_NODE_LIGHT &&
         fc_fault_has(fault->kind, FC_FAULT_OF_FULL))
         return clash_in(check, "faults", index, "what",
@@ -229,12 +240,13 @@ static bool dishonest_fit(const struct check *check)
                             "does not apply to light nodes, which are all honest; set kind: full");
         if (!before_end(check, group->from_us))
             return clash_in(check, "dishonest", i, "from", "is after the end of the run (run.for)");
-        if (pick->kind == FC_PICK_ALL)
+        if (pick->kind == FC_PICK_ALL && !pick->class_name[0])
             return clash_in(check, "dishonest", i, "", "needs share, count, nodes or countries");
         if (!pick_fits(check, "dishonest", i, pick) || !liars_are_named_once(check, i))
             return false;
         bool counted = pick->kind == FC_PICK_COUNT || pick->kind == FC_PICK_LIST;
-        all_ppm += counted && nodes ? pick->count * 1000000ull / nodes : pick->share_ppm;
+        if (counted || !pick->class_name[0]) /* a share of a class is checked when the run begins */
+            all_ppm += counted && nodes ? pick->count * 1000000ull / nodes : pick->share_ppm;
         if (all_ppm >= 1000000)
             return clash_in(check, "dishonest", i, "", "leaves no honest node");
     }
@@ -245,7 +257,8 @@ enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
                                    struct fc_scenario_clash *out)
 {
     const struct check check = {scenario, out};
-    bool fits = federation_fits(&check) && topology_fits(&check) && workload_fits(&check) &&
+    bool fits = federation_fits(&check) && topology_fits(&check) && jitter_fits(&check) &&
+                fc_scenario_classes_fit(scenario, out) && workload_fits(&check) &&
                 faults_fit(&check) && dishonest_fit(&check);
     if (fits && !before_end(&check, scenario->measure_us))
         fits = clash(&check, "measure.from", "is after the end of the run (run.for)");

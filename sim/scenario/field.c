@@ -127,13 +127,15 @@ static enum fc_err read_quantity(const struct fc_field *field, enum fc_quantity_
     if (err != FC_OK)
         return fail(fault, err, node, "%s", what.text);
     /* No time, no bandwidth: that is what the word says; no nodes are not. */
-    bool word_is_zero = field->word && field->word_value == 0 && quantity != FC_QUANTITY_COUNT;
+    bool word_is_zero = field->word && quantity != FC_QUANTITY_COUNT &&
+                        (field->word_value == 0 || field->kind == FC_FIELD_RANGE);
     if (!in_range(field, *value) && !(word_is_zero && *value == 0))
         return fail_range(field, quantity, node, fault);
     return FC_OK;
 }
 
-static enum fc_err read_sizes(const struct fc_field *field, const struct fc_yaml_node *node,
+/* Two uint64_t. The field's word stands for both and cannot be one end of a range. */
+static enum fc_err read_range(const struct fc_field *field, const struct fc_yaml_node *node,
                               void *base, struct fc_field_fault *fault)
 {
     uint64_t sizes[2];
@@ -145,15 +147,23 @@ static enum fc_err read_sizes(const struct fc_field *field, const struct fc_yaml
         return FC_E_NOMEM;
     char *dots = strstr(copy, "..");
     struct fc_yaml_node least = *node, most = *node;
-    if (dots)
-        *dots = 0;
+    struct fc_field end = *field;
     least.text = copy;
-    most.text = dots ? dots + 2 : copy;
-    err = read_quantity(field, FC_QUANTITY_SIZE, &least, &sizes[0], fault);
+    most.text = dots ? dots + 2 + strspn(dots + 2, " ") : copy;
+    if (dots) {
+        while (dots > copy && dots[-1] == ' ')
+            dots--;
+        *dots = 0;
+        end.word = NULL;
+    }
+    err = read_quantity(&end, field->quantity, &least, &sizes[0], fault);
     if (err == FC_OK)
-        err = read_quantity(field, FC_QUANTITY_SIZE, &most, &sizes[1], fault);
+        err = read_quantity(&end, field->quantity, &most, &sizes[1], fault);
     if (err == FC_OK && sizes[0] > sizes[1])
-        err = fail(fault, FC_E_FORMAT, node, "%s must list the smaller size first", field->name);
+        err = fail(fault, FC_E_FORMAT, node, "%s must list the smaller %s first", field->name,
+                   fc_quantity_name(field->quantity));
+    if (err == FC_OK && sizes[0] == 0 && field->word)
+        sizes[0] = sizes[1] = field->word_value;
     if (err == FC_OK)
         memcpy((uint8_t *)base + field->offset, sizes, sizeof sizes);
     fault->at = node;
@@ -182,6 +192,28 @@ static enum fc_err read_word(const struct fc_field *field, const struct fc_yaml_
         memset((uint8_t *)base + field->offset, 0, field->bytes);
         memcpy((uint8_t *)base + field->offset, node->text, strlen(node->text));
     }
+    return FC_OK;
+}
+
+static enum fc_err read_label(const struct fc_field *field, const struct fc_yaml_node *node,
+                              void *base, struct fc_field_fault *fault)
+{
+    static const char allowed[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
+    enum fc_err err = need_scalar(field, node, fault);
+    if (err != FC_OK)
+        return err;
+    size_t len = strlen(node->text);
+    if (len == 0 || len >= field->bytes || strspn(node->text, allowed) != len ||
+        node->text[0] == '-') {
+        char shown[48];
+        fc_yaml_show(node->text, shown, sizeof shown);
+        return fail(fault, FC_E_FORMAT, node,
+                    "%s must be 1 to %u letters (a to z), digits, '_' or inner '-', not '%s'",
+                    field->name, field->bytes - 1, shown);
+    }
+    memset((uint8_t *)base + field->offset, 0, field->bytes);
+    memcpy((uint8_t *)base + field->offset, node->text, len);
     return FC_OK;
 }
 
@@ -375,6 +407,7 @@ static enum fc_err read_pick(const struct fc_field *field, const struct fc_yaml_
         fresh = (struct fc_pick){.kind = FC_PICK_SHARE, .share_ppm = (uint32_t)value};
     else if (field->kind == FC_FIELD_COUNT_OF)
         fresh = (struct fc_pick){.kind = FC_PICK_COUNT, .count = (uint32_t)value};
+    memcpy(fresh.class_name, pick->class_name, sizeof fresh.class_name);
     finish_pick(pick);
     *pick = fresh;
     return FC_OK;
@@ -431,8 +464,10 @@ enum fc_err fc_field_read(const struct fc_field *field, const struct fc_yaml_nod
         if (err == FC_OK)
             store(field, base, value);
         return err;
-    case FC_FIELD_SIZES:
-        return read_sizes(field, node, base, fault);
+    case FC_FIELD_RANGE:
+        return read_range(field, node, base, fault);
+    case FC_FIELD_LABEL:
+        return read_label(field, node, base, fault);
     case FC_FIELD_WORD:
     case FC_FIELD_NAME:
         return read_word(field, node, base, fault);
@@ -465,13 +500,19 @@ static void write_quantity(const struct fc_field *field, const void *base, struc
         write_number(out, field->quantity, value);
 }
 
-static void write_sizes(const uint64_t sizes[2], struct fc_buf *out)
+/* Where the field's word is not 0, 0 means that the range is not set. */
+static bool write_range(const struct fc_field *field, const uint64_t range[2], struct fc_buf *out)
 {
-    write_number(out, FC_QUANTITY_SIZE, sizes[0]);
-    if (sizes[0] == sizes[1])
-        return;
-    fc_buf_text(out, "..");
-    write_number(out, FC_QUANTITY_SIZE, sizes[1]);
+    if (field->word && (range[0] == field->word_value || range[0] == 0)) {
+        fc_buf_text(out, range[0] == field->word_value ? field->word : "");
+        return range[0] == field->word_value;
+    }
+    write_number(out, field->quantity, range[0]);
+    if (range[1] > range[0]) {
+        fc_buf_text(out, "..");
+        write_number(out, field->quantity, range[1]);
+    }
+    return true;
 }
 
 static void write_texts(char *const *texts, uint32_t count, struct fc_buf *out)
@@ -494,9 +535,12 @@ bool fc_field_write(const struct fc_field *field, const void *base, struct fc_bu
     case FC_FIELD_QUANTITY:
         write_quantity(field, base, out);
         return true;
-    case FC_FIELD_SIZES:
-        write_sizes((const uint64_t *)(const void *)at, out);
-        return true;
+    case FC_FIELD_RANGE:
+        return write_range(field, (const uint64_t *)(const void *)at, out);
+    case FC_FIELD_LABEL:
+        if (*at)
+            fc_buf_quoted(out, (const char *)at);
+        return *at != 0;
     case FC_FIELD_WORD:
         fc_buf_text(out, field->words[fetch(field, base)]);
         return true;
@@ -532,7 +576,7 @@ enum fc_err fc_field_preset(const struct fc_field *field, void *base)
     case FC_FIELD_WORD:
         store(field, base, field->preset);
         return FC_OK;
-    case FC_FIELD_SIZES:
+    case FC_FIELD_RANGE:
         memcpy(at, &field->preset, sizeof field->preset);
         memcpy(at + sizeof field->preset, &field->preset, sizeof field->preset);
         return FC_OK;
@@ -546,6 +590,7 @@ enum fc_err fc_field_preset(const struct fc_field *field, void *base)
         if (field->min == 0)
             *(char **)(void *)at = strdup("");
         return field->min == 0 && !*(char **)(void *)at ? FC_E_NOMEM : FC_OK;
+    case FC_FIELD_LABEL:
     case FC_FIELD_TEXTS:
     case FC_FIELD_SHARE_OF:
     case FC_FIELD_COUNT_OF:
@@ -562,7 +607,8 @@ void fc_field_finish(const struct fc_field *field, void *base)
     uint32_t count = 0;
     switch (field->kind) {
     case FC_FIELD_QUANTITY:
-    case FC_FIELD_SIZES:
+    case FC_FIELD_RANGE:
+    case FC_FIELD_LABEL:
     case FC_FIELD_WORD:
     case FC_FIELD_NAME:
     case FC_FIELD_FLAG:

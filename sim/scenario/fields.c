@@ -13,9 +13,13 @@
 #define RATIO(type, member) AT(type, member), .quantity = FC_QUANTITY_RATIO
 #define WORDS(type, member) AT(type, member), .kind = FC_FIELD_WORD, .words
 #define NAMES(type, member) AT(type, member), .kind = FC_FIELD_NAME, .words
-#define COUNT_OF(table)     (sizeof table / sizeof table[0])
-#define ANY                 .word = "any", .word_value = 0
-#define NOT_ASKED(type)     .word = "any", .word_value = type##_MAX, .preset = type##_MAX
+#define LABEL(type, member) AT(type, member), .kind = FC_FIELD_LABEL
+#define BANDWIDTHS(type, member)                                                                   \
+    AT(type, member), .kind = FC_FIELD_RANGE, .quantity = FC_QUANTITY_BANDWIDTH,                   \
+                      .min = BANDWIDTH_BPS_MIN, .max = BANDWIDTH_BPS_MAX
+#define COUNT_OF(table) (sizeof table / sizeof table[0])
+#define ANY             .word = "any", .word_value = 0
+#define NOT_ASKED(type) .word = "any", .word_value = type##_MAX, .preset = type##_MAX
 
 #define SECOND_US 1000000ull
 #define MINUTE_US (60 * SECOND_US)
@@ -33,6 +37,16 @@ static const char *const size_words[] = {"small", "large", NULL};
 static const char *const node_words[] = {"full", "light", NULL};
 static const char *const store_words[] = {"memory", "lmdb", NULL};
 static const char *const start_words[] = {"seeded", "join", NULL};
+
+static const char *const jitter_words[] = {"uniform",   "normal", "exponential",
+                                           "lognormal", "pareto", NULL};
+static const char *const jitter_meanings[] = {
+    "from 0 to `jitter`",
+    "mean 0 and standard deviation `jitter`; a message never takes less than no time",
+    "with mean `jitter`",
+    "with mean `jitter`; see `jitter_shape`",
+    "heavy-tailed, with mean `jitter`; see `jitter_shape`",
+};
 
 #define MODULE_NAME(ops, name, text)    name,
 #define MODULE_MEANING(ops, name, text) text,
@@ -159,21 +173,34 @@ static const struct fc_field links_fields[] = {
     {.name = "jitter",
      TIME(LINKS, jitter_us),
      .max = MINUTE_US,
-     .help = "Maximum extra delay per message, uniformly distributed"},
+     .help = "Random extra delay per message; jitter_kind says how it is distributed"},
+    {.name = "jitter_kind",
+     WORDS(LINKS, jitter_kind) = jitter_words,
+     .meanings = jitter_meanings,
+     .help = "The distribution of the jitter"},
+    {.name = "jitter_shape",
+     AT(LINKS, jitter_shape_milli),
+     .quantity = FC_QUANTITY_FACTOR,
+     .min = 1,
+     .max = 100000,
+     .word = "default",
+     .word_value = 0,
+     .help = "For lognormal, the standard deviation of the logarithm (default 1); for pareto, the "
+             "tail index, above 1 (default 2.5)"},
     {.name = "bandwidth",
-     AT(LINKS, bandwidth_bps),
-     .quantity = FC_QUANTITY_BANDWIDTH,
-     .min = BANDWIDTH_BPS_MIN,
-     .max = BANDWIDTH_BPS_MAX,
+     BANDWIDTHS(LINKS, bandwidth_bps),
      ANY,
-     .help = "Bandwidth of each link, in each direction"},
+     .help = "Bandwidth of each link, in each direction; a range is drawn once per pair of nodes"},
     {.name = "access",
-     AT(LINKS, access_bps),
-     .quantity = FC_QUANTITY_BANDWIDTH,
-     .min = BANDWIDTH_BPS_MIN,
-     .max = BANDWIDTH_BPS_MAX,
+     BANDWIDTHS(LINKS, access_bps),
      ANY,
-     .help = "Bandwidth of each node's uplink, shared by its links"},
+     .help = "Bandwidth of each node's uplink, shared by its links; a range such as 50 Mbit/s..150 "
+             "Mbit/s is drawn once per node"},
+    {.name = "downlink",
+     BANDWIDTHS(LINKS, downlink_bps),
+     ANY,
+     .help =
+         "Bandwidth of each node's downlink, shared by its links; a range is drawn once per node"},
     {.name = "loss",
      SHARE(LINKS, loss_ppm),
      .max = LOSS_PPM_MAX,
@@ -192,6 +219,72 @@ static const struct fc_field links_fields[] = {
      .max = 1000000,
      ANY,
      .help = "Messages in flight before a link blocks"},
+};
+
+#define CLASS fc_class_spec
+static const struct fc_field class_fields[] = {
+    {.name = "name",
+     LABEL(CLASS, name),
+     .needed_by = EVERY,
+     .help = "The class's name in faults, workloads and results, such as hub"},
+    {.name = "count",
+     AT(CLASS, pick),
+     .kind = FC_FIELD_COUNT_OF,
+     .max = FC_SCENARIO_NODES_MAX,
+     .help = "Size: this many random nodes; a class without a size takes the remaining nodes"},
+    {.name = "share",
+     AT(CLASS, pick),
+     .kind = FC_FIELD_SHARE_OF,
+     .max = ALL_PPM,
+     .help = "Size: a random share of all nodes"},
+    {.name = "nodes",
+     AT(CLASS, pick),
+     .kind = FC_FIELD_NODES,
+     .max = FC_SCENARIO_NODES_MAX - 1,
+     .help = "Size: these nodes, numbered from 0"},
+    {.name = "up",
+     BANDWIDTHS(CLASS, up_bps),
+     .word = "any",
+     .word_value = FC_SCENARIO_ANY,
+     .help = "Bandwidth of each node's uplink, instead of links.access"},
+    {.name = "down",
+     BANDWIDTHS(CLASS, down_bps),
+     .word = "any",
+     .word_value = FC_SCENARIO_ANY,
+     .help = "Bandwidth of each node's downlink, instead of links.downlink"},
+    {.name = "verify",
+     TIME(CLASS, verify_us),
+     .kind = FC_FIELD_RANGE,
+     .max = MINUTE_US,
+     .help = "Time to verify a new delta before accepting and forwarding it; a node verifies one "
+             "at a time"},
+    {.name = "view", LABEL(CLASS, view), .help = "Membership module, instead of federation.view"},
+    {.name = "active",
+     COUNT(CLASS, active),
+     .min = 1,
+     .max = FC_PEERS_ACTIVE_MAX,
+     .word = "federation",
+     .word_value = 0,
+     .help = "Maximum broadcast links per node, instead of federation.active"},
+    {.name = "spread",
+     LABEL(CLASS, spread),
+     .help = "Broadcast module, instead of federation.spread"},
+    {.name = "fanout",
+     COUNT(CLASS, fanout),
+     .min = 1,
+     .max = FC_PEERS_ACTIVE_MAX,
+     .word = "federation",
+     .word_value = 0,
+     .help = "Number of peers each node pushes to, instead of federation.fanout"},
+    {.name = "dials_only",
+     AT(CLASS, dials_only),
+     .kind = FC_FIELD_FLAG,
+     .help = "The nodes connect out but accept no connections"},
+    {.name = "publishes",
+     AT(CLASS, publishes),
+     .kind = FC_FIELD_FLAG,
+     .preset = 1,
+     .help = "Whether workloads publish at these nodes"},
 };
 
 #define WORKLOAD fc_workload_spec
@@ -245,7 +338,8 @@ static const struct fc_field workload_fields[] = {
      .help = "Operations per delta"},
     {.name = "content",
      AT(WORKLOAD, content_bytes),
-     .kind = FC_FIELD_SIZES,
+     .kind = FC_FIELD_RANGE,
+     .quantity = FC_QUANTITY_SIZE,
      .min = 1,
      .max = FC_CONTENT_BYTES_MAX,
      .preset = 1000,
@@ -258,6 +352,7 @@ static const struct fc_field workload_fields[] = {
      SHARE(WORKLOAD, delete_ppm),
      .max = ALL_PPM,
      .help = "Share of operations that delete an entry"},
+    {.name = "class", LABEL(WORKLOAD, class_name), .help = "Publish only at nodes of this class"},
 };
 
 #define FAULT fc_fault_spec
@@ -311,6 +406,11 @@ static const struct fc_field fault_fields[] = {
      .max = ALL_PPM,
      .of = GOES_WITH(FC_WITH_PICK),
      .help = "Node selection: nodes in these countries, or in a share of all countries"},
+    {.name = "class",
+     LABEL(FAULT, pick.class_name),
+     .of = GOES_WITH(FC_WITH_PICK) | 1u << FC_FAULT_JOIN,
+     .help = "Node selection: this class, or with share, count or countries a part of it; for "
+             "join: the class of the new nodes"},
     {.name = "parts",
      COUNT(FAULT, parts),
      .min = 2,
@@ -385,6 +485,9 @@ static const struct fc_field dishonest_fields[] = {
      TIME(DISHONEST, from_us),
      .max = YEAR_US,
      .help = "The nodes are honest until this time"},
+    {.name = "class",
+     LABEL(DISHONEST, pick.class_name),
+     .help = "Node selection: this class, or with share, count or countries a part of it"},
     {.name = "share",
      AT(DISHONEST, pick),
      .kind = FC_FIELD_SHARE_OF,
@@ -497,6 +600,10 @@ const struct fc_section fc_sections[FC_SECTIONS] = {
                              .help = "Node locations, connectivity and latencies"},
     [FC_SECTION_LINKS] = {"links", SECTION(links_fields), MAP(links),
                           .help = "Properties of the connections"},
+    [FC_SECTION_CLASSES] =
+        {"classes", SECTION(class_fields), LIST(classes, class_count),
+         .item_bytes = sizeof(struct CLASS), .line_offset = offsetof(struct CLASS, line),
+         .help = "A list of classes of nodes, each with its own settings and results"},
     [FC_SECTION_WORKLOAD] = {"workload", SECTION(workload_fields), LIST(workload, workload_count),
                              .item_bytes = sizeof(struct WORKLOAD),
                              .line_offset = offsetof(struct WORKLOAD, line),

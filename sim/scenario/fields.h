@@ -11,7 +11,8 @@
 
 enum fc_field_kind {
     FC_FIELD_QUANTITY,  /* uint32_t, uint64_t or int64_t */
-    FC_FIELD_SIZES,     /* a size, or two as least..most: two uint64_t */
+    FC_FIELD_RANGE,     /* a quantity, or two as least..most: two uint64_t */
+    FC_FIELD_LABEL,     /* letters, digits, '-' and '_': a char array; empty: not set */
     FC_FIELD_WORD,      /* one of `words`: an enum, its place among them */
     FC_FIELD_NAME,      /* one of `words`: char[24] */
     FC_FIELD_FLAG,      /* yes or no: bool */
@@ -50,6 +51,7 @@ enum {
     FC_SECTION_FEDERATION,
     FC_SECTION_TOPOLOGY, /* its fields are fc_topology_params: sim/scenario/topology.c */
     FC_SECTION_LINKS,
+    FC_SECTION_CLASSES,
     FC_SECTION_WORKLOAD,
     FC_SECTION_FAULTS,
     FC_SECTION_DISHONEST,

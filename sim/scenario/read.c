@@ -155,9 +155,10 @@ enum fc_err fc_scenario_read_item(const struct fc_scenario_source *source,
     enum fc_err err = FC_OK;
     memset(item, 0, section->item_bytes);
     if (node->kind != FC_YAML_MAP)
-        return fc_scenario_fail(source, FC_E_FORMAT, node,
-                                "an item of %s must be a map, such as {%s: ...}", section->name,
-                                section->worded ? section->fields[0].name : "rate");
+        return fc_scenario_fail(
+            source, FC_E_FORMAT, node, "an item of %s must be a map, such as {%s: ...}",
+            section->name,
+            section == &fc_sections[FC_SECTION_WORKLOAD] ? "rate" : section->fields[0].name);
     if (section->worded) {
         const struct fc_yaml_node *word = fc_yaml_find(node, section->fields[0].name);
         if (!word)

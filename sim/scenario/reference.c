@@ -38,8 +38,13 @@ static void put_value(const struct fc_field *field, struct fc_buf *out)
     case FC_FIELD_QUANTITY:
         put_range(field, fc_quantity_name(field->quantity), field->quantity, out);
         return;
-    case FC_FIELD_SIZES:
-        put_range(field, "size or size range", FC_QUANTITY_SIZE, out);
+    case FC_FIELD_RANGE:
+        snprintf(text, sizeof text, "%s or %s range", fc_quantity_name(field->quantity),
+                 fc_quantity_name(field->quantity));
+        put_range(field, text, field->quantity, out);
+        return;
+    case FC_FIELD_LABEL:
+        fc_buf_text(out, "name");
         return;
     case FC_FIELD_WORD:
     case FC_FIELD_NAME:

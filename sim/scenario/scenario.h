@@ -9,6 +9,7 @@
 #ifndef FC_SIM_SCENARIO_H
 #define FC_SIM_SCENARIO_H
 
+#include "sim/network/jitter.h"
 #include "sim/scenario/faults.h"
 #include "sim/topology/topology.h"
 
@@ -20,6 +21,7 @@ enum {
     FC_SCENARIO_PICK_MAX = 1024, /* nodes or countries named one by one */
     FC_SCENARIO_SMALL_MAX = 32,  /* assignments */
     FC_SCENARIO_NAME_MAX = 64,   /* bytes, with the NUL */
+    FC_SCENARIO_LABEL_MAX = 32,  /* bytes of a class name, with the NUL */
     FC_SCENARIO_TEXT_MAX = 512,  /* bytes of `about`, of a path, of an assignment */
     FC_SCENARIO_BYTES_MAX = 256 * 1024,
 };
@@ -58,9 +60,13 @@ struct fc_federation_spec {
 
 /* One-way latency is the topology's. */
 struct fc_links_spec {
-    uint64_t jitter_us;     /* uniform, 0 to this much more */
-    uint64_t bandwidth_bps; /* of each link and direction, bits a second; 0: any */
-    uint64_t access_bps;    /* of each node's own line out; 0: any */
+    uint64_t jitter_us; /* these three: see struct fc_jitter */
+    enum fc_jitter_kind jitter_kind;
+    uint32_t jitter_shape_milli;
+    /* Ranges, in bits per second; 0: unlimited. */
+    uint64_t bandwidth_bps, bandwidth_bps_max; /* of each link and direction */
+    uint64_t access_bps, access_bps_max;       /* of each node's uplink */
+    uint64_t downlink_bps, downlink_bps_max;   /* of each node's downlink */
     uint32_t loss_ppm;      /* of messages: seen as delay on ordered links (retransmission) */
     uint32_t duplicate_ppm; /* ordered links drop the copy */
     uint32_t reorder_ppm;   /* ordered links wait for what was overtaken, as TCP does */
@@ -75,6 +81,19 @@ struct fc_pick {
     uint32_t *list;       /* count of them, ascending, each once */
     char (*countries)[3]; /* ISO 3166-1 alpha-2, count of them, ascending; with count 0 share_ppm of
                              all countries, chosen at random */
+    char class_name[FC_SCENARIO_LABEL_MAX]; /* only nodes of this class; empty: of any class */
+};
+
+/* An item of `classes:`. fc_scenario_class() fills in what it inherits. */
+struct fc_class_spec {
+    char name[FC_SCENARIO_LABEL_MAX];
+    struct fc_pick pick;             /* a count, share or list; FC_PICK_ALL: the remaining nodes */
+    uint64_t up_bps[2], down_bps[2]; /* ranges; 0: inherited; FC_SCENARIO_ANY: unlimited */
+    uint64_t verify_us[2];           /* a range */
+    char view[FC_SCENARIO_LABEL_MAX], spread[FC_SCENARIO_LABEL_MAX]; /* empty: inherited */
+    uint32_t active, fanout;                                         /* 0: inherited */
+    bool dials_only, publishes;
+    uint32_t line; /* in the scenario file; 0: from elsewhere */
 };
 
 struct fc_workload_spec {     /* an item of `workload:` */
@@ -88,6 +107,7 @@ struct fc_workload_spec {     /* an item of `workload:` */
     uint32_t ops;        /* operations in a delta; 1 */
     uint64_t content_bytes, content_bytes_max; /* as stored, after compression; uniform between */
     uint32_t update_ppm, delete_ppm;           /* else a new entry */
+    char class_name[FC_SCENARIO_LABEL_MAX];    /* of the publishers; empty: any */
     uint32_t line;                             /* in the scenario file; 0: from elsewhere */
 };
 
@@ -136,6 +156,8 @@ struct fc_scenario {
     struct fc_topology_spec topology; /* nodes: as federation.nodes, kept so by parse and set */
     char *topology_file;              /* in its place; NULL: none */
     struct fc_links_spec links;
+    struct fc_class_spec *classes;
+    uint32_t class_count;
     struct fc_workload_spec *workload;
     uint32_t workload_count;
     struct fc_fault_spec *faults;

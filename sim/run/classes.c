@@ -1,0 +1,160 @@
+#include "sim/run/classes.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/network/sample.h"
+#include "sim/scenario/classes.h"
+
+/* Each purpose has random numbers of its own, so that changing one leaves the others as they are.
+ */
+enum purpose { DRAW_ORDER = 1, DRAW_JOINER, DRAW_UP, DRAW_DOWN, DRAW_VERIFY };
+
+static uint64_t draw(const struct fc_classes *classes, enum purpose purpose, uint32_t node,
+                     uint64_t min, uint64_t max)
+{
+    return fc_sample_keyed(classes->seed, (uint64_t)purpose << 32 | node, min, max);
+}
+
+static bool is_listed(const struct fc_class *class)
+{
+    return class->spec.pick.kind == FC_PICK_LIST;
+}
+
+static bool is_dishonest(const struct fc_scenario *scenario, const struct fc_class *class)
+{
+    for (uint32_t i = 0; i < scenario->dishonest_count; i++)
+        if (scenario->dishonest[i].pick.kind == FC_PICK_ALL &&
+            strcmp(scenario->dishonest[i].pick.class_name, class->spec.name) == 0)
+            return true;
+    return false;
+}
+
+/* The other nodes join through node 0, so it must be honest and accept connections. */
+static bool assign_first(struct fc_classes *classes, const struct fc_scenario *scenario,
+                         uint32_t *left)
+{
+    for (uint32_t i = 0; classes->of[0] == FC_CLASS_NONE && i < classes->count; i++) {
+        const struct fc_class *class = &classes->list[i];
+        if (left[i] > 0 && !class->spec.dials_only && !is_dishonest(scenario, class)) {
+            classes->of[0] = (uint16_t)i;
+            left[i]--;
+        }
+    }
+    return classes->of[0] != FC_CLASS_NONE && !classes->list[classes->of[0]].spec.dials_only;
+}
+
+/* Draws a class for each unassigned node below `end`, without replacement. */
+static void assign_below(struct fc_classes *classes, uint32_t *left, uint32_t end, bool publishers)
+{
+    uint32_t places = 0;
+    for (uint32_t i = 0; i < classes->count; i++)
+        places += !publishers || classes->list[i].spec.publishes ? left[i] : 0;
+    for (uint32_t node = 0; node < end && places > 0; node++) {
+        if (classes->of[node] != FC_CLASS_NONE)
+            continue;
+        uint64_t place = draw(classes, DRAW_ORDER, node, 0, --places);
+        for (uint32_t i = 0; classes->of[node] == FC_CLASS_NONE; i++) {
+            if (publishers && !classes->list[i].spec.publishes)
+                continue;
+            if (place < left[i]) {
+                classes->of[node] = (uint16_t)i;
+                left[i]--;
+            } else {
+                place -= left[i];
+            }
+        }
+    }
+}
+
+static bool assign(struct fc_classes *classes, const struct fc_scenario *scenario)
+{
+    uint32_t left[FC_SCENARIO_LIST_MAX + 1] = {0}, feeds = scenario->federation.feeds;
+    for (uint32_t i = 0; i < classes->count; i++) {
+        const struct fc_class *class = &classes->list[i];
+        left[i] = is_listed(class) ? 0 : class->size;
+        for (uint32_t j = 0; is_listed(class) && j < class->size; j++)
+            classes->of[class->spec.pick.list[j]] = (uint16_t)i;
+    }
+    if (!assign_first(classes, scenario, left))
+        return false;
+    /* Feed i is hosted by node i: if there are few feeds, their hosts should be publishers. */
+    if (feeds < classes->nodes)
+        assign_below(classes, left, feeds, true);
+    assign_below(classes, left, classes->nodes, false);
+    return true;
+}
+
+enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario *scenario,
+                            uint32_t total, struct fc_run_error *error)
+{
+    uint32_t sizes[FC_SCENARIO_LIST_MAX + 1];
+    bool fits = fc_scenario_class_sizes(scenario, sizes);
+    *classes = (struct fc_classes){.count = scenario->class_count,
+                                   .declared = scenario->class_count > 0,
+                                   .nodes = scenario->federation.nodes,
+                                   .total = total,
+                                   .seed = scenario->seed};
+    classes->list = calloc(classes->count + 1u, sizeof *classes->list);
+    classes->of = malloc((total + 1u) * sizeof *classes->of);
+    if (!classes->list || !classes->of)
+        return FC_E_NOMEM;
+    memset(classes->of, 0xff, (total + 1u) * sizeof *classes->of);
+    if (fits && sizes[classes->count] > 0)
+        classes->count++;
+    for (uint32_t i = 0; fits && i < classes->count; i++)
+        classes->list[i] = (struct fc_class){fc_scenario_class(scenario, i), sizes[i]};
+    if (fits && (classes->nodes == 0 || assign(classes, scenario)))
+        return FC_OK;
+    snprintf(error->text, sizeof error->text, "%s: classes %s", scenario->name,
+             fits ? "leave no place for node 0, which must be honest and accept connections "
+                    "because the other nodes join through it"
+                  : "have more nodes than the federation");
+    return FC_E_ARG;
+}
+
+void fc_classes_finish(struct fc_classes *classes)
+{
+    free(classes->list);
+    free(classes->of);
+    *classes = (struct fc_classes){0};
+}
+
+uint32_t fc_classes_find(const struct fc_classes *classes, const char *name)
+{
+    for (uint32_t i = 0; i < classes->count; i++)
+        if (strcmp(classes->list[i].spec.name, name) == 0)
+            return i;
+    return FC_CLASS_NONE;
+}
+
+bool fc_classes_match(const struct fc_classes *classes, uint32_t node, const char *name)
+{
+    if (name[0] == 0)
+        return true;
+    const struct fc_class_spec *spec = fc_classes_spec(classes, node);
+    return spec && strcmp(spec->name, name) == 0;
+}
+
+void fc_classes_join(struct fc_classes *classes, uint32_t node, const char *name)
+{
+    uint32_t index = fc_classes_find(classes, name);
+    if (index == FC_CLASS_NONE) {
+        uint64_t place = draw(classes, DRAW_JOINER, node, 0, classes->nodes - 1);
+        for (index = 0; place >= classes->list[index].size; index++)
+            place -= classes->list[index].size;
+    }
+    classes->of[node] = (uint16_t)index;
+}
+
+struct fc_class_draw fc_classes_draw(const struct fc_classes *classes, uint32_t node)
+{
+    const struct fc_class_spec *spec = fc_classes_spec(classes, node);
+    if (!spec)
+        return (struct fc_class_draw){0};
+    return (struct fc_class_draw){
+        .up_bps = draw(classes, DRAW_UP, node, spec->up_bps[0], spec->up_bps[1]),
+        .down_bps = draw(classes, DRAW_DOWN, node, spec->down_bps[0], spec->down_bps[1]),
+        .verify_us = draw(classes, DRAW_VERIFY, node, spec->verify_us[0], spec->verify_us[1])};
+}

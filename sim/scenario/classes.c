@@ -1,0 +1,222 @@
+#include "sim/scenario/classes.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/scenario/modules.h"
+
+enum { PPM = 1000000 };
+
+static void inherit_bandwidth(uint64_t own[2], uint64_t min, uint64_t max)
+{
+    if (own[0] == FC_SCENARIO_ANY) {
+        own[0] = own[1] = 0;
+    } else if (own[0] == 0) {
+        own[0] = min;
+        own[1] = max;
+    }
+}
+
+struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint32_t index)
+{
+    const struct fc_federation_spec *federation = &scenario->federation;
+    const struct fc_links_spec *links = &scenario->links;
+    struct fc_class_spec spec = {.name = FC_CLASS_OTHER, .publishes = true};
+    if (index < scenario->class_count)
+        spec = scenario->classes[index];
+    inherit_bandwidth(spec.up_bps, links->access_bps, links->access_bps_max);
+    inherit_bandwidth(spec.down_bps, links->downlink_bps, links->downlink_bps_max);
+    if (spec.view[0] == 0)
+        snprintf(spec.view, sizeof spec.view, "%s", federation->view);
+    if (spec.spread[0] == 0)
+        snprintf(spec.spread, sizeof spec.spread, "%s", federation->spread);
+    if (spec.active == 0)
+        spec.active = federation->active;
+    if (spec.fanout == 0)
+        spec.fanout = federation->fanout;
+    return spec;
+}
+
+/* The running total of the shares is rounded, so that shares that add up to 100 % take all nodes.
+ */
+bool fc_scenario_class_sizes(const struct fc_scenario *scenario, uint32_t *sizes)
+{
+    uint64_t nodes = scenario->federation.nodes, counted = 0, shared = 0, shares_ppm = 0;
+    uint32_t rest = scenario->class_count;
+    sizes[rest] = 0;
+    for (uint32_t i = 0; i < scenario->class_count; i++) {
+        const struct fc_pick *pick = &scenario->classes[i].pick;
+        sizes[i] = 0;
+        if (pick->kind == FC_PICK_ALL) {
+            rest = i;
+        } else if (pick->kind == FC_PICK_SHARE) {
+            shares_ppm += pick->share_ppm;
+            sizes[i] = (uint32_t)((nodes * shares_ppm + PPM / 2) / PPM - shared);
+            shared += sizes[i];
+        } else {
+            sizes[i] = pick->count;
+            counted += pick->count;
+        }
+    }
+    if (shares_ppm > PPM || counted + shared > nodes)
+        return false;
+    sizes[rest] = (uint32_t)(nodes - counted - shared);
+    return true;
+}
+
+/* -- validation ------------------------------------------------------------------------------- */
+
+struct place { /* the list item being checked */
+    const struct fc_scenario *scenario;
+    struct fc_scenario_clash *clash;
+    const char *list;
+    uint32_t index;
+};
+
+static bool __attribute__((format(printf, 3, 4)))
+refuse(const struct place *at, const char *key, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    vsnprintf(at->clash->text, sizeof at->clash->text, format, args);
+    va_end(args);
+    snprintf(at->clash->key, sizeof at->clash->key, "%s.%u%s%s", at->list, at->index,
+             key[0] ? "." : "", key);
+    return false;
+}
+
+/* Both lists are ascending. Returns UINT32_MAX if they have no node in common. */
+static uint32_t common_node(const struct fc_pick *a, const struct fc_pick *b)
+{
+    if (a->kind != FC_PICK_LIST || b->kind != FC_PICK_LIST)
+        return UINT32_MAX;
+    for (uint32_t i = 0, j = 0; i < a->count && j < b->count;) {
+        if (a->list[i] == b->list[j])
+            return a->list[i];
+        if (a->list[i] < b->list[j])
+            i++;
+        else
+            j++;
+    }
+    return UINT32_MAX;
+}
+
+static bool is_distinct(const struct place *at)
+{
+    const struct fc_class_spec *class = &at->scenario->classes[at->index];
+    if (strcmp(class->name, FC_CLASS_OTHER) == 0 && class->pick.kind != FC_PICK_ALL)
+        return refuse(at, "name", "is '%s', which is reserved for the remaining nodes; rename it",
+                      class->name);
+    for (uint32_t i = 0; i < at->index; i++) {
+        const struct fc_class_spec *earlier = &at->scenario->classes[i];
+        uint32_t node = common_node(&earlier->pick, &class->pick);
+        if (strcmp(earlier->name, class->name) == 0)
+            return refuse(at, "name", "is '%s', as in classes.%u; rename one", class->name, i);
+        if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL)
+            return refuse(at, "", "needs count, share or nodes: class %s already takes the rest",
+                          earlier->name);
+        if (node != UINT32_MAX)
+            return refuse(at, "nodes", "names node %u, which is already in class %s", node,
+                          earlier->name);
+    }
+    return true;
+}
+
+static bool class_fits(const struct place *at)
+{
+    const struct fc_class_spec *class = &at->scenario->classes[at->index];
+    const struct fc_pick *pick = &class->pick;
+    uint32_t nodes = at->scenario->federation.nodes;
+    if (!is_distinct(at))
+        return false;
+    if (nodes != 0 && pick->kind == FC_PICK_LIST && pick->list[pick->count - 1] >= nodes)
+        return refuse(at, "nodes", "names node %u, but the last node is %u",
+                      pick->list[pick->count - 1], nodes - 1);
+    if (class->view[0] && !fc_module_view(class->view))
+        return refuse(at, "view",
+                      "is '%s', which is unknown; 'fedcat-sim list --keys' lists the views",
+                      class->view);
+    if (class->spread[0] && !fc_module_spread(class->spread))
+        return refuse(at, "spread",
+                      "is '%s', which is unknown; 'fedcat-sim list --keys' lists the protocols",
+                      class->spread);
+    return true;
+}
+
+static const char *class_at(const void *ctx, uint32_t index)
+{
+    const struct fc_scenario *scenario = ctx;
+    return index < scenario->class_count ? scenario->classes[index].name : NULL;
+}
+
+/* `sizes` is NULL while the number of nodes is unknown. `needed`: the nodes the class must have. */
+static bool reference_fits(const struct place *at, const char *name, const uint32_t *sizes,
+                           uint32_t needed)
+{
+    const struct fc_scenario *scenario = at->scenario;
+    uint32_t index = 0;
+    if (name[0] == 0)
+        return true;
+    while (index < scenario->class_count && strcmp(scenario->classes[index].name, name) != 0)
+        index++;
+    if (index == scenario->class_count && strcmp(name, FC_CLASS_OTHER) != 0) {
+        const char *near = fc_nearest(name, class_at, scenario);
+        return near ? refuse(at, "class", "is '%s', which is not in classes; did you mean '%s'?",
+                             name, near)
+                    : refuse(at, "class", "is '%s', which is not in classes; add it there", name);
+    }
+    if (index == scenario->class_count && needed == 0)
+        needed = 1; /* FC_CLASS_OTHER exists only if it has nodes */
+    if (sizes && sizes[index] < needed)
+        return refuse(at, "class", "is '%s', which has %u nodes, but needs at least %u", name,
+                      sizes[index], needed);
+    if (strcmp(at->list, "workload") == 0 && !fc_scenario_class(scenario, index).publishes)
+        return refuse(at, "class", "is '%s', which has publishes: no", name);
+    return true;
+}
+
+static bool pick_fits(const struct place *at, const struct fc_pick *pick, const uint32_t *sizes)
+{
+    if (pick->class_name[0] && pick->kind == FC_PICK_LIST)
+        return refuse(at, "class", "cannot be combined with nodes; remove one of them");
+    return reference_fits(at, pick->class_name, sizes,
+                          pick->kind == FC_PICK_COUNT ? pick->count : 1);
+}
+
+static bool references_fit(struct place at, const uint32_t *sizes)
+{
+    const struct fc_scenario *scenario = at.scenario;
+    bool fits = true;
+    at.list = "workload";
+    for (at.index = 0; fits && at.index < scenario->workload_count; at.index++)
+        fits = reference_fits(&at, scenario->workload[at.index].class_name, sizes, 1);
+    at.list = "faults";
+    for (at.index = 0; fits && at.index < scenario->fault_count; at.index++) {
+        const struct fc_fault_spec *fault = &scenario->faults[at.index];
+        fits = fault->kind == FC_FAULT_JOIN ? reference_fits(&at, fault->pick.class_name, sizes, 0)
+                                            : pick_fits(&at, &fault->pick, sizes);
+    }
+    at.list = "dishonest";
+    for (at.index = 0; fits && at.index < scenario->dishonest_count; at.index++)
+        fits = pick_fits(&at, &scenario->dishonest[at.index].pick, sizes);
+    return fits;
+}
+
+bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
+{
+    struct place at = {scenario, clash, "classes", 0};
+    uint32_t sizes[FC_SCENARIO_LIST_MAX + 1], nodes = scenario->federation.nodes;
+    for (; at.index < scenario->class_count; at.index++)
+        if (!class_fits(&at))
+            return false;
+    if (nodes != 0 && !fc_scenario_class_sizes(scenario, sizes)) {
+        snprintf(clash->key, sizeof clash->key, "classes");
+        snprintf(clash->text, sizeof clash->text,
+                 "add up to more than the %u nodes of the federation; lower a count or share, or "
+                 "omit it from one class, which then takes the remaining nodes",
+                 nodes);
+        return false;
+    }
+    return references_fit(at, nodes != 0 ? sizes : NULL);
+}
