@@ -31,6 +31,7 @@ static void dispatch_question(struct fc_core *core, struct fc_session *session,
     if (!may_ask(core, session))
         return;
     if (looks_at_all && !fc_bucket_take(&session->questions, 1, core->now_us)) {
+        fc_core_limit(core, "request-rate-limit", FC_QUESTIONS_PER_S);
         fc_session_close(core, session, FC_GOODBYE_BUSY, "asks too often");
         return;
     }
@@ -135,8 +136,11 @@ static void dispatch(struct fc_core *core, struct fc_session *session,
  * (net/exchange/sync.h) closes it. A peer that persists loses its link. */
 static bool within_rate(struct fc_core *core, struct fc_session *session, size_t len)
 {
-    if (fc_bucket_take(&session->messages, 1, core->now_us) &&
-        fc_bucket_take(&session->bytes, len, core->now_us))
+    if (!fc_bucket_take(&session->messages, 1, core->now_us))
+        fc_core_limit(core, "message-rate-limit", FC_MESSAGES_PER_S);
+    else if (!fc_bucket_take(&session->bytes, len, core->now_us))
+        fc_core_limit(core, "byte-rate-limit", FC_BYTES_PER_S);
+    else
         return true;
     if (fc_bucket_full(&session->dropped, core->now_us))
         fc_effects_log(core->effects, FC_LOG_WARNING, "peer %s exceeds its rate limit",

@@ -201,5 +201,6 @@ struct fc_spread_host fc_host_spread(struct fc_core *core)
                                    .drop = host_drop,
                                    .punish = host_punish,
                                    .random = fc_host_random,
+                                   .limit = fc_core_limit,
                                    .fanout = core->config.spread_fanout};
 }

@@ -113,6 +113,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .round_trip_us = fc_host_round_trip_us,
                                  .punish = host_punish,
                                  .random = fc_host_random,
+                                 .limit = fc_core_limit,
                                  .self = core->config.node_key,
                                  .active_max = core->config.peers_active_max,
                                  .bootstrap = core->bootstrap,

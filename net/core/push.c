@@ -83,8 +83,10 @@ static bool encode(struct fc_core *core, const struct fc_arrival *arrival)
     return err == FC_OK;
 }
 
-static bool may_push(const struct fc_core *core, const struct fc_session *session)
+static bool may_push(struct fc_core *core, const struct fc_session *session)
 {
+    if (core->effects->bytes > FC_EFFECTS_BYTES_MAX)
+        fc_core_limit(core, "push-limit", FC_EFFECTS_BYTES_MAX);
     return session && !session->blocked && core->effects->bytes <= FC_EFFECTS_BYTES_MAX;
 }
 

@@ -111,6 +111,8 @@ static void tell(struct fc_core *core, const struct fc_source *from,
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
         compare_frozen(core, arrival);
     bool relayed = !from || arrival->type != FC_RECORD_HEAD || may_relay(core, &arrival->subject);
+    if (!relayed)
+        fc_core_limit(core, "relay-rate-limit", FC_RELAYED_PER_S);
     if (relayed && core->view_ops->on_news)
         core->view_ops->on_news(core->view, core->now_us);
     struct fc_spread_item item = fc_spread_item_of(arrival);

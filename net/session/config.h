@@ -6,7 +6,7 @@
 #include "net/view/view.h"
 #include "store/replica/replica.h"
 
-/* Observer callbacks, for measuring what a node receives. Called within a step; both may be NULL.
+/* Observer callbacks, for measuring what a node receives. Called within a step; all may be NULL.
  */
 struct fc_core_observer {
     void *ctx;
@@ -15,6 +15,8 @@ struct fc_core_observer {
                    fc_version version);
     /* A head was stored; `from` is NULL for this node's own. */
     void (*accepted)(void *ctx, const struct fc_key *from, const struct fc_arrival *head);
+    /* A limit of the core or of a module changed what the node does. */
+    void (*limit)(void *ctx, const char *code, uint64_t value);
 };
 
 struct fc_core_config {

@@ -113,6 +113,14 @@ static inline uint64_t fc_earlier(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
+/* Tells the observer that a limit was reached; `ctx` is the core. */
+static inline void fc_core_limit(void *ctx, const char *code, uint64_t value)
+{
+    const struct fc_core_observer *observer = &((struct fc_core *)ctx)->config.observer;
+    if (observer->limit)
+        observer->limit(observer->ctx, code, value);
+}
+
 /* True for an error of the store: core->err is set and ends the step. False for errors that a
  * peer's bytes can bring about. Damaged data of our own is logged, and false: others' records go on
  * being served. */

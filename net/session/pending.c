@@ -105,6 +105,7 @@ bool fc_pending_add(struct fc_core *core, const struct fc_source *from, enum fc_
         remove_at(session, (uint32_t)(old - session->pending));
     if (session->pending_count >= FC_PENDING_MAX ||
         session->pending_bytes + record->bytes.len > FC_PENDING_BYTES_MAX) {
+        fc_core_limit(core, "pending-limit", FC_PENDING_MAX);
         session->no_room = true;
         session->sync.needed = true;
         return false;
@@ -154,6 +155,7 @@ bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,
     struct fc_pending *pending =
         session->pending_count < FC_PENDING_MAX ? make_room(core, session) : NULL;
     if (!pending) {
+        fc_core_limit(core, "pending-limit", FC_PENDING_MAX);
         session->no_room = true;
         session->sync.needed = true;
         return false;

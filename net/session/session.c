@@ -113,6 +113,7 @@ void fc_session_send_bytes(struct fc_core *core, struct fc_session *session, str
     if (!session->blocked) {
         fc_effects_send(core->effects, session->link, message);
     } else if (outbox_full(session)) {
+        fc_core_limit(core, "outbox-limit", FC_OUTBOX_MAX);
         fc_buf_finish(message);
         fc_effects_log(core->effects, FC_LOG_WARNING,
                        "peer %s is not reading messages: link closed",
@@ -166,6 +167,7 @@ void fc_session_blocked(struct fc_core *core, struct fc_session *session, struct
     if (refused.len == 0)
         return;
     if (outbox_full(session)) {
+        fc_core_limit(core, "outbox-limit", FC_OUTBOX_MAX);
         fc_effects_close(core->effects, session->link);
         fc_session_lost(core, session);
         return;

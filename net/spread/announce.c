@@ -50,6 +50,8 @@ struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
     }
     struct fc_recent *victim = fc_recents_victim(&spread->recents, spread->now_us);
     if (victim) {
+        if (victim->announce != 0 || victim->is_wanted)
+            fc_tree_limit(spread, "plumtree-backlog-limit", FC_RECENTS_MAX);
         fc_tree_forget_wanted(spread, victim);
         for (uint32_t i = 0; i < spread->link_cap; i++)
             if (victim->announce & fc_tree_bit(i))

@@ -121,6 +121,8 @@ static void ask_for(struct fc_spread *spread, struct fc_recent *recent)
         note_unserved(spread, recent->asked);
     uint8_t link = recent->attempts < FC_TREE_ASKS_MAX ? choose(spread, recent) : FC_GROUP_NONE;
     if (link == FC_GROUP_NONE) { /* the cursor will bring it */
+        if (recent->attempts >= FC_TREE_ASKS_MAX)
+            fc_tree_limit(spread, "plumtree-graft-limit", FC_TREE_ASKS_MAX);
         fc_tree_forget_wanted(spread, recent);
         return;
     }

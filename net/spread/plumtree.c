@@ -60,8 +60,14 @@ static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t
     struct fc_group *group;
     spread->now_us = now_us;
     uint8_t link = free_link(spread);
-    if (link == FC_GROUP_NONE || fc_tree_link_of(spread, key) != FC_GROUP_NONE)
+    if (fc_tree_link_of(spread, key) != FC_GROUP_NONE)
         return;
+    if (link == FC_GROUP_NONE) {
+        fc_tree_limit(spread, "plumtree-link-limit", FC_GROUPS_LINKS_MAX);
+        return;
+    }
+    if (link >= FC_GROUPS_FAR_MAX && !spread->shared)
+        fc_tree_limit(spread, "plumtree-distance-limit", FC_GROUPS_FAR_MAX);
     spread->links[link] = (struct fc_tree_link){
         .open = true, .key = *key, .flush_at_us = FC_TREE_NEVER, .round_at_us = FC_TREE_NEVER};
     spread->open |= fc_tree_bit(link);
@@ -159,7 +165,10 @@ static struct fc_group *group_of(struct fc_spread *spread, uint32_t id, bool flo
     *made = !group;
     if (group)
         return group;
+    uint32_t before = spread->groups.count;
     group = fc_groups_add(&spread->groups, id, true, spread->now_us);
+    if (spread->groups.count <= before)
+        fc_tree_limit(spread, "plumtree-tree-limit", spread->groups.cap);
     if (group)
         group->lazy = flood ? 0 : spread->open & ~spread->rest;
     return group;

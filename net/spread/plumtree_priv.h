@@ -61,6 +61,11 @@ struct fc_spread {
     uint64_t hop_us, hop_at_us;
 };
 
+static inline void fc_tree_limit(const struct fc_spread *spread, const char *code, uint64_t value)
+{
+    if (spread->host.limit)
+        spread->host.limit(spread->host.ctx, code, value);
+}
 static inline uint32_t fc_tree_bit(uint32_t link)
 {
     return link < FC_GROUPS_LINKS_MAX ? 1u << link : 0;

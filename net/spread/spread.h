@@ -88,6 +88,9 @@ struct fc_spread_host {
     void (*punish)(void *ctx, const struct fc_key *key, const char *why);
     uint64_t (*random)(void *ctx, uint64_t below);
     uint32_t fanout; /* of modules that have one; 0: the module's own */
+    /* Reports that one of the module's limits changed what it does. `code` names the limit, such
+     * as "plumtree-link-limit". May be NULL. */
+    void (*limit)(void *ctx, const char *code, uint64_t value);
 };
 
 struct fc_spread_ops {

@@ -108,6 +108,7 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
     size_t count = view->host.node_count(view->host.ctx);
     size_t start = (size_t)view->host.random(view->host.ctx, count);
     bool reachable = is_reachable(view);
+    uint32_t others = 0;
     forget_gone(view);
     for (uint32_t i = 0; i < view->host.bootstrap_count; i++)
         if (!fc_key_eq(&view->host.bootstrap[i].key, &view->host.self))
@@ -119,7 +120,10 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
             continue;
         bool lower = fc_key_cmp(&view->host.self, &node.key) < 0;
         want(view, &node.key, lower || !reachable, now_us);
+        others++;
     }
+    if (others > view->host.active_max && view->host.limit)
+        view->host.limit(view->host.ctx, "mesh-limit", view->host.active_max);
 }
 
 static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us)

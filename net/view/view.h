@@ -54,6 +54,8 @@ struct fc_view_host {
     uint32_t active_max;
     const struct fc_bootstrap *bootstrap;
     uint32_t bootstrap_count;
+    /* Reports that one of the view's limits changed what it does. May be NULL. */
+    void (*limit)(void *ctx, const char *code, uint64_t value);
 };
 
 struct fc_view_ops {
