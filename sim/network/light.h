@@ -74,6 +74,8 @@ struct fc_light_config {
     void (*sent)(void *ctx, uint32_t from, uint32_t to, enum fc_light_class class, uint32_t bytes);
     /* Each message as it arrives, before the node looks at it; NULL: none. */
     void (*heard)(void *ctx, const struct fc_light_message *message);
+    /* A module reached one of its limits; NULL: none. */
+    void (*limit)(void *ctx, const char *code, uint64_t value);
     /* An fc_network_alarm of the caller's; NULL: none are set. */
     void (*alarm)(void *ctx, uint32_t node, uint64_t tag);
 };

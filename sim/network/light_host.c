@@ -230,6 +230,13 @@ static void host_missing(void *ctx, const struct fc_key *key, const struct fc_sp
 
 /* -- both ------------------------------------------------------------------------------------- */
 
+static void host_limit(void *ctx, const char *code, uint64_t value)
+{
+    const struct fc_light_config *config = &((struct fc_light_node *)ctx)->light->config;
+    if (config->limit)
+        config->limit(config->ctx, code, value);
+}
+
 struct fc_view_host fc_light_view_host(struct fc_light_node *node)
 {
     const struct fc_light_config *config = &node->light->config;
@@ -246,6 +253,7 @@ struct fc_view_host fc_light_view_host(struct fc_light_node *node)
                                  .round_trip_us = host_round_trip_us,
                                  .punish = host_punish,
                                  .random = host_random,
+                                 .limit = host_limit,
                                  .self = fc_light_key(fc_light_index(node)),
                                  .active_max = config->active_max ? config->active_max
                                                                   : config->view->active_default};
@@ -267,5 +275,6 @@ struct fc_spread_host fc_light_spread_host(struct fc_light_node *node)
                                    .drop = host_drop_for,
                                    .punish = host_punish,
                                    .random = host_random,
+                                   .limit = host_limit,
                                    .fanout = node->light->config.fanout};
 }

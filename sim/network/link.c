@@ -200,8 +200,10 @@ static bool resend(struct fc_network *network, const struct fc_network_link *lin
     if (timeout_us < FC_NETWORK_RESEND_MIN_US)
         timeout_us = FC_NETWORK_RESEND_MIN_US;
     for (int losses = 0; chance(network, ppm); losses++) {
-        if (losses == FC_NETWORK_RESENDS_MAX)
+        if (losses == FC_NETWORK_RESENDS_MAX) {
+            network->stats.given_up++;
             return false;
+        }
         network->stats.lost++;
         *delay_us += timeout_us;
         timeout_us *= 2;

@@ -157,6 +157,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         summary->value[FC_MEASURE_ROWS_GROWTH] = summary->value[FC_MEASURE_ROWS] / run->rows_midway;
     }
     check_expectations(run, summary);
+    fc_run_network_limits(run);
     fc_warnings_merge(&summary->warnings, &run->warnings);
     return run->config.out_dir ? fc_run_write(run, summary) : FC_OK;
 }

@@ -109,6 +109,12 @@ static void light_heard(void *ctx, const struct fc_light_message *message)
     fleet->config.light_heard(fleet->config.ctx, message);
 }
 
+static void light_limit(void *ctx, const char *code, uint64_t value)
+{
+    const struct fc_fleet *fleet = ctx;
+    fleet->config.observer.limit(fleet->config.observer.ctx, code, value);
+}
+
 static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
 {
     const struct fc_fleet *fleet = ctx;
@@ -133,6 +139,7 @@ static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fl
                                     .ctx = fleet,
                                     .arrived = light_arrived,
                                     .alarm = light_alarm,
+                                    .limit = config->observer.limit ? light_limit : NULL,
                                     .heard = config->light_heard ? light_heard : NULL,
                                     .sent = light_sent};
     enum fc_err err = fc_light_create(&light, &fleet->light);

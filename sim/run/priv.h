@@ -204,6 +204,11 @@ void fc_promise_broken(struct fc_run *run, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 void fc_promise_finish(struct fc_run *run);
 
+/* sim/run/limits.c: warnings about limits that were reached */
+/* The nodes' `limit` callback; `ctx` is the run. */
+void fc_run_limit(void *ctx, const char *code, uint64_t value);
+void fc_run_network_limits(struct fc_run *run);
+
 /* sim/run/probe.c */
 void fc_probe(struct fc_run *run);
 

@@ -240,6 +240,7 @@ static enum fc_err make_fleet(struct fc_run *run)
                      .accepted = on_accepted,
                      .signed_head = on_signed,
                      .life = on_life,
+                     .limit = fc_run_limit,
                      .alarm = on_alarm},
         .tamper = run->scenario->dishonest_count ? fc_lie_tamper : NULL,
         .arrived = on_light_arrived,

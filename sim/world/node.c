@@ -113,6 +113,13 @@ static void observe_accepted(void *ctx, const struct fc_key *from, const struct 
                        fc_world_owner_of(node->world, &head->subject), head);
 }
 
+static void observe_limit(void *ctx, const char *code, uint64_t value)
+{
+    const struct fc_world_node *node = ctx;
+    const struct fc_world_observer *observer = &node->world->config.observer;
+    observer->limit(observer->ctx, code, value);
+}
+
 static enum fc_err open_store(const struct fc_world *world, struct fc_world_node *node)
 {
     char path[4096];
@@ -162,6 +169,7 @@ static enum fc_err start_core(struct fc_world *world, struct fc_world_node *node
         .spread_fanout = world->config.spread_fanout,
         .peers_active_max = world->config.peers_active_max,
         .observer = {.ctx = node,
+                     .limit = observer->limit ? observe_limit : NULL,
                      .pushed = observer->pushed ? observe_pushed : NULL,
                      .accepted = observer->accepted ? observe_accepted : NULL}};
     fc_world_derive(world, "core", node->index, node->life, config.seed);

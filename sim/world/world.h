@@ -26,6 +26,8 @@ struct fc_world_observer {
     void (*signed_head)(void *ctx, uint32_t owner, fc_version version, const struct fc_hash *hash);
     /* Started (true) or crashed. */
     void (*life)(void *ctx, uint32_t node, bool up);
+    /* A node reached a limit of its protocol. */
+    void (*limit)(void *ctx, const char *code, uint64_t value);
     /* An alarm of fc_world_alarm. */
     void (*alarm)(void *ctx, uint64_t tag);
 };
