@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/network/priv.h"
+#include "sim/network/sample.h"
 
 enum { PPM = 1000000 };
 
@@ -31,8 +32,8 @@ static void grow(struct fc_network *network)
     network->link_cap = cap;
     if (network->config.bandwidth_bps == 0)
         return;
-    network->free_ns = realloc(network->free_ns, cap * sizeof *network->free_ns);
-    assert(network->free_ns);
+    network->wires = realloc(network->wires, cap * sizeof *network->wires);
+    assert(network->wires);
 }
 
 static uint32_t new_link(struct fc_network *network)
@@ -50,8 +51,6 @@ static uint32_t new_link(struct fc_network *network)
     if (++network->stats.links > network->stats.links_max)
         network->stats.links_max = network->stats.links;
     network->links[index] = (struct fc_network_link){0};
-    if (network->free_ns)
-        network->free_ns[index][0] = network->free_ns[index][1] = 0;
     return index;
 }
 
@@ -163,6 +162,14 @@ static uint64_t latency(struct fc_network *network, uint32_t from, uint32_t to)
     return way_us < UINT32_MAX ? way_us : UINT32_MAX;
 }
 
+/* The same for every link between two nodes, whichever of them dials. */
+static uint64_t bandwidth_bps(const struct fc_network *network, uint32_t a, uint32_t b)
+{
+    const struct fc_network_config *config = &network->config;
+    uint64_t pair = a < b ? (uint64_t)a << 32 | b : (uint64_t)b << 32 | a;
+    return fc_sample_keyed(~config->seed, pair, config->bandwidth_bps, config->bandwidth_bps_max);
+}
+
 static uint64_t factor_milli(const struct fc_network *network, const struct fc_network_link *link)
 {
     uint32_t here = network->nodes[link->end[0].node].factor_milli;
@@ -174,9 +181,12 @@ static uint64_t factor_milli(const struct fc_network *network, const struct fc_n
 static uint64_t way_us(struct fc_network *network, const struct fc_network_link *link, int end)
 {
     uint64_t factor = factor_milli(network, link);
+    const struct fc_network_config *config = &network->config;
+    const struct fc_jitter jitter = {config->jitter_us, config->jitter_kind,
+                                     config->jitter_shape_milli};
     uint64_t us = link->end[end].latency_us;
-    if (network->config.jitter_us != 0)
-        us += draw(network, network->config.jitter_us + 1);
+    if (jitter.us != 0)
+        us = fc_jitter_add(&jitter, &network->rng, us);
     return factor == 1000 ? us : us * factor / 1000;
 }
 
@@ -213,30 +223,6 @@ static bool resend(struct fc_network *network, const struct fc_network_link *lin
     return true;
 }
 
-static void pass_line(uint64_t *free_ns, uint64_t *at_ns, uint64_t bytes, uint64_t bps)
-{
-    if (bps == 0)
-        return;
-    if (*free_ns < *at_ns)
-        *free_ns = *at_ns;
-    *free_ns += bytes * 8 * 1000000 / (bps / 1000 ? bps / 1000 : 1);
-    *at_ns = *free_ns;
-}
-
-/* When the last bit of a message leaves towards `end`. */
-static uint64_t departure_us(struct fc_network *network, uint32_t index, int end, uint64_t bytes)
-{
-    const struct fc_network_config *config = &network->config;
-    if (config->access_bps == 0 && config->bandwidth_bps == 0)
-        return network->now_us;
-    uint64_t at_ns = network->now_us * 1000;
-    uint32_t from = network->links[index].end[1 - end].node;
-    pass_line(&network->nodes[from].line_free_ns, &at_ns, bytes, config->access_bps);
-    if (network->free_ns)
-        pass_line(&network->free_ns[index][end], &at_ns, bytes, config->bandwidth_bps);
-    return (at_ns + 999) / 1000;
-}
-
 /* -- sending ---------------------------------------------------------------------------------- */
 
 /* The end of the link that is the node's, or -1. */
@@ -264,7 +250,8 @@ static bool stream(struct fc_network *network, struct fc_happening *message, int
     struct fc_network_link *link = link_at(network, message->link);
     struct fc_network_end *to = &link->end[end];
     uint64_t delay_us;
-    uint64_t at_us = departure_us(network, message->link, end, bytes) + way_us(network, link, end);
+    uint64_t at_us =
+        fc_network_departure_us(network, message->link, end, bytes) + way_us(network, link, end);
     if (!resend(network, link, &delay_us)) {
         give_up(network, message->link, delay_us);
         return false;
@@ -275,12 +262,9 @@ static bool stream(struct fc_network *network, struct fc_happening *message, int
     }
     if (chance(network, network->config.duplicate_ppm))
         network->stats.duplicated++; /* the far end drops the copy */
-    at_us += delay_us;
-    message->at_us = at_us > to->last_us ? at_us : to->last_us;
-    to->last_us = message->at_us;
     assert(to->queued < FC_NETWORK_QUEUED_MAX);
     to->queued++;
-    fc_network_put(network, message);
+    to->last_us = fc_network_schedule(network, message, at_us + delay_us, to->last_us);
     return true;
 }
 
@@ -293,10 +277,9 @@ static void put_datagram(struct fc_network *network, struct fc_happening *messag
         network->stats.reordered++;
         at_us += draw(network, (uint64_t)link->end[end].latency_us + 1);
     }
-    message->at_us = at_us > link->end[end].last_us ? at_us : link->end[end].last_us;
     assert(link->end[end].queued < FC_NETWORK_QUEUED_MAX);
     link->end[end].queued++;
-    fc_network_put(network, message);
+    fc_network_schedule(network, message, at_us, link->end[end].last_us);
 }
 
 static void copy_bytes(struct fc_happening *message, const void *bytes)
@@ -311,7 +294,7 @@ static bool datagram(struct fc_network *network, struct fc_happening *message, i
                      uint64_t bytes)
 {
     struct fc_network_link *link = link_at(network, message->link);
-    uint64_t departure = departure_us(network, message->link, end, bytes);
+    uint64_t departure = fc_network_departure_us(network, message->link, end, bytes);
     struct fc_happening again = *message;
     if (chance(network, loss_ppm(network, link))) {
         network->stats.lost++;
@@ -401,7 +384,8 @@ void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
     uint64_t delay_us;
     if (!network->nodes[from].up)
         return;
-    if (from == to || to >= network->node_count || !fc_network_reaches(network, from, to)) {
+    if (from == to || to >= network->node_count || network->nodes[to].dials_only ||
+        !fc_network_reaches(network, from, to)) {
         fail_dial(network, from, to, network->config.silence_us);
         return;
     }
@@ -411,6 +395,8 @@ void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
     join_node(network, index, 1, to);
     link->end[0].latency_us = (uint32_t)latency(network, to, from);
     link->end[1].latency_us = (uint32_t)latency(network, from, to);
+    if (network->wires)
+        network->wires[index] = (struct fc_network_wire){.bps = bandwidth_bps(network, from, to)};
     uint64_t there_us = network->now_us + way_us(network, link, 1);
     uint64_t back_us = there_us + way_us(network, link, 0);
     if (!resend(network, link, &delay_us)) {
@@ -538,12 +524,12 @@ static void deliver(struct fc_network *network, const struct fc_happening *at, i
     fc_buf_finish(&bytes);
 }
 
-static void on_message(struct fc_network *network, struct fc_happening at)
+void fc_network_hand_over(struct fc_network *network, struct fc_happening at, bool delivered)
 {
     struct fc_network_link *link = link_at(network, at.link);
     int end = at.flags & FC_HAPPENS_AT_END;
     link->end[end].queued--;
-    if (!link->end[0].cut && link->end[end].open) {
+    if (delivered) {
         deliver(network, &at, end);
     } else {
         network->stats.dropped++;
@@ -596,7 +582,14 @@ static void on_answered(struct fc_network *network, uint32_t index)
 
 static void on_down(struct fc_network *network, uint32_t index, int end)
 {
-    if (network->links[index].end[end].open) {
+    const struct fc_network_link *link = link_at(network, index);
+    const struct fc_network_end *at = &link->end[end];
+    uint64_t later_us = at->open && at->queued > 0 && !link->end[0].cut
+                            ? fc_network_busy_until_us(network, at->node)
+                            : 0;
+    if (later_us != 0) { /* an orderly close comes after the messages that were sent before it */
+        put(network, FC_HAPPENS_DOWN, index, end, later_us);
+    } else if (at->open) {
         fc_network_leave_link(network, index, end);
         tell(network, FC_NEWS_DOWN, index, end);
     }
@@ -606,7 +599,7 @@ static void on_down(struct fc_network *network, uint32_t index, int end)
 void fc_network_on_link(struct fc_network *network, const struct fc_happening *at)
 {
     if (at->kind == FC_HAPPENS_MESSAGE || at->kind == FC_HAPPENS_POSTED) {
-        on_message(network, *at);
+        fc_network_receive(network, *at);
         return;
     }
     network->links[at->link].end[at->flags & FC_HAPPENS_AT_END].pending--;

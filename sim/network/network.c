@@ -55,7 +55,9 @@ void fc_network_destroy(struct fc_network *network)
     fc_queue_finish(&network->queue);
     free(network->timers);
     free(network->links);
-    free(network->free_ns);
+    free(network->wires);
+    for (uint32_t i = 0; i < network->node_count; i++)
+        fc_network_free_receiver(network->nodes[i].receiver);
     free(network->nodes);
     free(network);
 }
@@ -67,7 +69,10 @@ uint32_t fc_network_add(struct fc_network *network)
     assert(network->node_count < FC_NETWORK_NODES_MAX);
     grow(network, network->node_count + 1);
     network->nodes[network->node_count] =
-        (struct fc_network_node){.first = FC_NONE, .factor_milli = 1000, .timer = FC_NONE};
+        (struct fc_network_node){.up_bps = network->config.access_bps,
+                                 .first = FC_NONE,
+                                 .factor_milli = 1000,
+                                 .timer = FC_NONE};
     return network->node_count++;
 }
 
@@ -84,6 +89,8 @@ void fc_network_down(struct fc_network *network, uint32_t index)
     node->up = false;
     node->life++;
     node->line_free_ns = 0;
+    if (node->receiver)
+        node->receiver->down_free_ns = 0;
     fc_network_timer(network, index, UINT64_MAX);
     while (node->first != FC_NONE) {
         uint32_t link = node->first / 2;
@@ -163,6 +170,9 @@ static void happen(struct fc_network *network, const struct fc_happening *at)
                                                                .node = at->node,
                                                                .peer = at->link});
         break;
+    case FC_HAPPENS_VERIFIED:
+        fc_network_on_verified(network, at->node);
+        break;
     case FC_HAPPENS_ALARM:
         fc_network_tell(network, &(struct fc_network_news){
                                      .kind = FC_NEWS_ALARM, .node = at->node, .tag = at->number});
@@ -225,6 +235,6 @@ void fc_network_get_stats(const struct fc_network *network, struct fc_network_st
     out->memory_bytes = sizeof *network + fc_queue_memory_bytes(&network->queue) +
                         network->node_cap * sizeof *network->nodes +
                         network->link_cap * sizeof *network->links +
-                        (network->free_ns ? network->link_cap * sizeof *network->free_ns : 0) +
+                        (network->wires ? network->link_cap * sizeof *network->wires : 0) +
                         network->timer_cap * sizeof *network->timers;
 }

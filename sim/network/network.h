@@ -7,15 +7,19 @@
  * way. A message that is lost goes again after a timeout of max(200 ms, 2 round trips), doubled
  * with each loss up to a minute; after 15 losses in a row the link is reset. A message takes its
  * bytes / bandwidth on its sender's access line, which all links of the node share, then on the
- * link, each first come first served. Where two ends no longer reach each other their links are
- * lost at once, and both notice after a silence.
+ * link, each first come first served. The receiver's downlink, which its links share too, is
+ * taken for bytes / bandwidth from the arrival of the first bit, first come first served; the
+ * message is complete when both the sender and the downlink are done with it. A node with a
+ * verification time verifies one message at a time, and its other messages wait. Where two ends no
+ * longer reach each other their links are lost at once, and both notice after a silence.
  *
  * What is not. Congestion control, slow start, acknowledgements, packets (loss is of a whole
- * message whatever its size), fast retransmission, the line time of what goes again, a limit of the
- * receiver's line. Dials go again after a loss as messages do, and take no line time. */
+ * message whatever its size), fast retransmission, the line time of what goes again. Dials go again
+ * after a loss as messages do, and take no line time. */
 #ifndef FC_SIM_NETWORK_H
 #define FC_SIM_NETWORK_H
 
+#include "sim/network/jitter.h"
 #include "store/base/bytes.h"
 
 enum {
@@ -57,9 +61,12 @@ struct fc_network_config {
     uint64_t (*latency_us)(void *ctx, uint32_t from, uint32_t to);
     uint64_t latency_same_us; /* 0: 10 ms */
     uint64_t silence_us;      /* a link or dial that leads nowhere is noticed after this; 0: 1 s */
-    uint64_t jitter_us;       /* even over 0 to this much more, of each message */
-    uint64_t bandwidth_bps;   /* of each link and direction, bits a second; 0: any */
-    uint64_t access_bps;      /* of each node's own line out; 0: any */
+    uint64_t jitter_us;       /* these three: see struct fc_jitter */
+    enum fc_jitter_kind jitter_kind;
+    uint32_t jitter_shape_milli;
+    uint64_t bandwidth_bps;     /* of each link and direction, bits a second; 0: any */
+    uint64_t bandwidth_bps_max; /* if larger: uniform up to this, drawn for each pair of nodes */
+    uint64_t access_bps;        /* of each node's own line out; 0: any */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm; /* of messages */
     uint32_t queue_max; /* messages under way on a link, each way, before it is blocked; 0: any */
     bool datagrams;     /* no order, loss is loss, duplicates arrive: for bare messages */
@@ -69,6 +76,9 @@ struct fc_network_config {
     void (*soon)(void *ctx, uint32_t node, uint64_t tag, int step);
     /* Whether a dial is taken, asked when it arrives; NULL: always. */
     bool (*accepts)(void *ctx, uint32_t from, uint32_t to);
+    /* Whether a message takes the node's verification time, asked when its turn has come. A posted
+     * message has a tag and no bytes. NULL: every message does. */
+    bool (*needs_verifying)(void *ctx, uint32_t node, uint64_t tag, struct fc_span bytes);
     /* Each message with bytes as it arrives, before `happen`, for traces; NULL: none. */
     void (*delivered)(void *ctx, uint32_t from, uint32_t to, struct fc_span bytes);
 };
@@ -83,6 +93,15 @@ void fc_network_destroy(struct fc_network *network); /* NULL is fine */
 
 /* One more, down; its number follows the last. */
 uint32_t fc_network_add(struct fc_network *network);
+/* A node's own connection to the network. */
+struct fc_network_access {
+    uint64_t up_bps, down_bps; /* 0: unlimited */
+    uint64_t verify_us;        /* per message that needs verifying */
+    bool dials_only;           /* dials to it fail after a silence, as behind a firewall */
+};
+/* Replaces the config's access_bps for one node, before it has links. */
+void fc_network_set_access(struct fc_network *network, uint32_t node,
+                           const struct fc_network_access *access);
 void fc_network_up(struct fc_network *network, uint32_t node);
 /* It hears of nothing any more, dials of its own included, until it is up again; the other ends of
  * its links notice after one latency. Its timer is gone; alarms stay. */

@@ -30,14 +30,25 @@ struct fc_network_link {
     struct fc_network_end end[2]; /* of who dialled, of who was dialled */
 };
 _Static_assert(sizeof(struct fc_network_link) == 64, "a cache line");
+struct fc_network_wire { /* the bandwidth of one link */
+    uint64_t free_ns[2]; /* when the line towards each end is free */
+    uint64_t bps;        /* 0: unlimited */
+};
+struct fc_network_receiver { /* of a node with a limited downlink or a verification time */
+    uint64_t down_bps, down_free_ns;
+    uint64_t verify_us, verified_us; /* the duration; the end of the current verification */
+    struct fc_happening *inbox;      /* `first` is being verified, the rest up to `count` wait */
+    uint32_t first, count, cap;
+};
 struct fc_network_node {
-    uint64_t line_free_ns; /* its access line */
-    uint32_t first;        /* end, newest first */
-    uint32_t degree;       /* ends */
+    uint64_t up_bps, line_free_ns;        /* its uplink */
+    struct fc_network_receiver *receiver; /* NULL: messages are handed over as they arrive */
+    uint32_t first;                       /* end, newest first */
+    uint32_t degree;                      /* ends */
     uint32_t group, life;
     uint32_t factor_milli, loss_ppm;
     uint32_t timer; /* place in the heap, or FC_NONE */
-    bool up;
+    bool up, dials_only;
 };
 struct fc_network_timer {
     uint64_t at_us, order;
@@ -57,7 +68,8 @@ struct fc_network {
     uint32_t node_count, node_cap;
     bool uneven;                   /* some node was made slow or lossy */
     struct fc_network_link *links; /* on a cache line each */
-    uint64_t (*free_ns)[2];        /* where bandwidth_bps: when the line towards each end is free */
+    struct fc_network_wire *wires; /* one per link; NULL: no link has a bandwidth */
+    bool has_receivers;
     uint32_t link_count, link_cap;
     uint32_t free_first, free_last;  /* links no longer used, by end[0].next; the oldest first */
     struct fc_network_timer *timers; /* a heap, four below each */
@@ -76,8 +88,12 @@ enum fc_network_kind { /* of happenings */
                        FC_HAPPENS_DOWN,
                        FC_HAPPENS_UNREACHED, /* link: the peer; size: the dialler's life */
                        FC_HAPPENS_ALARM,
+                       FC_HAPPENS_VERIFIED, /* the first message in the node's inbox */
 };
-enum { FC_HAPPENS_AT_END = 1 }; /* flags: which end */
+enum {                           /* flags */
+       FC_HAPPENS_AT_END = 1,    /* which end */
+       FC_HAPPENS_FIRST_BIT = 2, /* the message has yet to pass the downlink */
+};
 
 static inline void fc_network_put(struct fc_network *network, const struct fc_happening *happening)
 {
@@ -102,6 +118,24 @@ void fc_network_lose_links(struct fc_network *network, uint32_t node, bool unrea
 /* The node's end is no longer its own. */
 void fc_network_leave_link(struct fc_network *network, uint32_t link, int end);
 void fc_network_on_link(struct fc_network *network, const struct fc_happening *at);
+
+/* The end of a message's way: it is delivered to its node, or else dropped. */
+void fc_network_hand_over(struct fc_network *network, struct fc_happening message, bool delivered);
+
+/* sim/network/line.c */
+/* Queues a message on the uplink and on the link; returns when its last bit leaves towards `end`.
+ */
+uint64_t fc_network_departure_us(struct fc_network *network, uint32_t link, int end,
+                                 uint64_t bytes);
+/* Schedules a message's arrival. Returns when its last bit reaches the receiver's downlink. */
+uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
+                             uint64_t last_bit_us, uint64_t not_before_us);
+/* Takes an arriving message through the downlink and verification to fc_network_hand_over(). */
+void fc_network_receive(struct fc_network *network, struct fc_happening message);
+void fc_network_on_verified(struct fc_network *network, uint32_t node);
+/* A later time to look again at messages that wait at a node; 0: messages never wait there. */
+uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node);
+void fc_network_free_receiver(struct fc_network_receiver *receiver); /* NULL is fine */
 
 /* The timer due first: UINT64_MAX when there is none. */
 uint64_t fc_network_timer_next_us(const struct fc_network *network);

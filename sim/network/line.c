@@ -1,0 +1,206 @@
+/* The line model: the time a message spends on the sender's uplink, on the link, on the receiver's
+ * downlink and in verification. network.h describes it. */
+#include <string.h>
+
+#include "sim/network/priv.h"
+#include "store/base/list.h"
+
+#define NEVER_NS (UINT64_C(1) << 62) /* 146 years: a longer backlog must not wrap around */
+
+static uint64_t transmission_ns(uint64_t bytes, uint64_t bps)
+{
+    if (bps == 0)
+        return 0;
+    uint64_t microbits = bytes * 8 * 1000000, us = microbits / bps;
+    return us >= NEVER_NS / 1000 ? NEVER_NS : us * 1000 + microbits % bps * 1000 / bps;
+}
+
+/* Queues a message that is ready at `at_ns`; returns when its last bit has passed. */
+static uint64_t pass(uint64_t *free_ns, uint64_t at_ns, uint64_t bytes, uint64_t bps)
+{
+    if (bps == 0)
+        return at_ns;
+    uint64_t end_ns = (*free_ns > at_ns ? *free_ns : at_ns) + transmission_ns(bytes, bps);
+    *free_ns = end_ns < NEVER_NS ? end_ns : NEVER_NS;
+    return *free_ns;
+}
+
+static uint64_t ceil_us(uint64_t ns)
+{
+    return (ns + 999) / 1000;
+}
+
+void fc_network_set_access(struct fc_network *network, uint32_t index,
+                           const struct fc_network_access *access)
+{
+    struct fc_network_node *node = &network->nodes[index];
+    assert(node->degree == 0);
+    node->up_bps = access->up_bps;
+    node->dials_only = access->dials_only;
+    if (!node->receiver && (access->down_bps != 0 || access->verify_us != 0)) {
+        node->receiver = calloc(1, sizeof *node->receiver);
+        assert(node->receiver);
+        network->has_receivers = true;
+    }
+    if (node->receiver) {
+        node->receiver->down_bps = access->down_bps;
+        node->receiver->verify_us = access->verify_us;
+    }
+}
+
+void fc_network_free_receiver(struct fc_network_receiver *receiver)
+{
+    if (!receiver)
+        return;
+    for (uint32_t i = receiver->first; i < receiver->count; i++)
+        fc_network_forget(&receiver->inbox[i]);
+    free(receiver->inbox);
+    free(receiver);
+}
+
+/* -- the sender's side ------------------------------------------------------------------------ */
+
+uint64_t fc_network_departure_us(struct fc_network *network, uint32_t index, int end,
+                                 uint64_t bytes)
+{
+    struct fc_network_node *from = &network->nodes[network->links[index].end[1 - end].node];
+    if (from->up_bps == 0 && !network->wires)
+        return network->now_us;
+    uint64_t at_ns = pass(&from->line_free_ns, network->now_us * 1000, bytes, from->up_bps);
+    if (network->wires)
+        at_ns = pass(&network->wires[index].free_ns[end], at_ns, bytes, network->wires[index].bps);
+    return ceil_us(at_ns);
+}
+
+/* -- the receiver's downlink ------------------------------------------------------------------ */
+
+static struct fc_network_receiver *receiver_of(const struct fc_network *network, uint32_t node)
+{
+    return network->has_receivers ? network->nodes[node].receiver : NULL;
+}
+
+/* From a message's first bit to its last, at the rate of the last line before the downlink. */
+static uint64_t duration_us(const struct fc_network *network, const struct fc_happening *message)
+{
+    int end = message->flags & FC_HAPPENS_AT_END;
+    uint64_t bps = network->wires ? network->wires[message->link].bps : 0;
+    if (bps == 0)
+        bps = network->nodes[network->links[message->link].end[1 - end].node].up_bps;
+    return transmission_ns(message->size, bps) / 1000;
+}
+
+uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
+                             uint64_t last_bit_us, uint64_t not_before_us)
+{
+    const struct fc_network_receiver *receiver = receiver_of(network, message->node);
+    uint64_t length_us = 0;
+    if (receiver && receiver->down_bps != 0) {
+        length_us = duration_us(network, message);
+        message->flags |= FC_HAPPENS_FIRST_BIT;
+    }
+    uint64_t first_bit_us = last_bit_us > length_us ? last_bit_us - length_us : 0;
+    if (not_before_us < network->now_us)
+        not_before_us = network->now_us;
+    message->at_us = first_bit_us > not_before_us ? first_bit_us : not_before_us;
+    fc_network_put(network, message);
+    return message->at_us + length_us;
+}
+
+/* The downlink receives while the sender still sends, so the slower of the two decides. */
+static void enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
+                           struct fc_happening *message)
+{
+    uint64_t sent_us = network->now_us + duration_us(network, message);
+    uint64_t passed_us = ceil_us(
+        pass(&receiver->down_free_ns, network->now_us * 1000, message->size, receiver->down_bps));
+    message->flags &= FC_HAPPENS_AT_END;
+    message->at_us = passed_us > sent_us ? passed_us : sent_us;
+    fc_network_put(network, message);
+}
+
+/* -- verification ----------------------------------------------------------------------------- */
+
+static bool can_arrive(const struct fc_network *network, const struct fc_happening *message)
+{
+    const struct fc_network_link *link = &network->links[message->link];
+    return !link->end[0].cut && link->end[message->flags & FC_HAPPENS_AT_END].open;
+}
+
+static bool needs_verifying(const struct fc_network *network, const struct fc_happening *message)
+{
+    const struct fc_network_config *config = &network->config;
+    bool posted = message->kind == FC_HAPPENS_POSTED;
+    if (!config->needs_verifying)
+        return true;
+    return config->needs_verifying(config->ctx, message->node, posted ? message->number : 0,
+                                   posted ? fc_span(NULL, 0)
+                                          : fc_span(message->data, message->size));
+}
+
+/* A message in the inbox has arrived: it is lost only once the node has seen its link close. */
+static bool is_awaited(const struct fc_network *network, const struct fc_happening *message)
+{
+    return network->links[message->link].end[message->flags & FC_HAPPENS_AT_END].open;
+}
+
+static void hand_over_first(struct fc_network *network, struct fc_network_receiver *receiver)
+{
+    struct fc_happening message = receiver->inbox[receiver->first++];
+    if (2 * (uint64_t)receiver->first >= receiver->count) {
+        receiver->count -= receiver->first;
+        memmove(receiver->inbox, receiver->inbox + receiver->first,
+                receiver->count * sizeof *receiver->inbox);
+        receiver->first = 0;
+    }
+    fc_network_hand_over(network, message, is_awaited(network, &message));
+}
+
+/* Hands over messages up to the next one that needs verifying, and begins to verify that one. */
+static void serve(struct fc_network *network, struct fc_network_receiver *receiver)
+{
+    while (receiver->first < receiver->count) {
+        const struct fc_happening *message = &receiver->inbox[receiver->first];
+        if (is_awaited(network, message) && needs_verifying(network, message)) {
+            receiver->verified_us = network->now_us + receiver->verify_us;
+            fc_network_put(network, &(struct fc_happening){.at_us = receiver->verified_us,
+                                                           .kind = FC_HAPPENS_VERIFIED,
+                                                           .node = message->node});
+            return;
+        }
+        hand_over_first(network, receiver);
+    }
+}
+
+void fc_network_on_verified(struct fc_network *network, uint32_t node)
+{
+    struct fc_network_receiver *receiver = network->nodes[node].receiver;
+    hand_over_first(network, receiver);
+    serve(network, receiver);
+}
+
+void fc_network_receive(struct fc_network *network, struct fc_happening message)
+{
+    struct fc_network_receiver *receiver = receiver_of(network, message.node);
+    bool arrives = can_arrive(network, &message);
+    if (arrives && receiver && (message.flags & FC_HAPPENS_FIRST_BIT)) {
+        enter_downlink(network, receiver, &message);
+    } else if (arrives && receiver && receiver->verify_us != 0) {
+        if (!fc_list_room(receiver->inbox, receiver->count, receiver->cap))
+            abort();
+        receiver->inbox[receiver->count++] = message;
+        if (receiver->count - receiver->first == 1)
+            serve(network, receiver);
+    } else {
+        fc_network_hand_over(network, message, arrives);
+    }
+}
+
+uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node)
+{
+    const struct fc_network_receiver *receiver = receiver_of(network, node);
+    if (!receiver)
+        return 0;
+    uint64_t until_us = ceil_us(receiver->down_free_ns);
+    until_us = until_us > receiver->verified_us ? until_us : receiver->verified_us;
+    return until_us > network->now_us ? until_us : network->now_us + 1;
+}
