@@ -15,10 +15,18 @@ set_source_files_properties(scenario/shipped.c PROPERTIES
                             OBJECT_DEPENDS "${scenarios};${shipped_files}"
                             COMPILE_DEFINITIONS FC_SHIPPED_FILES="${shipped_files}")
 install(FILES ${scenarios} DESTINATION ${CMAKE_INSTALL_DATADIR}/fedcat/scenarios COMPONENT sim)
+# The shipped modules are compiled in; their sources and header are installed to build one's own.
+file(GLOB protocols CONFIGURE_DEPENDS protocols/*.c)
+foreach(protocol ${protocols})
+    get_filename_component(name ${protocol} NAME_WE)
+    set_property(SOURCE ${protocol} PROPERTY COMPILE_DEFINITIONS fedcat_module=fc_protocol_${name})
+endforeach()
+install(FILES ${protocols} DESTINATION ${CMAKE_INSTALL_DATADIR}/fedcat/modules COMPONENT sim)
+install(FILES protocols/fedcat_module.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT sim)
 add_library(fc_sim STATIC ${sources})
 # Fused multiply-add would make traces differ between processors: see network/sample.h.
 target_compile_options(fc_sim PRIVATE -ffp-contract=off)
-target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON)
+target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
 set_source_files_properties(results/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
                             FC_ASSETS="${CMAKE_CURRENT_SOURCE_DIR}/assets")

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/classes.h"
 #include "sim/scenario/fields.h"
+#include "sim/scenario/module_load.h"
 #include "sim/topology/europe.h"
 #include "sim/topology/route.h"
 
@@ -258,8 +259,8 @@ enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
 {
     const struct check check = {scenario, out};
     bool fits = federation_fits(&check) && topology_fits(&check) && jitter_fits(&check) &&
-                fc_scenario_classes_fit(scenario, out) && workload_fits(&check) &&
-                faults_fit(&check) && dishonest_fit(&check);
+                fc_scenario_classes_fit(scenario, out) && fc_scenario_modules_fit(scenario, out) &&
+                workload_fits(&check) && faults_fit(&check) && dishonest_fit(&check);
     if (fits && !before_end(&check, scenario->measure_us))
         fits = clash(&check, "measure.from", "is after the end of the run (run.for)");
     return fits ? FC_OK : FC_E_FORMAT;

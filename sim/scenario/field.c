@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
+#include "sim/scenario/module_read.h"
 #include "store/base/field_table.h"
 #include "store/base/sorted.h"
 #include "store/record/record.h"
@@ -183,6 +184,16 @@ static enum fc_err read_word(const struct fc_field *field, const struct fc_yaml_
     uint32_t index = 0;
     while (field->words[index] && strcmp(field->words[index], node->text) != 0)
         index++;
+    char module[FC_MODULE_NAME_BYTES];
+    if (field->or_module && fc_module_name_of(node->text, module)) {
+        memcpy((uint8_t *)base + field->offset, module, sizeof module);
+        return FC_OK;
+    }
+    if (field->or_module)
+        return fail(
+            fault, FC_E_FORMAT, node,
+            "%s must be a name of 1 to %d letters, digits, '_' or '-', or a path to NAME.so",
+            field->name, FC_MODULE_NAME_BYTES - 1);
     if (!field->words[index])
         return fail_word(field, fault, node);
     if (field->kind == FC_FIELD_WORD) {

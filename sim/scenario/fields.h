@@ -34,6 +34,7 @@ struct fc_field {
     const char *const *words;    /* NULL-terminated */
     const char *const *meanings; /* of the words, one each; NULL: they say it */
     uint32_t of, needed_by;      /* bit 1 << an item's word; of 0: all */
+    bool or_module; /* of a name: also the name or path of a module, which is checked later */
     const char *help;
 };
 struct fc_section {
@@ -52,6 +53,7 @@ enum {
     FC_SECTION_TOPOLOGY, /* its fields are fc_topology_params: sim/scenario/topology.c */
     FC_SECTION_LINKS,
     FC_SECTION_CLASSES,
+    FC_SECTION_MODULES, /* its keys are the modules' own: sim/scenario/module_read.c */
     FC_SECTION_WORKLOAD,
     FC_SECTION_FAULTS,
     FC_SECTION_DISHONEST,

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/scenario/fields.h"
+#include "sim/scenario/module_read.h"
 
 /* The node of "faults.2.countries", or of as much of it as there is. */
 static const struct fc_yaml_node *find_place(const struct fc_yaml_node *root, const char *key)
@@ -76,6 +77,8 @@ static enum fc_err parse(const struct fc_scenario_source *source, const char *na
 {
     struct fc_yaml_node root;
     enum fc_err err = fc_scenario_read_text(source, name, text, &root, out);
+    if (err == FC_OK && directory)
+        err = fc_modules_anchor(source, *directory, &out->modules);
     if (err == FC_OK)
         err = check_placed(source, &root, out);
     if (err == FC_OK)

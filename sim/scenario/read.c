@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
+#include "sim/scenario/module_read.h"
 
 /* -- items of lists -----------------------------------------------------------------------------
  */
@@ -239,7 +240,12 @@ enum fc_err fc_section_read(const struct fc_scenario_source *source,
                                 section->name);
     if (section == &fc_sections[FC_SECTION_TOPOLOGY])
         return fc_scenario_topology_read(source, node, out);
-    return read_keys(source, section, 0, node, (uint8_t *)out + section->offset);
+    if (section == &fc_sections[FC_SECTION_MODULES])
+        return fc_modules_read(source, node, &out->modules);
+    enum fc_err err = read_keys(source, section, 0, node, (uint8_t *)out + section->offset);
+    if (err == FC_OK && section == &fc_sections[FC_SECTION_FEDERATION])
+        err = fc_modules_read_spread(source, fc_yaml_find(node, "spread"), &out->modules);
+    return err;
 }
 
 static const char *top_at(const void *ctx, uint32_t index)

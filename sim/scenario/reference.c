@@ -211,6 +211,17 @@ static void put_topology(bool markdown, struct fc_buf *out)
     fc_buf_finish(&text);
 }
 
+static void put_modules(bool markdown, struct fc_buf *out)
+{
+    put_row(markdown, "NAME.file", fc_span_str("path or name"), fc_span_str("NAME"),
+            fc_span_str("The shared object, relative to the scenario's directory; or a module to "
+                        "search for there, in FEDCAT_MODULE_PATH and among the shipped ones"),
+            out);
+    put_row(markdown, "NAME.PARAMETER", fc_span_str("as the module declares"), fc_span_str(""),
+            fc_span_str("`fedcat-sim list --module NAME` shows the parameters and their defaults"),
+            out);
+}
+
 static void put_meanings_head(bool markdown, const char *key, struct fc_buf *out)
 {
     fc_buf_text(out, markdown ? "\n| `" : "\n  ");
@@ -264,6 +275,8 @@ void fc_scenario_reference(bool markdown, struct fc_buf *out)
                      : "\n");
         if (i == FC_SECTION_TOPOLOGY)
             put_topology(markdown, out);
+        else if (i == FC_SECTION_MODULES)
+            put_modules(markdown, out);
         else
             put_fields(markdown, section, out);
         put_meanings(markdown, section, out);

@@ -11,6 +11,7 @@
 
 #include "sim/network/jitter.h"
 #include "sim/scenario/faults.h"
+#include "sim/scenario/module_spec.h"
 #include "sim/topology/topology.h"
 
 enum {
@@ -51,7 +52,7 @@ struct fc_federation_spec {
     uint32_t governors; /* 3 */
     char view[24];      /* registry, hyparview, all, static (the topology's own edges) */
     uint32_t active;    /* 0: the view's own */
-    char spread[24];    /* plumtree, plumtree-shared, eager, flood, example */
+    char spread[24];    /* plumtree, plumtree-shared, eager, flood, or a module */
     uint32_t fanout;    /* of eager */
     uint32_t dials_only_ppm; /* share of nodes without an endpoint */
     bool checkpoints;
@@ -156,6 +157,7 @@ struct fc_scenario {
     struct fc_topology_spec topology; /* nodes: as federation.nodes, kept so by parse and set */
     char *topology_file;              /* in its place; NULL: none */
     struct fc_links_spec links;
+    struct fc_modules_spec modules;
     struct fc_class_spec *classes;
     uint32_t class_count;
     struct fc_workload_spec *workload;

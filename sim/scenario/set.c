@@ -189,6 +189,12 @@ static enum fc_err set_node(const struct fc_scenario_source *source, struct path
         return fc_section_read(source, section, value, scenario);
     if (section->item_bytes > 0)
         return set_in_list(source, section, path, value, scenario);
+    if (path->count == 3 && section == &fc_sections[FC_SECTION_MODULES]) {
+        struct fc_yaml_node key = {.kind = FC_YAML_SCALAR, .text = path->part[2]}, held = *value;
+        const struct fc_yaml_node map = {
+            .kind = FC_YAML_MAP, .count = 1, .keys = &key, .nodes = &held};
+        return set_in_map(source, section, path->part[1], &map, scenario);
+    }
     if (path->count == 3)
         return fc_scenario_fail(source, FC_E_FORMAT, NULL, "the keys of %s have no subkeys",
                                 section->name);

@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
+#include "sim/scenario/module_load.h"
 
 void fc_scenario_write_item(const struct fc_section *section, const void *item, unsigned word,
                             struct fc_buf *out)
@@ -82,6 +83,8 @@ void fc_scenario_write(const struct fc_scenario *scenario, struct fc_buf *out)
         const struct fc_section *section = &fc_sections[i];
         if (i == FC_SECTION_TOPOLOGY)
             write_topology(scenario, out);
+        else if (i == FC_SECTION_MODULES)
+            fc_scenario_write_modules(scenario, out);
         else if (section->item_bytes > 0)
             write_list(section, scenario, out);
         else

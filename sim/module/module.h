@@ -1,0 +1,41 @@
+/* Protocol modules (sim/protocols/fedcat_module.h): loading and validating them. */
+#ifndef FC_SIM_MODULE_MODULE_H
+#define FC_SIM_MODULE_MODULE_H
+
+#include "sim/protocols/fedcat_module.h"
+#include "store/base/bytes.h"
+
+enum {
+    FC_MODULE_NAME_BYTES = 24, /* of a module, parameter or counter, with the NUL */
+    FC_MODULE_PARAMS_MAX = 32,
+    FC_MODULE_COUNTERS_MAX = 16,
+};
+
+/* The modules that are compiled into the program: X(name, description). */
+#define FC_MODULE_TABLE(X)                                                                         \
+    X(example, "module: push once to `fanout` random links; the example in the manual")            \
+    X(gossipsub, "module: GossipSub 1.2 without peer scoring, for light nodes")
+
+/* A module with values for its parameters. */
+struct fc_module {
+    char name[FC_MODULE_NAME_BYTES]; /* as the scenario calls it */
+    const struct fedcat_protocol *protocol;
+    uint64_t param[FC_MODULE_PARAMS_MAX];
+    uint32_t param_count, counter_count;
+};
+struct fc_module_error {
+    char text[280];
+};
+
+/* Letters, digits, '_' and '-', and short enough. */
+bool fc_module_name_is_valid(const char *name);
+/* NULL: no shipped module has this name. */
+const struct fedcat_protocol *fc_module_shipped(const char *name);
+/* Loads a shared object, which stays loaded until the process ends. NULL: see `error`. */
+const struct fedcat_protocol *fc_module_open(const char *path, struct fc_module_error *error);
+/* Validates the declarations and counts them; leaves all parameters 0. FC_E_FORMAT. */
+FC_MUST_USE enum fc_err fc_module_init(struct fc_module *module, const char *name,
+                                       const struct fedcat_protocol *protocol,
+                                       struct fc_module_error *error);
+
+#endif

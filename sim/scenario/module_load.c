@@ -1,0 +1,336 @@
+#include "sim/scenario/module_load.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/scenario/module_read.h"
+#include "sim/scenario/modules.h"
+
+/* The protocol of the federation (0) or of a class (from 1); "" for a class without its own. */
+static const char *spread_at(const struct fc_scenario *scenario, uint32_t index)
+{
+    if (index > scenario->class_count)
+        return NULL;
+    return index == 0 ? scenario->federation.spread : scenario->classes[index - 1].spread;
+}
+
+static uint32_t first_use(const struct fc_scenario *scenario, const char *name)
+{
+    uint32_t index = 0;
+    while (spread_at(scenario, index) && strcmp(spread_at(scenario, index), name) != 0)
+        index++;
+    return index;
+}
+
+const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t index)
+{
+    const struct fc_modules_spec *modules = &scenario->modules;
+    if (index < modules->count)
+        return modules->items[index].name;
+    index -= modules->count;
+    for (uint32_t i = 0; spread_at(scenario, i); i++) {
+        const char *name = spread_at(scenario, i);
+        if (name[0] && !fc_module_spread(name) && !fc_module_spec_find(modules, name) &&
+            first_use(scenario, name) == i && index-- == 0)
+            return name;
+    }
+    return NULL;
+}
+
+static bool exists_in(const char *directory, size_t len, const char *name,
+                      char path[FC_MODULE_PATH_BYTES])
+{
+    if (len == 0)
+        return false;
+    int used = snprintf(path, FC_MODULE_PATH_BYTES, "%.*s%s%s.so", (int)len, directory,
+                        directory[len - 1] == '/' ? "" : "/", name);
+    return used < FC_MODULE_PATH_BYTES && access(path, F_OK) == 0;
+}
+
+/* The name under which a module is searched, or its path. */
+static const char *origin_of(const struct fc_scenario *scenario, const char *name)
+{
+    const struct fc_module_spec *spec = fc_module_spec_find(&scenario->modules, name);
+    return spec && spec->file[0] ? spec->file : name;
+}
+
+/* False: the module has no file; it is shipped or unknown. */
+static bool find_file(const struct fc_scenario *scenario, const char *name,
+                      char path[FC_MODULE_PATH_BYTES])
+{
+    const char *origin = origin_of(scenario, name), *directory = scenario->modules.directory;
+    if (fc_module_is_path(origin)) {
+        snprintf(path, FC_MODULE_PATH_BYTES, "%s", origin);
+        return true;
+    }
+    if (exists_in(directory, strlen(directory), origin, path))
+        return true;
+    for (const char *list = getenv("FEDCAT_MODULE_PATH"); list && *list;) {
+        size_t len = strcspn(list, ":");
+        if (exists_in(list, len, origin, path))
+            return true;
+        list += len + (list[len] == ':');
+    }
+    return false;
+}
+
+/* Blames the key `param` of the module's entry, the entry, or the place that names the module. */
+static enum fc_err __attribute__((format(printf, 5, 6)))
+refuse(const struct fc_scenario *scenario, const char *name, const char *param,
+       struct fc_scenario_clash *clash, const char *format, ...)
+{
+    uint32_t use = first_use(scenario, name);
+    va_list args;
+    va_start(args, format);
+    vsnprintf(clash->text, sizeof clash->text, format, args);
+    va_end(args);
+    if (param)
+        snprintf(clash->key, sizeof clash->key, "modules.%s.%s", name, param);
+    else if (use > scenario->class_count)
+        snprintf(clash->key, sizeof clash->key, "modules.%s", name);
+    else if (use > 0)
+        snprintf(clash->key, sizeof clash->key, "classes.%u.spread", use - 1);
+    else
+        snprintf(clash->key, sizeof clash->key, "federation.spread");
+    return FC_E_FORMAT;
+}
+
+static const char *known_at(const void *ctx, uint32_t index)
+{
+    return ((const struct fc_field *)ctx)->words[index];
+}
+
+static enum fc_err refuse_unknown(const struct fc_scenario *scenario, const char *name,
+                                  struct fc_scenario_clash *clash)
+{
+    const struct fc_field *spread =
+        fc_section_field(&fc_sections[FC_SECTION_FEDERATION], "spread", 0);
+    const char *origin = origin_of(scenario, name), *near = fc_nearest(origin, known_at, spread);
+    if (near && strcmp(near, origin) != 0)
+        return refuse(scenario, name, NULL, clash,
+                      "names '%s', which is unknown; did you mean '%s'?", origin, near);
+    return refuse(scenario, name, NULL, clash,
+                  "names '%s', which is unknown: there is no %s.so beside the scenario or in "
+                  "FEDCAT_MODULE_PATH; write its path, such as ./%s.so, or see 'fedcat-sim list "
+                  "--keys' for the built-in protocols",
+                  origin, origin, origin);
+}
+
+/* A parameter as a scenario key whose value is a uint64_t, or a bool for a flag. */
+static struct fc_field field_of(const struct fedcat_param *param)
+{
+    static const enum fc_quantity_kind kinds[] = {
+        [FEDCAT_COUNT] = FC_QUANTITY_COUNT,        [FEDCAT_DURATION] = FC_QUANTITY_DURATION,
+        [FEDCAT_SIZE] = FC_QUANTITY_SIZE,          [FEDCAT_SHARE] = FC_QUANTITY_SHARE,
+        [FEDCAT_DECIMAL] = FC_QUANTITY_RATIO,      [FEDCAT_FLAG] = FC_QUANTITY_COUNT,
+        [FEDCAT_BANDWIDTH] = FC_QUANTITY_BANDWIDTH};
+    uint64_t max = param->unit == FEDCAT_SHARE ? 1000000 : UINT64_C(1000000000000000);
+    return (struct fc_field){.name = param->name,
+                             .kind = param->unit == FEDCAT_FLAG ? FC_FIELD_FLAG : FC_FIELD_QUANTITY,
+                             .quantity = kinds[param->unit],
+                             .bytes = sizeof(uint64_t),
+                             .min = param->min,
+                             .max = param->max ? param->max : max};
+}
+
+static enum fc_err read_param(const struct fedcat_param *param, const char *text, uint64_t *value,
+                              struct fc_field_fault *fault)
+{
+    char copy[64];
+    bool flag = false;
+    const struct fc_field field = field_of(param);
+    const struct fc_yaml_node node = {.kind = FC_YAML_SCALAR, .text = copy};
+    snprintf(copy, sizeof copy, "%s", text);
+    if (param->unit != FEDCAT_FLAG)
+        return fc_field_read(&field, &node, value, fault);
+    enum fc_err err = fc_field_read(&field, &node, &flag, fault);
+    *value = flag;
+    return err;
+}
+
+static void write_param(const struct fc_module *module, uint32_t index, struct fc_buf *out)
+{
+    const struct fedcat_param *param = &module->protocol->params[index];
+    const struct fc_field field = field_of(param);
+    bool flag = module->param[index] != 0;
+    fc_buf_text(out, param->name);
+    fc_buf_text(out, ": ");
+    fc_field_write(&field, param->unit == FEDCAT_FLAG ? (const void *)&flag : &module->param[index],
+                   out);
+}
+
+static const char *param_at(const void *ctx, uint32_t index)
+{
+    const struct fc_module *module = ctx;
+    return index < module->param_count ? module->protocol->params[index].name : NULL;
+}
+
+static enum fc_err apply(const struct fc_scenario *scenario,
+                         const struct fc_module_setting *setting, struct fc_module *module,
+                         struct fc_scenario_clash *clash)
+{
+    struct fc_field_fault fault;
+    for (uint32_t i = 0; i < module->param_count; i++) {
+        const struct fedcat_param *param = &module->protocol->params[i];
+        if (strcmp(param->name, setting->key) != 0)
+            continue;
+        if (read_param(param, setting->value, &module->param[i], &fault) == FC_OK)
+            return FC_OK;
+        return refuse(scenario, module->name, setting->key, clash, "is invalid: %s", fault.text);
+    }
+    const char *near = fc_nearest(setting->key, param_at, module);
+    if (near)
+        return refuse(scenario, module->name, setting->key, clash,
+                      "is not a parameter of the module; did you mean '%s'?", near);
+    return refuse(scenario, module->name, setting->key, clash,
+                  "is not a parameter of the module; 'fedcat-sim list --module %s' lists them",
+                  origin_of(scenario, module->name));
+}
+
+static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_module *module,
+                               struct fc_scenario_clash *clash)
+{
+    const struct fc_module_spec *spec = fc_module_spec_find(&scenario->modules, module->name);
+    const struct fedcat_protocol *protocol = module->protocol;
+    struct fc_field_fault fault;
+    for (uint32_t i = 0; i < module->param_count; i++)
+        if (read_param(&protocol->params[i], protocol->params[i].preset, &module->param[i],
+                       &fault) != FC_OK)
+            return refuse(scenario, module->name, protocol->params[i].name, clash,
+                          "has an invalid default in the module's source: %s", fault.text);
+    for (uint32_t i = 0; spec && i < spec->setting_count; i++)
+        if (apply(scenario, &spec->settings[i], module, clash) != FC_OK)
+            return FC_E_FORMAT;
+    const char *problem = protocol->check ? protocol->check(module->param) : NULL;
+    if (!problem)
+        return FC_OK;
+    snprintf(clash->key, sizeof clash->key, "modules.%s", module->name);
+    snprintf(clash->text, sizeof clash->text, "is invalid: %s", problem);
+    return FC_E_FORMAT;
+}
+
+enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *name,
+                               struct fc_module *out, struct fc_scenario_clash *clash)
+{
+    char path[FC_MODULE_PATH_BYTES];
+    struct fc_module_error error;
+    if (fc_module_spread(name))
+        return refuse(scenario, name, NULL, clash,
+                      "uses '%s' as a module's name, but that is a built-in protocol without "
+                      "parameters; rename the module",
+                      name);
+    bool has_file = find_file(scenario, name, path);
+    const struct fedcat_protocol *protocol =
+        has_file ? fc_module_open(path, &error) : fc_module_shipped(origin_of(scenario, name));
+    if (!protocol && !has_file)
+        return refuse_unknown(scenario, name, clash);
+    if (!protocol || fc_module_init(out, name, protocol, &error) != FC_OK)
+        return refuse(scenario, name, NULL, clash, "cannot be loaded: %s", error.text);
+    return read_params(scenario, out, clash);
+}
+
+bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
+{
+    struct fc_module module = {0};
+    const char *name;
+    for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
+        if (fc_scenario_module(scenario, name, &module, clash) != FC_OK)
+            return false;
+        if (scenario->federation.kind == FC_NODE_LIGHT || !module.protocol->on_packet ||
+            first_use(scenario, name) > scenario->class_count)
+            continue;
+        refuse(scenario, name, NULL, clash,
+               "is %s, which sends packets of its own and so needs light nodes; set "
+               "federation.kind: light",
+               name);
+        return false;
+    }
+    return true;
+}
+
+static void write_module(const struct fc_scenario *scenario, const char *name, struct fc_buf *out)
+{
+    const struct fc_module_spec *spec = fc_module_spec_find(&scenario->modules, name);
+    char path[FC_MODULE_PATH_BYTES];
+    struct fc_module module = {0};
+    struct fc_scenario_clash clash;
+    fc_buf_text(out, "  ");
+    fc_buf_text(out, name);
+    fc_buf_text(out, ":\n    file: ");
+    fc_buf_quoted(out, find_file(scenario, name, path) ? path : origin_of(scenario, name));
+    bool loaded = fc_scenario_module(scenario, name, &module, &clash) == FC_OK;
+    for (uint32_t i = 0; loaded && i < module.param_count; i++) {
+        fc_buf_text(out, "\n    ");
+        write_param(&module, i, out);
+    }
+    for (uint32_t i = 0; !loaded && spec && i < spec->setting_count; i++) {
+        fc_buf_text(out, "\n    ");
+        fc_buf_text(out, spec->settings[i].key);
+        fc_buf_text(out, ": ");
+        fc_buf_quoted(out, spec->settings[i].value);
+    }
+    fc_buf_text(out, "\n");
+}
+
+void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf *out)
+{
+    const char *name;
+    for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
+        fc_buf_text(out, i == 0 ? "modules:\n" : "");
+        write_module(scenario, name, out);
+    }
+}
+
+void fc_module_describe(const struct fc_module *module, struct fc_buf *out)
+{
+    const struct fedcat_protocol *protocol = module->protocol;
+    fc_buf_text(out, protocol->help ? protocol->help : protocol->name);
+    fc_buf_text(out, module->param_count ? "\n\nParameters, with their defaults:\n" : "\n");
+    for (uint32_t i = 0; i < module->param_count; i++) {
+        size_t start = out->len;
+        fc_buf_text(out, "  ");
+        write_param(module, i, out);
+        do
+            fc_buf_text(out, " ");
+        while (!out->failed && out->len - start < 30);
+        fc_buf_text(out, protocol->params[i].help ? protocol->params[i].help : "");
+        fc_buf_text(out, "\n");
+    }
+    for (uint32_t i = 0; i < module->counter_count; i++) {
+        fc_buf_text(out, i == 0 ? "\nMeasures:\n  " : "  ");
+        fc_buf_text(out, module->name);
+        fc_buf_text(out, ".");
+        fc_buf_text(out, protocol->counters[i]);
+        fc_buf_text(out, "\n");
+    }
+}
+
+static void find_source(struct fc_module_files *files)
+{
+    static const char *const suffixes[] = {"c", "cc", "cpp"};
+    const char *dot = strrchr(files->object, '.');
+    for (size_t i = 0; dot && i < sizeof suffixes / sizeof suffixes[0]; i++) {
+        int used = snprintf(files->source, sizeof files->source, "%.*s.%s",
+                            (int)(dot - files->object), files->object, suffixes[i]);
+        if ((size_t)used < sizeof files->source && access(files->source, R_OK) == 0)
+            return;
+    }
+    files->source[0] = 0;
+}
+
+bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
+                              struct fc_module_files *out)
+{
+    const char *name;
+    for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
+        if (!find_file(scenario, name, out->object) || index-- > 0)
+            continue;
+        snprintf(out->name, sizeof out->name, "%s", name);
+        find_source(out);
+        return true;
+    }
+    return false;
+}

@@ -1,0 +1,34 @@
+/* The protocol modules that a scenario uses: finding and loading them, their parameters and files.
+ *
+ * A module without a path is searched as NAME.so beside the scenario's file, then in the
+ * directories of FEDCAT_MODULE_PATH, then among the shipped modules. */
+#ifndef FC_SIM_SCENARIO_MODULE_LOAD_H
+#define FC_SIM_SCENARIO_MODULE_LOAD_H
+
+#include "sim/scenario/fields.h"
+
+/* The name of the module at `index`, each once: the entries of `modules:`, then those that only
+ * the federation or a class names. NULL past the last. Borrowed from the scenario. */
+const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t index);
+/* Loads a module and reads its parameters. FC_E_FORMAT, with the reason in `clash`. */
+FC_MUST_USE enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *name,
+                                           struct fc_module *out, struct fc_scenario_clash *clash);
+/* Whether every protocol that the scenario names exists, loads and can run on its nodes. */
+bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash);
+/* Appends the `modules:` section with all parameters and the paths found; nothing without modules.
+ */
+void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf *out);
+/* Appends a module's description, parameters and counters, for a terminal. */
+void fc_module_describe(const struct fc_module *module, struct fc_buf *out);
+
+struct fc_module_files {
+    char name[FC_MODULE_NAME_BYTES];
+    char object[FC_MODULE_PATH_BYTES]; /* the shared object */
+    char source[FC_MODULE_PATH_BYTES]; /* beside it, as .c, .cc or .cpp; "": not found */
+};
+/* The files of the module at `index`, among those that are not compiled into the program. False
+ * past the last. To use a copy instead, set modules.NAME.file. */
+bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
+                              struct fc_module_files *out);
+
+#endif
