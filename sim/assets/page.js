@@ -37,6 +37,8 @@
       has("bytes_ratio") && tile("Bytes / minimum possible", [`${digits(m.bytes_ratio, 4)} ×`, ""], `${say(m.bytes, "B")} on all links`),
       has("ldh_mean") && tile("Last delivery hop", [digits(m.ldh_mean), ""], `mean; at most ${m.ldh_max}`),
       m.faults > 0 && tile("Converged after a fault", has("converge_max_us") ? parts(m.converge_max_us, "us") : ["not in this run", ""], `slowest of ${m.faults}${has("heal_ratio") ? `; ${digits(m.heal_ratio)} × the bytes missing` : ""}`),
+      has("catch_up_mean_us") && tile("Catch-up of a node", parts(m.catch_up_mean_us, "us"), `mean of ${m.catch_ups}; ${say(m.catch_up_bytes, "B")} received`),
+      m.startup_deltas > 0 && m.startup_deltas < m.deltas && tile("Start-up", parts(m.startup_us, "us"), `deltas left out of latencies: ${m.startup_deltas}`),
       has("degree_mean") && tile("Links per node", [digits(m.degree_mean), ""], `mean; at most ${m.degree_max}${has("path_mean") ? `; path ${digits(m.path_mean)}` : ""}`),
       m.events > 0 && tile("Speed", [Number(m.events_per_s.toPrecision(3)).toLocaleString("en"), "events/s"], `${say(m.run_us, "us")} simulated in ${say(m.wall_us, "us")}; ${say(m.rss_bytes, "B")} of memory`),
     ];

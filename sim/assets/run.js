@@ -7,7 +7,7 @@
 
   function propagation() {
     const roles = [["median", "median delta"], ["fastest", "fastest"], ["slowest", "slowest"]];
-    const spread = Report.table("spread.csv"), wanted = new Map(Report.table("deltas.csv").map((it) => [it.delta, it.wanted]));
+    const spread = Report.table("spread.csv"), wanted = new Map(Report.table("deltas.csv").map((it) => [it.delta, it.wanted - (it.newcomers ?? 0)]));
     const curves = roles.map(([role, name]) => {
       const arrivals = spread.filter((it) => it.role === role).sort((a, b) => a.after_us - b.after_us);
       const total = wanted.get(arrivals[0]?.delta) ?? arrivals.length;

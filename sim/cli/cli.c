@@ -252,6 +252,11 @@ static void print_dissemination(const struct fc_summary *summary)
     print_value(summary, "last delivery hop, mean", FC_MEASURE_LDH_MEAN);
     print_value(summary, "control messages per delta", FC_MEASURE_CONTROL);
     print_value(summary, "bytes / minimum possible", FC_MEASURE_BYTES_RATIO);
+    double early = summary->value[FC_MEASURE_STARTUP_DELTAS];
+    if (early > 0 && early < summary->value[FC_MEASURE_DELTAS]) {
+        print_value(summary, "start-up", FC_MEASURE_STARTUP_US);
+        print_value(summary, "  its deltas, left out of latencies", FC_MEASURE_STARTUP_DELTAS);
+    }
 }
 
 static void print_rest(const struct fc_summary *summary)
@@ -261,6 +266,8 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "clustering", FC_MEASURE_CLUSTERING);
     print_value(summary, "converged after a fault, at most", FC_MEASURE_CONVERGE_MAX_US);
     print_value(summary, "bytes to recover / missing", FC_MEASURE_HEAL_RATIO);
+    print_value(summary, "catch-up of a node, mean", FC_MEASURE_CATCH_UP_MEAN_US);
+    print_value(summary, "  bytes received", FC_MEASURE_CATCH_UP_BYTES);
     print_value(summary, "events", FC_MEASURE_EVENTS);
     print_as(summary, "events per second, wall clock", FC_MEASURE_EVENTS_PER_S, "");
     print_value(summary, "memory per node", FC_MEASURE_RSS_PER_NODE);

@@ -49,7 +49,7 @@ void fc_results_cost_read(struct fc_results_cost *cost, const struct fc_results_
 
 struct reckoning { /* over measured deltas */
     uint64_t deltas, wanted, reached, whole, timed_deltas, last_sum_us, hops_sum, hops_count;
-    uint64_t hops_max, duplicates, floor;
+    uint64_t hops_max, duplicates, floor, startup;
     double worst, rmr_sum;
     uint64_t rmr_count;
     uint64_t *last_us;
@@ -57,7 +57,7 @@ struct reckoning { /* over measured deltas */
     uint32_t ratio_count;
 };
 
-static void reckon_delta(struct reckoning *sum, const struct fc_result_delta *delta)
+static void reckon_delta(struct reckoning *sum, const struct fc_result_delta *delta, bool steady)
 {
     double share = delta->wanted > 0 ? (double)delta->reached / delta->wanted : 1;
     sum->deltas++;
@@ -67,8 +67,11 @@ static void reckon_delta(struct reckoning *sum, const struct fc_result_delta *de
     sum->duplicates += delta->duplicates;
     sum->floor += delta->bytes * delta->wanted;
     sum->worst = share < sum->worst ? share : sum->worst;
-    if (delta->reached > 0) {
-        sum->rmr_sum += (double)delta->payloads / delta->reached - 1;
+    sum->startup += delta->startup;
+    if (!steady)
+        return;
+    if (delta->reached > delta->newcomers) {
+        sum->rmr_sum += (double)delta->payloads / (delta->reached - delta->newcomers) - 1;
         sum->rmr_count++;
     }
     if (delta->hops_known > 0) {
@@ -156,6 +159,7 @@ static void fill_traffic(const struct fc_results *results, const struct reckonin
 static void fill_deltas(const struct reckoning *sum, double *value)
 {
     value[FC_MEASURE_DELTAS] = (double)sum->deltas;
+    value[FC_MEASURE_STARTUP_DELTAS] = (double)sum->startup;
     value[FC_MEASURE_DELIVERIES] = (double)sum->reached;
     if (sum->deltas == 0)
         return;
@@ -207,6 +211,8 @@ static void fill_cost(const struct fc_results *results, const struct fc_results_
     value[FC_MEASURE_NODES] = results->here_count;
     value[FC_MEASURE_NODES_UP] = results->up_count;
     value[FC_MEASURE_RUN_US] = (double)results->end_us;
+    if (!results->starting)
+        value[FC_MEASURE_STARTUP_US] = (double)results->startup_us;
     value[FC_MEASURE_EVENTS] = (double)cost->events;
     value[FC_MEASURE_WALL_US] = (double)cost->wall_us;
     value[FC_MEASURE_CPU_US] = (double)cost->cpu_us;
@@ -238,12 +244,15 @@ enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
     if (sum.last_us && sum.ratios) {
         for (uint32_t i = 0; i < results->delta_count; i++)
             if (results->deltas[i].measured)
-                reckon_delta(&sum, &results->deltas[i]);
+                reckon_delta(&sum, &results->deltas[i],
+                             fc_results_is_steady(results, &results->deltas[i]));
         fill_deltas(&sum, summary->value);
         fill_latency(results, &sum, summary->value);
         fill_traffic(results, &sum, summary->value);
         fill_faults(results, summary->value);
         fill_cost(results, cost, summary->value);
+        fc_catch_up_summarize(results, summary->value);
+        fc_results_warn(results, summary);
     } else {
         results->failed = true;
     }

@@ -9,8 +9,8 @@
 #include "store/base/hash_map.h"
 
 enum {
-    FC_HOPS_UNKNOWN = 0xff, /* came by catch-up, or from one whose hops are unknown */
-    FC_HOPS_MAX = 0xfe,
+    FC_HOPS_UNKNOWN = 0xffff, /* came by catch-up, or from one whose hops are unknown */
+    FC_HOPS_MAX = 0xfffe,
     FC_SAMPLES_MAX = 16, /* deltas kept beside the fastest and the slowest */
     FC_CHANGES_MAX = 1 << 22,
 };
@@ -24,20 +24,23 @@ struct fc_result_node {
     bool up, known, dishonest, left;
     uint8_t state;
     uint32_t degree;
+    uint32_t backlog;  /* deltas published before its first start */
+    uint32_t catch_up; /* row of its current catch-up, from 1; 0: none */
     uint64_t up_since_us;
     uint64_t bytes_out[FC_TRAFFIC_COUNT], bytes_in[FC_TRAFFIC_COUNT];
     uint64_t delivered, duplicates;
 };
 
 struct fc_result_arrival {
-    uint32_t node, from, after_us; /* 0xffffffff: that or more */
-    uint8_t hops;
-    bool timed; /* the node was up all the while */
+    uint32_t node, from;
+    uint64_t after_us : 47; /* four years; no run is that long */
+    uint64_t hops : 16;
+    uint64_t timed : 1; /* the node was up all the while */
 };
 /* What is kept of a delta until it is everywhere. */
 struct fc_result_flight {
-    uint64_t *wanted, *have; /* a bit for each node */
-    uint8_t *hops;
+    uint64_t *wanted, *have;            /* a bit for each node */
+    uint16_t *hops;                     /* NULL in a reopened delta */
     struct fc_result_arrival *arrivals; /* of wanted nodes, in the order of time */
     uint32_t arrival_cap;
 };
@@ -48,10 +51,13 @@ struct fc_result_delta {
     uint32_t open_older, open_newer; /* the same of those that are open */
     uint32_t open_index;             /* where it stands among all open ones */
     uint32_t wanted, reached, timed, arrivals;
+    uint32_t newcomers; /* among `reached`: nodes that first started after its publication */
     uint32_t hops_known, hops_max;
     uint64_t hops_sum, payloads, duplicates;
     uint64_t p50_us, p95_us, p99_us, last_us; /* of timed arrivals, when it is closed */
     bool measured;
+    bool startup;  /* published before the overlay had formed */
+    bool reopened; /* it was closed before, and has since been wanted by a newcomer */
     struct fc_result_flight flight; /* arrivals alone outlive it, where it was kept */
 };
 
@@ -77,9 +83,27 @@ struct fc_result_link {
     uint64_t latency_us;
 };
 
+struct fc_result_catch_up {
+    uint32_t node;
+    uint32_t published;        /* deltas in the run when the node started */
+    uint32_t missing, pending; /* how many of them it lacked then, and lacks now */
+    uint64_t at_us, done_us;   /* done_us UINT64_MAX: not finished */
+    uint64_t missing_bytes, bytes;
+    bool first; /* the node's first start */
+};
+struct fc_result_overflows { /* how often each limit was exceeded */
+    uint64_t hops, faults, changes, pairs;
+};
+
 struct fc_results {
     struct fc_results_config config;
     bool failed, finished;
+    bool starting; /* start-up has not ended */
+    bool steady;   /* a measured delta was published after start-up */
+    uint64_t startup_us;
+    struct fc_result_overflows overflows;
+    struct fc_result_catch_up *catch_ups;
+    uint32_t catch_up_count, catch_up_cap;
     FILE *events;
     int events_error; /* the first errno of writing them; 0: none */
     uint32_t words;   /* of a bitmap over nodes */
@@ -106,6 +130,33 @@ struct fc_results {
     uint32_t sample_count, sample_stride, closed_count;
     uint64_t bytes_all, bytes_measured[FC_TRAFFIC_COUNT], control_measured, end_us;
 };
+
+/* Whether a delta counts towards latencies, hops and redundancy. Those of start-up count only if
+ * there are no others. */
+static inline bool fc_results_is_steady(const struct fc_results *results,
+                                        const struct fc_result_delta *delta)
+{
+    return delta->measured && !(delta->startup && results->steady);
+}
+
+/* sim/results/catch_up.c */
+/* The node has just started. At its `first` start it comes to want all earlier deltas. */
+void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node, bool first);
+/* The node no longer waits for this delta. */
+void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta);
+/* No node waits for this open delta any longer. */
+void fc_catch_up_waive(struct fc_results *results, uint64_t at_us, uint32_t delta);
+void fc_catch_up_summarize(const struct fc_results *results, double *value);
+/* NULL if the node is not catching up. */
+static inline struct fc_result_catch_up *fc_catch_up_of(const struct fc_results *results,
+                                                        uint32_t node)
+{
+    uint32_t row = results->nodes[node].catch_up;
+    return row ? &results->catch_ups[row - 1] : NULL;
+}
+
+/* sim/results/caveats.c: adds warnings to a summary whose measures are filled. */
+void fc_results_warn(const struct fc_results *results, struct fc_summary *summary);
 
 /* Everything up to this time is over: samples what is due. */
 void fc_results_clock(struct fc_results *results, uint64_t at_us);

@@ -53,6 +53,7 @@ enum fc_err fc_results_create(const struct fc_results_config *config, struct fc_
         results->config.behind_us = SECOND_US;
     results->fastest = results->slowest = FC_RESULTS_NONE;
     results->sample_stride = 1;
+    results->starting = config->startup;
     enum fc_err err = allocate(results) ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && config->events_path) {
         results->events = fopen(config->events_path, "we");
@@ -99,6 +100,7 @@ void fc_results_destroy(struct fc_results *results)
     free(results->intervals);
     free(results->changes);
     free(results->faults);
+    free(results->catch_ups);
     free(results->links);
     fc_hash_map_finish(&results->pairs);
     free(results);
@@ -126,6 +128,11 @@ void fc_results_node(struct fc_results *results, uint32_t node, const char *name
     take_part(results, it);
 }
 
+const char *fc_results_name(const struct fc_results *results, uint32_t node)
+{
+    return node < results->config.nodes ? results->nodes[node].name : NULL;
+}
+
 /* It is wanted no more for what it does not have. */
 static void wait_no_more(struct fc_results *results, uint32_t node)
 {
@@ -147,6 +154,9 @@ void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bo
     if (it->up == up)
         return;
     it->up = up;
+    it->catch_up = 0;
+    if (up)
+        fc_catch_up_begin(results, at_us, node, !it->known);
     it->known = true;
     take_part(results, it);
     if (up)
@@ -168,9 +178,15 @@ void fc_results_leave(struct fc_results *results, uint64_t at_us, uint32_t node)
     fc_results_clock(results, at_us);
     results->nodes[node].left = true;
     set_bit(results->up_honest, node, false);
-    for (uint32_t i = 0; i < results->open_count; i++)
-        if (results->deltas[results->open[i]].node == node)
-            results->deltas[results->open[i]].wanted = results->deltas[results->open[i]].reached;
+    results->nodes[node].catch_up = 0;
+    for (uint32_t i = results->open_count; i-- > 0;) {
+        struct fc_result_delta *delta = &results->deltas[results->open[i]];
+        if (delta->node != node)
+            continue;
+        fc_catch_up_waive(results, at_us, results->open[i]);
+        delta->wanted = delta->reached;
+        fc_results_close(results, results->open[i]);
+    }
     wait_no_more(results, node);
 }
 
@@ -195,6 +211,8 @@ void fc_results_message(struct fc_results *results, uint64_t at_us, uint32_t fro
         return;
     interval->bytes[traffic] += bytes;
     results->bytes_all += bytes;
+    if (traffic == FC_TRAFFIC_SYNC && fc_catch_up_of(results, to))
+        fc_catch_up_of(results, to)->bytes += bytes;
     if (at_us < results->config.measure_us)
         return;
     results->bytes_measured[traffic] += bytes;
@@ -211,7 +229,9 @@ static void count_pair(struct fc_results *results, uint32_t from, uint32_t to)
     uint64_t first = 1, *payloads = fc_hash_map_get(&results->pairs, key);
     if (payloads)
         ++*payloads;
-    else if (from != to && results->pairs.table.count < FC_RESULTS_LINKS_MAX / 4 * 3)
+    else if (results->pairs.table.count >= FC_RESULTS_LINKS_MAX / 4 * 3)
+        results->overflows.pairs++;
+    else if (from != to)
         results->failed |= fc_hash_map_add(&results->pairs, key, &first, sizeof first) != FC_OK;
 }
 
@@ -251,13 +271,13 @@ static bool take_off(struct fc_results *results, struct fc_result_delta *delta)
     uint32_t nodes = results->config.nodes;
     flight->wanted = calloc(results->words, sizeof(uint64_t));
     flight->have = calloc(results->words, sizeof(uint64_t));
-    flight->hops = malloc(nodes);
+    flight->hops = malloc(nodes * sizeof *flight->hops);
     if (!flight->wanted || !flight->have || !flight->hops) {
         land(flight);
         results->failed = true;
         return false;
     }
-    memset(flight->hops, FC_HOPS_UNKNOWN, nodes);
+    memset(flight->hops, 0xff, nodes * sizeof *flight->hops); /* FC_HOPS_UNKNOWN */
     for (uint32_t i = 0; i < nodes; i++) {
         const struct fc_result_node *node = &results->nodes[i];
         bool can_have = results->config.no_catch_up ? node->up : node->known;
@@ -269,6 +289,22 @@ static bool take_off(struct fc_results *results, struct fc_result_delta *delta)
     set_bit(flight->have, delta->node, true);
     flight->hops[delta->node] = 0;
     return true;
+}
+
+void fc_results_startup_ends(struct fc_results *results, uint64_t at_us)
+{
+    results->starting = false;
+    results->startup_us = at_us;
+}
+
+/* Discards the latencies of start-up, which were kept in case no other delta would follow. */
+static void begin_steady_state(struct fc_results *results)
+{
+    results->steady = true;
+    memset(results->to_each, 0, sizeof *results->to_each);
+    results->fastest = results->slowest = FC_RESULTS_NONE;
+    results->sample_count = results->closed_count = 0;
+    results->sample_stride = 1;
 }
 
 void fc_results_publish(struct fc_results *results, uint64_t at_us,
@@ -290,12 +326,15 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
                                       .farthest_direct_us = given->farthest_direct_us,
                                       .at_us = at_us,
                                       .measured = at_us >= results->config.measure_us,
+                                      .startup = results->starting,
                                       .older = results->feed_newest[given->feed],
                                       .open_older = results->feed_open[given->feed],
                                       .open_newer = FC_RESULTS_NONE,
                                       .open_index = results->open_count};
     if (!take_off(results, delta))
         return;
+    if (delta->measured && !delta->startup && !results->steady)
+        begin_steady_state(results);
     results->delta_count++;
     interval->published++;
     results->feed_newest[given->feed] = results->feed_open[given->feed] = index;
@@ -306,25 +345,39 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
         fc_results_close(results, index);
 }
 
+static uint16_t count_hop(struct fc_results *results, struct fc_result_flight *flight,
+                          uint32_t node, uint32_t from)
+{
+    uint16_t hops = from != FC_RESULTS_NONE ? flight->hops[from] : FC_HOPS_UNKNOWN;
+    results->overflows.hops += hops == FC_HOPS_MAX;
+    if (hops < FC_HOPS_MAX)
+        hops++;
+    return flight->hops[node] = hops;
+}
+
 static void arrive(struct fc_results *results, struct fc_result_delta *delta, uint32_t node,
                    uint32_t from, uint64_t at_us)
 {
     struct fc_result_flight *flight = &delta->flight;
-    uint8_t hops = from != FC_RESULTS_NONE ? flight->hops[from] : (uint8_t)FC_HOPS_UNKNOWN;
-    if (hops < FC_HOPS_MAX)
-        hops++;
-    flight->hops[node] = hops;
+    uint32_t index = (uint32_t)(delta - results->deltas);
+    uint16_t hops = flight->hops ? count_hop(results, flight, node, from) : FC_HOPS_UNKNOWN;
     set_bit(flight->have, node, true);
-    if (!bit(flight->wanted, node) ||
-        !fc_results_room(results, &flight->arrivals, &flight->arrival_cap, delta->arrivals,
+    if (!bit(flight->wanted, node))
+        return;
+    delta->reached++;
+    results->nodes[node].delivered++;
+    fc_catch_up_advance(results, at_us, node, index);
+    if (index < results->nodes[node].backlog) {
+        delta->newcomers++;
+        return;
+    }
+    if (!fc_results_room(results, &flight->arrivals, &flight->arrival_cap, delta->arrivals,
                          sizeof *flight->arrivals))
         return;
     uint64_t after_us = at_us - delta->at_us;
     bool timed = results->nodes[node].up && results->nodes[node].up_since_us <= delta->at_us;
-    flight->arrivals[delta->arrivals++] = (struct fc_result_arrival){
-        node, from, after_us < UINT32_MAX ? (uint32_t)after_us : UINT32_MAX, hops, timed};
-    delta->reached++;
-    results->nodes[node].delivered++;
+    flight->arrivals[delta->arrivals++] =
+        (struct fc_result_arrival){node, from, after_us & ((UINT64_C(1) << 47) - 1), hops, timed};
     if (hops != FC_HOPS_UNKNOWN) {
         delta->hops_known++;
         delta->hops_sum += hops;
@@ -334,7 +387,7 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
     if (!timed)
         return;
     delta->timed++;
-    if (delta->measured)
+    if (fc_results_is_steady(results, delta))
         fc_histogram_add(results->to_each, after_us);
 }
 
@@ -412,7 +465,7 @@ static void consider(struct fc_results *results, uint32_t index)
 {
     const struct fc_result_delta *delta = &results->deltas[index];
     uint32_t fastest = results->fastest, slowest = results->slowest;
-    if (!delta->measured || delta->timed == 0) {
+    if (!fc_results_is_steady(results, delta) || delta->timed == 0) {
         let_go(results, index);
         return;
     }
@@ -443,10 +496,6 @@ static uint64_t timed_at(const struct fc_result_delta *delta, double share)
 void fc_results_close(struct fc_results *results, uint32_t index)
 {
     struct fc_result_delta *delta = &results->deltas[index];
-    delta->p50_us = timed_at(delta, 0.5);
-    delta->p95_us = timed_at(delta, 0.95);
-    delta->p99_us = timed_at(delta, 0.99);
-    delta->last_us = timed_at(delta, 1);
     uint32_t last = results->open[--results->open_count];
     results->open[delta->open_index] = last;
     results->deltas[last].open_index = delta->open_index;
@@ -457,5 +506,11 @@ void fc_results_close(struct fc_results *results, uint32_t index)
     else
         results->feed_open[delta->feed] = delta->open_older;
     land(&delta->flight);
+    if (delta->reopened)
+        return;
+    delta->p50_us = timed_at(delta, 0.5);
+    delta->p95_us = timed_at(delta, 0.95);
+    delta->p99_us = timed_at(delta, 0.99);
+    delta->last_us = timed_at(delta, 1);
     consider(results, index);
 }

@@ -39,6 +39,8 @@ struct fc_results_config {
     uint64_t behind_us;      /* a node that lacks a delta for longer is behind; 0: 1 s */
     bool no_catch_up;        /* each version must come itself, while the node is up: else a version
                                 brings all before it, and who was down gets what it missed */
+    bool startup;            /* the run is in start-up until fc_results_startup_ends */
+    uint32_t seeded;         /* the first start of nodes below this number is not a catch-up */
     const char *events_path; /* raw trace, written as it comes; NULL: none */
 };
 struct fc_results;
@@ -54,6 +56,8 @@ void fc_results_destroy(struct fc_results *results); /* NULL is fine */
  * figure is of it. */
 void fc_results_node(struct fc_results *results, uint32_t node, const char *name,
                      const char *country, int32_t latitude_udeg, int32_t longitude_udeg);
+/* As given to fc_results_node; NULL if it has none. */
+const char *fc_results_name(const struct fc_results *results, uint32_t node);
 /* All are down and honest at first. Dishonest ones are not wanted for any delivery. */
 void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bool up);
 void fc_results_dishonest(struct fc_results *results, uint32_t node);
@@ -79,8 +83,11 @@ struct fc_results_delta {
     uint64_t bytes;              /* encoded signed delta + documents as they travel */
     uint64_t farthest_direct_us; /* one way, to the farthest honest node that is up; 0: unknown */
 };
-/* Wanted by every honest node that has been up, the publisher aside; what is down at the end and
- * did not get it is excused. With no_catch_up: by those that are up now, and stay so until they
+/* The overlay has formed. Earlier deltas are left out of latencies, hops and redundancy, unless no
+ * measured delta follows. */
+void fc_results_startup_ends(struct fc_results *results, uint64_t at_us);
+/* Wanted by every honest node that is up at any time, the publisher aside; what is down at the end
+ * and did not get it is excused. With no_catch_up: by those that are up now, and stay so until they
  * have it. */
 void fc_results_publish(struct fc_results *results, uint64_t at_us,
                         const struct fc_results_delta *delta);

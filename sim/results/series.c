@@ -40,6 +40,7 @@ static void note_state(struct fc_results *results, uint32_t node, uint8_t state)
     if (it->state == state)
         return;
     it->state = state;
+    results->overflows.changes += results->change_count >= FC_CHANGES_MAX;
     if (results->change_count >= FC_CHANGES_MAX ||
         !fc_results_room(results, &results->changes, &results->change_cap, results->change_count,
                          sizeof *results->changes))
@@ -140,6 +141,7 @@ uint32_t fc_results_fault(struct fc_results *results, uint64_t at_us, const char
                           uint32_t nodes)
 {
     fc_results_clock(results, at_us);
+    results->overflows.faults += results->fault_count >= FC_RESULTS_FAULTS_MAX;
     if (results->fault_count >= FC_RESULTS_FAULTS_MAX ||
         !fc_results_room(results, &results->faults, &results->fault_cap, results->fault_count,
                          sizeof *results->faults))

@@ -57,6 +57,8 @@ static void delta_rows(const struct fc_results *results, uint32_t *next, struct 
         fc_csv_uint(out, delta->hops_max);
         fc_csv_uint(out, delta->payloads);
         fc_csv_uint(out, delta->duplicates);
+        fc_csv_uint(out, delta->startup);
+        fc_csv_uint(out, delta->newcomers);
         fc_csv_end(out);
     }
 }
@@ -93,7 +95,7 @@ static void latency_rows(const struct fc_results *results, uint32_t *next, struc
         return;
     }
     for (uint32_t i = 0; i < results->delta_count; i++)
-        if (results->deltas[i].measured && results->deltas[i].timed > 0)
+        if (fc_results_is_steady(results, &results->deltas[i]) && results->deltas[i].timed > 0)
             lasts[fc_histogram_bucket(results->deltas[i].last_us)]++;
     for (uint32_t i = 0; i < FC_HISTOGRAM_BUCKETS; i++) {
         nodes += each->buckets[i];
@@ -181,6 +183,24 @@ static void fault_rows(const struct fc_results *results, uint32_t *next, struct 
     }
 }
 
+static void catch_up_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
+{
+    for (; *next < results->catch_up_count && out->len < CHUNK_BYTES; ++*next) {
+        const struct fc_result_catch_up *row = &results->catch_ups[*next];
+        fc_csv_uint(out, row->at_us);
+        fc_csv_uint(out, row->node);
+        fc_csv_text(out, row->first ? "join" : "restart");
+        fc_csv_uint(out, row->missing);
+        fc_csv_uint(out, row->missing_bytes);
+        if (row->done_us != UINT64_MAX)
+            fc_csv_uint(out, row->done_us - row->at_us);
+        else
+            fc_csv_text(out, "");
+        fc_csv_uint(out, row->bytes);
+        fc_csv_end(out);
+    }
+}
+
 static void state_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
 {
     static const char *const names[] = {"down", "up", "behind"};
@@ -230,7 +250,7 @@ static void spread_rows(const struct fc_results *results, uint32_t *next, struct
 static const struct table tables[] = {
     {"deltas.csv",
      "delta,feed,version,node,published_us,bytes,wanted,reached,p50_us,p95_us,p99_us,last_us,"
-     "farthest_direct_us,hops_mean,hops_max,payloads,duplicates",
+     "farthest_direct_us,hops_mean,hops_max,payloads,duplicates,startup,newcomers",
      delta_rows},
     {"series.csv",
      "time_us,nodes_up,nodes_behind,missing,converged,published,delivered,payloads,"
@@ -243,6 +263,8 @@ static const struct table tables[] = {
      node_rows},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes", fault_rows},
+    {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",
+     catch_up_rows},
     {"states.csv", "time_us,node,state", state_rows},
     {"spread.csv", "role,delta,node,from,after_us,hops,timed", spread_rows},
 };

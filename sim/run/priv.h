@@ -70,7 +70,9 @@ struct fc_run {
     uint32_t popularity_milli;
     uint64_t *published_by; /* of each workload */
     uint64_t published, last_publish_us;
-    uint64_t turn; /* of feeds that publish in turn */
+    uint64_t last_start_us;    /* of the initial nodes */
+    uint64_t startup_check_us; /* when to check next whether start-up is over; UINT64_MAX: it is */
+    uint64_t turn;             /* of feeds that publish in turn */
 
     struct fc_active_fault **faults;
     uint32_t fault_count, fault_cap;
@@ -208,6 +210,9 @@ void fc_promise_finish(struct fc_run *run);
 /* The nodes' `limit` callback; `ctx` is the run. */
 void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
+
+/* sim/run/startup.c: tells the results once start-up is over. Adds no event to the run. */
+void fc_startup_check(struct fc_run *run);
 
 /* sim/run/probe.c */
 void fc_probe(struct fc_run *run);

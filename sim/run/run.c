@@ -261,7 +261,10 @@ static enum fc_err make_results(struct fc_run *run)
                                        .run_us = scenario->run_us,
                                        .measure_us = scenario->measure_us,
                                        .no_catch_up = scenario->federation.kind == FC_NODE_LIGHT,
+                                       .startup = true,
                                        .events_path = run->config.events_path};
+    if (scenario->federation.start == FC_START_SEEDED)
+        config.seeded = scenario->federation.nodes;
     enum fc_err err = fc_results_create(&config, &run->results);
     if (err != FC_OK)
         snprintf(run->error->text, sizeof run->error->text, "%s: %s",
@@ -287,6 +290,7 @@ static void start_nodes(struct fc_run *run)
     const struct fc_federation_spec *spec = &run->scenario->federation;
     uint32_t nodes = run->fleet.nodes;
     uint64_t over_us = spec->start == FC_START_JOIN ? spec->join_over_us : START_OVER_US;
+    run->last_start_us = run->startup_check_us = over_us * (nodes - 1) / nodes;
     for (uint32_t i = 0; i < nodes; i++) {
         fc_run_alarm(run, over_us * i / nodes, FC_ACTION_START, i);
         if (spec->checkpoints && run->fleet.world)
@@ -353,14 +357,23 @@ static void tell_progress(const struct fc_run *run, uint64_t end_us, bool settli
         run->config.progress(run->config.ctx, &progress);
 }
 
+static void advance(struct fc_run *run, uint64_t until_us)
+{
+    struct fc_network *network = fc_fleet_network(&run->fleet);
+    while (run->startup_check_us <= until_us) {
+        fc_network_run(network, run->startup_check_us);
+        fc_startup_check(run);
+    }
+    fc_network_run(network, until_us);
+}
+
 /* Until the time, or until a promise is broken. */
 static void play_until(struct fc_run *run, uint64_t until_us)
 {
-    struct fc_network *network = fc_fleet_network(&run->fleet);
     uint64_t step_us = run->scenario->run_us / PROGRESS_STEPS + 1;
     while (fc_run_now_us(run) < until_us && run->failure[0] == 0) {
         uint64_t next_us = fc_run_now_us(run) + step_us;
-        fc_network_run(network, next_us < until_us ? next_us : until_us);
+        advance(run, next_us < until_us ? next_us : until_us);
         tell_progress(run, run->scenario->run_us, false);
     }
 }

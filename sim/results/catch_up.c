@@ -1,0 +1,122 @@
+/* Catch-up of full nodes: what a node lacks when it starts, and how long it takes to fetch that. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/results/priv.h"
+
+/* Makes a delta that had reached every node wait for newcomers. Its latencies and hops are final,
+ * so it needs only the two bitmaps. */
+static bool reopen(struct fc_results *results, uint32_t index)
+{
+    struct fc_result_delta *delta = &results->deltas[index];
+    size_t bytes = results->words * sizeof(uint64_t);
+    uint64_t *wanted = calloc(1, bytes), *have = malloc(bytes);
+    if (!wanted || !have ||
+        !fc_results_room(results, &results->open, &results->open_cap, results->open_count,
+                         sizeof *results->open)) {
+        free(wanted);
+        free(have);
+        results->failed = true;
+        return false;
+    }
+    delta->flight.wanted = wanted;
+    delta->flight.have = memset(have, 0xff, bytes);
+    delta->reopened = true;
+    delta->open_index = results->open_count;
+    results->open[results->open_count++] = index;
+    return true;
+}
+
+/* A newcomer wants all earlier deltas, except those of publishers that have left. */
+static void want_backlog(struct fc_results *results, uint32_t node)
+{
+    uint64_t mask = UINT64_C(1) << node % 64;
+    for (uint32_t i = 0; i < results->delta_count; i++) {
+        struct fc_result_delta *delta = &results->deltas[i];
+        uint32_t *newest = &results->feed_open[delta->feed];
+        if (delta->older == FC_RESULTS_NONE) /* each feed's list of open deltas is rebuilt */
+            *newest = FC_RESULTS_NONE;
+        if (!delta->flight.have && (results->nodes[delta->node].left || !reopen(results, i)))
+            continue;
+        delta->open_older = *newest;
+        delta->open_newer = FC_RESULTS_NONE;
+        if (*newest != FC_RESULTS_NONE)
+            results->deltas[*newest].open_newer = i;
+        *newest = i;
+        if (delta->node == node)
+            continue;
+        delta->flight.wanted[node / 64] |= mask;
+        delta->flight.have[node / 64] &= ~mask;
+        delta->wanted++;
+    }
+}
+
+void fc_catch_up_begin(struct fc_results *results, uint64_t at_us, uint32_t node, bool first)
+{
+    struct fc_result_node *it = &results->nodes[node];
+    struct fc_result_catch_up row = {.node = node,
+                                     .first = first,
+                                     .published = results->delta_count,
+                                     .at_us = at_us,
+                                     .done_us = UINT64_MAX};
+    if (results->config.no_catch_up || it->dishonest || it->left)
+        return;
+    if (first) {
+        it->backlog = results->delta_count;
+        want_backlog(results, node);
+    }
+    if (first && node < results->config.seeded)
+        return;
+    for (uint32_t i = 0; i < results->open_count; i++) {
+        const struct fc_result_delta *delta = &results->deltas[results->open[i]];
+        uint64_t lacking = delta->flight.wanted[node / 64] & ~delta->flight.have[node / 64];
+        if (lacking >> node % 64 & 1) {
+            row.missing++;
+            row.missing_bytes += delta->bytes;
+        }
+    }
+    if (row.missing == 0 || !fc_results_room(results, &results->catch_ups, &results->catch_up_cap,
+                                             results->catch_up_count, sizeof row))
+        return;
+    row.pending = row.missing;
+    results->catch_ups[results->catch_up_count++] = row;
+    it->catch_up = results->catch_up_count;
+}
+
+void fc_catch_up_advance(struct fc_results *results, uint64_t at_us, uint32_t node, uint32_t delta)
+{
+    struct fc_result_catch_up *row = fc_catch_up_of(results, node);
+    if (!row || delta >= row->published || --row->pending > 0)
+        return;
+    row->done_us = at_us;
+    results->nodes[node].catch_up = 0;
+}
+
+void fc_catch_up_waive(struct fc_results *results, uint64_t at_us, uint32_t delta)
+{
+    const struct fc_result_flight *flight = &results->deltas[delta].flight;
+    for (uint32_t word = 0; word < results->words; word++)
+        for (uint64_t bits = flight->wanted[word] & ~flight->have[word]; bits; bits &= bits - 1)
+            fc_catch_up_advance(results, at_us, 64 * word + (uint32_t)__builtin_ctzll(bits), delta);
+}
+
+void fc_catch_up_summarize(const struct fc_results *results, double *value)
+{
+    uint64_t count = 0, sum_us = 0, max_us = 0, bytes = 0;
+    for (uint32_t i = 0; i < results->catch_up_count; i++) {
+        const struct fc_result_catch_up *row = &results->catch_ups[i];
+        if (row->done_us == UINT64_MAX || row->at_us < results->config.measure_us)
+            continue;
+        uint64_t took_us = row->done_us - row->at_us;
+        count++;
+        sum_us += took_us;
+        max_us = took_us > max_us ? took_us : max_us;
+        bytes += row->bytes;
+    }
+    value[FC_MEASURE_CATCH_UPS] = (double)count;
+    if (count == 0)
+        return;
+    value[FC_MEASURE_CATCH_UP_MEAN_US] = (double)sum_us / (double)count;
+    value[FC_MEASURE_CATCH_UP_MAX_US] = (double)max_us;
+    value[FC_MEASURE_CATCH_UP_BYTES] = (double)bytes / (double)count;
+}
