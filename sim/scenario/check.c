@@ -229,6 +229,12 @@ static bool liars_are_named_once(const struct check *check, uint32_t index)
     return true;
 }
 
+static bool works_on_light(enum fc_dishonesty kind)
+{
+    return kind == FC_DISHONEST_WITHHOLD || kind == FC_DISHONEST_STALE ||
+           kind == FC_DISHONEST_GARBAGE || kind == FC_DISHONEST_ECLIPSE;
+}
+
 static bool dishonest_fit(const struct check *check)
 {
     const struct fc_scenario *scenario = check->scenario;
@@ -236,9 +242,15 @@ static bool dishonest_fit(const struct check *check)
     for (uint32_t i = 0; i < scenario->dishonest_count; i++) {
         const struct fc_dishonest_spec *group = &scenario->dishonest[i];
         const struct fc_pick *pick = &group->pick;
-        if (scenario->federation.kind == FC_NODE_LIGHT)
+        if (scenario->federation.kind == FC_NODE_LIGHT && !works_on_light(group->kind))
             return clash_in(check, "dishonest", i, "what",
-                            "does not apply to light nodes, which are all honest; set kind: full");
+                            "is %s, which needs the records and checks of full nodes; set kind: "
+                            "full, or use withhold, stale, garbage or eclipse",
+                            fc_dishonesty_name(group->kind));
+        if (group->kind == FC_DISHONEST_ECLIPSE && scenario->bootstrap.peers == 0)
+            return clash_in(check, "dishonest", i, "what",
+                            "is eclipse, which attacks newcomers through their bootstrap lists; "
+                            "set bootstrap.peers");
         if (!before_end(check, group->from_us))
             return clash_in(check, "dishonest", i, "from", "is after the end of the run (run.for)");
         if (pick->kind == FC_PICK_ALL && !pick->class_name[0])
@@ -254,13 +266,49 @@ static bool dishonest_fit(const struct check *check)
     return true;
 }
 
+static bool has_newcomers(const struct fc_scenario *scenario)
+{
+    for (uint32_t i = 0; i < scenario->fault_count; i++)
+        if (scenario->faults[i].kind == FC_FAULT_JOIN)
+            return true;
+    return scenario->federation.start == FC_START_JOIN;
+}
+
+static bool bootstrap_fits(const struct check *check)
+{
+    const struct fc_scenario *scenario = check->scenario;
+    const struct fc_bootstrap_spec *spec = &scenario->bootstrap;
+    bool by_honest = spec->honest != UINT32_MAX, by_dishonest = spec->dishonest != UINT32_MAX;
+    bool stated = by_honest || by_dishonest;
+    const char *key = by_honest ? "bootstrap.honest" : "bootstrap.dishonest";
+    uint32_t count = by_honest ? spec->honest : spec->dishonest;
+    if (spec->peers == 0 && scenario->expect.eclipsed_ppm_max != UINT32_MAX)
+        return clash(check, "expect.eclipsed", "needs bootstrap lists; set bootstrap.peers");
+    if (spec->peers == 0)
+        return !stated || clash(check, key, "needs bootstrap.peers, the length of the lists");
+    if (by_honest && by_dishonest)
+        return clash(check, key, "cannot be combined with bootstrap.dishonest; remove one of them");
+    if (stated && count > spec->peers)
+        return clash(check, key, "exceeds bootstrap.peers, which is %u", spec->peers);
+    if (stated && count != (by_honest ? spec->peers : 0) && scenario->dishonest_count == 0)
+        return clash(check, key, "asks for dishonest peers, but there are none; add `dishonest:`");
+    if (!has_newcomers(scenario))
+        return clash(check, "bootstrap.peers",
+                     "is for newcomers, but no node joins; add a join fault or set start: join");
+    if (strcmp(scenario->federation.view, "static") == 0)
+        return clash(check, "bootstrap.peers",
+                     "does not apply to view: static, where the topology decides who is linked");
+    return true;
+}
+
 enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
                                    struct fc_scenario_clash *out)
 {
     const struct check check = {scenario, out};
     bool fits = federation_fits(&check) && topology_fits(&check) && jitter_fits(&check) &&
                 fc_scenario_classes_fit(scenario, out) && fc_scenario_modules_fit(scenario, out) &&
-                workload_fits(&check) && faults_fit(&check) && dishonest_fit(&check);
+                workload_fits(&check) && faults_fit(&check) && dishonest_fit(&check) &&
+                bootstrap_fits(&check);
     if (fits && !before_end(&check, scenario->measure_us))
         fits = clash(&check, "measure.from", "is after the end of the run (run.for)");
     return fits ? FC_OK : FC_E_FORMAT;

@@ -91,7 +91,9 @@ enum fc_fault_kind {
     X(SIGNATURE, "signature", "Send records with invalid signatures")                              \
     X(ROOT, "root", "Sign heads with a root that they cannot serve")                               \
     X(ANNOUNCE, "announce", "Announce data that they do not have")                                 \
-    X(GARBAGE, "garbage", "Send messages with randomly corrupted bytes")
+    X(GARBAGE, "garbage", "Send messages with randomly corrupted bytes")                           \
+    X(ECLIPSE, "eclipse",                                                                          \
+      "Collude against newcomers: show and recommend only each other, and take their links")
 
 enum fc_dishonesty {
 #define FC_DISHONESTY_ENUM(id, word, text) FC_DISHONEST_##id,

@@ -515,6 +515,35 @@ static const struct fc_field dishonest_fields[] = {
      .help = "Node selection: nodes in these countries, or in a share of all countries"},
 };
 
+#define BOOTSTRAP fc_bootstrap_spec
+#define AS_DRAWN  .word = "drawn", .word_value = UINT32_MAX, .preset = UINT32_MAX
+static const struct fc_field bootstrap_fields[] = {
+    {.name = "peers",
+     COUNT(BOOTSTRAP, peers),
+     .min = 1,
+     .max = FC_PEERS_ACTIVE_MAX,
+     .word = "none",
+     .word_value = 0,
+     .help = "Peers in each newcomer's list, drawn from the reachable nodes; 'none': no lists, "
+             "newcomers join through one honest node"},
+    {.name = "honest",
+     COUNT(BOOTSTRAP, honest),
+     .max = FC_PEERS_ACTIVE_MAX,
+     AS_DRAWN,
+     .help = "Exactly this many of the peers are honest; 'drawn': left to chance"},
+    {.name = "dishonest",
+     COUNT(BOOTSTRAP, dishonest),
+     .max = FC_PEERS_ACTIVE_MAX,
+     AS_DRAWN,
+     .help = "Instead of `honest`: exactly this many of the peers are dishonest"},
+    {.name = "eclipsed_after",
+     TIME(BOOTSTRAP, eclipsed_after_us),
+     .min = 1,
+     .max = YEAR_US,
+     .preset = MINUTE_US,
+     .help = "A newcomer is eclipsed if it has no honest head this long after it joined"},
+};
+
 static const struct fc_field run_fields[] = {
     {.name = "for",
      TIME(fc_scenario, run_us),
@@ -585,6 +614,11 @@ static const struct fc_field expect_fields[] = {
      .max = 1000000000,
      NOT_ASKED(UINT32),
      .help = "At least: virtual time / wall-clock time"},
+    {.name = "eclipsed",
+     SHARE(EXPECT, eclipsed_ppm_max),
+     .max = ALL_PPM,
+     NOT_ASKED(UINT32),
+     .help = "At most: share of the newcomers that are eclipsed"},
 };
 
 #define SECTION(table) .fields = table, .field_count = COUNT_OF(table)
@@ -622,6 +656,8 @@ const struct fc_section fc_sections[FC_SECTIONS] = {
                               .line_offset = offsetof(struct DISHONEST, line),
                               .help =
                                   "A list of Byzantine behaviours and the nodes that show them"},
+    [FC_SECTION_BOOTSTRAP] = {"bootstrap", SECTION(bootstrap_fields), MAP(bootstrap),
+                              .help = "The bootstrap lists of nodes that join"},
     [FC_SECTION_RUN] = {"run", SECTION(run_fields), .help = "The length of the run"},
     [FC_SECTION_MEASURE] = {"measure", SECTION(measure_fields), .help = "The measurement period"},
     [FC_SECTION_EXPECT] = {"expect", SECTION(expect_fields), MAP(expect),

@@ -134,6 +134,13 @@ struct fc_dishonest_spec {
     uint32_t line; /* in the scenario file; 0: from elsewhere */
 };
 
+/* The bootstrap lists of newcomers. At most one of `honest` and `dishonest` is given. */
+struct fc_bootstrap_spec {
+    uint32_t peers;             /* in each list; 0: no lists, newcomers get one honest peer */
+    uint32_t honest, dishonest; /* exactly this many of them; UINT32_MAX: as drawn */
+    uint64_t eclipsed_after_us; /* a newcomer without an honest head by then is eclipsed */
+};
+
 /* What the run must show; each is checked at the end and a miss is said and ends with status 1.
  * FC_SCENARIO_ANY, in 32 bits UINT32_MAX: not asked for. */
 struct fc_expect_spec {
@@ -146,6 +153,7 @@ struct fc_expect_spec {
     uint32_t growth_ppm_max;           /* rows of replicas at the end / in the middle of the run */
     uint64_t memory_bytes_max;         /* of the process; not part of the trace */
     uint32_t speed_milli_min;          /* virtual time / time here; not part of the trace */
+    uint32_t eclipsed_ppm_max;         /* of the newcomers */
 };
 
 struct fc_scenario {
@@ -166,6 +174,7 @@ struct fc_scenario {
     uint32_t fault_count;
     struct fc_dishonest_spec *dishonest;
     uint32_t dishonest_count;
+    struct fc_bootstrap_spec bootstrap;
     uint64_t run_us;     /* `run: for` */
     uint64_t settle_us;  /* at most so long after it until all have converged; 120 s */
     uint64_t measure_us; /* `measure: from`: figures are of deltas published from then on */

@@ -309,8 +309,7 @@ static void wrong_files_are_told(void **state)
         {"dishonest:\n  - {what: fork, count: 1, from: 1 min}\n",
          "t:2:34: dishonest.0.from is after the end of the run (run.for)"},
         {"federation:\n  kind: light\ndishonest:\n  - {what: fork, count: 1}\n",
-         "t:4:12: dishonest.0.what does not apply to light nodes, which are all honest; set kind: "
-         "full"},
+         "t:4:12: dishonest.0.what is fork, which needs the records and checks of full nodes"},
         {"federation:\n  kind: light\n  store: lmdb\n",
          "t:3:10: federation.store does not apply to light nodes, which have no replica; remove "
          "it"},

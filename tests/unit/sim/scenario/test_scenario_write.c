@@ -422,9 +422,8 @@ static void shipped_scenarios_are_complete(void **state)
 {
     (void)state;
     struct fc_scenario_file file;
-    const struct fc_expect_spec nothing = {UINT32_MAX, UINT32_MAX, UINT32_MAX,
-                                           UINT32_MAX, UINT64_MAX, UINT32_MAX,
-                                           UINT32_MAX, UINT64_MAX, UINT32_MAX};
+    struct fc_expect_spec nothing;
+    memset(&nothing, 0xff, sizeof nothing);
     uint32_t count = 0;
     for (; fc_scenario_shipped(count, &file); count++) {
         struct fc_scenario scenario, again;
