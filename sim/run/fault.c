@@ -60,6 +60,7 @@ void fc_fault_finish(struct fc_run *run)
         free(run->faults[i]);
     }
     free(run->faults);
+    free(run->churners);
 }
 
 static void tell_end(struct fc_run *run, const struct fc_active_fault *fault)

@@ -71,26 +71,6 @@ uint64_t fc_fault_due_us(const struct fc_run *run)
 
 /* -- crashes and restarts ---------------------------------------------------------------------- */
 
-void fc_fault_churn(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
-{
-    const struct fc_fault_spec *spec = &fault->spec;
-    uint64_t now_us = fc_run_now_us(run);
-    uint64_t per_hour_ppm =
-        (uint64_t)fault->count * spec->per_hour; /* nodes per hour, in millionths */
-    if (fault->ended || per_hour_ppm == 0 || now_us > run->scenario->run_us)
-        return;
-    if (phase == FC_PHASE_NEXT) {
-        uint32_t node = fault->nodes[fc_rng_below(&run->rng, fault->count)];
-        if (run->faulty[node] == 0 && fc_fleet_is_up(&run->fleet, node)) {
-            fc_run_take_down(run, node);
-            uint64_t down_us = fc_run_wait_us(run, spec->down_us);
-            fc_run_alarm(run, now_us + down_us + 1, FC_ACTION_RETURN, node);
-        }
-    }
-    double mean_us = 3600e6 * 1e6 / (double)per_hour_ppm;
-    fc_fault_go_on(run, fault, now_us + 1 + fc_run_wait_us(run, (uint64_t)mean_us));
-}
-
 /* Parses a whole line `time_s node up|down`; node numbers have up to nine digits. */
 static bool read_row(const char *line, uint32_t nodes, struct fc_churn_row *row)
 {

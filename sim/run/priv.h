@@ -4,6 +4,7 @@
 
 #include "net/wire/rng.h"
 #include "sim/network/traffic.h"
+#include "sim/run/churn.h"
 #include "sim/run/fleet.h"
 #include "sim/topology/numbers.h"
 
@@ -15,6 +16,7 @@ enum fc_action {
     FC_ACTION_FAULT_NEXT, /* goes on, as it asked to */
     FC_ACTION_FAULT_END,
     FC_ACTION_RETURN,     /* a node that churned is back */
+    FC_ACTION_SESSION,    /* a churner's session or downtime ends */
     FC_ACTION_LIE,        /* a dishonest group acts */
     FC_ACTION_CHECKPOINT, /* a node's next */
 };
@@ -76,6 +78,8 @@ struct fc_run {
 
     struct fc_active_fault **faults;
     uint32_t fault_count, fault_cap;
+    struct fc_churner *churners;
+    uint32_t churner_count, churner_cap;
     uint8_t *faulty; /* of each node: how many faults keep it down */
 
     struct fc_liar *liars; /* one for each node; NULL: all are honest */
@@ -171,6 +175,9 @@ static inline void fc_fault_go_on(struct fc_run *run, const struct fc_active_fau
 enum fc_err fc_fault_read_trace(struct fc_run *run, struct fc_active_fault *fault);
 /* By then all clocks have come to where others were ahead of them. */
 uint64_t fc_fault_due_us(const struct fc_run *run);
+
+/* sim/run/churn.c */
+void fc_churn_alarm(struct fc_run *run, uint32_t churner);
 
 /* sim/run/fault.c */
 enum fc_err fc_fault_begin_all(struct fc_run *run);

@@ -112,6 +112,9 @@ static void on_alarm(void *ctx, uint64_t tag)
     case FC_ACTION_CHECKPOINT:
         checkpoint(run, number);
         break;
+    case FC_ACTION_SESSION:
+        fc_churn_alarm(run, number);
+        break;
     case FC_ACTION_RETURN:
         fc_run_bring_back(run, number);
         break;

@@ -173,6 +173,40 @@ static bool pick_fits(const struct check *check, const char *list, uint32_t inde
     return true;
 }
 
+/* `key` is "session" or "down". */
+static bool length_fits(const struct check *check, uint32_t index, const char *key,
+                        const struct fc_length_spec *spec)
+{
+    char shape[32];
+    snprintf(shape, sizeof shape, "%s_shape", key);
+    if (spec->distribution == FC_LENGTH_EXPONENTIAL)
+        return spec->shape_milli == 0 ||
+               clash_in(check, "faults", index, shape,
+                        "does not apply to the exponential distribution; set %s_distribution", key);
+    if (spec->distribution == FC_LENGTH_WEIBULL)
+        return spec->shape_milli != 0 ||
+               clash_in(check, "faults", index, shape, "is needed for weibull, such as 0.5");
+    return spec->shape_milli > 1000 ||
+           clash_in(check, "faults", index, shape,
+                    "must be above 1, such as 1.5; otherwise the distribution has no mean");
+}
+
+static bool churn_fits(const struct check *check, uint32_t index)
+{
+    const struct fc_fault_spec *fault = &check->scenario->faults[index];
+    if (fault->per_hour == 0 && fault->session_us == 0)
+        return clash_in(check, "faults", index, "",
+                        "churn needs 'rate', such as 20 %%/h, or 'session', such as 30 min");
+    if (fault->per_hour != 0 && fault->session_us != 0)
+        return clash_in(check, "faults", index, "session",
+                        "cannot be combined with 'rate'; set one of them to none");
+    if (fault->session_us == 0 && fault->session.distribution != FC_LENGTH_EXPONENTIAL)
+        return clash_in(check, "faults", index, "session_distribution",
+                        "needs 'session', the mean length, instead of 'rate'");
+    return length_fits(check, index, "session", &fault->session) &&
+           length_fits(check, index, "down", &fault->down);
+}
+
 static bool fault_fits(const struct check *check, uint32_t index)
 {
     const struct fc_fault_spec *fault = &check->scenario->faults[index];
@@ -184,6 +218,8 @@ static bool fault_fits(const struct check *check, uint32_t index)
                         "is %s, which light nodes do not support; set kind: full", word);
     if (!before_end(check, fault->at_us))
         return clash_in(check, "faults", index, "at", "is after the end of the run (run.for)");
+    if (fault->kind == FC_FAULT_CHURN && !churn_fits(check, index))
+        return false;
     if (picked && fault->parts)
         return clash_in(
             check, "faults", index, "parts",

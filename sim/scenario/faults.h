@@ -45,7 +45,7 @@ enum fc_fault_trait {
     X(with, LOSS, loss, "loss", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_LOSS | FC_FAULT_MENDED,       \
       "The nodes' links lose a share `loss` of messages, overriding the links' own loss")          \
     X(with, CHURN, churn, "churn", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_TURNOVER | FC_WITH_DOWN,   \
-      "The nodes crash at random at a `rate`, and restart after `down`")                           \
+      "The nodes crash at a `rate` or after each `session`, and restart after `down`")             \
     X(with, TRACE, trace, "trace", FC_WITH_FOR | FC_WITH_PATH,                                     \
       "The nodes go down and come up as listed in a file")                                         \
     X(with, JOIN, join, "join", FC_WITH_COUNT | FC_FAULT_OF_FULL,                                  \

@@ -112,6 +112,17 @@ struct fc_workload_spec {     /* an item of `workload:` */
     uint32_t line;                             /* in the scenario file; 0: from elsewhere */
 };
 
+enum fc_length_distribution {
+    FC_LENGTH_EXPONENTIAL,
+    FC_LENGTH_WEIBULL,
+    FC_LENGTH_PARETO,
+    FC_LENGTH_LOMAX,
+};
+struct fc_length_spec { /* of sessions or downtimes */
+    enum fc_length_distribution distribution;
+    uint32_t shape_milli; /* x 1000; 0: none */
+};
+
 struct fc_fault_spec { /* an item of `faults:` */
     enum fc_fault_kind kind;
     uint64_t at_us, for_us; /* for 0: for good */
@@ -121,7 +132,8 @@ struct fc_fault_spec { /* an item of `faults:` */
     int64_t skew_ms;
     uint32_t factor_milli, loss_ppm;
     uint64_t per_hour; /* of RANDOM: events; of CHURN: parts per million of the nodes an hour */
-    uint64_t down_us;
+    uint64_t down_us, session_us; /* means; session 0: churn at a rate */
+    struct fc_length_spec down, session;
     char *path;
     uint32_t line; /* in the scenario file; 0: from elsewhere */
 };
