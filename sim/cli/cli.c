@@ -304,6 +304,7 @@ void fc_cli_print_summary(const struct fc_summary *summary, const struct fc_scen
            summary->value[FC_MEASURE_RUN_US] / 1e6);
     print_dissemination(summary);
     print_rest(summary);
+    fc_summary_print_classes(summary, stdout);
     print_expectations(summary);
     printf("  %-36s %.16s\n", "trace hash", summary->trace);
 }

@@ -42,7 +42,6 @@ static void accept(struct fc_light_node *node, uint32_t index, uint32_t from, ui
 {
     struct fc_light *light = node->light;
     struct fc_light_delta *delta = &light->deltas[index];
-    const struct fc_light_config *config = &light->config;
     const struct fc_key key = fc_light_key(from);
     uint64_t now_us = fc_light_now_us(node);
     uint32_t hops = fc_spread_hops(tag);
@@ -54,11 +53,11 @@ static void accept(struct fc_light_node *node, uint32_t index, uint32_t from, ui
     if (hops > delta->hops_max)
         delta->hops_max = hops;
     tell(node, index, from, hops, false);
-    if (config->view->on_news)
-        config->view->on_news(fc_light_view(node), now_us);
-    config->spread->on_accepted(fc_light_spread(node), &light->arrivals[index],
-                                own ? FC_SPREAD_OWN : FC_SPREAD_PUSHED, own ? NULL : &key, tag,
-                                now_us);
+    if (fc_light_protocol(node)->view->on_news)
+        fc_light_protocol(node)->view->on_news(fc_light_view(node), now_us);
+    fc_light_protocol(node)->spread->on_accepted(fc_light_spread(node), &light->arrivals[index],
+                                                 own ? FC_SPREAD_OWN : FC_SPREAD_PUSHED,
+                                                 own ? NULL : &key, tag, now_us);
 }
 
 static void on_delta(struct fc_light_node *node, const struct fc_network_news *news)
@@ -76,8 +75,8 @@ static void on_delta(struct fc_light_node *node, const struct fc_network_news *n
     if (!news->mark) /* not active */
         return;
     const struct fc_key key = fc_light_key(news->peer);
-    light->config.spread->on_duplicate(fc_light_spread(node), &light->arrivals[delta], &key, tag,
-                                       fc_light_now_us(node));
+    fc_light_protocol(node)->spread->on_duplicate(fc_light_spread(node), &light->arrivals[delta],
+                                                  &key, tag, fc_light_now_us(node));
 }
 
 static void grow_deltas(struct fc_light *light)
@@ -128,7 +127,6 @@ bool fc_light_has(const struct fc_light *light, uint32_t node, uint32_t delta)
 
 static void on_words(struct fc_light_node *node, const struct fc_network_news *news)
 {
-    const struct fc_light_config *config = &node->light->config;
     const struct fc_key key = fc_light_key(news->peer);
     struct fc_span bytes = fc_span(news->bytes->data + 1, news->bytes->len - 1);
     uint64_t now_us = fc_light_now_us(node);
@@ -137,11 +135,11 @@ static void on_words(struct fc_light_node *node, const struct fc_network_news *n
     node->counts.received[class]++;
     node->counts.received_bytes[class] += news->bytes->len;
     if (kind == FC_LIGHT_SAYS_VIEW)
-        config->view->on_message(fc_light_view(node), &key, bytes, now_us);
+        fc_light_protocol(node)->view->on_message(fc_light_view(node), &key, bytes, now_us);
     else if (news->mark && kind == FC_LIGHT_SAYS_SPREAD)
-        config->spread->on_message(fc_light_spread(node), &key, bytes, now_us);
+        fc_light_protocol(node)->spread->on_message(fc_light_spread(node), &key, bytes, now_us);
     else if (news->mark)
-        config->spread->on_announce(fc_light_spread(node), &key, bytes, now_us);
+        fc_light_protocol(node)->spread->on_announce(fc_light_spread(node), &key, bytes, now_us);
 }
 
 static void tell_heard(const struct fc_light_node *node, const struct fc_network_news *news)
@@ -166,7 +164,6 @@ static void tell_heard(const struct fc_light_node *node, const struct fc_network
 
 static void on_timer(struct fc_light_node *node)
 {
-    const struct fc_light_config *config = &node->light->config;
     uint64_t now_us = fc_light_now_us(node);
     node->timer_us = UINT64_MAX;
     node->ticks = node->ticked_us == now_us ? node->ticks + 1 : 0;
@@ -174,19 +171,18 @@ static void on_timer(struct fc_light_node *node)
     assert(node->ticks < IDLE_TICKS_MAX);
     fc_light_peer_tick(node);
     if (node->view_us <= now_us)
-        config->view->on_tick(fc_light_view(node), now_us);
+        fc_light_protocol(node)->view->on_tick(fc_light_view(node), now_us);
     if (node->spread_us <= now_us)
-        config->spread->on_tick(fc_light_spread(node), now_us);
+        fc_light_protocol(node)->spread->on_tick(fc_light_spread(node), now_us);
 }
 
 /* After anything that happened: when to look again. */
 static void settle(struct fc_light_node *node)
 {
-    const struct fc_light_config *config = &node->light->config;
     if (node->view_called)
-        node->view_us = config->view->deadline_us(node->view);
+        node->view_us = fc_light_protocol(node)->view->deadline_us(node->view);
     if (node->spread_called)
-        node->spread_us = config->spread->deadline_us(node->spread);
+        node->spread_us = fc_light_protocol(node)->spread->deadline_us(node->spread);
     node->view_called = node->spread_called = false;
     uint64_t at_us = node->view_us < node->spread_us ? node->view_us : node->spread_us;
     uint64_t peers_us = fc_light_peer_deadline_us(node);
@@ -261,6 +257,31 @@ static uint64_t latency_us(void *ctx, uint32_t from, uint32_t to)
     return light->config.links.latency_us(light->config.ctx, from, to);
 }
 
+static bool needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct fc_span bytes)
+{
+    const struct fc_light *light = ctx;
+    return bytes.len == 0 && !fc_light_holds(&light->nodes[node], (uint32_t)tag);
+}
+
+static enum fc_err take_protocols(struct fc_light *light)
+{
+    struct fc_light_config *config = &light->config;
+    const struct fc_node_protocol own = {.view = config->view,
+                                         .spread = config->spread,
+                                         .active_max = config->active_max,
+                                         .fanout = config->fanout};
+    size_t bytes = (config->protocols ? config->protocol_count : 1) * sizeof own;
+    light->protocols = malloc(bytes);
+    if (!light->protocols)
+        return FC_E_NOMEM;
+    memcpy(light->protocols, config->protocols ? config->protocols : &own, bytes);
+    for (uint32_t i = 0; config->protocols && i < config->nodes; i++)
+        light->nodes[i].protocol = config->protocol_of[i];
+    config->protocols = NULL;
+    config->protocol_of = NULL;
+    return FC_OK;
+}
+
 static enum fc_err create_network(struct fc_light *light)
 {
     struct fc_network_config config = light->config.links;
@@ -271,6 +292,7 @@ static enum fc_err create_network(struct fc_light *light)
         config.latency_us = latency_us;
     config.happen = happen;
     config.soon = soon;
+    config.needs_verifying = needs_verifying;
     config.accepts = NULL;
     config.delivered = NULL;
     return fc_network_create(&config, &light->network);
@@ -320,6 +342,8 @@ enum fc_err fc_light_create(const struct fc_light_config *config, struct fc_ligh
     enum fc_err err = light->nodes && light->feeds ? create_network(light) : FC_E_NOMEM;
     if (err == FC_OK)
         err = take_edges(light);
+    if (err == FC_OK)
+        err = take_protocols(light);
     for (uint32_t i = 0; err == FC_OK && i < config->nodes; i++)
         light->nodes[i].light = light;
     light->config.edges = NULL;
@@ -332,11 +356,10 @@ enum fc_err fc_light_create(const struct fc_light_config *config, struct fc_ligh
 
 static void stop(struct fc_light_node *node)
 {
-    const struct fc_light_config *config = &node->light->config;
     if (node->view)
-        config->view->destroy(node->view);
+        fc_light_protocol(node)->view->destroy(node->view);
     if (node->spread)
-        config->spread->destroy(node->spread);
+        fc_light_protocol(node)->spread->destroy(node->spread);
     free(node->peers);
     free(node->bootstrap);
     node->view = NULL;
@@ -359,6 +382,7 @@ void fc_light_destroy(struct fc_light *light)
         free(light->feeds[i].deltas);
     fc_network_destroy(light->network);
     fc_buf_finish(&light->message);
+    free(light->protocols);
     free(light->first_edge);
     free(light->neighbours);
     free(light->deltas);
@@ -394,13 +418,13 @@ void fc_light_start(struct fc_light *light, uint32_t index, uint32_t contact)
         node->bootstrap[view.bootstrap_count++].key = fc_light_key(contact);
     view.bootstrap = node->bootstrap;
     fc_network_up(light->network, index);
-    enum fc_err err = light->config.view->create(&view, &node->view);
+    enum fc_err err = fc_light_protocol(node)->view->create(&view, &node->view);
     if (err == FC_OK)
-        err = light->config.spread->create(&spread, &node->spread);
+        err = fc_light_protocol(node)->spread->create(&spread, &node->spread);
     assert(err == FC_OK); /* out of memory */
     node->timer_us = UINT64_MAX;
     node->spread_called = true;
-    light->config.view->on_membership(fc_light_view(node), fc_light_now_us(node));
+    fc_light_protocol(node)->view->on_membership(fc_light_view(node), fc_light_now_us(node));
     settle(node);
 }
 

@@ -3,7 +3,8 @@
  *
  * A delta is a number: feed, version and the bytes it stands for on the wire. A node remembers
  * which versions it has (of each feed the highest without a gap, and those above it). Everybody is
- * in the registry from the start and can be dialled.
+ * in the registry from the start and can be dialled, unless the network says that it only dials
+ * out.
  *
  * What is not modelled: signatures, stores, catching up by cursor on connect and audits. What the
  * dissemination module does not deliver is not delivered, so that its own reliability shows. For
@@ -15,6 +16,7 @@
 #include "net/spread/spread.h"
 #include "net/view/view.h"
 #include "sim/network/network.h"
+#include "sim/network/protocol.h"
 
 enum { FC_LIGHT_NONE = 0xffffffff };
 
@@ -60,6 +62,10 @@ struct fc_light_config {
     const struct fc_spread_ops *spread;
     uint32_t active_max; /* 0: the view's own */
     uint32_t fanout;     /* of spread modules that have one; 0: the module's own */
+    /* If not NULL, node i runs protocols[protocol_of[i]] instead. Borrowed for the call. */
+    const struct fc_node_protocol *protocols;
+    const uint16_t *protocol_of;
+    uint32_t protocol_count;
     /* Latency, bandwidth, loss and so on; seed, node_count, ctx and the callbacks but latency_us
      * are not read. latency_us gets this ctx. */
     struct fc_network_config links;

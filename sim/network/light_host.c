@@ -16,9 +16,10 @@ static uint64_t host_random(void *ctx, uint64_t below)
 
 /* -- the registry: everybody ------------------------------------------------------------------ */
 
-static void describe(uint32_t index, struct fc_view_node *out)
+static void describe(const struct fc_light_node *node, uint32_t index, struct fc_view_node *out)
 {
-    *out = (struct fc_view_node){.key = fc_light_key(index), .can_dial = true};
+    *out = (struct fc_view_node){.key = fc_light_key(index),
+                                 .can_dial = !fc_network_dials_only(node->light->network, index)};
     fc_put_be32(out->participant.b, index);
 }
 
@@ -28,7 +29,7 @@ static bool host_find_node(void *ctx, const struct fc_key *key, struct fc_view_n
     uint32_t index = fc_light_node_of(node->light, key);
     if (index == FC_LIGHT_NONE)
         return false;
-    describe(index, out);
+    describe(node, index, out);
     return true;
 }
 
@@ -40,14 +41,14 @@ static size_t host_node_count(void *ctx)
 
 static void host_node_at(void *ctx, size_t index, struct fc_view_node *out)
 {
-    (void)ctx;
-    describe((uint32_t)index, out);
+    const struct fc_light_node *node = ctx;
+    describe(node, (uint32_t)index, out);
 }
 
 static bool host_draw_node(void *ctx, struct fc_view_node *out)
 {
     const struct fc_light_node *node = ctx;
-    describe((uint32_t)host_random(ctx, node->light->config.nodes), out);
+    describe(node, (uint32_t)host_random(ctx, node->light->config.nodes), out);
     return true;
 }
 
@@ -86,7 +87,7 @@ static void host_punish(void *ctx, const struct fc_key *key, const char *why)
 static void host_activate(void *ctx, const struct fc_key *key, bool active)
 {
     struct fc_light_node *node = ctx;
-    const struct fc_spread_ops *spread = node->light->config.spread;
+    const struct fc_spread_ops *spread = fc_light_protocol(node)->spread;
     struct fc_light_peer *peer = open_peer(node, key);
     if (!peer || peer->active == active)
         return;
@@ -101,7 +102,7 @@ static void host_activate(void *ctx, const struct fc_key *key, bool active)
 static void host_retire(void *ctx, const struct fc_key *key)
 {
     struct fc_light_node *node = ctx;
-    const struct fc_spread_ops *spread = node->light->config.spread;
+    const struct fc_spread_ops *spread = fc_light_protocol(node)->spread;
     struct fc_light_peer *peer = open_peer(node, key);
     if (!peer || !peer->active || peer->leaving)
         return;
@@ -239,24 +240,24 @@ static void host_limit(void *ctx, const char *code, uint64_t value)
 
 struct fc_view_host fc_light_view_host(struct fc_light_node *node)
 {
-    const struct fc_light_config *config = &node->light->config;
-    return (struct fc_view_host){.ctx = node,
-                                 .find_node = host_find_node,
-                                 .node_count = host_node_count,
-                                 .node_at = host_node_at,
-                                 .draw_node = host_draw_node,
-                                 .dial = host_dial,
-                                 .drop = host_drop,
-                                 .send = host_send_view,
-                                 .activate = host_activate,
-                                 .retire = host_retire,
-                                 .round_trip_us = host_round_trip_us,
-                                 .punish = host_punish,
-                                 .random = host_random,
-                                 .limit = host_limit,
-                                 .self = fc_light_key(fc_light_index(node)),
-                                 .active_max = config->active_max ? config->active_max
-                                                                  : config->view->active_default};
+    const struct fc_node_protocol *protocol = fc_light_protocol(node);
+    return (struct fc_view_host){
+        .ctx = node,
+        .find_node = host_find_node,
+        .node_count = host_node_count,
+        .node_at = host_node_at,
+        .draw_node = host_draw_node,
+        .dial = host_dial,
+        .drop = host_drop,
+        .send = host_send_view,
+        .activate = host_activate,
+        .retire = host_retire,
+        .round_trip_us = host_round_trip_us,
+        .punish = host_punish,
+        .random = host_random,
+        .limit = host_limit,
+        .self = fc_light_key(fc_light_index(node)),
+        .active_max = protocol->active_max ? protocol->active_max : protocol->view->active_default};
 }
 
 struct fc_spread_host fc_light_spread_host(struct fc_light_node *node)
@@ -276,5 +277,5 @@ struct fc_spread_host fc_light_spread_host(struct fc_light_node *node)
                                    .punish = host_punish,
                                    .random = host_random,
                                    .limit = host_limit,
-                                   .fanout = node->light->config.fanout};
+                                   .fanout = fc_light_protocol(node)->fanout};
 }

@@ -94,7 +94,6 @@ void fc_light_peer_want(struct fc_light_node *node, uint32_t index)
 /* Its last link is gone. */
 static void closed(struct fc_light_node *node, uint32_t index)
 {
-    const struct fc_light *light = node->light;
     struct fc_light_peer *peer = fc_light_peer_find(node, index);
     const struct fc_key key = fc_light_key(index);
     bool was_active = peer->active;
@@ -102,8 +101,9 @@ static void closed(struct fc_light_node *node, uint32_t index)
     if (peer->wanted)
         dial_later(node, peer);
     if (was_active)
-        light->config.spread->on_closed(fc_light_spread(node), &key, fc_light_now_us(node));
-    light->config.view->on_closed(fc_light_view(node), &key, fc_light_now_us(node));
+        fc_light_protocol(node)->spread->on_closed(fc_light_spread(node), &key,
+                                                   fc_light_now_us(node));
+    fc_light_protocol(node)->view->on_closed(fc_light_view(node), &key, fc_light_now_us(node));
     forget_if_idle(node, index);
 }
 
@@ -135,7 +135,6 @@ void fc_light_peer_drop(struct fc_light_node *node, uint32_t index)
 
 void fc_light_peer_up(struct fc_light_node *node, const struct fc_network_news *news)
 {
-    const struct fc_light *light = node->light;
     const struct fc_key key = fc_light_key(news->peer);
     int side = news->inbound ? 1 : 0;
     struct fc_light_peer *peer = get(node, news->peer);
@@ -154,7 +153,8 @@ void fc_light_peer_up(struct fc_light_node *node, const struct fc_network_news *
         return;
     peer->current = (uint8_t)side;
     peer->attempts = 0;
-    light->config.view->on_open(fc_light_view(node), &key, news->inbound, fc_light_now_us(node));
+    fc_light_protocol(node)->view->on_open(fc_light_view(node), &key, news->inbound,
+                                           fc_light_now_us(node));
 }
 
 void fc_light_peer_down(struct fc_light_node *node, const struct fc_network_news *news)
@@ -179,7 +179,8 @@ void fc_light_peer_failed(struct fc_light_node *node, const struct fc_network_ne
     if (!fc_light_peer_is_open(peer)) {
         if (peer->wanted)
             dial_later(node, peer);
-        node->light->config.view->on_unreachable(fc_light_view(node), &key, fc_light_now_us(node));
+        fc_light_protocol(node)->view->on_unreachable(fc_light_view(node), &key,
+                                                      fc_light_now_us(node));
     }
     forget_if_idle(node, news->peer);
 }

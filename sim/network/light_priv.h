@@ -27,6 +27,7 @@ struct fc_light_node {
     uint32_t had_words, peer_count;
     uint32_t waiting;                /* peers to be dialled at their time */
     bool view_called, spread_called; /* since they were asked for their next deadline */
+    uint16_t protocol;               /* index into fc_light.protocols */
     uint64_t timer_us, spread_us;
 
     uint64_t view_us;
@@ -62,6 +63,7 @@ struct fc_light {
     struct fc_network *network;
     struct fc_rng rng;
     struct fc_light_node *nodes;
+    struct fc_node_protocol *protocols;
     struct fc_light_feed *feeds;
     struct fc_light_delta *deltas;
     struct fc_arrival *arrivals; /* of each delta, as modules see it; index: its number + 1 */
@@ -75,6 +77,10 @@ enum fc_light_kind { FC_LIGHT_SAYS_VIEW, FC_LIGHT_SAYS_SPREAD, FC_LIGHT_SAYS_ANN
 static inline uint32_t fc_light_index(const struct fc_light_node *node)
 {
     return (uint32_t)(node - node->light->nodes);
+}
+static inline const struct fc_node_protocol *fc_light_protocol(const struct fc_light_node *node)
+{
+    return &node->light->protocols[node->protocol];
 }
 static inline uint64_t fc_light_now_us(const struct fc_light_node *node)
 {

@@ -48,6 +48,11 @@ void fc_network_set_access(struct fc_network *network, uint32_t index,
     }
 }
 
+bool fc_network_dials_only(const struct fc_network *network, uint32_t node)
+{
+    return network->nodes[node].dials_only;
+}
+
 void fc_network_free_receiver(struct fc_network_receiver *receiver)
 {
     if (!receiver)

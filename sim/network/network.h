@@ -102,6 +102,7 @@ struct fc_network_access {
 /* Replaces the config's access_bps for one node, before it has links. */
 void fc_network_set_access(struct fc_network *network, uint32_t node,
                            const struct fc_network_access *access);
+bool fc_network_dials_only(const struct fc_network *network, uint32_t node);
 void fc_network_up(struct fc_network *network, uint32_t node);
 /* It hears of nothing any more, dials of its own included, until it is up again; the other ends of
  * its links notice after one latency. Its timer is gone; alarms stay. */

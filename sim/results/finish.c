@@ -228,6 +228,8 @@ static void excuse(struct fc_results *results)
     for (uint32_t i = results->open_count; i-- > 0;) {
         struct fc_result_delta *delta = &results->deltas[results->open[i]];
         delta->wanted = delta->reached + fc_results_missing(results, delta);
+        if (delta->measured)
+            fc_results_class_missing(results, delta);
         fc_results_close(results, results->open[i]);
     }
 }
@@ -249,6 +251,7 @@ enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
         fill_deltas(&sum, summary->value);
         fill_latency(results, &sum, summary->value);
         fill_traffic(results, &sum, summary->value);
+        fc_results_finish_classes(results, summary);
         fill_faults(results, summary->value);
         fill_cost(results, cost, summary->value);
         fc_catch_up_summarize(results, summary->value);

@@ -16,6 +16,11 @@ enum {
 };
 enum fc_result_state { FC_STATE_DOWN, FC_STATE_UP, FC_STATE_BEHIND };
 
+struct fc_result_class {
+    struct fc_class_summary summary;
+    uint64_t reached, missing; /* pairs of a measured delta and a node of the class */
+    struct fc_histogram latency;
+};
 struct fc_result_node {
     char *name; /* NULL: by its number */
     char country[3];
@@ -29,6 +34,8 @@ struct fc_result_node {
     uint64_t up_since_us;
     uint64_t bytes_out[FC_TRAFFIC_COUNT], bytes_in[FC_TRAFFIC_COUNT];
     uint64_t delivered, duplicates;
+    struct fc_result_class *class; /* or NULL */
+    uint64_t up_bps, down_bps, verify_us;
 };
 
 struct fc_result_arrival {
@@ -116,6 +123,8 @@ struct fc_results {
     uint32_t *open;                    /* deltas that some wanted node lacks */
     uint32_t open_count, open_cap;
     struct fc_histogram *to_each;
+    struct fc_result_class *classes[FC_SUMMARY_CLASSES_MAX];
+    uint32_t class_count;
     struct fc_result_interval *intervals;
     uint32_t interval_count, interval_cap, interval_now;
     struct fc_result_change *changes;
@@ -173,5 +182,15 @@ uint64_t fc_results_payloads_of(const struct fc_results *results, uint32_t from,
 enum fc_err fc_results_events_close(struct fc_results *results);
 bool fc_results_room(struct fc_results *results, void *array, uint32_t *cap, uint32_t count,
                      size_t size);
+
+/* sim/results/classes.c. The first two are for measured deltas only. */
+void fc_results_class_arrival(struct fc_results *results, uint32_t node, bool timed,
+                              uint64_t after_us);
+/* Counts the nodes that lack an open delta at the end of the run. */
+void fc_results_class_missing(struct fc_results *results, const struct fc_result_delta *delta);
+void fc_results_finish_classes(struct fc_results *results, struct fc_summary *summary);
+/* The rows of classes.csv, and a node's class, up_bps, down_bps and verify_us in nodes.csv. */
+void fc_results_class_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
+void fc_results_class_columns(const struct fc_result_node *node, struct fc_buf *out);
 
 #endif

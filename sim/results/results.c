@@ -97,6 +97,8 @@ void fc_results_destroy(struct fc_results *results)
     free(results->feed_open);
     free(results->open);
     free(results->to_each);
+    for (uint32_t i = 0; i < results->class_count; i++)
+        free(results->classes[i]);
     free(results->intervals);
     free(results->changes);
     free(results->faults);
@@ -384,6 +386,8 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
         if (hops > delta->hops_max)
             delta->hops_max = hops;
     }
+    if (delta->measured)
+        fc_results_class_arrival(results, node, timed, after_us);
     if (!timed)
         return;
     delta->timed++;

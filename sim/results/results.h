@@ -58,6 +58,16 @@ void fc_results_node(struct fc_results *results, uint32_t node, const char *name
                      const char *country, int32_t latitude_udeg, int32_t longitude_udeg);
 /* As given to fc_results_node; NULL if it has none. */
 const char *fc_results_name(const struct fc_results *results, uint32_t node);
+/* Adds a class of nodes; they are numbered from 0, at most FC_SUMMARY_CLASSES_MAX. */
+void fc_results_add_class(struct fc_results *results, const char *name);
+struct fc_results_member {
+    uint32_t class;            /* or FC_RESULTS_NONE */
+    uint64_t up_bps, down_bps; /* 0: unlimited */
+    uint64_t verify_us;
+};
+/* Records a node's class and its own settings, before the node first starts. */
+void fc_results_member(struct fc_results *results, uint32_t node,
+                       const struct fc_results_member *member);
 /* All are down and honest at first. Dishonest ones are not wanted for any delivery. */
 void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bool up);
 void fc_results_dishonest(struct fc_results *results, uint32_t node);

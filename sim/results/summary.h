@@ -3,6 +3,7 @@
 #ifndef FC_SIM_SUMMARY_H
 #define FC_SIM_SUMMARY_H
 
+#include "sim/results/class_summary.h"
 #include "sim/results/warnings.h"
 #include "store/base/bytes.h"
 
@@ -114,6 +115,8 @@ struct fc_summary {
     struct fc_summary_expect expects[FC_SUMMARY_EXPECTS_MAX];
     uint32_t expect_count;
     struct fc_warnings warnings;
+    struct fc_class_summary classes[FC_SUMMARY_CLASSES_MAX]; /* none without `classes:` */
+    uint32_t class_count;
     double value[FC_MEASURE_COUNT]; /* NAN: none */
 };
 void fc_summary_init(struct fc_summary *summary); /* no value, no text */
@@ -133,6 +136,9 @@ bool fc_summary_read_scenario(struct fc_span json, struct fc_buf *out);
 /* One object, on one line or several. Names that are not known are passed over, so that newer
  * files can be read. FC_E_JSON, FC_E_FORMAT (a value of another kind), FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_summary_parse(struct fc_span json, struct fc_summary *out);
+
+/* A table of the classes for the terminal; nothing if there are none. */
+void fc_summary_print_classes(const struct fc_summary *summary, FILE *out);
 
 /* Fixed columns: name, seed, set, version, trace, failure, then every measure. */
 void fc_summary_write_csv_header(struct fc_buf *out);

@@ -83,6 +83,23 @@ static int add_warnings(json_t *root, const struct fc_warnings *warnings)
     return lost | json_object_set_new(root, "warnings", list);
 }
 
+static int add_classes(json_t *root, const struct fc_summary *summary)
+{
+    json_t *classes = json_object();
+    int lost = 0;
+    for (uint32_t i = 0; i < summary->class_count; i++) {
+        json_t *measures = json_object();
+        for (int j = 0; j < FC_CLASS_MEASURE_COUNT; j++) {
+            const struct fc_measure_info *info = fc_class_measure_info((enum fc_class_measure)j);
+            lost |= json_object_set_new(
+                measures, info->name,
+                number_of(summary->classes[i].value[j], strcmp(info->unit, "1") != 0));
+        }
+        lost |= json_object_set_new(classes, summary->classes[i].name, measures);
+    }
+    return lost | json_object_set_new(root, "classes", classes);
+}
+
 static void write_json(const struct fc_summary *summary, json_t *scenario, struct fc_buf *out)
 {
     json_t *root = json_object();
@@ -96,6 +113,8 @@ static void write_json(const struct fc_summary *summary, json_t *scenario, struc
     if (scenario)
         lost |= json_object_set_new(root, "scenario", scenario);
     lost |= add_lists(root, summary);
+    if (summary->class_count > 0)
+        lost |= add_classes(root, summary);
     lost |= add_warnings(root, &summary->warnings);
     char *line = lost == 0 ? json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(15)) : NULL;
     json_decref(root);
@@ -244,6 +263,29 @@ static enum fc_err read_measures(const json_t *object, struct fc_summary *out)
     return err;
 }
 
+static enum fc_err read_classes(json_t *object, struct fc_summary *out)
+{
+    const char *name;
+    json_t *measures;
+    if (object && !json_is_object(object))
+        return FC_E_FORMAT;
+    json_object_foreach(object, name, measures)
+    {
+        if (out->class_count == FC_SUMMARY_CLASSES_MAX ||
+            strlen(name) >= FC_SUMMARY_CLASS_NAME_SIZE)
+            return FC_E_BOUND;
+        struct fc_class_summary *class = &out->classes[out->class_count++];
+        memcpy(class->name, name, strlen(name) + 1);
+        for (int i = 0; i < FC_CLASS_MEASURE_COUNT; i++) {
+            const char *key = fc_class_measure_info((enum fc_class_measure)i)->name;
+            class->value[i] = NAN;
+            if (read_number(json_object_get(measures, key), &class->value[i]) != FC_OK)
+                return FC_E_FORMAT;
+        }
+    }
+    return FC_OK;
+}
+
 static enum fc_err read_root(const json_t *root, struct fc_summary *out)
 {
     const struct {
@@ -269,6 +311,8 @@ static enum fc_err read_root(const json_t *root, struct fc_summary *out)
         err = read_expects(json_object_get(root, "expect"), out);
     if (err == FC_OK)
         err = read_measures(json_object_get(root, "measures"), out);
+    if (err == FC_OK)
+        err = read_classes(json_object_get(root, "classes"), out);
     if (err == FC_OK)
         err = read_warnings(json_object_get(root, "warnings"), &out->warnings);
     return err;

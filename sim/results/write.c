@@ -14,6 +14,7 @@ struct table {
     void (*rows)(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
 };
 enum { CHUNK_BYTES = 1 << 16 };
+#define CLASS_COLUMN(id, name, unit, text) "," name
 #define TRAFFIC_COLUMNS(prefix)                                                                    \
     prefix "_payload," prefix "_control," prefix "_membership," prefix "_sync," prefix "_other"
 
@@ -144,6 +145,7 @@ static void node_rows(const struct fc_results *results, uint32_t *next, struct f
         fc_csv_uint(out, node->duplicates);
         put_traffic(out, node->bytes_in);
         put_traffic(out, node->bytes_out);
+        fc_results_class_columns(node, out);
         fc_csv_end(out);
     }
 }
@@ -259,8 +261,10 @@ static const struct table tables[] = {
     {"latency.csv", "latency_us,nodes,deltas", latency_rows},
     {"nodes.csv",
      "node,name,country,latitude,longitude,up,honest,member,degree,delivered,"
-     "duplicates," TRAFFIC_COLUMNS("in") "," TRAFFIC_COLUMNS("out"),
+     "duplicates," TRAFFIC_COLUMNS("in") "," TRAFFIC_COLUMNS(
+         "out") ",class,up_bps,down_bps,verify_us",
      node_rows},
+    {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes", fault_rows},
     {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",

@@ -70,7 +70,7 @@ static void assign_below(struct fc_classes *classes, uint32_t *left, uint32_t en
 
 static bool assign(struct fc_classes *classes, const struct fc_scenario *scenario)
 {
-    uint32_t left[FC_SCENARIO_LIST_MAX + 1] = {0}, feeds = scenario->federation.feeds;
+    uint32_t left[FC_SCENARIO_CLASSES_MAX + 1] = {0}, feeds = scenario->federation.feeds;
     for (uint32_t i = 0; i < classes->count; i++) {
         const struct fc_class *class = &classes->list[i];
         left[i] = is_listed(class) ? 0 : class->size;
@@ -89,7 +89,7 @@ static bool assign(struct fc_classes *classes, const struct fc_scenario *scenari
 enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario *scenario,
                             uint32_t total, struct fc_run_error *error)
 {
-    uint32_t sizes[FC_SCENARIO_LIST_MAX + 1];
+    uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
     bool fits = fc_scenario_class_sizes(scenario, sizes);
     *classes = (struct fc_classes){.count = scenario->class_count,
                                    .declared = scenario->class_count > 0,

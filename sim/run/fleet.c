@@ -71,6 +71,9 @@ static struct fc_network_config network_of(const struct fc_scenario *scenario)
     return (struct fc_network_config){.seed = scenario->seed,
                                       .latency_us = latency,
                                       .jitter_us = links->jitter_us,
+                                      .jitter_kind = links->jitter_kind,
+                                      .jitter_shape_milli = links->jitter_shape_milli,
+                                      .bandwidth_bps_max = links->bandwidth_bps_max,
                                       .bandwidth_bps = links->bandwidth_bps,
                                       .access_bps = links->access_bps,
                                       .loss_ppm = links->loss_ppm,
@@ -123,15 +126,16 @@ static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
 
 static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fleet *fleet)
 {
-    const struct fc_federation_spec *spec = &config->scenario->federation;
     uint32_t(*edges)[2] = edges_of(fleet->topology);
+    struct fc_node_protocol protocols[FC_SCENARIO_CLASSES_MAX + 1];
+    for (uint32_t i = 0; i < config->classes->count; i++)
+        protocols[i] = fc_fleet_protocol(fleet, i);
     struct fc_light_config light = {.seed = config->scenario->seed,
                                     .nodes = fleet->nodes,
                                     .feeds = fleet->feeds,
-                                    .view = fc_module_view(spec->view),
-                                    .spread = fc_module_spread(spec->spread),
-                                    .active_max = spec->active,
-                                    .fanout = spec->fanout,
+                                    .protocols = protocols,
+                                    .protocol_of = config->classes->of,
+                                    .protocol_count = config->classes->count,
                                     .links = network_of(config->scenario),
                                     .edges = (const uint32_t(*)[2])edges,
                                     .edge_count =
@@ -160,25 +164,21 @@ static void name_member(const struct fc_fleet *fleet, uint32_t index, struct fc_
 }
 
 /* Those beyond the nodes are participants whose feeds are published at others' nodes. */
-static void seed_world(const struct fc_fleet_config *config, struct fc_fleet *fleet)
+static void seed_world(struct fc_fleet *fleet)
 {
-    const struct fc_federation_spec *spec = &config->scenario->federation;
     uint32_t count = fleet->nodes > fleet->feeds ? fleet->nodes : fleet->feeds;
     struct fc_world_member *members = calloc(count, sizeof *members);
-    uint64_t dials_only = (uint64_t)fleet->nodes * spec->dials_only_ppm / 1000000;
     assert(members);
     for (uint32_t i = 0; i < count; i++) {
         name_member(fleet, i, &members[i]);
-        members[i].dials_only = i >= fleet->nodes - dials_only;
+        members[i].dials_only = fc_fleet_dials_only(fleet, i);
     }
     fc_world_seed(fleet->world, members, count, fleet->feeds);
     free(members);
 }
 
-static enum fc_err prepare_world(const struct fc_fleet_config *config, struct fc_fleet *fleet)
+static enum fc_err prepare_world(struct fc_fleet *fleet)
 {
-    uint64_t dials_only =
-        (uint64_t)fleet->nodes * config->scenario->federation.dials_only_ppm / 1000000;
     fleet->outside = malloc(fleet->nodes);
     if (!fleet->outside)
         return FC_E_NOMEM;
@@ -187,7 +187,7 @@ static enum fc_err prepare_world(const struct fc_fleet_config *config, struct fc
         struct fc_world_member member = {{0}, {0}, false};
         name_member(fleet, i, &member);
         uint32_t made = fc_world_prepare(fleet->world, member.name, i == 0 ? FC_WORLD_NONE : 0,
-                                         i >= fleet->nodes - dials_only);
+                                         fc_fleet_dials_only(fleet, i));
         assert(made == i);
         fc_world_country(fleet->world, i, member.country);
     }
@@ -219,6 +219,9 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
     struct fc_world_config world = {.seed = scenario->seed,
                                     .latency_us = fleet->latency_us,
                                     .jitter_us = scenario->links.jitter_us,
+                                    .jitter_kind = scenario->links.jitter_kind,
+                                    .jitter_shape_milli = scenario->links.jitter_shape_milli,
+                                    .bandwidth_bps_max = scenario->links.bandwidth_bps_max,
                                     .bandwidth_bps = scenario->links.bandwidth_bps,
                                     .access_bps = scenario->links.access_bps,
                                     .loss_ppm = scenario->links.loss_ppm,
@@ -244,9 +247,9 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
     if (err != FC_OK)
         return err;
     if (spec->start == FC_START_SEEDED)
-        seed_world(config, fleet);
+        seed_world(fleet);
     if (spec->start == FC_START_JOIN)
-        err = prepare_world(config, fleet);
+        err = prepare_world(fleet);
     if (err == FC_OK && has_static_view(fleet))
         set_neighbours(fleet);
     if (spec->start == FC_START_SEEDED && world.view == &fc_view_hyparview)
@@ -274,6 +277,8 @@ enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_flee
     enum fc_err err = find_ways(fleet, error);
     if (err == FC_OK)
         err = spec->kind == FC_NODE_LIGHT ? make_light(config, fleet) : make_world(config, fleet);
+    for (uint32_t i = 0; err == FC_OK && i < fleet->nodes; i++)
+        fc_fleet_apply_class(fleet, i);
     if (err != FC_OK && error->text[0] == 0)
         snprintf(error->text, sizeof error->text, "cannot create %u nodes: %s", fleet->nodes,
                  fc_err_text(err));

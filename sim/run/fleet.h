@@ -52,6 +52,13 @@ FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
                                         struct fc_fleet *fleet, struct fc_run_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
 
+/* sim/run/fleet_classes.c */
+struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);
+/* Also true for a participant without a node. */
+bool fc_fleet_dials_only(const struct fc_fleet *fleet, uint32_t node);
+/* Sets the bandwidth, verification time and protocol of a node that has a class and is down. */
+void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node);
+
 struct fc_network *fc_fleet_network(const struct fc_fleet *fleet);
 /* Numbers of nodes are below it. Of whole nodes those that have joined, too, and participants
  * without a node, which are never up. */

@@ -26,6 +26,10 @@ struct fc_feed_work { /* what a feed has published */
     uint32_t count, cap, next;
     fc_version acknowledged; /* the last version that was acknowledged to its owner */
 };
+struct fc_publishers { /* the feeds that a workload may publish */
+    uint32_t *feeds;   /* NULL: all */
+    uint32_t count;
+};
 struct fc_churn_row {
     uint64_t at_us;
     uint32_t node;
@@ -70,7 +74,8 @@ struct fc_run {
     struct fc_feed_work *feeds;
     double *popularity; /* cumulative, of feeds, for the workload it was made for */
     uint32_t popularity_milli;
-    uint64_t *published_by; /* of each workload */
+    struct fc_publishers *publishers; /* of each workload */
+    uint64_t *published_by;           /* of each workload */
     uint64_t published, last_publish_us;
     uint64_t last_start_us;    /* of the initial nodes */
     uint64_t startup_check_us; /* when to check next whether start-up is over; UINT64_MAX: it is */
@@ -154,6 +159,10 @@ const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pi
                               char text[96]);
 /* How many it wants; of countries one at least. */
 uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick);
+
+/* sim/run/class_report.c: puts the classes and the initial nodes, or one joiner, in the results */
+void fc_run_record_classes(struct fc_run *run);
+void fc_run_record_class(struct fc_run *run, uint32_t node);
 
 /* sim/run/work.c */
 enum fc_err fc_work_begin(struct fc_run *run);

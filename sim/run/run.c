@@ -337,6 +337,7 @@ static enum fc_err begin(struct fc_run *run)
     if (err != FC_OK)
         return err;
     describe_nodes(run);
+    fc_run_record_classes(run);
     start_nodes(run);
     err = fc_work_begin(run);
     if (err == FC_OK)

@@ -9,13 +9,47 @@
 
 enum { HOST_TRIES = 32, KEY_BYTES = 48 };
 
+static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
+{
+    const struct fc_workload_spec *work = &run->scenario->workload[index];
+    struct fc_publishers *found = &run->publishers[index];
+    found->count = run->fleet.feeds;
+    if (!run->classes.declared)
+        return FC_OK;
+    found->feeds = malloc(run->fleet.feeds * sizeof *found->feeds);
+    if (!found->feeds)
+        return FC_E_NOMEM;
+    found->count = 0;
+    for (uint32_t feed = 0; feed < run->fleet.feeds; feed++) {
+        uint32_t host = fc_fleet_host(&run->fleet, feed);
+        if (fc_classes_spec(&run->classes, host)->publishes &&
+            fc_classes_match(&run->classes, host, work->class_name))
+            found->feeds[found->count++] = feed;
+    }
+    if (found->count > 0)
+        return FC_OK;
+    snprintf(run->error->text, sizeof run->error->text,
+             "%s: workload.%u has no publisher: none of the %u feeds is at a node %s%s; %s",
+             run->scenario->name, index, run->fleet.feeds,
+             work->class_name[0] ? "of class " : "whose class publishes", work->class_name,
+             run->fleet.feeds < run->fleet.nodes ? "raise federation.feeds"
+                                                 : "set publishes: yes for a class");
+    return FC_E_ARG;
+}
+
 enum fc_err fc_work_begin(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
     run->feeds = calloc(run->fleet.feeds, sizeof *run->feeds);
     run->published_by = calloc(scenario->workload_count + 1u, sizeof *run->published_by);
-    if (!run->feeds || !run->published_by)
+    run->publishers = calloc(scenario->workload_count + 1u, sizeof *run->publishers);
+    if (!run->feeds || !run->published_by || !run->publishers)
         return FC_E_NOMEM;
+    for (uint32_t i = 0; i < scenario->workload_count; i++) {
+        enum fc_err err = find_publishers(run, i);
+        if (err != FC_OK)
+            return err;
+    }
     for (uint32_t i = 0; i < scenario->workload_count; i++)
         fc_run_alarm(run, scenario->workload[i].from_us, FC_ACTION_PUBLISH, i);
     return FC_OK;
@@ -26,6 +60,9 @@ void fc_work_finish(struct fc_run *run)
     for (uint32_t i = 0; run->feeds && i < run->fleet.feeds; i++)
         free(run->feeds[i].live);
     free(run->feeds);
+    for (uint32_t i = 0; run->publishers && i < run->scenario->workload_count; i++)
+        free(run->publishers[i].feeds);
+    free(run->publishers);
     free(run->published_by);
     free(run->popularity);
 }
@@ -50,9 +87,9 @@ static bool weigh(struct fc_run *run, uint32_t zipf_milli)
     return true;
 }
 
-static uint32_t draw_feed(struct fc_run *run, const struct fc_workload_spec *work)
+/* A place among the workload's `feeds` feeds. */
+static uint32_t draw_rank(struct fc_run *run, const struct fc_workload_spec *work, uint32_t feeds)
 {
-    uint32_t feeds = run->fleet.feeds;
     if (work->in_turn)
         return (uint32_t)(run->turn++ % feeds);
     if (work->zipf_milli == 0 || !weigh(run, work->zipf_milli))
@@ -65,8 +102,10 @@ static uint32_t draw_feed(struct fc_run *run, const struct fc_workload_spec *wor
 /* A feed whose node can publish now; FC_NUMBERS_NONE: none was found. */
 static uint32_t choose_feed(struct fc_run *run, const struct fc_workload_spec *work)
 {
+    const struct fc_publishers *publishers = &run->publishers[work - run->scenario->workload];
     for (int i = 0; i < HOST_TRIES; i++) {
-        uint32_t feed = draw_feed(run, work);
+        uint32_t rank = draw_rank(run, work, publishers->count);
+        uint32_t feed = publishers->feeds ? publishers->feeds[rank] : rank;
         if (fc_fleet_is_up(&run->fleet, fc_fleet_host(&run->fleet, feed)))
             return feed;
     }
@@ -91,12 +130,17 @@ static bool remember(struct fc_feed_work *feed, uint32_t serial)
     return true;
 }
 
-/* Bytes that no compression makes smaller: they stand for what is left after it. */
+/* Bytes that no compression makes smaller: they stand for what is left after it. Light nodes
+ * have no content (`out` is NULL); for sizes that full nodes support they draw the same numbers,
+ * so that a seed gives both kinds the same workload. */
 static void fill_content(struct fc_run *run, uint8_t *out, uint64_t len)
 {
+    if (len > FC_CONTENT_BYTES_MAX)
+        return;
     for (uint64_t i = 0; i < len; i += 8) {
         uint64_t word = fc_rng_next(&run->rng);
-        memcpy(out + i, &word, len - i < 8 ? len - i : 8);
+        if (out)
+            memcpy(out + i, &word, len - i < 8 ? len - i : 8);
     }
 }
 
@@ -126,7 +170,7 @@ static void add_op(struct fc_run *run, const struct fc_workload_spec *work, uint
     for (uint32_t i = 0; i < batch->count; i++)
         if (strcmp(batch->keys[i], key) == 0)
             return; /* one operation for each key */
-    uint8_t *content = batch->contents + batch->content_bytes;
+    uint8_t *content = batch->contents ? batch->contents + batch->content_bytes : NULL;
     *op = (struct fc_world_op){.key = key};
     if (!deletes) {
         fill_content(run, content, len);
@@ -144,8 +188,9 @@ static bool make_batch(struct fc_run *run, const struct fc_workload_spec *work, 
                                                                      : work->content_bytes;
     batch->ops = calloc(work->ops, sizeof *batch->ops);
     batch->keys = calloc(work->ops, sizeof *batch->keys);
-    batch->contents = malloc(work->ops * len_max + 8);
-    if (!batch->ops || !batch->keys || !batch->contents)
+    if (run->fleet.world)
+        batch->contents = malloc(work->ops * len_max + 8);
+    if (!batch->ops || !batch->keys || (run->fleet.world && !batch->contents))
         return false;
     for (uint32_t i = 0; i < work->ops; i++)
         add_op(run, work, feed, batch);

@@ -7,6 +7,7 @@
 #include "sim/scenario/module_load.h"
 #include "sim/topology/europe.h"
 #include "sim/topology/route.h"
+#include "store/base/limits.h"
 
 enum { DELTA_CONTENT_BYTES_MAX = 64 * 1024 * 1024 };
 
@@ -121,6 +122,7 @@ static bool jitter_fits(const struct check *check)
 static bool workload_fits(const struct check *check)
 {
     const struct fc_scenario *scenario = check->scenario;
+    bool light = scenario->federation.kind == FC_NODE_LIGHT;
     for (uint32_t i = 0; i < scenario->workload_count; i++) {
         const struct fc_workload_spec *item = &scenario->workload[i];
         if (!before_end(check, item->from_us))
@@ -130,9 +132,15 @@ static bool workload_fits(const struct check *check)
                             "and updates add up to more than 100 %%");
         if (item->content_bytes > item->content_bytes_max)
             return clash_in(check, "workload", i, "content", "must list the smaller size first");
-        if (item->ops * item->content_bytes_max > DELTA_CONTENT_BYTES_MAX)
+        if (!light && item->content_bytes_max > FC_CONTENT_BYTES_MAX)
+            return clash_in(check, "workload", i, "content",
+                            "exceeds 1 MiB, the limit for a document of full nodes; set "
+                            "federation.kind: light");
+        if (item->ops * item->content_bytes_max >
+            (light ? FC_SCENARIO_LIGHT_BYTES_MAX : DELTA_CONTENT_BYTES_MAX))
             return clash_in(check, "workload", i, "ops",
-                            "times the content size exceeds 64 MiB per delta");
+                            "times the content size exceeds %s per delta",
+                            light ? "1 GiB" : "64 MiB");
     }
     return true;
 }

@@ -123,11 +123,35 @@ static bool is_distinct(const struct place *at)
     return true;
 }
 
+static bool is_shipped_view(const char *name)
+{
+    return strcmp(name, "registry") == 0 || strcmp(name, "hyparview") == 0 ||
+           strcmp(name, "all") == 0 || strcmp(name, "static") == 0;
+}
+
+/* Each shipped view has a handshake of its own, but `static` accepts the links that `all` dials.
+ * Other combinations get a warning when they run. */
+static bool protocol_fits(const struct place *at)
+{
+    const char *own = at->scenario->classes[at->index].view,
+               *common = at->scenario->federation.view;
+    if (!is_shipped_view(own) || !is_shipped_view(common) || strcmp(own, common) == 0 ||
+        (strcmp(own, "all") == 0 && strcmp(common, "static") == 0))
+        return true;
+    return refuse(
+        at, "view",
+        "is %s, which cannot form links with federation.view %s; remove it or change "
+        "federation.view (the only shipped mix is a class with 'all' in a 'static' federation)",
+        own, common);
+}
+
 static bool class_fits(const struct place *at)
 {
     const struct fc_class_spec *class = &at->scenario->classes[at->index];
     const struct fc_pick *pick = &class->pick;
     uint32_t nodes = at->scenario->federation.nodes;
+    if (at->index == FC_SCENARIO_CLASSES_MAX)
+        return refuse(at, "", "exceeds the limit of %d classes", FC_SCENARIO_CLASSES_MAX);
     if (!is_distinct(at))
         return false;
     if (nodes != 0 && pick->kind == FC_PICK_LIST && pick->list[pick->count - 1] >= nodes)
@@ -141,7 +165,7 @@ static bool class_fits(const struct place *at)
         return refuse(at, "spread",
                       "is '%s', which is unknown; 'fedcat-sim list --keys' lists the protocols",
                       class->spread);
-    return true;
+    return protocol_fits(at);
 }
 
 static const char *class_at(const void *ctx, uint32_t index)
@@ -206,7 +230,7 @@ static bool references_fit(struct place at, const uint32_t *sizes)
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
 {
     struct place at = {scenario, clash, "classes", 0};
-    uint32_t sizes[FC_SCENARIO_LIST_MAX + 1], nodes = scenario->federation.nodes;
+    uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1], nodes = scenario->federation.nodes;
     for (; at.index < scenario->class_count; at.index++)
         if (!class_fits(&at))
             return false;

@@ -344,9 +344,10 @@ static const struct fc_field workload_fields[] = {
      .kind = FC_FIELD_RANGE,
      .quantity = FC_QUANTITY_SIZE,
      .min = 1,
-     .max = FC_CONTENT_BYTES_MAX,
+     .max = FC_SCENARIO_LIGHT_BYTES_MAX,
      .preset = 1000,
-     .help = "Stored (compressed) size of each document, or a uniform range such as 1 KB..8 KB"},
+     .help = "Stored (compressed) size of each document, or a uniform range such as 1 KB..8 KB; "
+             "above 1 MiB only for light nodes"},
     {.name = "updates",
      SHARE(WORKLOAD, update_ppm),
      .max = ALL_PPM,

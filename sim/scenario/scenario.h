@@ -18,15 +18,17 @@ enum {
     FC_SCENARIO_NODES_MAX = 1000000,
     FC_SCENARIO_FULL_NODES_MAX = 200000,
     FC_SCENARIO_LMDB_NODES_MAX = 500,
-    FC_SCENARIO_LIST_MAX = 256,  /* workloads, faults, dishonest groups, each */
-    FC_SCENARIO_PICK_MAX = 1024, /* nodes or countries named one by one */
-    FC_SCENARIO_SMALL_MAX = 32,  /* assignments */
-    FC_SCENARIO_NAME_MAX = 64,   /* bytes, with the NUL */
-    FC_SCENARIO_LABEL_MAX = 32,  /* bytes of a class name, with the NUL */
-    FC_SCENARIO_TEXT_MAX = 512,  /* bytes of `about`, of a path, of an assignment */
+    FC_SCENARIO_LIST_MAX = 256,   /* workloads, faults, dishonest groups, each */
+    FC_SCENARIO_CLASSES_MAX = 32, /* classes of nodes */
+    FC_SCENARIO_PICK_MAX = 1024,  /* nodes or countries named one by one */
+    FC_SCENARIO_SMALL_MAX = 32,   /* assignments */
+    FC_SCENARIO_NAME_MAX = 64,    /* bytes, with the NUL */
+    FC_SCENARIO_LABEL_MAX = 32,   /* bytes of a class name, with the NUL */
+    FC_SCENARIO_TEXT_MAX = 512,   /* bytes of `about`, of a path, of an assignment */
     FC_SCENARIO_BYTES_MAX = 256 * 1024,
 };
-#define FC_SCENARIO_ANY UINT64_MAX /* of an expectation: not asked for; in 32 bits UINT32_MAX */
+#define FC_SCENARIO_LIGHT_BYTES_MAX (UINT64_C(1) << 30) /* of a delta of light nodes */
+#define FC_SCENARIO_ANY             UINT64_MAX /* of an expectation: not asked for; in 32 bits UINT32_MAX */
 
 enum fc_scenario_size {
     FC_SIZE_SMALL, /* seconds */

@@ -38,6 +38,10 @@ static struct fc_world_node *make_node(struct fc_world *world, const char *name,
     memcpy(node->country, "FR", 3);
     if (!dials_only)
         snprintf(node->endpoint, sizeof node->endpoint, "tcp://%s.example:7400", name);
+    node->protocol = (struct fc_node_protocol){.view = world->config.view,
+                                               .spread = world->config.spread,
+                                               .active_max = world->config.peers_active_max,
+                                               .fanout = world->config.spread_fanout};
     node->keys_made = 1;
     make_keys(world, node);
     uint32_t number = fc_network_add(world->network);
@@ -54,6 +58,12 @@ void fc_world_node_destroy(struct fc_world_node *node)
         fc_kv_close(node->kv);
     free(node->contacts);
     free(node);
+}
+
+void fc_world_set_protocol(struct fc_world *world, uint32_t index,
+                           const struct fc_node_protocol *protocol)
+{
+    world->nodes[index]->protocol = *protocol;
 }
 
 void fc_world_country(struct fc_world *world, uint32_t index, const char country[3])
@@ -164,10 +174,10 @@ static enum fc_err start_core(struct fc_world *world, struct fc_world_node *node
         .participant = node->participant,
         .bootstrap = bootstrap,
         .bootstrap_count = node->contact_count,
-        .view = world->config.view,
-        .spread = world->config.spread,
-        .spread_fanout = world->config.spread_fanout,
-        .peers_active_max = world->config.peers_active_max,
+        .view = node->protocol.view,
+        .spread = node->protocol.spread,
+        .spread_fanout = node->protocol.fanout,
+        .peers_active_max = node->protocol.active_max,
         .observer = {.ctx = node,
                      .limit = observer->limit ? observe_limit : NULL,
                      .pushed = observer->pushed ? observe_pushed : NULL,

@@ -15,6 +15,7 @@ struct fc_world_node {
     char endpoint[FC_WORLD_NAME_MAX + 24]; /* empty: it only dials out */
     uint32_t *contacts;                    /* whom it dials first */
     uint32_t contact_count;
+    struct fc_node_protocol protocol;
     struct fc_sign_key feed_key, recovery_key;
     struct fc_key feed_public, recovery_public;
     struct fc_key node_key;
@@ -80,6 +81,10 @@ void fc_world_describe(struct fc_world *world, uint32_t node);
 
 /* sim/world/node.c */
 void fc_world_node_destroy(struct fc_world_node *node);
+
+/* sim/world/verify.c: true for a pushed delta, or the last block of a catch-up, with a head that
+ * is new to the node. `ctx` is the world. */
+bool fc_world_needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct fc_span bytes);
 
 /* govern.c: appends a signed record. */
 void fc_world_certificate(struct fc_world *world, const struct fc_world_node *node,

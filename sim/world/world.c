@@ -34,6 +34,9 @@ static enum fc_err make_network(struct fc_world *world)
                                        .latency_us = from->latency ? latency : NULL,
                                        .latency_same_us = from->latency_us,
                                        .jitter_us = from->jitter_us,
+                                       .jitter_kind = from->jitter_kind,
+                                       .jitter_shape_milli = from->jitter_shape_milli,
+                                       .bandwidth_bps_max = from->bandwidth_bps_max,
                                        .bandwidth_bps = from->bandwidth_bps,
                                        .access_bps = from->access_bps,
                                        .loss_ppm = from->loss_ppm,
@@ -41,6 +44,7 @@ static enum fc_err make_network(struct fc_world *world)
                                        .reorder_ppm = from->reorder_ppm,
                                        .queue_max = from->queue_max,
                                        .happen = happen,
+                                       .needs_verifying = fc_world_needs_verifying,
                                        .accepts = accepts};
     return fc_network_create(&config, &world->network);
 }

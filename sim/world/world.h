@@ -8,6 +8,7 @@
 
 #include "net/core/core.h"
 #include "sim/network/network.h"
+#include "sim/network/protocol.h"
 
 enum { FC_WORLD_NONE = 0xffffffff, FC_WORLD_NAME_MAX = 24 };
 #define FC_WORLD_EPOCH_MS 1790000000000u /* wall clock at the virtual time 0; a day in 2026 */
@@ -37,6 +38,9 @@ struct fc_world_config {
     uint64_t latency_us;                           /* one way; 0: 10 ms */
     uint64_t jitter_us;                            /* at most so much more */
     uint64_t bandwidth_bps, access_bps;            /* see sim/network/network.h; 0: any */
+    uint64_t bandwidth_bps_max;                    /* the same */
+    enum fc_jitter_kind jitter_kind;               /* the same */
+    uint32_t jitter_shape_milli;                   /* the same */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm; /* see sim/network/network.h */
     uint32_t queue_max; /* messages under way on a link, each way, before it is blocked; 0: any */
     uint32_t governors; /* 0: 3 */
@@ -73,6 +77,9 @@ uint32_t fc_world_add(struct fc_world *world, const char *name, uint32_t bootstr
 /* The same, and down: fc_world_start starts it. */
 uint32_t fc_world_prepare(struct fc_world *world, const char *name, uint32_t bootstrap,
                           bool dials_only);
+/* Replaces the protocol of the world's config for one node, from its next start. */
+void fc_world_set_protocol(struct fc_world *world, uint32_t node,
+                           const struct fc_node_protocol *protocol);
 /* Where a node stands: its certificate's country. Before it is admitted. */
 void fc_world_country(struct fc_world *world, uint32_t node, const char country[3]);
 /* Bootstrap peers, in place of the one it was added with; heeded when it starts. Copied. */
