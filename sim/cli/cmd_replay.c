@@ -27,7 +27,9 @@ static const struct fc_option table[] = {
      .place = FC_PLACE(double, until_s)},
     {"from", 0, "SECONDS", "Print from this time on (default: the last two seconds)",
      FC_CALL(set_time), .place = FC_PLACE(double, from_s)},
-    {"node", 0, "NAME", "Print only lines that mention this node", FC_TEXT(node)},
+    {"node", 0, "NAME",
+     "Print only lines that mention this node: its name in nodes.csv, or its number",
+     FC_TEXT(node)},
     FC_CLI_SCENARIO,
     {0}};
 static const char doc[] =
@@ -38,51 +40,17 @@ static const char doc[] =
     "  fedcat-sim replay check --seed 17 --until 12.304\n"
     "  fedcat-sim replay churn --small --seed 3 --until 30 --from 20 --node n7\n";
 
-/* As a word of its own: n1 is not in n10. */
-static bool names(const char *line, const char *node)
-{
-    size_t len = strlen(node);
-    for (const char *at = line; (at = strstr(at, node)); at += len) {
-        bool starts = at == line || !strchr("abcdefghijklmnopqrstuvwxyz0123456789", at[-1]);
-        if (starts && (at[len] == 0 || !strchr("abcdefghijklmnopqrstuvwxyz0123456789", at[len])))
-            return true;
-    }
-    return false;
-}
-
 static void print_line(void *ctx, const char *text)
 {
     struct input *options = ctx;
-    if (strtod(text, NULL) < options->from_s || (options->node && !names(text, options->node)))
+    if (strtod(text, NULL) < options->from_s)
         return;
     puts(text);
     options->lines++;
 }
 
-/* Nodes are n0, n1, ..., feeds beyond them are named alike, and those that join new12, new13, ...
- */
-static bool is_known(const struct fc_scenario *scenario, const char *name)
+static bool is_fine(const struct input *options)
 {
-    const struct fc_federation_spec *spec = &scenario->federation;
-    uint32_t named = spec->feeds > spec->nodes ? spec->feeds : spec->nodes;
-    bool joined = strncmp(name, "new", 3) == 0;
-    const char *digits = name + (joined ? 3 : 1);
-    if ((!joined && name[0] != 'n') || digits[0] == 0 || strlen(digits) > 7 ||
-        digits[strspn(digits, "0123456789")] != 0 || (digits[0] == '0' && digits[1] != 0))
-        return false;
-    unsigned long number = strtoul(digits, NULL, 10);
-    return joined ? fc_run_newcomers(scenario) > 0 && number >= named
-                  : spec->nodes == 0 || number < named;
-}
-
-static bool is_fine(const struct input *options, const struct fc_scenario *scenario)
-{
-    const struct fc_federation_spec *spec = &scenario->federation;
-    if (options->node && !is_known(scenario, options->node)) {
-        fprintf(stderr, "fedcat-sim: --node: there is no '%s' in %s; nodes are n0 to n%u\n",
-                options->node, scenario->name, spec->nodes ? spec->nodes - 1 : 0);
-        return false;
-    }
     if (options->until_s > 0 && options->from_s >= options->until_s) {
         fprintf(stderr, "fedcat-sim: --from %g is not before --until %g\n", options->from_s,
                 options->until_s);
@@ -102,6 +70,7 @@ static int play(struct input *options, const struct fc_scenario *scenario)
     struct fc_run_config config = {.scenario = scenario,
                                    .until_us = (uint64_t)(options->until_s * 1e6 + 0.5),
                                    .log = true,
+                                   .node = options->node,
                                    .probe = strcmp(options->choice.name, "check") == 0,
                                    .line = print_line,
                                    .ctx = options};
@@ -133,7 +102,7 @@ int fc_cmd_replay(int argc, char **argv)
         return FC_EXIT_USAGE;
     int status = fc_cli_open(&options.choice, &scenario);
     if (status == 0) {
-        status = is_fine(&options, &scenario) ? play(&options, &scenario) : FC_EXIT_USAGE;
+        status = is_fine(&options) ? play(&options, &scenario) : FC_EXIT_USAGE;
         fc_scenario_finish(&scenario);
     }
     fc_cli_choice_finish(&options.choice);

@@ -142,7 +142,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_text_fit(run->scenario->name, summary->name, sizeof summary->name);
     fc_text_fit(run->scenario->about, summary->about, sizeof summary->about);
     snprintf(summary->version, sizeof summary->version, "%s", FEDCAT_VERSION);
-    fc_text_fit(run->failure, summary->failure, sizeof summary->failure);
+    fc_names_copy(run, run->failure, summary->failure, sizeof summary->failure);
     if (run->config.command && strlen(run->config.command) < sizeof summary->command)
         fc_text_fit(run->config.command, summary->command, sizeof summary->command);
     summary->seed = run->scenario->seed;

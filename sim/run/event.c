@@ -8,7 +8,7 @@ void fc_run_tell(const struct fc_run *run, const char *text)
 {
     char line[1100];
     snprintf(line, sizeof line, "%12.6f %s", (double)fc_run_now_us(run) / 1e6, text);
-    run->config.line(run->config.ctx, line);
+    fc_names_print(run, line);
 }
 
 void fc_run_say(struct fc_run *run, const char *format, ...)

@@ -77,6 +77,7 @@ struct fc_run {
     struct fc_publishers *publishers; /* of each workload */
     uint64_t *published_by;           /* of each workload */
     uint64_t published, last_publish_us;
+    uint32_t traced_node;      /* the number of config.node */
     uint64_t last_start_us;    /* of the initial nodes */
     uint64_t startup_check_us; /* when to check next whether start-up is over; UINT64_MAX: it is */
     uint64_t turn;             /* of feeds that publish in turn */
@@ -229,6 +230,15 @@ void fc_run_network_limits(struct fc_run *run);
 
 /* sim/run/startup.c: tells the results once start-up is over. Adds no event to the run. */
 void fc_startup_check(struct fc_run *run);
+
+/* sim/run/names.c: nodes have the names of nodes.csv in all output */
+/* Renames the sites n1, n2, ... of a generated topology to n0, n1, ..., as nodes are numbered. */
+void fc_names_number_sites(struct fc_topology *topology);
+/* Looks up config.node, once the nodes have their names. FC_E_ARG, with a line. */
+FC_MUST_USE enum fc_err fc_names_select(struct fc_run *run);
+/* Both replace the internal names that fc_fleet_name returns. */
+void fc_names_print(const struct fc_run *run, const char *line);
+void fc_names_copy(const struct fc_run *run, const char *message, char *out, size_t out_bytes);
 
 /* sim/run/probe.c */
 void fc_probe(struct fc_run *run);

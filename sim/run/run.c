@@ -21,8 +21,7 @@ enum {
 
 static void on_line(void *ctx, const char *text)
 {
-    const struct fc_run *run = ctx;
-    run->config.line(run->config.ctx, text);
+    fc_names_print(ctx, text);
 }
 
 static void on_sent(void *ctx, uint32_t from, uint32_t to, struct fc_span message)
@@ -226,6 +225,8 @@ static enum fc_err make_topology(struct fc_run *run)
     if (err != FC_OK)
         snprintf(run->error->text, sizeof run->error->text, "%s",
                  fault.text[0] ? fault.text : fc_err_text(err));
+    if (err == FC_OK && !scenario->topology_file)
+        fc_names_number_sites(&run->topology);
     return err == FC_OK ? count_nodes(run) : err;
 }
 
@@ -339,7 +340,9 @@ static enum fc_err begin(struct fc_run *run)
     describe_nodes(run);
     fc_run_record_classes(run);
     start_nodes(run);
-    err = fc_work_begin(run);
+    err = fc_names_select(run);
+    if (err == FC_OK)
+        err = fc_work_begin(run);
     if (err == FC_OK)
         err = fc_fault_begin_all(run);
     if (err == FC_OK)

@@ -22,6 +22,7 @@ struct fc_run_config {
     uint32_t set_count;
     const char *lmdb_dir; /* where LMDB replicas go, when the scenario wants them */
     uint64_t until_us;    /* stop there; 0: at its end */
+    const char *node;     /* only lines that mention the node with this name; NULL: all */
     bool log;             /* what nodes log is among the lines */
     bool probe;           /* when all is over: is news still told at once? */
     void *ctx;

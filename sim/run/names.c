@@ -1,0 +1,105 @@
+/* Node names in traces and messages. Inside a run, node 7 is "n7" ("new7" if it joined later);
+ * that name is part of signed records and of the trace hash. On output it is replaced by the name
+ * in nodes.csv, so that labels from a topology appear everywhere and change no hash. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/run/priv.h"
+#include "sim/scenario/text.h"
+
+static bool is_word_char(char c)
+{
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+}
+
+/* The length of the internal name that `text` begins with; 0 if there is none. */
+static size_t read_internal(const char *text, uint32_t *node)
+{
+    if (text[0] != 'n')
+        return 0;
+    size_t prefix = strncmp(text, "new", 3) == 0 ? 3 : 1;
+    size_t digits = strspn(text + prefix, "0123456789");
+    if (digits == 0 || digits > 7 || (digits > 1 && text[prefix] == '0') ||
+        is_word_char(text[prefix + digits]))
+        return 0;
+    *node = (uint32_t)strtoul(text + prefix, NULL, 10);
+    return prefix + digits;
+}
+
+/* Appends the text with its names replaced, and a NUL. Names within keys and addresses are data and
+ * stay. Returns whether the text mentions the node that the trace is limited to. */
+static bool translate(const struct fc_run *run, const char *text, struct fc_buf *out)
+{
+    bool mentions = false;
+    for (const char *at = text; *at;) {
+        uint32_t node = 0;
+        bool begins = at == text || !(is_word_char(at[-1]) || strchr(":/-", at[-1]));
+        size_t len = begins ? read_internal(at, &node) : 0;
+        const char *name = len > 0 ? fc_results_name(run->results, node) : NULL;
+        mentions = mentions || (len > 0 && node == run->traced_node);
+        len = len > 0 ? len : 1;
+        fc_buf_append(out, name ? name : at, name ? strlen(name) : len);
+        at += len;
+    }
+    fc_buf_append(out, "", 1);
+    return mentions;
+}
+
+void fc_names_print(const struct fc_run *run, const char *line)
+{
+    struct fc_buf text = {0};
+    bool mentions = translate(run, line, &text);
+    if (!text.failed && (mentions || !run->config.node))
+        run->config.line(run->config.ctx, (const char *)text.data);
+    fc_buf_finish(&text);
+}
+
+void fc_names_copy(const struct fc_run *run, const char *message, char *out, size_t out_bytes)
+{
+    struct fc_buf text = {0};
+    (void)translate(run, message, &text);
+    fc_text_fit(text.failed ? message : (const char *)text.data, out, out_bytes);
+    fc_buf_finish(&text);
+}
+
+void fc_names_number_sites(struct fc_topology *topology)
+{
+    for (uint32_t i = 0; i < topology->node_count; i++) {
+        uint32_t number = 0;
+        char *name = topology->sites[i].name;
+        if (read_internal(name, &number) == strlen(name) && number == i + 1)
+            snprintf(name, sizeof topology->sites[i].name, "n%u", i);
+    }
+}
+
+/* By its name in nodes.csv; otherwise by its number, as "7", "n7" or "new7". */
+static uint32_t find(const struct fc_run *run, const char *name)
+{
+    uint32_t initial = run->fleet.nodes > run->fleet.feeds ? run->fleet.nodes : run->fleet.feeds;
+    uint32_t node = FC_RESULTS_NONE;
+    char internal[16];
+    for (uint32_t i = 0; i < run->total; i++)
+        if (fc_results_name(run->results, i) && strcmp(fc_results_name(run->results, i), name) == 0)
+            return i;
+    snprintf(internal, sizeof internal, "%s%.12s", name[0] == 'n' ? "" : "n", name);
+    if (read_internal(internal, &node) != strlen(internal) || node >= run->total)
+        return FC_RESULTS_NONE;
+    bool is_newcomer = strncmp(name, "new", 3) == 0;
+    return name[0] != 'n' || is_newcomer == (node >= initial) ? node : FC_RESULTS_NONE;
+}
+
+enum fc_err fc_names_select(struct fc_run *run)
+{
+    if (!run->config.node)
+        return FC_OK;
+    run->traced_node = find(run, run->config.node);
+    if (run->traced_node != FC_RESULTS_NONE)
+        return FC_OK;
+    snprintf(run->error->text, sizeof run->error->text,
+             "--node: there is no '%.100s' in %s; give a name from nodes.csv, such as '%s', or a "
+             "number from 0 to %u",
+             run->config.node, run->scenario->name, fc_results_name(run->results, 0),
+             run->fleet.nodes - 1);
+    return FC_E_ARG;
+}
