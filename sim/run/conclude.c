@@ -9,13 +9,13 @@
 
 static void record_links(struct fc_run *run)
 {
-    enum { MAX = 4096 };
-    uint32_t *peers = malloc(MAX * sizeof *peers);
+    uint32_t room = fc_fleet_count(&run->fleet);
+    uint32_t *peers = malloc(room * sizeof *peers);
     for (uint32_t i = 0; peers && i < fc_fleet_count(&run->fleet); i++) {
         if (!fc_fleet_is_up(&run->fleet, i))
             continue;
-        uint32_t count = fc_fleet_neighbours(&run->fleet, i, peers, MAX);
-        for (uint32_t j = 0; j < count && j < MAX; j++)
+        uint32_t count = fc_fleet_neighbours(&run->fleet, i, peers, room);
+        for (uint32_t j = 0; j < count && j < room; j++)
             if (peers[j] != FC_WORLD_NONE && i < peers[j])
                 fc_results_link(run->results, i, peers[j],
                                 fc_fleet_latency_us(&run->fleet, i, peers[j]));
@@ -51,18 +51,29 @@ static bool overlay_of(const struct fc_run *run, struct fc_topology *graph)
 }
 
 /* Overlay statistics from the graph library. */
-static void describe_overlay(const struct fc_run *run, struct fc_summary *summary)
+static void describe_overlay(struct fc_run *run, struct fc_summary *summary)
 {
     enum { NODES_MAX = 20000, SOURCES = 200 };
     struct fc_topology graph = {0};
     struct fc_topology_shape shape;
-    if (fc_results_link_count(run->results) == 0 || run->fleet.nodes > NODES_MAX)
+    if (fc_results_link_count(run->results) == 0)
         return;
+    if (run->fleet.nodes > NODES_MAX) {
+        fc_warn(&run->warnings, "overlay-size-limit", 1,
+                "path_mean, diameter, clustering and components are measured for at most %d nodes; "
+                "compute them from links.csv",
+                NODES_MAX);
+        return;
+    }
     if (overlay_of(run, &graph) && fc_topology_describe(&graph, SOURCES, &shape) == FC_OK) {
         summary->value[FC_MEASURE_PATH_MEAN] = shape.path_hops_mean;
         summary->value[FC_MEASURE_DIAMETER] = shape.diameter_hops;
         summary->value[FC_MEASURE_CLUSTERING] = shape.clustering;
         summary->value[FC_MEASURE_COMPONENTS] = shape.components;
+        fc_warn(&run->warnings, "path-sample-limit", graph.node_count > SOURCES,
+                "path_mean and diameter come from a sample of %d nodes; links.csv has the whole "
+                "overlay",
+                SOURCES);
         fc_topology_shape_finish(&shape);
     }
     fc_topology_finish(&graph);
@@ -158,6 +169,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     }
     check_expectations(run, summary);
     fc_run_network_limits(run);
+    fc_run_warn_if_idle(run, summary);
     fc_warnings_merge(&summary->warnings, &run->warnings);
     return run->config.out_dir ? fc_run_write(run, summary) : FC_OK;
 }

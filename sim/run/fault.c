@@ -74,10 +74,18 @@ static void begin(struct fc_run *run, struct fc_active_fault *fault)
     const struct fc_fault_spec *spec = &fault->spec;
     const char *name = fc_fault_name(spec->kind);
     fc_run_say(run, "%s of %u nodes begins", name, fault->count);
-    fault->number = fc_results_fault(run->results, fc_run_now_us(run), name, fault->count);
+    bool joins = spec->kind == FC_FAULT_JOIN; /* more nodes may join than there are to pick */
+    uint32_t before = fc_fleet_count(&run->fleet);
+    fault->number = fc_results_fault(run->results, fc_run_now_us(run), name,
+                                     joins ? spec->pick.count : fault->count);
     fc_event_fault(run, "fault", fault);
     fault->begun = true;
     plays[spec->kind](run, fault, FC_PHASE_BEGIN);
+    if (joins)
+        fc_warn(&run->warnings, "join-skipped",
+                spec->pick.count - (fc_fleet_count(&run->fleet) - before),
+                "a node did not join: no running node could admit it, or random faults had reached "
+                "their limit of newcomers");
     if (!fc_fault_has(spec->kind, FC_WITH_FOR)) {
         fault->ended = true;
         tell_end(run, fault);
@@ -152,6 +160,9 @@ static void random_fault(struct fc_run *run, const struct fc_fault_spec *from,
                          .count = 1 + (uint32_t)fc_rng_below(&run->rng, 1 + run->fleet.nodes / 3)};
     if (kind >= FC_FAULT_JOIN) /* of one operator at a time */
         spec.pick.count = 1;
+    fc_warn(&run->warnings, "random-fault-limit", run->fault_count >= RANDOM_LIVE_MAX,
+            "random faults stopped at the limit of %d faults in a run; lower their rate",
+            RANDOM_LIVE_MAX);
     struct fc_active_fault *fault = run->fault_count < RANDOM_LIVE_MAX ? add(run, &spec) : NULL;
     if (fault)
         begin(run, fault);

@@ -1,4 +1,4 @@
-/* Warnings about the limits that a run reached, in the nodes' protocols and in the network. */
+/* Warnings about the limits that a run reached, and about a run that measured nothing. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -61,4 +61,23 @@ void fc_run_network_limits(struct fc_run *run)
             "a message was still lost after the limit of %d retransmissions, so its connection "
             "was reset",
             FC_NETWORK_RESENDS_MAX);
+}
+
+void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary)
+{
+    const char *why = NULL;
+    if (run->failure[0] != 0 || fc_run_now_us(run) < run->scenario->run_us)
+        return;
+    if (run->scenario->workload_count == 0)
+        why = "the scenario has no workload; add one, such as 'workload: [{rate: 1/s}]'";
+    else if (run->published == 0)
+        why = "no delta was published; check the workload's rate and times, and that publishers "
+              "are up";
+    else if (summary->value[FC_MEASURE_DELTAS] == 0)
+        why = "no honest node published a delta from measure.from on";
+    else if (summary->value[FC_MEASURE_DELIVERIES] == 0 && summary->value[FC_MEASURE_DELIVERY] == 1)
+        why = "no other node was there to receive the deltas";
+    if (why)
+        fc_warn(&run->warnings, "nothing-measured", 1, "no delivery or latency was measured: %s",
+                why);
 }

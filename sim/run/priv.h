@@ -227,6 +227,7 @@ void fc_promise_finish(struct fc_run *run);
 /* The nodes' `limit` callback; `ctx` is the run. */
 void fc_run_limit(void *ctx, const char *code, uint64_t value);
 void fc_run_network_limits(struct fc_run *run);
+void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary);
 
 /* sim/run/startup.c: tells the results once start-up is over. Adds no event to the run. */
 void fc_startup_check(struct fc_run *run);

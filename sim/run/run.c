@@ -398,6 +398,9 @@ static bool settle(struct fc_run *run)
         converged = fc_promise_is_converged(run);
         tell_progress(run, end_us, true);
     }
+    fc_warn(&run->warnings, "settle-limit", !converged && run->failure[0] == 0,
+            "some nodes still lacked deltas when the time to settle, %g s (run.settle), ran out",
+            (double)run->scenario->settle_us / 1e6);
     uint64_t known_us = fc_run_now_us(run) + KNOWN_WITHIN_US;
     while (converged && !fc_promise_all_know(run) && fc_run_now_us(run) < known_us)
         fc_network_run(fc_fleet_network(&run->fleet), fc_run_now_us(run) + SETTLE_STEP_US);

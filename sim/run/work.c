@@ -227,8 +227,13 @@ static void publish(struct fc_run *run, const struct fc_workload_spec *work)
 {
     struct batch batch = {0};
     uint32_t feed = choose_feed(run, work);
-    if (feed == FC_NUMBERS_NONE)
+    if (feed == FC_NUMBERS_NONE) {
+        bool starting = fc_run_now_us(run) < run->last_start_us; /* expected then, unless counted */
+        fc_warn(&run->warnings, "publication-skipped", !starting || work->count != 0,
+                "a delta was not published, because the nodes of %d feeds in a row were down",
+                HOST_TRIES);
         return;
+    }
     if (make_batch(run, work, feed, &batch)) {
         struct fc_publication publication = {.feed = feed,
                                              .ops = batch.ops,
