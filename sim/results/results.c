@@ -387,7 +387,8 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
             delta->hops_max = hops;
     }
     if (delta->measured)
-        fc_results_class_arrival(results, node, timed, after_us);
+        fc_results_class_arrival(results, node, timed && fc_results_is_steady(results, delta),
+                                 after_us);
     if (!timed)
         return;
     delta->timed++;
