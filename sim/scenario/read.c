@@ -117,7 +117,7 @@ static enum fc_err find_missing(const struct fc_scenario_source *source,
             continue;
         bool is_quantity = field->kind == FC_FIELD_QUANTITY;
         return fc_scenario_fail(
-            source, FC_E_FORMAT, node, "%s is missing %s%s (%s)%s%s", field->name,
+            source, FC_E_FORMAT, node, "'%s' is missing %s%s (%s)%s%s", field->name,
             section->worded && i > 0 ? "for " : "in an item of ",
             section->worded && i > 0 ? section->fields[0].words[word] : section->name, field->help,
             is_quantity ? "; write " : "", is_quantity ? fc_quantity_form(field->quantity) : "");

@@ -247,18 +247,18 @@ static void wrong_files_are_told(void **state)
         {"federation: {nodes: 0}\n",
          "t:1:21: '0' is out of range; nodes must be from 1 to 1000000, or 'file'"},
         {"small: [seed=3, foo.bar=3]\n", "t:1:17: small: foo.bar=3: unknown section 'foo'"},
-        {"workload:\n  - {content: 1 KB}\n",
-         "t:2:5: rate is missing in an item of workload (Rate of deltas in the whole federation); "
-         "write a rate: 10/s, 1/min or 5/h"},
+        {"workload:\n  - {content: 1 KB}\n", "t:2:5: 'rate' is missing in an item of workload "
+                                             "(Rate of deltas in the whole federation); "
+                                             "write a rate: 10/s, 1/min or 5/h"},
         {"workload:\n  - {rate: 1/s, content: 8 KB..1 KB}\n",
          "t:2:26: content must list the smaller size first"},
         {"workload:\n  - {rate: 1/s, content: 1 KB..}\n", "t:2:26: '' is not a size"},
         {"workload:\n  - {rate: 1/s, content: 0}\n",
          "t:2:26: '0' is out of range; content must be from"},
         {"faults:\n  - {at: 5 s}\n",
-         "t:2:5: what is missing in an item of faults (The kind of fault)"},
+         "t:2:5: 'what' is missing in an item of faults (The kind of fault)"},
         {"faults:\n  - {what: crush}\n", "did you mean 'crash'?"},
-        {"faults:\n  - {what: skew}\n", "t:2:5: skew is missing for skew (Clock offset"},
+        {"faults:\n  - {what: skew}\n", "t:2:5: 'skew' is missing for skew (Clock offset"},
         {"faults:\n  - {what: heal, share: 5 %}\n",
          "t:2:18: 'share' does not apply to heal; it applies to crash, restart, partition, "
          "isolate, cut, "
