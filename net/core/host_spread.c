@@ -202,5 +202,6 @@ struct fc_spread_host fc_host_spread(struct fc_core *core)
                                    .punish = host_punish,
                                    .random = fc_host_random,
                                    .limit = fc_core_limit,
+                                   .ops = core->spread_ops,
                                    .fanout = core->config.spread_fanout};
 }

@@ -91,10 +91,12 @@ struct fc_spread_host {
     /* Reports that one of the module's limits changed what it does. `code` names the limit, such
      * as "plumtree-link-limit". May be NULL. */
     void (*limit)(void *ctx, const char *code, uint64_t value);
+    const struct fc_spread_ops *ops; /* the table that create() is called through */
 };
 
 struct fc_spread_ops {
     const char *name;
+    void *ctx; /* of a table that was made at run time, for its create(); else NULL */
     enum fc_err (*create)(const struct fc_spread_host *host, struct fc_spread **spread);
     void (*destroy)(struct fc_spread *spread);
     /* News goes over the link to this peer from now on. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/network/light_packet.h"
 #include "sim/network/light_priv.h"
 #include "store/base/list.h"
 
@@ -79,6 +80,12 @@ static void on_delta(struct fc_light_node *node, const struct fc_network_news *n
                                                   &key, tag, fc_light_now_us(node));
 }
 
+void fc_light_assemble(struct fc_light_node *node, uint32_t delta, uint32_t from, uint32_t hops)
+{
+    if (!fc_light_holds(node, delta))
+        accept(node, delta, from, hops);
+}
+
 static void grow_deltas(struct fc_light *light)
 {
     if (light->delta_count < light->delta_cap)
@@ -147,10 +154,11 @@ static void tell_heard(const struct fc_light_node *node, const struct fc_network
     const struct fc_light *light = node->light;
     struct fc_light_message message = {.from = news->peer, .to = fc_light_index(node)};
     if (news->bytes) {
-        message.class =
-            news->bytes->data[0] == FC_LIGHT_SAYS_VIEW ? FC_LIGHT_VIEW : FC_LIGHT_SPREAD;
+        enum fc_light_kind kind = (enum fc_light_kind)news->bytes->data[0];
+        message.class = fc_light_class_of(kind);
+        message.packet = fc_light_is_packet(kind) ? (const void *)news->bytes->data : NULL;
         message.announces = news->bytes->data[0] == FC_LIGHT_SAYS_ANNOUNCE;
-        message.size = (uint32_t)news->bytes->len;
+        message.size = news->size;
         message.bytes = fc_span(news->bytes->data + 1, news->bytes->len - 1);
         message.delta = FC_LIGHT_NONE;
     } else {
@@ -201,7 +209,9 @@ static void happen(void *ctx, const struct fc_network_news *news)
     case FC_NEWS_MESSAGE:
         if (light->config.heard)
             tell_heard(node, news);
-        if (news->bytes)
+        if (news->bytes && fc_light_is_packet((enum fc_light_kind)news->bytes->data[0]))
+            fc_light_receive_packet(node, news);
+        else if (news->bytes)
             on_words(node, news);
         else
             on_delta(node, news);

@@ -49,11 +49,12 @@ struct fc_light_arrival {
 struct fc_light_message { /* as it arrives */
     uint32_t from, to;
     enum fc_light_class class;
-    uint32_t size;        /* bytes on the wire */
-    uint32_t delta;       /* of payload */
-    uint32_t hops;        /* of payload: from its publisher */
-    bool announces;       /* what the spread module says is an announcement */
-    struct fc_span bytes; /* what the module says; empty: payload */
+    uint32_t size;                        /* bytes on the wire */
+    uint32_t delta;                       /* of payload */
+    uint32_t hops;                        /* of payload: from its publisher */
+    bool announces;                       /* what the spread module says is an announcement */
+    const struct fc_light_packet *packet; /* of a protocol module; else NULL */
+    struct fc_span bytes;                 /* what the module says; empty: payload */
 };
 struct fc_light_config {
     uint64_t seed;

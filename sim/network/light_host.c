@@ -274,6 +274,7 @@ struct fc_spread_host fc_light_spread_host(struct fc_light_node *node)
                                    .missing = host_missing,
                                    .round_trip_us = host_round_trip_us,
                                    .drop = host_drop_for,
+                                   .ops = fc_light_protocol(node)->spread,
                                    .punish = host_punish,
                                    .random = host_random,
                                    .limit = host_limit,

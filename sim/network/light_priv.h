@@ -39,6 +39,8 @@ struct fc_light_node {
     uint32_t peer_cap;
     uint32_t ticks; /* in a row at one moment */
     uint64_t ticked_us;
+    /* Set by a protocol module's host; NULL: packets of modules are ignored. */
+    void (*on_packet)(struct fc_spread *spread, uint32_t from, struct fc_span bytes);
 };
 _Static_assert(offsetof(struct fc_light_node, view_us) == 64, "a cache line");
 _Static_assert(offsetof(struct fc_light_node, counts) == 128, "two cache lines");
@@ -72,7 +74,23 @@ struct fc_light {
     struct fc_buf message;             /* for what is being sent */
 };
 
-enum fc_light_kind { FC_LIGHT_SAYS_VIEW, FC_LIGHT_SAYS_SPREAD, FC_LIGHT_SAYS_ANNOUNCE };
+enum fc_light_kind {
+    FC_LIGHT_SAYS_VIEW,
+    FC_LIGHT_SAYS_SPREAD,
+    FC_LIGHT_SAYS_ANNOUNCE,
+    FC_LIGHT_SAYS_CONTROL, /* this and the next begin a struct fc_light_packet */
+    FC_LIGHT_SAYS_PART,
+};
+static inline bool fc_light_is_packet(enum fc_light_kind kind)
+{
+    return kind == FC_LIGHT_SAYS_CONTROL || kind == FC_LIGHT_SAYS_PART;
+}
+static inline enum fc_light_class fc_light_class_of(enum fc_light_kind kind)
+{
+    if (kind == FC_LIGHT_SAYS_PART)
+        return FC_LIGHT_PAYLOAD;
+    return kind == FC_LIGHT_SAYS_VIEW ? FC_LIGHT_VIEW : FC_LIGHT_SPREAD;
+}
 
 static inline uint32_t fc_light_index(const struct fc_light_node *node)
 {

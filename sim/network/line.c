@@ -77,6 +77,21 @@ uint64_t fc_network_departure_us(struct fc_network *network, uint32_t index, int
     return ceil_us(at_ns);
 }
 
+uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, uint32_t link,
+                             uint32_t wire_bytes)
+{
+    const struct fc_network_node *node = &network->nodes[from];
+    uint64_t ready_ns = node->line_free_ns;
+    if (network->wires && link != 0) {
+        int end = network->links[link - 1].end[0].node == from;
+        uint64_t free_ns = network->wires[link - 1].free_ns[end];
+        uint64_t uplink_ns = transmission_ns(wire_bytes, node->up_bps);
+        if (free_ns > ready_ns + uplink_ns)
+            ready_ns = free_ns - uplink_ns;
+    }
+    return ready_ns / 1000; /* rounded down, so that the line is not idle between messages */
+}
+
 /* -- the receiver's downlink ------------------------------------------------------------------ */
 
 static struct fc_network_receiver *receiver_of(const struct fc_network *network, uint32_t node)
@@ -118,12 +133,18 @@ static void enter_downlink(struct fc_network *network, struct fc_network_receive
     uint64_t sent_us = network->now_us + duration_us(network, message);
     uint64_t passed_us = ceil_us(
         pass(&receiver->down_free_ns, network->now_us * 1000, message->size, receiver->down_bps));
-    message->flags &= FC_HAPPENS_AT_END;
+    message->flags &= (uint16_t)~FC_HAPPENS_FIRST_BIT;
     message->at_us = passed_us > sent_us ? passed_us : sent_us;
     fc_network_put(network, message);
 }
 
 /* -- verification ----------------------------------------------------------------------------- */
+
+uint64_t fc_network_verify_us(const struct fc_network *network, uint32_t node)
+{
+    const struct fc_network_receiver *receiver = receiver_of(network, node);
+    return receiver ? receiver->verify_us : 0;
+}
 
 static bool can_arrive(const struct fc_network *network, const struct fc_happening *message)
 {
@@ -138,8 +159,7 @@ static bool needs_verifying(const struct fc_network *network, const struct fc_ha
     if (!config->needs_verifying)
         return true;
     return config->needs_verifying(config->ctx, message->node, posted ? message->number : 0,
-                                   posted ? fc_span(NULL, 0)
-                                          : fc_span(message->data, message->size));
+                                   posted ? fc_span(NULL, 0) : fc_network_bytes_of(message));
 }
 
 /* A message in the inbox has arrived: it is lost only once the node has seen its link close. */

@@ -282,12 +282,16 @@ static void put_datagram(struct fc_network *network, struct fc_happening *messag
     fc_network_schedule(network, message, at_us, link->end[end].last_us);
 }
 
-static void copy_bytes(struct fc_happening *message, const void *bytes)
+static void copy_bytes(struct fc_happening *message, struct fc_span bytes)
 {
-    message->data = malloc(message->size ? message->size : 1);
-    assert(message->data);
-    if (message->size)
-        memcpy(message->data, bytes, message->size);
+    size_t prefix = message->flags & FC_HAPPENS_PREFIXED ? 4 : 0;
+    uint8_t *data = malloc(prefix + bytes.len + 1);
+    assert(data && bytes.len <= UINT32_MAX);
+    if (prefix)
+        fc_put_be32(data, (uint32_t)bytes.len);
+    if (bytes.len)
+        memcpy(data + prefix, bytes.data, bytes.len);
+    message->data = data;
 }
 
 static bool datagram(struct fc_network *network, struct fc_happening *message, int end,
@@ -304,7 +308,7 @@ static bool datagram(struct fc_network *network, struct fc_happening *message, i
     if (chance(network, network->config.duplicate_ppm)) {
         network->stats.duplicated++;
         if (again.kind == FC_HAPPENS_MESSAGE)
-            copy_bytes(&again, message->data);
+            copy_bytes(&again, fc_network_bytes_of(message));
         put_datagram(network, &again, end, departure);
     }
     return true;
@@ -329,7 +333,7 @@ static enum fc_err may_send(struct fc_network *network, uint32_t from, uint32_t 
 static void transmit(struct fc_network *network, struct fc_happening *message, int end)
 {
     bool sent = false;
-    message->flags = (uint16_t)end;
+    message->flags |= (uint16_t)end;
     message->node = network->links[message->link].end[end].node;
     if (network->links[message->link].end[0].cut)
         network->stats.dropped++;
@@ -344,14 +348,21 @@ static void transmit(struct fc_network *network, struct fc_happening *message, i
 enum fc_err fc_network_send(struct fc_network *network, uint32_t from, uint32_t number,
                             struct fc_span bytes)
 {
-    struct fc_happening message = {.kind = FC_HAPPENS_MESSAGE, .link = number - 1};
+    return fc_network_send_as(network, from, number, bytes, (uint32_t)bytes.len);
+}
+
+enum fc_err fc_network_send_as(struct fc_network *network, uint32_t from, uint32_t number,
+                               struct fc_span bytes, uint32_t wire_bytes)
+{
+    struct fc_happening message = {.kind = FC_HAPPENS_MESSAGE,
+                                   .flags = wire_bytes != bytes.len ? FC_HAPPENS_PREFIXED : 0,
+                                   .link = number - 1,
+                                   .size = wire_bytes};
     int end;
     enum fc_err err = may_send(network, from, number, &end);
     if (err != FC_OK)
         return err;
-    assert(bytes.len <= UINT32_MAX);
-    message.size = (uint32_t)bytes.len;
-    copy_bytes(&message, bytes.data);
+    copy_bytes(&message, bytes);
     transmit(network, &message, end);
     return FC_OK;
 }
@@ -511,12 +522,16 @@ static void deliver(struct fc_network *network, const struct fc_happening *at, i
                                    .mark = link->end[end].mark};
     network->stats.messages++;
     network->stats.bytes += at->size;
+    news.size = at->size;
     if (at->kind == FC_HAPPENS_POSTED) {
         news.tag = at->number;
         fc_network_tell(network, &news);
         return;
     }
-    bytes = (struct fc_buf){.data = at->data, .len = at->size, .cap = at->size ? at->size : 1};
+    const struct fc_span held = fc_network_bytes_of(at);
+    if (at->flags & FC_HAPPENS_PREFIXED)
+        memmove(at->data, held.data, held.len);
+    bytes = (struct fc_buf){.data = at->data, .len = held.len, .cap = held.len + 1};
     news.bytes = &bytes;
     if (network->config.delivered)
         network->config.delivered(network->config.ctx, news.peer, news.node, fc_buf_span(&bytes));

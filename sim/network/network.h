@@ -49,6 +49,7 @@ struct fc_network_news { /* what happens to a node, at fc_network_now_us() */
     uint32_t peer; /* node at the other end */
     bool inbound;
     uint32_t mark; /* of the link, as the node set it; 0 */
+    uint32_t size; /* of a message, on the wire */
     uint64_t tag;
     struct fc_buf *bytes; /* of a message, NULL when it was posted; may be taken over, else freed
                              after the call */
@@ -129,6 +130,14 @@ void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to);
  * under way; news says when the link is writable. A link that was cut takes all and loses it. */
 FC_MUST_USE enum fc_err fc_network_send(struct fc_network *network, uint32_t from, uint32_t link,
                                         struct fc_span bytes);
+/* As fc_network_send, but the line carries `wire_bytes` whatever the length of `bytes`. */
+FC_MUST_USE enum fc_err fc_network_send_as(struct fc_network *network, uint32_t from, uint32_t link,
+                                           struct fc_span bytes, uint32_t wire_bytes);
+/* The earliest time at which a message of this size waits neither for the node's uplink nor for
+ * its link; it may be past. Link 0: the uplink alone. */
+uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, uint32_t link,
+                             uint32_t wire_bytes);
+uint64_t fc_network_verify_us(const struct fc_network *network, uint32_t node);
 /* A message of one number that stands for `wire_bytes`: what the line carries. */
 FC_MUST_USE enum fc_err fc_network_post(struct fc_network *network, uint32_t from, uint32_t link,
                                         uint64_t tag, uint32_t wire_bytes);

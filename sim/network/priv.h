@@ -93,6 +93,7 @@ enum fc_network_kind { /* of happenings */
 enum {                           /* flags */
        FC_HAPPENS_AT_END = 1,    /* which end */
        FC_HAPPENS_FIRST_BIT = 2, /* the message has yet to pass the downlink */
+       FC_HAPPENS_PREFIXED = 4,  /* the data begins with its own length, which is not `size` */
 };
 
 static inline void fc_network_put(struct fc_network *network, const struct fc_happening *happening)
@@ -103,6 +104,12 @@ static inline void fc_network_put(struct fc_network *network, const struct fc_ha
 static inline void fc_network_tell(struct fc_network *network, const struct fc_network_news *news)
 {
     network->config.happen(network->config.ctx, news);
+}
+static inline struct fc_span fc_network_bytes_of(const struct fc_happening *message)
+{
+    const uint8_t *data = message->data;
+    return message->flags & FC_HAPPENS_PREFIXED ? fc_span(data + 4, fc_get_be32(data))
+                                                : fc_span(data, message->size);
 }
 /* Frees what it owns. */
 static inline void fc_network_forget(struct fc_happening *happening)

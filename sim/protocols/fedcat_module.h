@@ -66,7 +66,7 @@ struct fedcat_packet {
 struct fedcat_node {
     void *state;           /* `state_size` bytes, zero when the node starts or restarts */
     const uint64_t *param; /* the values of `params`, in the same order */
-    uint32_t id, nodes;    /* this node's number, and how many there are */
+    uint32_t id, nodes;    /* its number, and how many there are; on full nodes FEDCAT_NONE and 0 */
     uint32_t fanout;       /* the scenario's federation.fanout */
     const struct fedcat_calls *calls;
 };
@@ -84,7 +84,7 @@ struct fedcat_calls {
     uint64_t (*round_trip_us)(struct fedcat_node *node, uint32_t peer);
     void (*count)(struct fedcat_node *node, uint32_t counter, uint64_t amount);
     void (*limit)(struct fedcat_node *node, const char *text);
-    void (*fail)(struct fedcat_node *node, const char *text);
+    void (*end_run)(struct fedcat_node *node, const char *text);
 };
 
 /* Virtual time since the start of the run. */
@@ -168,7 +168,7 @@ static inline void fedcat_limit(struct fedcat_node *node, const char *text)
 /* Ends the run with an error. Returns, but no function other than on_stop is called again. */
 static inline void fedcat_fail(struct fedcat_node *node, const char *text)
 {
-    node->calls->fail(node, text);
+    node->calls->end_run(node, text);
 }
 
 /* Only `abi`, `name` and `on_message` are required. */

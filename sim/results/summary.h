@@ -89,6 +89,7 @@ enum {
     FC_SUMMARY_SET_MAX = 512,      /* any assignment: cut ones would seem to be one setting */
     FC_SUMMARY_COMMAND_MAX = 2048, /* a longer one is left out: half of it repeats nothing */
     FC_SUMMARY_LINE_MAX = 64 * 1024,
+    FC_SUMMARY_COUNTERS_MAX = 32,
     FC_SUMMARY_EXPECTS_MAX = 9,
 };
 struct fc_summary_set { /* a value that `--set` or a sweep gave: "federation.nodes", "100" */
@@ -102,6 +103,10 @@ struct fc_summary_expect {          /* a line of `expect:` and how it went */
     double limit, value;
     bool met;
 };
+struct fc_summary_counter { /* a protocol module's own measure */
+    char name[48];          /* "gossipsub.iwant": the dot sets it apart from other measures */
+    double value;
+};
 struct fc_summary {
     char name[FC_SUMMARY_NAME_MAX]; /* of the scenario */
     char about[FC_SUMMARY_SET_MAX];
@@ -114,6 +119,8 @@ struct fc_summary {
     uint32_t set_count;
     struct fc_summary_expect expects[FC_SUMMARY_EXPECTS_MAX];
     uint32_t expect_count;
+    struct fc_summary_counter counters[FC_SUMMARY_COUNTERS_MAX];
+    uint32_t counter_count;
     struct fc_warnings warnings;
     struct fc_class_summary classes[FC_SUMMARY_CLASSES_MAX]; /* none without `classes:` */
     uint32_t class_count;

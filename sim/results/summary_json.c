@@ -62,6 +62,9 @@ static int add_lists(json_t *root, const struct fc_summary *summary)
             measures, info->name,
             number_of(summary->value[i], fc_measure_is_integer((enum fc_measure)i)));
     }
+    for (uint32_t i = 0; i < summary->counter_count; i++)
+        lost |= json_object_set_new(measures, summary->counters[i].name,
+                                    number_of(summary->counters[i].value, true));
     lost |= json_object_set_new(root, "set", sets);
     lost |= json_object_set_new(root, "expect", expects);
     lost |= json_object_set_new(root, "measures", measures);
@@ -254,9 +257,27 @@ static enum fc_err read_warnings(const json_t *array, struct fc_warnings *out)
     return FC_OK;
 }
 
-static enum fc_err read_measures(const json_t *object, struct fc_summary *out)
+static enum fc_err read_counters(json_t *measures, struct fc_summary *out)
 {
-    enum fc_err err = json_is_object(object) ? FC_OK : FC_E_FORMAT;
+    const char *name;
+    json_t *value;
+    json_object_foreach(measures, name, value)
+    {
+        if (!strchr(name, '.') || !json_is_number(value))
+            continue;
+        if (out->counter_count == FC_SUMMARY_COUNTERS_MAX ||
+            strlen(name) >= sizeof out->counters[0].name)
+            return FC_E_BOUND;
+        struct fc_summary_counter *counter = &out->counters[out->counter_count++];
+        memcpy(counter->name, name, strlen(name) + 1);
+        counter->value = json_number_value(value);
+    }
+    return FC_OK;
+}
+
+static enum fc_err read_measures(json_t *object, struct fc_summary *out)
+{
+    enum fc_err err = json_is_object(object) ? read_counters(object, out) : FC_E_FORMAT;
     for (int i = 0; err == FC_OK && i < FC_MEASURE_COUNT; i++)
         err = read_number(json_object_get(object, fc_measure_info((enum fc_measure)i)->name),
                           &out->value[i]);

@@ -163,6 +163,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         run->fleet.world ? fc_world_trace_hash(run->fleet.world) : fc_hasher_end(&run->trace);
     fc_hex(trace.b, sizeof trace.b, summary->trace);
     describe_overlay(run, summary);
+    fc_run_modules_conclude(run, summary);
     if (run->fleet.world && run->rows_midway > 0) {
         summary->value[FC_MEASURE_ROWS] = fc_run_rows(run);
         summary->value[FC_MEASURE_ROWS_GROWTH] = summary->value[FC_MEASURE_ROWS] / run->rows_midway;

@@ -232,7 +232,8 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .pace = spec->pace,
                                     .peers_active_max = spec->active,
                                     .view = fc_module_view(spec->view),
-                                    .spread = fc_module_spread(spec->spread),
+                                    .spread =
+                                        fc_run_modules_spread(fleet->config.modules, spec->spread),
                                     .spread_fanout = spec->fanout,
                                     .lmdb_dir = config->lmdb_dir,
                                     .ctx = config->ctx,

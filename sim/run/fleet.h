@@ -5,6 +5,7 @@
 
 #include "sim/network/light.h"
 #include "sim/run/classes.h"
+#include "sim/run/modules.h"
 #include "sim/run/run.h"
 #include "sim/topology/route.h"
 #include "sim/world/world.h"
@@ -13,6 +14,7 @@ struct fc_fleet_config {
     const struct fc_scenario *scenario;
     const struct fc_topology *topology;
     const struct fc_classes *classes;
+    const struct fc_run_modules *modules;
     const char *lmdb_dir;
     struct fc_world_observer observer;
     bool (*tamper)(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message); /* or NULL */

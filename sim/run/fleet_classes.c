@@ -6,7 +6,8 @@ struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t
 {
     const struct fc_class_spec *spec = &fleet->config.classes->list[class].spec;
     return (struct fc_node_protocol){.view = fc_module_view(spec->view),
-                                     .spread = fc_module_spread(spec->spread),
+                                     .spread =
+                                         fc_run_modules_spread(fleet->config.modules, spec->spread),
                                      .active_max = spec->active,
                                      .fanout = spec->fanout};
 }

@@ -64,6 +64,7 @@ struct fc_run {
     struct fc_warnings warnings; /* add with fc_warn(); they end up in the summary */
     struct fc_topology topology;
     struct fc_classes classes;
+    struct fc_run_modules modules;
     struct fc_fleet fleet;
     struct fc_results *results;
     struct fc_results *events;  /* the same, where a raw trace is asked for; else NULL */

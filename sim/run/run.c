@@ -235,6 +235,7 @@ static enum fc_err make_fleet(struct fc_run *run)
     struct fc_fleet_config config = {
         .scenario = run->scenario,
         .topology = &run->topology,
+        .modules = &run->modules,
         .classes = &run->classes,
         .lmdb_dir = run->config.lmdb_dir,
         .observer = {.ctx = run,
@@ -334,6 +335,8 @@ static enum fc_err begin(struct fc_run *run)
     if (err == FC_OK)
         err = make_results(run);
     if (err == FC_OK)
+        err = fc_run_modules_begin(run);
+    if (err == FC_OK)
         err = make_fleet(run);
     if (err != FC_OK)
         return err;
@@ -415,6 +418,7 @@ static void finish(struct fc_run *run)
     fc_fault_finish(run);
     fc_lie_finish(run);
     fc_fleet_finish(&run->fleet);
+    fc_run_modules_finish(&run->modules);
     fc_promise_finish(run);
     fc_classes_finish(&run->classes);
     fc_topology_finish(&run->topology);

@@ -161,10 +161,6 @@ static bool class_fits(const struct place *at)
         return refuse(at, "view",
                       "is '%s', which is unknown; 'fedcat-sim list --keys' lists the views",
                       class->view);
-    if (class->spread[0] && !fc_module_spread(class->spread))
-        return refuse(at, "spread",
-                      "is '%s', which is unknown; 'fedcat-sim list --keys' lists the protocols",
-                      class->spread);
     return protocol_fits(at);
 }
 

@@ -51,10 +51,14 @@ static const char *const jitter_meanings[] = {
 
 #define MODULE_NAME(ops, name, text)    name,
 #define MODULE_MEANING(ops, name, text) text,
+#define SHIPPED_NAME(name, text)        #name,
+#define SHIPPED_MEANING(name, text)     text,
 static const char *const view_names[] = {FC_VIEW_TABLE(MODULE_NAME) NULL};
 static const char *const view_meanings[] = {FC_VIEW_TABLE(MODULE_MEANING)};
-static const char *const spread_names[] = {FC_SPREAD_TABLE(MODULE_NAME) NULL};
-static const char *const spread_meanings[] = {FC_SPREAD_TABLE(MODULE_MEANING)};
+static const char *const spread_names[] = {FC_SPREAD_TABLE(MODULE_NAME)
+                                               FC_MODULE_TABLE(SHIPPED_NAME) NULL};
+static const char *const spread_meanings[] = {FC_SPREAD_TABLE(MODULE_MEANING)
+                                                  FC_MODULE_TABLE(SHIPPED_MEANING)};
 
 #define FAULT_WORD(with, id, name, word, traits, text)    word,
 #define FAULT_MEANING(with, id, name, word, traits, text) text,

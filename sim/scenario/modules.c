@@ -4,7 +4,6 @@
 
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
-#include "sim/network/example_spread.h"
 #include "sim/network/spread_eager.h"
 #include "sim/network/view_hyparview.h"
 #include "sim/network/view_static.h"

@@ -1,5 +1,5 @@
-/* The views and dissemination modules that scenarios choose from by name, a row each. One of your
- * own goes here, and its header into sim/scenario/modules.c: docs/simulating-own-protocols.md. */
+/* The membership and broadcast protocols that are built in, one row each. Protocol modules are in
+ * sim/scenario/module_load.h. */
 #ifndef FC_SIM_MODULES_H
 #define FC_SIM_MODULES_H
 
@@ -22,9 +22,7 @@
     X(fc_spread_plumtree_shared, "plumtree-shared",                                                \
       "Plumtree as published: one tree for all feeds")                                             \
     X(fc_spread_eager, "eager", "push once to `fanout` random peers, without repair")              \
-    X(fc_spread_flood, "flood", "push to every peer that is not known to have the delta")          \
-    X(fc_spread_example, "example",                                                                \
-      "push once to `fanout` random links: the example in simulating-own-protocols.md")
+    X(fc_spread_flood, "flood", "push to every peer that is not known to have the delta")
 
 /* NULL: there is none of this name. */
 const struct fc_view_ops *fc_module_view(const char *name);

@@ -1,7 +1,7 @@
 /* Lines of the trace of light nodes. They are named n0, n1, ..., and feeds as nodes are. */
 #include <stdio.h>
 
-#include "sim/network/light_priv.h"
+#include "sim/network/light_packet.h"
 #include "sim/world/trace.h"
 
 static void owner_of(const void *ctx, uint32_t begin, char name[FC_TRACE_NAME_MAX])
@@ -26,7 +26,12 @@ void fc_light_print(const struct fc_light *light, const struct fc_light_message 
 {
     const struct fc_trace_names names = {.ctx = light, .owner = owner_of, .node = node_of};
     fc_trace_print(out, "n%u -> n%u ", message->from, message->to);
-    if (message->class == FC_LIGHT_PAYLOAD) {
+    if (message->packet && message->class == FC_LIGHT_PAYLOAD) {
+        fc_trace_print(out, "PART %u of message %u, %u bytes", message->packet->part,
+                       message->packet->message, message->size);
+    } else if (message->packet) {
+        fc_trace_print(out, "CONTROL type %u, %u bytes", message->packet->type, message->size);
+    } else if (message->class == FC_LIGHT_PAYLOAD) {
         const struct fc_light_delta *delta = &light->deltas[message->delta];
         fc_trace_print(out, "DELTA of n%u %llu, %u hops, %u bytes", delta->feed,
                        (unsigned long long)delta->version, message->hops, message->size);

@@ -9,7 +9,7 @@
 
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
-#include "sim/network/example_spread.h"
+#include "sim/module/host.h"
 #include "sim/network/light.h"
 #include "sim/network/spread_eager.h"
 #include "sim/network/view_hyparview.h"
@@ -283,16 +283,30 @@ static void the_same_seed_gives_the_same_run(void **state)
 
 /* -- protocols of one's own ------------------------------------------------------------------- */
 
+static uint64_t no_time(void *ctx)
+{
+    (void)ctx;
+    return 0;
+}
+
 static void the_example_reaches_what_chance_allows(void **state)
 {
     (void)state;
     uint64_t delivered[4] = {0};
+    struct fc_module module;
+    struct fc_module_error error;
+    struct fc_module_host host;
+    assert_int_equal(fc_module_init(&module, "example", fc_module_shipped("example"), &error),
+                     FC_OK);
+    module.param[0] = 1000000; /* probability */
+    fc_module_host_init(&host, &module,
+                        &(struct fc_module_host_config){.light = true, .now_us = no_time});
     for (uint32_t fanout = 1; fanout <= 3; fanout++) {
         struct scene scene;
         static uint32_t edges[2500][2];
         size_t count = ring(500, 2000, edges); /* ten links each, on average */
         begin(&scene, (struct fc_light_config){.nodes = 500,
-                                               .spread = fc_module_spread("example"),
+                                               .spread = &host.ops,
                                                .fanout = fanout,
                                                .edges = edges,
                                                .edge_count = count});
@@ -324,7 +338,6 @@ static void modules_have_names(void **state)
     FC_SPREAD_TABLE(HAS_NAME)
 #undef HAS_NAME
     assert_ptr_equal(fc_module_view("static"), &fc_view_static);
-    assert_ptr_equal(fc_module_spread("example"), &fc_spread_example);
     assert_ptr_equal(fc_module_spread("plumtree-shared"), &fc_spread_plumtree_shared);
     assert_null(fc_module_view("example"));
     assert_null(fc_module_spread(""));

@@ -1,0 +1,217 @@
+#include "sim/module/host.h"
+
+#include "sim/module/internal.h"
+#include "store/base/list.h"
+
+enum { ENDLESS_TIMERS = 1000000 }; /* at one node and one moment */
+
+static const struct fedcat_protocol silent = {0};
+
+static struct fc_module_node *node_of(struct fc_spread *spread)
+{
+    return (struct fc_module_node *)spread;
+}
+
+/* Prepares for an event, and returns the functions to call: none after a failure. A module starts
+ * with the first event, because creation has no time. */
+static const struct fedcat_protocol *enter(struct fc_module_node *node, uint64_t now_us)
+{
+    const struct fedcat_protocol *protocol = node->host->module.protocol;
+    node->now_us = now_us;
+    if (!node->started && !node->host->failed) {
+        node->started = true;
+        if (protocol->on_start)
+            protocol->on_start(&node->public);
+    }
+    return node->host->failed ? &silent : protocol;
+}
+
+static uint32_t number_of(struct fc_module_node *node, const struct fc_key *key)
+{
+    if (!key)
+        return FEDCAT_NONE;
+    if (node->light)
+        return fc_light_node_of(node->light->light, key);
+    for (uint32_t i = 0; i < node->key_count; i++)
+        if (fc_key_eq(&node->keys[i], key))
+            return i;
+    if (!fc_list_room(node->keys, node->key_count, node->key_cap))
+        abort();
+    node->keys[node->key_count] = *key;
+    return node->key_count++;
+}
+
+static void on_packet(struct fc_spread *spread, uint32_t from, struct fc_span bytes)
+{
+    struct fc_module_node *node = node_of(spread);
+    const struct fedcat_protocol *protocol = enter(node, fc_light_now_us(node->light));
+    struct fc_light_packet header;
+    memcpy(&header, bytes.data, sizeof header);
+    if (!protocol->on_packet || header.protocol != node->host->protocol_hash)
+        return;
+    const struct fedcat_packet packet = {
+        .kind = header.kind == FC_LIGHT_SAYS_PART ? FEDCAT_PART : FEDCAT_CONTROL,
+        .type = header.type,
+        .message = header.message,
+        .part = header.part,
+        .size = header.size,
+        .data = bytes.len > sizeof header ? bytes.data + sizeof header : NULL,
+        .data_size = (uint32_t)(bytes.len - sizeof header)};
+    if (packet.kind == FEDCAT_PART && !fc_light_holds(node->light, packet.message))
+        node->hops[(uint8_t)packet.message] = (uint8_t)header.hops;
+    protocol->on_packet(&node->public, from, &packet);
+}
+
+static enum fc_err create(const struct fc_spread_host *spread, struct fc_spread **out)
+{
+    struct fc_module_host *host = spread->ops->ctx;
+    struct fc_module_node *node = calloc(1, sizeof *node);
+    void *state = calloc(1, host->module.protocol->state_size + 1);
+    if (!node || !state) {
+        free(node);
+        free(state);
+        return FC_E_NOMEM;
+    }
+    node->host = host;
+    node->spread = *spread;
+    node->light = node->queue.node = host->config.light ? spread->ctx : NULL;
+    node->public =
+        (struct fedcat_node){.state = state,
+                             .param = host->module.param,
+                             .id = node->light ? fc_light_index(node->light) : FEDCAT_NONE,
+                             .nodes = node->light ? node->light->light->config.nodes : 0,
+                             .fanout = spread->fanout,
+                             .calls = &fc_module_calls};
+    if (node->light)
+        node->light->on_packet = on_packet;
+    *out = (struct fc_spread *)node;
+    return FC_OK;
+}
+
+static void destroy(struct fc_spread *spread)
+{
+    struct fc_module_node *node = node_of(spread);
+    if (!node)
+        return;
+    node->stopping = true;
+    if (node->started && node->host->module.protocol->on_stop)
+        node->host->module.protocol->on_stop(&node->public);
+    fc_send_queue_finish(&node->queue);
+    free(node->public.state);
+    free(node->timers);
+    free(node->keys);
+    free(node);
+}
+
+static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
+{
+    struct fc_module_node *node = node_of(spread);
+    const struct fedcat_protocol *protocol = enter(node, now_us);
+    if (protocol->on_connect)
+        protocol->on_connect(&node->public, number_of(node, key));
+}
+
+static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
+{
+    struct fc_module_node *node = node_of(spread);
+    const struct fedcat_protocol *protocol = enter(node, now_us);
+    uint32_t peer = number_of(node, key);
+    fc_send_queue_cancel(&node->queue, peer, FEDCAT_ANY, FEDCAT_ANY, true);
+    if (protocol->on_disconnect)
+        protocol->on_disconnect(&node->public, peer);
+}
+
+static uint32_t message_of(const struct fc_module_node *node, const struct fc_arrival *arrival)
+{
+    return (uint32_t)arrival->index - (node->light ? 1 : 0);
+}
+
+static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arrival,
+                        enum fc_spread_way way, const struct fc_key *from, uint32_t tag,
+                        uint64_t now_us)
+{
+    struct fc_module_node *node = node_of(spread);
+    const struct fedcat_protocol *protocol = enter(node, now_us);
+    uint32_t message = message_of(node, arrival);
+    (void)way;
+    node->hops[(uint8_t)message] = (uint8_t)fc_spread_hops(tag);
+    node->arrival = arrival;
+    if (protocol->on_message)
+        protocol->on_message(&node->public, message, number_of(node, from));
+    node->arrival = NULL;
+}
+
+static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arrival,
+                         const struct fc_key *from, uint32_t tag, uint64_t now_us)
+{
+    struct fc_module_node *node = node_of(spread);
+    const struct fedcat_protocol *protocol = enter(node, now_us);
+    (void)tag;
+    if (protocol->on_duplicate && node->light)
+        protocol->on_duplicate(&node->public, message_of(node, arrival), number_of(node, from));
+}
+
+/* A control message of a built-in protocol. */
+static void on_foreign(struct fc_spread *spread, const struct fc_key *key, struct fc_span bytes,
+                       uint64_t now_us)
+{
+    const struct fc_module_node *node = node_of(spread);
+    (void)bytes, (void)now_us;
+    if (!node->light)
+        node->spread.punish(node->spread.ctx, key, "not of this protocol");
+}
+
+static void on_tick(struct fc_spread *spread, uint64_t now_us)
+{
+    struct fc_module_node *node = node_of(spread);
+    const struct fedcat_protocol *protocol = enter(node, now_us);
+    if (node->light)
+        fc_send_queue_run(&node->queue);
+    for (uint32_t fired = 0; !node->host->failed && node->timer_count > 0 &&
+                             node->timers[node->timer_count - 1].at_us <= now_us;
+         fired++) {
+        const struct fc_module_timer timer = node->timers[--node->timer_count];
+        if (fired == ENDLESS_TIMERS)
+            fc_module_fail(node,
+                           "its timers keep firing while no time passes; use a delay above 0");
+        else if (timer.from == FEDCAT_NONE)
+            protocol->on_timer(&node->public, timer.tag);
+        else
+            fc_light_assemble(node->light, (uint32_t)timer.tag, timer.from,
+                              node->hops[(uint8_t)timer.tag]);
+    }
+}
+
+static uint64_t deadline_us(const struct fc_spread *spread)
+{
+    const struct fc_module_node *node = (const struct fc_module_node *)spread;
+    uint64_t at_us = fc_send_queue_deadline_us(&node->queue);
+    if (node->host->failed)
+        return UINT64_MAX;
+    if (!node->started && node->host->module.protocol->on_start)
+        return 0;
+    if (node->timer_count > 0 && node->timers[node->timer_count - 1].at_us < at_us)
+        return node->timers[node->timer_count - 1].at_us;
+    return at_us;
+}
+
+void fc_module_host_init(struct fc_module_host *host, const struct fc_module *module,
+                         const struct fc_module_host_config *config)
+{
+    *host = (struct fc_module_host){.ops = {.name = host->module.name,
+                                            .ctx = host,
+                                            .create = create,
+                                            .destroy = destroy,
+                                            .on_open = on_open,
+                                            .on_closed = on_closed,
+                                            .on_accepted = on_accepted,
+                                            .on_duplicate = on_duplicate,
+                                            .on_announce = on_foreign,
+                                            .on_message = on_foreign,
+                                            .on_tick = on_tick,
+                                            .deadline_us = deadline_us},
+                                    .module = *module,
+                                    .config = *config};
+    for (const char *at = module->protocol->name; *at; at++)
+        host->protocol_hash = (host->protocol_hash ^ (uint8_t)*at) * 16777619u; /* as FNV-1a */
+}

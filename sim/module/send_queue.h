@@ -1,0 +1,34 @@
+/* A light node's send queue: a module's packets wait here, where they can still be cancelled, until
+ * the uplink and their link are free. Packets for one peer keep their order. */
+#ifndef FC_SIM_MODULE_SEND_QUEUE_H
+#define FC_SIM_MODULE_SEND_QUEUE_H
+
+#include "sim/network/light_packet.h"
+
+struct fc_queued_packet {
+    struct fc_light_packet header;
+    bool whole; /* the delta `header.message` itself */
+    uint32_t peer, data_size;
+    const void *data;
+};
+struct fc_send_queue { /* zero-initialised, but for `node` */
+    struct fc_light_node *node;
+    struct fc_queued_packet *items; /* `first` to `count`; their data is owned */
+    uint32_t first, count, cap;
+    uint64_t due_us; /* of the next fc_send_queue_run, if the queue is not empty */
+};
+
+/* Hands a packet to the network, ahead of the queue. False: the link refused it. */
+bool fc_send_queue_bypass(struct fc_send_queue *queue, const struct fc_queued_packet *packet);
+/* Sends the packet now if nothing is in its way, else queues a copy. False as above. */
+bool fc_send_queue_add(struct fc_send_queue *queue, const struct fc_queued_packet *packet);
+/* Sends what can leave now. */
+void fc_send_queue_run(struct fc_send_queue *queue);
+uint64_t fc_send_queue_deadline_us(const struct fc_send_queue *queue); /* UINT64_MAX: empty */
+/* Removes matching packets and returns how many; UINT32_MAX matches anything. Control packets are
+ * removed only `with_control`, and whole deltas only if any part matches. */
+uint32_t fc_send_queue_cancel(struct fc_send_queue *queue, uint32_t peer, uint32_t message,
+                              uint32_t part, bool with_control);
+void fc_send_queue_finish(struct fc_send_queue *queue);
+
+#endif

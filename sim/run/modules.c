@@ -1,0 +1,107 @@
+#include "sim/run/modules.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/run/priv.h"
+#include "sim/scenario/module_load.h"
+#include "sim/scenario/modules.h"
+
+static uint64_t now_us(void *ctx)
+{
+    const struct fc_run *run = ctx;
+    return fc_run_now_us(run);
+}
+
+/* Each distinct text has a code of its own: module-limit, module-limit-2, and so on. */
+static void on_limit(void *ctx, const char *module, const char *text)
+{
+    struct fc_run *run = ctx;
+    char code[FC_WARNING_CODE_SIZE] = "module-limit", fitted[200], line[300];
+    fc_yaml_show(text, fitted, sizeof fitted);
+    snprintf(line, sizeof line, "module %s reached a limit: %s", module, fitted);
+    const struct fc_warning *known;
+    for (uint32_t i = 2;
+         (known = fc_warnings_find(&run->warnings, code)) && strcmp(known->text, line) != 0; i++)
+        snprintf(code, sizeof code, "module-limit-%u", i);
+    fc_warn(&run->warnings, code, 1, "%s", line);
+}
+
+static void on_fail(void *ctx, const char *module, const char *text)
+{
+    char fitted[300];
+    fc_yaml_show(text, fitted, sizeof fitted);
+    fc_promise_broken(ctx, "module %s failed: %s", module, fitted);
+}
+
+static bool is_used(const struct fc_scenario *scenario, const char *name)
+{
+    for (uint32_t i = 0; i < scenario->class_count; i++)
+        if (strcmp(scenario->classes[i].spread, name) == 0)
+            return true;
+    return strcmp(scenario->federation.spread, name) == 0;
+}
+
+enum fc_err fc_run_modules_begin(struct fc_run *run)
+{
+    const struct fc_scenario *scenario = run->scenario;
+    const struct fc_module_host_config config = {.light =
+                                                     scenario->federation.kind == FC_NODE_LIGHT,
+                                                 .measure_us = scenario->measure_us,
+                                                 .ctx = run,
+                                                 .now_us = now_us,
+                                                 .limit = on_limit,
+                                                 .fail = on_fail};
+    struct fc_run_modules *modules = &run->modules;
+    const char *name;
+    modules->hosts = calloc(scenario->class_count + 1, sizeof *modules->hosts);
+    if (!modules->hosts)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
+        struct fc_module module;
+        struct fc_scenario_clash clash;
+        if (!is_used(scenario, name))
+            continue;
+        if (fc_scenario_module(scenario, name, &module, &clash) != FC_OK) {
+            snprintf(run->error->text, sizeof run->error->text, "%s %s", clash.key, clash.text);
+            return FC_E_ARG;
+        }
+        fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
+    }
+    return FC_OK;
+}
+
+const struct fc_spread_ops *fc_run_modules_spread(const struct fc_run_modules *modules,
+                                                  const char *name)
+{
+    for (uint32_t i = 0; modules && i < modules->count; i++)
+        if (strcmp(modules->hosts[i].module.name, name) == 0)
+            return &modules->hosts[i].ops;
+    return fc_module_spread(name);
+}
+
+void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary)
+{
+    for (uint32_t i = 0; i < run->modules.count; i++) {
+        const struct fc_module_host *host = &run->modules.hosts[i];
+        for (uint32_t j = 0; j < host->module.counter_count; j++) {
+            if (summary->counter_count == FC_SUMMARY_COUNTERS_MAX) {
+                fc_warn(&run->warnings, "counter-limit", 1,
+                        "the results keep at most %d counters of modules, and left out the rest",
+                        FC_SUMMARY_COUNTERS_MAX);
+                continue;
+            }
+            struct fc_summary_counter *counter = &summary->counters[summary->counter_count++];
+            snprintf(counter->name, sizeof counter->name, "%s.%s", host->module.name,
+                     host->module.protocol->counters[j]);
+            counter->value = (double)host->counters[j];
+        }
+    }
+}
+
+void fc_run_modules_finish(struct fc_run_modules *modules)
+{
+    free(modules->hosts);
+    *modules = (struct fc_run_modules){0};
+}
