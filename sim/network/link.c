@@ -15,7 +15,9 @@ static struct fc_network_link *link_at(struct fc_network *network, uint32_t inde
 bool fc_network_reaches(const struct fc_network *network, uint32_t a, uint32_t b)
 {
     return network->nodes[a].up && network->nodes[b].up &&
-           network->nodes[a].group == network->nodes[b].group;
+           network->nodes[a].group == network->nodes[b].group &&
+           (!network->underlay.connected ||
+            network->underlay.connected(network->underlay.ctx, a, b));
 }
 
 /* -- link records ----------------------------------------------------------------------------- */
@@ -223,6 +225,19 @@ static bool resend(struct fc_network *network, const struct fc_network_link *lin
     return true;
 }
 
+/* The sender's lines and the route work in parallel: the slower one decides. */
+static uint64_t departure_us(struct fc_network *network, uint32_t index, int end, uint64_t bytes)
+{
+    const struct fc_network_underlay *underlay = &network->underlay;
+    const struct fc_network_end *ends = network->links[index].end;
+    uint64_t line_us = fc_network_departure_us(network, index, end, bytes);
+    if (!underlay->transmit)
+        return line_us;
+    uint64_t route_us = underlay->transmit(underlay->ctx, ends[1 - end].node, ends[end].node, bytes,
+                                           network->now_us);
+    return route_us > line_us ? route_us : line_us;
+}
+
 /* -- sending ---------------------------------------------------------------------------------- */
 
 /* The end of the link that is the node's, or -1. */
@@ -250,8 +265,7 @@ static bool stream(struct fc_network *network, struct fc_happening *message, int
     struct fc_network_link *link = link_at(network, message->link);
     struct fc_network_end *to = &link->end[end];
     uint64_t delay_us;
-    uint64_t at_us =
-        fc_network_departure_us(network, message->link, end, bytes) + way_us(network, link, end);
+    uint64_t at_us = departure_us(network, message->link, end, bytes) + way_us(network, link, end);
     if (!resend(network, link, &delay_us)) {
         give_up(network, message->link, delay_us);
         return false;
@@ -298,7 +312,7 @@ static bool datagram(struct fc_network *network, struct fc_happening *message, i
                      uint64_t bytes)
 {
     struct fc_network_link *link = link_at(network, message->link);
-    uint64_t departure = fc_network_departure_us(network, message->link, end, bytes);
+    uint64_t departure = departure_us(network, message->link, end, bytes);
     struct fc_happening again = *message;
     if (chance(network, loss_ppm(network, link))) {
         network->stats.lost++;

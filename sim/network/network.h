@@ -122,6 +122,22 @@ void fc_network_slow(struct fc_network *network, uint32_t node, uint32_t factor_
 /* Loss on its links beyond that of the network. */
 void fc_network_lose(struct fc_network *network, uint32_t node, uint32_t loss_ppm);
 
+/* The physical network that carries the links. Without one, all nodes are connected. */
+struct fc_network_underlay {
+    void *ctx;
+    /* Nodes without a route between them do not reach each other. */
+    bool (*connected)(void *ctx, uint32_t a, uint32_t b);
+    /* Takes a message that is sent now. Returns the earliest time at which the route lets its last
+     * bit leave. NULL: routes have no speed. */
+    uint64_t (*transmit)(void *ctx, uint32_t from, uint32_t to, uint64_t bytes, uint64_t now_us);
+};
+/* Requires config.latency_us. */
+void fc_network_set_underlay(struct fc_network *network,
+                             const struct fc_network_underlay *underlay);
+/* Routes have changed. Links without a route are lost, and the others take their new latency.
+ * Messages under way keep their time of arrival. */
+void fc_network_reroute(struct fc_network *network);
+
 /* -- links ------------------------------------------------------------------------------------ */
 
 /* News tells what came of it: up, or dial failed. Between two nodes there may be several. */

@@ -61,6 +61,7 @@ struct fc_network_ahead { /* a happening that will be reached soon */
 enum { FC_NETWORK_AHEAD = 16 };
 struct fc_network {
     struct fc_network_config config;
+    struct fc_network_underlay underlay;
     struct fc_rng rng;
     uint64_t now_us;
     struct fc_queue queue;

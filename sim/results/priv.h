@@ -22,7 +22,8 @@ struct fc_result_class {
     struct fc_histogram latency;
 };
 struct fc_result_node {
-    char *name; /* NULL: by its number */
+    char *name;       /* NULL: by its number */
+    const char *site; /* borrowed; NULL: none */
     char country[3];
     int32_t latitude_udeg, longitude_udeg;
     bool here; /* named, or up at some time: the numbers of others are those of feeds alone */

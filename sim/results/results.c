@@ -116,6 +116,11 @@ static void take_part(struct fc_results *results, struct fc_result_node *node)
     node->here = true;
 }
 
+void fc_results_site(struct fc_results *results, uint32_t node, const char *site)
+{
+    results->nodes[node].site = site;
+}
+
 void fc_results_node(struct fc_results *results, uint32_t node, const char *name,
                      const char *country, int32_t latitude_udeg, int32_t longitude_udeg)
 {

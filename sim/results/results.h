@@ -68,6 +68,8 @@ struct fc_results_member {
 /* Records a node's class and its own settings, before the node first starts. */
 void fc_results_member(struct fc_results *results, uint32_t node,
                        const struct fc_results_member *member);
+/* The name of the node's site, which is borrowed. */
+void fc_results_site(struct fc_results *results, uint32_t node, const char *site);
 /* All are down and honest at first. Dishonest ones are not wanted for any delivery. */
 void fc_results_up(struct fc_results *results, uint64_t at_us, uint32_t node, bool up);
 void fc_results_dishonest(struct fc_results *results, uint32_t node);

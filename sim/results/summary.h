@@ -69,7 +69,11 @@
     X(CATCH_UPS, "catch_ups", "", "completed catch-ups of nodes that joined or restarted")         \
     X(CATCH_UP_MEAN_US, "catch_up_mean_us", "us", "duration of a catch-up: mean")                  \
     X(CATCH_UP_MAX_US, "catch_up_max_us", "us", "duration of a catch-up: maximum")                 \
-    X(CATCH_UP_BYTES, "catch_up_bytes", "B", "bytes received for a catch-up: mean")
+    X(CATCH_UP_BYTES, "catch_up_bytes", "B", "bytes received for a catch-up: mean")                \
+    X(CROSS_BORDER, "cross_border", "1", "share of the bytes whose route crosses a border")        \
+    X(CROSS_BORDER_BYTES, "cross_border_bytes", "B", "bytes whose route crosses a border")         \
+    X(EDGE_BYTES, "edge_bytes", "B", "bytes carried by the topology's edges: sum over all edges")  \
+    X(EDGE_UTILIZATION_MAX, "edge_utilization_max", "1", "mean load / speed of the busiest edge")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,

@@ -146,6 +146,7 @@ static void node_rows(const struct fc_results *results, uint32_t *next, struct f
         put_traffic(out, node->bytes_in);
         put_traffic(out, node->bytes_out);
         fc_results_class_columns(node, out);
+        fc_csv_text(out, node->site ? node->site : "");
         fc_csv_end(out);
     }
 }
@@ -262,7 +263,7 @@ static const struct table tables[] = {
     {"nodes.csv",
      "node,name,country,latitude,longitude,up,honest,member,degree,delivered,"
      "duplicates," TRAFFIC_COLUMNS("in") "," TRAFFIC_COLUMNS(
-         "out") ",class,up_bps,down_bps,verify_us",
+         "out") ",class,up_bps,down_bps,verify_us,site",
      node_rows},
     {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},

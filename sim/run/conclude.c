@@ -16,9 +16,10 @@ static void record_links(struct fc_run *run)
             continue;
         uint32_t count = fc_fleet_neighbours(&run->fleet, i, peers, room);
         for (uint32_t j = 0; j < count && j < room; j++)
-            if (peers[j] != FC_WORLD_NONE && i < peers[j])
+            if (peers[j] != FC_WORLD_NONE && i < peers[j] &&
+                fc_underlay_connected(run->underlay, i, peers[j]))
                 fc_results_link(run->results, i, peers[j],
-                                fc_fleet_latency_us(&run->fleet, i, peers[j]));
+                                fc_underlay_latency_us(run->underlay, i, peers[j]));
     }
     free(peers);
 }
@@ -163,6 +164,8 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         run->fleet.world ? fc_world_trace_hash(run->fleet.world) : fc_hasher_end(&run->trace);
     fc_hex(trace.b, sizeof trace.b, summary->trace);
     describe_overlay(run, summary);
+    uint64_t now_us = fc_run_now_us(run), from_us = run->scenario->measure_us;
+    fc_underlay_summarize(run->underlay, now_us > from_us ? now_us - from_us : 0, summary);
     fc_run_modules_conclude(run, summary);
     if (run->fleet.world && run->rows_midway > 0) {
         summary->value[FC_MEASURE_ROWS] = fc_run_rows(run);

@@ -14,7 +14,9 @@ static void (*const plays[FC_FAULT_KINDS])(struct fc_run *run, struct fc_active_
 #undef PLAY
 };
 
-static struct fc_active_fault *add(struct fc_run *run, const struct fc_fault_spec *spec)
+/* NULL on failure; `why` is then set unless memory ran out. It may be NULL. */
+static struct fc_active_fault *add(struct fc_run *run, const struct fc_fault_spec *spec,
+                                   struct fc_topology_fault *why)
 {
     if (!fc_list_room(run->faults, run->fault_count, run->fault_cap))
         return NULL;
@@ -23,6 +25,8 @@ static struct fc_active_fault *add(struct fc_run *run, const struct fc_fault_spe
         return NULL;
     *fault = (struct fc_active_fault){.spec = *spec, .index = run->fault_count};
     run->faults[run->fault_count++] = fault;
+    if (fc_fault_has(spec->kind, FC_FAULT_OF_UNDERLAY))
+        return fc_fault_select_outage(run, fault, why) == FC_OK ? fault : NULL;
     fault->nodes = fc_run_pick(run, &spec->pick, NULL, &fault->count);
     return fault->nodes ? fault : NULL;
 }
@@ -38,12 +42,10 @@ enum fc_err fc_fault_begin_all(struct fc_run *run)
 {
     for (uint32_t i = 0; i < run->scenario->fault_count; i++) {
         const struct fc_fault_spec *spec = &run->scenario->faults[i];
-        struct fc_active_fault *fault = add(run, spec);
-        if (!fault)
-            return FC_E_NOMEM;
-        char why[96];
-        if (fc_run_pick_fault(run, &spec->pick, fault->count, why))
-            return refuse(run, spec, why);
+        struct fc_topology_fault why = {{0}};
+        struct fc_active_fault *fault = add(run, spec, &why);
+        if (!fault || fc_fault_check_selection(run, fault, &why) != FC_OK)
+            return why.text[0] ? refuse(run, spec, why.text) : FC_E_NOMEM;
         enum fc_err err = spec->path ? fc_fault_read_trace(run, fault) : FC_OK;
         if (err != FC_OK)
             return err;
@@ -57,6 +59,8 @@ void fc_fault_finish(struct fc_run *run)
     for (uint32_t i = 0; i < run->fault_count; i++) {
         free(run->faults[i]->nodes);
         free(run->faults[i]->rows);
+        free(run->faults[i]->outage.sites);
+        free(run->faults[i]->outage.edges);
         free(run->faults[i]);
     }
     free(run->faults);
@@ -111,7 +115,7 @@ static void plan_next(struct fc_run *run, const struct fc_active_fault *fault)
     spec.at_us += spec.every_us;
     if (spec.every_us == 0 || spec.at_us >= run->scenario->run_us)
         return;
-    const struct fc_active_fault *next = add(run, &spec);
+    const struct fc_active_fault *next = add(run, &spec, NULL);
     if (next)
         fc_run_alarm(run, spec.at_us, FC_ACTION_FAULT, next->index);
 }
@@ -163,7 +167,8 @@ static void random_fault(struct fc_run *run, const struct fc_fault_spec *from,
     fc_warn(&run->warnings, "random-fault-limit", run->fault_count >= RANDOM_LIVE_MAX,
             "random faults stopped at the limit of %d faults in a run; lower their rate",
             RANDOM_LIVE_MAX);
-    struct fc_active_fault *fault = run->fault_count < RANDOM_LIVE_MAX ? add(run, &spec) : NULL;
+    struct fc_active_fault *fault =
+        run->fault_count < RANDOM_LIVE_MAX ? add(run, &spec, NULL) : NULL;
     if (fault)
         begin(run, fault);
 }

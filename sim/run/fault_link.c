@@ -5,6 +5,7 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
 {
     struct fc_network *network = fc_fleet_network(&run->fleet);
     uint32_t parts = fault->spec.parts;
+    fc_fault_warn_of_transit(run, fault);
     if (phase == FC_PHASE_END) {
         fc_network_heal(network);
         return;
@@ -19,11 +20,13 @@ void fc_fault_heal(struct fc_run *run, struct fc_active_fault *fault, enum fc_ph
 {
     (void)fault, (void)phase;
     fc_network_heal(fc_fleet_network(&run->fleet));
+    fc_fault_end_outages(run);
 }
 
 void fc_fault_isolate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     struct fc_network *network = fc_fleet_network(&run->fleet);
+    fc_fault_warn_of_transit(run, fault);
     for (uint32_t i = 0; i < fault->count; i++)
         if (phase == FC_PHASE_BEGIN)
             fc_network_isolate(network, fault->nodes[i]);

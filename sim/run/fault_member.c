@@ -29,11 +29,15 @@ void fc_fault_join(struct fc_run *run, struct fc_active_fault *fault, enum fc_ph
         if (!may_govern(run, at) || fc_world_count(run->fleet.world) >= run->total)
             continue;
         snprintf(name, sizeof name, "new%u", fc_world_count(run->fleet.world));
-        fc_results_node(run->results, fc_world_count(run->fleet.world), name, "", 0, 0);
         uint32_t node = fc_world_count(run->fleet.world);
         fc_classes_join(&run->classes, node, fault->spec.pick.class_name);
+        fc_run_place_newcomer(run, node);
+        fc_run_describe_node(run, node, name);
         fc_run_record_class(run, node);
         fc_world_prepare(run->fleet.world, name, at, fc_fleet_dials_only(&run->fleet, node));
+        if (run->topology.sites[run->site_of[node]].country[0] != 0)
+            fc_world_country(run->fleet.world, node,
+                             run->topology.sites[run->site_of[node]].country);
         fc_fleet_apply_class(&run->fleet, node);
         fc_world_start(run->fleet.world, node);
         fc_world_admit(run->fleet.world, node, at);

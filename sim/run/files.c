@@ -88,6 +88,8 @@ enum fc_err fc_run_write(struct fc_run *run, const struct fc_summary *summary)
         err = fc_buf_check(&yaml);
     }
     if (err == FC_OK)
+        err = fc_underlay_write(run->underlay, dir);
+    if (err == FC_OK)
         err = fc_results_write(run->results, summary, fc_buf_span(&yaml), dir);
     if (err != FC_OK && run->error->text[0] == 0)
         snprintf(run->error->text, sizeof run->error->text, "%s: %s", dir,

@@ -13,56 +13,33 @@
 
 static uint64_t latency(void *ctx, uint32_t from, uint32_t to)
 {
-    return fc_fleet_latency_us(ctx, from, to);
+    const struct fc_fleet *fleet = ctx;
+    return fc_underlay_latency_us(fleet->config.underlay, from, to);
 }
 
-uint64_t fc_fleet_latency_us(const struct fc_fleet *fleet, uint32_t from, uint32_t to)
+static bool connected(void *ctx, uint32_t a, uint32_t b)
 {
-    const struct fc_topology *topology = fleet->topology;
-    uint32_t us = FC_TOPOLOGY_NONE;
-    if (from < topology->node_count && to < topology->node_count)
-        us = fc_topology_latency_us(topology, from, to);
-    if (us == FC_TOPOLOGY_NONE && fleet->routes && from < topology->node_count &&
-        to < topology->node_count)
-        us = fc_routes_us(fleet->routes, from, to);
-    return us == FC_TOPOLOGY_NONE ? fleet->latency_us : us;
+    return fc_underlay_connected(ctx, a, b);
 }
 
-bool fc_fleet_knows_ways(const struct fc_fleet *fleet)
+static uint64_t transmit(void *ctx, uint32_t from, uint32_t to, uint64_t bytes, uint64_t now_us)
 {
-    return fleet->topology->whole || fleet->routes;
+    return fc_underlay_transmit(ctx, from, to, bytes, now_us);
+}
+
+static void attach_underlay(struct fc_fleet *fleet)
+{
+    struct fc_underlay *underlay = fleet->config.underlay;
+    fc_network_set_underlay(fc_fleet_network(fleet),
+                            &(struct fc_network_underlay){
+                                .ctx = underlay,
+                                .connected = connected,
+                                .transmit = fc_underlay_has_speeds(underlay) ? transmit : NULL});
 }
 
 static bool has_static_view(const struct fc_fleet *fleet)
 {
     return strcmp(fleet->config.scenario->federation.view, fc_view_static.name) == 0;
-}
-
-/* With a static view links are edges, and ways are for measures alone. */
-static enum fc_err find_ways(struct fc_fleet *fleet, struct fc_run_error *error)
-{
-    const struct fc_topology *topology = fleet->topology;
-    bool is_static = has_static_view(fleet);
-    if (topology->whole)
-        return FC_OK;
-    if (is_static && topology->node_count != fleet->nodes) {
-        snprintf(
-            error->text, sizeof error->text,
-            "federation.view static: federation.nodes must equal the topology's %u nodes, not %u",
-            topology->node_count, fleet->nodes);
-        return FC_E_ARG;
-    }
-    enum fc_err err = fc_routes_create(topology, &fleet->routes);
-    if (err == FC_E_BOUND && is_static)
-        return FC_OK;
-    if (err == FC_E_BOUND) {
-        snprintf(error->text, sizeof error->text,
-                 "federation.view %s: a graph of more than %d nodes needs view: static; or use "
-                 "topology.kind whole or map",
-                 fleet->config.scenario->federation.view, FC_ROUTES_NODES_MAX);
-        return FC_E_ARG;
-    }
-    return err;
 }
 
 static struct fc_network_config network_of(const struct fc_scenario *scenario)
@@ -80,17 +57,6 @@ static struct fc_network_config network_of(const struct fc_scenario *scenario)
                                       .duplicate_ppm = links->duplicate_ppm,
                                       .reorder_ppm = links->reorder_ppm,
                                       .queue_max = links->queue_max};
-}
-
-static uint32_t (*edges_of(const struct fc_topology *topology))[2]
-{
-    uint32_t(*edges)[2] = calloc(topology->edge_count + 1, sizeof *edges);
-    assert(edges);
-    for (uint64_t i = 0; i < topology->edge_count; i++) {
-        edges[i][0] = topology->edges[i].a;
-        edges[i][1] = topology->edges[i].b;
-    }
-    return edges;
 }
 
 static void light_arrived(void *ctx, const struct fc_light_arrival *arrival)
@@ -126,7 +92,6 @@ static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
 
 static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fleet *fleet)
 {
-    uint32_t(*edges)[2] = edges_of(fleet->topology);
     struct fc_node_protocol protocols[FC_SCENARIO_CLASSES_MAX + 1];
     for (uint32_t i = 0; i < config->classes->count; i++)
         protocols[i] = fc_fleet_protocol(fleet, i);
@@ -137,18 +102,15 @@ static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fl
                                     .protocol_of = config->classes->of,
                                     .protocol_count = config->classes->count,
                                     .links = network_of(config->scenario),
-                                    .edges = (const uint32_t(*)[2])edges,
-                                    .edge_count =
-                                        has_static_view(fleet) ? fleet->topology->edge_count : 0,
+                                    .edges = (const uint32_t(*)[2])fleet->static_links,
+                                    .edge_count = fleet->static_link_count,
                                     .ctx = fleet,
                                     .arrived = light_arrived,
                                     .alarm = light_alarm,
                                     .limit = config->observer.limit ? light_limit : NULL,
                                     .heard = config->light_heard ? light_heard : NULL,
                                     .sent = light_sent};
-    enum fc_err err = fc_light_create(&light, &fleet->light);
-    free(edges);
-    return err;
+    return fc_light_create(&light, &fleet->light);
 }
 
 /* Countries come from the topology; without one a few take turns. */
@@ -158,8 +120,9 @@ static void name_member(const struct fc_fleet *fleet, uint32_t index, struct fc_
     const struct fc_topology *topology = fleet->topology;
     const char *country = countries[index % 8];
     snprintf(out->name, sizeof out->name, "n%u", index);
-    if (index < topology->node_count && topology->sites[index].country[0] != 0)
-        country = topology->sites[index].country;
+    uint32_t site = index < fleet->nodes ? fc_underlay_site(fleet->config.underlay, index) : index;
+    if (site < topology->node_count && topology->sites[site].country[0] != 0)
+        country = topology->sites[site].country;
     memcpy(out->country, country, 2);
 }
 
@@ -194,15 +157,6 @@ static enum fc_err prepare_world(struct fc_fleet *fleet)
     return FC_OK;
 }
 
-static void set_neighbours(struct fc_fleet *fleet)
-{
-    for (uint32_t i = 0; i < fleet->nodes; i++) {
-        uint32_t count = 0;
-        const uint32_t *list = fc_topology_neighbours(fleet->topology, i, &count);
-        fc_world_contacts(fleet->world, i, list, count);
-    }
-}
-
 /* The others find whom to hold in the registry; HyParView begins with a contact, as light nodes do.
  */
 static void set_contacts(struct fc_fleet *fleet)
@@ -217,7 +171,6 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
     const struct fc_scenario *scenario = config->scenario;
     const struct fc_federation_spec *spec = &scenario->federation;
     struct fc_world_config world = {.seed = scenario->seed,
-                                    .latency_us = fleet->latency_us,
                                     .jitter_us = scenario->links.jitter_us,
                                     .jitter_kind = scenario->links.jitter_kind,
                                     .jitter_shape_milli = scenario->links.jitter_shape_milli,
@@ -252,7 +205,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
     if (spec->start == FC_START_JOIN)
         err = prepare_world(fleet);
     if (err == FC_OK && has_static_view(fleet))
-        set_neighbours(fleet);
+        fc_fleet_set_static_contacts(fleet);
     if (spec->start == FC_START_SEEDED && world.view == &fc_view_hyparview)
         set_contacts(fleet);
     return err;
@@ -264,20 +217,19 @@ enum fc_err fc_fleet_create(const struct fc_fleet_config *config, struct fc_flee
     const struct fc_federation_spec *spec = &config->scenario->federation;
     *fleet = (struct fc_fleet){.config = *config,
                                .topology = config->topology,
-                               .latency_us = config->topology->latency.min_us,
                                .nodes = spec->nodes,
                                .feeds = spec->feeds ? spec->feeds : spec->nodes};
-    if (fleet->latency_us == 0)
-        fleet->latency_us = 10000;
     if (fleet->feeds > fleet->nodes && spec->start == FC_START_JOIN) {
         snprintf(
             error->text, sizeof error->text,
             "federation.feeds: having more feeds than nodes requires federation.start: seeded");
         return FC_E_ARG;
     }
-    enum fc_err err = find_ways(fleet, error);
+    enum fc_err err = has_static_view(fleet) ? fc_fleet_find_static_links(fleet, error) : FC_OK;
     if (err == FC_OK)
         err = spec->kind == FC_NODE_LIGHT ? make_light(config, fleet) : make_world(config, fleet);
+    if (err == FC_OK)
+        attach_underlay(fleet);
     for (uint32_t i = 0; err == FC_OK && i < fleet->nodes; i++)
         fc_fleet_apply_class(fleet, i);
     if (err != FC_OK && error->text[0] == 0)
@@ -290,8 +242,8 @@ void fc_fleet_finish(struct fc_fleet *fleet)
 {
     fc_world_destroy(fleet->world);
     fc_light_destroy(fleet->light);
-    fc_routes_destroy(fleet->routes);
-    fleet->routes = NULL;
+    free(fleet->static_links);
+    fleet->static_links = NULL;
     free(fleet->outside);
     fleet->outside = NULL;
     fleet->world = NULL;

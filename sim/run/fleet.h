@@ -7,12 +7,13 @@
 #include "sim/run/classes.h"
 #include "sim/run/modules.h"
 #include "sim/run/run.h"
-#include "sim/topology/route.h"
+#include "sim/underlay/underlay.h"
 #include "sim/world/world.h"
 
 struct fc_fleet_config {
     const struct fc_scenario *scenario;
     const struct fc_topology *topology;
+    struct fc_underlay *underlay;
     const struct fc_classes *classes;
     const struct fc_run_modules *modules;
     const char *lmdb_dir;
@@ -32,9 +33,9 @@ struct fc_fleet {
     struct fc_world *world; /* one of the two */
     struct fc_light *light;
     const struct fc_topology *topology; /* borrowed */
-    struct fc_routes *routes;           /* of a graph, up to FC_ROUTES_NODES_MAX; else NULL */
-    uint64_t latency_us;                /* between nodes the topology does not know */
-    uint32_t nodes;                     /* that can be up */
+    uint32_t (*static_links)[2];        /* pairs of nodes; NULL without view: static */
+    size_t static_link_count;
+    uint32_t nodes; /* that can be up */
     uint32_t feeds;
     uint8_t *outside; /* of each node: not a member yet; NULL: all are from the start */
 };
@@ -53,6 +54,12 @@ struct fc_publication {
 FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
                                         struct fc_fleet *fleet, struct fc_run_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
+
+/* sim/run/static_links.c. FC_E_ARG with a line: a site has no node; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_fleet_find_static_links(struct fc_fleet *fleet,
+                                                   struct fc_run_error *error);
+/* Gives full nodes their peers among those links. */
+void fc_fleet_set_static_contacts(struct fc_fleet *fleet);
 
 /* sim/run/fleet_classes.c */
 struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);
@@ -73,10 +80,6 @@ bool fc_fleet_can_start(const struct fc_fleet *fleet, uint32_t node);
 void fc_fleet_start(struct fc_fleet *fleet, uint32_t node);
 void fc_fleet_crash(struct fc_fleet *fleet, uint32_t node);
 bool fc_fleet_is_up(const struct fc_fleet *fleet, uint32_t node);
-/* One way, without jitter: over the edge between the two, else the quickest way along edges. */
-uint64_t fc_fleet_latency_us(const struct fc_fleet *fleet, uint32_t from, uint32_t to);
-/* False: a graph too large for ways between nodes that have no edge. */
-bool fc_fleet_knows_ways(const struct fc_fleet *fleet);
 /* Which node publishes a feed. */
 static inline uint32_t fc_fleet_host(const struct fc_fleet *fleet, uint32_t feed)
 {

@@ -32,16 +32,9 @@ static void draw(struct fc_run *run, uint32_t *from, uint32_t total, uint32_t co
     }
 }
 
-static uint32_t share_of(uint32_t total, uint32_t share_ppm)
-{
-    uint32_t count = (uint32_t)(((uint64_t)total * share_ppm + 500000) / 1000000);
-    return count > total ? total : count == 0 && share_ppm != 0 ? 1 : count;
-}
-
 static bool in_region(const struct fc_run *run, uint32_t node, const uint8_t *chosen)
 {
-    const struct fc_topology *topology = &run->topology;
-    uint32_t region = node < topology->node_count ? topology->sites[node].region : FC_TOPOLOGY_NONE;
+    uint32_t region = run->topology.sites[run->site_of[node]].region;
     return region != FC_TOPOLOGY_NONE && chosen[region];
 }
 
@@ -67,7 +60,7 @@ static uint32_t pick_countries(struct fc_run *run, const struct fc_pick *pick, c
     for (uint32_t i = 0; i < regions; i++)
         order[i] = i;
     if (pick->count == 0) {
-        uint32_t count = share_of(regions, pick->share_ppm);
+        uint32_t count = fc_share_of(regions, pick->share_ppm);
         draw(run, order, regions, count);
         for (uint32_t i = 0; i < count; i++)
             chosen[order[i]] = 1;
@@ -96,12 +89,30 @@ static uint32_t *candidates(const struct fc_run *run, const struct fc_pick *pick
     return list;
 }
 
+/* Keeps those of `count` nodes that are at the named sites. Returns how many are left. */
+static uint32_t pick_sites(struct fc_run *run, const struct fc_pick *pick, uint32_t *nodes,
+                           uint32_t count)
+{
+    bool *named = calloc(run->topology.node_count, sizeof *named);
+    uint32_t kept = 0;
+    for (uint32_t i = 0; named && i < pick->count; i++) {
+        uint32_t site = fc_sites_lookup(&run->sites, pick->names[i]);
+        if (site != FC_TOPOLOGY_NONE)
+            named[site] = true;
+    }
+    for (uint32_t i = 0; named && i < count; i++)
+        if (named[run->site_of[nodes[i]]])
+            nodes[kept++] = nodes[i];
+    free(named);
+    return kept;
+}
+
 uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick)
 {
     uint32_t class = fc_classes_find(&run->classes, pick->class_name);
     uint32_t total = class == FC_CLASS_NONE ? run->fleet.nodes : run->classes.list[class].size;
     if (pick->kind == FC_PICK_SHARE)
-        return share_of(total, pick->share_ppm);
+        return fc_share_of(total, pick->share_ppm);
     if (pick->kind == FC_PICK_ALL && class != FC_CLASS_NONE)
         return total;
     return pick->kind == FC_PICK_COUNT || pick->kind == FC_PICK_LIST ? pick->count : 1;
@@ -129,6 +140,11 @@ uint32_t *fc_run_pick(struct fc_run *run, const struct fc_pick *pick, const uint
         for (uint32_t i = 0; i < pick->count; i++)
             if (pick->list[i] < total && (!may || may[pick->list[i]]))
                 list[(*count)++] = pick->list[i];
+        break;
+    case FC_PICK_SITES:
+        *count = pick_sites(run, pick, list, left);
+        break;
+    case FC_PICK_EDGES:
         break;
     case FC_PICK_COUNTRIES:
         *count = pick_countries(run, pick, may, list);

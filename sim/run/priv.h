@@ -7,6 +7,7 @@
 #include "sim/run/churn.h"
 #include "sim/run/fleet.h"
 #include "sim/topology/numbers.h"
+#include "sim/underlay/sites.h"
 
 /* What alarms are for: kind and number share the tag. */
 enum fc_action {
@@ -42,6 +43,8 @@ struct fc_active_fault {
     uint32_t count;
     uint32_t number; /* in the results */
     bool begun, ended;
+    struct fc_outage outage;   /* of site-down and edge-down */
+    bool is_down;              /* the outage is in force */
     struct fc_churn_row *rows; /* of a trace */
     uint32_t row_count, row_next;
 };
@@ -63,6 +66,11 @@ struct fc_run {
     struct fc_run_error *error;
     struct fc_warnings warnings; /* add with fc_warn(); they end up in the summary */
     struct fc_topology topology;
+    struct fc_sites sites;
+    bool *usable_sites; /* NULL: all */
+    uint32_t *site_of;  /* of each node */
+    uint32_t *first_at; /* of each site: its first node, or FC_TOPOLOGY_NONE */
+    struct fc_underlay *underlay;
     struct fc_classes classes;
     struct fc_run_modules modules;
     struct fc_fleet fleet;
@@ -115,6 +123,33 @@ static inline void fc_run_alarm(struct fc_run *run, uint64_t at_us, enum fc_acti
 {
     fc_fleet_alarm(&run->fleet, at_us, (uint64_t)action << 32 | number);
 }
+
+/* sim/run/place.c */
+/* Settles the numbers of nodes that depend on the topology, and checks the scenario with them.
+ * FC_E_ARG with a line; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_run_count_nodes(struct fc_run *run);
+/* Gives each initial node a site and creates the underlay. Errors as above. */
+FC_MUST_USE enum fc_err fc_run_place(struct fc_run *run);
+/* Puts a node that is about to join at the site of a random initial node placed like its class. */
+void fc_run_place_newcomer(struct fc_run *run, uint32_t node);
+/* A unique name for an initial node: "Paris" for the first at its site, then "Paris#17". */
+enum { FC_RUN_NAME_SIZE = FC_TOPOLOGY_NAME_MAX + 16 };
+void fc_run_name_node(struct fc_run *run, uint32_t node, char name[FC_RUN_NAME_SIZE]);
+/* Enters a node into the results, with its site, country and coordinates. */
+void fc_run_describe_node(struct fc_run *run, uint32_t node, const char *name);
+void fc_run_unplace(struct fc_run *run);
+
+/* sim/run/fault_underlay.c */
+/* Chooses the sites or edges of a fault, and lists the nodes there. FC_E_ARG, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *fault,
+                                               struct fc_topology_fault *why);
+/* FC_E_ARG: the selection of any fault names something unknown, or matches nothing. */
+FC_MUST_USE enum fc_err fc_fault_check_selection(struct fc_run *run,
+                                                 const struct fc_active_fault *fault,
+                                                 struct fc_topology_fault *why);
+void fc_fault_end_outages(struct fc_run *run);
+/* Warns if routes of other nodes pass through the sites that a partition or isolation separates. */
+void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault);
 
 /* sim/run/life.c */
 /* Unless a fault keeps it down; later, when it cannot be let in yet. */

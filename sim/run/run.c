@@ -24,11 +24,20 @@ static void on_line(void *ctx, const char *text)
     fc_names_print(ctx, text);
 }
 
+static void count_message(struct fc_run *run, uint32_t from, uint32_t to, enum fc_traffic traffic,
+                          uint64_t bytes)
+{
+    uint64_t now_us = fc_run_now_us(run);
+    fc_results_message(run->results, now_us, from, to, traffic, bytes);
+    if (now_us >= run->scenario->measure_us)
+        fc_underlay_count(run->underlay, from, to, bytes);
+}
+
 static void on_sent(void *ctx, uint32_t from, uint32_t to, struct fc_span message)
 {
     struct fc_run *run = ctx;
     enum fc_traffic traffic = fc_traffic_of(message);
-    fc_results_message(run->results, fc_run_now_us(run), from, to, traffic, message.len);
+    count_message(run, from, to, traffic, message.len);
     if (run->events)
         fc_event_message(run, "send", from, to, traffic, message.len);
 }
@@ -143,7 +152,7 @@ static void on_light_sent(void *ctx, uint32_t from, uint32_t to, enum fc_light_c
                           uint32_t bytes)
 {
     struct fc_run *run = ctx;
-    fc_results_message(run->results, fc_run_now_us(run), from, to, light_traffic(class), bytes);
+    count_message(run, from, to, light_traffic(class), bytes);
     if (run->events)
         fc_event_message(run, "send", from, to, light_traffic(class), bytes);
 }
@@ -192,42 +201,23 @@ static enum fc_err take_scenario(struct fc_run *run)
     return fc_scenario_copy(run->config.scenario, &run->own);
 }
 
-/* Where the file says how many nodes there are, it is only now that they can be checked. */
-static enum fc_err count_nodes(struct fc_run *run)
-{
-    struct fc_scenario_error wrong;
-    struct fc_federation_spec *federation = &run->own.federation;
-    if (federation->nodes != 0 && run->topology.node_count < federation->nodes) {
-        snprintf(run->error->text, sizeof run->error->text,
-                 "%s has %u nodes, but federation.nodes is %u",
-                 run->own.topology_file ? run->own.topology_file : "the topology",
-                 run->topology.node_count, federation->nodes);
-        return FC_E_ARG;
-    }
-    if (federation->nodes != 0)
-        return FC_OK;
-    federation->nodes = run->own.topology.nodes = run->topology.node_count;
-    if (fc_scenario_check(&run->own, &wrong) == FC_OK)
-        return FC_OK;
-    snprintf(run->error->text, sizeof run->error->text, "%s", wrong.text);
-    return FC_E_ARG;
-}
-
 static enum fc_err make_topology(struct fc_run *run)
 {
     struct fc_topology_fault fault = {{0}};
     const struct fc_scenario *scenario = run->scenario;
-    enum fc_err err =
-        scenario->topology_file
-            ? fc_topology_load(scenario->topology_file, FC_TOPOLOGY_BY_NAME, NULL, scenario->seed,
-                               &run->topology, &fault)
-            : fc_topology_generate(&scenario->topology, scenario->seed, &run->topology, &fault);
+    struct fc_topology_spec spec = scenario->topology;
+    if (scenario->topology_sites != 0)
+        spec.nodes = scenario->topology_sites;
+    enum fc_err err = scenario->topology_file
+                          ? fc_topology_load(scenario->topology_file, FC_TOPOLOGY_BY_NAME, NULL,
+                                             scenario->seed, &run->topology, &fault)
+                          : fc_topology_generate(&spec, scenario->seed, &run->topology, &fault);
     if (err != FC_OK)
         snprintf(run->error->text, sizeof run->error->text, "%s",
                  fault.text[0] ? fault.text : fc_err_text(err));
     if (err == FC_OK && !scenario->topology_file)
         fc_names_number_sites(&run->topology);
-    return err == FC_OK ? count_nodes(run) : err;
+    return err == FC_OK ? fc_run_count_nodes(run) : err;
 }
 
 static enum fc_err make_fleet(struct fc_run *run)
@@ -235,6 +225,7 @@ static enum fc_err make_fleet(struct fc_run *run)
     struct fc_fleet_config config = {
         .scenario = run->scenario,
         .topology = &run->topology,
+        .underlay = run->underlay,
         .modules = &run->modules,
         .classes = &run->classes,
         .lmdb_dir = run->config.lmdb_dir,
@@ -283,10 +274,9 @@ static enum fc_err make_results(struct fc_run *run)
 static void describe_nodes(struct fc_run *run)
 {
     for (uint32_t i = 0; i < run->scenario->federation.nodes; i++) {
-        const struct fc_site *site = &run->topology.sites[i];
-        fc_results_node(run->results, i, site->name, site->country,
-                        site->placed ? site->latitude_udeg : FC_RESULTS_NOWHERE,
-                        site->placed ? site->longitude_udeg : FC_RESULTS_NOWHERE);
+        char name[FC_RUN_NAME_SIZE];
+        fc_run_name_node(run, i, name);
+        fc_run_describe_node(run, i, name);
     }
 }
 
@@ -332,6 +322,8 @@ static enum fc_err begin(struct fc_run *run)
         err = allocate(run);
     if (err == FC_OK)
         err = fc_classes_init(&run->classes, run->scenario, run->total, run->error);
+    if (err == FC_OK)
+        err = fc_run_place(run);
     if (err == FC_OK)
         err = make_results(run);
     if (err == FC_OK)
@@ -421,6 +413,7 @@ static void finish(struct fc_run *run)
     fc_run_modules_finish(&run->modules);
     fc_promise_finish(run);
     fc_classes_finish(&run->classes);
+    fc_run_unplace(run);
     fc_topology_finish(&run->topology);
     fc_results_destroy(run->results);
     free(run->honest);

@@ -43,20 +43,20 @@ static bool is_connected(const struct fc_fleet *fleet, uint32_t *parent, uint32_
     return components <= 1;
 }
 
-/* With a static view: whether each running node has a link to all its running neighbours. */
-static bool has_all_edges(const struct fc_fleet *fleet, uint32_t *peers)
+/* With a static view: whether each running node has all its links to running nodes. */
+static bool has_all_edges(const struct fc_fleet *fleet, uint32_t *wanted, uint32_t *peers)
 {
-    for (uint32_t i = 0; i < fleet->nodes; i++) {
-        uint32_t degree = 0, running = 0;
-        if (!fc_fleet_is_up(fleet, i))
-            continue;
-        const uint32_t *neighbours = fc_topology_neighbours(fleet->topology, i, &degree);
-        for (uint32_t j = 0; j < degree; j++)
-            running += fc_fleet_is_up(fleet, neighbours[j]) &&
-                       fc_network_reaches(fc_fleet_network(fleet), i, neighbours[j]);
-        if (fc_fleet_neighbours(fleet, i, peers, fleet->nodes) < running)
-            return false;
+    memset(wanted, 0, fleet->nodes * sizeof *wanted);
+    for (size_t i = 0; i < fleet->static_link_count; i++) {
+        const uint32_t *ends = fleet->static_links[i];
+        if (fc_network_reaches(fc_fleet_network(fleet), ends[0], ends[1])) {
+            wanted[ends[0]]++;
+            wanted[ends[1]]++;
+        }
     }
+    for (uint32_t i = 0; i < fleet->nodes; i++)
+        if (wanted[i] > 0 && fc_fleet_neighbours(fleet, i, peers, fleet->nodes) < wanted[i])
+            return false;
     return true;
 }
 
@@ -67,7 +67,7 @@ static bool has_formed(const struct fc_run *run)
     if (!scratch)
         return false;
     bool is_static = strcmp(run->scenario->federation.view, fc_view_static.name) == 0;
-    bool formed = is_static ? has_all_edges(fleet, scratch)
+    bool formed = is_static ? has_all_edges(fleet, scratch, scratch + fleet->nodes)
                             : is_connected(fleet, scratch, scratch + fleet->nodes);
     free(scratch);
     return formed;

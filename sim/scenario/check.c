@@ -6,7 +6,6 @@
 #include "sim/scenario/fields.h"
 #include "sim/scenario/module_load.h"
 #include "sim/topology/europe.h"
-#include "sim/topology/route.h"
 #include "store/base/limits.h"
 
 enum { DELTA_CONTENT_BYTES_MAX = 64 * 1024 * 1024 };
@@ -50,7 +49,8 @@ static bool sizes_fit(const struct check *check)
 {
     const struct fc_federation_spec *federation = &check->scenario->federation;
     bool light = federation->kind == FC_NODE_LIGHT, lmdb = federation->store == FC_STORE_LMDB;
-    if (federation->nodes == 0 && !check->scenario->topology_file)
+    if (federation->nodes == 0 && !check->scenario->topology_file &&
+        !check->scenario->topology_sites)
         return clash(check, "federation.nodes", "is 'file', which needs topology.file");
     if (light && lmdb)
         return clash(check, "federation.store",
@@ -78,11 +78,6 @@ static bool federation_fits(const struct check *check)
     if (federation->start == FC_START_JOIN && !before_end(check, federation->join_over_us))
         return clash(check, "federation.join_over", "extends past the end of the run (run.for)");
     bool is_static = strcmp(federation->view, "static") == 0;
-    if (graph && !scenario->topology_file && !is_static && federation->nodes > FC_ROUTES_NODES_MAX)
-        return clash(
-            check, "federation.nodes",
-            "a graph of more than %d nodes needs view: static; or use topology.kind whole or map",
-            FC_ROUTES_NODES_MAX);
     if (is_static && !graph)
         return clash(check, "federation.view",
                      "is static, which needs a topology with edges; topology.kind %s has none",
@@ -96,11 +91,13 @@ static bool topology_fits(const struct check *check)
     struct fc_topology_spec spec = check->scenario->topology;
     struct fc_topology_fault fault = {{0}};
     char key[64];
-    spec.nodes = check->scenario->federation.nodes;
+    uint32_t sites = check->scenario->topology_sites;
+    spec.nodes = sites ? sites : check->scenario->federation.nodes;
     if (check->scenario->topology_file || fc_topology_spec_check(&spec, &fault) == FC_OK)
         return true;
     if (fault.param && strcmp(fault.param, "nodes") == 0)
-        return clash(check, "federation.nodes", "is invalid: %s", fault.text);
+        return clash(check, sites ? "topology.sites" : "federation.nodes", "is invalid: %s",
+                     fault.text);
     snprintf(key, sizeof key, "topology%s%s", fault.param ? "." : "",
              fault.param ? fault.param : "");
     for (char *at = key; *at; at++)
@@ -148,7 +145,8 @@ static bool workload_fits(const struct check *check)
 static bool on_map(const struct fc_scenario *scenario)
 {
     return scenario->topology_file || scenario->topology.kind == FC_TOPOLOGY_MAP ||
-           scenario->topology.kind == FC_TOPOLOGY_TWO_TIER;
+           scenario->topology.kind == FC_TOPOLOGY_TWO_TIER ||
+           scenario->topology.latency.kind == FC_LATENCY_MAP;
 }
 
 static bool has_country(const struct fc_topology_spec *spec, const char *code)
@@ -232,6 +230,15 @@ static bool fault_fits(const struct check *check, uint32_t index)
         return clash_in(
             check, "faults", index, "parts",
             "splits all nodes and cannot be combined with a node selection; remove one of them");
+    if (fc_fault_has(fault->kind, FC_FAULT_OF_UNDERLAY) && !picked)
+        return clash_in(check, "faults", index, "",
+                        "%s needs %ssites, countries, nodes, share or count", word,
+                        fault->kind == FC_FAULT_EDGE_DOWN ? "edges, " : "");
+    if (fault->pick.kind == FC_PICK_EDGES && fault->pick.class_name[0])
+        return clash_in(check, "faults", index, "class",
+                        "cannot be combined with edges; remove one of them");
+    if (fc_fault_has(fault->kind, FC_FAULT_OF_UNDERLAY) && fault->pick.kind == FC_PICK_COUNT)
+        return true; /* a count of sites or edges is checked when the run begins */
     if (fc_fault_has(fault->kind, FC_FAULT_OF_SOME) && !picked && !fault->parts)
         return clash_in(check, "faults", index, "", "%s needs share, count, nodes%s", word,
                         fc_fault_has(fault->kind, FC_WITH_PARTS) ? ", countries or parts"
@@ -350,6 +357,7 @@ enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
 {
     const struct check check = {scenario, out};
     bool fits = federation_fits(&check) && topology_fits(&check) && jitter_fits(&check) &&
+                fc_scenario_placement_fits(scenario, out) &&
                 fc_scenario_classes_fit(scenario, out) && fc_scenario_modules_fit(scenario, out) &&
                 workload_fits(&check) && faults_fit(&check) && dishonest_fit(&check) &&
                 bootstrap_fits(&check);

@@ -113,7 +113,8 @@ static bool is_distinct(const struct place *at)
         uint32_t node = common_node(&earlier->pick, &class->pick);
         if (strcmp(earlier->name, class->name) == 0)
             return refuse(at, "name", "is '%s', as in classes.%u; rename one", class->name, i);
-        if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL)
+        if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL &&
+            earlier->place.each == 0 && class->place.each == 0)
             return refuse(at, "", "needs count, share or nodes: class %s already takes the rest",
                           earlier->name);
         if (node != UINT32_MAX)
@@ -226,7 +227,8 @@ static bool references_fit(struct place at, const uint32_t *sizes)
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
 {
     struct place at = {scenario, clash, "classes", 0};
-    uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1], nodes = scenario->federation.nodes;
+    uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
+    uint32_t nodes = fc_scenario_knows_sizes(scenario) ? scenario->federation.nodes : 0;
     for (; at.index < scenario->class_count; at.index++)
         if (!class_fits(&at))
             return false;

@@ -17,9 +17,10 @@ enum fc_fault_trait {
     FC_WITH_DOWN = 1 << 9,
     FC_WITH_PATH = 1 << 10,
     /* Other traits. */
-    FC_FAULT_OF_SOME = 1 << 11, /* a node selection is required */
-    FC_FAULT_OF_FULL = 1 << 12, /* not supported by light nodes */
-    FC_FAULT_MENDED = 1 << 13,  /* ends with the run, even if permanent */
+    FC_FAULT_OF_SOME = 1 << 11,     /* a node selection is required */
+    FC_FAULT_OF_FULL = 1 << 12,     /* not supported by light nodes */
+    FC_FAULT_MENDED = 1 << 13,      /* ends with the run, even if permanent */
+    FC_FAULT_OF_UNDERLAY = 1 << 14, /* it selects sites or edges, not nodes */
 };
 
 /* X(with, id, name, word, traits, description): `with` is passed through. fc_fault_NAME, in one of
@@ -31,11 +32,20 @@ enum fc_fault_trait {
     X(with, PARTITION, partition, "partition",                                                     \
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_PARTS | FC_FAULT_OF_SOME | FC_FAULT_MENDED,             \
       "The nodes are cut off from the rest, or the network splits into `parts` random parts")      \
-    X(with, HEAL, heal, "heal", 0, "Partitions and isolation end")                                 \
+    X(with, HEAL, heal, "heal", 0, "Partitions, isolation and outages of sites and edges end")     \
     X(with, ISOLATE, isolate, "isolate", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED,             \
       "Each of the nodes is cut off from all others")                                              \
     X(with, CUT, cut, "cut", FC_WITH_PICK,                                                         \
       "The nodes' links are reset once, losing messages in flight")                                \
+    X(with, SITE_DOWN, site_down, "site-down",                                                     \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_MENDED | FC_FAULT_OF_UNDERLAY,      \
+      "Sites leave the topology and routes are recomputed: `sites`, all sites of `countries`, "    \
+      "those "                                                                                     \
+      "of `nodes`, or a `share` or `count` of all sites")                                          \
+    X(with, EDGE_DOWN, edge_down, "edge-down",                                                     \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_MENDED | FC_FAULT_OF_UNDERLAY,      \
+      "Edges leave the topology and routes are recomputed: `edges`, a `share` or `count` of all "  \
+      "edges, or those that join `sites`, `countries` or the sites of `nodes` to the rest")        \
     X(with, DISK_FULL, disk_full, "disk-full",                                                     \
       FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_MENDED, "The nodes' commits fail")  \
     X(with, SKEW, skew, "skew", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL,      \

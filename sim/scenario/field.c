@@ -33,7 +33,7 @@ static const char *word_at(const void *ctx, uint32_t index)
 static enum fc_err fail_word(const struct fc_field *field, struct fc_field_fault *fault,
                              const struct fc_yaml_node *node)
 {
-    char list[256] = "", shown[48];
+    char list[320] = "", shown[48];
     size_t used = 0;
     const char *near = fc_nearest(node->text, word_at, field->words);
     for (uint32_t i = 0; field->words[i]; i++)
@@ -388,8 +388,9 @@ static enum fc_err read_countries(const struct fc_field *field, const struct fc_
     return FC_OK;
 }
 
-static void finish_pick(struct fc_pick *pick)
+void fc_pick_finish(struct fc_pick *pick)
 {
+    fc_pick_free_names(pick);
     free(pick->list);
     free(pick->countries);
     *pick = (struct fc_pick){0};
@@ -407,11 +408,13 @@ static enum fc_err read_pick(const struct fc_field *field, const struct fc_yaml_
         err = read_nodes(field, node, &fresh, fault);
     else if (field->kind == FC_FIELD_COUNTRIES)
         err = read_countries(field, node, &fresh, fault);
+    else if (field->kind == FC_FIELD_SITES || field->kind == FC_FIELD_EDGES)
+        err = fc_pick_read_names(field, node, &fresh, fault);
     else
         err = read_quantity(field, share ? FC_QUANTITY_SHARE : FC_QUANTITY_COUNT, node, &value,
                             fault);
     if (err != FC_OK) {
-        finish_pick(&fresh);
+        fc_pick_finish(&fresh);
         return err;
     }
     if (share)
@@ -419,7 +422,7 @@ static enum fc_err read_pick(const struct fc_field *field, const struct fc_yaml_
     else if (field->kind == FC_FIELD_COUNT_OF)
         fresh = (struct fc_pick){.kind = FC_PICK_COUNT, .count = (uint32_t)value};
     memcpy(fresh.class_name, pick->class_name, sizeof fresh.class_name);
-    finish_pick(pick);
+    fc_pick_finish(pick);
     *pick = fresh;
     return FC_OK;
 }
@@ -434,13 +437,16 @@ static void write_number(struct fc_buf *out, enum fc_quantity_kind quantity, uin
 static bool write_pick(const struct fc_field *field, const struct fc_pick *pick, struct fc_buf *out)
 {
     static const enum fc_pick_kind kinds[] = {
-        [FC_FIELD_SHARE_OF] = FC_PICK_SHARE,
-        [FC_FIELD_COUNT_OF] = FC_PICK_COUNT,
-        [FC_FIELD_NODES] = FC_PICK_LIST,
-        [FC_FIELD_COUNTRIES] = FC_PICK_COUNTRIES,
+        [FC_FIELD_SHARE_OF] = FC_PICK_SHARE, [FC_FIELD_COUNT_OF] = FC_PICK_COUNT,
+        [FC_FIELD_NODES] = FC_PICK_LIST,     [FC_FIELD_COUNTRIES] = FC_PICK_COUNTRIES,
+        [FC_FIELD_SITES] = FC_PICK_SITES,    [FC_FIELD_EDGES] = FC_PICK_EDGES,
     };
     if (pick->kind != kinds[field->kind])
         return false;
+    if (pick->names) {
+        fc_pick_write_names(pick, out);
+        return true;
+    }
     bool share =
         field->kind == FC_FIELD_SHARE_OF || (field->kind == FC_FIELD_COUNTRIES && pick->count == 0);
     if (share || field->kind == FC_FIELD_COUNT_OF) {
@@ -497,6 +503,8 @@ enum fc_err fc_field_read(const struct fc_field *field, const struct fc_yaml_nod
     case FC_FIELD_COUNT_OF:
     case FC_FIELD_NODES:
     case FC_FIELD_COUNTRIES:
+    case FC_FIELD_SITES:
+    case FC_FIELD_EDGES:
         return read_pick(field, node, base, fault);
     }
     return FC_E_FORMAT;
@@ -573,6 +581,8 @@ bool fc_field_write(const struct fc_field *field, const void *base, struct fc_bu
     case FC_FIELD_COUNT_OF:
     case FC_FIELD_NODES:
     case FC_FIELD_COUNTRIES:
+    case FC_FIELD_SITES:
+    case FC_FIELD_EDGES:
         return write_pick(field, (const struct fc_pick *)(const void *)at, out);
     }
     return false;
@@ -607,6 +617,8 @@ enum fc_err fc_field_preset(const struct fc_field *field, void *base)
     case FC_FIELD_COUNT_OF:
     case FC_FIELD_NODES:
     case FC_FIELD_COUNTRIES:
+    case FC_FIELD_SITES:
+    case FC_FIELD_EDGES:
         return FC_OK;
     }
     return FC_OK;
@@ -638,7 +650,9 @@ void fc_field_finish(const struct fc_field *field, void *base)
     case FC_FIELD_COUNT_OF:
     case FC_FIELD_NODES:
     case FC_FIELD_COUNTRIES:
-        finish_pick((struct fc_pick *)(void *)at);
+    case FC_FIELD_SITES:
+    case FC_FIELD_EDGES:
+        fc_pick_finish((struct fc_pick *)(void *)at);
         return;
     }
 }

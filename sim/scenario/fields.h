@@ -22,6 +22,8 @@ enum fc_field_kind {
     FC_FIELD_COUNT_OF,  /* so many */
     FC_FIELD_NODES,     /* a list of indices */
     FC_FIELD_COUNTRIES, /* a list of codes, or a share of all countries */
+    FC_FIELD_SITES,     /* a list of names */
+    FC_FIELD_EDGES,     /* a list of pairs of names */
 };
 struct fc_field {
     const char *name;
@@ -51,6 +53,7 @@ enum {
     FC_SECTION_FILE,
     FC_SECTION_FEDERATION,
     FC_SECTION_TOPOLOGY, /* its fields are fc_topology_params: sim/scenario/topology.c */
+    FC_SECTION_PLACEMENT,
     FC_SECTION_LINKS,
     FC_SECTION_CLASSES,
     FC_SECTION_MODULES, /* its keys are the modules' own: sim/scenario/module_read.c */
@@ -87,6 +90,14 @@ bool fc_field_write(const struct fc_field *field, const void *base, struct fc_bu
 /* For storage that holds nothing yet. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_field_preset(const struct fc_field *field, void *base);
 void fc_field_finish(const struct fc_field *field, void *base);
+void fc_pick_finish(struct fc_pick *pick);
+
+/* sim/scenario/pick_names.c: FC_FIELD_SITES and FC_FIELD_EDGES. Finish the pick on failure too. */
+FC_MUST_USE enum fc_err fc_pick_read_names(const struct fc_field *field,
+                                           const struct fc_yaml_node *node, struct fc_pick *pick,
+                                           struct fc_field_fault *fault);
+void fc_pick_write_names(const struct fc_pick *pick, struct fc_buf *out);
+void fc_pick_free_names(struct fc_pick *pick);
 
 /* -- reading: sim/scenario/read.c, sim/scenario/topology.c
  * ----------------------------------------------
@@ -142,6 +153,12 @@ struct fc_scenario_clash {
 };
 FC_MUST_USE enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
                                                struct fc_scenario_clash *clash);
+
+/* sim/scenario/placement.c. Returns false and fills `clash` on an error. */
+bool fc_scenario_placement_fits(const struct fc_scenario *scenario,
+                                struct fc_scenario_clash *clash);
+/* False if the number of nodes, or the size of a class, depends on the topology. */
+bool fc_scenario_knows_sizes(const struct fc_scenario *scenario);
 
 /* One item of a list as {key: value, ...}, with this word in place of its own: the keys that go
  * with both. */

@@ -104,7 +104,8 @@ static enum fc_err fail_unknown(const struct fc_scenario_source *source,
 static bool is_pick(const struct fc_field *field)
 {
     return field->kind == FC_FIELD_SHARE_OF || field->kind == FC_FIELD_COUNT_OF ||
-           field->kind == FC_FIELD_NODES || field->kind == FC_FIELD_COUNTRIES;
+           field->kind == FC_FIELD_NODES || field->kind == FC_FIELD_COUNTRIES ||
+           field->kind == FC_FIELD_SITES || field->kind == FC_FIELD_EDGES;
 }
 
 static enum fc_err find_missing(const struct fc_scenario_source *source,
@@ -129,18 +130,19 @@ static enum fc_err read_keys(const struct fc_scenario_source *source,
                              const struct fc_section *section, unsigned word,
                              const struct fc_yaml_node *node, void *base)
 {
-    const char *picked = NULL;
+    const struct fc_field *picked[2] = {NULL, NULL}; /* a class has two selections */
     for (uint32_t i = 0; i < node->count; i++) {
         const struct fc_field *field = fc_section_field(section, node->keys[i].text, word);
         struct fc_field_fault fault;
         if (!field)
             return fail_unknown(source, section, word, &node->keys[i]);
-        if (is_pick(field) && picked)
+        const struct fc_field **rival = &picked[picked[0] && picked[0]->offset != field->offset];
+        if (is_pick(field) && *rival)
             return fc_scenario_fail(source, FC_E_FORMAT, &node->keys[i],
-                                    "nodes are selected twice, by '%s' and '%s'; keep one", picked,
-                                    field->name);
+                                    "nodes are selected twice, by '%s' and '%s'; keep one",
+                                    (*rival)->name, field->name);
         if (is_pick(field))
-            picked = field->name;
+            *rival = field;
         enum fc_err err = fc_field_read(field, &node->nodes[i], base, &fault);
         if (err != FC_OK)
             return fc_scenario_fail_field(source, err, &fault);
@@ -292,7 +294,8 @@ enum fc_err fc_scenario_read(const struct fc_scenario_source *source,
     for (uint32_t i = 0; err == FC_OK && i < root->count; i++)
         err = read_top(source, &root->keys[i], &root->nodes[i], out);
     const struct fc_yaml_node *federation = fc_yaml_find(root, "federation");
-    if (out->topology_file && !(federation && fc_yaml_find(federation, "nodes")))
+    if ((out->topology_file || out->topology_sites) &&
+        !(federation && fc_yaml_find(federation, "nodes")))
         out->federation.nodes = 0;
     out->topology.nodes = out->federation.nodes;
     return err;

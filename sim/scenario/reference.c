@@ -70,6 +70,12 @@ static void put_value(const struct fc_field *field, struct fc_buf *out)
     case FC_FIELD_NODES:
         fc_buf_text(out, "list of numbers: [0, 5, 17]");
         return;
+    case FC_FIELD_SITES:
+        fc_buf_text(out, "list of names: [Paris, Oslo]");
+        return;
+    case FC_FIELD_EDGES:
+        fc_buf_text(out, "list of pairs of sites: [[Paris, Frankfurt]]");
+        return;
     case FC_FIELD_COUNTRIES:
         fc_buf_text(out, "list of codes: [DE, FR], or share");
         return;
@@ -197,6 +203,8 @@ static void put_topology(bool markdown, struct fc_buf *out)
         fc_span_str(
             "Instead of a kind: a GraphML or edge list file, relative to the scenario's directory"),
         out);
+    put_row(markdown, "sites", fc_span_str("number"), fc_span_str("as many as nodes"),
+            fc_span_str("The number of sites to generate"), out);
     for (const struct fc_topology_param *param = fc_topology_params; param->name; param++) {
         if (strcmp(param->name, "nodes") == 0)
             continue;

@@ -77,14 +77,42 @@ struct fc_links_spec {
 };
 
 /* Nodes a fault or a behaviour is for. Chosen once, by the run's seed. */
-enum fc_pick_kind { FC_PICK_ALL, FC_PICK_SHARE, FC_PICK_COUNT, FC_PICK_LIST, FC_PICK_COUNTRIES };
+enum fc_pick_kind {
+    FC_PICK_ALL,
+    FC_PICK_SHARE,
+    FC_PICK_COUNT,
+    FC_PICK_LIST,
+    FC_PICK_COUNTRIES,
+    FC_PICK_SITES,
+    FC_PICK_EDGES,
+};
 struct fc_pick {
     enum fc_pick_kind kind;
     uint32_t share_ppm, count;
     uint32_t *list;       /* count of them, ascending, each once */
     char (*countries)[3]; /* ISO 3166-1 alpha-2, count of them, ascending; with count 0 share_ppm of
                              all countries, chosen at random */
+    char **names;         /* of `count` sites, or of both ends of `count` edges */
     char class_name[FC_SCENARIO_LABEL_MAX]; /* only nodes of this class; empty: of any class */
+};
+
+/* How a group of nodes is placed at the sites of the topology. */
+enum fc_place_rule {
+    FC_PLACE_SITE,      /* at the sites in turn */
+    FC_PLACE_COUNTRY,   /* in the countries in turn, the best-connected site first */
+    FC_PLACE_EVEN,      /* evenly spaced over the list of sites */
+    FC_PLACE_RANDOM,    /* each at a random site */
+    FC_PLACE_INHERITED, /* of a class: by the rule of `placement` */
+};
+struct fc_place_spec {
+    enum fc_place_rule rule;
+    uint32_t each;        /* the group has this many nodes per site or country; 0: not set */
+    struct fc_pick where; /* sites or countries; FC_PICK_ALL: not restricted */
+};
+struct fc_placement_spec {
+    struct fc_place_spec place;
+    uint32_t site_latency_us; /* between two nodes at one site; 0: the topology's default */
+    bool largest_part;        /* use only the largest connected component */
 };
 
 /* An item of `classes:`. fc_scenario_class() fills in what it inherits. */
@@ -95,6 +123,7 @@ struct fc_class_spec {
     uint64_t verify_us[2];           /* a range */
     char view[FC_SCENARIO_LABEL_MAX], spread[FC_SCENARIO_LABEL_MAX]; /* empty: inherited */
     uint32_t active, fanout;                                         /* 0: inherited */
+    struct fc_place_spec place;
     bool dials_only, publishes;
     uint32_t line; /* in the scenario file; 0: from elsewhere */
 };
@@ -178,6 +207,8 @@ struct fc_scenario {
     struct fc_federation_spec federation;
     struct fc_topology_spec topology; /* nodes: as federation.nodes, kept so by parse and set */
     char *topology_file;              /* in its place; NULL: none */
+    uint32_t topology_sites;          /* of a generated topology; 0: as many as nodes */
+    struct fc_placement_spec placement;
     struct fc_links_spec links;
     struct fc_modules_spec modules;
     struct fc_class_spec *classes;

@@ -229,6 +229,25 @@ static enum fc_err set_whole(const struct fc_scenario_source *source, struct pat
     return err;
 }
 
+/* The selection of sites is set aside, so that an assignment that fails cannot free it. */
+static enum fc_err set_placement(const struct fc_scenario_source *source, struct path *path,
+                                 const struct fc_yaml_node *value, struct fc_scenario *scenario)
+{
+    struct fc_placement_spec saved = scenario->placement;
+    struct fc_pick *where = &scenario->placement.place.where;
+    *where = (struct fc_pick){0};
+    enum fc_err err = set_node(source, path, value, scenario);
+    if (err != FC_OK) {
+        fc_pick_finish(where);
+        scenario->placement = saved;
+    } else if (where->kind == FC_PICK_ALL) {
+        *where = saved.place.where;
+    } else {
+        fc_pick_finish(&saved.place.where);
+    }
+    return err;
+}
+
 static bool sets_nodes(const struct path *path, const struct fc_yaml_node *value)
 {
     if (strcmp(path->part[0], "federation") != 0)
@@ -257,7 +276,9 @@ enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char *assignment
         err = fc_scenario_fail(&source, FC_E_FORMAT, NULL, "missing value after '='");
     bool had_file = scenario->topology_file != NULL;
     if (err == FC_OK)
-        err = set_whole(&source, &path, &value, scenario);
+        err = strcmp(path.part[0], "placement") == 0
+                  ? set_placement(&source, &path, &value, scenario)
+                  : set_whole(&source, &path, &value, scenario);
     if (err == FC_OK && sets_nodes(&path, &value))
         scenario->federation.nodes_set = scenario->federation.nodes != 0;
     if (err == FC_OK && !had_file && scenario->topology_file && !scenario->federation.nodes_set)

@@ -60,6 +60,7 @@ static enum fc_err set_kind(const struct fc_scenario_source *source,
     }
     fc_topology_spec_init(&out->topology, kind);
     free(out->topology_file);
+    out->topology_sites = 0;
     out->topology_file = NULL;
     return FC_OK;
 }
@@ -76,8 +77,22 @@ static enum fc_err set_file(const struct fc_scenario_source *source,
         return fc_scenario_fail_field(source, err, &fault);
     fc_topology_spec_init(&out->topology, FC_TOPOLOGY_WHOLE);
     free(out->topology_file);
+    out->topology_sites = 0;
     out->topology_file = file;
     return FC_OK;
+}
+
+static enum fc_err set_sites(const struct fc_scenario_source *source,
+                             const struct fc_yaml_node *value, struct fc_scenario *out)
+{
+    static const struct fc_field field = {.name = "sites",
+                                          .quantity = FC_QUANTITY_COUNT,
+                                          .bytes = sizeof out->topology_sites,
+                                          .min = 1,
+                                          .max = FC_TOPOLOGY_NODES_MAX};
+    struct fc_field_fault fault;
+    enum fc_err err = fc_field_read(&field, value, &out->topology_sites, &fault);
+    return err == FC_OK ? FC_OK : fc_scenario_fail_field(source, err, &fault);
 }
 
 /* A value as the command line of `topology` has it: "10 ms" without blanks, lists with commas. */
@@ -112,6 +127,8 @@ static enum fc_err set_param(const struct fc_scenario_source *source, const char
     if (out->topology_file)
         return fc_scenario_fail(source, FC_E_FORMAT, key_place,
                                 "the topology is read from a file; remove the other keys");
+    if (strcmp(key, "sites") == 0 && !out->topology_file)
+        return set_sites(source, value, out);
     fc_yaml_show(key, name, sizeof name);
     swap(name, '_', '-');
     if (strcmp(name, "nodes") == 0)
@@ -269,6 +286,11 @@ bool fc_scenario_topology_key(const struct fc_scenario *scenario, uint32_t index
             fc_buf_quoted(value, scenario->topology_file);
         else
             fc_buf_text(value, fc_topology_kind_name(spec->kind));
+        return true;
+    }
+    if (scenario->topology_sites != 0 && --index == 0) {
+        snprintf(name, FC_TOPOLOGY_KEY_MAX, "sites");
+        write_uint(scenario->topology_sites, value);
         return true;
     }
     for (; !scenario->topology_file && param->name; param++) {

@@ -254,6 +254,8 @@ static void random_field(uint64_t *rng, const struct fc_field *field, void *base
     case FC_FIELD_COUNT_OF:
     case FC_FIELD_NODES:
     case FC_FIELD_COUNTRIES:
+    case FC_FIELD_SITES:
+    case FC_FIELD_EDGES:
         return; /* by hand */
     }
 }

@@ -1,0 +1,279 @@
+/* Places the nodes of a run at the sites of its topology. Each class with placement keys of its own
+ * is one group; all other nodes are one more. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/run/priv.h"
+#include "sim/underlay/placement.h"
+
+/* Placement has random numbers of its own, so that it does not change the run's other choices. */
+static struct fc_rng group_rng(const struct fc_run *run, uint32_t group)
+{
+    uint8_t seed[32] = {'p', 'l', 'a', 'c', 'e'};
+    struct fc_rng rng;
+    fc_put_be64(seed + 8, run->scenario->seed);
+    fc_put_be32(seed + 16, group);
+    fc_rng_init(&rng, seed);
+    return rng;
+}
+
+static bool has_own_place(const struct fc_scenario *scenario, uint32_t class)
+{
+    if (class >= scenario->class_count)
+        return false;
+    const struct fc_place_spec *place = &scenario->classes[class].place;
+    return place->rule != FC_PLACE_INHERITED || place->where.kind != FC_PICK_ALL || place->each;
+}
+
+static uint32_t group_of(const struct fc_run *run, uint32_t node)
+{
+    uint32_t class = fc_classes_of(&run->classes, node);
+    return has_own_place(run->scenario, class) ? class : FC_CLASS_NONE;
+}
+
+/* `group`: a class, or FC_CLASS_NONE for the nodes that follow `placement`. */
+static enum fc_err open_group(struct fc_run *run, uint32_t group, struct fc_placement *placement)
+{
+    const struct fc_scenario *scenario = run->scenario;
+    struct fc_place_spec spec = scenario->placement.place;
+    struct fc_topology_fault fault = {.text = "out of memory"};
+    if (group != FC_CLASS_NONE) {
+        const struct fc_place_spec *own = &scenario->classes[group].place;
+        spec.rule = own->rule != FC_PLACE_INHERITED ? own->rule : spec.rule;
+        spec.where = own->where.kind != FC_PICK_ALL ? own->where : spec.where;
+    }
+    bool own_sites =
+        group != FC_CLASS_NONE && scenario->classes[group].place.where.kind != FC_PICK_ALL;
+    struct fc_rng rng = group_rng(run, own_sites ? group : FC_CLASS_NONE);
+    enum fc_err err =
+        fc_placement_init(placement, &run->sites, &spec, run->usable_sites, &rng, &fault);
+    if (err != FC_OK)
+        snprintf(run->error->text, sizeof run->error->text, "%s: %s%s %s", scenario->name,
+                 group == FC_CLASS_NONE ? "placement" : "class ",
+                 group == FC_CLASS_NONE ? "" : scenario->classes[group].name, fault.text);
+    return err;
+}
+
+/* -- the number of nodes ---------------------------------------------------------------------- */
+
+static enum fc_err keep_to_largest_part(struct fc_run *run)
+{
+    uint32_t count = run->topology.node_count, largest = 0;
+    struct fc_routes *routes = NULL;
+    uint32_t *sizes = calloc(count, sizeof *sizes);
+    run->usable_sites = calloc(count, sizeof *run->usable_sites);
+    enum fc_err err =
+        sizes && run->usable_sites ? fc_routes_create(&run->topology, 0, &routes) : FC_E_NOMEM;
+    for (uint32_t i = 0; err == FC_OK && i < count; i++)
+        sizes[fc_routes_part(routes, i)]++;
+    for (uint32_t i = 0; err == FC_OK && i < count; i++)
+        largest = sizes[i] > sizes[largest] ? i : largest;
+    for (uint32_t i = 0; err == FC_OK && i < count; i++)
+        run->usable_sites[i] = fc_routes_part(routes, i) == largest;
+    if (err == FC_OK)
+        fc_warn(&run->warnings, "sites-left-out", count - sizes[largest],
+                "%u of %u sites get no nodes because they have no path to the largest part of the "
+                "topology",
+                count - sizes[largest], count);
+    fc_routes_destroy(routes);
+    free(sizes);
+    return err;
+}
+
+static enum fc_err count_group(struct fc_run *run, uint32_t group, uint32_t each, uint32_t *count)
+{
+    struct fc_placement placement;
+    enum fc_err err = open_group(run, group, &placement);
+    uint64_t nodes = (uint64_t)placement.unit_count * each;
+    fc_placement_finish(&placement);
+    *count = nodes <= FC_SCENARIO_NODES_MAX ? (uint32_t)nodes : FC_SCENARIO_NODES_MAX + 1;
+    return err;
+}
+
+/* Replaces `each` in classes by a count. `*sum`: the nodes of all classes if that settles the size
+ * of the federation, otherwise 0. */
+static enum fc_err count_classes(struct fc_run *run, uint32_t *sum)
+{
+    bool any = false, all = true;
+    *sum = 0;
+    for (uint32_t i = 0; i < run->own.class_count; i++) {
+        struct fc_class_spec *class = &run->own.classes[i];
+        if (class->place.each != 0) {
+            enum fc_err err = count_group(run, i, class->place.each, &class->pick.count);
+            if (err != FC_OK)
+                return err;
+            if (class->place.rule == FC_PLACE_INHERITED)
+                class->place.rule = run->own.placement.place.rule;
+            class->pick.kind = FC_PICK_COUNT;
+            class->place.each = 0;
+            any = true;
+        }
+        all = all && (class->pick.kind == FC_PICK_COUNT || class->pick.kind == FC_PICK_LIST);
+        *sum += class->pick.count;
+    }
+    *sum = any && all ? *sum : 0;
+    return FC_OK;
+}
+
+enum fc_err fc_run_count_nodes(struct fc_run *run)
+{
+    struct fc_scenario *scenario = &run->own;
+    struct fc_scenario_error wrong;
+    uint32_t *nodes = &scenario->federation.nodes, each = scenario->placement.place.each, sum = 0;
+    run->sites.topology = &run->topology;
+    enum fc_err err = scenario->placement.largest_part ? keep_to_largest_part(run) : FC_OK;
+    if (err == FC_OK)
+        err = count_classes(run, &sum);
+    if (err == FC_OK && *nodes == 0 && each == 0)
+        *nodes = sum;
+    if (err == FC_OK && *nodes == 0)
+        err = count_group(run, FC_CLASS_NONE, each ? each : 1, nodes);
+    if (err != FC_OK)
+        return err;
+    scenario->placement.place.each = 0;
+    scenario->topology.nodes = *nodes;
+    if (*nodes > FC_SCENARIO_NODES_MAX)
+        snprintf(wrong.text, sizeof wrong.text,
+                 "%s: the placement exceeds the limit of %d nodes; lower 'each'", scenario->name,
+                 FC_SCENARIO_NODES_MAX);
+    else if (fc_scenario_check(scenario, &wrong) == FC_OK)
+        return FC_OK;
+    snprintf(run->error->text, sizeof run->error->text, "%s", wrong.text);
+    return FC_E_ARG;
+}
+
+/* -- placing ---------------------------------------------------------------------------------- */
+
+static enum fc_err place_group(struct fc_run *run, uint32_t group)
+{
+    struct fc_placement placement;
+    struct fc_rng rng = group_rng(run, ~group);
+    uint32_t nodes = run->scenario->federation.nodes, count = 0, index = 0;
+    for (uint32_t i = 0; i < nodes; i++)
+        count += group_of(run, i) == group;
+    enum fc_err err = open_group(run, group, &placement);
+    for (uint32_t i = 0; err == FC_OK && i < nodes; i++)
+        if (group_of(run, i) == group)
+            run->site_of[i] = fc_placement_site(&placement, index++, count, &rng);
+    if (count > 0 && placement.skipped > 0 && !fc_warnings_find(&run->warnings, "no-country"))
+        fc_warn(&run->warnings, "no-country", placement.skipped,
+                "placement by country leaves out %u sites that have no country", placement.skipped);
+    if (count > 0 && count < placement.unit_count && run->scenario->topology_file &&
+        (placement.rule == FC_PLACE_SITE || placement.rule == FC_PLACE_COUNTRY))
+        fc_warn(&run->warnings, "first-sites-only", 1,
+                "%u nodes fill only the first %u of %u %s; place them by even or random to spread "
+                "them",
+                count, count, placement.unit_count,
+                placement.rule == FC_PLACE_SITE ? "sites" : "countries");
+    fc_placement_finish(&placement);
+    return err;
+}
+
+static enum fc_err check_connected(struct fc_run *run)
+{
+    const struct fc_site *sites = run->topology.sites;
+    for (uint32_t i = 1; i < run->scenario->federation.nodes; i++) {
+        if (fc_underlay_connected(run->underlay, 0, i))
+            continue;
+        snprintf(run->error->text, sizeof run->error->text,
+                 "%s: the topology is not connected: there is no path between the nodes at '%s' "
+                 "and '%s'; add an edge, set placement.largest_part=yes, or choose "
+                 "placement.sites or placement.countries within one part",
+                 run->scenario->name, sites[run->site_of[0]].name, sites[run->site_of[i]].name);
+        return FC_E_ARG;
+    }
+    return FC_OK;
+}
+
+static void warn_of_site_latency(struct fc_run *run, uint32_t nodes)
+{
+    if (!run->topology.whole && run->scenario->placement.site_latency_us == 0)
+        fc_warn(&run->warnings, "site-latency-default", nodes,
+                "some nodes share a site, and the latency within a site is assumed to be %u us; "
+                "set placement.site_latency",
+                fc_underlay_site_latency_us(&run->topology));
+}
+
+static enum fc_err find_first_nodes(struct fc_run *run)
+{
+    uint32_t sharing = 0;
+    run->first_at = malloc(run->topology.node_count * sizeof *run->first_at);
+    if (!run->first_at)
+        return FC_E_NOMEM;
+    memset(run->first_at, 0xff, run->topology.node_count * sizeof *run->first_at);
+    for (uint32_t i = 0; i < run->scenario->federation.nodes; i++) {
+        if (run->first_at[run->site_of[i]] == FC_TOPOLOGY_NONE)
+            run->first_at[run->site_of[i]] = i;
+        else
+            sharing++;
+    }
+    warn_of_site_latency(run, sharing);
+    return FC_OK;
+}
+
+enum fc_err fc_run_place(struct fc_run *run)
+{
+    const struct fc_scenario *scenario = run->scenario;
+    run->site_of = calloc(run->total, sizeof *run->site_of);
+    enum fc_err err = run->site_of ? place_group(run, FC_CLASS_NONE) : FC_E_NOMEM;
+    for (uint32_t i = 0; err == FC_OK && i < scenario->class_count; i++)
+        if (has_own_place(scenario, i))
+            err = place_group(run, i);
+    for (uint32_t i = scenario->federation.nodes; err == FC_OK && i < run->total; i++)
+        run->site_of[i] = run->site_of[i % scenario->federation.nodes];
+    if (err == FC_OK)
+        err = fc_underlay_create(
+            &(struct fc_underlay_config){.topology = &run->topology,
+                                         .site_of = run->site_of,
+                                         .nodes = run->total,
+                                         .site_latency_us = scenario->placement.site_latency_us},
+            &run->underlay);
+    if (err == FC_OK)
+        err = check_connected(run);
+    return err == FC_OK ? find_first_nodes(run) : err;
+}
+
+void fc_run_place_newcomer(struct fc_run *run, uint32_t node)
+{
+    uint32_t group = group_of(run, node), nodes = run->scenario->federation.nodes, peers = 0;
+    struct fc_rng rng = group_rng(run, FC_CLASS_NONE + 1 + node);
+    for (uint32_t i = 0; i < nodes; i++)
+        peers += group_of(run, i) == group;
+    uint32_t model = (uint32_t)fc_rng_below(&rng, peers ? peers : nodes);
+    for (uint32_t i = 0; peers > 0 && i <= model; i++)
+        model += group_of(run, i) != group;
+    fc_underlay_place(run->underlay, node, run->site_of[model]);
+    warn_of_site_latency(run, 1);
+}
+
+/* Node numbers are unique, so a numbered name can clash only with the name of a site. */
+void fc_run_name_node(struct fc_run *run, uint32_t node, char name[FC_RUN_NAME_SIZE])
+{
+    const char *site = run->topology.sites[run->site_of[node]].name;
+    int length = snprintf(name, FC_RUN_NAME_SIZE, "%s", site);
+    if (run->first_at[run->site_of[node]] == node)
+        return;
+    do {
+        name[length++] = '#';
+        snprintf(name + length, FC_RUN_NAME_SIZE - (size_t)length, "%u", node);
+    } while (fc_sites_lookup(&run->sites, name) != FC_TOPOLOGY_NONE);
+}
+
+void fc_run_describe_node(struct fc_run *run, uint32_t node, const char *name)
+{
+    const struct fc_site *site = &run->topology.sites[run->site_of[node]];
+    fc_results_node(run->results, node, name, site->country,
+                    site->placed ? site->latitude_udeg : FC_RESULTS_NOWHERE,
+                    site->placed ? site->longitude_udeg : FC_RESULTS_NOWHERE);
+    fc_results_site(run->results, node, site->name);
+}
+
+void fc_run_unplace(struct fc_run *run)
+{
+    fc_underlay_destroy(run->underlay);
+    fc_sites_finish(&run->sites);
+    free(run->site_of);
+    free(run->first_at);
+    free(run->usable_sites);
+}

@@ -1,0 +1,52 @@
+/* State of the underlay, shared by underlay.c (routes) and traffic.c (counts and their files). */
+#ifndef FC_SIM_UNDERLAY_INTERNAL_H
+#define FC_SIM_UNDERLAY_INTERNAL_H
+
+#include "sim/underlay/underlay.h"
+#include "store/base/hash_map.h"
+
+struct fc_volume {
+    uint64_t bytes, messages;
+};
+
+/* The cached route between two sites. Direction 0 is from the lower site to the higher. */
+struct fc_site_pair {
+    uint32_t low, high;
+    uint32_t latency_us;
+    uint32_t bottleneck; /* in direction 0: 2 * edge, + 1 if from b to a; or FC_TOPOLOGY_NONE */
+    struct fc_volume pending[2]; /* not yet added to edges and borders */
+};
+
+struct fc_border {             /* from one country to another */
+    struct fc_volume crossing; /* routed across this border */
+    uint64_t end_to_end_bytes; /* from nodes in the one to nodes in the other, by any route */
+};
+
+struct fc_underlay {
+    struct fc_underlay_config config;
+    struct fc_routes *routes;
+    uint32_t outages;    /* in force */
+    uint32_t *region_of; /* of each node */
+    struct fc_site_pair *pairs;
+    uint32_t pair_count, pair_cap;
+    struct fc_hash_map pair_index; /* low and high -> index into pairs */
+    uint64_t *free_ns; /* of each edge and direction: when its queue is empty; NULL: no speeds */
+
+    struct fc_volume *edges;   /* of each edge: from a to b, from b to a */
+    struct fc_border *borders; /* region_count squared */
+    uint64_t bytes, cross_border_bytes;
+    uint64_t unlocated_bytes; /* from or to a site without a country */
+    uint64_t period_us;
+};
+
+/* The pair of two different, connected sites of a graph; valid until the next call. */
+struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b);
+/* Adds the pending traffic of all pairs to edges and borders. */
+void fc_underlay_flush(struct fc_underlay *underlay);
+
+static inline uint32_t fc_edge_other_end(const struct fc_edge *edge, uint32_t site)
+{
+    return edge->a == site ? edge->b : edge->a;
+}
+
+#endif

@@ -1,0 +1,35 @@
+/* Site index: finds the sites of a topology that a scenario names. */
+#ifndef FC_SIM_SITES_H
+#define FC_SIM_SITES_H
+
+#include "net/wire/rng.h"
+#include "sim/scenario/scenario.h"
+#include "store/base/hash_map.h"
+
+struct fc_sites {
+    const struct fc_topology *topology; /* borrowed */
+    struct fc_hash_map by_name;         /* built on first use */
+};
+void fc_sites_finish(struct fc_sites *sites);
+
+/* FC_TOPOLOGY_NONE: no site has this name. Running out of memory ends the program. */
+uint32_t fc_sites_lookup(struct fc_sites *sites, const char *name);
+/* The same with a message. FC_E_ARG: "names 'Pari', which is not a site ...". */
+FC_MUST_USE enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *site,
+                                      struct fc_topology_fault *fault);
+/* Sets `chosen[site]` for the sites of a selection by `sites` or `countries`, and for all sites if
+ * there is no selection. A share of the countries is drawn from `rng`. FC_E_ARG: an unknown site,
+ * or a country without sites. */
+FC_MUST_USE enum fc_err fc_sites_select(struct fc_sites *sites, const struct fc_pick *pick,
+                                        struct fc_rng *rng, bool *chosen,
+                                        struct fc_topology_fault *fault);
+
+/* Sets `count` of `total` flags, all of them clear before, at random. */
+void fc_choose_at_random(struct fc_rng *rng, bool *chosen, uint32_t total, uint32_t count);
+/* A share of a total, rounded to the nearest; at least 1 unless one of them is 0. */
+uint32_t fc_share_of(uint32_t total, uint32_t share_ppm);
+/* Writes the message, unless `fault` is NULL, and returns FC_E_ARG. */
+enum fc_err fc_underlay_refuse(struct fc_topology_fault *fault, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+#endif

@@ -1,0 +1,243 @@
+/* Traffic on each edge and across each border: counts, measures and result files. */
+#include <assert.h>
+#include <errno.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/results/csv.h"
+#include "sim/results/results.h"
+#include "sim/scenario/text.h"
+#include "sim/underlay/internal.h"
+#include "store/os/path.h"
+
+enum { CHUNK_BYTES = 1 << 16 };
+
+/* -- counting --------------------------------------------------------------------------------- */
+
+static void add(struct fc_volume *sum, struct fc_volume volume)
+{
+    sum->bytes += volume.bytes;
+    sum->messages += volume.messages;
+}
+
+static struct fc_border *border_of(const struct fc_underlay *underlay, uint32_t from, uint32_t to)
+{
+    return &underlay->borders[(size_t)from * underlay->config.topology->region_count + to];
+}
+
+static bool is_border(uint32_t from, uint32_t to)
+{
+    return from != to && from != FC_TOPOLOGY_NONE && to != FC_TOPOLOGY_NONE;
+}
+
+void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to, uint64_t bytes)
+{
+    const struct fc_volume message = {bytes, 1};
+    uint32_t origin = underlay->region_of[from], destination = underlay->region_of[to];
+    bool abroad = is_border(origin, destination);
+    if (!fc_underlay_connected(underlay, from, to))
+        return;
+    underlay->bytes += bytes;
+    if (origin == FC_TOPOLOGY_NONE || destination == FC_TOPOLOGY_NONE)
+        underlay->unlocated_bytes += bytes;
+    if (abroad)
+        border_of(underlay, origin, destination)->end_to_end_bytes += bytes;
+    if (!underlay->config.topology->whole) {
+        uint32_t here = underlay->config.site_of[from], there = underlay->config.site_of[to];
+        if (here != there)
+            add(&fc_underlay_pair(underlay, here, there)->pending[here > there], message);
+    } else if (abroad) {
+        add(&border_of(underlay, origin, destination)->crossing, message);
+        underlay->cross_border_bytes += bytes;
+    }
+}
+
+/* A site without a country is skipped: the border is between the countries before and after it. */
+static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    uint32_t site = pair->low, region = topology->sites[site].region;
+    struct fc_route route;
+    bool crosses = false, found = fc_routes_find(underlay->routes, pair->low, pair->high, &route);
+    assert(found);
+    for (uint32_t i = 0; i < route.edge_count; i++) {
+        const struct fc_edge *edge = &topology->edges[route.edges[i]];
+        struct fc_volume *directions = &underlay->edges[(size_t)2 * route.edges[i]];
+        add(&directions[edge->a != site], pair->pending[0]);
+        add(&directions[edge->a == site], pair->pending[1]);
+        site = fc_edge_other_end(edge, site);
+        uint32_t next = topology->sites[site].region;
+        if (is_border(region, next)) {
+            add(&border_of(underlay, region, next)->crossing, pair->pending[0]);
+            add(&border_of(underlay, next, region)->crossing, pair->pending[1]);
+            crosses = true;
+        }
+        region = next != FC_TOPOLOGY_NONE ? next : region;
+    }
+    if (crosses)
+        underlay->cross_border_bytes += pair->pending[0].bytes + pair->pending[1].bytes;
+    pair->pending[0] = pair->pending[1] = (struct fc_volume){0};
+}
+
+void fc_underlay_flush(struct fc_underlay *underlay)
+{
+    for (uint32_t i = 0; i < underlay->pair_count; i++)
+        if (underlay->pairs[i].pending[0].messages + underlay->pairs[i].pending[1].messages > 0)
+            flush_pair(underlay, &underlay->pairs[i]);
+}
+
+/* -- measures --------------------------------------------------------------------------------- */
+
+/* The mean load of the busier direction, as a share of the speed. NAN if that is unknown. */
+static double utilization_of(const struct fc_underlay *underlay, uint64_t edge)
+{
+    uint64_t bps = underlay->config.topology->edges[edge].bandwidth_bps;
+    uint64_t there = underlay->edges[2 * edge].bytes, back = underlay->edges[2 * edge + 1].bytes;
+    if (bps == 0 || underlay->period_us == 0)
+        return NAN;
+    return (double)(there > back ? there : back) * 8e6 / (double)underlay->period_us / (double)bps;
+}
+
+static void summarize_edges(const struct fc_underlay *underlay, struct fc_summary *summary)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    double *busiest = &summary->value[FC_MEASURE_EDGE_UTILIZATION_MAX];
+    uint64_t bytes = 0, overloaded = 0, worst = 0;
+    for (uint64_t i = 0; i < topology->edge_count; i++) {
+        double utilization = utilization_of(underlay, i);
+        bytes += underlay->edges[2 * i].bytes + underlay->edges[2 * i + 1].bytes;
+        overloaded += utilization > 1;
+        if (!isnan(utilization) && (isnan(*busiest) || utilization > *busiest)) {
+            *busiest = utilization;
+            worst = i;
+        }
+    }
+    summary->value[FC_MEASURE_EDGE_BYTES] = (double)bytes;
+    if (overloaded > 0)
+        fc_warn(&summary->warnings, "edge-overloaded", overloaded,
+                "the edge between %s and %s was offered %.2f times the traffic that it can carry; "
+                "messages queue only at the slowest edge of their route, so latencies may be too "
+                "low: see edges.csv",
+                topology->sites[topology->edges[worst].a].name,
+                topology->sites[topology->edges[worst].b].name, *busiest);
+}
+
+void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
+                           struct fc_summary *summary)
+{
+    fc_underlay_flush(underlay);
+    underlay->period_us = period_us;
+    if (!underlay->config.topology->whole)
+        summarize_edges(underlay, summary);
+    if (underlay->config.topology->region_count == 0 || underlay->bytes == 0)
+        return;
+    summary->value[FC_MEASURE_CROSS_BORDER_BYTES] = (double)underlay->cross_border_bytes;
+    summary->value[FC_MEASURE_CROSS_BORDER] =
+        (double)underlay->cross_border_bytes / (double)underlay->bytes;
+    fc_warn(&summary->warnings, "traffic-without-country", underlay->unlocated_bytes > 0,
+            "%.1f %% of the bytes were sent from or to a site without a country, so cross_border "
+            "and borders.csv may be too low; give every site a country",
+            100 * (double)underlay->unlocated_bytes / (double)underlay->bytes);
+}
+
+/* -- files ------------------------------------------------------------------------------------ */
+
+static void put_volumes(struct fc_buf *out, struct fc_volume there, struct fc_volume back)
+{
+    fc_csv_uint(out, there.bytes);
+    fc_csv_uint(out, back.bytes);
+    fc_csv_uint(out, there.messages);
+    fc_csv_uint(out, back.messages);
+}
+
+static void edge_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    const struct fc_edge *edge = &topology->edges[index];
+    fc_csv_text(out, topology->sites[edge->a].name);
+    fc_csv_text(out, topology->sites[edge->b].name);
+    fc_csv_text(out, topology->sites[edge->a].country);
+    fc_csv_text(out, topology->sites[edge->b].country);
+    fc_csv_uint(out, edge->latency_us);
+    if (edge->bandwidth_bps != 0)
+        fc_csv_uint(out, edge->bandwidth_bps);
+    else
+        fc_csv_text(out, "");
+    put_volumes(out, underlay->edges[2 * index], underlay->edges[2 * index + 1]);
+    fc_csv_real(out, utilization_of(underlay, index), 9);
+    fc_csv_end(out);
+}
+
+static void border_row(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    uint32_t a = (uint32_t)(index / topology->region_count);
+    uint32_t b = (uint32_t)(index % topology->region_count);
+    const struct fc_border *there = border_of(underlay, a, b), *back = border_of(underlay, b, a);
+    uint64_t any = there->crossing.messages | back->crossing.messages | there->end_to_end_bytes |
+                   back->end_to_end_bytes;
+    if (a >= b || any == 0)
+        return;
+    fc_csv_text(out, topology->regions[a]);
+    fc_csv_text(out, topology->regions[b]);
+    put_volumes(out, there->crossing, back->crossing);
+    fc_csv_uint(out, there->end_to_end_bytes);
+    fc_csv_uint(out, back->end_to_end_bytes);
+    fc_csv_end(out);
+}
+
+struct table {
+    const char *name, *header;
+    uint64_t count;
+    void (*row)(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out);
+};
+
+static enum fc_err write_rows(const struct fc_underlay *underlay, const struct table *table,
+                              FILE *file)
+{
+    struct fc_buf text = {0};
+    enum fc_err err = FC_OK;
+    uint64_t next = 0;
+    fc_buf_text(&text, table->header);
+    do {
+        while (next < table->count && text.len < CHUNK_BYTES)
+            table->row(underlay, next++, &text);
+        err = fc_buf_check(&text);
+        if (err == FC_OK && fwrite(text.data, 1, text.len, file) != text.len)
+            err = fc_results_failure(errno);
+        fc_buf_clear(&text);
+    } while (err == FC_OK && next < table->count);
+    fc_buf_finish(&text);
+    return err;
+}
+
+static enum fc_err write_table(const struct fc_underlay *underlay, const struct table *table,
+                               const char *dir)
+{
+    char *path = fc_path_join(dir, table->name);
+    if (!path)
+        return FC_E_NOMEM;
+    FILE *file = fopen(path, "we");
+    enum fc_err err = file ? write_rows(underlay, table, file) : fc_results_failure(errno);
+    if (file && fclose(file) != 0 && err == FC_OK)
+        err = fc_results_failure(errno);
+    free(path);
+    return err;
+}
+
+enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    const struct table edges = {"edges.csv",
+                                "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,"
+                                "bytes_ba,messages_ab,messages_ba,utilization\n",
+                                topology->edge_count, edge_row};
+    const struct table borders = {"borders.csv",
+                                  "a,b,bytes_ab,bytes_ba,messages_ab,messages_ba,"
+                                  "end_to_end_bytes_ab,end_to_end_bytes_ba\n",
+                                  (uint64_t)topology->region_count * topology->region_count,
+                                  border_row};
+    enum fc_err err = write_table(underlay, &edges, dir);
+    return err == FC_OK ? write_table(underlay, &borders, dir) : err;
+}

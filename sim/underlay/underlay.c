@@ -1,0 +1,237 @@
+#include <assert.h>
+#include <stdlib.h>
+
+#include "sim/underlay/internal.h"
+#include "store/base/list.h"
+
+enum {
+    GRAPH_SITE_LATENCY_US = 250,
+    CACHED_PAIRS_MAX = 1 << 21, /* then the cache is flushed and starts again */
+};
+
+/* -- lifecycle -------------------------------------------------------------------------------- */
+
+uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology)
+{
+    if (!topology->whole)
+        return GRAPH_SITE_LATENCY_US;
+    if (topology->latency.kind != FC_LATENCY_MAP)
+        return topology->latency.min_us;
+    return topology->latency.hop_us > 0 ? topology->latency.hop_us : 1;
+}
+
+static enum fc_err create_routes(struct fc_underlay *underlay)
+{
+    const struct fc_underlay_config *config = &underlay->config;
+    bool *used = calloc(config->topology->node_count, sizeof *used);
+    uint32_t sources = 0;
+    if (!used)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < config->nodes; i++) {
+        sources += !used[config->site_of[i]];
+        used[config->site_of[i]] = true;
+    }
+    free(used);
+    return fc_routes_create(config->topology, sources, &underlay->routes);
+}
+
+static bool allocate(struct fc_underlay *underlay)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    size_t regions = topology->region_count;
+    bool has_speeds = false;
+    for (uint64_t i = 0; i < topology->edge_count; i++)
+        has_speeds = has_speeds || topology->edges[i].bandwidth_bps != 0;
+    if (has_speeds)
+        underlay->free_ns = calloc(2 * topology->edge_count, sizeof *underlay->free_ns);
+    underlay->region_of = calloc(underlay->config.nodes, sizeof *underlay->region_of);
+    underlay->edges = calloc(2 * topology->edge_count + 1, sizeof *underlay->edges);
+    underlay->borders = calloc(regions * regions + 1, sizeof *underlay->borders);
+    return (!has_speeds || underlay->free_ns) && underlay->region_of && underlay->edges &&
+           underlay->borders;
+}
+
+enum fc_err fc_underlay_create(const struct fc_underlay_config *config, struct fc_underlay **out)
+{
+    struct fc_underlay *underlay = calloc(1, sizeof *underlay);
+    *out = NULL;
+    if (!underlay)
+        return FC_E_NOMEM;
+    underlay->config = *config;
+    if (config->site_latency_us == 0)
+        underlay->config.site_latency_us = fc_underlay_site_latency_us(config->topology);
+    if (!allocate(underlay) || create_routes(underlay) != FC_OK) {
+        fc_underlay_destroy(underlay);
+        return FC_E_NOMEM;
+    }
+    for (uint32_t i = 0; i < config->nodes; i++)
+        fc_underlay_place(underlay, i, config->site_of[i]);
+    *out = underlay;
+    return FC_OK;
+}
+
+void fc_underlay_destroy(struct fc_underlay *underlay)
+{
+    if (!underlay)
+        return;
+    fc_routes_destroy(underlay->routes);
+    fc_hash_map_finish(&underlay->pair_index);
+    free(underlay->region_of);
+    free(underlay->pairs);
+    free(underlay->free_ns);
+    free(underlay->edges);
+    free(underlay->borders);
+    free(underlay);
+}
+
+const struct fc_routes *fc_underlay_routes(const struct fc_underlay *underlay)
+{
+    return underlay->routes;
+}
+
+uint32_t fc_underlay_site(const struct fc_underlay *underlay, uint32_t node)
+{
+    return underlay->config.site_of[node];
+}
+
+void fc_underlay_place(struct fc_underlay *underlay, uint32_t node, uint32_t site)
+{
+    underlay->config.site_of[node] = site;
+    underlay->region_of[node] = underlay->config.topology->sites[site].region;
+}
+
+/* -- route cache ------------------------------------------------------------------------------ */
+
+static void clear_pairs(struct fc_underlay *underlay)
+{
+    fc_underlay_flush(underlay);
+    fc_hash_map_finish(&underlay->pair_index);
+    underlay->pair_count = 0;
+}
+
+/* The slowest edge that has a speed. Among equals the lowest index wins, whatever the route, so
+ * that routes over the same edges share a queue. */
+static uint32_t bottleneck_of(const struct fc_topology *topology, const struct fc_route *route,
+                              uint32_t site)
+{
+    uint32_t bottleneck = FC_TOPOLOGY_NONE;
+    uint64_t least_bps = UINT64_MAX;
+    for (uint32_t i = 0; i < route->edge_count; i++) {
+        const struct fc_edge *edge = &topology->edges[route->edges[i]];
+        uint32_t line = 2 * route->edges[i] + (edge->a != site);
+        uint64_t bps = edge->bandwidth_bps;
+        if (bps != 0 && (bps < least_bps || (bps == least_bps && line < bottleneck))) {
+            least_bps = bps;
+            bottleneck = line;
+        }
+        site = fc_edge_other_end(edge, site);
+    }
+    return bottleneck;
+}
+
+struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b)
+{
+    const uint32_t ends[2] = {a < b ? a : b, a < b ? b : a};
+    const uint32_t *known = fc_hash_map_get(&underlay->pair_index, fc_span(ends, sizeof ends));
+    struct fc_route route;
+    if (known)
+        return &underlay->pairs[*known];
+    if (underlay->pair_count == CACHED_PAIRS_MAX)
+        clear_pairs(underlay);
+    bool added = fc_routes_find(underlay->routes, ends[0], ends[1], &route) &&
+                 fc_list_room(underlay->pairs, underlay->pair_count, underlay->pair_cap) &&
+                 fc_hash_map_add(&underlay->pair_index, fc_span(ends, sizeof ends),
+                                 &underlay->pair_count, sizeof underlay->pair_count) == FC_OK;
+    assert(added);
+    underlay->pairs[underlay->pair_count] = (struct fc_site_pair){
+        .low = ends[0],
+        .high = ends[1],
+        .latency_us = route.latency_us,
+        .bottleneck = bottleneck_of(underlay->config.topology, &route, ends[0])};
+    return &underlay->pairs[underlay->pair_count++];
+}
+
+void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage, bool down)
+{
+    clear_pairs(underlay);
+    fc_routes_set_outage(underlay->routes, outage, down);
+    underlay->outages = down ? underlay->outages + 1 : underlay->outages - 1;
+}
+
+/* -- queries ---------------------------------------------------------------------------------- */
+
+bool fc_underlay_connected(const struct fc_underlay *underlay, uint32_t a, uint32_t b)
+{
+    if (underlay->outages == 0 && underlay->config.topology->whole)
+        return true;
+    uint32_t part = fc_routes_part(underlay->routes, underlay->config.site_of[a]);
+    return part != FC_TOPOLOGY_NONE &&
+           part == fc_routes_part(underlay->routes, underlay->config.site_of[b]);
+}
+
+static uint32_t latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to, bool scan)
+{
+    const struct fc_underlay_config *config = &underlay->config;
+    uint32_t here = config->site_of[from], there = config->site_of[to];
+    if (!fc_underlay_connected(underlay, from, to))
+        return FC_TOPOLOGY_NONE;
+    if (here == there)
+        return from == to ? 0 : config->site_latency_us;
+    if (config->topology->whole)
+        return fc_topology_latency_us(config->topology, here, there);
+    return scan ? fc_routes_latency_us(underlay->routes, here, there)
+                : fc_underlay_pair(underlay, here, there)->latency_us;
+}
+
+uint32_t fc_underlay_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to)
+{
+    return latency_us(underlay, from, to, false);
+}
+
+uint32_t fc_underlay_scan_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to)
+{
+    return latency_us(underlay, from, to, true);
+}
+
+bool fc_underlay_has_speeds(const struct fc_underlay *underlay)
+{
+    return underlay->free_ns != NULL;
+}
+
+uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint32_t to,
+                              uint64_t bytes, uint64_t now_us)
+{
+    uint32_t here = underlay->config.site_of[from], there = underlay->config.site_of[to];
+    if (here == there || !fc_underlay_connected(underlay, from, to))
+        return now_us;
+    uint32_t line = fc_underlay_pair(underlay, here, there)->bottleneck;
+    if (line == FC_TOPOLOGY_NONE)
+        return now_us;
+    uint64_t bps = underlay->config.topology->edges[line / 2].bandwidth_bps;
+    uint64_t *free_ns = &underlay->free_ns[here < there ? line : line ^ 1];
+    uint64_t scaled = bytes * 8000000; /* in two steps, so that nanoseconds do not overflow */
+    if (*free_ns < now_us * 1000)
+        *free_ns = now_us * 1000;
+    *free_ns += scaled / bps * 1000 + scaled % bps * 1000 / bps;
+    return (*free_ns + 999) / 1000;
+}
+
+bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
+                              struct fc_transit *transit)
+{
+    for (uint32_t i = 0; i < underlay->pair_count; i++) {
+        const struct fc_site_pair *pair = &underlay->pairs[i];
+        struct fc_route route;
+        if (flagged[pair->low] || flagged[pair->high] ||
+            !fc_routes_find(underlay->routes, pair->low, pair->high, &route))
+            continue;
+        uint32_t site = pair->low;
+        for (uint32_t j = 0; j < route.edge_count && !flagged[site]; j++)
+            site = fc_edge_other_end(&underlay->config.topology->edges[route.edges[j]], site);
+        if (flagged[site]) {
+            *transit = (struct fc_transit){pair->low, site, pair->high};
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,69 @@
+/* Underlay: the physical network under the nodes of a run. It knows the site of each node and the
+ * route between two nodes, applies outages and the speeds of edges, and counts the traffic on each
+ * edge and border. docs/simulating-topologies.md describes the model.
+ *
+ * Routes are cached per pair of sites, together with the traffic sent over them. That traffic is
+ * added to the edges of the route only before routes change and at the end, so a message costs one
+ * hash lookup. Running out of memory after creation ends the program. */
+#ifndef FC_SIM_UNDERLAY_H
+#define FC_SIM_UNDERLAY_H
+
+#include "sim/results/summary.h"
+#include "sim/topology/route.h"
+
+struct fc_underlay_config {
+    const struct fc_topology *topology; /* borrowed */
+    uint32_t *site_of; /* of each node; borrowed, and changed by fc_underlay_place */
+    uint32_t nodes;
+    uint32_t site_latency_us; /* between two nodes at one site; 0: fc_underlay_site_latency_us */
+};
+struct fc_underlay;
+
+/* FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_underlay_create(const struct fc_underlay_config *config,
+                                           struct fc_underlay **underlay);
+void fc_underlay_destroy(struct fc_underlay *underlay); /* NULL is fine */
+
+/* The default latency within a site: that of distance 0 on a whole topology, 250 us on a graph. */
+uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology);
+const struct fc_routes *fc_underlay_routes(const struct fc_underlay *underlay);
+uint32_t fc_underlay_site(const struct fc_underlay *underlay, uint32_t node);
+/* Sets the site of a node that has no connections yet to a site that is already in use. */
+void fc_underlay_place(struct fc_underlay *underlay, uint32_t node, uint32_t site);
+
+/* -- routes between nodes --------------------------------------------------------------------- */
+
+bool fc_underlay_connected(const struct fc_underlay *underlay, uint32_t a, uint32_t b);
+/* One way. FC_TOPOLOGY_NONE: there is no route. */
+uint32_t fc_underlay_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to);
+/* The same, for a caller that asks about all destinations of one node. */
+uint32_t fc_underlay_scan_latency_us(struct fc_underlay *underlay, uint32_t from, uint32_t to);
+/* Whether any edge has a speed. */
+bool fc_underlay_has_speeds(const struct fc_underlay *underlay);
+/* Queues a message at the slowest edge of its route. Returns when its last bit has passed that
+ * edge, or `now_us` if no edge of the route has a speed. */
+uint64_t fc_underlay_transmit(struct fc_underlay *underlay, uint32_t from, uint32_t to,
+                              uint64_t bytes, uint64_t now_us);
+/* Begins or ends an outage. Routes are recomputed. */
+void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage,
+                            bool down);
+
+struct fc_transit { /* sites */
+    uint32_t from, through, to;
+};
+/* Looks for a route in use that passes through a flagged site and joins two unflagged ones. */
+bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
+                              struct fc_transit *transit);
+
+/* -- traffic ---------------------------------------------------------------------------------- */
+
+/* Counts a message on the current route. A message without a route is not counted. */
+void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to, uint64_t bytes);
+/* Completes the counts, which cover `period_us`, and adds measures and warnings to a summary. */
+void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
+                           struct fc_summary *summary);
+/* Writes edges.csv and borders.csv, after fc_underlay_summarize. FC_E_IO (see errno), FC_E_FULL,
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);
+
+#endif
