@@ -309,6 +309,8 @@ static void begin_steady_state(struct fc_results *results)
 {
     results->steady = true;
     memset(results->to_each, 0, sizeof *results->to_each);
+    for (uint32_t i = 0; i < results->class_count; i++)
+        memset(&results->classes[i]->latency, 0, sizeof results->classes[i]->latency);
     results->fastest = results->slowest = FC_RESULTS_NONE;
     results->sample_count = results->closed_count = 0;
     results->sample_stride = 1;

@@ -218,6 +218,8 @@ static bool takes(struct fc_scenario *s, const struct fc_section *section, unsig
     if (section->item_bytes > 0 && section->worded)
         snprintf(text, sizeof text, "%s=[{what: %s%s}]", section->name,
                  section->fields[0].words[word], needs);
+    else if (section == &fc_sections[FC_SECTION_CLASSES])
+        snprintf(text, sizeof text, "classes=[{name: hub}]");
     else if (section->item_bytes > 0)
         snprintf(text, sizeof text, "%s=[{rate: 1/s}]", section->name);
     if (section->item_bytes > 0)
@@ -233,13 +235,11 @@ static unsigned try_edges(struct fc_scenario *s, const struct fc_section *sectio
     enum fc_quantity_kind kind = field->quantity;
     char text[FC_QUANTITY_TEXT_MAX];
     bool offset = kind == FC_QUANTITY_OFFSET;
-    if (field->kind == FC_FIELD_SIZES)
-        kind = FC_QUANTITY_SIZE;
-    else if (field->kind == FC_FIELD_SHARE_OF)
+    if (field->kind == FC_FIELD_SHARE_OF)
         kind = FC_QUANTITY_SHARE;
     else if (field->kind == FC_FIELD_COUNT_OF)
         kind = FC_QUANTITY_COUNT;
-    else if (field->kind != FC_FIELD_QUANTITY)
+    else if (field->kind != FC_FIELD_QUANTITY && field->kind != FC_FIELD_RANGE)
         return 0;
     fc_quantity_write(kind, field->min, text);
     assert_true(takes(s, section, word, field, text));

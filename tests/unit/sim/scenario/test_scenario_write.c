@@ -225,7 +225,10 @@ static void random_field(uint64_t *rng, const struct fc_field *field, void *base
     case FC_FIELD_QUANTITY:
         random_quantity(rng, field, at);
         return;
-    case FC_FIELD_SIZES:
+    case FC_FIELD_LABEL:
+        snprintf((char *)at, field->bytes, "%s", test_rng_below(rng, 2) ? "no" : "Tier_1-hub");
+        return;
+    case FC_FIELD_RANGE:
         sizes[0] = between(rng, field->min, field->max);
         sizes[1] = test_rng_below(rng, 2) ? sizes[0] : between(rng, sizes[0], field->max);
         memcpy(at, sizes, sizeof sizes);
