@@ -268,6 +268,11 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "bytes to recover / missing", FC_MEASURE_HEAL_RATIO);
     print_value(summary, "catch-up of a node, mean", FC_MEASURE_CATCH_UP_MEAN_US);
     print_value(summary, "  bytes received", FC_MEASURE_CATCH_UP_BYTES);
+    print_value(summary, "newcomers", FC_MEASURE_NEWCOMERS);
+    print_value(summary, "  eclipsed", FC_MEASURE_ECLIPSED);
+    print_as(summary, "    share of those judged", FC_MEASURE_ECLIPSED_SHARE, "share");
+    print_value(summary, "    despite an honest peer", FC_MEASURE_ECLIPSED_WITH_HONEST);
+    print_value(summary, "  time to an honest head, mean", FC_MEASURE_FIRST_HEAD_MEAN_US);
     print_value(summary, "events", FC_MEASURE_EVENTS);
     print_as(summary, "events per second, wall clock", FC_MEASURE_EVENTS_PER_S, "");
     print_value(summary, "memory per node", FC_MEASURE_RSS_PER_NODE);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/network/light_join.h"
 #include "sim/network/light_packet.h"
 #include "sim/network/light_priv.h"
 #include "store/base/list.h"
@@ -138,10 +139,12 @@ static void on_words(struct fc_light_node *node, const struct fc_network_news *n
     struct fc_span bytes = fc_span(news->bytes->data + 1, news->bytes->len - 1);
     uint64_t now_us = fc_light_now_us(node);
     enum fc_light_kind kind = (enum fc_light_kind)news->bytes->data[0];
-    enum fc_light_class class = kind == FC_LIGHT_SAYS_VIEW ? FC_LIGHT_VIEW : FC_LIGHT_SPREAD;
+    enum fc_light_class class = fc_light_class_of(kind);
     node->counts.received[class]++;
     node->counts.received_bytes[class] += news->bytes->len;
-    if (kind == FC_LIGHT_SAYS_VIEW)
+    if (kind == FC_LIGHT_SAYS_KNOWLEDGE)
+        fc_light_learn(node->light, fc_light_index(node), bytes.data[0]);
+    else if (kind == FC_LIGHT_SAYS_VIEW)
         fc_light_protocol(node)->view->on_message(fc_light_view(node), &key, bytes, now_us);
     else if (news->mark && kind == FC_LIGHT_SAYS_SPREAD)
         fc_light_protocol(node)->spread->on_message(fc_light_spread(node), &key, bytes, now_us);
@@ -157,6 +160,7 @@ static void tell_heard(const struct fc_light_node *node, const struct fc_network
         enum fc_light_kind kind = (enum fc_light_kind)news->bytes->data[0];
         message.class = fc_light_class_of(kind);
         message.packet = fc_light_is_packet(kind) ? (const void *)news->bytes->data : NULL;
+        message.tells = kind == FC_LIGHT_SAYS_KNOWLEDGE;
         message.announces = news->bytes->data[0] == FC_LIGHT_SAYS_ANNOUNCE;
         message.size = news->size;
         message.bytes = fc_span(news->bytes->data + 1, news->bytes->len - 1);
@@ -280,7 +284,9 @@ static enum fc_err take_protocols(struct fc_light *light)
                                          .spread = config->spread,
                                          .active_max = config->active_max,
                                          .fanout = config->fanout};
-    size_t bytes = (config->protocols ? config->protocol_count : 1) * sizeof own;
+    if (!config->protocols)
+        config->protocol_count = 1;
+    size_t bytes = config->protocol_count * sizeof own;
     light->protocols = malloc(bytes);
     if (!light->protocols)
         return FC_E_NOMEM;
@@ -303,7 +309,7 @@ static enum fc_err create_network(struct fc_light *light)
     config.happen = happen;
     config.soon = soon;
     config.needs_verifying = needs_verifying;
-    config.accepts = NULL;
+    config.accepts = fc_light_accepts;
     config.delivered = NULL;
     return fc_network_create(&config, &light->network);
 }
@@ -342,6 +348,7 @@ enum fc_err fc_light_create(const struct fc_light_config *config, struct fc_ligh
     if (!light)
         return FC_E_NOMEM;
     light->config = *config;
+    light->registered = config->nodes - config->later;
     fc_put_be64(seed + 8, config->seed);
     fc_rng_init(&light->rng, seed);
     size_t bytes = ((size_t)config->nodes + 1) * sizeof *light->nodes;
@@ -393,6 +400,7 @@ void fc_light_destroy(struct fc_light *light)
     fc_network_destroy(light->network);
     fc_buf_finish(&light->message);
     free(light->protocols);
+    free(light->join);
     free(light->first_edge);
     free(light->neighbours);
     free(light->deltas);
@@ -412,6 +420,20 @@ uint32_t fc_light_count(const struct fc_light *light)
     return light->config.nodes;
 }
 
+void fc_light_set_protocol(struct fc_light *light, uint32_t node,
+                           const struct fc_node_protocol *protocol)
+{
+    uint32_t at = 0, count = light->config.protocol_count;
+    while (at < count && memcmp(&light->protocols[at], protocol, sizeof *protocol) != 0)
+        at++;
+    if (at == count) {
+        light->protocols = realloc(light->protocols, (count + 1) * sizeof *protocol);
+        assert(light->protocols && count < UINT16_MAX);
+        light->protocols[light->config.protocol_count++] = *protocol;
+    }
+    light->nodes[node].protocol = (uint16_t)at;
+}
+
 void fc_light_start(struct fc_light *light, uint32_t index, uint32_t contact)
 {
     struct fc_light_node *node = &light->nodes[index];
@@ -420,12 +442,16 @@ void fc_light_start(struct fc_light *light, uint32_t index, uint32_t contact)
     uint32_t first = light->first_edge[index], last = light->first_edge[index + 1];
     if (node->view)
         return;
-    node->bootstrap = calloc((size_t)last - first + 1, sizeof *node->bootstrap);
+    const uint32_t *contacts = &contact;
+    uint32_t contact_count = fc_light_contacts(light, index, &contacts);
+    if (index >= light->registered)
+        light->registered = index + 1;
+    node->bootstrap = calloc((size_t)last - first + contact_count + 1, sizeof *node->bootstrap);
     assert(node->bootstrap);
     for (uint32_t i = first; i < last; i++)
         node->bootstrap[view.bootstrap_count++].key = fc_light_key(light->neighbours[i]);
-    if (contact != FC_LIGHT_NONE)
-        node->bootstrap[view.bootstrap_count++].key = fc_light_key(contact);
+    for (uint32_t i = 0; i < contact_count; i++)
+        node->bootstrap[view.bootstrap_count++].key = fc_light_key(contacts[i]);
     view.bootstrap = node->bootstrap;
     fc_network_up(light->network, index);
     enum fc_err err = fc_light_protocol(node)->view->create(&view, &node->view);

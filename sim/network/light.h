@@ -4,7 +4,7 @@
  * A delta is a number: feed, version and the bytes it stands for on the wire. A node remembers
  * which versions it has (of each feed the highest without a gap, and those above it). Everybody is
  * in the registry from the start and can be dialled, unless the network says that it only dials
- * out.
+ * out; sim/network/light_join.h has the exception, newcomers with bootstrap lists.
  *
  * What is not modelled: signatures, stores, catching up by cursor on connect and audits. What the
  * dissemination module does not deliver is not delivered, so that its own reliability shows. For
@@ -49,16 +49,25 @@ struct fc_light_arrival {
 struct fc_light_message { /* as it arrives */
     uint32_t from, to;
     enum fc_light_class class;
-    uint32_t size;                        /* bytes on the wire */
-    uint32_t delta;                       /* of payload */
-    uint32_t hops;                        /* of payload: from its publisher */
-    bool announces;                       /* what the spread module says is an announcement */
+    uint32_t size;  /* bytes on the wire */
+    uint32_t delta; /* of payload */
+    uint32_t hops;  /* of payload: from its publisher */
+    bool announces; /* what the spread module says is an announcement */
+    bool tells;     /* what the sender knows, for a newcomer: sim/network/light_join.h */
     const struct fc_light_packet *packet; /* of a protocol module; else NULL */
     struct fc_span bytes;                 /* what the module says; empty: payload */
+};
+struct fc_light_sending { /* a message before it leaves */
+    uint32_t from, to;
+    uint32_t delta; /* FC_LIGHT_NONE: a module's own message */
+    bool announces;
+    uint8_t *bytes; /* of the module; may be changed */
+    size_t len;
 };
 struct fc_light_config {
     uint64_t seed;
     uint32_t nodes, feeds;
+    uint32_t later; /* so many of the nodes, the last ones, enter the registry when they start */
     const struct fc_view_ops *view;
     const struct fc_spread_ops *spread;
     uint32_t active_max; /* 0: the view's own */
@@ -83,6 +92,8 @@ struct fc_light_config {
     void (*heard)(void *ctx, const struct fc_light_message *message);
     /* A module reached one of its limits; NULL: none. */
     void (*limit)(void *ctx, const char *code, uint64_t value);
+    /* May change a message, or drop it (false); NULL: all nodes are honest. */
+    bool (*tamper)(void *ctx, struct fc_light_sending *message);
     /* An fc_network_alarm of the caller's; NULL: none are set. */
     void (*alarm)(void *ctx, uint32_t node, uint64_t tag);
 };
@@ -96,6 +107,9 @@ void fc_light_destroy(struct fc_light *light); /* NULL is fine */
 struct fc_network *fc_light_network(struct fc_light *light);
 uint32_t fc_light_count(const struct fc_light *light);
 
+/* Replaces the protocol of a node that is down. */
+void fc_light_set_protocol(struct fc_light *light, uint32_t node,
+                           const struct fc_node_protocol *protocol);
 /* Starts a node that is down, with what it had received. `contact`: its bootstrap peer, beside the
  * neighbours `edges` gave it; or FC_LIGHT_NONE. */
 void fc_light_start(struct fc_light *light, uint32_t node, uint32_t contact);

@@ -14,7 +14,7 @@ static uint64_t host_random(void *ctx, uint64_t below)
     return fc_rng_below(&node->light->rng, below);
 }
 
-/* -- the registry: everybody ------------------------------------------------------------------ */
+/* -- the registry ----------------------------------------------------------------------------- */
 
 static void describe(const struct fc_light_node *node, uint32_t index, struct fc_view_node *out)
 {
@@ -27,29 +27,32 @@ static bool host_find_node(void *ctx, const struct fc_key *key, struct fc_view_n
 {
     const struct fc_light_node *node = ctx;
     uint32_t index = fc_light_node_of(node->light, key);
-    if (index == FC_LIGHT_NONE)
+    if (index == FC_LIGHT_NONE ||
+        (index != fc_light_index(node) && !fc_light_registry_has(node, index)))
         return false;
     describe(node, index, out);
-    return true;
+    return fc_key_eq(&out->key, key); /* a corrupted key may begin like a valid one */
 }
 
 static size_t host_node_count(void *ctx)
 {
     const struct fc_light_node *node = ctx;
-    return node->light->config.nodes;
+    return fc_light_registry_count(node);
 }
 
 static void host_node_at(void *ctx, size_t index, struct fc_view_node *out)
 {
     const struct fc_light_node *node = ctx;
-    describe(node, (uint32_t)index, out);
+    describe(node, fc_light_registry_at(node, (uint32_t)index), out);
 }
 
 static bool host_draw_node(void *ctx, struct fc_view_node *out)
 {
     const struct fc_light_node *node = ctx;
-    describe(node, (uint32_t)host_random(ctx, node->light->config.nodes), out);
-    return true;
+    uint32_t count = fc_light_registry_count(node);
+    if (count != 0)
+        host_node_at(ctx, (size_t)host_random(ctx, count), out);
+    return count != 0;
 }
 
 /* -- links ------------------------------------------------------------------------------------ */
@@ -137,6 +140,14 @@ static bool count(struct fc_light_node *node, const struct fc_light_peer *peer,
     return true;
 }
 
+bool fc_light_passes(const struct fc_light_node *node, uint32_t to, struct fc_light_sending message)
+{
+    const struct fc_light_config *config = &node->light->config;
+    message.from = fc_light_index(node);
+    message.to = to;
+    return !config->tamper || config->tamper(config->ctx, &message);
+}
+
 static bool say(struct fc_light_node *node, const struct fc_key *key, enum fc_light_kind kind,
                 struct fc_span bytes)
 {
@@ -150,10 +161,21 @@ static bool say(struct fc_light_node *node, const struct fc_key *key, enum fc_li
     fc_buf_append(&light->message, bytes.data, bytes.len);
     if (light->message.failed)
         return false;
+    const struct fc_light_sending sending = {.delta = FC_LIGHT_NONE,
+                                             .announces = kind == FC_LIGHT_SAYS_ANNOUNCE,
+                                             .bytes = light->message.data + 1,
+                                             .len = bytes.len};
+    if (kind != FC_LIGHT_SAYS_KNOWLEDGE && !fc_light_passes(node, peer->node, sending))
+        return true;
     enum fc_err err = fc_network_send(light->network, fc_light_index(node),
                                       peer->link[peer->current], fc_buf_span(&light->message));
-    return count(node, peer, kind == FC_LIGHT_SAYS_VIEW ? FC_LIGHT_VIEW : FC_LIGHT_SPREAD,
-                 light->message.len, err);
+    return count(node, peer, fc_light_class_of(kind), light->message.len, err);
+}
+
+void fc_light_send_knowledge(struct fc_light_node *node, uint32_t peer, uint8_t knowledge)
+{
+    const struct fc_key key = fc_light_key(peer);
+    say(node, &key, FC_LIGHT_SAYS_KNOWLEDGE, fc_span(&knowledge, 1));
 }
 
 static void host_send_view(void *ctx, const struct fc_key *key, struct fc_span bytes)
@@ -178,6 +200,8 @@ static bool push(struct fc_light_node *node, const struct fc_key *key, uint32_t 
     const struct fc_light_peer *peer = open_peer(node, key);
     if (!peer)
         return false;
+    if (!fc_light_passes(node, peer->node, (struct fc_light_sending){.delta = delta}))
+        return true;
     uint32_t size = light->deltas[delta].size;
     enum fc_err err = fc_network_post(light->network, fc_light_index(node),
                                       peer->link[peer->current], (uint64_t)tag << 32 | delta, size);

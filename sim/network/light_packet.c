@@ -17,6 +17,9 @@ bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
     fc_buf_append(&light->message, data.data, data.len);
     if (link == 0 || light->message.failed)
         return false;
+    uint32_t delta = class == FC_LIGHT_PAYLOAD ? header->message : FC_LIGHT_NONE;
+    if (!fc_light_passes(node, peer, (struct fc_light_sending){.delta = delta}))
+        return true;
     if (fc_network_send_as(light->network, from, link, fc_buf_span(&light->message),
                            header->size) != FC_OK) {
         node->counts.refused++;

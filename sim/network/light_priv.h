@@ -66,6 +66,8 @@ struct fc_light {
     struct fc_rng rng;
     struct fc_light_node *nodes;
     struct fc_node_protocol *protocols;
+    struct fc_light_join *join; /* NULL: there are no newcomers */
+    uint32_t registered;        /* nodes below this number are in the registry */
     struct fc_light_feed *feeds;
     struct fc_light_delta *deltas;
     struct fc_arrival *arrivals; /* of each delta, as modules see it; index: its number + 1 */
@@ -80,6 +82,7 @@ enum fc_light_kind {
     FC_LIGHT_SAYS_ANNOUNCE,
     FC_LIGHT_SAYS_CONTROL, /* this and the next begin a struct fc_light_packet */
     FC_LIGHT_SAYS_PART,
+    FC_LIGHT_SAYS_KNOWLEDGE, /* sim/network/light_join.h */
 };
 static inline bool fc_light_is_packet(enum fc_light_kind kind)
 {
@@ -89,7 +92,8 @@ static inline enum fc_light_class fc_light_class_of(enum fc_light_kind kind)
 {
     if (kind == FC_LIGHT_SAYS_PART)
         return FC_LIGHT_PAYLOAD;
-    return kind == FC_LIGHT_SAYS_VIEW ? FC_LIGHT_VIEW : FC_LIGHT_SPREAD;
+    return kind == FC_LIGHT_SAYS_VIEW || kind == FC_LIGHT_SAYS_KNOWLEDGE ? FC_LIGHT_VIEW
+                                                                         : FC_LIGHT_SPREAD;
 }
 
 static inline uint32_t fc_light_index(const struct fc_light_node *node)
@@ -115,6 +119,23 @@ struct fc_arrival fc_light_arrival(uint32_t delta, uint32_t feed, uint64_t versi
 uint32_t fc_light_delta_of(const struct fc_light *light, const struct fc_spread_item *item);
 struct fc_view_host fc_light_view_host(struct fc_light_node *node);
 struct fc_spread_host fc_light_spread_host(struct fc_light_node *node);
+
+/* False: a dishonest node drops the message, unknown to its own modules. Fills in `from` and `to`.
+ */
+bool fc_light_passes(const struct fc_light_node *node, uint32_t to,
+                     struct fc_light_sending message);
+void fc_light_send_knowledge(struct fc_light_node *node, uint32_t peer, uint8_t knowledge);
+
+/* sim/network/light_join.c: the registry as a node knows it */
+uint32_t fc_light_registry_count(const struct fc_light_node *node);
+uint32_t fc_light_registry_at(const struct fc_light_node *node, uint32_t index);
+bool fc_light_registry_has(const struct fc_light_node *node, uint32_t other);
+bool fc_light_accepts(void *light, uint32_t from, uint32_t to);
+/* `*peers` points to one contact or FC_LIGHT_NONE, and is replaced by the bootstrap list of a
+ * newcomer. Returns the number of contacts. */
+uint32_t fc_light_contacts(const struct fc_light *light, uint32_t node, const uint32_t **peers);
+/* Tells a peer that is a newcomer what it does not know yet. */
+void fc_light_tell(struct fc_light_node *node, uint32_t peer);
 
 struct fc_light_peer *fc_light_peer_find(const struct fc_light_node *node, uint32_t peer);
 bool fc_light_peer_is_open(const struct fc_light_peer *peer);

@@ -112,6 +112,8 @@ struct fc_results {
     struct fc_result_overflows overflows;
     struct fc_result_catch_up *catch_ups;
     uint32_t catch_up_count, catch_up_cap;
+    const struct fc_eclipse_row *eclipse_rows; /* borrowed */
+    uint32_t eclipse_count;
     FILE *events;
     int events_error; /* the first errno of writing them; 0: none */
     uint32_t words;   /* of a bitmap over nodes */

@@ -73,7 +73,15 @@
     X(CROSS_BORDER, "cross_border", "1", "share of the bytes whose route crosses a border")        \
     X(CROSS_BORDER_BYTES, "cross_border_bytes", "B", "bytes whose route crosses a border")         \
     X(EDGE_BYTES, "edge_bytes", "B", "bytes carried by the topology's edges: sum over all edges")  \
-    X(EDGE_UTILIZATION_MAX, "edge_utilization_max", "1", "mean load / speed of the busiest edge")
+    X(EDGE_UTILIZATION_MAX, "edge_utilization_max", "1", "mean load / speed of the busiest edge")  \
+    X(NEWCOMERS, "newcomers", "", "honest nodes that joined with a bootstrap list")                \
+    X(NEWCOMERS_JUDGED, "newcomers_judged", "", "newcomers observed for all of `eclipsed_after`")  \
+    X(ECLIPSED, "eclipsed", "", "judged newcomers that got no honest head in time")                \
+    X(ECLIPSED_SHARE, "eclipsed_share", "1", "share of the judged newcomers that were eclipsed")   \
+    X(ECLIPSED_WITH_HONEST, "eclipsed_with_honest_peer", "",                                       \
+      "eclipsed newcomers whose list had an honest peer")                                          \
+    X(FIRST_HEAD_MEAN_US, "first_head_mean_us", "us",                                              \
+      "time to the first honest head of newcomers that were not eclipsed: mean")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,
@@ -94,7 +102,7 @@ enum {
     FC_SUMMARY_COMMAND_MAX = 2048, /* a longer one is left out: half of it repeats nothing */
     FC_SUMMARY_LINE_MAX = 64 * 1024,
     FC_SUMMARY_COUNTERS_MAX = 32,
-    FC_SUMMARY_EXPECTS_MAX = 9,
+    FC_SUMMARY_EXPECTS_MAX = 10,
 };
 struct fc_summary_set { /* a value that `--set` or a sweep gave: "federation.nodes", "100" */
     char key[FC_SUMMARY_NAME_MAX];

@@ -79,6 +79,8 @@ void fc_wording_expect(const struct fc_summary *summary, const struct fc_summary
     bool heals = strcmp(expect->name, "converge") == 0 || strcmp(expect->name, "heal_bytes") == 0;
     if (!isnan(expect->value))
         fc_wording_value(expect->unit, expect->value, out);
+    else if (strcmp(expect->name, "eclipsed") == 0)
+        snprintf(out, FC_WORDING_MAX, "no newcomer could be judged");
     else if (heals && summary->value[FC_MEASURE_FAULTS] == 0)
         snprintf(out, FC_WORDING_MAX, "no fault ended");
     else if (heals)

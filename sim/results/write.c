@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "sim/results/csv.h"
+#include "sim/results/eclipse.h"
 #include "sim/results/priv.h"
 
 /* Each file is one table: its columns, and a function that appends rows from `next` on until the
@@ -270,6 +271,7 @@ static const struct table tables[] = {
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes", fault_rows},
     {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",
      catch_up_rows},
+    {"bootstrap.csv", FC_ECLIPSE_COLUMNS, fc_eclipse_write_row},
     {"states.csv", "time_us,node,state", state_rows},
     {"spread.csv", "role,delta,node,from,after_us,hops,timed", spread_rows},
 };

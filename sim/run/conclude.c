@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "sim/scenario/text.h"
 
@@ -129,6 +130,9 @@ static void check_expectations(const struct fc_run *run, struct fc_summary *summ
                (double)want->converge_us_max / 1e6, false);
     expect_at_most(summary, "heal_bytes", want->heal_bytes_ratio_ppm_max, FC_MEASURE_HEAL_RATIO);
     expect_at_most(summary, "growth", want->growth_ppm_max, FC_MEASURE_ROWS_GROWTH);
+    if (want->eclipsed_ppm_max != UINT32_MAX)
+        expect(summary, "eclipsed", "share", value[FC_MEASURE_ECLIPSED_SHARE],
+               want->eclipsed_ppm_max / 1e6, false);
     if (want->memory_bytes_max != FC_SCENARIO_ANY)
         expect(summary, "memory", "B", value[FC_MEASURE_RSS_BYTES], (double)want->memory_bytes_max,
                false);
@@ -171,6 +175,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
         summary->value[FC_MEASURE_ROWS] = fc_run_rows(run);
         summary->value[FC_MEASURE_ROWS_GROWTH] = summary->value[FC_MEASURE_ROWS] / run->rows_midway;
     }
+    fc_eclipse_conclude(run, summary);
     check_expectations(run, summary);
     fc_run_network_limits(run);
     fc_run_warn_if_idle(run, summary);

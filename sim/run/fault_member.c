@@ -1,6 +1,7 @@
 /* Changes of membership, by governors and operators. */
 #include <stdio.h>
 
+#include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 
 enum { HEARD_US = 1000000 }; /* after which an operator checks whether it was admitted */
@@ -9,7 +10,8 @@ static uint32_t someone_up(struct fc_run *run)
 {
     for (uint32_t i = 0; i < 64; i++) {
         uint32_t node = (uint32_t)fc_rng_below(&run->rng, run->fleet.nodes);
-        if (fc_fleet_is_up(&run->fleet, node) && run->honest[node] && !run->left[node])
+        if (fc_fleet_is_up(&run->fleet, node) && run->honest[node] && !run->left[node] &&
+            !fc_eclipse_is_cut_off(run, node))
             return node;
     }
     return FC_WORLD_NONE;
@@ -20,27 +22,51 @@ static bool may_govern(const struct fc_run *run, uint32_t node)
     return node != FC_WORLD_NONE && fc_world_can_govern(run->fleet.world, node);
 }
 
+static void describe_newcomer(struct fc_run *run, const struct fc_active_fault *fault,
+                              uint32_t node, char name[FC_WORLD_NAME_MAX])
+{
+    snprintf(name, FC_WORLD_NAME_MAX, "new%u", node);
+    fc_classes_join(&run->classes, node, fault->spec.pick.class_name);
+    fc_run_place_newcomer(run, node);
+    fc_run_describe_node(run, node, name);
+    fc_run_record_class(run, node);
+}
+
+static void join_light(struct fc_run *run, const struct fc_active_fault *fault)
+{
+    char name[FC_WORLD_NAME_MAX];
+    uint32_t node = run->fleet.nodes + run->light_newcomers++;
+    describe_newcomer(run, fault, node, name);
+    fc_fleet_apply_class(&run->fleet, node);
+    fc_run_start(run, node);
+}
+
+static void join_full(struct fc_run *run, const struct fc_active_fault *fault)
+{
+    char name[FC_WORLD_NAME_MAX];
+    uint32_t at = someone_up(run), node = fc_world_count(run->fleet.world);
+    if (!may_govern(run, at) || node >= run->total)
+        return;
+    describe_newcomer(run, fault, node, name);
+    fc_world_prepare(run->fleet.world, name, at, fc_fleet_dials_only(&run->fleet, node));
+    if (run->topology.sites[run->site_of[node]].country[0] != 0)
+        fc_world_country(run->fleet.world, node, run->topology.sites[run->site_of[node]].country);
+    fc_fleet_apply_class(&run->fleet, node);
+    fc_bootstrap_assign(run, node);
+    fc_world_start(run->fleet.world, node);
+    fc_world_admit(run->fleet.world, node, at);
+    if (run->bootstrap)
+        fc_world_introduce(run->fleet.world, node, at);
+}
+
 void fc_fault_join(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
     for (uint32_t i = 0; i < fault->spec.pick.count; i++) {
-        char name[FC_WORLD_NAME_MAX];
-        uint32_t at = someone_up(run);
-        if (!may_govern(run, at) || fc_world_count(run->fleet.world) >= run->total)
-            continue;
-        snprintf(name, sizeof name, "new%u", fc_world_count(run->fleet.world));
-        uint32_t node = fc_world_count(run->fleet.world);
-        fc_classes_join(&run->classes, node, fault->spec.pick.class_name);
-        fc_run_place_newcomer(run, node);
-        fc_run_describe_node(run, node, name);
-        fc_run_record_class(run, node);
-        fc_world_prepare(run->fleet.world, name, at, fc_fleet_dials_only(&run->fleet, node));
-        if (run->topology.sites[run->site_of[node]].country[0] != 0)
-            fc_world_country(run->fleet.world, node,
-                             run->topology.sites[run->site_of[node]].country);
-        fc_fleet_apply_class(&run->fleet, node);
-        fc_world_start(run->fleet.world, node);
-        fc_world_admit(run->fleet.world, node, at);
+        if (run->fleet.light)
+            join_light(run, fault);
+        else
+            join_full(run, fault);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/network/light_join.h"
 #include "sim/network/view_hyparview.h"
 #include "sim/network/view_static.h"
 #include "sim/scenario/modules.h"
@@ -84,6 +85,12 @@ static void light_limit(void *ctx, const char *code, uint64_t value)
     fleet->config.observer.limit(fleet->config.observer.ctx, code, value);
 }
 
+static bool light_tamper(void *ctx, struct fc_light_sending *message)
+{
+    const struct fc_fleet *fleet = ctx;
+    return fleet->config.light_tamper(fleet->config.ctx, message);
+}
+
 static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
 {
     const struct fc_fleet *fleet = ctx;
@@ -95,8 +102,10 @@ static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fl
     struct fc_node_protocol protocols[FC_SCENARIO_CLASSES_MAX + 1];
     for (uint32_t i = 0; i < config->classes->count; i++)
         protocols[i] = fc_fleet_protocol(fleet, i);
+    uint32_t later = fc_run_newcomers(config->scenario);
     struct fc_light_config light = {.seed = config->scenario->seed,
-                                    .nodes = fleet->nodes,
+                                    .nodes = fleet->nodes + later,
+                                    .later = later,
                                     .feeds = fleet->feeds,
                                     .protocols = protocols,
                                     .protocol_of = config->classes->of,
@@ -107,6 +116,7 @@ static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fl
                                     .ctx = fleet,
                                     .arrived = light_arrived,
                                     .alarm = light_alarm,
+                                    .tamper = config->light_tamper ? light_tamper : NULL,
                                     .limit = config->observer.limit ? light_limit : NULL,
                                     .heard = config->light_heard ? light_heard : NULL,
                                     .sent = light_sent};
@@ -286,16 +296,32 @@ bool fc_fleet_can_start(const struct fc_fleet *fleet, uint32_t node)
     return !is_outside(fleet, node) || node == 0 || who_lets_in(fleet) != FC_WORLD_NONE;
 }
 
+enum { OUTSIDE_WITH_LIST = 2 }; /* a value of fc_fleet.outside */
+
+void fc_fleet_bootstrap(struct fc_fleet *fleet, uint32_t node, const uint32_t *peers,
+                        uint32_t count)
+{
+    if (fleet->light)
+        fc_light_bootstrap(fleet->light, node, peers, count);
+    else
+        fc_world_contacts(fleet->world, node, peers, count);
+    if (is_outside(fleet, node))
+        fleet->outside[node] = OUTSIDE_WITH_LIST;
+}
+
 /* It starts, dials the one that lets it in, and governors admit it there. */
 static void join(struct fc_fleet *fleet, uint32_t node)
 {
     uint32_t at = node == 0 ? 0 : who_lets_in(fleet);
     assert(at != FC_WORLD_NONE);
+    bool has_list = fleet->outside[node] == OUTSIDE_WITH_LIST;
     fleet->outside[node] = 0;
-    if (node != 0 && !has_static_view(fleet))
+    if (node != 0 && !has_list && !has_static_view(fleet))
         fc_world_join_through(fleet->world, node, at);
     fc_world_start(fleet->world, node);
     fc_world_admit(fleet->world, node, at);
+    if (has_list)
+        fc_world_introduce(fleet->world, node, at);
 }
 
 void fc_fleet_start(struct fc_fleet *fleet, uint32_t node)

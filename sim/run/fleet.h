@@ -23,6 +23,7 @@ struct fc_fleet_config {
     void (*light_sent)(void *ctx, uint32_t from, uint32_t to, enum fc_light_class class,
                        uint32_t bytes);
     void (*light_heard)(void *ctx, const struct fc_light_message *message); /* or NULL */
+    bool (*light_tamper)(void *ctx, struct fc_light_sending *message);      /* or NULL */
     void (*light_alarm)(void *ctx, uint32_t node, uint64_t tag);
     void *ctx; /* of all but the observer */
     void (*line)(void *ctx, const char *text);
@@ -63,6 +64,9 @@ void fc_fleet_set_static_contacts(struct fc_fleet *fleet);
 
 /* sim/run/fleet_classes.c */
 struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);
+/* Of a node that is down. */
+void fc_fleet_set_protocol(struct fc_fleet *fleet, uint32_t node,
+                           const struct fc_node_protocol *protocol);
 /* Also true for a participant without a node. */
 bool fc_fleet_dials_only(const struct fc_fleet *fleet, uint32_t node);
 /* Sets the bandwidth, verification time and protocol of a node that has a class and is down. */
@@ -76,6 +80,9 @@ uint32_t fc_fleet_count(const struct fc_fleet *fleet);
 const char *fc_fleet_name(const struct fc_fleet *fleet, uint32_t node);
 /* False: the node is not a member yet, and nobody is up who could let it in. */
 bool fc_fleet_can_start(const struct fc_fleet *fleet, uint32_t node);
+/* Gives a newcomer its bootstrap list, before its first start. `peers` must outlive the fleet. */
+void fc_fleet_bootstrap(struct fc_fleet *fleet, uint32_t node, const uint32_t *peers,
+                        uint32_t count);
 /* The first start joins where nodes are not members from the start, through node 0 while it can. */
 void fc_fleet_start(struct fc_fleet *fleet, uint32_t node);
 void fc_fleet_crash(struct fc_fleet *fleet, uint32_t node);

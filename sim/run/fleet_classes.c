@@ -21,6 +21,15 @@ bool fc_fleet_dials_only(const struct fc_fleet *fleet, uint32_t node)
     return !spec || spec->dials_only || (node < fleet->nodes && node >= fleet->nodes - last);
 }
 
+void fc_fleet_set_protocol(struct fc_fleet *fleet, uint32_t node,
+                           const struct fc_node_protocol *protocol)
+{
+    if (fleet->world)
+        fc_world_set_protocol(fleet->world, node, protocol);
+    else
+        fc_light_set_protocol(fleet->light, node, protocol);
+}
+
 void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node)
 {
     const struct fc_classes *classes = fleet->config.classes;
@@ -32,9 +41,6 @@ void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node)
                                              .dials_only =
                                                  fleet->light && fc_fleet_dials_only(fleet, node)};
     fc_network_set_access(fc_fleet_network(fleet), node, &access);
-    if (fleet->world) {
-        const struct fc_node_protocol protocol =
-            fc_fleet_protocol(fleet, fc_classes_of(classes, node));
-        fc_world_set_protocol(fleet->world, node, &protocol);
-    }
+    const struct fc_node_protocol protocol = fc_fleet_protocol(fleet, fc_classes_of(classes, node));
+    fc_fleet_set_protocol(fleet, node, &protocol);
 }

@@ -5,6 +5,7 @@
 
 #include "net/spread/message.h"
 #include "net/wire/wire.h"
+#include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "store/kv/core/mem.h"
 
@@ -96,7 +97,7 @@ void fc_lie_finish(struct fc_run *run)
     free(run->liars);
 }
 
-static bool lies_now(const struct fc_run *run, uint32_t node)
+bool fc_lies_now(const struct fc_run *run, uint32_t node)
 {
     return node < run->total && !run->honest[node] &&
            fc_run_now_us(run) >= run->liars[node].from_us;
@@ -104,7 +105,7 @@ static bool lies_now(const struct fc_run *run, uint32_t node)
 
 /* -- what is said ----------------------------------------------------------------------------- */
 
-static void replace(struct fc_buf *bytes, const struct fc_wire *message)
+void fc_lie_replace(struct fc_buf *bytes, const struct fc_wire *message)
 {
     struct fc_buf lied = {0};
     if (fc_wire_encode(message, &lied) == FC_OK) {
@@ -148,7 +149,7 @@ static bool withhold(struct fc_run *run, uint32_t node, struct fc_buf *bytes)
     } else {
         return true;
     }
-    replace(bytes, &message);
+    fc_lie_replace(bytes, &message);
     return true;
 }
 
@@ -181,27 +182,31 @@ static void spoil_signature(struct fc_buf *bytes)
         at[7] ^= 4;
 }
 
-static void garble(struct fc_run *run, struct fc_buf *bytes)
+void fc_lie_garble(struct fc_run *run, uint8_t *bytes, size_t len)
 {
-    if (bytes->len == 0 || fc_rng_below(&run->rng, GARBAGE_ONE_IN) != 0)
+    if (len == 0 || fc_rng_below(&run->rng, GARBAGE_ONE_IN) != 0)
         return;
-    for (uint32_t i = 0; i < 1 + bytes->len / 64; i++)
-        bytes->data[fc_rng_below(&run->rng, bytes->len)] = (uint8_t)fc_rng_next(&run->rng);
+    for (uint32_t i = 0; i < 1 + len / 64; i++) {
+        uint8_t value = (uint8_t)fc_rng_next(&run->rng);
+        bytes[fc_rng_below(&run->rng, len)] = value;
+    }
 }
 
 bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
 {
     struct fc_run *run = ctx;
-    if (lies_now(run, to) && run->liars[to].kind == FC_DISHONEST_STALE && !stay_behind(message))
+    if (!fc_collude_tamper(run, from, to, message))
         return false;
-    if (!lies_now(run, from))
+    if (fc_lies_now(run, to) && run->liars[to].kind == FC_DISHONEST_STALE && !stay_behind(message))
+        return false;
+    if (!fc_lies_now(run, from))
         return true;
     if (run->liars[from].kind == FC_DISHONEST_WITHHOLD)
         return withhold(run, from, message);
     if (run->liars[from].kind == FC_DISHONEST_SIGNATURE)
         spoil_signature(message);
     else if (run->liars[from].kind == FC_DISHONEST_GARBAGE)
-        garble(run, message);
+        fc_lie_garble(run, message->data, message->len);
     return true;
 }
 
@@ -279,7 +284,7 @@ void fc_lie_alarm(struct fc_run *run, uint32_t group)
     if (!again || fc_run_now_us(run) > run->scenario->run_us)
         return;
     for (uint32_t i = 0; i < run->fleet.nodes; i++) {
-        if (!lies_now(run, i) || run->liars[i].kind != kind || !fc_fleet_is_up(&run->fleet, i))
+        if (!fc_lies_now(run, i) || run->liars[i].kind != kind || !fc_fleet_is_up(&run->fleet, i))
             continue;
         if (kind == FC_DISHONEST_FLOOD)
             flood(run, i);
@@ -297,7 +302,7 @@ void fc_lie_alarm(struct fc_run *run, uint32_t group)
 void fc_lie_publishing(struct fc_run *run, uint32_t node)
 {
     struct fc_kv *now = NULL;
-    if (!lies_now(run, node) || run->liars[node].kind != FC_DISHONEST_FORK)
+    if (!fc_lies_now(run, node) || run->liars[node].kind != FC_DISHONEST_FORK)
         return;
     if (fc_kv_mem_clone(fc_replica_kv(fc_world_replica(run->fleet.world, node)), &now) != FC_OK)
         return;
@@ -334,7 +339,7 @@ void fc_lie_published(struct fc_run *run, uint32_t node, uint32_t feed)
 {
     struct fc_replica *other = NULL;
     struct fc_world_op op = {.key = "urn:example:fork", .content = "{\"name\":\"The other\"}"};
-    if (!lies_now(run, node) || run->liars[node].kind != FC_DISHONEST_FORK ||
+    if (!fc_lies_now(run, node) || run->liars[node].kind != FC_DISHONEST_FORK ||
         !run->liars[node].before || feed != node)
         return;
     struct fc_kv *before = run->liars[node].before;

@@ -3,6 +3,7 @@
 #define FC_SIM_RUN_PRIV_H
 
 #include "net/wire/rng.h"
+#include "net/wire/wire.h"
 #include "sim/network/traffic.h"
 #include "sim/run/churn.h"
 #include "sim/run/fleet.h"
@@ -96,6 +97,9 @@ struct fc_run {
     struct fc_churner *churners;
     uint32_t churner_count, churner_cap;
     uint8_t *faulty; /* of each node: how many faults keep it down */
+
+    struct fc_bootstrap_run *bootstrap; /* sim/run/bootstrap.h; NULL: no lists */
+    uint32_t light_newcomers;           /* that have joined */
 
     struct fc_liar *liars; /* one for each node; NULL: all are honest */
     uint8_t *honest;       /* of each node */
@@ -239,6 +243,15 @@ bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message
 void fc_lie_publishing(struct fc_run *run, uint32_t node);
 void fc_lie_published(struct fc_run *run, uint32_t node, uint32_t feed);
 void fc_lie_finish(struct fc_run *run);
+bool fc_lies_now(const struct fc_run *run, uint32_t node);
+/* Replaces the bytes by the encoded message, which may point into them. */
+void fc_lie_replace(struct fc_buf *bytes, const struct fc_wire *message);
+/* Corrupts one message in twenty. */
+void fc_lie_garble(struct fc_run *run, uint8_t *bytes, size_t len);
+
+/* sim/run/lie_light.c: callbacks of light nodes; `ctx` is the run */
+bool fc_lie_light_tamper(void *ctx, struct fc_light_sending *message);
+unsigned fc_lie_light_reveals(void *ctx, uint32_t from, uint32_t to, unsigned knowledge);
 
 /* sim/run/promise.c: what a federation promises */
 void fc_promise_signed(struct fc_run *run, uint32_t owner, fc_version version,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "store/base/list.h"
 #include "store/ledger/frozen.h"
@@ -221,7 +222,8 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
     struct fc_world *world = run->fleet.world;
     const struct fc_ledger *newest = NULL;
     for (uint32_t i = 0; i < fc_world_count(world); i++) {
-        if (!run->honest[i] || run->left[i] || !fc_world_is_up(world, i))
+        if (!run->honest[i] || run->left[i] || !fc_world_is_up(world, i) ||
+            fc_eclipse_is_cut_off(run, i))
             continue; /* who was revoked may never hear of it */
         const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, i));
         if (fc_world_can_govern(world, i))
@@ -232,11 +234,12 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
     return newest;
 }
 
-/* Honest, up, and a member's. */
+/* Honest, up, a member's, and not kept from the others by dishonest bootstrap peers. */
 static bool counts(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
     struct fc_node known;
-    if (!present || !fc_world_is_up(run->fleet.world, node) || !run->honest[node])
+    if (!present || !fc_world_is_up(run->fleet.world, node) || !run->honest[node] ||
+        fc_eclipse_is_cut_off(run, node))
         return false;
     struct fc_key key = fc_world_node_key(run->fleet.world, node);
     return fc_ledger_node(present, &key, &known) == FC_OK;

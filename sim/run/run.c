@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/network/traffic.h"
+#include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "store/replica/checkpoint.h"
 
@@ -63,6 +64,7 @@ static void on_accepted(void *ctx, uint32_t node, uint32_t from, uint32_t owner,
             fc_event_accepted(run, node, from, owner, head->version);
         fc_results_deliver(run->results, fc_run_now_us(run), node, from, owner, head->version);
     }
+    fc_eclipse_accepted(run, node, owner, head->version);
     fc_promise_accepted(run, node, owner, head);
 }
 
@@ -79,6 +81,7 @@ static void on_life(void *ctx, uint32_t node, bool up)
         fc_run_say(run, "n%u %s", node, up ? "starts" : "crashes");
     if (node < run->total)
         fc_results_up(run->results, fc_run_now_us(run), node, up);
+    fc_bootstrap_life(run, node, up);
     if (up)
         fc_promise_started(run, node);
 }
@@ -185,6 +188,7 @@ static void on_light_arrived(void *ctx, const struct fc_light_arrival *arrival)
             fc_event_accepted(run, arrival->node, arrival->from, delta->feed, delta->version);
         fc_results_deliver(run->results, arrival->now_us, arrival->node, arrival->from, delta->feed,
                            delta->version);
+        fc_eclipse_accepted(run, arrival->node, delta->feed, delta->version);
     }
     fc_put_be64(row, arrival->now_us);
     fc_put_be32(row + 8, arrival->node);
@@ -242,6 +246,7 @@ static enum fc_err make_fleet(struct fc_run *run)
         .arrived = on_light_arrived,
         .light_sent = on_light_sent,
         .light_heard = run->events || run->config.line ? on_light_heard : NULL,
+        .light_tamper = run->scenario->dishonest_count ? fc_lie_light_tamper : NULL,
         .light_alarm = on_light_alarm,
         .ctx = run,
         .line = run->config.line ? on_line : NULL,
@@ -342,6 +347,8 @@ static enum fc_err begin(struct fc_run *run)
         err = fc_fault_begin_all(run);
     if (err == FC_OK)
         err = fc_lie_begin(run);
+    if (err == FC_OK)
+        err = fc_bootstrap_begin(run);
     return err;
 }
 
@@ -410,6 +417,7 @@ static void finish(struct fc_run *run)
     fc_fault_finish(run);
     fc_lie_finish(run);
     fc_fleet_finish(&run->fleet);
+    fc_bootstrap_finish(run);
     fc_run_modules_finish(&run->modules);
     fc_promise_finish(run);
     fc_classes_finish(&run->classes);

@@ -58,7 +58,7 @@ enum fc_fault_trait {
       "The nodes crash at a `rate` or after each `session`, and restart after `down`")             \
     X(with, TRACE, trace, "trace", FC_WITH_FOR | FC_WITH_PATH,                                     \
       "The nodes go down and come up as listed in a file")                                         \
-    X(with, JOIN, join, "join", FC_WITH_COUNT | FC_FAULT_OF_FULL,                                  \
+    X(with, JOIN, join, "join", FC_WITH_COUNT,                                                     \
       "`count` new participants are admitted, with one node each")                                 \
     X(with, LEAVE, leave, "leave", FC_WITH_COUNT | FC_FAULT_OF_FULL,                               \
       "The `count` earliest joiners leave: governors remove them, and their nodes stop")           \

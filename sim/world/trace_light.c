@@ -1,6 +1,7 @@
 /* Lines of the trace of light nodes. They are named n0, n1, ..., and feeds as nodes are. */
 #include <stdio.h>
 
+#include "sim/network/light_join.h"
 #include "sim/network/light_packet.h"
 #include "sim/world/trace.h"
 
@@ -35,6 +36,13 @@ void fc_light_print(const struct fc_light *light, const struct fc_light_message 
         const struct fc_light_delta *delta = &light->deltas[message->delta];
         fc_trace_print(out, "DELTA of n%u %llu, %u hops, %u bytes", delta->feed,
                        (unsigned long long)delta->version, message->hops, message->size);
+    } else if (message->tells) {
+        unsigned news = message->bytes.data[0];
+        fc_trace_print(out, "SYNC%s%s",
+                       news & FC_KNOWS_REGISTRY    ? " registry"
+                       : news & FC_KNOWS_COLLUDERS ? " registry of colluders"
+                                                   : "",
+                       news & FC_KNOWS_HEAD ? " heads" : "");
     } else if (message->class == FC_LIGHT_VIEW) {
         fc_trace_print(out, "VIEW ");
         fc_trace_view(&names, message->bytes, out);

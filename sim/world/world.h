@@ -104,6 +104,8 @@ struct fc_network *fc_world_network(const struct fc_world *world);
 void fc_world_admit(struct fc_world *world, uint32_t node, uint32_t at);
 /* The same with a certificate that ends after so long; 0: one that never does. */
 void fc_world_admit_for(struct fc_world *world, uint32_t node, uint32_t at, uint64_t valid_ms);
+/* Submits the certificate of an admitted node, as `at` has it, to each of its bootstrap peers. */
+void fc_world_introduce(struct fc_world *world, uint32_t node, uint32_t at);
 uint32_t fc_world_count(const struct fc_world *world);
 const char *fc_world_name(const struct fc_world *world, uint32_t node);
 struct fc_replica *fc_world_replica(const struct fc_world *world, uint32_t node);

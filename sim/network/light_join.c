@@ -1,0 +1,122 @@
+/* The registry of light nodes, as each of them knows it. */
+#include "sim/network/light_join.h"
+
+#include <stdlib.h>
+
+#include "sim/network/light_priv.h"
+#include "store/base/sorted.h"
+
+struct member {
+    const uint32_t *peers; /* the bootstrap list of a newcomer */
+    uint32_t peer_count;
+    uint8_t knowledge;
+};
+struct fc_light_join {
+    struct fc_light_joining config;
+    struct member members[];
+};
+
+enum fc_err fc_light_allow_joining(struct fc_light *light, const struct fc_light_joining *joining)
+{
+    struct fc_light_join *join =
+        calloc(1, sizeof *join + light->config.nodes * sizeof *join->members);
+    if (!join)
+        return FC_E_NOMEM;
+    join->config = *joining;
+    for (uint32_t i = 0; i < light->config.nodes; i++)
+        join->members[i].knowledge =
+            FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY | (joining->has_heads ? FC_KNOWS_HEAD : 0);
+    light->join = join;
+    light->registered = joining->members;
+    return FC_OK;
+}
+
+void fc_light_bootstrap(struct fc_light *light, uint32_t node, const uint32_t *peers,
+                        uint32_t count)
+{
+    light->join->members[node] = (struct member){.peers = peers, .peer_count = count};
+}
+
+uint32_t fc_light_contacts(const struct fc_light *light, uint32_t node, const uint32_t **peers)
+{
+    if (!light->join || !light->join->members[node].peers)
+        return **peers != FC_LIGHT_NONE;
+    *peers = light->join->members[node].peers;
+    return light->join->members[node].peer_count;
+}
+
+unsigned fc_light_knowledge(const struct fc_light *light, uint32_t node)
+{
+    return light->join ? light->join->members[node].knowledge : FC_KNOWS_REGISTRY;
+}
+
+/* -- the registry ----------------------------------------------------------------------------- */
+
+uint32_t fc_light_registry_count(const struct fc_light_node *node)
+{
+    unsigned knowledge = fc_light_knowledge(node->light, fc_light_index(node));
+    if (knowledge & FC_KNOWS_REGISTRY)
+        return node->light->registered;
+    return knowledge & FC_KNOWS_COLLUDERS ? node->light->join->config.colluder_count : 0;
+}
+
+uint32_t fc_light_registry_at(const struct fc_light_node *node, uint32_t index)
+{
+    if (fc_light_knowledge(node->light, fc_light_index(node)) & FC_KNOWS_REGISTRY)
+        return index;
+    return node->light->join->config.colluders[index];
+}
+
+bool fc_light_registry_has(const struct fc_light_node *node, uint32_t other)
+{
+    uint32_t count = fc_light_registry_count(node);
+    if (fc_light_knowledge(node->light, fc_light_index(node)) & FC_KNOWS_REGISTRY)
+        return other < count;
+    const uint32_t *colluders = node->light->join->config.colluders;
+    size_t at = fc_lower_bound(i, count, colluders[i] < other);
+    return at < count && colluders[at] == other;
+}
+
+bool fc_light_accepts(void *ctx, uint32_t from, uint32_t to)
+{
+    const struct fc_light *light = ctx;
+    if (!light->join || fc_light_registry_has(&light->nodes[to], from))
+        return true;
+    const struct member *member = &light->join->members[to];
+    for (uint32_t i = 0; i < member->peer_count; i++)
+        if (member->peers[i] == from)
+            return true;
+    return false;
+}
+
+/* -- telling peers ---------------------------------------------------------------------------- */
+
+/* Reading the peer's knowledge stands for the digests that full nodes exchange in their hellos. */
+void fc_light_tell(struct fc_light_node *node, uint32_t peer)
+{
+    const struct fc_light_join *join = node->light->join;
+    uint32_t index = fc_light_index(node);
+    if (!join || !join->members[peer].peers)
+        return;
+    unsigned revealed =
+        join->config.reveals(join->config.ctx, index, peer, join->members[index].knowledge);
+    const uint8_t news = (uint8_t)(revealed & ~(unsigned)join->members[peer].knowledge);
+    if (news != 0)
+        fc_light_send_knowledge(node, peer, news);
+}
+
+void fc_light_learn(struct fc_light *light, uint32_t index, unsigned knowledge)
+{
+    struct fc_light_node *node = &light->nodes[index];
+    struct fc_light_join *join = light->join;
+    unsigned news = knowledge & ~(unsigned)join->members[index].knowledge;
+    if (news == 0)
+        return;
+    join->members[index].knowledge |= (uint8_t)news;
+    if (news & FC_KNOWS_HEAD)
+        join->config.got_head(join->config.ctx, index);
+    for (uint32_t i = 0; i < node->peer_count; i++)
+        fc_light_tell(node, node->peers[i].node);
+    if (news & (FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY))
+        fc_light_protocol(node)->view->on_membership(fc_light_view(node), fc_light_now_us(node));
+}

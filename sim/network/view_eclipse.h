@@ -1,0 +1,27 @@
+/* The view of a node that colludes in an eclipse attack. Towards most peers it is the honest view
+ * that it wraps. Its victims never reach that view: it accepts each of their requests to become
+ * neighbours, asks for a place among theirs, and recommends only its accomplices to them. It never
+ * activates their links at its own end, so nothing is broadcast to them. */
+#ifndef FC_SIM_VIEW_ECLIPSE_H
+#define FC_SIM_VIEW_ECLIPSE_H
+
+#include "net/view/view.h"
+
+struct fc_view_eclipse_config {
+    const struct fc_view_ops *honest;
+    void *ctx;
+    uint32_t node; /* the attacker's number, passed to the callbacks */
+    /* The answer for a peer must not change once it can be dialled. */
+    bool (*is_victim)(void *ctx, uint32_t node, const struct fc_key *key);
+    /* The victim that the node is to dial at its turn, counted from 0, and until when to keep
+     * trying. False: it has not joined yet. */
+    bool (*target)(void *ctx, uint32_t node, uint64_t turn, struct fc_key *key, uint64_t *until_us);
+    /* Up to `max` colluders to recommend; returns how many. */
+    uint32_t (*accomplices)(void *ctx, struct fc_key *out, uint32_t max);
+};
+
+/* The operations of the view. Their `create` has no argument for a configuration, so the next
+ * call of it in this thread uses a copy of this one. */
+const struct fc_view_ops *fc_view_eclipse(const struct fc_view_eclipse_config *config);
+
+#endif

@@ -1,0 +1,28 @@
+/* Eclipse results: what became of each newcomer that joined with a bootstrap list. */
+#ifndef FC_SIM_RESULTS_ECLIPSE_H
+#define FC_SIM_RESULTS_ECLIPSE_H
+
+#include "sim/results/results.h"
+
+#define FC_ECLIPSE_NEVER UINT64_MAX
+#define FC_ECLIPSE_COLUMNS                                                                         \
+    "node,joined_us,peers,peer_count,dishonest_peers,first_head_us,all_heads_us,eclipsed"
+
+enum fc_eclipse_verdict { FC_ECLIPSE_UNKNOWN, FC_ECLIPSE_NO, FC_ECLIPSE_YES };
+struct fc_eclipse_row {
+    uint32_t node;
+    uint32_t *peers; /* its bootstrap list */
+    uint32_t peer_count, dishonest_peers;
+    uint64_t joined_us;
+    /* When it got its first honest head, and the last of those that existed when it joined. */
+    uint64_t first_head_us, all_heads_us; /* or FC_ECLIPSE_NEVER */
+    enum fc_eclipse_verdict verdict;
+};
+
+/* The rows of bootstrap.csv, borrowed until the results are written. Fills in their measures. */
+void fc_results_eclipse(struct fc_results *results, const struct fc_eclipse_row *rows,
+                        uint32_t count, struct fc_summary *summary);
+/* Appends the row at `*next`, if there is one, and advances. */
+void fc_eclipse_write_row(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,158 @@
+/* The eclipse attack. Colluders are honest towards the established nodes, so they stay well
+ * connected. To a newcomer they all show the same federation: the charter, the colluders and the
+ * newcomer itself. sim/network/view_eclipse.h takes its links; this file censors what it hears. */
+#include "net/wire/wire.h"
+#include "sim/network/view_eclipse.h"
+#include "sim/run/bootstrap.h"
+#include "store/base/sorted.h"
+
+static bool colludes(const struct fc_run *run, uint32_t node)
+{
+    return node < run->total && !run->honest[node] && run->liars[node].kind == FC_DISHONEST_ECLIPSE;
+}
+
+bool fc_collude_is_victim(const struct fc_run *run, uint32_t colluder, uint32_t node)
+{
+    const struct fc_bootstrap_run *all = run->bootstrap;
+    if (!all || !colludes(run, colluder) || node >= run->total)
+        return false;
+    uint32_t index = all->newcomer_of[node];
+    return index != FC_NUMBERS_NONE && all->rows[index].joined_us >= run->liars[colluder].from_us;
+}
+
+/* -- taking links ----------------------------------------------------------------------------- */
+
+static struct fc_key key_of(const struct fc_run *run, uint32_t node)
+{
+    return run->fleet.world ? fc_world_node_key(run->fleet.world, node) : fc_light_key(node);
+}
+
+static bool is_victim(void *ctx, uint32_t colluder, const struct fc_key *key)
+{
+    const struct fc_run *run = ctx;
+    uint32_t node = run->fleet.world ? fc_world_node_of(run->fleet.world, key)
+                                     : fc_light_node_of(run->fleet.light, key);
+    return fc_collude_is_victim(run, colluder, node);
+}
+
+/* The colluders take turns, so that each newcomer is dialled by as many as it has links. */
+static bool target(void *ctx, uint32_t colluder, uint64_t turn, struct fc_key *key,
+                   uint64_t *until_us)
+{
+    const struct fc_run *run = ctx;
+    const struct fc_bootstrap_run *all = run->bootstrap;
+    uint32_t each = all->links < all->colluder_count ? all->links : all->colluder_count;
+    uint64_t rank = fc_lower_bound(i, all->colluder_count, all->colluders[i] < colluder);
+    uint64_t index = (turn * all->colluder_count + rank) / each;
+    if (index >= all->count)
+        return false;
+    *key = key_of(run, all->rows[index].node);
+    *until_us = all->rows[index].joined_us + run->scenario->bootstrap.eclipsed_after_us;
+    return true;
+}
+
+static uint32_t accomplices(void *ctx, struct fc_key *out, uint32_t max)
+{
+    const struct fc_run *run = ctx;
+    struct fc_bootstrap_run *all = run->bootstrap;
+    uint32_t count = max < all->colluder_count ? max : all->colluder_count;
+    for (uint32_t i = 0; i < count; i++)
+        out[i] = key_of(run, all->colluders[all->next_recommended++ % all->colluder_count]);
+    return count;
+}
+
+void fc_collude_prepare(struct fc_run *run, uint32_t node)
+{
+    if (!colludes(run, node))
+        return;
+    struct fc_node_protocol protocol =
+        fc_fleet_protocol(&run->fleet, fc_classes_of(&run->classes, node));
+    const struct fc_view_eclipse_config config = {.honest = protocol.view,
+                                                  .ctx = run,
+                                                  .node = node,
+                                                  .is_victim = is_victim,
+                                                  .target = target,
+                                                  .accomplices = accomplices};
+    if (protocol.active_max == 0)
+        protocol.active_max = protocol.view->active_default;
+    protocol.view = fc_view_eclipse(&config);
+    fc_fleet_set_protocol(&run->fleet, node, &protocol);
+}
+
+/* -- censoring -------------------------------------------------------------------------------- */
+
+static bool shows_participant(const struct fc_run *run, uint32_t victim, const struct fc_hash *id)
+{
+    uint32_t owner = fc_world_owner_of(run->fleet.world, id);
+    return owner == victim || colludes(run, owner);
+}
+
+static bool shows_record(const struct fc_run *run, uint32_t victim, struct fc_span bytes)
+{
+    struct fc_record record;
+    union fc_record_any body;
+    if (fc_record_parse(bytes, &record) != FC_OK)
+        return false;
+    if (record.type == FC_RECORD_CERTIFICATE)
+        return fc_certificate_parse(&record, &body.certificate) == FC_OK &&
+               shows_participant(run, victim, &body.certificate.participant);
+    if (record.type == FC_RECORD_DESCRIPTOR)
+        return fc_descriptor_parse(&record, &body.descriptor) == FC_OK &&
+               shows_participant(run, victim, &body.descriptor.participant);
+    if (record.type == FC_RECORD_HEAD)
+        return fc_head_parse(&record, &body.head) == FC_OK &&
+               shows_participant(run, victim, &body.head.participant);
+    return record.type == FC_RECORD_CHARTER || record.type == FC_RECORD_CARRY;
+}
+
+/* Replaces the rows by those that the victim may see, which are written to `kept`. */
+static void censor_page(const struct fc_run *run, uint32_t victim, struct fc_wire_list *rows,
+                        struct fc_buf *kept)
+{
+    struct fc_unpack at;
+    uint32_t count = 0;
+    fc_wire_items(&at, rows);
+    while (fc_wire_more_items(&at)) {
+        struct fc_wire_row row;
+        fc_wire_get_row(&at, &row);
+        if (!shows_record(run, victim, row.record))
+            continue;
+        fc_wire_put_row(kept, &row);
+        count++;
+    }
+    *rows = (struct fc_wire_list){count, fc_buf_span(kept)};
+}
+
+/* A sketch would reveal that records are missing. A page is a valid response to a comparison too,
+ * so the colluder's core is asked for one instead. */
+static void avoid_comparison(const struct fc_run *run, uint32_t colluder, struct fc_wire *message)
+{
+    const struct fc_replica *replica = fc_world_replica(run->fleet.world, colluder);
+    struct fc_wire_sync sync = {.epoch = fc_replica_arrival_mark(replica).epoch,
+                                .heads = message->compare.heads,
+                                .records = message->compare.records};
+    *message = (struct fc_wire){.kind = FC_WIRE_SYNC, .sync = sync};
+}
+
+/* Nothing is pushed to a victim and it sees no sketches, so pages are its only source of records.
+ */
+bool fc_collude_tamper(struct fc_run *run, uint32_t from, uint32_t to, struct fc_buf *bytes)
+{
+    bool to_victim = fc_collude_is_victim(run, from, to);
+    struct fc_wire message;
+    struct fc_buf rows = {0};
+    if ((!to_victim && !fc_collude_is_victim(run, to, from)) ||
+        fc_wire_decode(fc_buf_span(bytes), &message) != FC_OK)
+        return true;
+    if (to_victim && message.kind == FC_WIRE_PAGE)
+        censor_page(run, to, &message.page.rows, &rows);
+    else if (!to_victim && message.kind == FC_WIRE_COMPARE && fc_fleet_is_up(&run->fleet, to))
+        avoid_comparison(run, to, &message);
+    else
+        return true;
+    bool whole = !rows.failed;
+    if (whole)
+        fc_lie_replace(bytes, &message);
+    fc_buf_finish(&rows);
+    return whole;
+}

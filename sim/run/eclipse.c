@@ -1,0 +1,163 @@
+/* Whether newcomers are eclipsed. An honest head is a head of another, honest node's feed that is
+ * at least as new as that feed was when the newcomer joined: stale heads do not count. */
+#include <stdlib.h>
+
+#include "sim/network/light_join.h"
+#include "sim/run/bootstrap.h"
+
+bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
+{
+    struct fc_bootstrap_run *all = run->bootstrap;
+    struct fc_participant founder;
+    if (!all || node >= run->total || all->newcomer_of[node] == FC_NUMBERS_NONE)
+        return false;
+    struct fc_newcomer *newcomer = &all->newcomers[all->newcomer_of[node]];
+    if (!newcomer->exposed || newcomer->informed)
+        return false;
+    if (run->fleet.light) {
+        newcomer->informed = fc_light_knowledge(run->fleet.light, node) & FC_KNOWS_REGISTRY;
+    } else if (fc_fleet_is_up(&run->fleet, node)) { /* node 0 is honest, and in every registry */
+        const struct fc_ledger *ledger =
+            fc_replica_ledger(fc_world_replica(run->fleet.world, node));
+        struct fc_hash id = fc_world_participant(run->fleet.world, 0);
+        newcomer->informed = fc_ledger_participant(ledger, &id, &founder) == FC_OK;
+    }
+    return !newcomer->informed;
+}
+
+/* Newcomers that are cut off together do not free each other with their own heads. */
+static bool is_honest_feed(struct fc_run *run, uint32_t feed)
+{
+    uint32_t host = fc_fleet_host(&run->fleet, feed);
+    return feed < run->fleet.feeds && run->honest[host] && !fc_eclipse_is_cut_off(run, host);
+}
+
+static void want_current_heads(struct fc_run *run, uint32_t node, struct fc_newcomer *newcomer)
+{
+    bool seeded = run->scenario->federation.start == FC_START_SEEDED;
+    newcomer->wanted = calloc(run->fleet.feeds, sizeof *newcomer->wanted);
+    if (!newcomer->wanted)
+        abort();
+    for (uint32_t feed = 0; feed < run->fleet.feeds; feed++) {
+        fc_version version = run->feeds[feed].acknowledged;
+        if (fc_fleet_host(&run->fleet, feed) == node || run->left[feed] ||
+            !is_honest_feed(run, feed))
+            continue;
+        newcomer->wanted[feed] = version == 0 && seeded ? fc_version_make(1, 1) : version;
+        newcomer->wanted_count += newcomer->wanted[feed] != 0;
+    }
+}
+
+void fc_eclipse_watch(struct fc_run *run, uint32_t index)
+{
+    struct fc_eclipse_row *row = &run->bootstrap->rows[index];
+    struct fc_newcomer *newcomer = &run->bootstrap->newcomers[index];
+    row->joined_us = fc_run_now_us(run);
+    row->first_head_us = row->all_heads_us = newcomer->down_us = FC_ECLIPSE_NEVER;
+    newcomer->exposed = row->dishonest_peers != 0;
+    for (uint32_t i = 0; i < row->peer_count && !newcomer->exposed; i++)
+        newcomer->exposed = fc_eclipse_is_cut_off(run, row->peers[i]);
+    if (run->fleet.world)
+        want_current_heads(run, row->node, newcomer);
+}
+
+void fc_eclipse_got_head(void *ctx, uint32_t node)
+{
+    struct fc_run *run = ctx;
+    uint32_t index = run->bootstrap->newcomer_of[node];
+    if (index != FC_NUMBERS_NONE && run->bootstrap->rows[index].first_head_us == FC_ECLIPSE_NEVER)
+        run->bootstrap->rows[index].first_head_us = fc_run_now_us(run);
+}
+
+static void note_published(struct fc_bootstrap_run *all, uint32_t node, uint64_t now_us)
+{
+    if (all->first_heads_us[0] == FC_ECLIPSE_NEVER) {
+        all->first_heads_us[0] = now_us;
+        all->first_publisher = node;
+    } else if (all->first_heads_us[1] == FC_ECLIPSE_NEVER && node != all->first_publisher) {
+        all->first_heads_us[1] = now_us;
+    }
+}
+
+static void full_accepted(struct fc_run *run, uint32_t index, uint32_t feed, fc_version version)
+{
+    struct fc_eclipse_row *row = &run->bootstrap->rows[index];
+    struct fc_newcomer *newcomer = &run->bootstrap->newcomers[index];
+    if (!newcomer->wanted || version < newcomer->wanted[feed])
+        return;
+    newcomer->informed = true;
+    fc_eclipse_got_head(run, row->node);
+    if (newcomer->wanted[feed] != 0 && --newcomer->wanted_count == 0)
+        row->all_heads_us = fc_run_now_us(run);
+    newcomer->wanted[feed] = 0;
+    if (newcomer->wanted_count == 0) {
+        free(newcomer->wanted);
+        newcomer->wanted = NULL;
+    }
+}
+
+void fc_eclipse_accepted(struct fc_run *run, uint32_t node, uint32_t feed, fc_version version)
+{
+    struct fc_bootstrap_run *all = run->bootstrap;
+    if (!all || !is_honest_feed(run, feed))
+        return;
+    bool own = fc_fleet_host(&run->fleet, feed) == node;
+    if (own)
+        note_published(all, node, fc_run_now_us(run));
+    if (run->fleet.light && (!own || all->newcomer_of[node] == FC_NUMBERS_NONE))
+        fc_light_learn(run->fleet.light, node, FC_KNOWS_HEAD);
+    else if (!own && all->newcomer_of[node] != FC_NUMBERS_NONE)
+        full_accepted(run, all->newcomer_of[node], feed, version);
+}
+
+/* -- verdicts --------------------------------------------------------------------------------- */
+
+enum reason { JUDGED, NO_HEAD, TOO_SHORT, WENT_DOWN, REASONS };
+
+/* A newcomer is judged only if its whole period was observed, even if it got a head early: counting
+ * the early successes alone would bias the share. */
+static enum reason judge(struct fc_run *run, uint32_t index, uint64_t *due_us)
+{
+    const struct fc_bootstrap_run *all = run->bootstrap;
+    struct fc_eclipse_row *row = &all->rows[index];
+    uint64_t heads_us = all->first_heads_us[row->node == all->first_publisher];
+    if (heads_us == FC_ECLIPSE_NEVER)
+        return NO_HEAD;
+    *due_us = (heads_us > row->joined_us ? heads_us : row->joined_us) +
+              run->scenario->bootstrap.eclipsed_after_us;
+    if (*due_us > run->scenario->run_us || *due_us > fc_run_now_us(run))
+        return TOO_SHORT;
+    if (all->newcomers[index].down_us < *due_us)
+        return WENT_DOWN;
+    row->verdict = row->first_head_us <= *due_us ? FC_ECLIPSE_NO : FC_ECLIPSE_YES;
+    return JUDGED;
+}
+
+void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
+{
+    const struct fc_bootstrap_run *all = run->bootstrap;
+    uint32_t counts[REASONS] = {0};
+    uint64_t last_us = 0;
+    if (!all || run->scenario->bootstrap.peers == 0)
+        return;
+    for (uint32_t i = 0; i < all->count; i++) {
+        uint64_t due_us = 0;
+        counts[judge(run, i, &due_us)]++;
+        last_us = due_us > last_us ? due_us : last_us;
+    }
+    fc_results_eclipse(run->results, all->rows, all->count, summary);
+    fc_warn(&run->warnings, "eclipse-too-short", counts[TOO_SHORT],
+            "the run is too short to judge whether a newcomer is eclipsed; to judge all, it must "
+            "last at least %llu s (run.for)",
+            (unsigned long long)((last_us + 999999) / 1000000));
+    fc_warn(&run->warnings, "eclipse-no-head", counts[NO_HEAD],
+            "cannot judge whether a newcomer is eclipsed, because no other honest node published a "
+            "head; add a workload");
+    fc_warn(&run->warnings, "eclipse-went-down", counts[WENT_DOWN],
+            "cannot judge whether a newcomer is eclipsed, because it went down before "
+            "bootstrap.eclipsed_after had passed");
+    fc_warn(
+        &run->warnings, "bootstrap-list", all->irregular_lists,
+        "a bootstrap list has fewer peers, or fewer dishonest ones, than the scenario asks for, "
+        "because too few such nodes were reachable; bootstrap.csv has the lists");
+}

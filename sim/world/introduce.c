@@ -1,0 +1,21 @@
+/* Lets the peers on a bootstrap list admit the newcomer. */
+#include "sim/world/priv.h"
+
+void fc_world_introduce(struct fc_world *world, uint32_t index, uint32_t at)
+{
+    const struct fc_world_node *node = world->nodes[index];
+    const struct fc_ledger *ledger = fc_replica_ledger(world->nodes[at]->replica);
+    struct fc_participant party;
+    struct fc_buf record = {0};
+    if (fc_ledger_participant(ledger, &node->participant, &party) != FC_OK)
+        return;
+    fc_buf_append(&record, party.certificate->record.bytes.data,
+                  party.certificate->record.bytes.len);
+    for (uint32_t i = 0; i < node->contact_count && !record.failed; i++) {
+        enum fc_err err = fc_world_hand_in(world, node->contacts[i], fc_buf_span(&record));
+        if (err != FC_OK && err != FC_E_KNOWN) /* it will arrive by broadcast */
+            fc_world_say(world, "%s cannot store the certificate of %s yet: %s",
+                         world->nodes[node->contacts[i]]->name, node->name, fc_err_text(err));
+    }
+    fc_buf_finish(&record);
+}
