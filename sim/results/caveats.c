@@ -1,6 +1,4 @@
 /* Warnings about the measurements themselves: full tables, and figures that include start-up. */
-#include <math.h>
-
 #include "sim/results/priv.h"
 
 static void warn_of_limits(const struct fc_results *results, struct fc_warnings *warnings)
@@ -23,29 +21,48 @@ static void warn_of_limits(const struct fc_results *results, struct fc_warnings 
             FC_RESULTS_INTERVALS_MAX);
 }
 
+/* Whether the slowest delta is an outlier on a tree from start-up, with no fault to explain it. */
+static bool startup_lingers(const struct fc_results *results, const struct fc_summary *summary)
+{
+    enum { REPAIRED_AFTER_DELTAS = 8, OUTLIER_FACTOR = 4 };
+    if (results->slowest == FC_RESULTS_NONE)
+        return false;
+    const struct fc_result_delta *delta = &results->deltas[results->slowest];
+    if (results->fault_count > 0 && results->faults[0].at_us <= delta->at_us + delta->last_us)
+        return false;
+    return delta->since_startup > 0 && delta->since_startup <= REPAIRED_AFTER_DELTAS &&
+           (double)delta->last_us > OUTLIER_FACTOR * summary->value[FC_MEASURE_LAST_P50_US];
+}
+
+/* How start-up shows in the figures although its deltas are left out; NULL if it does not. */
+static const char *startup_effect(const struct fc_results *results,
+                                  const struct fc_summary *summary)
+{
+    double early = summary->value[FC_MEASURE_STARTUP_DELTAS];
+    if (early > 0 && !results->steady)
+        return "all measured deltas belong to it, so the figures are not those of the steady state";
+    for (uint32_t i = 0; i < results->delta_count; i++) {
+        const struct fc_result_delta *delta = &results->deltas[i];
+        if (delta->measured && delta->startup && delta->since_startup == 0 &&
+            delta->reached < delta->wanted)
+            return "deltas published then missed nodes, which lowers the delivery";
+    }
+    if (2 * early > summary->value[FC_MEASURE_DELTAS])
+        return "most measured deltas belong to it and are left out of latencies";
+    if (startup_lingers(results, summary))
+        return "the slowest delta used a tree built then, which may inflate the high percentiles";
+    return NULL;
+}
+
 static void warn_of_startup(const struct fc_results *results, struct fc_summary *summary)
 {
-    uint64_t lost = 0;
-    for (uint32_t i = 0; i < results->delta_count; i++)
-        if (results->deltas[i].measured && results->deltas[i].startup)
-            lost += results->deltas[i].wanted - results->deltas[i].reached;
-    double early = summary->value[FC_MEASURE_STARTUP_DELTAS];
+    const char *effect = startup_effect(results, summary);
     double end_s = (double)(results->starting ? results->end_us : results->startup_us) / 1e6;
-    if (early > 0 && !results->steady)
+    if (effect)
         fc_warn(&summary->warnings, "start-up", 1,
-                "all measured deltas were published during start-up, while links were still "
-                "opening, so the figures are not those of the steady state; publish after %.0f s",
-                ceil(end_s));
-    else if (lost > 0)
-        fc_warn(&summary->warnings, "start-up", 1,
-                "deltas published during start-up, while links were still opening, missed nodes "
-                "%llu times, which lowers the delivery; set measure.from to %.0f s or later",
-                (unsigned long long)lost, ceil(end_s));
-    else if (2 * early > summary->value[FC_MEASURE_DELTAS])
-        fc_warn(&summary->warnings, "start-up", 1,
-                "most measured deltas were published during start-up, which lasted %.1f s, and are "
-                "left out of latencies, hops and redundancy; publish for longer",
-                end_s);
+                "start-up, while nodes start and links open, %s %.1f s, and %s; begin the workload "
+                "after it (workload.0.from)",
+                results->starting ? "outlasted the run of" : "lasted", end_s, effect);
 }
 
 void fc_results_warn(const struct fc_results *results, struct fc_summary *summary)

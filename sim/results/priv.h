@@ -59,12 +59,13 @@ struct fc_result_delta {
     uint32_t open_older, open_newer; /* the same of those that are open */
     uint32_t open_index;             /* where it stands among all open ones */
     uint32_t wanted, reached, timed, arrivals;
-    uint32_t newcomers; /* among `reached`: nodes that first started after its publication */
+    uint32_t newcomers;     /* among `reached`: nodes that first started after its publication */
+    uint32_t since_startup; /* n: the nth delta after start-up on a tree built during it; or 0 */
     uint32_t hops_known, hops_max;
     uint64_t hops_sum, payloads, duplicates;
     uint64_t p50_us, p95_us, p99_us, last_us; /* of timed arrivals, when it is closed */
     bool measured;
-    bool startup;  /* published before the overlay had formed */
+    bool startup;  /* published before the overlay had formed, or since_startup is 1 */
     bool reopened; /* it was closed before, and has since been wanted by a newcomer */
     struct fc_result_flight flight; /* arrivals alone outlive it, where it was kept */
 };

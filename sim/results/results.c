@@ -316,6 +316,18 @@ static void begin_steady_state(struct fc_results *results)
     results->sample_stride = 1;
 }
 
+/* A tree that was built during start-up lacks the nodes that had no link yet. The feed's next delta
+ * waits for its repair, however much later it is published. */
+static void follow_startup(const struct fc_results *results, struct fc_result_delta *delta)
+{
+    if (!results->config.trees || delta->startup || delta->older == FC_RESULTS_NONE)
+        return;
+    const struct fc_result_delta *older = &results->deltas[delta->older];
+    if (older->startup || older->since_startup > 0)
+        delta->since_startup = older->since_startup + 1;
+    delta->startup = delta->since_startup == 1;
+}
+
 void fc_results_publish(struct fc_results *results, uint64_t at_us,
                         const struct fc_results_delta *given)
 {
@@ -342,6 +354,7 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
                                       .open_index = results->open_count};
     if (!take_off(results, delta))
         return;
+    follow_startup(results, delta);
     if (delta->measured && !delta->startup && !results->steady)
         begin_steady_state(results);
     results->delta_count++;
@@ -378,6 +391,8 @@ static void arrive(struct fc_results *results, struct fc_result_delta *delta, ui
     fc_catch_up_advance(results, at_us, node, index);
     if (index < results->nodes[node].backlog) {
         delta->newcomers++;
+        if (delta->measured)
+            fc_results_class_arrival(results, node, false, 0);
         return;
     }
     if (!fc_results_room(results, &flight->arrivals, &flight->arrival_cap, delta->arrivals,

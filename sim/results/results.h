@@ -40,6 +40,7 @@ struct fc_results_config {
     bool no_catch_up;        /* each version must come itself, while the node is up: else a version
                                 brings all before it, and who was down gets what it missed */
     bool startup;            /* the run is in start-up until fc_results_startup_ends */
+    bool trees;              /* a feed's deltas build its broadcast tree, also during start-up */
     uint32_t seeded;         /* the first start of nodes below this number is not a catch-up */
     const char *events_path; /* raw trace, written as it comes; NULL: none */
 };

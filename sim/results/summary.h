@@ -65,7 +65,7 @@
     X(ROWS, "rows", "", "rows per replica at the end, mean")                                       \
     X(ROWS_GROWTH, "rows_growth", "1", "the same / rows per replica at the midpoint of the run")   \
     X(STARTUP_US, "startup_us", "us", "start-up: time until the overlay had formed")               \
-    X(STARTUP_DELTAS, "startup_deltas", "", "measured deltas published during start-up")           \
+    X(STARTUP_DELTAS, "startup_deltas", "", "measured deltas that belong to start-up")             \
     X(CATCH_UPS, "catch_ups", "", "completed catch-ups of nodes that joined or restarted")         \
     X(CATCH_UP_MEAN_US, "catch_up_mean_us", "us", "duration of a catch-up: mean")                  \
     X(CATCH_UP_MAX_US, "catch_up_max_us", "us", "duration of a catch-up: maximum")                 \

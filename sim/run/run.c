@@ -264,6 +264,7 @@ static enum fc_err make_results(struct fc_run *run)
                                        .no_catch_up = scenario->federation.kind == FC_NODE_LIGHT,
                                        .startup = true,
                                        .events_path = run->config.events_path};
+    config.trees = strncmp(scenario->federation.spread, "plumtree", strlen("plumtree")) == 0;
     if (scenario->federation.start == FC_START_SEEDED)
         config.seeded = scenario->federation.nodes;
     enum fc_err err = fc_results_create(&config, &run->results);
