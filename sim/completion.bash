@@ -11,6 +11,11 @@ _fedcat_sim() {
         mapfile -t COMPREPLY < <(compgen -f -- "$word")
         return
         ;;
+    --module)
+        mapfile -t COMPREPLY < <(compgen -f -X '!*.so' -- "$word")
+        [ ${#COMPREPLY[@]} -gt 0 ] || mapfile -t COMPREPLY < <(compgen -W "example gossipsub" -- "$word")
+        return
+        ;;
     --store)
         mapfile -t COMPREPLY < <(compgen -W "memory lmdb" -- "$word")
         return

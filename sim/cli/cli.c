@@ -309,6 +309,11 @@ void fc_cli_print_summary(const struct fc_summary *summary, const struct fc_scen
            summary->value[FC_MEASURE_RUN_US] / 1e6);
     print_dissemination(summary);
     print_rest(summary);
+    for (uint32_t i = 0; i < summary->counter_count; i++) {
+        char value[FC_WORDING_MAX];
+        fc_wording_value("", summary->counters[i].value, value);
+        printf("  %-36s %s\n", summary->counters[i].name, value);
+    }
     fc_summary_print_classes(summary, stdout);
     print_expectations(summary);
     printf("  %-36s %.16s\n", "trace hash", summary->trace);

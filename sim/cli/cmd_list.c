@@ -3,15 +3,18 @@
 #include <string.h>
 
 #include "sim/cli/cli.h"
+#include "sim/scenario/module_load.h"
 
 struct input {
     bool keys, markdown;
-    const char *show;
+    const char *show, *module;
 };
 
 static const struct fc_option table[] = {
     {"keys", 0, NULL, "Print all scenario keys with their units and defaults", FC_FLAG(keys)},
     {"markdown", 0, NULL, "Print the keys as Markdown", FC_FLAG(markdown)},
+    {"module", 0, "NAME|PATH", "Print a protocol module's parameters and measures",
+     FC_TEXT(module)},
     FC_ARGUMENT(show, NULL),
     {0}};
 static const char doc[] = "Lists the built-in scenarios, or prints the scenario NAME so that you "
@@ -19,7 +22,8 @@ static const char doc[] = "Lists the built-in scenarios, or prints the scenario 
                           "Examples:\n"
                           "  fedcat-sim list\n"
                           "  fedcat-sim list churn > mine.yaml\n"
-                          "  fedcat-sim list --keys | less\n";
+                          "  fedcat-sim list --keys | less\n"
+                          "  fedcat-sim list --module gossipsub\n";
 
 static int show(const char *name)
 {
@@ -32,6 +36,19 @@ static int show(const char *name)
     fprintf(stderr,
             "fedcat-sim: unknown scenario '%s'; `fedcat-sim list` shows the built-in ones\n", name);
     return FC_EXIT_USAGE;
+}
+
+static int show_module(const char *name)
+{
+    struct fc_scenario_error error;
+    struct fc_buf text = {0};
+    enum fc_err err = fc_module_describe(name, &text, &error);
+    if (err == FC_OK)
+        fwrite(text.data, 1, text.len, stdout);
+    else
+        fprintf(stderr, "fedcat-sim: %s\n", error.text);
+    fc_buf_finish(&text);
+    return err == FC_OK ? EXIT_SUCCESS : FC_EXIT_USAGE;
 }
 
 static int list_all(void)
@@ -57,6 +74,8 @@ int fc_cmd_list(int argc, char **argv)
     struct fc_options syntax = {"[NAME]", doc, table, .input = &options};
     if (fc_options_read(&syntax, argc, argv) != 0)
         return FC_EXIT_USAGE;
+    if (options.module)
+        return show_module(options.module);
     if (options.keys || options.markdown) {
         struct fc_buf text = {0};
         fc_scenario_reference(options.markdown, &text);

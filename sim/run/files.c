@@ -83,6 +83,8 @@ enum fc_err fc_run_write(struct fc_run *run, const struct fc_summary *summary)
         err = fc_scenario_copy(run->scenario, &kept);
     if (err == FC_OK)
         err = keep_named(run, &kept);
+    if (err == FC_OK)
+        err = fc_run_modules_keep(run, &kept);
     if (err == FC_OK) {
         fc_scenario_write(&kept, &yaml);
         err = fc_buf_check(&yaml);

@@ -6,6 +6,7 @@
 #include "sim/results/summary.h"
 
 struct fc_run;
+struct fc_scenario;
 struct fc_run_modules {
     struct fc_module_host *hosts;
     uint32_t count;
@@ -18,6 +19,8 @@ const struct fc_spread_ops *fc_run_modules_spread(const struct fc_run_modules *m
                                                   const char *name);
 /* Adds the modules' counters to the summary, as NAME.COUNTER. */
 void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
+/* Copies their files to the results folder, and points `kept` to the copies. FC_E_IO, FC_E_FULL. */
+FC_MUST_USE enum fc_err fc_run_modules_keep(const struct fc_run *run, struct fc_scenario *kept);
 /* After the nodes have been destroyed. All zero is fine. */
 void fc_run_modules_finish(struct fc_run_modules *modules);
 

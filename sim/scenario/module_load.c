@@ -239,6 +239,11 @@ bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scena
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
         if (fc_scenario_module(scenario, name, &module, clash) != FC_OK)
             return false;
+        if (i == FC_SCENARIO_MODULES_MAX) {
+            refuse(scenario, name, NULL, clash, "exceeds the limit of %d modules in a scenario",
+                   FC_SCENARIO_MODULES_MAX);
+            return false;
+        }
         if (scenario->federation.kind == FC_NODE_LIGHT || !module.protocol->on_packet ||
             first_use(scenario, name) > scenario->class_count)
             continue;
@@ -284,7 +289,7 @@ void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf
     }
 }
 
-void fc_module_describe(const struct fc_module *module, struct fc_buf *out)
+static void describe(const struct fc_module *module, struct fc_buf *out)
 {
     const struct fedcat_protocol *protocol = module->protocol;
     fc_buf_text(out, protocol->help ? protocol->help : protocol->name);
@@ -306,6 +311,24 @@ void fc_module_describe(const struct fc_module *module, struct fc_buf *out)
         fc_buf_text(out, protocol->counters[i]);
         fc_buf_text(out, "\n");
     }
+}
+
+enum fc_err fc_module_describe(const char *origin, struct fc_buf *out,
+                               struct fc_scenario_error *error)
+{
+    const struct fc_scenario_source source = {"--module", false, error};
+    struct fc_scenario scenario = {.modules = {.count = 1, .directory = "./"}};
+    struct fc_module_spec *spec = &scenario.modules.items[0];
+    struct fc_scenario_clash clash;
+    struct fc_module module = {0};
+    if (!fc_module_name_of(origin, spec->name) || strlen(origin) >= sizeof spec->file)
+        return fc_scenario_fail(&source, FC_E_FORMAT, NULL,
+                                "expected a module's name, or a path such as ./mine.so");
+    snprintf(spec->file, sizeof spec->file, "%s", origin);
+    if (fc_scenario_module(&scenario, spec->name, &module, &clash) != FC_OK)
+        return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", clash.key, clash.text);
+    describe(&module, out);
+    return FC_OK;
 }
 
 static void find_source(struct fc_module_files *files)
