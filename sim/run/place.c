@@ -212,7 +212,7 @@ static enum fc_err find_first_nodes(struct fc_run *run)
     return FC_OK;
 }
 
-enum fc_err fc_run_place(struct fc_run *run)
+enum fc_err fc_run_place_nodes(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
     run->site_of = calloc(run->total, sizeof *run->site_of);

@@ -133,7 +133,7 @@ static inline void fc_run_alarm(struct fc_run *run, uint64_t at_us, enum fc_acti
  * FC_E_ARG with a line; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_run_count_nodes(struct fc_run *run);
 /* Gives each initial node a site and creates the underlay. Errors as above. */
-FC_MUST_USE enum fc_err fc_run_place(struct fc_run *run);
+FC_MUST_USE enum fc_err fc_run_place_nodes(struct fc_run *run);
 /* Puts a node that is about to join at the site of a random initial node placed like its class. */
 void fc_run_place_newcomer(struct fc_run *run, uint32_t node);
 /* A unique name for an initial node: "Paris" for the first at its site, then "Paris#17". */

@@ -329,7 +329,7 @@ static enum fc_err begin(struct fc_run *run)
     if (err == FC_OK)
         err = fc_classes_init(&run->classes, run->scenario, run->total, run->error);
     if (err == FC_OK)
-        err = fc_run_place(run);
+        err = fc_run_place_nodes(run);
     if (err == FC_OK)
         err = make_results(run);
     if (err == FC_OK)
