@@ -13,6 +13,7 @@ struct fc_peer_pool { /* initial nodes that are up and can be dialled, in no ord
 struct fc_newcomer {
     bool exposed;       /* a listed peer was dishonest or cut off */
     bool informed;      /* it is known to have the honest nodes' registry records */
+    bool captured;      /* at the end, no path of honest links led to it */
     uint64_t down_us;   /* when it first went down, or FC_ECLIPSE_NEVER */
     fc_version *wanted; /* of a full node: by feed, the honest head it lacks, or 0; NULL: done */
     uint32_t wanted_count;
@@ -63,6 +64,9 @@ void fc_eclipse_got_head(void *ctx, uint32_t node);
 /* A newcomer that was exposed to dishonest peers and has not learned of the honest nodes. This is a
  * result of the run, so the invariants do not apply to it. */
 bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node);
+/* For a run that did not converge: newcomers whose links colluders took over later count as cut off
+ * too, with a warning. False: there are none. */
+bool fc_eclipse_find_captured(struct fc_run *run);
 /* Judges each newcomer, and adds the measures and warnings. */
 void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary);
 

@@ -8,6 +8,12 @@
 #include "sim/run/priv.h"
 #include "sim/scenario/text.h"
 
+/* One end reports each link. Colluders do not list their victims as neighbours. */
+static bool reports_link(const struct fc_run *run, uint32_t node, uint32_t peer)
+{
+    return node < peer || fc_collude_is_victim(run, peer, node);
+}
+
 static void record_links(struct fc_run *run)
 {
     uint32_t room = fc_fleet_count(&run->fleet);
@@ -17,7 +23,7 @@ static void record_links(struct fc_run *run)
             continue;
         uint32_t count = fc_fleet_neighbours(&run->fleet, i, peers, room);
         for (uint32_t j = 0; j < count && j < room; j++)
-            if (peers[j] != FC_WORLD_NONE && i < peers[j] &&
+            if (peers[j] != FC_WORLD_NONE && reports_link(run, i, peers[j]) &&
                 fc_underlay_connected(run->underlay, i, peers[j]))
                 fc_results_link(run->results, i, peers[j],
                                 fc_underlay_latency_us(run->underlay, i, peers[j]));

@@ -12,8 +12,8 @@ bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
     if (!all || node >= run->total || all->newcomer_of[node] == FC_NUMBERS_NONE)
         return false;
     struct fc_newcomer *newcomer = &all->newcomers[all->newcomer_of[node]];
-    if (!newcomer->exposed || newcomer->informed)
-        return false;
+    if (newcomer->captured || !newcomer->exposed || newcomer->informed)
+        return newcomer->captured;
     if (run->fleet.light) {
         newcomer->informed = fc_light_knowledge(run->fleet.light, node) & FC_KNOWS_REGISTRY;
     } else if (fc_fleet_is_up(&run->fleet, node)) { /* node 0 is honest, and in every registry */
@@ -23,6 +23,53 @@ bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)
         newcomer->informed = fc_ledger_participant(ledger, &id, &founder) == FC_OK;
     }
     return !newcomer->informed;
+}
+
+/* Breadth-first search over honest links, from the nodes that are not newcomers. */
+static void find_reached(const struct fc_run *run, uint32_t *queue, uint32_t *peers, bool *reached)
+{
+    uint32_t total = fc_fleet_count(&run->fleet), count = 0;
+    for (uint32_t i = 0; i < total; i++) {
+        reached[i] = run->honest[i] && run->bootstrap->newcomer_of[i] == FC_NUMBERS_NONE &&
+                     fc_fleet_is_up(&run->fleet, i);
+        if (reached[i])
+            queue[count++] = i;
+    }
+    for (uint32_t next = 0; next < count; next++) {
+        uint32_t degree = fc_fleet_neighbours(&run->fleet, queue[next], peers, total);
+        for (uint32_t i = 0; i < degree && i < total; i++) {
+            if (peers[i] >= total || reached[peers[i]] || !run->honest[peers[i]])
+                continue;
+            reached[peers[i]] = true;
+            queue[count++] = peers[i];
+        }
+    }
+}
+
+bool fc_eclipse_find_captured(struct fc_run *run)
+{
+    struct fc_bootstrap_run *all = run->bootstrap;
+    uint32_t total = fc_fleet_count(&run->fleet), captured = 0;
+    if (!all || all->colluder_count == 0)
+        return false;
+    uint32_t *scratch = malloc(2 * (size_t)total * sizeof *scratch);
+    bool *reached = malloc(total * sizeof *reached);
+    if (!scratch || !reached)
+        abort();
+    find_reached(run, scratch, scratch + total, reached);
+    for (uint32_t i = 0; i < all->count; i++) {
+        uint32_t node = all->rows[i].node;
+        if (reached[node] || !fc_fleet_is_up(&run->fleet, node) || fc_eclipse_is_cut_off(run, node))
+            continue;
+        all->newcomers[i].captured = true;
+        captured++;
+    }
+    free(scratch);
+    free(reached);
+    fc_warn(&run->warnings, "eclipse-later", captured,
+            "a newcomer learned of the honest nodes, but at the end no path of honest links led to "
+            "it; it does not count as eclipsed if it got an honest head in time");
+    return captured != 0;
 }
 
 /* Newcomers that are cut off together do not free each other with their own heads. */

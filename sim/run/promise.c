@@ -530,6 +530,8 @@ static void tell_apart(struct fc_run *run)
 
 void fc_promise_end(struct fc_run *run, bool converged)
 {
+    if (!converged && run->failure[0] == 0 && fc_eclipse_find_captured(run))
+        converged = fc_promise_is_converged(run);
     if (run->fleet.light || run->failure[0] != 0)
         return;
     if (!converged) {
