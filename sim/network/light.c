@@ -277,24 +277,18 @@ static bool needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct fc_sp
     return bytes.len == 0 && !fc_light_holds(&light->nodes[node], (uint32_t)tag);
 }
 
-static enum fc_err take_protocols(struct fc_light *light)
+/* Every node begins with the config's protocol, the first in the list. */
+static enum fc_err take_protocol(struct fc_light *light)
 {
-    struct fc_light_config *config = &light->config;
-    const struct fc_node_protocol own = {.view = config->view,
-                                         .spread = config->spread,
-                                         .active_max = config->active_max,
-                                         .fanout = config->fanout};
-    if (!config->protocols)
-        config->protocol_count = 1;
-    size_t bytes = config->protocol_count * sizeof own;
-    light->protocols = malloc(bytes);
+    const struct fc_light_config *config = &light->config;
+    light->protocols = malloc(sizeof *light->protocols);
     if (!light->protocols)
         return FC_E_NOMEM;
-    memcpy(light->protocols, config->protocols ? config->protocols : &own, bytes);
-    for (uint32_t i = 0; config->protocols && i < config->nodes; i++)
-        light->nodes[i].protocol = config->protocol_of[i];
-    config->protocols = NULL;
-    config->protocol_of = NULL;
+    light->protocols[light->protocol_count++] =
+        (struct fc_node_protocol){.view = config->view,
+                                  .spread = config->spread,
+                                  .active_max = config->active_max,
+                                  .fanout = config->fanout};
     return FC_OK;
 }
 
@@ -360,7 +354,7 @@ enum fc_err fc_light_create(const struct fc_light_config *config, struct fc_ligh
     if (err == FC_OK)
         err = take_edges(light);
     if (err == FC_OK)
-        err = take_protocols(light);
+        err = take_protocol(light);
     for (uint32_t i = 0; err == FC_OK && i < config->nodes; i++)
         light->nodes[i].light = light;
     light->config.edges = NULL;
@@ -423,13 +417,13 @@ uint32_t fc_light_count(const struct fc_light *light)
 void fc_light_set_protocol(struct fc_light *light, uint32_t node,
                            const struct fc_node_protocol *protocol)
 {
-    uint32_t at = 0, count = light->config.protocol_count;
+    uint32_t at = 0, count = light->protocol_count;
     while (at < count && memcmp(&light->protocols[at], protocol, sizeof *protocol) != 0)
         at++;
     if (at == count) {
         light->protocols = realloc(light->protocols, (count + 1) * sizeof *protocol);
         assert(light->protocols && count < UINT16_MAX);
-        light->protocols[light->config.protocol_count++] = *protocol;
+        light->protocols[light->protocol_count++] = *protocol;
     }
     light->nodes[node].protocol = (uint16_t)at;
 }

@@ -72,10 +72,6 @@ struct fc_light_config {
     const struct fc_spread_ops *spread;
     uint32_t active_max; /* 0: the view's own */
     uint32_t fanout;     /* of spread modules that have one; 0: the module's own */
-    /* If not NULL, node i runs protocols[protocol_of[i]] instead. Borrowed for the call. */
-    const struct fc_node_protocol *protocols;
-    const uint16_t *protocol_of;
-    uint32_t protocol_count;
     /* Latency, bandwidth, loss and so on; seed, node_count, ctx and the callbacks but latency_us
      * are not read. latency_us gets this ctx. */
     struct fc_network_config links;

@@ -66,6 +66,7 @@ struct fc_light {
     struct fc_rng rng;
     struct fc_light_node *nodes;
     struct fc_node_protocol *protocols;
+    uint32_t protocol_count;
     struct fc_light_join *join; /* NULL: there are no newcomers */
     uint32_t registered;        /* nodes below this number are in the registry */
     struct fc_light_feed *feeds;

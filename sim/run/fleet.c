@@ -99,17 +99,11 @@ static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
 
 static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fleet *fleet)
 {
-    struct fc_node_protocol protocols[FC_SCENARIO_CLASSES_MAX + 1];
-    for (uint32_t i = 0; i < config->classes->count; i++)
-        protocols[i] = fc_fleet_protocol(fleet, i);
     uint32_t later = fc_run_newcomers(config->scenario);
     struct fc_light_config light = {.seed = config->scenario->seed,
                                     .nodes = fleet->nodes + later,
                                     .later = later,
                                     .feeds = fleet->feeds,
-                                    .protocols = protocols,
-                                    .protocol_of = config->classes->of,
-                                    .protocol_count = config->classes->count,
                                     .links = network_of(config->scenario),
                                     .edges = (const uint32_t(*)[2])fleet->static_links,
                                     .edge_count = fleet->static_link_count,
