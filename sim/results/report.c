@@ -17,12 +17,13 @@
 enum { PART_BYTES_MAX = 4 * 1024 * 1024, LINES_BYTES_MAX = 64 * 1024 * 1024 };
 struct part {
     const char *name;
-    bool table, thins;
+    uint32_t columns; /* that every version wrote; 0: not a table */
+    bool thins;
 };
 static const struct part parts[] = {
-    {"scenario.yaml", false, false}, {"deltas.csv", true, true},  {"series.csv", true, false},
-    {"latency.csv", true, false},    {"nodes.csv", true, true},   {"links.csv", true, true},
-    {"faults.csv", true, false},     {"states.csv", true, false}, {"spread.csv", true, true},
+    {"scenario.yaml", 0, false}, {"deltas.csv", 17, true}, {"series.csv", 14, false},
+    {"latency.csv", 3, false},   {"nodes.csv", 21, true},  {"links.csv", 5, true},
+    {"faults.csv", 7, false},    {"states.csv", 3, false}, {"spread.csv", 7, true},
 };
 
 __attribute__((format(printf, 3, 4))) static enum fc_err fail(enum fc_err err,
@@ -78,10 +79,14 @@ static void add_measures(struct fc_buf *out)
 
 /* -- a run's directory ------------------------------------------------------------------------ */
 
-static enum fc_err check_header(const char *path, const char *line, const char *columns,
+/* Earlier versions wrote fewer columns, and later ones may write more. */
+static enum fc_err check_header(const char *path, const char *line, const struct part *part,
                                 struct fc_report_error *error)
 {
-    size_t len = strlen(columns);
+    const char *columns = fc_results_columns(part->name);
+    size_t len = strcspn(columns, ",");
+    for (uint32_t i = 1; i < part->columns; i++)
+        len += 1 + strcspn(columns + len + 1, ",");
     if (strncmp(line, columns, len) == 0 && (line[len] == '\n' || line[len] == ','))
         return FC_OK;
     return fail(
@@ -121,11 +126,11 @@ static enum fc_err add_lines(FILE *file, const char *path, const struct part *pa
     uint32_t fields = 0;
     enum fc_err err = FC_OK;
     for (uint64_t number = 0; err == FC_OK && (got = getline(&line, &cap, file)) > 0; number++) {
-        if (number == 0 && part->table) {
-            err = check_header(path, line, fc_results_columns(part->name), error);
+        if (number == 0 && part->columns > 0) {
+            err = check_header(path, line, part, error);
             fields = fields_of(line);
         }
-        if (err == FC_OK && part->table)
+        if (err == FC_OK && part->columns > 0)
             err = check_row(path, line, (size_t)got, number, fields, error);
         if (number == 0 || (number - 1) % step == 0)
             add_escaped(out, fc_span(line, (size_t)got));

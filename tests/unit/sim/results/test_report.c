@@ -160,6 +160,10 @@ static void faults_are_said_in_a_line(void **state)
     assert_int_equal(fc_report_write(foreign, 1, page, &error), FC_E_FORMAT);
     assert_non_null(strstr(error.text, "deltas.csv: the columns differ from those"));
     sample_run(10, 7, &summary, run);
+    write_file(deltas, /* as the first release wrote it */
+               "delta,feed,version,node,published_us,bytes,wanted,reached,p50_us,p95_us,p99_us,"
+               "last_us,farthest_direct_us,hops_mean,hops_max,payloads,duplicates\n");
+    assert_int_equal(fc_report_write(foreign, 1, page, &error), FC_OK);
     assert_int_equal(fc_report_write(foreign, 1, "no/such/place/page.html", &error), FC_E_IO);
     assert_non_null(strstr(error.text, "No such file"));
     free(deltas);
