@@ -111,6 +111,19 @@
       scenario(yaml));
   }
 
+  /** @returns {?HTMLElement} the results per class of nodes, if the run has classes */
+  function classes() {
+    const list = Object.entries(first.classes ?? {});
+    if (list.length === 0) return null;
+    const cell = (value, unit) => value === null ? "none" : unit ? say(value, unit) : share(value);
+    return section("Classes", Report.tableOf("Delivery, latency and traffic by class of nodes",
+      ["class", "nodes", "delivered", "latency, median", "latency, 99 %", "sent per node",
+        "received per node"],
+      list.map(([name, it]) => [name, it.nodes, cell(it.delivery), cell(it.latency_p50_us, "us"),
+        cell(it.latency_p99_us, "us"), cell(it.bytes_up_per_node, "B"),
+        cell(it.bytes_down_per_node, "B")])));
+  }
+
   function faults() {
     const rows = Report.table("faults.csv");
     if (rows.length === 0) return null;
@@ -176,7 +189,7 @@
     const map = Report.mapPlot();
     main.append(section("Summary", tiles()), ...[expectations(), repeat()].filter((it) => it),
       section("What happened", make("div", { class: "plots" }, ...[map, ...Report.runPlots()].filter((it) => it).map(Report.figure))),
-      ...[faults(), nodeTable(), measures()].filter((it) => it));
+      ...[classes(), faults(), nodeTable(), measures()].filter((it) => it));
   }
   function sweepPage() {
     const all = Report.groups(), failed = Report.runs.filter((it) => it.failure), names = [...new Set(Report.runs.map((it) => it.name))];
