@@ -29,12 +29,25 @@ static void same_text(const char *a, const char *b)
 static void same_pick(const struct fc_pick *a, const struct fc_pick *b)
 {
     SAME(kind);
+    assert_string_equal(a->class_name, b->class_name);
     SAME(share_ppm);
     SAME(count);
     for (uint32_t i = 0; a->kind == FC_PICK_LIST && i < a->count; i++)
         SAME(list[i]);
     for (uint32_t i = 0; a->kind == FC_PICK_COUNTRIES && i < a->count; i++)
         assert_string_equal(a->countries[i], b->countries[i]);
+}
+
+static void same_class(const struct fc_class_spec *a, const struct fc_class_spec *b)
+{
+    assert_string_equal(a->name, b->name);
+    assert_memory_equal(a->up_bps, b->up_bps, sizeof a->up_bps);
+    assert_memory_equal(a->down_bps, b->down_bps, sizeof a->down_bps);
+    assert_memory_equal(a->verify_us, b->verify_us, sizeof a->verify_us);
+    SAME(active);
+    SAME(fanout);
+    SAME(dials_only);
+    SAME(publishes);
 }
 
 static void same_workload(const struct fc_workload_spec *a, const struct fc_workload_spec *b)
@@ -119,6 +132,15 @@ static void same(const struct fc_scenario *a, const struct fc_scenario *b)
     SAME(links.jitter_us);
     SAME(links.bandwidth_bps);
     SAME(links.access_bps);
+    SAME(links.jitter_kind);
+    SAME(links.jitter_shape_milli);
+    SAME(links.bandwidth_bps_max);
+    SAME(links.access_bps_max);
+    SAME(links.downlink_bps);
+    SAME(links.downlink_bps_max);
+    SAME(class_count);
+    for (uint32_t i = 0; i < a->class_count; i++)
+        same_class(&a->classes[i], &b->classes[i]);
     SAME(links.loss_ppm);
     SAME(links.duplicate_ppm);
     SAME(links.reorder_ppm);
@@ -226,7 +248,10 @@ static void random_field(uint64_t *rng, const struct fc_field *field, void *base
         random_quantity(rng, field, at);
         return;
     case FC_FIELD_LABEL:
-        snprintf((char *)at, field->bytes, "%s", test_rng_below(rng, 2) ? "no" : "Tier_1-hub");
+        if (field->needed_by) /* a class's name; "no" must not be read as a flag */
+            snprintf((char *)at, field->bytes, "%s", test_rng_below(rng, 2) ? "no" : "Tier_1-hub");
+        else if (strcmp(field->name, "class") == 0 && test_rng_below(rng, 8) == 0)
+            snprintf((char *)at, field->bytes, "no");
         return;
     case FC_FIELD_RANGE:
         sizes[0] = between(rng, field->min, field->max);
@@ -324,8 +349,9 @@ static void random_topology(uint64_t *rng, struct fc_scenario *scenario)
 
 static void random_lists(uint64_t *rng, struct fc_scenario *scenario)
 {
-    static const int lists[] = {FC_SECTION_WORKLOAD, FC_SECTION_FAULTS, FC_SECTION_DISHONEST};
-    for (int i = 0; i < 3; i++) {
+    static const int lists[] = {FC_SECTION_CLASSES, FC_SECTION_WORKLOAD, FC_SECTION_FAULTS,
+                                FC_SECTION_DISHONEST};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         const struct fc_section *section = &fc_sections[lists[i]];
         uint32_t count = test_rng_below(rng, 5);
         uint8_t *items = calloc(count + 1, section->item_bytes);
