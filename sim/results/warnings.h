@@ -2,7 +2,7 @@
  * terminal, kept in summary.json and shown in the report. docs/simulating-results.md lists the
  * codes.
  *
- *     fc_warn(&run->warnings, "queue-full", dropped, "messages were dropped because ...");
+ *     fc_warn(&run->warnings, "queue-limit", dropped, "messages were dropped because ...");
  */
 #ifndef FC_SIM_WARNINGS_H
 #define FC_SIM_WARNINGS_H

@@ -212,13 +212,23 @@ bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message
 
 /* -- what is said without being asked --------------------------------------------------------- */
 
+/* Returns how many neighbours it wrote. */
+static uint32_t neighbours_of(struct fc_run *run, uint32_t node, uint32_t peers[NEIGHBOURS_MAX])
+{
+    uint32_t count = fc_fleet_neighbours(&run->fleet, node, peers, NEIGHBOURS_MAX);
+    fc_warn(&run->warnings, "attack-link-limit", count > NEIGHBOURS_MAX,
+            "a dishonest node sends its own messages to at most %d of its neighbours",
+            NEIGHBOURS_MAX);
+    return count < NEIGHBOURS_MAX ? count : NEIGHBOURS_MAX;
+}
+
 static void say_to_all(struct fc_run *run, uint32_t node, const struct fc_wire *message)
 {
     uint32_t peers[NEIGHBOURS_MAX];
     struct fc_buf bytes = {0};
-    uint32_t count = fc_fleet_neighbours(&run->fleet, node, peers, NEIGHBOURS_MAX);
+    uint32_t count = neighbours_of(run, node, peers);
     if (fc_wire_encode(message, &bytes) == FC_OK)
-        for (uint32_t i = 0; i < count && i < NEIGHBOURS_MAX; i++)
+        for (uint32_t i = 0; i < count; i++)
             if (peers[i] != FC_WORLD_NONE)
                 fc_world_inject(run->fleet.world, node, peers[i], fc_buf_span(&bytes));
     fc_buf_finish(&bytes);
@@ -323,9 +333,9 @@ static void tell_other(struct fc_run *run, uint32_t node, struct fc_replica *oth
         struct fc_wire message = {
             .kind = FC_WIRE_DELTA,
             .delta = {.mark = next_mark(run, node), .tag = 1, .delta = fc_buf_span(&delta)}};
-        uint32_t count = fc_fleet_neighbours(&run->fleet, node, peers, NEIGHBOURS_MAX);
+        uint32_t count = neighbours_of(run, node, peers);
         if (fc_wire_encode(&message, &bytes) == FC_OK)
-            for (uint32_t i = 0; i < count && i < NEIGHBOURS_MAX; i += 2)
+            for (uint32_t i = 0; i < count; i += 2)
                 if (peers[i] != FC_WORLD_NONE)
                     fc_world_inject(run->fleet.world, node, peers[i], fc_buf_span(&bytes));
     }

@@ -311,7 +311,7 @@ static void files_say_what_was_measured(void **state)
 
     text = text_of(dir, "deltas.csv");
     assert_non_null(strstr(text, "\n0,0,1,0,1000,1000,2,2,1000,2299000,2299000,2299000,10000,1.000,"
-                                 "1,1,0\n"));
+                                 "1,1,0,0,0\n"));
     free(text);
     text = text_of(dir, "faults.csv");
     assert_non_null(strstr(text, "\n0,\"isolate, \"\"one\"\"\",1,2000000,300000,1000,0\n"));

@@ -288,6 +288,21 @@ static void random_field(uint64_t *rng, const struct fc_field *field, void *base
     }
 }
 
+/* Random values of the keys of churn rarely go together. */
+static void make_churn_fit(uint64_t *rng, struct fc_fault_spec *fault)
+{
+    struct fc_length_spec *lengths[] = {&fault->session, &fault->down};
+    if (test_rng_below(rng, 2)) {
+        fault->per_hour = 0;
+    } else {
+        fault->session_us = 0;
+        fault->session.distribution = FC_LENGTH_EXPONENTIAL;
+    }
+    for (size_t i = 0; i < 2; i++)
+        if (lengths[i]->distribution == FC_LENGTH_EXPONENTIAL)
+            lengths[i]->shape_milli = 0;
+}
+
 static void random_item(uint64_t *rng, const struct fc_section *section, void *item)
 {
     random_field(rng, &section->fields[0], item);
@@ -299,6 +314,8 @@ static void random_item(uint64_t *rng, const struct fc_section *section, void *i
         struct fc_fault_spec *fault = item;
         if (fc_field_fits(fc_section_field(section, "share", FC_FAULT_CRASH), word))
             random_pick(rng, &fault->pick);
+        if (fault->kind == FC_FAULT_CHURN)
+            make_churn_fit(rng, fault);
         if (fc_fault_has(fault->kind, FC_WITH_COUNT))
             fault->pick = (struct fc_pick){.kind = FC_PICK_COUNT, .count = 3};
     }
