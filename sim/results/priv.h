@@ -65,7 +65,7 @@ struct fc_result_delta {
     uint64_t hops_sum, payloads, duplicates;
     uint64_t p50_us, p95_us, p99_us, last_us; /* of timed arrivals, when it is closed */
     bool measured;
-    bool startup;  /* published before the overlay had formed, or since_startup is 1 or 2 */
+    bool startup;  /* published before the overlay had formed, or since_startup is 1 */
     bool reopened; /* it was closed before, and has since been wanted by a newcomer */
     struct fc_result_flight flight; /* arrivals alone outlive it, where it was kept */
 };

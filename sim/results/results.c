@@ -316,8 +316,8 @@ static void begin_steady_state(struct fc_results *results)
     results->sample_stride = 1;
 }
 
-/* A tree that was built during start-up lacks the nodes that had no link yet. The feed's next two
- * deltas may wait for its repair, however much later they are published. */
+/* A tree that was built during start-up lacks the nodes that had no link yet. The feed's next delta
+ * waits for its repair, however much later it is published. */
 static void follow_startup(const struct fc_results *results, struct fc_result_delta *delta)
 {
     if (!results->config.trees || delta->startup || delta->older == FC_RESULTS_NONE)
@@ -325,7 +325,7 @@ static void follow_startup(const struct fc_results *results, struct fc_result_de
     const struct fc_result_delta *older = &results->deltas[delta->older];
     if (older->startup || older->since_startup > 0)
         delta->since_startup = older->since_startup + 1;
-    delta->startup = delta->since_startup == 1 || delta->since_startup == 2;
+    delta->startup = delta->since_startup == 1;
 }
 
 void fc_results_publish(struct fc_results *results, uint64_t at_us,
