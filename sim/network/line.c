@@ -1,9 +1,6 @@
-/* The line model: the time a message spends on the sender's uplink, on the link, on the receiver's
- * downlink and in verification. network.h describes it. */
-#include <string.h>
-
+/* The line model: the time a message spends on the sender's uplink, on the link and on the
+ * receiver's downlink. network.h describes it. */
 #include "sim/network/priv.h"
-#include "store/base/list.h"
 
 #define NEVER_NS (UINT64_C(1) << 62) /* 146 years: a longer backlog must not wrap around */
 
@@ -94,11 +91,6 @@ uint64_t fc_network_ready_us(const struct fc_network *network, uint32_t from, ui
 
 /* -- the receiver's downlink ------------------------------------------------------------------ */
 
-static struct fc_network_receiver *receiver_of(const struct fc_network *network, uint32_t node)
-{
-    return network->has_receivers ? network->nodes[node].receiver : NULL;
-}
-
 /* From a message's first bit to its last, at the rate of the last line before the downlink. */
 static uint64_t duration_us(const struct fc_network *network, const struct fc_happening *message)
 {
@@ -112,7 +104,7 @@ static uint64_t duration_us(const struct fc_network *network, const struct fc_ha
 uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
                              uint64_t last_bit_us, uint64_t not_before_us)
 {
-    const struct fc_network_receiver *receiver = receiver_of(network, message->node);
+    const struct fc_network_receiver *receiver = fc_network_receiver_of(network, message->node);
     uint64_t length_us = 0;
     if (receiver && receiver->down_bps != 0) {
         length_us = duration_us(network, message);
@@ -127,8 +119,8 @@ uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *me
 }
 
 /* The downlink receives while the sender still sends, so the slower of the two decides. */
-static void enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
-                           struct fc_happening *message)
+void fc_network_enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
+                               struct fc_happening *message)
 {
     uint64_t sent_us = network->now_us + duration_us(network, message);
     uint64_t passed_us = ceil_us(
@@ -138,91 +130,15 @@ static void enter_downlink(struct fc_network *network, struct fc_network_receive
     fc_network_put(network, message);
 }
 
-/* -- verification ----------------------------------------------------------------------------- */
-
 uint64_t fc_network_verify_us(const struct fc_network *network, uint32_t node)
 {
-    const struct fc_network_receiver *receiver = receiver_of(network, node);
+    const struct fc_network_receiver *receiver = fc_network_receiver_of(network, node);
     return receiver ? receiver->verify_us : 0;
-}
-
-static bool can_arrive(const struct fc_network *network, const struct fc_happening *message)
-{
-    const struct fc_network_link *link = &network->links[message->link];
-    return !link->end[0].cut && link->end[message->flags & FC_HAPPENS_AT_END].open;
-}
-
-static bool needs_verifying(const struct fc_network *network, const struct fc_happening *message)
-{
-    const struct fc_network_config *config = &network->config;
-    bool posted = message->kind == FC_HAPPENS_POSTED;
-    if (!config->needs_verifying)
-        return true;
-    return config->needs_verifying(config->ctx, message->node, posted ? message->number : 0,
-                                   posted ? fc_span(NULL, 0) : fc_network_bytes_of(message));
-}
-
-/* A message in the inbox has arrived: it is lost only once the node has seen its link close. */
-static bool is_awaited(const struct fc_network *network, const struct fc_happening *message)
-{
-    return network->links[message->link].end[message->flags & FC_HAPPENS_AT_END].open;
-}
-
-static void hand_over_first(struct fc_network *network, struct fc_network_receiver *receiver)
-{
-    struct fc_happening message = receiver->inbox[receiver->first++];
-    if (2 * (uint64_t)receiver->first >= receiver->count) {
-        receiver->count -= receiver->first;
-        memmove(receiver->inbox, receiver->inbox + receiver->first,
-                receiver->count * sizeof *receiver->inbox);
-        receiver->first = 0;
-    }
-    fc_network_hand_over(network, message, is_awaited(network, &message));
-}
-
-/* Hands over messages up to the next one that needs verifying, and begins to verify that one. */
-static void serve(struct fc_network *network, struct fc_network_receiver *receiver)
-{
-    while (receiver->first < receiver->count) {
-        const struct fc_happening *message = &receiver->inbox[receiver->first];
-        if (is_awaited(network, message) && needs_verifying(network, message)) {
-            receiver->verified_us = network->now_us + receiver->verify_us;
-            fc_network_put(network, &(struct fc_happening){.at_us = receiver->verified_us,
-                                                           .kind = FC_HAPPENS_VERIFIED,
-                                                           .node = message->node});
-            return;
-        }
-        hand_over_first(network, receiver);
-    }
-}
-
-void fc_network_on_verified(struct fc_network *network, uint32_t node)
-{
-    struct fc_network_receiver *receiver = network->nodes[node].receiver;
-    hand_over_first(network, receiver);
-    serve(network, receiver);
-}
-
-void fc_network_receive(struct fc_network *network, struct fc_happening message)
-{
-    struct fc_network_receiver *receiver = receiver_of(network, message.node);
-    bool arrives = can_arrive(network, &message);
-    if (arrives && receiver && (message.flags & FC_HAPPENS_FIRST_BIT)) {
-        enter_downlink(network, receiver, &message);
-    } else if (arrives && receiver && receiver->verify_us != 0) {
-        if (!fc_list_room(receiver->inbox, receiver->count, receiver->cap))
-            abort();
-        receiver->inbox[receiver->count++] = message;
-        if (receiver->count - receiver->first == 1)
-            serve(network, receiver);
-    } else {
-        fc_network_hand_over(network, message, arrives);
-    }
 }
 
 uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node)
 {
-    const struct fc_network_receiver *receiver = receiver_of(network, node);
+    const struct fc_network_receiver *receiver = fc_network_receiver_of(network, node);
     if (!receiver)
         return 0;
     uint64_t until_us = ceil_us(receiver->down_free_ns);

@@ -627,10 +627,6 @@ static void on_down(struct fc_network *network, uint32_t index, int end)
 
 void fc_network_on_link(struct fc_network *network, const struct fc_happening *at)
 {
-    if (at->kind == FC_HAPPENS_MESSAGE || at->kind == FC_HAPPENS_POSTED) {
-        fc_network_receive(network, *at);
-        return;
-    }
     network->links[at->link].end[at->flags & FC_HAPPENS_AT_END].pending--;
     if (at->kind == FC_HAPPENS_DIALLED)
         on_dialled(network, at->link);

@@ -159,6 +159,8 @@ static void happen(struct fc_network *network, const struct fc_happening *at)
     switch ((enum fc_network_kind)at->kind) {
     case FC_HAPPENS_MESSAGE:
     case FC_HAPPENS_POSTED:
+        fc_network_receive(network, *at);
+        break;
     case FC_HAPPENS_DIALLED:
     case FC_HAPPENS_ANSWERED:
     case FC_HAPPENS_DOWN:

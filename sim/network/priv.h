@@ -112,6 +112,11 @@ static inline struct fc_span fc_network_bytes_of(const struct fc_happening *mess
     return message->flags & FC_HAPPENS_PREFIXED ? fc_span(data + 4, fc_get_be32(data))
                                                 : fc_span(data, message->size);
 }
+static inline struct fc_network_receiver *fc_network_receiver_of(const struct fc_network *network,
+                                                                 uint32_t node)
+{
+    return network->has_receivers ? network->nodes[node].receiver : NULL;
+}
 /* Frees what it owns. */
 static inline void fc_network_forget(struct fc_happening *happening)
 {
@@ -138,12 +143,17 @@ uint64_t fc_network_departure_us(struct fc_network *network, uint32_t link, int 
 /* Schedules a message's arrival. Returns when its last bit reaches the receiver's downlink. */
 uint64_t fc_network_schedule(struct fc_network *network, struct fc_happening *message,
                              uint64_t last_bit_us, uint64_t not_before_us);
-/* Takes an arriving message through the downlink and verification to fc_network_hand_over(). */
-void fc_network_receive(struct fc_network *network, struct fc_happening message);
-void fc_network_on_verified(struct fc_network *network, uint32_t node);
+/* Schedules a message, whose first bit arrives now, for when it has passed the downlink. */
+void fc_network_enter_downlink(struct fc_network *network, struct fc_network_receiver *receiver,
+                               struct fc_happening *message);
 /* A later time to look again at messages that wait at a node; 0: messages never wait there. */
 uint64_t fc_network_busy_until_us(const struct fc_network *network, uint32_t node);
 void fc_network_free_receiver(struct fc_network_receiver *receiver); /* NULL is fine */
+
+/* sim/network/inbox.c */
+/* Takes an arriving message through the downlink and verification to fc_network_hand_over(). */
+void fc_network_receive(struct fc_network *network, struct fc_happening message);
+void fc_network_on_verified(struct fc_network *network, uint32_t node);
 
 /* The timer due first: UINT64_MAX when there is none. */
 uint64_t fc_network_timer_next_us(const struct fc_network *network);

@@ -16,6 +16,15 @@ void fc_run_record_class(struct fc_run *run, uint32_t node)
     fc_results_member(run->results, node, &member);
 }
 
+static bool has_joiners(const struct fc_scenario *scenario, const char *name)
+{
+    for (uint32_t i = 0; i < scenario->fault_count; i++)
+        if (scenario->faults[i].kind == FC_FAULT_JOIN &&
+            strcmp(scenario->faults[i].pick.class_name, name) == 0)
+            return true;
+    return false;
+}
+
 static void warn_of_classes(struct fc_run *run)
 {
     const struct fc_class *first = NULL;
@@ -27,7 +36,7 @@ static void warn_of_classes(struct fc_run *run)
                         "class %s gets none of the %u nodes; raise its share or federation.nodes, "
                         "or give it a count",
                         class->spec.name, run->classes.nodes);
-            if (fc_run_newcomers(run->scenario) == 0)
+            if (!has_joiners(run->scenario, class->spec.name))
                 continue;
         }
         first = first ? first : class;

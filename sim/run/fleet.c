@@ -256,11 +256,6 @@ void fc_fleet_finish(struct fc_fleet *fleet)
 
 /* -- nodes ------------------------------------------------------------------------------------ */
 
-struct fc_network *fc_fleet_network(const struct fc_fleet *fleet)
-{
-    return fleet->world ? fc_world_network(fleet->world) : fc_light_network(fleet->light);
-}
-
 uint32_t fc_fleet_count(const struct fc_fleet *fleet)
 {
     return fleet->world ? fc_world_count(fleet->world) : fc_light_count(fleet->light);

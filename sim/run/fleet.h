@@ -72,7 +72,10 @@ bool fc_fleet_dials_only(const struct fc_fleet *fleet, uint32_t node);
 /* Sets the bandwidth, verification time and protocol of a node that has a class and is down. */
 void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node);
 
-struct fc_network *fc_fleet_network(const struct fc_fleet *fleet);
+static inline struct fc_network *fc_fleet_network(const struct fc_fleet *fleet)
+{
+    return fleet->world ? fc_world_network(fleet->world) : fc_light_network(fleet->light);
+}
 /* Numbers of nodes are below it. Of whole nodes those that have joined, too, and participants
  * without a node, which are never up. */
 uint32_t fc_fleet_count(const struct fc_fleet *fleet);
