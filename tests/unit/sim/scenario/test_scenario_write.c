@@ -254,8 +254,11 @@ static void random_field(uint64_t *rng, const struct fc_field *field, void *base
             snprintf((char *)at, field->bytes, "no");
         return;
     case FC_FIELD_RANGE:
-        sizes[0] = between(rng, field->min, field->max);
-        sizes[1] = test_rng_below(rng, 2) ? sizes[0] : between(rng, sizes[0], field->max);
+        sizes[1] = field->max;
+        if (field->quantity == FC_QUANTITY_SIZE && test_rng_below(rng, 8) != 0)
+            sizes[1] = 1u << 20; /* full nodes take no more */
+        sizes[0] = between(rng, field->min, sizes[1]);
+        sizes[1] = test_rng_below(rng, 2) ? sizes[0] : between(rng, sizes[0], sizes[1]);
         memcpy(at, sizes, sizeof sizes);
         return;
     case FC_FIELD_WORD:
