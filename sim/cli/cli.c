@@ -261,6 +261,7 @@ static void print_dissemination(const struct fc_summary *summary)
 
 static void print_rest(const struct fc_summary *summary)
 {
+    print_as(summary, "bytes that cross a border", FC_MEASURE_CROSS_BORDER, "share");
     print_value(summary, "links per node, mean", FC_MEASURE_DEGREE_MEAN);
     print_value(summary, "hops between two nodes, mean", FC_MEASURE_PATH_MEAN);
     print_value(summary, "clustering", FC_MEASURE_CLUSTERING);

@@ -6,17 +6,27 @@
 
 #define NONE FC_TOPOLOGY_NONE
 
-struct label {           /* of a site, in a search */
-    uint32_t latency_us; /* from the source; NONE: not reached */
-    uint32_t edge;       /* the last one on the path from the source */
+/* A path's cost is its latency in the upper 32 bits plus the sum of its edges' tie-breakers. */
+#define UNREACHED UINT64_MAX
+
+struct entry {
+    uint64_t cost;
+    uint32_t site;
 };
 
 /* State of Dijkstra's algorithm. */
 struct search {
-    struct label *labels;
-    uint32_t *reached, reached_count; /* the labels to reset */
-    uint64_t *heap, heap_count;       /* latency << 32 | site */
-    uint64_t scanned;                 /* edges so far */
+    uint64_t *cost;                   /* of each site */
+    uint32_t *via;                    /* of each site: the last edge of its path */
+    uint32_t *reached, reached_count; /* the costs to reset */
+    struct entry *heap;
+    uint64_t heap_count;
+    uint64_t scanned; /* edges so far */
+};
+
+struct source {
+    uint32_t *tree;   /* `via` of each site, then its latency; or NULL */
+    uint64_t scanned; /* edges, by searches from this site */
 };
 
 struct fc_routes {
@@ -24,7 +34,9 @@ struct fc_routes {
     uint32_t *slot_edge;             /* the edge of each entry of topology->neighbours */
     uint32_t *site_down, *edge_down; /* number of outages */
     uint32_t *part;
-    struct label **trees; /* of each site, or NULL; NULL itself if trees are not kept */
+    struct source *sources;
+    uint64_t tree_count, tree_count_max;
+    uint32_t tie_range; /* small enough that no path's sum reaches a microsecond */
     struct search forward, backward;
     uint32_t forward_tree; /* the source whose whole tree `forward` holds, or NONE */
     uint32_t *path;
@@ -34,36 +46,38 @@ struct fc_routes {
 
 static bool search_init(struct search *search, const struct fc_topology *topology)
 {
-    search->labels = malloc(topology->node_count * sizeof *search->labels);
+    search->cost = malloc(topology->node_count * sizeof *search->cost);
+    search->via = calloc(topology->node_count, sizeof *search->via);
     search->reached = malloc(topology->node_count * sizeof *search->reached);
     search->heap = malloc((topology->edge_count + 1) * sizeof *search->heap);
-    if (search->labels)
-        memset(search->labels, 0xff, topology->node_count * sizeof *search->labels);
-    return search->labels && search->reached && search->heap;
+    if (search->cost)
+        memset(search->cost, 0xff, topology->node_count * sizeof *search->cost);
+    return search->cost && search->via && search->reached && search->heap;
 }
 
 static void search_finish(struct search *search)
 {
-    free(search->labels);
+    free(search->cost);
+    free(search->via);
     free(search->reached);
     free(search->heap);
 }
 
-static void push(struct search *search, uint64_t item)
+static void push(struct search *search, struct entry entry)
 {
     uint64_t at = search->heap_count++;
-    for (; at > 0 && search->heap[(at - 1) / 2] > item; at = (at - 1) / 2)
+    for (; at > 0 && search->heap[(at - 1) / 2].cost > entry.cost; at = (at - 1) / 2)
         search->heap[at] = search->heap[(at - 1) / 2];
-    search->heap[at] = item;
+    search->heap[at] = entry;
 }
 
-static uint64_t pop(struct search *search)
+static struct entry pop(struct search *search)
 {
-    uint64_t *heap = search->heap, least = heap[0], last = heap[--search->heap_count], at = 0;
+    struct entry *heap = search->heap, least = heap[0], last = heap[--search->heap_count];
+    uint64_t at = 0;
     for (uint64_t child = 1; child < search->heap_count; child = 2 * at + 1) {
-        if (child + 1 < search->heap_count && heap[child + 1] < heap[child])
-            child++;
-        if (heap[child] >= last)
+        child += child + 1 < search->heap_count && heap[child + 1].cost < heap[child].cost;
+        if (heap[child].cost >= last.cost)
             break;
         heap[at] = heap[child];
         at = child;
@@ -72,31 +86,44 @@ static uint64_t pop(struct search *search)
     return least;
 }
 
-static void reach(struct search *search, uint32_t site, struct label label)
+static void reach(struct search *search, uint32_t site, uint64_t cost, uint32_t via)
 {
-    if (search->labels[site].latency_us == NONE)
+    if (search->cost[site] == UNREACHED)
         search->reached[search->reached_count++] = site;
-    search->labels[site] = label;
-    push(search, (uint64_t)label.latency_us << 32 | site);
+    search->cost[site] = cost;
+    search->via[site] = via;
+    push(search, (struct entry){cost, site});
 }
 
 static void search_start(struct search *search, uint32_t source)
 {
     while (search->reached_count > 0)
-        search->labels[search->reached[--search->reached_count]].latency_us = NONE;
+        search->cost[search->reached[--search->reached_count]] = UNREACHED;
     search->heap_count = search->scanned = 0;
-    reach(search, source, (struct label){0, NONE});
+    reach(search, source, 0, NONE);
 }
 
 /* Very long paths saturate, so that they are not mistaken for no path. */
+static uint64_t add_costs(uint64_t a, uint64_t b)
+{
+    return b < UNREACHED - a ? a + b : UNREACHED - 1;
+}
+
 static uint32_t saturate(uint64_t latency_us)
 {
     return latency_us < NONE ? (uint32_t)latency_us : NONE - 1;
 }
 
+static uint64_t tie_breaker(const struct fc_routes *routes, uint32_t edge)
+{
+    uint64_t hash = (edge + UINT64_C(1)) * UINT64_C(0x9e3779b97f4a7c15);
+    hash = (hash ^ hash >> 32) * UINT64_C(0xd6e8feb86659fd93);
+    return (hash >> 32) * routes->tie_range >> 32;
+}
+
 struct meeting { /* the best site so far at which two searches meet */
     const struct search *other;
-    uint64_t latency_us;
+    uint64_t cost;
     uint32_t site;
 };
 
@@ -105,68 +132,69 @@ static void search_step(const struct fc_routes *routes, struct search *search,
                         struct meeting *meeting)
 {
     const struct fc_topology *topology = routes->topology;
-    uint64_t item = pop(search);
-    uint32_t site = (uint32_t)item;
-    if (search->labels[site].latency_us < item >> 32)
+    struct entry at = pop(search);
+    if (search->cost[at.site] < at.cost)
         return; /* a shorter path was found after this entry was pushed */
-    search->scanned += topology->first[site + 1] - topology->first[site];
-    for (uint64_t i = topology->first[site]; i < topology->first[site + 1]; i++) {
+    search->scanned += topology->first[at.site + 1] - topology->first[at.site];
+    for (uint64_t i = topology->first[at.site]; i < topology->first[at.site + 1]; i++) {
         uint32_t next = topology->neighbours[i], edge = routes->slot_edge[i];
-        uint32_t latency_us = saturate((item >> 32) + topology->neighbour_us[i]);
-        if (latency_us >= search->labels[next].latency_us || routes->edge_down[edge] ||
-            routes->site_down[next])
+        uint64_t cost = add_costs(at.cost, (uint64_t)topology->neighbour_us[i] << 32 |
+                                               tie_breaker(routes, edge));
+        if (cost >= search->cost[next] || routes->edge_down[edge] || routes->site_down[next])
             continue;
-        reach(search, next, (struct label){latency_us, edge});
-        uint64_t rest_us = meeting ? meeting->other->labels[next].latency_us : NONE;
-        if (rest_us != NONE && latency_us + rest_us < meeting->latency_us) {
-            meeting->latency_us = latency_us + rest_us;
+        reach(search, next, cost, edge);
+        uint64_t rest = meeting ? meeting->other->cost[next] : UNREACHED;
+        if (rest != UNREACHED && add_costs(cost, rest) < meeting->cost) {
+            meeting->cost = add_costs(cost, rest);
             meeting->site = next;
         }
     }
 }
 
-static const struct label *tree_of(struct fc_routes *routes, uint32_t source)
+/* Leaves the whole tree of a site in `forward`, and keeps a copy if the limit allows. */
+static void compute_tree(struct fc_routes *routes, uint32_t source)
 {
-    size_t bytes = routes->topology->node_count * sizeof(struct label);
-    if (routes->trees && routes->trees[source])
-        return routes->trees[source];
-    if (routes->forward_tree != source) {
-        search_start(&routes->forward, source);
-        while (routes->forward.heap_count > 0)
-            search_step(routes, &routes->forward, NULL);
-        routes->forward_tree = source;
-    }
-    if (routes->trees) {
-        routes->trees[source] = malloc(bytes);
-        assert(routes->trees[source]);
-        memcpy(routes->trees[source], routes->forward.labels, bytes);
-    }
-    return routes->forward.labels;
+    uint32_t count = routes->topology->node_count;
+    search_start(&routes->forward, source);
+    while (routes->forward.heap_count > 0)
+        search_step(routes, &routes->forward, NULL);
+    routes->forward_tree = source;
+    if (routes->tree_count == routes->tree_count_max)
+        return;
+    uint32_t *tree = malloc(2 * sizeof *tree * count);
+    assert(tree);
+    memcpy(tree, routes->forward.via, count * sizeof *tree);
+    for (uint32_t i = 0; i < count; i++)
+        tree[count + i] = saturate(routes->forward.cost[i] >> 32);
+    routes->sources[source].tree = tree;
+    routes->tree_count++;
 }
 
 /* The edges that a search will have scanned after its next step. */
-static uint64_t cost_after_step(const struct fc_routes *routes, const struct search *search)
+static uint64_t work_after_step(const struct fc_routes *routes, const struct search *search)
 {
-    const uint64_t *first = &routes->topology->first[(uint32_t)search->heap[0]];
+    const uint64_t *first = &routes->topology->first[search->heap[0].site];
     return search->scanned + first[1] - first[0];
 }
 
-/* Bidirectional search between two connected sites. Returns a site on the shortest path. The
- * cheaper side advances, which postpones the hubs of a scale-free graph. */
+/* Bidirectional search between two connected sites. Returns a site on the shortest path. The side
+ * with less work advances, which postpones the hubs of a scale-free graph. */
 static uint32_t meet(struct fc_routes *routes, uint32_t from, uint32_t to)
 {
     struct search *forward = &routes->forward, *backward = &routes->backward;
-    struct meeting meeting = {.latency_us = UINT64_MAX, .site = NONE};
+    struct meeting meeting = {.cost = UNREACHED, .site = NONE};
     routes->forward_tree = NONE;
     search_start(forward, from);
     search_start(backward, to);
     while (forward->heap_count > 0 && backward->heap_count > 0 &&
-           (forward->heap[0] >> 32) + (backward->heap[0] >> 32) < meeting.latency_us) {
-        bool ahead = cost_after_step(routes, forward) <= cost_after_step(routes, backward);
+           add_costs(forward->heap[0].cost, backward->heap[0].cost) < meeting.cost) {
+        bool ahead = work_after_step(routes, forward) <= work_after_step(routes, backward);
         meeting.other = ahead ? backward : forward;
         search_step(routes, ahead ? forward : backward, &meeting);
     }
     assert(meeting.site != NONE);
+    routes->sources[from].scanned += forward->scanned + backward->scanned;
+    routes->sources[to].scanned += forward->scanned + backward->scanned;
     return meeting.site;
 }
 
@@ -207,27 +235,43 @@ static uint32_t direct_edge(const struct fc_routes *routes, uint32_t a, uint32_t
 }
 
 /* Appends the edges from `site` back to the source of a search. Returns the new length. */
-static uint32_t trace_back(struct fc_routes *routes, const struct label *labels, uint32_t site,
+static uint32_t trace_back(struct fc_routes *routes, const uint32_t *via, uint32_t site,
                            uint32_t length)
 {
-    while (labels[site].edge != NONE) {
-        const struct fc_edge *edge = &routes->topology->edges[labels[site].edge];
-        routes->path[length++] = labels[site].edge;
+    while (via[site] != NONE) {
+        const struct fc_edge *edge = &routes->topology->edges[via[site]];
+        routes->path[length++] = via[site];
         site = edge->a == site ? edge->b : edge->a;
     }
     return length;
 }
 
-static uint32_t path_by_search(struct fc_routes *routes, uint32_t low, uint32_t high)
+/* The path from the source of a search to `site`. Returns its length. */
+static uint32_t trace_forward(struct fc_routes *routes, const uint32_t *via, uint32_t site)
 {
-    uint32_t middle = meet(routes, low, high);
-    uint32_t length = trace_back(routes, routes->forward.labels, middle, 0);
+    uint32_t length = trace_back(routes, via, site, 0);
     for (uint32_t i = 0; i < length / 2; i++) {
         uint32_t edge = routes->path[i];
         routes->path[i] = routes->path[length - 1 - i];
         routes->path[length - 1 - i] = edge;
     }
-    return trace_back(routes, routes->backward.labels, middle, length);
+    return length;
+}
+
+static uint32_t shortest_path(struct fc_routes *routes, uint32_t from, uint32_t to)
+{
+    const struct source *here = &routes->sources[from], *there = &routes->sources[to];
+    uint32_t busier = here->scanned >= there->scanned ? from : to;
+    if (!here->tree && !there->tree && routes->tree_count < routes->tree_count_max &&
+        routes->sources[busier].scanned >= 2 * routes->topology->edge_count)
+        compute_tree(routes, busier);
+    if (there->tree)
+        return trace_back(routes, there->tree, from, 0);
+    if (here->tree)
+        return trace_forward(routes, here->tree, to);
+    uint32_t middle = meet(routes, from, to);
+    return trace_back(routes, routes->backward.via, middle,
+                      trace_forward(routes, routes->forward.via, middle));
 }
 
 bool fc_routes_find(struct fc_routes *routes, uint32_t low, uint32_t high, struct fc_route *route)
@@ -239,8 +283,7 @@ bool fc_routes_find(struct fc_routes *routes, uint32_t low, uint32_t high, struc
         return false;
     routes->path[0] = direct_edge(routes, low, high);
     if (routes->path[0] == NONE)
-        length = routes->trees ? trace_back(routes, tree_of(routes, high), low, 0)
-                               : path_by_search(routes, low, high);
+        length = shortest_path(routes, low, high);
     for (uint32_t i = 0; i < length; i++)
         latency_us += routes->topology->edges[routes->path[i]].latency_us;
     *route = (struct fc_route){saturate(latency_us), length, routes->path};
@@ -252,8 +295,13 @@ uint32_t fc_routes_latency_us(struct fc_routes *routes, uint32_t from, uint32_t 
     if (!are_connected(routes, from, to))
         return NONE;
     uint32_t edge = direct_edge(routes, from, to);
-    return edge != NONE ? routes->topology->edges[edge].latency_us
-                        : tree_of(routes, from)[to].latency_us;
+    if (edge != NONE)
+        return routes->topology->edges[edge].latency_us;
+    const struct source *source = &routes->sources[from];
+    if (!source->tree && routes->forward_tree != from)
+        compute_tree(routes, from);
+    return source->tree ? source->tree[routes->topology->node_count + to]
+                        : saturate(routes->forward.cost[to] >> 32);
 }
 
 /* -- outages ---------------------------------------------------------------------------------- */
@@ -294,9 +342,10 @@ static void find_parts(struct fc_routes *routes)
 static void drop_trees(struct fc_routes *routes)
 {
     routes->forward_tree = NONE;
-    for (uint32_t i = 0; routes->trees && i < routes->topology->node_count; i++) {
-        free(routes->trees[i]);
-        routes->trees[i] = NULL;
+    routes->tree_count = 0;
+    for (uint32_t i = 0; routes->sources && i < routes->topology->node_count; i++) {
+        free(routes->sources[i].tree);
+        routes->sources[i] = (struct source){0};
     }
 }
 
@@ -331,24 +380,22 @@ static void index_edges(struct fc_routes *routes)
     }
 }
 
-static bool prepare_graph(struct fc_routes *routes, uint32_t sources)
+static bool prepare_graph(struct fc_routes *routes, uint64_t tree_bytes)
 {
     const struct fc_topology *topology = routes->topology;
-    uint64_t tree_bytes = (uint64_t)sources * topology->node_count * sizeof(struct label);
+    routes->tree_count_max = tree_bytes / (2 * sizeof(uint32_t) * topology->node_count);
+    routes->tie_range = UINT32_MAX / topology->node_count;
     routes->slot_edge = malloc((2 * topology->edge_count + 1) * sizeof *routes->slot_edge);
     routes->edge_down = calloc(topology->edge_count + 1, sizeof *routes->edge_down);
-    routes->path = malloc((size_t)2 * topology->node_count * sizeof *routes->path);
-    if (!routes->slot_edge || !routes->edge_down || !routes->path ||
-        !search_init(&routes->forward, topology))
+    routes->sources = calloc(topology->node_count, sizeof *routes->sources);
+    routes->path = malloc(2 * sizeof *routes->path * topology->node_count);
+    if (!routes->slot_edge || !routes->edge_down || !routes->sources || !routes->path)
         return false;
     index_edges(routes);
-    if (tree_bytes > FC_ROUTES_TREE_BYTES_MAX)
-        return search_init(&routes->backward, topology);
-    routes->trees = calloc(topology->node_count, sizeof(struct label *));
-    return routes->trees != NULL;
+    return search_init(&routes->forward, topology) && search_init(&routes->backward, topology);
 }
 
-enum fc_err fc_routes_create(const struct fc_topology *topology, uint32_t sources,
+enum fc_err fc_routes_create(const struct fc_topology *topology, uint64_t tree_bytes,
                              struct fc_routes **out)
 {
     struct fc_routes *routes = calloc(1, sizeof *routes);
@@ -360,7 +407,7 @@ enum fc_err fc_routes_create(const struct fc_topology *topology, uint32_t source
     routes->site_down = calloc(topology->node_count, sizeof *routes->site_down);
     routes->part = malloc(topology->node_count * sizeof *routes->part);
     if (!routes->site_down || !routes->part ||
-        (!topology->whole && !prepare_graph(routes, sources))) {
+        (!topology->whole && !prepare_graph(routes, tree_bytes))) {
         fc_routes_destroy(routes);
         return FC_E_NOMEM;
     }
@@ -376,7 +423,7 @@ void fc_routes_destroy(struct fc_routes *routes)
     drop_trees(routes);
     search_finish(&routes->forward);
     search_finish(&routes->backward);
-    free(routes->trees);
+    free(routes->sources);
     free(routes->slot_edge);
     free(routes->site_down);
     free(routes->edge_down);

@@ -2,20 +2,21 @@
  * otherwise the path with the lowest latency. A route is the same in both directions. Edges and
  * sites can be taken down and brought back.
  *
- * Memory is bounded. If the shortest-path trees of all sites in use fit into
- * FC_ROUTES_TREE_BYTES_MAX, each is computed when it is first needed and kept. Otherwise each route
- * is found by bidirectional search, and the caller should cache it. */
+ * Paths of equal latency are ranked by a hash of their edges. That spreads routes over them, as
+ * equal-cost multipath routing does, and keeps a route unchanged by outages elsewhere.
+ *
+ * A route is found by bidirectional search. Once the searches from one site have cost as much as
+ * its whole shortest-path tree, the tree is computed and kept, as far as a memory limit allows. */
 #ifndef FC_SIM_ROUTE_H
 #define FC_SIM_ROUTE_H
 
 #include "sim/topology/topology.h"
 
-enum { FC_ROUTES_TREE_BYTES_MAX = 400000000 };
 struct fc_routes;
 
-/* The topology is borrowed. `sources`: the number of sites between which routes will be requested.
- * FC_E_NOMEM. Running out of memory later ends the program. */
-FC_MUST_USE enum fc_err fc_routes_create(const struct fc_topology *topology, uint32_t sources,
+/* The topology is borrowed. `tree_bytes`: the memory for trees. FC_E_NOMEM. Running out of memory
+ * later ends the program. */
+FC_MUST_USE enum fc_err fc_routes_create(const struct fc_topology *topology, uint64_t tree_bytes,
                                          struct fc_routes **routes);
 void fc_routes_destroy(struct fc_routes *routes); /* NULL is fine */
 

@@ -13,6 +13,8 @@ struct fc_volume {
 struct fc_site_pair {
     uint32_t low, high;
     uint32_t latency_us;
+    uint32_t hops,
+        path; /* its edges: how many, and where they begin in `paths` if they are there */
     uint32_t bottleneck; /* in direction 0: 2 * edge, + 1 if from b to a; or FC_TOPOLOGY_NONE */
     struct fc_volume pending[2]; /* not yet added to edges and borders */
 };
@@ -29,6 +31,7 @@ struct fc_underlay {
     uint32_t *region_of; /* of each node */
     struct fc_site_pair *pairs;
     uint32_t pair_count, pair_cap;
+    struct fc_buf paths;           /* edges of the short routes, as uint32_t */
     struct fc_hash_map pair_index; /* low and high -> index into pairs */
     uint64_t *free_ns; /* of each edge and direction: when its queue is empty; NULL: no speeds */
 
@@ -41,6 +44,8 @@ struct fc_underlay {
 
 /* The pair of two different, connected sites of a graph; valid until the next call. */
 struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b);
+/* Valid until the next query. */
+struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair);
 /* Adds the pending traffic of all pairs to edges and borders. */
 void fc_underlay_flush(struct fc_underlay *underlay);
 

@@ -1,5 +1,4 @@
 /* Traffic on each edge and across each border: counts, measures and result files. */
-#include <assert.h>
 #include <errno.h>
 #include <math.h>
 #include <stdio.h>
@@ -58,9 +57,8 @@ static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
 {
     const struct fc_topology *topology = underlay->config.topology;
     uint32_t site = pair->low, region = topology->sites[site].region;
-    struct fc_route route;
-    bool crosses = false, found = fc_routes_find(underlay->routes, pair->low, pair->high, &route);
-    assert(found);
+    struct fc_route route = fc_underlay_route(underlay, pair);
+    bool crosses = false;
     for (uint32_t i = 0; i < route.edge_count; i++) {
         const struct fc_edge *edge = &topology->edges[route.edges[i]];
         struct fc_volume *directions = &underlay->edges[(size_t)2 * route.edges[i]];

@@ -7,6 +7,8 @@
 enum {
     GRAPH_SITE_LATENCY_US = 250,
     CACHED_PAIRS_MAX = 1 << 21, /* then the cache is flushed and starts again */
+    CACHED_HOPS_MAX = 16,       /* longer paths are found again when they are needed */
+    TREE_BYTES_MAX = 400000000,
 };
 
 /* -- lifecycle -------------------------------------------------------------------------------- */
@@ -18,21 +20,6 @@ uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology)
     if (topology->latency.kind != FC_LATENCY_MAP)
         return topology->latency.min_us;
     return topology->latency.hop_us > 0 ? topology->latency.hop_us : 1;
-}
-
-static enum fc_err create_routes(struct fc_underlay *underlay)
-{
-    const struct fc_underlay_config *config = &underlay->config;
-    bool *used = calloc(config->topology->node_count, sizeof *used);
-    uint32_t sources = 0;
-    if (!used)
-        return FC_E_NOMEM;
-    for (uint32_t i = 0; i < config->nodes; i++) {
-        sources += !used[config->site_of[i]];
-        used[config->site_of[i]] = true;
-    }
-    free(used);
-    return fc_routes_create(config->topology, sources, &underlay->routes);
 }
 
 static bool allocate(struct fc_underlay *underlay)
@@ -60,7 +47,8 @@ enum fc_err fc_underlay_create(const struct fc_underlay_config *config, struct f
     underlay->config = *config;
     if (config->site_latency_us == 0)
         underlay->config.site_latency_us = fc_underlay_site_latency_us(config->topology);
-    if (!allocate(underlay) || create_routes(underlay) != FC_OK) {
+    if (!allocate(underlay) ||
+        fc_routes_create(config->topology, TREE_BYTES_MAX, &underlay->routes) != FC_OK) {
         fc_underlay_destroy(underlay);
         return FC_E_NOMEM;
     }
@@ -78,6 +66,7 @@ void fc_underlay_destroy(struct fc_underlay *underlay)
     fc_hash_map_finish(&underlay->pair_index);
     free(underlay->region_of);
     free(underlay->pairs);
+    fc_buf_finish(&underlay->paths);
     free(underlay->free_ns);
     free(underlay->edges);
     free(underlay->borders);
@@ -107,6 +96,7 @@ static void clear_pairs(struct fc_underlay *underlay)
     fc_underlay_flush(underlay);
     fc_hash_map_finish(&underlay->pair_index);
     underlay->pair_count = 0;
+    fc_buf_clear(&underlay->paths);
 }
 
 /* The slowest edge that has a speed. Among equals the lowest index wins, whatever the route, so
@@ -147,8 +137,25 @@ struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, 
         .low = ends[0],
         .high = ends[1],
         .latency_us = route.latency_us,
+        .hops = route.edge_count,
+        .path = (uint32_t)(underlay->paths.len / sizeof *route.edges),
         .bottleneck = bottleneck_of(underlay->config.topology, &route, ends[0])};
+    if (route.edge_count <= CACHED_HOPS_MAX)
+        fc_buf_append(&underlay->paths, route.edges, route.edge_count * sizeof *route.edges);
+    assert(!underlay->paths.failed);
     return &underlay->pairs[underlay->pair_count++];
+}
+
+struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair)
+{
+    struct fc_route route = {pair->latency_us, pair->hops, NULL};
+    if (pair->hops <= CACHED_HOPS_MAX) {
+        route.edges = (const uint32_t *)(const void *)underlay->paths.data + pair->path;
+        return route;
+    }
+    bool found = fc_routes_find(underlay->routes, pair->low, pair->high, &route);
+    assert(found);
+    return route;
 }
 
 void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage, bool down)
@@ -221,10 +228,9 @@ bool fc_underlay_find_transit(struct fc_underlay *underlay, const bool *flagged,
 {
     for (uint32_t i = 0; i < underlay->pair_count; i++) {
         const struct fc_site_pair *pair = &underlay->pairs[i];
-        struct fc_route route;
-        if (flagged[pair->low] || flagged[pair->high] ||
-            !fc_routes_find(underlay->routes, pair->low, pair->high, &route))
+        if (flagged[pair->low] || flagged[pair->high])
             continue;
+        struct fc_route route = fc_underlay_route(underlay, pair);
         uint32_t site = pair->low;
         for (uint32_t j = 0; j < route.edge_count && !flagged[site]; j++)
             site = fc_edge_other_end(&underlay->config.topology->edges[route.edges[j]], site);

@@ -28,7 +28,7 @@ void fc_underlay_destroy(struct fc_underlay *underlay); /* NULL is fine */
 uint32_t fc_underlay_site_latency_us(const struct fc_topology *topology);
 const struct fc_routes *fc_underlay_routes(const struct fc_underlay *underlay);
 uint32_t fc_underlay_site(const struct fc_underlay *underlay, uint32_t node);
-/* Sets the site of a node that has no connections yet to a site that is already in use. */
+/* Sets the site of a node that has no connections yet. */
 void fc_underlay_place(struct fc_underlay *underlay, uint32_t node, uint32_t site);
 
 /* -- routes between nodes --------------------------------------------------------------------- */
