@@ -26,9 +26,9 @@ enum {
     FC_SCENARIO_LABEL_MAX = 32,   /* bytes of a class name, with the NUL */
     FC_SCENARIO_TEXT_MAX = 512,   /* bytes of `about`, of a path, of an assignment */
     FC_SCENARIO_BYTES_MAX = 256 * 1024,
+    FC_SCENARIO_LIGHT_BYTES_MAX = 1024 * 1024 * 1024, /* of a delta of light nodes */
 };
-#define FC_SCENARIO_LIGHT_BYTES_MAX (UINT64_C(1) << 30) /* of a delta of light nodes */
-#define FC_SCENARIO_ANY             UINT64_MAX /* of an expectation: not asked for; in 32 bits UINT32_MAX */
+#define FC_SCENARIO_ANY UINT64_MAX /* of an expectation: not asked for; in 32 bits UINT32_MAX */
 
 enum fc_scenario_size {
     FC_SIZE_SMALL, /* seconds */
