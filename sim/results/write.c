@@ -13,6 +13,7 @@
 struct table {
     const char *name, *columns;
     void (*rows)(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
+    bool optional; /* written only if it has rows */
 };
 enum { CHUNK_BYTES = 1 << 16 };
 #define CLASS_COLUMN(id, name, unit, text) "," name
@@ -266,12 +267,12 @@ static const struct table tables[] = {
      "duplicates," TRAFFIC_COLUMNS("in") "," TRAFFIC_COLUMNS(
          "out") ",class,up_bps,down_bps,verify_us,site",
      node_rows},
-    {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows},
+    {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows, true},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},
     {"faults.csv", "time_us,what,nodes,end_us,converge_us,missing_bytes,heal_bytes", fault_rows},
     {"catchups.csv", "time_us,node,what,missing,missing_bytes,catch_up_us,received_bytes",
-     catch_up_rows},
-    {"bootstrap.csv", FC_ECLIPSE_COLUMNS, fc_eclipse_write_row},
+     catch_up_rows, true},
+    {"bootstrap.csv", FC_ECLIPSE_COLUMNS, fc_eclipse_write_row, true},
     {"states.csv", "time_us,node,state", state_rows},
     {"spread.csv", "role,delta,node,from,after_us,hops,timed", spread_rows},
 };
@@ -368,6 +369,17 @@ enum fc_err fc_results_prepare(const char *dir)
     return err;
 }
 
+static bool is_left_out(const struct fc_results *results, const struct table *table,
+                        struct fc_buf *buf)
+{
+    uint32_t next = 0;
+    if (table->optional)
+        table->rows(results, &next, buf);
+    bool empty = buf->len == 0 && !buf->failed;
+    fc_buf_clear(buf);
+    return table->optional && empty;
+}
+
 enum fc_err fc_results_write(const struct fc_results *results, const struct fc_summary *summary,
                              struct fc_span scenario_yaml, const char *dir)
 {
@@ -378,7 +390,8 @@ enum fc_err fc_results_write(const struct fc_results *results, const struct fc_s
     if (err == FC_OK)
         err = write_whole(dir, "scenario.yaml", scenario_yaml);
     for (size_t i = 0; err == FC_OK && i < sizeof tables / sizeof tables[0]; i++)
-        err = write_table(results, &tables[i], dir, &buf);
+        err = is_left_out(results, &tables[i], &buf) ? forget(dir, tables[i].name)
+                                                     : write_table(results, &tables[i], dir, &buf);
     fc_buf_clear(&buf);
     if (err == FC_OK) {
         fc_summary_write_json(summary, &buf);

@@ -88,7 +88,8 @@ static void begin(struct fc_run *run, struct fc_active_fault *fault)
     if (joins)
         fc_warn(&run->warnings, "join-skipped",
                 spec->pick.count - (fc_fleet_count(&run->fleet) - before),
-                "a node did not join: no running node could admit it, or random faults had reached "
+                "a node did not join: the node chosen to admit it could not, or random faults had "
+                "reached "
                 "their limit of newcomers");
     if (!fc_fault_has(spec->kind, FC_WITH_FOR)) {
         fault->ended = true;

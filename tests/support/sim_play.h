@@ -1,6 +1,13 @@
-/* Runs a scenario from a unit test. Include it after cmocka.h. */
+/* Runs a scenario from a unit test. */
 #ifndef FC_TEST_SIM_PLAY_H
 #define FC_TEST_SIM_PLAY_H
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
 
 #include "sim/run/run.h"
 

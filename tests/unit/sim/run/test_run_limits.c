@@ -54,7 +54,7 @@ static void runs_within_the_limits_give_no_warning(void **state)
     (void)state;
     static const char *const cases[] = {STAR("light", "17", "plumtree"),
                                         STAR("light", "200", "flood"),
-                                        "federation: {nodes: 5, view: all, active: 4}\n" ONCE};
+                                        ("federation: {nodes: 5, view: all, active: 4}\n" ONCE)};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_summary summary = sim_play(cases[i]);
         assert_string_equal(summary.warnings.list[0].code, "");
