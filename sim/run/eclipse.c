@@ -198,8 +198,8 @@ void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary)
             "last at least %llu s (run.for)",
             (unsigned long long)((last_us + 999999) / 1000000));
     fc_warn(&run->warnings, "eclipse-no-head", counts[NO_HEAD],
-            "cannot judge whether a newcomer is eclipsed, because no other honest node published a "
-            "head; add a workload");
+            "cannot judge whether a newcomer is eclipsed, because no honest head was published, "
+            "except by itself or by nodes that were cut off too; publish more (workload)");
     fc_warn(&run->warnings, "eclipse-went-down", counts[WENT_DOWN],
             "cannot judge whether a newcomer is eclipsed, because it went down before "
             "bootstrap.eclipsed_after had passed");

@@ -1,17 +1,17 @@
-# Each newcomer starts with three peers drawn from forty nodes, of which sixteen collude: they look
-# healthy, but show a newcomer only each other. 5.7 % of the lists have no honest peer. More
-# newcomers are eclipsed, because the registry view asks only two of its peers at first.
+# Each newcomer starts with five peers drawn from forty nodes, of which twenty collude: they look
+# healthy, but show a newcomer only each other. 2.4 % of the lists have no honest peer. About 11 %
+# of the newcomers are eclipsed, because the registry view dials only three of its peers.
 # Vary bootstrap.peers and dishonest.0.share, or set bootstrap.honest=1.
-about: Two fifths of the nodes collude to eclipse newcomers that have three bootstrap peers
+about: Half of the nodes collude to eclipse newcomers that have five bootstrap peers
 federation: {nodes: 40}
 topology: {kind: map}
 workload:
-  - {rate: 1/s, content: 1 KB, from: 5 s}
+  - {rate: 10/min, content: 1 KB, from: 10 s}
 faults:
-  - {at: 10 s, what: join, count: 40}
+  - {at: 30 s, what: join, count: 40}
 dishonest:
-  - {what: eclipse, share: 40 %}
-bootstrap: {peers: 3, eclipsed_after: 60 s}
-run: {for: 75 s}
-expect: {eclipsed: 50 %}
-small: [federation.nodes=20, faults.0.count=12, bootstrap.eclipsed_after=15 s, run.for=30 s]
+  - {what: eclipse, share: 50 %}
+bootstrap: {peers: 5, eclipsed_after: 60 s}
+run: {for: 90 s}
+expect: {eclipsed: 40 %}
+small: [federation.nodes=20, faults.0.count=12, bootstrap.eclipsed_after=10 s, run.for=40 s]
