@@ -27,10 +27,17 @@ add_library(fc_sim STATIC ${sources})
 # Fused multiply-add would make traces differ between processors: see network/sample.h.
 target_compile_options(fc_sim PRIVATE -ffp-contract=off)
 target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON)
+target_link_libraries(fc_sim PRIVATE fc_json PkgConfig::ARCHIVE)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
 set_source_files_properties(results/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
                             FC_ASSETS="${CMAKE_CURRENT_SOURCE_DIR}/assets")
-add_executable(fedcat-sim main.c)
+add_custom_target(fc_sim_commit BYPRODUCTS commit.c VERBATIM
+                  COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}
+                          -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/commit.c
+                          -P ${CMAKE_CURRENT_SOURCE_DIR}/commit.cmake
+                  COMMENT "Generating the commit of fedcat-sim")
+add_executable(fedcat-sim main.c ${CMAKE_CURRENT_BINARY_DIR}/commit.c)
+add_dependencies(fedcat-sim fc_sim_commit)
 target_link_libraries(fedcat-sim PRIVATE fc_sim)
 if(NOT FEDCAT_SANITIZE) # which has an allocator of its own
     target_link_libraries(fedcat-sim PRIVATE PkgConfig::JEMALLOC)

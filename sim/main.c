@@ -18,6 +18,9 @@ static const struct fc_cli_command commands[] = {
     {"check", "Check all invariants in random federations with random faults", fc_cmd_check},
     {"replay", "Repeat a run up to a given time and print its events", fc_cmd_replay},
     {"report", "Create an HTML report with figures and plots from results", fc_cmd_report},
+    {"figure", "Plot a sweep as an SVG file, with its data as CSV", fc_cmd_figure},
+    {"pack", "Pack results with all their inputs into one archive", fc_cmd_pack},
+    {"reproduce", "Repeat the runs in an archive and compare the results", fc_cmd_reproduce},
     {"topology", "Generate, convert and describe network topologies", fc_cmd_topology},
     {"list", "List the built-in scenarios and the scenario keys", fc_cmd_list},
     {0}};

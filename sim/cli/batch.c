@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
@@ -155,7 +156,10 @@ static enum fc_err run(struct state *state)
 
 static uint32_t workers_of(const struct fc_batch *batch)
 {
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
+    cpu_set_t allowed; /* a cluster's job may use only some of the machine's cores */
+    long cores = sched_getaffinity(0, sizeof allowed, &allowed) == 0
+                     ? CPU_COUNT(&allowed)
+                     : sysconf(_SC_NPROCESSORS_ONLN);
     uint32_t workers = batch->workers ? batch->workers : cores > 0 ? (uint32_t)cores : 1;
     return workers < WORKERS_MAX ? workers : WORKERS_MAX;
 }

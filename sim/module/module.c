@@ -4,6 +4,7 @@
 #include <limits.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* The build renames `fedcat_module` in each shipped source. */
@@ -36,8 +37,29 @@ const struct fedcat_protocol *fc_module_shipped(const char *name)
     return NULL;
 }
 
+static const char *confined_to;
+
+void fc_module_confine(const char *folder)
+{
+    confined_to = folder;
+}
+
+static bool is_allowed(const char *path)
+{
+    char real[PATH_MAX];
+    size_t len = confined_to ? strlen(confined_to) : 0;
+    return !confined_to || (len > 0 && realpath(path, real) &&
+                            strncmp(real, confined_to, len) == 0 && real[len] == '/');
+}
+
 const struct fedcat_protocol *fc_module_open(const char *path, struct fc_module_error *error)
 {
+    if (!is_allowed(path)) {
+        fail(error, "%.150s %s", path,
+             confined_to[0] ? "is not a file of the archive"
+                            : "is native code, which needs --run-modules");
+        return NULL;
+    }
     /* dlopen searches the system's directories for a name without a slash. */
     char explicit[PATH_MAX];
     snprintf(explicit, sizeof explicit, "%s%s", strchr(path, '/') ? "" : "./", path);

@@ -33,6 +33,9 @@ bool fc_module_name_is_valid(const char *name);
 const struct fedcat_protocol *fc_module_shipped(const char *name);
 /* Loads a shared object, which stays loaded until the process ends. NULL: see `error`. */
 const struct fedcat_protocol *fc_module_open(const char *path, struct fc_module_error *error);
+/* Restricts fc_module_open in this process to files below `folder`, a real path that is borrowed.
+ * "" allows none, and NULL all. */
+void fc_module_confine(const char *folder);
 /* Validates the declarations and counts them; leaves all parameters 0. FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_module_init(struct fc_module *module, const char *name,
                                        const struct fedcat_protocol *protocol,

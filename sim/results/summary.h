@@ -123,6 +123,7 @@ struct fc_summary {
     char name[FC_SUMMARY_NAME_MAX]; /* of the scenario */
     char about[FC_SUMMARY_SET_MAX];
     char version[32];
+    char commit[80];                      /* of the build */
     char trace[65];                       /* hash of the trace, hexadecimal */
     char command[FC_SUMMARY_COMMAND_MAX]; /* repeats the run */
     char failure[FC_SUMMARY_SET_MAX];     /* the invariant that broke; "" */
@@ -146,11 +147,7 @@ void fc_summary_sets(const struct fc_summary_set *sets, uint32_t count, const ch
 
 /* Appends the summary as one object and a newline. */
 void fc_summary_write_json(const struct fc_summary *summary, struct fc_buf *out);
-/* The same with a member `scenario` beside the others: a text that all runs of a sweep have in
- * common stands with one of them. Left out where the line would be too long to be read again. */
-void fc_summary_write_json_with(const struct fc_summary *summary, struct fc_span scenario,
-                                struct fc_buf *out);
-/* Appends that text, of one object. False: there is none. */
+/* Appends the base scenario that one line of a sweep has. False: there is none. */
 bool fc_summary_read_scenario(struct fc_span json, struct fc_buf *out);
 /* One object, on one line or several. Names that are not known are passed over, so that newer
  * files can be read. FC_E_JSON, FC_E_FORMAT (a value of another kind), FC_E_BOUND, FC_E_NOMEM. */
@@ -159,7 +156,12 @@ FC_MUST_USE enum fc_err fc_summary_parse(struct fc_span json, struct fc_summary 
 /* A table of the classes for the terminal; nothing if there are none. */
 void fc_summary_print_classes(const struct fc_summary *summary, FILE *out);
 
-/* Fixed columns: name, seed, set, version, trace, failure, then every measure. */
+/* The measures that depend on the scenario, by index from 0: those of modules ("gossipsub.iwant")
+ * and of classes ("classes.hub.delivery"). False past the last. */
+bool fc_summary_extra(const struct fc_summary *summary, uint32_t index,
+                      char name[FC_SUMMARY_NAME_MAX], double *value);
+
+/* Fixed columns: name, seed, set, version, trace, failure, every measure, warnings, more. */
 void fc_summary_write_csv_header(struct fc_buf *out);
 void fc_summary_write_csv(const struct fc_summary *summary, struct fc_buf *out);
 

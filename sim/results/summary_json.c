@@ -103,18 +103,17 @@ static int add_classes(json_t *root, const struct fc_summary *summary)
     return lost | json_object_set_new(root, "classes", classes);
 }
 
-static void write_json(const struct fc_summary *summary, json_t *scenario, struct fc_buf *out)
+void fc_summary_write_json(const struct fc_summary *summary, struct fc_buf *out)
 {
     json_t *root = json_object();
     int lost = json_object_set_new(root, "name", text_of(summary->name));
     lost |= json_object_set_new(root, "about", text_of(summary->about));
     lost |= json_object_set_new(root, "version", text_of(summary->version));
+    lost |= json_object_set_new(root, "commit", text_of(summary->commit));
     lost |= json_object_set_new(root, "seed", seed_of(summary->seed));
     lost |= json_object_set_new(root, "trace", text_of(summary->trace));
     lost |= json_object_set_new(root, "command", text_of(summary->command));
     lost |= json_object_set_new(root, "failure", text_of(summary->failure));
-    if (scenario)
-        lost |= json_object_set_new(root, "scenario", scenario);
     lost |= add_lists(root, summary);
     if (summary->class_count > 0)
         lost |= add_classes(root, summary);
@@ -128,22 +127,6 @@ static void write_json(const struct fc_summary *summary, json_t *scenario, struc
         out->failed = true;
     }
     free(line);
-}
-
-void fc_summary_write_json(const struct fc_summary *summary, struct fc_buf *out)
-{
-    write_json(summary, NULL, out);
-}
-
-void fc_summary_write_json_with(const struct fc_summary *summary, struct fc_span scenario,
-                                struct fc_buf *out)
-{
-    size_t before = out->len;
-    write_json(summary, json_stringn((const char *)scenario.data, scenario.len), out);
-    if (out->len - before <= FC_SUMMARY_LINE_MAX)
-        return;
-    out->len = before;
-    write_json(summary, NULL, out);
 }
 
 /* -- reading ---------------------------------------------------------------------------------- */
@@ -317,6 +300,7 @@ static enum fc_err read_root(const json_t *root, struct fc_summary *out)
         {"name", out->name, sizeof out->name},
         {"about", out->about, sizeof out->about},
         {"version", out->version, sizeof out->version},
+        {"commit", out->commit, sizeof out->commit},
         {"trace", out->trace, sizeof out->trace},
         {"command", out->command, sizeof out->command},
         {"failure", out->failure, sizeof out->failure},

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/results/build.h"
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "sim/scenario/text.h"
@@ -164,6 +165,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_text_fit(run->scenario->name, summary->name, sizeof summary->name);
     fc_text_fit(run->scenario->about, summary->about, sizeof summary->about);
     snprintf(summary->version, sizeof summary->version, "%s", FEDCAT_VERSION);
+    snprintf(summary->commit, sizeof summary->commit, "%s", fc_build_commit());
     fc_names_copy(run, run->failure, summary->failure, sizeof summary->failure);
     if (run->config.command && strlen(run->config.command) < sizeof summary->command)
         fc_text_fit(run->config.command, summary->command, sizeof summary->command);

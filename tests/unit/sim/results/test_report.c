@@ -81,10 +81,12 @@ static void runs_are_taken_together(void **state)
     sample_run(20, 1, &summary, run);
     for (uint64_t seed = 2; seed < 5; seed++) {
         sample_run(20, seed, &summary, NULL);
-        if (seed == 3)
-            fc_summary_write_json_with(&summary, fc_span_str("seed: 1 # </script>\n"), &text);
-        else
-            fc_summary_write_json(&summary, &text);
+        fc_summary_write_json(&summary, &text);
+        if (seed == 3) {
+            static const char member[] = ",\"scenario\":\"seed: 1 # </script>\\n\"}\n";
+            text.len -= strlen("}\n");
+            fc_buf_append(&text, member, strlen(member));
+        }
     }
     fc_buf_append(&text, "", 1);
     write_file(lines, (char *)text.data);

@@ -1,0 +1,290 @@
+#include <inttypes.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/cli/batch.h"
+#include "sim/cli/job.h"
+#include "sim/module/module.h"
+#include "sim/results/build.h"
+#include "sim/study/archive.h"
+#include "sim/study/compare.h"
+#include "sim/study/fail.h"
+#include "sim/study/progress.h"
+#include "sim/study/sweep.h"
+#include "sim/study/unpacked.h"
+#include "store/base/append.h"
+#include "store/base/text.h"
+#include "store/os/path.h"
+
+enum { EXIT_DIFFERENT = 3, EXIT_DIFFERENT_BUILD = 4 };
+
+struct input {
+    const char *path, *keep;
+    uint64_t workers, max_size;
+    bool run_modules, quiet;
+    /* while running */
+    struct fc_unpacked unpacked;
+    struct fc_progress progress;
+    uint32_t identical, different, first_different;
+};
+
+static const char doc[] =
+    "Repeats the runs in an archive of `fedcat-sim pack`, or in its unpacked folder, and compares "
+    "trace hashes and results. Wall-clock time, CPU time and memory are not compared.\n"
+    "Exit status: 0 if all results are identical; 1 if the archive is damaged or refused, or a run "
+    "cannot be done; 2 if the command line is invalid; 3 if results differ with the same build; 4 "
+    "if results differ with another or an unknown build.\v"
+    "Examples:\n"
+    "  fedcat-sim sweep first-run --vary links.loss=0%,5% -o study.jsonl\n"
+    "  fedcat-sim pack study.jsonl -o study.tar.gz\n"
+    "  fedcat-sim reproduce study.tar.gz --keep study/\n";
+
+static const struct fc_option table[] = {
+    {"run-modules", 0, NULL,
+     "Run the archive's modules. They are native code with all your privileges, so use this only "
+     "if you trust the archive",
+     FC_FLAG(run_modules)},
+    {"keep", 0, "DIR", "Unpack into the new folder DIR, and keep it", FC_TEXT(keep)},
+    {"max-size", 0, "SIZE", "Refuse an archive with more content (default: 2 GiB)",
+     FC_SIZE(max_size, UINT64_C(1) << 50), .min = 1},
+    {"jobs", 'j', "N", "Parallel processes (default: one per core)", FC_NUMBER(workers, 1024),
+     .min = 1},
+    {"quiet", 'q', NULL, "Do not show progress", FC_FLAG(quiet)},
+    FC_ARGUMENT(path, "missing argument: an archive of `fedcat-sim pack`"),
+    {0}};
+
+/* -- one run, in a worker --------------------------------------------------------------------- */
+
+static bool compare_files(const struct fc_unpacked *unpacked, const struct fc_job *job,
+                          struct fc_buf *out)
+{
+    const struct fc_json_value *names = fc_json_get(unpacked->manifest, "results");
+    bool ok = true;
+    for (size_t i = 0; ok && i < fc_json_count(names); i++) {
+        const char *name = fc_json_as_text(fc_json_at(names, i));
+        const char *base = name ? strrchr(name, '/') : NULL;
+        struct fc_buf archived = {0}, rerun = {0};
+        if (!base || !strstr(base, ".csv"))
+            continue;
+        enum fc_err err = fc_job_read(job, base + 1, &rerun);
+        if (err == FC_E_MISSING && !fc_results_columns(base + 1))
+            continue; /* a table of the author's own */
+        ok = (err == FC_OK || err == FC_E_MISSING || fc_fail_file(name, err)) &&
+             fc_unpacked_read(unpacked, name, &archived);
+        if (ok)
+            fc_compare_tables(name, fc_buf_span(&archived), fc_buf_span(&rerun), out);
+        fc_buf_finish(&archived);
+        fc_buf_finish(&rerun);
+    }
+    return ok;
+}
+
+static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
+                             const struct fc_job *job, struct fc_buf *out)
+{
+    const struct fc_json_value *vary = fc_json_get(sweep, "vary");
+    struct fc_sweep_run run = {.number = (uint32_t)fc_json_as_int(fc_json_get(sweep, "run")),
+                               .seed = seed};
+    struct fc_buf nodes = {0}, header = {0}, rows = {0};
+    for (size_t i = 0; i < fc_json_count(vary) && i < FC_SWEEP_KEYS_MAX; i++) {
+        const char *text = fc_json_as_text(fc_json_at(vary, i));
+        run.sets[run.set_count++] = text ? text : "";
+    }
+    enum fc_err err = fc_job_read(job, "nodes.csv", &nodes);
+    fc_sweep_per_node(&run, fc_buf_span(&nodes), &header, &rows);
+    struct fc_checksum sum = fc_checksum_of(fc_buf_span(&rows));
+    bool ok = err == FC_OK ? !rows.failed || fc_fail_memory() : fc_fail_file("nodes.csv", err);
+    if (ok && strcmp(sum.hex, fc_json_get_text(sweep, "per_node")) != 0)
+        fc_buf_text(out, "  the per-node table has a different checksum\n");
+    fc_buf_finish(&nodes);
+    fc_buf_finish(&header);
+    fc_buf_finish(&rows);
+    return ok;
+}
+
+static bool rerun(const struct fc_unpacked *unpacked, const struct fc_json_value *archived,
+                  const struct fc_scenario *scenario, struct fc_buf *differences)
+{
+    const struct fc_json_value *sweep = fc_json_get(archived, "sweep");
+    const char *command = fc_json_get_text(archived, "command");
+    bool per_node = fc_json_get_text(sweep, "per_node") != NULL;
+    bool probe = !sweep && command &&
+                 fc_span_begins(fc_span_str(command), fc_span_str("fedcat-sim run check "));
+    struct fc_run_config config = {.scenario = scenario, .probe = probe};
+    struct fc_json_value *summary = NULL;
+    struct fc_job job;
+    bool ok =
+        fc_job_run(config, per_node || !sweep, &job) &&
+        (fc_json_parse(fc_buf_span(&job.summary), &summary, NULL) == FC_OK || fc_fail_memory());
+    if (ok)
+        fc_compare_summaries(archived, summary, differences);
+    ok = ok && (sweep || compare_files(unpacked, &job, differences)) &&
+         (!per_node || compare_per_node(sweep, scenario->seed, &job, differences));
+    fc_json_free(summary);
+    fc_job_finish(&job);
+    return ok && (!differences->failed || fc_fail_memory());
+}
+
+static bool read_seed(const char *row, uint64_t *seed)
+{
+    struct fc_summary *summary = calloc(1, sizeof *summary);
+    bool ok = summary && fc_summary_parse(fc_span_str(row), summary) == FC_OK;
+    *seed = ok ? summary->seed : 0;
+    free(summary);
+    return ok || fc_fail("the archive is damaged: runs.jsonl has an invalid summary");
+}
+
+/* Writes the differences. */
+static int work(void *ctx, uint32_t index, FILE *out)
+{
+    const struct fc_unpacked *unpacked = &((const struct input *)ctx)->unpacked;
+    const char *row = unpacked->rows[index];
+    struct fc_json_value *archived = NULL;
+    struct fc_scenario scenario;
+    struct fc_buf differences = {0};
+    bool ok = fc_unpacked_scenario(unpacked, index, &scenario) && read_seed(row, &scenario.seed) &&
+              (fc_json_parse(fc_span_str(row), &archived, NULL) == FC_OK || fc_fail_memory()) &&
+              rerun(unpacked, archived, &scenario, &differences);
+    if (ok && differences.len > 0)
+        fprintf(out, "run %u (%s, seed %" PRIu64 ") differs:\n%.*s", index + 1,
+                fc_unpacked_scenario_name(unpacked, index), scenario.seed, (int)differences.len,
+                (const char *)differences.data);
+    fc_buf_finish(&differences);
+    fc_json_free(archived);
+    fc_scenario_finish(&scenario);
+    return ok ? EXIT_SUCCESS : FC_EXIT_FAILED;
+}
+
+/* -- all runs --------------------------------------------------------------------------------- */
+
+static bool done(void *ctx, uint32_t index, struct fc_span differences, int status)
+{
+    struct input *input = ctx;
+    if (status == 0 && differences.len == 0) {
+        input->identical++;
+        return true;
+    }
+    fc_progress_clear(&input->progress);
+    if (status < 0)
+        return fc_fail("run %u was killed by signal %d", index + 1, -status);
+    if (status > 0)
+        return fc_fail("run %u could not be repeated", index + 1);
+    if (input->different++ == 0)
+        input->first_different = index;
+    return fwrite(differences.data, 1, differences.len, stdout) == differences.len;
+}
+
+static void progress(void *ctx, uint32_t count, double elapsed_s)
+{
+    fc_progress_show(&((struct input *)ctx)->progress, count, elapsed_s);
+}
+
+static bool print_builds(const struct fc_unpacked *unpacked)
+{
+    const struct fc_json_value *builds = fc_json_get(unpacked->manifest, "builds");
+    char own[160];
+    snprintf(own, sizeof own, "fedcat-sim %s, commit %s", FEDCAT_VERSION, fc_build_commit());
+    bool known = !strstr(own, "unknown"), same = fc_json_count(builds) > 0;
+    for (size_t i = 0; i < fc_json_count(builds); i++) {
+        const char *text = fc_json_as_text(fc_json_at(builds, i));
+        bool printable = text && fc_text_valid(fc_span_str(text), 1, sizeof own);
+        text = printable ? text : "unknown";
+        known = known && !strstr(text, "unknown");
+        same = same && strcmp(text, own) == 0;
+        printf("archived build: %s\n", text);
+    }
+    printf("this build:     %s (%s)\n", own,
+           !known ? "cannot be compared"
+           : same ? "the same"
+                  : "different");
+    return known && same;
+}
+
+static void print_replay_hint(const struct input *input, bool temporary)
+{
+    const struct fc_unpacked *unpacked = &input->unpacked;
+    const char *name = fc_unpacked_scenario_name(unpacked, input->first_different);
+    struct fc_scenario scenario = {0};
+    struct fc_buf command = {0};
+    char *path = fc_path_join(temporary ? "DIR" : unpacked->folder, name);
+    if (path && read_seed(unpacked->rows[input->first_different], &scenario.seed))
+        fc_cli_command("replay", &(struct fc_cli_choice){.name = path}, &scenario, &command);
+    if (command.len > 0 && !command.failed)
+        printf("to see the events of run %u%s: %s --from 0\n", input->first_different + 1,
+               temporary ? ", unpack with --keep DIR, then" : "", (const char *)command.data);
+    fc_buf_finish(&command);
+    free(path);
+}
+
+static int reproduce(struct input *input, bool temporary)
+{
+    const struct fc_unpacked *unpacked = &input->unpacked;
+    if (!input->run_modules && fc_json_count(fc_json_get(unpacked->manifest, "modules")) > 0) {
+        (void)fc_fail("%s contains modules, which are native code and would run with all your "
+                      "privileges; if you trust it, add --run-modules",
+                      input->path);
+        return FC_EXIT_FAILED;
+    }
+    bool same_build = print_builds(unpacked);
+    struct fc_batch batch = {.count = unpacked->row_count,
+                             .workers = (uint32_t)input->workers,
+                             .ctx = input,
+                             .work = work,
+                             .done = done,
+                             .progress = progress};
+    input->progress = (struct fc_progress){.out = input->quiet ? NULL : stderr,
+                                           .terminal = isatty(STDERR_FILENO),
+                                           .total = batch.count};
+    uint32_t ran;
+    /* The manifest is the author's claim, so the loader enforces the choice too. */
+    fc_module_confine(input->run_modules ? unpacked->real_folder : "");
+    enum fc_err err = fc_batch_run(&batch, &ran);
+    fc_module_confine(NULL);
+    fc_progress_clear(&input->progress);
+    if (err != FC_OK)
+        (void)fc_fail("%s", fc_err_text(err));
+    uint32_t skipped = batch.count - input->identical - input->different;
+    printf("%u of %u runs identical, %u different, %u not repeated\n", input->identical,
+           batch.count, input->different, skipped);
+    if (input->different == 0)
+        return skipped > 0 ? FC_EXIT_FAILED : EXIT_SUCCESS;
+    print_replay_hint(input, temporary);
+    return same_build ? EXIT_DIFFERENT : EXIT_DIFFERENT_BUILD;
+}
+
+/* The folder with the archive's content; NULL with a message. */
+static const char *unpack(const struct input *input, struct fc_scratch *scratch)
+{
+    struct stat about;
+    if (stat(input->path, &about) == 0 && S_ISDIR(about.st_mode))
+        return !input->keep || fc_fail("%s is unpacked already; leave out --keep", input->path)
+                   ? input->path
+                   : NULL;
+    enum fc_err err = !input->keep                    ? fc_scratch_create(scratch)
+                      : mkdir(input->keep, 0777) == 0 ? FC_OK
+                                                      : FC_E_IO;
+    if (err != FC_OK) {
+        (void)fc_fail_file(input->keep ? input->keep : "a temporary folder", err);
+        return NULL;
+    }
+    const char *folder = input->keep ? input->keep : scratch->path;
+    return fc_archive_unpack(input->path, folder, input->max_size) ? folder : NULL;
+}
+
+int fc_cmd_reproduce(int argc, char **argv)
+{
+    struct input input = {.max_size = UINT64_C(2) << 30};
+    struct fc_options syntax = {"ARCHIVE", doc, table, .input = &input};
+    struct fc_scratch scratch = {0};
+    if (fc_options_read(&syntax, argc, argv) != 0)
+        return FC_EXIT_USAGE;
+    unsetenv("FEDCAT_MODULE_PATH"); /* the archive names all that it needs */
+    const char *folder = unpack(&input, &scratch);
+    int status = folder && fc_unpacked_open(folder, &input.unpacked)
+                     ? reproduce(&input, scratch.path != NULL)
+                     : FC_EXIT_FAILED;
+    fc_unpacked_finish(&input.unpacked);
+    fc_scratch_destroy(&scratch);
+    return status;
+}

@@ -1,0 +1,19 @@
+/* One run in a worker process, for `sweep` and `reproduce`. */
+#ifndef FC_SIM_CLI_JOB_H
+#define FC_SIM_CLI_JOB_H
+
+#include "sim/cli/cli.h"
+
+struct fc_job {
+    struct fc_scratch folder; /* holds the result files, unless the caller chose a place */
+    const char *results;      /* where they are; NULL if none were written */
+    struct fc_buf summary;    /* a line of JSON */
+    int status;               /* as `fedcat-sim run` would exit */
+};
+/* False, with a message, if the run could not be done. `job` needs a finish in either case. */
+bool fc_job_run(struct fc_run_config config, bool want_files, struct fc_job *job);
+/* Appends one of the result files. Errors as fc_file_read. */
+FC_MUST_USE enum fc_err fc_job_read(const struct fc_job *job, const char *name, struct fc_buf *out);
+void fc_job_finish(struct fc_job *job);
+
+#endif

@@ -1,0 +1,345 @@
+#include "sim/cli/sweep_runner.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "sim/cli/batch.h"
+#include "sim/cli/job.h"
+#include "sim/study/fail.h"
+#include "sim/study/progress.h"
+#include "sim/study/rows.h"
+#include "sim/study/table.h"
+#include "store/base/append.h"
+
+struct runner {
+    const struct fc_sweep *sweep;
+    const struct fc_cli_choice *choice;
+    const struct fc_sweep_options *options;
+    bool *resumed;  /* by run number */
+    uint32_t *jobs; /* the numbers of the runs to do */
+    uint32_t job_count, finished, failed, last_resumed;
+    FILE *rows, *per_node;
+    bool has_scenario, has_node_header; /* in those files */
+    bool write_failed;
+    struct fc_summary summary; /* the latest */
+    struct fc_table *table;
+    struct fc_progress progress;
+};
+
+/* Adds a member to the JSON object that is the last line of `line`. */
+static void add_member(struct fc_buf *line, const char *name, struct fc_span value)
+{
+    if (line->failed)
+        return;
+    line->len -= strlen("}\n");
+    fc_buf_text(line, ",\"");
+    fc_buf_text(line, name);
+    fc_buf_text(line, "\":");
+    fc_buf_put(line, value);
+    fc_buf_text(line, "}\n");
+}
+
+/* -- one run, in a worker --------------------------------------------------------------------- */
+
+/* Writes the summary's line, then the per-node table with its header. */
+static bool send_results(const struct runner *runner, const struct fc_sweep_run *run,
+                         struct fc_scenario *scenario, struct fc_job *job, FILE *out)
+{
+    struct fc_buf nodes = {0}, header = {0}, rows = {0}, member = {0};
+    enum fc_err err =
+        runner->options->paths.per_node ? fc_job_read(job, "nodes.csv", &nodes) : FC_OK;
+    if (nodes.len > 0)
+        fc_sweep_per_node(run, fc_buf_span(&nodes), &header, &rows);
+    bool ok = (err == FC_OK || fc_fail_file("nodes.csv", err)) &&
+              fc_sweep_describe(runner->sweep, run, scenario, fc_buf_span(&rows), &member);
+    if (ok) {
+        add_member(&job->summary, "sweep", fc_buf_span(&member));
+        fc_buf_put(&job->summary, fc_buf_span(&header));
+        fc_buf_put(&job->summary, fc_buf_span(&rows));
+        ok = (!job->summary.failed && !rows.failed) || fc_fail_memory();
+    }
+    ok = ok && fwrite(job->summary.data, 1, job->summary.len, out) == job->summary.len;
+    fc_buf_finish(&nodes);
+    fc_buf_finish(&header);
+    fc_buf_finish(&rows);
+    fc_buf_finish(&member);
+    return ok;
+}
+
+static int run_scenario(const struct runner *runner, const struct fc_sweep_run *run,
+                        struct fc_scenario *scenario, const struct fc_cli_choice *choice, FILE *out)
+{
+    const struct fc_sweep_paths *paths = &runner->options->paths;
+    struct fc_summary_set sets[FC_SUMMARY_SETS_MAX];
+    struct fc_buf command = {0};
+    struct fc_job job = {.status = FC_EXIT_FAILED};
+    char *folder =
+        paths->results ? fc_sweep_folder(runner->sweep, paths->results, run->number) : NULL;
+    fc_cli_command("run", choice, scenario, &command);
+    struct fc_run_config config = {.scenario = scenario,
+                                   .out_dir = folder,
+                                   .command = (const char *)command.data,
+                                   .sets = sets,
+                                   .set_count = fc_cli_sets(choice, sets)};
+    if (command.failed || (paths->results && !folder))
+        (void)fc_fail_memory();
+    else if (fc_job_run(config, paths->per_node != NULL, &job) &&
+             !send_results(runner, run, scenario, &job, out))
+        job.status = FC_EXIT_FAILED;
+    fc_job_finish(&job);
+    fc_buf_finish(&command);
+    free(folder);
+    return job.status;
+}
+
+static int work(void *ctx, uint32_t index, FILE *out)
+{
+    const struct runner *runner = ctx;
+    struct fc_cli_choice choice = *runner->choice;
+    struct fc_sweep_run run;
+    struct fc_scenario scenario;
+    fc_sweep_run(runner->sweep, runner->jobs[index], &run);
+    if (!fc_sweep_scenario(runner->sweep, &run, &scenario))
+        return FC_EXIT_USAGE;
+    choice.seed = NULL;
+    choice.sets = calloc(choice.set_count + run.set_count + 1u, sizeof *choice.sets);
+    for (uint32_t i = 0; choice.sets && i < choice.set_count; i++)
+        choice.sets[i] = runner->choice->sets[i];
+    for (uint32_t i = 0; choice.sets && i < run.set_count; i++)
+        choice.sets[choice.set_count++] = run.sets[i];
+    int status = choice.sets ? run_scenario(runner, &run, &scenario, &choice, out) : FC_EXIT_FAILED;
+    fc_cli_choice_finish(&choice);
+    fc_scenario_finish(&scenario);
+    return status;
+}
+
+/* -- output ----------------------------------------------------------------------------------- */
+
+/* Flushes, so that a finished run survives the end of the process. */
+static bool put(FILE *file, const char *path, struct fc_span text)
+{
+    return ((text.len == 0 || fwrite(text.data, 1, text.len, file) == text.len) &&
+            fflush(file) == 0) ||
+           fc_fail_file(path ? path : "standard output", FC_E_IO);
+}
+
+static size_t first_line_len(struct fc_span text)
+{
+    const uint8_t *end = text.len > 0 ? memchr(text.data, '\n', text.len) : NULL;
+    return end ? (size_t)(end - text.data) + 1 : 0;
+}
+
+/* The base scenario, unless the line would be too long to be read again. */
+static void add_scenario(const struct fc_sweep *sweep, struct fc_buf *line)
+{
+    struct fc_buf yaml = {0}, value = {0};
+    struct fc_json *json = fc_json_create();
+    fc_scenario_write(&sweep->base, &yaml);
+    fc_json_span(json, NULL, fc_buf_span(&yaml));
+    if (yaml.failed || fc_json_write(json, &value) != FC_OK)
+        line->failed = true;
+    else if (line->len + value.len + sizeof ",\"scenario\":" <= FC_SUMMARY_LINE_MAX)
+        add_member(line, "scenario", fc_buf_span(&value));
+    fc_json_destroy(json);
+    fc_buf_finish(&yaml);
+    fc_buf_finish(&value);
+}
+
+static bool write_row(struct runner *runner, struct fc_span json)
+{
+    struct fc_buf line = {0};
+    if (runner->options->csv)
+        fc_summary_write_csv(&runner->summary, &line);
+    else
+        fc_buf_put(&line, json);
+    if (!runner->options->csv && !runner->has_scenario)
+        add_scenario(runner->sweep, &line);
+    runner->has_scenario = true;
+    bool ok = line.failed ? fc_fail_memory()
+                          : put(runner->rows, runner->options->paths.rows, fc_buf_span(&line));
+    fc_buf_finish(&line);
+    return ok;
+}
+
+/* Shards are joined with cat, so only the first has headers. */
+static bool write_per_node(struct runner *runner, struct fc_span table)
+{
+    size_t skipped =
+        runner->has_node_header || runner->sweep->shard > 1 ? first_line_len(table) : 0;
+    runner->has_node_header = true;
+    return put(runner->per_node, runner->options->paths.per_node,
+               fc_span(table.data + skipped, table.len - skipped));
+}
+
+/* Counts the summary that was parsed last. */
+static bool count_run(struct runner *runner, uint32_t number)
+{
+    runner->finished++;
+    runner->failed += !fc_run_passed(&runner->summary);
+    if (!fc_table_add(runner->table, number, &runner->summary))
+        return fc_fail_memory();
+    if (runner->summary.failure[0] != 0) {
+        runner->summary.warnings.count = 0; /* they are printed once, at the end */
+        fc_progress_clear(&runner->progress);
+        fc_cli_print_failure(&runner->summary);
+    }
+    return true;
+}
+
+static bool done(void *ctx, uint32_t index, struct fc_span output, int status)
+{
+    struct runner *runner = ctx;
+    size_t len = first_line_len(output);
+    struct fc_span json = fc_span(output.data, len);
+    if (runner->write_failed)
+        return false;
+    if (status < 0 || len == 0 || fc_summary_parse(json, &runner->summary) != FC_OK) {
+        fc_progress_clear(&runner->progress);
+        if (status < 0)
+            (void)fc_fail("run %u was killed by signal %d", runner->jobs[index], -status);
+        return status != FC_EXIT_USAGE;
+    }
+    /* The row comes last, because it marks the run as done. */
+    runner->write_failed =
+        (runner->per_node &&
+         !write_per_node(runner, fc_span(output.data + len, output.len - len))) ||
+        (runner->rows && !write_row(runner, json)) || !count_run(runner, runner->jobs[index]);
+    return !runner->write_failed;
+}
+
+static void progress(void *ctx, uint32_t count, double elapsed_s)
+{
+    fc_progress_show(&((struct runner *)ctx)->progress, count, elapsed_s);
+}
+
+static bool open_output(const struct runner *runner, const char *path, FILE **file)
+{
+    *file = path ? fopen(path, runner->options->resume ? "ae" : "we") : NULL;
+    return !path || *file || fc_fail_file(path, FC_E_IO);
+}
+
+static bool open_outputs(struct runner *runner)
+{
+    const struct fc_sweep_options *options = runner->options;
+    if (!open_output(runner, options->paths.rows, &runner->rows) ||
+        !open_output(runner, options->paths.per_node, &runner->per_node))
+        return false;
+    runner->has_node_header = runner->per_node && ftello(runner->per_node) > 0;
+    if (options->csv && !runner->rows)
+        runner->rows = stdout;
+    if (!options->csv || runner->sweep->shard > 1)
+        return true;
+    struct fc_buf header = {0};
+    fc_summary_write_csv_header(&header);
+    bool ok = header.failed ? fc_fail_memory()
+                            : put(runner->rows, options->paths.rows, fc_buf_span(&header));
+    fc_buf_finish(&header);
+    return ok;
+}
+
+static bool close_output(const struct runner *runner, FILE *file, const char *path)
+{
+    return !file || file == stdout || fclose(file) == 0 ||
+           (!runner->write_failed && fc_fail_file(path, FC_E_IO));
+}
+
+/* -- all runs --------------------------------------------------------------------------------- */
+
+static bool count_resumed(void *ctx, const struct fc_row *row)
+{
+    struct runner *runner = ctx;
+    if (row->runs != runner->sweep->runs || fc_summary_parse(row->text, &runner->summary) != FC_OK)
+        return fc_fail("%s: line %lu is not a run summary", row->path, (unsigned long)row->line);
+    runner->resumed[row->run] = true;
+    runner->last_resumed = row->run;
+    runner->has_scenario = runner->has_scenario || fc_json_get(row->json, "scenario");
+    return count_run(runner, row->run);
+}
+
+static bool prepare(struct runner *runner)
+{
+    const struct fc_sweep *sweep = runner->sweep;
+    const struct fc_sweep_options *options = runner->options;
+    const struct fc_sweep_paths *paths = &options->paths;
+    runner->resumed = calloc(sweep->runs + 1u, sizeof *runner->resumed);
+    runner->jobs = calloc(sweep->runs, sizeof *runner->jobs);
+    runner->table = fc_table_create(sweep->runs / sweep->seed_count, sweep->seed_count);
+    if (!runner->resumed || !runner->jobs || !runner->table)
+        return fc_fail_memory();
+    if (paths->results && !fc_sweep_claim_folder(sweep, paths->results))
+        return false;
+    if (options->resume && (!fc_sweep_recover(sweep, paths) ||
+                            (access(paths->rows, F_OK) == 0 &&
+                             !fc_rows_read(paths->rows, false, count_resumed, runner))))
+        return false;
+    for (uint32_t number = 1; number <= sweep->runs; number++)
+        if (fc_sweep_in_shard(sweep, number) && !runner->resumed[number])
+            runner->jobs[runner->job_count++] = number;
+    runner->progress = (struct fc_progress){.out = options->quiet ? NULL : stderr,
+                                            .terminal = isatty(STDERR_FILENO),
+                                            .total = runner->finished + runner->job_count,
+                                            .resumed = runner->finished};
+    if (runner->finished > 0 && !options->quiet)
+        fprintf(stderr, "resuming: %u of %u runs are done\n", runner->finished,
+                runner->progress.total);
+    return true;
+}
+
+static bool run_all(struct runner *runner)
+{
+    const struct fc_sweep_paths *paths = &runner->options->paths;
+    struct fc_batch batch = {.count = runner->job_count,
+                             .workers = (uint32_t)runner->options->workers,
+                             .ctx = runner,
+                             .work = work,
+                             .done = done,
+                             .progress = progress};
+    uint32_t ran;
+    bool ok = open_outputs(runner);
+    runner->write_failed = !ok;
+    enum fc_err err = ok ? fc_batch_run(&batch, &ran) : FC_OK;
+    fc_progress_clear(&runner->progress);
+    ok = close_output(runner, runner->rows, paths->rows) && !runner->write_failed;
+    ok = close_output(runner, runner->per_node, paths->per_node) && ok;
+    if (ok && runner->job_count > 0 && runner->jobs[0] < runner->last_resumed)
+        ok = fc_sweep_recover(runner->sweep, paths); /* gaps were filled: restore the order */
+    return ok && (err == FC_OK || fc_fail("%s", fc_err_text(err)));
+}
+
+static void print_outcome(const struct runner *runner)
+{
+    uint32_t total = runner->progress.total;
+    if (!runner->options->quiet && !runner->options->csv)
+        fc_table_print(runner->table, stdout);
+    (void)fflush(stdout);
+    fc_table_print_warnings(runner->table, stderr);
+    if (runner->failed > 0)
+        fprintf(stderr, "%u of %u runs violated an invariant or missed an expectation\n",
+                runner->failed, runner->finished);
+    if (runner->finished < total)
+        fprintf(stderr, "%u of %u runs have no result\n", total - runner->finished, total);
+}
+
+int fc_sweep_execute(const struct fc_sweep *sweep, const struct fc_cli_choice *choice,
+                     const struct fc_sweep_options *options, bool *complete)
+{
+    struct runner *runner = calloc(1, sizeof *runner);
+    *complete = false;
+    if (!runner) {
+        (void)fc_fail_memory();
+        return FC_EXIT_FAILED;
+    }
+    runner->sweep = sweep;
+    runner->choice = choice;
+    runner->options = options;
+    if (prepare(runner) && run_all(runner)) {
+        print_outcome(runner);
+        *complete = runner->finished == runner->progress.total;
+    }
+    int status = *complete && runner->failed == 0 ? EXIT_SUCCESS : FC_EXIT_FAILED;
+    fc_table_destroy(runner->table);
+    free(runner->resumed);
+    free(runner->jobs);
+    free(runner);
+    return status;
+}

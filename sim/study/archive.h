@@ -1,0 +1,26 @@
+/* Archives of results: a .tar.gz file with one folder, whose SHA256SUMS lists all its files. */
+#ifndef FC_SIM_STUDY_ARCHIVE_H
+#define FC_SIM_STUDY_ARCHIVE_H
+
+#include "store/base/bytes.h"
+
+enum { FC_ARCHIVE_FORMAT = 1, FC_ARCHIVE_FILES_MAX = 200000 };
+
+/* All functions print a message when they fail. */
+struct fc_archive;
+struct fc_archive *fc_archive_create(const char *path); /* NULL on failure */
+/* Adds a file, unless there is one with this name and content. */
+bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span bytes);
+/* Frees the writer, and puts the archive in place if it is `complete`. True if it did. */
+bool fc_archive_close(struct fc_archive *archive, bool complete);
+
+/* Unpacks the archive's folder into the empty folder `into`. Refuses anything but regular files and
+ * folders, paths that lead outside, and more than `bytes_max` of content. */
+bool fc_archive_unpack(const char *path, const char *into, uint64_t bytes_max);
+
+/* Copies a file name with '_' for each character that some system or tool would mishandle. */
+void fc_portable_name(const char *name, char *out, size_t size);
+/* Whether a path is relative and has no "..". */
+bool fc_path_stays_inside(const char *path);
+
+#endif

@@ -1,0 +1,25 @@
+/* Figures of sweeps: a measure over one varied key, with a line for each value of the others. A
+ * figure is a standalone SVG file, with its data beside it as CSV. */
+#ifndef FC_SIM_STUDY_FIGURE_H
+#define FC_SIM_STUDY_FIGURE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum { FC_FIGURE_OPTIONS_MAX = 8, FC_FIGURE_LINES_MAX = 24 };
+struct fc_figure_spec { /* what is NULL or empty is chosen to suit the data */
+    const char *path;   /* of the SVG file */
+    const char *measures[FC_FIGURE_OPTIONS_MAX];
+    const char *series[FC_FIGURE_OPTIONS_MAX];
+    const char *where[FC_FIGURE_OPTIONS_MAX]; /* "key=value" */
+    uint32_t measure_count, series_count, where_count;
+    const char *x, *x_label, *y_label, *title;
+    const char *x_scale, *y_scale; /* "linear", "log" or "fit" */
+    bool after_sweep;              /* which has printed the warnings of its runs */
+};
+/* Checks what can be checked without data. False: with a message. */
+bool fc_figure_check(const struct fc_figure_spec *spec);
+/* Reads summaries and writes both files. False: with a message. */
+bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count);
+
+#endif

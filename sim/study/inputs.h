@@ -1,0 +1,19 @@
+/* The files that a scenario reads: its topology, churn traces and modules. */
+#ifndef FC_SIM_STUDY_INPUTS_H
+#define FC_SIM_STUDY_INPUTS_H
+
+#include "sim/scenario/scenario.h"
+
+struct fc_input {
+    const char *path;
+    const char *module; /* its name; NULL for data */
+    const char *source; /* of a module; NULL if not found */
+    char *new_path;     /* `visit` may set an allocated string, which replaces the path */
+};
+/* Calls `visit` for each file, until it returns false. */
+bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struct fc_input *input),
+                    void *ctx);
+/* Sets the file of a module. False: with a message. */
+bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const char *path);
+
+#endif

@@ -1,0 +1,19 @@
+/* Packs results with all that is needed to reproduce them. docs/simulating-sweeps.md describes the
+ * archive. */
+#ifndef FC_SIM_STUDY_PACK_H
+#define FC_SIM_STUDY_PACK_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct fc_pack_spec {
+    const char *output;
+    const char *const *results; /* one results folder, or files of sweeps */
+    const char *const *extras;  /* other files to include */
+    uint32_t result_count, extra_count;
+    bool partial; /* accept a sweep with missing runs */
+};
+/* Prints what was packed. False: with a message, and nothing is written. */
+bool fc_pack(const struct fc_pack_spec *spec);
+
+#endif

@@ -1,0 +1,29 @@
+/* Line plots with error bars, drawn as SVG. */
+#ifndef FC_SIM_STUDY_PLOT_H
+#define FC_SIM_STUDY_PLOT_H
+
+#include "store/base/bytes.h"
+
+enum fc_plot_scale {
+    FC_PLOT_LINEAR, /* includes zero */
+    FC_PLOT_FIT,    /* linear, over the range of the values */
+    FC_PLOT_LOG,    /* all values must be positive; intervals are cut at the axis */
+};
+struct fc_plot_point {
+    uint32_t line;
+    double x, y, low, high; /* low and high are NAN without an interval */
+};
+struct fc_plot {
+    const char *title, *legend_title; /* may be NULL */
+    const char *description, *x_label, *y_label;
+    enum fc_plot_scale x_scale, y_scale;
+    const char *const *categories; /* if not NULL, x is an index into these */
+    uint32_t category_count;
+    const char *const *lines; /* their names; a single line has no legend */
+    uint32_t line_count;
+    const struct fc_plot_point *points; /* at least one; ordered by line, then by x */
+    uint32_t point_count;
+};
+void fc_plot_write_svg(const struct fc_plot *plot, struct fc_buf *out);
+
+#endif

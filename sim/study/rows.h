@@ -1,0 +1,40 @@
+/* Reader for files with one run summary per line ("row"), as sweeps write them. A sweep's rows have
+ * a member `sweep` that places them in it; see docs/simulating-sweeps.md. */
+#ifndef FC_SIM_STUDY_ROWS_H
+#define FC_SIM_STUDY_ROWS_H
+
+#include "store/json/json.h"
+
+struct fc_row { /* valid during the call of `visit` */
+    const char *path;
+    uint64_t line, offset;
+    struct fc_span text; /* with its line break, if it has one */
+    const struct fc_json_value *json;
+    const struct fc_json_value *sweep; /* NULL: a single run, or from an earlier release */
+    const char *sweep_id;              /* "" without `sweep` */
+    uint32_t run, runs;                /* its number from 1, of so many; 0 without `sweep` */
+};
+enum { FC_SWEEP_RUNS_MAX = 10000000 };
+
+/* Calls `visit` for each row of a file, or for the summary of a results folder. With `skip_torn`,
+ * a last row without a line break is ignored. False if `visit` returns false, or with a message. */
+bool fc_rows_read(const char *path, bool skip_torn,
+                  bool (*visit)(void *ctx, const struct fc_row *row), void *ctx);
+
+/* Tracks which runs of which sweeps have been read. Zero it first. */
+struct fc_tally {
+    struct fc_tally_sweep {
+        char id[65];
+        uint32_t runs, found;
+        bool *has; /* by run number */
+    } * sweeps;
+    uint32_t count;
+};
+/* Counts a row that has `sweep`, and gives the index of its sweep. False, with a message, if the
+ * run has been counted before. */
+bool fc_tally_add(struct fc_tally *tally, const struct fc_row *row, uint32_t *index);
+/* Describes what is missing: "3 of 8 runs are missing (2, 5, 8)". False if nothing is. */
+bool fc_tally_missing(const struct fc_tally *tally, char *out, size_t size);
+void fc_tally_finish(struct fc_tally *tally);
+
+#endif

@@ -1,0 +1,28 @@
+/* An unpacked archive of `fedcat-sim pack`, verified against its checksums. */
+#ifndef FC_SIM_STUDY_UNPACKED_H
+#define FC_SIM_STUDY_UNPACKED_H
+
+#include "sim/scenario/scenario.h"
+#include "store/json/json.h"
+
+struct fc_unpacked {
+    const char *folder; /* borrowed */
+    char *real_folder;
+    struct fc_buf sums;
+    struct fc_json_value *manifest;
+    char **rows; /* the archived summaries */
+    uint32_t row_count;
+};
+/* All functions print a message when they fail. `out` needs a finish in either case. */
+bool fc_unpacked_open(const char *folder, struct fc_unpacked *out);
+/* Reads a file that the checksums cover. */
+bool fc_unpacked_read(const struct fc_unpacked *unpacked, const char *name, struct fc_buf *out);
+/* The name of a row's scenario file within the folder. */
+const char *fc_unpacked_scenario_name(const struct fc_unpacked *unpacked, uint32_t row);
+/* Loads a row's scenario, and refuses it if it reads a file that the checksums do not cover. This
+ * loads its modules, unless fc_module_confine forbids it. */
+bool fc_unpacked_scenario(const struct fc_unpacked *unpacked, uint32_t row,
+                          struct fc_scenario *out);
+void fc_unpacked_finish(struct fc_unpacked *unpacked);
+
+#endif
