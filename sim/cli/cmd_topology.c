@@ -4,13 +4,15 @@
 #include <string.h>
 
 #include "sim/cli/cli.h"
-#include "sim/topology/topology.h"
+#include "sim/import/import.h"
+#include "store/json/json.h"
 
 enum { SETTINGS_MAX = 64 };
 
 struct input {
     const char *kind, *file, *output;
-    enum fc_topology_format format, from;
+    enum fc_topology_format format;
+    struct fc_import_options import;
     uint64_t seed, sources;
     bool json;
     struct {
@@ -34,7 +36,7 @@ static void set_format(const struct fc_option *option, const char *arg, struct a
                                         [FC_TOPOLOGY_MATRIX] = "matrix"};
     for (enum fc_topology_format i = FC_TOPOLOGY_GRAPHML; i <= FC_TOPOLOGY_MATRIX; i++)
         if (strcmp(names[i], arg) == 0) {
-            *(strcmp(option->name, "from") == 0 ? &options->from : &options->format) = i;
+            options->format = i;
             return;
         }
     argp_error(state, "--%s must be graphml, edges, sites or matrix, not '%s'", option->name, arg);
@@ -180,40 +182,52 @@ static int generate(int argc, char **argv)
 
 /* -- reading files ---------------------------------------------------------------------------- */
 
-static const struct fc_option input_options[] = {
-    {"from", 0, "F", "Input format: graphml or edges (default: by file extension)",
-     FC_CALL(set_format)},
-    {"latency", 0, "TIME",
-     "Latency of edges that have none: 10ms, 5ms..80ms or map (default: map if both ends have "
-     "coordinates, else 10ms)",
-     FC_CALL(add_setting)},
-    {"inflation", 0, "X",
-     "Ratio of fibre length to great-circle distance, for --latency map (default: 1.5)",
-     FC_CALL(add_setting)},
-    {"hop", 0, "TIME", "Delay added to each latency, for --latency map (default: 1ms)",
-     FC_CALL(add_setting)},
-    {"seed", 's', "S", "Random seed for a range of latencies (default: 1)",
-     FC_NUMBER(seed, UINT64_MAX)},
-    {0}};
-
-static int load(const struct input *options, struct fc_topology *out)
+static void set_import(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
-    struct fc_topology_spec spec;
+    struct input *options = state->input;
+    struct fc_topology_fault fault;
+    for (enum fc_import_option i = 0; i < FC_IMPORT_OPTIONS; i++)
+        if (strcmp(option->name, fc_import_params[i].option) == 0 &&
+            fc_import_set(&options->import, i, arg ? arg : "yes", &fault) != FC_OK)
+            argp_error(state, "--%s: %s", option->name, fault.text);
+}
+
+/* Parses the command line, with the options for reading a file, and reads the file. */
+static int load(const char *arguments, const char *doc, const struct fc_option *own, int argc,
+                char **argv, struct input *options, struct fc_topology *out)
+{
+    struct fc_option table[FC_IMPORT_OPTIONS + 2] = {
+        {"seed", 's', "S", "Random seed for a range of latencies (default: 1)",
+         FC_NUMBER(seed, UINT64_MAX)}};
+    struct fc_options syntax = {arguments, doc, own, table, "Input options:", options, options};
     struct fc_topology_fault fault = {{0}};
-    bool chosen = false;
-    fc_topology_spec_init(&spec, FC_TOPOLOGY_TWO_TIER);
-    for (unsigned i = 0; i < options->setting_count; i++) {
-        if (fc_topology_spec_set(&spec, options->settings[i].name, options->settings[i].value,
-                                 &fault) != FC_OK) {
-            fail(&fault);
-            return FC_EXIT_USAGE;
-        }
-        chosen = true;
+    for (int i = 0; i < FC_IMPORT_OPTIONS; i++) {
+        const struct fc_import_param *param = &fc_import_params[i];
+        table[i + 1] = (struct fc_option){
+            param->option,       0,
+            param->value,        param->summary,
+            FC_CALL(set_import), .flags = i == FC_IMPORT_ROUND_TRIP ? OPTION_ARG_OPTIONAL : 0};
     }
-    if (fc_topology_load(options->file, options->from, chosen ? &spec.latency : NULL, options->seed,
-                         out, &fault) != FC_OK)
+    if (fc_options_read(&syntax, argc, argv) != 0)
+        return EXIT_FAILURE;
+    if (fc_import_file(options->file, &options->import, options->seed, out, &fault) != FC_OK)
         return fail(&fault);
     return EXIT_SUCCESS;
+}
+
+static uint64_t count_speeds(const struct fc_topology *topology, uint64_t *min_bps,
+                             uint64_t *max_bps)
+{
+    uint64_t count = 0;
+    *min_bps = *max_bps = 0;
+    for (uint64_t i = 0; i < topology->edge_count; i++) {
+        uint64_t bps = topology->edges[i].bandwidth_bps;
+        if (bps == 0)
+            continue;
+        *min_bps = count++ == 0 || bps < *min_bps ? bps : *min_bps;
+        *max_bps = bps > *max_bps ? bps : *max_bps;
+    }
+    return count;
 }
 
 /* -- convert ---------------------------------------------------------------------------------- */
@@ -221,11 +235,12 @@ static int load(const struct input *options, struct fc_topology *out)
 static const char convert_doc[] =
     "Checks a topology and writes it in another format, with its latencies stored in "
     "whole microseconds.\v"
-    "In GraphML, edges have latency_us, or latency_ms or weight in milliseconds; nodes have name, "
-    "country, lat, lon and hub. An edge list has lines 'a b latency_us' and # comments; it keeps "
-    "only names and edges. 'sites' and 'matrix' are CSV formats for output only.\n\n"
+    "What was guessed, defaulted or dropped is reported on standard error. GraphML keeps "
+    "everything. An edge list keeps names, latencies and link speeds, 'matrix' names and "
+    "latencies, and 'sites' only the nodes.\n\n"
     "Examples:\n"
     "  fedcat-sim topology convert zoo.graphml zoo.edges\n"
+    "  fedcat-sim topology convert pings.csv p.graphml --round-trip --latency-unit ms\n"
     "  fedcat-sim topology convert links.txt l.graphml --latency 5ms..80ms --seed 7\n"
     "  fedcat-sim topology convert europe.graphml europe.csv --format matrix\n";
 static const struct fc_option convert_options[] = {
@@ -234,30 +249,46 @@ static const struct fc_option convert_options[] = {
     FC_ARGUMENT(output, "missing output file"),
     {0}};
 
+static void print_losses(const struct fc_topology *topology, enum fc_topology_format format)
+{
+    uint64_t min_bps, max_bps;
+    if (format != FC_TOPOLOGY_EDGES && format != FC_TOPOLOGY_MATRIX)
+        return;
+    if (topology->region_count > 0 || topology->place_count > 0)
+        fprintf(stderr, "fedcat-sim topology: note: the output format drops countries, "
+                        "coordinates and hubs; GraphML keeps them\n");
+    if (format == FC_TOPOLOGY_MATRIX && count_speeds(topology, &min_bps, &max_bps) > 0)
+        fprintf(stderr, "fedcat-sim topology: note: a matrix drops link speeds; GraphML keeps "
+                        "them\n");
+}
+
 static int convert(int argc, char **argv)
 {
     struct input options = {.seed = 1};
-    struct fc_options syntax = {"FROM TO",        convert_doc, convert_options, input_options,
-                                "Input options:", &options,    &options};
     struct fc_topology topology;
-    if (fc_options_read(&syntax, argc, argv) != 0)
-        return EXIT_FAILURE;
-    int status = load(&options, &topology);
-    if (status == EXIT_SUCCESS) {
-        status = save(&topology, options.output, options.format);
-        fc_topology_finish(&topology);
-    }
+    int status = load("FROM TO", convert_doc, convert_options, argc, argv, &options, &topology);
+    if (status != EXIT_SUCCESS)
+        return status;
+    for (uint32_t i = 0; i < topology.note_count; i++)
+        fprintf(stderr, "fedcat-sim topology: note: %s\n", topology.notes[i].text);
+    topology.note_count = 0; /* they are about the input, not about the new file */
+    status = save(&topology, options.output, options.format);
+    if (status == EXIT_SUCCESS)
+        print_losses(&topology, fc_topology_format_of(options.output, options.format));
+    fc_topology_finish(&topology);
     return status;
 }
 
 /* -- describe --------------------------------------------------------------------------------- */
 
 static const char describe_doc[] =
-    "Describes a topology: size, degrees, diameter, paths, clustering and latencies.\v"
+    "Describes a topology: size, degrees, diameter, paths, clustering and latencies, with notes on "
+    "what was guessed, defaulted or dropped when the file was read.\v"
     "Paths are measured from every node, or in a large graph from evenly spaced ones; the diameter "
     "is then the longest path that was seen.\n\n"
     "Examples:\n"
-    "  fedcat-sim topology describe ba.graphml\n"
+    "  fedcat-sim topology describe Geant2012.gml\n"
+    "  fedcat-sim topology describe links.csv --latency-attribute 4 --latency-unit ms\n"
     "  fedcat-sim topology describe links.txt --latency 20ms --json\n";
 static const struct fc_option describe_options[] = {
     {"sources", 0, "N",
@@ -267,7 +298,29 @@ static const struct fc_option describe_options[] = {
     FC_ARGUMENT(file, "missing topology file"),
     {0}};
 
-static void print_json(const struct fc_topology *topology, const struct fc_topology_shape *shape,
+static bool print_notes_json(const struct fc_topology *topology)
+{
+    struct fc_json *json = fc_json_create();
+    struct fc_buf text = {0};
+    fc_json_array(json, NULL);
+    for (uint32_t i = 0; i < topology->note_count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "kind", topology->notes[i].kind);
+        fc_json_uint(json, "count", topology->notes[i].count);
+        fc_json_text(json, "text", topology->notes[i].text);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    bool written = fc_json_write(json, &text) == FC_OK;
+    if (written)
+        fwrite(text.data, 1, text.len, stdout);
+    fc_buf_finish(&text);
+    fc_json_destroy(json);
+    return written;
+}
+
+/* False: out of memory. */
+static bool print_json(const struct fc_topology *topology, const struct fc_topology_shape *shape,
                        const char *digest)
 {
     const char *before = "";
@@ -288,7 +341,13 @@ static void print_json(const struct fc_topology *topology, const struct fc_topol
             printf("%s[%u,%u]", before, i, shape->degree_counts[i]);
             before = ",";
         }
-    printf("],\"digest\":\"%s\"}\n", digest);
+    uint64_t min_bps, max_bps, speeds = count_speeds(topology, &min_bps, &max_bps);
+    printf("],\"digest\":\"%s\",\"format\":\"%s\",\"edges_with_bandwidth\":%" PRIu64
+           ",\"link_bps_min\":%" PRIu64 ",\"link_bps_max\":%" PRIu64 ",\"notes\":",
+           digest, topology->format, speeds, min_bps, max_bps);
+    bool written = print_notes_json(topology);
+    printf("}\n");
+    return written;
 }
 
 /* Up to twelve degrees one by one; more in steps that double. */
@@ -313,7 +372,9 @@ static void print_degrees(const struct fc_topology_shape *shape)
 static void print_text(const struct fc_topology *topology, const struct fc_topology_shape *shape,
                        const char *path, const char *digest)
 {
+    uint64_t min_bps, max_bps, speeds = count_speeds(topology, &min_bps, &max_bps);
     printf("%s\n", path);
+    printf("  format       %s\n", topology->format);
     printf("  nodes        %u", topology->node_count);
     if (topology->region_count > 0)
         printf(" in %u %s", topology->region_count,
@@ -327,6 +388,9 @@ static void print_text(const struct fc_topology *topology, const struct fc_topol
     printf("  one way      %.3f ms at least, median %.3f, 99th percentile %.3f, at most %.3f\n",
            shape->link_us_min / 1e3, shape->link_us_median / 1e3, shape->link_us_p99 / 1e3,
            shape->link_us_max / 1e3);
+    if (speeds > 0)
+        printf("  speed        %g to %g Mbit/s, known for %" PRIu64 " links\n",
+               (double)min_bps / 1e6, (double)max_bps / 1e6, speeds);
     if (!topology->whole) {
         printf("  degree       %u to %u, mean %.2f\n", shape->degree_min, shape->degree_max,
                shape->degree_mean);
@@ -340,19 +404,17 @@ static void print_text(const struct fc_topology *topology, const struct fc_topol
     if (shape->sources < topology->node_count)
         printf("  measured     from %u of the nodes\n", shape->sources);
     printf("  digest       %s\n", digest);
+    for (uint32_t i = 0; i < topology->note_count; i++)
+        printf("  note         %s\n", topology->notes[i].text);
 }
 
 static int describe(int argc, char **argv)
 {
     struct input options = {.seed = 1};
-    struct fc_options syntax = {"FILE",           describe_doc, describe_options, input_options,
-                                "Input options:", &options,     &options};
     struct fc_topology topology;
     struct fc_topology_shape shape;
     char digest[65];
-    if (fc_options_read(&syntax, argc, argv) != 0)
-        return EXIT_FAILURE;
-    int status = load(&options, &topology);
+    int status = load("FILE", describe_doc, describe_options, argc, argv, &options, &topology);
     if (status != EXIT_SUCCESS)
         return status;
     enum fc_err err = fc_topology_describe(&topology, (uint32_t)options.sources, &shape);
@@ -364,12 +426,12 @@ static int describe(int argc, char **argv)
     struct fc_hash hash = fc_topology_digest(&topology);
     fc_hex(hash.b, sizeof hash.b, digest);
     if (options.json)
-        print_json(&topology, &shape, digest);
+        status = print_json(&topology, &shape, digest) ? EXIT_SUCCESS : EXIT_FAILURE;
     else
         print_text(&topology, &shape, options.file, digest);
     fc_topology_shape_finish(&shape);
     fc_topology_finish(&topology);
-    return EXIT_SUCCESS;
+    return status;
 }
 
 int fc_cmd_topology(int argc, char **argv)

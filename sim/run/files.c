@@ -61,6 +61,7 @@ static enum fc_err keep_named(const struct fc_run *run, struct fc_scenario *kept
         err = write_topology(run, topology);
     if (err == FC_OK && kept->topology_file)
         err = rename_to(&kept->topology_file, topology);
+    kept->topology_import = (struct fc_import_options){0}; /* the copy needs none */
     for (uint32_t i = 0; err == FC_OK && i < kept->fault_count; i++) {
         char name[32];
         if (!kept->faults[i].path)

@@ -205,6 +205,16 @@ static enum fc_err take_scenario(struct fc_run *run)
     return fc_scenario_copy(run->config.scenario, &run->own);
 }
 
+static void warn_of_notes(struct fc_run *run)
+{
+    for (uint32_t i = 0; i < run->topology.note_count; i++) {
+        const struct fc_topology_note *note = &run->topology.notes[i];
+        char code[FC_WARNING_CODE_SIZE];
+        snprintf(code, sizeof code, "topology-%s", note->kind);
+        fc_warn(&run->warnings, code, note->count, "topology file: %s", note->text);
+    }
+}
+
 static enum fc_err make_topology(struct fc_run *run)
 {
     struct fc_topology_fault fault = {{0}};
@@ -213,12 +223,13 @@ static enum fc_err make_topology(struct fc_run *run)
     if (scenario->topology_sites != 0)
         spec.nodes = scenario->topology_sites;
     enum fc_err err = scenario->topology_file
-                          ? fc_topology_load(scenario->topology_file, FC_TOPOLOGY_BY_NAME, NULL,
-                                             scenario->seed, &run->topology, &fault)
+                          ? fc_import_file(scenario->topology_file, &scenario->topology_import,
+                                           scenario->seed, &run->topology, &fault)
                           : fc_topology_generate(&spec, scenario->seed, &run->topology, &fault);
     if (err != FC_OK)
         snprintf(run->error->text, sizeof run->error->text, "%s",
                  fault.text[0] ? fault.text : fc_err_text(err));
+    warn_of_notes(run);
     if (err == FC_OK && !scenario->topology_file)
         fc_names_number_sites(&run->topology);
     return err == FC_OK ? fc_run_count_nodes(run) : err;

@@ -198,11 +198,12 @@ static void put_topology(bool markdown, struct fc_buf *out)
     }
     put_row(markdown, "kind", fc_buf_span(&text), fc_span_str("whole"),
             fc_span_str("The topology generator; it determines the other keys"), out);
-    put_row(
-        markdown, "file", fc_span_str("path"), fc_span_str("none"),
-        fc_span_str(
-            "Instead of a kind: a GraphML or edge list file, relative to the scenario's directory"),
-        out);
+    put_row(markdown, "file", fc_span_str("path"), fc_span_str("none"),
+            fc_span_str("Instead of a kind: a topology file, relative to the scenario's directory"),
+            out);
+    for (int i = 0; i < FC_IMPORT_LATENCY; i++) /* the others are among the generators' keys */
+        put_row(markdown, fc_import_params[i].key, fc_span_str("text, with a file"),
+                fc_span_str(""), fc_span_str(fc_import_params[i].summary), out);
     put_row(markdown, "sites", fc_span_str("number"), fc_span_str("as many as nodes"),
             fc_span_str("The number of sites to generate"), out);
     for (const struct fc_topology_param *param = fc_topology_params; param->name; param++) {

@@ -9,6 +9,7 @@
 #ifndef FC_SIM_SCENARIO_H
 #define FC_SIM_SCENARIO_H
 
+#include "sim/import/import.h"
 #include "sim/network/jitter.h"
 #include "sim/scenario/faults.h"
 #include "sim/scenario/module_spec.h"
@@ -207,7 +208,8 @@ struct fc_scenario {
     struct fc_federation_spec federation;
     struct fc_topology_spec topology; /* nodes: as federation.nodes, kept so by parse and set */
     char *topology_file;              /* in its place; NULL: none */
-    uint32_t topology_sites;          /* of a generated topology; 0: as many as nodes */
+    struct fc_import_options topology_import; /* how to read that file */
+    uint32_t topology_sites;                  /* of a generated topology; 0: as many as nodes */
     struct fc_placement_spec placement;
     struct fc_links_spec links;
     struct fc_modules_spec modules;

@@ -62,6 +62,7 @@ static enum fc_err set_kind(const struct fc_scenario_source *source,
     free(out->topology_file);
     out->topology_sites = 0;
     out->topology_file = NULL;
+    out->topology_import = (struct fc_import_options){0};
     return FC_OK;
 }
 
@@ -112,6 +113,44 @@ static enum fc_err flatten(const struct fc_yaml_node *value, struct fc_buf *out)
     return fc_buf_check(out);
 }
 
+static const char *import_key_at(const void *ctx, uint32_t index)
+{
+    (void)ctx;
+    return index < FC_IMPORT_OPTIONS ? fc_import_params[index].key : NULL;
+}
+
+/* A key beside `file`. */
+static enum fc_err set_import(const struct fc_scenario_source *source, const char *key,
+                              const struct fc_yaml_node *key_place,
+                              const struct fc_yaml_node *value, struct fc_scenario *out)
+{
+    struct fc_topology_fault fault = {0};
+    struct fc_buf text = {0};
+    enum fc_import_option option = 0;
+    while (option < FC_IMPORT_OPTIONS && strcmp(key, fc_import_params[option].key) != 0)
+        option++;
+    if (option == FC_IMPORT_OPTIONS) {
+        const char *near = fc_nearest(key, import_key_at, NULL);
+        char shown[48];
+        fc_yaml_show(key, shown, sizeof shown);
+        return fc_scenario_fail(source, FC_E_FORMAT, key_place,
+                                "a topology that is read from a file has no key '%s'%s%s%s", shown,
+                                near ? "; did you mean '" : "", near ? near : "", near ? "'?" : "");
+    }
+    if (value->kind != FC_YAML_SCALAR)
+        return fc_scenario_fail(source, FC_E_FORMAT, value, "%s must be a single value", key);
+    enum fc_err err = flatten(value, &text);
+    if (err == FC_OK)
+        err = fc_import_set(&out->topology_import, option,
+                            option >= FC_IMPORT_LATENCY ? (const char *)text.data : value->text,
+                            &fault);
+    fc_buf_finish(&text);
+    if (err != FC_OK)
+        return fc_scenario_fail(source, err, value, "%s",
+                                fault.text[0] ? fault.text : fc_err_text(err));
+    return FC_OK;
+}
+
 static enum fc_err set_param(const struct fc_scenario_source *source, const char *key,
                              const struct fc_yaml_node *key_place, const struct fc_yaml_node *value,
                              struct fc_scenario *out)
@@ -125,10 +164,7 @@ static enum fc_err set_param(const struct fc_scenario_source *source, const char
     if (strcmp(key, "file") == 0)
         return set_file(source, value, out);
     if (out->topology_file)
-        return fc_scenario_fail(source, FC_E_FORMAT, key_place,
-                                "the topology is read from a file; remove the other keys");
-    if (strcmp(key, "sites") == 0 && !out->topology_file)
-        return set_sites(source, value, out);
+        return set_import(source, key, key_place, value, out);
     fc_yaml_show(key, name, sizeof name);
     swap(name, '_', '-');
     if (strcmp(name, "nodes") == 0)
@@ -293,6 +329,12 @@ bool fc_scenario_topology_key(const struct fc_scenario *scenario, uint32_t index
         write_uint(scenario->topology_sites, value);
         return true;
     }
+    for (int i = 0; scenario->topology_file && i < FC_IMPORT_OPTIONS; i++)
+        if (scenario->topology_import.values[i][0] && --index == 0) {
+            snprintf(name, FC_TOPOLOGY_KEY_MAX, "%s", fc_import_params[i].key);
+            fc_buf_quoted(value, scenario->topology_import.values[i]);
+            return true;
+        }
     for (; !scenario->topology_file && param->name; param++) {
         if (!is_param(param) || !(param->kinds >> spec->kind & 1) ||
             !write_param(param, spec, value))

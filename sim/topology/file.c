@@ -9,7 +9,7 @@
 
 enum { MATRIX_NODES_MAX = 5000 };
 
-static enum fc_topology_format format_of(const char *path)
+enum fc_topology_format fc_topology_format_of(const char *path, enum fc_topology_format format)
 {
     static const struct {
         const char *ending;
@@ -18,113 +18,24 @@ static enum fc_topology_format format_of(const char *path)
                    {".edges", FC_TOPOLOGY_EDGES},     {".el", FC_TOPOLOGY_EDGES},
                    {".txt", FC_TOPOLOGY_EDGES},       {".csv", FC_TOPOLOGY_SITES}};
     const char *dot = strrchr(path, '.');
+    if (format != FC_TOPOLOGY_BY_NAME)
+        return format;
     for (size_t i = 0; dot && i < sizeof endings / sizeof endings[0]; i++)
         if (strcmp(dot, endings[i].ending) == 0)
             return endings[i].format;
     return strcmp(path, "-") == 0 ? FC_TOPOLOGY_GRAPHML : FC_TOPOLOGY_BY_NAME;
 }
 
-/* -- reading ---------------------------------------------------------------------------------- */
-
-static enum fc_err read_all(FILE *file, struct fc_buf *out)
-{
-    enum { CHUNK = 1 << 16 };
-    while (out->len <= FC_TOPOLOGY_FILE_BYTES_MAX) {
-        uint8_t *room = fc_buf_extend(out, CHUNK);
-        if (!room)
-            return FC_E_NOMEM;
-        size_t got = fread(room, 1, CHUNK, file);
-        out->len -= CHUNK - got;
-        if (got < CHUNK)
-            return ferror(file) ? FC_E_IO : FC_OK;
-    }
-    return FC_E_BOUND;
-}
-
-static enum fc_err read_file(const char *path, struct fc_buf *out, struct fc_topology_fault *fault)
-{
-    bool is_stdin = strcmp(path, "-") == 0;
-    FILE *file = is_stdin ? stdin : fopen(path, "rb");
-    if (!file)
-        return fc_topology_fail(fault, errno == ENOENT ? FC_E_MISSING : FC_E_IO, "%.200s: %s", path,
-                                strerror(errno));
-    errno = 0;
-    enum fc_err err = read_all(file, out);
-    if (err == FC_E_IO)
-        fc_topology_fail(fault, err, "%.200s: %s", path, strerror(errno));
-    else if (err == FC_E_BOUND)
-        fc_topology_fail(fault, err, "%.200s: larger than %d MiB", path,
-                         FC_TOPOLOGY_FILE_BYTES_MAX >> 20);
-    else if (err != FC_OK)
-        fc_topology_fail(fault, err, "%.200s: %s", path, fc_err_text(err));
-    if (!is_stdin)
-        fclose(file);
-    return err;
-}
-
-/* Edges without a latency: by the map where both ends have a place, else 10 ms. */
-static void fill(struct fc_topology *topology)
-{
-    struct fc_topology_spec usual;
-    fc_topology_spec_init(&usual, FC_TOPOLOGY_TWO_TIER);
-    for (uint64_t i = 0; i < topology->edge_count; i++) {
-        struct fc_edge *edge = &topology->edges[i];
-        const struct fc_site *a = &topology->sites[edge->a], *b = &topology->sites[edge->b];
-        if (edge->latency_us == FC_TOPOLOGY_NONE)
-            edge->latency_us = a->placed && b->placed ? fc_topology_map_us(&usual.latency, a, b)
-                                                      : usual.latency.min_us;
-    }
-}
-
-static enum fc_err finish_loading(const char *path, const struct fc_latency *missing, uint64_t seed,
-                                  struct fc_topology *out, struct fc_topology_fault *fault)
-{
-    struct fc_topology_fault inner = {{0}};
-    struct fc_rng rng = fc_topology_rng(seed, "times");
-    enum fc_err err = FC_OK;
-    if (!missing)
-        fill(out);
-    else
-        err = fc_topology_time(out, missing, &rng, &inner);
-    if (err == FC_OK)
-        err = fc_topology_index(out, &inner);
-    if (err != FC_OK) {
-        fc_topology_fail(fault, err, "%.100s: %.200s", path, inner.text);
-        fc_topology_finish(out);
-    }
-    return err == FC_E_ARG ? FC_E_FORMAT : err;
-}
-
-enum fc_err fc_topology_load(const char *path, enum fc_topology_format format,
-                             const struct fc_latency *missing, uint64_t seed,
-                             struct fc_topology *out, struct fc_topology_fault *fault)
-{
-    struct fc_buf text = {0};
-    *out = (struct fc_topology){0};
-    if (format == FC_TOPOLOGY_BY_NAME)
-        format = format_of(path);
-    if (format != FC_TOPOLOGY_GRAPHML && format != FC_TOPOLOGY_EDGES)
-        return fc_topology_fail(fault, FC_E_FORMAT,
-                                "%.200s: a topology file must end in .graphml or .edges", path);
-    enum fc_err err = read_file(path, &text, fault);
-    if (err == FC_OK)
-        err = format == FC_TOPOLOGY_GRAPHML
-                  ? fc_graphml_parse(fc_buf_span(&text), path, out, fault)
-                  : fc_edge_list_parse(fc_buf_span(&text), path, out, fault);
-    fc_buf_finish(&text);
-    return err == FC_OK ? finish_loading(path, missing, seed, out, fault) : err;
-}
-
-/* -- writing ---------------------------------------------------------------------------------- */
-
-/* RFC 4180: a field in quotes, with quotes in it doubled. */
+/* RFC 4180: a field in quotes, with quotes in it doubled. An apostrophe keeps spreadsheets from
+ * taking a name for a formula. */
 static void print_field(struct fc_buf *out, const char *text)
 {
-    if (!strpbrk(text, "\",")) {
+    bool formula = *text && strchr("=+-@'", *text) && text[1 + strspn(text + 1, "0123456789")];
+    if (!formula && !strpbrk(text, "\",#%{|;")) {
         fc_buf_text(out, text);
         return;
     }
-    fc_buf_text(out, "\"");
+    fc_buf_text(out, formula ? "\"'" : "\"");
     for (; *text; text++) {
         if (*text == '"')
             fc_buf_text(out, "\"");
@@ -250,9 +161,7 @@ enum fc_err fc_topology_save(const struct fc_topology *topology, const char *pat
 {
     struct fc_buf text = {0};
     struct fc_topology_fault inner = {{0}};
-    if (format == FC_TOPOLOGY_BY_NAME)
-        format = format_of(path);
-    enum fc_err err = render(topology, format, &text, &inner);
+    enum fc_err err = render(topology, fc_topology_format_of(path, format), &text, &inner);
     if (err != FC_OK)
         fc_topology_fail(fault, err, "%.100s: %.200s", path,
                          inner.text[0] ? inner.text : fc_err_text(err));

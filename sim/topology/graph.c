@@ -438,7 +438,7 @@ static enum fc_err start(struct fc_graph_document **document, struct fc_topology
     return err == FC_OK ? FC_OK : fc_topology_fail(fault, err, "%s", fc_err_text(err));
 }
 
-static enum fc_err parse(struct fc_span text, struct fc_graph_document *document,
+static enum fc_err parse(struct fc_span text, bool gml, struct fc_graph_document *document,
                          struct fc_topology_fault *fault)
 {
     union {
@@ -448,10 +448,11 @@ static enum fc_err parse(struct fc_span text, struct fc_graph_document *document
     FILE *file = fmemopen(bytes.write, text.len, "r");
     if (!file)
         return fc_topology_fail(fault, FC_E_NOMEM, "out of memory");
-    igraph_error_t code = igraph_read_graph_graphml(&document->graph, file, 0);
+    igraph_error_t code = gml ? igraph_read_graph_gml(&document->graph, file)
+                              : igraph_read_graph_graphml(&document->graph, file, 0);
     fclose(file);
     document->has_graph = code == IGRAPH_SUCCESS;
-    if (code == IGRAPH_EINVAL)
+    if (code == IGRAPH_EINVAL && !gml)
         return fc_topology_fail(fault, FC_E_FORMAT, "the file contains no GraphML graph");
     enum fc_err err = outcome(code, fault);
     if (err == FC_OK)
@@ -459,12 +460,12 @@ static enum fc_err parse(struct fc_span text, struct fc_graph_document *document
     return err == FC_E_ARG ? FC_E_FORMAT : err;
 }
 
-enum fc_err fc_graph_read(struct fc_span text, struct fc_graph_document **out,
+enum fc_err fc_graph_read(struct fc_span text, bool gml, struct fc_graph_document **out,
                           struct fc_topology_fault *fault)
 {
     enum fc_err err = start(out, fault);
     if (err == FC_OK)
-        err = parse(text, *out, fault);
+        err = parse(text, gml, *out, fault);
     if (err != FC_OK) {
         fc_graph_close(*out);
         *out = NULL;
@@ -529,18 +530,20 @@ static enum fc_graph_type type_of(igraph_integer_t type)
                                               : FC_GRAPH_ABSENT;
 }
 
-struct fc_graph_column fc_graph_find(const struct fc_graph_document *document,
-                                     enum fc_graph_element element, const char *const *names)
+bool fc_graph_directed(const struct fc_graph_document *document)
 {
-    const igraph_strvector_t *all = &document->names[element];
-    if (document->types_made < 3) /* none was read */
+    return igraph_is_directed(&document->graph);
+}
+
+struct fc_graph_column fc_graph_column(const struct fc_graph_document *document,
+                                       enum fc_graph_element element, size_t index)
+{
+    const igraph_strvector_t *names = &document->names[element];
+    igraph_integer_t at = (igraph_integer_t)index;
+    if (at >= igraph_strvector_size(names))
         return (struct fc_graph_column){0};
-    for (; *names; names++)
-        for (igraph_integer_t i = 0; i < igraph_strvector_size(all); i++)
-            if (strcmp(igraph_strvector_get(all, i), *names) == 0)
-                return (struct fc_graph_column){*names,
-                                                type_of(VECTOR(document->types[element])[i])};
-    return (struct fc_graph_column){0};
+    return (struct fc_graph_column){igraph_strvector_get(names, at),
+                                    type_of(VECTOR(document->types[element])[at])};
 }
 
 /* igraph's getters do not look at types: a column that is not of the type is never asked for. */
@@ -600,6 +603,12 @@ enum fc_err fc_graph_set_text(struct fc_graph_document *document, const char *na
                               const char *text)
 {
     return outcome(igraph_cattribute_VAS_set(&document->graph, name, node, text), NULL);
+}
+
+enum fc_err fc_graph_set_own_text(struct fc_graph_document *document, const char *name,
+                                  const char *text)
+{
+    return outcome(igraph_cattribute_GAS_set(&document->graph, name, text), NULL);
 }
 
 enum fc_err fc_graph_set_true(struct fc_graph_document *document, const char *name)

@@ -26,7 +26,7 @@ FC_MUST_USE enum fc_err fc_graph_parts(uint32_t node_count, const struct fc_edge
 FC_MUST_USE enum fc_err fc_graph_measure(const struct fc_topology *topology, uint32_t sources_max,
                                          struct fc_topology_shape *shape);
 
-/* -- graphs with attributes, and GraphML ------------------------------------------------------ */
+/* -- graphs with attributes, GraphML and GML -------------------------------------------------- */
 
 /* Holds igraph's lock until it is closed: nothing else of this header may be called meanwhile. */
 struct fc_graph_document;
@@ -42,12 +42,12 @@ enum fc_graph_type {
     FC_GRAPH_TEXT,
 };
 struct fc_graph_column {
-    const char *name; /* one of those asked for */
+    const char *name; /* valid until the document is closed */
     enum fc_graph_type type;
 };
-/* Reads the first graph of a GraphML text, which is not empty. FC_E_FORMAT, with "Line 5: what"
- * where XML is broken; FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graph_read(struct fc_span text, struct fc_graph_document **out,
+/* Reads the first graph of a GraphML or GML text, which is not empty. FC_E_FORMAT, with "Line 5:
+ * what" where XML is broken; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_graph_read(struct fc_span text, bool gml, struct fc_graph_document **out,
                                       struct fc_topology_fault *fault);
 /* Makes one without attributes. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_graph_open(uint32_t node_count, const struct fc_edge *edges,
@@ -61,9 +61,10 @@ FC_MUST_USE enum fc_err fc_graph_write(struct fc_graph_document *document, struc
 uint64_t fc_graph_count(const struct fc_graph_document *document, enum fc_graph_element element);
 void fc_graph_ends(const struct fc_graph_document *document, uint64_t edge, uint32_t *a,
                    uint32_t *b);
-/* The first of these names (NULL ends them) that is an attribute of the element. */
-struct fc_graph_column fc_graph_find(const struct fc_graph_document *document,
-                                     enum fc_graph_element element, const char *const *names);
+bool fc_graph_directed(const struct fc_graph_document *document);
+/* The attributes of a document that was read, from 0; the name is NULL after the last. */
+struct fc_graph_column fc_graph_column(const struct fc_graph_document *document,
+                                       enum fc_graph_element element, size_t index);
 /* Of a column found with the type asked for. A number that is not there is NAN, a text empty. */
 double fc_graph_number(const struct fc_graph_document *document, enum fc_graph_element element,
                        struct fc_graph_column column, uint64_t index);
@@ -76,6 +77,8 @@ FC_MUST_USE enum fc_err fc_graph_set(struct fc_graph_document *document,
                                      uint64_t index, double value);
 FC_MUST_USE enum fc_err fc_graph_set_text(struct fc_graph_document *document, const char *name,
                                           uint32_t node, const char *text);
+FC_MUST_USE enum fc_err fc_graph_set_own_text(struct fc_graph_document *document, const char *name,
+                                              const char *text); /* of the graph itself */
 FC_MUST_USE enum fc_err fc_graph_set_true(struct fc_graph_document *document, const char *name);
 
 #endif

@@ -17,6 +17,8 @@ struct fc_rng fc_topology_rng(uint64_t seed, const char *label);
 FC_MUST_USE enum fc_err fc_topology_settle(const struct fc_topology_spec *spec, struct fc_rng *rng,
                                            struct fc_site *sites, struct fc_topology_fault *fault);
 
+/* The latency of a distance, by the map's formula; at least 1. */
+uint32_t fc_topology_distance_us(const struct fc_latency *latency, uint32_t distance_m);
 /* By the map, at least 1. Both are placed. */
 uint32_t fc_topology_map_us(const struct fc_latency *latency, const struct fc_site *a,
                             const struct fc_site *b);
@@ -26,18 +28,12 @@ FC_MUST_USE enum fc_err fc_topology_time(struct fc_topology *topology,
                                          const struct fc_latency *latency, struct fc_rng *rng,
                                          struct fc_topology_fault *fault);
 
-/* edge_list.c. `where` names the text in faults. Edges without a latency have FC_TOPOLOGY_NONE; not
- * indexed yet. */
-FC_MUST_USE enum fc_err fc_edge_list_parse(struct fc_span text, const char *where,
-                                           struct fc_topology *out,
-                                           struct fc_topology_fault *fault);
+/* By this comment, a reader knows an edge list that this program wrote. */
+#define FC_EDGE_LIST_START "# The nodes in their order"
+
+/* The writers of edge_list.c and graphml.c. FC_E_ARG: the format cannot hold it; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_edge_list_write(const struct fc_topology *topology, struct fc_buf *out,
                                            struct fc_topology_fault *fault);
-
-/* graphml.c, in the same way. Documents with a DTD are refused. FC_E_FORMAT, FC_E_BOUND,
- * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_graphml_parse(struct fc_span text, const char *where,
-                                         struct fc_topology *out, struct fc_topology_fault *fault);
 FC_MUST_USE enum fc_err fc_graphml_write(const struct fc_topology *topology, struct fc_buf *out,
                                          struct fc_topology_fault *fault);
 

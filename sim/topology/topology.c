@@ -239,14 +239,18 @@ static enum fc_err make_places(struct fc_topology *topology)
     return FC_OK;
 }
 
-static uint32_t map_us(const struct fc_latency *latency, const struct fc_place *a,
-                       const struct fc_place *b)
+uint32_t fc_topology_distance_us(const struct fc_latency *latency, uint32_t distance_m)
 {
-    uint64_t us =
-        (uint64_t)latency->hop_us + fc_fibre_us(fc_distance_m(a, b), latency->inflation_permille);
+    uint64_t us = (uint64_t)latency->hop_us + fc_fibre_us(distance_m, latency->inflation_permille);
     if (us > FC_TOPOLOGY_LATENCY_MAX_US)
         us = FC_TOPOLOGY_LATENCY_MAX_US;
     return us > 0 ? (uint32_t)us : 1;
+}
+
+static uint32_t map_us(const struct fc_latency *latency, const struct fc_place *a,
+                       const struct fc_place *b)
+{
+    return fc_topology_distance_us(latency, fc_distance_m(a, b));
 }
 
 uint32_t fc_topology_map_us(const struct fc_latency *latency, const struct fc_site *a,

@@ -1,6 +1,6 @@
 /* Who can talk to whom, where they stand and how far apart they are: the ground a run stands on.
  *
- * A topology is either whole (any pair may talk) or a simple undirected connected graph. Its edges
+ * A topology is either whole (any pair may talk) or a simple undirected graph. Its edges
  * are the only links there are for a view that is static; for others they are the ground, and
  * messages go over the quickest way of edges (route.h). It follows from a
  * specification and a seed alone, is the same on every machine, and does not change afterwards:
@@ -25,7 +25,7 @@ enum {
 #define FC_TOPOLOGY_NONE UINT32_MAX
 
 struct fc_site {
-    char name[FC_TOPOLOGY_NAME_MAX]; /* unique: printable, without blanks */
+    char name[FC_TOPOLOGY_NAME_MAX]; /* unique and printable */
     char country[4];                 /* ISO 3166-1, two letters; empty: none */
     bool placed;                     /* it has coordinates */
     int32_t latitude_udeg, longitude_udeg;
@@ -55,9 +55,9 @@ struct fc_latency {
 
 /* One thing that was guessed, defaulted or dropped when a file was loaded. */
 struct fc_topology_note {
-    const char *kind; /* static and stable, for programs: "self_loops" */
-    uint64_t count;   /* of the nodes, edges or values concerned */
-    char text[320];   /* one line, without a full stop */
+    char kind[32];  /* stable, for programs: "self-loops" */
+    uint64_t count; /* of the nodes, edges or values concerned */
+    char text[320]; /* one line, without a full stop */
 };
 
 struct fc_topology {
@@ -69,6 +69,7 @@ struct fc_topology {
     struct fc_latency latency;
     uint32_t region_count; /* the countries that occur, ascending */
     char (*regions)[4];
+    const char *format;  /* static; of the file it was read from, or NULL */
     uint32_t note_count; /* the load report; not part of the digest */
     struct fc_topology_note *notes;
 
@@ -198,21 +199,17 @@ FC_MUST_USE enum fc_err fc_topology_describe(const struct fc_topology *topology,
                                              uint32_t sources_max, struct fc_topology_shape *out);
 void fc_topology_shape_finish(struct fc_topology_shape *shape);
 
-/* -- files ------------------------------------------------------------------------------------ */
+/* -- writing files; sim/import reads them ----------------------------------------------------- */
 
 enum fc_topology_format {
     FC_TOPOLOGY_BY_NAME, /* .graphml and .xml; .edges, .el and .txt; .csv: sites */
     FC_TOPOLOGY_GRAPHML, /* everything */
-    FC_TOPOLOGY_EDGES,   /* names and edges with their latencies */
-    FC_TOPOLOGY_SITES,   /* CSV, written only */
-    FC_TOPOLOGY_MATRIX,  /* CSV of every pair's latency, written only; up to 5,000 nodes */
+    FC_TOPOLOGY_EDGES,   /* names, and edges with their latencies and speeds */
+    FC_TOPOLOGY_SITES,   /* CSV of the nodes */
+    FC_TOPOLOGY_MATRIX,  /* CSV of every pair's latency; up to 5,000 nodes */
 };
-/* Edges without a latency get one by `missing`, ranges drawn from the seed; NULL: from the map
- * where both ends are placed, else 10 ms. FC_E_FORMAT: "file:line: what"; FC_E_BOUND, FC_E_MISSING,
- * FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_topology_load(const char *path, enum fc_topology_format format,
-                                         const struct fc_latency *missing, uint64_t seed,
-                                         struct fc_topology *out, struct fc_topology_fault *fault);
+/* `format`, or the one that the path's ending stands for; FC_TOPOLOGY_BY_NAME if there is none. */
+enum fc_topology_format fc_topology_format_of(const char *path, enum fc_topology_format format);
 /* Replaces the file when all is written; "-" is standard output. What is written as GraphML and
  * loaded again has the same digest; as edge list too, when no site has a country or a place.
  * FC_E_ARG: the format cannot say it; FC_E_BOUND, FC_E_IO, FC_E_FULL, FC_E_NOMEM. */

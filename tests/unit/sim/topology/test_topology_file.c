@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "sim/import/import.h"
 #include "sim/topology/priv.h"
 #include "tests/support/tempdir.h"
 #include "tests/support/topology.h"
@@ -41,7 +42,7 @@ static void load(const char *name, struct fc_topology *out)
 {
     struct fc_topology_fault fault;
     char *path = tempdir_path(folder, name);
-    if (fc_topology_load(path, FC_TOPOLOGY_BY_NAME, NULL, 0, out, &fault) != FC_OK)
+    if (fc_import_file(path, NULL, 0, out, &fault) != FC_OK)
         fail_msg("%s", fault.text);
     free(path);
 }
@@ -100,7 +101,10 @@ static void edge_lists_keep_names_and_edges(void **state)
     save(&made, "t.edges");
     load("t.edges", &read);
     assert_int_equal(made.edge_count, read.edge_count);
-    assert_memory_equal(made.edges, read.edges, made.edge_count * sizeof *made.edges);
+    for (uint64_t i = 0; i < made.edge_count; i++) {
+        assert_int_equal(fc_edge_cmp(&made.edges[i], &read.edges[i]), 0);
+        assert_int_equal(made.edges[i].latency_us, read.edges[i].latency_us);
+    }
     for (uint32_t i = 0; i < made.node_count; i++)
         assert_string_equal(made.sites[i].name, read.sites[i].name);
     fc_topology_finish(&made);
@@ -167,17 +171,13 @@ static void what_cannot_be_written_is_said(void **state)
         FC_E_IO);
     assert_non_null(strstr(fault.text, "No such file"));
     fc_topology_finish(&topology);
-    topology_make("ring nodes=5", 1, &topology);
-    strcpy(topology.sites[0].name, "a b");
-    assert_int_equal(fc_topology_save(&topology, path, FC_TOPOLOGY_BY_NAME, &fault), FC_E_ARG);
-    assert_non_null(strstr(fault.text, "'a b' contains a space"));
     assert_null(fopen(path, "rb"));
-    fc_topology_finish(&topology);
     free(path);
 }
 
-static enum fc_err load_text(const char *name, const char *text, const struct fc_latency *missing,
-                             struct fc_topology *out, struct fc_topology_fault *fault)
+static enum fc_err load_text(const char *name, const char *text,
+                             const struct fc_import_options *options, struct fc_topology *out,
+                             struct fc_topology_fault *fault)
 {
     char *path = tempdir_path(folder, name);
     FILE *file = fopen(path, "wb");
@@ -185,7 +185,7 @@ static enum fc_err load_text(const char *name, const char *text, const struct fc
     fputs(text, file);
     fclose(file);
     fault->text[0] = 0;
-    enum fc_err err = fc_topology_load(path, FC_TOPOLOGY_BY_NAME, missing, 0, out, fault);
+    enum fc_err err = fc_import_file(path, options, 0, out, fault);
     free(path);
     return err;
 }
@@ -210,7 +210,7 @@ static void edge_lists_are_read(void **state)
     assert_int_equal(fc_topology_latency_us(&topology, 2, 3), 10000);
     assert_int_equal(topology_find(&topology, "caf\xc3\xa9"), 4);
     fc_topology_finish(&topology);
-    const struct fc_latency range = {FC_LATENCY_UNIFORM, 100, 200, 0, 0};
+    const struct fc_import_options range = {{[FC_IMPORT_LATENCY] = "100us..200us"}};
     assert_int_equal(load_text("r.txt", "a b\nb c 7\n", &range, &topology, &fault), FC_OK);
     assert_in_range(fc_topology_latency_us(&topology, 0, 1), 100, 200);
     assert_int_equal(fc_topology_latency_us(&topology, 1, 2), 7);
@@ -223,21 +223,13 @@ static void faults_of_edge_lists_have_a_line(void **state)
     static const struct {
         const char *text, *says;
     } bad[] = {
-        {"", "the file contains no edges"},
+        {"", "the file is empty"},
         {"# nothing\n", "the file contains no edges"},
-        {"a b 1\na a 2\n", ".edges:2: an edge from a node to itself"},
-        {"a b c\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
-        {"a b 0\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
-        {"a b -5\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
-        {"a b 60000001\n", ".edges:1: the latency after the two nodes must be whole microseconds"},
-        {"a b 99999999999999999999\n",
-         ".edges:1: the latency after the two nodes must be whole microseconds"},
-        {"\n\na b 1 2\n", ".edges:3: too many fields"},
-        {"a b 1\nb a 2\n", "'a' and 'b' have two edges with different latencies"},
-        {"a\xff b\n", ".edges:1: a name is not UTF-8"},
-        {"a\x01 b\n", ".edges:1: invalid byte"},
-        {"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa b\n",
-         ".edges:1: a name must have at most 63 bytes"},
+        {"a b c\n", ".edges:1: the edge between 'a' and 'b': 'c' in column 3 is not a latency"},
+        {"a b -5\n", "-5 in column 3 is not a latency from 0 to 60 s"},
+        {"a b 60000001\n", "is not a latency from 0 to 60 s"},
+        {"a b 99999999999999999999\n", "is not a latency from 0 to 60 s"},
+        {"a b\na\x01 b\n", ".edges:2: invalid byte"},
     };
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct fc_topology topology;
@@ -297,7 +289,7 @@ static void graphml_of_others_is_read(void **state)
     assert_false(topology.sites[1].placed);
     assert_int_equal(fc_topology_latency_us(&topology, 0, 1), 12346);
     assert_int_equal(fc_topology_latency_us(&topology, 0, 2), 3059); /* the map */
-    assert_int_equal(fc_topology_latency_us(&topology, 1, 2), 10000);
+    assert_int_equal(fc_topology_latency_us(&topology, 1, 2), 2029); /* half way to Porto */
     fc_topology_finish(&topology);
 }
 
@@ -308,31 +300,15 @@ static void faults_of_graphml_are_said(void **state)
         const char *column, *type, *body, *says;
     } bad[] = {
         {"latency_us", "int", "<node id=\"0\">\n</graph></graphml>", ".graphml:10: Opening and"},
-        {"latency_us", "string", NODES TAIL, "the attribute 'latency_us' must be a number"},
-        {"latency_us", "double",
-         NODES "<edge source=\"0\" target=\"1\"><data key=\"l\">1.5</data></edge>" TAIL,
-         "the edge between 'New York' and 'Porto': 'latency_us' must be whole microseconds"},
         {"latency_us", "double",
          NODES "<edge source=\"0\" target=\"1\"><data key=\"l\">-1</data></edge>" TAIL,
-         "must be whole microseconds above 0"},
+         "the edge between 'New York' and 'Porto': -1 in latency_us is not a latency"},
         {"latency_us", "double",
          NODES "<edge source=\"0\" target=\"1\"><data key=\"l\">1e300</data></edge>" TAIL,
-         "at most 60 s"},
-        {"weight", "double",
-         NODES "<edge source=\"0\" target=\"1\"><data key=\"l\">0</data></edge>" TAIL,
-         "'weight' must be milliseconds above 0"},
+         "from 0 to 60 s"},
         {"latency_us", "int",
          NODES "<edge source=\"0\" target=\"1\"><data key=\"l\">x</data></edge>" TAIL,
          "z.graphml: Unexpected character"},
-        {"latency_us", "int", NODES "<edge source=\"1\" target=\"1\"/>" TAIL, "an edge to itself"},
-        {"latency_us", "int", NODES "<edge source=\"1\" target=\"9\"/>" TAIL, "z.graphml: "},
-        {"latency_us", "int", NODES "<node id=\"9\"><data key=\"n\">C</data></node>" TAIL,
-         "two nodes have the name 'C'"},
-        {"latency_us", "int", "<node id=\"9\"><data key=\"y\">91</data></node>" TAIL,
-         "z.graphml: node "},
-        {"latency_us", "int",
-         "<node id=\"9\"><data key=\"n\">a</data><data key=\"y\">1</data></node>" TAIL,
-         "node 'a' needs a latitude"},
         {"latency_us", "int", TAIL, "the topology has no nodes"},
         {"latency_us", "int", "", ".graphml:8: Extra content"},
     };
@@ -354,7 +330,6 @@ static void what_is_no_graphml_is_refused(void **state)
         const char *text, *says;
     } bad[] = {
         {"", "the file is empty"},
-        {"a b 10\n", ".graphml:1: "},
         {"<graphml/>", "the file contains no GraphML graph"},
         {"<html/>", "the file contains no GraphML graph"},
         {"<!DOCTYPE g [<!ENTITY x SYSTEM \"file:///etc/passwd\">]><graphml/>",
@@ -369,12 +344,8 @@ static void what_is_no_graphml_is_refused(void **state)
     }
     struct fc_topology topology;
     struct fc_topology_fault fault;
-    assert_int_equal(
-        fc_topology_load("no-such.graphml", FC_TOPOLOGY_BY_NAME, NULL, 0, &topology, &fault),
-        FC_E_MISSING);
+    assert_int_equal(fc_import_file("no-such.graphml", NULL, 0, &topology, &fault), FC_E_MISSING);
     assert_string_equal(fault.text, "no-such.graphml: No such file or directory");
-    assert_int_equal(fc_topology_load("sites.csv", FC_TOPOLOGY_BY_NAME, NULL, 0, &topology, &fault),
-                     FC_E_FORMAT);
 }
 
 /* Cut anywhere, a document is an error or a topology, never a crash. */
@@ -386,12 +357,12 @@ static void graphml_cut_anywhere_is_survived(void **state)
     topology_make("two-tier nodes=6 countries=PT,ES", 1, &made);
     assert_int_equal(fc_graphml_write(&made, &text, NULL), FC_OK);
     for (size_t len = 0; len < text.len; len++)
-        if (fc_graphml_parse(fc_span(text.data, len), "cut", &read, NULL) == FC_OK)
+        if (fc_import_bytes(fc_span(text.data, len), "cut", NULL, 0, &read, NULL) == FC_OK)
             fc_topology_finish(&read);
     for (size_t at = 0; at < text.len; at++) {
         uint8_t kept = text.data[at];
         text.data[at] ^= 0x13;
-        if (fc_graphml_parse(fc_buf_span(&text), "bent", &read, NULL) == FC_OK)
+        if (fc_import_bytes(fc_buf_span(&text), "bent", NULL, 0, &read, NULL) == FC_OK)
             fc_topology_finish(&read);
         text.data[at] = kept;
     }

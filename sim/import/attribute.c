@@ -1,0 +1,251 @@
+/* The meaning of attribute names, units and values. */
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/import/builder.h"
+#include "store/base/ascii.h"
+
+#define COUNT(array) (sizeof(array) / sizeof(array)[0])
+enum { WORDS_SIZE = 200 };
+
+/* -- units and values ------------------------------------------------------------------------- */
+
+/* Whether `word` is in a list of words that are each followed by a space. Ignores case. */
+static bool among(struct fc_span word, const char *list)
+{
+    for (const char *end; (end = strchr(list, ' ')); list = end + 1)
+        if ((size_t)(end - list) == word.len &&
+            strncasecmp(list, (const char *)word.data, word.len) == 0)
+            return true;
+    return false;
+}
+
+static double speed_unit(const char *text)
+{
+    static const char prefixes[] = "kmgt";
+    const char *prefix = fc_ascii_letter((uint8_t)*text) ? strchr(prefixes, *text | 0x20) : NULL;
+    double unit = 1;
+    if (prefix) {
+        bool binary = text[1] == 'i';
+        for (const char *at = prefixes; at <= prefix; at++)
+            unit *= binary ? 1024 : 1000;
+        text += 1 + binary;
+    }
+    struct fc_span rest = fc_span_str(text);
+    if (among(rest, "byte bytes byte/s bytes/s ") || (*text == 'B' && among(rest, "b/s bps ")))
+        return 8 * unit;
+    if (prefix && (!*text || among(rest, "b be e ")))
+        return unit;
+    return among(rest, "bit bits bit/s bits/s bitps bps b/s bitpersec ") ? unit : 0;
+}
+
+double fc_unit(enum fc_role role, const char *text)
+{
+    static const struct {
+        enum fc_role role;
+        double unit;
+        const char *names;
+    } units[] = {
+        {FC_ROLE_LATENCY, 1e-3, "ns nsec nanosecond nanoseconds "},
+        {FC_ROLE_LATENCY, 1, "us \u00b5s \u03bcs usec microsecond microseconds "},
+        {FC_ROLE_LATENCY, 1e3, "ms msec millis millisecond milliseconds "},
+        {FC_ROLE_LATENCY, 1e6, "s sec second seconds "},
+        {FC_ROLE_LENGTH, 1, "m metres meters "},
+        {FC_ROLE_LENGTH, 1e3, "km kilometres kilometers "},
+        {FC_ROLE_LENGTH, 1609.344, "mi miles "},
+    };
+    if (role == FC_ROLE_BANDWIDTH)
+        return speed_unit(text);
+    for (size_t i = 0; i < COUNT(units); i++)
+        if (units[i].role == role && among(fc_span_str(text), units[i].names))
+            return units[i].unit;
+    return 0;
+}
+
+bool fc_is_gap(struct fc_span text)
+{
+    return text.len == 0 || among(text, "- -- ? * na n/a #n/a nan null none inf \u2013 \u2014 ");
+}
+
+/* SONET and SDH rates: "OC-192", "STM64". */
+static bool parse_carrier(const char *text, double *number, double *unit)
+{
+    size_t skip = strncmp(text, "OC", 2) == 0 ? 2 : strncmp(text, "STM", 3) == 0 ? 3 : 0;
+    if (skip == 0)
+        return false;
+    *unit = skip == 2 ? 51.84e6 : 155.52e6;
+    text += skip + (text[skip] == '-' || text[skip] == ' ');
+    *number = fc_ascii_digit((uint8_t)*text) ? (double)strtoul(text, NULL, 10) : 0;
+    return *number > 0;
+}
+
+bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, double *unit)
+{
+    char copy[64], *end;
+    text = fc_ascii_trim(text);
+    if (text.len == 0 || text.len >= sizeof copy)
+        return false;
+    memcpy(copy, text.data, text.len);
+    copy[text.len] = 0;
+    if (role == FC_ROLE_BANDWIDTH && parse_carrier(copy, number, unit))
+        return true;
+    *number = strtod(copy, &end);
+    if (end == copy || strspn(copy, "0123456789+-.eE") < (size_t)(end - copy) || !isfinite(*number))
+        return false;
+    end += strspn(end, " ");
+    *unit = *end ? fc_unit(role, end) : 0;
+    return !*end || *unit > 0;
+}
+
+bool fc_parse_number(struct fc_span text, double *number)
+{
+    double unit;
+    return fc_parse_measure(FC_ROLE_UNUSED, text, number, &unit);
+}
+
+/* -- names ------------------------------------------------------------------------------------ */
+
+void fc_words(struct fc_span text, char *out, size_t size)
+{
+    size_t len = 0;
+    bool gap = false, lower = false;
+    for (size_t i = 0; i < text.len && len + 2 < size; i++) {
+        uint8_t c = text.data[i];
+        if (!fc_ascii_letter(c) && !fc_ascii_digit(c) && c < 0x80) {
+            gap = true;
+            continue;
+        }
+        if (len > 0 && (gap || (lower && fc_ascii_upper(c))))
+            out[len++] = '_';
+        out[len++] = (char)(fc_ascii_upper(c) ? c | 0x20 : c);
+        lower = fc_ascii_letter(c) && !fc_ascii_upper(c);
+        gap = false;
+    }
+    out[len] = 0;
+}
+
+static bool has_word(const char *words, const char *list)
+{
+    while (*words) {
+        size_t len = strcspn(words, "_");
+        if (among(fc_span(words, len), list))
+            return true;
+        words += len + (words[len] != 0);
+    }
+    return false;
+}
+
+static double unit_among(enum fc_role role, const char *words)
+{
+    while (*words) {
+        char word[WORDS_SIZE];
+        size_t len = strcspn(words, "_");
+        snprintf(word, sizeof word, "%.*s", (int)len, words);
+        words += len + (words[len] != 0);
+        /* A single letter is a unit only at the end: "delay_s". */
+        if ((len > 1 || !*words) && fc_unit(role, word) > 0)
+            return fc_unit(role, word);
+    }
+    return 0;
+}
+
+static bool names_round_trip(const char *words)
+{
+    return has_word(words, "rtt rtts ping pings roundtrip ") || strstr(words, "round_trip");
+}
+
+void fc_attribute_hint(struct fc_attribute *attribute, const char *text)
+{
+    char words[WORDS_SIZE];
+    fc_words(fc_span_str(text), words, sizeof words);
+    if (attribute->unit == 0)
+        attribute->unit = unit_among(attribute->role, words);
+    attribute->round_trip |= names_round_trip(words);
+}
+
+static const struct known {
+    enum fc_graph_element element;
+    enum fc_role role;
+    uint8_t rank;
+    const char *names;
+    double unit;
+    bool lenient;
+} known[] = {
+    {FC_GRAPH_NODES, FC_ROLE_NAME, 0, "name "},
+    {FC_GRAPH_NODES, FC_ROLE_NAME, 1, "label "},
+    {FC_GRAPH_NODES, FC_ROLE_NAME, 2, "city "},
+    {FC_GRAPH_NODES, FC_ROLE_ID, 0, "id "},
+    {FC_GRAPH_NODES, FC_ROLE_COUNTRY, 0, "country "},
+    {FC_GRAPH_NODES, FC_ROLE_COUNTRY, 1, "country_code countrycode country_name cc "},
+    {FC_GRAPH_NODES, FC_ROLE_COUNTRY, 2, "geocode geocode_country "},
+    {FC_GRAPH_NODES, FC_ROLE_HUB, 0, "hub "},
+    {FC_GRAPH_NODES, FC_ROLE_LATITUDE, 0, "lat latitude "},
+    {FC_GRAPH_NODES, FC_ROLE_LONGITUDE, 0, "lon lng long longitude "},
+    {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 0, "latency_us "},
+    {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 1, "latency_ms "},
+    {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 2, "latency delay ms us time_ms "},
+    {FC_GRAPH_EDGES, FC_ROLE_LATENCY, 9, "weight column_3 "},
+    {FC_GRAPH_EDGES, FC_ROLE_BANDWIDTH, 0, "bandwidth_bps link_speed_raw ", 1},
+    {FC_GRAPH_EDGES, FC_ROLE_BANDWIDTH, 8, "link_speed ", 0, true},
+    {FC_GRAPH_EDGES, FC_ROLE_BANDWIDTH, 9, "link_label ", 0, true},
+    {FC_GRAPH_EDGES, FC_ROLE_SPEED_PREFIX, 0, "link_speed_units "},
+    {FC_GRAPH_EDGES, FC_ROLE_IGNORED, 0, "id key "},
+};
+
+/* Edge attributes such as "avg_rtt_ms" or "Capacity (Gbps)". */
+static void classify_by_words(struct fc_attribute *attribute, const char *words)
+{
+    attribute->rank = has_word(words, "min max ") ? 6 : 4;
+    if (has_word(words, "jitter std stddev mdev var variance unit units cost loss "))
+        return;
+    if (has_word(words, "latency delay ") || names_round_trip(words))
+        attribute->role = FC_ROLE_LATENCY;
+    else if (has_word(words, "bandwidth capacity speed bw datarate "))
+        attribute->role = FC_ROLE_BANDWIDTH;
+    else if (has_word(words, "dist distance length km "))
+        attribute->role = FC_ROLE_LENGTH;
+    attribute->lenient = attribute->role == FC_ROLE_LENGTH;
+}
+
+static bool is_chosen(const char *words, const char *choice)
+{
+    char wanted[WORDS_SIZE];
+    fc_words(fc_span_str(choice), wanted, sizeof wanted);
+    return strcmp(words, wanted) == 0 ||
+           (strncmp(words, "column_", 7) == 0 && strcmp(words + 7, wanted) == 0);
+}
+
+void fc_attribute_classify(struct fc_attribute *attribute,
+                           const struct fc_import_settings *settings)
+{
+    char words[WORDS_SIZE];
+    const struct known *row = known;
+    fc_words(fc_span_str(attribute->name), words, sizeof words);
+    attribute->role = FC_ROLE_UNUSED;
+    while (row < known + COUNT(known) &&
+           !(row->element == attribute->element && among(fc_span_str(words), row->names)))
+        row++;
+    if (row < known + COUNT(known)) {
+        attribute->role = row->role;
+        attribute->rank = row->rank;
+        attribute->unit = row->unit;
+        attribute->lenient = row->lenient;
+    } else if (attribute->element == FC_GRAPH_EDGES) {
+        classify_by_words(attribute, words);
+    }
+    if (attribute->element != FC_GRAPH_EDGES)
+        return;
+    for (enum fc_role role = FC_ROLE_LATENCY; role <= FC_ROLE_BANDWIDTH; role++) {
+        const char *choice = settings->attribute[role];
+        if (choice && is_chosen(words, choice)) {
+            attribute->unit = attribute->role == role ? attribute->unit : 0;
+            attribute->role = role;
+        } else if (choice && attribute->role == role) {
+            attribute->role = FC_ROLE_UNUSED;
+        }
+    }
+    if (attribute->role <= FC_ROLE_LENGTH)
+        fc_attribute_hint(attribute, attribute->name);
+}

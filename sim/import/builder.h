@@ -1,0 +1,177 @@
+/* Topology builder. A reader adds nodes, edges and named attributes as its file has them; the
+ * builder alone decides what they mean, so that all formats follow the same rules.
+ *
+ * Errors are sticky: after the first one every call does nothing, and `err` holds it. */
+#ifndef FC_SIM_IMPORT_BUILDER_H
+#define FC_SIM_IMPORT_BUILDER_H
+
+#include "sim/import/import.h"
+#include "sim/topology/graph.h"
+#include "store/base/arena.h"
+#include "store/base/hash_map.h"
+
+enum fc_format {
+    FC_FORMAT_AUTO,
+    FC_FORMAT_GRAPHML,
+    FC_FORMAT_GML,
+    FC_FORMAT_JSON,
+    FC_FORMAT_SNDLIB,
+    FC_FORMAT_CAIDA,
+    FC_FORMAT_SNAP,
+    FC_FORMAT_ROCKETFUEL,
+    FC_FORMAT_SHADOW,
+    FC_FORMAT_EDGES,
+    FC_FORMAT_MATRIX,
+    FC_FORMATS
+};
+extern const char *const fc_format_names[FC_FORMATS];
+
+/* What an attribute means. */
+enum fc_role {
+    FC_ROLE_LATENCY,   /* the measures of an edge: microseconds, */
+    FC_ROLE_BANDWIDTH, /* bits per second */
+    FC_ROLE_LENGTH,    /* and metres */
+    FC_ROLE_NAME,      /* the texts of a node */
+    FC_ROLE_ID,
+    FC_ROLE_COUNTRY,
+    FC_ROLE_HUB,
+    FC_ROLE_LATITUDE,
+    FC_ROLE_LONGITUDE,
+    FC_ROLE_SPEED_PREFIX, /* the Topology Zoo's "G" beside a "10" */
+    FC_ROLE_IGNORED,      /* bookkeeping of the format, not worth a note */
+    FC_ROLE_UNUSED,
+};
+enum { FC_MEASURES = FC_ROLE_NAME, FC_NODE_TEXTS = FC_ROLE_LATITUDE - FC_ROLE_NAME };
+
+#define FC_FASTEST_BPS 9e14 /* GraphML is written with 15 digits */
+
+enum fc_answer { FC_UNSTATED, FC_NO, FC_YES };
+/* struct fc_import_options, parsed. Its strings point into the options. */
+struct fc_import_settings {
+    enum fc_format format;
+    const char *separator;              /* NULL: detect it */
+    const char *attribute[FC_MEASURES]; /* NULL: choose by name */
+    double unit[FC_MEASURES];           /* 0: not stated */
+    enum fc_answer round_trip;
+    bool latency_stated;
+    struct fc_latency latency; /* for edges without one */
+};
+FC_MUST_USE enum fc_err fc_import_settings(const struct fc_import_options *options,
+                                           struct fc_import_settings *out,
+                                           struct fc_topology_fault *fault);
+
+struct fc_attribute {
+    char name[64];
+    enum fc_graph_element element;
+    enum fc_role role;
+    uint8_t rank; /* of two attributes with one role, the lower rank wins */
+    double unit;  /* of values without their own; 0: unknown */
+    bool round_trip;
+    bool lenient;   /* free text: a value that is not understood is skipped */
+    bool whole_us;  /* whole numbers of unknown unit are microseconds */
+    uint64_t count; /* of values in the file */
+};
+struct fc_raw_node {
+    const char *text[FC_NODE_TEXTS]; /* by role, from FC_ROLE_NAME; NULL: none */
+    uint8_t rank[FC_NODE_TEXTS];
+    double latitude, longitude; /* NAN: none */
+};
+struct fc_raw_edge {
+    uint32_t from, to;
+    double value[FC_MEASURES]; /* NAN: none */
+    uint16_t attribute[FC_MEASURES];
+    uint8_t converted;    /* bit per measure: the value is in the base unit */
+    uint8_t speed_prefix; /* a power of 1000; 0: none */
+};
+
+struct fc_builder {
+    const char *file;
+    unsigned line; /* for errors; 0: unknown */
+    struct fc_import_settings settings;
+    enum fc_format format;
+    enum fc_answer directed; /* FC_UNSTATED: "b a" after "a b" is the reverse direction */
+    bool maybe_drawing;      /* the format does not say that coordinates are degrees */
+    double file_unit[FC_MEASURES];
+
+    struct fc_raw_node *nodes;
+    struct fc_raw_edge *edges;
+    struct fc_attribute *attributes;
+    size_t node_count, node_cap, edge_count, edge_cap, attribute_count, attribute_cap;
+    struct fc_hash_map node_ids, attribute_names;
+    struct fc_arena strings;
+
+    struct fc_topology *out;
+    enum fc_err err;
+    struct fc_topology_fault *fault;
+};
+
+/* -- builder.c -------------------------------------------------------------------------------- */
+
+void fc_builder_finish(struct fc_builder *builder);
+/* Records the first error as "file:line: message". */
+void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* Fails with FC_E_NOMEM unless `allocated`, and returns it. */
+bool fc_builder_allocated(struct fc_builder *builder, bool allocated);
+/* Adds a note, unless `count` is 0 or there is one of this kind. */
+void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
+                     const char *format, ...) __attribute__((format(printf, 4, 5)));
+
+uint32_t fc_builder_add_node(struct fc_builder *builder);
+/* The node with this identifier, which is added if it is new. */
+uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id);
+uint32_t fc_builder_edge(struct fc_builder *builder, uint32_t from, uint32_t to);
+/* The number of the node or edge attribute with this name, which is added if it is new. */
+uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element element,
+                              struct fc_span name);
+/* Set an attribute of the node or edge `index`. Empty text and NAN mean no value. */
+void fc_builder_text(struct fc_builder *builder, uint16_t attribute, uint32_t index,
+                     struct fc_span text);
+void fc_builder_number(struct fc_builder *builder, uint16_t attribute, uint32_t index,
+                       double number);
+/* Sets an attribute of the whole graph. */
+void fc_builder_graph_text(struct fc_builder *builder, const char *name, const char *text);
+/* The label or identifier of a node, for messages. */
+const char *fc_builder_label(const struct fc_builder *builder, uint32_t node);
+/* Replaces control characters with spaces, and invalid UTF-8 with question marks. */
+void fc_make_printable(char *text);
+
+/* -- attribute.c ------------------------------------------------------------------------------ */
+
+/* Fills in the role, rank and unit that follow from the name and the settings. */
+void fc_attribute_classify(struct fc_attribute *attribute,
+                           const struct fc_import_settings *settings);
+/* Takes the unit and "round trip" from the words of `text`, such as "azure-rtt-ms.csv". */
+void fc_attribute_hint(struct fc_attribute *attribute, const char *text);
+/* Lower-case words joined by "_": "LinkSpeedRaw" gives "link_speed_raw", "RTT (ms)" "rtt_ms". */
+void fc_words(struct fc_span text, char *out, size_t size);
+/* In base units of the role; 0: not a unit. */
+double fc_unit(enum fc_role role, const char *text);
+/* Whether the text stands for no value: empty, "-", "NA" and the like. */
+bool fc_is_gap(struct fc_span text);
+/* Parses "12.5" (`*unit` is then 0), "10 ms" or "1 Gbit". */
+bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, double *unit);
+bool fc_parse_number(struct fc_span text, double *number); /* without a unit */
+
+/* -- the steps from raw data to `out`, in this order ------------------------------------------ */
+
+void fc_build_sites(struct fc_builder *builder); /* names, countries, coordinates, hubs */
+void fc_build_units(struct fc_builder *builder); /* converts all measures to base units */
+void fc_build_edges(struct fc_builder *builder); /* removes loops, merges duplicates */
+void fc_build_latencies(struct fc_builder *builder, uint64_t seed); /* for edges without one */
+
+/* -- readers; the text is UTF-8, unless it is XML that declares another encoding -------------- */
+
+void fc_read_graph(struct fc_builder *builder, struct fc_span text); /* GraphML or GML */
+void fc_read_node_link(struct fc_builder *builder, struct fc_span text);
+void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text);
+void fc_read_sndlib_xml(struct fc_builder *builder, struct fc_span text);
+bool fc_is_rocketfuel(struct fc_span text);
+void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text);
+bool fc_is_matrix(struct fc_span text, const char *separator);
+void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator);
+/* FC_FORMAT_CAIDA, FC_FORMAT_SNAP or FC_FORMAT_EDGES, which one reader handles. */
+enum fc_format fc_edge_list_format(struct fc_span text, const char *separator);
+void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const char *separator);
+
+#endif

@@ -1,0 +1,308 @@
+/* Edge lists, including those of CAIDA (AS relationships) and SNAP. A row is an edge, or one name
+ * that declares a node. Nodes are numbered in the order in which they appear. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "sim/import/builder.h"
+#include "sim/import/table.h"
+#include "store/base/ascii.h"
+#include "store/base/list.h"
+
+struct columns {
+    size_t from, to;      /* the columns of an edge's ends */
+    uint16_t *attributes; /* by column */
+    size_t count, cap;
+    bool named;
+};
+
+static bool is_number(struct fc_span field)
+{
+    double number, unit;
+    return fc_parse_measure(FC_ROLE_LATENCY, field, &number, &unit) ||
+           fc_parse_measure(FC_ROLE_BANDWIDTH, field, &number, &unit);
+}
+
+static bool is_numeric_column(const struct fc_table *table, size_t column)
+{
+    char hold[64];
+    return column < table->count && is_number(fc_table_decimal(table, column, hold));
+}
+
+/* -- detection -------------------------------------------------------------------------------- */
+
+/* The comments before the first row. */
+static struct fc_span preamble(struct fc_span text)
+{
+    struct fc_table table = {text, " "};
+    if (fc_table_next(&table))
+        text.len = (size_t)(table.raw.data - text.data);
+    fc_table_finish(&table);
+    return text;
+}
+
+/* "provider|customer|-1" and "peer|peer|0"; older files also use 1 and 2. */
+static bool has_relationships(struct fc_span text, const char *separator)
+{
+    struct fc_table table = {text, separator};
+    bool fits = true, negative = false;
+    unsigned rows = 0;
+    for (; fits && rows < FC_TABLE_SAMPLE_ROWS && fc_table_next(&table); rows++) {
+        double as, kind = 0;
+        fits = table.count >= 3 && fc_parse_number(table.fields[0], &as) &&
+               fc_parse_number(table.fields[2], &kind) &&
+               (kind == -1 || kind == 0 || kind == 1 || kind == 2);
+        negative |= kind < 0;
+    }
+    fc_table_finish(&table);
+    return fits && rows > 0 && (negative || strcmp(separator, "|") == 0);
+}
+
+enum fc_format fc_edge_list_format(struct fc_span text, const char *separator)
+{
+    struct fc_span comments = preamble(text);
+    if (fc_contains(comments, "FromNodeId") ||
+        (fc_contains(comments, "Nodes: ") && fc_contains(comments, "Edges: ")))
+        return FC_FORMAT_SNAP;
+    return has_relationships(text, separator) ? FC_FORMAT_CAIDA : FC_FORMAT_EDGES;
+}
+
+/* -- the header ------------------------------------------------------------------------------- */
+
+/* Finds the ends of an edge by their usual column names. */
+static bool find_ends(const struct fc_table *row, struct columns *columns)
+{
+    static const char *const pairs[][2] = {{"source", "target"}, {"source", "destination"},
+                                           {"source", "dest"},   {"src", "dst"},
+                                           {"src", "dest"},      {"from", "to"},
+                                           {"node_a", "node_b"}, {"origin", "destination"},
+                                           {"node_1", "node_2"}, {"from_node_id", "to_node_id"},
+                                           {"id_1", "id_2"},     {"source_id", "target_id"},
+                                           {"as1", "as2"},       {"from_node", "to_node"}};
+    for (size_t pair = 0; pair < sizeof pairs / sizeof pairs[0]; pair++) {
+        size_t found[2] = {SIZE_MAX, SIZE_MAX};
+        for (size_t i = 0; i < 2 * row->count; i++) {
+            char words[32];
+            fc_words(row->fields[i / 2], words, sizeof words);
+            if (strcmp(words, pairs[pair][i % 2]) == 0)
+                found[i % 2] = i / 2;
+        }
+        if (found[0] != SIZE_MAX && found[1] != SIZE_MAX) {
+            columns->from = found[0];
+            columns->to = found[1];
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the first row has words in columns where the following rows have numbers. */
+static bool looks_like_header(const struct fc_table *first)
+{
+    struct fc_table next = {first->rest, first->separator};
+    bool words_over_ids =
+        first->count >= 2 && !is_number(first->fields[0]) && !is_number(first->fields[1]);
+    bool words_over_values = false;
+    unsigned rows = 0;
+    for (; rows < FC_TABLE_SAMPLE_ROWS && fc_table_next(&next); rows++) {
+        words_over_ids &= is_numeric_column(&next, 0) && is_numeric_column(&next, 1);
+        for (size_t i = 2; rows == 0 && i < first->count; i++)
+            words_over_values |= is_numeric_column(&next, i) && !is_numeric_column(first, i) &&
+                                 !fc_is_gap(first->fields[i]);
+    }
+    fc_table_finish(&next);
+    return (words_over_values && !is_number(first->fields[0])) || (words_over_ids && rows > 0);
+}
+
+static void add_column(struct fc_builder *builder, struct columns *columns, struct fc_span name)
+{
+    uint16_t attribute = fc_builder_attribute(builder, FC_GRAPH_EDGES, name);
+    if (fc_builder_allocated(builder,
+                             fc_list_room(columns->attributes, columns->count, columns->cap)))
+        columns->attributes[columns->count++] = attribute;
+}
+
+/* A column is known by its name, unless the user chose it by its number. */
+static void name_columns(struct fc_builder *builder, const struct fc_table *header,
+                         struct columns *columns)
+{
+    columns->named = true;
+    for (size_t i = 0; i < header->count; i++) {
+        add_column(builder, columns, header->fields[i]);
+        for (int role = 0; role < FC_MEASURES && builder->err == FC_OK; role++) {
+            const char *choice = builder->settings.attribute[role];
+            struct fc_attribute *attribute = &builder->attributes[columns->attributes[i]];
+            double number;
+            if (choice && fc_parse_number(fc_span_str(choice), &number) &&
+                number == (double)i + 1) {
+                attribute->role = (enum fc_role)role;
+                fc_attribute_hint(attribute, attribute->name);
+            }
+        }
+    }
+}
+
+/* A header in a comment: "# source target delay_ms", or "# text: a b latency_us". */
+static void read_comment_header(struct fc_builder *builder, const struct fc_table *first,
+                                struct columns *columns)
+{
+    struct fc_table header = {first->comment, first->separator};
+    const uint8_t *colon =
+        header.rest.len > 0 ? memrchr(header.rest.data, ':', header.rest.len) : NULL;
+    if (colon)
+        header.rest = fc_span(colon + 1, header.rest.len - (size_t)(colon + 1 - header.rest.data));
+    struct columns ends = {0};
+    if (fc_table_next(&header) && header.count >= 3 &&
+        ((fc_ascii_eq(header.fields[0], "a") && fc_ascii_eq(header.fields[1], "b")) ||
+         (header.count == first->count && find_ends(&header, &ends) && ends.from + ends.to == 1)))
+        name_columns(builder, &header, columns);
+    fc_table_finish(&header);
+}
+
+/* Whether the first row holds the numbers of nodes and edges. Small files are left alone, since an
+ * edge could match by chance. */
+static bool read_sizes(struct fc_builder *builder, const struct fc_table *first)
+{
+    struct fc_table next = {first->rest, first->separator};
+    double nodes, edges, rows = 0;
+    if (first->count != 2 || !fc_parse_number(first->fields[0], &nodes) ||
+        !fc_parse_number(first->fields[1], &edges) || nodes < 10 || edges < 10)
+        return false;
+    while (fc_table_next(&next))
+        rows++;
+    fc_table_finish(&next);
+    if (rows == nodes + edges)
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "the Inet format is not supported; remove the first %g lines to get an "
+                        "edge list",
+                        nodes + 1);
+    fc_builder_note(builder, "header-row", rows == edges,
+                    "line %u is assumed to hold the numbers of nodes and edges", first->line);
+    return rows == edges;
+}
+
+/* True if the row is a header. */
+static bool read_header(struct fc_builder *builder, const struct fc_table *first,
+                        struct columns *columns)
+{
+    if (fc_ascii_begins(first->raw, "node,name,country,latitude"))
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "this is a list of sites, which has no edges; convert to GraphML instead");
+    if (builder->format == FC_FORMAT_EDGES && read_sizes(builder, first))
+        return true;
+    read_comment_header(builder, first, columns);
+    if (columns->named && first->count == 1)
+        return false;
+    if (!find_ends(first, columns)) {
+        if (columns->named || !looks_like_header(first))
+            return false;
+        fc_builder_note(builder, "header-row", 1,
+                        "line %u is assumed to be a header, and its first two columns to be the "
+                        "ends of the edges",
+                        first->line);
+    }
+    columns->count = 0;
+    name_columns(builder, first, columns);
+    return true;
+}
+
+/* -- rows ------------------------------------------------------------------------------------- */
+
+static void add_unnamed_column(struct fc_builder *builder, struct columns *columns)
+{
+    char name[32];
+    size_t column = columns->count;
+    if (builder->format == FC_FORMAT_CAIDA && (column == 2 || column == 3))
+        snprintf(name, sizeof name, "%s", column == 2 ? "AS relationship" : "inference source");
+    else
+        snprintf(name, sizeof name, "column %zu", column + 1);
+    add_column(builder, columns, fc_span_str(name));
+    if (builder->err != FC_OK || column != 2)
+        return;
+    struct fc_attribute *third = &builder->attributes[columns->attributes[column]];
+    third->whole_us = true;
+    /* SNAP's further columns are times, signs or ratings. */
+    if (builder->format == FC_FORMAT_SNAP && !builder->settings.attribute[FC_ROLE_LATENCY] &&
+        third->role == FC_ROLE_LATENCY)
+        third->role = FC_ROLE_UNUSED;
+}
+
+static struct fc_span strip(const uint8_t *from, const uint8_t *to)
+{
+    while (from < to && strchr(" '\"{", *from))
+        from++;
+    while (to > from && strchr(" '\"}", to[-1]))
+        to--;
+    return fc_span(from, (size_t)(to - from));
+}
+
+/* As NetworkX writes attributes: {'weight': 3, 'delay': '5 ms'}. */
+static void read_dictionary(struct fc_builder *builder, uint32_t edge, struct fc_span text)
+{
+    const uint8_t *end = text.data + text.len;
+    for (const uint8_t *at = text.data; at < end;) {
+        const uint8_t *comma = memchr(at, ',', (size_t)(end - at)), *stop = comma ? comma : end;
+        const uint8_t *colon = memchr(at, ':', (size_t)(stop - at));
+        if (colon)
+            fc_builder_text(builder,
+                            fc_builder_attribute(builder, FC_GRAPH_EDGES, strip(at, colon)), edge,
+                            strip(colon + 1, stop));
+        at = comma ? comma + 1 : end;
+    }
+}
+
+static void read_row(struct fc_builder *builder, const struct fc_table *row,
+                     struct columns *columns)
+{
+    size_t count = row->count;
+    while (row->fields[count - 1].len == 0)
+        count--;
+    if (count == 1 && columns->from == 0) {
+        /* Otherwise a line with another separator would silently become a node. */
+        if (strcmp(row->separator, " ") != 0 && !columns->named && fc_contains(row->fields[0], " "))
+            fc_builder_fail(builder, FC_E_FORMAT, "the line lacks the separator '%s'",
+                            row->separator);
+        fc_builder_node(builder, row->fields[0]);
+        return;
+    }
+    if (count <= columns->from || count <= columns->to) {
+        fc_builder_fail(builder, FC_E_FORMAT, "too few columns: an edge needs two nodes");
+        return;
+    }
+    uint32_t from = fc_builder_node(builder, row->fields[columns->from]);
+    uint32_t edge =
+        fc_builder_edge(builder, from, fc_builder_node(builder, row->fields[columns->to]));
+    while (columns->count < count && builder->err == FC_OK)
+        add_unnamed_column(builder, columns);
+    for (size_t i = 0; i < count && builder->err == FC_OK; i++) {
+        char hold[64];
+        if (i == columns->from || i == columns->to)
+            continue;
+        if (fc_ascii_begins(row->fields[i], "{"))
+            read_dictionary(builder, edge, row->fields[i]);
+        else
+            fc_builder_text(builder, columns->attributes[i], edge, fc_table_decimal(row, i, hold));
+    }
+}
+
+void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const char *separator)
+{
+    struct fc_table table = {text, separator};
+    struct columns columns = {.from = 0, .to = 1};
+    if (fc_contains(preamble(text), "# Directed graph"))
+        builder->directed = FC_YES;
+    for (bool first = true; builder->err == FC_OK && fc_table_next(&table); first = false) {
+        builder->line = table.line;
+        if (!first || !read_header(builder, &table, &columns))
+            read_row(builder, &table, &columns);
+    }
+    builder->line = 0;
+    fc_builder_allocated(builder, !table.failed);
+    if (builder->node_count == 0)
+        fc_builder_fail(builder, FC_E_FORMAT, "the file contains no edges");
+    else if (builder->edge_count == 0 && !columns.named)
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "the file contains no edges: no line has two columns; state the separator "
+                        "with --separator (separator in a scenario)");
+    free(columns.attributes);
+    fc_table_finish(&table);
+}

@@ -1,0 +1,158 @@
+/* Turns raw edges into those of a simple undirected graph. */
+#include <inttypes.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "sim/import/builder.h"
+
+struct key {
+    uint32_t low, high, index;
+};
+struct counts {
+    uint64_t loops, parallel, two_way, one_way, asymmetric;
+    double difference_us; /* the largest between two directions */
+};
+
+static int by_ends(const void *a, const void *b)
+{
+    const struct key *left = a, *right = b;
+    if (left->low != right->low)
+        return left->low < right->low ? -1 : 1;
+    if (left->high != right->high)
+        return left->high < right->high ? -1 : 1;
+    return left->index < right->index ? -1 : left->index > right->index;
+}
+
+/* fmin returns the other operand of a NAN, so a known value wins over an unknown one. */
+static void merge_parallel(double *into, const double *other)
+{
+    double sum = into[FC_ROLE_BANDWIDTH] + other[FC_ROLE_BANDWIDTH];
+    for (int role = 0; role < FC_MEASURES; role++)
+        into[role] = fmin(into[role], other[role]);
+    if (!isnan(sum))
+        into[FC_ROLE_BANDWIDTH] = fmin(sum, FC_FASTEST_BPS);
+}
+
+static void merge_directions(double *into, const double *reverse, struct counts *counts)
+{
+    double there = into[FC_ROLE_LATENCY], back = reverse[FC_ROLE_LATENCY];
+    for (int role = 0; role < FC_MEASURES; role++)
+        into[role] = fmin(into[role], reverse[role]);
+    counts->two_way++;
+    if (fabs(there - back) > 0) {
+        into[FC_ROLE_LATENCY] = (there + back) / 2;
+        counts->asymmetric++;
+        counts->difference_us = fmax(counts->difference_us, fabs(there - back));
+    }
+}
+
+/* Merges the edges between two nodes into the first, and turns the others into loops. */
+static void merge(struct fc_builder *builder, const struct key *keys, size_t count,
+                  struct counts *counts)
+{
+    struct fc_raw_edge *first = &builder->edges[keys[0].index], *reverse = NULL;
+    for (size_t i = 1; i < count; i++) {
+        struct fc_raw_edge *edge = &builder->edges[keys[i].index];
+        bool is_reverse = builder->directed != FC_NO && edge->from != first->from;
+        edge->to = edge->from;
+        if (is_reverse && !reverse) {
+            reverse = edge;
+            continue;
+        }
+        merge_parallel((is_reverse ? reverse : first)->value, edge->value);
+        counts->parallel++;
+    }
+    if (reverse)
+        merge_directions(first->value, reverse->value, counts);
+    else
+        counts->one_way++;
+}
+
+static void report(struct fc_builder *builder, const struct counts *counts)
+{
+    bool matrix = builder->format == FC_FORMAT_MATRIX;
+    uint64_t nodes = builder->node_count;
+    uint64_t gaps = matrix ? nodes * (nodes - 1) / 2 - counts->one_way - counts->two_way : 0;
+    fc_builder_note(builder, "self-loops", counts->loops,
+                    "edges from a node to itself, left out: %" PRIu64, counts->loops);
+    fc_builder_note(builder, "parallel-edges", counts->parallel,
+                    "parallel or repeated edges, merged with the lowest latency and the sum of "
+                    "the link speeds: %" PRIu64,
+                    counts->parallel);
+    if (!matrix)
+        fc_builder_note(builder, "both-directions", counts->two_way,
+                        "edges listed in both directions, counted once: %" PRIu64, counts->two_way);
+    if (builder->directed == FC_YES)
+        fc_builder_note(builder, "one-direction", counts->one_way,
+                        "edges given in one direction only, used in both: %" PRIu64,
+                        counts->one_way);
+    fc_builder_note(builder, "asymmetric-latencies", counts->asymmetric,
+                    "edges whose two directions differ (by up to %g ms), given the mean latency: "
+                    "%" PRIu64,
+                    counts->difference_us / 1e3, counts->asymmetric);
+    fc_builder_note(builder, "matrix-gaps", gaps,
+                    "pairs of nodes without a latency in the matrix, left without an edge: "
+                    "%" PRIu64,
+                    gaps);
+}
+
+static void merge_all(struct fc_builder *builder)
+{
+    struct counts counts = {0};
+    size_t count = 0;
+    struct key *keys = malloc((builder->edge_count + 1) * sizeof *keys);
+    if (!fc_builder_allocated(builder, keys != NULL))
+        return;
+    for (uint32_t i = 0; i < builder->edge_count; i++) {
+        uint32_t from = builder->edges[i].from, to = builder->edges[i].to;
+        if (from == to)
+            counts.loops++;
+        else
+            keys[count++] = from < to ? (struct key){from, to, i} : (struct key){to, from, i};
+    }
+    qsort(keys, count, sizeof *keys, by_ends);
+    for (size_t from = 0, to = 0; from < count; from = to) {
+        while (to < count && keys[to].low == keys[from].low && keys[to].high == keys[from].high)
+            to++;
+        merge(builder, keys + from, to - from, &counts);
+    }
+    free(keys);
+    count = 0;
+    for (size_t i = 0; i < builder->edge_count; i++)
+        if (builder->edges[i].from != builder->edges[i].to)
+            builder->edges[count++] = builder->edges[i];
+    builder->edge_count = count;
+    report(builder, &counts);
+}
+
+/* The edges keep the order of the file, in which latencies are drawn from a range. */
+void fc_build_edges(struct fc_builder *builder)
+{
+    struct fc_topology *out = builder->out;
+    uint64_t zero = 0, no_speed = 0;
+    if (builder->err == FC_OK)
+        merge_all(builder);
+    if (builder->err != FC_OK)
+        return;
+    out->edges = calloc(builder->edge_count + 1, sizeof *out->edges);
+    if (!fc_builder_allocated(builder, out->edges != NULL))
+        return;
+    out->edge_count = builder->edge_count;
+    for (size_t i = 0; i < builder->edge_count; i++) {
+        const struct fc_raw_edge *raw = &builder->edges[i];
+        struct fc_edge *edge = &out->edges[i];
+        double us = raw->value[FC_ROLE_LATENCY], bps = raw->value[FC_ROLE_BANDWIDTH];
+        edge->a = raw->from;
+        edge->b = raw->to;
+        edge->latency_us = isnan(us) ? FC_TOPOLOGY_NONE : (uint32_t)lround(fmax(us, 1));
+        edge->bandwidth_bps = isnan(bps) ? 0 : (uint64_t)llround(bps);
+        zero += us < 0.5;
+        no_speed += edge->bandwidth_bps == 0;
+    }
+    fc_builder_note(builder, "zero-latencies", zero,
+                    "edges with a latency below 1 us, raised to 1 us: %" PRIu64, zero);
+    if (no_speed < out->edge_count)
+        fc_builder_note(builder, "no-bandwidth", no_speed,
+                        "edges without a usable link speed: %" PRIu64 " of %" PRIu64, no_speed,
+                        out->edge_count);
+}

@@ -1,0 +1,201 @@
+/* Detects the format of a file, and runs its reader and the builder. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/import/input.h"
+#include "sim/import/table.h"
+#include "sim/topology/priv.h"
+#include "store/base/ascii.h"
+
+/* The text after white space and # comments. */
+static struct fc_span content_of(struct fc_span text)
+{
+    bool comment = false;
+    for (; text.len > 0; text = fc_span(text.data + 1, text.len - 1)) {
+        uint8_t c = text.data[0];
+        comment = c == '#' || (comment && c != '\n' && c != '\r');
+        if (!comment && !fc_ascii_space(c))
+            break;
+    }
+    return text;
+}
+
+static struct fc_span head_of(struct fc_span text)
+{
+    return fc_span(text.data, text.len < 4096 ? text.len : 4096);
+}
+
+/* Whether the text starts with this word and then, after any white space, this character. */
+static bool opens(struct fc_span text, const char *word, char bracket)
+{
+    if (!fc_ascii_begins(text, word))
+        return false;
+    text = content_of(fc_span(text.data + strlen(word), text.len - strlen(word)));
+    return text.len > 0 && text.data[0] == (uint8_t)bracket;
+}
+
+static bool is_gml(struct fc_span content)
+{
+    static const char *const starts[] = {"Creator ", "Creator\t", "Version ", "comment "};
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+        if (fc_ascii_begins(content, starts[i]))
+            return fc_contains(head_of(content), "graph") && fc_contains(head_of(content), "[");
+    return opens(content, "graph", '[');
+}
+
+/* Formats that would otherwise be misread as an edge list. */
+static void refuse_others(struct fc_builder *builder, struct fc_span text)
+{
+    struct fc_span content = content_of(text), head = head_of(content);
+    bool dot = fc_ascii_begins(content, "graph ") || fc_ascii_begins(content, "digraph") ||
+               fc_ascii_begins(content, "strict ");
+    const char *name = NULL;
+    if (dot && fc_contains(head, "{"))
+        name = "Graphviz DOT";
+    else if (fc_ascii_begins(content, "*Vertices") || fc_ascii_begins(content, "*Network"))
+        name = "Pajek";
+    else if (fc_ascii_begins(content, "%%MatrixMarket"))
+        name = "Matrix Market";
+    else if (fc_ascii_begins(content, "Topology: ("))
+        name = "BRITE";
+    else if (fc_ascii_begins(content, "<") && fc_contains(head, "<gexf"))
+        name = "GEXF";
+    if (name)
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "the %s format is not supported; convert the file to GraphML", name);
+    else if (fc_ascii_begins(content, "version https://git-lfs"))
+        fc_builder_fail(builder, FC_E_FORMAT, "this is a Git LFS pointer; run 'git lfs pull'");
+}
+
+/* FC_FORMAT_AUTO: delimited text. */
+static enum fc_format detect(struct fc_span text)
+{
+    struct fc_span content = content_of(text), head = head_of(content);
+    if (fc_ascii_begins(content, "<"))
+        return !fc_contains(head, "<graphml") && fc_contains(head, "<network") ? FC_FORMAT_SNDLIB
+                                                                               : FC_FORMAT_GRAPHML;
+    if (fc_ascii_begins(content, "{") || fc_ascii_begins(content, "[["))
+        return FC_FORMAT_JSON;
+    if (opens(content, "[", '{'))
+        return FC_FORMAT_JSON;
+    if (fc_ascii_begins(content, "?SNDlib") || opens(content, "NODES", '('))
+        return FC_FORMAT_SNDLIB;
+    if (is_gml(content))
+        return FC_FORMAT_GML;
+    return fc_is_rocketfuel(text) ? FC_FORMAT_ROCKETFUEL : FC_FORMAT_AUTO;
+}
+
+static void read_delimited(struct fc_builder *builder, struct fc_span text)
+{
+    const char *separator = builder->settings.separator;
+    separator = separator ? separator : fc_table_separator(text);
+    if (builder->format == FC_FORMAT_AUTO)
+        builder->format =
+            fc_is_matrix(text, separator) ? FC_FORMAT_MATRIX : fc_edge_list_format(text, separator);
+    if (builder->format == FC_FORMAT_MATRIX)
+        fc_read_matrix(builder, text, separator);
+    else
+        fc_read_edge_list(builder, text, separator);
+}
+
+static void read_text(struct fc_builder *builder, struct fc_span text)
+{
+    bool xml = fc_ascii_begins(content_of(text), "<");
+    enum fc_format format = builder->settings.format;
+    if ((format == FC_FORMAT_AUTO || format == FC_FORMAT_EDGES) &&
+        fc_ascii_begins(text, FC_EDGE_LIST_START)) { /* its names may look like anything */
+        format = FC_FORMAT_EDGES;
+        builder->settings.separator = " ";
+    } else if (format == FC_FORMAT_AUTO) {
+        refuse_others(builder, text);
+        format = detect(text);
+    } else if (format == FC_FORMAT_SHADOW) {
+        builder->file_unit[FC_ROLE_LATENCY] = 1e3;
+        format = xml ? FC_FORMAT_GRAPHML : FC_FORMAT_GML;
+    }
+    builder->format = format;
+    if (text.len == 0)
+        fc_builder_fail(builder, FC_E_FORMAT, "the file is empty");
+    /* Entities are how a small document becomes a large one, or reads another file. */
+    if (fc_contains(text, "<!DOCTYPE") &&
+        (format == FC_FORMAT_GRAPHML || format == FC_FORMAT_SNDLIB))
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "XML must be without a document type; remove the <!DOCTYPE> declaration");
+    if (builder->err != FC_OK)
+        return;
+    if (format == FC_FORMAT_GRAPHML || format == FC_FORMAT_GML)
+        fc_read_graph(builder, text);
+    else if (format == FC_FORMAT_JSON)
+        fc_read_node_link(builder, text);
+    else if (format == FC_FORMAT_SNDLIB && xml)
+        fc_read_sndlib_xml(builder, text);
+    else if (format == FC_FORMAT_SNDLIB)
+        fc_read_sndlib_native(builder, text);
+    else if (format == FC_FORMAT_ROCKETFUEL)
+        fc_read_rocketfuel(builder, text);
+    else
+        read_delimited(builder, text);
+}
+
+static void check_and_index(struct fc_builder *builder)
+{
+    struct fc_topology *out = builder->out;
+    struct fc_topology_fault fault = {{0}};
+    uint32_t parts = 1, largest = 0;
+    bool *in_largest = NULL;
+    enum fc_err err = fc_topology_index(out, &fault);
+    if (err == FC_OK && !out->whole)
+        err = fc_graph_parts(out->node_count, out->edges, out->edge_count, &parts, &in_largest,
+                             &largest);
+    if (err != FC_OK)
+        fc_builder_fail(builder, err == FC_E_ARG ? FC_E_FORMAT : err, "%s",
+                        fault.text[0] ? fault.text : fc_err_text(err));
+    for (uint32_t i = 0; err == FC_OK && parts > 1 && i < out->node_count; i++)
+        if (!in_largest[i]) {
+            fc_builder_note(builder, "disconnected", out->node_count - largest,
+                            "the graph is not connected: it has %u components; nodes outside the "
+                            "largest: %u, such as '%s'",
+                            parts, out->node_count - largest, out->sites[i].name);
+            break;
+        }
+    free(in_largest);
+}
+
+enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
+                            const struct fc_import_options *options, uint64_t seed,
+                            struct fc_topology *out, struct fc_topology_fault *fault)
+{
+    struct fc_builder builder = {.file = name, .out = out, .fault = fault};
+    struct fc_buf hold[2] = {{0}};
+    *out = (struct fc_topology){0};
+    builder.err = fc_import_settings(options, &builder.settings, fault);
+    struct fc_span text = fc_input_text(&builder, bytes, hold);
+    if (builder.err == FC_OK)
+        read_text(&builder, text);
+    fc_buf_finish(&hold[0]);
+    fc_buf_finish(&hold[1]);
+    fc_build_sites(&builder);
+    fc_build_units(&builder);
+    fc_build_edges(&builder);
+    fc_build_latencies(&builder, seed);
+    if (builder.err == FC_OK)
+        check_and_index(&builder);
+    out->format = fc_format_names[builder.format];
+    fc_builder_finish(&builder);
+    if (builder.err != FC_OK)
+        fc_topology_finish(out);
+    return builder.err;
+}
+
+enum fc_err fc_import_file(const char *path, const struct fc_import_options *options, uint64_t seed,
+                           struct fc_topology *out, struct fc_topology_fault *fault)
+{
+    struct fc_buf bytes = {0};
+    *out = (struct fc_topology){0};
+    enum fc_err err = fc_input_read(path, &bytes, fault);
+    if (err == FC_OK)
+        err = fc_import_bytes(fc_buf_span(&bytes), path, options, seed, out, fault);
+    fc_buf_finish(&bytes);
+    return err;
+}

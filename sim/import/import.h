@@ -1,0 +1,48 @@
+/* Reads topology files. The format is detected from the content, and everything that is guessed,
+ * defaulted or dropped on the way becomes a note of the topology. docs/simulating-topologies.md
+ * describes the formats. */
+#ifndef FC_SIM_IMPORT_H
+#define FC_SIM_IMPORT_H
+
+#include "sim/topology/topology.h"
+
+enum fc_import_option {
+    FC_IMPORT_FORMAT,
+    FC_IMPORT_SEPARATOR,
+    FC_IMPORT_LATENCY_ATTRIBUTE,
+    FC_IMPORT_LATENCY_UNIT,
+    FC_IMPORT_ROUND_TRIP,
+    FC_IMPORT_BANDWIDTH_ATTRIBUTE,
+    FC_IMPORT_BANDWIDTH_UNIT,
+    FC_IMPORT_LATENCY,
+    FC_IMPORT_INFLATION,
+    FC_IMPORT_HOP,
+    FC_IMPORT_OPTIONS
+};
+struct fc_import_param {
+    const char *key, *option; /* in a scenario; on the command line */
+    const char *value, *summary;
+};
+extern const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS];
+
+/* What the user states about a file, as text. Empty: not stated. Owns no memory. */
+struct fc_import_options {
+    char values[FC_IMPORT_OPTIONS][64];
+};
+/* FC_E_FORMAT: not a valid value; the options are then unchanged. */
+FC_MUST_USE enum fc_err fc_import_set(struct fc_import_options *options,
+                                      enum fc_import_option option, const char *value,
+                                      struct fc_topology_fault *fault);
+
+/* Reads a file, which may be compressed with gzip; "-" is standard input. `options` may be NULL.
+ * `seed` is for latencies drawn from a range. `out` is empty on error. FC_E_FORMAT, with
+ * "file:line: problem"; FC_E_BOUND, FC_E_MISSING, FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_import_file(const char *path, const struct fc_import_options *options,
+                                       uint64_t seed, struct fc_topology *out,
+                                       struct fc_topology_fault *fault);
+/* The same for uncompressed bytes. `name` appears in errors and may hint at units. */
+FC_MUST_USE enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
+                                        const struct fc_import_options *options, uint64_t seed,
+                                        struct fc_topology *out, struct fc_topology_fault *fault);
+
+#endif

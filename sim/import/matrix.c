@@ -1,0 +1,202 @@
+/* Latency matrices, with or without names for the columns and the rows. Each cell with a value is
+ * an edge from the node of its row to the node of its column. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/import/builder.h"
+#include "sim/import/table.h"
+#include "store/base/ascii.h"
+
+struct shape {
+    size_t rows, columns; /* of values */
+    bool header, row_names;
+    bool corner; /* the header has a cell above the row names */
+};
+
+/* `*value` is 0 for a gap. */
+static bool parse_cell(const struct fc_table *table, size_t column, double *value)
+{
+    char hold[64];
+    double unit;
+    *value = 0;
+    return fc_is_gap(table->fields[column]) ||
+           fc_parse_measure(FC_ROLE_LATENCY, fc_table_decimal(table, column, hold), value, &unit);
+}
+
+static struct shape find_shape(struct fc_span text, const char *separator)
+{
+    struct fc_table top = {text, separator}, table = {text, separator};
+    struct shape shape = {0};
+    size_t first = fc_table_next(&top) && fc_table_next(&table) ? top.count : 0, widest = 0;
+    double value, first_number = 0;
+    for (size_t i = 1; i < first; i++)
+        shape.header |= !parse_cell(&top, i, &value);
+    bool repeats = first > 0; /* the first column repeats the first row */
+    while (first > 0 && fc_table_next(&table)) {
+        shape.rows++;
+        shape.row_names |= !parse_cell(&table, 0, &value);
+        repeats &= shape.rows < first && fc_span_eq(table.fields[0], top.fields[shape.rows]);
+        widest = table.count > widest ? table.count : widest;
+        if (shape.rows == 1)
+            first_number = value;
+    }
+    bool square = shape.rows + 1 == first;
+    /* Numbered nodes: a word in the corner, or an empty corner and numbers from 0 or 1. */
+    if (square && repeats)
+        shape.header |=
+            !parse_cell(&top, 0, &value) || (top.fields[0].len == 0 && first_number <= 1);
+    shape.row_names |= shape.header && (square || widest == first + 1);
+    shape.corner = shape.header && shape.row_names && widest <= first;
+    widest = widest > first ? widest : first;
+    shape.columns = shape.header ? first - shape.corner : widest - shape.row_names;
+    shape.rows += !shape.header && first > 0;
+    fc_table_finish(&top);
+    fc_table_finish(&table);
+    return shape;
+}
+
+static bool has_field(const struct fc_table *row, size_t from, struct fc_span wanted)
+{
+    for (size_t i = from; i < row->count; i++)
+        if (fc_span_eq(row->fields[i], wanted))
+            return true;
+    return false;
+}
+
+bool fc_is_matrix(struct fc_span text, const char *separator)
+{
+    struct shape shape = find_shape(text, separator);
+    struct fc_table header = {text, separator}, table = {text, separator};
+    size_t rows = 0, matches = 0;
+    bool numeric = shape.columns >= 2, zero_diagonal = true;
+    if (shape.header)
+        numeric &= fc_table_next(&header) && fc_table_next(&table);
+    for (; numeric && rows < FC_TABLE_SAMPLE_ROWS && fc_table_next(&table); rows++) {
+        matches += has_field(&header, shape.corner, table.fields[0]);
+        for (size_t i = shape.row_names; numeric && i < table.count; i++) {
+            double value;
+            numeric = parse_cell(&table, i, &value);
+            zero_diagonal &= i - shape.row_names != rows || value == 0;
+        }
+    }
+    fc_table_finish(&header);
+    fc_table_finish(&table);
+    if (!numeric)
+        return false;
+    if (shape.header && shape.row_names && shape.columns == 2)
+        return rows == 2 && matches == 2;
+    if (shape.header && shape.row_names)
+        return matches >= 2 && 2 * matches >= (rows < shape.columns ? rows : shape.columns);
+    return shape.rows == shape.columns && shape.columns >= (zero_diagonal ? 3 : 5);
+}
+
+/* -- reading ---------------------------------------------------------------------------------- */
+
+/* Without the apostrophe that keeps a spreadsheet from taking the name for a formula. */
+static uint32_t named_node(struct fc_builder *builder, struct fc_span name)
+{
+    if (name.len > 1 && name.data[0] == '\'' && strchr("=+-@'", name.data[1]))
+        name = fc_span(name.data + 1, name.len - 1);
+    return fc_builder_node(builder, name);
+}
+
+/* The corner cell and the name of the file may tell the unit and the kind of latency. */
+static uint16_t describe_values(struct fc_builder *builder, struct fc_span corner)
+{
+    uint16_t number = fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("the matrix"));
+    const char *slash = strrchr(builder->file, '/');
+    char text[100];
+    if (builder->err != FC_OK)
+        return 0;
+    struct fc_attribute *attribute = &builder->attributes[number];
+    attribute->role = FC_ROLE_LATENCY;
+    snprintf(text, sizeof text, "%.*s", corner.len < 99 ? (int)corner.len : 99,
+             (const char *)corner.data);
+    fc_attribute_hint(attribute, text);
+    if (strcmp(text, "latency_us") == 0) /* written by this program */
+        return number;
+    bool had_unit = attribute->unit > 0;
+    fc_attribute_hint(attribute, slash ? slash + 1 : builder->file);
+    if (!had_unit && attribute->unit > 0 && builder->settings.unit[FC_ROLE_LATENCY] == 0)
+        fc_builder_note(builder, "latency-unit", 1,
+                        "the unit of the matrix is assumed to be %s, as in the file's name; "
+                        "state it with --latency-unit (latency_unit in a scenario)",
+                        attribute->unit < 1     ? "ns"
+                        : attribute->unit < 1e3 ? "us"
+                        : attribute->unit < 1e6 ? "ms"
+                                                : "s");
+    if (!attribute->round_trip && builder->settings.round_trip == FC_UNSTATED)
+        fc_builder_note(builder, "round-trip", 1,
+                        "the matrix is assumed to hold one-way latencies; if they are round-trip "
+                        "times, use --round-trip (round_trip in a scenario)");
+    return number;
+}
+
+static void read_row(struct fc_builder *builder, const struct fc_table *row,
+                     const struct shape *shape, uint32_t from, uint16_t attribute)
+{
+    for (size_t i = shape->row_names; i < row->count && builder->err == FC_OK; i++) {
+        size_t column = i - shape->row_names;
+        struct fc_span cell = row->fields[i];
+        char hold[64];
+        double value;
+        if (!parse_cell(row, i, &value))
+            fc_builder_fail(builder, FC_E_FORMAT, "'%.*s' in column %zu is not a latency",
+                            cell.len < 30 ? (int)cell.len : 30, (const char *)cell.data, i + 1);
+        else if (value > 0 && column >= shape->columns)
+            fc_builder_fail(builder, FC_E_FORMAT, "the row has more columns than the header");
+        else if (value > 0) /* 0 and -1 are common marks for a missing measurement */
+            fc_builder_text(builder, attribute, fc_builder_edge(builder, from, (uint32_t)column),
+                            fc_table_decimal(row, i, hold));
+    }
+}
+
+/* Column i is node i. */
+static void add_columns(struct fc_builder *builder, const struct fc_table *header,
+                        struct shape *shape)
+{
+    while (shape->header && shape->columns > 0 &&
+           header->fields[shape->columns - 1 + shape->corner].len == 0)
+        shape->columns--; /* lines that end in a separator */
+    for (size_t i = 0; i < shape->columns && builder->err == FC_OK; i++)
+        if (!shape->header)
+            fc_builder_add_node(builder);
+        else if (named_node(builder, header->fields[i + shape->corner]) != i)
+            fc_builder_fail(builder, FC_E_FORMAT, "column %zu has the name of an earlier one",
+                            i + shape->corner + 1);
+}
+
+void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator)
+{
+    struct shape shape = find_shape(text, separator);
+    struct fc_table table = {text, separator};
+    bool by_name = shape.header && shape.row_names;
+    builder->directed = FC_YES;
+    if (!by_name && shape.rows != shape.columns)
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "a matrix without names for both rows and columns must be square, but "
+                        "this has %zu rows and %zu columns",
+                        shape.rows, shape.columns);
+    if (shape.header && !fc_builder_allocated(builder, fc_table_next(&table))) {
+        fc_table_finish(&table);
+        return;
+    }
+    builder->line = table.line;
+    add_columns(builder, &table, &shape);
+    uint16_t values = describe_values(builder, shape.corner ? table.fields[0] : fc_span_str(""));
+    uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
+    for (uint32_t row = 0; builder->err == FC_OK && fc_table_next(&table); row++) {
+        builder->line = table.line;
+        if (!by_name && row >= builder->node_count)
+            fc_builder_fail(builder, FC_E_FORMAT, "the matrix has more rows than columns");
+        if (shape.row_names && !by_name)
+            fc_builder_text(builder, name, row, table.fields[0]);
+        read_row(builder, &table, &shape, by_name ? named_node(builder, table.fields[0]) : row,
+                 values);
+    }
+    builder->line = 0;
+    fc_builder_allocated(builder, !table.failed);
+    fc_table_finish(&table);
+}

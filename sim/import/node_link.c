@@ -1,0 +1,135 @@
+/* Node-link JSON, as NetworkX, D3 and TopoHub write it: "nodes", and "links" or "edges". */
+#include <inttypes.h>
+#include <jansson.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/import/builder.h"
+
+static struct fc_span span_of(const json_t *string)
+{
+    return fc_span(json_string_value(string), json_string_length(string));
+}
+
+/* An identifier is a string, or any other value in its JSON form. */
+static uint32_t node_of(struct fc_builder *builder, const json_t *id)
+{
+    if (json_is_string(id))
+        return fc_builder_node(builder, span_of(id));
+    char text[256];
+    size_t len = json_dumpb(id, text, sizeof text, JSON_ENCODE_ANY | JSON_COMPACT);
+    if (len <= sizeof text)
+        return fc_builder_node(builder, fc_span(text, len));
+    fc_builder_fail(builder, FC_E_FORMAT, "the id of a node is neither a string nor a number");
+    return 0;
+}
+
+static void set(struct fc_builder *builder, enum fc_graph_element element, const char *name,
+                uint32_t index, const json_t *value)
+{
+    uint16_t attribute = fc_builder_attribute(builder, element, fc_span_str(name));
+    if (json_is_string(value))
+        fc_builder_text(builder, attribute, index, span_of(value));
+    else if (json_is_number(value))
+        fc_builder_number(builder, attribute, index, json_number_value(value));
+    else if (!json_is_null(value) && builder->err == FC_OK)
+        builder->attributes[attribute].count++; /* reported if it is unused */
+}
+
+static void read_node(struct fc_builder *builder, json_t *object)
+{
+    const char *key;
+    json_t *value;
+    if (!json_is_object(object)) {
+        node_of(builder, object);
+        return;
+    }
+    const json_t *id = json_object_get(object, "id");
+    id = id ? id : json_object_get(object, "name");
+    uint32_t node = id ? node_of(builder, id) : fc_builder_add_node(builder);
+    json_object_foreach(object, key, value)
+    {
+        if (strcmp(key, "pos") == 0 && json_array_size(value) == 2) {
+            builder->maybe_drawing = true;
+            set(builder, FC_GRAPH_NODES, "longitude", node, json_array_get(value, 0));
+            set(builder, FC_GRAPH_NODES, "latitude", node, json_array_get(value, 1));
+        } else if (strcmp(key, "id") != 0) {
+            set(builder, FC_GRAPH_NODES, key, node, value);
+        }
+    }
+}
+
+/* D3 and old versions of NetworkX refer to nodes by their position in the list. */
+static uint32_t end_of(struct fc_builder *builder, const json_t *end, size_t positions)
+{
+    json_int_t position = json_is_integer(end) ? json_integer_value(end) : -1;
+    if (position >= 0 && (size_t)position < positions)
+        return (uint32_t)position;
+    return node_of(builder, end);
+}
+
+static void read_edge(struct fc_builder *builder, json_t *object, size_t positions)
+{
+    const json_t *source = json_object_get(object, "source");
+    const json_t *target = json_object_get(object, "target");
+    const char *key;
+    json_t *value;
+    if (!source || !target) {
+        fc_builder_fail(builder, FC_E_FORMAT, "edge %zu needs a \"source\" and a \"target\"",
+                        builder->edge_count + 1);
+        return;
+    }
+    uint32_t from = end_of(builder, source, positions);
+    uint32_t edge = fc_builder_edge(builder, from, end_of(builder, target, positions));
+    json_object_foreach(object, key, value)
+    {
+        if (value != source && value != target)
+            set(builder, FC_GRAPH_EDGES, key, edge, value);
+    }
+}
+
+static void read_document(struct fc_builder *builder, json_t *root)
+{
+    json_t *nodes = json_object_get(root, "nodes"), *edges = json_object_get(root, "links"), *value;
+    const char *key;
+    bool numbered = false; /* numbers at the ends of edges are identifiers */
+    edges = edges ? edges : json_object_get(root, "edges");
+    if (!json_is_array(nodes) || !json_is_array(edges)) {
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "node-link JSON needs an array \"nodes\" and an array \"links\" or "
+                        "\"edges\", as NetworkX's node_link_data writes them");
+        return;
+    }
+    value = json_object_get(root, "directed");
+    builder->directed = !value ? FC_UNSTATED : json_is_true(value) ? FC_YES : FC_NO;
+    json_object_foreach(json_object_get(root, "graph"), key, value)
+    {
+        if (json_is_string(value))
+            fc_builder_graph_text(builder, key, json_string_value(value));
+    }
+    for (size_t i = 0; i < json_array_size(nodes) && builder->err == FC_OK; i++) {
+        value = json_array_get(nodes, i);
+        numbered |= json_is_integer(json_is_object(value) ? json_object_get(value, "id") : value);
+        read_node(builder, value);
+    }
+    size_t listed = builder->node_count, repeated = json_array_size(nodes) - listed;
+    for (size_t i = 0; i < json_array_size(edges) && builder->err == FC_OK; i++)
+        read_edge(builder, json_array_get(edges, i), numbered || repeated ? 0 : listed);
+    fc_builder_note(builder, "repeated-nodes", repeated, "nodes listed again, merged: %zu",
+                    repeated);
+    fc_builder_note(builder, "unlisted-nodes", builder->node_count - listed,
+                    "nodes that only edges refer to, added: %zu", builder->node_count - listed);
+}
+
+void fc_read_node_link(struct fc_builder *builder, struct fc_span text)
+{
+    json_error_t error;
+    json_t *root = json_loadb((const char *)text.data, text.len, 0, &error);
+    if (!root) {
+        builder->line = error.line > 0 ? (unsigned)error.line : 0;
+        fc_builder_fail(builder, FC_E_FORMAT, "invalid JSON: %s", error.text);
+        return;
+    }
+    read_document(builder, root);
+    json_decref(root);
+}

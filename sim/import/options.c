@@ -1,0 +1,128 @@
+/* The options for reading a topology file, shared by the command line and scenarios. */
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/import/builder.h"
+#include "sim/topology/priv.h"
+
+const char *const fc_format_names[FC_FORMATS] = {"auto",   "graphml", "gml",   "json",
+                                                 "sndlib", "caida",   "snap",  "rocketfuel",
+                                                 "shadow", "edges",   "matrix"};
+#define FORMATS "graphml, gml, json, sndlib, caida, snap, rocketfuel, shadow, edges or matrix"
+
+const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS] = {
+    [FC_IMPORT_FORMAT] = {"format", "from", "F",
+                          "Input format: " FORMATS " (default: detected from the content)"},
+    [FC_IMPORT_SEPARATOR] = {"separator", "separator", "TEXT",
+                             "Column separator of an edge list or matrix: any text, tab or space "
+                             "(default: detected)"},
+    [FC_IMPORT_LATENCY_ATTRIBUTE] = {"latency_attribute", "latency-attribute", "NAME",
+                                     "Attribute, column name or column number that holds the "
+                                     "latencies, or none (default: found by its name)"},
+    [FC_IMPORT_LATENCY_UNIT] = {"latency_unit", "latency-unit", "UNIT",
+                                "Unit of latencies that are plain numbers: ns, us, ms or s "
+                                "(default: as the file says, else guessed)"},
+    [FC_IMPORT_ROUND_TRIP] = {"round_trip", "round-trip", "yes|no",
+                              "Whether the latencies are round-trip times, which are halved "
+                              "(default: only if they are named rtt or ping)"},
+    [FC_IMPORT_BANDWIDTH_ATTRIBUTE] = {"bandwidth_attribute", "bandwidth-attribute", "NAME",
+                                       "Attribute, column name or column number that holds the "
+                                       "link speeds, or none (default: found by its name)"},
+    [FC_IMPORT_BANDWIDTH_UNIT] = {"bandwidth_unit", "bandwidth-unit", "UNIT",
+                                  "Unit of link speeds that are plain numbers, such as Mbit/s "
+                                  "(default: as the file says, else guessed)"},
+    [FC_IMPORT_LATENCY] = {"latency", "latency", "TIME",
+                           "Latency of edges that have none: 10ms, 5ms..80ms or map (default: "
+                           "estimated from coordinates or lengths, else 10ms)"},
+    [FC_IMPORT_INFLATION] = {"inflation", "inflation", "X",
+                             "Ratio of fibre length to distance, for estimated latencies "
+                             "(default: 1.5)"},
+    [FC_IMPORT_HOP] = {"hop", "hop", "TIME",
+                       "Delay added to each estimated latency (default: 1ms)"},
+};
+
+static bool parse_format(const char *value, enum fc_format *out)
+{
+    for (int i = 0; i < FC_FORMATS; i++)
+        if (strcmp(value, fc_format_names[i]) == 0) {
+            *out = (enum fc_format)i;
+            return true;
+        }
+    return false;
+}
+
+static const char *parse_separator(const char *value)
+{
+    if (strcmp(value, "tab") == 0 || strcmp(value, "\\t") == 0)
+        return "\t";
+    return strcmp(value, "space") == 0 ? " " : value;
+}
+
+/* NULL, or the values that the option can have. */
+static const char *parse(enum fc_import_option option, const char *value,
+                         struct fc_import_settings *out)
+{
+    if (option == FC_IMPORT_FORMAT)
+        return parse_format(value, &out->format) ? NULL : FORMATS;
+    if (option == FC_IMPORT_LATENCY_UNIT) {
+        out->unit[FC_ROLE_LATENCY] = fc_unit(FC_ROLE_LATENCY, value);
+        return out->unit[FC_ROLE_LATENCY] > 0 ? NULL : "ns, us, ms or s";
+    }
+    if (option == FC_IMPORT_BANDWIDTH_UNIT) {
+        out->unit[FC_ROLE_BANDWIDTH] = fc_unit(FC_ROLE_BANDWIDTH, value);
+        return out->unit[FC_ROLE_BANDWIDTH] > 0 ? NULL : "a unit like bit/s, Mbit/s or Gbit/s";
+    }
+    if (option == FC_IMPORT_ROUND_TRIP) {
+        bool yes = strcmp(value, "yes") == 0 || strcmp(value, "true") == 0;
+        out->round_trip = yes ? FC_YES : FC_NO;
+        return yes || strcmp(value, "no") == 0 || strcmp(value, "false") == 0 ? NULL : "yes or no";
+    }
+    if (option == FC_IMPORT_SEPARATOR)
+        out->separator = parse_separator(value);
+    else
+        out->attribute[option == FC_IMPORT_LATENCY_ATTRIBUTE ? FC_ROLE_LATENCY
+                                                             : FC_ROLE_BANDWIDTH] = value;
+    return NULL;
+}
+
+enum fc_err fc_import_settings(const struct fc_import_options *options,
+                               struct fc_import_settings *out, struct fc_topology_fault *fault)
+{
+    struct fc_topology_spec spec; /* latency, inflation and hop are those of the generators */
+    fc_topology_spec_init(&spec, FC_TOPOLOGY_TWO_TIER);
+    *out = (struct fc_import_settings){0};
+    for (int i = 0; options && i < FC_IMPORT_OPTIONS; i++) {
+        const char *value = options->values[i], *key = fc_import_params[i].key;
+        if (!*value)
+            continue;
+        if (i >= FC_IMPORT_LATENCY) {
+            if (fc_topology_spec_set(&spec, key, value, fault) != FC_OK)
+                return FC_E_FORMAT;
+            out->latency_stated |= i == FC_IMPORT_LATENCY;
+            continue;
+        }
+        const char *valid = parse((enum fc_import_option)i, value, out);
+        if (valid)
+            return fc_topology_fail(fault, FC_E_FORMAT, "%s must be %s, not '%s'", key, valid,
+                                    value);
+    }
+    out->latency = spec.latency;
+    return FC_OK;
+}
+
+enum fc_err fc_import_set(struct fc_import_options *options, enum fc_import_option option,
+                          const char *value, struct fc_topology_fault *fault)
+{
+    struct fc_import_options changed = *options;
+    struct fc_import_settings settings;
+    size_t size = sizeof changed.values[option];
+    if (!*value || strlen(value) >= size)
+        return fc_topology_fail(fault, FC_E_FORMAT, "%s must have 1 to %zu bytes",
+                                fc_import_params[option].key, size - 1);
+    memset(changed.values[option], 0, size);
+    snprintf(changed.values[option], size, "%s", value);
+    enum fc_err err = fc_import_settings(&changed, &settings, fault);
+    if (err == FC_OK)
+        *options = changed;
+    return err;
+}

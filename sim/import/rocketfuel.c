@@ -1,0 +1,125 @@
+/* Rocketfuel's ISP maps (Spring et al., SIGCOMM 2002). A line of a router map (.cch) reads
+ *
+ *     uid @Location [+] [bb] (neighbours) [&external] -> <uid> ... {-uid} ... =name[!] rN
+ *
+ * or "-uid =name rN" for an external router. A line of latencies.intra or weights.intra has two
+ * routers, such as "San+Jose,+CA4062", and milliseconds or a routing weight. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/import/builder.h"
+#include "sim/import/table.h"
+#include "store/base/ascii.h"
+
+static bool is_router(const struct fc_table *row)
+{
+    double uid;
+    if (row->count < 3 || !fc_parse_number(row->fields[0], &uid))
+        return false;
+    return uid < 0 ? fc_ascii_begins(row->fields[1], "=")
+                   : fc_ascii_begins(row->fields[1], "@") && fc_contains(row->raw, "->");
+}
+
+bool fc_is_rocketfuel(struct fc_span text)
+{
+    struct fc_table table = {text, " "};
+    bool found = fc_table_next(&table) &&
+                 (is_router(&table) || (table.count == 3 && fc_contains(table.fields[0], ",+") &&
+                                        fc_contains(table.fields[1], ",+")));
+    fc_table_finish(&table);
+    return found;
+}
+
+/* The country in "London,+UnitedKingdom209". Two capitals, as in "Dallas,+TX", are a US state. */
+static void set_country(struct fc_builder *builder, uint32_t node, struct fc_span location)
+{
+    const uint8_t *comma = location.len > 0 ? memrchr(location.data, ',', location.len) : NULL;
+    char words[64];
+    if (!comma)
+        return;
+    fc_words(fc_span(comma, location.len - (size_t)(comma - location.data)), words, sizeof words);
+    words[strcspn(words, "0123456789")] = 0;
+    for (char *at = words; (at = strchr(at, '_'));)
+        *at = ' ';
+    bool is_state = strlen(words) == 2 && strcmp(words, "uk") != 0;
+    if (is_state)
+        fc_builder_note(builder, "assumed-countries", 1,
+                        "locations that end in two letters are assumed to be in the United States");
+    fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("country")),
+                    node, fc_span_str(is_state ? "US" : words));
+}
+
+static void read_router(struct fc_builder *builder, const struct fc_table *row)
+{
+    struct fc_span uid = row->fields[0], location = row->fields[1];
+    uint32_t node = fc_builder_node(builder, uid);
+    if (location.data[0] == '@' && fc_contains(location, ",")) {
+        char name[2 * FC_TOPOLOGY_NAME_MAX]; /* as the .intra files name routers */
+        snprintf(name, sizeof name, "%.*s%.*s", (int)location.len - 1,
+                 (const char *)location.data + 1, (int)uid.len, (const char *)uid.data);
+        fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name")),
+                        node, fc_span_str(name));
+        set_country(builder, node, location);
+    }
+    for (size_t i = 2; i < row->count; i++) {
+        struct fc_span field = row->fields[i];
+        if (field.len > 2 && (field.data[0] == '<' || field.data[0] == '{'))
+            fc_builder_edge(builder, node,
+                            fc_builder_node(builder, fc_span(field.data + 1, field.len - 2)));
+    }
+}
+
+/* Only the name of the file tells weights from latencies. */
+static uint16_t third_column(struct fc_builder *builder)
+{
+    const char *slash = strrchr(builder->file, '/'), *name = slash ? slash + 1 : builder->file;
+    uint16_t number = fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("column 3"));
+    if (builder->err != FC_OK || builder->settings.attribute[FC_ROLE_LATENCY])
+        return number;
+    struct fc_attribute *attribute = &builder->attributes[number];
+    if (strstr(name, "latenc")) {
+        attribute->unit = 1e3;
+    } else if (strstr(name, "weight")) {
+        attribute->role = FC_ROLE_UNUSED;
+        snprintf(attribute->name, sizeof attribute->name, "routing weight");
+    }
+    return number;
+}
+
+static void read_link(struct fc_builder *builder, const struct fc_table *row, uint16_t attribute)
+{
+    uint32_t ends[2];
+    for (int i = 0; i < 2; i++) {
+        size_t before = builder->node_count;
+        ends[i] = fc_builder_node(builder, row->fields[i]);
+        if (builder->node_count > before)
+            set_country(builder, ends[i], row->fields[i]);
+    }
+    fc_builder_text(builder, attribute, fc_builder_edge(builder, ends[0], ends[1]), row->fields[2]);
+}
+
+void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
+{
+    struct fc_table table = {text, " "};
+    uint16_t attribute = third_column(builder);
+    uint64_t external = 0;
+    while (builder->err == FC_OK && fc_table_next(&table)) {
+        builder->line = table.line;
+        if (is_router(&table)) {
+            external += table.fields[0].data[0] == '-';
+            read_router(builder, &table);
+        } else if (table.count == 3) {
+            read_link(builder, &table, attribute);
+        } else {
+            fc_builder_fail(builder, FC_E_FORMAT,
+                            "expected 'uid @location ... -> <uid> ...' or 'router router number'");
+        }
+    }
+    builder->line = 0;
+    fc_builder_allocated(builder, !table.failed);
+    fc_builder_note(builder, "external-routers", external,
+                    "routers of other networks (negative numbers), kept as nodes: %" PRIu64,
+                    external);
+    fc_table_finish(&table);
+}
