@@ -97,6 +97,7 @@ foreach(script scenarios measures commands files once_broken)
     fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim
                 COST 40)
 endforeach()
+fc_add_test(sim_modules COMMAND ${here}/sim/modules $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim COST 5)
 fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_FILE:fedcat-sim>
             ${PROJECT_SOURCE_DIR}/node/packaging/fedcat-sim.1)
 

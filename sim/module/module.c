@@ -29,6 +29,28 @@ bool fc_module_name_is_valid(const char *name)
     return len > 0 && len < FC_MODULE_NAME_BYTES && name[len] == 0;
 }
 
+static bool has_suffix(const char *text)
+{
+    size_t len = strlen(text);
+    return len > 3 && strcmp(text + len - 3, ".so") == 0;
+}
+
+bool fc_module_is_path(const char *text)
+{
+    return strchr(text, '/') || has_suffix(text);
+}
+
+bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES])
+{
+    const char *slash = strrchr(text, '/'), *base = slash ? slash + 1 : text;
+    size_t len = strlen(base) - (has_suffix(base) ? 3 : 0);
+    if (len >= FC_MODULE_NAME_BYTES)
+        return false;
+    memset(name, 0, FC_MODULE_NAME_BYTES);
+    memcpy(name, base, len);
+    return fc_module_name_is_valid(name);
+}
+
 const struct fedcat_protocol *fc_module_shipped(const char *name)
 {
     for (size_t i = 0; i < sizeof shipped / sizeof shipped[0]; i++)

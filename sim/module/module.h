@@ -29,6 +29,10 @@ struct fc_module_error {
 
 /* Letters, digits, '_' and '-', and short enough. */
 bool fc_module_name_is_valid(const char *name);
+/* Whether a text is a path (it has a '/' or ends in .so) rather than a module's name. */
+bool fc_module_is_path(const char *text);
+/* The name that a path or a name stands for: "mine" for "build/mine.so". False: it is invalid. */
+bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES]);
 /* NULL: no shipped module has this name. */
 const struct fedcat_protocol *fc_module_shipped(const char *name);
 /* Loads a shared object, which stays loaded until the process ends. NULL: see `error`. */

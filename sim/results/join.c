@@ -177,16 +177,15 @@ enum fc_err fc_join_finish_groups(struct fc_join *join)
     return err;
 }
 
-static void write_figure(const struct fc_join_group *group, enum fc_measure measure,
-                         struct fc_buf *out)
+static void write_figure(const struct fc_join_group *group, const struct fc_measure_info *measure,
+                         const struct fc_figure *figure, struct fc_buf *out)
 {
-    const struct fc_figure *figure = &group->measure[measure];
     struct fc_buf sets = {0};
     fc_summary_sets(group->sets, group->set_count, ";", &sets);
     fc_csv_text(out, group->name);
     fc_csv_span(out, fc_buf_span(&sets));
-    fc_csv_text(out, fc_measure_info(measure)->name);
-    fc_csv_text(out, fc_measure_info(measure)->unit);
+    fc_csv_text(out, measure->name);
+    fc_csv_text(out, measure->unit);
     fc_csv_uint(out, figure->count);
     fc_csv_real(out, figure->mean, 6);
     fc_csv_real(out, figure->deviation, 6);
@@ -199,6 +198,27 @@ static void write_figure(const struct fc_join_group *group, enum fc_measure meas
     fc_buf_finish(&sets);
 }
 
+/* The counters of protocol modules, which all runs of one setting have in the same order. */
+static void write_counters(const struct fc_join *join, const struct fc_join_group *group,
+                           struct fc_buf *out)
+{
+    const struct fc_summary *first = join->runs;
+    while (!same_setting(group, first))
+        first++;
+    double *values = malloc(group->runs * sizeof *values);
+    out->failed = out->failed || !values;
+    for (uint32_t i = 0; values && i < first->counter_count; i++) {
+        const struct fc_measure_info info = {.name = first->counters[i].name, .unit = ""};
+        uint32_t count = 0;
+        for (const struct fc_summary *run = first; run < join->runs + join->run_count; run++)
+            if (same_setting(group, run) && strcmp(run->counters[i].name, info.name) == 0)
+                values[count++] = run->counters[i].value;
+        const struct fc_figure figure = fc_figure_of(values, count);
+        write_figure(group, &info, &figure, out);
+    }
+    free(values);
+}
+
 void fc_join_write_csv(const struct fc_join *join, struct fc_buf *out)
 {
     static const char *const names[] = {"name",      "set",  "measure",   "unit",
@@ -207,10 +227,13 @@ void fc_join_write_csv(const struct fc_join *join, struct fc_buf *out)
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
         fc_csv_text(out, names[i]);
     fc_csv_end(out);
-    for (uint32_t g = 0; g < join->group_count; g++)
+    for (uint32_t g = 0; g < join->group_count; g++) {
+        const struct fc_join_group *group = &join->groups[g];
         for (int i = 0; i < FC_MEASURE_COUNT; i++)
-            if (join->groups[g].measure[i].count > 0)
-                write_figure(&join->groups[g], (enum fc_measure)i, out);
+            if (group->measure[i].count > 0)
+                write_figure(group, fc_measure_info((enum fc_measure)i), &group->measure[i], out);
+        write_counters(join, group, out);
+    }
 }
 
 void fc_join_finish(struct fc_join *join)

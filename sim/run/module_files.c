@@ -44,13 +44,11 @@ enum fc_err fc_run_modules_keep(const struct fc_run *run, struct fc_scenario *ke
     struct fc_module_files files;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; err == FC_OK && fc_scenario_module_files(run->scenario, i, &files); i++) {
-        char name[64], assignment[128];
-        struct fc_scenario_error error;
+        char name[64];
         snprintf(name, sizeof name, "module-%s.so", files.name);
-        snprintf(assignment, sizeof assignment, "modules.%s.file=%s", files.name, name);
         err = copy_file(files.object, run->config.out_dir, name);
         if (err == FC_OK)
-            err = fc_scenario_set(kept, assignment, &error);
+            err = fc_scenario_move_module(kept, files.name, name);
         if (err == FC_OK && files.source[0]) {
             snprintf(name, sizeof name, "module-%s%s", files.name, strrchr(files.source, '.'));
             err = copy_file(files.source, run->config.out_dir, name);

@@ -6,7 +6,6 @@
 
 #include "sim/run/priv.h"
 #include "sim/scenario/module_load.h"
-#include "sim/scenario/modules.h"
 
 static uint64_t now_us(void *ctx)
 {
@@ -70,15 +69,6 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
         fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
     }
     return FC_OK;
-}
-
-const struct fc_spread_ops *fc_run_modules_spread(const struct fc_run_modules *modules,
-                                                  const char *name)
-{
-    for (uint32_t i = 0; modules && i < modules->count; i++)
-        if (strcmp(modules->hosts[i].module.name, name) == 0)
-            return &modules->hosts[i].ops;
-    return fc_module_spread(name);
 }
 
 void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary)

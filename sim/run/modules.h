@@ -2,8 +2,11 @@
 #ifndef FC_SIM_RUN_MODULES_H
 #define FC_SIM_RUN_MODULES_H
 
+#include <string.h>
+
 #include "sim/module/host.h"
 #include "sim/results/summary.h"
+#include "sim/scenario/modules.h"
 
 struct fc_run;
 struct fc_scenario;
@@ -15,8 +18,15 @@ struct fc_run_modules {
 /* Loads the modules that the run's nodes use. FC_E_NOMEM; FC_E_ARG, with the run's error set. */
 FC_MUST_USE enum fc_err fc_run_modules_begin(struct fc_run *run);
 /* A built-in protocol or a loaded module; NULL: neither has this name. */
-const struct fc_spread_ops *fc_run_modules_spread(const struct fc_run_modules *modules,
-                                                  const char *name);
+static inline const struct fc_spread_ops *fc_run_modules_spread(
+    const struct fc_run_modules *modules, const char *name)
+{
+    for (uint32_t i = 0; modules && i < modules->count; i++)
+        if (strcmp(modules->hosts[i].module.name, name) == 0)
+            return &modules->hosts[i].ops;
+    return fc_module_spread(name);
+}
+
 /* Adds the modules' counters to the summary, as NAME.COUNTER. */
 void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
 /* Copies their files to the results folder, and points `kept` to the copies. FC_E_IO, FC_E_FULL. */

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
-#include "sim/scenario/module_read.h"
 #include "store/base/field_table.h"
 #include "store/base/sorted.h"
 #include "store/record/record.h"

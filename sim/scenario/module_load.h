@@ -29,8 +29,12 @@ struct fc_module_files {
     char source[FC_MODULE_PATH_BYTES]; /* beside it, as .c, .cc or .cpp; "": not found */
 };
 /* The files of the module at `index`, among those that are not compiled into the program. False
- * past the last. To use a copy instead, set modules.NAME.file. */
+ * past the last. */
 bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
                               struct fc_module_files *out);
+/* Points a module to a copy of its file. The copy need not be loadable from here: the defaults of
+ * its parameters become explicit first. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
+                                                const char *path);
 
 #endif

@@ -3,28 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-static bool has_suffix(const char *text)
-{
-    size_t len = strlen(text);
-    return len > 3 && strcmp(text + len - 3, ".so") == 0;
-}
-
-bool fc_module_is_path(const char *text)
-{
-    return strchr(text, '/') || has_suffix(text);
-}
-
-bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES])
-{
-    const char *slash = strrchr(text, '/'), *base = slash ? slash + 1 : text;
-    size_t len = strlen(base) - (has_suffix(base) ? 3 : 0);
-    if (len >= FC_MODULE_NAME_BYTES)
-        return false;
-    memset(name, 0, FC_MODULE_NAME_BYTES);
-    memcpy(name, base, len);
-    return fc_module_name_is_valid(name);
-}
-
 const struct fc_module_spec *fc_module_spec_find(const struct fc_modules_spec *modules,
                                                  const char *name)
 {

@@ -4,10 +4,6 @@
 
 #include "sim/scenario/fields.h"
 
-/* Whether a text is a path (it has a '/' or ends in .so) rather than a module's name. */
-bool fc_module_is_path(const char *text);
-/* The name that a path or a name stands for: "mine" for "build/mine.so". False: it is invalid. */
-bool fc_module_name_of(const char *text, char name[FC_MODULE_NAME_BYTES]);
 /* NULL: the section has no entry of this name. */
 const struct fc_module_spec *fc_module_spec_find(const struct fc_modules_spec *modules,
                                                  const char *name);
