@@ -222,6 +222,7 @@ static void happen(void *ctx, const struct fc_network_news *news)
         break;
     case FC_NEWS_UP:
         fc_light_peer_up(node, news);
+        fc_light_tell(node, news->peer);
         break;
     case FC_NEWS_DOWN:
         fc_light_peer_down(node, news);

@@ -6,16 +6,6 @@
 #include "sim/network/light_priv.h"
 #include "store/base/sorted.h"
 
-struct member {
-    const uint32_t *peers; /* the bootstrap list of a newcomer */
-    uint32_t peer_count;
-    uint8_t knowledge;
-};
-struct fc_light_join {
-    struct fc_light_joining config;
-    struct member members[];
-};
-
 enum fc_err fc_light_allow_joining(struct fc_light *light, const struct fc_light_joining *joining)
 {
     struct fc_light_join *join =
@@ -34,7 +24,7 @@ enum fc_err fc_light_allow_joining(struct fc_light *light, const struct fc_light
 void fc_light_bootstrap(struct fc_light *light, uint32_t node, const uint32_t *peers,
                         uint32_t count)
 {
-    light->join->members[node] = (struct member){.peers = peers, .peer_count = count};
+    light->join->members[node] = (struct fc_light_member){.peers = peers, .peer_count = count};
 }
 
 uint32_t fc_light_contacts(const struct fc_light *light, uint32_t node, const uint32_t **peers)
@@ -82,41 +72,9 @@ bool fc_light_accepts(void *ctx, uint32_t from, uint32_t to)
     const struct fc_light *light = ctx;
     if (!light->join || fc_light_registry_has(&light->nodes[to], from))
         return true;
-    const struct member *member = &light->join->members[to];
+    const struct fc_light_member *member = &light->join->members[to];
     for (uint32_t i = 0; i < member->peer_count; i++)
         if (member->peers[i] == from)
             return true;
     return false;
-}
-
-/* -- telling peers ---------------------------------------------------------------------------- */
-
-/* Reading the peer's knowledge stands for the digests that full nodes exchange in their hellos. */
-void fc_light_tell(struct fc_light_node *node, uint32_t peer)
-{
-    const struct fc_light_join *join = node->light->join;
-    uint32_t index = fc_light_index(node);
-    if (!join || !join->members[peer].peers)
-        return;
-    unsigned revealed =
-        join->config.reveals(join->config.ctx, index, peer, join->members[index].knowledge);
-    const uint8_t news = (uint8_t)(revealed & ~(unsigned)join->members[peer].knowledge);
-    if (news != 0)
-        fc_light_send_knowledge(node, peer, news);
-}
-
-void fc_light_learn(struct fc_light *light, uint32_t index, unsigned knowledge)
-{
-    struct fc_light_node *node = &light->nodes[index];
-    struct fc_light_join *join = light->join;
-    unsigned news = knowledge & ~(unsigned)join->members[index].knowledge;
-    if (news == 0)
-        return;
-    join->members[index].knowledge |= (uint8_t)news;
-    if (news & FC_KNOWS_HEAD)
-        join->config.got_head(join->config.ctx, index);
-    for (uint32_t i = 0; i < node->peer_count; i++)
-        fc_light_tell(node, node->peers[i].node);
-    if (news & (FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY))
-        fc_light_protocol(node)->view->on_membership(fc_light_view(node), fc_light_now_us(node));
 }

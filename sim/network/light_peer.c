@@ -153,7 +153,6 @@ void fc_light_peer_up(struct fc_light_node *node, const struct fc_network_news *
         return;
     peer->current = (uint8_t)side;
     peer->attempts = 0;
-    fc_light_tell(node, news->peer);
     fc_light_protocol(node)->view->on_open(fc_light_view(node), &key, news->inbound,
                                            fc_light_now_us(node));
 }

@@ -4,6 +4,7 @@
 
 #include "net/wire/rng.h"
 #include "sim/network/light.h"
+#include "sim/network/light_join.h"
 
 /* Another node this one has to do with. Two that dial each other at once have two links for a
  * while: what comes over either counts, what is said goes over the one that was there first. */
@@ -55,6 +56,16 @@ static inline struct fc_spread *fc_light_spread(struct fc_light_node *node)
     node->spread_called = true;
     return node->spread;
 }
+
+struct fc_light_member {
+    const uint32_t *peers; /* the bootstrap list of a newcomer */
+    uint32_t peer_count;
+    uint8_t knowledge;
+};
+struct fc_light_join {
+    struct fc_light_joining config;
+    struct fc_light_member members[];
+};
 
 struct fc_light_feed {
     uint32_t *deltas; /* by version - 1 */
@@ -135,7 +146,8 @@ bool fc_light_accepts(void *light, uint32_t from, uint32_t to);
 /* `*peers` points to one contact or FC_LIGHT_NONE, and is replaced by the bootstrap list of a
  * newcomer. Returns the number of contacts. */
 uint32_t fc_light_contacts(const struct fc_light *light, uint32_t node, const uint32_t **peers);
-/* Tells a peer that is a newcomer what it does not know yet. */
+
+/* sim/network/light_tell.c: tells a peer that is a newcomer what it does not know yet. */
 void fc_light_tell(struct fc_light_node *node, uint32_t peer);
 
 struct fc_light_peer *fc_light_peer_find(const struct fc_light_node *node, uint32_t peer);

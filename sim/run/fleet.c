@@ -99,10 +99,9 @@ static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
 
 static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fleet *fleet)
 {
-    uint32_t later = fc_run_newcomers(config->scenario);
     struct fc_light_config light = {.seed = config->scenario->seed,
-                                    .nodes = fleet->nodes + later,
-                                    .later = later,
+                                    .nodes = fleet->nodes + config->newcomers,
+                                    .later = config->newcomers,
                                     .feeds = fleet->feeds,
                                     .links = network_of(config->scenario),
                                     .edges = (const uint32_t(*)[2])fleet->static_links,

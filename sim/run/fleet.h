@@ -15,6 +15,7 @@ struct fc_fleet_config {
     const struct fc_topology *topology;
     struct fc_underlay *underlay;
     const struct fc_classes *classes;
+    uint32_t newcomers; /* how many nodes may join later */
     const struct fc_run_modules *modules;
     const char *lmdb_dir;
     struct fc_world_observer observer;

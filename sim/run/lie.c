@@ -5,7 +5,6 @@
 
 #include "net/spread/message.h"
 #include "net/wire/wire.h"
-#include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
 #include "store/kv/core/mem.h"
 
@@ -195,8 +194,6 @@ void fc_lie_garble(struct fc_run *run, uint8_t *bytes, size_t len)
 bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
 {
     struct fc_run *run = ctx;
-    if (!fc_collude_tamper(run, from, to, message))
-        return false;
     if (fc_lies_now(run, to) && run->liars[to].kind == FC_DISHONEST_STALE && !stay_behind(message))
         return false;
     if (!fc_lies_now(run, from))

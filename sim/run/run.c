@@ -48,6 +48,11 @@ static void on_arrived(void *ctx, uint32_t from, uint32_t to, struct fc_span mes
     fc_event_message(ctx, "arrive", to, from, fc_traffic_of(message), message.len);
 }
 
+static bool tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message)
+{
+    return fc_collude_tamper(ctx, from, to, message) && fc_lie_tamper(ctx, from, to, message);
+}
+
 static void on_pushed(void *ctx, uint32_t node, uint32_t from, uint32_t owner, fc_version version)
 {
     struct fc_run *run = ctx;
@@ -243,6 +248,7 @@ static enum fc_err make_fleet(struct fc_run *run)
         .underlay = run->underlay,
         .modules = &run->modules,
         .classes = &run->classes,
+        .newcomers = fc_run_newcomers(run->scenario),
         .lmdb_dir = run->config.lmdb_dir,
         .observer = {.ctx = run,
                      .sent = on_sent,
@@ -253,7 +259,7 @@ static enum fc_err make_fleet(struct fc_run *run)
                      .life = on_life,
                      .limit = fc_run_limit,
                      .alarm = on_alarm},
-        .tamper = run->scenario->dishonest_count ? fc_lie_tamper : NULL,
+        .tamper = run->scenario->dishonest_count ? tamper : NULL,
         .arrived = on_light_arrived,
         .light_sent = on_light_sent,
         .light_heard = run->events || run->config.line ? on_light_heard : NULL,
