@@ -151,7 +151,7 @@ static enum fc_err read_param(const struct fedcat_param *param, const char *text
     return err;
 }
 
-static void write_param(const struct fc_module *module, uint32_t index, struct fc_buf *out)
+void fc_module_write_param(const struct fc_module *module, uint32_t index, struct fc_buf *out)
 {
     const struct fedcat_param *param = &module->protocol->params[index];
     const struct fc_field field = field_of(param);
@@ -269,7 +269,7 @@ static void write_module(const struct fc_scenario *scenario, const char *name, s
     bool loaded = fc_scenario_module(scenario, name, &module, &clash) == FC_OK;
     for (uint32_t i = 0; loaded && i < module.param_count; i++) {
         fc_buf_text(out, "\n    ");
-        write_param(&module, i, out);
+        fc_module_write_param(&module, i, out);
     }
     for (uint32_t i = 0; !loaded && spec && i < spec->setting_count; i++) {
         fc_buf_text(out, "\n    ");
@@ -297,7 +297,7 @@ static void describe(const struct fc_module *module, struct fc_buf *out)
     for (uint32_t i = 0; i < module->param_count; i++) {
         size_t start = out->len;
         fc_buf_text(out, "  ");
-        write_param(module, i, out);
+        fc_module_write_param(module, i, out);
         do
             fc_buf_text(out, " ");
         while (!out->failed && out->len - start < 30);
@@ -356,29 +356,4 @@ bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index
         return true;
     }
     return false;
-}
-
-enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *name,
-                                    const char *path)
-{
-    struct fc_module module = {0};
-    struct fc_scenario_clash clash;
-    struct fc_scenario_error error;
-    struct fc_buf assignment = {0};
-    enum fc_err err = fc_scenario_module(scenario, name, &module, &clash);
-    fc_buf_text(&assignment, "modules.");
-    fc_buf_text(&assignment, name);
-    fc_buf_text(&assignment, "={file: ");
-    fc_buf_quoted(&assignment, path);
-    for (uint32_t i = 0; err == FC_OK && i < module.param_count; i++) {
-        fc_buf_text(&assignment, ", ");
-        write_param(&module, i, &assignment);
-    }
-    fc_buf_append(&assignment, "}", 2); /* with the NUL */
-    if (err == FC_OK)
-        err = fc_buf_check(&assignment);
-    if (err == FC_OK)
-        err = fc_scenario_set(scenario, (const char *)assignment.data, &error);
-    fc_buf_finish(&assignment);
-    return err;
 }

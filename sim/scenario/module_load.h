@@ -15,6 +15,8 @@ FC_MUST_USE enum fc_err fc_scenario_module(const struct fc_scenario *scenario, c
                                            struct fc_module *out, struct fc_scenario_clash *clash);
 /* Whether every protocol that the scenario names exists, loads and can run on its nodes. */
 bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash);
+/* Appends "name: value" of one parameter, as in a scenario. */
+void fc_module_write_param(const struct fc_module *module, uint32_t index, struct fc_buf *out);
 /* Appends the `modules:` section with all parameters and the paths found; nothing without modules.
  */
 void fc_scenario_write_modules(const struct fc_scenario *scenario, struct fc_buf *out);
