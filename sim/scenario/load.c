@@ -71,12 +71,13 @@ static enum fc_err anchor_all(const struct fc_scenario_source *source,
     return FC_OK;
 }
 
-/* No keys, as in a file of blanks, comments, `---` or `{}`. */
-static bool is_empty(const struct fc_yaml_node *root)
+/* No keys, as in a file of blanks, comments, `---` or `{}`. A text that could not be parsed has an
+ * empty map for its root too, but comes with an error. */
+static bool is_empty(const struct fc_yaml_node *root, enum fc_err err)
 {
     if (root->kind == FC_YAML_SCALAR)
         return root->text && root->text[0] == 0;
-    return root->count == 0;
+    return err == FC_OK && root->count == 0;
 }
 
 /* `directory` is how much of the source's name is the file's directory; NULL: it is no file. */
@@ -87,7 +88,7 @@ static enum fc_err parse(const struct fc_scenario_source *source, const char *na
     enum fc_err err = fc_scenario_read_text(source, name, text, &root, out);
     if (err == FC_OK && directory)
         err = fc_modules_anchor(source, *directory, &out->modules);
-    if (directory && is_empty(&root))
+    if (directory && is_empty(&root, err))
         err = fc_scenario_fail(source, FC_E_FORMAT, NULL,
                                "the scenario is empty; for one to start from, run "
                                "`fedcat-sim list first-run`");

@@ -359,9 +359,8 @@ static void the_schema_page_is_true(void **state)
     finish(results, 3000000, &summary);
     assert_int_equal(fc_results_write(results, &summary, fc_span_str(""), dir), FC_OK);
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        char *text = text_of(dir, names[i]), *rest = NULL;
+        char *text = strdup(fc_results_columns(names[i])), *rest = NULL;
         size_t columns = 0, rows = 0;
-        *strchr(text, '\n') = 0;
         snprintf(heading, sizeof heading, "\n## %s\n", names[i]);
         const char *section = strstr(page, heading);
         assert_non_null(section);
