@@ -110,9 +110,10 @@ static void each_fault_begins_and_ends(void **state)
                      "federation: {nodes: 8}\n"
                      "workload: [{rate: 4/s, content: 300, from: 2 s}]\n"
                      "faults: [{what: %s, at: 3 s%s%s%s}]\n"
-                     "run: {for: 8 s}\n",
+                     "run: {for: 8 s}\n%s",
                      fc_fault_name((enum fc_fault_kind)kind), needs, picks ? ", nodes: [2, 5]" : "",
-                     lasts && !good ? ", for: 2 s" : "");
+                     lasts && !good ? ", for: 2 s" : "",
+                     kind == FC_FAULT_EDGE_DOWN ? "topology: {kind: ring}\n" : "");
             struct fc_summary summary = play(yaml, 0);
             if (summary.failure[0] != 0)
                 fail_msg("%s%s", yaml, summary.failure);
