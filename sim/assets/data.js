@@ -68,7 +68,7 @@ Report.parts = function (value, unit) {
   return [unit === "" ? Math.round(value).toLocaleString("en") : Report.digits(value), ""];
 };
 Report.say = (value, unit) => Report.parts(value, unit).join(" ").trim();
-Report.shares = new Set(["delivery", "delivery_min", "atomic"]);
+Report.shares = new Set(["delivery", "delivery_min", "atomic", "eclipsed_share"]);
 /* A value of a measure, by its name. */
 Report.figureOf = (name, value) => Report.shares.has(name) ? Report.share(value) : Report.say(value, Report.measure[name].unit);
 /* The name of a measure without the unit that its values are said in. */

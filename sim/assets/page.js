@@ -36,6 +36,7 @@
       has("rmr") && tile("Redundancy", [digits(m.rmr), ""], "extra payloads per node"),
       has("bytes_ratio") && tile("Bytes / minimum possible", [`${digits(m.bytes_ratio, 4)} ×`, ""], `${say(m.bytes, "B")} on all links`),
       has("cross_border") && tile("Across borders", [share(m.cross_border), ""], `of all bytes; ${say(m.cross_border_bytes, "B")}`),
+      has("eclipsed_share") && tile("Eclipsed", [share(m.eclipsed_share), ""], `${m.eclipsed} of ${m.newcomers_judged} newcomers`),
       has("ldh_mean") && tile("Last delivery hop", [digits(m.ldh_mean), ""], `mean; at most ${m.ldh_max}`),
       m.faults > 0 && tile("Converged after a fault", has("converge_max_us") ? parts(m.converge_max_us, "us") : ["not in this run", ""], `slowest of ${m.faults}${has("heal_ratio") ? `; ${digits(m.heal_ratio)} × the bytes missing` : ""}`),
       has("catch_up_mean_us") && tile("Catch-up of a node", parts(m.catch_up_mean_us, "us"), `mean of ${m.catch_ups}; ${say(m.catch_up_bytes, "B")} received`),

@@ -36,7 +36,7 @@
     const all = groups(), keys = [...new Set(all.flatMap((it) => Object.keys(it.sets)))];
     const varied = keys.filter((key) => new Set(all.map((it) => it.sets[key])).size > 1);
     const measures = Report.data.measures.filter((it) => all.some((group) => group.measures[it.name]));
-    const view = { measure: ["last_p99_us", "latency_p50_us", "delivery", "events_per_s"].find((name) => measures.some((it) => it.name === name)) ?? measures[0]?.name, over: varied.find((key) => all.every((it) => !Number.isNaN(number(it.sets[key])))) ?? varied[0] ?? "scenario", zero: true };
+    const view = { measure: ["eclipsed_share", "last_p99_us", "latency_p50_us", "delivery", "events_per_s"].find((name) => measures.some((it) => it.name === name)) ?? measures[0]?.name, over: varied.find((key) => all.every((it) => !Number.isNaN(number(it.sets[key])))) ?? varied[0] ?? "scenario", zero: true };
     const info = () => Report.measure[view.measure];
     /* Of times the unit that suits the greatest. */
     const scale = () => {

@@ -10,9 +10,12 @@ static const struct column {
     enum fc_measure measure;
     double scale;
 } columns[] = {
-    {"delivered %", FC_MEASURE_DELIVERY, 100},     {"p50 ms", FC_MEASURE_LATENCY_P50_US, 1e-3},
-    {"last p99 ms", FC_MEASURE_LAST_P99_US, 1e-3}, {"redundancy", FC_MEASURE_RMR, 1},
+    {"delivered %", FC_MEASURE_DELIVERY, 100},
+    {"p50 ms", FC_MEASURE_LATENCY_P50_US, 1e-3},
+    {"last p99 ms", FC_MEASURE_LAST_P99_US, 1e-3},
+    {"redundancy", FC_MEASURE_RMR, 1},
     {"bytes ratio", FC_MEASURE_BYTES_RATIO, 1},
+    {"eclipsed %", FC_MEASURE_ECLIPSED_SHARE, 100}, /* only where newcomers were judged */
 };
 enum { COLUMNS = sizeof columns / sizeof columns[0] };
 
@@ -24,6 +27,7 @@ struct setting {
 struct fc_table {
     struct setting *settings;
     uint32_t setting_count, seeds, runs;
+    bool has_eclipses;
     struct fc_warnings warnings; /* `count` is a number of runs */
 };
 
@@ -68,6 +72,7 @@ bool fc_table_add(struct fc_table *table, uint32_t number, const struct fc_summa
     }
     setting->runs++;
     table->runs++;
+    table->has_eclipses |= !isnan(summary->value[FC_MEASURE_ECLIPSED_SHARE]);
     for (uint32_t i = 0; i < summary->warnings.count; i++) {
         const struct fc_warning *warning = &summary->warnings.list[i];
         fc_warn(&table->warnings, warning->code, 1, "%s", warning->text);
@@ -105,13 +110,13 @@ void fc_table_cell(const struct fc_figure *figure, char out[FC_TABLE_CELL_SIZE])
 
 void fc_table_print(const struct fc_table *table, FILE *out)
 {
-    int width = 6;
+    int width = 6, shown = table->has_eclipses ? COLUMNS : COLUMNS - 1;
     for (uint32_t i = 0; i < table->setting_count; i++)
         if ((int)table->settings[i].name.len > width)
             width = (int)table->settings[i].name.len;
     fprintf(out, "%-*s %-5s", width, "values", "runs");
-    for (int i = 0; i < COLUMNS; i++)
-        fprintf(out, " %-*s", i + 1 < COLUMNS ? 18 : 0, columns[i].title);
+    for (int i = 0; i < shown; i++)
+        fprintf(out, " %-*s", i + 1 < shown ? 18 : 0, columns[i].title);
     fputc('\n', out);
     for (uint32_t at = 0; at < table->setting_count; at++) {
         const struct setting *setting = &table->settings[at];
@@ -119,11 +124,11 @@ void fc_table_print(const struct fc_table *table, FILE *out)
             continue;
         fprintf(out, "%-*.*s %-5u", width, (int)setting->name.len, (const char *)setting->name.data,
                 setting->runs);
-        for (int i = 0; i < COLUMNS; i++) {
+        for (int i = 0; i < shown; i++) {
             char cell[FC_TABLE_CELL_SIZE];
             struct fc_figure figure = fc_figure_of(setting->values[i], setting->runs);
             fc_table_cell(&figure, cell);
-            fprintf(out, " %-*s", i + 1 < COLUMNS ? 18 : 0, cell);
+            fprintf(out, " %-*s", i + 1 < shown ? 18 : 0, cell);
         }
         fputc('\n', out);
     }

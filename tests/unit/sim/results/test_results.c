@@ -347,9 +347,9 @@ static void files_say_what_was_measured(void **state)
 /* Every file and column that is written is described, and nothing else is. */
 static void the_schema_page_is_true(void **state)
 {
-    static const char *const names[] = {"deltas.csv",  "series.csv",   "latency.csv", "nodes.csv",
-                                        "links.csv",   "faults.csv",   "states.csv",  "spread.csv",
-                                        "classes.csv", "bootstrap.csv"};
+    static const char *const names[] = {"deltas.csv", "series.csv", "latency.csv",
+                                        "nodes.csv",  "links.csv",  "faults.csv",
+                                        "states.csv", "spread.csv", "classes.csv"};
     char *dir = tempdir_create(), heading[64], cell[80];
     char *page = text_of(FEDCAT_SOURCE_DIR "/docs", "simulating-results.md");
     struct fc_summary summary;

@@ -4,13 +4,16 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
 
 #include "sim/run/run.h"
+#include "tests/support/tempdir.h"
 
 static struct fc_summary summary;
+static const char *out_dir;
 #define MEASURE(name) summary.value[FC_MEASURE_##name]
 
 static void __attribute__((format(printf, 1, 2))) play(const char *format, ...)
@@ -25,7 +28,8 @@ static void __attribute__((format(printf, 1, 2))) play(const char *format, ...)
     va_end(args);
     if (fc_scenario_parse("test", fc_span_str(yaml), &scenario, &wrong) != FC_OK)
         fail_msg("%s", wrong.text);
-    enum fc_err err = fc_run(&(struct fc_run_config){.scenario = &scenario}, &summary, &error);
+    enum fc_err err = fc_run(&(struct fc_run_config){.scenario = &scenario, .out_dir = out_dir},
+                             &summary, &error);
     fc_scenario_finish(&scenario);
     if (err != FC_OK)
         fail_msg("%s", error.text);
@@ -100,6 +104,23 @@ static void only_dishonest_peers_eclipse_without_breaking_an_invariant(void **st
         attack(federations[i], "what: eclipse, count: 7, from: 32 s", "peers: 2, honest: 0", 4);
         assert_true(MEASURE(ECLIPSED) == 0);
     }
+}
+
+static void each_newcomer_has_a_row(void **state)
+{
+    (void)state;
+    char *dir = tempdir_create(), *path = tempdir_path(dir, "bootstrap.csv"), text[256] = "";
+    out_dir = dir;
+    attack("nodes: 6", "what: eclipse, nodes: [4]", "peers: 1, honest: 0", 1);
+    out_dir = NULL;
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    assert_true(fread(text, 1, sizeof text - 1, file) > 0);
+    assert_string_equal(text, "node,joined_us,peers,peer_count,dishonest_peers,first_head_us,"
+                              "all_heads_us,eclipsed\n6,31000000,4,1,1,,,1\n");
+    fclose(file);
+    free(path);
+    tempdir_destroy(dir);
 }
 
 static void initial_nodes_can_be_the_newcomers(void **state)
@@ -213,6 +234,7 @@ int main(void)
         cmocka_unit_test(one_honest_peer_does_not_protect_the_registry_view),
         cmocka_unit_test(hyparview_is_as_safe_as_its_contact),
         cmocka_unit_test(only_dishonest_peers_eclipse_without_breaking_an_invariant),
+        cmocka_unit_test(each_newcomer_has_a_row),
         cmocka_unit_test(initial_nodes_can_be_the_newcomers),
         cmocka_unit_test(what_cannot_be_judged_is_reported),
         cmocka_unit_test(light_nodes_can_be_dishonest),
