@@ -97,6 +97,9 @@ foreach(script scenarios measures underlay commands files once_broken)
     fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim
                 COST 40)
 endforeach()
+# The test builds this module itself; the target gives it a compile command for the linter.
+add_library(chunks MODULE EXCLUDE_FROM_ALL sim/protocols/chunks.c)
+target_include_directories(chunks PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)
 fc_add_test(sim_modules COMMAND ${here}/sim/modules $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim COST 5)
 fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_FILE:fedcat-sim>
             ${PROJECT_SOURCE_DIR}/node/packaging/fedcat-sim.1)

@@ -164,7 +164,7 @@ static void on_foreign(struct fc_spread *spread, const struct fc_key *key, struc
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
     struct fc_module_node *node = node_of(spread);
-    const struct fedcat_protocol *protocol = enter(node, now_us);
+    enter(node, now_us);
     if (node->light)
         fc_send_queue_run(&node->queue);
     for (uint32_t fired = 0; !node->host->failed && node->timer_count > 0 &&
@@ -175,7 +175,7 @@ static void on_tick(struct fc_spread *spread, uint64_t now_us)
             fc_module_fail(node,
                            "its timers keep firing while no time passes; use a delay above 0");
         else if (timer.from == FEDCAT_NONE)
-            protocol->on_timer(&node->public, timer.tag);
+            node->host->module.protocol->on_timer(&node->public, timer.tag);
         else
             fc_light_assemble(node->light, (uint32_t)timer.tag, timer.from,
                               node->hops[(uint8_t)timer.tag]);

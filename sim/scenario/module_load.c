@@ -1,5 +1,6 @@
 #include "sim/scenario/module_load.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -239,6 +240,7 @@ bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scena
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
         if (fc_scenario_module(scenario, name, &module, clash) != FC_OK)
             return false;
+        assert(module.protocol);
         if (i == FC_SCENARIO_MODULES_MAX) {
             refuse(scenario, name, NULL, clash, "exceeds the limit of %d modules in a scenario",
                    FC_SCENARIO_MODULES_MAX);
@@ -327,6 +329,7 @@ enum fc_err fc_module_describe(const char *origin, struct fc_buf *out,
     snprintf(spec->file, sizeof spec->file, "%s", origin);
     if (fc_scenario_module(&scenario, spec->name, &module, &clash) != FC_OK)
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", clash.key, clash.text);
+    assert(module.protocol);
     describe(&module, out);
     return FC_OK;
 }
