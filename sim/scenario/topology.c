@@ -165,6 +165,8 @@ static enum fc_err set_param(const struct fc_scenario_source *source, const char
         return set_file(source, value, out);
     if (out->topology_file)
         return set_import(source, key, key_place, value, out);
+    if (strcmp(key, "sites") == 0)
+        return set_sites(source, value, out);
     fc_yaml_show(key, name, sizeof name);
     swap(name, '_', '-');
     if (strcmp(name, "nodes") == 0)
