@@ -7,7 +7,6 @@
 #include "sim/scenario/fields.h"
 #include "store/base/field_table.h"
 #include "store/base/sorted.h"
-#include "store/record/record.h"
 
 /* -- messages -----------------------------------------------------------------------------------
  */
@@ -243,19 +242,6 @@ static enum fc_err read_flag(const struct fc_field *field, const struct fc_yaml_
     return FC_OK;
 }
 
-/* One line that every YAML reader takes in double quotes as it stands. */
-static bool is_line(struct fc_span text, size_t len_min, size_t len_max)
-{
-    static const char *const breaks[] = {"\u2028", "\u2029", "\ufeff", "\ufffe", "\uffff"};
-    if (!fc_text_valid(text, len_min, len_max))
-        return false;
-    for (size_t i = 0; i + 3 <= text.len; i++)
-        for (size_t j = 0; j < sizeof breaks / sizeof breaks[0]; j++)
-            if (memcmp(text.data + i, breaks[j], 3) == 0)
-                return false;
-    return true;
-}
-
 static enum fc_err read_text(const struct fc_field *field, size_t len_min, size_t len_max,
                              const struct fc_yaml_node *node, char **out,
                              struct fc_field_fault *fault)
@@ -266,7 +252,7 @@ static enum fc_err read_text(const struct fc_field *field, size_t len_min, size_
     if (strlen(node->text) > len_max)
         return fail(fault, FC_E_BOUND, node, "%s has %zu bytes; the limit is %zu", field->name,
                     strlen(node->text), len_max);
-    if (!is_line(fc_span_str(node->text), len_min, len_max))
+    if (!fc_text_is_line(fc_span_str(node->text), len_min, len_max))
         return fail(fault, FC_E_BOUND, node, "%s must be one line of %zu to %zu bytes", field->name,
                     len_min, len_max);
     *out = strdup(node->text);

@@ -21,11 +21,23 @@ static enum fc_err refuse(const struct fc_field *field, const struct fc_yaml_nod
     return FC_E_FORMAT;
 }
 
+static enum fc_err read_name(const struct fc_yaml_node *node, char **name,
+                             struct fc_field_fault *fault)
+{
+    if (node->kind != FC_YAML_SCALAR ||
+        !fc_text_is_line(fc_span_str(node->text), 1, FC_TOPOLOGY_NAME_MAX - 1)) {
+        fault->at = node;
+        snprintf(fault->text, sizeof fault->text,
+                 "the name of a site must be one line of 1 to %d bytes", FC_TOPOLOGY_NAME_MAX - 1);
+        return FC_E_FORMAT;
+    }
+    *name = strdup(node->text);
+    return *name ? FC_OK : FC_E_NOMEM;
+}
+
 enum fc_err fc_pick_read_names(const struct fc_field *field, const struct fc_yaml_node *node,
                                struct fc_pick *pick, struct fc_field_fault *fault)
 {
-    static const struct fc_field name = {
-        .name = "a site's name", .kind = FC_FIELD_TEXT, .min = 1, .max = FC_TOPOLOGY_NAME_MAX - 1};
     bool edges = field->kind == FC_FIELD_EDGES;
     enum fc_err err = FC_OK;
     if (node->kind != FC_YAML_LIST || node->count == 0 || node->count > FC_SCENARIO_PICK_MAX)
@@ -39,7 +51,7 @@ enum fc_err fc_pick_read_names(const struct fc_field *field, const struct fc_yam
         if (edges && (item->kind != FC_YAML_LIST || item->count != 2))
             return refuse(field, item, fault);
         for (uint32_t j = 0; err == FC_OK && j < names_per_item(pick); j++)
-            err = fc_field_read(&name, edges ? &item->nodes[j] : item, next++, fault);
+            err = read_name(edges ? &item->nodes[j] : item, next++, fault);
     }
     return err;
 }

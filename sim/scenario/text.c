@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/record/record.h"
+
 #include "store/base/pack.h"
 #include "store/base/text.h"
 
@@ -60,4 +62,16 @@ void fc_text_fit(const char *text, char *out, size_t out_bytes)
     if (!fc_utf8_valid(fc_span(out, len)))
         for (size_t i = 0; i < len; i++)
             out[i] = (char)((uint8_t)out[i] < 0x80 ? out[i] : '?');
+}
+
+bool fc_text_is_line(struct fc_span text, size_t len_min, size_t len_max)
+{
+    static const char *const breaks[] = {"\u2028", "\u2029", "\ufeff", "\ufffe", "\uffff"};
+    if (!fc_text_valid(text, len_min, len_max))
+        return false;
+    for (size_t i = 0; i + 3 <= text.len; i++)
+        for (size_t j = 0; j < sizeof breaks / sizeof breaks[0]; j++)
+            if (memcmp(text.data + i, breaks[j], 3) == 0)
+                return false;
+    return true;
 }

@@ -14,5 +14,7 @@ const char *fc_nearest(const char *name, const char *(*known)(const void *ctx, u
 /* Copies as much of a text as fits without splitting a character; invalid UTF-8 bytes become '?'.
  */
 void fc_text_fit(const char *text, char *out, size_t out_bytes);
+/* One line that every YAML reader takes in double quotes as it stands. */
+bool fc_text_is_line(struct fc_span text, size_t len_min, size_t len_max);
 
 #endif

@@ -1,4 +1,4 @@
-/* State of the underlay, shared by underlay.c (routes) and traffic.c (counts and their files). */
+/* State of the underlay, shared by underlay.c, pairs.c and traffic.c. */
 #ifndef FC_SIM_UNDERLAY_INTERNAL_H
 #define FC_SIM_UNDERLAY_INTERNAL_H
 
@@ -48,10 +48,29 @@ struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, 
 struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair);
 /* Adds the pending traffic of all pairs to edges and borders. */
 void fc_underlay_flush(struct fc_underlay *underlay);
+/* Flushes and empties the cache. */
+void fc_underlay_clear_pairs(struct fc_underlay *underlay);
 
 static inline uint32_t fc_edge_other_end(const struct fc_edge *edge, uint32_t site)
 {
     return edge->a == site ? edge->b : edge->a;
+}
+
+static inline void fc_volume_add(struct fc_volume *sum, struct fc_volume volume)
+{
+    sum->bytes += volume.bytes;
+    sum->messages += volume.messages;
+}
+
+static inline struct fc_border *fc_underlay_border(const struct fc_underlay *underlay,
+                                                   uint32_t from, uint32_t to)
+{
+    return &underlay->borders[(size_t)from * underlay->config.topology->region_count + to];
+}
+
+static inline bool fc_is_border(uint32_t from, uint32_t to)
+{
+    return from != to && from != FC_TOPOLOGY_NONE && to != FC_TOPOLOGY_NONE;
 }
 
 #endif

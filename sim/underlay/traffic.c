@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "sim/results/csv.h"
 #include "sim/results/results.h"
@@ -14,75 +15,26 @@ enum { CHUNK_BYTES = 1 << 16 };
 
 /* -- counting --------------------------------------------------------------------------------- */
 
-static void add(struct fc_volume *sum, struct fc_volume volume)
-{
-    sum->bytes += volume.bytes;
-    sum->messages += volume.messages;
-}
-
-static struct fc_border *border_of(const struct fc_underlay *underlay, uint32_t from, uint32_t to)
-{
-    return &underlay->borders[(size_t)from * underlay->config.topology->region_count + to];
-}
-
-static bool is_border(uint32_t from, uint32_t to)
-{
-    return from != to && from != FC_TOPOLOGY_NONE && to != FC_TOPOLOGY_NONE;
-}
-
 void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to, uint64_t bytes)
 {
     const struct fc_volume message = {bytes, 1};
     uint32_t origin = underlay->region_of[from], destination = underlay->region_of[to];
-    bool abroad = is_border(origin, destination);
+    bool abroad = fc_is_border(origin, destination);
     if (!fc_underlay_connected(underlay, from, to))
         return;
     underlay->bytes += bytes;
     if (origin == FC_TOPOLOGY_NONE || destination == FC_TOPOLOGY_NONE)
         underlay->unlocated_bytes += bytes;
     if (abroad)
-        border_of(underlay, origin, destination)->end_to_end_bytes += bytes;
+        fc_underlay_border(underlay, origin, destination)->end_to_end_bytes += bytes;
     if (!underlay->config.topology->whole) {
         uint32_t here = underlay->config.site_of[from], there = underlay->config.site_of[to];
         if (here != there)
-            add(&fc_underlay_pair(underlay, here, there)->pending[here > there], message);
+            fc_volume_add(&fc_underlay_pair(underlay, here, there)->pending[here > there], message);
     } else if (abroad) {
-        add(&border_of(underlay, origin, destination)->crossing, message);
+        fc_volume_add(&fc_underlay_border(underlay, origin, destination)->crossing, message);
         underlay->cross_border_bytes += bytes;
     }
-}
-
-/* A site without a country is skipped: the border is between the countries before and after it. */
-static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
-{
-    const struct fc_topology *topology = underlay->config.topology;
-    uint32_t site = pair->low, region = topology->sites[site].region;
-    struct fc_route route = fc_underlay_route(underlay, pair);
-    bool crosses = false;
-    for (uint32_t i = 0; i < route.edge_count; i++) {
-        const struct fc_edge *edge = &topology->edges[route.edges[i]];
-        struct fc_volume *directions = &underlay->edges[(size_t)2 * route.edges[i]];
-        add(&directions[edge->a != site], pair->pending[0]);
-        add(&directions[edge->a == site], pair->pending[1]);
-        site = fc_edge_other_end(edge, site);
-        uint32_t next = topology->sites[site].region;
-        if (is_border(region, next)) {
-            add(&border_of(underlay, region, next)->crossing, pair->pending[0]);
-            add(&border_of(underlay, next, region)->crossing, pair->pending[1]);
-            crosses = true;
-        }
-        region = next != FC_TOPOLOGY_NONE ? next : region;
-    }
-    if (crosses)
-        underlay->cross_border_bytes += pair->pending[0].bytes + pair->pending[1].bytes;
-    pair->pending[0] = pair->pending[1] = (struct fc_volume){0};
-}
-
-void fc_underlay_flush(struct fc_underlay *underlay)
-{
-    for (uint32_t i = 0; i < underlay->pair_count; i++)
-        if (underlay->pairs[i].pending[0].messages + underlay->pairs[i].pending[1].messages > 0)
-            flush_pair(underlay, &underlay->pairs[i]);
 }
 
 /* -- measures --------------------------------------------------------------------------------- */
@@ -172,7 +124,8 @@ static void border_row(const struct fc_underlay *underlay, uint64_t index, struc
     const struct fc_topology *topology = underlay->config.topology;
     uint32_t a = (uint32_t)(index / topology->region_count);
     uint32_t b = (uint32_t)(index % topology->region_count);
-    const struct fc_border *there = border_of(underlay, a, b), *back = border_of(underlay, b, a);
+    const struct fc_border *there = fc_underlay_border(underlay, a, b),
+                           *back = fc_underlay_border(underlay, b, a);
     uint64_t any = there->crossing.messages | back->crossing.messages | there->end_to_end_bytes |
                    back->end_to_end_bytes;
     if (a >= b || any == 0)
@@ -187,7 +140,7 @@ static void border_row(const struct fc_underlay *underlay, uint64_t index, struc
 
 struct table {
     const char *name, *header;
-    uint64_t count;
+    uint64_t count; /* of calls to `row`; 0: there is no such file */
     void (*row)(const struct fc_underlay *underlay, uint64_t index, struct fc_buf *out);
 };
 
@@ -210,16 +163,23 @@ static enum fc_err write_rows(const struct fc_underlay *underlay, const struct t
     return err;
 }
 
-static enum fc_err write_table(const struct fc_underlay *underlay, const struct table *table,
-                               const char *dir)
+static enum fc_err write_file(const struct fc_underlay *underlay, const struct table *table,
+                              const char *path)
 {
-    char *path = fc_path_join(dir, table->name);
-    if (!path)
-        return FC_E_NOMEM;
+    if (table->count == 0) /* an earlier run may have left one */
+        return unlink(path) == 0 || errno == ENOENT ? FC_OK : fc_results_failure(errno);
     FILE *file = fopen(path, "we");
     enum fc_err err = file ? write_rows(underlay, table, file) : fc_results_failure(errno);
     if (file && fclose(file) != 0 && err == FC_OK)
         err = fc_results_failure(errno);
+    return err;
+}
+
+static enum fc_err write_table(const struct fc_underlay *underlay, const struct table *table,
+                               const char *dir)
+{
+    char *path = fc_path_join(dir, table->name);
+    enum fc_err err = path ? write_file(underlay, table, path) : FC_E_NOMEM;
     free(path);
     return err;
 }
@@ -227,6 +187,7 @@ static enum fc_err write_table(const struct fc_underlay *underlay, const struct 
 enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir)
 {
     const struct fc_topology *topology = underlay->config.topology;
+    uint64_t regions = underlay->cross_border_bytes > 0 ? topology->region_count : 0;
     const struct table edges = {"edges.csv",
                                 "a,b,country_a,country_b,latency_us,bandwidth_bps,bytes_ab,"
                                 "bytes_ba,messages_ab,messages_ba,utilization\n",
@@ -234,8 +195,7 @@ enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *di
     const struct table borders = {"borders.csv",
                                   "a,b,bytes_ab,bytes_ba,messages_ab,messages_ba,"
                                   "end_to_end_bytes_ab,end_to_end_bytes_ba\n",
-                                  (uint64_t)topology->region_count * topology->region_count,
-                                  border_row};
+                                  regions * regions, border_row};
     enum fc_err err = write_table(underlay, &edges, dir);
     return err == FC_OK ? write_table(underlay, &borders, dir) : err;
 }

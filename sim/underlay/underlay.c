@@ -1,13 +1,9 @@
-#include <assert.h>
 #include <stdlib.h>
 
 #include "sim/underlay/internal.h"
-#include "store/base/list.h"
 
 enum {
     GRAPH_SITE_LATENCY_US = 250,
-    CACHED_PAIRS_MAX = 1 << 21, /* then the cache is flushed and starts again */
-    CACHED_HOPS_MAX = 16,       /* longer paths are found again when they are needed */
     TREE_BYTES_MAX = 400000000,
 };
 
@@ -89,78 +85,9 @@ void fc_underlay_place(struct fc_underlay *underlay, uint32_t node, uint32_t sit
     underlay->region_of[node] = underlay->config.topology->sites[site].region;
 }
 
-/* -- route cache ------------------------------------------------------------------------------ */
-
-static void clear_pairs(struct fc_underlay *underlay)
-{
-    fc_underlay_flush(underlay);
-    fc_hash_map_finish(&underlay->pair_index);
-    underlay->pair_count = 0;
-    fc_buf_clear(&underlay->paths);
-}
-
-/* The slowest edge that has a speed. Among equals the lowest index wins, whatever the route, so
- * that routes over the same edges share a queue. */
-static uint32_t bottleneck_of(const struct fc_topology *topology, const struct fc_route *route,
-                              uint32_t site)
-{
-    uint32_t bottleneck = FC_TOPOLOGY_NONE;
-    uint64_t least_bps = UINT64_MAX;
-    for (uint32_t i = 0; i < route->edge_count; i++) {
-        const struct fc_edge *edge = &topology->edges[route->edges[i]];
-        uint32_t line = 2 * route->edges[i] + (edge->a != site);
-        uint64_t bps = edge->bandwidth_bps;
-        if (bps != 0 && (bps < least_bps || (bps == least_bps && line < bottleneck))) {
-            least_bps = bps;
-            bottleneck = line;
-        }
-        site = fc_edge_other_end(edge, site);
-    }
-    return bottleneck;
-}
-
-struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b)
-{
-    const uint32_t ends[2] = {a < b ? a : b, a < b ? b : a};
-    const uint32_t *known = fc_hash_map_get(&underlay->pair_index, fc_span(ends, sizeof ends));
-    struct fc_route route;
-    if (known)
-        return &underlay->pairs[*known];
-    if (underlay->pair_count == CACHED_PAIRS_MAX)
-        clear_pairs(underlay);
-    bool added = fc_routes_find(underlay->routes, ends[0], ends[1], &route) &&
-                 fc_list_room(underlay->pairs, underlay->pair_count, underlay->pair_cap) &&
-                 fc_hash_map_add(&underlay->pair_index, fc_span(ends, sizeof ends),
-                                 &underlay->pair_count, sizeof underlay->pair_count) == FC_OK;
-    assert(added);
-    underlay->pairs[underlay->pair_count] = (struct fc_site_pair){
-        .low = ends[0],
-        .high = ends[1],
-        .latency_us = route.latency_us,
-        .hops = route.edge_count,
-        .path = (uint32_t)(underlay->paths.len / sizeof *route.edges),
-        .bottleneck = bottleneck_of(underlay->config.topology, &route, ends[0])};
-    if (route.edge_count <= CACHED_HOPS_MAX)
-        fc_buf_append(&underlay->paths, route.edges, route.edge_count * sizeof *route.edges);
-    assert(!underlay->paths.failed);
-    return &underlay->pairs[underlay->pair_count++];
-}
-
-struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair)
-{
-    struct fc_route route = {pair->latency_us, pair->hops, NULL};
-    if (pair->hops <= CACHED_HOPS_MAX) {
-        route.edges = (const uint32_t *)(const void *)underlay->paths.data + pair->path;
-        return route;
-    }
-    bool found = fc_routes_find(underlay->routes, pair->low, pair->high, &route);
-    assert(found);
-    return route;
-}
-
 void fc_underlay_set_outage(struct fc_underlay *underlay, const struct fc_outage *outage, bool down)
 {
-    clear_pairs(underlay);
+    fc_underlay_clear_pairs(underlay);
     fc_routes_set_outage(underlay->routes, outage, down);
     underlay->outages = down ? underlay->outages + 1 : underlay->outages - 1;
 }

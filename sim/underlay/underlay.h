@@ -62,8 +62,8 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
 /* Completes the counts, which cover `period_us`, and adds measures and warnings to a summary. */
 void fc_underlay_summarize(struct fc_underlay *underlay, uint64_t period_us,
                            struct fc_summary *summary);
-/* Writes edges.csv and borders.csv, after fc_underlay_summarize. FC_E_IO (see errno), FC_E_FULL,
- * FC_E_NOMEM. */
+/* Writes edges.csv and borders.csv, if they have rows, after fc_underlay_summarize. FC_E_IO (see
+ * errno), FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_underlay_write(const struct fc_underlay *underlay, const char *dir);
 
 #endif
