@@ -412,7 +412,8 @@ struct fc_network *fc_light_network(struct fc_light *light)
 
 uint32_t fc_light_count(const struct fc_light *light)
 {
-    return light->config.nodes;
+    uint32_t initial = light->config.nodes - light->config.later;
+    return light->registered > initial ? light->registered : initial;
 }
 
 void fc_light_set_protocol(struct fc_light *light, uint32_t node,

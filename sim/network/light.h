@@ -101,6 +101,7 @@ FC_MUST_USE enum fc_err fc_light_create(const struct fc_light_config *config,
 void fc_light_destroy(struct fc_light *light); /* NULL is fine */
 /* For faults (groups, slow nodes, loss, cuts), alarms and time: up and down are this module's. */
 struct fc_network *fc_light_network(struct fc_light *light);
+/* The initial nodes, and the later ones that have started. */
 uint32_t fc_light_count(const struct fc_light *light);
 
 /* Replaces the protocol of a node that is down. */

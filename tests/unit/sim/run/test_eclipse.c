@@ -48,6 +48,7 @@ static void attack(const char *federation, const char *dishonest, const char *li
          "run: {for: 36 s, settle: 90 s}\n",
          federation, dishonest, list, newcomers);
     assert_true(MEASURE(NEWCOMERS_JUDGED) == newcomers);
+    assert_null(fc_warnings_find(&summary.warnings, "join-skipped"));
 }
 
 /* Within 3.5 standard deviations of a binomial share. */
