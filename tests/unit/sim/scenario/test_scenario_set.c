@@ -268,7 +268,8 @@ static unsigned try_words(struct fc_scenario *s, const struct fc_section *sectio
     for (uint32_t i = 0; field->words[i]; i++)
         if (!section->worded)
             assert_true(takes(s, section, word, field, field->words[i]));
-    assert_false(takes(s, section, word, field, "Full"));
+    /* A module may have any plain name; whether it exists is checked with the whole scenario. */
+    assert_false(takes(s, section, word, field, field->or_module ? "no such" : "Full"));
     assert_false(takes(s, section, word, field, "''"));
     return 1;
 }
