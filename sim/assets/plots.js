@@ -86,9 +86,9 @@ Report.figure = function (plot) {
     plot.chart = echarts.init(canvas, null, { renderer: plot.canvas ? "canvas" : "svg" });
     plot.draw();
   };
-  plot.save = (kind) => Report.save(plot, canvas, kind);
+  plot.save = (kind) => kind === "csv" ? Report.saveData(plot) : Report.save(plot, canvas, kind);
   Report.plots.push(plot);
-  const keep = make("div", { class: "keep" }, ...["SVG", "PNG"].map((kind) =>
+  const keep = make("div", { class: "keep" }, ...["SVG", "PNG", "CSV"].map((kind) =>
     make("button", { type: "button", class: "button", "aria-label": `Save "${plot.title}" as ${kind}`, onclick: () => plot.save(kind.toLowerCase()) }, kind)));
   return make("figure", { class: plot.full ? "plot full" : "plot" },
     make("figcaption", {}, make("h3", {}, plot.title), make("p", {}, plot.note)),
@@ -109,10 +109,30 @@ Report.save = function (plot, canvas, kind) {
   const holder = Report.make("div"), colours = Report.colours();
   const drawn = echarts.init(holder, null, { renderer: kind === "svg" ? "svg" : "canvas", width: canvas.clientWidth, height: canvas.clientHeight });
   drawn.setOption({ ...plot.option(colours), backgroundColor: colours.card });
-  const name = plot.title.toLowerCase().replace(/[^a-z0-9]+/g, "-").replace(/^-|-$/g, "");
   const href = kind === "svg" ? `data:image/svg+xml;charset=UTF-8,${encodeURIComponent(Report.svgOf(drawn))}` : drawn.getDataURL({ type: "png", pixelRatio: 3 });
-  Report.make("a", { href, download: `${name}.${kind}` }).click();
+  Report.download(plot, href, kind);
   drawn.dispose();
+};
+
+/** @type {(plot: {title: string}, href: string, kind: string) => void} */
+Report.download = function (plot, href, kind) {
+  const name = plot.title.toLowerCase().replace(/[^a-z0-9]+/g, "-").replace(/^-|-$/g, "");
+  Report.make("a", { href, download: `${name}.${kind}` }).click();
+};
+
+/**
+ * Saves a plot's numbers as CSV: those of `data()`, else its points under `columns`, else its table.
+ * @param {{title: string, data?: () => unknown[][], columns?: string[], option: Function,
+ *          head: string[], rows: () => unknown[][]}} plot
+ */
+Report.saveData = function (plot) {
+  const points = () => plot.option(Report.colours()).series.flatMap((series) =>
+    series.data.map((it, i) => [series.name, ...(Array.isArray(it) ? it.slice(0, 2) : [i, it])]));
+  const rows = plot.data?.() ??
+    (plot.columns ? [["series", ...plot.columns], ...points()] : [plot.head, ...plot.rows()]);
+  const field = (text) => /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const lines = rows.map((row) => `${row.map((it) => field(String(it ?? ""))).join(",")}\n`);
+  Report.download(plot, URL.createObjectURL(new Blob(lines, { type: "text/csv" })), "csv");
 };
 
 Report.redraw = () => Report.plots.forEach((plot) => plot.draw());

@@ -17,6 +17,7 @@
     return curves.length === 0 ? null : {
       title: "Propagation of a delta", note: "Share of the subscribed nodes that have the delta, by time since publication.",
       label: `Propagation curves: ${curves.map((it) => `${it.name} reaches its last node after ${say(it.points.at(-1)[0], "us")}`).join("; ")}`,
+      columns: ["after_us", "share_of_nodes"],
       head: ["delta", "time since publication", "share of nodes"],
       rows: () => curves.flatMap((it) => it.points.map((p) => [it.name, say(p[0], "us"), share(p[1])])),
       option: (colours) => Report.base(colours, {
@@ -35,11 +36,12 @@
     return {
       title: "Latency", note: "Cumulative share of arrivals, and of deltas that have reached every node.",
       label: `Distribution of latency: to each node median ${say(run.latency_p50_us, "us")}, 99th percentile ${say(run.latency_p99_us, "us")}; to the last node median ${say(run.last_p50_us, "us")}, 99th percentile ${say(run.last_p99_us, "us")}`,
+      columns: ["latency_us", "share"],
       head: ["within", "share of arrivals", "share of deltas at their last node"],
       rows: () => rows.map((it) => [say(it.latency_us, "us"), share(it.nodes / last.nodes), share(it.deltas / last.deltas)]),
       option: (colours) => Report.base(colours, {
         xAxis: Report.logTimeAxis("time since publication, logarithmic"),
-        yAxis: { type: "value", name: "share", min: 0, max: 1, axisLabel: { formatter: (v) => `${Math.round(v * 100)} %`, color: colours.muted } },
+        yAxis: { type: "value", name: "cumulative share", min: 0, max: 1, axisLabel: { formatter: (v) => `${Math.round(v * 100)} %`, color: colours.muted } },
         tooltip: { ...Report.base(colours, {}).tooltip, formatter: (at) => tip(`within ${say(at[0].value[0], "us")}`, at.map((it) => ({ marker: it.marker, text: `${it.seriesName}: ${share(it.value[1])}` }))) },
         series: [
           Report.line("to each node", rows.map((it) => [Math.max(1, it.latency_us), it.nodes / last.nodes]), { step: "end" }),
@@ -55,11 +57,12 @@
     return deltas.length === 0 ? null : {
       title: "Time to the last node, by publication", note: "Each point is a delta. The scale is logarithmic.", canvas: deltas.length > 2000,
       label: `Time to the last node of ${deltas.length} deltas over the run`,
+      columns: ["published_us", "latency_us"],
       head: ["delta", "published (min:s)", "to half of the nodes", "to the last node", "maximum hops"],
       rows: () => deltas.map((it) => [it.delta, clock(it.published_us), say(it.p50_us, "us"), say(it.last_us, "us"), it.hops_max]),
       option: (colours) => Report.base(colours, {
         xAxis: Report.timeAxis(end),
-        yAxis: { ...Report.logTimeAxis("to the last node"), splitNumber: 4 },
+        yAxis: { ...Report.logTimeAxis("time since publication"), splitNumber: 4 },
         tooltip: { ...Report.base(colours, {}).tooltip, trigger: "item", formatter: (it) => tip(`delta ${it.value[2]}`, [{ text: `published at ${clock(it.value[0])}` }, { text: `${it.seriesName} after ${say(it.value[1], "us")}` }]) },
         series: [
           { name: "last node", type: "scatter", symbolSize: 5, large: deltas.length > 5000, itemStyle: { opacity: 0.75 }, data: deltas.map((it) => [it.published_us, Math.max(1, it.last_us), it.delta]) },
@@ -79,6 +82,7 @@
     return {
       title: "Redundancy over time", note: "Duplicate payloads received per new payload.",
       label: `Redundancy over time; relative message redundancy of the run ${Report.digits(Report.runs[0].measures.rmr ?? 0)}`,
+      columns: ["time_us", "duplicates_per_new_payload"],
       head: ["virtual time (min:s)", "payloads", "duplicates", "redundancy"],
       rows: () => series.map((it, i) => [clock(it.time_us), it.payloads, it.duplicates, points[i][1] === null ? "" : Report.digits(points[i][1])]),
       option: (colours) => Report.base(colours, {
@@ -96,11 +100,12 @@
     return classes.length === 0 ? null : {
       title: "Bytes sent, by class of message", note: "Per second of virtual time, summed over all links and stacked.",
       label: `Bytes per second by class of message over time: ${classes.map((name) => names[name]).join(", ")}`,
+      columns: ["time_us", "bytes_per_second"],
       head: ["virtual time (min:s)", ...classes.map((name) => `${names[name]} per second`)],
       rows: () => series.map((it, i) => [clock(it.time_us), ...classes.map((name) => say(it[`bytes_${name}`] / width(i), "B"))]),
       option: (colours) => Report.base(colours, {
         xAxis: Report.timeAxis(end),
-        yAxis: { type: "value", name: "per second", axisLabel: { formatter: (v) => say(v, "B"), color: colours.muted }, nameGap: 54 },
+        yAxis: { type: "value", name: "bytes per second", axisLabel: { formatter: (v) => say(v, "B"), color: colours.muted }, nameGap: 54 },
         grid: { ...Report.base(colours, {}).grid, left: 74 },
         tooltip: { ...Report.base(colours, {}).tooltip, formatter: (at) => tip(`at ${clock(at[0].value[0])}`, at.map((it) => ({ marker: it.marker, text: `${it.seriesName}: ${say(it.value[1], "B")}/s` }))) },
         series: classes.map((name) => Report.line(names[name], series.map((it, i) => [it.time_us, it[`bytes_${name}`] / width(i)]), { stack: "bytes", lineStyle: { width: 1 }, areaStyle: { opacity: 0.55 } })),
@@ -116,6 +121,7 @@
       title: "Convergence", full: true,
       note: "Nodes up, and nodes that have lacked a delta for more than a second; fault periods are shaded.",
       label: `Nodes behind over time, at most ${Math.max(...series.map((it) => it.nodes_behind))}; ${faults.length} faults`,
+      columns: ["time_us", "nodes"],
       head: ["virtual time (min:s)", "nodes up", "nodes behind", "deltas they lack", "converged"],
       rows: () => series.map((it) => [clock(it.time_us), it.nodes_up, it.nodes_behind, it.missing, share(it.converged)]),
       option: (colours) => Report.base(colours, {
@@ -142,6 +148,7 @@
     return {
       title: "Degree of the overlay", note: "Nodes by number of links, at the end of the run.",
       label: `Degree distribution: mean ${Report.digits(Report.runs[0].measures.degree_mean ?? 0)}, maximum ${most}`,
+      columns: ["links", "nodes"],
       head: ["links", "nodes"], rows: () => bars.filter((it) => it[1] > 0),
       option: (colours) => Report.base(colours, {
         xAxis: { type: "category", name: "links per node", data: bars.map((it) => String(it[0])), axisTick: { show: false } },

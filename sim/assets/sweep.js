@@ -25,18 +25,33 @@
     return all;
   }
 
-  /* The number in front of a value with a unit ("20 ms", "5 %"); sizes and times in one scale. */
-  const scales = { us: 1e-6, ms: 1e-3, s: 1, m: 60, min: 60, h: 3600, d: 86400, B: 1, KB: 1e3, MB: 1e6, GB: 1e9, KiB: 1024, MiB: 1048576, GiB: 1073741824, "%": 1, "": 1 };
-  function number(text) {
-    const match = /^(-?[0-9.]+) *([A-Za-z%]*)$/.exec(text ?? "");
-    return match && match[2] in scales ? Number(match[1]) * scales[match[2]] : NaN;
+  /** @type {Object<string, number>[]} units that convert into each other, smallest first */
+  const families = [
+    { "": 1 }, { "%": 0.01, "": 1 }, { us: 1, ms: 1e3, s: 1e6, m: 6e7, min: 6e7, h: 3.6e9, d: 8.64e10 },
+    { "": 1, B: 1, KB: 1e3, kB: 1e3, KiB: 1024, MB: 1e6, MiB: 2 ** 20, GB: 1e9, GiB: 2 ** 30 },
+    { "bit/s": 1, "kbit/s": 1e3, "Mbit/s": 1e6, "Gbit/s": 1e9 },
+    { "/d": 1, "/h": 24, "/min": 1440, "/s": 86400 }, { "%/h": 1, "%/min": 60, "%/s": 3600 },
+  ];
+  /**
+   * Reads values such as "500 ms" and "2s" as numbers in the smallest of their units.
+   * @param {string[]} texts
+   * @returns {?{unit: string, of: (text: string) => number}} null if they are not all numbers
+   */
+  function quantities(texts) {
+    const split = (text) => /^(-?[0-9]*\.?[0-9]+) *([A-Za-z%/]*)$/.exec(text);
+    if (!texts.every(split)) return null;
+    const units = texts.map(split).filter((it) => it[2] || Number(it[1]) !== 0).map((it) => it[2]);
+    const family = families.find((it) => units.every((unit) => Object.hasOwn(it, unit)));
+    if (!family) return null;
+    const unit = Object.keys(family).find((it) => it && units.includes(it)) ?? "";
+    return { unit, of: (text) => Number(split(text)[1]) * (family[split(text)[2]] ?? 0) / family[unit] };
   }
 
   Report.sweepPlot = function () {
     const all = groups(), keys = [...new Set(all.flatMap((it) => Object.keys(it.sets)))];
     const varied = keys.filter((key) => new Set(all.map((it) => it.sets[key])).size > 1);
     const measures = Report.data.measures.filter((it) => all.some((group) => group.measures[it.name]));
-    const view = { measure: ["eclipsed_share", "last_p99_us", "latency_p50_us", "delivery", "events_per_s"].find((name) => measures.some((it) => it.name === name)) ?? measures[0]?.name, over: varied.find((key) => all.every((it) => !Number.isNaN(number(it.sets[key])))) ?? varied[0] ?? "scenario", zero: true };
+    const view = { measure: ["eclipsed_share", "last_p99_us", "latency_p50_us", "delivery", "events_per_s"].find((name) => measures.some((it) => it.name === name)) ?? measures[0]?.name, over: varied.find((key) => quantities(all.map((it) => it.sets[key]))) ?? varied[0] ?? "scenario", zero: true };
     const info = () => Report.measure[view.measure];
     /* Of times the unit that suits the greatest. */
     const scale = () => {
@@ -52,13 +67,13 @@
       const rest = varied.filter((key) => key !== view.over), found = new Map();
       for (const group of all) {
         const row = group.measures[view.measure];
-        const name = rest.map((key) => `${key} ${group.sets[key]}`).join(", ") || "mean";
+        const name = rest.map((key) => `${Report.keyName(key)}: ${group.sets[key]}`).join(", ") || "mean";
         if (!row) continue;
         if (!found.has(name)) found.set(name, []);
         found.get(name).push({ x: group.sets[view.over], row });
       }
       const xs = [...new Set(all.map((it) => it.sets[view.over]))];
-      const numeric = xs.every((it) => !Number.isNaN(number(it)));
+      const numeric = quantities(xs), number = numeric?.of;
       if (numeric) xs.sort((a, b) => number(a) - number(b));
       for (const list of found.values()) list.sort((a, b) => xs.indexOf(a.x) - xs.indexOf(b.x));
       return { xs, numeric, found };
@@ -68,10 +83,19 @@
       title: "", note: "", label: "", full: true, tall: true, tableTitle: "Data for this plot",
       head: ["setting", "runs", "mean", "95 % from", "to", "minimum", "maximum"],
       rows: () => [...curves().found].flatMap(([name, list]) => list.map(({ x, row }) => [
-        `${view.over} ${x}${name === "mean" ? "" : `, ${name}`}`, row.runs, ...[row.mean, row.ci95_low, row.ci95_high, row.min, row.max].map((it) => it === null ? "" : said(it)),
+        `${Report.keyName(view.over)}: ${x}${name === "mean" ? "" : `, ${name}`}`, row.runs, ...[row.mean, row.ci95_low, row.ci95_high, row.min, row.max].map((it) => it === null ? "" : said(it)),
       ])),
+      data() {
+        const { numeric, found } = curves(), columns = ["mean", "ci95_low", "ci95_high", "min", "max"];
+        return [["series", "x", "x_unit", "measure", "unit", "runs", ...columns],
+          ...[...found].flatMap(([name, list]) => list.map(({ x, row }) => [
+            name, numeric ? numeric.of(x) : x, numeric?.unit, view.measure, unit(), row.runs,
+            ...[row.mean, row.ci95_low === null ? null : low(row), row.ci95_high === null ? null : high(row), row.min, row.max]
+              .map((it) => it === null ? "" : Number(value(it).toPrecision(10)))]))];
+      },
       option(colours) {
-        const { xs, numeric, found } = curves();
+        const { xs, numeric, found } = curves(), number = numeric?.of;
+        const xName = Report.keyName(view.over) + (numeric?.unit ? ` (${numeric.unit.replace(/^\//, "1/")})` : "");
         const at = (x) => numeric ? number(x) : xs.indexOf(x), wide = numeric && number(xs[0]) > 0 && number(xs.at(-1)) / number(xs[0]) >= 20;
         const series = [...found].flatMap(([name, list], i) => {
           const colour = colours.series[i % 5], band = list.filter((it) => it.row.ci95_low !== null);
@@ -85,23 +109,23 @@
         const lows = [...found.values()].flat().map((it) => value(it.row.ci95_low === null ? it.row.mean : low(it.row))), highs = [...found.values()].flat().map((it) => value(it.row.ci95_high === null ? it.row.mean : high(it.row)));
         series.push({ name: [...found.keys()][0], type: "scatter", symbolSize: 0, silent: true, data: [...found.values()].flat().flatMap((it) => (it.row.ci95_low === null ? [] : [low(it.row), high(it.row)]).map((v) => [at(it.x), value(v)])) }); /* so that the axis holds the bands */
         return Report.base(colours, {
-          xAxis: numeric ? { type: wide ? "log" : "value", name: view.over, scale: true, min: wide ? number(xs[0]) * 0.9 : undefined, max: wide ? number(xs.at(-1)) * 1.1 : undefined, axisLabel: { color: colours.muted, formatter: (v) => Report.digits(v, 4) } }
-            : { type: "category", name: view.over, data: xs },
+          xAxis: numeric ? { type: wide ? "log" : "value", name: xName, scale: true, min: wide ? number(xs[0]) * 0.9 : undefined, max: wide ? number(xs.at(-1)) * 1.1 : undefined, axisLabel: { color: colours.muted, formatter: (v) => Report.digits(v, 4) } }
+            : { type: "category", name: xName, data: xs },
           yAxis: { type: "value", name: unit() ? `${Report.named(view.measure)} (${unit()})` : Report.named(view.measure), min: view.zero ? (Math.min(...lows) < 0 ? undefined : 0) : Math.min(...lows), max: view.zero ? undefined : Math.max(...highs), scale: !view.zero, axisLabel: { color: colours.muted, formatter: (v) => unit() === "bytes" ? Report.say(v, "B") : Report.digits(v, 4) }, nameGap: 58 },
           grid: { ...Report.base(colours, {}).grid, left: 80 },
           legend: { ...Report.base(colours, {}).legend, show: found.size > 1, type: "scroll" },
           tooltip: { ...Report.base(colours, {}).tooltip, trigger: "item", formatter: (it) => {
             const row = it.value[2];
-            return Report.tip(`${view.over} ${it.value[0]}`, [{ text: `mean ${said(row.mean)} of ${row.runs} runs` }, { text: row.ci95_low === null ? "one run: no interval" : `95 %: ${said(low(row))} to ${said(high(row))}` }]);
+            return Report.tip(`${xName}: ${numeric ? it.value[0] : xs[it.value[0]]}`, [{ text: `mean ${said(row.mean)} of ${row.runs} runs` }, { text: row.ci95_low === null ? "one run: no interval" : `95 %: ${said(low(row))} to ${said(high(row))}` }]);
           } },
           series,
         });
       },
     };
     const heading = () => {
-      plot.title = `${info().text.charAt(0).toUpperCase()}${info().text.slice(1)}`;
-      plot.note = `Over ${view.over}; means of the runs with 95 % confidence bands (Student's t)${signed.has(view.measure) ? "" : ", clipped to the possible range"}.`;
-      plot.label = `${plot.title}, over ${view.over}: ${[...curves().found].map(([name, list]) => `${name}: ${list.map((it) => `${it.x}: ${said(it.row.mean)}`).join("; ")}`).join(". ")}`;
+      plot.title = Report.named(view.measure);
+      plot.note = `${info().text.charAt(0).toUpperCase()}${info().text.slice(1)}. Means of the runs with 95 % confidence bands (Student's t)${signed.has(view.measure) ? "" : ", clipped to the possible range"}.`;
+      plot.label = `${plot.title}, over ${Report.keyName(view.over)}: ${[...curves().found].map(([name, list]) => `${name}: ${list.map((it) => `${it.x}: ${said(it.row.mean)}`).join("; ")}`).join(". ")}`;
     };
     const update = () => {
       heading();
@@ -112,8 +136,8 @@
     const pick = (label, list, value, set) => make("label", {}, label, make("select", { onchange: (event) => { set(event.target.value); update(); } },
       ...list.map(([key, text]) => make("option", { value: key, selected: key === value }, text))));
     plot.controls = make("div", { class: "controls" },
-      pick("Measure", measures.map((it) => [it.name, `${Report.named(it.name)}: ${it.text}`]), view.measure, (it) => { view.measure = it; }),
-      pick("Over", (varied.length ? varied : ["scenario"]).map((it) => [it, it]), view.over, (it) => { view.over = it; }),
+      pick("Measure", measures.map((it) => [it.name, `${Report.named(it.name)} (${it.name})`]), view.measure, (it) => { view.measure = it; }),
+      pick("Over", (varied.length ? varied : ["scenario"]).map((it) => [it, Report.keyName(it)]), view.over, (it) => { view.over = it; }),
       pick("Scale", [["zero", "from zero"], ["fit", "fit to the values"]], "zero", (it) => { view.zero = it === "zero"; }));
     heading();
     return plot;

@@ -4,11 +4,15 @@
 
 #include "sim/cli/cli.h"
 #include "sim/results/report.h"
+#include "sim/study/fail.h"
+#include "sim/study/rows.h"
+#include "store/os/file.h"
 
 struct input {
     char **paths;
     int count;
     const char *output;
+    bool csv;
 };
 
 static const char doc[] =
@@ -26,16 +30,48 @@ static const char doc[] =
 
 static const struct fc_option table[] = {
     {"output", 'o', "FILE", "Write the report to FILE (default: report.html)", FC_TEXT(output)},
+    {"csv", 0, NULL, "Write the summaries as CSV instead, to standard output or FILE",
+     FC_FLAG(csv)},
     FC_ARGUMENTS(paths, count, "missing argument: a results directory or the summaries of a sweep"),
     {0}};
+
+static bool add_csv_row(void *ctx, const struct fc_row *row)
+{
+    struct fc_summary *summary = calloc(1, sizeof *summary);
+    enum fc_err err = summary ? fc_summary_parse(row->text, summary) : FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_summary_write_csv(summary, ctx);
+    free(summary);
+    return err == FC_OK || fc_fail_file(row->path, err);
+}
+
+static bool write_csv(const struct input *input)
+{
+    const char *path = input->output ? input->output : "-";
+    struct fc_buf csv = {0};
+    bool ok = true;
+    fc_summary_write_csv_header(&csv);
+    for (int i = 0; ok && i < input->count; i++)
+        ok = fc_rows_read(input->paths[i], false, add_csv_row, &csv);
+    if (ok) {
+        enum fc_err err =
+            csv.failed ? FC_E_NOMEM : fc_file_write(path, fc_buf_span(&csv), 0644, false);
+        ok = err == FC_OK || fc_fail_file(path, err);
+    }
+    fc_buf_finish(&csv);
+    return ok;
+}
 
 int fc_cmd_report(int argc, char **argv)
 {
     struct fc_report_error error;
-    struct input input = {.output = "report.html"};
+    struct input input = {0};
     struct fc_options syntax = {"DIR|SUMMARIES...", doc, table, .input = &input};
     if (fc_options_read(&syntax, argc, argv) != 0)
         return FC_EXIT_USAGE;
+    if (input.csv)
+        return write_csv(&input) ? EXIT_SUCCESS : FC_EXIT_FAILED;
+    input.output = input.output ? input.output : "report.html";
     if (fc_report_write((const char *const *)input.paths, (uint32_t)input.count, input.output,
                         &error) != FC_OK) {
         fprintf(stderr, "fedcat-sim: %s\n", error.text);

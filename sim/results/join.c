@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/results/csv.h"
+#include "sim/results/labels.h"
 #include "store/base/list.h"
 
 /* -- Student's t ------------------------------------------------------------------------------ */
@@ -198,24 +199,31 @@ static void write_figure(const struct fc_join_group *group, const struct fc_meas
     fc_buf_finish(&sets);
 }
 
-/* The counters of protocol modules, which all runs of one setting have in the same order. */
-static void write_counters(const struct fc_join *join, const struct fc_join_group *group,
-                           struct fc_buf *out)
+/* Runs of one setting have the same modules and classes, so the first one gives the names. */
+static void write_extras(const struct fc_join *join, const struct fc_join_group *group,
+                         struct fc_buf *out)
 {
-    const struct fc_summary *first = join->runs;
-    while (!same_setting(group, first))
-        first++;
-    double *values = malloc(group->runs * sizeof *values);
-    out->failed = out->failed || !values;
-    for (uint32_t i = 0; values && i < first->counter_count; i++) {
-        const struct fc_measure_info info = {.name = first->counters[i].name, .unit = ""};
-        uint32_t count = 0;
-        for (const struct fc_summary *run = first; run < join->runs + join->run_count; run++)
-            if (same_setting(group, run) && strcmp(run->counters[i].name, info.name) == 0)
-                values[count++] = run->counters[i].value;
-        const struct fc_figure figure = fc_figure_of(values, count);
-        write_figure(group, &info, &figure, out);
+    uint32_t *members = calloc(group->runs, sizeof *members), count = 0;
+    double *values = calloc(group->runs, sizeof *values), value;
+    char name[FC_SUMMARY_NAME_MAX], own[FC_SUMMARY_NAME_MAX];
+    out->failed = out->failed || !members || !values;
+    for (uint32_t i = 0; !out->failed && i < join->run_count && count < group->runs; i++)
+        if (same_setting(group, &join->runs[i]))
+            members[count++] = i;
+    for (uint32_t at = 0; count > 0 && fc_summary_extra(&join->runs[members[0]], at, name, &value);
+         at++) {
+        for (uint32_t i = 0; i < count; i++)
+            if (!fc_summary_extra(&join->runs[members[i]], at, own, &values[i]) ||
+                strcmp(own, name) != 0)
+                values[i] = NAN;
+        struct fc_figure figure = fc_figure_of(values, count);
+        const char *unit = fc_label_of_measure(name).unit;
+        struct fc_measure_info info = {.name = name,
+                                       .unit = strcmp(unit, "share") == 0 ? "1" : unit};
+        if (figure.count > 0)
+            write_figure(group, &info, &figure, out);
     }
+    free(members);
     free(values);
 }
 
@@ -232,7 +240,7 @@ void fc_join_write_csv(const struct fc_join *join, struct fc_buf *out)
         for (int i = 0; i < FC_MEASURE_COUNT; i++)
             if (group->measure[i].count > 0)
                 write_figure(group, fc_measure_info((enum fc_measure)i), &group->measure[i], out);
-        write_counters(join, group, out);
+        write_extras(join, group, out);
     }
 }
 

@@ -9,6 +9,7 @@
 
 #include "sim/results/assets.h"
 #include "sim/results/join.h"
+#include "sim/results/labels.h"
 #include "sim/results/results.h"
 #include "store/base/append.h"
 
@@ -61,20 +62,76 @@ static void add_string(struct fc_buf *out, const char *text)
     fc_buf_text(out, "\"");
 }
 
-static void add_measures(struct fc_buf *out)
+static void add_measure(struct fc_buf *out, const char *name, const struct fc_measure_info *info)
 {
+    struct fc_label label = fc_label_of_measure(name);
+    bool share = strcmp(label.unit, "share") == 0;
+    fc_buf_text(out, "{\"name\":");
+    add_string(out, name);
+    fc_buf_text(out, ",\"unit\":");
+    add_string(out, share ? "1" : label.unit);
+    fc_buf_text(out, ",\"label\":");
+    add_string(out, label.text);
+    fc_buf_text(out, ",\"text\":");
+    add_string(out, info ? info->text : label.text);
+    fc_buf_text(out, share ? ",\"share\":true}" : "}");
+}
+
+/* True the first time for each name. `seen` holds the names, each between two NULs. */
+static bool is_new(struct fc_buf *seen, const char *name)
+{
+    size_t start = seen->len;
+    fc_buf_append(seen, "", 1);
+    fc_buf_append(seen, name, strlen(name) + 1);
+    if (seen->failed || !memmem(seen->data, start, seen->data + start, seen->len - start))
+        return true;
+    seen->len = start;
+    return false;
+}
+
+/* A run's page shows its classes in a table of their own. */
+static void add_measures(const struct fc_join *join, bool with_classes, struct fc_buf *out)
+{
+    struct fc_buf seen = {0};
+    char name[FC_SUMMARY_NAME_MAX];
+    double value;
     fc_buf_text(out, "\"measures\":[");
     for (int i = 0; i < FC_MEASURE_COUNT; i++) {
         const struct fc_measure_info *info = fc_measure_info((enum fc_measure)i);
-        fc_buf_text(out, i > 0 ? ",{\"name\":" : "{\"name\":");
-        add_string(out, info->name);
-        fc_buf_text(out, ",\"unit\":");
-        add_string(out, info->unit);
-        fc_buf_text(out, ",\"text\":");
-        add_string(out, info->text);
-        fc_buf_text(out, "}");
+        fc_buf_text(out, i > 0 ? "," : "");
+        add_measure(out, info->name, info);
+    }
+    for (uint32_t at = 0; at < join->run_count; at++) {
+        const struct fc_summary *run = &join->runs[at];
+        for (uint32_t i = 0; fc_summary_extra(run, i, name, &value); i++) {
+            if ((!with_classes && i >= run->counter_count) || !is_new(&seen, name))
+                continue;
+            fc_buf_text(out, ",");
+            add_measure(out, name, NULL);
+        }
     }
     fc_buf_text(out, "]");
+    fc_buf_finish(&seen);
+}
+
+static void add_key_labels(const struct fc_join *join, struct fc_buf *out)
+{
+    struct fc_buf seen = {0};
+    fc_buf_text(out, ",\"keys\":{\"scenario\":\"Scenario\"");
+    for (uint32_t at = 0; at < join->run_count; at++) {
+        for (uint32_t i = 0; i < join->runs[at].set_count; i++) {
+            const char *key = join->runs[at].sets[i].key;
+            if (!is_new(&seen, key))
+                continue;
+            struct fc_label label = fc_label_of_key(key);
+            fc_buf_text(out, ",");
+            add_string(out, key);
+            fc_buf_text(out, ":");
+            add_string(out, label.text);
+        }
+    }
+    fc_buf_text(out, "}");
+    fc_buf_finish(&seen);
 }
 
 /* -- a run's directory ------------------------------------------------------------------------ */
@@ -283,7 +340,8 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
         fc_buf_text(out, "{\"version\":");
         add_string(out, FEDCAT_VERSION);
         fc_buf_text(out, one ? ",\"kind\":\"run\"," : ",\"kind\":\"sweep\",");
-        add_measures(out);
+        add_measures(&join, !one, out);
+        add_key_labels(&join, out);
         fc_buf_text(out, ",");
         add_runs(&join, out);
         if (!one)

@@ -91,15 +91,19 @@ async function sweepPage(page) {
   await page.getByText("Data for this plot").click();
   const rows = await page.locator("figure tbody tr").allTextContents();
   assert.equal(rows.length, 4);
-  assert.match(rows[0], /^federation\.nodes 205/); /* of 20 nodes, five runs */
+  assert.match(rows[0], /^Number of nodes: 205/); /* of 20 nodes, five runs */
   const head = await page.locator("section[aria-labelledby=settings] thead th").allTextContents();
-  assert.deepEqual(head.slice(2, 5), ["delivery", "latency p50", "last p99"]);
+  assert.deepEqual(head.slice(2, 5), ["Delivery ratio", "Latency, median", "Time to last node, 99th percentile"]);
   const cells = await page.locator("section[aria-labelledby=settings] tbody tr").first().locator("td").allTextContents();
   assert.match(cells[2], /^100 % ± 0 %$/);
   await page.getByLabel("Measure").selectOption("last_p99_us");
   const least = await lowest(page);
   assert.ok(least >= 0, `the axis of a time goes down to ${least}`);
-  checks += 8;
+  const drawn = await page.locator(".canvas svg text").allTextContents();
+  assert.ok(drawn.includes("Number of nodes") && drawn.includes("Time to last node, 99th percentile (ms)"), drawn.join("|"));
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: /as CSV$/ }).click()]);
+  assert.match(readFileSync(await file.path(), "utf8"), /^series,x,x_unit,.*\nmean,20,,last_p99_us,ms,5,[0-9.]+,/);
+  checks += 10;
 }
 
 /* Of the labels of the vertical axis, as the drawing has them. */
