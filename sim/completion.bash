@@ -1,13 +1,13 @@
 # Completion of fedcat-sim for bash.
 _fedcat_sim() {
     local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]} command=${COMP_WORDS[1]}
-    local commands="run sweep check replay report topology list"
+    local commands="run sweep check replay report figure pack reproduce topology list"
     if [ "$COMP_CWORD" -eq 1 ]; then
         mapfile -t COMPREPLY < <(compgen -W "$commands --help --version" -- "$word")
         return
     fi
     case $before in
-    -o | --output | --events)
+    -o | --output | --events | --figure | --per-node | --results | --add | --keep)
         mapfile -t COMPREPLY < <(compgen -f -- "$word")
         return
         ;;

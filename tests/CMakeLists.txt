@@ -101,6 +101,8 @@ endforeach()
 add_library(chunks MODULE EXCLUDE_FROM_ALL sim/protocols/chunks.c)
 target_include_directories(chunks PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)
 fc_add_test(sim_modules COMMAND ${here}/sim/modules $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim COST 5)
+fc_add_test(sim_study NEEDS fedcat-sim PACKAGES parallel COST 10 ENVIRONMENT CC=${CMAKE_C_COMPILER}
+            COMMAND ${here}/sim/study $<TARGET_FILE:fedcat-sim>)
 fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_FILE:fedcat-sim>
             ${PROJECT_SOURCE_DIR}/node/packaging/fedcat-sim.1)
 
