@@ -41,7 +41,7 @@ static double speed_unit(const char *text)
     return among(rest, "bit bits bit/s bits/s bitps bps b/s bitpersec ") ? unit : 0;
 }
 
-double fc_unit(enum fc_role role, const char *text)
+double fc_parse_unit(enum fc_role role, const char *text)
 {
     static const struct {
         enum fc_role role;
@@ -95,7 +95,7 @@ bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, do
     if (end == copy || strspn(copy, "0123456789+-.eE") < (size_t)(end - copy) || !isfinite(*number))
         return false;
     end += strspn(end, " ");
-    *unit = *end ? fc_unit(role, end) : 0;
+    *unit = *end ? fc_parse_unit(role, end) : 0;
     return !*end || *unit > 0;
 }
 
@@ -107,7 +107,7 @@ bool fc_parse_number(struct fc_span text, double *number)
 
 /* -- names ------------------------------------------------------------------------------------ */
 
-void fc_words(struct fc_span text, char *out, size_t size)
+void fc_snake_case(struct fc_span text, char *out, size_t size)
 {
     size_t len = 0;
     bool gap = false, lower = false;
@@ -145,8 +145,8 @@ static double unit_among(enum fc_role role, const char *words)
         snprintf(word, sizeof word, "%.*s", (int)len, words);
         words += len + (words[len] != 0);
         /* A single letter is a unit only at the end: "delay_s". */
-        if ((len > 1 || !*words) && fc_unit(role, word) > 0)
-            return fc_unit(role, word);
+        if ((len > 1 || !*words) && fc_parse_unit(role, word) > 0)
+            return fc_parse_unit(role, word);
     }
     return 0;
 }
@@ -159,7 +159,7 @@ static bool names_round_trip(const char *words)
 void fc_attribute_hint(struct fc_attribute *attribute, const char *text)
 {
     char words[WORDS_SIZE];
-    fc_words(fc_span_str(text), words, sizeof words);
+    fc_snake_case(fc_span_str(text), words, sizeof words);
     if (attribute->unit == 0)
         attribute->unit = unit_among(attribute->role, words);
     attribute->round_trip |= names_round_trip(words);
@@ -212,7 +212,7 @@ static void classify_by_words(struct fc_attribute *attribute, const char *words)
 static bool is_chosen(const char *words, const char *choice)
 {
     char wanted[WORDS_SIZE];
-    fc_words(fc_span_str(choice), wanted, sizeof wanted);
+    fc_snake_case(fc_span_str(choice), wanted, sizeof wanted);
     return strcmp(words, wanted) == 0 ||
            (strncmp(words, "column_", 7) == 0 && strcmp(words + 7, wanted) == 0);
 }
@@ -222,7 +222,7 @@ void fc_attribute_classify(struct fc_attribute *attribute,
 {
     char words[WORDS_SIZE];
     const struct known *row = known;
-    fc_words(fc_span_str(attribute->name), words, sizeof words);
+    fc_snake_case(fc_span_str(attribute->name), words, sizeof words);
     attribute->role = FC_ROLE_UNUSED;
     while (row < known + COUNT(known) &&
            !(row->element == attribute->element && among(fc_span_str(words), row->names)))

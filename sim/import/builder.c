@@ -298,11 +298,11 @@ void fc_builder_graph_text(struct fc_builder *builder, const char *name, const c
     else if (strcmp(name, "latency_us") == 0)
         set_whole_number(builder, name, text, FC_TOPOLOGY_LATENCY_MAX_US, &latency->min_us);
     else if (strcmp(name, "delay_unit") == 0 || strcmp(name, "latency_unit") == 0)
-        builder->file_unit[FC_ROLE_LATENCY] = fc_unit(FC_ROLE_LATENCY, text);
+        builder->file_unit[FC_ROLE_LATENCY] = fc_parse_unit(FC_ROLE_LATENCY, text);
     else if (strcmp(name, "capacity_unit") == 0 || strcmp(name, "bandwidth_unit") == 0)
-        builder->file_unit[FC_ROLE_BANDWIDTH] = fc_unit(FC_ROLE_BANDWIDTH, text);
+        builder->file_unit[FC_ROLE_BANDWIDTH] = fc_parse_unit(FC_ROLE_BANDWIDTH, text);
     else if (strcmp(name, "distance_unit") == 0)
-        builder->file_unit[FC_ROLE_LENGTH] = fc_unit(FC_ROLE_LENGTH, text);
+        builder->file_unit[FC_ROLE_LENGTH] = fc_parse_unit(FC_ROLE_LENGTH, text);
     else if (strncmp(name, "note_", 5) == 0)
         restore_note(builder, name + 5, text);
     latency->kind = latency->inflation_permille > 0 ? FC_LATENCY_MAP : FC_LATENCY_CONSTANT;

@@ -45,14 +45,14 @@ enum { FC_MEASURES = FC_ROLE_NAME, FC_NODE_TEXTS = FC_ROLE_LATITUDE - FC_ROLE_NA
 
 #define FC_FASTEST_BPS 9e14 /* GraphML is written with 15 digits */
 
-enum fc_answer { FC_UNSTATED, FC_NO, FC_YES };
+enum fc_stated { FC_UNSTATED, FC_NO, FC_YES };
 /* struct fc_import_options, parsed. Its strings point into the options. */
 struct fc_import_settings {
     enum fc_format format;
     const char *separator;              /* NULL: detect it */
     const char *attribute[FC_MEASURES]; /* NULL: choose by name */
     double unit[FC_MEASURES];           /* 0: not stated */
-    enum fc_answer round_trip;
+    enum fc_stated round_trip;
     bool latency_stated;
     struct fc_latency latency; /* for edges without one */
 };
@@ -89,7 +89,7 @@ struct fc_builder {
     unsigned line; /* for errors; 0: unknown */
     struct fc_import_settings settings;
     enum fc_format format;
-    enum fc_answer directed; /* FC_UNSTATED: "b a" after "a b" is the reverse direction */
+    enum fc_stated directed; /* FC_UNSTATED: "b a" after "a b" is the reverse direction */
     bool maybe_drawing;      /* the format does not say that coordinates are degrees */
     double file_unit[FC_MEASURES];
 
@@ -144,9 +144,9 @@ void fc_attribute_classify(struct fc_attribute *attribute,
 /* Takes the unit and "round trip" from the words of `text`, such as "azure-rtt-ms.csv". */
 void fc_attribute_hint(struct fc_attribute *attribute, const char *text);
 /* Lower-case words joined by "_": "LinkSpeedRaw" gives "link_speed_raw", "RTT (ms)" "rtt_ms". */
-void fc_words(struct fc_span text, char *out, size_t size);
+void fc_snake_case(struct fc_span text, char *out, size_t size);
 /* In base units of the role; 0: not a unit. */
-double fc_unit(enum fc_role role, const char *text);
+double fc_parse_unit(enum fc_role role, const char *text);
 /* Whether the text stands for no value: empty, "-", "NA" and the like. */
 bool fc_is_gap(struct fc_span text);
 /* Parses "12.5" (`*unit` is then 0), "10 ms" or "1 Gbit". */

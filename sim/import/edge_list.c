@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 #include "store/base/ascii.h"
 #include "store/base/list.h"
 
@@ -22,10 +22,10 @@ static bool is_number(struct fc_span field)
            fc_parse_measure(FC_ROLE_BANDWIDTH, field, &number, &unit);
 }
 
-static bool is_numeric_column(const struct fc_table *table, size_t column)
+static bool is_numeric_column(const struct fc_rows *table, size_t column)
 {
     char hold[64];
-    return column < table->count && is_number(fc_table_decimal(table, column, hold));
+    return column < table->count && is_number(fc_rows_decimal(table, column, hold));
 }
 
 /* -- detection -------------------------------------------------------------------------------- */
@@ -33,27 +33,27 @@ static bool is_numeric_column(const struct fc_table *table, size_t column)
 /* The comments before the first row. */
 static struct fc_span preamble(struct fc_span text)
 {
-    struct fc_table table = {text, " "};
-    if (fc_table_next(&table))
+    struct fc_rows table = {text, " "};
+    if (fc_rows_next(&table))
         text.len = (size_t)(table.raw.data - text.data);
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
     return text;
 }
 
 /* "provider|customer|-1" and "peer|peer|0"; older files also use 1 and 2. */
 static bool has_relationships(struct fc_span text, const char *separator)
 {
-    struct fc_table table = {text, separator};
+    struct fc_rows table = {text, separator};
     bool fits = true, negative = false;
     unsigned rows = 0;
-    for (; fits && rows < FC_TABLE_SAMPLE_ROWS && fc_table_next(&table); rows++) {
+    for (; fits && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
         double as, kind = 0;
         fits = table.count >= 3 && fc_parse_number(table.fields[0], &as) &&
                fc_parse_number(table.fields[2], &kind) &&
                (kind == -1 || kind == 0 || kind == 1 || kind == 2);
         negative |= kind < 0;
     }
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
     return fits && rows > 0 && (negative || strcmp(separator, "|") == 0);
 }
 
@@ -69,7 +69,7 @@ enum fc_format fc_edge_list_format(struct fc_span text, const char *separator)
 /* -- the header ------------------------------------------------------------------------------- */
 
 /* Finds the ends of an edge by their usual column names. */
-static bool find_ends(const struct fc_table *row, struct columns *columns)
+static bool find_ends(const struct fc_rows *row, struct columns *columns)
 {
     static const char *const pairs[][2] = {{"source", "target"}, {"source", "destination"},
                                            {"source", "dest"},   {"src", "dst"},
@@ -82,7 +82,7 @@ static bool find_ends(const struct fc_table *row, struct columns *columns)
         size_t found[2] = {SIZE_MAX, SIZE_MAX};
         for (size_t i = 0; i < 2 * row->count; i++) {
             char words[32];
-            fc_words(row->fields[i / 2], words, sizeof words);
+            fc_snake_case(row->fields[i / 2], words, sizeof words);
             if (strcmp(words, pairs[pair][i % 2]) == 0)
                 found[i % 2] = i / 2;
         }
@@ -96,20 +96,20 @@ static bool find_ends(const struct fc_table *row, struct columns *columns)
 }
 
 /* Whether the first row has words in columns where the following rows have numbers. */
-static bool looks_like_header(const struct fc_table *first)
+static bool looks_like_header(const struct fc_rows *first)
 {
-    struct fc_table next = {first->rest, first->separator};
+    struct fc_rows next = {first->rest, first->separator};
     bool words_over_ids =
         first->count >= 2 && !is_number(first->fields[0]) && !is_number(first->fields[1]);
     bool words_over_values = false;
     unsigned rows = 0;
-    for (; rows < FC_TABLE_SAMPLE_ROWS && fc_table_next(&next); rows++) {
+    for (; rows < FC_SAMPLE_ROWS && fc_rows_next(&next); rows++) {
         words_over_ids &= is_numeric_column(&next, 0) && is_numeric_column(&next, 1);
         for (size_t i = 2; rows == 0 && i < first->count; i++)
             words_over_values |= is_numeric_column(&next, i) && !is_numeric_column(first, i) &&
                                  !fc_is_gap(first->fields[i]);
     }
-    fc_table_finish(&next);
+    fc_rows_finish(&next);
     return (words_over_values && !is_number(first->fields[0])) || (words_over_ids && rows > 0);
 }
 
@@ -122,7 +122,7 @@ static void add_column(struct fc_builder *builder, struct columns *columns, stru
 }
 
 /* A column is known by its name, unless the user chose it by its number. */
-static void name_columns(struct fc_builder *builder, const struct fc_table *header,
+static void name_columns(struct fc_builder *builder, const struct fc_rows *header,
                          struct columns *columns)
 {
     columns->named = true;
@@ -142,34 +142,34 @@ static void name_columns(struct fc_builder *builder, const struct fc_table *head
 }
 
 /* A header in a comment: "# source target delay_ms", or "# text: a b latency_us". */
-static void read_comment_header(struct fc_builder *builder, const struct fc_table *first,
+static void read_comment_header(struct fc_builder *builder, const struct fc_rows *first,
                                 struct columns *columns)
 {
-    struct fc_table header = {first->comment, first->separator};
+    struct fc_rows header = {first->comment, first->separator};
     const uint8_t *colon =
         header.rest.len > 0 ? memrchr(header.rest.data, ':', header.rest.len) : NULL;
     if (colon)
         header.rest = fc_span(colon + 1, header.rest.len - (size_t)(colon + 1 - header.rest.data));
     struct columns ends = {0};
-    if (fc_table_next(&header) && header.count >= 3 &&
+    if (fc_rows_next(&header) && header.count >= 3 &&
         ((fc_ascii_eq(header.fields[0], "a") && fc_ascii_eq(header.fields[1], "b")) ||
          (header.count == first->count && find_ends(&header, &ends) && ends.from + ends.to == 1)))
         name_columns(builder, &header, columns);
-    fc_table_finish(&header);
+    fc_rows_finish(&header);
 }
 
 /* Whether the first row holds the numbers of nodes and edges. Small files are left alone, since an
  * edge could match by chance. */
-static bool read_sizes(struct fc_builder *builder, const struct fc_table *first)
+static bool read_sizes(struct fc_builder *builder, const struct fc_rows *first)
 {
-    struct fc_table next = {first->rest, first->separator};
+    struct fc_rows next = {first->rest, first->separator};
     double nodes, edges, rows = 0;
     if (first->count != 2 || !fc_parse_number(first->fields[0], &nodes) ||
         !fc_parse_number(first->fields[1], &edges) || nodes < 10 || edges < 10)
         return false;
-    while (fc_table_next(&next))
+    while (fc_rows_next(&next))
         rows++;
-    fc_table_finish(&next);
+    fc_rows_finish(&next);
     if (rows == nodes + edges)
         fc_builder_fail(builder, FC_E_FORMAT,
                         "the Inet format is not supported; remove the first %g lines to get an "
@@ -181,7 +181,7 @@ static bool read_sizes(struct fc_builder *builder, const struct fc_table *first)
 }
 
 /* True if the row is a header. */
-static bool read_header(struct fc_builder *builder, const struct fc_table *first,
+static bool read_header(struct fc_builder *builder, const struct fc_rows *first,
                         struct columns *columns)
 {
     if (fc_ascii_begins(first->raw, "node,name,country,latitude"))
@@ -250,8 +250,7 @@ static void read_dictionary(struct fc_builder *builder, uint32_t edge, struct fc
     }
 }
 
-static void read_row(struct fc_builder *builder, const struct fc_table *row,
-                     struct columns *columns)
+static void read_row(struct fc_builder *builder, const struct fc_rows *row, struct columns *columns)
 {
     size_t count = row->count;
     while (row->fields[count - 1].len == 0)
@@ -280,17 +279,17 @@ static void read_row(struct fc_builder *builder, const struct fc_table *row,
         if (fc_ascii_begins(row->fields[i], "{"))
             read_dictionary(builder, edge, row->fields[i]);
         else
-            fc_builder_text(builder, columns->attributes[i], edge, fc_table_decimal(row, i, hold));
+            fc_builder_text(builder, columns->attributes[i], edge, fc_rows_decimal(row, i, hold));
     }
 }
 
 void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const char *separator)
 {
-    struct fc_table table = {text, separator};
+    struct fc_rows table = {text, separator};
     struct columns columns = {.from = 0, .to = 1};
     if (fc_contains(preamble(text), "# Directed graph"))
         builder->directed = FC_YES;
-    for (bool first = true; builder->err == FC_OK && fc_table_next(&table); first = false) {
+    for (bool first = true; builder->err == FC_OK && fc_rows_next(&table); first = false) {
         builder->line = table.line;
         if (!first || !read_header(builder, &table, &columns))
             read_row(builder, &table, &columns);
@@ -304,5 +303,5 @@ void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const ch
                         "the file contains no edges: no line has two columns; state the separator "
                         "with --separator (separator in a scenario)");
     free(columns.attributes);
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
+#include "store/base/append.h"
 #include "store/base/ascii.h"
 #include "store/base/decode.h"
 
@@ -77,11 +78,34 @@ static void read_attributes(struct fc_builder *builder, const struct fc_graph_do
     }
 }
 
+/* Gephi and the Topology Zoo write the type "integer", which igraph only accepts as "int". Returns
+ * the text, or a corrected copy in `hold`. */
+static struct fc_span correct_types(struct fc_span text, struct fc_buf *hold)
+{
+    static const char wrong[] = "attr.type=\"integer\"";
+    size_t len = sizeof wrong - 1;
+    for (const uint8_t *at; (at = memmem(text.data, text.len, wrong, len));) {
+        size_t before = (size_t)(at - text.data);
+        fc_buf_append(hold, text.data, before);
+        fc_buf_text(hold, "attr.type=\"int\"");
+        text = fc_span(at + len, text.len - before - len);
+    }
+    if (hold->len == 0)
+        return text;
+    fc_buf_put(hold, text);
+    return fc_buf_span(hold);
+}
+
 void fc_read_graph(struct fc_builder *builder, struct fc_span text)
 {
     struct fc_graph_document *document;
     struct fc_topology_fault fault = {{0}};
-    enum fc_err err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &document, &fault);
+    struct fc_buf hold = {0};
+    text = correct_types(text, &hold);
+    enum fc_err err = fc_buf_check(&hold);
+    if (err == FC_OK)
+        err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &document, &fault);
+    fc_buf_finish(&hold);
     if (err != FC_OK) {
         char *rest = fault.text; /* broken XML gives "Line 5: problem" */
         if (strncmp(rest, "Line ", 5) == 0 && fc_ascii_digit((uint8_t)rest[5])) {

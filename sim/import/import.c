@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/import/input.h"
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 #include "sim/topology/priv.h"
 #include "store/base/ascii.h"
 
@@ -51,7 +51,7 @@ static void refuse_others(struct fc_builder *builder, struct fc_span text)
     bool dot = fc_ascii_begins(content, "graph ") || fc_ascii_begins(content, "digraph") ||
                fc_ascii_begins(content, "strict ");
     const char *name = NULL;
-    if (dot && fc_contains(head, "{"))
+    if (dot && !is_gml(content) && fc_contains(head, "{"))
         name = "Graphviz DOT";
     else if (fc_ascii_begins(content, "*Vertices") || fc_ascii_begins(content, "*Network"))
         name = "Pajek";
@@ -89,7 +89,7 @@ static enum fc_format detect(struct fc_span text)
 static void read_delimited(struct fc_builder *builder, struct fc_span text)
 {
     const char *separator = builder->settings.separator;
-    separator = separator ? separator : fc_table_separator(text);
+    separator = separator ? separator : fc_rows_separator(text);
     if (builder->format == FC_FORMAT_AUTO)
         builder->format =
             fc_is_matrix(text, separator) ? FC_FORMAT_MATRIX : fc_edge_list_format(text, separator);

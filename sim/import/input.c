@@ -7,7 +7,7 @@
 #include <unistd.h>
 #include <zlib.h>
 
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 #include "sim/topology/priv.h"
 #include "store/base/ascii.h"
 #include "store/base/decode.h"

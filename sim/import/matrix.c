@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 #include "store/base/ascii.h"
 
 struct shape {
@@ -16,25 +16,25 @@ struct shape {
 };
 
 /* `*value` is 0 for a gap. */
-static bool parse_cell(const struct fc_table *table, size_t column, double *value)
+static bool parse_cell(const struct fc_rows *table, size_t column, double *value)
 {
     char hold[64];
     double unit;
     *value = 0;
     return fc_is_gap(table->fields[column]) ||
-           fc_parse_measure(FC_ROLE_LATENCY, fc_table_decimal(table, column, hold), value, &unit);
+           fc_parse_measure(FC_ROLE_LATENCY, fc_rows_decimal(table, column, hold), value, &unit);
 }
 
 static struct shape find_shape(struct fc_span text, const char *separator)
 {
-    struct fc_table top = {text, separator}, table = {text, separator};
+    struct fc_rows top = {text, separator}, table = {text, separator};
     struct shape shape = {0};
-    size_t first = fc_table_next(&top) && fc_table_next(&table) ? top.count : 0, widest = 0;
+    size_t first = fc_rows_next(&top) && fc_rows_next(&table) ? top.count : 0, widest = 0;
     double value, first_number = 0;
     for (size_t i = 1; i < first; i++)
         shape.header |= !parse_cell(&top, i, &value);
     bool repeats = first > 0; /* the first column repeats the first row */
-    while (first > 0 && fc_table_next(&table)) {
+    while (first > 0 && fc_rows_next(&table)) {
         shape.rows++;
         shape.row_names |= !parse_cell(&table, 0, &value);
         repeats &= shape.rows < first && fc_span_eq(table.fields[0], top.fields[shape.rows]);
@@ -52,12 +52,12 @@ static struct shape find_shape(struct fc_span text, const char *separator)
     widest = widest > first ? widest : first;
     shape.columns = shape.header ? first - shape.corner : widest - shape.row_names;
     shape.rows += !shape.header && first > 0;
-    fc_table_finish(&top);
-    fc_table_finish(&table);
+    fc_rows_finish(&top);
+    fc_rows_finish(&table);
     return shape;
 }
 
-static bool has_field(const struct fc_table *row, size_t from, struct fc_span wanted)
+static bool has_field(const struct fc_rows *row, size_t from, struct fc_span wanted)
 {
     for (size_t i = from; i < row->count; i++)
         if (fc_span_eq(row->fields[i], wanted))
@@ -68,22 +68,23 @@ static bool has_field(const struct fc_table *row, size_t from, struct fc_span wa
 bool fc_is_matrix(struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
-    struct fc_table header = {text, separator}, table = {text, separator};
+    struct fc_rows header = {text, separator}, table = {text, separator};
     size_t rows = 0, matches = 0;
-    bool numeric = shape.columns >= 2, zero_diagonal = true;
-    if (shape.header)
-        numeric &= fc_table_next(&header) && fc_table_next(&table);
-    for (; numeric && rows < FC_TABLE_SAMPLE_ROWS && fc_table_next(&table); rows++) {
+    bool numeric = true, zero_diagonal = true;
+    bool more =
+        shape.columns >= 2 && (!shape.header || (fc_rows_next(&header) && fc_rows_next(&table)));
+    for (; more && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
         matches += has_field(&header, shape.corner, table.fields[0]);
-        for (size_t i = shape.row_names; numeric && i < table.count; i++) {
+        for (size_t i = shape.row_names; i < table.count; i++) {
             double value;
-            numeric = parse_cell(&table, i, &value);
+            bool valid = parse_cell(&table, i, &value);
+            numeric &= valid || (i > 1 && shape.header && shape.row_names); /* an error later */
             zero_diagonal &= i - shape.row_names != rows || value == 0;
         }
     }
-    fc_table_finish(&header);
-    fc_table_finish(&table);
-    if (!numeric)
+    fc_rows_finish(&header);
+    fc_rows_finish(&table);
+    if (!more || !numeric)
         return false;
     if (shape.header && shape.row_names && shape.columns == 2)
         return rows == 2 && matches == 2;
@@ -134,7 +135,7 @@ static uint16_t describe_values(struct fc_builder *builder, struct fc_span corne
     return number;
 }
 
-static void read_row(struct fc_builder *builder, const struct fc_table *row,
+static void read_row(struct fc_builder *builder, const struct fc_rows *row,
                      const struct shape *shape, uint32_t from, uint16_t attribute)
 {
     for (size_t i = shape->row_names; i < row->count && builder->err == FC_OK; i++) {
@@ -149,12 +150,12 @@ static void read_row(struct fc_builder *builder, const struct fc_table *row,
             fc_builder_fail(builder, FC_E_FORMAT, "the row has more columns than the header");
         else if (value > 0) /* 0 and -1 are common marks for a missing measurement */
             fc_builder_text(builder, attribute, fc_builder_edge(builder, from, (uint32_t)column),
-                            fc_table_decimal(row, i, hold));
+                            fc_rows_decimal(row, i, hold));
     }
 }
 
 /* Column i is node i. */
-static void add_columns(struct fc_builder *builder, const struct fc_table *header,
+static void add_columns(struct fc_builder *builder, const struct fc_rows *header,
                         struct shape *shape)
 {
     while (shape->header && shape->columns > 0 &&
@@ -171,7 +172,7 @@ static void add_columns(struct fc_builder *builder, const struct fc_table *heade
 void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
-    struct fc_table table = {text, separator};
+    struct fc_rows table = {text, separator};
     bool by_name = shape.header && shape.row_names;
     builder->directed = FC_YES;
     if (!by_name && shape.rows != shape.columns)
@@ -179,15 +180,15 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
                         "a matrix without names for both rows and columns must be square, but "
                         "this has %zu rows and %zu columns",
                         shape.rows, shape.columns);
-    if (shape.header && !fc_builder_allocated(builder, fc_table_next(&table))) {
-        fc_table_finish(&table);
+    if (shape.header && !fc_builder_allocated(builder, fc_rows_next(&table))) {
+        fc_rows_finish(&table);
         return;
     }
     builder->line = table.line;
     add_columns(builder, &table, &shape);
     uint16_t values = describe_values(builder, shape.corner ? table.fields[0] : fc_span_str(""));
     uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
-    for (uint32_t row = 0; builder->err == FC_OK && fc_table_next(&table); row++) {
+    for (uint32_t row = 0; builder->err == FC_OK && fc_rows_next(&table); row++) {
         builder->line = table.line;
         if (!by_name && row >= builder->node_count)
             fc_builder_fail(builder, FC_E_FORMAT, "the matrix has more rows than columns");
@@ -198,5 +199,5 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
     }
     builder->line = 0;
     fc_builder_allocated(builder, !table.failed);
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
 }

@@ -65,11 +65,11 @@ static const char *parse(enum fc_import_option option, const char *value,
     if (option == FC_IMPORT_FORMAT)
         return parse_format(value, &out->format) ? NULL : FORMATS;
     if (option == FC_IMPORT_LATENCY_UNIT) {
-        out->unit[FC_ROLE_LATENCY] = fc_unit(FC_ROLE_LATENCY, value);
+        out->unit[FC_ROLE_LATENCY] = fc_parse_unit(FC_ROLE_LATENCY, value);
         return out->unit[FC_ROLE_LATENCY] > 0 ? NULL : "ns, us, ms or s";
     }
     if (option == FC_IMPORT_BANDWIDTH_UNIT) {
-        out->unit[FC_ROLE_BANDWIDTH] = fc_unit(FC_ROLE_BANDWIDTH, value);
+        out->unit[FC_ROLE_BANDWIDTH] = fc_parse_unit(FC_ROLE_BANDWIDTH, value);
         return out->unit[FC_ROLE_BANDWIDTH] > 0 ? NULL : "a unit like bit/s, Mbit/s or Gbit/s";
     }
     if (option == FC_IMPORT_ROUND_TRIP) {

@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 #include "store/base/ascii.h"
 
-static bool is_router(const struct fc_table *row)
+static bool is_router(const struct fc_rows *row)
 {
     double uid;
     if (row->count < 3 || !fc_parse_number(row->fields[0], &uid))
@@ -23,11 +23,11 @@ static bool is_router(const struct fc_table *row)
 
 bool fc_is_rocketfuel(struct fc_span text)
 {
-    struct fc_table table = {text, " "};
-    bool found = fc_table_next(&table) &&
+    struct fc_rows table = {text, " "};
+    bool found = fc_rows_next(&table) &&
                  (is_router(&table) || (table.count == 3 && fc_contains(table.fields[0], ",+") &&
                                         fc_contains(table.fields[1], ",+")));
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
     return found;
 }
 
@@ -38,7 +38,8 @@ static void set_country(struct fc_builder *builder, uint32_t node, struct fc_spa
     char words[64];
     if (!comma)
         return;
-    fc_words(fc_span(comma, location.len - (size_t)(comma - location.data)), words, sizeof words);
+    fc_snake_case(fc_span(comma, location.len - (size_t)(comma - location.data)), words,
+                  sizeof words);
     words[strcspn(words, "0123456789")] = 0;
     for (char *at = words; (at = strchr(at, '_'));)
         *at = ' ';
@@ -50,7 +51,7 @@ static void set_country(struct fc_builder *builder, uint32_t node, struct fc_spa
                     node, fc_span_str(is_state ? "US" : words));
 }
 
-static void read_router(struct fc_builder *builder, const struct fc_table *row)
+static void read_router(struct fc_builder *builder, const struct fc_rows *row)
 {
     struct fc_span uid = row->fields[0], location = row->fields[1];
     uint32_t node = fc_builder_node(builder, uid);
@@ -87,7 +88,7 @@ static uint16_t third_column(struct fc_builder *builder)
     return number;
 }
 
-static void read_link(struct fc_builder *builder, const struct fc_table *row, uint16_t attribute)
+static void read_link(struct fc_builder *builder, const struct fc_rows *row, uint16_t attribute)
 {
     uint32_t ends[2];
     for (int i = 0; i < 2; i++) {
@@ -101,10 +102,10 @@ static void read_link(struct fc_builder *builder, const struct fc_table *row, ui
 
 void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_table table = {text, " "};
+    struct fc_rows table = {text, " "};
     uint16_t attribute = third_column(builder);
     uint64_t external = 0;
-    while (builder->err == FC_OK && fc_table_next(&table)) {
+    while (builder->err == FC_OK && fc_rows_next(&table)) {
         builder->line = table.line;
         if (is_router(&table)) {
             external += table.fields[0].data[0] == '-';
@@ -121,5 +122,5 @@ void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
     fc_builder_note(builder, "external-routers", external,
                     "routers of other networks (negative numbers), kept as nodes: %" PRIu64,
                     external);
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
 }

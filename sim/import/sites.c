@@ -105,6 +105,25 @@ static void find_hubs(struct fc_builder *builder, const struct fc_hash_map *name
 
 /* -- countries -------------------------------------------------------------------------------- */
 
+/* The table of countries has "St. Vincent & Grenadines", not "Saint Vincent and the Grenadines". */
+static const char *find_abbreviated(const char *text)
+{
+    static const char *const forms[][2] = {
+        {"Saint ", "St. "}, {" and the ", " & "}, {" and ", " & "}};
+    char name[128];
+    size_t len = 0;
+    while (*text && len + 4 < sizeof name) {
+        size_t form = 0, count = sizeof forms / sizeof forms[0];
+        while (form < count && !fc_ascii_begins(fc_span_str(text), forms[form][0]))
+            form++;
+        size_t added = form < count ? strlen(forms[form][1]) : 1;
+        memcpy(name + len, form < count ? forms[form][1] : text, added);
+        len += added;
+        text += form < count ? strlen(forms[form][0]) : 1;
+    }
+    return fc_country_named(fc_span(name, len));
+}
+
 static void find_country(const char *text, char code[4])
 {
     /* Names in published topologies that the table of countries lacks. */
@@ -113,6 +132,8 @@ static void find_country(const char *text, char code[4])
                                             {"Turkey", "TR"},
                                             {"Bonaire, Saint Eustatius and Saba", "BQ"}};
     const char *found = fc_country_find(fc_span_str(text));
+    if (!found)
+        found = find_abbreviated(text);
     if (!found) /* "Myanmar [Burma]" */
         found = fc_country_named(fc_ascii_trim(fc_span(text, strcspn(text, "[("))));
     for (size_t i = 0; !found && i < sizeof others / sizeof others[0]; i++)
@@ -152,6 +173,7 @@ static void find_countries(struct fc_builder *builder)
                     "nodes whose country was not recognised and is dropped: %" PRIu64
                     ", such as '%.60s'; write its ISO 3166 code",
                     unknown, example);
+    absent += unknown;
     if (absent < builder->node_count)
         fc_builder_note(builder, "no-country", absent,
                         "nodes without a country: %" PRIu64 " of %zu", absent, builder->node_count);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 #include "store/base/ascii.h"
 
 static void set(struct fc_builder *builder, enum fc_graph_element element, const char *name,
@@ -69,11 +69,11 @@ static void read_entry(struct fc_builder *builder, enum section section,
 
 void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_table table = {text, " "};
+    struct fc_rows table = {text, " "};
     enum section section = OUTSIDE;
     builder->directed = FC_NO;
     builder->maybe_drawing = true;
-    while (builder->err == FC_OK && fc_table_next(&table)) {
+    while (builder->err == FC_OK && fc_rows_next(&table)) {
         struct fc_span words[4];
         size_t count = split(table.raw, words);
         builder->line = table.line;
@@ -92,7 +92,7 @@ void fc_read_sndlib_native(struct fc_builder *builder, struct fc_span text)
         fc_builder_fail(builder, FC_E_FORMAT, "the file ends inside a section: missing ')'");
     builder->line = 0;
     note_unused(builder);
-    fc_table_finish(&table);
+    fc_rows_finish(&table);
 }
 
 /* -- XML -------------------------------------------------------------------------------------- */

@@ -1,10 +1,10 @@
-#include "sim/import/table.h"
+#include "sim/import/rows.h"
 
 #include "sim/import/builder.h"
 #include "store/base/ascii.h"
 #include "store/base/list.h"
 
-void fc_table_finish(struct fc_table *table)
+void fc_rows_finish(struct fc_rows *table)
 {
     free(table->fields);
     fc_buf_finish(&table->unquoted);
@@ -26,7 +26,7 @@ static bool is_blank(uint8_t c)
 }
 
 /* The length of the separator at the start of `text`, or 0. */
-static size_t separator_at(const struct fc_table *table, struct fc_span text)
+static size_t separator_at(const struct fc_rows *table, struct fc_span text)
 {
     const char *separator = table->separator;
     if (text.len == 0)
@@ -39,7 +39,7 @@ static size_t separator_at(const struct fc_table *table, struct fc_span text)
 }
 
 /* The length of the quoted field at the start of `text`, with its quotes; 0: it is not quoted. */
-static size_t quoted_len(const struct fc_table *table, struct fc_span text)
+static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
 {
     for (size_t at = 1; at < text.len && text.data[0] == '"'; at++) {
         if (text.data[at] != '"')
@@ -55,7 +55,7 @@ static size_t quoted_len(const struct fc_table *table, struct fc_span text)
 }
 
 /* The buffer has space for the whole line, so earlier fields do not move. */
-static struct fc_span unquote(struct fc_table *table, struct fc_span quoted)
+static struct fc_span unquote(struct fc_rows *table, struct fc_span quoted)
 {
     size_t start = table->unquoted.len;
     for (size_t at = 1; at + 1 < quoted.len; at += quoted.data[at] == '"' ? 2 : 1)
@@ -64,7 +64,7 @@ static struct fc_span unquote(struct fc_table *table, struct fc_span quoted)
 }
 
 /* Removes one field from the start of `line`, up to the separator. */
-static struct fc_span take_field(struct fc_table *table, struct fc_span *line)
+static struct fc_span take_field(struct fc_rows *table, struct fc_span *line)
 {
     size_t quoted = quoted_len(table, *line), len = quoted;
     if (table->count >= 2 && (fc_ascii_begins(*line, "{'") || fc_ascii_begins(*line, "{\"")))
@@ -83,7 +83,7 @@ static struct fc_span take_field(struct fc_table *table, struct fc_span *line)
     return fc_ascii_trim(field);
 }
 
-static bool split(struct fc_table *table, struct fc_span line)
+static bool split(struct fc_rows *table, struct fc_span line)
 {
     bool blanks = strcmp(table->separator, " ") == 0, content = false;
     table->count = 0;
@@ -120,7 +120,7 @@ static struct fc_span take_line(struct fc_span *rest)
     return line;
 }
 
-bool fc_table_next(struct fc_table *table)
+bool fc_rows_next(struct fc_rows *table)
 {
     while (table->rest.len > 0 && !table->failed) {
         table->raw = take_line(&table->rest);
@@ -136,7 +136,7 @@ bool fc_table_next(struct fc_table *table)
     return false;
 }
 
-struct fc_span fc_table_decimal(const struct fc_table *table, size_t column, char hold[64])
+struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64])
 {
     struct fc_span field = table->fields[column];
     if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_contains(field, ","))
@@ -150,7 +150,7 @@ struct fc_span fc_table_decimal(const struct fc_table *table, size_t column, cha
 
 /* Whether the row, split at blanks, reads "a b 12" or "a b {...}" even though it may contain the
  * separator, as in "Lyon,France Bonn,Germany 12". */
-static bool is_plain_edge(const struct fc_table *words, const char *separator)
+static bool is_plain_edge(const struct fc_rows *words, const char *separator)
 {
     double number;
     size_t len = strlen(separator);
@@ -170,10 +170,10 @@ static bool is_plain_edge(const struct fc_table *words, const char *separator)
  * separator must be in every row, and no row may have blanks: "host:1 host:2" is an edge. */
 static bool separates(struct fc_span text, const char *separator, bool rare)
 {
-    struct fc_table words = {text, " "}, fields = {text, separator};
+    struct fc_rows words = {text, " "}, fields = {text, separator};
     unsigned split_rows = 0, plain_rows = 0, other_rows = 0, blank_rows = 0;
-    for (int row = 0; row < FC_TABLE_SAMPLE_ROWS && fc_table_next(&fields);) {
-        while (words.line < fields.line && fc_table_next(&words))
+    for (int row = 0; row < FC_SAMPLE_ROWS && fc_rows_next(&fields);) {
+        while (words.line < fields.line && fc_rows_next(&words))
             continue;
         bool is_split = fields.count > 2 || (fields.count == 2 && fields.fields[1].len > 0);
         if (!is_split && words.count == 1 && !rare)
@@ -184,14 +184,14 @@ static bool separates(struct fc_span text, const char *separator, bool rare)
         blank_rows += words.count > 1;
         plain_rows += is_split && is_plain_edge(&words, separator);
     }
-    fc_table_finish(&words);
-    fc_table_finish(&fields);
+    fc_rows_finish(&words);
+    fc_rows_finish(&fields);
     if (rare && (other_rows > 0 || blank_rows > 0))
         return false;
     return split_rows > other_rows && plain_rows < split_rows;
 }
 
-const char *fc_table_separator(struct fc_span text)
+const char *fc_rows_separator(struct fc_span text)
 {
     static const char *const usual[] = {"|", "\t", ";", ",", "<->", "->", " -- "};
     static const char *const rare[] = {"::", ":", "--", "=", ">", "/", "~", "^", "&", "!", "-"};
