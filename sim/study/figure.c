@@ -172,6 +172,27 @@ static bool check_roles(const struct figure *figure)
 
 /* -- points ----------------------------------------------------------------------------------- */
 
+/* Several measures share an axis named by what their names have in common: "Latency". */
+static struct fc_label common_label(const struct fc_figure_spec *spec)
+{
+    struct fc_label label = fc_label_of_measure(spec->measures[0]);
+    for (uint32_t i = 1; i < spec->measure_count; i++) {
+        struct fc_label other = fc_label_of_measure(spec->measures[i]);
+        size_t len = strlen(label.text);
+        while (len > 0 && (strncmp(label.text, other.text, len) != 0 ||
+                           !strchr(",:", label.text[len]) || !strchr(",:", other.text[len])))
+            len--;
+        label.text[len] = 0;
+    }
+    if (label.text[0] == 0)
+        snprintf(label.text, sizeof label.text, "%s",
+                 strcmp(label.unit, "us") == 0      ? "Time"
+                 : strcmp(label.unit, "B") == 0     ? "Data"
+                 : strcmp(label.unit, "share") == 0 ? "Share"
+                                                    : "Value");
+    return label;
+}
+
 static void name_line(const struct figure *figure, const struct fc_sample *sample, uint32_t measure,
                       char out[TEXT_SIZE])
 {
@@ -181,8 +202,12 @@ static void name_line(const struct figure *figure, const struct fc_sample *sampl
     for (uint32_t i = 0; i < keys->count; i++)
         if (strcmp(keys->list[i], figure->x_key) != 0)
             append(out, "; ", fc_sample_value(sample, keys->list[i]));
+    struct fc_label common = common_label(&figure->spec);
+    size_t len = strlen(common.text); /* the axis says "Latency", so the line says "median" */
+    bool shortens = strncmp(label.text, common.text, len) == 0 && label.text[len] != 0 &&
+                    strchr(",:", label.text[len]) && label.text[len + 1] == ' ';
     if (figure->spec.measure_count > 1)
-        append(out, "; ", label.text);
+        append(out, "; ", label.text + (shortens ? len + 2 : 0));
 }
 
 static int by_line_and_x(const void *a, const void *b)
@@ -224,27 +249,6 @@ static void label_axis(char out[TEXT_SIZE], const char *given, const char *name,
     append(out, "", given ? given : name);
     if (unit[0] != 0)
         append(out, " ", in_brackets);
-}
-
-/* Several measures share an axis named by what their names have in common: "Latency". */
-static struct fc_label common_label(const struct fc_figure_spec *spec)
-{
-    struct fc_label label = fc_label_of_measure(spec->measures[0]);
-    for (uint32_t i = 1; i < spec->measure_count; i++) {
-        struct fc_label other = fc_label_of_measure(spec->measures[i]);
-        size_t len = strlen(label.text);
-        while (len > 0 && (strncmp(label.text, other.text, len) != 0 ||
-                           !strchr(",:", label.text[len]) || !strchr(",:", other.text[len])))
-            len--;
-        label.text[len] = 0;
-    }
-    if (label.text[0] == 0)
-        snprintf(label.text, sizeof label.text, "%s",
-                 strcmp(label.unit, "us") == 0      ? "Time"
-                 : strcmp(label.unit, "B") == 0     ? "Data"
-                 : strcmp(label.unit, "share") == 0 ? "Share"
-                                                    : "Value");
-    return label;
 }
 
 static bool collect(struct figure *figure)
