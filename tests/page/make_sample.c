@@ -25,10 +25,12 @@ static void make_broken(struct fc_buf *lines)
         if (seed == 2 || seed == 5)
             snprintf(summary.failure, sizeof summary.failure, "%d.500000 s: n3 <b>differs</b>",
                      (int)seed);
-        if (seed == 4)
-            fc_summary_write_json_with(&summary, fc_span_str("seed: 1 # </script>\n"), lines);
-        else
-            fc_summary_write_json(&summary, lines);
+        fc_summary_write_json(&summary, lines);
+        if (seed == 4) {
+            static const char member[] = ",\"scenario\":\"seed: 1 # </script>\\n\"}\n";
+            lines->len -= strlen("}\n");
+            fc_buf_append(lines, member, strlen(member));
+        }
     }
 }
 
