@@ -34,7 +34,7 @@ FC_MUST_USE enum fc_err fc_import_set(struct fc_import_options *options,
                                       enum fc_import_option option, const char *value,
                                       struct fc_topology_fault *fault);
 
-/* Reads a file, which may be compressed with gzip; "-" is standard input. `options` may be NULL.
+/* Reads a file, which may be compressed; "-" is standard input. `options` may be NULL.
  * `seed` is for latencies drawn from a range. `out` is empty on error. FC_E_FORMAT, with
  * "file:line: problem"; FC_E_BOUND, FC_E_MISSING, FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_import_file(const char *path, const struct fc_import_options *options,

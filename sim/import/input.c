@@ -1,11 +1,11 @@
 #include "sim/import/input.h"
 
+#include <archive.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <iconv.h>
 #include <string.h>
 #include <unistd.h>
-#include <zlib.h>
 
 #include "sim/import/rows.h"
 #include "sim/topology/priv.h"
@@ -13,72 +13,92 @@
 #include "store/base/decode.h"
 #include "store/base/pack.h"
 
-static enum fc_err read_all(gzFile file, struct fc_buf *out)
+enum { CHUNK = 1 << 16 };
+
+/* From `archive`, or from `fd` if that is NULL. */
+static enum fc_err read_all(int fd, struct archive *archive, struct fc_buf *out)
 {
-    enum { CHUNK = 1 << 16 };
     while (out->len <= FC_TOPOLOGY_FILE_BYTES_MAX) {
         uint8_t *space = fc_buf_extend(out, CHUNK);
         if (!space)
             return FC_E_NOMEM;
-        int got = gzread(file, space, CHUNK), code;
+        ssize_t got = archive ? archive_read_data(archive, space, CHUNK) : read(fd, space, CHUNK);
         out->len -= (size_t)(CHUNK - (got > 0 ? got : 0));
-        if (got == CHUNK)
-            continue;
-        gzerror(file, &code);
-        return code == Z_OK          ? FC_OK
-               : code == Z_ERRNO     ? FC_E_IO
-               : code == Z_MEM_ERROR ? FC_E_NOMEM
-                                     : FC_E_FORMAT;
+        if (got == 0)
+            return FC_OK;
+        if (got < 0 && (archive || errno != EINTR))
+            return archive ? FC_E_FORMAT : FC_E_IO;
     }
     return FC_E_BOUND;
 }
 
+static bool has_magic(struct fc_span bytes, size_t offset, const char *magic)
+{
+    size_t len = strlen(magic);
+    return bytes.len >= offset + len && memcmp(bytes.data + offset, magic, len) == 0;
+}
+
+static bool is_compressed(struct fc_span bytes)
+{
+    return has_magic(bytes, 0, "\x1f\x8b") ||
+           (has_magic(bytes, 0, "BZh") && has_magic(bytes, 4, "1AY&SY")) ||
+           has_magic(bytes, 0, "\3757zXZ") || has_magic(bytes, 0, "\x28\xb5\x2f\xfd");
+}
+
+/* Replaces the bytes with what they decompress to. */
+static enum fc_err decompress(struct fc_buf *bytes)
+{
+    struct archive *archive = archive_read_new();
+    struct archive_entry *entry;
+    struct fc_buf plain = {0};
+    enum fc_err err = FC_E_FORMAT;
+    if (!archive)
+        return FC_E_NOMEM;
+    archive_read_support_filter_gzip(archive);
+    archive_read_support_filter_bzip2(archive);
+    archive_read_support_filter_xz(archive);
+    archive_read_support_filter_zstd(archive);
+    archive_read_support_format_raw(archive);
+    if (archive_read_open_memory(archive, bytes->data, bytes->len) == ARCHIVE_OK &&
+        archive_read_next_header(archive, &entry) == ARCHIVE_OK)
+        err = read_all(-1, archive, &plain);
+    archive_read_free(archive);
+    fc_buf_finish(bytes);
+    *bytes = plain;
+    return err;
+}
+
 enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topology_fault *fault)
 {
-    int fd = strcmp(path, "-") == 0 ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
-                                    : open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0)
-        return fc_topology_fail(fault, errno == ENOENT ? FC_E_MISSING : FC_E_IO, "%.200s: %s", path,
-                                strerror(errno));
-    gzFile file = gzdopen(fd, "rb"); /* reads uncompressed files too */
-    enum fc_err err = file ? read_all(file, out) : FC_E_NOMEM;
-    if (err == FC_E_BOUND)
-        fc_topology_fail(fault, err, "%.200s: larger than %d MiB", path,
-                         FC_TOPOLOGY_FILE_BYTES_MAX >> 20);
-    else if (err != FC_OK)
-        fc_topology_fail(fault, err, "%.200s: %s", path,
-                         err == FC_E_IO       ? strerror(errno)
-                         : err == FC_E_FORMAT ? "the gzip data is damaged or incomplete"
-                                              : fc_err_text(err));
-    if (file)
-        gzclose(file);
-    else
+    bool is_stdin = strcmp(path, "-") == 0;
+    int fd = is_stdin ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
+    enum fc_err err = fd >= 0 ? read_all(fd, NULL, out) : errno == ENOENT ? FC_E_MISSING : FC_E_IO;
+    int error = errno;
+    if (fd >= 0 && !is_stdin)
         close(fd);
-    return err;
+    if (err == FC_OK && is_compressed(fc_buf_span(out)))
+        err = decompress(out);
+    if (err == FC_E_BOUND)
+        return fc_topology_fail(fault, err, "%.200s: larger than %d MiB", path,
+                                FC_TOPOLOGY_FILE_BYTES_MAX >> 20);
+    if (err == FC_E_FORMAT)
+        return fc_topology_fail(fault, err, "%.200s: the compressed data is damaged or incomplete",
+                                path);
+    if (err != FC_OK)
+        return fc_topology_fail(fault, err, "%.200s: %s", path,
+                                err == FC_E_NOMEM ? fc_err_text(err) : strerror(error));
+    return FC_OK;
 }
 
 /* -- text ------------------------------------------------------------------------------------- */
 
 static void refuse_archives(struct fc_builder *builder, struct fc_span bytes)
 {
-    static const struct {
-        size_t offset;
-        const char *magic, *name, *command;
-    } kinds[] = {{4, "1AY&SY", "bzip2", "bunzip2 -k"},
-                 {0, "\3757zXZ", "xz", "unxz -k"},
-                 {0, "\x28\xb5\x2f\xfd", "zstd", "unzstd"},
-                 {0, "PK\3\4", "ZIP", "unzip"},
-                 {257, "ustar", "tar", "tar xf"}};
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        size_t offset = kinds[i].offset, len = strlen(kinds[i].magic);
-        if (bytes.len >= offset + len && memcmp(bytes.data + offset, kinds[i].magic, len) == 0 &&
-            (offset < 257 || memchr(bytes.data, 0, offset)))
-            fc_builder_fail(
-                builder, FC_E_FORMAT,
-                "the file is packed with %s; unpack it first with '%s' (only gzip is read "
-                "directly)",
-                kinds[i].name, kinds[i].command);
-    }
+    if (has_magic(bytes, 0, "PK\3\4"))
+        fc_builder_fail(builder, FC_E_FORMAT,
+                        "this is a ZIP archive or a workbook; unzip it, or save it as CSV");
+    else if (has_magic(bytes, 257, "ustar") && memchr(bytes.data, 0, 257))
+        fc_builder_fail(builder, FC_E_FORMAT, "this is a tar archive; unpack it with 'tar xf'");
 }
 
 static void refuse_binary(struct fc_builder *builder, struct fc_span text)

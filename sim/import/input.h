@@ -4,7 +4,7 @@
 
 #include "sim/import/builder.h"
 
-/* Appends the content of a file, or of standard input for "-"; gzip is decompressed. FC_E_MISSING,
+/* Reads a file, or standard input for "-", into an empty buffer, and decompresses it. FC_E_MISSING,
  * FC_E_IO, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_input_read(const char *path, struct fc_buf *out,
                                       struct fc_topology_fault *fault);

@@ -195,7 +195,7 @@ static void published_lists_are_recognised(void **state)
         {"-7 =192.0.2.1 r1\n1 @Nice,+France + bb (1) &1 -> <2> {-7} =r.example r0\n",
          "rocketfuel: -7-Nice,+France1/FR=10000 Nice,+France1/FR-2=10000",
          "external-routers no-country default-latency"},
-        {"BZh91AY&SY", "unpack it first with 'bunzip2 -k'"},
+        {"PK\3\4", "this is a ZIP archive"},
         {"digraph { a -> b }", "DOT format is not supported"},
     };
     check(examples, COUNT(examples));
