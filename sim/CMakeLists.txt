@@ -27,7 +27,7 @@ add_library(fc_sim STATIC ${sources})
 # Fused multiply-add would make traces differ between processors: see network/sample.h.
 target_compile_options(fc_sim PRIVATE -ffp-contract=off)
 target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE ${CMAKE_DL_LIBS} fc_lmdb PkgConfig::IGRAPH m PkgConfig::JANSSON
-                      PkgConfig::EXPAT PkgConfig::ZLIB)
+                      PkgConfig::EXPAT)
 target_link_libraries(fc_sim PRIVATE fc_json PkgConfig::ARCHIVE)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
 set_source_files_properties(results/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
