@@ -30,7 +30,7 @@ static const struct fc_option table[] = {
     FC_ARGUMENTS(paths, count, "missing argument: the output file of a sweep"),
     {0}};
 
-static bool add_measures(void *ctx, const struct fc_row *row)
+static bool add_measures(void *ctx, const struct fc_run_row *row)
 {
     struct fc_summary *summary = calloc(1, sizeof *summary);
     enum fc_err err = summary ? fc_summary_parse(row->text, summary) : FC_E_NOMEM;
@@ -38,10 +38,10 @@ static bool add_measures(void *ctx, const struct fc_row *row)
     double value;
     for (int i = 0; err == FC_OK && i < FC_MEASURE_COUNT; i++)
         if (!isnan(summary->value[i]) &&
-            fc_names_add(ctx, fc_measure_info((enum fc_measure)i)->name) == UINT32_MAX)
+            fc_strings_add(ctx, fc_measure_info((enum fc_measure)i)->name) == UINT32_MAX)
             err = FC_E_NOMEM;
     for (uint32_t i = 0; err == FC_OK && fc_summary_extra(summary, i, name, &value); i++)
-        if (!isnan(value) && fc_names_add(ctx, name) == UINT32_MAX)
+        if (!isnan(value) && fc_strings_add(ctx, name) == UINT32_MAX)
             err = FC_E_NOMEM;
     free(summary);
     return err == FC_OK || fc_fail_file(row->path, err);
@@ -49,7 +49,7 @@ static bool add_measures(void *ctx, const struct fc_row *row)
 
 static bool list_measures(const struct input *input)
 {
-    struct fc_names names = {0};
+    struct fc_strings names = {0};
     bool ok = true;
     for (int i = 0; ok && i < input->count; i++)
         ok = fc_rows_read(input->paths[i], false, add_measures, &names);
@@ -57,7 +57,7 @@ static bool list_measures(const struct input *input)
         struct fc_label label = fc_label_of_measure(names.list[i]);
         printf("%-32s %s\n", names.list[i], label.text);
     }
-    fc_names_finish(&names);
+    fc_strings_finish(&names);
     return ok;
 }
 

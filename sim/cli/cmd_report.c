@@ -35,7 +35,7 @@ static const struct fc_option table[] = {
     FC_ARGUMENTS(paths, count, "missing argument: a results directory or the summaries of a sweep"),
     {0}};
 
-static bool add_csv_row(void *ctx, const struct fc_row *row)
+static bool add_csv_row(void *ctx, const struct fc_run_row *row)
 {
     struct fc_summary *summary = calloc(1, sizeof *summary);
     enum fc_err err = summary ? fc_summary_parse(row->text, summary) : FC_E_NOMEM;

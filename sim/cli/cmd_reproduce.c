@@ -9,8 +9,8 @@
 #include "sim/results/build.h"
 #include "sim/study/archive.h"
 #include "sim/study/compare.h"
+#include "sim/study/eta.h"
 #include "sim/study/fail.h"
-#include "sim/study/progress.h"
 #include "sim/study/sweep.h"
 #include "sim/study/unpacked.h"
 #include "store/base/append.h"
@@ -25,7 +25,7 @@ struct input {
     bool run_modules, quiet;
     /* while running */
     struct fc_unpacked unpacked;
-    struct fc_progress progress;
+    struct fc_eta progress;
     uint32_t identical, different, first_different;
 };
 
@@ -165,7 +165,7 @@ static bool done(void *ctx, uint32_t index, struct fc_span differences, int stat
         input->identical++;
         return true;
     }
-    fc_progress_clear(&input->progress);
+    fc_eta_clear(&input->progress);
     if (status < 0)
         return fc_fail("run %u was killed by signal %d", index + 1, -status);
     if (status > 0)
@@ -177,7 +177,7 @@ static bool done(void *ctx, uint32_t index, struct fc_span differences, int stat
 
 static void progress(void *ctx, uint32_t count, double elapsed_s)
 {
-    fc_progress_show(&((struct input *)ctx)->progress, count, elapsed_s);
+    fc_eta_show(&((struct input *)ctx)->progress, count, elapsed_s);
 }
 
 static bool print_builds(const struct fc_unpacked *unpacked)
@@ -233,15 +233,15 @@ static int reproduce(struct input *input, bool temporary)
                              .work = work,
                              .done = done,
                              .progress = progress};
-    input->progress = (struct fc_progress){.out = input->quiet ? NULL : stderr,
-                                           .terminal = isatty(STDERR_FILENO),
-                                           .total = batch.count};
+    input->progress = (struct fc_eta){.out = input->quiet ? NULL : stderr,
+                                      .terminal = isatty(STDERR_FILENO),
+                                      .total = batch.count};
     uint32_t ran;
     /* The manifest is the author's claim, so the loader enforces the choice too. */
     fc_module_confine(input->run_modules ? unpacked->real_folder : "");
     enum fc_err err = fc_batch_run(&batch, &ran);
     fc_module_confine(NULL);
-    fc_progress_clear(&input->progress);
+    fc_eta_clear(&input->progress);
     if (err != FC_OK)
         (void)fc_fail("%s", fc_err_text(err));
     uint32_t skipped = batch.count - input->identical - input->different;

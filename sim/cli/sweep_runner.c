@@ -5,10 +5,10 @@
 
 #include "sim/cli/batch.h"
 #include "sim/cli/job.h"
+#include "sim/study/eta.h"
 #include "sim/study/fail.h"
-#include "sim/study/progress.h"
+#include "sim/study/means.h"
 #include "sim/study/rows.h"
-#include "sim/study/table.h"
 #include "store/base/append.h"
 
 struct runner {
@@ -22,8 +22,8 @@ struct runner {
     bool has_scenario, has_node_header; /* in those files */
     bool write_failed;
     struct fc_summary summary; /* the latest */
-    struct fc_table *table;
-    struct fc_progress progress;
+    struct fc_means *table;
+    struct fc_eta progress;
 };
 
 /* Adds a member to the JSON object that is the last line of `line`. */
@@ -176,11 +176,11 @@ static bool count_run(struct runner *runner, uint32_t number)
 {
     runner->finished++;
     runner->failed += !fc_run_passed(&runner->summary);
-    if (!fc_table_add(runner->table, number, &runner->summary))
+    if (!fc_means_add(runner->table, number, &runner->summary))
         return fc_fail_memory();
     if (runner->summary.failure[0] != 0) {
         runner->summary.warnings.count = 0; /* they are printed once, at the end */
-        fc_progress_clear(&runner->progress);
+        fc_eta_clear(&runner->progress);
         fc_cli_print_failure(&runner->summary);
     }
     return true;
@@ -194,7 +194,7 @@ static bool done(void *ctx, uint32_t index, struct fc_span output, int status)
     if (runner->write_failed)
         return false;
     if (status < 0 || len == 0 || fc_summary_parse(json, &runner->summary) != FC_OK) {
-        fc_progress_clear(&runner->progress);
+        fc_eta_clear(&runner->progress);
         if (status < 0)
             (void)fc_fail("run %u was killed by signal %d", runner->jobs[index], -status);
         return status != FC_EXIT_USAGE;
@@ -209,7 +209,7 @@ static bool done(void *ctx, uint32_t index, struct fc_span output, int status)
 
 static void progress(void *ctx, uint32_t count, double elapsed_s)
 {
-    fc_progress_show(&((struct runner *)ctx)->progress, count, elapsed_s);
+    fc_eta_show(&((struct runner *)ctx)->progress, count, elapsed_s);
 }
 
 static bool open_output(const struct runner *runner, const char *path, FILE **file)
@@ -245,7 +245,7 @@ static bool close_output(const struct runner *runner, FILE *file, const char *pa
 
 /* -- all runs --------------------------------------------------------------------------------- */
 
-static bool count_resumed(void *ctx, const struct fc_row *row)
+static bool count_resumed(void *ctx, const struct fc_run_row *row)
 {
     struct runner *runner = ctx;
     if (row->runs != runner->sweep->runs || fc_summary_parse(row->text, &runner->summary) != FC_OK)
@@ -263,7 +263,7 @@ static bool prepare(struct runner *runner)
     const struct fc_sweep_paths *paths = &options->paths;
     runner->resumed = calloc(sweep->runs + 1u, sizeof *runner->resumed);
     runner->jobs = calloc(sweep->runs, sizeof *runner->jobs);
-    runner->table = fc_table_create(sweep->runs / sweep->seed_count, sweep->seed_count);
+    runner->table = fc_means_create(sweep->runs / sweep->seed_count, sweep->seed_count);
     if (!runner->resumed || !runner->jobs || !runner->table)
         return fc_fail_memory();
     if (paths->results && !fc_sweep_claim_folder(sweep, paths->results))
@@ -275,10 +275,10 @@ static bool prepare(struct runner *runner)
     for (uint32_t number = 1; number <= sweep->runs; number++)
         if (fc_sweep_in_shard(sweep, number) && !runner->resumed[number])
             runner->jobs[runner->job_count++] = number;
-    runner->progress = (struct fc_progress){.out = options->quiet ? NULL : stderr,
-                                            .terminal = isatty(STDERR_FILENO),
-                                            .total = runner->finished + runner->job_count,
-                                            .resumed = runner->finished};
+    runner->progress = (struct fc_eta){.out = options->quiet ? NULL : stderr,
+                                       .terminal = isatty(STDERR_FILENO),
+                                       .total = runner->finished + runner->job_count,
+                                       .resumed = runner->finished};
     if (runner->finished > 0 && !options->quiet)
         fprintf(stderr, "resuming: %u of %u runs are done\n", runner->finished,
                 runner->progress.total);
@@ -298,7 +298,7 @@ static bool run_all(struct runner *runner)
     bool ok = open_outputs(runner);
     runner->write_failed = !ok;
     enum fc_err err = ok ? fc_batch_run(&batch, &ran) : FC_OK;
-    fc_progress_clear(&runner->progress);
+    fc_eta_clear(&runner->progress);
     ok = close_output(runner, runner->rows, paths->rows) && !runner->write_failed;
     ok = close_output(runner, runner->per_node, paths->per_node) && ok;
     if (ok && runner->job_count > 0 && runner->jobs[0] < runner->last_resumed)
@@ -310,9 +310,9 @@ static void print_outcome(const struct runner *runner)
 {
     uint32_t total = runner->progress.total;
     if (!runner->options->quiet && !runner->options->csv)
-        fc_table_print(runner->table, stdout);
+        fc_means_print(runner->table, stdout);
     (void)fflush(stdout);
-    fc_table_print_warnings(runner->table, stderr);
+    fc_means_print_warnings(runner->table, stderr);
     if (runner->failed > 0)
         fprintf(stderr, "%u of %u runs violated an invariant or missed an expectation\n",
                 runner->failed, runner->finished);
@@ -337,7 +337,7 @@ int fc_sweep_execute(const struct fc_sweep *sweep, const struct fc_cli_choice *c
         *complete = runner->finished == runner->progress.total;
     }
     int status = *complete && runner->failed == 0 ? EXIT_SUCCESS : FC_EXIT_FAILED;
-    fc_table_destroy(runner->table);
+    fc_means_destroy(runner->table);
     free(runner->resumed);
     free(runner->jobs);
     free(runner);

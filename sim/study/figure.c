@@ -26,10 +26,10 @@ struct figure {
     struct fc_figure_spec spec;
     struct fc_samples samples;
     const char *x_key;
-    struct fc_names x_texts, lines;
+    struct fc_strings x_texts, lines;
     double *x_values; /* of `x_texts` */
     bool numeric;
-    struct fc_unit x_unit, y_unit;
+    struct fc_axis_unit x_unit, y_unit;
     struct entry *entries;
     uint32_t entry_count;
     char x_label[TEXT_SIZE], y_label[TEXT_SIZE];
@@ -103,25 +103,25 @@ static bool is_series(const struct fc_figure_spec *spec, const char *key)
 
 static bool check_varied(const struct figure *figure, const char *option, const char *key)
 {
-    const struct fc_names *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &figure->samples.keys;
     char list[TEXT_SIZE] = "";
     for (uint32_t i = 0; i < keys->count; i++)
         append(list, ", ", keys->list[i]);
-    return fc_names_find(keys, key) < keys->count ||
+    return fc_strings_find(keys, key) < keys->count ||
            fc_fail("%s %s: the runs do not vary this key; they vary %s", option, key,
                    list[0] ? list : "none");
 }
 
 static bool use_as_x(struct figure *figure, const char *key)
 {
-    fc_names_finish(&figure->x_texts);
+    fc_strings_finish(&figure->x_texts);
     free(figure->x_values);
-    figure->x_texts = (struct fc_names){0};
+    figure->x_texts = (struct fc_strings){0};
     figure->x_key = key;
     figure->x_values = calloc(figure->samples.count, sizeof *figure->x_values);
     bool ok = figure->x_values != NULL;
     for (uint32_t i = 0; ok && i < figure->samples.count; i++)
-        ok = fc_names_add(&figure->x_texts, fc_sample_value(&figure->samples.list[i], key)) !=
+        ok = fc_strings_add(&figure->x_texts, fc_sample_value(&figure->samples.list[i], key)) !=
              UINT32_MAX;
     if (!ok)
         return fc_fail_memory();
@@ -135,7 +135,7 @@ static bool use_as_x(struct figure *figure, const char *key)
 /* By default, x is the key with the most values, preferring numbers. */
 static bool choose_x(struct figure *figure)
 {
-    const struct fc_names *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &figure->samples.keys;
     const char *best = "scenario";
     uint64_t best_score = 0;
     if (figure->spec.x)
@@ -196,7 +196,7 @@ static struct fc_label common_label(const struct fc_figure_spec *spec)
 static void name_line(const struct figure *figure, const struct fc_sample *sample, uint32_t measure,
                       char out[TEXT_SIZE])
 {
-    const struct fc_names *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &figure->samples.keys;
     struct fc_label label = fc_label_of_measure(figure->spec.measures[measure]);
     out[0] = 0;
     for (uint32_t i = 0; i < keys->count; i++)
@@ -223,7 +223,7 @@ static bool add_entry(struct figure *figure, const struct fc_sample *sample, uin
     char name[TEXT_SIZE];
     const char *x = fc_sample_value(sample, figure->x_key);
     struct entry entry = {.measure = measure,
-                          .x = figure->x_values[fc_names_find(&figure->x_texts, x)],
+                          .x = figure->x_values[fc_strings_find(&figure->x_texts, x)],
                           .sample = sample,
                           .figure = fc_figure_of(sample->values[measure], sample->runs)};
     name_line(figure, sample, measure, name);
@@ -233,7 +233,7 @@ static bool add_entry(struct figure *figure, const struct fc_sample *sample, uin
                       sample->runs, figure->x_key, x, name[0] ? " for " : "", name);
     if (entry.figure.count == 0)
         return true;
-    entry.line = fc_names_add(&figure->lines, name);
+    entry.line = fc_strings_add(&figure->lines, name);
     if (entry.line == UINT32_MAX || !fc_list_room_of(figure->entries, figure->entry_count))
         return fc_fail_memory();
     figure->entries[figure->entry_count++] = entry;
@@ -358,7 +358,7 @@ static void put_number(struct fc_buf *csv, double value)
 
 static void tabulate(const struct figure *figure, struct fc_buf *csv)
 {
-    const struct fc_names *keys = &figure->samples.keys;
+    const struct fc_strings *keys = &figure->samples.keys;
     fc_buf_text(csv, "series,x,x_unit,measure,unit,runs,mean,ci95_low,ci95_high,min,max");
     for (uint32_t i = 0; i < keys->count; i++)
         fc_csv_text(csv, keys->list[i]);
@@ -433,8 +433,8 @@ bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths
               check_roles(&figure) && collect(&figure) && save_both(&figure);
     free(figure.entries);
     free(figure.x_values);
-    fc_names_finish(&figure.x_texts);
-    fc_names_finish(&figure.lines);
+    fc_strings_finish(&figure.x_texts);
+    fc_strings_finish(&figure.lines);
     fc_samples_finish(&figure.samples);
     return ok;
 }

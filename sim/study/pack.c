@@ -21,13 +21,13 @@ struct pack {
     bool is_folder;
     struct kept_row *rows;
     uint32_t row_count, scenario_count;
-    struct fc_tally tally;
+    struct fc_coverage coverage;
     char **bases; /* the base scenario of each sweep; NULL until it is found */
     uint32_t base_count;
     struct fc_archive *archive;
     struct fc_json *manifest;
     struct fc_packed_inputs inputs;
-    struct fc_names builds, results, extras;
+    struct fc_strings builds, results, extras;
 };
 
 /* -- reading the results ---------------------------------------------------------------------- */
@@ -44,7 +44,7 @@ static bool keep_base(struct pack *pack, uint32_t sweep, const char *yaml)
     return !yaml || pack->bases[sweep];
 }
 
-static bool keep_row(void *ctx, const struct fc_row *row)
+static bool keep_row(void *ctx, const struct fc_run_row *row)
 {
     struct pack *pack = ctx;
     const char *version = fc_json_get_text(row->json, "version");
@@ -55,12 +55,12 @@ static bool keep_row(void *ctx, const struct fc_row *row)
         return fc_fail("%s does not record its input files; pack one results folder, or sweeps "
                        "made by this release",
                        row->path);
-    if (row->sweep && !fc_tally_add(&pack->tally, row, &sweep))
+    if (row->sweep && !fc_coverage_add(&pack->coverage, row, &sweep))
         return false;
     snprintf(build, sizeof build, "fedcat-sim %s, commit %s", version ? version : "unknown",
              commit && commit[0] ? commit : "unknown");
     if (!keep_base(pack, sweep, fc_json_get_text(row->json, "scenario")) ||
-        fc_names_add(&pack->builds, build) == UINT32_MAX ||
+        fc_strings_add(&pack->builds, build) == UINT32_MAX ||
         !fc_list_room_of(pack->rows, pack->row_count))
         return fc_fail_memory();
     struct kept_row *kept = &pack->rows[pack->row_count++];
@@ -107,7 +107,7 @@ static bool read_results(struct pack *pack)
     if (pack->row_count == 0 || (pack->is_folder && pack->row_count > 1))
         return fc_fail("%s contains %s", spec->results[0],
                        pack->row_count == 0 ? "no runs" : "more than one summary");
-    if (!spec->partial && fc_tally_missing(&pack->tally, missing, sizeof missing))
+    if (!spec->partial && fc_coverage_missing(&pack->coverage, missing, sizeof missing))
         return fc_fail("%s; give all shards, complete the sweep with --resume, or use --partial",
                        missing);
     if (pack->is_folder && !read_folder_scenario(pack))
@@ -138,7 +138,7 @@ static bool add_run(struct pack *pack, const struct kept_row *kept, struct fc_bu
     struct fc_buf own = {0};
     char name[48];
     bool ok = fc_json_parse(fc_span_str(kept->text), &json, NULL) == FC_OK;
-    struct fc_row row = {.path = kept->path, .json = json, .sweep = fc_json_get(json, "sweep")};
+    struct fc_run_row row = {.path = kept->path, .json = json, .sweep = fc_json_get(json, "sweep")};
     fc_buf_append(&own, &kept->sweep, sizeof kept->sweep);
     for (int i = 0; ok && i < 2; i++) {
         const struct fc_json_value *part = fc_json_get(row.sweep, i == 0 ? "vary" : "inputs");
@@ -202,7 +202,7 @@ static bool add_folder(struct pack *pack)
     return ok;
 }
 
-static void list_names(struct fc_buf *out, const char *heading, const struct fc_names *names)
+static void list_names(struct fc_buf *out, const char *heading, const struct fc_strings *names)
 {
     fc_buf_text(out, names->count > 0 ? heading : "");
     for (uint32_t i = 0; i < names->count; i++) {
@@ -219,7 +219,7 @@ static bool add_readme(struct pack *pack)
     snprintf(line, sizeof line, "# Simulation results\n\nRuns: %u. Settings: %u.\n",
              pack->row_count, pack->scenario_count);
     fc_buf_text(&text, line);
-    if (fc_tally_missing(&pack->tally, line, sizeof line)) {
+    if (fc_coverage_missing(&pack->coverage, line, sizeof line)) {
         fc_buf_text(&text, "This archive is partial: ");
         fc_buf_text(&text, line);
         fc_buf_text(&text, ".\n");
@@ -246,7 +246,7 @@ static bool add_readme(struct pack *pack)
     return add_buffer(pack, "README.md", &text);
 }
 
-static void put_names(struct fc_json *json, const char *key, const struct fc_names *names)
+static void put_names(struct fc_json *json, const char *key, const struct fc_strings *names)
 {
     fc_json_array(json, key);
     for (uint32_t i = 0; i < names->count; i++)
@@ -290,10 +290,10 @@ static void print_outcome(const struct pack *pack)
 
 static void finish(struct pack *pack)
 {
-    struct fc_names *lists[] = {&pack->inputs.files, &pack->inputs.modules, &pack->inputs.sources,
-                                &pack->builds,       &pack->results,        &pack->extras};
+    struct fc_strings *lists[] = {&pack->inputs.files, &pack->inputs.modules, &pack->inputs.sources,
+                                  &pack->builds,       &pack->results,        &pack->extras};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
-        fc_names_finish(lists[i]);
+        fc_strings_finish(lists[i]);
     for (uint32_t i = 0; i < pack->row_count; i++) {
         free(pack->rows[i].path);
         free(pack->rows[i].text);
@@ -302,7 +302,7 @@ static void finish(struct pack *pack)
         free(pack->bases[i]);
     free(pack->rows);
     free(pack->bases);
-    fc_tally_finish(&pack->tally);
+    fc_coverage_finish(&pack->coverage);
     fc_json_destroy(pack->manifest);
 }
 

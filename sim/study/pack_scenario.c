@@ -12,7 +12,7 @@
 
 struct packer {
     struct fc_archive *archive;
-    const struct fc_row *row;
+    const struct fc_run_row *row;
     struct fc_packed_inputs *packed;
 };
 
@@ -23,7 +23,7 @@ static const char *base_name(const char *path)
 }
 
 bool fc_pack_file(struct fc_archive *archive, const char *folder, const char *path,
-                  struct fc_names *names, uint32_t *index)
+                  struct fc_strings *names, uint32_t *index)
 {
     char base[100], name[200];
     struct fc_buf bytes = {0};
@@ -33,12 +33,12 @@ bool fc_pack_file(struct fc_archive *archive, const char *folder, const char *pa
     bool ok =
         err == FC_OK ? fc_archive_add(archive, name, fc_buf_span(&bytes)) : fc_fail_file(path, err);
     fc_buf_finish(&bytes);
-    *index = ok ? fc_names_add(names, name) : 0;
+    *index = ok ? fc_strings_add(names, name) : 0;
     return ok && (*index != UINT32_MAX || fc_fail_memory());
 }
 
 /* The checksum that the sweep recorded for a path; NULL if there is none. */
-static const char *recorded_checksum(const struct fc_row *row, const char *path)
+static const char *recorded_checksum(const struct fc_run_row *row, const char *path)
 {
     const struct fc_json_value *inputs = fc_json_get(row->sweep, "inputs");
     for (size_t i = 0; i < fc_json_count(inputs); i++) {
@@ -52,7 +52,7 @@ static const char *recorded_checksum(const struct fc_row *row, const char *path)
 /* Finds the file that the run read, which may have moved together with the results. */
 static bool locate(void *ctx, struct fc_input *input)
 {
-    const struct fc_row *row = ((const struct packer *)ctx)->row;
+    const struct fc_run_row *row = ((const struct packer *)ctx)->row;
     const char *wanted = recorded_checksum(row, input->path);
     int folder_len = (int)(base_name(row->path) - row->path);
     char places[3][PATH_MAX];
@@ -83,7 +83,7 @@ static bool copy_input(void *ctx, struct fc_input *input)
 {
     const struct packer *packer = ctx;
     struct fc_packed_inputs *packed = packer->packed;
-    struct fc_names *names = input->module ? &packed->modules : &packed->files;
+    struct fc_strings *names = input->module ? &packed->modules : &packed->files;
     struct fc_checksum sum;
     char folder[32];
     uint32_t index, unused;
@@ -103,7 +103,7 @@ static bool copy_input(void *ctx, struct fc_input *input)
     return input->new_path || fc_fail_memory();
 }
 
-static bool apply_sweep(const struct fc_row *row, struct fc_scenario *scenario)
+static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenario)
 {
     const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
     const struct fc_json_value *inputs = fc_json_get(row->sweep, "inputs");
@@ -127,7 +127,7 @@ static bool apply_sweep(const struct fc_row *row, struct fc_scenario *scenario)
 }
 
 bool fc_pack_scenario(struct fc_archive *archive, const char *name, struct fc_span yaml,
-                      const struct fc_row *row, struct fc_packed_inputs *packed)
+                      const struct fc_run_row *row, struct fc_packed_inputs *packed)
 {
     struct packer packer = {archive, row, packed};
     struct fc_scenario_error error = {"out of memory"};

@@ -28,7 +28,7 @@ struct recovery {
     struct record *records;
     uint32_t count;
     struct range header; /* of the per-node table */
-    struct fc_tally tally;
+    struct fc_coverage coverage;
 };
 
 char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number)
@@ -56,7 +56,7 @@ bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
     return ok;
 }
 
-static bool add_record(void *ctx, const struct fc_row *row)
+static bool add_record(void *ctx, const struct fc_run_row *row)
 {
     struct recovery *recovery = ctx;
     const struct fc_sweep *sweep = recovery->sweep;
@@ -74,7 +74,7 @@ static bool add_record(void *ctx, const struct fc_row *row)
         return fc_fail("%s was begun by build %s, but this is build %s; resume with that build, or "
                        "start again without --resume",
                        row->path, commit ? commit : "unknown", fc_build_commit());
-    if (!fc_tally_add(&recovery->tally, row, &index))
+    if (!fc_coverage_add(&recovery->coverage, row, &index))
         return false;
     if (!fc_list_room_of(recovery->records, recovery->count))
         return fc_fail_memory();
@@ -200,7 +200,7 @@ bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths 
     }
     ok = ok && rewrite(&recovery, paths->rows, ROWS) &&
          (!paths->per_node || rewrite(&recovery, paths->per_node, PER_NODE));
-    fc_tally_finish(&recovery.tally);
+    fc_coverage_finish(&recovery.coverage);
     free(recovery.records);
     return ok;
 }

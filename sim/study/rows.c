@@ -9,7 +9,7 @@
 #include "store/os/file.h"
 #include "store/os/path.h"
 
-static bool read_position(struct fc_row *row)
+static bool read_position(struct fc_run_row *row)
 {
     uint64_t run = 0, runs = 0;
     row->sweep = fc_json_get(row->json, "sweep");
@@ -24,7 +24,7 @@ static bool read_position(struct fc_row *row)
     return true;
 }
 
-static bool refuse(const struct fc_row *row)
+static bool refuse(const struct fc_run_row *row)
 {
     if (row->line == 1 && fc_span_begins(row->text, fc_span_str("name,seed,")))
         return fc_fail("%s is CSV, but JSON lines are needed; run the sweep without --csv",
@@ -34,7 +34,8 @@ static bool refuse(const struct fc_row *row)
                    row->path, row->line);
 }
 
-static bool visit_row(struct fc_row *row, bool (*visit)(void *, const struct fc_row *), void *ctx)
+static bool visit_row(struct fc_run_row *row, bool (*visit)(void *, const struct fc_run_row *),
+                      void *ctx)
 {
     struct fc_json_value *json = NULL;
     enum fc_err err = fc_json_parse(row->text, &json, NULL);
@@ -47,12 +48,12 @@ static bool visit_row(struct fc_row *row, bool (*visit)(void *, const struct fc_
 }
 
 static bool read_file(const char *path, bool skip_torn,
-                      bool (*visit)(void *, const struct fc_row *), void *ctx)
+                      bool (*visit)(void *, const struct fc_run_row *), void *ctx)
 {
     FILE *file = fopen(path, "re");
     if (!file)
         return fc_fail_file(path, FC_E_IO);
-    struct fc_row row = {.path = path};
+    struct fc_run_row row = {.path = path};
     char *line = NULL;
     size_t capacity = 0;
     ssize_t len;
@@ -74,7 +75,7 @@ static bool read_file(const char *path, bool skip_torn,
 }
 
 bool fc_rows_read(const char *path, bool skip_torn,
-                  bool (*visit)(void *ctx, const struct fc_row *row), void *ctx)
+                  bool (*visit)(void *ctx, const struct fc_run_row *row), void *ctx)
 {
     struct stat about;
     if (stat(path, &about) != 0 || !S_ISDIR(about.st_mode))
@@ -85,21 +86,21 @@ bool fc_rows_read(const char *path, bool skip_torn,
     return ok;
 }
 
-bool fc_tally_add(struct fc_tally *tally, const struct fc_row *row, uint32_t *index)
+bool fc_coverage_add(struct fc_coverage *coverage, const struct fc_run_row *row, uint32_t *index)
 {
     uint32_t at = 0;
-    while (at < tally->count && strcmp(tally->sweeps[at].id, row->sweep_id) != 0)
+    while (at < coverage->count && strcmp(coverage->sweeps[at].id, row->sweep_id) != 0)
         at++;
-    if (at == tally->count) {
-        if (!fc_list_room_of(tally->sweeps, tally->count))
+    if (at == coverage->count) {
+        if (!fc_list_room_of(coverage->sweeps, coverage->count))
             return fc_fail_memory();
-        struct fc_tally_sweep *added = &tally->sweeps[tally->count++];
-        *added = (struct fc_tally_sweep){.runs = row->runs, .has = calloc(row->runs + 1u, 1)};
+        struct fc_coverage_sweep *added = &coverage->sweeps[coverage->count++];
+        *added = (struct fc_coverage_sweep){.runs = row->runs, .has = calloc(row->runs + 1u, 1)};
         snprintf(added->id, sizeof added->id, "%s", row->sweep_id);
         if (!added->has)
             return fc_fail_memory();
     }
-    struct fc_tally_sweep *sweep = &tally->sweeps[at];
+    struct fc_coverage_sweep *sweep = &coverage->sweeps[at];
     if (row->runs != sweep->runs)
         return refuse(row);
     if (sweep->has[row->run])
@@ -111,11 +112,11 @@ bool fc_tally_add(struct fc_tally *tally, const struct fc_row *row, uint32_t *in
     return true;
 }
 
-bool fc_tally_missing(const struct fc_tally *tally, char *out, size_t size)
+bool fc_coverage_missing(const struct fc_coverage *coverage, char *out, size_t size)
 {
     enum { LISTED = 6 };
-    for (uint32_t i = 0; i < tally->count; i++) {
-        const struct fc_tally_sweep *sweep = &tally->sweeps[i];
+    for (uint32_t i = 0; i < coverage->count; i++) {
+        const struct fc_coverage_sweep *sweep = &coverage->sweeps[i];
         uint32_t missing = sweep->runs - sweep->found, listed = 0;
         char list[LISTED * 12] = "";
         for (uint32_t run = 1; run <= sweep->runs && listed < LISTED; run++)
@@ -130,9 +131,9 @@ bool fc_tally_missing(const struct fc_tally *tally, char *out, size_t size)
     return false;
 }
 
-void fc_tally_finish(struct fc_tally *tally)
+void fc_coverage_finish(struct fc_coverage *coverage)
 {
-    for (uint32_t i = 0; i < tally->count; i++)
-        free(tally->sweeps[i].has);
-    free(tally->sweeps);
+    for (uint32_t i = 0; i < coverage->count; i++)
+        free(coverage->sweeps[i].has);
+    free(coverage->sweeps);
 }

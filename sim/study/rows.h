@@ -5,7 +5,7 @@
 
 #include "store/json/json.h"
 
-struct fc_row { /* valid during the call of `visit` */
+struct fc_run_row { /* valid during the call of `visit` */
     const char *path;
     uint64_t line, offset;
     struct fc_span text; /* with its line break, if it has one */
@@ -19,11 +19,11 @@ enum { FC_SWEEP_RUNS_MAX = 10000000 };
 /* Calls `visit` for each row of a file, or for the summary of a results folder. With `skip_torn`,
  * a last row without a line break is ignored. False if `visit` returns false, or with a message. */
 bool fc_rows_read(const char *path, bool skip_torn,
-                  bool (*visit)(void *ctx, const struct fc_row *row), void *ctx);
+                  bool (*visit)(void *ctx, const struct fc_run_row *row), void *ctx);
 
 /* Tracks which runs of which sweeps have been read. Zero it first. */
-struct fc_tally {
-    struct fc_tally_sweep {
+struct fc_coverage {
+    struct fc_coverage_sweep {
         char id[65];
         uint32_t runs, found;
         bool *has; /* by run number */
@@ -32,9 +32,9 @@ struct fc_tally {
 };
 /* Counts a row that has `sweep`, and gives the index of its sweep. False, with a message, if the
  * run has been counted before. */
-bool fc_tally_add(struct fc_tally *tally, const struct fc_row *row, uint32_t *index);
+bool fc_coverage_add(struct fc_coverage *coverage, const struct fc_run_row *row, uint32_t *index);
 /* Describes what is missing: "3 of 8 runs are missing (2, 5, 8)". False if nothing is. */
-bool fc_tally_missing(const struct fc_tally *tally, char *out, size_t size);
-void fc_tally_finish(struct fc_tally *tally);
+bool fc_coverage_missing(const struct fc_coverage *coverage, char *out, size_t size);
+void fc_coverage_finish(struct fc_coverage *coverage);
 
 #endif

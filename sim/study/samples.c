@@ -12,14 +12,14 @@
 struct reader {
     const struct fc_figure_spec *spec;
     struct fc_samples *samples;
-    struct fc_names settings; /* a text for each sample, to find it by */
-    struct fc_tally tally;
+    struct fc_strings settings; /* a text for each sample, to find it by */
+    struct fc_coverage coverage;
     struct fc_warnings warnings;
     bool known[FC_FIGURE_OPTIONS_MAX]; /* some run has the measure, if only as null */
     uint32_t failures;
 };
 
-uint32_t fc_names_find(const struct fc_names *names, const char *name)
+uint32_t fc_strings_find(const struct fc_strings *names, const char *name)
 {
     for (uint32_t i = names->count; i-- > 0;) /* the latest is the likeliest */
         if (strcmp(names->list[i], name) == 0)
@@ -27,9 +27,9 @@ uint32_t fc_names_find(const struct fc_names *names, const char *name)
     return names->count;
 }
 
-uint32_t fc_names_add(struct fc_names *names, const char *name)
+uint32_t fc_strings_add(struct fc_strings *names, const char *name)
 {
-    uint32_t at = fc_names_find(names, name);
+    uint32_t at = fc_strings_find(names, name);
     if (at < names->count)
         return at;
     if (!fc_list_room_of(names->list, names->count))
@@ -38,7 +38,7 @@ uint32_t fc_names_add(struct fc_names *names, const char *name)
     return names->list[at] ? names->count++ : UINT32_MAX;
 }
 
-void fc_names_finish(struct fc_names *names)
+void fc_strings_finish(struct fc_strings *names)
 {
     for (uint32_t i = 0; i < names->count; i++)
         free(names->list[i]);
@@ -57,7 +57,7 @@ const char *fc_sample_value(const struct fc_sample *sample, const char *key)
 }
 
 /* Values match as text or as quantities: 5% is 0.05. */
-static bool matches(const struct fc_row *row, const char *where)
+static bool matches(const struct fc_run_row *row, const char *where)
 {
     char key[FC_SUMMARY_NAME_MAX];
     size_t len = strcspn(where, "=");
@@ -65,7 +65,7 @@ static bool matches(const struct fc_row *row, const char *where)
     const char *texts[] = {where + len + 1, value_of(fc_json_get(row->json, "set"),
                                                      fc_json_get_text(row->json, "name"), key)};
     double numbers[2];
-    struct fc_unit unit;
+    struct fc_axis_unit unit;
     return strcmp(texts[0], texts[1]) == 0 ||
            (fc_unit_read_values(key, texts, 2, numbers, &unit) && numbers[0] == numbers[1]);
 }
@@ -81,7 +81,7 @@ static const struct fc_json_value *find_measure(const struct fc_json_value *summ
     return fc_json_get(fc_json_get(summary, "measures"), name);
 }
 
-static struct fc_sample *find_sample(struct reader *reader, const struct fc_row *row)
+static struct fc_sample *find_sample(struct reader *reader, const struct fc_run_row *row)
 {
     struct fc_samples *samples = reader->samples;
     const struct fc_json_value *set = fc_json_get(row->json, "set");
@@ -92,7 +92,7 @@ static struct fc_sample *find_sample(struct reader *reader, const struct fc_row 
     fc_buf_text(&text, name ? name : "");
     fc_buf_append(&text, "", 1);
     uint32_t at =
-        ok && !text.failed ? fc_names_add(&reader->settings, (char *)text.data) : UINT32_MAX;
+        ok && !text.failed ? fc_strings_add(&reader->settings, (char *)text.data) : UINT32_MAX;
     if (at == samples->count && fc_list_room_of(samples->list, samples->count)) {
         struct fc_sample *added = &samples->list[samples->count++];
         *added = (struct fc_sample){.scenario = strdup(name ? name : ""), .order = UINT64_MAX};
@@ -103,7 +103,7 @@ static struct fc_sample *find_sample(struct reader *reader, const struct fc_row 
     return ok && at < samples->count ? &samples->list[at] : NULL;
 }
 
-static void note_problems(struct reader *reader, const struct fc_row *row)
+static void note_problems(struct reader *reader, const struct fc_run_row *row)
 {
     const struct fc_json_value *warnings = fc_json_get(row->json, "warnings");
     const char *failure = fc_json_get_text(row->json, "failure");
@@ -116,12 +116,12 @@ static void note_problems(struct reader *reader, const struct fc_row *row)
     }
 }
 
-static bool add_row(void *ctx, const struct fc_row *row)
+static bool add_row(void *ctx, const struct fc_run_row *row)
 {
     struct reader *reader = ctx;
     const struct fc_figure_spec *spec = reader->spec;
     uint32_t sweep = 0;
-    if (row->sweep && !fc_tally_add(&reader->tally, row, &sweep))
+    if (row->sweep && !fc_coverage_add(&reader->coverage, row, &sweep))
         return false;
     for (uint32_t i = 0; i < spec->where_count; i++)
         if (!matches(row, spec->where[i]))
@@ -150,24 +150,24 @@ static bool add_if_varied(struct fc_samples *samples, const char *key)
     const char *first = fc_sample_value(&samples->list[0], key);
     for (uint32_t i = 1; i < samples->count; i++)
         if (strcmp(first, fc_sample_value(&samples->list[i], key)) != 0)
-            return fc_names_add(&samples->keys, key) != UINT32_MAX;
+            return fc_strings_add(&samples->keys, key) != UINT32_MAX;
     return true;
 }
 
 static bool find_varied_keys(struct fc_samples *samples)
 {
-    struct fc_names all = {0};
-    bool ok = fc_names_add(&all, "scenario") != UINT32_MAX;
+    struct fc_strings all = {0};
+    bool ok = fc_strings_add(&all, "scenario") != UINT32_MAX;
     for (uint32_t i = 0; ok && i < samples->count; i++) {
         const struct fc_json_value *value;
         const char *key;
         void *cursor = NULL;
         while (ok && (key = fc_json_next(samples->list[i].set, &cursor, &value)))
-            ok = fc_names_add(&all, key) != UINT32_MAX;
+            ok = fc_strings_add(&all, key) != UINT32_MAX;
     }
     for (uint32_t i = 0; ok && i < all.count; i++)
         ok = add_if_varied(samples, all.list[i]);
-    fc_names_finish(&all);
+    fc_strings_finish(&all);
     return ok || fc_fail_memory();
 }
 
@@ -191,7 +191,7 @@ static bool conclude(struct reader *reader)
             return fc_fail("the runs have no measure '%s'; `fedcat-sim figure FILE --list` shows "
                            "those they have",
                            spec->measures[i]);
-    if (fc_tally_missing(&reader->tally, missing, sizeof missing))
+    if (fc_coverage_missing(&reader->coverage, missing, sizeof missing))
         (void)fc_fail("warning: %s", missing);
     if (reader->failures > 0)
         (void)fc_fail("warning: %u of the plotted runs violated an invariant", reader->failures);
@@ -210,8 +210,8 @@ bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths
     for (uint32_t i = 0; ok && i < count; i++)
         ok = fc_rows_read(paths[i], false, add_row, &reader);
     ok = ok && conclude(&reader);
-    fc_names_finish(&reader.settings);
-    fc_tally_finish(&reader.tally);
+    fc_strings_finish(&reader.settings);
+    fc_coverage_finish(&reader.coverage);
     return ok;
 }
 
@@ -224,5 +224,5 @@ void fc_samples_finish(struct fc_samples *samples)
             free(samples->list[i].values[measure]);
     }
     free(samples->list);
-    fc_names_finish(&samples->keys);
+    fc_strings_finish(&samples->keys);
 }

@@ -4,14 +4,14 @@
 
 #include "sim/study/figure.h"
 
-struct fc_names { /* distinct strings in the order of their first use; owned */
+struct fc_strings { /* distinct strings in the order of their first use; owned */
     char **list;
     uint32_t count;
 };
 /* The index of a name, which is added if it is new. UINT32_MAX: out of memory. */
-uint32_t fc_names_add(struct fc_names *names, const char *name);
-uint32_t fc_names_find(const struct fc_names *names, const char *name); /* `count` if absent */
-void fc_names_finish(struct fc_names *names);
+uint32_t fc_strings_add(struct fc_strings *names, const char *name);
+uint32_t fc_strings_find(const struct fc_strings *names, const char *name); /* `count` if absent */
+void fc_strings_finish(struct fc_strings *names);
 
 struct fc_sample { /* runs that differ only in their seeds */
     struct fc_json_value *set;
@@ -23,7 +23,7 @@ struct fc_sample { /* runs that differ only in their seeds */
 struct fc_samples {
     struct fc_sample *list; /* by `order` */
     uint32_t count;
-    struct fc_names keys; /* those with more than one value; "scenario" is one of them */
+    struct fc_strings keys; /* those with more than one value; "scenario" is one of them */
 };
 /* Reads the runs that match `spec->where`, and prints their warnings. False: with a message. */
 bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count,

@@ -107,7 +107,7 @@ const char *fc_unpacked_scenario_name(const struct fc_unpacked *unpacked, uint32
     return fc_json_as_text(fc_json_at(fc_json_get(unpacked->manifest, "scenarios"), row));
 }
 
-static bool keep_row(void *ctx, const struct fc_row *row)
+static bool keep_row(void *ctx, const struct fc_run_row *row)
 {
     struct fc_unpacked *unpacked = ctx;
     if (!fc_unpacked_scenario_name(unpacked, unpacked->row_count))

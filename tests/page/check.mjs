@@ -89,6 +89,7 @@ async function sweepPage(page) {
   await page.getByLabel("Measure").selectOption("rmr");
   assert.match(await heading.textContent(), /Relative message redundancy/);
   await page.getByText("Data for this plot").click();
+  await page.locator("figure tbody tr").first().waitFor(); /* the toggle event comes later */
   const rows = await page.locator("figure tbody tr").allTextContents();
   assert.equal(rows.length, 4);
   assert.match(rows[0], /^Number of nodes: 205/); /* of 20 nodes, five runs */

@@ -107,7 +107,7 @@ static void malformed_summaries_are_refused(void **state)
         {"{\"seed\":1,\"expect\":{},\"measures\":{}}", FC_E_FORMAT},
         {"{\"seed\":1,\"measures\":{\"rmr\":\"0\"}}", FC_E_FORMAT},
         {"{\"seed\":1,\"seed\":2,\"measures\":{}}", FC_E_JSON},
-        {"{\"seed\":1,\"expect\":[0,0,0,0,0,0,0,0,0,0],\"measures\":{}}", FC_E_BOUND},
+        {"{\"seed\":1,\"expect\":[0,0,0,0,0,0,0,0,0,0,0],\"measures\":{}}", FC_E_BOUND},
         {"{\"seed\":1,\"newer\":[1,2],\"measures\":{\"newer\":{}}}", FC_OK},
     };
     struct fc_summary summary;

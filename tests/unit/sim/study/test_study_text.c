@@ -8,14 +8,14 @@
 #include <cmocka.h>
 
 #include "sim/study/axis.h"
-#include "sim/study/progress.h"
-#include "sim/study/table.h"
+#include "sim/study/eta.h"
+#include "sim/study/means.h"
 #include "sim/study/units.h"
 
 static void assert_cell(uint32_t runs, double mean, double half, const char *expected)
 {
-    char cell[FC_TABLE_CELL_SIZE];
-    fc_table_cell(&(struct fc_figure){.count = runs, .mean = mean, .half = half}, cell);
+    char cell[FC_MEANS_CELL_SIZE];
+    fc_means_cell(&(struct fc_figure){.count = runs, .mean = mean, .half = half}, cell);
     assert_string_equal(cell, expected);
 }
 
@@ -35,13 +35,13 @@ static void a_log_gets_a_line_per_tenth_or_minute(void **state)
 {
     char *text;
     size_t len;
-    struct fc_progress progress = {.out = open_memstream(&text, &len), .total = 100, .resumed = 50};
+    struct fc_eta progress = {.out = open_memstream(&text, &len), .total = 100, .resumed = 50};
     (void)state;
-    fc_progress_show(&progress, 0, 1);
-    fc_progress_show(&progress, 1, 10);
-    fc_progress_show(&progress, 2, 20);
-    fc_progress_show(&progress, 2, 200);
-    fc_progress_show(&progress, 10, 210);
+    fc_eta_show(&progress, 0, 1);
+    fc_eta_show(&progress, 1, 10);
+    fc_eta_show(&progress, 2, 20);
+    fc_eta_show(&progress, 2, 200);
+    fc_eta_show(&progress, 10, 210);
     assert_int_equal(fclose(progress.out), 0);
     assert_string_equal(text, "51 of 100 runs (51 %) after 10 s, about 8 min 10 s left\n"
                               "52 of 100 runs (52 %) after 3 min 20 s, about 1 h 20 min left\n"
@@ -73,7 +73,7 @@ static void ticks_are_round(void **state)
 static void values_share_one_unit(void **state)
 {
     double numbers[2];
-    struct fc_unit unit;
+    struct fc_axis_unit unit;
     (void)state;
     assert_true(
         fc_unit_read_values("links.loss", (const char *[]){"0.01", "0.2"}, 2, numbers, &unit));

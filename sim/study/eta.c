@@ -1,4 +1,4 @@
-#include "sim/study/progress.h"
+#include "sim/study/eta.h"
 
 static void print_duration(FILE *out, double seconds)
 {
@@ -11,7 +11,7 @@ static void print_duration(FILE *out, double seconds)
         fprintf(out, "%lu h %lu min", whole / 3600, whole / 60 % 60);
 }
 
-void fc_progress_show(struct fc_progress *progress, uint32_t done, double elapsed_s)
+void fc_eta_show(struct fc_eta *progress, uint32_t done, double elapsed_s)
 {
     FILE *out = progress->out;
     if (!out || elapsed_s < 2 || progress->total == 0)
@@ -36,7 +36,7 @@ void fc_progress_show(struct fc_progress *progress, uint32_t done, double elapse
     (void)fflush(out);
 }
 
-void fc_progress_clear(struct fc_progress *progress)
+void fc_eta_clear(struct fc_eta *progress)
 {
     if (progress->line_open)
         fputs("\r\033[K", progress->out);

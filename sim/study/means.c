@@ -1,4 +1,4 @@
-#include "sim/study/table.h"
+#include "sim/study/means.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -24,16 +24,16 @@ struct setting {
     uint32_t runs;
     double *values[COLUMNS];
 };
-struct fc_table {
+struct fc_means {
     struct setting *settings;
     uint32_t setting_count, seeds, runs;
     bool has_eclipses;
     struct fc_warnings warnings; /* `count` is a number of runs */
 };
 
-struct fc_table *fc_table_create(uint32_t settings, uint32_t seeds)
+struct fc_means *fc_means_create(uint32_t settings, uint32_t seeds)
 {
-    struct fc_table *table = calloc(1, sizeof *table);
+    struct fc_means *table = calloc(1, sizeof *table);
     if (table)
         table->settings = calloc(settings, sizeof *table->settings);
     if (!table || !table->settings) {
@@ -45,7 +45,7 @@ struct fc_table *fc_table_create(uint32_t settings, uint32_t seeds)
     return table;
 }
 
-void fc_table_destroy(struct fc_table *table)
+void fc_means_destroy(struct fc_means *table)
 {
     if (!table)
         return;
@@ -58,7 +58,7 @@ void fc_table_destroy(struct fc_table *table)
     free(table);
 }
 
-bool fc_table_add(struct fc_table *table, uint32_t number, const struct fc_summary *summary)
+bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary)
 {
     struct setting *setting = &table->settings[(number - 1) / table->seeds];
     if (setting->runs == 0) {
@@ -87,16 +87,16 @@ static int decimals_for(double value, int digits)
     return decimals < 0 ? 0 : decimals > 6 ? 6 : decimals;
 }
 
-void fc_table_cell(const struct fc_figure *figure, char out[FC_TABLE_CELL_SIZE])
+void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
 {
     if (figure->count == 0) {
-        snprintf(out, FC_TABLE_CELL_SIZE, "-");
+        snprintf(out, FC_MEANS_CELL_SIZE, "-");
     } else if (figure->count > 1 && figure->half >= 5e-7) {
         int decimals = decimals_for(figure->half, 2);
-        snprintf(out, FC_TABLE_CELL_SIZE, "%.*f +-%.*f", decimals, figure->mean, decimals,
+        snprintf(out, FC_MEANS_CELL_SIZE, "%.*f +-%.*f", decimals, figure->mean, decimals,
                  figure->half);
     } else {
-        char mean[FC_TABLE_CELL_SIZE - 8];
+        char mean[FC_MEANS_CELL_SIZE - 8];
         int decimals = decimals_for(figure->mean, 5);
         snprintf(mean, sizeof mean, "%.*f", decimals, figure->mean);
         size_t len = strlen(mean);
@@ -104,11 +104,11 @@ void fc_table_cell(const struct fc_figure *figure, char out[FC_TABLE_CELL_SIZE])
             mean[--len] = 0;
         if (mean[len - 1] == '.')
             mean[len - 1] = 0;
-        snprintf(out, FC_TABLE_CELL_SIZE, "%s%s", mean, figure->count > 1 ? " +-0" : "");
+        snprintf(out, FC_MEANS_CELL_SIZE, "%s%s", mean, figure->count > 1 ? " +-0" : "");
     }
 }
 
-void fc_table_print(const struct fc_table *table, FILE *out)
+void fc_means_print(const struct fc_means *table, FILE *out)
 {
     int width = 6, shown = table->has_eclipses ? COLUMNS : COLUMNS - 1;
     for (uint32_t i = 0; i < table->setting_count; i++)
@@ -125,16 +125,16 @@ void fc_table_print(const struct fc_table *table, FILE *out)
         fprintf(out, "%-*.*s %-5u", width, (int)setting->name.len, (const char *)setting->name.data,
                 setting->runs);
         for (int i = 0; i < shown; i++) {
-            char cell[FC_TABLE_CELL_SIZE];
+            char cell[FC_MEANS_CELL_SIZE];
             struct fc_figure figure = fc_figure_of(setting->values[i], setting->runs);
-            fc_table_cell(&figure, cell);
+            fc_means_cell(&figure, cell);
             fprintf(out, " %-*s", i + 1 < shown ? 18 : 0, cell);
         }
         fputc('\n', out);
     }
 }
 
-void fc_table_print_warnings(const struct fc_table *table, FILE *out)
+void fc_means_print_warnings(const struct fc_means *table, FILE *out)
 {
     for (uint32_t i = 0; i < table->warnings.count; i++) {
         const struct fc_warning *warning = &table->warnings.list[i];

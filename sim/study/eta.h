@@ -1,13 +1,13 @@
 /* Progress of a batch of runs, with an estimate of the remaining time. On a terminal it is one line
  * that is overwritten; in a log it is a new line for each tenth of the runs, or each minute. */
-#ifndef FC_SIM_STUDY_PROGRESS_H
-#define FC_SIM_STUDY_PROGRESS_H
+#ifndef FC_SIM_STUDY_ETA_H
+#define FC_SIM_STUDY_ETA_H
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
-struct fc_progress {
+struct fc_eta {
     FILE *out; /* NULL: show nothing */
     bool terminal;
     uint32_t total, resumed; /* runs; those done earlier do not count towards the estimate */
@@ -17,8 +17,8 @@ struct fc_progress {
     bool line_open;
 };
 /* `done` runs have ended in `elapsed_s`, not counting the resumed ones. */
-void fc_progress_show(struct fc_progress *progress, uint32_t done, double elapsed_s);
+void fc_eta_show(struct fc_eta *progress, uint32_t done, double elapsed_s);
 /* Erases the terminal's line, before other output. */
-void fc_progress_clear(struct fc_progress *progress);
+void fc_eta_clear(struct fc_eta *progress);
 
 #endif
