@@ -173,7 +173,9 @@ static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
         return fc_fail("%s: not an archive of `fedcat-sim pack`: '%s' is not in a folder",
                        unpacker->path, name);
     char *target = fc_path_join(unpacker->into, inside + 1);
-    bool ok = target ? make_parents(target, strlen(unpacker->into)) : fc_fail_memory();
+    if (!target)
+        return fc_fail_memory();
+    bool ok = make_parents(target, strlen(unpacker->into));
     int fd = ok ? open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644) : -1;
     ok = ok && (fd >= 0 || fc_fail_file(name, FC_E_IO)) && copy_content(unpacker, fd, target);
     if (fd >= 0 && close(fd) != 0 && ok)

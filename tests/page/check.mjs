@@ -101,9 +101,9 @@ async function sweepPage(page) {
   const least = await lowest(page);
   assert.ok(least >= 0, `the axis of a time goes down to ${least}`);
   const drawn = await page.locator(".canvas svg text").allTextContents();
-  assert.ok(drawn.includes("Number of nodes") && drawn.includes("Time to last node, 99th percentile (ms)"), drawn.join("|"));
+  assert.ok(drawn.includes("Number of nodes") && drawn.includes("Time to last node, 99th percentile (s)"), drawn.join("|"));
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: /as CSV$/ }).click()]);
-  assert.match(readFileSync(await file.path(), "utf8"), /^series,x,x_unit,.*\nmean,20,,last_p99_us,ms,5,[0-9.]+,/);
+  assert.match(readFileSync(await file.path(), "utf8"), /^series,x,x_unit,.*\nmean,20,,last_p99_us,s,5,[0-9.]+,/);
   checks += 10;
 }
 
