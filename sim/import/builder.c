@@ -57,13 +57,6 @@ void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *fo
         fc_make_printable(builder->fault->text);
 }
 
-bool fc_builder_allocated(struct fc_builder *builder, bool allocated)
-{
-    if (!allocated)
-        fc_builder_fail(builder, FC_E_NOMEM, "out of memory");
-    return allocated;
-}
-
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
                      const char *format, ...)
 {

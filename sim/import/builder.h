@@ -112,7 +112,12 @@ void fc_builder_finish(struct fc_builder *builder);
 void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Fails with FC_E_NOMEM unless `allocated`, and returns it. */
-bool fc_builder_allocated(struct fc_builder *builder, bool allocated);
+static inline bool fc_builder_allocated(struct fc_builder *builder, bool allocated)
+{
+    if (!allocated)
+        fc_builder_fail(builder, FC_E_NOMEM, "out of memory");
+    return allocated;
+}
 /* Adds a note, unless `count` is 0 or there is one of this kind. */
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));

@@ -78,6 +78,9 @@ static bool find_ends(const struct fc_rows *row, struct columns *columns)
                                            {"node_1", "node_2"}, {"from_node_id", "to_node_id"},
                                            {"id_1", "id_2"},     {"source_id", "target_id"},
                                            {"as1", "as2"},       {"from_node", "to_node"}};
+    for (size_t i = 2; i < row->count; i++)
+        if (is_numeric_column(row, i))
+            return false; /* "src dst 500" is an edge */
     for (size_t pair = 0; pair < sizeof pairs / sizeof pairs[0]; pair++) {
         size_t found[2] = {SIZE_MAX, SIZE_MAX};
         for (size_t i = 0; i < 2 * row->count; i++) {

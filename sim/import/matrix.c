@@ -186,7 +186,8 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
     }
     builder->line = table.line;
     add_columns(builder, &table, &shape);
-    uint16_t values = describe_values(builder, shape.corner ? table.fields[0] : fc_span_str(""));
+    uint16_t values = describe_values(builder, shape.corner && table.count > 0 ? table.fields[0]
+                                                                               : fc_span_str(""));
     uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
     for (uint32_t row = 0; builder->err == FC_OK && fc_rows_next(&table); row++) {
         builder->line = table.line;

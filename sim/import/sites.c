@@ -109,7 +109,7 @@ static void find_hubs(struct fc_builder *builder, const struct fc_hash_map *name
 static const char *find_abbreviated(const char *text)
 {
     static const char *const forms[][2] = {
-        {"Saint ", "St. "}, {" and the ", " & "}, {" and ", " & "}};
+        {"Saint ", "St. "}, {"St ", "St. "}, {" and the ", " & "}, {" and ", " & "}};
     char name[128];
     size_t len = 0;
     while (*text && len + 4 < sizeof name) {

@@ -54,21 +54,19 @@ static void check_choice(struct fc_builder *builder, enum fc_role role)
 /* Latencies come from one attribute only: an edge without a `delay` must not use its `weight`. */
 static void choose_latency(struct fc_builder *builder)
 {
-    const struct fc_attribute *best = NULL;
+    size_t best = SIZE_MAX;
     for (size_t i = 0; i < builder->edge_count; i++) {
         const struct fc_raw_edge *edge = &builder->edges[i];
-        if (isnan(edge->value[FC_ROLE_LATENCY]))
-            continue;
-        const struct fc_attribute *attribute =
-            &builder->attributes[edge->attribute[FC_ROLE_LATENCY]];
-        if (!best || attribute->rank < best->rank)
-            best = attribute;
+        size_t number = edge->attribute[FC_ROLE_LATENCY];
+        if (!isnan(edge->value[FC_ROLE_LATENCY]) &&
+            (best == SIZE_MAX || builder->attributes[number].rank < builder->attributes[best].rank))
+            best = number;
     }
-    for (size_t i = 0; best && i < builder->edge_count; i++)
-        if (&builder->attributes[builder->edges[i].attribute[FC_ROLE_LATENCY]] != best)
+    for (size_t i = 0; i < builder->edge_count; i++)
+        if (builder->edges[i].attribute[FC_ROLE_LATENCY] != best)
             builder->edges[i].value[FC_ROLE_LATENCY] = NAN;
     for (size_t i = 0; i < builder->attribute_count; i++)
-        if (builder->attributes[i].role == FC_ROLE_LATENCY && &builder->attributes[i] != best)
+        if (builder->attributes[i].role == FC_ROLE_LATENCY && i != best)
             builder->attributes[i].role = FC_ROLE_UNUSED;
 }
 

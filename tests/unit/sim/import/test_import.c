@@ -146,6 +146,7 @@ static void columns_and_units_are_found_or_stated(void **state)
         {"id,Source,Target,RTT (ms),Capacity (Gbps)\n1,a,b,8,10\n", "edges: a-b=4000@10000",
          "round-trip"},
         {"city1 city2 delay\na b 3\n", "edges: a-b=3000", "header-row latency-unit"},
+        {"src dst 500\n", "edges: src-dst=500", "latency-unit"},
         {"# source target delay_ms\na b 3\n", "edges: a-b=3000", ""},
         {"from,to,weight,delay_us\na,b,1,70\nb,c,1,\n", "edges: a-b=70 b-c=10000",
          "unused-edge-attributes default-latency"},
