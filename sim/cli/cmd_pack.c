@@ -20,7 +20,7 @@ static const char doc[] =
     "Examples:\n"
     "  fedcat-sim run first-run --output first/\n"
     "  fedcat-sim pack first/ -o first.tar.gz\n"
-    "  fedcat-sim sweep first-run --vary links.loss=0%,5% -o two.jsonl --figure two.svg\n"
+    "  fedcat-sim sweep first-run --vary run.for=5s,9s -o two.jsonl --figure two.svg\n"
     "  fedcat-sim pack two.jsonl --add two.svg --add two.csv -o two.tar.gz\n";
 
 static const struct fc_option table[] = {

@@ -154,10 +154,10 @@ async function namesPage(page) {
 async function brokenPage(page) {
   const text = await page.locator("main").textContent();
   assert.ok(!text.includes("undefined"), "a value that was not given is undefined");
-  assert.ok((await page.getByRole("combobox", { name: /^Over/ }).locator("option").allTextContents()).includes("links.loss"));
+  assert.ok((await page.getByRole("combobox", { name: /^Over/ }).locator("option").allTextContents()).includes("Message loss"));
   await page.getByRole("combobox", { name: /^Over/ }).selectOption("links.loss");
   await page.getByText("Data for this plot").click();
-  assert.match(await page.locator("figure tbody").textContent(), /links\.loss as in the scenario/);
+  assert.match(await page.locator("figure tbody").textContent(), /Message loss: as in the scenario/);
   const alert = page.getByRole("alert");
   assert.match(await alert.textContent(), /Seed 2, federation\.nodes 20: an invariant was violated at 2\.500000 s: n3 <b>differs<\/b>/);
   assert.match(await alert.locator("pre").textContent(), /^fedcat-sim replay sample --nodes 20 --seed 2 --until 2\.500000$/);
