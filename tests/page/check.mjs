@@ -140,10 +140,10 @@ async function saved(page, title) {
 async function namesPage(page) {
   const name = 'M\u00fcller & "S\u00f6hne", <b>\nein; k=v', said = `'A & <i>"\u00fc"</i>, 1;2=3'`;
   assert.equal(await page.locator("h1").textContent(), name);
-  assert.deepEqual(await page.getByRole("combobox", { name: /^Over/ }).locator("option").allTextContents(), ["about", "links.loss"]);
+  assert.deepEqual(await page.getByRole("combobox", { name: /^Over/ }).locator("option").allTextContents(), ["About", "Message loss"]);
   await page.getByRole("combobox", { name: /^Over/ }).selectOption("links.loss");
   const title = await page.locator("figure h3").textContent();
-  assert.ok((await saved(page, title)).includes(`about ${said}`), "the legend says another value");
+  assert.ok((await saved(page, title)).includes(`About: ${said}`), "the legend says another value");
   await page.getByRole("combobox", { name: /^Over/ }).selectOption("about");
   assert.ok((await saved(page, title)).includes(said), "the axis says another value");
   const settings = await page.locator("section[aria-labelledby=settings] tbody tr td:first-child").allTextContents();
