@@ -52,7 +52,7 @@ static void ways_are_the_quickest(void **state)
         struct fc_routes *routes;
         uint64_t us[80];
         topology_make(words[i], 7, &topology);
-        assert_int_equal(fc_routes_create(&topology, &routes), FC_OK);
+        assert_int_equal(fc_routes_create(&topology, 1u << 20, &routes), FC_OK);
         for (uint32_t from = 0; from < topology.node_count; from++) {
             bool changed = true;
             for (uint32_t to = 0; to < topology.node_count; to++)
@@ -68,27 +68,23 @@ static void ways_are_the_quickest(void **state)
                 }
             }
             for (uint32_t to = 0; to < topology.node_count; to++)
-                assert_int_equal(fc_routes_us(routes, from, to), us[to]);
+                assert_int_equal(fc_routes_latency_us(routes, from, to), us[to]);
         }
         fc_routes_destroy(routes);
         fc_topology_finish(&topology);
     }
 }
 
-static void ways_are_of_so_many_nodes(void **state)
+static void large_graphs_have_routes(void **state)
 {
     struct fc_topology topology;
     struct fc_routes *routes;
     (void)state;
-    topology_make("ring nodes=10000", 7, &topology);
-    assert_int_equal(fc_routes_create(&topology, &routes), FC_OK);
-    assert_int_equal(fc_routes_us(routes, 1, 5001), 5000 * 10000);
-    assert_int_equal(fc_routes_us(routes, 0, 1), 10000);
+    topology_make("ring nodes=20000", 7, &topology);
+    assert_int_equal(fc_routes_create(&topology, 1u << 20, &routes), FC_OK);
+    assert_int_equal(fc_routes_latency_us(routes, 1, 10001), 10000 * 10000);
+    assert_int_equal(fc_routes_latency_us(routes, 0, 1), 10000);
     fc_routes_destroy(routes);
-    fc_topology_finish(&topology);
-    topology_make("ring nodes=10001", 7, &topology);
-    assert_int_equal(fc_routes_create(&topology, &routes), FC_E_BOUND);
-    assert_null(routes);
     fc_topology_finish(&topology);
 }
 
@@ -449,7 +445,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(ways_are_the_quickest),
-        cmocka_unit_test(ways_are_of_so_many_nodes),
+        cmocka_unit_test(large_graphs_have_routes),
         cmocka_unit_test(each_kind_is_what_it_says),
         cmocka_unit_test(a_seed_gives_the_same_everywhere),
         cmocka_unit_test(another_seed_gives_another),
