@@ -20,8 +20,8 @@ static const char doc[] =
     "Examples:\n"
     "  fedcat-sim run first-run --output first/\n"
     "  fedcat-sim pack first/ -o first.tar.gz\n"
-    "  fedcat-sim sweep first-run --vary run.for=5s,9s -o two.jsonl --figure two.svg\n"
-    "  fedcat-sim pack two.jsonl --add two.svg --add two.csv -o two.tar.gz\n";
+    "  fedcat-sim sweep first-run --vary links.loss=0%,5% -o a.jsonl --figure a.svg\n"
+    "  fedcat-sim pack a.jsonl --add a.svg --add a.csv -o a.tar.gz\n";
 
 static const struct fc_option table[] = {
     {"output", 'o', "FILE", "Write the archive to FILE (default: results.tar.gz)", FC_TEXT(output)},
