@@ -27,7 +27,7 @@ static const char doc[] =
     "  fedcat-sim sweep churn --seeds 1..64 --shard $N/16 --resume -o part-$N.jsonl\n"
     "  cat part-*.jsonl > all.jsonl\n"
     "With GNU parallel:\n"
-    "  parallel fedcat-sim sweep churn -j1 --shard {}/4 -o part-{}.jsonl ::: 1 2 3 4\n";
+    "  parallel fedcat-sim sweep churn -j1 --shard {}/4 -o p{}.jsonl ::: 1 2 3 4\n";
 
 static void add_value(struct fc_sweep_key *key, struct fc_span value, const char *arg,
                       struct argp_state *state)

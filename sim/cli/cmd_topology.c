@@ -240,7 +240,7 @@ static const char convert_doc[] =
     "latencies, and 'sites' only the nodes.\n\n"
     "Examples:\n"
     "  fedcat-sim topology convert zoo.graphml zoo.edges\n"
-    "  fedcat-sim topology convert pings.csv p.graphml --round-trip --latency-unit ms\n"
+    "  fedcat-sim topology convert pings.csv p.xml --round-trip --latency-unit ms\n"
     "  fedcat-sim topology convert links.txt l.graphml --latency 5ms..80ms --seed 7\n"
     "  fedcat-sim topology convert europe.graphml europe.csv --format matrix\n";
 static const struct fc_option convert_options[] = {
@@ -288,7 +288,7 @@ static const char describe_doc[] =
     "is then the longest path that was seen.\n\n"
     "Examples:\n"
     "  fedcat-sim topology describe Geant2012.gml\n"
-    "  fedcat-sim topology describe links.csv --latency-attribute 4 --latency-unit ms\n"
+    "  fedcat-sim topology describe links.csv --latency-attribute 4\n"
     "  fedcat-sim topology describe links.txt --latency 20ms --json\n";
 static const struct fc_option describe_options[] = {
     {"sources", 0, "N",
