@@ -30,7 +30,7 @@ target_link_libraries(fc_sim PUBLIC fc_net fc_config PRIVATE ${CMAKE_DL_LIBS} fc
                       PkgConfig::EXPAT)
 target_link_libraries(fc_sim PRIVATE fc_json PkgConfig::ARCHIVE)
 file(GLOB assets CONFIGURE_DEPENDS assets/*)
-set_source_files_properties(results/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
+set_source_files_properties(report/assets.c PROPERTIES OBJECT_DEPENDS "${assets}" COMPILE_DEFINITIONS
                             FC_ASSETS="${CMAKE_CURRENT_SOURCE_DIR}/assets")
 add_custom_target(fc_sim_commit BYPRODUCTS commit.c VERBATIM
                   COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR}

@@ -3,10 +3,10 @@
 
 #include "sim/cli/cli.h"
 #include "sim/cli/figure_options.h"
-#include "sim/results/labels.h"
-#include "sim/study/fail.h"
-#include "sim/study/rows.h"
-#include "sim/study/samples.h"
+#include "sim/figure/samples.h"
+#include "sim/report/labels.h"
+#include "sim/sweep/fail.h"
+#include "sim/sweep/rows.h"
 
 struct input {
     char **paths;

@@ -2,8 +2,8 @@
 #include <stdlib.h>
 
 #include "sim/cli/cli.h"
-#include "sim/study/fail.h"
-#include "sim/study/pack.h"
+#include "sim/pack/pack.h"
+#include "sim/sweep/fail.h"
 
 struct input {
     char **paths;

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "sim/cli/cli.h"
-#include "sim/results/report.h"
-#include "sim/study/fail.h"
-#include "sim/study/rows.h"
+#include "sim/report/report.h"
+#include "sim/sweep/fail.h"
+#include "sim/sweep/rows.h"
 #include "store/os/file.h"
 
 struct input {

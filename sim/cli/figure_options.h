@@ -2,7 +2,7 @@
 #ifndef FC_SIM_CLI_FIGURE_OPTIONS_H
 #define FC_SIM_CLI_FIGURE_OPTIONS_H
 
-#include "sim/study/figure.h"
+#include "sim/figure/figure.h"
 #include "store/config/option.h"
 
 /* clang-format off */

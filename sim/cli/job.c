@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "sim/study/checksum.h"
-#include "sim/study/fail.h"
+#include "sim/sweep/checksum.h"
+#include "sim/sweep/fail.h"
 #include "store/os/file.h"
 #include "store/os/path.h"
 

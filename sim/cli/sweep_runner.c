@@ -5,10 +5,10 @@
 
 #include "sim/cli/batch.h"
 #include "sim/cli/job.h"
-#include "sim/study/eta.h"
-#include "sim/study/fail.h"
-#include "sim/study/means.h"
-#include "sim/study/rows.h"
+#include "sim/sweep/eta.h"
+#include "sim/sweep/fail.h"
+#include "sim/sweep/means.h"
+#include "sim/sweep/rows.h"
 #include "store/base/append.h"
 
 struct runner {

@@ -3,7 +3,7 @@
 #define FC_SIM_CLI_SWEEP_RUNNER_H
 
 #include "sim/cli/cli.h"
-#include "sim/study/resume.h"
+#include "sim/sweep/resume.h"
 
 struct fc_sweep_options {
     struct fc_sweep_paths paths;

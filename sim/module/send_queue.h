@@ -3,7 +3,7 @@
 #ifndef FC_SIM_MODULE_SEND_QUEUE_H
 #define FC_SIM_MODULE_SEND_QUEUE_H
 
-#include "sim/network/light_packet.h"
+#include "sim/light/light_packet.h"
 
 struct fc_queued_packet {
     struct fc_light_packet header;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/network/light_join.h"
+#include "sim/light/light_join.h"
 #include "sim/scenario/modules.h"
 
 enum { DISHONEST, HONEST };

@@ -2,7 +2,7 @@
  * at least as new as that feed was when the newcomer joined: stale heads do not count. */
 #include <stdlib.h>
 
-#include "sim/network/light_join.h"
+#include "sim/light/light_join.h"
 #include "sim/run/bootstrap.h"
 
 bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node)

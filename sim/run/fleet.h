@@ -1,9 +1,9 @@
 /* The nodes of a run behind one face: whole ones (sim/world/world.h) or light ones
- * (sim/network/light.h). */
+ * (sim/light/light.h). */
 #ifndef FC_SIM_FLEET_H
 #define FC_SIM_FLEET_H
 
-#include "sim/network/light.h"
+#include "sim/light/light.h"
 #include "sim/run/classes.h"
 #include "sim/run/modules.h"
 #include "sim/run/run.h"

@@ -1,5 +1,5 @@
 /* Byzantine behaviours of light nodes. */
-#include "sim/network/light_join.h"
+#include "sim/light/light_join.h"
 #include "sim/run/bootstrap.h"
 
 static bool acts(const struct fc_run *run, uint32_t node, enum fc_dishonesty kind)

@@ -1,8 +1,8 @@
 /* Lines of the trace of light nodes. They are named n0, n1, ..., and feeds as nodes are. */
 #include <stdio.h>
 
-#include "sim/network/light_join.h"
-#include "sim/network/light_packet.h"
+#include "sim/light/light_join.h"
+#include "sim/light/light_packet.h"
 #include "sim/world/trace.h"
 
 static void owner_of(const void *ctx, uint32_t begin, char name[FC_TRACE_NAME_MAX])

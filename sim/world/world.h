@@ -7,8 +7,8 @@
 #define FC_SIM_WORLD_H
 
 #include "net/core/core.h"
+#include "sim/light/protocol.h"
 #include "sim/network/network.h"
-#include "sim/network/protocol.h"
 
 enum { FC_WORLD_NONE = 0xffffffff, FC_WORLD_NAME_MAX = 24 };
 #define FC_WORLD_EPOCH_MS 1790000000000u /* wall clock at the virtual time 0; a day in 2026 */

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "net/wire/rng.h"
-#include "sim/network/light.h"
+#include "sim/light/light.h"
 #include "sim/network/queue.h"
 #include "sim/network/view_hyparview.h"
 #include "sim/network/view_static.h"

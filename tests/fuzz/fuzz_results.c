@@ -1,8 +1,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/report/join.h"
 #include "sim/results/csv.h"
-#include "sim/results/join.h"
 #include "tests/support/csv.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -1,10 +1,10 @@
-/* Tables of papers, made again with this code's own modules on light nodes (sim/network/light.h):
+/* Tables of papers, made again with this code's own modules on light nodes (sim/light/light.h):
  * each figure beside the published one. */
 #ifndef FC_BENCH_PUBLISHED_H
 #define FC_BENCH_PUBLISHED_H
 
 #include "net/wire/rng.h"
-#include "sim/network/light.h"
+#include "sim/light/light.h"
 
 enum { PUBLISHED_MS = 1000, PUBLISHED_SECOND = 1000000 };
 struct published {

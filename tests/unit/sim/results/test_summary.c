@@ -9,9 +9,9 @@
 
 #include <cmocka.h>
 
+#include "sim/report/join.h"
 #include "sim/results/csv.h"
 #include "sim/results/histogram.h"
-#include "sim/results/join.h"
 #include "tests/support/csv.h"
 
 static void near(double value, double expected, double within)

@@ -1,0 +1,440 @@
+#include "sim/figure/figure.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "sim/figure/plot.h"
+#include "sim/figure/samples.h"
+#include "sim/figure/units.h"
+#include "sim/report/join.h"
+#include "sim/report/labels.h"
+#include "sim/results/csv.h"
+#include "sim/scenario/text.h"
+#include "sim/sweep/fail.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+
+enum { TEXT_SIZE = 512, LOG_X_RATIO = 16, LOG_Y_RATIO = 50 };
+
+struct entry { /* a point, in the base unit of its measure */
+    uint32_t line, measure;
+    double x;
+    const struct fc_sample *sample;
+    struct fc_figure figure;
+};
+struct figure {
+    struct fc_figure_spec spec;
+    struct fc_samples samples;
+    const char *x_key;
+    struct fc_strings x_texts, lines;
+    double *x_values; /* of `x_texts` */
+    bool numeric;
+    struct fc_axis_unit x_unit, y_unit;
+    struct entry *entries;
+    uint32_t entry_count;
+    char x_label[TEXT_SIZE], y_label[TEXT_SIZE];
+};
+
+static void append(char text[TEXT_SIZE], const char *separator, const char *more)
+{
+    char joined[3 * TEXT_SIZE];
+    snprintf(joined, sizeof joined, "%s%s%s", text, text[0] ? separator : "", more);
+    fc_text_fit(joined, text, TEXT_SIZE);
+}
+
+static bool read_scale(const char *text, enum fc_plot_scale *scale)
+{
+    static const char *const names[] = {"linear", "fit", "log"};
+    for (int i = 0; text && i < 3; i++)
+        if (strcmp(text, names[i]) == 0) {
+            *scale = (enum fc_plot_scale)i;
+            return true;
+        }
+    return !text || fc_fail("a scale is linear, fit or log, not '%s'", text);
+}
+
+static const char *measure_at(const void *ctx, uint32_t index)
+{
+    (void)ctx;
+    return index < FC_MEASURE_COUNT ? fc_measure_info((enum fc_measure)index)->name : NULL;
+}
+
+/* Names with a dot belong to a module or a class, so only the runs can tell whether they exist. */
+static bool check_measure(const char *name)
+{
+    for (uint32_t i = 0; i < FC_MEASURE_COUNT; i++)
+        if (strchr(name, '.') || strcmp(measure_at(NULL, i), name) == 0)
+            return true;
+    const char *near = fc_nearest(name, measure_at, NULL);
+    if (near)
+        return fc_fail("unknown measure '%s'; did you mean '%s'?", name, near);
+    return fc_fail("unknown measure '%s'; `fedcat-sim figure FILE --list` shows them", name);
+}
+
+bool fc_figure_check(const struct fc_figure_spec *spec)
+{
+    enum fc_plot_scale scale;
+    const char *ending = strrchr(spec->path, '.');
+    if (!ending || strcmp(ending, ".svg") != 0)
+        return fc_fail("%s: the name of a figure must end in .svg", spec->path);
+    for (uint32_t i = 0; i < spec->where_count; i++)
+        if (!strchr(spec->where[i], '='))
+            return fc_fail("--where takes KEY=VALUE, not '%s'", spec->where[i]);
+    for (uint32_t i = 0; i < spec->measure_count; i++)
+        if (!check_measure(spec->measures[i]))
+            return false;
+    for (uint32_t i = 1; i < spec->measure_count; i++)
+        if (strcmp(fc_label_of_measure(spec->measures[0]).unit,
+                   fc_label_of_measure(spec->measures[i]).unit) != 0)
+            return fc_fail("%s and %s have different units; plot them in two figures",
+                           spec->measures[0], spec->measures[i]);
+    return read_scale(spec->x_scale, &scale) && read_scale(spec->y_scale, &scale);
+}
+
+/* -- which key goes where --------------------------------------------------------------------- */
+
+static bool is_series(const struct fc_figure_spec *spec, const char *key)
+{
+    for (uint32_t i = 0; i < spec->series_count; i++)
+        if (strcmp(spec->series[i], key) == 0)
+            return true;
+    return false;
+}
+
+static bool check_varied(const struct figure *figure, const char *option, const char *key)
+{
+    const struct fc_strings *keys = &figure->samples.keys;
+    char list[TEXT_SIZE] = "";
+    for (uint32_t i = 0; i < keys->count; i++)
+        append(list, ", ", keys->list[i]);
+    return fc_strings_find(keys, key) < keys->count ||
+           fc_fail("%s %s: the runs do not vary this key; they vary %s", option, key,
+                   list[0] ? list : "none");
+}
+
+static bool use_as_x(struct figure *figure, const char *key)
+{
+    fc_strings_finish(&figure->x_texts);
+    free(figure->x_values);
+    figure->x_texts = (struct fc_strings){0};
+    figure->x_key = key;
+    figure->x_values = calloc(figure->samples.count, sizeof *figure->x_values);
+    bool ok = figure->x_values != NULL;
+    for (uint32_t i = 0; ok && i < figure->samples.count; i++)
+        ok = fc_strings_add(&figure->x_texts, fc_sample_value(&figure->samples.list[i], key)) !=
+             UINT32_MAX;
+    if (!ok)
+        return fc_fail_memory();
+    figure->numeric = fc_unit_read_values(key, (const char *const *)figure->x_texts.list,
+                                          figure->x_texts.count, figure->x_values, &figure->x_unit);
+    for (uint32_t i = 0; !figure->numeric && i < figure->x_texts.count; i++)
+        figure->x_values[i] = i;
+    return true;
+}
+
+/* By default, x is the key with the most values, preferring numbers. */
+static bool choose_x(struct figure *figure)
+{
+    const struct fc_strings *keys = &figure->samples.keys;
+    const char *best = "scenario";
+    uint64_t best_score = 0;
+    if (figure->spec.x)
+        return check_varied(figure, "--x", figure->spec.x) && use_as_x(figure, figure->spec.x);
+    for (uint32_t i = 0; i < keys->count; i++) {
+        if (!use_as_x(figure, keys->list[i]))
+            return false;
+        uint64_t score = (uint64_t)figure->numeric << 32 | figure->x_texts.count;
+        if (score > best_score && !is_series(&figure->spec, keys->list[i])) {
+            best = keys->list[i];
+            best_score = score;
+        }
+    }
+    return use_as_x(figure, best);
+}
+
+/* Runs with different settings are never averaged: each varied key needs a role. */
+static bool check_roles(const struct figure *figure)
+{
+    const struct fc_figure_spec *spec = &figure->spec;
+    for (uint32_t i = 0; i < spec->series_count; i++)
+        if (!check_varied(figure, "--series", spec->series[i]))
+            return false;
+    if (is_series(spec, figure->x_key))
+        return fc_fail("%s is given for both --x and --series", figure->x_key);
+    for (uint32_t i = 0; spec->series_count > 0 && i < figure->samples.keys.count; i++) {
+        const char *key = figure->samples.keys.list[i];
+        if (strcmp(key, figure->x_key) != 0 && !is_series(spec, key))
+            return fc_fail("the runs also vary %s; add --where %s=VALUE or --series %s", key, key,
+                           key);
+    }
+    return true;
+}
+
+/* -- points ----------------------------------------------------------------------------------- */
+
+/* Several measures share an axis named by what their names have in common: "Latency". */
+static struct fc_label common_label(const struct fc_figure_spec *spec)
+{
+    struct fc_label label = fc_label_of_measure(spec->measures[0]);
+    for (uint32_t i = 1; i < spec->measure_count; i++) {
+        struct fc_label other = fc_label_of_measure(spec->measures[i]);
+        size_t len = strlen(label.text);
+        while (len > 0 && (strncmp(label.text, other.text, len) != 0 ||
+                           !strchr(",:", label.text[len]) || !strchr(",:", other.text[len])))
+            len--;
+        label.text[len] = 0;
+    }
+    if (label.text[0] == 0)
+        snprintf(label.text, sizeof label.text, "%s",
+                 strcmp(label.unit, "us") == 0      ? "Time"
+                 : strcmp(label.unit, "B") == 0     ? "Data"
+                 : strcmp(label.unit, "share") == 0 ? "Share"
+                                                    : "Value");
+    return label;
+}
+
+static void name_line(const struct figure *figure, const struct fc_sample *sample, uint32_t measure,
+                      char out[TEXT_SIZE])
+{
+    const struct fc_strings *keys = &figure->samples.keys;
+    struct fc_label label = fc_label_of_measure(figure->spec.measures[measure]);
+    out[0] = 0;
+    for (uint32_t i = 0; i < keys->count; i++)
+        if (strcmp(keys->list[i], figure->x_key) != 0)
+            append(out, "; ", fc_sample_value(sample, keys->list[i]));
+    struct fc_label common = common_label(&figure->spec);
+    size_t len = strlen(common.text); /* the axis says "Latency", so the line says "median" */
+    bool shortens = strncmp(label.text, common.text, len) == 0 && label.text[len] != 0 &&
+                    strchr(",:", label.text[len]) && label.text[len + 1] == ' ';
+    if (figure->spec.measure_count > 1)
+        append(out, "; ", label.text + (shortens ? len + 2 : 0));
+}
+
+static int by_line_and_x(const void *a, const void *b)
+{
+    const struct entry *left = a, *right = b;
+    if (left->line != right->line)
+        return left->line < right->line ? -1 : 1;
+    return (left->x > right->x) - (left->x < right->x);
+}
+
+static bool add_entry(struct figure *figure, const struct fc_sample *sample, uint32_t measure)
+{
+    char name[TEXT_SIZE];
+    const char *x = fc_sample_value(sample, figure->x_key);
+    struct entry entry = {.measure = measure,
+                          .x = figure->x_values[fc_strings_find(&figure->x_texts, x)],
+                          .sample = sample,
+                          .figure = fc_figure_of(sample->values[measure], sample->runs)};
+    name_line(figure, sample, measure, name);
+    if (entry.figure.count < sample->runs)
+        (void)fc_fail("warning: %s has no value in %u of %u runs at %s=%s%s%s",
+                      figure->spec.measures[measure], sample->runs - entry.figure.count,
+                      sample->runs, figure->x_key, x, name[0] ? " for " : "", name);
+    if (entry.figure.count == 0)
+        return true;
+    entry.line = fc_strings_add(&figure->lines, name);
+    if (entry.line == UINT32_MAX || !fc_list_room_of(figure->entries, figure->entry_count))
+        return fc_fail_memory();
+    figure->entries[figure->entry_count++] = entry;
+    return entry.line < FC_FIGURE_LINES_MAX ||
+           fc_fail("the figure has more than %d lines; select some with --where",
+                   FC_FIGURE_LINES_MAX);
+}
+
+static void label_axis(char out[TEXT_SIZE], const char *given, const char *name, const char *unit)
+{
+    char in_brackets[32];
+    snprintf(in_brackets, sizeof in_brackets, "(%s)", unit);
+    append(out, "", given ? given : name);
+    if (unit[0] != 0)
+        append(out, " ", in_brackets);
+}
+
+static bool collect(struct figure *figure)
+{
+    for (uint32_t i = 0; i < figure->samples.count; i++)
+        for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
+            if (!add_entry(figure, &figure->samples.list[i], measure))
+                return false;
+    if (figure->entry_count == 0)
+        return fc_fail("no run has a value for %s", figure->spec.measures[0]);
+    qsort(figure->entries, figure->entry_count, sizeof *figure->entries, by_line_and_x);
+    double largest = 0;
+    for (uint32_t i = 0; i < figure->entry_count; i++)
+        largest = fmax(largest, fabs(figure->entries[i].figure.mean));
+    struct fc_label x = fc_label_of_key(figure->x_key), y = common_label(&figure->spec);
+    figure->y_unit = fc_unit_of_measure(y.unit, largest);
+    label_axis(figure->x_label, figure->spec.x_label, x.text,
+               figure->numeric ? figure->x_unit.name : "");
+    label_axis(figure->y_label, figure->spec.y_label, y.text, figure->y_unit.name);
+    return true;
+}
+
+/* In the unit of the axis. The interval is cut to what the measure can be: a share is at most
+ * 100 %, and what is never negative in a run is taken not to be. */
+static struct fc_plot_point point_of(const struct figure *figure, const struct entry *entry)
+{
+    const struct fc_figure *it = &entry->figure;
+    double size = figure->y_unit.size, low = it->mean - it->half, high = it->mean + it->half;
+    if (low < 0 && it->min >= 0)
+        low = 0;
+    if (high > 1 && it->max <= 1 && strcmp(figure->y_unit.name, "%") == 0)
+        high = 1;
+    return (struct fc_plot_point){entry->line, entry->x, it->mean / size, low / size, high / size};
+}
+
+/* -- the two files ---------------------------------------------------------------------------- */
+
+static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
+{
+    double x_min = INFINITY, x_max = 0, y_min = INFINITY, y_max = 0;
+    for (uint32_t i = 0; i < plot->point_count; i++) {
+        x_min = fmin(x_min, plot->points[i].x);
+        x_max = fmax(x_max, plot->points[i].x);
+        y_min = fmin(y_min, plot->points[i].y);
+        y_max = fmax(y_max, plot->points[i].y);
+    }
+    double step = (x_max - x_min) / (figure->x_texts.count > 1 ? figure->x_texts.count - 1 : 1);
+    bool even = figure->x_texts.count > 2; /* 10, 20, ..., 200 suits a linear axis */
+    for (uint32_t i = 0; i < figure->x_texts.count; i++)
+        even = even && fabs(remainder(figure->x_values[i] - x_min, step)) <= step / 4;
+    bool wide = x_min > 0 && x_max >= LOG_X_RATIO * x_min && !even;
+    plot->x_scale = wide ? FC_PLOT_LOG : FC_PLOT_FIT;
+    plot->y_scale = y_min > 0 && y_max >= LOG_Y_RATIO * y_min ? FC_PLOT_LOG : FC_PLOT_LINEAR;
+    if (!read_scale(figure->spec.x_scale, &plot->x_scale) ||
+        !read_scale(figure->spec.y_scale, &plot->y_scale))
+        return false;
+    if ((plot->x_scale == FC_PLOT_LOG && x_min <= 0) ||
+        (plot->y_scale == FC_PLOT_LOG && y_min <= 0))
+        return fc_fail("a log scale needs positive numbers; use a linear one");
+    return true;
+}
+
+static bool draw(const struct figure *figure, struct fc_buf *svg)
+{
+    char legend[TEXT_SIZE] = "", about[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
+    struct fc_plot_point *points = calloc(figure->entry_count, sizeof *points);
+    if (!points)
+        return fc_fail_memory();
+    for (uint32_t i = 0; i < figure->entry_count; i++)
+        points[i] = point_of(figure, &figure->entries[i]);
+    for (uint32_t i = 0; i < figure->samples.keys.count; i++) {
+        struct fc_label label = fc_label_of_key(figure->samples.keys.list[i]);
+        if (strcmp(figure->samples.keys.list[i], figure->x_key) != 0)
+            append(legend, "; ", label.text);
+    }
+    append(legend, "", legend[0] ? ":" : "");
+    append(title, "", figure->spec.title ? figure->spec.title : "");
+    append(about, "", figure->y_label);
+    append(about, " by ", figure->x_label);
+    append(about, ": ", "means over seeds with 95 % confidence intervals (Student's t)");
+    struct fc_plot plot = {.title = title[0] ? title : NULL,
+                           .legend_title = legend[0] ? legend : NULL,
+                           .description = about,
+                           .x_label = figure->x_label,
+                           .y_label = figure->y_label,
+                           .categories =
+                               figure->numeric ? NULL : (const char *const *)figure->x_texts.list,
+                           .category_count = figure->numeric ? 0 : figure->x_texts.count,
+                           .lines = (const char *const *)figure->lines.list,
+                           .line_count = figure->lines.count,
+                           .points = points,
+                           .point_count = figure->entry_count};
+    bool ok = choose_scales(figure, &plot);
+    if (ok)
+        fc_plot_write_svg(&plot, svg);
+    free(points);
+    return ok;
+}
+
+static void put_number(struct fc_buf *csv, double value)
+{
+    char text[32] = "";
+    if (!isnan(value))
+        snprintf(text, sizeof text, "%.10g", value);
+    fc_csv_text(csv, text);
+}
+
+static void tabulate(const struct figure *figure, struct fc_buf *csv)
+{
+    const struct fc_strings *keys = &figure->samples.keys;
+    fc_buf_text(csv, "series,x,x_unit,measure,unit,runs,mean,ci95_low,ci95_high,min,max");
+    for (uint32_t i = 0; i < keys->count; i++)
+        fc_csv_text(csv, keys->list[i]);
+    fc_csv_end(csv);
+    for (uint32_t at = 0; at < figure->entry_count; at++) {
+        const struct entry *entry = &figure->entries[at];
+        struct fc_plot_point point = point_of(figure, entry);
+        fc_csv_text(csv, figure->lines.list[entry->line]);
+        if (figure->numeric)
+            put_number(csv, entry->x);
+        else
+            fc_csv_text(csv, fc_sample_value(entry->sample, figure->x_key));
+        fc_csv_text(csv, figure->numeric ? figure->x_unit.name : "");
+        fc_csv_text(csv, figure->spec.measures[entry->measure]);
+        fc_csv_text(csv, figure->y_unit.name);
+        fc_csv_uint(csv, entry->figure.count);
+        put_number(csv, point.y);
+        put_number(csv, point.low);
+        put_number(csv, point.high);
+        put_number(csv, entry->figure.min / figure->y_unit.size);
+        put_number(csv, entry->figure.max / figure->y_unit.size);
+        for (uint32_t i = 0; i < keys->count; i++)
+            fc_csv_text(csv, fc_sample_value(entry->sample, keys->list[i]));
+        fc_csv_end(csv);
+    }
+}
+
+static bool save(const char *path, const struct fc_buf *bytes)
+{
+    enum fc_err err = fc_buf_check(bytes);
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(bytes), 0644, false);
+    return err == FC_OK || fc_fail_file(path, err);
+}
+
+/* The data's name is not the user's choice, so it replaces only earlier data of a figure. */
+static bool may_replace(const char *path)
+{
+    static const char header[] = "series,x,x_unit,";
+    char start[sizeof header - 1];
+    FILE *file = fopen(path, "re");
+    if (!file)
+        return true;
+    size_t len = fread(start, 1, sizeof start, file);
+    (void)fclose(file);
+    return memcmp(start, header, len) == 0 ||
+           fc_fail("the figure's data would replace %s; choose another name for the figure", path);
+}
+
+static bool save_both(const struct figure *figure)
+{
+    struct fc_buf svg = {0}, csv = {0};
+    char *data_path = strdup(figure->spec.path);
+    if (!data_path)
+        return fc_fail_memory();
+    memcpy(data_path + strlen(data_path) - 3, "csv", sizeof "csv");
+    tabulate(figure, &csv);
+    bool ok = may_replace(data_path) && draw(figure, &svg) && save(figure->spec.path, &svg) &&
+              save(data_path, &csv);
+    fc_buf_finish(&svg);
+    fc_buf_finish(&csv);
+    free(data_path);
+    return ok;
+}
+
+bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count)
+{
+    struct figure figure = {.spec = *spec};
+    if (spec->measure_count == 0)
+        figure.spec.measures[figure.spec.measure_count++] = "last_p99_us";
+    bool ok = fc_samples_read(&figure.spec, paths, count, &figure.samples) && choose_x(&figure) &&
+              check_roles(&figure) && collect(&figure) && save_both(&figure);
+    free(figure.entries);
+    free(figure.x_values);
+    fc_strings_finish(&figure.x_texts);
+    fc_strings_finish(&figure.lines);
+    fc_samples_finish(&figure.samples);
+    return ok;
+}

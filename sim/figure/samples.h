@@ -1,0 +1,35 @@
+/* The values of chosen measures in files of summaries, grouped by setting. */
+#ifndef FC_SIM_STUDY_SAMPLES_H
+#define FC_SIM_STUDY_SAMPLES_H
+
+#include "sim/figure/figure.h"
+
+struct fc_strings { /* distinct strings in the order of their first use; owned */
+    char **list;
+    uint32_t count;
+};
+/* The index of a name, which is added if it is new. UINT32_MAX: out of memory. */
+uint32_t fc_strings_add(struct fc_strings *names, const char *name);
+uint32_t fc_strings_find(const struct fc_strings *names, const char *name); /* `count` if absent */
+void fc_strings_finish(struct fc_strings *names);
+
+struct fc_sample { /* runs that differ only in their seeds */
+    struct fc_json_value *set;
+    char *scenario;
+    uint64_t order;                        /* its place in its sweep, however shards are joined */
+    double *values[FC_FIGURE_OPTIONS_MAX]; /* of each measure and run; NAN: none */
+    uint32_t runs;
+};
+struct fc_samples {
+    struct fc_sample *list; /* by `order` */
+    uint32_t count;
+    struct fc_strings keys; /* those with more than one value; "scenario" is one of them */
+};
+/* Reads the runs that match `spec->where`, and prints their warnings. False: with a message. */
+bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count,
+                     struct fc_samples *out);
+/* The value that a key has in a setting; "default" if it was not set. */
+const char *fc_sample_value(const struct fc_sample *sample, const char *key);
+void fc_samples_finish(struct fc_samples *samples);
+
+#endif

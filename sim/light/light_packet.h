@@ -1,0 +1,25 @@
+/* What protocol modules need of a light node beyond struct fc_spread_host: packets whose size on
+ * the wire is independent of their bytes, the state of the uplink, and delivery from parts. */
+#ifndef FC_SIM_LIGHT_PACKET_H
+#define FC_SIM_LIGHT_PACKET_H
+
+#include "sim/light/light_priv.h"
+
+/* The start of a packet's bytes; the module's data follows, aligned for any type. */
+struct fc_light_packet {
+    _Alignas(max_align_t) uint8_t kind; /* FC_LIGHT_SAYS_CONTROL or FC_LIGHT_SAYS_PART */
+    uint32_t protocol;                  /* a hash of its name */
+    uint32_t type, message, part, size;
+    uint32_t hops;
+};
+
+/* False: the peer has no open link, or the link is full. */
+bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
+                          const struct fc_light_packet *header, struct fc_span data);
+void fc_light_receive_packet(struct fc_light_node *node, const struct fc_network_news *news);
+/* When a packet of this size can leave for the peer without waiting in the network. */
+uint64_t fc_light_ready_us(const struct fc_light_node *node, uint32_t peer, uint32_t size);
+/* Accepts a delta that the node has put together from parts, unless it has it already. */
+void fc_light_assemble(struct fc_light_node *node, uint32_t delta, uint32_t from, uint32_t hops);
+
+#endif

@@ -1,0 +1,32 @@
+/* How light nodes tell newcomers what they know: see sim/light/light_join.h. */
+#include "sim/light/light_priv.h"
+
+/* Reading the peer's knowledge stands for the digests that full nodes exchange in their hellos. */
+void fc_light_tell(struct fc_light_node *node, uint32_t peer)
+{
+    const struct fc_light_join *join = node->light->join;
+    uint32_t index = fc_light_index(node);
+    if (!join || !join->members[peer].peers)
+        return;
+    unsigned revealed =
+        join->config.reveals(join->config.ctx, index, peer, join->members[index].knowledge);
+    const uint8_t news = (uint8_t)(revealed & ~(unsigned)join->members[peer].knowledge);
+    if (news != 0)
+        fc_light_send_knowledge(node, peer, news);
+}
+
+void fc_light_learn(struct fc_light *light, uint32_t index, unsigned knowledge)
+{
+    struct fc_light_node *node = &light->nodes[index];
+    struct fc_light_join *join = light->join;
+    unsigned news = knowledge & ~(unsigned)join->members[index].knowledge;
+    if (news == 0)
+        return;
+    join->members[index].knowledge |= (uint8_t)news;
+    if (news & FC_KNOWS_HEAD)
+        join->config.got_head(join->config.ctx, index);
+    for (uint32_t i = 0; i < node->peer_count; i++)
+        fc_light_tell(node, node->peers[i].node);
+    if (news & (FC_KNOWS_COLLUDERS | FC_KNOWS_REGISTRY))
+        fc_light_protocol(node)->view->on_membership(fc_light_view(node), fc_light_now_us(node));
+}

@@ -1,0 +1,232 @@
+#include "sim/pack/archive.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/sweep/checksum.h"
+#include "sim/sweep/fail.h"
+#include "store/base/append.h"
+#include "store/os/file.h"
+#include "store/os/path.h"
+
+struct fc_archive {
+    const char *path;
+    char folder[128];
+    struct fc_file_draft draft;
+    struct archive *tar;
+    struct fc_buf sums;
+    uint32_t files;
+};
+
+static bool fail_tar(struct archive *tar, const char *path)
+{
+    const char *text = archive_error_string(tar);
+    return fc_fail("%s: %s", path, text ? text : "the archive is damaged");
+}
+
+/* -- writing ---------------------------------------------------------------------------------- */
+
+struct fc_archive *fc_archive_create(const char *path)
+{
+    struct fc_archive *archive = calloc(1, sizeof *archive);
+    enum fc_err err = archive ? fc_file_draft_open(path, &archive->draft) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        (void)fc_fail_file(path, err);
+        free(archive);
+        return NULL;
+    }
+    const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
+    archive->path = path;
+    fc_portable_name(name, archive->folder, sizeof archive->folder);
+    char *ending = strstr(archive->folder, ".tar.gz");
+    if (ending || (ending = strstr(archive->folder, ".tgz")))
+        *ending = 0;
+    struct archive *tar = archive->tar = archive_write_new();
+    /* Without times, the same results give the same bytes. */
+    if (tar && archive_write_set_format_pax_restricted(tar) == ARCHIVE_OK &&
+        archive_write_add_filter_gzip(tar) == ARCHIVE_OK &&
+        archive_write_set_filter_option(tar, "gzip", "timestamp", NULL) == ARCHIVE_OK &&
+        archive_write_set_bytes_in_last_block(tar, 1) == ARCHIVE_OK &&
+        archive_write_open_FILE(tar, archive->draft.stream) == ARCHIVE_OK)
+        return archive;
+    (void)(tar ? fail_tar(tar, path) : fc_fail_memory());
+    (void)fc_archive_close(archive, false);
+    return NULL;
+}
+
+static bool put_file(struct fc_archive *archive, const char *name, struct fc_span bytes)
+{
+    enum { YEAR_2000 = 946684800 }; /* tar warns about a time of zero */
+    struct archive_entry *entry = archive_entry_new();
+    char *path = fc_path_join(archive->folder, name);
+    bool ok = (entry && path) || fc_fail_memory();
+    if (ok) {
+        archive_entry_set_pathname(entry, path);
+        archive_entry_set_mode(entry, AE_IFREG | 0644);
+        archive_entry_set_size(entry, (la_int64_t)bytes.len);
+        archive_entry_set_mtime(entry, YEAR_2000, 0);
+        ok = (archive_write_header(archive->tar, entry) == ARCHIVE_OK &&
+              (bytes.len == 0 ||
+               archive_write_data(archive->tar, bytes.data, bytes.len) == (la_ssize_t)bytes.len)) ||
+             fail_tar(archive->tar, archive->path);
+    }
+    archive_entry_free(entry);
+    free(path);
+    return ok;
+}
+
+bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span bytes)
+{
+    struct fc_checksum sum = fc_checksum_of(bytes);
+    struct fc_buf *sums = &archive->sums;
+    size_t start = sums->len, digits = strlen(sum.hex);
+    if (bytes.len > FC_STUDY_FILE_BYTES_MAX || archive->files + 1 == FC_ARCHIVE_FILES_MAX)
+        return fc_fail("%s: an archive holds at most %d files of up to 1 GiB each", name,
+                       FC_ARCHIVE_FILES_MAX);
+    fc_buf_text(sums, sum.hex);
+    fc_buf_text(sums, "  ");
+    fc_buf_text(sums, name);
+    fc_buf_text(sums, "\n");
+    if (sums->failed)
+        return fc_fail_memory();
+    const uint8_t *same_name =
+        memmem(sums->data, start, sums->data + start + digits, sums->len - start - digits);
+    if (!same_name) {
+        archive->files++;
+        return put_file(archive, name, bytes);
+    }
+    sums->len = start;
+    return memcmp(same_name - digits, sum.hex, digits) == 0 ||
+           fc_fail("two different files would be stored as %s; rename one", name);
+}
+
+bool fc_archive_close(struct fc_archive *archive, bool complete)
+{
+    bool ok =
+        complete && put_file(archive, "SHA256SUMS", fc_buf_span(&archive->sums)) &&
+        (archive_write_close(archive->tar) == ARCHIVE_OK || fail_tar(archive->tar, archive->path));
+    archive_write_free(archive->tar);
+    enum fc_err err = fc_file_draft_close(&archive->draft, 0644, ok);
+    ok = ok && (err == FC_OK || fc_fail_file(archive->path, err));
+    fc_buf_finish(&archive->sums);
+    free(archive);
+    return ok;
+}
+
+/* -- unpacking -------------------------------------------------------------------------------- */
+
+struct unpacker {
+    struct archive *tar;
+    const char *path, *into;
+    uint64_t bytes_left;
+};
+
+static bool make_parents(char *path, size_t from)
+{
+    for (char *slash = path + from; (slash = strchr(slash + 1, '/'));) {
+        *slash = 0;
+        bool ok = mkdir(path, 0777) == 0 || errno == EEXIST || fc_fail_file(path, FC_E_IO);
+        *slash = '/';
+        if (!ok)
+            return false;
+    }
+    return true;
+}
+
+/* Counts what is really unpacked, since a header can claim any size. */
+static bool copy_content(struct unpacker *unpacker, int fd, const char *target)
+{
+    uint8_t chunk[1 << 16];
+    la_ssize_t len;
+    while ((len = archive_read_data(unpacker->tar, chunk, sizeof chunk)) > 0) {
+        if ((uint64_t)len > unpacker->bytes_left)
+            return fc_fail("%s: the content is too large; if you trust it, raise --max-size",
+                           unpacker->path);
+        unpacker->bytes_left -= (uint64_t)len;
+        enum fc_err err = fc_file_write_all(fd, fc_span(chunk, (size_t)len));
+        if (err != FC_OK)
+            return fc_fail_file(target, err);
+    }
+    return len == 0 || fail_tar(unpacker->tar, unpacker->path);
+}
+
+static bool unpack_entry(struct unpacker *unpacker, struct archive_entry *entry)
+{
+    enum { NAME_LEN = 400 }; /* which also limits the folders that one entry creates */
+    const char *name = archive_entry_pathname(entry);
+    mode_t type = archive_entry_filetype(entry);
+    name = !name ? "" : strncmp(name, "./", 2) == 0 && name[2] != 0 ? name + 2 : name;
+    if (!fc_path_stays_inside(name) || strlen(name) > NAME_LEN)
+        return fc_fail("%s: refused: the path '%s' leaves the archive's folder or is too long",
+                       unpacker->path, name);
+    if (archive_entry_hardlink(entry) || (type != AE_IFREG && type != AE_IFDIR))
+        return fc_fail("%s: refused: '%s' is a link or a special file", unpacker->path, name);
+    if (type == AE_IFDIR)
+        return archive_entry_size(entry) == 0 || fail_tar(unpacker->tar, unpacker->path);
+    const char *inside = strchr(name, '/');
+    if (!inside)
+        return fc_fail("%s: not an archive of `fedcat-sim pack`: '%s' is not in a folder",
+                       unpacker->path, name);
+    char *target = fc_path_join(unpacker->into, inside + 1);
+    if (!target)
+        return fc_fail_memory();
+    bool ok = make_parents(target, strlen(unpacker->into));
+    int fd = ok ? open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644) : -1;
+    ok = ok && (fd >= 0 || fc_fail_file(name, FC_E_IO)) && copy_content(unpacker, fd, target);
+    if (fd >= 0 && close(fd) != 0 && ok)
+        ok = fc_fail_file(target, FC_E_IO);
+    free(target);
+    return ok;
+}
+
+bool fc_archive_unpack(const char *path, const char *into, uint64_t bytes_max)
+{
+    struct unpacker unpacker = {archive_read_new(), path, into, bytes_max};
+    struct archive *tar = unpacker.tar;
+    if (!tar)
+        return fc_fail_memory();
+    bool ok = (access(path, R_OK) == 0 || fc_fail_file(path, FC_E_IO)) &&
+              ((archive_read_support_format_tar(tar) == ARCHIVE_OK &&
+                archive_read_support_filter_gzip(tar) == ARCHIVE_OK &&
+                archive_read_open_filename(tar, path, 1 << 16) == ARCHIVE_OK) ||
+               fail_tar(tar, path));
+    for (uint32_t entries = 0; ok; entries++) {
+        struct archive_entry *entry;
+        int status = archive_read_next_header(tar, &entry);
+        if (status == ARCHIVE_EOF)
+            break;
+        if (entries == FC_ARCHIVE_FILES_MAX)
+            ok = fc_fail("%s: refused: more than %d files", path, FC_ARCHIVE_FILES_MAX);
+        else
+            ok = status == ARCHIVE_OK ? unpack_entry(&unpacker, entry) : fail_tar(tar, path);
+    }
+    archive_read_free(tar);
+    return ok;
+}
+
+/* -- names ------------------------------------------------------------------------------------ */
+
+void fc_portable_name(const char *name, char *out, size_t size)
+{
+    size_t len = strlen(name);
+    snprintf(out, size, "%s", len >= size ? name + len - size + 1 : name); /* keep the ending */
+    for (char *at = out; *at; at++)
+        if (!strchr("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_+-.", *at) ||
+            (at == out && (*at == '.' || *at == '-')))
+            *at = '_';
+}
+
+bool fc_path_stays_inside(const char *path)
+{
+    if (path[0] == '/' || path[0] == 0)
+        return false;
+    for (; *path; path += strcspn(path, "/"), path += *path == '/')
+        if (strcspn(path, "/") == 2 && strncmp(path, "..", 2) == 0)
+            return false;
+    return true;
+}

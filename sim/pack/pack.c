@@ -1,0 +1,321 @@
+#include "sim/pack/pack.h"
+
+#include <dirent.h>
+#include <sys/stat.h>
+
+#include "sim/module/module.h"
+#include "sim/pack/pack_scenario.h"
+#include "sim/scenario/scenario.h"
+#include "sim/sweep/fail.h"
+#include "store/base/append.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+#include "store/os/path.h"
+
+struct kept_row {
+    uint32_t sweep, run;
+    char *path, *text;
+};
+struct pack {
+    const struct fc_pack_spec *spec;
+    bool is_folder;
+    struct kept_row *rows;
+    uint32_t row_count, scenario_count;
+    struct fc_coverage coverage;
+    char **bases; /* the base scenario of each sweep; NULL until it is found */
+    uint32_t base_count;
+    struct fc_archive *archive;
+    struct fc_json *manifest;
+    struct fc_packed_inputs inputs;
+    struct fc_strings builds, results, extras;
+};
+
+/* -- reading the results ---------------------------------------------------------------------- */
+
+static bool keep_base(struct pack *pack, uint32_t sweep, const char *yaml)
+{
+    if (sweep == pack->base_count) {
+        if (!fc_list_room_of(pack->bases, pack->base_count))
+            return false;
+        pack->bases[pack->base_count++] = NULL;
+    }
+    if (yaml && !pack->bases[sweep])
+        pack->bases[sweep] = strdup(yaml);
+    return !yaml || pack->bases[sweep];
+}
+
+static bool keep_row(void *ctx, const struct fc_run_row *row)
+{
+    struct pack *pack = ctx;
+    const char *version = fc_json_get_text(row->json, "version");
+    const char *commit = fc_json_get_text(row->json, "commit");
+    char build[160];
+    uint32_t sweep = 0;
+    if (!pack->is_folder && !row->sweep)
+        return fc_fail("%s does not record its input files; pack one results folder, or sweeps "
+                       "made by this release",
+                       row->path);
+    if (row->sweep && !fc_coverage_add(&pack->coverage, row, &sweep))
+        return false;
+    snprintf(build, sizeof build, "fedcat-sim %s, commit %s", version ? version : "unknown",
+             commit && commit[0] ? commit : "unknown");
+    if (!keep_base(pack, sweep, fc_json_get_text(row->json, "scenario")) ||
+        fc_strings_add(&pack->builds, build) == UINT32_MAX ||
+        !fc_list_room_of(pack->rows, pack->row_count))
+        return fc_fail_memory();
+    struct kept_row *kept = &pack->rows[pack->row_count++];
+    *kept = (struct kept_row){sweep, row->run, strdup(row->path),
+                              strndup((const char *)row->text.data, row->text.len)};
+    if (!kept->path || !kept->text)
+        return fc_fail_memory();
+    kept->text[strcspn(kept->text, "\r\n")] = 0;
+    return true;
+}
+
+static int by_sweep_and_run(const void *a, const void *b)
+{
+    const struct kept_row *left = a, *right = b;
+    if (left->sweep != right->sweep)
+        return left->sweep < right->sweep ? -1 : 1;
+    return (left->run > right->run) - (left->run < right->run);
+}
+
+static bool read_folder_scenario(struct pack *pack)
+{
+    struct fc_buf yaml = {0};
+    char *path = fc_path_join(pack->spec->results[0], "scenario.yaml");
+    enum fc_err err = path ? fc_file_read(path, FC_SCENARIO_BYTES_MAX, &yaml) : FC_E_NOMEM;
+    fc_buf_append(&yaml, "", 1);
+    bool ok = err == FC_OK
+                  ? (!yaml.failed && keep_base(pack, 0, (char *)yaml.data)) || fc_fail_memory()
+                  : fc_fail_file(path ? path : "scenario.yaml", err);
+    fc_buf_finish(&yaml);
+    free(path);
+    return ok;
+}
+
+static bool read_results(struct pack *pack)
+{
+    const struct fc_pack_spec *spec = pack->spec;
+    struct stat about;
+    char missing[160];
+    pack->is_folder =
+        spec->result_count == 1 && stat(spec->results[0], &about) == 0 && S_ISDIR(about.st_mode);
+    for (uint32_t i = 0; i < spec->result_count; i++)
+        if (!fc_rows_read(spec->results[i], false, keep_row, pack))
+            return false;
+    if (pack->row_count == 0 || (pack->is_folder && pack->row_count > 1))
+        return fc_fail("%s contains %s", spec->results[0],
+                       pack->row_count == 0 ? "no runs" : "more than one summary");
+    if (!spec->partial && fc_coverage_missing(&pack->coverage, missing, sizeof missing))
+        return fc_fail("%s; give all shards, complete the sweep with --resume, or use --partial",
+                       missing);
+    if (pack->is_folder && !read_folder_scenario(pack))
+        return false;
+    for (uint32_t i = 0; i < pack->base_count; i++)
+        if (!pack->bases[i])
+            return fc_fail("no line has the sweep's scenario: the first line is missing, or the "
+                           "scenario was too long to be stored");
+    qsort(pack->rows, pack->row_count, sizeof *pack->rows, by_sweep_and_run);
+    return true;
+}
+
+/* -- writing the archive ---------------------------------------------------------------------- */
+
+static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes)
+{
+    bool ok =
+        bytes->failed ? fc_fail_memory() : fc_archive_add(pack->archive, name, fc_buf_span(bytes));
+    fc_buf_finish(bytes);
+    return ok;
+}
+
+/* Runs that differ only in their seed follow each other, and share a scenario file. `setting`
+ * identifies that of the previous run. */
+static bool add_run(struct pack *pack, const struct kept_row *kept, struct fc_buf *setting)
+{
+    struct fc_json_value *json = NULL;
+    struct fc_buf own = {0};
+    char name[48];
+    bool ok = fc_json_parse(fc_span_str(kept->text), &json, NULL) == FC_OK;
+    struct fc_run_row row = {.path = kept->path, .json = json, .sweep = fc_json_get(json, "sweep")};
+    fc_buf_append(&own, &kept->sweep, sizeof kept->sweep);
+    for (int i = 0; ok && i < 2; i++) {
+        const struct fc_json_value *part = fc_json_get(row.sweep, i == 0 ? "vary" : "inputs");
+        ok = !part || fc_json_dump(part, &own) == FC_OK;
+    }
+    ok = (ok && !own.failed) || fc_fail_memory();
+    bool is_new = ok && !fc_span_eq(fc_buf_span(&own), fc_buf_span(setting));
+    pack->scenario_count += is_new;
+    snprintf(name, sizeof name, "scenarios/%u.yaml", pack->scenario_count);
+    fc_json_text(pack->manifest, NULL, name);
+    if (is_new)
+        ok = fc_pack_scenario(pack->archive, name, fc_span_str(pack->bases[kept->sweep]), &row,
+                              &pack->inputs);
+    fc_buf_finish(setting);
+    *setting = own;
+    fc_json_free(json);
+    return ok;
+}
+
+static bool add_runs(struct pack *pack)
+{
+    struct fc_buf setting = {0}, lines = {0};
+    bool ok = true;
+    fc_json_array(pack->manifest, "scenarios");
+    for (uint32_t i = 0; ok && i < pack->row_count; i++) {
+        ok = add_run(pack, &pack->rows[i], &setting);
+        fc_buf_text(&lines, pack->rows[i].text);
+        fc_buf_text(&lines, "\n");
+    }
+    fc_json_end(pack->manifest);
+    ok = ok && add_buffer(pack, "runs.jsonl", &lines);
+    fc_buf_finish(&setting);
+    fc_buf_finish(&lines);
+    return ok;
+}
+
+static int is_table(const struct dirent *entry)
+{
+    const char *ending = strrchr(entry->d_name, '.');
+    return (ending && strcmp(ending, ".csv") == 0) || strcmp(entry->d_name, "summary.json") == 0 ||
+           strcmp(entry->d_name, "scenario.yaml") == 0;
+}
+
+static bool add_folder(struct pack *pack)
+{
+    const char *folder = pack->spec->results[0];
+    struct dirent **entries;
+    int count = scandir(folder, &entries, is_table, alphasort);
+    if (count < 0)
+        return fc_fail_file(folder, FC_E_IO);
+    bool ok = true;
+    for (int i = 0; i < count; i++) {
+        char *path = fc_path_join(folder, entries[i]->d_name);
+        uint32_t index;
+        ok = ok && (path ? fc_pack_file(pack->archive, "results", path, &pack->results, &index)
+                         : fc_fail_memory());
+        free(path);
+        free(entries[i]);
+    }
+    free(entries);
+    return ok;
+}
+
+static void list_names(struct fc_buf *out, const char *heading, const struct fc_strings *names)
+{
+    fc_buf_text(out, names->count > 0 ? heading : "");
+    for (uint32_t i = 0; i < names->count; i++) {
+        fc_buf_text(out, "- `");
+        fc_buf_text(out, names->list[i]);
+        fc_buf_text(out, "`\n");
+    }
+}
+
+static bool add_readme(struct pack *pack)
+{
+    struct fc_buf text = {0};
+    char line[256];
+    snprintf(line, sizeof line, "# Simulation results\n\nRuns: %u. Settings: %u.\n",
+             pack->row_count, pack->scenario_count);
+    fc_buf_text(&text, line);
+    if (fc_coverage_missing(&pack->coverage, line, sizeof line)) {
+        fc_buf_text(&text, "This archive is partial: ");
+        fc_buf_text(&text, line);
+        fc_buf_text(&text, ".\n");
+    }
+    list_names(&text, "\nThey were made with fedcat's simulator:\n\n", &pack->builds);
+    fc_buf_text(&text, "\nTo repeat all runs and compare the results, run this here:\n\n"
+                       "    fedcat-sim reproduce .");
+    fc_buf_text(&text, pack->inputs.modules.count > 0 ? " --run-modules\n" : "\n");
+    fc_buf_text(&text,
+                "\n| file | content |\n|---|---|\n"
+                "| `runs.jsonl` | a line for each run: settings, seed, trace hash and measures |\n"
+                "| `scenarios/` | the complete scenario of each setting |\n"
+                "| `manifest.json` | the scenario file for each line of `runs.jsonl` |\n"
+                "| `SHA256SUMS` | checksums, for `sha256sum -c SHA256SUMS` |\n");
+    list_names(&text, "\n## Input files\n\n", &pack->inputs.files);
+    list_names(&text,
+               "\n## Modules\n\nThese are native code, and run with your privileges. Use "
+               "`--run-modules` only if you trust them.\n\n",
+               &pack->inputs.modules);
+    list_names(&text, "\nTheir sources, as they were at the time of packing:\n\n",
+               &pack->inputs.sources);
+    list_names(&text, "\n## Result files\n\n", &pack->results);
+    list_names(&text, "\n## Other files\n\n", &pack->extras);
+    return add_buffer(pack, "README.md", &text);
+}
+
+static void put_names(struct fc_json *json, const char *key, const struct fc_strings *names)
+{
+    fc_json_array(json, key);
+    for (uint32_t i = 0; i < names->count; i++)
+        fc_json_text(json, NULL, names->list[i]);
+    fc_json_end(json);
+}
+
+static bool fill(struct pack *pack)
+{
+    struct fc_buf text = {0};
+    uint32_t index;
+    fc_json_object(pack->manifest, NULL);
+    fc_json_uint(pack->manifest, "format", FC_ARCHIVE_FORMAT);
+    put_names(pack->manifest, "builds", &pack->builds);
+    if (!add_runs(pack) || (pack->is_folder && !add_folder(pack)))
+        return false;
+    for (uint32_t i = 0; i < pack->spec->extra_count; i++)
+        if (!fc_pack_file(pack->archive, "extra", pack->spec->extras[i], &pack->extras, &index))
+            return false;
+    put_names(pack->manifest, "modules", &pack->inputs.modules);
+    put_names(pack->manifest, "results", &pack->results);
+    fc_json_end(pack->manifest);
+    if (fc_json_write(pack->manifest, &text) != FC_OK)
+        text.failed = true;
+    fc_buf_text(&text, "\n");
+    return add_buffer(pack, "manifest.json", &text) && add_readme(pack);
+}
+
+static void print_outcome(const struct pack *pack)
+{
+    printf("%s: runs: %u, input files: %u, modules: %u\n", pack->spec->output, pack->row_count,
+           pack->inputs.files.count, pack->inputs.modules.count);
+    for (uint32_t i = 0; i < pack->builds.count; i++)
+        if (strstr(pack->builds.list[i], "-dirty") || strstr(pack->builds.list[i], "unknown"))
+            (void)fc_fail("warning: others cannot rebuild the program that made these results (%s);"
+                          " for a publication, build from a clean commit",
+                          pack->builds.list[i]);
+    if (pack->builds.count > 1)
+        (void)fc_fail("warning: the runs were made by %u different builds", pack->builds.count);
+}
+
+static void finish(struct pack *pack)
+{
+    struct fc_strings *lists[] = {&pack->inputs.files, &pack->inputs.modules, &pack->inputs.sources,
+                                  &pack->builds,       &pack->results,        &pack->extras};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
+        fc_strings_finish(lists[i]);
+    for (uint32_t i = 0; i < pack->row_count; i++) {
+        free(pack->rows[i].path);
+        free(pack->rows[i].text);
+    }
+    for (uint32_t i = 0; i < pack->base_count; i++)
+        free(pack->bases[i]);
+    free(pack->rows);
+    free(pack->bases);
+    fc_coverage_finish(&pack->coverage);
+    fc_json_destroy(pack->manifest);
+}
+
+bool fc_pack(const struct fc_pack_spec *spec)
+{
+    struct pack pack = {.spec = spec, .manifest = fc_json_create()};
+    fc_module_confine(""); /* packing copies modules, and never runs them */
+    if (read_results(&pack))
+        pack.archive = fc_archive_create(spec->output);
+    bool ok = pack.archive && fc_archive_close(pack.archive, fill(&pack));
+    fc_module_confine(NULL);
+    if (ok)
+        print_outcome(&pack);
+    finish(&pack);
+    return ok;
+}

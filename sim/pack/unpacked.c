@@ -1,0 +1,164 @@
+#include "sim/pack/unpacked.h"
+
+#include <sys/stat.h>
+
+#include "sim/pack/archive.h"
+#include "sim/sweep/checksum.h"
+#include "sim/sweep/fail.h"
+#include "sim/sweep/inputs.h"
+#include "sim/sweep/rows.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+#include "store/os/path.h"
+
+enum { NAME_AT = 66 }; /* in a line of SHA256SUMS */
+
+/* The name in the folder of what a path really leads to, for the caller to free. NULL unless that
+ * is a regular file inside the folder. */
+static char *name_inside(const struct fc_unpacked *unpacked, const char *path)
+{
+    struct stat about;
+    size_t len = strlen(unpacked->real_folder);
+    char *real = path ? realpath(path, NULL) : NULL;
+    if (real && strncmp(real, unpacked->real_folder, len) == 0 && real[len] == '/' &&
+        stat(real, &about) == 0 && S_ISREG(about.st_mode))
+        return memmove(real, real + len + 1, strlen(real + len + 1) + 1);
+    free(real);
+    return NULL;
+}
+
+static bool check_covered(const struct fc_unpacked *unpacked, const char *path)
+{
+    char *name = name_inside(unpacked, path), *line = NULL;
+    if (name && asprintf(&line, "  %s\n", name) < 0)
+        line = NULL;
+    bool covered = line && strstr((const char *)unpacked->sums.data, line);
+    free(line);
+    free(name);
+    return covered || fc_fail("refused: %s is not a file of the archive", path ? path : "a file");
+}
+
+static bool verify_line(const struct fc_unpacked *unpacked, const char *line, size_t len)
+{
+    char *name = len > NAME_AT ? strndup(line + NAME_AT, len - NAME_AT) : NULL;
+    char *path = name ? fc_path_join(unpacked->folder, name) : NULL;
+    char *inside = name_inside(unpacked, path);
+    struct fc_checksum sum;
+    bool ok = false;
+    if (!name || !fc_path_stays_inside(name))
+        (void)fc_fail("the archive is damaged: SHA256SUMS has an invalid line");
+    else if (!inside || fc_checksum_file(path, &sum) != FC_OK)
+        (void)fc_fail("the archive is damaged: %s is missing or cannot be read", name);
+    else if (strncmp(line, sum.hex, strlen(sum.hex)) != 0)
+        (void)fc_fail("the archive is damaged: %s does not match its checksum", name);
+    else
+        ok = true;
+    free(inside);
+    free(path);
+    free(name);
+    return ok;
+}
+
+static bool verify(struct fc_unpacked *unpacked)
+{
+    char *path = fc_path_join(unpacked->folder, "SHA256SUMS");
+    enum fc_err err =
+        path ? fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, &unpacked->sums) : FC_E_NOMEM;
+    free(path);
+    if (err == FC_E_MISSING)
+        return fc_fail("not an archive of `fedcat-sim pack`: SHA256SUMS is missing");
+    fc_buf_append(&unpacked->sums, "", 1);
+    if (err != FC_OK || unpacked->sums.failed)
+        return fc_fail_file("SHA256SUMS", err != FC_OK ? err : FC_E_NOMEM);
+    for (const char *line = (const char *)unpacked->sums.data; *line;) {
+        size_t len = strcspn(line, "\n");
+        if (!verify_line(unpacked, line, len))
+            return false;
+        line += len + (line[len] != 0);
+    }
+    return true;
+}
+
+bool fc_unpacked_read(const struct fc_unpacked *unpacked, const char *name, struct fc_buf *out)
+{
+    char *path = fc_path_join(unpacked->folder, name);
+    bool ok = check_covered(unpacked, path);
+    enum fc_err err = ok ? fc_file_read(path, FC_STUDY_FILE_BYTES_MAX, out) : FC_OK;
+    ok = ok && (err == FC_OK || fc_fail_file(path, err));
+    free(path);
+    return ok;
+}
+
+static bool read_manifest(struct fc_unpacked *unpacked)
+{
+    struct fc_buf text = {0};
+    uint64_t format = 0;
+    bool ok = fc_unpacked_read(unpacked, "manifest.json", &text);
+    if (ok && (fc_json_parse(fc_buf_span(&text), &unpacked->manifest, NULL) != FC_OK ||
+               fc_json_get_uint(unpacked->manifest, "format", &format) != FC_OK))
+        ok = fc_fail("the archive is damaged: manifest.json is invalid");
+    fc_buf_finish(&text);
+    return ok && (format == FC_ARCHIVE_FORMAT ||
+                  fc_fail("the archive has a newer format; use the release named in its README"));
+}
+
+const char *fc_unpacked_scenario_name(const struct fc_unpacked *unpacked, uint32_t row)
+{
+    return fc_json_as_text(fc_json_at(fc_json_get(unpacked->manifest, "scenarios"), row));
+}
+
+static bool keep_row(void *ctx, const struct fc_run_row *row)
+{
+    struct fc_unpacked *unpacked = ctx;
+    if (!fc_unpacked_scenario_name(unpacked, unpacked->row_count))
+        return fc_fail("the archive is damaged: manifest.json lacks a run's scenario");
+    if (!fc_list_room_of(unpacked->rows, unpacked->row_count))
+        return fc_fail_memory();
+    char *text = strndup((const char *)row->text.data, row->text.len);
+    unpacked->rows[unpacked->row_count++] = text;
+    return text || fc_fail_memory();
+}
+
+bool fc_unpacked_open(const char *folder, struct fc_unpacked *out)
+{
+    *out = (struct fc_unpacked){.folder = folder, .real_folder = realpath(folder, NULL)};
+    if (!out->real_folder)
+        return fc_fail_file(folder, FC_E_IO);
+    char *path = fc_path_join(folder, "runs.jsonl");
+    bool ok = verify(out) && read_manifest(out) && check_covered(out, path) &&
+              fc_rows_read(path, false, keep_row, out);
+    free(path);
+    return ok && ((out->row_count > 0 &&
+                   out->row_count == fc_json_count(fc_json_get(out->manifest, "scenarios"))) ||
+                  fc_fail("the archive is damaged: runs.jsonl lacks runs"));
+}
+
+static bool check_input(void *ctx, struct fc_input *input)
+{
+    return check_covered(ctx, input->path);
+}
+
+bool fc_unpacked_scenario(const struct fc_unpacked *unpacked, uint32_t row, struct fc_scenario *out)
+{
+    struct fc_scenario_error error = {"out of memory"};
+    struct fc_unpacked borrowed = *unpacked;
+    char *path = fc_path_join(unpacked->folder, fc_unpacked_scenario_name(unpacked, row));
+    *out = (struct fc_scenario){0};
+    bool ok = check_covered(unpacked, path) &&
+              (fc_scenario_load(path, out, &error) == FC_OK || fc_fail("%s", error.text)) &&
+              fc_inputs_each(out, check_input, &borrowed);
+    if (!ok)
+        fc_scenario_finish(out);
+    free(path);
+    return ok;
+}
+
+void fc_unpacked_finish(struct fc_unpacked *unpacked)
+{
+    for (uint32_t i = 0; i < unpacked->row_count; i++)
+        free(unpacked->rows[i]);
+    free(unpacked->rows);
+    free(unpacked->real_folder);
+    fc_json_free(unpacked->manifest);
+    fc_buf_finish(&unpacked->sums);
+}

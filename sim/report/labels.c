@@ -1,0 +1,201 @@
+#include "sim/report/labels.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+
+#include "sim/results/summary.h"
+
+struct name {
+    const char *pattern, *text;
+};
+/* Measures whose description in the measure table does not suit an axis. */
+static const struct name measures[] = {
+    {"nodes", "Nodes"},
+    {"run_us", "Simulated time"},
+    {"deliveries", "Deliveries"},
+    {"delivery", "Delivery ratio"},
+    {"delivery_min", "Delivery ratio of the worst delta"},
+    {"atomic", "Deltas that reached every node"},
+    {"latency_mean_us", "Latency, mean"},
+    {"latency_p50_us", "Latency, median"},
+    {"latency_p95_us", "Latency, 95th percentile"},
+    {"latency_p99_us", "Latency, 99th percentile"},
+    {"latency_max_us", "Latency, maximum"},
+    {"last_mean_us", "Time to last node, mean"},
+    {"last_p50_us", "Time to last node, median"},
+    {"last_p95_us", "Time to last node, 95th percentile"},
+    {"last_p99_us", "Time to last node, 99th percentile"},
+    {"last_max_us", "Time to last node, maximum"},
+    {"last_ratio_p99", "Latency stretch, 99th percentile"},
+    {"rmr", "Relative message redundancy"},
+    {"ldh_mean", "Last delivery hop, mean"},
+    {"ldh_max", "Last delivery hop, maximum"},
+    {"control", "Control messages per delta"},
+    {"bytes", "Total traffic"},
+    {"bytes_payload_per_node", "Payload sent per node"},
+    {"bytes_control_per_node", "Control traffic per node"},
+    {"bytes_membership_per_node", "Membership traffic per node"},
+    {"bytes_sync_per_node", "Catch-up traffic per node"},
+    {"bytes_other_per_node", "Other traffic per node"},
+    {"bytes_floor", "Minimum possible traffic"},
+    {"bytes_ratio", "Traffic / minimum possible"},
+    {"degree_mean", "Links per node, mean"},
+    {"degree_max", "Links per node, maximum"},
+    {"path_mean", "Path length in hops, mean"},
+    {"diameter", "Overlay diameter in hops"},
+    {"clustering", "Clustering coefficient"},
+    {"components", "Connected components"},
+    {"converge_max_us", "Convergence time, maximum"},
+    {"heal_bytes", "Recovery traffic"},
+    {"heal_missing", "Data missing after faults"},
+    {"heal_ratio", "Recovery traffic / missing data"},
+    {"rss_bytes_per_node", "Peak memory per node"},
+    {"startup_us", "Start-up time"},
+    {"catch_ups", "Completed catch-ups"},
+    {"catch_up_mean_us", "Catch-up time, mean"},
+    {"catch_up_max_us", "Catch-up time, maximum"},
+    {"catch_up_bytes", "Catch-up traffic, mean"},
+    {"cross_border", "Traffic that crosses a border"},
+    {"cross_border_bytes", "Traffic that crosses a border"},
+    {"edge_bytes", "Traffic on all edges"},
+    {"edge_utilization_max", "Utilization of the busiest edge"},
+    {"newcomers", "Newcomers"},
+    {"newcomers_judged", "Newcomers observed long enough"},
+    {"eclipsed", "Eclipsed newcomers"},
+    {"eclipsed_share", "Eclipsed newcomers"},
+    {"eclipsed_with_honest_peer", "Eclipsed despite an honest peer"},
+    {"first_head_mean_us", "Time to first honest head, mean"},
+    {"rows_growth", "Growth factor of replicas"},
+    {0}};
+/* Keys that do not read well by themselves. The first match counts. */
+static const struct name keys[] = {{"federation.nodes", "Number of nodes"},
+                                   {"federation.kind", "Kind of node"},
+                                   {"federation.join_over", "Joining period"},
+                                   {"federation.feeds", "Number of feeds"},
+                                   {"federation.view", "Membership protocol"},
+                                   {"federation.active", "Active view size"},
+                                   {"federation.spread", "Broadcast protocol"},
+                                   {"federation.dials_only", "Nodes without an endpoint"},
+                                   {"topology", "Topology"},
+                                   {"topology.kind", "Topology"},
+                                   {"topology.file", "Topology"},
+                                   {"topology.latency", "Link latency"},
+                                   {"topology.degree", "Node degree"},
+                                   {"topology.probability", "Edge probability"},
+                                   {"topology.hubs", "Hubs per country"},
+                                   {"links.bandwidth", "Link bandwidth"},
+                                   {"links.access", "Access bandwidth"},
+                                   {"links.loss", "Message loss"},
+                                   {"links.duplicate", "Duplicated messages"},
+                                   {"links.reorder", "Reordered messages"},
+                                   {"links.queue", "Queue length"},
+                                   {"workload.*.rate", "Publication rate"},
+                                   {"workload.*.content", "Message size"},
+                                   {"workload.*.count", "Number of deltas"},
+                                   {"workload.*.zipf", "Zipf exponent"},
+                                   {"workload.*.burst", "Burst size"},
+                                   {"workload.*.ops", "Operations per delta"},
+                                   {"faults.*.what", "Fault"},
+                                   {"faults.*.at", "Start of the fault"},
+                                   {"faults.*.for", "Duration of the fault"},
+                                   {"faults.*.every", "Interval between faults"},
+                                   {"faults.*.share", "Affected nodes"},
+                                   {"faults.*.count", "Affected nodes"},
+                                   {"faults.*.rate", "Fault rate"},
+                                   {"faults.*.down", "Downtime"},
+                                   {"faults.*.skew", "Clock skew"},
+                                   {"dishonest.*.what", "Dishonest behaviour"},
+                                   {"dishonest.*.share", "Dishonest nodes"},
+                                   {"dishonest.*.count", "Dishonest nodes"},
+                                   {"faults.*.session", "Session length, mean"},
+                                   {"bootstrap.peers", "Peers in the bootstrap list"},
+                                   {"bootstrap.honest", "Honest peers in the bootstrap list"},
+                                   {"bootstrap.dishonest", "Dishonest peers in the bootstrap list"},
+                                   {"classes.*.up", "Uplink bandwidth of the class"},
+                                   {"classes.*.down", "Downlink bandwidth of the class"},
+                                   {"classes.*.verify", "Verification time of the class"},
+                                   {"classes.*.count", "Nodes in the class"},
+                                   {"classes.*.share", "Nodes in the class"},
+                                   {"classes.*.spread", "Broadcast protocol of the class"},
+                                   {"links.downlink", "Downlink bandwidth"},
+                                   {"run.for", "Simulated time"},
+                                   {"measure.from", "Warm-up time"},
+                                   {0}};
+
+static const char *look_up(const struct name *table, const char *name)
+{
+    while (table->pattern && fnmatch(table->pattern, name, 0) != 0)
+        table++;
+    return table->text;
+}
+
+/* Appends a name with spaces for its dots and underscores, and without list indices. */
+static void append_words(struct fc_label *label, const char *name, size_t len)
+{
+    size_t end = strlen(label->text);
+    for (size_t i = 0; i < len && end + 1 < sizeof label->text; i++) {
+        size_t digits = name[i] == '.' ? strspn(name + i + 1, "0123456789") : 0;
+        if (digits > 0 && (i + 1 + digits == len || name[i + 1 + digits] == '.'))
+            i += digits;
+        else
+            label->text[end++] = (char)(name[i] == '.' || name[i] == '_' ? ' ' : name[i]);
+    }
+    label->text[end] = 0;
+}
+
+static void capitalise(struct fc_label *label)
+{
+    if (label->text[0] >= 'a' && label->text[0] <= 'z')
+        label->text[0] = (char)(label->text[0] - 'a' + 'A');
+}
+
+static const struct fc_measure_info *find_info(const char *name, bool of_class)
+{
+    for (int i = 0; of_class && i < FC_CLASS_MEASURE_COUNT; i++)
+        if (strcmp(fc_class_measure_info((enum fc_class_measure)i)->name, name) == 0)
+            return fc_class_measure_info((enum fc_class_measure)i);
+    for (int i = 0; i < FC_MEASURE_COUNT; i++)
+        if (strcmp(fc_measure_info((enum fc_measure)i)->name, name) == 0)
+            return fc_measure_info((enum fc_measure)i);
+    return NULL;
+}
+
+struct fc_label fc_label_of_measure(const char *name)
+{
+    struct fc_label label = {0};
+    bool of_class = fnmatch("classes.*.*", name, 0) == 0;
+    const char *own = of_class ? strrchr(name, '.') + 1 : name;
+    const struct fc_measure_info *info = find_info(own, of_class);
+    if (info) {
+        const char *text = look_up(measures, own);
+        bool share = strncmp(info->text, "share of", 8) == 0 || fnmatch("delivery*", own, 0) == 0;
+        snprintf(label.text, sizeof label.text, "%s", text ? text : info->text);
+        label.unit = share ? "share" : info->unit;
+    } else { /* a module's counter */
+        bool time = fnmatch("*_us", own, 0) == 0;
+        append_words(&label, own, strlen(own) - (time ? 3 : 0));
+        label.unit = time ? "us" : strstr(own, "bytes") ? "B" : "1";
+    }
+    if (of_class) {
+        const char *class = strchr(name, '.') + 1;
+        append_words(&label, ": ", 2);
+        append_words(&label, class, (size_t)(own - 1 - class));
+    }
+    capitalise(&label);
+    return label;
+}
+
+struct fc_label fc_label_of_key(const char *key)
+{
+    struct fc_label label = {.unit = ""};
+    const char *text = look_up(keys, key);
+    if (fnmatch("federation.*", key, 0) == 0 || fnmatch("links.*", key, 0) == 0 ||
+        fnmatch("modules.*", key, 0) == 0)
+        key = strchr(key, '.') + 1;
+    if (text)
+        snprintf(label.text, sizeof label.text, "%s", text);
+    else
+        append_words(&label, key, strlen(key));
+    capitalise(&label);
+    return label;
+}

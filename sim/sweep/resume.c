@@ -1,0 +1,206 @@
+#include "sim/sweep/resume.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/results/build.h"
+#include "sim/sweep/fail.h"
+#include "sim/sweep/rows.h"
+#include "store/base/append.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+#include "store/os/path.h"
+
+struct range { /* of bytes in a file */
+    uint64_t offset, len;
+};
+enum { ROWS, PER_NODE, FILES };
+struct record { /* a run that has a row */
+    uint32_t run;
+    struct range in[FILES];
+    struct fc_checksum per_node;
+    bool complete;
+};
+struct recovery {
+    const struct fc_sweep *sweep;
+    struct record *records;
+    uint32_t count;
+    struct range header; /* of the per-node table */
+    struct fc_coverage coverage;
+};
+
+char *fc_sweep_folder(const struct fc_sweep *sweep, const char *results, uint32_t number)
+{
+    char *path;
+    int digits = snprintf(NULL, 0, "%u", sweep->runs);
+    return asprintf(&path, "%s/run-%0*u", results, digits, number) < 0 ? NULL : path;
+}
+
+bool fc_sweep_claim_folder(const struct fc_sweep *sweep, const char *results)
+{
+    if (mkdir(results, 0777) != 0 && errno != EEXIST)
+        return fc_fail_file(results, FC_E_IO);
+    struct fc_buf found = {0};
+    struct fc_span id = fc_span_str(sweep->id.hex);
+    char *path = fc_path_join(results, "sweep-id");
+    enum fc_err err = path ? fc_file_write(path, id, 0644, true) : FC_E_NOMEM;
+    if (err == FC_E_KNOWN)
+        err = fc_file_read(path, sizeof sweep->id, &found);
+    bool ok = err == FC_OK || fc_fail_file(results, err);
+    if (ok && found.len > 0 && !fc_span_begins(fc_buf_span(&found), id))
+        ok = fc_fail("%s holds the results of a different sweep; choose another folder", results);
+    fc_buf_finish(&found);
+    free(path);
+    return ok;
+}
+
+static bool add_record(void *ctx, const struct fc_run_row *row)
+{
+    struct recovery *recovery = ctx;
+    const struct fc_sweep *sweep = recovery->sweep;
+    const char *commit = fc_json_get_text(row->json, "commit");
+    const char *per_node = fc_json_get_text(row->sweep, "per_node");
+    uint32_t index;
+    if (strcmp(row->sweep_id, sweep->id.hex) != 0 || row->runs != sweep->runs)
+        return fc_fail("%s holds a different sweep: the scenario, an input file, the values or the "
+                       "seeds differ; repeat the original command, or choose another file",
+                       row->path);
+    if (!fc_sweep_in_shard(sweep, row->run))
+        return fc_fail("%s holds run %u, which is not in shard %u/%u; repeat the original --shard",
+                       row->path, row->run, sweep->shard, sweep->shards);
+    if (!commit || strcmp(commit, fc_build_commit()) != 0)
+        return fc_fail("%s was begun by build %s, but this is build %s; resume with that build, or "
+                       "start again without --resume",
+                       row->path, commit ? commit : "unknown", fc_build_commit());
+    if (!fc_coverage_add(&recovery->coverage, row, &index))
+        return false;
+    if (!fc_list_room_of(recovery->records, recovery->count))
+        return fc_fail_memory();
+    struct record *record = &recovery->records[recovery->count++];
+    *record = (struct record){.run = row->run, .in[ROWS] = {row->offset, row->text.len}};
+    snprintf(record->per_node.hex, sizeof record->per_node.hex, "%s", per_node ? per_node : "");
+    return true;
+}
+
+static int by_run(const void *a, const void *b)
+{
+    uint32_t left = ((const struct record *)a)->run, right = ((const struct record *)b)->run;
+    return (left > right) - (left < right);
+}
+
+/* A run's rows count only if they have the checksum that its summary recorded. */
+static void match_block(struct recovery *recovery, uint32_t run, uint64_t end, struct fc_buf *block)
+{
+    struct record key = {.run = run}, *record = NULL;
+    if (recovery->count > 0)
+        record = bsearch(&key, recovery->records, recovery->count, sizeof key, by_run);
+    struct fc_checksum sum = fc_checksum_of(fc_buf_span(block));
+    if (record && strcmp(sum.hex, record->per_node.hex) == 0)
+        record->in[PER_NODE] = (struct range){end - block->len, block->len};
+    fc_buf_clear(block);
+}
+
+static bool scan_per_node(struct recovery *recovery, const char *path)
+{
+    FILE *file = fopen(path, "re");
+    if (!file)
+        return errno == ENOENT || fc_fail_file(path, FC_E_IO);
+    struct fc_buf block = {0};
+    char *line = NULL;
+    size_t capacity = 0;
+    uint64_t offset = 0;
+    uint32_t run = 0;
+    ssize_t len;
+    while (!block.failed && (len = getline(&line, &capacity, file)) > 0 && line[len - 1] == '\n') {
+        uint32_t number = (uint32_t)strtoul(line, NULL, 10);
+        if (offset == 0 && strncmp(line, "run,", 4) == 0)
+            recovery->header.len = (uint64_t)len;
+        if (number != run)
+            match_block(recovery, run, offset, &block);
+        run = number;
+        fc_buf_append(&block, line, (size_t)len);
+        offset += (uint64_t)len;
+    }
+    bool ok = block.failed ? fc_fail_memory() : !ferror(file) || fc_fail_file(path, FC_E_IO);
+    match_block(recovery, run, offset, &block);
+    fc_buf_finish(&block);
+    free(line);
+    (void)fclose(file);
+    return ok;
+}
+
+static bool has_folder(const struct fc_sweep *sweep, const char *results, uint32_t run)
+{
+    char *folder = fc_sweep_folder(sweep, results, run);
+    char *summary = folder ? fc_path_join(folder, "summary.json") : NULL;
+    bool found = summary && access(summary, R_OK) == 0;
+    free(summary);
+    free(folder);
+    return found;
+}
+
+static bool copy_range(FILE *from, struct range range, FILE *to)
+{
+    char chunk[1 << 14];
+    bool ok = fseeko(from, (off_t)range.offset, SEEK_SET) == 0;
+    while (ok && range.len > 0) {
+        size_t len = range.len < sizeof chunk ? (size_t)range.len : sizeof chunk;
+        ok = fread(chunk, 1, len, from) == len && fwrite(chunk, 1, len, to) == len;
+        range.len -= len;
+    }
+    return ok;
+}
+
+/* Replaces the file atomically, so that a second interruption loses nothing. */
+static bool rewrite(const struct recovery *recovery, const char *path, int which)
+{
+    struct fc_file_draft draft;
+    struct stat about;
+    if (stat(path, &about) != 0)
+        return errno == ENOENT || fc_fail_file(path, FC_E_IO);
+    FILE *from = fopen(path, "re");
+    enum fc_err err = from ? fc_file_draft_open(path, &draft) : FC_E_IO;
+    if (err == FC_OK) {
+        bool ok = which == ROWS || copy_range(from, recovery->header, draft.stream);
+        for (uint32_t i = 0; ok && i < recovery->count; i++)
+            if (recovery->records[i].complete)
+                ok = copy_range(from, recovery->records[i].in[which], draft.stream);
+        err = fc_file_draft_close(&draft, about.st_mode & 0777, ok);
+        err = ok ? err : FC_E_IO;
+    }
+    bool ok = err == FC_OK || fc_fail_file(path, err);
+    if (from)
+        (void)fclose(from);
+    return ok;
+}
+
+static bool is_regular_or_absent(const char *path)
+{
+    struct stat about;
+    return !path || stat(path, &about) != 0 || S_ISREG(about.st_mode) ||
+           fc_fail("%s: --resume needs a regular file", path);
+}
+
+bool fc_sweep_recover(const struct fc_sweep *sweep, const struct fc_sweep_paths *paths)
+{
+    struct recovery recovery = {.sweep = sweep};
+    bool ok = is_regular_or_absent(paths->rows) && is_regular_or_absent(paths->per_node);
+    if (ok && access(paths->rows, F_OK) == 0)
+        ok = fc_rows_read(paths->rows, true, add_record, &recovery);
+    if (ok && recovery.count > 0)
+        qsort(recovery.records, recovery.count, sizeof *recovery.records, by_run);
+    if (ok && paths->per_node)
+        ok = scan_per_node(&recovery, paths->per_node);
+    for (uint32_t i = 0; ok && i < recovery.count; i++) {
+        struct record *record = &recovery.records[i];
+        record->complete = (!paths->per_node || record->in[PER_NODE].len > 0) &&
+                           (!paths->results || has_folder(sweep, paths->results, record->run));
+    }
+    ok = ok && rewrite(&recovery, paths->rows, ROWS) &&
+         (!paths->per_node || rewrite(&recovery, paths->per_node, PER_NODE));
+    fc_coverage_finish(&recovery.coverage);
+    free(recovery.records);
+    return ok;
+}

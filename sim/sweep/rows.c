@@ -1,0 +1,139 @@
+#include "sim/sweep/rows.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <sys/stat.h>
+
+#include "sim/sweep/fail.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+#include "store/os/path.h"
+
+static bool read_position(struct fc_run_row *row)
+{
+    uint64_t run = 0, runs = 0;
+    row->sweep = fc_json_get(row->json, "sweep");
+    row->sweep_id = row->sweep ? fc_json_get_text(row->sweep, "id") : "";
+    if (row->sweep && (!row->sweep_id || strlen(row->sweep_id) > 64 ||
+                       fc_json_get_uint(row->sweep, "run", &run) != FC_OK ||
+                       fc_json_get_uint(row->sweep, "runs", &runs) != FC_OK || run < 1 ||
+                       run > runs || runs > FC_SWEEP_RUNS_MAX))
+        return false;
+    row->run = (uint32_t)run;
+    row->runs = (uint32_t)runs;
+    return true;
+}
+
+static bool refuse(const struct fc_run_row *row)
+{
+    if (row->line == 1 && fc_span_begins(row->text, fc_span_str("name,seed,")))
+        return fc_fail("%s is CSV, but JSON lines are needed; run the sweep without --csv",
+                       row->path);
+    return fc_fail("%s:%" PRIu64 ": not a run summary; if a sweep was interrupted here, complete "
+                   "it with --resume",
+                   row->path, row->line);
+}
+
+static bool visit_row(struct fc_run_row *row, bool (*visit)(void *, const struct fc_run_row *),
+                      void *ctx)
+{
+    struct fc_json_value *json = NULL;
+    enum fc_err err = fc_json_parse(row->text, &json, NULL);
+    row->json = json;
+    bool valid = err == FC_OK && fc_json_kind(fc_json_get(json, "measures")) == FC_JSON_OBJECT &&
+                 read_position(row);
+    bool ok = valid ? visit(ctx, row) : err == FC_E_NOMEM ? fc_fail_memory() : refuse(row);
+    fc_json_free(json);
+    return ok;
+}
+
+static bool read_file(const char *path, bool skip_torn,
+                      bool (*visit)(void *, const struct fc_run_row *), void *ctx)
+{
+    FILE *file = fopen(path, "re");
+    if (!file)
+        return fc_fail_file(path, FC_E_IO);
+    struct fc_run_row row = {.path = path};
+    char *line = NULL;
+    size_t capacity = 0;
+    ssize_t len;
+    bool ok = true;
+    while (ok && (len = getline(&line, &capacity, file)) > 0) {
+        /* Only the start of a row counts as torn: anything else is some other file. */
+        bool torn = skip_torn && line[len - 1] != '\n' && (line[0] == '{' || line[0] == 0);
+        row.line++;
+        row.text = fc_span(line, (size_t)len);
+        if (!torn && strspn(line, " \t\r\n") != (size_t)len)
+            ok = visit_row(&row, visit, ctx);
+        row.offset += (uint64_t)len;
+    }
+    if (ok && ferror(file))
+        ok = fc_fail_file(path, FC_E_IO);
+    free(line);
+    (void)fclose(file);
+    return ok;
+}
+
+bool fc_rows_read(const char *path, bool skip_torn,
+                  bool (*visit)(void *ctx, const struct fc_run_row *row), void *ctx)
+{
+    struct stat about;
+    if (stat(path, &about) != 0 || !S_ISDIR(about.st_mode))
+        return read_file(path, skip_torn, visit, ctx);
+    char *summary = fc_path_join(path, "summary.json");
+    bool ok = summary ? read_file(summary, skip_torn, visit, ctx) : fc_fail_memory();
+    free(summary);
+    return ok;
+}
+
+bool fc_coverage_add(struct fc_coverage *coverage, const struct fc_run_row *row, uint32_t *index)
+{
+    uint32_t at = 0;
+    while (at < coverage->count && strcmp(coverage->sweeps[at].id, row->sweep_id) != 0)
+        at++;
+    if (at == coverage->count) {
+        if (!fc_list_room_of(coverage->sweeps, coverage->count))
+            return fc_fail_memory();
+        struct fc_coverage_sweep *added = &coverage->sweeps[coverage->count++];
+        *added = (struct fc_coverage_sweep){.runs = row->runs, .has = calloc(row->runs + 1u, 1)};
+        snprintf(added->id, sizeof added->id, "%s", row->sweep_id);
+        if (!added->has)
+            return fc_fail_memory();
+    }
+    struct fc_coverage_sweep *sweep = &coverage->sweeps[at];
+    if (row->runs != sweep->runs)
+        return refuse(row);
+    if (sweep->has[row->run])
+        return fc_fail("%s:%" PRIu64 ": run %u of the sweep occurs twice; give each shard once",
+                       row->path, row->line, row->run);
+    sweep->has[row->run] = true;
+    sweep->found++;
+    *index = at;
+    return true;
+}
+
+bool fc_coverage_missing(const struct fc_coverage *coverage, char *out, size_t size)
+{
+    enum { LISTED = 6 };
+    for (uint32_t i = 0; i < coverage->count; i++) {
+        const struct fc_coverage_sweep *sweep = &coverage->sweeps[i];
+        uint32_t missing = sweep->runs - sweep->found, listed = 0;
+        char list[LISTED * 12] = "";
+        for (uint32_t run = 1; run <= sweep->runs && listed < LISTED; run++)
+            if (!sweep->has[run])
+                snprintf(list + strlen(list), 12, "%s%u", listed++ > 0 ? ", " : "", run);
+        if (missing == 0)
+            continue;
+        snprintf(out, size, "%u of the sweep's %u runs %s missing (%s%s)", missing, sweep->runs,
+                 missing == 1 ? "is" : "are", list, missing > LISTED ? ", ..." : "");
+        return true;
+    }
+    return false;
+}
+
+void fc_coverage_finish(struct fc_coverage *coverage)
+{
+    for (uint32_t i = 0; i < coverage->count; i++)
+        free(coverage->sweeps[i].has);
+    free(coverage->sweeps);
+}

@@ -1,0 +1,51 @@
+/* A sweep's definition: a base scenario, the values of the keys that it varies, and seeds. Runs are
+ * numbered from 1; the seed changes fastest, then the last key. */
+#ifndef FC_SIM_STUDY_SWEEP_H
+#define FC_SIM_STUDY_SWEEP_H
+
+#include "sim/scenario/scenario.h"
+#include "sim/sweep/checksum.h"
+
+enum { FC_SWEEP_KEYS_MAX = 8, FC_SWEEP_VALUES_MAX = 1000 };
+struct fc_sweep_key {
+    char *name;
+    char *values[FC_SWEEP_VALUES_MAX];
+    uint32_t count;
+};
+struct fc_sweep { /* owns all that it points to */
+    struct fc_scenario base;
+    struct fc_sweep_key keys[FC_SWEEP_KEYS_MAX];
+    uint32_t key_count;
+    uint64_t *seeds;
+    uint32_t seed_count;
+    uint32_t shard, shards; /* this process does every shards-th run from `shard` on; 0: all */
+    /* set by fc_sweep_plan */
+    uint32_t runs;
+    struct fc_checksum id; /* of all that determines the results, except the build */
+};
+struct fc_sweep_run {
+    uint32_t number;
+    uint64_t seed;
+    char texts[FC_SWEEP_KEYS_MAX][FC_SCENARIO_TEXT_MAX];
+    const char *sets[FC_SWEEP_KEYS_MAX]; /* "key=value", pointing into `texts` */
+    uint32_t set_count;
+};
+
+/* Checks every combination of values, and sets `runs` and `id`. False: with a message. */
+bool fc_sweep_plan(struct fc_sweep *sweep);
+bool fc_sweep_in_shard(const struct fc_sweep *sweep, uint32_t number);
+void fc_sweep_run(const struct fc_sweep *sweep, uint32_t number, struct fc_sweep_run *out);
+/* The checked scenario of a run. False: with a message, and `out` needs no finish. */
+bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
+                       struct fc_scenario *out);
+/* Appends the row's member `sweep` as a JSON object. `per_node` are the run's rows in the per-node
+ * table, or empty. False: with a message. */
+bool fc_sweep_describe(const struct fc_sweep *sweep, const struct fc_sweep_run *run,
+                       struct fc_scenario *scenario, struct fc_span per_node, struct fc_buf *out);
+/* Turns a run's nodes.csv into its part of the per-node table: the run's number, seed and varied
+ * values go in front of each row. */
+void fc_sweep_per_node(const struct fc_sweep_run *run, struct fc_span nodes_csv,
+                       struct fc_buf *header, struct fc_buf *rows);
+void fc_sweep_finish(struct fc_sweep *sweep);
+
+#endif
