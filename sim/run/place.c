@@ -7,13 +7,14 @@
 #include "sim/run/priv.h"
 #include "sim/underlay/placement.h"
 
-/* Placement has random numbers of its own, so that it does not change the run's other choices. */
+/* Placement has random numbers of its own, so that it does not change the run's other choices.
+ * The first number drawn depends only on the first 16 bytes of the seed, so the group is there. */
 static struct fc_rng group_rng(const struct fc_run *run, uint32_t group)
 {
-    uint8_t seed[32] = {'p', 'l', 'a', 'c', 'e'};
+    uint8_t seed[32] = {'s', 'i', 't', 'e'};
     struct fc_rng rng;
     fc_put_be64(seed + 8, run->scenario->seed);
-    fc_put_be32(seed + 16, group);
+    fc_put_be32(seed + 4, group);
     fc_rng_init(&rng, seed);
     return rng;
 }
