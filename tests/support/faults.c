@@ -10,6 +10,8 @@ void faults_needs(enum fc_fault_kind kind, char out[200])
     const struct fc_section *section = &fc_sections[FC_SECTION_FAULTS];
     size_t used = 0;
     out[0] = 0;
+    if (kind == FC_FAULT_CHURN) /* needs one of two keys, which the table cannot express */
+        used = (size_t)snprintf(out, 200, ", rate: 1 %%/h");
     for (uint32_t i = 1; i < section->field_count; i++) {
         const struct fc_field *field = &section->fields[i];
         char value[FC_QUANTITY_TEXT_MAX] = "1";
