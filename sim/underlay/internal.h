@@ -35,6 +35,7 @@ struct fc_underlay {
     struct fc_hash_map pair_index; /* low and high -> index into pairs */
     uint64_t *free_ns; /* of each edge and direction: when its queue is empty; NULL: no speeds */
 
+    struct fc_volume *direct;  /* as `pending`, by slot of topology->neighbours; NULL: none yet */
     struct fc_volume *edges;   /* of each edge: from a to b, from b to a */
     struct fc_border *borders; /* region_count squared */
     uint64_t bytes, cross_border_bytes;
@@ -44,6 +45,8 @@ struct fc_underlay {
 
 /* The pair of two different, connected sites of a graph; valid until the next call. */
 struct fc_site_pair *fc_underlay_pair(struct fc_underlay *underlay, uint32_t a, uint32_t b);
+/* Where traffic from one site of a graph to another, connected one is counted until a flush. */
+struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t from, uint32_t to);
 /* Valid until the next query. */
 struct fc_route fc_underlay_route(struct fc_underlay *underlay, const struct fc_site_pair *pair);
 /* Adds the pending traffic of all pairs to edges and borders. */

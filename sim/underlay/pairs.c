@@ -1,5 +1,6 @@
 /* Route cache: one entry per pair of sites, with the traffic not yet added to its edges. */
 #include <assert.h>
+#include <stdlib.h>
 
 #include "sim/underlay/internal.h"
 #include "store/base/list.h"
@@ -7,36 +8,76 @@
 enum {
     CACHED_PAIRS_MAX = 1 << 21, /* then the cache is flushed and starts again */
     CACHED_HOPS_MAX = 16,       /* longer paths are found again when they are needed */
+    SCANNED_DEGREE = 32,        /* up to here, scanning a site's neighbours beats the hash map */
 };
 
 /* A site without a country is skipped: the border is between the countries before and after it. */
-static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
+static void flush_route(struct fc_underlay *underlay, uint32_t site, struct fc_route route,
+                        const struct fc_volume pending[2])
 {
     const struct fc_topology *topology = underlay->config.topology;
-    uint32_t site = pair->low, region = topology->sites[site].region;
-    struct fc_route route = fc_underlay_route(underlay, pair);
+    uint32_t region = topology->sites[site].region;
     bool crosses = false;
     for (uint32_t i = 0; i < route.edge_count; i++) {
         const struct fc_edge *edge = &topology->edges[route.edges[i]];
         struct fc_volume *directions = &underlay->edges[(size_t)2 * route.edges[i]];
-        fc_volume_add(&directions[edge->a != site], pair->pending[0]);
-        fc_volume_add(&directions[edge->a == site], pair->pending[1]);
+        fc_volume_add(&directions[edge->a != site], pending[0]);
+        fc_volume_add(&directions[edge->a == site], pending[1]);
         site = fc_edge_other_end(edge, site);
         uint32_t next = topology->sites[site].region;
         if (fc_is_border(region, next)) {
-            fc_volume_add(&fc_underlay_border(underlay, region, next)->crossing, pair->pending[0]);
-            fc_volume_add(&fc_underlay_border(underlay, next, region)->crossing, pair->pending[1]);
+            fc_volume_add(&fc_underlay_border(underlay, region, next)->crossing, pending[0]);
+            fc_volume_add(&fc_underlay_border(underlay, next, region)->crossing, pending[1]);
             crosses = true;
         }
         region = next != FC_TOPOLOGY_NONE ? next : region;
     }
     if (crosses)
-        underlay->cross_border_bytes += pair->pending[0].bytes + pair->pending[1].bytes;
+        underlay->cross_border_bytes += pending[0].bytes + pending[1].bytes;
+}
+
+static void flush_pair(struct fc_underlay *underlay, struct fc_site_pair *pair)
+{
+    flush_route(underlay, pair->low, fc_underlay_route(underlay, pair), pair->pending);
     pair->pending[0] = pair->pending[1] = (struct fc_volume){0};
+}
+
+static void flush_direct(struct fc_underlay *underlay, uint32_t site)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    for (uint64_t slot = topology->first[site]; slot < topology->first[site + 1]; slot++) {
+        if (underlay->direct[slot].messages == 0)
+            continue;
+        uint32_t other = topology->neighbours[slot];
+        uint32_t low = site < other ? site : other, high = site < other ? other : site;
+        struct fc_volume pending[2] = {{0}};
+        struct fc_route route;
+        pending[site > other] = underlay->direct[slot];
+        bool found = fc_routes_find(underlay->routes, low, high, &route);
+        assert(found);
+        flush_route(underlay, low, route, pending);
+        underlay->direct[slot] = (struct fc_volume){0};
+    }
+}
+
+/* A node sends to its neighbours in a burst, so their counters lie side by side in memory. */
+struct fc_volume *fc_underlay_pending(struct fc_underlay *underlay, uint32_t from, uint32_t to)
+{
+    const struct fc_topology *topology = underlay->config.topology;
+    uint64_t first = topology->first[from], end = topology->first[from + 1];
+    if (!underlay->direct)
+        underlay->direct = calloc(topology->first[topology->node_count], sizeof *underlay->direct);
+    if (underlay->direct && underlay->outages == 0 && end - first <= SCANNED_DEGREE)
+        for (uint64_t slot = first; slot < end; slot++)
+            if (topology->neighbours[slot] == to)
+                return &underlay->direct[slot];
+    return &fc_underlay_pair(underlay, from, to)->pending[from > to];
 }
 
 void fc_underlay_flush(struct fc_underlay *underlay)
 {
+    for (uint32_t i = 0; underlay->direct && i < underlay->config.topology->node_count; i++)
+        flush_direct(underlay, i);
     for (uint32_t i = 0; i < underlay->pair_count; i++)
         if (underlay->pairs[i].pending[0].messages + underlay->pairs[i].pending[1].messages > 0)
             flush_pair(underlay, &underlay->pairs[i]);

@@ -30,7 +30,7 @@ void fc_underlay_count(struct fc_underlay *underlay, uint32_t from, uint32_t to,
     if (!underlay->config.topology->whole) {
         uint32_t here = underlay->config.site_of[from], there = underlay->config.site_of[to];
         if (here != there)
-            fc_volume_add(&fc_underlay_pair(underlay, here, there)->pending[here > there], message);
+            fc_volume_add(fc_underlay_pending(underlay, here, there), message);
     } else if (abroad) {
         fc_volume_add(&fc_underlay_border(underlay, origin, destination)->crossing, message);
         underlay->cross_border_bytes += bytes;

@@ -64,6 +64,7 @@ void fc_underlay_destroy(struct fc_underlay *underlay)
     free(underlay->pairs);
     fc_buf_finish(&underlay->paths);
     free(underlay->free_ns);
+    free(underlay->direct);
     free(underlay->edges);
     free(underlay->borders);
     free(underlay);
