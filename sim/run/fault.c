@@ -33,8 +33,11 @@ static struct fc_active_fault *add(struct fc_run *run, const struct fc_fault_spe
 
 static enum fc_err refuse(struct fc_run *run, const struct fc_fault_spec *spec, const char *why)
 {
-    snprintf(run->error->text, sizeof run->error->text, "%s:%u: %s %s", run->scenario->name,
-             spec->line, fc_fault_name(spec->kind), why);
+    char line[16] = "";
+    if (spec->line != 0) /* a fault from --set has none */
+        snprintf(line, sizeof line, ":%u", spec->line);
+    snprintf(run->error->text, sizeof run->error->text, "%s%s: %s %s", run->scenario->name, line,
+             fc_fault_name(spec->kind), why);
     return FC_E_ARG;
 }
 

@@ -147,7 +147,7 @@ enum fc_err fc_fault_check_selection(struct fc_run *run, const struct fc_active_
                                         "other sites");
     }
     if (pick->kind != FC_PICK_SITES)
-        return fc_run_pick_fault(run, pick, fault->count, why->text) ? FC_E_ARG : FC_OK;
+        return fc_run_pick_fault(run, pick, fault->count, why) ? FC_E_ARG : FC_OK;
     for (uint32_t i = 0; i < pick->count; i++)
         if (fc_sites_find(&run->sites, pick->names[i], &site, why) != FC_OK)
             return FC_E_ARG;

@@ -35,7 +35,7 @@ static enum fc_err refuse(struct fc_run *run, const struct fc_dishonest_spec *sp
 static enum fc_err begin_group(struct fc_run *run, uint8_t *may, uint32_t group)
 {
     const struct fc_dishonest_spec *spec = &run->scenario->dishonest[group];
-    char why[96];
+    struct fc_topology_fault why;
     uint32_t count, *list = fc_run_pick(run, &spec->pick, may, &count);
     uint32_t asked = fc_run_pick_asks(run, &spec->pick);
     if (!list)
@@ -48,13 +48,13 @@ static enum fc_err begin_group(struct fc_run *run, uint8_t *may, uint32_t group)
         fc_results_dishonest(run->results, list[i]);
     }
     free(list);
-    if (fc_run_pick_fault(run, &spec->pick, count, why))
-        return refuse(run, spec, why);
-    snprintf(why, sizeof why,
+    if (fc_run_pick_fault(run, &spec->pick, count, &why))
+        return refuse(run, spec, why.text);
+    snprintf(why.text, sizeof why.text,
              "needs %u nodes, but only %u remain besides node 0 and the other groups", asked,
              count);
     if (count < asked)
-        return refuse(run, spec, why);
+        return refuse(run, spec, why.text);
     fc_run_alarm(run, spec->from_us + 1, FC_ACTION_LIE, group);
     return FC_OK;
 }

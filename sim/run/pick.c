@@ -5,6 +5,7 @@
 
 #include "sim/run/priv.h"
 #include "sim/topology/europe.h"
+#include "sim/underlay/sites.h"
 #include "store/base/sorted.h"
 
 uint64_t fc_run_wait_us(struct fc_run *run, uint64_t mean_us)
@@ -165,20 +166,20 @@ static bool is_country(const struct fc_topology *topology, const char *code)
 }
 
 const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pick, uint32_t found,
-                              char text[96])
+                              struct fc_topology_fault *why)
 {
     if (pick->kind != FC_PICK_COUNTRIES)
         return NULL;
     for (uint32_t i = 0; i < pick->count; i++)
         if (!is_country(&run->topology, pick->countries[i])) {
-            snprintf(text, 96, "names %s, which is not a country in the topology",
-                     pick->countries[i]);
-            return text;
+            fc_underlay_refuse_country(&run->topology, pick->countries[i],
+                                       "which is not a country in the topology", why);
+            return why->text;
         }
     if (found > 0)
         return NULL;
-    snprintf(text, 96, "matches no nodes: no node is in %s%s",
+    snprintf(why->text, sizeof why->text, "matches no nodes: no node is in %s%s",
              pick->count ? pick->countries[0] : "any country",
              pick->count > 1 ? " or the others" : "");
-    return text;
+    return why->text;
 }

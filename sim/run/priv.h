@@ -197,7 +197,7 @@ uint32_t *fc_run_pick(struct fc_run *run, const struct fc_pick *pick, const uint
 /* What is wrong with a pick that names countries and found so many: one of them is neither on the
  * map nor in the topology's file, or nobody is there. NULL: nothing. */
 const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pick, uint32_t found,
-                              char text[96]);
+                              struct fc_topology_fault *why);
 /* How many it wants; of countries one at least. */
 uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick);
 

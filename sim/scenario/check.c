@@ -166,9 +166,10 @@ static bool pick_fits(const struct check *check, const char *list, uint32_t inde
             fc_topology_kind_name(scenario->topology.kind));
     for (uint32_t i = 0; pick->kind == FC_PICK_COUNTRIES && i < pick->count; i++)
         if (!scenario->topology_file && !has_country(&scenario->topology, pick->countries[i]))
-            return clash_in(check, list, index, "countries", "names %s, which is not on the map%s",
-                            pick->countries[i],
-                            scenario->topology.countries[0] ? " of topology.countries" : "");
+            return clash_in(
+                check, list, index, "countries", "names %s, which is not on the map%s%s",
+                pick->countries[i], scenario->topology.countries[0] ? " of topology.countries" : "",
+                strcmp(pick->countries[i], "UK") == 0 ? "; the United Kingdom is GB" : "");
     if (nodes == 0)
         return true; /* known later */
     if (pick->kind == FC_PICK_COUNT && pick->count > nodes)

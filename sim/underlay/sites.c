@@ -70,6 +70,23 @@ enum fc_err fc_sites_find(struct fc_sites *sites, const char *name, uint32_t *si
                               near ? near : name_at(sites->topology, 0), near ? "?" : "");
 }
 
+enum fc_err fc_underlay_refuse_country(const struct fc_topology *topology, const char *code,
+                                       const char *problem, struct fc_topology_fault *fault)
+{
+    enum fc_err err = fc_underlay_refuse(
+        fault,
+        "names %s, %s; %sto select sites by name, use sites: [...]; the topology's countries:%s",
+        code, problem, strcmp(code, "UK") == 0 ? "the United Kingdom is GB; " : "",
+        topology->region_count == 0 ? " none" : "");
+    size_t size = sizeof fault->text, used = strlen(fault->text);
+    for (uint32_t i = 0; i < topology->region_count && used + sizeof " ..." <= size; i++) {
+        bool fits = used + sizeof " XX ..." <= size;
+        used += (size_t)snprintf(fault->text + used, size - used, " %.3s",
+                                 fits ? topology->regions[i] : "...");
+    }
+    return err;
+}
+
 static enum fc_err select_countries(const struct fc_topology *topology, const struct fc_pick *pick,
                                     struct fc_rng *rng, bool *chosen,
                                     struct fc_topology_fault *fault)
@@ -85,8 +102,8 @@ static enum fc_err select_countries(const struct fc_topology *topology, const st
         while (region < count && strcmp(topology->regions[region], pick->countries[i]) != 0)
             region++;
         if (region == count)
-            return fc_underlay_refuse(fault, "names %s, where the topology has no site",
-                                      pick->countries[i]);
+            return fc_underlay_refuse_country(topology, pick->countries[i],
+                                              "where the topology has no site", fault);
         regions[region] = true;
     }
     for (uint32_t i = 0; i < topology->node_count; i++) {

@@ -31,5 +31,8 @@ uint32_t fc_share_of(uint32_t total, uint32_t share_ppm);
 /* Writes the message, unless `fault` is NULL, and returns FC_E_ARG. */
 enum fc_err fc_underlay_refuse(struct fc_topology_fault *fault, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Refuses an unknown country: states the problem, and lists the countries of the topology. */
+enum fc_err fc_underlay_refuse_country(const struct fc_topology *topology, const char *code,
+                                       const char *problem, struct fc_topology_fault *fault);
 
 #endif
