@@ -194,7 +194,7 @@ static void fill_faults(const struct fc_results *results, double *value)
         value[FC_MEASURE_CONVERGE_MAX_US] = (double)slowest_us;
     value[FC_MEASURE_HEAL_BYTES] = (double)bytes;
     value[FC_MEASURE_HEAL_MISSING] = (double)missing;
-    if (missing > 0)
+    if (all && missing > 0)
         value[FC_MEASURE_HEAL_RATIO] = (double)bytes / (double)missing;
 }
 

@@ -55,7 +55,7 @@
       "time from the end of a fault until all earlier deltas are on every node: maximum")          \
     X(HEAL_BYTES, "heal_bytes", "B", "bytes sent during that time, excluding newer deltas: sum")   \
     X(HEAL_MISSING, "heal_missing", "B", "bytes missing when faults ended: sum")                   \
-    X(HEAL_RATIO, "heal_ratio", "1", "heal_bytes / heal_missing")                                  \
+    X(HEAL_RATIO, "heal_ratio", "1", "heal_bytes / heal_missing, if every fault converged")        \
     X(EVENTS, "events", "", "simulation events")                                                   \
     X(WALL_US, "wall_us", "us", "wall-clock time of the run")                                      \
     X(CPU_US, "cpu_us", "us", "CPU time of the run")                                               \
