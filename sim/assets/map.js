@@ -3,11 +3,36 @@
 (function () {
   const { make, say, share, clock } = Report;
   const box = { west: -25, east: 46, south: 33, north: 72 };
-  const linksMost = 4000;
+  const linksMost = 4000, aspect = 0.62;
 
-  /* Places: on the map of Europe, by degrees where some are elsewhere, on a circle without any. */
+  /**
+   * Moves nodes that share a location onto a small spiral around it, so that each is visible.
+   * @param {Map<number, number[]>} points longitude and latitude by node; changed in place
+   * @returns {boolean} whether any node was moved
+   */
+  function separate(points) {
+    const sites = new Map(), goldenAngle = 2.39996;
+    let west = Infinity, east = -Infinity, south = Infinity, north = -Infinity;
+    for (const [node, [x, y]] of points) {
+      if (!sites.has(`${x} ${y}`)) sites.set(`${x} ${y}`, []);
+      sites.get(`${x} ${y}`).push(node);
+      [west, east, south, north] = [Math.min(west, x), Math.max(east, x), Math.min(south, y), Math.max(north, y)];
+    }
+    const extent = Math.max(north - south, (east - west) / 3) || 4;
+    for (const nodes of sites.values()) {
+      const step = extent * Math.min(0.012, 0.04 / Math.sqrt(nodes.length));
+      nodes.forEach((node, i) => {
+        const [x, y] = points.get(node), radius = step * Math.sqrt(i);
+        points.set(node, [x + radius * Math.cos(i * goldenAngle) / aspect, y + radius * Math.sin(i * goldenAngle)]);
+      });
+    }
+    return sites.size < points.size;
+  }
+
+  /* Places: on the map of Europe if most are on it and the rest near it, else by degrees; on a circle without any. */
   function placed(nodes) {
-    const known = nodes.some((it) => it.latitude !== null), inside = nodes.every((it) => it.longitude > box.west && it.longitude < box.east && it.latitude > box.south && it.latitude < box.north);
+    const within = (margin) => nodes.filter((it) => it.longitude > box.west - margin && it.longitude < box.east + margin && it.latitude > box.south - margin && it.latitude < box.north + margin).length;
+    const known = nodes.some((it) => it.latitude !== null), inside = within(10) === nodes.length && within(0) > nodes.length / 2;
     const at = (it, i) => known ? [it.longitude, it.latitude]
       : [Math.cos(2 * Math.PI * i / nodes.length), Math.sin(2 * Math.PI * i / nodes.length)];
     return { kind: !known ? "circle" : inside ? "europe" : "degrees", points: new Map(nodes.map((it, i) => [it.node, at(it, i)])) };
@@ -20,9 +45,9 @@
     }
     if (!echarts.getMap("europe")) echarts.registerMap("europe", JSON.parse(document.getElementById("europe").textContent));
     const all = [...points.values()], xs = all.map((it) => it[0]), ys = all.map((it) => it[1]);
-    const fit = [[Math.max(box.west, Math.min(...xs) - 3), Math.min(box.north, Math.max(...ys) + 2)], [Math.min(box.east, Math.max(...xs) + 3), Math.max(box.south, Math.min(...ys) - 2)]];
+    const fit = [[Math.min(...xs) - 3, Math.max(...ys) + 2], [Math.max(...xs) + 3, Math.min(...ys) - 2]];
     return { geo: {
-      map: "europe", silent: true, aspectScale: 0.62, boundingCoords: fit, top: 34, bottom: 8, left: 8, right: 8,
+      map: "europe", silent: true, aspectScale: aspect, boundingCoords: fit, top: 34, bottom: 8, left: 8, right: 8,
       itemStyle: { areaColor: colours.land, borderColor: colours.coast, borderWidth: 0.8 }, emphasis: { disabled: true },
     } };
   }
@@ -78,6 +103,8 @@
     const nodes = some.length > 0 ? some : all; /* on a circle where none has a place */
     if (nodes.length === 0) return null;
     const { kind, points } = placed(nodes), byNode = new Map(nodes.map((it) => [it.node, it]));
+    const separated = kind !== "circle" && separate(points);
+    document.getElementById("outlines").hidden = kind !== "europe";
     const step = Math.ceil(allLinks.length / linksMost);
     const links = allLinks.filter((it, i) => i % step === 0 && points.has(it.a) && points.has(it.b));
     const deltas = new Map(Report.table("deltas.csv").map((it) => [it.delta, it]));
@@ -128,6 +155,7 @@
     const plot = {
       title: kind === "circle" ? "Nodes and links" : "Map", full: true, tall: true, canvas: true,
       note: (kind === "circle" ? "Nodes in numerical order, since none has a location, and the overlay's final links." : "The location of each node, and the overlay's final links.")
+        + (separated ? " Nodes at one site are drawn around it." : "")
         + (nodes.length < all.length ? ` ${all.length - nodes.length} nodes without a location are not shown.` : "") + (links.length < allLinks.length ? ` ${links.length} of ${allLinks.length} links are drawn.` : ""),
       label: "", tableTitle: "Data shown on the map", most: 1000,
       head: ["node", "country", "state at this time"], rows: () => [],

@@ -28,8 +28,12 @@
   }
   function tiles() {
     const m = first.measures, has = (name) => m[name] !== null && m[name] !== undefined;
+    const nodes = Report.table("nodes.csv"), dishonest = nodes.filter((it) => !it.honest).length;
+    const receivers = dishonest === 0 ? `${m.nodes.toLocaleString("en")} nodes`
+      : nodes.length < m.nodes ? "the honest nodes"
+        : `${(nodes.length - dishonest).toLocaleString("en")} honest nodes`;
     const list = [
-      has("delivery") && tile("Delivered", [share(m.delivery), ""], `of ${m.deltas.toLocaleString("en")} deltas to ${m.nodes.toLocaleString("en")} nodes`),
+      has("delivery") && tile("Delivered", [share(m.delivery), ""], `of ${m.deltas.toLocaleString("en")} deltas to ${receivers}`),
       has("latency_p50_us") && tile("To each node", parts(m.latency_p50_us, "us"), `median; 99 % within ${say(m.latency_p99_us, "us")}`),
       has("last_p50_us") && tile("To the last node", parts(m.last_p50_us, "us"), `median; 99 % within ${say(m.last_p99_us, "us")}`),
       has("last_ratio_p99") && tile("Last / direct latency", [`${digits(m.last_ratio_p99)} ×`, ""], "99th percentile; direct to the farthest node"),
@@ -38,7 +42,8 @@
       has("cross_border") && tile("Across borders", [share(m.cross_border), ""], `of all bytes; ${say(m.cross_border_bytes, "B")}`),
       has("eclipsed_share") && tile("Eclipsed", [share(m.eclipsed_share), ""], `${m.eclipsed} of ${m.newcomers_judged} newcomers`),
       has("ldh_mean") && tile("Last delivery hop", [digits(m.ldh_mean), ""], `mean; at most ${m.ldh_max}`),
-      m.faults > 0 && tile("Converged after a fault", has("converge_max_us") ? parts(m.converge_max_us, "us") : ["not in this run", ""], `slowest of ${m.faults}${has("heal_ratio") ? `; ${digits(m.heal_ratio)} × the bytes missing` : ""}`),
+      m.faults > 0 && tile("Converged after a fault", has("converge_max_us") ? parts(m.converge_max_us, "us") : ["not in this run", ""], m.faults > 1 ? `slowest of ${m.faults} faults` : "from the end of the fault"),
+      has("heal_ratio") && has("converge_max_us") && tile("Bytes to recover / missing", [`${digits(m.heal_ratio)} ×`, ""], `${say(m.heal_bytes, "B")} for ${say(m.heal_missing, "B")}${m.faults > 1 ? `, summed over ${m.faults} faults` : ""}`),
       has("catch_up_mean_us") && tile("Catch-up of a node", parts(m.catch_up_mean_us, "us"), `mean of ${m.catch_ups}; ${say(m.catch_up_bytes, "B")} received`),
       m.startup_deltas > 0 && m.startup_deltas < m.deltas && tile("Start-up", parts(m.startup_us, "us"), `deltas left out of latencies: ${m.startup_deltas}`),
       has("degree_mean") && tile("Links per node", [digits(m.degree_mean), ""], `mean; at most ${m.degree_max}${has("path_mean") ? `; path ${digits(m.path_mean)}` : ""}`),
@@ -131,7 +136,7 @@
     if (rows.length === 0) return null;
     return section("Faults", Report.tableOf("Faults in the run, and the cost of recovery",
       ["fault", "nodes", "began (min:s)", "ended (min:s)", "converged after", "bytes missing", "bytes to recover"],
-      rows.map((it) => [it.what, it.nodes, clock(it.time_us), it.end_us === null ? "never" : clock(it.end_us), it.converge_us === null ? (it.end_us === null ? "" : "not in this run") : say(it.converge_us, "us"), say(it.missing_bytes, "B"), say(it.heal_bytes, "B")])));
+      rows.map((it) => [it.what, it.nodes, clock(it.time_us), it.end_us === null ? "never" : clock(it.end_us), it.converge_us === null ? (it.end_us === null ? "" : "not in this run") : say(it.converge_us, "us"), say(it.missing_bytes, "B"), it.converge_us === null ? "" : say(it.heal_bytes, "B")])));
   }
 
   /* -- nodes -------------------------------------------------------------------------------- */
@@ -185,7 +190,7 @@
     const m = first.measures;
     document.title = `${first.name}, seed ${first.seed}: fedcat-sim report`;
     main.append(make("h1", {}, first.name), make("p", { class: "about" }, first.about || ""),
-      facts([["Nodes", m.nodes.toLocaleString("en")], ["Deltas", m.deltas.toLocaleString("en")], ["Virtual time", `${clock(m.run_us)} min:s`], ["Seed", first.seed], ...Object.entries(first.set ?? {})]));
+      facts([["Nodes", m.nodes.toLocaleString("en")], ["Deltas", m.deltas.toLocaleString("en")], ["Virtual time", say(m.run_us, "us")], ["Seed", first.seed], ...Object.entries(first.set ?? {})]));
     if (first.failure) main.append(broken(first, "A protocol invariant was violated at "));
     main.append(...warnings([first]));
     const map = Report.mapPlot();
