@@ -227,10 +227,6 @@ static bool add_entry(struct figure *figure, const struct fc_sample *sample, uin
                           .sample = sample,
                           .figure = fc_figure_of(sample->values[measure], sample->runs)};
     name_line(figure, sample, measure, name);
-    if (entry.figure.count < sample->runs)
-        (void)fc_fail("warning: %s has no value in %u of %u runs at %s=%s%s%s",
-                      figure->spec.measures[measure], sample->runs - entry.figure.count,
-                      sample->runs, figure->x_key, x, name[0] ? " for " : "", name);
     if (entry.figure.count == 0)
         return true;
     entry.line = fc_strings_add(&figure->lines, name);
@@ -251,8 +247,37 @@ static void label_axis(char out[TEXT_SIZE], const char *given, const char *name,
         append(out, " ", in_brackets);
 }
 
+/* One warning for a measure, however many points lack it. */
+static void warn_of_gaps(const struct figure *figure, uint32_t measure)
+{
+    const struct fc_strings *keys = &figure->samples.keys;
+    char first[TEXT_SIZE] = "";
+    uint32_t runs = 0, lacking = 0, points = 0;
+    for (uint32_t i = 0; i < figure->samples.count; i++) {
+        const struct fc_sample *sample = &figure->samples.list[i];
+        uint32_t count = fc_figure_of(sample->values[measure], sample->runs).count;
+        runs += sample->runs;
+        lacking += sample->runs - count;
+        if (count == sample->runs || points++ > 0)
+            continue;
+        for (uint32_t j = 0; j < keys->count; j++) {
+            append(first, ", ", keys->list[j]);
+            append(first, "=", fc_sample_value(sample, keys->list[j]));
+        }
+    }
+    if (lacking > 0)
+        (void)fc_fail("warning: %s has no value in %u of %u runs%s%s",
+                      figure->spec.measures[measure], lacking, runs,
+                      !first[0]    ? ""
+                      : points > 1 ? ", for example at "
+                                   : " at ",
+                      first);
+}
+
 static bool collect(struct figure *figure)
 {
+    for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
+        warn_of_gaps(figure, measure);
     for (uint32_t i = 0; i < figure->samples.count; i++)
         for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
             if (!add_entry(figure, &figure->samples.list[i], measure))

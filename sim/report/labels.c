@@ -173,7 +173,10 @@ struct fc_label fc_label_of_measure(const char *name)
         label.unit = share ? "share" : info->unit;
     } else { /* a module's counter */
         bool time = fnmatch("*_us", own, 0) == 0;
-        append_words(&label, own, strlen(own) - (time ? 3 : 0));
+        const char *dot = strchr(own, '.'), *counter = dot ? dot + 1 : own;
+        if (dot)
+            snprintf(label.text, sizeof label.text, "Counter of %.*s: ", (int)(dot - own), own);
+        append_words(&label, counter, strlen(counter) - (time ? 3 : 0));
         label.unit = time ? "us" : strstr(own, "bytes") ? "B" : "1";
     }
     if (of_class) {
