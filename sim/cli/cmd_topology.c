@@ -398,8 +398,8 @@ static void print_text(const struct fc_topology *topology, const struct fc_topol
         printf("  clustering   %.4f\n", shape->clustering);
         printf("  paths        %.2f hops on average, %u at most%s\n", shape->path_hops_mean,
                shape->diameter_hops, shape->sources < topology->node_count ? " of those seen" : "");
-        printf("  quickest     %.3f ms on average, %.3f at most\n", shape->path_us_mean / 1e3,
-               (double)shape->path_us_max / 1e3);
+        printf("  quickest     %.3f ms on average, %.3f at most (a run prefers a direct link)\n",
+               shape->path_us_mean / 1e3, (double)shape->path_us_max / 1e3);
     }
     if (shape->sources < topology->node_count)
         printf("  measured     from %u of the nodes\n", shape->sources);
