@@ -1,11 +1,21 @@
 #include "sim/module/host.h"
 
+#include "sim/module/crash.h"
 #include "sim/module/internal.h"
 #include "store/base/list.h"
 
 enum { ENDLESS_TIMERS = 1000000 }; /* at one node and one moment */
 
 static const struct fedcat_protocol silent = {0};
+
+/* Calls a function of the node's module, so that a crash in it is reported. */
+#define CALL(node, callback, ...)                                                                  \
+    do {                                                                                           \
+        const struct fc_module_call call = {&(node)->host->module, #callback, (node)->public.id};  \
+        const struct fc_module_call *outer = fc_module_call_begin(&call);                          \
+        call.module->protocol->callback(__VA_ARGS__);                                              \
+        fc_module_call_end(outer);                                                                 \
+    } while (0)
 
 static struct fc_module_node *node_of(struct fc_spread *spread)
 {
@@ -21,7 +31,7 @@ static const struct fedcat_protocol *enter(struct fc_module_node *node, uint64_t
     if (!node->started && !node->host->failed) {
         node->started = true;
         if (protocol->on_start)
-            protocol->on_start(&node->public);
+            CALL(node, on_start, &node->public);
     }
     return node->host->failed ? &silent : protocol;
 }
@@ -59,15 +69,16 @@ static void on_packet(struct fc_spread *spread, uint32_t from, struct fc_span by
         .data_size = (uint32_t)(bytes.len - sizeof header)};
     if (packet.kind == FEDCAT_PART && !fc_light_holds(node->light, packet.message))
         node->hops[(uint8_t)packet.message] = (uint8_t)header.hops;
-    protocol->on_packet(&node->public, from, &packet);
+    CALL(node, on_packet, &node->public, from, &packet);
 }
 
 static enum fc_err create(const struct fc_spread_host *spread, struct fc_spread **out)
 {
     struct fc_module_host *host = spread->ops->ctx;
     struct fc_module_node *node = calloc(1, sizeof *node);
-    void *state = calloc(1, host->module.protocol->state_size + 1);
-    if (!node || !state) {
+    size_t state_size = host->module.protocol->state_size;
+    void *state = state_size > 0 ? calloc(1, state_size) : NULL;
+    if (!node || (state_size > 0 && !state)) {
         free(node);
         free(state);
         return FC_E_NOMEM;
@@ -95,7 +106,7 @@ static void destroy(struct fc_spread *spread)
         return;
     node->stopping = true;
     if (node->started && node->host->module.protocol->on_stop)
-        node->host->module.protocol->on_stop(&node->public);
+        CALL(node, on_stop, &node->public);
     fc_send_queue_finish(&node->queue);
     free(node->public.state);
     free(node->timers);
@@ -108,7 +119,7 @@ static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t
     struct fc_module_node *node = node_of(spread);
     const struct fedcat_protocol *protocol = enter(node, now_us);
     if (protocol->on_connect)
-        protocol->on_connect(&node->public, number_of(node, key));
+        CALL(node, on_connect, &node->public, number_of(node, key));
 }
 
 static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
@@ -118,7 +129,7 @@ static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64
     uint32_t peer = number_of(node, key);
     fc_send_queue_cancel(&node->queue, peer, FEDCAT_ANY, FEDCAT_ANY, true);
     if (protocol->on_disconnect)
-        protocol->on_disconnect(&node->public, peer);
+        CALL(node, on_disconnect, &node->public, peer);
 }
 
 static uint32_t message_of(const struct fc_module_node *node, const struct fc_arrival *arrival)
@@ -137,7 +148,7 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     node->hops[(uint8_t)message] = (uint8_t)fc_spread_hops(tag);
     node->arrival = arrival;
     if (protocol->on_message)
-        protocol->on_message(&node->public, message, number_of(node, from));
+        CALL(node, on_message, &node->public, message, number_of(node, from));
     node->arrival = NULL;
 }
 
@@ -148,7 +159,7 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
     const struct fedcat_protocol *protocol = enter(node, now_us);
     (void)tag;
     if (protocol->on_duplicate && node->light)
-        protocol->on_duplicate(&node->public, message_of(node, arrival), number_of(node, from));
+        CALL(node, on_duplicate, &node->public, message_of(node, arrival), number_of(node, from));
 }
 
 /* A control message of a built-in protocol. */
@@ -175,7 +186,7 @@ static void on_tick(struct fc_spread *spread, uint64_t now_us)
             fc_module_fail(node,
                            "its timers keep firing while no time passes; use a delay above 0");
         else if (timer.from == FEDCAT_NONE)
-            node->host->module.protocol->on_timer(&node->public, timer.tag);
+            CALL(node, on_timer, &node->public, timer.tag);
         else
             fc_light_assemble(node->light, (uint32_t)timer.tag, timer.from,
                               node->hops[(uint8_t)timer.tag]);

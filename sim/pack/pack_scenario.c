@@ -99,6 +99,10 @@ static bool copy_input(void *ctx, struct fc_input *input)
         return false;
     if (input->module && !input->source && index == known)
         (void)fc_fail("warning: found no source beside %s; include it with --add", input->path);
+    if (input->stale && index == known)
+        (void)fc_fail("warning: %s is newer than %s, so the packed source may not be what ran; "
+                      "rebuild the module and repeat the runs",
+                      input->source, input->path);
     input->new_path = fc_path_join("..", names->list[index]);
     return input->new_path || fc_fail_memory();
 }

@@ -64,7 +64,7 @@ struct fedcat_packet {
 };
 
 struct fedcat_node {
-    void *state;           /* `state_size` bytes, zero when the node starts or restarts */
+    void *state;           /* `state_size` bytes, zero at each start or restart; NULL for 0 bytes */
     const uint64_t *param; /* the values of `params`, in the same order */
     uint32_t id, nodes;    /* its number, and how many there are; on full nodes FEDCAT_NONE and 0 */
     uint32_t fanout;       /* the scenario's federation.fanout */

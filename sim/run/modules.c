@@ -42,6 +42,16 @@ static bool is_used(const struct fc_scenario *scenario, const char *name)
     return strcmp(scenario->federation.spread, name) == 0;
 }
 
+static void warn_of_stale(struct fc_run *run)
+{
+    struct fc_module_files files;
+    for (uint32_t i = 0; fc_scenario_module_files(run->scenario, i, &files); i++)
+        fc_warn(&run->warnings, "module-stale", files.stale && is_used(run->scenario, files.name),
+                "the source of module %s is newer than its .so file, so the run may use old code; "
+                "rebuild the module",
+                files.name);
+}
+
 enum fc_err fc_run_modules_begin(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
@@ -68,6 +78,7 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
         }
         fc_module_host_init(&modules->hosts[modules->count++], &module, &config);
     }
+    warn_of_stale(run);
     return FC_OK;
 }
 

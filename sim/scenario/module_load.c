@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/module/crash.h"
 #include "sim/scenario/module_read.h"
 #include "sim/scenario/modules.h"
 
@@ -205,7 +207,10 @@ static enum fc_err read_params(const struct fc_scenario *scenario, struct fc_mod
     for (uint32_t i = 0; spec && i < spec->setting_count; i++)
         if (apply(scenario, &spec->settings[i], module, clash) != FC_OK)
             return FC_E_FORMAT;
+    const struct fc_module_call call = {module, "check", FEDCAT_NONE};
+    const struct fc_module_call *outer = fc_module_call_begin(&call);
     const char *problem = protocol->check ? protocol->check(module->param) : NULL;
+    fc_module_call_end(outer);
     if (!problem)
         return FC_OK;
     snprintf(clash->key, sizeof clash->key, "modules.%s", module->name);
@@ -347,6 +352,14 @@ static void find_source(struct fc_module_files *files)
     files->source[0] = 0;
 }
 
+/* Files that were copied together differ by a moment, in either order. */
+static bool is_stale(const struct fc_module_files *files)
+{
+    struct stat object, source;
+    return stat(files->object, &object) == 0 && stat(files->source, &source) == 0 &&
+           source.st_mtime > object.st_mtime + 1;
+}
+
 bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index,
                               struct fc_module_files *out)
 {
@@ -356,6 +369,7 @@ bool fc_scenario_module_files(const struct fc_scenario *scenario, uint32_t index
             continue;
         snprintf(out->name, sizeof out->name, "%s", name);
         find_source(out);
+        out->stale = is_stale(out);
         return true;
     }
     return false;

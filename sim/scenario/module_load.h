@@ -29,6 +29,7 @@ struct fc_module_files {
     char name[FC_MODULE_NAME_BYTES];
     char object[FC_MODULE_PATH_BYTES]; /* the shared object */
     char source[FC_MODULE_PATH_BYTES]; /* beside it, as .c, .cc or .cpp; "": not found */
+    bool stale;                        /* the source was changed after the object was built */
 };
 /* The files of the module at `index`, among those that are not compiled into the program. False
  * past the last. */

@@ -38,7 +38,8 @@ bool fc_inputs_each(struct fc_scenario *scenario, bool (*visit)(void *ctx, struc
     for (uint32_t i = 0; ok && i < scenario->fault_count; i++)
         ok = visit_data(&scenario->faults[i].path, visit, ctx);
     for (uint32_t i = 0; ok && fc_scenario_module_files(scenario, i, &files); i++) {
-        struct fc_input input = {files.object, files.name, files.source[0] ? files.source : NULL};
+        struct fc_input input = {files.object, files.name, files.source[0] ? files.source : NULL,
+                                 files.stale};
         ok = visit(ctx, &input) &&
              (!input.new_path || fc_inputs_set_module(scenario, files.name, input.new_path));
         free(input.new_path);

@@ -8,6 +8,7 @@ struct fc_input {
     const char *path;
     const char *module; /* its name; NULL for data */
     const char *source; /* of a module; NULL if not found */
+    bool stale;         /* the source is newer than the module */
     char *new_path;     /* `visit` may set an allocated string, which replaces the path */
 };
 /* Calls `visit` for each file, until it returns false. */
