@@ -22,6 +22,7 @@ enum {
     SEEK_MIN_US = SECOND_US / 10,
     SEEK_DOUBLINGS_MAX = 6,
     SEEK_REJECTED_MAX = 3, /* in a row; then it asks to be let in between others */
+    HUBS = 3,              /* that a dial-only node links to */
     ASKS_MAX = 2,          /* under way to fill the view */
     AVOID_US = 5 * SECOND_US,
     MISSED_US = 1800 * SECOND_US,
@@ -59,6 +60,8 @@ static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
     if (!*out)
         return FC_E_NOMEM;
     (*out)->host = *host;
+    if (host->dial_only_max == 0)
+        (*out)->host.dial_only_max = FC_REGISTRY_DIAL_ONLY;
     (*out)->seek_at_us = 0;
     (*out)->audit_at_us = host->random(host->ctx, AUDIT_US);
     return FC_OK;
@@ -111,6 +114,10 @@ static uint32_t near_max(const struct fc_view *view)
  * newcomers, and keeps a full overlay from asking around for ever. */
 static uint32_t active_low(const struct fc_view *view)
 {
+    struct fc_view_node self;
+    if (view->host.active_max > HUBS &&
+        view->host.find_node(view->host.ctx, &view->host.self, &self) && !self.can_dial)
+        return HUBS;
     return view->host.active_max > 1 ? view->host.active_max - 1 : 1;
 }
 
@@ -391,7 +398,8 @@ static void on_neighbor(struct fc_view *view, const struct fc_key *key,
     if (place->state == LEAVING)
         return; /* a moment ago it was a neighbour: its patience ends with the link */
     if (!accepted)
-        accepted = degree(view, place->dial_only) < view->host.active_max;
+        accepted = degree(view, place->dial_only) <
+                   (place->dial_only ? view->host.dial_only_max : view->host.active_max);
     if (!accepted && !place->dial_only && message->priority != FC_VIEW_LOW)
         accepted = make_room(view, key);
     send(view, key, (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = accepted});
@@ -421,7 +429,9 @@ static void on_accepted(struct fc_view *view, struct place *place)
 {
     struct fc_key key = place->key;
     enum purpose purpose = place->purpose;
-    bool full = degree(view, false) >= view->host.active_max;
+    bool full = degree(view, false) >= (active_low(view) == HUBS && view->host.active_max > HUBS + 1
+                                            ? HUBS
+                                            : view->host.active_max);
     if (full && purpose == SEEK) { /* others came first */
         disconnect(view, place);
         return;

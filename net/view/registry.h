@@ -8,7 +8,10 @@
 
 #include "net/view/view.h"
 
-enum { FC_REGISTRY_ACTIVE = 7 };
+enum {
+    FC_REGISTRY_ACTIVE = 7,
+    FC_REGISTRY_DIAL_ONLY = 1024, /* dial-only nodes that a reachable node serves by default */
+};
 extern const struct fc_view_ops fc_view_registry;
 
 #endif

@@ -52,6 +52,7 @@ struct fc_view_host {
     uint64_t (*random)(void *ctx, uint64_t below);
     struct fc_key self;
     uint32_t active_max;
+    uint32_t dial_only_max; /* dial-only nodes served in addition; 0: the view's default */
     const struct fc_bootstrap *bootstrap;
     uint32_t bootstrap_count;
     /* Reports that one of the view's limits changed what it does. May be NULL. */

@@ -132,7 +132,8 @@ static int begin(void **state)
                                        .punish = punish,
                                        .random = below,
                                        .self = key_of(0),
-                                       .active_max = ACTIVE_MAX};
+                                       .active_max = ACTIVE_MAX,
+                                       .dial_only_max = ACTIVE_MAX};
     return fc_view_registry.create(&calls, &host.view) == FC_OK ? 0 : 1;
 }
 
