@@ -29,7 +29,7 @@ enum {
     FC_DELETES_KEPT = 16384,              /* recent deletes kept per feed */
     FC_SKEW_MS = 10 * 60 * 1000,          /* a head dated further ahead waits */
     FC_PEERS_ACTIVE_MAX = 64,
-    FC_LINKS_MAX = 256,
+    FC_LINKS_MAX = 2048,
 };
 
 _Static_assert(FC_DELTA_BYTES_MAX < FC_FRAME_BYTES_MAX / 2, "a delta and contents share a frame");
