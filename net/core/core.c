@@ -15,6 +15,7 @@
 #include "net/exchange/want.h"
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
+#include "net/session/listed.h"
 #include "net/session/peer.h"
 #include "net/session/state.h"
 
@@ -35,6 +36,7 @@ static void on_session_closed(struct fc_core *core, struct fc_session *session, 
     fc_catchup_closed(core, session);
     fc_want_closed(core, session);
     if (peer && peer->session == session) {
+        fc_listed_ended(core, &session->key);
         core->peers_changed = true;
         peer->session = NULL;
         peer->used_us = core->now_us;
@@ -78,23 +80,6 @@ static void sweep_sessions(struct fc_core *core)
 }
 
 /* -- life ------------------------------------------------------------------------------------- */
-
-static enum fc_err copy_bootstrap(struct fc_core *core, const struct fc_core_config *config)
-{
-    core->bootstrap = calloc(config->bootstrap_count + 1u, sizeof *core->bootstrap);
-    if (!core->bootstrap)
-        return FC_E_NOMEM;
-    for (uint32_t i = 0; i < config->bootstrap_count; i++) {
-        struct fc_span endpoint = config->bootstrap[i].endpoint;
-        uint8_t *copy = fc_span_dup(endpoint);
-        if (!copy)
-            return FC_E_NOMEM;
-        core->bootstrap[i].key = config->bootstrap[i].key;
-        core->bootstrap[i].endpoint = fc_span(copy, endpoint.len);
-    }
-    core->config.bootstrap = core->bootstrap;
-    return FC_OK;
-}
 
 static enum fc_err create_modules(struct fc_core *core)
 {
@@ -143,7 +128,7 @@ enum fc_err fc_core_create(const struct fc_core_config *config, struct fc_core *
     core->seen_epoch = mark.epoch;
     core->seen_index = mark.index;
     look_at_charter(core, true);
-    enum fc_err err = copy_bootstrap(core, config);
+    enum fc_err err = fc_listed_replace(core, config->bootstrap, config->bootstrap_count);
     if (err == FC_OK)
         err = create_modules(core);
     if (err != FC_OK)
@@ -166,8 +151,6 @@ void fc_core_destroy(struct fc_core *core)
         free_session(core->sessions[i]);
     for (uint32_t i = 0; i < core->peer_count; i++)
         free(core->peers[i]);
-    for (uint32_t i = 0; core->bootstrap && i < core->config.bootstrap_count; i++)
-        free((void *)(uintptr_t)core->bootstrap[i].endpoint.data);
     if (core->view)
         core->view_ops->destroy(core->view);
     if (core->spread)
@@ -176,7 +159,7 @@ void fc_core_destroy(struct fc_core *core)
     free(core->witness.list);
     fc_buf_finish(&core->push_tail);
     fc_effects_finish(&none);
-    free(core->bootstrap);
+    fc_listed_finish(core);
     free(core->sessions);
     free(core->peers);
     free(core->peer_heads);
@@ -223,6 +206,8 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
     case FC_EVENT_DIAL_FAILED:
         peer = fc_peer_find(core, &event->key);
         if (peer && !peer->session) {
+            fc_listed_note(core, &event->key,
+                           event->refused ? FC_BOOTSTRAP_NOT_ADMITTED : FC_BOOTSTRAP_UNREACHABLE);
             fc_peer_dial_later(core, peer);
             core->view_ops->on_unreachable(core->view, &event->key, core->now_us);
         }

@@ -9,6 +9,7 @@
 #define FC_NET_CORE_H
 
 #include "net/session/audit.h"
+#include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
 #include "net/session/effects.h"
 #include "net/wire/event.h"
@@ -28,6 +29,16 @@ uint64_t fc_core_deadline_us(const struct fc_core *core);
 /* Admission, asked for every message by the transport and at its handshake: is this key a node of
  * a member that is not revoked, or a bootstrap peer of ours? */
 bool fc_core_admits(const struct fc_core *core, const struct fc_key *key);
+
+/* Replaces the bootstrap list, between steps; the next step, which is due at once, acts on it. The
+ * entries are copied. Several with one key are one peer with several endpoints, and this node's own
+ * key is left out. Peers that stay on the list keep their state. FC_E_NOMEM, or FC_E_ARG if the
+ * view does not support it: the list is unchanged. */
+FC_MUST_USE enum fc_err fc_core_set_bootstrap(struct fc_core *core,
+                                              const struct fc_bootstrap *entries, uint32_t count);
+/* One per key, in the order of the list. */
+size_t fc_core_bootstrap_count(const struct fc_core *core);
+void fc_core_bootstrap_at(const struct fc_core *core, size_t index, struct fc_bootstrap_info *out);
 
 /* What `status` and `peers` show. */
 enum fc_peer_state { FC_PEER_DIALLING, FC_PEER_GREETING, FC_PEER_CHARTERS, FC_PEER_OPEN };

@@ -3,6 +3,7 @@
 #include "net/core/core.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
+#include "net/session/listed.h"
 #include "net/session/peer.h"
 #include "net/session/state.h"
 
@@ -156,6 +157,7 @@ static void open_session(struct fc_core *core, struct fc_session *session)
     session->synced_ms = session->peer->synced_ms;
     fc_effects_log(core->effects, FC_LOG_INFO, "peer %s: session open",
                    fc_short_key(&session->key).text);
+    fc_listed_note(core, &session->key, FC_BOOTSTRAP_CONNECTED);
     fc_sync_open(core, session);
     core->view_ops->on_open(core->view, &session->key, session->inbound, core->now_us);
 }
@@ -234,6 +236,7 @@ void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
         session->peer->attempts = 0; /* no failure: views change */
     else if (!duplicate && session->peer)
         session->peer->attempts += 2; /* it meant it: come back later rather than sooner */
+    fc_listed_peer_closed(core, &session->key, (enum fc_goodbye)goodbye->code);
     session->replaced = duplicate;
     fc_effects_close(core->effects, session->link);
     fc_session_lost(core, session);

@@ -4,6 +4,7 @@
 #define FC_NET_SESSION_INSIDE_H
 
 #include "net/session/audit.h"
+#include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
 #include "net/session/effects.h"
 #include "net/session/history.h"
@@ -23,7 +24,8 @@ struct fc_want_request; /* net/exchange/want.c */
 
 struct fc_core {
     struct fc_core_config config;
-    struct fc_bootstrap *bootstrap; /* copies, endpoints included */
+    struct fc_listed *listed;       /* config.bootstrap_count of them: net/session/listed.h */
+    struct fc_bootstrap *bootstrap; /* the same peers, for the view */
     struct fc_rng rng;
     const struct fc_view_ops *view_ops;
     const struct fc_spread_ops *spread_ops;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/session/listed.h"
 #include "net/session/session.h"
 #include "store/base/sorted.h"
 
@@ -111,18 +112,20 @@ void fc_peer_strike(struct fc_core *core, struct fc_peer *peer)
     peer->avoid_until_us = core->now_us + ((uint64_t)FC_AVOID_US << doublings);
 }
 
-/* The next of a node's endpoints in turn; empty when none is known. */
+/* The next of a node's endpoints in turn: those in the registry, then those on the bootstrap list,
+ * because either may be out of date. Empty when none is known. */
 static struct fc_span endpoint_of(struct fc_core *core, struct fc_peer *peer)
 {
     struct fc_node node;
-    uint32_t turn = peer->endpoint_next++;
-    if (fc_ledger_node(fc_replica_ledger(core->config.replica), &peer->key, &node) == FC_OK &&
-        node.endpoint_count != 0)
-        return node.endpoints[turn % node.endpoint_count];
-    for (uint32_t i = 0; i < core->config.bootstrap_count; i++)
-        if (fc_key_eq(&core->bootstrap[i].key, &peer->key))
-            return core->bootstrap[i].endpoint;
-    return (struct fc_span){0};
+    const struct fc_listed *listed = fc_listed_find(core, &peer->key);
+    if (fc_ledger_node(fc_replica_ledger(core->config.replica), &peer->key, &node) != FC_OK)
+        node.endpoint_count = 0;
+    uint32_t count = node.endpoint_count + (listed ? listed->endpoint_count : 0);
+    if (count == 0)
+        return (struct fc_span){0};
+    uint32_t turn = peer->endpoint_next++ % count;
+    return turn < node.endpoint_count ? node.endpoints[turn]
+                                      : listed->endpoints[turn - node.endpoint_count];
 }
 
 static void dial(struct fc_core *core, struct fc_peer *peer)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/session/listed.h"
 #include "net/session/peer.h"
 #include "store/base/list.h"
 
@@ -209,6 +210,7 @@ void fc_session_close(struct fc_core *core, struct fc_session *session, enum fc_
         return;
     struct fc_wire goodbye = {.kind = FC_WIRE_GOODBYE,
                               .goodbye = {.code = code, .text = fc_span_str(text)}};
+    fc_listed_we_closed(core, &session->key, code);
     session->blocked = false; /* the goodbye overtakes what was kept */
     fc_session_send(core, session, &goodbye);
     fc_effects_log(core->effects, code == FC_GOODBYE_DUPLICATE ? FC_LOG_DEBUG : FC_LOG_INFO,

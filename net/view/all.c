@@ -126,6 +126,12 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
         view->host.limit(view->host.ctx, "mesh-limit", view->host.active_max);
 }
 
+static void on_bootstrap(struct fc_view *view, const struct fc_bootstrap *list, uint32_t count)
+{
+    view->host.bootstrap = list;
+    view->host.bootstrap_count = count;
+}
+
 static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us)
 {
     (void)inbound, (void)now_us;
@@ -194,6 +200,7 @@ const struct fc_view_ops fc_view_all = {
     .create = create,
     .destroy = destroy,
     .on_membership = on_membership,
+    .on_bootstrap = on_bootstrap,
     .on_open = on_open,
     .on_closed = on_closed,
     .on_unreachable = on_unreachable,

@@ -520,6 +520,12 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
     }
 }
 
+static void on_bootstrap(struct fc_view *view, const struct fc_bootstrap *list, uint32_t count)
+{
+    view->host.bootstrap = list;
+    view->host.bootstrap_count = count;
+}
+
 static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us)
 {
     (void)inbound;
@@ -652,6 +658,7 @@ const struct fc_view_ops fc_view_registry = {
     .create = create,
     .destroy = destroy,
     .on_membership = on_membership,
+    .on_bootstrap = on_bootstrap,
     .on_open = on_open,
     .on_closed = on_closed,
     .on_replaced = on_replaced,

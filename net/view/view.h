@@ -65,6 +65,9 @@ struct fc_view_ops {
     enum fc_err (*create)(const struct fc_view_host *host, struct fc_view **view);
     void (*destroy)(struct fc_view *view);
     void (*on_membership)(struct fc_view *view, uint64_t now_us); /* the registry changed */
+    /* Replaces the host's bootstrap list, and must not call the host; on_membership follows. NULL:
+     * the list cannot be replaced. */
+    void (*on_bootstrap)(struct fc_view *view, const struct fc_bootstrap *list, uint32_t count);
     void (*on_open)(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us);
     void (*on_closed)(struct fc_view *view, const struct fc_key *key, uint64_t now_us);
     /* In place of on_closed where another link with the same peer stays, which may still have to

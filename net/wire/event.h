@@ -25,6 +25,7 @@ struct fc_event {
     fc_link link;
     struct fc_key key;
     bool inbound;
+    bool refused; /* DIAL_FAILED: the peer answered, but does not admit this node's key */
     struct fc_span bytes;
     bool crowded; /* MESSAGE: much more input from this peer is waiting */
     bool clear;   /* MESSAGE: the send queue to this peer is empty */
