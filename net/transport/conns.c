@@ -103,16 +103,27 @@ void fc_conns_lost(struct fc_conns *conns, int fd)
             continue;
         if (is_pending(conn))
             conns->pending--;
-        conn->gone = true;
+        conn->gone = conns->any_gone = true;
         return;
     }
 }
 
-struct fc_conn *fc_conns_by_route(const struct fc_conns *conns, const uint8_t route[FC_ROUTE_BYTES])
+static bool has_route(const struct fc_conn *conn, const uint8_t route[FC_ROUTE_BYTES])
 {
-    for (size_t i = 0; i < conns->count; i++)
-        if (conns->list[i].named && memcmp(conns->list[i].route, route, FC_ROUTE_BYTES) == 0)
+    return conn->named && memcmp(conn->route, route, FC_ROUTE_BYTES) == 0;
+}
+
+struct fc_conn *fc_conns_by_route(struct fc_conns *conns, const uint8_t route[FC_ROUTE_BYTES])
+{
+    uint16_t *hint = &conns->hints[fc_get_be32(route + 1) % FC_ROUTE_HINTS];
+    if (*hint < conns->count && has_route(&conns->list[*hint], route))
+        return &conns->list[*hint];
+    for (size_t i = 0; i < conns->count; i++) {
+        if (has_route(&conns->list[i], route)) {
+            *hint = (uint16_t)i;
             return &conns->list[i];
+        }
+    }
     return NULL;
 }
 
@@ -151,6 +162,9 @@ void fc_conns_shut_silent(struct fc_conns *conns, uint64_t now_ms, uint64_t sile
 void fc_conns_sweep(struct fc_conns *conns, void *ctx, void (*lost)(void *ctx, uint32_t link))
 {
     size_t kept = 0;
+    if (!conns->any_gone)
+        return;
+    conns->any_gone = false;
     for (size_t i = 0; i < conns->count; i++) {
         struct fc_conn *conn = &conns->list[i];
         if (!conn->gone) {

@@ -6,7 +6,10 @@
 
 #include "net/transport/intake.h"
 
-enum { FC_ROUTE_BYTES = 5 }; /* the routing ids ROUTER draws */
+enum {
+    FC_ROUTE_BYTES = 5, /* the routing ids ROUTER draws */
+    FC_ROUTE_HINTS = 4096,
+};
 
 struct fc_conn {
     int fd;
@@ -28,6 +31,9 @@ struct fc_conns {
     uint64_t serial;
     uint64_t evicted;         /* pending ones ended to make room */
     struct fc_intake *intake; /* that watches them, or NULL */
+    bool any_gone;
+    /* By the low bits of a routing id, which ROUTER counts up: its last known index in `list`. */
+    uint16_t hints[FC_ROUTE_HINTS];
 };
 
 /* How many unproven connections may stand, so that `kept` descriptors remain for everything else:
@@ -40,8 +46,7 @@ void fc_conns_finish(struct fc_conns *conns);
 void fc_conns_opened(struct fc_conns *conns, int fd);
 void fc_conns_lost(struct fc_conns *conns, int fd);
 /* The connection that delivers under a routing id; NULL. Valid until the next opened or sweep. */
-struct fc_conn *fc_conns_by_route(const struct fc_conns *conns,
-                                  const uint8_t route[FC_ROUTE_BYTES]);
+struct fc_conn *fc_conns_by_route(struct fc_conns *conns, const uint8_t route[FC_ROUTE_BYTES]);
 /* The one with this descriptor that has not delivered yet; NULL. Descriptors are used again while
  * those that are gone still stand here: of several the one that has it now. */
 struct fc_conn *fc_conns_unnamed(const struct fc_conns *conns, int fd);

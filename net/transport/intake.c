@@ -72,9 +72,8 @@ static void look(struct fc_intake *intake)
     uint64_t all = 0;
     for (uint32_t i = 0; i < intake->count; i++) {
         struct watched *one = &intake->list[i];
-        bool open = one->fd >= 0 && is_still(one->fd, &one->far);
-        uint64_t came = open ? received(one->fd) : 0;
-        one->unread = came > one->taken ? came - one->taken : 0;
+        uint64_t came = one->fd >= 0 ? received(one->fd) : 0;
+        one->unread = came > one->taken && is_still(one->fd, &one->far) ? came - one->taken : 0;
         if (one->unread > intake->bounds.link)
             fc_far_end_shut(one->fd, &one->far);
         if (!most || one->unread > most->unread)

@@ -4,6 +4,7 @@
 
 enum {
     LINK_BYTES_MAX = 2 * FC_FRAME_BYTES_MAX, /* queued for one peer */
+    LINKS_BYTES_MAX = 1024 * 1024 * 1024,    /* shared evenly by all peers */
     LEAVE_MS = 2000,                         /* for what is queued when a link is closed */
 };
 _Static_assert((int)LINK_BYTES_MAX >= (int)FC_FRAME_BYTES_MAX, "a link's queue takes any message");
@@ -25,6 +26,9 @@ void fc_link_end(struct fc_transport *t, struct fc_transport_link *link)
     free(link->dial);
     *link = (struct fc_transport_link){0};
     t->stats.links--;
+    while (t->dials_end > 0 &&
+           (t->links[t->dials_end - 1].id == 0 || t->links[t->dials_end - 1].inbound))
+        t->dials_end--;
 }
 
 /* Ends a link and, for one that came in, the connection under it. */
@@ -38,12 +42,21 @@ static void link_close(struct fc_transport *t, struct fc_transport_link *link)
     fc_link_end(t, link);
 }
 
+/* t->cap: there is none. */
+static uint32_t free_slot(const struct fc_transport *t, bool inbound)
+{
+    for (uint32_t i = 0; i < t->cap; i++) {
+        uint32_t slot = inbound ? t->cap - 1 - i : i;
+        if (t->links[slot].id == 0)
+            return slot;
+    }
+    return t->cap;
+}
+
 struct fc_transport_link *fc_link_create(struct fc_transport *t, const struct fc_key *key,
                                          bool inbound)
 {
-    uint32_t slot = 0;
-    while (slot < t->cap && t->links[slot].id != 0)
-        slot++;
+    uint32_t slot = free_slot(t, inbound);
     for (uint32_t i = 0; i < t->cap && slot == t->cap; i++)
         if (t->links[i].leaving)
             link_close(t, &t->links[slot = i]);
@@ -57,6 +70,8 @@ struct fc_transport_link *fc_link_create(struct fc_transport *t, const struct fc
     t->links[slot] = (struct fc_transport_link){
         .id = t->serial * t->cap + slot, .key = *key, .inbound = inbound, .meter = meter};
     t->stats.links++;
+    if (!inbound && slot >= t->dials_end)
+        t->dials_end = slot + 1;
     return &t->links[slot];
 }
 
@@ -75,6 +90,13 @@ struct fc_transport_socket_options fc_transport_options(const struct fc_transpor
 }
 
 /* -- what goes out ----------------------------------------------------------------------------- */
+
+/* What one link may queue. An empty queue takes one message of any size. */
+static size_t queue_bytes_max(const struct fc_transport *t)
+{
+    size_t share = LINKS_BYTES_MAX / t->stats.links;
+    return share < LINK_BYTES_MAX ? share : LINK_BYTES_MAX;
+}
 
 /* Hands the stashed message to ZeroMQ: FC_OK, FC_E_AGAIN, FC_E_CLOSED. */
 static enum fc_err stash_send(struct fc_transport *t, struct fc_transport_link *link)
@@ -100,8 +122,8 @@ enum fc_err fc_transport_send(struct fc_transport *t, fc_link id, struct fc_span
         return FC_E_CLOSED;
     if (bytes.len == 0 || bytes.len > FC_FRAME_BYTES_MAX)
         return FC_E_BOUND;
-    if (link->stashed || !fc_meter_fits(link->meter, bytes.len, LINK_BYTES_MAX)) {
-        link->blocked = true;
+    if (link->stashed || !fc_meter_fits(link->meter, bytes.len, queue_bytes_max(t))) {
+        link->blocked = t->any_blocked = true;
         return FC_E_AGAIN;
     }
     struct fc_packet *packet = fc_packet_create(link->meter, bytes);
@@ -112,6 +134,7 @@ enum fc_err fc_transport_send(struct fc_transport *t, fc_link id, struct fc_span
         return err;
     link->stashed = true;
     err = stash_send(t, link);
+    t->any_blocked = t->any_blocked || link->stashed;
     if (err == FC_E_CLOSED)
         fc_link_down(t, link);
     return err == FC_E_AGAIN ? FC_OK : err;
@@ -121,10 +144,14 @@ void fc_links_flush(struct fc_transport *t)
 {
     if (t->router)
         fc_transport_socket_refresh(t->router);
+    if (!t->any_blocked)
+        return;
+    t->any_blocked = false;
     for (uint32_t i = 0; i < t->cap; i++) {
         struct fc_transport_link *link = &t->links[i];
         if (link->id == 0 || !link->up || link->gone || !(link->stashed || link->blocked))
             continue;
+        t->any_blocked = true;
         if (link->stashed) {
             if (link->dealer)
                 fc_transport_socket_refresh(link->dealer);
@@ -135,7 +162,7 @@ void fc_links_flush(struct fc_transport *t)
                 continue;
         }
         if (link->blocked && t->event_count < t->cap &&
-            fc_meter_fits(link->meter, FC_FRAME_BYTES_MAX, LINK_BYTES_MAX)) {
+            fc_meter_fits(link->meter, FC_FRAME_BYTES_MAX, queue_bytes_max(t))) {
             link->blocked = false;
             fc_transport_push(t, FC_EVENT_WRITABLE, link);
         }
@@ -154,17 +181,21 @@ void fc_transport_close(struct fc_transport *t, fc_link id)
         return;
     }
     fc_transport_tick(t);
-    link->leaving = true;
+    link->leaving = t->any_leaving = true;
     link->leaves_ms = t->now_ms + LEAVE_MS;
 }
 
 /* The last message is on the wire a moment after it has left the queue: one more tick. */
 void fc_links_leave(struct fc_transport *t)
 {
+    if (!t->any_leaving)
+        return;
+    t->any_leaving = false;
     for (uint32_t i = 0; i < t->cap; i++) {
         struct fc_transport_link *link = &t->links[i];
         if (!link->leaving)
             continue;
+        t->any_leaving = true;
         bool drained = !link->stashed && fc_meter_is_empty(link->meter);
         if ((drained && link->drained) || t->now_ms >= link->leaves_ms)
             link_close(t, link);

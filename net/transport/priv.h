@@ -58,6 +58,11 @@ struct fc_transport {
     struct fc_conns conns;
     struct fc_transport_link *links;
     uint32_t cap, serial;
+    /* Outbound links take the lowest free slots and inbound links the highest, so that a turn need
+     * not look at a hub's many inbound links. */
+    uint32_t dials_end; /* no outbound link is in this slot or above */
+    bool any_blocked;   /* some link may be blocked, or have a stashed message */
+    bool any_leaving;
     struct fc_event *events; /* a ring; at most a few per slot are ever waiting */
     uint32_t event_cap, event_first, event_count;
     /* An inbound link's first message, waiting behind its LINK_UP. */

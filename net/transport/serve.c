@@ -262,7 +262,8 @@ static bool pop_event(struct fc_transport *t, struct fc_event *event)
 
 bool fc_transport_next(struct fc_transport *t, struct fc_event *event)
 {
-    uint32_t idle = 0, sources = FIRST_DIAL + t->cap;
+    uint32_t idle = 0, sources = FIRST_DIAL + t->dials_end;
+    t->turn %= sources;
     for (;;) {
         if (pop_event(t, event))
             return true;
@@ -289,7 +290,7 @@ bool fc_transport_pending(struct fc_transport *t)
     if (t->event_count > 0 || t->first || fc_transport_socket_readable(t->zap) ||
         fc_transport_socket_readable(t->router_monitor) || fc_transport_socket_readable(t->router))
         return true;
-    for (uint32_t i = 0; i < t->cap; i++)
+    for (uint32_t i = 0; i < t->dials_end; i++)
         if (fc_transport_socket_readable(t->links[i].monitor) ||
             fc_transport_socket_readable(t->links[i].dealer))
             return true;
@@ -313,7 +314,7 @@ uint32_t fc_transport_fds(const struct fc_transport *t, int *fds, uint32_t max)
     add_fd(t->zap, fds, max, &count);
     add_fd(t->router_monitor, fds, max, &count);
     add_fd(t->router, fds, max, &count);
-    for (uint32_t i = 0; i < t->cap; i++) {
+    for (uint32_t i = 0; i < t->dials_end; i++) {
         add_fd(t->links[i].monitor, fds, max, &count);
         add_fd(t->links[i].dealer, fds, max, &count);
     }

@@ -42,7 +42,7 @@
 #include <zmq.h>
 
 enum {
-    BACKLOG = 512,
+    BACKLOG = 4096,          /* all of a hub's providers may reconnect at once */
     CURVE_OVERHEAD = 33,     /* command name, nonce and box around a message's flags and bytes */
     RECONNECT_MS = 86400000, /* in effect never: -1 would hide dials that fail at once */
 };
