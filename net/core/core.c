@@ -6,6 +6,7 @@
 #include "net/core/greet.h"
 #include "net/core/host.h"
 #include "net/core/ping.h"
+#include "net/core/probe.h"
 #include "net/exchange/arrivals.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"
@@ -18,6 +19,7 @@
 #include "net/session/listed.h"
 #include "net/session/peer.h"
 #include "net/session/state.h"
+#include "net/session/table.h"
 
 enum { TIDY_ROWS = 512, TIDY_US = 20000 };
 
@@ -64,21 +66,6 @@ static void free_session(struct fc_session *session)
     fc_session_destroy(session);
 }
 
-static void sweep_sessions(struct fc_core *core)
-{
-    if (!core->sessions_closed)
-        return;
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        if (core->sessions[i]->state == FC_SESSION_CLOSED)
-            free_session(core->sessions[i]);
-        else
-            core->sessions[kept++] = core->sessions[i];
-    }
-    core->session_count = kept;
-    core->sessions_closed = false;
-}
-
 /* -- life ------------------------------------------------------------------------------------- */
 
 static enum fc_err create_modules(struct fc_core *core)
@@ -117,6 +104,8 @@ enum fc_err fc_core_create(const struct fc_core_config *config, struct fc_core *
     core->view_ops = config->view ? config->view : &fc_view_all;
     if (core->config.peers_active_max == 0)
         core->config.peers_active_max = core->view_ops->active_default;
+    if (core->config.links_max == 0)
+        core->config.links_max = FC_LINKS_MAX;
     core->spread_ops = config->spread ? config->spread : &fc_spread_flood;
     fc_rng_init(&core->rng, config->seed);
     core->next_id = 1;
@@ -160,7 +149,7 @@ void fc_core_destroy(struct fc_core *core)
     fc_buf_finish(&core->push_tail);
     fc_effects_finish(&none);
     fc_listed_finish(core);
-    free(core->sessions);
+    fc_sessions_finish(core);
     free(core->peers);
     free(core->peer_heads);
     free(core->relayed);
@@ -192,6 +181,8 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
 {
     struct fc_session *session = event->link ? fc_session_find(core, event->link) : NULL;
     struct fc_peer *peer;
+    if (session)
+        fc_session_wake(session);
     switch (event->kind) {
     case FC_EVENT_TICK:
         fc_catchup_settle(core);
@@ -213,6 +204,8 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
         }
         break;
     case FC_EVENT_MESSAGE:
+        if (session)
+            fc_probe_heard(core, session);
         fc_dispatch_message(core, event);
         break;
     case FC_EVENT_WRITABLE:
@@ -240,6 +233,7 @@ static void on_membership(struct fc_core *core)
 {
     core->membership_changed = false;
     fc_retry_unknown(core);
+    core->dials_only = fc_probe_dials_only(core, &core->config.node_key);
     bool had_charter = !fc_hash_is_zero(&core->charter);
     if (!had_charter && fc_core_store_failed(core, fc_replica_settle(core->config.replica)))
         return;
@@ -260,14 +254,15 @@ static void on_membership(struct fc_core *core)
 
 static void run_sessions(struct fc_core *core)
 {
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        struct fc_session *session = core->sessions[i];
+    for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
+         session = fc_sessions_next_awake(core, session->place + 1)) {
         bool greeting =
             session->state == FC_SESSION_GREETING || session->state == FC_SESSION_CHARTERS;
         if (greeting && core->now_us >= session->greeting_until_us)
             fc_session_close(core, session, FC_GOODBYE_SILENT, "no hello in time");
         else
             fc_ping_run(core, session);
+        fc_probe_run(core, session);
     }
 }
 
@@ -310,26 +305,13 @@ static void run(struct fc_core *core)
     fc_peer_run(core);
 }
 
-static uint64_t session_deadline_us(const struct fc_core *core, const struct fc_session *session)
-{
-    if (session->state != FC_SESSION_OPEN)
-        return session->greeting_until_us;
-    uint64_t deadline_us = session->blocked ? FC_NEVER : session->ping_at_us;
-    if (session->hole && !session->blocked)
-        deadline_us = core->now_us;
-    if (session->sync.state != FC_SYNC_IDLE)
-        deadline_us = fc_earlier(deadline_us, session->sync.deadline_us);
-    return deadline_us;
-}
-
 static uint64_t find_deadline_us(struct fc_core *core)
 {
     uint64_t at_us = fc_earlier(core->pending_at_us, core->catchup_at_us);
     at_us = fc_earlier(at_us, fc_peer_deadline_us(core));
     at_us = fc_earlier(at_us, core->view_ops->deadline_us(core->view));
     at_us = fc_earlier(at_us, core->spread_ops->deadline_us(core->spread));
-    for (uint32_t i = 0; i < core->session_count; i++)
-        at_us = fc_earlier(at_us, session_deadline_us(core, core->sessions[i]));
+    at_us = fc_earlier(at_us, fc_sessions_schedule(core));
     for (uint32_t i = 0; i < core->load_count; i++)
         if (core->loads[i].used)
             at_us = fc_earlier(at_us, core->loads[i].deadline_us);
@@ -361,7 +343,7 @@ enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
     if (core->err == FC_OK)
         run(core);
     fc_state_watch(core);
-    sweep_sessions(core);
+    fc_sessions_sweep(core, free_session);
     fc_buf_finish(&core->push_tail);
     if (core->err == FC_OK && effects->failed)
         core->err = FC_E_NOMEM;

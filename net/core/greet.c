@@ -1,6 +1,7 @@
 #include "net/core/greet.h"
 
 #include "net/core/core.h"
+#include "net/core/probe.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
 #include "net/session/listed.h"
@@ -65,6 +66,16 @@ static bool newer_stays(const struct fc_core *core, const struct fc_session *old
     return !inbound == self_is_lower;
 }
 
+/* The last quarter of the links is reserved for reachable nodes. */
+static bool has_room(const struct fc_core *core, const struct fc_session *session)
+{
+    uint32_t links_max = core->config.links_max;
+    if (core->session_count <= links_max - (links_max / 4))
+        return true;
+    return core->session_count <= links_max &&
+           !(session->inbound && fc_probe_dials_only(core, &session->key));
+}
+
 void fc_greet_link_up(struct fc_core *core, const struct fc_event *event)
 {
     struct fc_peer *peer = fc_peer_get(core, &event->key);
@@ -80,7 +91,7 @@ void fc_greet_link_up(struct fc_core *core, const struct fc_event *event)
         fc_session_close(core, session, FC_GOODBYE_MEMBER, "not a node of a member");
     } else if (peer->avoid_until_us > core->now_us) {
         fc_session_close(core, session, FC_GOODBYE_AVOIDED, "was found dishonest not long ago");
-    } else if (core->session_count > FC_LINKS_MAX) {
+    } else if (!has_room(core, session)) {
         fc_session_close(core, session, FC_GOODBYE_BUSY, "too many links");
     } else if (old && !newer_stays(core, old, event->inbound)) {
         fc_session_close(core, session, FC_GOODBYE_DUPLICATE, "another link stays");

@@ -102,6 +102,7 @@ static void give_up(struct fc_core *core, struct fc_session *session)
     if (session->told < core->seen_index)
         session->told = core->seen_index;
     session->hole = true;
+    fc_session_wake(session);
 }
 
 static bool host_announce(void *ctx, const struct fc_key *key, struct fc_span bytes, bool last)

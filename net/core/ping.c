@@ -46,6 +46,11 @@ void fc_ping_run(struct fc_core *core, struct fc_session *session)
     send(core, session, FC_WIRE_PING, session->ping_nonce);
 }
 
+void fc_ping_probe(struct fc_core *core, struct fc_session *session)
+{
+    send(core, session, FC_WIRE_PING, session->ping_nonce);
+}
+
 void fc_ping_ping(struct fc_core *core, struct fc_session *session, const struct fc_wire_ping *ping)
 {
     if (!session->blocked)

@@ -90,8 +90,10 @@ static void compare_frozen(struct fc_core *core, const struct fc_arrival *arriva
         return;
     fc_history_finish(&core->history);
     core->freezes++;
-    for (uint32_t i = 0; i < core->session_count; i++)
+    for (uint32_t i = 0; i < core->session_count; i++) {
         core->sessions[i]->sync.audit = true;
+        fc_session_wake(core->sessions[i]);
+    }
 }
 
 /* `is_theirs`: it is the record from that peer, not another that arrived meanwhile. */
@@ -130,6 +132,8 @@ static void tell(struct fc_core *core, const struct fc_source *from,
             continue;
         session->told = arrival->index;
         session->hole = session->state == FC_SESSION_OPEN && session->active;
+        if (session->hole)
+            fc_session_wake(session);
     }
 }
 

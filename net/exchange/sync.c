@@ -8,6 +8,7 @@
 #include "net/session/cursor.h"
 #include "net/session/peer.h"
 #include "net/session/state.h"
+#include "net/session/table.h"
 
 /* Whether this node is, or was of late, in the state that the peer's hello showed. */
 static enum fc_state said_state(struct fc_core *core, const struct fc_session *session)
@@ -77,8 +78,10 @@ static void run_audit(struct fc_core *core)
             (!choice || session->sync.compared_us < choice->sync.compared_us))
             choice = session;
     }
-    if (choice)
+    if (choice) {
         choice->sync.audit = true;
+        fc_session_wake(choice);
+    }
 }
 
 /* Whether something is to be asked of the peer now. */
@@ -110,12 +113,27 @@ static void ask(struct fc_core *core, struct fc_session *session)
         fc_compare_ask(core, session);
 }
 
+/* Asks the due sessions at these places while there is room. Returns the new `under_way`. */
+static uint32_t ask_between(struct fc_core *core, uint32_t from, uint32_t to, uint32_t under_way)
+{
+    for (struct fc_session *session = fc_sessions_next_awake(core, from);
+         session && session->place < to && under_way < FC_SYNCS_MAX;
+         session = fc_sessions_next_awake(core, session->place + 1)) {
+        if (!is_due(session))
+            continue;
+        ask(core, session);
+        core->sync_next = session->place + 1;
+        under_way++;
+    }
+    return under_way;
+}
+
 void fc_sync_run(struct fc_core *core)
 {
     uint32_t under_way = 0;
     run_audit(core);
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        struct fc_session *session = core->sessions[i];
+    for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
+         session = fc_sessions_next_awake(core, session->place + 1)) {
         if (session->state != FC_SESSION_OPEN || session->sync.state == FC_SYNC_IDLE)
             continue;
         if (session->sync.state == FC_SYNC_WAITING)
@@ -125,16 +143,9 @@ void fc_sync_run(struct fc_core *core)
         else /* one that takes its time over a page must not keep the others waiting */
             under_way += core->now_us - session->sync.asked_us < FC_ANSWER_US;
     }
-    uint32_t first = core->sync_next;
-    for (uint32_t i = 0; i < core->session_count && under_way < FC_SYNCS_MAX; i++) {
-        uint32_t turn = (first + i) % core->session_count;
-        struct fc_session *session = core->sessions[turn];
-        if (!is_due(session))
-            continue;
-        ask(core, session);
-        core->sync_next = turn + 1;
-        under_way++;
-    }
+    uint32_t first = core->session_count != 0 ? core->sync_next % core->session_count : 0;
+    under_way = ask_between(core, first, core->session_count, under_way);
+    ask_between(core, 0, first, under_way);
 }
 
 static void answered(struct fc_core *core, struct fc_session *session)

@@ -63,6 +63,7 @@ void fc_cursor_back(struct fc_session *session, uint64_t index)
     if (index != 0 && sync->reached >= index)
         sync->reached = index - 1;
     sync->needed = true;
+    fc_session_wake(session);
     if (sync->state != FC_SYNC_IDLE)
         sync->again = true; /* the response in flight starts after the new position */
     else
@@ -80,6 +81,7 @@ void fc_cursor_restart_all(struct fc_core *core)
         sync->reached = sync->ahead_prev = sync->ahead_index = 0;
         sync->compare_first = true;
         sync->needed = true;
+        fc_session_wake(core->sessions[i]);
         sync->auditing = false;
         if (sync->state != FC_SYNC_IDLE)
             sync->again = true; /* the response in flight starts after the new position */

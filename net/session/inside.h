@@ -3,6 +3,7 @@
 #ifndef FC_NET_SESSION_INSIDE_H
 #define FC_NET_SESSION_INSIDE_H
 
+#include "net/session/agenda.h"
 #include "net/session/audit.h"
 #include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
@@ -39,7 +40,10 @@ struct fc_core {
     enum fc_err err; /* the first store error; sticks to the step's end */
 
     struct fc_session **sessions;
-    uint32_t session_count, session_cap;
+    struct fc_session **by_link; /* the same, sorted by link */
+    struct fc_agenda agenda;     /* see net/session/table.h */
+    uint32_t session_count, session_cap, by_link_cap;
+    bool dials_only;      /* this node has no endpoint */
     uint32_t sync_next;   /* whose turn it is */
     bool sessions_closed; /* some are to be freed when the step ends */
     /* Lets go of all that hangs on a session, within the call that closed it: core.c. */

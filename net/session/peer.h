@@ -24,6 +24,8 @@ struct fc_peer {
     uint64_t cursor_epoch, cursor_index;
     uint32_t strikes;
     uint64_t avoid_until_us;
+    uint32_t timeouts; /* of probes; the last was at timed_out_us */
+    uint64_t timed_out_us;
     uint64_t used_us;
     uint64_t synced_ms;
 };

@@ -108,6 +108,7 @@ bool fc_pending_add(struct fc_core *core, const struct fc_source *from, enum fc_
         fc_core_limit(core, "pending-limit", FC_PENDING_MAX);
         session->no_room = true;
         session->sync.needed = true;
+        fc_session_wake(session);
         return false;
     }
     struct fc_pending *pending = make_room(core, session);
@@ -158,6 +159,7 @@ bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,
         fc_core_limit(core, "pending-limit", FC_PENDING_MAX);
         session->no_room = true;
         session->sync.needed = true;
+        fc_session_wake(session);
         return false;
     }
     *pending = (struct fc_pending){.wait = FC_WAIT_NEWS,

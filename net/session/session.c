@@ -6,18 +6,21 @@
 
 #include "net/session/listed.h"
 #include "net/session/peer.h"
+#include "net/session/table.h"
 #include "store/base/list.h"
 
 struct fc_session *fc_session_create(struct fc_core *core, fc_link link, const struct fc_key *key,
                                      bool inbound)
 {
     struct fc_session *session = calloc(1, sizeof *session);
-    if (!session || !fc_list_room(core->sessions, core->session_count, core->session_cap)) {
+    if (session)
+        session->link = link;
+    if (!session || !fc_sessions_add(core, session)) {
         free(session);
         core->err = FC_E_NOMEM;
         return NULL;
     }
-    session->link = link;
+    session->probe_at_us = FC_NEVER;
     session->key = *key;
     session->inbound = inbound;
     session->greeting_until_us = core->now_us + FC_GREETING_US;
@@ -26,7 +29,6 @@ struct fc_session *fc_session_create(struct fc_core *core, fc_link link, const s
     fc_bucket_init(&session->bytes, FC_BYTES_PER_S, FC_BYTES_BURST, core->now_us);
     fc_bucket_init(&session->questions, FC_QUESTIONS_PER_S, FC_QUESTIONS_BURST, core->now_us);
     fc_bucket_init(&session->dropped, FC_DROPPED_PER_S, FC_DROPPED_BURST, core->now_us);
-    core->sessions[core->session_count++] = session;
     return session;
 }
 
@@ -48,14 +50,6 @@ void fc_session_destroy(struct fc_session *session)
     free(session->pending);
     free(session->served);
     free(session);
-}
-
-struct fc_session *fc_session_find(struct fc_core *core, fc_link link)
-{
-    for (uint32_t i = 0; i < core->session_count; i++)
-        if (core->sessions[i]->link == link && core->sessions[i]->state != FC_SESSION_CLOSED)
-            return core->sessions[i];
-    return NULL;
 }
 
 struct fc_session *fc_session_of(struct fc_core *core, const struct fc_key *key)
@@ -96,9 +90,17 @@ static void keep(struct fc_core *core, struct fc_session *session, struct fc_buf
     *message = (struct fc_buf){0};
 }
 
-static bool outbox_full(const struct fc_session *session)
+/* When all outboxes together are full, those above the average are. */
+static bool outbox_full(const struct fc_core *core, const struct fc_session *session)
 {
-    return session->outbox_count >= FC_OUTBOX_MAX || session->outbox_bytes >= FC_OUTBOX_BYTES_MAX;
+    size_t total = 0;
+    if (session->outbox_count >= FC_OUTBOX_MAX || session->outbox_bytes >= FC_OUTBOX_BYTES_MAX)
+        return true;
+    if (session->outbox_bytes < FC_OUTBOXES_BYTES_MAX / core->session_count)
+        return false;
+    for (uint32_t i = 0; i < core->session_count; i++)
+        total += core->sessions[i]->outbox_bytes;
+    return total >= FC_OUTBOXES_BYTES_MAX;
 }
 
 void fc_session_send_bytes(struct fc_core *core, struct fc_session *session, struct fc_buf *message)
@@ -113,7 +115,7 @@ void fc_session_send_bytes(struct fc_core *core, struct fc_session *session, str
     session->bytes_out += message->len;
     if (!session->blocked) {
         fc_effects_send(core->effects, session->link, message);
-    } else if (outbox_full(session)) {
+    } else if (outbox_full(core, session)) {
         fc_core_limit(core, "outbox-limit", FC_OUTBOX_MAX);
         fc_buf_finish(message);
         fc_effects_log(core->effects, FC_LOG_WARNING,
@@ -167,7 +169,7 @@ void fc_session_blocked(struct fc_core *core, struct fc_session *session, struct
     }
     if (refused.len == 0)
         return;
-    if (outbox_full(session)) {
+    if (outbox_full(core, session)) {
         fc_core_limit(core, "outbox-limit", FC_OUTBOX_MAX);
         fc_effects_close(core->effects, session->link);
         fc_session_lost(core, session);

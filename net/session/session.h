@@ -11,6 +11,7 @@ enum {
     FC_ANSWER_US = 30 * FC_SECOND_US, /* to wait for the answer to a question */
     FC_OUTBOX_MAX = 256,              /* messages kept for a link that takes none just now */
     FC_OUTBOX_BYTES_MAX = 16 * 1024 * 1024,
+    FC_OUTBOXES_BYTES_MAX = 512 * 1024 * 1024,   /* of all links together */
     FC_ANSWERED_BYTES_MAX = FC_OUTBOX_BYTES_MAX, /* more than all an honest peer asks at once */
     FC_MESSAGES_PER_S = 5000,
     FC_MESSAGES_BURST = 20000,
@@ -70,6 +71,8 @@ struct fc_session {
     bool leaving;  /* and that it will close */
     enum fc_session_state state;
     struct fc_peer *peer;
+    struct fc_agenda *agenda; /* the core's */
+    uint32_t place;           /* in it, and in the core's sessions */
     uint64_t greeting_until_us, opened_us;
 
     /* By the own hello. Both ends compare what the two hellos said, and not what is in force by the
@@ -107,6 +110,8 @@ struct fc_session {
     uint32_t pings_lost;
     bool ping_under_way;
     uint64_t round_trip_us;
+    uint64_t probe_at_us; /* net/core/probe.h */
+    uint32_t probe_waits;
 
     uint32_t loads_lost; /* in a row, for want of an answer */
     struct fc_bucket messages, bytes;
@@ -125,6 +130,8 @@ void fc_session_destroy(struct fc_session *session); /* what others keep of it i
 struct fc_session *fc_session_find(struct fc_core *core, fc_link link);
 struct fc_session *fc_session_of(struct fc_core *core,
                                  const struct fc_key *key); /* open, or NULL */
+/* Has the step look at the session: see net/session/table.h. */
+void fc_session_wake(struct fc_session *session);
 /* Asserts that the declared transitions allow it. */
 void fc_session_move(struct fc_session *session, enum fc_session_state state);
 /* Encodes and sends, or keeps it while the link is blocked. Nothing once closed. */
