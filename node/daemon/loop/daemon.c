@@ -180,8 +180,10 @@ static enum fc_changelog_writer_beside what_else(const struct fc_daemon *d, uint
  * feed than we do: so nothing is signed before a peer was heard, if any can be. */
 static void settle(struct fc_daemon *d)
 {
-    struct fc_core_status status;
-    fc_core_get_status(d->core, &status);
+    struct fc_core_status status = {0};
+    if (!d->settled) { /* it looks at every link */
+        fc_core_get_status(d->core, &status);
+    }
     bool alone =
         d->boot.node_count == 0 && fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
     bool before = d->settled;

@@ -42,6 +42,7 @@ struct fc_daemon {
     struct fc_replica *replica;
     struct fc_verify_pool *pool;
     struct fc_transport *transport;
+    uint32_t links_max; /* as many as the limit on open files allows */
     struct fc_core *core;
     struct fc_clients *clients;
     struct fc_background_job *aside;

@@ -1,6 +1,7 @@
 /* Starting and stopping a daemon. */
 #include "node/daemon/loop/daemon.h"
 
+#include <inttypes.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
+#include "node/daemon/loop/descriptors.h"
 #include "node/daemon/loop/early_send.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
@@ -98,6 +100,7 @@ static enum fc_err open_transport(struct fc_daemon *d)
         .bind_count = d->config->listen_count,
         .ctx = d,
         .admits = admits,
+        .links_max = d->links_max,
     };
     d->service.node_key = key.public_key;
     err = fc_transport_create(&config, &d->transport, fault, sizeof fault);
@@ -124,6 +127,7 @@ static enum fc_err open_core(struct fc_daemon *d)
         .view = &fc_view_registry,
         .spread = &fc_spread_plumtree,
         .peers_active_max = d->config->peers_max,
+        .links_max = d->links_max,
     };
     struct fc_node self;
     enum fc_err err = fc_bootfile_load(&d->cli->home, &d->boot);
@@ -198,6 +202,19 @@ static enum fc_err open_http(struct fc_daemon *d)
     return err;
 }
 
+static void plan_links(struct fc_daemon *d)
+{
+    uint64_t limit = fc_descriptors_raise();
+    d->links_max = fc_descriptors_links(limit);
+    if (d->links_max < FC_LINKS_MAX && d->config->listen_count != 0) {
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "the limit of %" PRIu64 " open files allows only %" PRIu32
+                   " of %d links: to run "
+                   "a hub, raise it to %d (LimitNOFILE in the systemd unit, or ulimit -n)",
+                   limit, d->links_max, FC_LINKS_MAX, FC_DESCRIPTORS_ADVISED);
+    }
+}
+
 /* Opens everything in order; prints what keeps it from starting. Finish it either way. */
 static enum fc_err start(struct fc_daemon *d)
 {
@@ -209,6 +226,7 @@ static enum fc_err start(struct fc_daemon *d)
         fc_cli_fail(d->cli, err, "cannot start");
         return err;
     }
+    plan_links(d);
     err = open_replica(d);
     if (err == FC_OK) {
         err = open_transport(d);
