@@ -114,11 +114,15 @@ set(wrap_signature -Wl,--wrap=fc_memo_verifier)
 set(wrap_frozen -Wl,--wrap=fc_frozen_prefers)
 set(wrap_taken_back -Wl,--wrap=fc_frozen_by)
 set(wrap_aside -Wl,--wrap=fc_frozen_out)
-set(first_taken_back 5000147) # seeds with the rare circumstances that these two need
-set(first_aside 5321766)
+# Random seeds rarely have the circumstances that these two need.
+set(find_taken_back run ${here}/sim/regressions/taken-back-as-lost.yaml)
+set(find_aside run ${here}/sim/regressions/incarnation-not-carried.yaml)
 foreach(rule sync graft signature root frozen takedown taken_back aside)
     if(NOT DEFINED broken_${rule})
         set(broken_${rule} ${rule}.c)
+    endif()
+    if(NOT DEFINED find_${rule})
+        set(find_${rule} check --count 1000)
     endif()
     list(TRANSFORM broken_${rule} PREPEND broken/ OUTPUT_VARIABLE sources)
     add_executable(broken_${rule} ${PROJECT_SOURCE_DIR}/sim/main.c ${sources})
@@ -126,7 +130,7 @@ foreach(rule sync graft signature root frozen takedown taken_back aside)
     target_link_options(broken_${rule} PRIVATE ${wrap_${rule}})
     target_compile_options(broken_${rule} PRIVATE -Wno-missing-prototypes)
     fc_add_test(sim_check_broken_${rule} NEEDS broken_${rule}
-                COMMAND ${here}/broken/run $<TARGET_FILE:broken_${rule}> 1000 ${first_${rule}})
+                COMMAND ${here}/broken/run $<TARGET_FILE:broken_${rule}> ${find_${rule}})
 endforeach()
 
 # Other people's clients, parsers and browsers against a running node.

@@ -51,10 +51,11 @@ static const struct fc_option table[] = {
     {0}};
 static const char doc[] =
     "Runs small random federations, each generated from a seed: links, workloads, crashes, "
-    "partitions, full disks, skewed clocks, governance and dishonest nodes. The protocol's "
-    "invariants are checked during and after each run: nothing acknowledged is lost, nothing "
-    "unsigned is stored, no honest node signs twice, honest nodes converge and know it, and "
-    "replicas are consistent.\n"
+    "partitions, full disks, skewed clocks, governance, dial-only nodes, dying hubs, and "
+    "dishonest nodes and bootstrap peers. The protocol's invariants are checked during and after "
+    "each run: nothing acknowledged is lost, nothing unsigned is stored, no honest node signs "
+    "twice, honest nodes converge and know it, replicas are consistent, dial-only nodes keep two "
+    "links, one honest bootstrap peer prevents an eclipse, and removed members get nothing new.\n"
     "A failure reports what broke, when and where, and the command that reproduces it.\v"
     "Examples:\n"
     "  fedcat-sim check\n"
@@ -108,7 +109,7 @@ static int work(void *ctx, uint32_t job, FILE *out)
     if (!fc_cli_make_scratch(&scenario, &scratch))
         return FC_EXIT_FAILED;
     struct fc_run_config config = {
-        .scenario = &scenario, .command = command, .probe = true, .lmdb_dir = scratch.path};
+        .scenario = &scenario, .command = command, .lmdb_dir = scratch.path};
     enum fc_err err = fc_run(&config, summary, &error);
     fc_scratch_destroy(&scratch);
     if (err == FC_OK)

@@ -71,7 +71,6 @@ static int play(struct input *options, const struct fc_scenario *scenario)
                                    .until_us = (uint64_t)(options->until_s * 1e6 + 0.5),
                                    .log = true,
                                    .node = options->node,
-                                   .probe = strcmp(options->choice.name, "check") == 0,
                                    .line = print_line,
                                    .ctx = options};
     if (!summary || !fc_cli_make_scratch(scenario, &scratch)) {

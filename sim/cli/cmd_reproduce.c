@@ -107,11 +107,8 @@ static bool rerun(const struct fc_unpacked *unpacked, const struct fc_json_value
                   const struct fc_scenario *scenario, struct fc_buf *differences)
 {
     const struct fc_json_value *sweep = fc_json_get(archived, "sweep");
-    const char *command = fc_json_get_text(archived, "command");
     bool per_node = fc_json_get_text(sweep, "per_node") != NULL;
-    bool probe = !sweep && command &&
-                 fc_span_begins(fc_span_str(command), fc_span_str("fedcat-sim run check "));
-    struct fc_run_config config = {.scenario = scenario, .probe = probe};
+    struct fc_run_config config = {.scenario = scenario};
     struct fc_json_value *summary = NULL;
     struct fc_job job;
     bool ok =

@@ -70,7 +70,6 @@ static int play(const struct input *options, const struct fc_scenario *scenario)
                                    .command = (const char *)command.data,
                                    .lmdb_dir = scratch.path,
                                    .log = options->trace,
-                                   .probe = strcmp(options->choice.name, "check") == 0,
                                    .line = options->trace ? print_line : NULL,
                                    .ctx = &meter,
                                    .progress = fc_cli_meter_show,

@@ -24,11 +24,118 @@ static const char *pick(struct fc_rng *rng, const char *const *list, uint64_t co
 
 #define PICK(rng, list) pick(rng, list, sizeof(list) / sizeof((list)[0]))
 
-static void write_dishonest(struct fc_rng *rng, FILE *out)
+struct shape {
+    uint64_t nodes;
+    uint64_t hubs; /* the first nodes; all others only dial out. 0: all can be dialled */
+    bool crowded;  /* more than 32 dial-only nodes at each hub */
+    bool seeded;
+    bool lists; /* newcomers have bootstrap lists with dishonest peers */
+};
+
+static struct shape draw_shape(struct fc_rng *rng)
+{
+    struct shape shape = {.nodes = between(rng, 4, 18)};
+    shape.seeded = chance(rng, 70);
+    if (chance(rng, 40)) {
+        shape.crowded = chance(rng, 8);
+        shape.hubs = between(rng, 1, shape.crowded ? 2 : (shape.nodes + 2) / 3);
+    }
+    if (shape.crowded)
+        shape.nodes = between(rng, 36, 44);
+    shape.lists = shape.seeded && shape.hubs != 1 && chance(rng, 25);
+    return shape;
+}
+
+static void write_federation(struct fc_rng *rng, const struct shape *shape, FILE *out)
+{
+    uint64_t active = between(rng, 3, 5), feeds = shape->nodes;
+    if (shape->crowded)
+        feeds = between(rng, 4, 12);
+    else if (shape->seeded && chance(rng, 40))
+        feeds *= 2;
+    fprintf(out,
+            "federation: {nodes: %" PRIu64 ", feeds: %" PRIu64 ", start: %s, active: %" PRIu64
+            "}\n",
+            shape->nodes, feeds, shape->seeded ? "seeded" : "join", active);
+    if (shape->hubs == 0)
+        return;
+    fprintf(out, "classes:\n  - {name: hub, nodes: [0");
+    for (uint64_t i = 1; i < shape->hubs; i++)
+        fprintf(out, ", %" PRIu64, i);
+    fprintf(out, "]}\n  - {name: provider, dials_only: yes}\n");
+}
+
+/* Hashing and copying contents is most of a run's cost, so only some runs have large ones. */
+static void write_workload(struct fc_rng *rng, const struct shape *shape, FILE *out)
+{
+    bool large = !shape->crowded && chance(rng, 12);
+    uint64_t rate = between(rng, 1, shape->crowded ? 2 : chance(rng, 30) ? 8 : 4);
+    uint64_t least = between(rng, 50, 500);
+    uint64_t most = between(rng, 500, large ? 20000 : 1000);
+    uint64_t ops = between(rng, 1, large || chance(rng, 20) ? 12 : 4);
+    fprintf(out,
+            "workload:\n  - {rate: %" PRIu64 "/s, content: %" PRIu64 "..%" PRIu64 ", ops: %" PRIu64
+            ", updates: 30 %%, deletes: 15 %%, from: 3 s, for: 20 s}\n",
+            rate, least, most, ops);
+}
+
+/* Some hubs are down for a time, and all but one may die for good. */
+static void write_dying_hubs(struct fc_rng *rng, const struct shape *shape, FILE *out)
+{
+    if (chance(rng, 50)) {
+        uint64_t at = between(rng, 4, 22), count = between(rng, 1, shape->hubs);
+        fprintf(out,
+                "  - {at: %" PRIu64 " s, what: crash, class: hub, count: %" PRIu64 ", for: %" PRIu64
+                " s}\n",
+                at, count, between(rng, 1, 15));
+    }
+    if (shape->hubs > 1 && chance(rng, 50)) {
+        uint64_t at = between(rng, 4, 28);
+        fprintf(out, "  - {at: %" PRIu64 " s, what: crash, class: hub, count: %" PRIu64 "}\n", at,
+                between(rng, 1, shape->hubs - 1));
+    }
+}
+
+static void write_faults(struct fc_rng *rng, const struct shape *shape, FILE *out)
+{
+    fprintf(out, "faults:\n  - {at: 4 s, what: random, rate: %" PRIu64 "/min, for: 20 s}\n",
+            between(rng, 5, 60));
+    if (chance(rng, 60))
+        fprintf(out, "  - {at: 4 s, what: govern, rate: %" PRIu64 "/min, for: 20 s}\n",
+                between(rng, 5, 30));
+    if (shape->hubs != 0)
+        write_dying_hubs(rng, shape, out);
+    if (shape->lists) {
+        uint64_t at = between(rng, 4, 20);
+        fprintf(out, "  - {at: %" PRIu64 " s, what: join, count: %" PRIu64 "}\n", at,
+                between(rng, 1, 3));
+    }
+    if (!shape->seeded && shape->hubs != 1 && chance(rng, 30)) { /* the others' bootstrap peer */
+        const char *what = chance(rng, 50) ? "revoke" : "remove";
+        fprintf(out, "  - {at: %" PRIu64 " s, what: %s, nodes: [0]}\n", between(rng, 12, 24), what);
+    }
+}
+
+static const char *pick_behaviour(struct fc_rng *rng)
 {
     static const char *const kinds[] = {"fork", "withhold", "stale",   "flood",
                                         "root", "announce", "garbage", "signature"};
-    const char *kind = PICK(rng, kinds);
+    return PICK(rng, kinds);
+}
+
+/* Each list has one honest peer. Only reachable nodes can be on a list. */
+static void write_dishonest_lists(struct fc_rng *rng, const struct shape *shape, FILE *out)
+{
+    const char *kind = chance(rng, 70) ? "eclipse" : pick_behaviour(rng);
+    uint64_t count = between(rng, 1, shape->hubs ? shape->hubs - 1 : shape->nodes / 2);
+    fprintf(out, "dishonest: [{what: %s, count: %" PRIu64 ", from: 3 s%s}]\n", kind, count,
+            shape->hubs ? ", class: hub" : "");
+    fprintf(out, "bootstrap: {peers: %" PRIu64 ", honest: 1, eclipsed_after: 10 s}\n", count + 1);
+}
+
+static void write_dishonest(struct fc_rng *rng, FILE *out)
+{
+    const char *kind = pick_behaviour(rng);
     fprintf(out, "dishonest: [{what: %s, share: %" PRIu64 " %%, from: 3 s}]\n", kind,
             between(rng, 10, 25));
 }
@@ -53,28 +160,17 @@ static void write_network(struct fc_rng *rng, FILE *out)
 
 static void write_scenario(struct fc_rng *rng, uint64_t seed, FILE *out)
 {
-    uint64_t nodes = between(rng, 4, 18), active = between(rng, 3, 5);
-    bool seeded = chance(rng, 70), two_each = seeded && chance(rng, 40);
+    struct shape shape = draw_shape(rng);
     fprintf(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
-    fprintf(out,
-            "federation: {nodes: %" PRIu64 ", feeds: %" PRIu64 ", start: %s, active: %" PRIu64
-            "}\n",
-            nodes, two_each ? nodes * 2 : nodes, seeded ? "seeded" : "join", active);
+    write_federation(rng, &shape, out);
     write_network(rng, out);
-    uint64_t rate = between(rng, 1, 8), least = between(rng, 50, 500);
-    uint64_t most = between(rng, 500, 20000), ops = between(rng, 1, 12);
-    fprintf(out,
-            "workload:\n  - {rate: %" PRIu64 "/s, content: %" PRIu64 "..%" PRIu64 ", ops: %" PRIu64
-            ", updates: 30 %%, deletes: 15 %%, from: 3 s, for: 20 s}\n",
-            rate, least, most, ops);
-    fprintf(out, "faults:\n  - {at: 4 s, what: random, rate: %" PRIu64 "/min, for: 20 s}\n",
-            between(rng, 5, 60));
-    if (chance(rng, 60))
-        fprintf(out, "  - {at: 4 s, what: govern, rate: %" PRIu64 "/min, for: 20 s}\n",
-                between(rng, 5, 30));
-    if (chance(rng, 25))
+    write_workload(rng, &shape, out);
+    write_faults(rng, &shape, out);
+    if (shape.lists)
+        write_dishonest_lists(rng, &shape, out);
+    else if (chance(rng, 22))
         write_dishonest(rng, out);
-    fprintf(out, "run: {for: 30 s, settle: 5 min}\n");
+    fprintf(out, "run: {for: 30 s, settle: 5 min, probe: yes}\n");
 }
 
 enum fc_err fc_check_scenario(const char *text, struct fc_scenario *out,

@@ -262,7 +262,9 @@ void fc_promise_started(struct fc_run *run, uint32_t node);
 /* All honest nodes that are up and reach each other hold the same. */
 bool fc_promise_is_converged(struct fc_run *run);
 bool fc_promise_all_know(struct fc_run *run); /* that they are in sync */
-/* Honest, up, and a member's by the charter in force. */
+/* A member's by the charter in force. */
+bool fc_promise_is_member(struct fc_run *run, uint32_t node);
+/* Whether the invariants apply: the node is honest, up, a member's, and can reach another. */
 bool fc_promise_counts(struct fc_run *run, uint32_t node);
 /* What a node says of the head that another one holds: an error's text. */
 const char *fc_promise_verdict(const struct fc_run *run, uint32_t node, uint32_t holder,

@@ -1,9 +1,10 @@
-/* A last look at how news travels: with all faults over, one node goes, and others publish at once.
- * Trees that it was part of must be mended by themselves, long before a cursor would show a gap. */
+/* Final checks on a fault-free network. One node crashes and the others publish at once: the trees
+ * must repair themselves long before a cursor would show the gap, and only members may get the
+ * updates. Dial-only nodes must be linked to two hubs before and after the crash. */
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/run/priv.h"
+#include "sim/run/hubs.h"
 
 enum {
     SECOND_US = 1000000,
@@ -13,7 +14,6 @@ enum {
     ARRIVES_US = 6 * SECOND_US,
     AUDITS_US = 30 * SECOND_US, /* each node looks at one that it has no link with */
     LOSS_PPM_MAX = 10000,
-    PEERS_MAX = 64,
 };
 
 struct probe {
@@ -44,16 +44,17 @@ static void run_for(struct fc_run *run, uint64_t us)
     fc_network_run(fc_fleet_network(&run->fleet), fc_run_now_us(run) + us);
 }
 
-/* Someone who counts and publishes nothing of the probe. */
+/* A hub that is not the only one, or else the last node that counts. */
 static void take_one_down(struct fc_run *run)
 {
-    for (uint32_t i = run->fleet.nodes; i-- > 1;) {
-        if (!fc_promise_counts(run, i))
-            continue;
-        fc_run_say(run, "%s goes, to see what becomes of the news", fc_fleet_name(&run->fleet, i));
-        fc_fleet_crash(&run->fleet, i);
+    uint32_t node = fc_hubs_spare(run);
+    for (uint32_t i = run->fleet.nodes; node == FC_WORLD_NONE && i-- > 1;)
+        if (fc_promise_counts(run, i))
+            node = i;
+    if (node == FC_WORLD_NONE)
         return;
-    }
+    fc_run_say(run, "%s crashes, to test the broadcast", fc_fleet_name(&run->fleet, node));
+    fc_fleet_crash(&run->fleet, node);
 }
 
 /* Whether links lead from any of those that count to any other. A few links for each node hold a
@@ -62,9 +63,9 @@ static void take_one_down(struct fc_run *run)
 static bool is_in_one_part(struct fc_run *run)
 {
     uint32_t total = fc_world_count(run->fleet.world), counting = 0, found = 0, looked = 0;
-    uint32_t *list = calloc(total, sizeof *list);
+    uint32_t *list = calloc(total, sizeof *list), *peers = calloc(total, sizeof *peers);
     bool *seen = calloc(total, sizeof *seen);
-    for (uint32_t i = 0; list && seen && i < total; i++) {
+    for (uint32_t i = 0; list && peers && seen && i < total; i++) {
         seen[i] = !fc_promise_counts(run, i);
         counting += !seen[i];
         if (!seen[i] && found == 0) {
@@ -73,9 +74,8 @@ static bool is_in_one_part(struct fc_run *run)
         }
     }
     while (looked < found) {
-        uint32_t peers[PEERS_MAX];
-        uint32_t count = fc_fleet_neighbours(&run->fleet, list[looked++], peers, PEERS_MAX);
-        for (uint32_t i = 0; i < count && i < PEERS_MAX; i++) {
+        uint32_t count = fc_fleet_neighbours(&run->fleet, list[looked++], peers, total);
+        for (uint32_t i = 0; i < count && i < total; i++) {
             if (peers[i] == FC_WORLD_NONE || seen[peers[i]])
                 continue;
             seen[peers[i]] = true;
@@ -83,20 +83,27 @@ static bool is_in_one_part(struct fc_run *run)
         }
     }
     free(list);
+    free(peers);
     free(seen);
     return found == counting;
 }
 
-static void check_all(struct fc_run *run, const struct probe *probes, uint32_t count,
-                      uint64_t within_us)
+static bool holds(const struct fc_run *run, uint32_t node, const struct probe *probe)
+{
+    struct fc_hash owner = fc_world_participant(run->fleet.world, probe->feed);
+    struct fc_feed feed = {0};
+    return fc_replica_feed(fc_world_replica(run->fleet.world, node), &owner, &feed) == FC_OK &&
+           feed.version >= probe->version;
+}
+
+static void check_members(struct fc_run *run, const struct probe *probes, uint32_t count,
+                          uint64_t within_us)
 {
     struct fc_world *world = run->fleet.world;
     for (uint32_t i = 0; i < fc_world_count(world); i++) {
         for (uint32_t j = 0; j < count && fc_promise_counts(run, i); j++) {
             struct fc_hash owner = fc_world_participant(world, probes[j].feed);
-            struct fc_feed feed = {0};
-            if (fc_replica_feed(fc_world_replica(world, i), &owner, &feed) != FC_OK ||
-                feed.version < probes[j].version)
+            if (!holds(run, i, &probes[j]))
                 fc_promise_broken(
                     run, "%s did not receive %s %u.%llu within %d s on a fault-free network (%s)",
                     fc_world_name(world, i), fc_world_name(world, probes[j].feed),
@@ -108,19 +115,44 @@ static void check_all(struct fc_run *run, const struct probe *probes, uint32_t c
     }
 }
 
-void fc_probe(struct fc_run *run)
+static void check_outsiders(struct fc_run *run, const struct probe *probes, uint32_t count)
+{
+    struct fc_world *world = run->fleet.world;
+    for (uint32_t i = 0; i < fc_world_count(world); i++) {
+        if (!fc_world_is_up(world, i) || fc_promise_is_member(run, i))
+            continue;
+        for (uint32_t j = 0; j < count; j++)
+            if (holds(run, i, &probes[j]))
+                fc_promise_broken(run, "%s is no longer a member, but received %s %u.%llu",
+                                  fc_world_name(world, i), fc_world_name(world, probes[j].feed),
+                                  fc_version_incarnation(probes[j].version),
+                                  (unsigned long long)fc_version_seq(probes[j].version));
+    }
+}
+
+static void check_broadcast(struct fc_run *run)
 {
     struct probe probes[FEEDS_MAX];
-    if (run->fleet.light || run->failure[0] != 0 || run->scenario->dishonest_count != 0 ||
-        run->scenario->links.loss_ppm > LOSS_PPM_MAX)
-        return;
     run_for(run, CALM_US);
-    publish_all(run, probes); /* trees that stand */
+    uint32_t count = publish_all(run, probes); /* builds the trees */
     run_for(run, ARRIVES_US);
+    check_outsiders(run, probes, count);
     take_one_down(run);
     run_for(run, GONE_US);
     uint64_t within_us = is_in_one_part(run) ? ARRIVES_US : ARRIVES_US + AUDITS_US;
-    uint32_t count = publish_all(run, probes);
+    count = publish_all(run, probes);
     run_for(run, within_us);
-    check_all(run, probes, count, within_us);
+    check_members(run, probes, count, within_us);
+}
+
+void fc_probe(struct fc_run *run)
+{
+    if (run->fleet.light || run->failure[0] != 0 || run->scenario->dishonest_count != 0)
+        return;
+    fc_hubs_await_links(run);
+    if (run->failure[0] != 0 || run->scenario->links.loss_ppm > LOSS_PPM_MAX)
+        return;
+    check_broadcast(run);
+    if (run->failure[0] == 0)
+        fc_hubs_await_links(run);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/run/bootstrap.h"
+#include "sim/run/hubs.h"
 #include "sim/run/priv.h"
 #include "store/base/list.h"
 #include "store/ledger/frozen.h"
@@ -234,15 +235,18 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
     return newest;
 }
 
-/* Honest, up, a member's, and not kept from the others by dishonest bootstrap peers. */
+/* Honest, up, a member's, and neither stranded nor kept from the others by dishonest peers. */
 static bool counts(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
-    struct fc_node known;
-    if (!present || !fc_world_is_up(run->fleet.world, node) || !run->honest[node] ||
-        fc_eclipse_is_cut_off(run, node))
-        return false;
-    struct fc_key key = fc_world_node_key(run->fleet.world, node);
-    return fc_ledger_node(present, &key, &known) == FC_OK;
+    return present && fc_world_is_up(run->fleet.world, node) && run->honest[node] &&
+           !fc_eclipse_is_cut_off(run, node) && fc_hubs_is_member(run, present, node) &&
+           fc_hubs_has_peer(run, present, node);
+}
+
+bool fc_promise_is_member(struct fc_run *run, uint32_t node)
+{
+    const struct fc_ledger *present = present_ledger(run);
+    return present && fc_hubs_is_member(run, present, node);
 }
 
 bool fc_promise_counts(struct fc_run *run, uint32_t node)
@@ -288,7 +292,9 @@ static bool is_world_converged(struct fc_run *run)
 bool fc_promise_is_converged(struct fc_run *run)
 {
     bool measured = fc_results_is_converged(run->results);
-    return run->fleet.light ? measured : is_world_converged(run);
+    return run->fleet.light
+               ? measured
+               : is_world_converged(run) && fc_eclipse_find_victim(run) == FC_WORLD_NONE;
 }
 
 /* -- what readers see ------------------------------------------------------------------------- */
@@ -534,6 +540,12 @@ void fc_promise_end(struct fc_run *run, bool converged)
         converged = fc_promise_is_converged(run);
     if (run->fleet.light || run->failure[0] != 0)
         return;
+    uint32_t victim = fc_eclipse_find_victim(run);
+    if (victim != FC_WORLD_NONE) {
+        fc_promise_broken(run, "%s is eclipsed although one of its bootstrap peers is honest",
+                          fc_fleet_name(&run->fleet, victim));
+        return;
+    }
     if (!converged) {
         tell_apart(run);
         return;

@@ -468,7 +468,7 @@ enum fc_err fc_run(const struct fc_run_config *config, struct fc_summary *summar
         if (whole && run.failure[0] == 0) {
             fc_fault_end_all(&run);
             fc_promise_end(&run, settle(&run));
-            if (config->probe)
+            if (run.scenario->probe)
                 fc_probe(&run);
         }
         err = fc_run_conclude(&run, &start, summary);

@@ -24,7 +24,6 @@ struct fc_run_config {
     uint64_t until_us;    /* stop there; 0: at its end */
     const char *node;     /* only lines that mention the node with this name; NULL: all */
     bool log;             /* what nodes log is among the lines */
-    bool probe;           /* when all is over: is news still told at once? */
     void *ctx;
     void (*line)(void *ctx, const char *text);                           /* NULL: no lines */
     void (*progress)(void *ctx, const struct fc_run_progress *progress); /* NULL: none */

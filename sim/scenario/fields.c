@@ -669,6 +669,10 @@ static const struct fc_field run_fields[] = {
      .max = YEAR_US,
      .preset = 2 * MINUTE_US,
      .help = "Maximum extra time for all nodes to converge"},
+    {.name = "probe",
+     AT(fc_scenario, probe),
+     .kind = FC_FIELD_FLAG,
+     .help = "Whether to check the further invariants of `fedcat-sim check` at the end"},
 };
 static const struct fc_field measure_fields[] = {
     {.name = "from",

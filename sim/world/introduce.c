@@ -1,5 +1,13 @@
-/* Lets the peers on a bootstrap list admit the newcomer. */
+/* A newcomer and the peers on its bootstrap list. */
 #include "sim/world/priv.h"
+
+bool fc_world_is_contact(const struct fc_world *world, uint32_t node, uint32_t peer)
+{
+    for (uint32_t i = 0; i < world->nodes[node]->contact_count; i++)
+        if (world->nodes[node]->contacts[i] == peer)
+            return true;
+    return false;
+}
 
 void fc_world_introduce(struct fc_world *world, uint32_t index, uint32_t at)
 {

@@ -84,6 +84,8 @@ void fc_world_set_protocol(struct fc_world *world, uint32_t node,
 void fc_world_country(struct fc_world *world, uint32_t node, const char country[3]);
 /* Bootstrap peers, in place of the one it was added with; heeded when it starts. Copied. */
 void fc_world_contacts(struct fc_world *world, uint32_t node, const uint32_t *list, uint32_t count);
+/* Whether `peer` is among the bootstrap peers of `node`. */
+bool fc_world_is_contact(const struct fc_world *world, uint32_t node, uint32_t peer);
 /* With what `fedcat bootstrap` writes at a member: one that cannot be dialled names others that
  * can. */
 void fc_world_join_through(struct fc_world *world, uint32_t node, uint32_t at);
