@@ -28,8 +28,7 @@ static uint32_t recent_timeouts(const struct fc_core *core, const struct fc_peer
  * before it gives up. */
 void fc_probe_run(struct fc_core *core, struct fc_session *session)
 {
-    if (session->state != FC_SESSION_OPEN || session->blocked ||
-        core->now_us < session->probe_at_us)
+    if (session->state != FC_SESSION_OPEN || core->now_us < session->probe_at_us)
         return;
     uint32_t timeouts = recent_timeouts(core, session->peer);
     if (session->probe_waits == FC_PROBE_WAITS) {
@@ -38,8 +37,10 @@ void fc_probe_run(struct fc_core *core, struct fc_session *session)
         fc_session_close(core, session, FC_GOODBYE_SILENT, "no answer to a ping");
         return;
     }
+    /* A full link takes no ping: wait long enough for the hub's regular one. */
+    uint32_t doublings = session->blocked ? FC_PROBE_DOUBLINGS : timeouts;
     session->probe_at_us =
-        core->now_us + ((uint64_t)FC_PROBE_WAIT_US << timeouts) + session->round_trip_us;
-    if (session->probe_waits++ == 0)
+        core->now_us + ((uint64_t)FC_PROBE_WAIT_US << doublings) + session->round_trip_us;
+    if (session->probe_waits++ == 0 && !session->blocked)
         fc_ping_probe(core, session);
 }

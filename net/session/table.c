@@ -88,10 +88,9 @@ static struct fc_agenda_entry entry_of(const struct fc_core *core, const struct 
     const struct fc_sync *sync = &session->sync;
     if (session->state != FC_SESSION_OPEN)
         return (struct fc_agenda_entry){.deadline_us = session->greeting_until_us};
-    uint64_t deadline_us =
-        session->hole ? core->now_us : fc_earlier(session->ping_at_us, session->probe_at_us);
-    if (session->blocked)
-        deadline_us = FC_NEVER;
+    uint64_t deadline_us = session->probe_at_us;
+    if (!session->blocked)
+        deadline_us = fc_earlier(deadline_us, session->hole ? core->now_us : session->ping_at_us);
     if (sync->state != FC_SYNC_IDLE)
         deadline_us = fc_earlier(deadline_us, sync->deadline_us);
     return (struct fc_agenda_entry){.deadline_us = deadline_us,
