@@ -1,23 +1,24 @@
 #include "net/spread/plumtree_priv.h"
 
-void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint8_t link)
+void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {
     struct fc_tree_link *to = &spread->links[link];
     spread->host.defer(spread->host.ctx, &to->key);
-    if (recent->announce & fc_tree_bit(link))
+    if (fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
         return;
-    recent->announce |= fc_tree_bit(link);
-    if (to->queued++ == 0)
-        to->flush_at_us = spread->now_us + FC_TREE_BATCH_US +
-                          spread->host.random(spread->host.ctx, FC_TREE_BATCH_US);
+    fc_recent_add(recent, FC_RECENT_ANNOUNCE, link);
+    uint64_t *at_us = link < FC_TREE_FEW_LINKS ? &to->flush_at_us : &spread->flush_many_at_us;
+    if (to->queued++ == 0 && *at_us == FC_TREE_NEVER)
+        *at_us = spread->now_us + FC_TREE_BATCH_US +
+                 spread->host.random(spread->host.ctx, FC_TREE_BATCH_US);
 }
 
-void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint8_t link)
+void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {
-    if (!(recent->announce & fc_tree_bit(link)))
+    if (!fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
         return;
     struct fc_tree_link *to = &spread->links[link];
-    recent->announce &= ~fc_tree_bit(link);
+    fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
     if (--to->queued != 0)
         return;
     to->flush_at_us = FC_TREE_NEVER;
@@ -25,11 +26,11 @@ void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint8_t
 }
 
 /* Too many announcements to queue: leave all of them to anti-entropy (net/exchange/sync.h). */
-static void give_up(struct fc_spread *spread, uint8_t link)
+static void give_up(struct fc_spread *spread, uint16_t link)
 {
     struct fc_recent *recent = NULL;
     while ((recent = fc_recents_before(&spread->recents, recent)) != NULL)
-        recent->announce &= ~fc_tree_bit(link);
+        fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
     spread->links[link].queued = 0;
     spread->links[link].flush_at_us = FC_TREE_NEVER;
     spread->host.settle(spread->host.ctx, &spread->links[link].key, false);
@@ -50,12 +51,12 @@ struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id)
     }
     struct fc_recent *victim = fc_recents_victim(&spread->recents, spread->now_us);
     if (victim) {
-        if (victim->announce != 0 || victim->is_wanted)
+        if (fc_recent_is_pending(&spread->recents, victim))
             fc_tree_limit(spread, "plumtree-backlog-limit", FC_RECENTS_MAX);
         fc_tree_forget_wanted(spread, victim);
         for (uint32_t i = 0; i < spread->link_cap; i++)
-            if (victim->announce & fc_tree_bit(i))
-                give_up(spread, (uint8_t)i);
+            if (fc_recent_has(victim, FC_RECENT_ANNOUNCE, i))
+                give_up(spread, (uint16_t)i);
     }
     recent = fc_recents_add(&spread->recents, id, spread->now_us);
     if (recent)
@@ -74,7 +75,7 @@ static struct fc_spread_news news_of(const struct fc_recent *recent)
 }
 
 /* False: the link did not accept it. */
-static bool announce(struct fc_spread *spread, uint8_t link, struct fc_buf *items, uint32_t count,
+static bool announce(struct fc_spread *spread, uint16_t link, struct fc_buf *items, uint32_t count,
                      bool last)
 {
     struct fc_spread_list list = {count, fc_buf_span(items)};
@@ -88,7 +89,7 @@ static bool announce(struct fc_spread *spread, uint8_t link, struct fc_buf *item
     return fine;
 }
 
-void fc_tree_flush(struct fc_spread *spread, uint8_t link)
+static void flush(struct fc_spread *spread, uint16_t link)
 {
     struct fc_recent *recent = NULL;
     struct fc_buf items = {0};
@@ -98,10 +99,10 @@ void fc_tree_flush(struct fc_spread *spread, uint8_t link)
     to->flush_at_us = FC_TREE_NEVER;
     while (fine && to->queued != 0 &&
            (recent = fc_recents_before(&spread->recents, recent)) != NULL) {
-        if (!(recent->announce & fc_tree_bit(link)))
+        if (!fc_recent_has(recent, FC_RECENT_ANNOUNCE, link))
             continue;
         struct fc_spread_news news = news_of(recent);
-        recent->announce &= ~fc_tree_bit(link);
+        fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
         to->queued--;
         if (count == FC_SPREAD_NEWS_MAX) {
             fine = announce(spread, link, &items, count, false);
@@ -114,4 +115,18 @@ void fc_tree_flush(struct fc_spread *spread, uint8_t link)
     if (!fine && fc_tree_is_open(spread, link))
         give_up(spread, link);
     fc_buf_finish(&items);
+}
+
+/* A hub's many links share one timer, so that an update costs it one pass over them. */
+void fc_tree_flush_due(struct fc_spread *spread)
+{
+    for (uint32_t i = 0; i < fc_tree_few_links(spread); i++)
+        if (spread->links[i].open && spread->links[i].flush_at_us <= spread->now_us)
+            flush(spread, (uint16_t)i);
+    if (spread->flush_many_at_us > spread->now_us)
+        return;
+    spread->flush_many_at_us = FC_TREE_NEVER;
+    for (uint32_t i = FC_TREE_FEW_LINKS; i < spread->link_cap; i++)
+        if (spread->links[i].open && spread->links[i].queued != 0)
+            flush(spread, (uint16_t)i);
 }

@@ -29,14 +29,15 @@ static void begin_wanting(struct fc_spread *spread, struct fc_recent *recent, fc
     spread->wanted += !recent->is_wanted;
     recent->is_wanted = true;
     recent->wanted = version;
-    recent->known = recent->tried = 0;
+    fc_recent_clear(&spread->recents, recent, FC_RECENT_KNOWN);
+    fc_recent_clear(&spread->recents, recent, FC_RECENT_TRIED);
     recent->attempts = 0;
     recent->no_tree = false;
     recent->heard = recent->asked = FC_GROUP_NONE;
     recent->due_us = spread->now_us + patience_us(spread, recent->id);
 }
 
-void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, uint8_t link)
+void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, uint16_t link)
 {
     struct fc_recent *recent = fc_tree_recent(spread, news->item.id);
     if (!recent)
@@ -47,7 +48,7 @@ void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, u
     /* Who has a newer one serves that; the lowest is what most can serve. */
     if (news->item.version < recent->wanted)
         recent->wanted = news->item.version;
-    recent->known |= fc_tree_bit(link);
+    fc_recent_add(recent, FC_RECENT_KNOWN, link);
     if (news->hops == 0) {
         recent->no_tree = true;
         uint64_t soon_us = spread->now_us + spread->host.random(spread->host.ctx, FC_TREE_BATCH_US);
@@ -58,7 +59,7 @@ void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, u
     spread->wanted_at_us = earlier(spread->wanted_at_us, recent->due_us);
 }
 
-void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint8_t link)
+void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
 {
     if (!recent->is_wanted || recent->held < recent->wanted)
         return;
@@ -68,7 +69,7 @@ void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint8_t li
 }
 
 void fc_tree_blame(struct fc_spread *spread, const struct fc_group *group,
-                   const struct fc_spread_item *item, uint8_t link)
+                   const struct fc_spread_item *item, uint16_t link)
 {
     const struct fc_recent *recent = fc_recents_find(&spread->recents, item->id);
     if (link != FC_GROUP_NONE)
@@ -85,7 +86,7 @@ void fc_tree_blame(struct fc_spread *spread, const struct fc_group *group,
 
 /* -- asking for it ---------------------------------------------------------------------------- */
 
-static void note_unserved(struct fc_spread *spread, uint8_t link)
+static void note_unserved(struct fc_spread *spread, uint16_t link)
 {
     struct fc_tree_link *to = &spread->links[link];
     to->unserved++;
@@ -95,22 +96,27 @@ static void note_unserved(struct fc_spread *spread, uint8_t link)
         to->ignore_until_us = spread->now_us + FC_TREE_IGNORE_US;
 }
 
-/* The one that had it first; then any other that has it; then once more from the begin. */
-static uint8_t choose(struct fc_spread *spread, struct fc_recent *recent)
+static bool may_ask(const struct fc_spread *spread, const struct fc_recent *recent, uint16_t link)
 {
-    uint32_t usable = recent->known & spread->open;
-    for (uint8_t i = 0; i < spread->link_cap; i++)
-        if (spread->links[i].ignore_until_us > spread->now_us)
-            usable &= ~fc_tree_bit(i);
-    if ((usable & ~recent->tried) == 0)
-        recent->tried = 0;
-    usable &= ~recent->tried;
-    if (usable & fc_tree_bit(recent->heard))
+    return fc_tree_is_open(spread, link) && fc_recent_has(recent, FC_RECENT_KNOWN, link) &&
+           !fc_recent_has(recent, FC_RECENT_TRIED, link) &&
+           spread->links[link].ignore_until_us <= spread->now_us;
+}
+
+/* The one that had it first; then any other that has it; then once more from the begin. */
+static uint16_t choose(struct fc_spread *spread, struct fc_recent *recent)
+{
+    bool any = false;
+    for (uint16_t i = 0; i < spread->link_cap && !any; i++)
+        any = may_ask(spread, recent, i);
+    if (!any)
+        fc_recent_clear(&spread->recents, recent, FC_RECENT_TRIED);
+    if (may_ask(spread, recent, recent->heard))
         return recent->heard;
-    uint8_t chosen = FC_GROUP_NONE;
+    uint16_t chosen = FC_GROUP_NONE;
     uint64_t seen = 0;
-    for (uint8_t i = 0; i < spread->link_cap; i++)
-        if ((usable & fc_tree_bit(i)) && spread->host.random(spread->host.ctx, ++seen) == 0)
+    for (uint16_t i = 0; i < spread->link_cap; i++)
+        if (may_ask(spread, recent, i) && spread->host.random(spread->host.ctx, ++seen) == 0)
             chosen = i;
     return chosen;
 }
@@ -119,7 +125,7 @@ static void ask_for(struct fc_spread *spread, struct fc_recent *recent)
 {
     if (recent->attempts != 0 && fc_tree_is_open(spread, recent->asked))
         note_unserved(spread, recent->asked);
-    uint8_t link = recent->attempts < FC_TREE_ASKS_MAX ? choose(spread, recent) : FC_GROUP_NONE;
+    uint16_t link = recent->attempts < FC_TREE_ASKS_MAX ? choose(spread, recent) : FC_GROUP_NONE;
     if (link == FC_GROUP_NONE) { /* the cursor will bring it */
         if (recent->attempts >= FC_TREE_ASKS_MAX)
             fc_tree_limit(spread, "plumtree-graft-limit", FC_TREE_ASKS_MAX);
@@ -128,14 +134,14 @@ static void ask_for(struct fc_spread *spread, struct fc_recent *recent)
     }
     uint64_t wait_us = FC_TREE_ASK_US + 2 * fc_tree_round_us(spread, link);
     recent->asked = link;
-    recent->tried |= fc_tree_bit(link);
+    fc_recent_add(recent, FC_RECENT_TRIED, link);
     recent->due_us = spread->now_us + (wait_us << recent->attempts);
     recent->attempts++;
     recent->asking = true;
 }
 
 /* All that is asked of one link: what a tree should bring is grafted, the rest wanted. */
-static void send_asked(struct fc_spread *spread, uint8_t link, bool no_tree)
+static void send_asked(struct fc_spread *spread, uint16_t link, bool no_tree)
 {
     struct fc_spread_message message = {.kind = no_tree ? FC_SPREAD_WANT : FC_SPREAD_GRAFT};
     struct fc_recent *recent = NULL;
@@ -150,7 +156,7 @@ static void send_asked(struct fc_spread *spread, uint8_t link, bool no_tree)
                 ? NULL
                 : fc_groups_find(&spread->groups, fc_tree_group_of(spread, &item), spread->now_us);
         if (group)
-            group->lazy &= ~fc_tree_bit(link);
+            fc_group_set_eager(group, link);
         recent->asking = false;
         fc_spread_put_item(&items, &item);
         message.items.count++;
@@ -176,18 +182,18 @@ void fc_tree_ask(struct fc_spread *spread)
             spread->wanted_at_us = earlier(spread->wanted_at_us, recent->due_us);
         asking += recent->asking;
     }
-    for (uint8_t i = 0; asking != 0 && i < spread->link_cap; i++) {
-        send_asked(spread, i, false);
-        send_asked(spread, i, true);
-    }
+    recent = NULL;
+    while (asking != 0 && (recent = fc_recents_before(&spread->recents, recent)) != NULL)
+        if (recent->asking && fc_tree_is_open(spread, recent->asked))
+            send_asked(spread, recent->asked, recent->no_tree);
 }
 
 /* -- what peers ask --------------------------------------------------------------------------- */
 
 /* The peer takes this node for its parent: it is none of this node's, then. */
-static void lead(struct fc_spread *spread, struct fc_group *group, uint8_t link)
+static void lead(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
-    group->lazy &= ~fc_tree_bit(link);
+    fc_group_set_eager(group, link);
     if (group->parent != link)
         return;
     group->parent = FC_GROUP_NONE;
@@ -205,11 +211,11 @@ static struct fc_group *group_for(struct fc_spread *spread, uint32_t id)
         return group;
     group = fc_groups_add(&spread->groups, id, false, spread->now_us);
     if (group)
-        group->lazy = spread->open & ~spread->rest;
+        fc_tree_start_group(spread, group, false);
     return group;
 }
 
-static void push_to(struct fc_spread *spread, uint8_t link, const struct fc_spread_item *item,
+static void push_to(struct fc_spread *spread, uint16_t link, const struct fc_spread_item *item,
                     uint32_t flags)
 {
     struct fc_recent *recent = fc_recents_find(&spread->recents, item->id);
@@ -217,17 +223,17 @@ static void push_to(struct fc_spread *spread, uint8_t link, const struct fc_spre
     uint32_t tag = by_tree ? fc_tree_tag(recent->hops + 1u, recent->far, flags)
                            : fc_tree_tag(FC_SPREAD_HOPS, FC_SPREAD_FAR_UNKNOWN, flags);
     bool held = recent && recent->is_held && recent->held >= item->version;
-    if (held && !flags && !recent->is_wanted && (recent->known & fc_tree_bit(link)))
+    if (held && !flags && !recent->is_wanted && fc_recent_has(recent, FC_RECENT_KNOWN, link))
         return; /* it is on its way there */
     if (!spread->host.push_item(spread->host.ctx, &spread->links[link].key, item, tag) || !held ||
         !fc_tree_is_open(spread, link))
         return;
     fc_tree_unqueue(spread, recent, link);
     if (!recent->is_wanted)
-        recent->known |= fc_tree_bit(link);
+        fc_recent_add(recent, FC_RECENT_KNOWN, link);
 }
 
-static void on_graft(struct fc_spread *spread, uint8_t link,
+static void on_graft(struct fc_spread *spread, uint16_t link,
                      const struct fc_spread_message *message)
 {
     struct fc_unpack at;
@@ -242,7 +248,7 @@ static void on_graft(struct fc_spread *spread, uint8_t link,
             lead(spread, group, link);
     }
     if (message->rest)
-        spread->rest |= fc_tree_bit(link);
+        spread->links[link].rest = true;
     while (message->rest && (group = fc_groups_next(&spread->groups, &place)) != NULL) {
         if (!group->marked)
             lead(spread, group, link);
@@ -259,7 +265,7 @@ static void on_graft(struct fc_spread *spread, uint8_t link,
     }
 }
 
-static void on_prune(struct fc_spread *spread, uint8_t link,
+static void on_prune(struct fc_spread *spread, uint16_t link,
                      const struct fc_spread_message *message)
 {
     struct fc_unpack at;
@@ -268,12 +274,11 @@ static void on_prune(struct fc_spread *spread, uint8_t link,
         uint32_t id = fc_spread_get_group(&at);
         struct fc_group *group = NULL;
         if (id != 0)
-            group = spread->rest & fc_tree_bit(link)
-                        ? group_for(spread, id)
-                        : fc_groups_find(&spread->groups, id, spread->now_us);
+            group = spread->links[link].rest ? group_for(spread, id)
+                                             : fc_groups_find(&spread->groups, id, spread->now_us);
         if (!group)
             continue;
-        group->lazy |= fc_tree_bit(link);
+        fc_group_set_lazy(group, link);
         if (group->parent == link) { /* both had it from others: it pushes here no more either */
             group->parent = FC_GROUP_NONE;
             group->orphan = true;
@@ -282,7 +287,7 @@ static void on_prune(struct fc_spread *spread, uint8_t link,
     }
 }
 
-void fc_tree_on_message(struct fc_spread *spread, uint8_t link, struct fc_span bytes)
+void fc_tree_on_message(struct fc_spread *spread, uint16_t link, struct fc_span bytes)
 {
     struct fc_spread_message message;
     struct fc_unpack at;

@@ -1,15 +1,82 @@
 #include "net/spread/plumtree_priv.h"
 
-uint8_t fc_tree_link_of(const struct fc_spread *spread, const struct fc_key *key)
+static uint32_t hash_of(const struct fc_key *key)
 {
-    for (uint32_t i = 0; key && i < spread->link_cap; i++)
+    uint64_t bits = fc_get_be64(key->b);
+    return (uint32_t)((bits ^ bits >> 32) * 0x9e3779b97f4a7c15u >> 32);
+}
+
+uint16_t fc_tree_link_of(const struct fc_spread *spread, const struct fc_key *key)
+{
+    if (!key)
+        return FC_GROUP_NONE;
+    if (spread->by_key) {
+        struct fc_hash_probe probe = fc_hash_table_probe(spread->by_key, hash_of(key));
+        while (fc_hash_probe_next(&probe))
+            if (fc_key_eq(&spread->links[probe.value].key, key))
+                return (uint16_t)probe.value;
+    }
+    for (uint32_t i = 0; i < fc_tree_few_links(spread); i++)
         if (spread->links[i].open && fc_key_eq(&spread->links[i].key, key))
-            return (uint8_t)i;
+            return (uint16_t)i;
     return FC_GROUP_NONE;
 }
 
+static bool grow(struct fc_spread *spread)
+{
+    uint32_t cap = spread->link_cap ? 2 * spread->link_cap : 8;
+    if (cap > FC_GROUPS_LINKS_MAX) {
+        fc_tree_limit(spread, "plumtree-link-limit", FC_GROUPS_LINKS_MAX);
+        return false;
+    }
+    if (!fc_groups_widen(&spread->groups, cap - 1) || !fc_recents_widen(&spread->recents, cap - 1))
+        return false;
+    struct fc_tree_link *links = realloc(spread->links, cap * sizeof *links);
+    if (!links)
+        return false;
+    memset(links + spread->link_cap, 0, (cap - spread->link_cap) * sizeof *links);
+    spread->links = links;
+    spread->link_cap = cap;
+    return true;
+}
+
+uint16_t fc_tree_add_link(struct fc_spread *spread, const struct fc_key *key)
+{
+    uint16_t link = 0;
+    while (fc_tree_is_open(spread, link))
+        link++;
+    if (link == spread->link_cap && !grow(spread))
+        return FC_GROUP_NONE;
+    if (link >= FC_TREE_FEW_LINKS) {
+        if (!spread->by_key)
+            spread->by_key = calloc(1, sizeof *spread->by_key);
+        if (!spread->by_key || fc_hash_table_reserve(spread->by_key, 1) != FC_OK)
+            return FC_GROUP_NONE;
+        fc_hash_table_add(spread->by_key, hash_of(key), link);
+    }
+    spread->links[link] = (struct fc_tree_link){
+        .open = true, .key = *key, .flush_at_us = FC_TREE_NEVER, .round_at_us = FC_TREE_NEVER};
+    spread->open_count++;
+    return link;
+}
+
+void fc_tree_remove_link(struct fc_spread *spread, uint16_t link)
+{
+    if (link >= FC_TREE_FEW_LINKS)
+        fc_hash_table_remove(spread->by_key, hash_of(&spread->links[link].key), link);
+    spread->links[link].open = false;
+    spread->open_count--;
+}
+
+void fc_tree_start_group(const struct fc_spread *spread, struct fc_group *group, bool all)
+{
+    for (uint32_t i = 0; i < spread->link_cap; i++)
+        if (spread->links[i].open && (all || spread->links[i].rest))
+            fc_group_set_eager(group, i);
+}
+
 /* Looked up once per event: one message can cover thousands of groups. */
-uint64_t fc_tree_round_us(struct fc_spread *spread, uint8_t link)
+uint64_t fc_tree_round_us(struct fc_spread *spread, uint16_t link)
 {
     struct fc_tree_link *of = &spread->links[link];
     if (of->round_at_us != spread->now_us) {
@@ -25,7 +92,7 @@ uint64_t fc_tree_hop_us(struct fc_spread *spread)
     if (spread->hop_us != 0 && spread->now_us < spread->hop_at_us)
         return spread->hop_us;
     for (uint32_t i = 0; i < spread->link_cap; i++) {
-        uint64_t round_us = spread->links[i].open ? fc_tree_round_us(spread, (uint8_t)i) : 0;
+        uint64_t round_us = spread->links[i].open ? fc_tree_round_us(spread, (uint16_t)i) : 0;
         sum_us += round_us / 2;
         count += round_us != 0;
     }
@@ -35,7 +102,7 @@ uint64_t fc_tree_hop_us(struct fc_spread *spread)
 }
 
 /* An unmeasured link is assumed to have the average latency of the others. */
-uint32_t fc_tree_way(struct fc_spread *spread, uint8_t link)
+uint32_t fc_tree_way(struct fc_spread *spread, uint16_t link)
 {
     uint64_t round_us = fc_tree_round_us(spread, link);
     uint64_t way_us = round_us ? round_us / 2 : fc_tree_hop_us(spread);
@@ -43,7 +110,7 @@ uint32_t fc_tree_way(struct fc_spread *spread, uint8_t link)
     return way < FC_SPREAD_FAR_UNKNOWN ? (uint32_t)way : FC_SPREAD_FAR_UNKNOWN;
 }
 
-void fc_tree_send(struct fc_spread *spread, uint8_t link, const struct fc_spread_message *message)
+void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_spread_message *message)
 {
     struct fc_buf bytes = {0};
     fc_spread_encode(message, &bytes);

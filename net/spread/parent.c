@@ -10,20 +10,15 @@
  * has no such neighbour withdraws its distance, so that those behind it look elsewhere first, and
  * then takes whoever still has one. */
 
-static bool is_measured(struct fc_spread *spread, uint8_t link)
+static bool is_measured(struct fc_spread *spread, uint16_t link)
 {
     return fc_tree_round_us(spread, link) != 0;
 }
 
-static uint16_t told_by(const struct fc_group *group, uint8_t link)
-{
-    return link < FC_GROUPS_FAR_MAX ? group->told[link] : FC_SPREAD_FAR_UNKNOWN;
-}
-
 /* From the source to here, over this link. */
-static uint16_t over(struct fc_spread *spread, const struct fc_group *group, uint8_t link)
+static uint16_t over(struct fc_spread *spread, const struct fc_group *group, uint16_t link)
 {
-    uint16_t told = told_by(group, link);
+    uint16_t told = fc_group_offer_of(group, link);
     if (told == FC_SPREAD_FAR_UNKNOWN || spread->links[link].distrust_until_us > spread->now_us)
         return FC_SPREAD_FAR_UNKNOWN;
     return fc_tree_add(told, fc_tree_way(spread, link));
@@ -37,11 +32,10 @@ static uint32_t margin(const struct fc_group *group)
 }
 
 /* Whether the link, which brings no news of the group now, should. */
-static bool is_closer(struct fc_spread *spread, const struct fc_group *group, uint8_t link)
+static bool is_closer(struct fc_spread *spread, const struct fc_group *group, uint16_t link)
 {
-    if (!(group->lazy & fc_tree_lasting(spread) & fc_tree_bit(link)) ||
-        !fc_tree_is_open(spread, group->parent) || !(group->fresh & fc_tree_bit(link)) ||
-        told_by(group, link) >= group->low)
+    if (!fc_tree_lasts(spread, link) || fc_group_is_eager(group, link) ||
+        !fc_tree_is_open(spread, group->parent) || fc_group_offer_of(group, link) >= group->low)
         return false;
     uint16_t far = over(spread, group, link);
     return far != FC_SPREAD_FAR_UNKNOWN && far + margin(group) < group->far &&
@@ -71,14 +65,14 @@ static void gather(struct fc_spread *spread, struct touched *touched)
 }
 
 /* Those that are marked, of which `link` is the parent, or the one before. */
-static void send_marked(struct fc_spread *spread, const struct touched *touched, uint8_t link,
+static void send_marked(struct fc_spread *spread, const struct touched *touched, uint16_t link,
                         enum fc_spread_kind kind)
 {
     struct fc_spread_message message = {.kind = kind};
     struct fc_buf groups = {0};
     for (uint32_t i = 0; i < touched->count; i++) {
         const struct fc_group *group = touched->list[i];
-        uint8_t to = kind == FC_SPREAD_GRAFT ? group->parent : group->before;
+        uint16_t to = kind == FC_SPREAD_GRAFT ? group->parent : group->before;
         if (!group->marked || to != link || message.groups.count == FC_SPREAD_GROUPS_MAX)
             continue;
         fc_spread_put_group(&groups, group->id);
@@ -90,7 +84,7 @@ static void send_marked(struct fc_spread *spread, const struct touched *touched,
     fc_buf_finish(&groups);
 }
 
-static void send_distances(struct fc_spread *spread, uint8_t link, uint32_t count,
+static void send_distances(struct fc_spread *spread, uint16_t link, uint32_t count,
                            struct fc_buf *distances)
 {
     struct fc_spread_message message = {.kind = FC_SPREAD_FAR, .distances = fc_buf_span(distances)};
@@ -99,14 +93,14 @@ static void send_distances(struct fc_spread *spread, uint8_t link, uint32_t coun
     fc_buf_finish(distances);
 }
 
-static void send_changed(struct fc_spread *spread, const struct touched *touched, uint8_t link)
+static void send_changed(struct fc_spread *spread, const struct touched *touched, uint16_t link)
 {
     struct fc_buf distances = {0};
     uint32_t count = 0;
     for (uint32_t i = 0; i < touched->count && count < FC_SPREAD_GROUPS_MAX; i++) {
         if (!touched->list[i]->changed)
             continue;
-        touched->list[i]->asks &= (uint16_t)~fc_tree_bit(link);
+        touched->list[i]->links[fc_link_word(link)].asks &= ~fc_link_bit(link);
         fc_spread_put_far(&distances, touched->list[i]->id, touched->list[i]->far);
         count++;
     }
@@ -114,15 +108,16 @@ static void send_changed(struct fc_spread *spread, const struct touched *touched
 }
 
 /* All that are known, or those it asks for. */
-static void send_far(struct fc_spread *spread, uint8_t link, bool all)
+static void send_far(struct fc_spread *spread, uint16_t link, bool all)
 {
     struct fc_buf distances = {0};
     struct fc_group *group;
     uint32_t at = 0, count = 0;
     while (count < FC_SPREAD_GROUPS_MAX && (group = fc_groups_next(&spread->groups, &at)) != NULL) {
-        if (group->far == FC_SPREAD_FAR_UNKNOWN || (!all && !(group->asks & fc_tree_bit(link))))
+        uint32_t *asks = &group->links[fc_link_word(link)].asks;
+        if (group->far == FC_SPREAD_FAR_UNKNOWN || (!all && !(*asks & fc_link_bit(link))))
             continue;
-        group->asks &= (uint16_t)~fc_tree_bit(link);
+        *asks &= ~fc_link_bit(link);
         fc_spread_put_far(&distances, group->id, group->far);
         count++;
     }
@@ -133,7 +128,7 @@ static void send_changes(struct fc_spread *spread)
 {
     struct touched touched;
     gather(spread, &touched);
-    for (uint8_t i = 0; i < spread->link_cap && touched.count != 0; i++) {
+    for (uint16_t i = 0; i < spread->link_cap && touched.count != 0; i++) {
         if (!fc_tree_is_open(spread, i))
             continue;
         send_marked(spread, &touched, i, FC_SPREAD_GRAFT);
@@ -144,7 +139,7 @@ static void send_changes(struct fc_spread *spread)
     free(touched.list);
 }
 
-static void send_one(struct fc_spread *spread, enum fc_spread_kind kind, uint8_t link, uint32_t id)
+static void send_one(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link, uint32_t id)
 {
     struct fc_buf groups = {0};
     fc_spread_put_group(&groups, id);
@@ -159,11 +154,11 @@ static void send_one(struct fc_spread *spread, enum fc_spread_kind kind, uint8_t
 /* That pushes here still; but not one that took this node for its parent meanwhile. */
 static bool is_former(const struct fc_spread *spread, const struct fc_group *group)
 {
-    return fc_tree_is_open(spread, group->before) && (group->lazy & fc_tree_bit(group->before));
+    return fc_tree_is_open(spread, group->before) && fc_tree_is_lazy(spread, group, group->before);
 }
 
 /* Make before break: the former parent is told after a while. */
-static void follow(struct fc_spread *spread, struct fc_group *group, uint8_t link)
+static void follow(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
     group->parent = link;
     group->young = true;
@@ -173,24 +168,24 @@ static void follow(struct fc_spread *spread, struct fc_group *group, uint8_t lin
         spread->prune_at_us = spread->now_us + FC_TREE_OVERLAP_US;
 }
 
-static void change(struct fc_spread *spread, struct fc_group *group, uint8_t link)
+static void change(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
     if (group->before != link && is_former(spread, group))
         send_one(spread, FC_SPREAD_PRUNE, group->before, group->id);
     group->before = group->parent;
     follow(spread, group, link);
-    group->lazy = (group->lazy & ~fc_tree_bit(link)) | fc_tree_bit(group->before);
+    fc_group_set_eager(group, link);
+    fc_group_set_lazy(group, group->before);
     group->far = over(spread, group, link);
     if (group->far < group->low)
         group->low = group->far;
 }
 
-void fc_tree_hear_far(struct fc_spread *spread, struct fc_group *group, uint8_t link, uint32_t far)
+void fc_tree_hear_far(struct fc_spread *spread, struct fc_group *group, uint16_t link, uint32_t far)
 {
-    if (link >= FC_GROUPS_FAR_MAX || fc_tree_is_shared(spread, group->id))
+    if (!fc_tree_is_open(spread, link) || fc_tree_is_shared(spread, group->id))
         return;
-    group->told[link] = (uint16_t)far;
-    group->fresh |= (uint16_t)fc_tree_bit(link);
+    fc_group_note_offer(group, link, (uint16_t)far);
     if (!is_closer(spread, group, link))
         return;
     uint32_t id = group->id;
@@ -221,7 +216,7 @@ void fc_tree_prune_former(struct fc_spread *spread)
     if (!any)
         return;
     gather(spread, &touched);
-    for (uint8_t i = 0; i < spread->link_cap; i++)
+    for (uint16_t i = 0; i < spread->link_cap; i++)
         if (fc_tree_is_open(spread, i))
             send_marked(spread, &touched, i, FC_SPREAD_PRUNE);
     for (uint32_t i = 0; i < touched.count; i++) {
@@ -242,17 +237,10 @@ static uint64_t settle_us(struct fc_spread *spread)
     return 2 * fc_tree_hop_us(spread) + FC_TREE_SETTLE_US;
 }
 
-static void hear(struct fc_spread *spread, struct fc_group *group, uint8_t link, uint16_t far)
+static void hear(struct fc_spread *spread, struct fc_group *group, uint16_t link, uint16_t far)
 {
-    bool known = far != FC_SPREAD_FAR_UNKNOWN, kept = link < FC_GROUPS_FAR_MAX;
-    if (!kept && group->parent != link)
-        return;
-    if (kept) {
-        group->told[link] = far;
-        group->fresh &= (uint16_t)~fc_tree_bit(link);
-    }
-    if (kept && known)
-        group->fresh |= (uint16_t)fc_tree_bit(link);
+    bool known = far != FC_SPREAD_FAR_UNKNOWN;
+    fc_group_note_offer(group, link, far);
     if (group->parent == link && known) {
         group->far = fc_tree_add(far, fc_tree_way(spread, link));
         if (!group->usual)
@@ -264,7 +252,8 @@ static void hear(struct fc_spread *spread, struct fc_group *group, uint8_t link,
     }
     /* Who is behind the peer hears of it from its parent before it answers. */
     if (!known && group->far != FC_SPREAD_FAR_UNKNOWN && group->parent != FC_GROUP_NONE) {
-        group->asks |= (uint16_t)fc_tree_bit(link);
+        group->links[fc_link_word(link)].asks |= fc_link_bit(link);
+        spread->links[link].asks = true;
         spread->answer_at_us = earlier(spread->answer_at_us, spread->now_us + settle_us(spread));
     }
     if (known && group->parent == FC_GROUP_NONE && !group->orphan) {
@@ -281,12 +270,13 @@ static struct fc_group *learn(struct fc_spread *spread, uint32_t id)
     struct fc_group *group = fc_groups_add(&spread->groups, id, false, spread->now_us);
     if (!group)
         return NULL;
-    group->lazy = spread->open & ~spread->rest & ~fc_tree_bit(spread->root);
+    fc_tree_start_group(spread, group, false);
+    fc_group_set_eager(group, spread->root);
     group->parent = spread->root;
     return group;
 }
 
-void fc_tree_hear_all(struct fc_spread *spread, uint8_t link, struct fc_span distances)
+void fc_tree_hear_all(struct fc_spread *spread, uint16_t link, struct fc_span distances)
 {
     if (spread->shared)
         return;
@@ -310,7 +300,7 @@ void fc_tree_look(struct fc_spread *spread)
 {
     struct fc_group *group;
     spread->look_at_us = FC_TREE_NEVER;
-    for (uint8_t i = 0; i < spread->link_cap && i < FC_GROUPS_FAR_MAX; i++) {
+    for (uint16_t i = 0; i < spread->link_cap; i++) {
         uint32_t at = 0;
         bool any = false;
         if (!fc_tree_is_open(spread, i) || !spread->links[i].fresh)
@@ -333,13 +323,21 @@ void fc_tree_look(struct fc_spread *spread)
 
 /* -- lost parents ----------------------------------------------------------------------------- */
 
-/* The nearest of these links. */
-static uint8_t nearest(struct fc_spread *spread, uint32_t links)
+/* The links that may become the group's parent; any lasting link if `group` is NULL. */
+static bool is_candidate(const struct fc_spread *spread, const struct fc_group *group,
+                         uint16_t link)
 {
-    uint8_t best = FC_GROUP_NONE;
+    return fc_tree_lasts(spread, link) &&
+           (!group || group->withdrawn || !fc_group_is_eager(group, link));
+}
+
+/* The nearest candidate. */
+static uint16_t nearest(struct fc_spread *spread, const struct fc_group *group)
+{
+    uint16_t best = FC_GROUP_NONE;
     uint32_t best_way = UINT32_MAX;
-    for (uint8_t i = 0; i < spread->link_cap; i++) {
-        uint32_t way = links & fc_tree_bit(i) ? fc_tree_way(spread, i) : UINT32_MAX;
+    for (uint16_t i = 0; i < spread->link_cap; i++) {
+        uint32_t way = is_candidate(spread, group, i) ? fc_tree_way(spread, i) : UINT32_MAX;
         if (way >= best_way)
             continue;
         best = i;
@@ -365,13 +363,14 @@ static uint32_t farthest(const struct fc_group *group)
     return usual ? 2 * usual + FC_TREE_DETOUR_US / FC_SPREAD_FAR_US : FC_SPREAD_FAR_UNKNOWN;
 }
 
-/* The one of these links over which the source is closest, as told since the last news. */
-static uint8_t closest(struct fc_spread *spread, const struct fc_group *group, uint32_t links)
+/* The candidate over which the source is closest, as told since the last news. */
+static uint16_t closest(struct fc_spread *spread, const struct fc_group *group)
 {
-    uint8_t best = FC_GROUP_NONE;
+    uint16_t best = FC_GROUP_NONE;
     uint16_t best_far = FC_SPREAD_FAR_UNKNOWN;
-    for (uint8_t i = 0; i < spread->link_cap; i++) {
-        if (!(links & group->fresh & fc_tree_bit(i)) || told_by(group, i) >= group->low)
+    for (uint32_t at = 0, count = fc_group_offer_count(group); at < count; at++) {
+        uint16_t i = group->offers[at].link;
+        if (!is_candidate(spread, group, i) || group->offers[at].far >= group->low)
             continue;
         uint16_t far = over(spread, group, i);
         if (far >= best_far || far > farthest(group))
@@ -388,7 +387,7 @@ static void withdraw(struct fc_spread *spread, struct fc_group *group)
     if (!group->withdrawn) {
         group->changed = group->far != FC_SPREAD_FAR_UNKNOWN;
         group->far = group->low = FC_SPREAD_FAR_UNKNOWN;
-        group->fresh = 0;
+        fc_group_clear_offers(group);
         group->withdrawn = true;
     }
     group->repairs++;
@@ -399,10 +398,9 @@ static void withdraw(struct fc_spread *spread, struct fc_group *group)
  * withdrew. Where distances are not known, the nearest link is as good a guess as any. */
 static void adopt(struct fc_spread *spread, struct fc_group *group)
 {
-    uint32_t links = fc_tree_lasting(spread) & (group->withdrawn ? UINT32_MAX : group->lazy);
-    uint8_t link = closest(spread, group, links);
+    uint16_t link = closest(spread, group);
     if (link == FC_GROUP_NONE && group->low == FC_SPREAD_FAR_UNKNOWN && !group->withdrawn)
-        link = nearest(spread, links);
+        link = nearest(spread, group);
     if (link == FC_GROUP_NONE && group->repairs < FC_TREE_REPAIRS_MAX) {
         withdraw(spread, group);
         return;
@@ -412,7 +410,8 @@ static void adopt(struct fc_spread *spread, struct fc_group *group)
     if (link == FC_GROUP_NONE)
         return; /* when it is announced it will be grafted */
     follow(spread, group, link);
-    group->lazy = (group->lazy | fc_tree_bit(group->before)) & ~fc_tree_bit(link);
+    fc_group_set_lazy(group, group->before);
+    fc_group_set_eager(group, link);
     group->far = over(spread, group, link);
     if (group->far < group->low)
         group->low = group->far;
@@ -427,11 +426,13 @@ static void graft_rest(struct fc_spread *spread)
     struct fc_buf groups = {0};
     struct fc_group *group;
     uint32_t at = 0;
-    spread->root = nearest(spread, fc_tree_lasting(spread));
+    spread->root = nearest(spread, NULL);
+    if (spread->root == FC_GROUP_NONE)
+        return;
     while ((group = fc_groups_next(&spread->groups, &at)) != NULL) {
         if (group->parent == FC_GROUP_NONE && !group->orphan) {
             group->parent = spread->root;
-            group->lazy &= ~fc_tree_bit(spread->root);
+            fc_group_set_eager(group, spread->root);
         } else if (message.groups.count < FC_SPREAD_GROUPS_MAX) {
             fc_spread_put_group(&groups, group->id);
             message.groups.count++;
@@ -445,14 +446,13 @@ static void graft_rest(struct fc_spread *spread)
 
 void fc_tree_answer(struct fc_spread *spread)
 {
-    struct fc_group *group;
-    uint32_t at = 0, asking = 0;
     spread->answer_at_us = FC_TREE_NEVER;
-    while ((group = fc_groups_next(&spread->groups, &at)) != NULL)
-        asking |= group->asks;
-    for (uint8_t i = 0; i < spread->link_cap && i < FC_GROUPS_FAR_MAX; i++)
-        if (fc_tree_is_open(spread, i) && (asking & fc_tree_bit(i)))
-            send_far(spread, i, false);
+    for (uint16_t i = 0; i < spread->link_cap; i++) {
+        if (!fc_tree_is_open(spread, i) || !spread->links[i].asks)
+            continue;
+        spread->links[i].asks = false;
+        send_far(spread, i, false);
+    }
 }
 
 void fc_tree_repair(struct fc_spread *spread)
@@ -461,7 +461,7 @@ void fc_tree_repair(struct fc_spread *spread)
     uint32_t at = 0;
     bool any = false;
     spread->repair_at_us = FC_TREE_NEVER;
-    if (spread->open == 0)
+    if (spread->open_count == 0)
         return; /* with the next link */
     while ((group = fc_groups_next(&spread->groups, &at)) != NULL) {
         if (group->orphan)
@@ -470,9 +470,9 @@ void fc_tree_repair(struct fc_spread *spread)
     }
     if (any)
         send_changes(spread);
-    if (spread->root == FC_GROUP_NONE && fc_tree_lasting(spread) != 0)
+    if (spread->root == FC_GROUP_NONE)
         graft_rest(spread);
-    for (uint8_t i = 0; i < spread->link_cap && !spread->shared; i++) {
+    for (uint16_t i = 0; i < spread->link_cap && !spread->shared; i++) {
         if (!fc_tree_is_open(spread, i) || spread->links[i].told)
             continue;
         spread->links[i].told = true;

@@ -1,5 +1,4 @@
 #include <stdlib.h>
-#include <string.h>
 
 #include "net/spread/plumtree_priv.h"
 
@@ -13,6 +12,7 @@ static enum fc_err make(const struct fc_spread_host *host, bool shared, struct f
     (*out)->root = FC_GROUP_NONE;
     (*out)->wanted_at_us = (*out)->repair_at_us = FC_TREE_NEVER;
     (*out)->look_at_us = (*out)->answer_at_us = (*out)->prune_at_us = FC_TREE_NEVER;
+    (*out)->flush_many_at_us = FC_TREE_NEVER;
     return FC_OK;
 }
 
@@ -30,63 +30,34 @@ static void destroy(struct fc_spread *spread)
 {
     fc_groups_finish(&spread->groups);
     fc_recents_finish(&spread->recents);
+    if (spread->by_key)
+        fc_hash_table_finish(spread->by_key);
+    free(spread->by_key);
     free(spread->links);
     free(spread);
 }
 
 /* -- links ------------------------------------------------------------------------------------ */
 
-static uint8_t free_link(struct fc_spread *spread)
-{
-    for (uint32_t i = 0; i < spread->link_cap; i++)
-        if (!spread->links[i].open)
-            return (uint8_t)i;
-    if (spread->link_cap == FC_GROUPS_LINKS_MAX)
-        return FC_GROUP_NONE;
-    uint32_t cap = spread->link_cap ? 2 * spread->link_cap : 8;
-    struct fc_tree_link *links = realloc(spread->links, cap * sizeof *links);
-    if (!links)
-        return FC_GROUP_NONE;
-    memset(links + spread->link_cap, 0, (cap - spread->link_cap) * sizeof *links);
-    spread->links = links;
-    spread->link_cap = cap;
-    return (uint8_t)(cap == 8 ? 0 : cap / 2);
-}
-
 /* A peer beyond the last link hears of everything by cursor. */
 static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
 {
-    uint32_t at = 0;
-    struct fc_group *group;
     spread->now_us = now_us;
-    uint8_t link = free_link(spread);
-    if (fc_tree_link_of(spread, key) != FC_GROUP_NONE)
+    if (fc_tree_link_of(spread, key) != FC_GROUP_NONE ||
+        fc_tree_add_link(spread, key) == FC_GROUP_NONE)
         return;
-    if (link == FC_GROUP_NONE) {
-        fc_tree_limit(spread, "plumtree-link-limit", FC_GROUPS_LINKS_MAX);
-        return;
-    }
-    if (link >= FC_GROUPS_FAR_MAX && !spread->shared)
-        fc_tree_limit(spread, "plumtree-distance-limit", FC_GROUPS_FAR_MAX);
-    spread->links[link] = (struct fc_tree_link){
-        .open = true, .key = *key, .flush_at_us = FC_TREE_NEVER, .round_at_us = FC_TREE_NEVER};
-    spread->open |= fc_tree_bit(link);
-    while ((group = fc_groups_next(&spread->groups, &at)) != NULL)
-        group->lazy |= fc_tree_bit(link);
     spread->hop_us = 0;
     spread->repair_at_us = now_us;
 }
 
-static void forget_in_groups(struct fc_spread *spread, uint8_t link)
+static void forget_in_groups(struct fc_spread *spread, uint16_t link)
 {
     uint32_t at = 0;
     struct fc_group *group;
     while ((group = fc_groups_next(&spread->groups, &at)) != NULL) {
-        group->lazy &= ~fc_tree_bit(link);
-        if (link < FC_GROUPS_FAR_MAX)
-            group->told[link] = FC_SPREAD_FAR_UNKNOWN;
-        group->fresh &= (uint16_t)~fc_tree_bit(link);
-        group->asks &= (uint16_t)~fc_tree_bit(link);
+        fc_group_set_lazy(group, link);
+        fc_group_note_offer(group, link, FC_SPREAD_FAR_UNKNOWN);
+        group->links[fc_link_word(link)].asks &= ~fc_link_bit(link);
         if (group->before == link)
             group->before = FC_GROUP_NONE;
         if (group->parent == link) {
@@ -96,13 +67,13 @@ static void forget_in_groups(struct fc_spread *spread, uint8_t link)
     }
 }
 
-static void forget_in_recents(struct fc_spread *spread, uint8_t link)
+static void forget_in_recents(struct fc_spread *spread, uint16_t link)
 {
     struct fc_recent *recent = NULL;
     while ((recent = fc_recents_before(&spread->recents, recent)) != NULL) {
-        recent->known &= ~fc_tree_bit(link);
-        recent->announce &= ~fc_tree_bit(link);
-        recent->tried &= ~fc_tree_bit(link);
+        fc_recent_remove(recent, FC_RECENT_KNOWN, link);
+        fc_recent_remove(recent, FC_RECENT_ANNOUNCE, link);
+        fc_recent_remove(recent, FC_RECENT_TRIED, link);
         if (recent->from == link)
             recent->from = FC_GROUP_NONE;
         if (recent->heard == link)
@@ -115,13 +86,10 @@ static void forget_in_recents(struct fc_spread *spread, uint8_t link)
 static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
 {
     spread->now_us = now_us;
-    uint8_t link = fc_tree_link_of(spread, key);
+    uint16_t link = fc_tree_link_of(spread, key);
     if (link == FC_GROUP_NONE)
         return;
-    spread->links[link].open = false;
-    spread->open &= ~fc_tree_bit(link);
-    spread->leaving &= ~fc_tree_bit(link);
-    spread->rest &= ~fc_tree_bit(link);
+    fc_tree_remove_link(spread, link);
     if (spread->root == link)
         spread->root = FC_GROUP_NONE;
     forget_in_groups(spread, link);
@@ -136,16 +104,14 @@ static void on_leaving(struct fc_spread *spread, const struct fc_key *key, uint6
     uint32_t at = 0;
     struct fc_group *group;
     spread->now_us = now_us;
-    uint8_t link = fc_tree_link_of(spread, key);
+    uint16_t link = fc_tree_link_of(spread, key);
     if (link == FC_GROUP_NONE)
         return;
-    spread->leaving |= fc_tree_bit(link);
+    spread->links[link].leaving = true;
     if (spread->root == link)
         spread->root = FC_GROUP_NONE;
     while ((group = fc_groups_next(&spread->groups, &at)) != NULL) {
-        if (link < FC_GROUPS_FAR_MAX)
-            group->told[link] = FC_SPREAD_FAR_UNKNOWN;
-        group->fresh &= (uint16_t)~fc_tree_bit(link);
+        fc_group_note_offer(group, link, FC_SPREAD_FAR_UNKNOWN);
         if (group->parent != link)
             continue;
         group->parent = FC_GROUP_NONE;
@@ -170,7 +136,7 @@ static struct fc_group *group_of(struct fc_spread *spread, uint32_t id, bool flo
     if (spread->groups.count <= before)
         fc_tree_limit(spread, "plumtree-tree-limit", spread->groups.cap);
     if (group)
-        group->lazy = flood ? 0 : spread->open & ~spread->rest;
+        fc_tree_start_group(spread, group, flood);
     return group;
 }
 
@@ -182,33 +148,34 @@ static uint8_t hops_of(uint32_t tag)
 
 /* A push over a link that was told to push no more, and had not heard it yet: there will be no
  * other over it. */
-static bool is_last_push(const struct fc_spread *spread, const struct fc_group *group, uint8_t from)
+static bool is_last_push(const struct fc_spread *spread, const struct fc_group *group,
+                         uint16_t from)
 {
-    return !fc_tree_is_shared(spread, group->id) && (group->lazy & fc_tree_bit(from)) &&
-           (fc_tree_lasting(spread) & fc_tree_bit(group->parent));
+    return !fc_tree_is_shared(spread, group->id) && fc_tree_is_lazy(spread, group, from) &&
+           fc_tree_lasts(spread, group->parent);
 }
 
-static void note_parent(struct fc_spread *spread, struct fc_group *group, uint8_t from,
+static void note_parent(struct fc_spread *spread, struct fc_group *group, uint16_t from,
                         uint16_t far)
 {
     if (is_last_push(spread, group, from)) {
         group->low = group->far;
-        group->fresh = 0;
+        fc_group_clear_offers(group);
         return;
     }
     /* With one source for each tree, who was the parent has it from elsewhere. */
     if (!fc_tree_is_shared(spread, group->id) && group->parent != from)
-        group->lazy |= fc_tree_bit(group->parent);
-    bool lasts = !(spread->leaving & fc_tree_bit(from));
+        fc_group_set_lazy(group, group->parent);
+    bool lasts = from == FC_GROUP_SELF || fc_tree_lasts(spread, from);
     group->parent = lasts ? from : FC_GROUP_NONE;
     if (!lasts)
         group->before = from;
     else if (group->before == from)
         group->before = FC_GROUP_NONE;
-    group->lazy &= ~fc_tree_bit(from);
+    fc_group_set_eager(group, from);
     group->far = group->low = far;
     fc_tree_note_usual(group);
-    group->fresh = 0;
+    fc_group_clear_offers(group);
     group->orphan = !lasts;
     group->withdrawn = group->changed = false;
     group->repairs = 0;
@@ -218,22 +185,24 @@ static void note_parent(struct fc_spread *spread, struct fc_group *group, uint8_
 }
 
 /* From the source to here, over the link it was pushed over. */
-static uint16_t far_of(struct fc_spread *spread, uint32_t group, uint8_t link, uint32_t tag)
+static uint16_t far_of(struct fc_spread *spread, uint32_t group, uint16_t link, uint32_t tag)
 {
     if (fc_tree_is_shared(spread, group) || link == FC_GROUP_NONE)
         return FC_SPREAD_FAR_UNKNOWN;
     return fc_tree_add(fc_tree_far_of(tag), fc_tree_way(spread, link));
 }
 
-/* To every link but `from`: a push along the tree, an announcement elsewhere. */
+/* To every link but `from`: a push along the tree, an announcement elsewhere. `tree` may be NULL.
+ * `skipped` is a link of the tree that gets an announcement too. */
 static void pass_on(struct fc_spread *spread, const struct fc_arrival *arrival,
-                    struct fc_recent *recent, uint32_t lazy, uint8_t from, uint32_t tag)
+                    struct fc_recent *recent, const struct fc_group *tree, uint16_t skipped,
+                    uint16_t from, uint32_t tag)
 {
-    for (uint8_t i = 0; i < spread->link_cap; i++) {
+    for (uint16_t i = 0; i < spread->link_cap; i++) {
         if (!fc_tree_is_open(spread, i))
             continue;
-        bool known = i == from || (recent && (recent->known & fc_tree_bit(i)));
-        if (!known && (lazy & fc_tree_bit(i))) {
+        bool known = i == from || (recent && fc_recent_has(recent, FC_RECENT_KNOWN, i));
+        if (!known && (!tree || i == skipped || !fc_group_is_eager(tree, i))) {
             if (recent)
                 fc_tree_queue(spread, recent, i);
             continue;
@@ -244,18 +213,18 @@ static void pass_on(struct fc_spread *spread, const struct fc_arrival *arrival,
             spread->host.skip(spread->host.ctx, &spread->links[i].key);
         else if (spread->host.push(spread->host.ctx, &spread->links[i].key, arrival, tag) &&
                  recent && !recent->is_wanted)
-            recent->known |= fc_tree_bit(i);
+            fc_recent_add(recent, FC_RECENT_KNOWN, i);
     }
 }
 
 static struct fc_recent *note_held(struct fc_spread *spread, const struct fc_spread_item *item,
-                                   uint8_t from, uint8_t hops, uint16_t far)
+                                   uint16_t from, uint8_t hops, uint16_t far)
 {
     struct fc_recent *recent = fc_tree_recent(spread, item->id);
     if (!recent)
         return NULL;
     if (!recent->is_wanted || recent->wanted < item->version)
-        recent->known = 0;
+        fc_recent_clear(&spread->recents, recent, FC_RECENT_KNOWN);
     recent->is_held = true;
     recent->held = item->version;
     recent->at_us = spread->now_us;
@@ -272,7 +241,7 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     struct fc_spread_item item = fc_spread_item_of(arrival);
     bool made;
     spread->now_us = now_us;
-    uint8_t link = fc_tree_link_of(spread, from_key);
+    uint16_t link = fc_tree_link_of(spread, from_key);
     bool by_tree = way == FC_SPREAD_PUSHED && link != FC_GROUP_NONE && !(tag & FC_TREE_TAG_WANTED);
     bool flood = way == FC_SPREAD_OWN || (by_tree && (tag & FC_TREE_TAG_FLOOD));
     uint32_t id = fc_tree_group_of(spread, &item);
@@ -280,7 +249,7 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     uint8_t hops = way == FC_SPREAD_OWN ? 0 : hops_of(tag);
     bool source = way == FC_SPREAD_OWN && !fc_tree_is_shared(spread, id);
     uint16_t far = source ? 0 : far_of(spread, id, link, tag);
-    uint8_t first = way == FC_SPREAD_OWN ? FC_GROUP_SELF : by_tree ? link : FC_RECENT_FETCHED;
+    uint16_t first = way == FC_SPREAD_OWN ? FC_GROUP_SELF : by_tree ? link : FC_RECENT_FETCHED;
     if (group)
         fc_tree_blame(spread, group, &item, link);
     if (group && first != FC_RECENT_FETCHED)
@@ -288,20 +257,19 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     struct fc_recent *recent = note_held(spread, &item, first, hops, far);
     if (recent)
         fc_tree_came(spread, recent, link);
-    uint32_t lazy = group && first != FC_RECENT_FETCHED ? group->lazy : UINT32_MAX;
-    if (group && first < FC_GROUPS_LINKS_MAX && group->parent != first)
-        lazy |= fc_tree_bit(group->parent); /* which is about to push it */
-    pass_on(spread, arrival, recent, lazy, link,
+    /* A parent that was not the first is about to push it. */
+    pass_on(spread, arrival, recent, first != FC_RECENT_FETCHED ? group : NULL,
+            group ? group->parent : FC_GROUP_NONE, link,
             fc_tree_tag(hops + 1u, far, made && flood ? FC_TREE_TAG_FLOOD : 0));
-    if (group && by_tree)
+    if (group && by_tree && fc_tree_is_open(spread, link))
         fc_tree_hear_far(spread, group, link, fc_tree_far_of(tag));
 }
 
-static void prune(struct fc_spread *spread, struct fc_group *group, uint8_t link)
+static void prune(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
     struct fc_buf groups = {0};
     uint32_t id = group->id;
-    group->lazy |= fc_tree_bit(link);
+    fc_group_set_lazy(group, link);
     if (group->before == link)
         group->before = FC_GROUP_NONE;
     fc_spread_put_group(&groups, id);
@@ -316,7 +284,7 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
 {
     struct fc_spread_item item = fc_spread_item_of(arrival);
     spread->now_us = now_us;
-    uint8_t link = fc_tree_link_of(spread, from_key);
+    uint16_t link = fc_tree_link_of(spread, from_key);
     struct fc_recent *recent = fc_recents_find(&spread->recents, item.id);
     struct fc_group *group =
         fc_groups_find(&spread->groups, fc_tree_group_of(spread, &item), now_us);
@@ -326,7 +294,7 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
         spread->links[link].unserved /= 2;
     bool same = recent->held == item.version;
     if (same && !recent->is_wanted)
-        recent->known |= fc_tree_bit(link);
+        fc_recent_add(recent, FC_RECENT_KNOWN, link);
     if (same)
         fc_tree_unqueue(spread, recent, link);
     if ((tag & FC_TREE_TAG_WANTED) || !group || (same && recent->from == link))
@@ -358,7 +326,7 @@ static void on_announce(struct fc_spread *spread, const struct fc_key *key, stru
     struct fc_spread_list list;
     struct fc_unpack at;
     spread->now_us = now_us;
-    uint8_t link = fc_tree_link_of(spread, key);
+    uint16_t link = fc_tree_link_of(spread, key);
     enum fc_err err = fc_spread_decode_news(bytes, &list);
     if (err != FC_OK) {
         spread->host.punish(spread->host.ctx, key, fc_err_text(err));
@@ -382,7 +350,7 @@ static void on_announce(struct fc_spread *spread, const struct fc_key *key, stru
         if (news.far <= recent->far) /* else it may want to know that this node is closer */
             fc_tree_unqueue(spread, recent, link);
         if (!recent->is_wanted)
-            recent->known |= fc_tree_bit(link);
+            fc_recent_add(recent, FC_RECENT_KNOWN, link);
         struct fc_group *group =
             fc_groups_find(&spread->groups, fc_tree_group_of(spread, &news.item), now_us);
         if (news.hops != 0 && group)
@@ -394,7 +362,7 @@ static void on_message(struct fc_spread *spread, const struct fc_key *key, struc
                        uint64_t now_us)
 {
     spread->now_us = now_us;
-    uint8_t link = fc_tree_link_of(spread, key);
+    uint16_t link = fc_tree_link_of(spread, key);
     if (link != FC_GROUP_NONE)
         fc_tree_on_message(spread, link, bytes);
 }
@@ -414,9 +382,7 @@ static void on_tick(struct fc_spread *spread, uint64_t now_us)
         fc_tree_prune_former(spread);
     if (spread->wanted_at_us <= now_us)
         fc_tree_ask(spread);
-    for (uint8_t i = 0; i < spread->link_cap; i++)
-        if (spread->links[i].open && spread->links[i].flush_at_us <= now_us)
-            fc_tree_flush(spread, i);
+    fc_tree_flush_due(spread);
 }
 
 static uint64_t deadline_us(const struct fc_spread *spread)
@@ -429,7 +395,9 @@ static uint64_t deadline_us(const struct fc_spread *spread)
         at_us = spread->answer_at_us;
     if (spread->prune_at_us < at_us)
         at_us = spread->prune_at_us;
-    for (uint32_t i = 0; i < spread->link_cap; i++)
+    if (spread->flush_many_at_us < at_us)
+        at_us = spread->flush_many_at_us;
+    for (uint32_t i = 0; i < fc_tree_few_links(spread); i++)
         if (spread->links[i].open && spread->links[i].flush_at_us < at_us)
             at_us = spread->links[i].flush_at_us;
     return at_us;

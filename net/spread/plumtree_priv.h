@@ -6,6 +6,7 @@
 #include "net/spread/message.h"
 #include "net/spread/plumtree.h"
 #include "net/spread/recent.h"
+#include "store/base/hash_table.h"
 
 #define FC_TREE_NEVER UINT64_MAX
 enum {
@@ -26,6 +27,7 @@ enum {
     FC_TREE_UNSERVED_MAX = 8,    /* announced and not served: no more grafts for a while */
     FC_TREE_UNSERVED_DROP = 24,  /* and the link goes */
     FC_TREE_IGNORE_US = 60000000,
+    FC_TREE_FEW_LINKS = 32,     /* so many are searched in turn and have their own timers */
     FC_TREE_TAG_FLOOD = 0x100,  /* the group has no tree yet where this comes from */
     FC_TREE_TAG_WANTED = 0x200, /* it was asked for, once: no sign of a tree */
     FC_TREE_RECORDS = 1,        /* the group of all that is no head */
@@ -33,10 +35,13 @@ enum {
 
 struct fc_tree_link {
     bool open;
+    bool leaving; /* it will close: no parent, but it still pushes */
+    bool rest;    /* it grafted all groups that are not known here yet */
     struct fc_key key;
     uint32_t queued; /* items to be announced */
     uint64_t flush_at_us;
     bool fresh;      /* not compared with the other links yet */
+    bool asks;       /* for the distance of some group */
     bool told;       /* how far this node is from all sources */
     uint32_t failed; /* as a parent, in a row */
     uint32_t unserved;
@@ -50,10 +55,10 @@ struct fc_spread {
     uint64_t now_us;
     struct fc_tree_link *links;
     uint32_t link_cap;
-    uint32_t open;    /* one bit for each link */
-    uint32_t leaving; /* those that will close: no parents, but they still push */
-    uint32_t rest;    /* those that grafted all groups that are not known here yet */
-    uint8_t root;     /* where this node did so */
+    uint16_t open_count;
+    uint16_t root;                /* where this node grafted the rest */
+    struct fc_hash_table *by_key; /* the open links after the first FC_TREE_FEW_LINKS, or NULL */
+    uint64_t flush_many_at_us;    /* when announcements are sent over those */
     struct fc_groups groups;
     struct fc_recents recents;
     uint32_t wanted; /* of the recents */
@@ -66,18 +71,23 @@ static inline void fc_tree_limit(const struct fc_spread *spread, const char *cod
     if (spread->host.limit)
         spread->host.limit(spread->host.ctx, code, value);
 }
-static inline uint32_t fc_tree_bit(uint32_t link)
-{
-    return link < FC_GROUPS_LINKS_MAX ? 1u << link : 0;
-}
 static inline bool fc_tree_is_open(const struct fc_spread *spread, uint32_t link)
 {
-    return (spread->open & fc_tree_bit(link)) != 0;
+    return link < spread->link_cap && spread->links[link].open;
 }
-/* The links that may be parents. */
-static inline uint32_t fc_tree_lasting(const struct fc_spread *spread)
+/* Whether the link may be a parent. */
+static inline bool fc_tree_lasts(const struct fc_spread *spread, uint32_t link)
 {
-    return spread->open & ~spread->leaving;
+    return fc_tree_is_open(spread, link) && !spread->links[link].leaving;
+}
+static inline bool fc_tree_is_lazy(const struct fc_spread *spread, const struct fc_group *group,
+                                   uint32_t link)
+{
+    return fc_tree_is_open(spread, link) && !fc_group_is_eager(group, link);
+}
+static inline uint32_t fc_tree_few_links(const struct fc_spread *spread)
+{
+    return spread->link_cap < FC_TREE_FEW_LINKS ? spread->link_cap : FC_TREE_FEW_LINKS;
 }
 static inline uint32_t fc_tree_group_of(const struct fc_spread *spread,
                                         const struct fc_spread_item *item)
@@ -104,40 +114,46 @@ static inline bool fc_tree_is_shared(const struct fc_spread *spread, uint32_t gr
     return spread->shared || group == FC_TREE_RECORDS;
 }
 
-/* net/spread/link.c: what a link costs, and messages over it */
+/* net/spread/link.c: the table of links, what a link costs, and messages over it */
+/* FC_GROUP_NONE: the table is full, or there is no memory. Invalidates groups and recents. */
+uint16_t fc_tree_add_link(struct fc_spread *spread, const struct fc_key *key);
+void fc_tree_remove_link(struct fc_spread *spread, uint16_t link);
+/* Makes eager the links that grafted the rest, or all links. */
+void fc_tree_start_group(const struct fc_spread *spread, struct fc_group *group, bool all);
 /* FC_GROUP_NONE: it is not open. */
-uint8_t fc_tree_link_of(const struct fc_spread *spread, const struct fc_key *key);
-uint64_t fc_tree_round_us(struct fc_spread *spread, uint8_t link); /* 0: not measured */
+uint16_t fc_tree_link_of(const struct fc_spread *spread, const struct fc_key *key);
+uint64_t fc_tree_round_us(struct fc_spread *spread, uint16_t link); /* 0: not measured */
 uint64_t fc_tree_hop_us(struct fc_spread *spread); /* one way over a link, in the mean */
 /* One way over this link, in units of distance. */
-uint32_t fc_tree_way(struct fc_spread *spread, uint8_t link);
-void fc_tree_send(struct fc_spread *spread, uint8_t link, const struct fc_spread_message *message);
+uint32_t fc_tree_way(struct fc_spread *spread, uint16_t link);
+void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_spread_message *message);
 
 /* net/spread/announce.c: what is still to be announced over lazy links */
 /* The entry of an id, made when there is none; NULL: no memory. Others may go for it. */
 struct fc_recent *fc_tree_recent(struct fc_spread *spread, uint64_t id);
 void fc_tree_forget_wanted(struct fc_spread *spread, struct fc_recent *recent);
-void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint8_t link);
+void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link);
 /* The peer has it: it need not be announced there. */
-void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint8_t link);
-void fc_tree_flush(struct fc_spread *spread, uint8_t link); /* all that waits for it */
+void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link);
+void fc_tree_flush_due(struct fc_spread *spread);
 
 /* net/spread/graft.c: what is missing, and who should send it */
-void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, uint8_t link);
+void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, uint16_t link);
 /* It came: what was wanted of it is so no more. */
-void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint8_t link);
+void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint16_t link);
 void fc_tree_ask(struct fc_spread *spread); /* what is due */
 /* The parent did not bring what came, asked for, over this link. */
 void fc_tree_blame(struct fc_spread *spread, const struct fc_group *group,
-                   const struct fc_spread_item *item, uint8_t link);
-void fc_tree_on_message(struct fc_spread *spread, uint8_t link, struct fc_span bytes);
+                   const struct fc_spread_item *item, uint16_t link);
+void fc_tree_on_message(struct fc_spread *spread, uint16_t link, struct fc_span bytes);
 
 /* net/spread/parent.c: from whom to have each group's news */
 /* As far as news came: a way that is much longer is none. */
 void fc_tree_note_usual(struct fc_group *group);
 /* A peer says how far it is; a closer one becomes the parent. */
-void fc_tree_hear_far(struct fc_spread *spread, struct fc_group *group, uint8_t link, uint32_t far);
-void fc_tree_hear_all(struct fc_spread *spread, uint8_t link, struct fc_span distances);
+void fc_tree_hear_far(struct fc_spread *spread, struct fc_group *group, uint16_t link,
+                      uint32_t far);
+void fc_tree_hear_all(struct fc_spread *spread, uint16_t link, struct fc_span distances);
 void fc_tree_look(struct fc_spread *spread);   /* at new links, once they are measured */
 void fc_tree_answer(struct fc_spread *spread); /* who asks for distances */
 void fc_tree_repair(struct fc_spread *spread); /* groups without a parent; new links */

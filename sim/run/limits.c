@@ -11,8 +11,6 @@ static const struct {
     {"plumtree-link-limit", "Plumtree uses at most",
      "links of a node, and a node has more: light nodes get no deltas over the others, full nodes "
      "get them late; use another federation.spread, or fewer links per node"},
-    {"plumtree-distance-limit", "Plumtree compares the distances of at most",
-     "links of a node, and a node has more: its trees may be slower than they could be"},
     {"plumtree-tree-limit", "Plumtree's table of at most",
      "trees had no place for a feed, and another feed lost its tree"},
     {"plumtree-backlog-limit", "Plumtree tracks at most",

@@ -54,7 +54,11 @@ static void recent_special(void)
     fc_recents_finish(&recents);
 }
 
-static bool has_id(const struct fc_hash_table *table, const struct fc_recent *ring, uint64_t id)
+struct ring_entry { /* as large as an fc_recent */
+    uint64_t id, rest[8];
+};
+
+static bool has_id(const struct fc_hash_table *table, const struct ring_entry *ring, uint64_t id)
 {
     struct fc_hash_probe probe = fc_hash_table_probe(table, (uint32_t)id);
     while (fc_hash_probe_next(&probe)) {
@@ -68,7 +72,7 @@ static bool has_id(const struct fc_hash_table *table, const struct fc_recent *ri
 /* A ring stands in for the list by age, which favours the common table. */
 static void recent_common(void)
 {
-    static struct fc_recent ring[FC_RECENTS_MAX];
+    static struct ring_entry ring[FC_RECENTS_MAX];
     struct fc_hash_table table = {0};
     for (uint32_t i = 0; i < ADDS; i++) {
         uint32_t at = i % FC_RECENTS_MAX;
@@ -77,7 +81,7 @@ static void recent_common(void)
             fc_hash_table_remove(&table, (uint32_t)ring[at].id, at);
         }
         require(fc_hash_table_reserve(&table, 1) == FC_OK);
-        ring[at] = (struct fc_recent){.id = id_of(i)};
+        ring[at] = (struct ring_entry){.id = id_of(i)};
         fc_hash_table_add(&table, (uint32_t)ring[at].id, at);
         for (uint32_t k = 0; k < LOOKUPS_PER_ADD; k++) {
             require(has_id(&table, ring, id_of(i - i % (k + 1))));

@@ -13,11 +13,11 @@ static void must(enum fc_err err)
 
 struct fc_key tree_key(size_t at)
 {
-    return (struct fc_key){{(uint8_t)(at + 1)}};
+    return (struct fc_key){{(uint8_t)(at + 1), (uint8_t)((at + 1) >> 8)}};
 }
 static struct tree_peer *peer_of(const struct fc_key *key)
 {
-    return &tree.peers[key->b[0] - 1];
+    return &tree.peers[(key->b[0] | key->b[1] << 8) - 1];
 }
 static bool push_item(void *ctx, const struct fc_key *key, const struct fc_spread_item *item,
                       uint32_t tag)

@@ -5,7 +5,7 @@
 #include "net/spread/plumtree_priv.h"
 #include "net/wire/rng.h"
 
-enum { TREE_PEERS = 40, TREE_ROUND_US = 20000 };
+enum { TREE_PEERS = FC_GROUPS_LINKS_MAX + 8, TREE_ROUND_US = 20000 };
 
 struct tree_peer {
     uint32_t pushes, announcements, deferred, grafts, prunes, wants, dropped, punished;

@@ -688,7 +688,7 @@ static void bytes_that_are_none_are_punished(void **state)
     end(&net);
 }
 
-/* More links than it can number, and more news than it can remember: the cursor has the rest. */
+/* Many links, and more news than it can remember: the cursor has the rest. */
 static void all_is_bounded(void **state)
 {
     (void)state;
@@ -702,7 +702,7 @@ static void all_is_bounded(void **state)
     uint32_t have = 0;
     for (uint32_t i = 0; i < net.count; i++)
         have += net.nodes[i].held[0] == 1;
-    assert_int_equal(have, 33); /* itself and 32 links */
+    assert_int_equal(have, net.count);
     for (uint32_t i = 0; i < 20000; i++) {
         struct fc_arrival arrival = {.type = FC_RECORD_HEAD, .version = 1, .index = i};
         fc_put_be32(arrival.subject.b, 5000 + i);

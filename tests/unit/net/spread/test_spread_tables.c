@@ -122,7 +122,7 @@ static void old_places_are_used_again(void **state)
         recent->at_us = now_us;
     }
     assert_int_equal(recents.cap, 16);
-    fc_recents_find(&recents, 984)->announce = 1;
+    fc_recent_add(fc_recents_find(&recents, 984), FC_RECENT_ANNOUNCE, 0);
     assert_null(fc_recents_victim(&recents, UINT64_MAX / 2));
     fc_recents_finish(&recents);
 }

@@ -144,8 +144,8 @@ static uint32_t parent_of(struct fc_world *world, uint32_t node, uint32_t id)
     struct fc_key own = fc_world_node_key(world, node);
     spread = spread_of(world, parent);
     group = fc_groups_find(&spread->groups, id, spread->now_us);
-    uint8_t link = fc_tree_link_of(spread, &own);
-    bool pushes = group && link != FC_GROUP_NONE && !(group->lazy & fc_tree_bit(link));
+    uint16_t link = fc_tree_link_of(spread, &own);
+    bool pushes = group && fc_group_is_eager(group, link);
     return pushes ? parent : FC_WORLD_NONE;
 }
 

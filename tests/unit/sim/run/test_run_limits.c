@@ -18,10 +18,8 @@ static void each_warning_has_a_run_that_gives_it(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {
-        {"plumtree-link-limit", STAR("light", "34", "plumtree")},
-        {"plumtree-link-limit", STAR("full", "34", "plumtree")},
-        {"plumtree-distance-limit", STAR("light", "18", "plumtree")},
-        {"settle-limit", STAR("light", "34", "plumtree")},
+        {"plumtree-link-limit", STAR("light", "2050", "plumtree")},
+        {"settle-limit", STAR("light", "2050", "plumtree")},
         {"path-sample-limit", STAR("light", "201", "flood")},
         {"mesh-limit", "federation: {nodes: 6, view: all, active: 4}\n" ONCE},
         {"queue-limit", "federation: {kind: light, spread: flood}\nlinks: {queue: 2}\n"
@@ -52,9 +50,9 @@ static void each_warning_has_a_run_that_gives_it(void **state)
 static void runs_within_the_limits_give_no_warning(void **state)
 {
     (void)state;
-    static const char *const cases[] = {STAR("light", "17", "plumtree"),
-                                        STAR("light", "200", "flood"),
-                                        ("federation: {nodes: 5, view: all, active: 4}\n" ONCE)};
+    static const char *const cases[] = {
+        STAR("light", "200", "plumtree"), STAR("full", "40", "plumtree"),
+        STAR("light", "200", "flood"), ("federation: {nodes: 5, view: all, active: 4}\n" ONCE)};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_summary summary = sim_play(cases[i]);
         assert_string_equal(summary.warnings.list[0].code, "");

@@ -1,0 +1,35 @@
+/* Sets of links as bits. A table's rows end in one word per set for every 32 links, so a node pays
+ * only for as many links as it has had at once. */
+#ifndef FC_NET_SPREAD_LINK_BITS_H
+#define FC_NET_SPREAD_LINK_BITS_H
+
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { FC_LINK_WORD_BITS = 32 };
+
+static inline uint32_t fc_link_word(uint32_t link)
+{
+    return link / FC_LINK_WORD_BITS;
+}
+static inline uint32_t fc_link_bit(uint32_t link)
+{
+    return 1u << link % FC_LINK_WORD_BITS;
+}
+
+/* Copies `count` rows into a new table of `room` longer rows, padded with zeros, and frees the old
+ * table. NULL: out of memory, and the old table is unchanged. */
+static inline void *fc_link_rows_widen(void *rows, size_t count, size_t room, size_t old_bytes,
+                                       size_t new_bytes)
+{
+    uint8_t *wider = calloc(room ? room : 1, new_bytes);
+    if (!wider)
+        return NULL;
+    for (size_t i = 0; i < count; i++)
+        memcpy(wider + i * new_bytes, (const uint8_t *)rows + i * old_bytes, old_bytes);
+    free(rows);
+    return wider;
+}
+
+#endif
