@@ -61,7 +61,7 @@ static const char *const spread_meanings[] = {FC_SPREAD_TABLE(MODULE_MEANING)
                                                   FC_MODULE_TABLE(SHIPPED_MEANING)};
 
 #define FAULT_WORD(with, id, name, word, traits, text)    word,
-#define FAULT_MEANING(with, id, name, word, traits, text) text,
+#define FAULT_MEANING(with, id, name, word, traits, text) (text),
 #define FAULT_TRAITS(with, id, name, word, traits, text)  traits,
 #define FAULT_BIT(with, id, name, word, traits, text)                                              \
     | ((traits) & (with) ? 1u << FC_FAULT_##id : 0u)
@@ -506,8 +506,8 @@ static const struct fc_field fault_fields[] = {
     {.name = "skew",
      AT(FAULT, skew_ms),
      .quantity = FC_QUANTITY_OFFSET,
-     .min = (uint64_t) - (int64_t)(366ll * 86400000),
-     .max = 366ll * 86400000,
+     .min = (uint64_t) - (int64_t)(366LL * 86400000),
+     .max = 366LL * 86400000,
      .of = GOES_WITH(FC_WITH_SKEW),
      .needed_by = GOES_WITH(FC_WITH_SKEW),
      .help = "Clock offset: positive is ahead, negative is behind"},
