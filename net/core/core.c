@@ -7,6 +7,7 @@
 #include "net/core/host.h"
 #include "net/core/ping.h"
 #include "net/core/probe.h"
+#include "net/core/proof.h"
 #include "net/exchange/arrivals.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"
@@ -43,14 +44,14 @@ static void on_session_closed(struct fc_core *core, struct fc_session *session, 
         peer->session = NULL;
         peer->used_us = core->now_us;
         peer->synced_ms = session->synced_ms;
-        if (was_open && core->now_us - session->opened_us >= FC_STEADY_US)
+        if (was_open && !session->unproven && core->now_us - session->opened_us >= FC_STEADY_US)
             peer->attempts = 0;
         fc_peer_dial_later(core, peer);
     }
     if (session->active)
         core->spread_ops->on_closed(core->spread, &session->key, core->now_us);
     session->active = false;
-    if (was_open) {
+    if (was_open && !session->unproven) {
         (session->replaced && core->view_ops->on_replaced
              ? core->view_ops->on_replaced
              : core->view_ops->on_closed)(core->view, &session->key, core->now_us);
@@ -241,11 +242,7 @@ static void on_membership(struct fc_core *core)
         fc_cursor_restart_all(core); /* what was refused may be acceptable now */
         core->want_due = true;       /* a takedown may have ended */
     }
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        struct fc_session *session = core->sessions[i];
-        if (session->state != FC_SESSION_CLOSED && !fc_core_admits(core, &session->key))
-            fc_session_close(core, session, FC_GOODBYE_MEMBER, "not a node of a member any more");
-    }
+    fc_proof_review(core);
     fc_peer_membership(core);
     core->view_ops->on_membership(core->view, core->now_us);
     core->catchup_due = true;
@@ -260,6 +257,8 @@ static void run_sessions(struct fc_core *core)
             session->state == FC_SESSION_GREETING || session->state == FC_SESSION_CHARTERS;
         if (greeting && core->now_us >= session->greeting_until_us)
             fc_session_close(core, session, FC_GOODBYE_SILENT, "no hello in time");
+        else if (session->unproven && core->now_us >= session->greeting_until_us)
+            fc_session_close(core, session, FC_GOODBYE_MEMBER, "not a node of a member");
         else
             fc_ping_run(core, session);
         fc_probe_run(core, session);

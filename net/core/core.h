@@ -27,7 +27,7 @@ FC_MUST_USE enum fc_err fc_core_step(struct fc_core *core, const struct fc_event
 uint64_t fc_core_deadline_us(const struct fc_core *core);
 
 /* Admission, asked for every message by the transport and at its handshake: is this key a node of
- * a member that is not revoked, or a bootstrap peer of ours? */
+ * a member that is not revoked, or a bootstrap peer that may still prove to be one? */
 bool fc_core_admits(const struct fc_core *core, const struct fc_key *key);
 
 /* Replaces the bootstrap list, between steps; the next step, which is due at once, acts on it. The

@@ -173,6 +173,41 @@ static bool tells_of_the_line(const struct fc_session *session, const struct fc_
            (message->kind == FC_WIRE_FEED && session->bytes_out >= FC_BLOCK_BYTES);
 }
 
+/* What an unproven peer sends is either data, which is checked as usual, or a request. A new kind
+ * of message counts as a request. */
+static bool is_withheld(const struct fc_session *session, enum fc_wire_kind kind)
+{
+    static const enum fc_wire_kind harmless[] = {
+        FC_WIRE_HELLO, FC_WIRE_GOODBYE, FC_WIRE_CHARTERS, FC_WIRE_PING,    FC_WIRE_PONG,
+        FC_WIRE_PAGE,  FC_WIRE_SKETCH,  FC_WIRE_RECORDS,  FC_WIRE_RECORD,  FC_WIRE_DELTA,
+        FC_WIRE_BLOCK, FC_WIRE_NODES,   FC_WIRE_CONTENTS, FC_WIRE_ANNOUNCE};
+    for (size_t i = 0; session->unproven && i < sizeof harmless / sizeof *harmless; i++)
+        if (harmless[i] == kind)
+            return false;
+    return session->unproven;
+}
+
+/* An honest peer waits for the answer to its sync request, so that one is kept. */
+static void postpone(struct fc_core *core, struct fc_session *session, enum fc_wire_kind kind,
+                     struct fc_span bytes)
+{
+    if (kind != FC_WIRE_SYNC && kind != FC_WIRE_COMPARE)
+        return;
+    fc_buf_clear(&session->postponed);
+    fc_buf_append(&session->postponed, bytes.data, bytes.len);
+    if (session->postponed.failed)
+        core->err = FC_E_NOMEM;
+}
+
+void fc_dispatch_postponed(struct fc_core *core, struct fc_session *session)
+{
+    struct fc_wire message;
+    if (session->postponed.len != 0 &&
+        fc_wire_decode(fc_buf_span(&session->postponed), &message) == FC_OK)
+        dispatch_question(core, session, &message);
+    fc_buf_finish(&session->postponed);
+}
+
 void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
 {
     struct fc_session *session = fc_session_find(core, event->link);
@@ -190,7 +225,9 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event)
         return;
     if (err == FC_OK && tells_of_the_line(session, &message))
         session->wide = event->clear;
-    if (err == FC_OK)
+    if (err == FC_OK && is_withheld(session, message.kind))
+        postpone(core, session, message.kind, event->bytes);
+    else if (err == FC_OK)
         dispatch(core, session, &message);
     else if (err == FC_E_VERSION)
         fc_session_punish(core, session, "unknown message type");

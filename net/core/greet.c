@@ -6,15 +6,46 @@
 #include "net/exchange/sync.h"
 #include "net/session/listed.h"
 #include "net/session/peer.h"
+#include "net/session/pending.h"
 #include "net/session/state.h"
 
-bool fc_core_admits(const struct fc_core *core, const struct fc_key *key)
+bool fc_greet_is_member(const struct fc_core *core, const struct fc_key *key)
 {
     struct fc_node node;
-    for (uint32_t i = 0; i < core->config.bootstrap_count; i++)
-        if (fc_key_eq(&core->bootstrap[i].key, key))
-            return true;
     return fc_ledger_node(fc_replica_ledger(core->config.replica), key, &node) == FC_OK;
+}
+
+/* The ledger that shows a peer as removed may be a dishonest peer's stale copy, from before it was
+ * admitted again. So this node still dials it now and then, and hears its HELLO. */
+bool fc_core_admits(const struct fc_core *core, const struct fc_key *key)
+{
+    if (fc_greet_is_member(core, key))
+        return true;
+    const struct fc_listed *listed = fc_listed_find(core, key);
+    if (!listed || !listed->removed)
+        return listed != NULL;
+    const struct fc_peer *peer = fc_peer_find(core, key);
+    return peer && (peer->dialling || peer->session);
+}
+
+/* A removed peer is read from only while a record that it sent waits for another one. */
+bool fc_greet_may_prove(const struct fc_core *core, const struct fc_session *session)
+{
+    const struct fc_listed *listed = fc_listed_find(core, &session->key);
+    if (!listed || !listed->removed)
+        return listed != NULL;
+    for (uint32_t i = 0; i < session->pending_count; i++)
+        if (session->pending[i].wait == FC_WAIT_RECORD)
+            return true;
+    return false;
+}
+
+void fc_greet_member(struct fc_core *core, struct fc_session *session)
+{
+    fc_effects_log(core->effects, FC_LOG_INFO, "peer %s: session open",
+                   fc_short_key(&session->key).text);
+    fc_listed_note(core, &session->key, FC_BOOTSTRAP_CONNECTED);
+    core->view_ops->on_open(core->view, &session->key, session->inbound, core->now_us);
 }
 
 static struct fc_span own_certificate(struct fc_core *core, const struct fc_node *self)
@@ -70,6 +101,8 @@ static bool newer_stays(const struct fc_core *core, const struct fc_session *old
 static bool has_room(const struct fc_core *core, const struct fc_session *session)
 {
     uint32_t links_max = core->config.links_max;
+    if (!session->inbound && fc_listed_find(core, &session->key))
+        return true; /* others must not be able to crowd out an honest bootstrap peer */
     if (core->session_count <= links_max - (links_max / 4))
         return true;
     return core->session_count <= links_max &&
@@ -159,18 +192,23 @@ static void open_session(struct fc_core *core, struct fc_session *session)
     fc_buf_finish(&session->descriptor);
     if (core->err != FC_OK)
         return;
-    if (!fc_core_admits(core, &session->key)) {
+    bool member = fc_greet_is_member(core, &session->key);
+    if (!member && !fc_greet_may_prove(core, session)) {
         fc_session_close(core, session, FC_GOODBYE_MEMBER, "not a node of a member");
         return;
     }
     fc_session_move(session, FC_SESSION_OPEN);
     session->opened_us = core->now_us;
     session->synced_ms = session->peer->synced_ms;
-    fc_effects_log(core->effects, FC_LOG_INFO, "peer %s: session open",
-                   fc_short_key(&session->key).text);
-    fc_listed_note(core, &session->key, FC_BOOTSTRAP_CONNECTED);
+    session->unproven = !member;
+    session->first_sync = fc_listed_find(core, &session->key) != NULL;
     fc_sync_open(core, session);
-    core->view_ops->on_open(core->view, &session->key, session->inbound, core->now_us);
+    if (member) {
+        fc_greet_member(core, session);
+        return;
+    }
+    session->greeting_until_us = core->now_us + FC_PROOF_US;
+    fc_listed_note(core, &session->key, FC_BOOTSTRAP_NOT_MEMBER);
 }
 
 static bool acceptable(struct fc_core *core, struct fc_session *session,

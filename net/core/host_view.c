@@ -52,7 +52,7 @@ static void host_drop(void *ctx, const struct fc_key *key)
         return;
     peer->wanted = false;
     core->peers_changed = true;
-    if (!peer->session || peer->session->state != FC_SESSION_OPEN)
+    if (!peer->session || peer->session->state != FC_SESSION_OPEN || peer->session->unproven)
         return; /* the view does not know this one yet; it is asked when the session opens */
     fc_session_close(core, peer->session, FC_GOODBYE_SPARE, "not among the active peers");
     peer->attempts = 0;
@@ -90,6 +90,12 @@ static void host_punish(void *ctx, const struct fc_key *key, const char *why)
         fc_session_punish(core, session, why);
 }
 
+static bool host_has_synced(void *ctx, const struct fc_key *key)
+{
+    const struct fc_session *session = fc_session_of(ctx, key);
+    return session && !session->first_sync;
+}
+
 static void host_send_view(void *ctx, const struct fc_key *key, struct fc_span bytes)
 {
     struct fc_session *session = fc_session_of(ctx, key);
@@ -112,6 +118,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .retire = host_retire,
                                  .round_trip_us = fc_host_round_trip_us,
                                  .punish = host_punish,
+                                 .has_synced = host_has_synced,
                                  .random = fc_host_random,
                                  .limit = fc_core_limit,
                                  .self = core->config.node_key,

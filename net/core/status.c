@@ -30,7 +30,7 @@ static enum fc_peer_state state_of(const struct fc_session *session)
     case FC_SESSION_CLOSED:
         break;
     }
-    return FC_PEER_OPEN;
+    return session->unproven ? FC_PEER_GREETING : FC_PEER_OPEN;
 }
 
 static void describe(const struct fc_session *session, struct fc_peer_info *out)
@@ -40,7 +40,7 @@ static void describe(const struct fc_session *session, struct fc_peer_info *out)
     out->state = state_of(session);
     out->inbound = session->inbound;
     out->active = session->active && !session->leaving;
-    out->in_sync = fc_cursor_is_synced(session);
+    out->in_sync = !session->unproven && fc_cursor_is_synced(session);
     out->behind =
         (sync->index > sync->reached ? sync->index - sync->reached : 0) + session->pending_count;
     out->synced_ms = session->synced_ms;
@@ -81,6 +81,8 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
                                    .witnessed_ms = core->witness.agreed_ms,
                                    .changed_us = core->state_us};
     for (uint32_t i = 0; i < core->session_count; i++) {
+        if (core->sessions[i]->unproven)
+            continue;
         out->open += core->sessions[i]->state == FC_SESSION_OPEN;
         out->in_sync_with += fc_cursor_is_synced(core->sessions[i]);
     }

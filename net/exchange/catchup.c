@@ -7,6 +7,7 @@
 #include "net/exchange/accept.h"
 #include "net/exchange/arrivals.h"
 #include "net/exchange/want.h"
+#include "net/session/peer.h"
 
 enum { RESTARTS_MAX = 4 }; /* of a walk, when the feed moves on meanwhile */
 
@@ -44,15 +45,21 @@ void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char
     fc_effects_log(core->effects, FC_LOG_INFO, "feed %s: catch-up from %s failed: %s",
                    fc_short_hash(&load->participant).text, fc_short_key(&load->session->key).text,
                    why);
+    load->session->peer->load_failed_us = core->now_us;
     fc_backoff_add(core, &load->participant);
     end(core, load, true);
 }
 
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session)
 {
-    for (uint32_t i = 0; i < core->load_count; i++)
-        if (core->loads[i].used && core->loads[i].session == session)
-            end(core, &core->loads[i], false);
+    for (uint32_t i = 0; i < core->load_count; i++) {
+        struct fc_catchup *load = &core->loads[i];
+        if (!load->used || load->session != session)
+            continue;
+        if (fc_catchup_is_slow(core, load, FC_SECOND_US)) /* hanging up is no way around that */
+            session->peer->load_failed_us = core->now_us;
+        end(core, load, false);
+    }
 }
 
 void fc_catchup_reset(struct fc_core *core)

@@ -17,8 +17,10 @@ enum {
     FC_SLOW_US =
         60 * FC_SECOND_US, /* after that a transfer must reach this many bytes per second */
     FC_SLOW_BYTES_PER_S = 32 * 1024,
-    FC_PAUSED_BYTES_MIN = 1024 * 1024, /* an interrupted full sync with less than this restarts */
-    FC_PAUSED_S = 3600,                /* how long a larger one is kept */
+    FC_YIELD_US = 5 * FC_SECOND_US, /* the same, while a bootstrap peer waits for its first sync */
+    FC_SUSPECT_US = 600 * FC_SECOND_US, /* after a failed transfer, other peers are asked first */
+    FC_PAUSED_BYTES_MIN = 1024 * 1024,  /* an interrupted full sync with less than this restarts */
+    FC_PAUSED_S = 3600,                 /* how long a larger one is kept */
     FC_WALK_QUEUE_MAX = 65536,
     FC_BACKOFFS_MAX = 256,
     FC_BACKOFF_US = FC_SECOND_US,
@@ -70,6 +72,9 @@ void fc_catchup_reset(struct fc_core *core);
 
 /* catchup_schedule.c: which feed next, and from whom */
 void fc_catchup_schedule(struct fc_core *core);
+/* Whether the transfer has run for this long and is below FC_SLOW_BYTES_PER_S. */
+bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
+                        uint64_t after_us);
 
 /* catchup_paused.c: interrupted full syncs wait for a peer to send the rest */
 struct fc_paused {

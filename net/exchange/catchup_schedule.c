@@ -4,6 +4,7 @@
 
 #include "net/exchange/accept.h"
 #include "net/exchange/retry.h"
+#include "net/session/peer.h"
 
 static bool is_loading(const struct fc_core *core, const struct fc_hash *participant)
 {
@@ -13,12 +14,36 @@ static bool is_loading(const struct fc_core *core, const struct fc_hash *partici
     return false;
 }
 
+/* Completed transfers need nothing more from a peer. `session` NULL: from any. */
+static uint32_t count_loading(const struct fc_core *core, const struct fc_session *session)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < core->load_count; i++)
+        count += core->loads[i].used && core->loads[i].stage != FC_STAGE_THROUGH &&
+                 (!session || core->loads[i].session == session);
+    return count;
+}
+
+/* A bootstrap peer in its first sync may be a newcomer's only honest peer. Until a transfer from it
+ * fails, neither the failures nor the slowness of other peers make it wait. */
+static bool has_priority(const struct fc_session *session)
+{
+    return session->first_sync && !session->unproven && session->peer->load_failed_us == 0;
+}
+
+static bool is_suspect(const struct fc_core *core, const struct fc_session *session)
+{
+    uint64_t failed_us = session->peer->load_failed_us;
+    return failed_us != 0 && core->now_us - failed_us < FC_SUSPECT_US;
+}
+
 /* Whether a pending head may be fetched now; records when to check again. */
-static bool is_ripe(struct fc_core *core, const struct fc_pending *pending)
+static bool is_ripe(struct fc_core *core, const struct fc_session *session,
+                    const struct fc_pending *pending)
 {
     if (pending->wait != FC_WAIT_LOAD || is_loading(core, &pending->participant))
         return false;
-    uint64_t at_us = fc_backoff_until_us(core, &pending->participant);
+    uint64_t at_us = has_priority(session) ? 0 : fc_backoff_until_us(core, &pending->participant);
     if (at_us < pending->due_us)
         at_us = pending->due_us;
     if (at_us > core->now_us)
@@ -33,7 +58,7 @@ static struct fc_pending *candidate(struct fc_core *core, struct fc_session *ses
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
         struct fc_record record;
         struct fc_head head;
-        if (i >= session->pending_count || !is_ripe(core, &session->pending[i]))
+        if (i >= session->pending_count || !is_ripe(core, session, &session->pending[i]))
             continue;
         enum fc_err err = fc_accept_judge(core, session->pending[i].bytes, &record, &head);
         if (fc_core_store_failed(core, err))
@@ -46,13 +71,40 @@ static struct fc_pending *candidate(struct fc_core *core, struct fc_session *ses
     return NULL;
 }
 
+bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
+                        uint64_t after_us)
+{
+    uint64_t took_us = core->now_us - load->begun_us;
+    return took_us >= after_us && load->bytes_in < took_us / FC_SECOND_US * FC_SLOW_BYTES_PER_S;
+}
+
+/* Whether a peer with priority waits for this feed, or for any slot. */
+static bool blocks_priority(const struct fc_core *core, const struct fc_catchup *load)
+{
+    bool full = count_loading(core, NULL) >= FC_LOADS_MAX;
+    for (uint32_t i = 0; i < core->session_count; i++) {
+        const struct fc_session *session = core->sessions[i];
+        if (session == load->session || session->state != FC_SESSION_OPEN || !has_priority(session))
+            continue;
+        bool shut_out = full && count_loading(core, session) == 0;
+        for (uint32_t j = 0; j < session->pending_count; j++) {
+            const struct fc_pending *pending = &session->pending[j];
+            if (pending->wait == FC_WAIT_LOAD &&
+                (shut_out || fc_hash_eq(&pending->participant, &load->participant)))
+                return true;
+        }
+    }
+    return false;
+}
+
 /* A very slow peer must not block catch-up from others. Each new attempt gets twice the time, so
  * that a slow but honest link eventually succeeds. */
 static bool gives_way(struct fc_core *core, const struct fc_catchup *load)
 {
     uint64_t patience_us = (uint64_t)FC_SLOW_US << fc_backoff_doublings(core, &load->participant);
-    uint64_t took_us = core->now_us - load->begun_us;
-    if (took_us < patience_us || load->bytes_in >= took_us / FC_SECOND_US * FC_SLOW_BYTES_PER_S)
+    if (fc_catchup_is_slow(core, load, FC_YIELD_US) && blocks_priority(core, load))
+        return true;
+    if (!fc_catchup_is_slow(core, load, patience_us))
         return false;
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
@@ -81,14 +133,16 @@ static void time_out(struct fc_core *core)
     }
 }
 
-/* The next head worth fetching, round-robin over all sessions. */
-static struct fc_pending *next_candidate(struct fc_core *core, struct fc_session **from)
+/* The next head worth fetching, round-robin over the sessions that are suspect, or are not. */
+static struct fc_pending *next_candidate(struct fc_core *core, bool suspect,
+                                         struct fc_session **from)
 {
     struct fc_pending *pending = NULL;
     for (uint32_t j = 0; j < core->session_count && !pending && core->err == FC_OK; j++) {
         uint32_t turn = core->catchup_next++ % core->session_count;
         struct fc_session *session = core->sessions[turn];
-        if (session->state != FC_SESSION_OPEN || session->blocked)
+        if (session->state != FC_SESSION_OPEN || session->blocked ||
+            is_suspect(core, session) != suspect)
             continue;
         pending = candidate(core, session);
         *from = session;
@@ -109,15 +163,6 @@ static bool loads_room(struct fc_core *core)
     return core->loads != NULL;
 }
 
-/* Completed transfers need nothing more from a peer. */
-static uint32_t count_loading(const struct fc_core *core)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < core->load_count; i++)
-        count += core->loads[i].used && core->loads[i].stage != FC_STAGE_THROUGH;
-    return count;
-}
-
 void fc_catchup_schedule(struct fc_core *core)
 {
     time_out(core);
@@ -126,9 +171,11 @@ void fc_catchup_schedule(struct fc_core *core)
         return;
     core->catchup_due = false;
     core->catchup_at_us = FC_NEVER;
-    for (uint32_t loading = count_loading(core); loading < FC_LOADS_MAX; loading++) {
+    for (uint32_t loading = count_loading(core, NULL); loading < FC_LOADS_MAX; loading++) {
         struct fc_session *session = NULL;
-        struct fc_pending *pending = next_candidate(core, &session);
+        struct fc_pending *pending = next_candidate(core, false, &session);
+        if (!pending)
+            pending = next_candidate(core, true, &session);
         if (!pending || !loads_room(core))
             return;
         struct fc_catchup *load = core->loads;

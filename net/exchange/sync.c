@@ -24,10 +24,15 @@ static bool is_trusted(const struct fc_core *core)
     return core->audited_us != 0 && core->now_us - core->audited_us < FC_AUDIT_TRUST_US;
 }
 
+/* Where little of what the peer holds can be here, its pages are shorter than a comparison. */
+static bool is_mostly_held(const struct fc_core *core, const struct fc_sync *sync)
+{
+    return fc_replica_arrival_mark(core->config.replica).index >= sync->index / 4;
+}
+
 void fc_sync_open(struct fc_core *core, struct fc_session *session)
 {
     struct fc_sync *sync = &session->sync;
-    struct fc_arrival_mark own = fc_replica_arrival_mark(core->config.replica);
     enum fc_state known = said_state(core, session);
     sync->epoch = session->hello_epoch;
     sync->index = session->hello_index;
@@ -41,8 +46,7 @@ void fc_sync_open(struct fc_core *core, struct fc_session *session)
         sync->reached = fc_earlier(session->peer->cursor_index, sync->index);
         sync->audit = true;
     } else {
-        /* Where little of what the peer holds can be here, its pages are shorter. */
-        sync->compare_first = own.index >= sync->index / 4;
+        sync->compare_first = is_mostly_held(core, sync);
     }
     sync->needed = sync->reached < sync->index;
     fc_cursor_note_synced(core, session);
@@ -97,6 +101,10 @@ static bool is_due(const struct fc_session *session)
 static void ask(struct fc_core *core, struct fc_session *session)
 {
     struct fc_sync *sync = &session->sync;
+    sync->overdue_us = 0;
+    /* Other bootstrap peers may have sent most of its log while this one waited. */
+    if (session->first_sync && sync->asked_us == 0 && sync->reached == 0)
+        sync->compare_first = is_mostly_held(core, sync);
     sync->auditing = !sync->needed;
     if (sync->auditing && sync->compared_us == 0) { /* news may have settled it since the hello */
         enum fc_state known = said_state(core, session);
@@ -128,6 +136,30 @@ static uint32_t ask_between(struct fc_core *core, uint32_t from, uint32_t to, ui
     return under_way;
 }
 
+/* Peers that stall must not keep a newcomer from its one honest bootstrap peer, so that is asked
+ * without a free slot. On a line too slow for so many answers at once, requests time out, and each
+ * timeout makes the peer wait four times as long. */
+static void ask_overdue(struct fc_core *core)
+{
+    for (struct fc_session *session = fc_sessions_next_awake(core, 0); session;
+         session = fc_sessions_next_awake(core, session->place + 1)) {
+        struct fc_sync *sync = &session->sync;
+        if (!session->first_sync || !is_due(session))
+            sync->overdue_us = 0;
+        else if (sync->overdue_us == 0)
+            sync->overdue_us = core->now_us + ((uint64_t)FC_SYNC_SLOT_US
+                                               << (2 * fc_earlier(session->peer->syncs_lost, 4)));
+        else if (core->now_us >= sync->overdue_us)
+            ask(core, session);
+    }
+}
+
+static void give_up(struct fc_core *core, struct fc_session *session)
+{
+    session->peer->syncs_lost++;
+    fc_session_close(core, session, FC_GOODBYE_SILENT, "no answer to a sync");
+}
+
 void fc_sync_run(struct fc_core *core)
 {
     uint32_t under_way = 0;
@@ -139,13 +171,14 @@ void fc_sync_run(struct fc_core *core)
         if (session->sync.state == FC_SYNC_WAITING)
             fc_compare_waited(core, session);
         else if (core->now_us >= session->sync.deadline_us)
-            fc_session_close(core, session, FC_GOODBYE_SILENT, "no answer to a sync");
+            give_up(core, session);
         else /* one that takes its time over a page must not keep the others waiting */
             under_way += core->now_us - session->sync.asked_us < FC_ANSWER_US;
     }
     uint32_t first = core->session_count != 0 ? core->sync_next % core->session_count : 0;
     under_way = ask_between(core, first, core->session_count, under_way);
     ask_between(core, 0, first, under_way);
+    ask_overdue(core);
 }
 
 static void answered(struct fc_core *core, struct fc_session *session)

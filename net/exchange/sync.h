@@ -7,6 +7,7 @@
 
 enum {
     FC_SYNCS_MAX = 4,                       /* peers asked at once */
+    FC_SYNC_SLOT_US = 2 * FC_SECOND_US,     /* a bootstrap peer waits no longer for its turn */
     FC_AUDIT_US = 120 * FC_SECOND_US,       /* between comparisons with successive neighbours */
     FC_AUDIT_TRUST_US = 600 * FC_SECOND_US, /* after one, our own history is assumed complete */
 };

@@ -25,8 +25,9 @@ bool fc_cursor_is_synced(const struct fc_session *session)
 
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session)
 {
-    if (!fc_cursor_is_synced(session))
+    if (session->unproven || !fc_cursor_is_synced(session))
         return;
+    session->first_sync = false;
     session->synced_ms = core->wall_ms;
     core->synced_ms = core->wall_ms;
 }

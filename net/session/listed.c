@@ -49,6 +49,42 @@ static bool add_endpoint(struct fc_listed *peer, struct fc_span endpoint)
     return copy != NULL;
 }
 
+static bool is_revoked(const struct fc_ledger *ledger, const struct fc_hash *id)
+{
+    struct fc_participant participant;
+    return fc_ledger_participant(ledger, id, &participant) == FC_OK && participant.revocation;
+}
+
+/* The node key in a record, if the node was retired or its operator is revoked; otherwise NULL. */
+static const struct fc_key *former_node(const struct fc_ledger *ledger, const struct fc_held *held)
+{
+    if (held->record.type == FC_RECORD_CERTIFICATE &&
+        is_revoked(ledger, &held->certificate.participant))
+        return &held->certificate.node_key;
+    if (held->record.type == FC_RECORD_DESCRIPTOR &&
+        (held->descriptor.retired || is_revoked(ledger, &held->descriptor.participant)))
+        return &held->descriptor.node_key;
+    return NULL;
+}
+
+void fc_listed_review(struct fc_core *core)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
+    struct fc_node node;
+    bool all_members = true;
+    for (uint32_t i = 0; i < core->config.bootstrap_count; i++) {
+        core->listed[i].removed = false;
+        all_members =
+            all_members && fc_ledger_node(ledger, &core->listed[i].info.key, &node) == FC_OK;
+    }
+    for (size_t i = 0; !all_members && i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_key *key = former_node(ledger, fc_ledger_record_at(ledger, i));
+        struct fc_listed *peer = key ? fc_listed_find(core, key) : NULL;
+        if (peer)
+            peer->removed = fc_ledger_node(ledger, key, &node) != FC_OK;
+    }
+}
+
 enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *entries,
                               uint32_t count)
 {
@@ -81,6 +117,7 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
     core->listed = list;
     core->config.bootstrap = core->bootstrap = for_view;
     core->config.bootstrap_count = peers;
+    fc_listed_review(core);
     return FC_OK;
 }
 
@@ -133,4 +170,6 @@ void fc_listed_ended(struct fc_core *core, const struct fc_key *key)
     const struct fc_listed *peer = fc_listed_find(core, key);
     if (peer && peer->info.state == FC_BOOTSTRAP_CONNECTED)
         note(core, key, FC_BOOTSTRAP_REACHED, "");
+    else if (peer && peer->info.state == FC_BOOTSTRAP_UNTRIED)
+        note(core, key, FC_BOOTSTRAP_UNREACHABLE, "");
 }

@@ -8,6 +8,7 @@ struct fc_listed {
     struct fc_bootstrap_info info;
     struct fc_span *endpoints; /* copies */
     uint32_t endpoint_count, endpoint_cap;
+    bool removed; /* the ledger shows that it was a member's node and no longer is */
 };
 
 /* Replaces the list. Entries with one key become one peer, and peers that stay keep their state.
@@ -16,6 +17,7 @@ FC_MUST_USE enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_
                                           uint32_t count);
 void fc_listed_finish(struct fc_core *core);
 struct fc_listed *fc_listed_find(const struct fc_core *core, const struct fc_key *key);
+void fc_listed_review(struct fc_core *core); /* updates `removed` from the ledger */
 
 /* These record an outcome, and ignore keys that are not listed. */
 void fc_listed_note(struct fc_core *core, const struct fc_key *key, enum fc_bootstrap_state state);

@@ -17,7 +17,7 @@ static uint32_t place_of(const struct fc_core *core, const struct fc_key *key)
         heads[i] < head || (heads[i] == head && fc_key_cmp(&core->peers[i]->key, key) < 0));
 }
 
-struct fc_peer *fc_peer_find(struct fc_core *core, const struct fc_key *key)
+struct fc_peer *fc_peer_find(const struct fc_core *core, const struct fc_key *key)
 {
     uint32_t at = place_of(core, key);
     if (at < core->peer_count && fc_key_eq(&core->peers[at]->key, key))

@@ -23,6 +23,8 @@ struct fc_peer {
     /* The sync cursor that the last session ended with; epoch 0: none. */
     uint64_t cursor_epoch, cursor_index;
     uint32_t strikes;
+    uint32_t syncs_lost;     /* sync requests that it did not answer in time */
+    uint64_t load_failed_us; /* when a catch-up from it last failed; 0: never */
     uint64_t avoid_until_us;
     uint32_t timeouts; /* of probes; the last was at timed_out_us */
     uint64_t timed_out_us;
@@ -30,7 +32,7 @@ struct fc_peer {
     uint64_t synced_ms;
 };
 
-struct fc_peer *fc_peer_find(struct fc_core *core, const struct fc_key *key);
+struct fc_peer *fc_peer_find(const struct fc_core *core, const struct fc_key *key);
 struct fc_peer *fc_peer_get(struct fc_core *core, const struct fc_key *key); /* NULL: NOMEM */
 void fc_peer_dial_later(struct fc_core *core, struct fc_peer *peer);
 void fc_peer_strike(struct fc_core *core, struct fc_peer *peer); /* bans it for a time */

@@ -46,6 +46,7 @@ void fc_session_destroy(struct fc_session *session)
     outbox_clear(session);
     fc_buf_finish(&session->certificate);
     fc_buf_finish(&session->descriptor);
+    fc_buf_finish(&session->postponed);
     free(session->outbox);
     free(session->pending);
     free(session->served);
@@ -56,7 +57,7 @@ struct fc_session *fc_session_of(struct fc_core *core, const struct fc_key *key)
 {
     struct fc_peer *peer = fc_peer_find(core, key);
     struct fc_session *session = peer ? peer->session : NULL;
-    return session && session->state == FC_SESSION_OPEN ? session : NULL;
+    return session && session->state == FC_SESSION_OPEN && !session->unproven ? session : NULL;
 }
 
 /* Which state may follow which. */

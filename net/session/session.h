@@ -7,6 +7,7 @@
 
 enum {
     FC_GREETING_US = 10 * FC_SECOND_US, /* from link up to open */
+    FC_PROOF_US = 30 * FC_SECOND_US,    /* for an unproven peer to turn out to be a member */
     FC_PING_US = 10 * FC_SECOND_US,
     FC_ANSWER_US = 30 * FC_SECOND_US, /* to wait for the answer to a question */
     FC_OUTBOX_MAX = 256,              /* messages kept for a link that takes none just now */
@@ -51,6 +52,7 @@ struct fc_sync {
     bool auditing;      /* that is under way, and has found nothing lacking so far */
     bool again; /* the answer will not do: something of it found no room, or the cursor went back */
     uint64_t deadline_us, asked_us;
+    uint64_t overdue_us; /* when to ask although no slot is free; 0: it does not wait for that */
     /* Places in the peer's arrival log. */
     uint64_t epoch, reached;          /* the cursor: all up to here is taken in, or pending */
     uint64_t index;                   /* the last arrival that the peer told of */
@@ -66,9 +68,12 @@ struct fc_session {
     fc_link link;
     struct fc_key key;
     bool inbound;
-    bool active;   /* the spread knows of it */
-    bool replaced; /* it closes because another link with the peer stays */
-    bool leaving;  /* and that it will close */
+    bool active;             /* the spread knows of it */
+    bool replaced;           /* it closes because another link with the peer stays */
+    bool leaving;            /* and that it will close */
+    bool unproven;           /* open, but not known to be a member: net/core/proof.h */
+    bool first_sync;         /* a bootstrap peer that this session has not been in sync with yet */
+    struct fc_buf postponed; /* an unproven peer's last SYNC or COMPARE */
     enum fc_session_state state;
     struct fc_peer *peer;
     struct fc_agenda *agenda; /* the core's */
@@ -129,7 +134,7 @@ struct fc_session *fc_session_create(struct fc_core *core, fc_link link, const s
 void fc_session_destroy(struct fc_session *session); /* what others keep of it is gone already */
 struct fc_session *fc_session_find(struct fc_core *core, fc_link link);
 struct fc_session *fc_session_of(struct fc_core *core,
-                                 const struct fc_key *key); /* open, or NULL */
+                                 const struct fc_key *key); /* open and a member, or NULL */
 /* Has the step look at the session: see net/session/table.h. */
 void fc_session_wake(struct fc_session *session);
 /* Asserts that the declared transitions allow it. */

@@ -91,6 +91,10 @@ static struct fc_agenda_entry entry_of(const struct fc_core *core, const struct 
     uint64_t deadline_us = session->probe_at_us;
     if (!session->blocked)
         deadline_us = fc_earlier(deadline_us, session->hole ? core->now_us : session->ping_at_us);
+    if (session->unproven)
+        deadline_us = fc_earlier(deadline_us, session->greeting_until_us);
+    if (sync->overdue_us != 0)
+        deadline_us = fc_earlier(deadline_us, sync->overdue_us);
     if (sync->state != FC_SYNC_IDLE)
         deadline_us = fc_earlier(deadline_us, sync->deadline_us);
     return (struct fc_agenda_entry){.deadline_us = deadline_us,

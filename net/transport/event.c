@@ -20,8 +20,11 @@ void fc_transport_push(struct fc_transport *t, enum fc_event_kind kind,
         return;
     assert(t->event_count < t->event_cap);
     struct fc_event *event = &t->events[(t->event_first + t->event_count++) % t->event_cap];
-    *event = (struct fc_event){
-        .kind = kind, .link = link->id, .key = link->key, .inbound = link->inbound};
+    *event = (struct fc_event){.kind = kind,
+                               .link = link->id,
+                               .key = link->key,
+                               .inbound = link->inbound,
+                               .refused = link->refused};
 }
 
 struct fc_transport_message *fc_transport_message_take(struct fc_transport *t)

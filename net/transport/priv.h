@@ -30,6 +30,7 @@ struct fc_transport_link {
     fc_link id; /* 0: the slot is free */
     struct fc_key key;
     bool inbound, up, blocked;
+    bool refused; /* dialled: an address answered, and did not admit our key */
     /* Closed by the caller, who hears no more of it: what was queued still goes out, a goodbye for
      * instance, until `leaves_ms` at the latest. */
     bool leaving, drained;

@@ -174,6 +174,7 @@ static enum served serve_dial_monitor(struct fc_transport *t, struct fc_transpor
     } else if (link->up) {
         link->gone = true;
     } else {
+        link->refused = link->refused || event == FC_MONITOR_REFUSED;
         fc_dial_next(t, link);
     }
     return SERVED_SOMETHING;

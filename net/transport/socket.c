@@ -285,6 +285,8 @@ static enum fc_monitor_event meaning(uint16_t event)
         return FC_MONITOR_CONNECTED;
     case ZMQ_EVENT_HANDSHAKE_SUCCEEDED:
         return FC_MONITOR_READY;
+    case ZMQ_EVENT_HANDSHAKE_FAILED_AUTH:
+        return FC_MONITOR_REFUSED;
     default:
         return FC_MONITOR_ENDED;
     }

@@ -71,6 +71,7 @@ enum fc_monitor_event {
     FC_MONITOR_ACCEPTED,  /* `value`: its descriptor */
     FC_MONITOR_CONNECTED, /* the same */
     FC_MONITOR_READY,     /* the handshake succeeded */
+    FC_MONITOR_REFUSED,   /* the other end does not admit our key */
     FC_MONITOR_ENDED,     /* or failed; of a ROUTER, `value` is the descriptor */
 };
 /* Of a ROUTER: accepted and ended; of a DEALER: connected, ready, ended. NULL: failed. */

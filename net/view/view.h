@@ -49,6 +49,9 @@ struct fc_view_host {
     uint64_t (*round_trip_us)(void *ctx, const struct fc_key *key);
     /* It sent what no honest node sends: loses its link, and is avoided for a time. */
     void (*punish)(void *ctx, const struct fc_key *key, const char *why);
+    /* Whether this node has caught up with an open bootstrap peer since the link opened. NULL: that
+     * takes no time. */
+    bool (*has_synced)(void *ctx, const struct fc_key *key);
     uint64_t (*random)(void *ctx, uint64_t below);
     struct fc_key self;
     uint32_t active_max;
