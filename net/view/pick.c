@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-enum { TRIES = 24, SCANNED_MAX = 256 };
+enum { TRIES = 24, SCANNED_MAX = 256, COUNTED = 64 };
 
 struct wish {
     const struct fc_view_host *host;
@@ -15,13 +15,23 @@ static bool fits(const struct wish *wish, const struct fc_key *key)
     return !fc_key_eq(key, &wish->host->self) && wish->usable(wish->ctx, key);
 }
 
+/* Draws of dial-only nodes do not count as tries, up to the size of the registry. */
 static bool draw(const struct wish *wish, struct fc_key *out)
 {
-    struct fc_view_node node;
-    if (!wish->host->draw_node(wish->host->ctx, &node))
-        return false;
-    *out = node.key;
-    return node.can_dial && fits(wish, &node.key);
+    size_t spare = wish->host->node_count(wish->host->ctx);
+    for (int tries = 0; tries < TRIES;) {
+        struct fc_view_node node;
+        bool drawn = wish->host->draw_node(wish->host->ctx, &node);
+        if (drawn && node.can_dial && fits(wish, &node.key)) {
+            *out = node.key;
+            return true;
+        }
+        if (drawn && !node.can_dial && spare > 0)
+            spare--;
+        else
+            tries++;
+    }
+    return false;
 }
 
 /* Where few are left that fit. */
@@ -29,10 +39,11 @@ static bool scan(const struct wish *wish, struct fc_key *out)
 {
     size_t count = wish->host->node_count(wish->host->ctx);
     size_t start = (size_t)wish->host->random(wish->host->ctx, count);
-    for (size_t i = 0; i < count && i < SCANNED_MAX; i++) {
+    for (size_t i = 0, reachable = 0; i < count && reachable < SCANNED_MAX; i++) {
         struct fc_view_node node;
         wish->host->node_at(wish->host->ctx, (start + i) % count, &node);
         *out = node.key;
+        reachable += node.can_dial;
         if (node.can_dial && fits(wish, &node.key))
             return true;
     }
@@ -55,10 +66,53 @@ bool fc_view_pick(const struct fc_view_host *host, bool (*usable)(void *ctx, con
                   void *ctx, struct fc_key *out)
 {
     struct wish wish = {host, usable, ctx};
-    for (int i = 0; i < TRIES; i++)
-        if (draw(&wish, out))
+    return draw(&wish, out) || scan(&wish, out) || pick_bootstrap(&wish, out);
+}
+
+bool fc_view_pick_bootstrap(const struct fc_view_host *host,
+                            bool (*usable)(void *ctx, const struct fc_key *), void *ctx,
+                            struct fc_key *out)
+{
+    return pick_bootstrap(&(struct wish){host, usable, ctx}, out);
+}
+
+static size_t gcd(size_t a, size_t b)
+{
+    return b == 0 ? a : gcd(b, a % b);
+}
+
+/* A step of about 0.618 of the registry spreads any run of visits evenly over it. */
+struct fc_view_walk fc_view_walk_begin(const struct fc_view_host *host, uint64_t start)
+{
+    size_t count = host->node_count(host->ctx), step = (size_t)((uint64_t)count * 618 / 1000);
+    while (gcd(count, step) > 1)
+        step++;
+    return (struct fc_view_walk){
+        .host = host, .count = count, .step = step, .at = count ? (size_t)(start % count) : 0};
+}
+
+bool fc_view_walk_next(struct fc_view_walk *walk, struct fc_view_node *out)
+{
+    while (walk->visited < walk->count) {
+        walk->host->node_at(walk->host->ctx, walk->at, out);
+        walk->visited++;
+        walk->at += walk->step;
+        if (walk->at >= walk->count)
+            walk->at -= walk->count;
+        if (out->can_dial)
             return true;
-    return scan(&wish, out) || pick_bootstrap(&wish, out);
+    }
+    return false;
+}
+
+uint64_t fc_view_count_reachable(const struct fc_view_host *host)
+{
+    struct fc_view_walk walk = fc_view_walk_begin(host, 0);
+    struct fc_view_node node;
+    uint64_t found = 0;
+    while (found < COUNTED && fc_view_walk_next(&walk, &node))
+        found++;
+    return found ? found * walk.count / walk.visited : 0;
 }
 
 void fc_view_notes_finish(struct fc_view_notes *notes)

@@ -10,6 +10,21 @@
 bool fc_view_pick(const struct fc_view_host *host, bool (*usable)(void *ctx, const struct fc_key *),
                   void *ctx, struct fc_key *out);
 
+/* The same among the bootstrap peers only. */
+bool fc_view_pick_bootstrap(const struct fc_view_host *host,
+                            bool (*usable)(void *ctx, const struct fc_key *), void *ctx,
+                            struct fc_key *out);
+
+/* Iterator over the nodes with an endpoint, in an order that makes the first ones a fair sample. */
+struct fc_view_walk {
+    const struct fc_view_host *host;
+    size_t count, step, at, visited;
+};
+struct fc_view_walk fc_view_walk_begin(const struct fc_view_host *host, uint64_t start);
+bool fc_view_walk_next(struct fc_view_walk *walk, struct fc_view_node *out);
+/* The number of nodes with an endpoint: exact below 64, and an estimate from there on. */
+uint64_t fc_view_count_reachable(const struct fc_view_host *host);
+
 /* Keys with an end to each; of too many the oldest gives way. All zero is empty. */
 enum { FC_VIEW_NOTES_MAX = 64 };
 struct fc_view_note {

@@ -3,56 +3,10 @@
 #include <stdlib.h>
 
 #include "net/view/message.h"
+#include "net/view/output.h"
 #include "net/view/pick.h"
+#include "net/view/registry_priv.h"
 #include "store/base/list.h"
-
-#define NEVER UINT64_MAX
-enum {
-    SECOND_US = 1000000,
-    DIAL_US = 12 * SECOND_US,    /* until a link is open */
-    ASK_US = 5 * SECOND_US,      /* until a NEIGHBOR is answered */
-    CONTACT_US = 15 * SECOND_US, /* a link that was not to last; its pings have told by then */
-    IDLE_US = 60 * SECOND_US,    /* one that another node opened and makes nothing of */
-    CROWD = 64,                  /* so many places, and idle links must go sooner */
-    CROWD_US = 5 * SECOND_US,
-    AUDIT_US = 30 * SECOND_US,
-    AUDIT_MISSED_US = 10 * SECOND_US, /* while some nodes are missed */
-    SWAP_EVERY = 16,                  /* audits that end in another neighbour, one in so many */
-    SWAP_NODES = 32, /* and fewer with the number of nodes: all together keep the rate */
-    SEEK_MIN_US = SECOND_US / 10,
-    SEEK_DOUBLINGS_MAX = 6,
-    SEEK_REJECTED_MAX = 3, /* in a row; then it asks to be let in between others */
-    HUBS = 3,              /* that a dial-only node links to */
-    ASKS_MAX = 2,          /* under way to fill the view */
-    AVOID_US = 5 * SECOND_US,
-    MISSED_US = 1800 * SECOND_US,
-    EVICTIONS = 2, /* for others, in EVICTION_US */
-    EVICTION_US = 20 * SECOND_US,
-    FAVOUR_US = 120 * SECOND_US, /* nobody is made room for twice within it */
-    LEAVE_US = 3 * SECOND_US, /* a link that is given up stays so long, for trees to move off it */
-};
-
-enum state { DIALLING, CONTACT, ASKED, ACTIVE, LEAVING };
-enum purpose { SEEK, AUDIT, SWAP, NEAR };
-struct place {
-    struct fc_key key;
-    enum state state;
-    enum purpose purpose;
-    bool ours;      /* this node chose it */
-    bool near;      /* for its round trip; all others count as random */
-    bool dial_only; /* has no endpoint: beyond the bound, in the reserve */
-    uint64_t due_us;
-};
-struct fc_view {
-    struct fc_view_host host;
-    struct place *places; /* links, at most FC_LINKS_MAX, and dials of ours under way */
-    uint32_t count, cap;
-    uint64_t now_us, seek_at_us, audit_at_us;
-    uint32_t rejected; /* in a row */
-    bool starved;      /* nobody was left to ask */
-    struct fc_view_notes avoided, missed, favoured;
-    uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */
-};
 
 static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
 {
@@ -62,6 +16,8 @@ static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
     (*out)->host = *host;
     if (host->dial_only_max == 0)
         (*out)->host.dial_only_max = FC_REGISTRY_DIAL_ONLY;
+    fc_served_init(&(*out)->served, &(*out)->host);
+    (*out)->named_at_us = NEVER;
     (*out)->seek_at_us = 0;
     (*out)->audit_at_us = host->random(host->ctx, AUDIT_US);
     return FC_OK;
@@ -72,13 +28,16 @@ static void destroy(struct fc_view *view)
     fc_view_notes_finish(&view->avoided);
     fc_view_notes_finish(&view->missed);
     fc_view_notes_finish(&view->favoured);
+    fc_view_notes_finish(&view->hubs.full);
+    fc_served_finish(&view->served);
+    free(view->named);
     free(view->places);
     free(view);
 }
 
 /* -- places ----------------------------------------------------------------------------------- */
 
-static struct place *find(struct fc_view *view, const struct fc_key *key)
+struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key)
 {
     for (uint32_t i = 0; i < view->count; i++)
         if (fc_key_eq(&view->places[i].key, key))
@@ -86,19 +45,30 @@ static struct place *find(struct fc_view *view, const struct fc_key *key)
     return NULL;
 }
 
+static bool is_named(const struct fc_view *view, const struct fc_key *key)
+{
+    for (uint32_t i = 0; i < view->named_count; i++)
+        if (fc_key_eq(&view->named[i], key))
+            return true;
+    return false;
+}
+
 /* NULL when out of memory: the link then closes unused when its other end sees fit. */
-static struct place *add(struct fc_view *view, const struct fc_key *key)
+static struct fc_registry_place *add(struct fc_view *view, const struct fc_key *key)
 {
     if (!fc_list_room(view->places, view->count, view->cap))
         return NULL;
-    struct place *place = &view->places[view->count++];
+    struct fc_registry_place *place = &view->places[view->count++];
     uint64_t idle_us = view->count > CROWD ? CROWD_US : IDLE_US;
-    *place = (struct place){.key = *key, .state = CONTACT, .due_us = view->now_us + idle_us};
+    *place = (struct fc_registry_place){.key = *key,
+                                        .state = CONTACT,
+                                        .named = is_named(view, key),
+                                        .due_us = view->now_us + idle_us};
     return place;
 }
 
 /* Drops the link, or the dial, with the place; `place` is another one's then. */
-static void leave(struct fc_view *view, struct place *place)
+static void leave(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_key key = place->key;
     *place = view->places[--view->count];
@@ -114,18 +84,16 @@ static uint32_t near_max(const struct fc_view *view)
  * newcomers, and keeps a full overlay from asking around for ever. */
 static uint32_t active_low(const struct fc_view *view)
 {
-    struct fc_view_node self;
-    if (view->host.active_max > HUBS &&
-        view->host.find_node(view->host.ctx, &view->host.self, &self) && !self.can_dial)
-        return HUBS;
+    if (view->dial_only)
+        return fc_hubs_wanted(view);
     return view->host.active_max > 1 ? view->host.active_max - 1 : 1;
 }
 
-static uint32_t degree(const struct fc_view *view, bool dial_only)
+static uint32_t degree(const struct fc_view *view)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
-        count += view->places[i].state == ACTIVE && view->places[i].dial_only == dial_only;
+        count += view->places[i].state == ACTIVE && !view->places[i].named;
     return count;
 }
 
@@ -140,21 +108,21 @@ static uint32_t near_count(const struct fc_view *view)
 static bool is_dial_only(struct fc_view *view, const struct fc_key *key)
 {
     struct fc_view_node node;
-    return view->host.find_node(view->host.ctx, key, &node) && !node.can_dial;
+    return view->host.find_node(view->host.ctx, key, &node) && !node.can_dial &&
+           !fc_view_can_dial(&view->host, key);
+}
+
+/* Records a link that another node opened. False when out of memory. */
+static bool add_inbound(struct fc_view *view, const struct fc_key *key)
+{
+    if (is_dial_only(view, key))
+        return fc_served_add(&view->served, key, FC_SERVED_IDLE, view->now_us);
+    return add(view, key) != NULL;
 }
 
 static uint64_t jitter(struct fc_view *view, uint64_t value_us)
 {
     return value_us - value_us / 4 + view->host.random(view->host.ctx, value_us / 2 + 1);
-}
-
-static void send(struct fc_view *view, const struct fc_key *key, struct fc_view_message message)
-{
-    struct fc_buf bytes = {0};
-    fc_view_encode(&message, &bytes);
-    if (!bytes.failed) /* else the other end's patience ends it */
-        view->host.send(view->host.ctx, key, fc_buf_span(&bytes));
-    fc_buf_finish(&bytes);
 }
 
 /* -- looking for neighbours ------------------------------------------------------------------- */
@@ -163,50 +131,52 @@ static void seek_later(struct fc_view *view)
 {
     uint32_t doublings = view->rejected < SEEK_DOUBLINGS_MAX ? view->rejected : SEEK_DOUBLINGS_MAX;
     uint64_t at_us = view->now_us + jitter(view, (uint64_t)SEEK_MIN_US << doublings);
-    if (degree(view, false) < active_low(view) && at_us < view->seek_at_us)
+    if (degree(view) < active_low(view) && at_us < view->seek_at_us)
         view->seek_at_us = at_us;
 }
 
-static void failed(struct fc_view *view, enum purpose purpose)
+static void failed(struct fc_view *view, enum fc_registry_purpose purpose)
 {
     if (purpose == SEEK)
         view->rejected++;
     seek_later(view);
 }
 
-static void ask(struct fc_view *view, struct place *place)
+static void ask(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_view_message message = {.kind = FC_VIEW_NEIGHBOR};
-    bool alone = degree(view, false) == 0;
-    if (alone)
+    bool alone = degree(view) == 0;
+    if (view->dial_only)
+        message.priority = place->named ? FC_VIEW_HIGH : fc_hubs_priority(view);
+    else if (alone)
         message.priority = FC_VIEW_HIGH;
-    else if (place->purpose == SWAP ||
+    else if (place->purpose == SWAP || place->named ||
              (place->purpose == SEEK && view->rejected >= SEEK_REJECTED_MAX))
         message.priority = FC_VIEW_SWAP;
     struct fc_key key = place->key;
     place->state = ASKED;
     place->ours = true;
     place->due_us = view->now_us + ASK_US;
-    send(view, &key, message);
+    fc_view_send(&view->host, &key, message);
 }
 
 /* Links others opened and left idle are as good as any; all else that has a place is in use. */
-static bool may_seek(void *ctx, const struct fc_key *key)
+bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
 {
     struct fc_view *view = ctx;
-    const struct place *place = find(view, key);
+    const struct fc_registry_place *place = fc_registry_find(view, key);
     return (!place || (place->state == CONTACT && !place->ours)) &&
-           !fc_view_noted(&view->avoided, key, view->now_us);
+           !fc_view_noted(&view->avoided, key, view->now_us) && !is_named(view, key);
 }
 
 static bool may_audit(void *ctx, const struct fc_key *key)
 {
-    return !find(ctx, key);
+    return !fc_registry_find(ctx, key) && !is_named(ctx, key);
 }
 
-static bool start(struct fc_view *view, const struct fc_key *key, enum purpose purpose)
+static bool start(struct fc_view *view, const struct fc_key *key, enum fc_registry_purpose purpose)
 {
-    struct place *place = find(view, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     bool is_open = place != NULL;
     if (!place)
         place = add(view, key);
@@ -227,14 +197,16 @@ static bool start(struct fc_view *view, const struct fc_key *key, enum purpose p
 static void seek(struct fc_view *view)
 {
     struct fc_key key;
-    uint32_t have = degree(view, false), asks = 0;
+    uint32_t have = degree(view), asks = 0;
     view->seek_at_us = NEVER;
     view->starved = false;
     for (uint32_t i = 0; i < view->count; i++)
         asks += view->places[i].purpose == SEEK &&
                 (view->places[i].state == ASKED || view->places[i].state == DIALLING);
     for (; have + asks < active_low(view) && asks < ASKS_MAX; asks++) {
-        if (!fc_view_pick(&view->host, may_seek, view, &key) || !start(view, &key, SEEK)) {
+        bool found = view->dial_only ? fc_hubs_pick(view, &key)
+                                     : fc_view_pick(&view->host, fc_registry_may_seek, view, &key);
+        if (!found || !start(view, &key, SEEK)) {
             view->starved = true;
             view->rejected++;
             seek_later(view);
@@ -243,26 +215,59 @@ static void seek(struct fc_view *view)
     }
 }
 
+/* Dials the named hubs that have no link; the host spaces out dials that keep failing. */
+static void seek_named(struct fc_view *view)
+{
+    view->named_at_us = view->named_count ? view->now_us + jitter(view, NAMED_RETRY_US) : NEVER;
+    for (uint32_t i = 0; i < view->named_count; i++) {
+        const struct fc_registry_place *place = fc_registry_find(view, &view->named[i]);
+        if (place ? place->state == CONTACT && !place->ours
+                  : fc_view_can_dial(&view->host, &view->named[i]))
+            start(view, &view->named[i], NAMED);
+    }
+}
+
+static bool is_auditing(const struct fc_view *view)
+{
+    for (uint32_t i = 0; i < view->count; i++)
+        if (view->places[i].purpose != SEEK && view->places[i].ours && !view->places[i].named &&
+            view->places[i].state < ACTIVE)
+            return true;
+    return false;
+}
+
+/* A dial-only node moves at most one link to a better hub, and audits only to compare and to find a
+ * near hub: joining overlays is left to the reachable nodes. */
+static void audit_hubs(struct fc_view *view)
+{
+    struct fc_key key;
+    view->audit_at_us = view->now_us + jitter(view, AUDIT_US);
+    if (is_auditing(view))
+        return;
+    if (degree(view) >= active_low(view) && fc_hubs_pick_better(view, &key))
+        start(view, &key, SWAP);
+    if (fc_hubs_may_audit(view) && fc_view_pick(&view->host, may_audit, view, &key))
+        start(view, &key, AUDIT);
+}
+
 /* One random node that is no neighbour: both sides compare what they hold, which joins catalogues;
  * where it had been missed, or once in a while, it becomes a neighbour, which joins overlays. */
 static void audit(struct fc_view *view)
 {
     struct fc_key key;
     struct fc_view_node node;
-    uint64_t nodes = view->host.node_count(view->host.ctx);
+    uint64_t nodes = fc_view_count_reachable(&view->host);
     uint64_t every = nodes > SWAP_NODES ? SWAP_EVERY * nodes / SWAP_NODES : SWAP_EVERY;
-    enum purpose purpose = view->host.random(view->host.ctx, every) == 0 ? SWAP : AUDIT;
+    enum fc_registry_purpose purpose = view->host.random(view->host.ctx, every) == 0 ? SWAP : AUDIT;
     uint32_t missed = view->missed.count;
     view->audit_at_us = view->now_us + jitter(view, missed ? AUDIT_MISSED_US : AUDIT_US);
-    for (uint32_t i = 0; i < view->count; i++)
-        if (view->places[i].purpose != SEEK && view->places[i].ours &&
-            view->places[i].state < ACTIVE)
-            return; /* one at a time */
+    if (is_auditing(view))
+        return; /* one at a time */
     bool found = false;
     if (missed != 0 && view->host.random(view->host.ctx, 2) == 0) {
         key = view->missed.list[view->host.random(view->host.ctx, missed)].key;
-        found =
-            !find(view, &key) && view->host.find_node(view->host.ctx, &key, &node) && node.can_dial;
+        found = !fc_registry_find(view, &key) &&
+                view->host.find_node(view->host.ctx, &key, &node) && node.can_dial;
         if (!found)
             fc_view_unnote(&view->missed, &key);
     }
@@ -274,13 +279,13 @@ static void audit(struct fc_view *view)
 
 /* The last link among those this node chose at random stays, whoever asks: it is the one that
  * nobody else had a say in. Without one, the last random link. */
-static bool is_kept(const struct fc_view *view, const struct place *place,
+static bool is_kept(const struct fc_view *view, const struct fc_registry_place *place,
                     const struct fc_key *except)
 {
     uint32_t random = 0, chosen = 0;
     for (uint32_t i = 0; i < view->count; i++) {
-        const struct place *other = &view->places[i];
-        bool counts = other->state == ACTIVE && !other->near && !other->dial_only &&
+        const struct fc_registry_place *other = &view->places[i];
+        bool counts = other->state == ACTIVE && !other->near && !other->named &&
                       !fc_key_eq(&other->key, except);
         random += counts;
         chosen += counts && other->ours;
@@ -290,13 +295,13 @@ static bool is_kept(const struct fc_view *view, const struct place *place,
     return chosen != 0 ? place->ours && chosen == 1 : random == 1;
 }
 
-static struct place *random_victim(struct fc_view *view, const struct fc_key *except)
+static struct fc_registry_place *random_victim(struct fc_view *view, const struct fc_key *except)
 {
-    struct place *victim = NULL;
+    struct fc_registry_place *victim = NULL;
     uint64_t seen = 0;
     for (uint32_t i = 0; i < view->count; i++) {
-        struct place *place = &view->places[i];
-        if (place->state != ACTIVE || place->dial_only || fc_key_eq(&place->key, except) ||
+        struct fc_registry_place *place = &view->places[i];
+        if (place->state != ACTIVE || place->named || fc_key_eq(&place->key, except) ||
             is_kept(view, place, except))
             continue;
         if (view->host.random(view->host.ctx, ++seen) == 0)
@@ -305,19 +310,20 @@ static struct place *random_victim(struct fc_view *view, const struct fc_key *ex
     return victim;
 }
 
-static uint64_t round_trip_us(struct fc_view *view, const struct place *place)
+static uint64_t round_trip_us(struct fc_view *view, const struct fc_registry_place *place)
 {
     uint64_t measured_us = view->host.round_trip_us(view->host.ctx, &place->key);
     return measured_us ? measured_us : NEVER;
 }
 
 /* The slowest of the near links, or of the others; NULL: none may go. */
-static struct place *slowest(struct fc_view *view, bool near, const struct fc_key *except)
+static struct fc_registry_place *slowest(struct fc_view *view, bool near,
+                                         const struct fc_key *except)
 {
-    struct place *victim = NULL;
+    struct fc_registry_place *victim = NULL;
     for (uint32_t i = 0; i < view->count; i++) {
-        struct place *place = &view->places[i];
-        if (place->state != ACTIVE || place->dial_only || place->near != near ||
+        struct fc_registry_place *place = &view->places[i];
+        if (place->state != ACTIVE || place->named || place->near != near ||
             fc_key_eq(&place->key, except) || (!near && is_kept(view, place, except)))
             continue;
         if (!victim || round_trip_us(view, place) > round_trip_us(view, victim))
@@ -327,7 +333,7 @@ static struct place *slowest(struct fc_view *view, bool near, const struct fc_ke
 }
 
 /* Make before break: the link serves on for a while, and both ends move to others. */
-static void retire(struct fc_view *view, struct place *place, uint64_t for_us)
+static void retire(struct fc_view *view, struct fc_registry_place *place, uint64_t for_us)
 {
     struct fc_key key = place->key;
     place->state = LEAVING;
@@ -335,13 +341,13 @@ static void retire(struct fc_view *view, struct place *place, uint64_t for_us)
     view->host.retire(view->host.ctx, &key);
 }
 
-static void disconnect(struct fc_view *view, struct place *place)
+static void disconnect(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_key key = place->key;
     bool was_active = place->state == ACTIVE;
     fc_view_note(&view->avoided, &key, view->now_us + AVOID_US);
-    send(view, &key, (struct fc_view_message){.kind = FC_VIEW_DISCONNECT});
-    place = find(view, &key); /* sending may close */
+    fc_view_send(&view->host, &key, (struct fc_view_message){.kind = FC_VIEW_DISCONNECT});
+    place = fc_registry_find(view, &key); /* sending may close */
     if (place && was_active)
         retire(view, place, LEAVE_US);
     else if (place)
@@ -368,7 +374,7 @@ static bool may_evict(struct fc_view *view, const struct fc_key *asker)
 
 static bool make_room(struct fc_view *view, const struct fc_key *asker)
 {
-    struct place *victim = may_evict(view, asker) ? random_victim(view, asker) : NULL;
+    struct fc_registry_place *victim = may_evict(view, asker) ? random_victim(view, asker) : NULL;
     if (!victim)
         return false;
     view->evicted_us[view->evicted_us[0] <= view->evicted_us[1] ? 0 : 1] =
@@ -380,7 +386,7 @@ static bool make_room(struct fc_view *view, const struct fc_key *asker)
 
 /* -- neighbours ------------------------------------------------------------------------------- */
 
-static void activate(struct fc_view *view, struct place *place)
+static void activate(struct fc_view *view, struct fc_registry_place *place)
 {
     place->state = ACTIVE;
     place->due_us = NEVER;
@@ -392,18 +398,17 @@ static void activate(struct fc_view *view, struct place *place)
 static void on_neighbor(struct fc_view *view, const struct fc_key *key,
                         const struct fc_view_message *message)
 {
-    struct place *place = find(view, key);
-    place->dial_only = is_dial_only(view, key);
-    bool accepted = place->state == ACTIVE;
+    struct fc_registry_place *place = fc_registry_find(view, key);
+    bool accepted = place->state == ACTIVE || place->named;
     if (place->state == LEAVING)
         return; /* a moment ago it was a neighbour: its patience ends with the link */
     if (!accepted)
-        accepted = degree(view, place->dial_only) <
-                   (place->dial_only ? view->host.dial_only_max : view->host.active_max);
-    if (!accepted && !place->dial_only && message->priority != FC_VIEW_LOW)
+        accepted = degree(view) < view->host.active_max;
+    if (!accepted && message->priority != FC_VIEW_LOW)
         accepted = make_room(view, key);
-    send(view, key, (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = accepted});
-    place = find(view, key); /* places move, and sending may close */
+    fc_view_send(&view->host, key,
+                 (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = accepted});
+    place = fc_registry_find(view, key); /* places move, and sending may close */
     if (accepted && place && place->state != ACTIVE) {
         place->near = false;
         place->ours = place->state == ASKED; /* both asked */
@@ -412,41 +417,57 @@ static void on_neighbor(struct fc_view *view, const struct fc_key *key,
 }
 
 /* This node took one more than it has room for: another of its own choice goes. */
-static void shed(struct fc_view *view, const struct fc_key *newcomer, enum purpose purpose)
+static void shed(struct fc_view *view, const struct fc_key *newcomer,
+                 enum fc_registry_purpose purpose)
 {
-    struct place *victim;
+    struct fc_registry_place *victim;
     if (purpose == NEAR)
         victim = slowest(view, near_count(view) > near_max(view), newcomer);
     else
         victim = random_victim(view, newcomer);
     if (!victim)
-        victim = find(view, newcomer);
+        victim = fc_registry_find(view, newcomer);
     if (victim)
         disconnect(view, victim);
 }
 
-static void on_accepted(struct fc_view *view, struct place *place)
+/* Gives up links until the view is within its bound. */
+static void trim(struct fc_view *view)
+{
+    for (;;) {
+        struct fc_registry_place *victim = view->dial_only ? fc_hubs_surplus(view) : NULL;
+        if (!victim && degree(view) > view->host.active_max)
+            victim = random_victim(view, &view->host.self);
+        if (!victim)
+            return;
+        disconnect(view, victim);
+    }
+}
+
+static void on_accepted(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_key key = place->key;
-    enum purpose purpose = place->purpose;
-    bool full = degree(view, false) >= (active_low(view) == HUBS && view->host.active_max > HUBS + 1
-                                            ? HUBS
-                                            : view->host.active_max);
+    enum fc_registry_purpose purpose = place->purpose;
+    bool full = !view->dial_only && !place->named && degree(view) >= view->host.active_max;
     if (full && purpose == SEEK) { /* others came first */
         disconnect(view, place);
         return;
     }
-    place->near = purpose == NEAR;
+    for (uint32_t i = 0; view->dial_only && purpose == NEAR && i < view->count; i++)
+        view->places[i].near = false; /* one near hub is enough */
+    place->near = purpose == NEAR && !place->named;
     view->rejected = 0;
     activate(view, place);
-    if (full && find(view, &key))
+    if (full && fc_registry_find(view, &key))
         shed(view, &key, purpose);
+    if (view->dial_only)
+        trim(view);
     seek_later(view);
 }
 
 static void on_reply(struct fc_view *view, const struct fc_key *key, bool accepted)
 {
-    struct place *place = find(view, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     if (place->state == ACTIVE || place->state == LEAVING) /* both asked */
         return;
     if (place->state == CONTACT && accepted) {
@@ -458,6 +479,8 @@ static void on_reply(struct fc_view *view, const struct fc_key *key, bool accept
         place->state = CONTACT;
         place->due_us = view->now_us + CONTACT_US;
         fc_view_note(&view->avoided, key, view->now_us + AVOID_US);
+        if (view->dial_only)
+            fc_hubs_on_refused(view, key);
         failed(view, place->purpose);
         place->purpose = SEEK;
     }
@@ -465,7 +488,7 @@ static void on_reply(struct fc_view *view, const struct fc_key *key, bool accept
 
 static void on_disconnect(struct fc_view *view, const struct fc_key *key)
 {
-    struct place *place = find(view, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     fc_view_note(&view->avoided, key, view->now_us + AVOID_US);
     if (place->state == LEAVING)
         return; /* both gave it up */
@@ -473,6 +496,10 @@ static void on_disconnect(struct fc_view *view, const struct fc_key *key)
         retire(view, place, 2 * LEAVE_US); /* the other end closes it */
     else
         leave(view, place);
+    if (view->dial_only) {
+        fc_hubs_on_lost(view);
+        fc_hubs_on_refused(view, key);
+    }
     view->seek_at_us = view->now_us;
 }
 
@@ -481,11 +508,16 @@ static void on_message(struct fc_view *view, const struct fc_key *key, struct fc
 {
     struct fc_view_message message;
     view->now_us = now_us;
-    if (!find(view, key) && !add(view, key))
+    if (!fc_registry_find(view, key) && !fc_served_has(&view->served, key) &&
+        !add_inbound(view, key))
         return;
     enum fc_err err = fc_view_decode(bytes, &message);
     if (err != FC_OK) {
         view->host.punish(view->host.ctx, key, fc_err_text(err));
+        return;
+    }
+    if (!fc_registry_find(view, key)) {
+        fc_served_on_message(&view->served, key, &message, now_us);
         return;
     }
     switch (message.kind) {
@@ -508,11 +540,85 @@ static void on_message(struct fc_view *view, const struct fc_key *key, struct fc
 
 /* -- links ------------------------------------------------------------------------------------ */
 
+/* Moves the links of nodes that withdrew their last endpoint to the dial-only ones. A link that
+ * this node dialled stays where it is. */
+static void demote(struct fc_view *view)
+{
+    for (uint32_t i = view->count; i-- > 0;) {
+        const struct fc_registry_place *place = &view->places[i];
+        enum fc_served_state state = place->state == ACTIVE ? FC_SERVED_ACTIVE : FC_SERVED_IDLE;
+        if (place->ours || place->state == LEAVING || !is_dial_only(view, &place->key) ||
+            !fc_served_add(&view->served, &place->key, state, view->now_us))
+            continue;
+        view->places[i] = view->places[--view->count];
+        seek_later(view);
+    }
+}
+
+/* The reverse, for nodes that announced an endpoint. They keep their link if there is room. */
+static void promote(struct fc_view *view)
+{
+    for (uint32_t i = view->served.count; i-- > 0;) {
+        if (i >= view->served.count || !fc_view_can_dial(&view->host, &view->served.peers[i].key))
+            continue;
+        struct fc_served_peer peer = view->served.peers[i];
+        struct fc_registry_place *place = add(view, &peer.key);
+        fc_served_remove(&view->served, &peer.key);
+        if (!place) {
+            view->host.drop(view->host.ctx, &peer.key);
+            continue;
+        }
+        place->due_us = peer.close_us;
+        if (peer.state != FC_SERVED_IDLE)
+            place->state = peer.state == FC_SERVED_ACTIVE ? ACTIVE : LEAVING;
+        if (place->state == ACTIVE && degree(view) > view->host.active_max)
+            disconnect(view, place);
+    }
+}
+
+static void read_named(struct fc_view *view)
+{
+    struct fc_key keys[FC_VIEW_NAMED_MAX];
+    uint32_t count = view->host.named ? view->host.named(view->host.ctx, keys) : 0;
+    if (count == view->named_count &&
+        (count == 0 || memcmp(keys, view->named, count * sizeof *keys) == 0))
+        return;
+    if (!view->named)
+        view->named = malloc(sizeof keys);
+    if (!view->named)
+        return; /* until the next change of membership */
+    memcpy(view->named, keys, count * sizeof *keys);
+    view->named_count = count;
+    view->named_at_us = view->seek_at_us = view->now_us;
+    for (uint32_t i = 0; i < view->count; i++) {
+        struct fc_registry_place *place = &view->places[i];
+        place->named = is_named(view, &place->key);
+        place->near &= !place->named;
+    }
+}
+
+static void read_role(struct fc_view *view)
+{
+    struct fc_view_node self;
+    bool dial_only =
+        view->host.find_node(view->host.ctx, &view->host.self, &self) && !self.can_dial;
+    if (dial_only == view->dial_only)
+        return;
+    view->dial_only = dial_only;
+    view->seek_at_us = view->now_us;
+    for (uint32_t i = 0; i < view->count; i++)
+        view->places[i].near = false;
+}
+
 static void on_membership(struct fc_view *view, uint64_t now_us)
 {
     view->now_us = now_us;
-    for (uint32_t i = 0; i < view->count; i++)
-        view->places[i].dial_only = is_dial_only(view, &view->places[i].key);
+    read_role(view);
+    read_named(view);
+    demote(view);
+    promote(view);
+    trim(view);
+    view->hubs.settled_count = 0;
     if (view->starved) { /* there may be someone now */
         view->starved = false;
         view->rejected = 0;
@@ -530,17 +636,20 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
 {
     (void)inbound;
     view->now_us = now_us;
-    struct place *place = find(view, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     bool came_back = fc_view_unnote(&view->missed, key);
     if (!place) {
-        add(view, key);
+        if (!fc_served_has(&view->served, key))
+            add_inbound(view, key);
         return;
     }
     if (place->state != DIALLING)
         return;
-    if (place->purpose == AUDIT && came_back)
+    if (place->named)
+        place->purpose = NAMED;
+    else if (place->purpose == AUDIT && came_back && !view->dial_only)
         place->purpose = SWAP;
-    else if (degree(view, false) < active_low(view))
+    else if (degree(view) < active_low(view))
         place->purpose = SEEK;
     place->state = CONTACT;
     place->due_us = view->now_us + CONTACT_US;
@@ -554,19 +663,30 @@ static void miss(struct fc_view *view, const struct fc_key *key)
     fc_view_note(&view->missed, key, view->now_us + MISSED_US);
 }
 
+/* A node was reached but did not answer. A dial-only node would otherwise choose it again. */
+static void unanswered(struct fc_view *view, const struct fc_key *key)
+{
+    if (view->dial_only)
+        miss(view, key);
+    else
+        fc_view_note(&view->avoided, key, view->now_us + AVOID_US);
+}
+
 static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t now_us)
 {
     view->now_us = now_us;
-    struct place *place = find(view, key);
+    fc_served_remove(&view->served, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     if (!place)
         return;
-    struct place lost = *place;
+    struct fc_registry_place lost = *place;
     leave(view, place);
     if (lost.state == ACTIVE) {
         miss(view, key);
+        fc_hubs_on_lost(view);
         view->seek_at_us = now_us;
     } else if (lost.state != LEAVING && lost.ours) {
-        fc_view_note(&view->avoided, key, now_us + AVOID_US);
+        unanswered(view, key);
         failed(view, lost.purpose);
     }
 }
@@ -575,8 +695,9 @@ static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t n
  * when that opens. */
 static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t now_us)
 {
-    struct place *place = find(view, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     view->now_us = now_us;
+    fc_served_remove(&view->served, key);
     if (!place)
         return;
     if (!place->ours || place->state == LEAVING) {
@@ -594,28 +715,30 @@ static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t
 static void on_unreachable(struct fc_view *view, const struct fc_key *key, uint64_t now_us)
 {
     view->now_us = now_us;
-    struct place *place = find(view, key);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     if (!place || place->state != DIALLING)
         return;
-    enum purpose purpose = place->purpose;
+    enum fc_registry_purpose purpose = place->purpose;
     leave(view, place);
     miss(view, key);
     failed(view, purpose);
 }
 
 /* Worth a place among the near: clearly quicker than what would go for it. */
-static bool is_nearer(struct fc_view *view, const struct place *place)
+static bool is_nearer(struct fc_view *view, const struct fc_registry_place *place)
 {
+    if (view->dial_only)
+        return fc_hubs_is_nearer(view, &place->key);
     uint64_t own_us = round_trip_us(view, place);
     bool full = near_count(view) >= near_max(view);
-    struct place *other = slowest(view, full, &place->key);
+    struct fc_registry_place *other = slowest(view, full, &place->key);
     return near_max(view) != 0 && own_us != NEVER && other &&
            own_us < round_trip_us(view, other) / 4 * 3;
 }
 
-static void run_due(struct fc_view *view, struct place *place)
+static void run_due(struct fc_view *view, struct fc_registry_place *place)
 {
-    struct place due = *place;
+    struct fc_registry_place due = *place;
     if (due.state == CONTACT && due.ours && due.purpose == AUDIT && is_nearer(view, place)) {
         place->purpose = NEAR;
         ask(view, place);
@@ -625,7 +748,7 @@ static void run_due(struct fc_view *view, struct place *place)
     if (due.state == DIALLING)
         miss(view, &due.key);
     else if (due.state == ASKED)
-        fc_view_note(&view->avoided, &due.key, view->now_us + AVOID_US);
+        unanswered(view, &due.key);
     if (due.state != CONTACT && due.state != LEAVING)
         failed(view, due.purpose);
 }
@@ -633,19 +756,26 @@ static void run_due(struct fc_view *view, struct place *place)
 static void on_tick(struct fc_view *view, uint64_t now_us)
 {
     view->now_us = now_us;
+    fc_served_on_tick(&view->served, now_us);
     /* Who leaves is replaced by one seen already; sending may close one more. */
     for (uint32_t i = view->count; i-- > 0;)
         if (i < view->count && view->places[i].due_us <= now_us)
             run_due(view, &view->places[i]);
+    if (view->named_at_us <= now_us)
+        seek_named(view);
     if (view->seek_at_us <= now_us)
         seek(view);
     if (view->audit_at_us <= now_us)
-        audit(view);
+        (view->dial_only ? audit_hubs : audit)(view);
 }
 
 static uint64_t deadline_us(const struct fc_view *view)
 {
     uint64_t at_us = view->seek_at_us < view->audit_at_us ? view->seek_at_us : view->audit_at_us;
+    if (view->named_at_us < at_us)
+        at_us = view->named_at_us;
+    if (view->served.deadline_us < at_us)
+        at_us = view->served.deadline_us;
     for (uint32_t i = 0; i < view->count; i++)
         if (view->places[i].due_us < at_us)
             at_us = view->places[i].due_us;

@@ -9,6 +9,8 @@
 
 struct fc_view;
 
+enum { FC_VIEW_NAMED_MAX = 16 };
+
 /* A node of the registry. */
 struct fc_view_node {
     struct fc_key key;
@@ -60,6 +62,9 @@ struct fc_view_host {
     uint32_t bootstrap_count;
     /* Reports that one of the view's limits changed what it does. May be NULL. */
     void (*limit)(void *ctx, const char *code, uint64_t value);
+    /* Writes the keys of the hubs that the operator named, and returns their number. Called in
+     * on_membership. May be NULL. */
+    uint32_t (*named)(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX]);
 };
 
 struct fc_view_ops {

@@ -240,7 +240,7 @@ static void who_asks_is_taken_while_there_is_room(void **state)
     /* Nodes that cannot be dialled have room of their own. */
     for (size_t i = FIRST_MUTE; i < FIRST_MUTE + ACTIVE_MAX; i++)
         assert_true(ask(i, FC_VIEW_LOW));
-    assert_false(ask(FIRST_MUTE + ACTIVE_MAX, FC_VIEW_SWAP));
+    assert_false(ask(FIRST_MUTE + ACTIVE_MAX, FC_VIEW_LOW));
     assert_int_equal(neighbours(), ACTIVE_MAX);
 }
 

@@ -1,0 +1,70 @@
+/* State and timing of the registry view, shared by its source files. */
+#ifndef FC_NET_VIEW_REGISTRY_PRIV_H
+#define FC_NET_VIEW_REGISTRY_PRIV_H
+
+#include "net/view/hubs.h"
+#include "net/view/message.h"
+#include "net/view/pick.h"
+#include "net/view/registry.h"
+#include "net/view/served.h"
+
+#define NEVER UINT64_MAX
+enum {
+    SECOND_US = 1000000,
+    DIAL_US = 12 * SECOND_US,    /* until a link is open */
+    ASK_US = 5 * SECOND_US,      /* until a NEIGHBOR is answered */
+    CONTACT_US = 15 * SECOND_US, /* a link that was not to last; its pings have told by then */
+    IDLE_US = 60 * SECOND_US,    /* one that another node opened and makes nothing of */
+    CROWD = 64,                  /* so many idle links, and more must go sooner */
+    CROWD_US = 5 * SECOND_US,
+    AUDIT_US = 30 * SECOND_US,
+    AUDIT_MISSED_US = 10 * SECOND_US, /* while some nodes are missed */
+    SWAP_EVERY = 16,                  /* audits that end in another neighbour, one in so many */
+    SWAP_NODES = 32, /* and fewer with the number of nodes: all together keep the rate */
+    SEEK_MIN_US = SECOND_US / 10,
+    SEEK_DOUBLINGS_MAX = 6,
+    SEEK_REJECTED_MAX = 3, /* in a row; then it asks to be let in between others */
+    ASKS_MAX = 2,          /* under way to fill the view */
+    NAMED_RETRY_US = 5 * SECOND_US,
+    AVOID_US = 5 * SECOND_US,
+    MISSED_US = 1800 * SECOND_US,
+    EVICTIONS = 2, /* for others, in EVICTION_US */
+    EVICTION_US = 20 * SECOND_US,
+    FAVOUR_US = 120 * SECOND_US, /* nobody is made room for twice within it */
+    LEAVE_US = 3 * SECOND_US, /* a link that is given up stays so long, for trees to move off it */
+};
+
+enum fc_registry_state { DIALLING, CONTACT, ASKED, ACTIVE, LEAVING };
+enum fc_registry_purpose { SEEK, AUDIT, SWAP, NEAR, NAMED };
+struct fc_registry_place {
+    struct fc_key key;
+    enum fc_registry_state state;
+    enum fc_registry_purpose purpose;
+    bool ours;  /* this node chose it */
+    bool near;  /* for its round trip; all others count as random */
+    bool named; /* by the operator: never given up, and not counted towards the bound */
+    uint64_t due_us;
+};
+struct fc_view {
+    struct fc_view_host host;
+    struct fc_registry_place *places; /* links with reachable nodes, and dials under way */
+    uint32_t count, cap;
+    uint64_t now_us, seek_at_us, audit_at_us;
+    uint32_t rejected; /* in a row */
+    bool starved;      /* nobody was left to ask */
+    struct fc_view_notes avoided, missed, favoured;
+    struct fc_served served; /* links with dial-only nodes */
+    bool dial_only;          /* this node has no endpoint */
+    struct fc_hubs hubs;     /* if so */
+    struct fc_key *named;    /* the named hubs; NULL until there is one */
+    uint32_t named_count;
+    uint64_t named_at_us;           /* when to dial those without a link */
+    uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */
+};
+
+/* NULL: no link or dial. The pointer is valid until the next call to the host. */
+struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key);
+/* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
+bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
+
+#endif
