@@ -580,6 +580,9 @@ static void read_named(struct fc_view *view)
 {
     struct fc_key keys[FC_VIEW_NAMED_MAX];
     uint32_t count = view->host.named ? view->host.named(view->host.ctx, keys) : 0;
+    for (uint32_t i = count; i-- > 0;)
+        if (fc_key_eq(&keys[i], &view->host.self))
+            keys[i] = keys[--count];
     if (count == view->named_count &&
         (count == 0 || memcmp(keys, view->named, count * sizeof *keys) == 0))
         return;
