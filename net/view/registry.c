@@ -8,6 +8,12 @@
 #include "net/view/registry_priv.h"
 #include "store/base/list.h"
 
+static bool is_in_use(void *ctx, const struct fc_key *key)
+{
+    const struct fc_registry_place *place = fc_registry_find(ctx, key);
+    return place && (place->state != CONTACT || place->ours);
+}
+
 static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
 {
     *out = calloc(1, sizeof **out);
@@ -17,6 +23,7 @@ static enum fc_err create(const struct fc_view_host *host, struct fc_view **out)
     if (host->dial_only_max == 0)
         (*out)->host.dial_only_max = FC_REGISTRY_DIAL_ONLY;
     fc_served_init(&(*out)->served, &(*out)->host);
+    fc_visits_init(&(*out)->visits, &(*out)->host, is_in_use, *out);
     (*out)->named_at_us = NEVER;
     (*out)->seek_at_us = 0;
     (*out)->audit_at_us = host->random(host->ctx, AUDIT_US);
@@ -30,6 +37,7 @@ static void destroy(struct fc_view *view)
     fc_view_notes_finish(&view->favoured);
     fc_view_notes_finish(&view->hubs.full);
     fc_served_finish(&view->served);
+    fc_visits_finish(&view->visits);
     free(view->named);
     free(view->places);
     free(view);
@@ -633,12 +641,14 @@ static void on_bootstrap(struct fc_view *view, const struct fc_bootstrap *list, 
 {
     view->host.bootstrap = list;
     view->host.bootstrap_count = count;
+    fc_visits_relist(&view->visits);
 }
 
 static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us)
 {
     (void)inbound;
     view->now_us = now_us;
+    fc_visits_opened(&view->visits, key, now_us);
     struct fc_registry_place *place = fc_registry_find(view, key);
     bool came_back = fc_view_unnote(&view->missed, key);
     if (!place) {
@@ -678,6 +688,7 @@ static void unanswered(struct fc_view *view, const struct fc_key *key)
 static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t now_us)
 {
     view->now_us = now_us;
+    fc_visits_closed(&view->visits, key, now_us);
     fc_served_remove(&view->served, key);
     struct fc_registry_place *place = fc_registry_find(view, key);
     if (!place)
@@ -698,8 +709,9 @@ static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t n
  * when that opens. */
 static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t now_us)
 {
-    struct fc_registry_place *place = fc_registry_find(view, key);
     view->now_us = now_us;
+    fc_visits_closed(&view->visits, key, now_us);
+    struct fc_registry_place *place = fc_registry_find(view, key);
     fc_served_remove(&view->served, key);
     if (!place)
         return;
@@ -718,6 +730,7 @@ static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t
 static void on_unreachable(struct fc_view *view, const struct fc_key *key, uint64_t now_us)
 {
     view->now_us = now_us;
+    fc_visits_closed(&view->visits, key, now_us);
     struct fc_registry_place *place = fc_registry_find(view, key);
     if (!place || place->state != DIALLING)
         return;
@@ -747,6 +760,10 @@ static void run_due(struct fc_view *view, struct fc_registry_place *place)
         ask(view, place);
         return;
     }
+    if (due.state == CONTACT && fc_visits_holds(&view->visits, &due.key)) {
+        place->due_us = view->now_us + CROWD_US;
+        return;
+    }
     leave(view, place);
     if (due.state == DIALLING)
         miss(view, &due.key);
@@ -770,11 +787,14 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
         seek(view);
     if (view->audit_at_us <= now_us)
         (view->dial_only ? audit_hubs : audit)(view);
+    fc_visits_tick(&view->visits, now_us);
 }
 
 static uint64_t deadline_us(const struct fc_view *view)
 {
     uint64_t at_us = view->seek_at_us < view->audit_at_us ? view->seek_at_us : view->audit_at_us;
+    if (view->visits.due_us < at_us)
+        at_us = view->visits.due_us;
     if (view->named_at_us < at_us)
         at_us = view->named_at_us;
     if (view->served.deadline_us < at_us)

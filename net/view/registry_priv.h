@@ -7,6 +7,7 @@
 #include "net/view/pick.h"
 #include "net/view/registry.h"
 #include "net/view/served.h"
+#include "net/view/visits.h"
 
 #define NEVER UINT64_MAX
 enum {
@@ -53,6 +54,7 @@ struct fc_view {
     uint32_t rejected; /* in a row */
     bool starved;      /* nobody was left to ask */
     struct fc_view_notes avoided, missed, favoured;
+    struct fc_visits visits;
     struct fc_served served; /* links with dial-only nodes */
     bool dial_only;          /* this node has no endpoint */
     struct fc_hubs hubs;     /* if so */

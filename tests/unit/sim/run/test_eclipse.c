@@ -69,15 +69,16 @@ static void a_view_that_asks_all_peers_matches_the_hypergeometric_law(void **sta
     assert_true(MEASURE(ECLIPSED_WITH_HONEST) == 0);
 }
 
-/* The registry view dials three listed peers, then prefers the nodes that they tell it of. */
-static void one_honest_peer_does_not_protect_the_registry_view(void **state)
+static void one_honest_peer_protects_the_registry_view(void **state)
 {
     (void)state;
-    attack("kind: light, nodes: 300", "what: eclipse, share: 40 %", "peers: 5, honest: 1", 300);
-    assert_share(2.0 / 5);
-    assert_true(MEASURE(ECLIPSED_WITH_HONEST) == MEASURE(ECLIPSED));
-    attack("nodes: 24", "what: eclipse, count: 12", "peers: 8, honest: 1", 24);
-    assert_share(5.0 / 8);
+    attack("kind: light, nodes: 300", "what: eclipse, share: 40 %", "peers: 16, honest: 1", 300);
+    assert_true(MEASURE(ECLIPSED) == 0);
+    attack("nodes: 24", "what: eclipse, count: 16", "peers: 16, honest: 1", 12);
+    assert_true(MEASURE(ECLIPSED) == 0);
+    attack("kind: light, nodes: 100", "what: eclipse, count: 70", "peers: 5", 600);
+    assert_share(70.0 / 100 * 69 / 99 * 68 / 98 * 67 / 97 * 66 / 96);
+    assert_true(MEASURE(ECLIPSED_WITH_HONEST) == 0);
 }
 
 /* HyParView joins through one random peer. */
@@ -232,7 +233,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_view_that_asks_all_peers_matches_the_hypergeometric_law),
-        cmocka_unit_test(one_honest_peer_does_not_protect_the_registry_view),
+        cmocka_unit_test(one_honest_peer_protects_the_registry_view),
         cmocka_unit_test(hyparview_is_as_safe_as_its_contact),
         cmocka_unit_test(only_dishonest_peers_eclipse_without_breaking_an_invariant),
         cmocka_unit_test(each_newcomer_has_a_row),
