@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/cmd/general/status_bootstrap.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
@@ -154,7 +155,8 @@ static void troubles_text(const struct fc_message_status *status)
     }
 }
 
-static void status_text(struct fc_cli *cli, const struct fc_message_status *status)
+static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
+                        struct fc_span bootstrap)
 {
     char federation[65], operator_id[65], digest[65], text[FC_CLOCK_TEXT_BYTES];
     const char *word = fc_show_sync(status);
@@ -176,6 +178,9 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("\n");
     clock_text(status);
     troubles_text(status);
+    const char *no_operator = fc_status_bootstrap_print(bootstrap)
+                                  ? "unknown: only a peer can tell this node that it was admitted"
+                                  : "not admitted yet";
     printf("federation  ");
     fc_terminal_put(stdout, status->charter_name.len ? status->charter_name : fc_span_str("?"), 60,
                     false);
@@ -183,8 +188,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
            status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
                             : "",
            federation);
-    printf("operator    %s\n",
-           fc_hash_is_zero(&status->operator_id) ? "not admitted yet" : operator_id);
+    printf("operator    %s\n", fc_hash_is_zero(&status->operator_id) ? no_operator : operator_id);
     endings_text(cli, status);
     printf("catalogue   %" PRIu64 " %s of %" PRIu64 " feed%s, %" PRIu64 " bytes",
            status->digest.entries, fc_cli_entries(status->digest.entries), status->digest.feeds,
@@ -220,9 +224,9 @@ static const struct fc_option status_options[] = {
      FC_FLAG(check)},
     {0}};
 
-static enum fc_exit status(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
+                                 const struct input *input, struct fc_span bootstrap)
 {
-    const struct input *input = ctx;
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK) {
@@ -235,11 +239,27 @@ static enum fc_exit status(struct fc_cli *cli, struct fc_client *client, void *c
     }
     if (cli->json) {
         struct fc_json *json = fc_json_create();
-        fc_show_status_json(json, &status);
+        fc_json_object(json, NULL);
+        fc_show_status_members(json, &status);
+        if (bootstrap.len > 0) {
+            fc_json_embed(json, "bootstrap", bootstrap);
+        } else {
+            fc_json_null(json, "bootstrap");
+        }
+        fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    status_text(cli, &status);
+    status_text(cli, &status, bootstrap);
     return FC_EXIT_OK;
+}
+
+static enum fc_exit status(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    struct fc_buf bootstrap = {0};
+    fc_status_bootstrap_fetch(client, &bootstrap);
+    enum fc_exit result = print_status(cli, client, ctx, fc_buf_span(&bootstrap));
+    fc_buf_finish(&bootstrap);
+    return result;
 }
 
 static enum fc_exit run_status(struct fc_cli *cli, int argc, char **argv)

@@ -3,16 +3,10 @@
 #ifndef FC_NODE_CMD_SETUP_APPLY_TO_H
 #define FC_NODE_CMD_SETUP_APPLY_TO_H
 
+#include "node/cmd/setup/join_addresses.h"
 #include "node/cmd/setup/operator.h"
-#include "node/state/config/bootfile.h"
 
-struct fc_apply_to {
-    const char *source;     /* an existing node's URL, or the file that `boot` came from */
-    const char *federation; /* the expected id; NULL: ask the user to confirm it */
-    struct fc_operator operator;
-};
-/* `boot` is already loaded, or empty if the source is a URL. A repeated call keeps existing files
- * and resubmits the same application. Prints any error. */
-enum fc_exit fc_apply_to(struct fc_cli *cli, struct fc_apply_to *input, struct fc_bootfile *boot);
+/* A repeated call keeps existing files and resubmits the same application. Prints any error. */
+enum fc_exit fc_apply_to(struct fc_join *join, struct fc_ask *ask, struct fc_operator *operator);
 
 #endif

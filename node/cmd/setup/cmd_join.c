@@ -1,222 +1,107 @@
-/* `join` takes a node into a federation's reach; `bootstrap` writes what others join with. */
-#include <string.h>
-
-#include "node/cmd/quorum/member_client.h"
+/* `join`: adds a node to a federation, or gives it more peers to dial. */
 #include "node/cmd/setup/apply_to.h"
-#include "node/cmd/setup/enter.h"
-#include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
-#include "node/state/config/bootfile.h"
-#include "store/os/file.h"
 
 struct input {
-    const char *source, *federation; /* join */
+    char **addresses;
+    int count;
+    const char *federation;
     struct fc_operator operator;
-    const char *out; /* bootstrap */
 };
 
-static enum fc_err read_source(struct fc_cli *cli, const char *source, struct fc_bootfile *out)
+static enum fc_exit report(struct fc_cli *cli, const struct fc_join *join)
 {
-    struct fc_buf bytes = {0};
-    char fault[200] = "";
-    *out = (struct fc_bootfile){0};
-    enum fc_err err;
-    if (strncmp(source, "tcp://", 6) == 0) {
-        err = fc_bootfile_from_endpoint(source, out);
-        if (err != FC_OK) {
-            fc_cli_warn(cli, "invalid endpoint: expected tcp://HOST:PORT#NODE-KEY@FEDERATION-ID");
-            cli->status = FC_EXIT_USAGE;
-        }
-        return err;
-    }
-    err = fc_file_read(source, FC_BOOTFILE_BYTES_MAX, &bytes);
-    if (err == FC_OK) {
-        err = fc_bootfile_parse(fc_buf_span(&bytes), out, fault, sizeof fault);
-    }
-    fc_buf_finish(&bytes);
-    if (fault[0]) {
-        fc_cli_warn(cli, "%s: %s", source, fault);
-        cli->status = fc_cli_exit(err);
-    } else if (err != FC_OK) {
-        fc_cli_fail(cli, err, "%s", source);
-    }
-    return err;
-}
-
-static enum fc_exit report(struct fc_cli *cli, const struct fc_bootfile *boot)
-{
+    const struct fc_bootfile *boot = &join->boot;
     char hex[65];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
-        fc_json_hash(json, "federation", &boot->federation);
-        fc_json_uint(json, "nodes", boot->node_count);
-        fc_json_bool(json, "charter", boot->charter.len > 0);
+        fc_join_json(join, json);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
     fc_hex(boot->federation.b, 32, hex);
     printf("federation %s\n", hex);
-    fc_cli_note(cli,
-                boot->node_count
-                    ? "%u nodes to dial; they will accept this node once the governors have "
-                      "admitted its operator (fedcat apply)"
-                    : "%u nodes to dial: this is the first node, or its peers must connect to it",
-                boot->node_count);
+    if (boot->seed_count)
+        fc_cli_note(cli, "%u DNS seeds to ask for peers", boot->seed_count);
+    if (fc_client_node_runs(cli))
+        fc_cli_note(cli, "%u nodes to dial; see fedcat status", boot->node_count);
+    else if (boot->node_count)
+        fc_cli_note(cli,
+                    "%u nodes to dial; they will accept this node once the governors have "
+                    "admitted its operator (fedcat apply)",
+                    boot->node_count);
+    else if (!boot->seed_count)
+        fc_cli_note(cli,
+                    "0 nodes to dial: this is the first node, or its peers must connect to it");
     return FC_EXIT_OK;
 }
 
-/* Without more than a source: the node is there, and applies by fedcat apply. */
-static enum fc_exit join(struct fc_cli *cli, const char *source)
+/* Whether to create the node and apply, rather than only store the addresses. With a seed,
+ * --federation does not imply it, because the seed's id has to be confirmed either way. */
+static bool applies(const struct fc_cli *cli, const struct input *input)
 {
-    struct fc_bootfile boot;
-    if (!fc_home_exists(&cli->home)) {
-        fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
-        return FC_EXIT_MISSING;
+    bool seed = false;
+    for (int i = 0; i < input->count; i++) {
+        enum fc_join_kind kind = fc_join_kind_of(input->addresses[i]);
+        if (kind == FC_JOIN_URL)
+            return true;
+        seed = seed || kind == FC_JOIN_SEED;
     }
-    if (fc_client_node_runs(cli)) {
-        fc_cli_warn(cli, "%s: the node is running; stop it first", cli->home.path);
-        return FC_EXIT_BUSY;
-    }
-    if (read_source(cli, source, &boot) != FC_OK) {
-        return cli->status;
-    }
-    enum fc_exit status = fc_enter(cli, source, &boot);
-    if (status == FC_EXIT_OK) {
-        status = report(cli, &boot);
-    }
-    fc_bootfile_finish(&boot);
-    return status;
-}
-
-static enum fc_exit join_and_apply(struct fc_cli *cli, const struct input *input)
-{
-    struct fc_bootfile boot = {0};
-    struct fc_apply_to wanted = {
-        .source = input->source, .federation = input->federation, .operator= input->operator};
-    enum fc_exit status = FC_EXIT_OK;
-    if (!fc_member_is_url(input->source) && read_source(cli, input->source, &boot) != FC_OK) {
-        status = cli->status;
-    }
-    if (status == FC_EXIT_OK) {
-        status = fc_apply_to(cli, &wanted, &boot);
-    }
-    fc_bootfile_finish(&boot);
-    return status;
+    return input->operator.name ||(seed ? !fc_home_exists(&cli->home) : input->federation != NULL);
 }
 
 static const struct fc_option join_options[] = {
     {"federation", 'f', "ID", "The expected federation id, obtained through another channel",
      FC_TEXT(federation)},
     FC_OPERATOR_OPTIONS,
-    FC_ARGUMENT(source, "missing argument: a member node's URL (such as https://node.example), a "
-                        "bootstrap file, a charter file or an endpoint"),
+    FC_ARGUMENTS(addresses, count,
+                 "missing argument: a member node's URL (such as https://node.example), a "
+                 "bootstrap file, a DNS seed (dns:NAME), a charter file or an endpoint"),
     {0}};
 
 static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
+    struct fc_join join;
+    struct fc_ask ask;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
+    if (status != FC_EXIT_OK)
         return status;
+    bool apply = applies(cli, &input);
+    if (!apply && !fc_home_exists(&cli->home)) {
+        fc_cli_warn(cli, "%s: no node found; create one with fedcat init", cli->home.path);
+        return FC_EXIT_MISSING;
     }
-    return fc_member_is_url(input.source) || input.operator.name || input.federation
-               ? join_and_apply(cli, &input)
-               : join(cli, input.source);
+    status = fc_join_open(&join, cli, input.addresses, (size_t)input.count, input.federation);
+    fc_ask_begin(&ask, cli);
+    if (status == FC_EXIT_OK)
+        status = fc_join_confirm(&join, &ask);
+    if (status == FC_EXIT_OK)
+        status = apply ? fc_apply_to(&join, &ask, &input.operator) : fc_join_enter(&join);
+    if (status == FC_EXIT_OK && !apply)
+        status = report(cli, &join);
+    fc_ask_finish(&ask);
+    fc_join_finish(&join);
+    return status;
 }
 
 const struct fc_command fc_command_join = {
     .name = "join",
     .family = "life",
-    .args = "https://NODE|FILE|ENDPOINT",
+    .args = "ADDRESS...",
     .summary = "Join a federation: create this node and apply for admission",
     .help =
-        "With a URL, shows which federation the node at that URL belongs to, prompts for missing "
-        "options, creates the keys and configuration, and submits the application to that "
-        "node. Running it again resubmits the application, which is how a certificate is "
-        "renewed. FILE is a bootstrap file (see fedcat bootstrap) or the federation's first "
-        "charter; ENDPOINT is tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. With either of these and "
-        "--name, the application is written to a file. Without further options, the node must "
-        "already exist, and the command only sets its federation or adds nodes to dial.",
-    .example = "fedcat join https://catalogue.nimbus.example",
+        "An ADDRESS is a member's URL, a bootstrap file (see fedcat bootstrap), a DNS seed "
+        "(dns:NAME or dns://SERVER-IP:PORT/NAME), the federation's first charter, or "
+        "tcp://HOST:PORT#NODE-KEY@FEDERATION-ID. All must belong to one federation. Their peers "
+        "are merged, and those that fail are reported and skipped. With a URL or --name, the "
+        "command prompts for missing options, creates the keys and configuration, writes the "
+        "application to a file and submits it to each URL. Running it again resubmits the "
+        "application, which is how a certificate is renewed. Otherwise it only sets the "
+        "federation of an existing node or adds peers to dial, even while the node runs.",
+    .example = "fedcat join https://catalogue.nimbus.example dns:seed.nimbus.example",
     .options = join_options,
     .home = FC_HOME_NEW_NODE,
     .run = run_join,
-};
-
-static const struct fc_option bootstrap_options[] = {
-    {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)}, {0}};
-
-static enum fc_err read_bootstrap(struct fc_unpack *in, struct fc_bootfile *boot)
-{
-    enum fc_err err = FC_OK;
-    fc_unpack_array(in, 3, 3);
-    boot->federation = fc_message_get_hash(in);
-    uint32_t nodes = fc_unpack_array(in, 0, FC_BOOTFILE_NODES_MAX);
-    for (uint32_t i = 0; i < nodes && in->err == FC_OK && err == FC_OK; i++) {
-        struct fc_key key;
-        fc_unpack_array(in, 2, 2);
-        fc_unpack_fixed(in, key.b, sizeof key.b);
-        uint32_t endpoints = fc_unpack_array(in, 0, FC_ENDPOINTS_MAX);
-        for (uint32_t j = 0; j < endpoints && in->err == FC_OK && err == FC_OK; j++) {
-            err = fc_bootfile_add(boot, &key, fc_unpack_str(in, FC_TEXT_BYTES_MAX));
-        }
-    }
-    uint32_t records = fc_unpack_array(in, 0, 1);
-    if (records == 1) {
-        struct fc_span charter = fc_unpack_bin(in, FC_RECORD_BYTES_MAX);
-        fc_buf_append(&boot->charter, charter.data, charter.len);
-    }
-    if (err == FC_OK) {
-        err = fc_unpack_end(in);
-    }
-    return err == FC_OK ? fc_buf_check(&boot->charter) : err;
-}
-
-static enum fc_exit print_bootstrap(struct fc_cli *cli, const struct fc_bootfile *boot,
-                                    const char *path)
-{
-    struct fc_file_draft draft;
-    enum fc_err err = fc_file_draft_open(path ? path : "-", &draft);
-    if (err == FC_OK) {
-        enum fc_err printed = fc_bootfile_print(boot, draft.stream);
-        err = fc_file_draft_close(&draft, 0644, printed == FC_OK);
-        err = printed == FC_OK ? err : printed;
-    }
-    if (boot->node_count == 0) {
-        fc_cli_note(cli, "The file lists no nodes, because none has a public endpoint.");
-    }
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path ? path : "output");
-}
-
-static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void *input)
-{
-    struct fc_bootfile boot = {0};
-    struct fc_unpack in;
-    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
-    if (err == FC_OK) {
-        err = read_bootstrap(&in, &boot);
-    }
-    enum fc_exit status = err == FC_OK
-                              ? print_bootstrap(cli, &boot, ((const struct input *)input)->out)
-                              : fc_client_fail(cli, client, err, "bootstrap");
-    fc_bootfile_finish(&boot);
-    return status;
-}
-
-static enum fc_exit run_bootstrap(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, bootstrap);
-}
-
-const struct fc_command fc_command_bootstrap = {
-    .name = "bootstrap",
-    .family = "life",
-    .summary = "Write a bootstrap file for new nodes to join with",
-    .help = "The file contains the federation's id and first charter, and the endpoints and keys "
-            "of this node and some others.",
-    .example = "fedcat bootstrap --out bootstrap.json",
-    .options = bootstrap_options,
-    .run = run_bootstrap,
 };

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/control/cli/client.h"
 #include "node/control/cli/journal_error.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
@@ -20,6 +21,13 @@ static enum fc_err add_charter(struct fc_replica *replica, struct fc_span charte
     }
     fc_replica_abort(replica);
     return err == FC_E_KNOWN || err == FC_E_STALE ? FC_OK : err;
+}
+
+static enum fc_exit refuse_other_federation(const struct fc_cli *cli)
+{
+    fc_cli_warn(cli, "%s: this node already belongs to another federation; use a different --home",
+                cli->home.path);
+    return FC_EXIT_REFUSED;
 }
 
 /* Opens the store, or creates it for this federation, and adds the charter. */
@@ -53,10 +61,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
         return cli->status;
     }
     if (err == FC_E_FEDERATION) {
-        fc_cli_warn(cli,
-                    "%s: this node already belongs to another federation; use a different --home",
-                    cli->home.path);
-        return FC_EXIT_REFUSED;
+        return refuse_other_federation(cli);
     }
     if (err == FC_E_QUORUM) {
         fc_cli_warn(cli,
@@ -68,12 +73,46 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
     return fc_cli_fail(cli, err, "%s/store", cli->home.path);
 }
 
+static enum fc_exit save(struct fc_cli *cli, struct fc_bootfile *boot)
+{
+    enum fc_err err = fc_bootfile_save(&cli->home, boot);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
+}
+
 enum fc_exit fc_enter(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
 {
     enum fc_exit status = make_store(cli, source, boot);
-    if (status != FC_EXIT_OK) {
-        return status;
+    return status == FC_EXIT_OK ? save(cli, boot) : status;
+}
+
+/* The node rereads bootstrap.json by itself, unless it is of a release without bootstrap reports.
+ */
+static enum fc_exit update(struct fc_cli *cli, struct fc_client *client, struct fc_bootfile *boot)
+{
+    struct fc_unpack in;
+    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
+    if (err != FC_OK) {
+        return fc_client_fail(cli, client, err, "cannot ask the running node");
     }
-    enum fc_err err = fc_bootfile_save(&cli->home, boot);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/bootstrap.json", cli->home.path);
+    fc_unpack_array(&in, 3, 3);
+    struct fc_hash federation = fc_message_get_hash(&in);
+    if (!fc_hash_eq(&federation, &boot->federation)) {
+        return refuse_other_federation(cli);
+    }
+    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, NULL) == FC_E_FORMAT) {
+        fc_cli_note(cli, "The node runs an older release: restart it to use new peers.");
+    }
+    return save(cli, boot);
+}
+
+enum fc_exit fc_enter_or_update(struct fc_cli *cli, const char *source, struct fc_bootfile *boot)
+{
+    struct fc_client *client = NULL;
+    if (!fc_client_node_runs(cli)) {
+        return fc_enter(cli, source, boot);
+    }
+    enum fc_exit status =
+        fc_client_open(cli, &client) == FC_OK ? update(cli, client, boot) : cli->status;
+    fc_client_close(client);
+    return status;
 }

@@ -96,9 +96,8 @@ static void certificates_json(struct fc_json *json, const struct fc_message_stat
     fc_json_end(json);
 }
 
-void fc_show_status_json(struct fc_json *json, const struct fc_message_status *status)
+void fc_show_status_members(struct fc_json *json, const struct fc_message_status *status)
 {
-    fc_json_object(json, NULL);
     fc_json_span(json, "program", status->version);
     fc_json_bool(json, "running", status->running);
     fc_json_text(json, "sync", fc_show_sync(status));
@@ -150,6 +149,12 @@ void fc_show_status_json(struct fc_json *json, const struct fc_message_status *s
     fc_json_time(json, "held_back_until", status->held_back.until_ms);
     audit_json(json, status);
     certificates_json(json, status);
+}
+
+void fc_show_status_json(struct fc_json *json, const struct fc_message_status *status)
+{
+    fc_json_object(json, NULL);
+    fc_show_status_members(json, status);
     fc_json_end(json);
 }
 

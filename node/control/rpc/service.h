@@ -12,6 +12,7 @@
 #include "net/core/core.h"
 #include "net/transport/transport.h"
 #include "node/state/home/author.h"
+#include "store/json/json.h"
 #include "store/replica/replica.h"
 
 enum { FC_SERVICE_FORMAT = 1, FC_SERVICE_PAGE_BYTES = 512 * 1024 };
@@ -82,7 +83,8 @@ enum {
     X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \
-                                                   finds; of another epoch: from now on */
+                                                   finds; of another epoch: from now on */         \
+    X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON], of a running node */
 /* clang-format on */
 
 enum fc_verb {
@@ -111,6 +113,9 @@ struct fc_service {
     bool changed;               /* set by a handler that took something in */
     void (*progress)(void *ctx, uint64_t done, uint64_t total); /* of a verify; or NULL */
     void *progress_ctx;
+    /* Describes the bootstrap peers and seeds; NULL unless the event loop answers. */
+    void (*bootstrap_report)(const void *ctx, struct fc_json *json);
+    const void *bootstrap_ctx;
 };
 
 /* Writes a request around packed arguments. Appends. */

@@ -177,3 +177,21 @@ enum fc_err fc_service_peers(struct fc_call *call)
 {
     return answer_from(call, list_peers);
 }
+
+enum fc_err fc_service_bootstrap_report(struct fc_call *call)
+{
+    const struct fc_service *service = call->service;
+    struct fc_buf text = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK || !service->bootstrap_report) {
+        return err == FC_OK ? FC_E_MISSING : err;
+    }
+    struct fc_json *json = fc_json_create();
+    service->bootstrap_report(service->bootstrap_ctx, json);
+    err = fc_json_write(json, &text);
+    fc_pack_array(&call->body, 1);
+    fc_pack_bin(&call->body, fc_buf_span(&text));
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return err;
+}

@@ -184,8 +184,8 @@ static void settle(struct fc_daemon *d)
     if (!d->settled) { /* it looks at every link */
         fc_core_get_status(d->core, &status);
     }
-    bool alone =
-        d->boot.node_count == 0 && fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
+    bool alone = fc_bootstrapper_is_empty(&d->boot) &&
+                 fc_ledger_node_count(fc_replica_ledger(d->replica)) <= 1;
     bool before = d->settled;
     d->settled = d->settled || alone || status.in_sync_with > 0 ||
                  fc_clock_mono_us() - d->started_us > SETTLE_MS * 1000ull;
@@ -330,6 +330,8 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
     if (fc_clock_mono_us() - begun_us >= BULK_MS * 1000ull) {
         d->bulk_us = fc_clock_mono_us() + BULK_NEXT_MS * 1000ull;
     }
+    fc_bootstrapper_run(&d->boot, now_us);
+    fc_bootstrap_report_log(&d->boot, now_us);
     settle(d);
     if (!held_back && !d->lost) {
         enum fc_err err = fc_upkeep_run(&d->upkeep, fc_clock_wall_ms(), d->settled);

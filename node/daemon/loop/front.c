@@ -158,6 +158,7 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
     d->upkeep.checkpoint_due_ms = 0;
     d->timekeeping.checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000;
     fc_daemon_announce(d);
+    fc_bootstrapper_reload(&d->boot, d->config);
     if (!d->log_given) {
         fc_log_change(&d->log, &d->config->log);
     }

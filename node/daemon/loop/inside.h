@@ -11,6 +11,7 @@
 #include "node/daemon/loop/clients.h"
 #include "node/daemon/loop/daemon.h"
 #include "node/daemon/tasks/alerts.h"
+#include "node/daemon/tasks/bootstrap_report.h"
 #include "node/daemon/tasks/changelog_writer.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
@@ -18,7 +19,6 @@
 #include "node/daemon/tasks/upkeep.h"
 #include "node/http/interop/interop.h"
 #include "node/http/server/server.h"
-#include "node/state/config/bootfile.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {
@@ -64,7 +64,7 @@ struct fc_daemon {
     struct fc_indexing indexing;
     struct fc_changelog_writer telling;
     struct fc_effects effects;
-    struct fc_bootfile boot;
+    struct fc_bootstrapper boot;
     const char *announced[FC_ENDPOINTS_MAX];
     int signal_fd;
     bool stop, reread, settled;

@@ -117,40 +117,38 @@ static enum fc_err open_transport(struct fc_daemon *d)
 
 static enum fc_err open_core(struct fc_daemon *d)
 {
-    struct fc_bootstrap nodes[FC_BOOTFILE_NODES_MAX];
     struct fc_core_config config = {
         .replica = d->replica,
         .batches = true,
         .verifier = fc_verify_pool_verifier(d->pool),
         .node_key = d->service.node_key,
-        .bootstrap = nodes,
         .view = &fc_view_registry,
         .spread = &fc_spread_plumtree,
         .peers_active_max = d->config->peers_max,
         .links_max = d->links_max,
     };
     struct fc_node self;
-    enum fc_err err = fc_bootfile_load(&d->cli->home, &d->boot);
-    if (err != FC_OK && err != FC_E_MISSING) {
-        fc_cli_fail(d->cli, err, "%s/bootstrap.json", d->cli->home.path);
-        return err;
-    }
-    for (uint32_t i = 0; i < d->boot.node_count; i++) {
-        const struct fc_bootfile_node *node = &d->boot.nodes[i];
-        if (!fc_key_eq(&node->key, &d->service.node_key)) {
-            nodes[config.bootstrap_count++] =
-                (struct fc_bootstrap){.key = node->key, .endpoint = fc_span_str(node->endpoint)};
-        }
-    }
     if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &self) == FC_OK) {
         config.participant = d->service.operator_id = self.participant;
     }
-    err = fc_entropy_fill(config.seed, sizeof config.seed);
+    enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
     if (err == FC_OK) {
         err = fc_core_create(&config, &d->core);
     }
     if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "protocol");
+    }
+    return err;
+}
+
+static enum fc_err start_bootstrapper(struct fc_daemon *d)
+{
+    d->boot = (struct fc_bootstrapper){.service = &d->service, .log = &d->log};
+    d->service.bootstrap_report = fc_bootstrap_report_json;
+    d->service.bootstrap_ctx = &d->boot;
+    enum fc_err err = fc_bootstrapper_start(&d->boot, d->config);
+    if (err != FC_OK) {
+        fc_cli_fail(d->cli, err, "%s/bootstrap.json", d->cli->home.path);
     }
     return err;
 }
@@ -256,7 +254,8 @@ static enum fc_err start(struct fc_daemon *d)
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
     d->telling = (struct fc_changelog_writer){.replica = d->replica, .log = &d->log};
     fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
-    err = open_clients(d);
+    err = start_bootstrapper(d);
+    err = err == FC_OK ? open_clients(d) : err;
     return err == FC_OK ? open_http(d) : err;
 }
 
@@ -276,7 +275,7 @@ static void finish(struct fc_daemon *d)
     fc_replica_close(d->replica);
     fc_verify_pool_destroy(d->pool);
     fc_effects_finish(&d->effects);
-    fc_bootfile_finish(&d->boot);
+    fc_bootstrapper_finish(&d->boot);
     for (size_t i = 0; i < d->returned_count; i++) {
         fc_buf_finish(&d->returned[i].bytes);
     }

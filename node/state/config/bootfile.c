@@ -5,12 +5,14 @@
 
 #include "node/state/config/config.h"
 #include "store/base/list.h"
+#include "store/base/text.h"
 #include "store/os/file.h"
 #include "store/record/record.h"
 
 void fc_bootfile_finish(struct fc_bootfile *file)
 {
     free(file->nodes);
+    free(file->seeds);
     fc_buf_finish(&file->charter);
     *file = (struct fc_bootfile){0};
 }
@@ -36,6 +38,27 @@ enum fc_err fc_bootfile_add(struct fc_bootfile *file, const struct fc_key *key,
     struct fc_bootfile_node *node = &file->nodes[file->node_count++];
     *node = (struct fc_bootfile_node){.key = *key};
     memcpy(node->endpoint, endpoint.data, endpoint.len);
+    return FC_OK;
+}
+
+enum fc_err fc_bootfile_add_seed(struct fc_bootfile *file, const char *text)
+{
+    struct fc_seed_address seed;
+    if (!fc_seed_address_parse(text, &seed)) {
+        return FC_E_FORMAT;
+    }
+    for (uint32_t i = 0; i < file->seed_count; i++) {
+        if (strcmp(file->seeds[i].text, seed.text) == 0) {
+            return FC_OK;
+        }
+    }
+    if (file->seed_count == FC_BOOTFILE_SEEDS_MAX) {
+        return FC_E_BOUND;
+    }
+    if (!fc_list_room_of(file->seeds, file->seed_count)) {
+        return FC_E_NOMEM;
+    }
+    file->seeds[file->seed_count++] = seed;
     return FC_OK;
 }
 
@@ -84,6 +107,22 @@ static enum fc_err take_nodes(const struct fc_json_value *nodes, struct fc_bootf
     return FC_OK;
 }
 
+static enum fc_err read_seeds(const struct fc_json_value *seeds, struct fc_bootfile *out,
+                              char *fault, size_t fault_bytes)
+{
+    enum fc_err err = !seeds || fc_json_kind(seeds) == FC_JSON_ARRAY ? FC_OK : FC_E_FORMAT;
+    for (size_t i = 0; err == FC_OK && i < fc_json_count(seeds); i++) {
+        const char *text = fc_json_as_text(fc_json_at(seeds, i));
+        err = text ? fc_bootfile_add_seed(out, text) : FC_E_FORMAT;
+    }
+    if (err != FC_OK) {
+        snprintf(fault, fault_bytes,
+                 "\"seeds\" must be a list of at most %d DNS seeds, such as [\"dns:seed.example\"]",
+                 FC_BOOTFILE_SEEDS_MAX);
+    }
+    return err;
+}
+
 static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out, char *fault,
                                     size_t fault_bytes)
 {
@@ -119,6 +158,9 @@ static enum fc_err take_json(const struct fc_json_value *top, struct fc_bootfile
                     fault_bytes);
     }
     enum fc_err err = take_nodes(fc_json_get(top, "nodes"), out, fault, fault_bytes);
+    if (err == FC_OK) {
+        err = read_seeds(fc_json_get(top, "seeds"), out, fault, fault_bytes);
+    }
     const char *charter = fc_json_get_text(top, "charter");
     if (err == FC_OK && charter && *charter) {
         err = take_charter_hex(charter, out, fault, fault_bytes);
@@ -155,22 +197,58 @@ enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, cha
     return err;
 }
 
+/* Parses "tcp://host:port#<key>" with an optional "@<id>"; `federation` is zero without that. */
+static bool parse_node(const char *text, struct fc_bootfile_node *out, struct fc_hash *federation)
+{
+    char digits[65] = {0};
+    const char *hash = strchr(text, '#');
+    size_t len = hash ? strlen(hash + 1) : 0;
+    *out = (struct fc_bootfile_node){0};
+    *federation = (struct fc_hash){0};
+    if ((len != 64 && len != 129) || hash - text > FC_TEXT_BYTES_MAX) {
+        return false;
+    }
+    memcpy(digits, hash + 1, 64);
+    memcpy(out->endpoint, text, (size_t)(hash - text));
+    return fc_unhex(digits, out->key.b, 32) == FC_OK &&
+           (len == 64 || (hash[65] == '@' && fc_unhex(hash + 66, federation->b, 32) == FC_OK));
+}
+
+bool fc_bootfile_node_parse(const char *text, struct fc_bootfile_node *out)
+{
+    struct fc_hash federation;
+    return parse_node(text, out, &federation) && fc_endpoint_valid(fc_span_str(out->endpoint));
+}
+
 enum fc_err fc_bootfile_from_endpoint(const char *text, struct fc_bootfile *out)
 {
-    struct fc_key key;
+    struct fc_bootfile_node node;
     *out = (struct fc_bootfile){0};
-    const char *hash = strchr(text, '#');
-    if (!hash || hash - text > FC_TEXT_BYTES_MAX || strlen(hash + 1) != 129 || hash[65] != '@') {
+    if (!parse_node(text, &node, &out->federation) || !strchr(text, '@') ||
+        !fc_config_endpoint_fits(node.endpoint)) {
         return FC_E_FORMAT;
     }
-    char digits[65] = {0}, endpoint[FC_TEXT_BYTES_MAX + 1] = {0};
-    memcpy(digits, hash + 1, 64);
-    memcpy(endpoint, text, (size_t)(hash - text));
-    if (!fc_config_endpoint_fits(endpoint) || fc_unhex(digits, key.b, 32) != FC_OK ||
-        fc_unhex(hash + 66, out->federation.b, 32) != FC_OK) {
-        return FC_E_FORMAT;
+    return fc_bootfile_add(out, &node.key, fc_span_str(node.endpoint));
+}
+
+enum fc_err fc_bootfile_from_config(const struct fc_config *config, struct fc_bootfile *out)
+{
+    const struct fc_config_bootstrap *lists = &config->bootstrap;
+    enum fc_err err = FC_OK;
+    *out = (struct fc_bootfile){0};
+    for (uint32_t i = 0; i < lists->peers_count && err == FC_OK; i++) {
+        struct fc_bootfile_node node;
+        err = fc_bootfile_node_parse(lists->peers[i], &node)
+                  ? fc_bootfile_add(out, &node.key, fc_span_str(node.endpoint))
+                  : FC_E_FORMAT;
     }
-    return fc_bootfile_add(out, &key, fc_span_str(endpoint));
+    for (uint32_t i = 0; i < lists->seeds_count && err == FC_OK; i++) {
+        err = fc_bootfile_add_seed(out, lists->seeds[i]);
+    }
+    if (err != FC_OK) {
+        fc_bootfile_finish(out);
+    }
+    return err;
 }
 
 enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
@@ -193,6 +271,13 @@ enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
         fc_json_end(json);
     }
     fc_json_end(json);
+    if (file->seed_count) {
+        fc_json_array(json, "seeds");
+        for (uint32_t i = 0; i < file->seed_count; i++) {
+            fc_json_text(json, NULL, file->seeds[i].text);
+        }
+        fc_json_end(json);
+    }
     if (file->charter.len) {
         fc_json_hex(json, "charter", file->charter.data, file->charter.len);
     }
@@ -217,20 +302,18 @@ enum fc_err fc_bootfile_load(const struct fc_home *home, struct fc_bootfile *out
     return err;
 }
 
-static void merge(struct fc_bootfile *file, const struct fc_bootfile *old)
+void fc_bootfile_merge(struct fc_bootfile *file, const struct fc_bootfile *other)
 {
-    if (!fc_hash_eq(&file->federation, &old->federation)) {
-        return;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < other->node_count && err == FC_OK; i++) {
+        err = fc_bootfile_add(file, &other->nodes[i].key, fc_span_str(other->nodes[i].endpoint));
     }
-    for (uint32_t i = 0; i < old->node_count; i++) {
-        /* A full list is no reason to fail: the new file's nodes come first. */
-        if (fc_bootfile_add(file, &old->nodes[i].key, fc_span_str(old->nodes[i].endpoint)) !=
-            FC_OK) {
-            break;
-        }
+    err = FC_OK;
+    for (uint32_t i = 0; i < other->seed_count && err == FC_OK; i++) {
+        err = fc_bootfile_add_seed(file, other->seeds[i].text);
     }
     if (file->charter.len == 0) {
-        fc_buf_append(&file->charter, old->charter.data, old->charter.len);
+        fc_buf_append(&file->charter, other->charter.data, other->charter.len);
     }
 }
 
@@ -239,8 +322,8 @@ enum fc_err fc_bootfile_save(const struct fc_home *home, struct fc_bootfile *fil
     struct fc_bootfile old;
     char *text = NULL, *path = fc_home_path(home, "bootstrap.json");
     size_t len = 0;
-    if (fc_bootfile_load(home, &old) == FC_OK) {
-        merge(file, &old);
+    if (fc_bootfile_load(home, &old) == FC_OK && fc_hash_eq(&file->federation, &old.federation)) {
+        fc_bootfile_merge(file, &old);
     }
     fc_bootfile_finish(&old);
     FILE *memory = open_memstream(&text, &len);

@@ -2,18 +2,25 @@
  *
  *     {"fedcat": 1, "federation": "<hex>", "name": "...",
  *      "nodes": [{"endpoint": "tcp://host:7400", "key": "<hex>"}, ...],
+ *      "seeds": ["dns:seed.example", ...],
  *      "charter": "<the record of version 1, hex>"}
  *
- * The charter's hash is the federation id, so a file that was tampered with shows. */
+ * The charter's hash is the federation id, so a file that was tampered with shows. Releases that
+ * do not know "seeds" ignore it. */
 #ifndef FC_NODE_STATE_CONFIG_BOOTFILE_H
 #define FC_NODE_STATE_CONFIG_BOOTFILE_H
 
+#include "node/state/config/seed_address.h"
 #include "node/state/home/home.h"
 #include "store/base/crypto.h"
 #include "store/base/limits.h"
 #include "store/json/json.h"
 
-enum { FC_BOOTFILE_NODES_MAX = 64, FC_BOOTFILE_BYTES_MAX = 1024 * 1024 };
+enum {
+    FC_BOOTFILE_NODES_MAX = 64,
+    FC_BOOTFILE_SEEDS_MAX = 16,
+    FC_BOOTFILE_BYTES_MAX = 1024 * 1024
+};
 
 struct fc_bootfile_node {
     struct fc_key key;
@@ -23,6 +30,8 @@ struct fc_bootfile {
     struct fc_hash federation;
     struct fc_bootfile_node *nodes;
     uint32_t node_count;
+    struct fc_seed_address *seeds;
+    uint32_t seed_count;
     struct fc_buf charter; /* empty when not given */
 };
 void fc_bootfile_finish(struct fc_bootfile *file);
@@ -37,6 +46,17 @@ FC_MUST_USE enum fc_err fc_bootfile_from_endpoint(const char *text, struct fc_bo
 FC_MUST_USE enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out);
 FC_MUST_USE enum fc_err fc_bootfile_add(struct fc_bootfile *file, const struct fc_key *key,
                                         struct fc_span endpoint);
+/* Adds a DNS seed, unless it is listed. FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_bootfile_add_seed(struct fc_bootfile *file, const char *text);
+/* Appends the nodes and seeds of `other` as far as they fit, and its charter if there is none. */
+void fc_bootfile_merge(struct fc_bootfile *file, const struct fc_bootfile *other);
+
+/* Parses "tcp://host:port#<node key>", and ignores an "@<federation id>" after it. */
+bool fc_bootfile_node_parse(const char *text, struct fc_bootfile_node *out);
+/* The peers and seeds of fedcat.yaml, without a federation. FC_E_NOMEM. */
+struct fc_config;
+FC_MUST_USE enum fc_err fc_bootfile_from_config(const struct fc_config *config,
+                                                struct fc_bootfile *out);
 
 /* The one that was joined with, in the node's home. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_bootfile_load(const struct fc_home *home, struct fc_bootfile *out);

@@ -33,6 +33,12 @@ struct fc_config_http {
     uint32_t rate_per_second; /* of requests from one address; 0: FC_HTTP_RATE_DEFAULT, and none for
                                  this machine's own */
 };
+struct fc_config_bootstrap { /* in addition to those of bootstrap.json */
+    char **peers;            /* "tcp://host:7400#<node key>" */
+    uint32_t peers_count;
+    char **seeds; /* node/state/config/seed_address.h */
+    uint32_t seeds_count;
+};
 struct fc_config {
     char **listen; /* endpoints to bind; none: the node only dials out */
     uint32_t listen_count;
@@ -44,6 +50,7 @@ struct fc_config {
     char *contexts; /* a folder of JSON-LD contexts (store/rdf/contexts/contexts.h); "": none */
     char *credential_roots; /* a folder of certificates that signatures of credentials may rest on;
                                "": none */
+    struct fc_config_bootstrap bootstrap;
     struct fc_config_log log;
     struct fc_config_http http;
     uint32_t checkpoint_seconds; /* between signed checkpoints, at least; 0: none */

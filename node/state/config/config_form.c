@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/os/network.h"
+#include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
 #include "node/state/home/home.h"
 #include "store/base/text.h"
@@ -18,6 +19,18 @@ static bool can_be_dialled(const char *text)
         }
     }
     return fc_endpoint_valid(fc_span_str(text));
+}
+
+static bool is_peer(const char *text)
+{
+    struct fc_bootfile_node node;
+    return fc_bootfile_node_parse(text, &node) && can_be_dialled(node.endpoint);
+}
+
+static bool is_seed(const char *text)
+{
+    struct fc_seed_address seed;
+    return fc_seed_address_parse(text, &seed);
 }
 
 static bool is_network(const char *text)
@@ -65,6 +78,9 @@ const struct fc_config_form
     fc_config_form_listen = {fc_config_endpoint_fits, "an endpoint", "tcp://host:7400"},
     fc_config_form_announce = {can_be_dialled, "an endpoint that peers can connect to",
                                "tcp://node.example:7400"},
+    fc_config_form_peer = {is_peer, "an endpoint with a node key of 64 hexadecimal digits",
+                           "tcp://node.example:7400#NODE-KEY"},
+    fc_config_form_seed = {is_seed, "a DNS name or dns://SERVER-IP:PORT/NAME", "seed.example.org"},
     fc_config_form_network = {is_network, "an IP address or network", "192.0.2.7"},
     fc_config_form_origin = {is_origin, "an origin", "https://catalogue.example"},
     fc_config_form_address = {is_address, "an address with a port", "127.0.0.1:7480"},

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/config/bootfile.h"
 #include "node/state/config/config_form.h"
 #include "node/state/config/config_priv.h"
 #include "store/config/quantity.h"
@@ -12,6 +13,7 @@
 
 enum {
     FILE_BYTES_MAX = 64 * 1024,
+    BOOTSTRAP_PEERS_MAX = 32,
     HTTP_THREADS_MAX = 64,
     HTTP_CONNECTIONS_MAX = 65536,
     HTTP_REQUEST_SECONDS_MAX = 3600,
@@ -53,6 +55,11 @@ static const struct field fields[] = {
     {"credential_roots", AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
     {"checkpoint_seconds", AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
     {"peers_max", AS(COUNT, peers_max), .max = UINT32_MAX},
+    {"bootstrap", .kind = SECTION},
+    {"bootstrap.peers", LIST_IN(bootstrap.peers), .max = BOOTSTRAP_PEERS_MAX,
+     .form = &fc_config_form_peer},
+    {"bootstrap.seeds", LIST_IN(bootstrap.seeds), .max = FC_BOOTFILE_SEEDS_MAX,
+     .form = &fc_config_form_seed},
     {"log", .kind = SECTION},
     {"log.format", AS(WORD, log.format), .words = fc_config_formats, .takes = "text or json"},
     {"log.level", AS(WORD, log.level), .words = fc_config_levels,
@@ -79,6 +86,9 @@ static const struct field fields[] = {
 enum { FIELDS = sizeof fields / sizeof fields[0] };
 
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
+_Static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
+                   (int)FC_BOOTFILE_SEEDS_MAX <= (int)HTTP_CORS_MAX,
+               "read_list has room for the bootstrap lists");
 
 struct reader {
     struct fc_config *config;
@@ -274,7 +284,7 @@ static const struct field *find_field(const char *section, const char *key)
 static enum fc_err fail_at_key(struct reader *reader, const char *section,
                                const struct fc_yaml_node *key)
 {
-    static const char *const sections[] = {"", "log", "http"};
+    static const char *const sections[] = {"", "bootstrap", "log", "http"};
     size_t len = 0;
     char names[400];
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
@@ -300,9 +310,10 @@ static enum fc_err read_section(struct reader *reader, const struct fc_yaml_node
     if (node->kind != FC_YAML_MAP && !fc_yaml_is_null(node)) { /* null: only comments */
         return fail(reader, node->line, "%s must contain keys with values, such as %s, not '%s'",
                     section[0] ? section : "the file",
-                    strcmp(section, "http") == 0  ? "threads: 2"
-                    : strcmp(section, "log") == 0 ? "level: info"
-                                                  : "region: 'DE'",
+                    strcmp(section, "http") == 0        ? "threads: 2"
+                    : strcmp(section, "log") == 0       ? "level: info"
+                    : strcmp(section, "bootstrap") == 0 ? "seeds: ['seed.example.org']"
+                                                        : "region: 'DE'",
                     show(node).text);
     }
     enum fc_err err = FC_OK;

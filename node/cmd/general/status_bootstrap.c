@@ -1,0 +1,65 @@
+#include "node/cmd/general/status_bootstrap.h"
+
+#include <string.h>
+
+#include "store/base/append.h"
+
+enum { PEERS_SHOWN = 16 };
+
+void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_buf *report)
+{
+    struct fc_unpack in;
+    if (!fc_client_running(client) ||
+        fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, &in) != FC_OK)
+        return;
+    fc_unpack_array(&in, 1, 1);
+    struct fc_span json = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+    if (fc_unpack_end(&in) == FC_OK)
+        fc_buf_put(report, json);
+}
+
+static const char *text_of(const struct fc_json_value *object, const char *key)
+{
+    const char *text = fc_json_get_text(object, key);
+    return text ? text : "";
+}
+
+static void print_peers(const struct fc_json_value *peers)
+{
+    size_t count = fc_json_count(peers);
+    for (size_t i = 0; i < count && i < PEERS_SHOWN; i++) {
+        const struct fc_json_value *peer = fc_json_at(peers, i);
+        const struct fc_json_value *endpoints = fc_json_get(peer, "endpoints");
+        for (size_t j = 0; j < fc_json_count(endpoints); j++)
+            printf("%s%s (%s)", j ? ", " : "            ",
+                   text_of(fc_json_at(endpoints, j), "endpoint"),
+                   text_of(fc_json_at(endpoints, j), "source"));
+        printf(": %s\n", text_of(peer, "reason"));
+    }
+    if (count > PEERS_SHOWN)
+        printf("            and %zu others, which --json lists\n", count - PEERS_SHOWN);
+}
+
+bool fc_status_bootstrap_print(struct fc_span report)
+{
+    struct fc_json_value *top = NULL;
+    if (report.len == 0 || fc_json_parse(report, &top, NULL) != FC_OK)
+        return false;
+    const char *problem = text_of(top, "problem");
+    const struct fc_json_value *seeds = fc_json_get(top, "seeds");
+    if (problem[0]) {
+        printf("bootstrap   %s\n", text_of(top, "message"));
+        print_peers(fc_json_get(top, "peers"));
+    }
+    for (size_t i = 0; i < fc_json_count(seeds); i++) {
+        const struct fc_json_value *seed = fc_json_at(seeds, i);
+        if (problem[0] || strcmp(text_of(seed, "state"), "failed") == 0)
+            printf("%-12s%s: %s\n", problem[0] ? "" : "seed", text_of(seed, "seed"),
+                   text_of(seed, "reason"));
+    }
+    if (problem[0])
+        printf("remedy      %s\n", text_of(top, "remedy"));
+    bool unreachable = strcmp(problem, "unreachable") == 0;
+    fc_json_free(top);
+    return unreachable;
+}

@@ -1,0 +1,186 @@
+#include "node/daemon/tasks/bootstrapper.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { INTERVAL_US = 200 * 1000 };
+
+const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
+                                                 const char **name)
+{
+    if (index == 0) {
+        *name = "fedcat.yaml";
+        return &boot->configured;
+    }
+    if (index <= boot->seed_count) {
+        *name = boot->seeds[index - 1].address.text;
+        return &boot->seeds[index - 1].peers;
+    }
+    *name = "bootstrap.json";
+    return index == boot->seed_count + 1 ? &boot->file : NULL;
+}
+
+static enum fc_err update_list(struct fc_bootstrapper *boot)
+{
+    const struct fc_bootfile *source;
+    const char *name;
+    uint32_t count = 0;
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
+        count += source->node_count;
+    struct fc_bootstrap *list = calloc((size_t)count + 1, sizeof *list);
+    if (!list)
+        return FC_E_NOMEM;
+    count = 0;
+    for (uint32_t i = 0; (source = fc_bootstrapper_source(boot, i, &name)) != NULL; i++)
+        for (uint32_t j = 0; j < source->node_count; j++)
+            list[count++] = (struct fc_bootstrap){
+                .key = source->nodes[j].key, .endpoint = fc_span_str(source->nodes[j].endpoint)};
+    enum fc_err err = fc_core_set_bootstrap(boot->service->core, list, count);
+    free(list);
+    return err;
+}
+
+static struct fc_seed_poller *find_seed(struct fc_seed_poller *seeds, uint32_t count,
+                                        const struct fc_seed_address *address)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (strcmp(seeds[i].address.text, address->text) == 0)
+            return &seeds[i];
+    return NULL;
+}
+
+static void free_seeds(struct fc_bootstrapper *boot)
+{
+    for (uint32_t i = 0; i < boot->seed_count; i++)
+        fc_seed_poller_finish(&boot->seeds[i]);
+    free(boot->seeds);
+}
+
+/* A seed that stays keeps its peers until it answers again. */
+static enum fc_err update_seeds(struct fc_bootstrapper *boot)
+{
+    uint32_t own = boot->configured.seed_count, total = own + boot->file.seed_count, count = 0;
+    struct fc_seed_poller *seeds = calloc((size_t)total + 1, sizeof *seeds);
+    if (!seeds)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < total; i++) {
+        const struct fc_seed_address *address =
+            i < own ? &boot->configured.seeds[i] : &boot->file.seeds[i - own];
+        if (find_seed(seeds, count, address))
+            continue;
+        struct fc_seed_poller *old = find_seed(boot->seeds, boot->seed_count, address);
+        seeds[count].address = *address;
+        if (old) {
+            seeds[count] = *old;
+            *old = (struct fc_seed_poller){0};
+        }
+        fc_seed_poller_restart(&seeds[count++]);
+    }
+    free_seeds(boot);
+    boot->seeds = seeds;
+    boot->seed_count = count;
+    return FC_OK;
+}
+
+/* Whatever fails for lack of memory stays stale, and is tried again. */
+static void update(struct fc_bootstrapper *boot)
+{
+    if (boot->seeds_stale) {
+        boot->seeds_stale = update_seeds(boot) != FC_OK;
+        boot->list_stale = true;
+    }
+    if (boot->list_stale)
+        boot->list_stale = update_list(boot) != FC_OK;
+}
+
+/* The ctime also changes when root, after running `join`, hands the file to the node's user. */
+static bool file_changed(struct fc_bootstrapper *boot)
+{
+    struct stat now, old = boot->file_stat;
+    char *path = fc_home_path(boot->service->home, "bootstrap.json");
+    bool exists = path && stat(path, &now) == 0;
+    free(path);
+    if (!exists)
+        return false;
+    boot->file_stat = now;
+    return now.st_ino != old.st_ino || now.st_size != old.st_size || now.st_uid != old.st_uid ||
+           now.st_ctim.tv_sec != old.st_ctim.tv_sec || now.st_ctim.tv_nsec != old.st_ctim.tv_nsec;
+}
+
+static void reread_file(struct fc_bootstrapper *boot)
+{
+    struct fc_bootfile file;
+    enum fc_err err = fc_bootfile_load(boot->service->home, &file);
+    if (err != FC_OK) {
+        fc_log_say(boot->log, FC_LOG_WARNING,
+                   "bootstrap.json: %s; keeping the previous peers (fedcat join rewrites the file)",
+                   fc_err_text(err));
+        return;
+    }
+    fc_bootfile_finish(&boot->file);
+    boot->file = file;
+    boot->seeds_stale = true;
+    fc_log_say(boot->log, FC_LOG_INFO, "bootstrap.json reloaded: %u peers, %u seeds",
+               file.node_count, file.seed_count);
+}
+
+enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot, const struct fc_config *config)
+{
+    enum fc_err err =
+        file_changed(boot) ? fc_bootfile_load(boot->service->home, &boot->file) : FC_OK;
+    if (err == FC_OK)
+        err = fc_bootfile_from_config(config, &boot->configured);
+    boot->seeds_stale = true;
+    if (err == FC_OK)
+        update(boot);
+    return err;
+}
+
+void fc_bootstrapper_reload(struct fc_bootstrapper *boot, const struct fc_config *config)
+{
+    struct fc_bootfile configured;
+    enum fc_err err = fc_bootfile_from_config(config, &configured);
+    if (err != FC_OK) {
+        fc_log_say(boot->log, FC_LOG_ERROR, "cannot reload the bootstrap peers: %s",
+                   fc_err_text(err));
+        return;
+    }
+    fc_bootfile_finish(&boot->configured);
+    boot->configured = configured;
+    boot->seeds_stale = true;
+    boot->next_us = 0;
+}
+
+void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us)
+{
+    struct fc_core_status status;
+    if (now_us < boot->next_us)
+        return;
+    boot->next_us = now_us + INTERVAL_US;
+    struct fc_hash federation = fc_replica_federation(boot->service->replica);
+    fc_core_get_status(boot->service->core, &status);
+    if (status.open > 0)
+        boot->isolated_us = 0;
+    else if (boot->isolated_us == 0)
+        boot->isolated_us = now_us;
+    if (file_changed(boot))
+        reread_file(boot);
+    update(boot);
+    for (uint32_t i = 0; i < boot->seed_count; i++)
+        if (fc_seed_poller_run(&boot->seeds[i], &federation, status.open == 0, boot->log, now_us))
+            boot->list_stale = true;
+    update(boot);
+}
+
+bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot)
+{
+    return boot->configured.node_count + boot->file.node_count + boot->seed_count == 0;
+}
+
+void fc_bootstrapper_finish(struct fc_bootstrapper *boot)
+{
+    free_seeds(boot);
+    fc_bootfile_finish(&boot->configured);
+    fc_bootfile_finish(&boot->file);
+    *boot = (struct fc_bootstrapper){0};
+}

@@ -1,0 +1,41 @@
+/* Maintains the core's bootstrap list from its three sources: fedcat.yaml, bootstrap.json and the
+ * DNS seeds that these two name. */
+#ifndef FC_NODE_DAEMON_TASKS_BOOTSTRAPPER_H
+#define FC_NODE_DAEMON_TASKS_BOOTSTRAPPER_H
+
+#include <sys/stat.h>
+
+#include "node/control/rpc/service.h"
+#include "node/daemon/tasks/seed_poller.h"
+
+struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
+    const struct fc_service *service;
+    const struct fc_log *log;
+    struct fc_bootfile configured, file;
+    struct stat file_stat; /* when it was last read */
+    struct fc_seed_poller *seeds;
+    uint32_t seed_count;
+    bool seeds_stale, list_stale; /* a source has changed */
+    uint64_t next_us;
+    /* For node/daemon/tasks/bootstrap_report.h: */
+    uint64_t isolated_us; /* since when the node has had no peers; 0: it has some */
+    uint64_t logged_us;   /* when a problem was last logged; 0: not since it had peers */
+    uint64_t logged_states;
+};
+
+/* Reads bootstrap.json, if there is one, and gives the core its first list. Errors: those of
+ * fc_bootfile_load. Finish it either way. */
+FC_MUST_USE enum fc_err fc_bootstrapper_start(struct fc_bootstrapper *boot,
+                                              const struct fc_config *config);
+/* Adopts a reloaded configuration, and looks up all seeds again. */
+void fc_bootstrapper_reload(struct fc_bootstrapper *boot, const struct fc_config *config);
+/* Call between the core's steps, at least once a second. Notices a changed bootstrap.json. */
+void fc_bootstrapper_run(struct fc_bootstrapper *boot, uint64_t now_us);
+/* Whether there is neither a peer to dial nor a seed to ask. */
+bool fc_bootstrapper_is_empty(const struct fc_bootstrapper *boot);
+/* The sources of peers and their names, in the order of the list; NULL after the last. */
+const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
+                                                 const char **name);
+void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
+
+#endif

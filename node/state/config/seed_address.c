@@ -1,0 +1,70 @@
+#include "node/state/config/seed_address.h"
+
+#include <arpa/inet.h>
+#include <ctype.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { DNS_PORT = 53, LABEL_BYTES = 63 };
+
+static bool parse_name(const char *text, char out[FC_DNS_NAME_BYTES])
+{
+    size_t len = strlen(text), label = 0;
+    bool letters = false; /* in the last label: an IP address is not a name */
+    len -= len > 0 && text[len - 1] == '.';
+    if (len >= FC_DNS_NAME_BYTES)
+        return false;
+    for (size_t i = 0; i < len; i++) {
+        unsigned char c = (unsigned char)text[i];
+        bool in_label = c < 0x80 && (isalnum(c) || c == '-' || c == '_');
+        if (in_label ? label == LABEL_BYTES : (c != '.' || label == 0))
+            return false;
+        label = in_label ? label + 1 : 0;
+        letters = in_label && (letters || !isdigit(c));
+        out[i] = (char)tolower(c);
+    }
+    return letters;
+}
+
+/* Parses "IP[:PORT]/", and returns what follows it, or NULL. */
+static const char *parse_server(const char *text, struct fc_dns_query *out)
+{
+    uint8_t address[16];
+    bool ipv6 = text[0] == '[';
+    const char *host = text + ipv6;
+    size_t len = strcspn(host, ipv6 ? "]" : ":/");
+    if (len >= sizeof out->server || !host[len])
+        return NULL;
+    memcpy(out->server, host, len);
+    const char *rest = host + len + ipv6;
+    unsigned long port = DNS_PORT;
+    if (*rest == ':') {
+        size_t digits = strspn(++rest, "0123456789");
+        port = digits > 0 ? strtoul(rest, NULL, 10) : 0;
+        rest += digits;
+    }
+    out->port = (uint16_t)port;
+    bool valid = *rest == '/' && port > 0 && port <= UINT16_MAX &&
+                 inet_pton(ipv6 ? AF_INET6 : AF_INET, out->server, address) == 1;
+    return valid ? rest + 1 : NULL;
+}
+
+bool fc_seed_address_parse(const char *text, struct fc_seed_address *out)
+{
+    struct fc_dns_query query = {0};
+    if (strncmp(text, "dns://", 6) == 0)
+        text = parse_server(text + 6, &query);
+    else if (strncmp(text, "dns:", 4) == 0)
+        text += 4;
+    if (!text || !parse_name(text, query.name))
+        return false;
+    *out = (struct fc_seed_address){.query = query};
+    if (!query.server[0])
+        snprintf(out->text, sizeof out->text, "dns:%s", query.name);
+    else
+        snprintf(out->text, sizeof out->text,
+                 strchr(query.server, ':') ? "dns://[%s]:%u/%s" : "dns://%s:%u/%s", query.server,
+                 (unsigned)query.port, query.name);
+    return true;
+}
