@@ -71,6 +71,12 @@ static bool check_measure(const char *name)
     return fc_fail("unknown measure '%s'; `fedcat-sim figure FILE --list` shows them", name);
 }
 
+static bool same_unit(const struct fc_figure_spec *spec, uint32_t a, uint32_t b)
+{
+    return strcmp(fc_label_of_measure(spec->measures[a]).unit,
+                  fc_label_of_measure(spec->measures[b]).unit) == 0;
+}
+
 bool fc_figure_check(const struct fc_figure_spec *spec)
 {
     enum fc_plot_scale scale;
@@ -84,9 +90,8 @@ bool fc_figure_check(const struct fc_figure_spec *spec)
         if (!check_measure(spec->measures[i]))
             return false;
     for (uint32_t i = 1; i < spec->measure_count; i++)
-        if (strcmp(fc_label_of_measure(spec->measures[0]).unit,
-                   fc_label_of_measure(spec->measures[i]).unit) != 0)
-            return fc_fail("%s and %s have different units; plot them in two figures",
+        if (spec->y_label && !same_unit(spec, 0, i))
+            return fc_fail("--y-label names one axis, but %s and %s have different units",
                            spec->measures[0], spec->measures[i]);
     return read_scale(spec->x_scale, &scale) && read_scale(spec->y_scale, &scale);
 }
@@ -296,6 +301,25 @@ static bool collect(struct figure *figure)
     return true;
 }
 
+/* Replaces the names of the lines by those of --line-label. */
+static bool label_lines(struct figure *figure)
+{
+    const struct fc_figure_spec *spec = &figure->spec;
+    if (spec->line_label_count != 0 && spec->line_label_count != figure->lines.count)
+        return fc_fail("the figure has %u lines; give --line-label once for each, not %u times",
+                       figure->lines.count, spec->line_label_count);
+    for (uint32_t i = 0; i < spec->line_label_count; i++) {
+        char text[TEXT_SIZE] = "";
+        append(text, "", spec->line_labels[i]);
+        char *copy = strdup(text);
+        if (!copy)
+            return fc_fail_memory();
+        free(figure->lines.list[i]);
+        figure->lines.list[i] = copy;
+    }
+    return true;
+}
+
 /* In the unit of the axis. The interval is cut to what the measure can be: a share is at most
  * 100 %, and what is never negative in a run is taken not to be. */
 static struct fc_plot_point point_of(const struct figure *figure, const struct entry *entry)
@@ -336,7 +360,7 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
     return true;
 }
 
-static bool draw(const struct figure *figure, struct fc_buf *svg)
+static bool draw(const struct figure *figure, struct fc_plot_sheet *sheet)
 {
     char legend[TEXT_SIZE] = "", about[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
     struct fc_plot_point *points = calloc(figure->entry_count, sizeof *points);
@@ -354,21 +378,21 @@ static bool draw(const struct figure *figure, struct fc_buf *svg)
     append(about, "", figure->y_label);
     append(about, " by ", figure->x_label);
     append(about, ": ", "means over seeds with 95 % confidence intervals (Student's t)");
-    struct fc_plot plot = {.title = title[0] ? title : NULL,
-                           .legend_title = legend[0] ? legend : NULL,
-                           .description = about,
-                           .x_label = figure->x_label,
-                           .y_label = figure->y_label,
-                           .categories =
-                               figure->numeric ? NULL : (const char *const *)figure->x_texts.list,
-                           .category_count = figure->numeric ? 0 : figure->x_texts.count,
-                           .lines = (const char *const *)figure->lines.list,
-                           .line_count = figure->lines.count,
-                           .points = points,
-                           .point_count = figure->entry_count};
+    struct fc_plot plot = {
+        .title = title[0] ? title : NULL,
+        .legend_title = legend[0] && figure->spec.line_label_count == 0 ? legend : NULL,
+        .description = about,
+        .x_label = figure->x_label,
+        .y_label = figure->y_label,
+        .categories = figure->numeric ? NULL : (const char *const *)figure->x_texts.list,
+        .category_count = figure->numeric ? 0 : figure->x_texts.count,
+        .lines = (const char *const *)figure->lines.list,
+        .line_count = figure->lines.count,
+        .points = points,
+        .point_count = figure->entry_count};
     bool ok = choose_scales(figure, &plot);
     if (ok)
-        fc_plot_write_svg(&plot, svg);
+        fc_plot_add(sheet, &plot);
     free(points);
     return ok;
 }
@@ -381,13 +405,19 @@ static void put_number(struct fc_buf *csv, double value)
     fc_csv_text(csv, text);
 }
 
-static void tabulate(const struct figure *figure, struct fc_buf *csv)
+static void put_header(const struct fc_strings *keys, struct fc_buf *csv)
 {
-    const struct fc_strings *keys = &figure->samples.keys;
     fc_buf_text(csv, "series,x,x_unit,measure,unit,runs,mean,ci95_low,ci95_high,min,max");
     for (uint32_t i = 0; i < keys->count; i++)
         fc_csv_text(csv, keys->list[i]);
     fc_csv_end(csv);
+}
+
+static void tabulate(const struct figure *figure, struct fc_buf *csv)
+{
+    const struct fc_strings *keys = &figure->samples.keys;
+    if (csv->len == 0)
+        put_header(keys, csv);
     for (uint32_t at = 0; at < figure->entry_count; at++) {
         const struct entry *entry = &figure->entries[at];
         struct fc_plot_point point = point_of(figure, entry);
@@ -433,33 +463,67 @@ static bool may_replace(const char *path)
            fc_fail("the figure's data would replace %s; choose another name for the figure", path);
 }
 
-static bool save_both(const struct figure *figure)
+static bool save_both(const char *path, const struct fc_plot_sheet *sheet, const struct fc_buf *csv)
 {
-    struct fc_buf svg = {0}, csv = {0};
-    char *data_path = strdup(figure->spec.path);
+    struct fc_buf svg = {0};
+    char *data_path = strdup(path);
     if (!data_path)
         return fc_fail_memory();
     memcpy(data_path + strlen(data_path) - 3, "csv", sizeof "csv");
-    tabulate(figure, &csv);
-    bool ok = may_replace(data_path) && draw(figure, &svg) && save(figure->spec.path, &svg) &&
-              save(data_path, &csv);
+    fc_plot_write_svg(sheet, &svg);
+    bool ok = may_replace(data_path) && save(path, &svg) && save(data_path, csv);
     fc_buf_finish(&svg);
-    fc_buf_finish(&csv);
     free(data_path);
     return ok;
 }
 
-bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count)
+/* The measures that have the unit of measure `first`; none if an earlier panel has them. */
+static struct fc_figure_spec panel_of(const struct fc_figure_spec *spec, uint32_t first)
+{
+    struct fc_figure_spec panel = *spec;
+    panel.measure_count = 0;
+    panel.after_sweep = spec->after_sweep || first > 0;
+    for (uint32_t i = 0; i < spec->measure_count; i++) {
+        if (!same_unit(spec, first, i))
+            continue;
+        if (i < first)
+            break;
+        panel.measures[panel.measure_count++] = spec->measures[i];
+    }
+    return panel;
+}
+
+static bool add_panel(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count,
+                      struct fc_plot_sheet *sheet, struct fc_buf *csv)
 {
     struct figure figure = {.spec = *spec};
-    if (spec->measure_count == 0)
-        figure.spec.measures[figure.spec.measure_count++] = "last_p99_us";
     bool ok = fc_samples_read(&figure.spec, paths, count, &figure.samples) && choose_x(&figure) &&
-              check_roles(&figure) && collect(&figure) && save_both(&figure);
+              check_roles(&figure) && collect(&figure) && label_lines(&figure) &&
+              draw(&figure, sheet);
+    if (ok)
+        tabulate(&figure, csv);
     free(figure.entries);
     free(figure.x_values);
     fc_strings_finish(&figure.x_texts);
     fc_strings_finish(&figure.lines);
     fc_samples_finish(&figure.samples);
+    return ok;
+}
+
+bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count)
+{
+    struct fc_figure_spec whole = *spec;
+    struct fc_plot_sheet sheet = {0};
+    struct fc_buf csv = {0};
+    bool ok = true;
+    if (whole.measure_count == 0)
+        whole.measures[whole.measure_count++] = "last_p99_us";
+    for (uint32_t i = 0; ok && i < whole.measure_count; i++) {
+        struct fc_figure_spec panel = panel_of(&whole, i);
+        ok = panel.measure_count == 0 || add_panel(&panel, paths, count, &sheet, &csv);
+    }
+    ok = ok && save_both(spec->path, &sheet, &csv);
+    fc_plot_sheet_finish(&sheet);
+    fc_buf_finish(&csv);
     return ok;
 }

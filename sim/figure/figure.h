@@ -1,5 +1,6 @@
-/* Figures of sweeps: a measure over one varied key, with a line for each value of the others. A
- * figure is a standalone SVG file, with its data beside it as CSV. */
+/* Figures of sweeps: a measure over one varied key, with a line for each value of the others.
+ * Measures with different units get a panel each. A figure is a standalone SVG file, with its data
+ * beside it as CSV. */
 #ifndef FC_SIM_STUDY_FIGURE_H
 #define FC_SIM_STUDY_FIGURE_H
 
@@ -12,7 +13,8 @@ struct fc_figure_spec { /* what is NULL or empty is chosen to suit the data */
     const char *measures[FC_FIGURE_OPTIONS_MAX];
     const char *series[FC_FIGURE_OPTIONS_MAX];
     const char *where[FC_FIGURE_OPTIONS_MAX]; /* "key=value" */
-    uint32_t measure_count, series_count, where_count;
+    const char *line_labels[FC_FIGURE_LINES_MAX];
+    uint32_t measure_count, series_count, where_count, line_label_count;
     const char *x, *x_label, *y_label, *title;
     const char *x_scale, *y_scale; /* "linear", "log" or "fit" */
     bool after_sweep;              /* which has printed the warnings of its runs */

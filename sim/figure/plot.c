@@ -259,10 +259,10 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
     }
 }
 
-void fc_plot_write_svg(const struct fc_plot *plot, struct fc_buf *out)
+void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
 {
-    struct fc_buf body = {0};
-    struct canvas canvas = {.plot = plot, .out = &body, .width = WIDTH};
+    struct canvas canvas = {.plot = plot, .out = &sheet->body, .width = WIDTH};
+    put(&sheet->body, "<g transform=\"translate(%.0f)\">\n", sheet->width);
     choose_axes(&canvas);
     draw_heading(&canvas);
     canvas.right = canvas.width - 2 * MARGIN;
@@ -273,15 +273,29 @@ void fc_plot_write_svg(const struct fc_plot *plot, struct fc_buf *out)
             end++;
         draw_line(&canvas, plot->points + first, end - first);
     }
+    fc_buf_text(&sheet->body, "</g>\n");
+    fc_buf_text(&sheet->description, sheet->width > 0 ? ". " : "");
+    put_escaped(&sheet->description, plot->description);
+    sheet->width += canvas.width;
+    sheet->height = fmax(sheet->height, canvas.height);
+}
+
+void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out)
+{
     put(out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 "
         "%.0f %.0f\" role=\"img\" font-family=\"Helvetica, Arial, sans-serif\" "
         "font-size=\"%d\">\n<title>",
-        canvas.width, canvas.height, canvas.width, canvas.height, FONT);
-    put_escaped(out, plot->description);
+        sheet->width, sheet->height, sheet->width, sheet->height, FONT);
+    fc_buf_put(out, fc_buf_span(&sheet->description));
     fc_buf_text(out, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
-    fc_buf_put(out, fc_buf_span(&body));
+    fc_buf_put(out, fc_buf_span(&sheet->body));
     fc_buf_text(out, "</svg>\n");
-    out->failed = out->failed || body.failed;
-    fc_buf_finish(&body);
+    out->failed = out->failed || sheet->body.failed || sheet->description.failed;
+}
+
+void fc_plot_sheet_finish(struct fc_plot_sheet *sheet)
+{
+    fc_buf_finish(&sheet->body);
+    fc_buf_finish(&sheet->description);
 }

@@ -24,6 +24,12 @@ struct fc_plot {
     const struct fc_plot_point *points; /* at least one; ordered by line, then by x */
     uint32_t point_count;
 };
-void fc_plot_write_svg(const struct fc_plot *plot, struct fc_buf *out);
+struct fc_plot_sheet { /* plots side by side; begins as all zero */
+    struct fc_buf body, description;
+    double width, height;
+};
+void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot);
+void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out);
+void fc_plot_sheet_finish(struct fc_plot_sheet *sheet);
 
 #endif

@@ -1,0 +1,14 @@
+# Compares broadcast protocols as the share of dial-only nodes grows: see simulating-studies.md.
+# There is no warm-up: publishing begins once the links are open, and most deltas are the first of
+# their feed. The nodes are light because GossipSub runs only on those.
+about: A thousand nodes on the European map, one 2 KB delta a second, most nodes behind NAT
+federation: {kind: light, nodes: 1000, dials_only: 90 %}
+topology: {kind: map}
+modules:
+  gossipsub: {d: 6}
+workload:
+  - {rate: 1/s, content: 2 KB, from: 30 s}
+run: {for: 150 s, settle: 10 s}
+measure: {from: 30 s}
+expect: {delivery: 100 %}
+small: [federation.nodes=300, run.for=60 s]
