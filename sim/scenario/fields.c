@@ -160,7 +160,7 @@ static const struct fc_field federation_fields[] = {
      .help = "With spread: eager, the number of peers each node pushes to"},
     {.name = "dials_only",
      SHARE(FEDERATION, dials_only_ppm),
-     .max = 900000,
+     .max = 999000,
      .help = "Share of nodes without an endpoint: they connect out but accept no connections"},
     {.name = "checkpoints",
      AT(FEDERATION, checkpoints),
