@@ -229,7 +229,7 @@ static void seek_named(struct fc_view *view)
     view->named_at_us = view->named_count ? view->now_us + jitter(view, NAMED_RETRY_US) : NEVER;
     for (uint32_t i = 0; i < view->named_count; i++) {
         const struct fc_registry_place *place = fc_registry_find(view, &view->named[i]);
-        if (place ? place->state == CONTACT && !place->ours
+        if (place ? place->state == CONTACT && (!place->ours || place->purpose == AUDIT)
                   : fc_view_can_dial(&view->host, &view->named[i]))
             start(view, &view->named[i], NAMED);
     }
