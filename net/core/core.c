@@ -5,6 +5,7 @@
 #include "net/core/dispatch.h"
 #include "net/core/greet.h"
 #include "net/core/host.h"
+#include "net/core/named_hubs.h"
 #include "net/core/ping.h"
 #include "net/core/probe.h"
 #include "net/core/proof.h"
@@ -145,6 +146,7 @@ void fc_core_destroy(struct fc_core *core)
         core->view_ops->destroy(core->view);
     if (core->spread)
         core->spread_ops->destroy(core->spread);
+    fc_named_hubs_destroy(core);
     fc_history_finish(&core->history);
     free(core->witness.list);
     fc_buf_finish(&core->push_tail);

@@ -12,6 +12,7 @@
 #include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
 #include "net/session/effects.h"
+#include "net/session/named_hub.h"
 #include "net/wire/event.h"
 
 struct fc_core;
@@ -39,6 +40,15 @@ FC_MUST_USE enum fc_err fc_core_set_bootstrap(struct fc_core *core,
 /* One per key, in the order of the list. */
 size_t fc_core_bootstrap_count(const struct fc_core *core);
 void fc_core_bootstrap_at(const struct fc_core *core, size_t index, struct fc_bootstrap_info *out);
+
+/* Replaces the hubs that the registry view stays linked to, between steps. A name is a node key or
+ * a member's id, each whole or at least its first 8 hexadecimal digits, or a member's legal name.
+ * The names are copied. FC_E_NOMEM, FC_E_BOUND (more than FC_VIEW_NAMED_MAX): nothing changes. */
+FC_MUST_USE enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names,
+                                         uint32_t count);
+/* One per named node, and one per name that cannot be used, as of the last step. */
+size_t fc_core_hub_count(const struct fc_core *core);
+void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out);
 
 /* What `status` and `peers` show. */
 enum fc_peer_state { FC_PEER_DIALLING, FC_PEER_GREETING, FC_PEER_CHARTERS, FC_PEER_OPEN };

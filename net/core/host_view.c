@@ -1,8 +1,13 @@
 #include "net/core/host.h"
 
+#include <inttypes.h>
+#include <string.h>
+
+#include "net/core/named_hubs.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
 #include "net/view/ledger.h"
+#include "net/view/registry.h"
 
 static const struct fc_ledger *ledger_of(void *ctx)
 {
@@ -104,6 +109,31 @@ static void host_send_view(void *ctx, const struct fc_key *key, struct fc_span b
         fc_session_send(ctx, session, &message);
 }
 
+static void host_limit(void *ctx, const char *code, uint64_t value)
+{
+    struct fc_core *core = ctx;
+    if (strcmp(code, FC_REGISTRY_HUB_FULL) == 0)
+        fc_effects_log(
+            core->effects, FC_LOG_WARNING,
+            "this hub is full with %" PRIu64
+            " dial-only nodes; raise dial_only_max and the open file limit, or add a hub",
+            value);
+    else if (strcmp(code, FC_REGISTRY_NO_ROOM) == 0)
+        fc_effects_log(
+            core->effects, FC_LOG_WARNING,
+            "the hubs are full, so this node has %s; the federation needs more reachable nodes",
+            value == 0 ? "no link" : "only one link");
+    fc_core_limit(core, code, value);
+}
+
+/* An eighth of the links is left for reachable nodes, audits and newcomers. */
+static uint32_t dial_only_max(const struct fc_core_config *config)
+{
+    uint32_t links = config->links_max ? config->links_max : FC_LINKS_MAX;
+    uint32_t wanted = config->dial_only_max ? config->dial_only_max : FC_REGISTRY_DIAL_ONLY;
+    return wanted < links - links / 8 ? wanted : links - links / 8;
+}
+
 struct fc_view_host fc_host_view(struct fc_core *core)
 {
     return (struct fc_view_host){.ctx = core,
@@ -120,7 +150,9 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .punish = host_punish,
                                  .has_synced = host_has_synced,
                                  .random = fc_host_random,
-                                 .limit = fc_core_limit,
+                                 .limit = host_limit,
+                                 .named = fc_named_hubs_resolve,
+                                 .dial_only_max = dial_only_max(&core->config),
                                  .self = core->config.node_key,
                                  .active_max = core->config.peers_active_max,
                                  .bootstrap = core->bootstrap,

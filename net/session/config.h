@@ -31,6 +31,7 @@ struct fc_core_config {
     const struct fc_spread_ops *spread; /* NULL: fc_spread_flood */
     uint32_t spread_fanout;             /* for modules that have one; 0: the module's default */
     uint32_t peers_active_max;          /* 0: the membership view's default */
+    uint32_t dial_only_max;             /* 0: FC_REGISTRY_DIAL_ONLY */
     uint32_t links_max;                 /* 0: FC_LINKS_MAX */
     bool batches; /* each transaction covers many events and ends with a TICK: completed feeds wait
                      for it and are applied together; the search index is not compacted */

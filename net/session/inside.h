@@ -31,6 +31,7 @@ struct fc_core {
     const struct fc_view_ops *view_ops;
     const struct fc_spread_ops *spread_ops;
     struct fc_view *view;
+    struct fc_named_hubs *named_hubs; /* NULL: none */
     struct fc_spread *spread;
 
     /* of the step under way */

@@ -1,0 +1,212 @@
+#include "net/core/named_hubs.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "net/session/inside.h"
+#include "net/session/session.h"
+
+enum { PREFIX_DIGITS = 8 }; /* of a key or id, at least */
+
+struct fc_named_hubs {
+    char *names[FC_VIEW_NAMED_MAX];
+    enum fc_named_hub_state logged[FC_VIEW_NAMED_MAX]; /* the last problem of each name */
+    uint32_t name_count;
+    struct fc_named_hub rows[2 * FC_VIEW_NAMED_MAX]; /* one per node, and one per problem */
+    uint32_t row_count, node_count;
+};
+
+static const struct {
+    const char *code, *text;
+} states[] = {
+    [FC_NAMED_HUB_LINKED] = {"linked", "linked"},
+    [FC_NAMED_HUB_CONNECTING] = {"connecting",
+                                 "not linked: it is down, unreachable or full; retrying"},
+    [FC_NAMED_HUB_SELF] = {"self", "this node itself"},
+    [FC_NAMED_HUB_UNKNOWN] = {"unknown",
+                              "no such node or member is known; see fedcat participants"},
+    [FC_NAMED_HUB_AMBIGUOUS] = {"ambiguous",
+                                "matches several nodes or members; give a whole key or id"},
+    [FC_NAMED_HUB_NO_ENDPOINT] = {"no_endpoint",
+                                  "has announced no endpoint, so it cannot be dialled"},
+    [FC_NAMED_HUB_TOO_MANY] = {"too_many",
+                               "exceeds the limit of 16 named nodes; name single nodes by key"},
+};
+_Static_assert(FC_VIEW_NAMED_MAX == 16, "the text above states the limit");
+
+const char *fc_named_hub_code(enum fc_named_hub_state state)
+{
+    return states[state].code;
+}
+
+const char *fc_named_hub_text(enum fc_named_hub_state state)
+{
+    return states[state].text;
+}
+
+static void destroy(struct fc_named_hubs *hubs)
+{
+    for (uint32_t i = 0; hubs && i < hubs->name_count; i++) {
+        free(hubs->names[i]);
+    }
+    free(hubs);
+}
+
+void fc_named_hubs_destroy(struct fc_core *core)
+{
+    destroy(core->named_hubs);
+    core->named_hubs = NULL;
+}
+
+enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uint32_t count)
+{
+    if (count > FC_VIEW_NAMED_MAX) {
+        return FC_E_BOUND;
+    }
+    struct fc_named_hubs *hubs = calloc(1, sizeof *hubs);
+    for (uint32_t i = 0; hubs && i < count; i++) {
+        hubs->names[hubs->name_count++] = strdup(names[i]);
+        if (!hubs->names[i]) {
+            destroy(hubs);
+            hubs = NULL;
+        }
+    }
+    if (!hubs) {
+        return FC_E_NOMEM;
+    }
+    destroy(core->named_hubs);
+    core->named_hubs = hubs;
+    core->membership_changed = true;
+    core->deadline_us = core->now_us;
+    return FC_OK;
+}
+
+static bool is_prefix(const char *name, const uint8_t id[32])
+{
+    char hex[65];
+    size_t len = strlen(name);
+    if (len < PREFIX_DIGITS || strspn(name, "0123456789abcdefABCDEF") != len) {
+        return false;
+    }
+    fc_hex(id, 32, hex);
+    return strncasecmp(hex, name, len) == 0;
+}
+
+static bool add_node(struct fc_core *core, const char *name, const struct fc_key *key)
+{
+    struct fc_named_hubs *hubs = core->named_hubs;
+    for (uint32_t i = 0; i < hubs->row_count; i++) {
+        if (fc_key_eq(&hubs->rows[i].key, key)) {
+            return true;
+        }
+    }
+    if (hubs->node_count == FC_VIEW_NAMED_MAX) {
+        return false;
+    }
+    bool self = fc_key_eq(key, &core->config.node_key);
+    hubs->rows[hubs->row_count++] = (struct fc_named_hub){
+        .name = name, .key = *key, .state = self ? FC_NAMED_HUB_SELF : FC_NAMED_HUB_CONNECTING};
+    hubs->node_count++;
+    return true;
+}
+
+/* A member stands for all of its nodes that have an endpoint. */
+static enum fc_named_hub_state add_member(struct fc_core *core, const char *name,
+                                          const struct fc_hash *id)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
+    enum fc_named_hub_state state = FC_NAMED_HUB_NO_ENDPOINT;
+    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, id); i++) {
+        struct fc_node node;
+        fc_ledger_participant_node_at(ledger, id, i, &node);
+        if (node.endpoint_count > 0) {
+            state =
+                add_node(core, name, &node.key) ? FC_NAMED_HUB_CONNECTING : FC_NAMED_HUB_TOO_MANY;
+        }
+        if (state == FC_NAMED_HUB_TOO_MANY) {
+            break;
+        }
+    }
+    return state;
+}
+
+/* Returns FC_NAMED_HUB_CONNECTING, or the problem with the name. */
+static enum fc_named_hub_state add_name(struct fc_core *core, const char *name)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
+    struct fc_node found = {0};
+    struct fc_hash id = {{0}};
+    size_t nodes = 0, members = 0;
+    for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
+        struct fc_node node;
+        fc_ledger_node_at(ledger, i, &node);
+        if (is_prefix(name, node.key.b)) {
+            found = node;
+            nodes++;
+        }
+    }
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (is_prefix(name, member.id.b) ||
+            (!member.revocation &&
+             fc_span_eq(member.certificate->certificate.name, fc_span_str(name)))) {
+            id = member.id;
+            members++;
+        }
+    }
+    if (nodes + members != 1) {
+        return nodes + members == 0 ? FC_NAMED_HUB_UNKNOWN : FC_NAMED_HUB_AMBIGUOUS;
+    }
+    if (members == 1) {
+        return add_member(core, name, &id);
+    }
+    if (found.endpoint_count == 0) {
+        return FC_NAMED_HUB_NO_ENDPOINT;
+    }
+    return add_node(core, name, &found.key) ? FC_NAMED_HUB_CONNECTING : FC_NAMED_HUB_TOO_MANY;
+}
+
+uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
+{
+    struct fc_core *core = ctx;
+    struct fc_named_hubs *hubs = core->named_hubs;
+    uint32_t count = 0;
+    if (!hubs) {
+        return 0;
+    }
+    hubs->row_count = hubs->node_count = 0;
+    for (uint32_t i = 0; i < hubs->name_count; i++) {
+        enum fc_named_hub_state state = add_name(core, hubs->names[i]);
+        if (state != FC_NAMED_HUB_CONNECTING) {
+            hubs->rows[hubs->row_count++] =
+                (struct fc_named_hub){.name = hubs->names[i], .state = state};
+        }
+        if (state != FC_NAMED_HUB_CONNECTING && state != hubs->logged[i]) {
+            fc_effects_log(core->effects, FC_LOG_WARNING, "hubs: \"%s\": %s", hubs->names[i],
+                           states[state].text);
+        }
+        hubs->logged[i] = state;
+    }
+    for (uint32_t i = 0; i < hubs->row_count; i++) {
+        if (hubs->rows[i].state == FC_NAMED_HUB_CONNECTING) {
+            keys[count++] = hubs->rows[i].key;
+        }
+    }
+    return count;
+}
+
+size_t fc_core_hub_count(const struct fc_core *core)
+{
+    return core->named_hubs ? core->named_hubs->row_count : 0;
+}
+
+void fc_core_hub_at(struct fc_core *core, size_t index, struct fc_named_hub *out)
+{
+    *out = core->named_hubs->rows[index];
+    const struct fc_session *session = fc_session_of(core, &out->key);
+    if (out->state == FC_NAMED_HUB_CONNECTING && session && session->active && !session->leaving) {
+        out->state = FC_NAMED_HUB_LINKED;
+    }
+}
