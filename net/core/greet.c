@@ -200,6 +200,8 @@ static void open_session(struct fc_core *core, struct fc_session *session)
     fc_session_move(session, FC_SESSION_OPEN);
     session->opened_us = core->now_us;
     session->synced_ms = session->peer->synced_ms;
+    if (!session->inbound && session->peer->endpoint_next != 0)
+        session->peer->endpoint_next--; /* the next dial tries the endpoint that worked */
     session->unproven = !member;
     session->first_sync = fc_listed_find(core, &session->key) != NULL;
     fc_sync_open(core, session);

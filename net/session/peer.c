@@ -121,9 +121,10 @@ static struct fc_span endpoint_of(struct fc_core *core, struct fc_peer *peer)
     if (fc_ledger_node(fc_replica_ledger(core->config.replica), &peer->key, &node) != FC_OK)
         node.endpoint_count = 0;
     uint32_t count = node.endpoint_count + (listed ? listed->endpoint_count : 0);
+    uint32_t turn = peer->endpoint_next++;
     if (count == 0)
         return (struct fc_span){0};
-    uint32_t turn = peer->endpoint_next++ % count;
+    turn %= count;
     return turn < node.endpoint_count ? node.endpoints[turn]
                                       : listed->endpoints[turn - node.endpoint_count];
 }

@@ -97,6 +97,7 @@ static void a_dial_without_an_end_is_given_up(void **state)
 static void lose_link(struct scene *scene, fc_link link, uint64_t after_us)
 {
     struct fc_wire hello = core_node_hello(&scene->fed, &scene->peer);
+    hello.hello.certificate = fc_buf_span(&scene->peer.certificate_record);
     core_node_link_up(&scene->node, link, &scene->bootstrap.key, false);
     core_node_hear(&scene->node, link, &hello);
     scene->node.now_us += after_us;

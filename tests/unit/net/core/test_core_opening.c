@@ -29,6 +29,8 @@ static void begin(struct scene *scene, bool lower)
         struct fc_test_box box = scene->self.node;
         scene->self.node = scene->peer.node;
         scene->peer.node = box;
+        scene->peer.certificate.node_key = box.pub;
+        fc_test_certify(&scene->peer, &scene->fed);
     }
     scene->bootstrap.key = scene->peer.node.pub;
     core_node_init(&scene->node, &scene->fed, &scene->self,
@@ -69,6 +71,7 @@ static void who_dialled_speaks_first(void **state)
         struct scene scene;
         begin(&scene, true);
         struct fc_wire hello = core_node_hello(&scene.fed, &scene.peer);
+        hello.hello.certificate = fc_buf_span(&scene.peer.certificate_record);
         core_node_link_up(&scene.node, 1, &scene.peer.node.pub, inbound);
         assert_int_equal(core_node_sent(&scene.node, FC_WIRE_HELLO, &said), !inbound);
         core_node_hear(&scene.node, 1, &hello);
@@ -177,6 +180,7 @@ static void charters_come_first(void **state)
     struct fc_wire said;
     begin(&scene, true);
     struct fc_wire hello = core_node_hello(&scene.fed, &scene.peer);
+    hello.hello.certificate = fc_buf_span(&scene.peer.certificate_record);
     hello.hello.charter_version = 0;
     hello.hello.charter = (struct fc_hash){{0}};
     core_node_link_up(&scene.node, 1, &scene.peer.node.pub, true);

@@ -36,8 +36,7 @@ static void __attribute__((format(printf, 1, 2))) play(const char *format, ...)
     assert_string_equal(summary.failure, "");
 }
 
-/* Newcomers have 5 s to get an honest head. They join after 30 s: from then on, the first audit of
- * a registry view is due at once. */
+/* Newcomers have 5 s to get an honest head. */
 static void attack(const char *federation, const char *dishonest, const char *list, int newcomers)
 {
     play("federation: {%s}\n"
@@ -74,8 +73,13 @@ static void one_honest_peer_protects_the_registry_view(void **state)
     (void)state;
     attack("kind: light, nodes: 300", "what: eclipse, share: 40 %", "peers: 16, honest: 1", 300);
     assert_true(MEASURE(ECLIPSED) == 0);
-    attack("nodes: 24", "what: eclipse, count: 16", "peers: 16, honest: 1", 12);
-    assert_true(MEASURE(ECLIPSED) == 0);
+    play("federation: {nodes: 24}\n"
+         "dishonest: [{what: eclipse, count: 16}]\n"
+         "bootstrap: {peers: 16, honest: 1, eclipsed_after: 8 s}\n"
+         "workload: [{rate: 6/min, from: 3 s}]\n"
+         "faults: [{at: 10 s, what: join, count: 12}]\n"
+         "run: {for: 19 s, settle: 90 s}\n");
+    assert_true(MEASURE(NEWCOMERS_JUDGED) == 12 && MEASURE(ECLIPSED) == 0);
     attack("kind: light, nodes: 100", "what: eclipse, count: 70", "peers: 5", 600);
     assert_share(70.0 / 100 * 69 / 99 * 68 / 98 * 67 / 97 * 66 / 96);
     assert_true(MEASURE(ECLIPSED_WITH_HONEST) == 0);
