@@ -192,6 +192,7 @@ static bool start(struct fc_view *view, const struct fc_key *key, enum fc_regist
         return false;
     place->purpose = purpose;
     place->ours = true;
+    place->early = false;
     if (is_open) {
         ask(view, place);
     } else {
@@ -285,8 +286,8 @@ static void audit(struct fc_view *view)
 
 /* -- making room ------------------------------------------------------------------------------ */
 
-/* The last link among those this node chose at random stays, whoever asks: it is the one that
- * nobody else had a say in. Without one, the last random link. */
+/* The last few links that this node chose at random stay, whoever asks: nobody else had a say in
+ * them. Without any, the last random link stays. */
 static bool is_kept(const struct fc_view *view, const struct fc_registry_place *place,
                     const struct fc_key *except)
 {
@@ -296,11 +297,12 @@ static bool is_kept(const struct fc_view *view, const struct fc_registry_place *
         bool counts = other->state == ACTIVE && !other->near && !other->named &&
                       !fc_key_eq(&other->key, except);
         random += counts;
-        chosen += counts && other->ours;
+        chosen += counts && other->ours && !other->early;
     }
     if (place->near)
         return false;
-    return chosen != 0 ? place->ours && chosen == 1 : random == 1;
+    return chosen != 0 ? place->ours && !place->early && chosen <= fc_redraw_protected(view)
+                       : random == 1;
 }
 
 static struct fc_registry_place *random_victim(struct fc_view *view, const struct fc_key *except)
@@ -626,6 +628,7 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
     view->now_us = now_us;
     read_role(view);
     read_named(view);
+    fc_redraw_on_membership(view);
     demote(view);
     promote(view);
     trim(view);
@@ -787,12 +790,17 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
         seek(view);
     if (view->audit_at_us <= now_us)
         (view->dial_only ? audit_hubs : audit)(view);
+    struct fc_key key;
+    if (fc_redraw_pick(view, &key))
+        start(view, &key, SWAP);
     fc_visits_tick(&view->visits, now_us);
 }
 
 static uint64_t deadline_us(const struct fc_view *view)
 {
     uint64_t at_us = view->seek_at_us < view->audit_at_us ? view->seek_at_us : view->audit_at_us;
+    if (fc_redraw_deadline_us(view) < at_us)
+        at_us = fc_redraw_deadline_us(view);
     if (view->visits.due_us < at_us)
         at_us = view->visits.due_us;
     if (view->named_at_us < at_us)

@@ -5,6 +5,7 @@
 #include "net/view/hubs.h"
 #include "net/view/message.h"
 #include "net/view/pick.h"
+#include "net/view/redraw.h"
 #include "net/view/registry.h"
 #include "net/view/served.h"
 #include "net/view/visits.h"
@@ -42,6 +43,7 @@ struct fc_registry_place {
     enum fc_registry_state state;
     enum fc_registry_purpose purpose;
     bool ours;  /* this node chose it */
+    bool early; /* from a much smaller registry: net/view/redraw.h */
     bool near;  /* for its round trip; all others count as random */
     bool named; /* by the operator: never given up, and not counted towards the bound */
     uint64_t due_us;
@@ -55,6 +57,7 @@ struct fc_view {
     bool starved;      /* nobody was left to ask */
     struct fc_view_notes avoided, missed, favoured;
     struct fc_visits visits;
+    struct fc_redraw redraw;
     struct fc_served served; /* links with dial-only nodes */
     bool dial_only;          /* this node has no endpoint */
     struct fc_hubs hubs;     /* if so */

@@ -183,3 +183,11 @@ bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key)
     const struct fc_visit *visit = find(visits, key);
     return visit && visit->state == SYNCING;
 }
+
+bool fc_visits_under_way(const struct fc_visits *visits)
+{
+    for (uint32_t i = 0; i < visits->count; i++)
+        if (visits->list[i].state == SYNCING)
+            return true;
+    return false;
+}

@@ -30,6 +30,7 @@ void fc_visits_opened(struct fc_visits *visits, const struct fc_key *key, uint64
 void fc_visits_closed(struct fc_visits *visits, const struct fc_key *key, uint64_t now_us);
 /* Whether a visit is under way, so that the link is not idle. */
 bool fc_visits_holds(const struct fc_visits *visits, const struct fc_key *key);
+bool fc_visits_under_way(const struct fc_visits *visits); /* with any peer */
 /* Due at `due_us`; does nothing before. */
 void fc_visits_tick(struct fc_visits *visits, uint64_t now_us);
 

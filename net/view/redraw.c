@@ -1,0 +1,49 @@
+#include "net/view/redraw.h"
+
+#include "net/view/registry_priv.h"
+
+enum { ATTEMPTS = 16, SPACING_US = 2 * SECOND_US };
+
+uint32_t fc_redraw_protected(const struct fc_view *view)
+{
+    return view->host.active_max > 3 ? view->host.active_max / 2 : 1;
+}
+
+void fc_redraw_on_membership(struct fc_view *view)
+{
+    struct fc_redraw *redraw = &view->redraw;
+    if (view->host.bootstrap_count == 0)
+        return;
+    uint64_t nodes = fc_view_count_reachable(&view->host);
+    if (nodes <= redraw->nodes + (redraw->nodes / 4))
+        return;
+    redraw->nodes = nodes;
+    if (view->dial_only || !fc_visits_under_way(&view->visits))
+        return; /* a dial-only node moves to the best hubs anyway */
+    for (uint32_t i = 0; i < view->count; i++)
+        view->places[i].early = view->places[i].ours;
+    redraw->attempts = ATTEMPTS;
+    redraw->at_us = view->now_us + SPACING_US;
+}
+
+bool fc_redraw_pick(struct fc_view *view, struct fc_key *out)
+{
+    struct fc_redraw *redraw = &view->redraw;
+    uint32_t chosen = 0;
+    if (view->now_us < fc_redraw_deadline_us(view))
+        return false;
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct fc_registry_place *place = &view->places[i];
+        chosen += place->state == ACTIVE && place->ours && !place->early && !place->named;
+    }
+    bool found = !view->dial_only && chosen < fc_redraw_protected(view) &&
+                 fc_view_pick(&view->host, fc_registry_may_seek, view, out);
+    redraw->attempts = found ? redraw->attempts - 1 : 0;
+    redraw->at_us = view->now_us + SPACING_US;
+    return found;
+}
+
+uint64_t fc_redraw_deadline_us(const struct fc_view *view)
+{
+    return view->redraw.attempts != 0 ? view->redraw.at_us : NEVER;
+}
