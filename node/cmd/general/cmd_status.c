@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/cmd/general/status_bootstrap.h"
+#include "node/cmd/general/status_hubs.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
@@ -227,6 +228,8 @@ static const struct fc_option status_options[] = {
 static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
                                  const struct input *input, struct fc_span bootstrap)
 {
+    struct fc_status_hubs hubs;
+    fc_status_hubs_fetch(client, &hubs);
     struct fc_message_status status;
     enum fc_err err = fc_client_status(client, &status);
     if (err != FC_OK) {
@@ -246,10 +249,12 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         } else {
             fc_json_null(json, "bootstrap");
         }
+        fc_status_hubs_json(json, &hubs);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
     status_text(cli, &status, bootstrap);
+    fc_status_hubs_print(&hubs);
     return FC_EXIT_OK;
 }
 
@@ -277,7 +282,7 @@ const struct fc_command fc_command_status = {
     .run = run_status,
 };
 
-static void peer_text(const struct fc_message_peer *peer)
+static void peer_text(const struct fc_message_peer *peer, bool named)
 {
     const struct fc_peer_info *info = &peer->info;
     char key[65];
@@ -291,10 +296,11 @@ static void peer_text(const struct fc_message_peer *peer)
                                        : "behind",
            (double)info->round_trip_us / 1000, info->bytes_in / 1024, info->bytes_out / 1024);
     fc_terminal_put(stdout, peer->endpoint, 60, false);
-    putchar('\n');
+    puts(named ? "  (named hub)" : "");
 }
 
-static enum fc_exit print_peers(struct fc_cli *cli, struct fc_unpack *in)
+static enum fc_exit print_peers(struct fc_cli *cli, struct fc_unpack *in,
+                                const struct fc_status_hubs *hubs)
 {
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
     uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
@@ -307,10 +313,14 @@ static enum fc_exit print_peers(struct fc_cli *cli, struct fc_unpack *in)
     for (uint32_t i = 0; i < count && in->err == FC_OK; i++) {
         struct fc_message_peer peer;
         fc_message_get_peer(in, &peer);
+        bool named = fc_status_hubs_has(hubs, &peer.info.key);
         if (json) {
-            fc_show_peer_json(json, &peer);
+            fc_json_object(json, NULL);
+            fc_show_peer_members(json, &peer);
+            fc_json_bool(json, "named", named);
+            fc_json_end(json);
         } else if (in->err == FC_OK) {
-            peer_text(&peer);
+            peer_text(&peer, named);
         }
     }
     fc_json_end(json);
@@ -330,8 +340,10 @@ static enum fc_exit peers(struct fc_cli *cli, struct fc_client *client, void *in
         fc_cli_warn(cli, "the node is not running, so it has no peers");
         return FC_EXIT_BUSY;
     }
+    struct fc_status_hubs hubs;
+    fc_status_hubs_fetch(client, &hubs);
     enum fc_err err = fc_client_call(client, FC_VERB_PEERS, NULL, &in);
-    return err == FC_OK ? print_peers(cli, &in) : fc_client_fail(cli, client, err, "peers");
+    return err == FC_OK ? print_peers(cli, &in, &hubs) : fc_client_fail(cli, client, err, "peers");
 }
 
 static enum fc_exit run_peers(struct fc_cli *cli, int argc, char **argv)

@@ -40,6 +40,7 @@ const char *fc_show_peer_state(enum fc_peer_state state);
 void fc_show_status_json(struct fc_json *json, const struct fc_message_status *status);
 /* Only the members, for an object that the caller has opened. */
 void fc_show_status_members(struct fc_json *json, const struct fc_message_status *status);
+void fc_show_peer_members(struct fc_json *json, const struct fc_message_peer *peer);
 void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer);
 
 /* What a document says of itself (store/document/document.h), as a JSON object; null when it says

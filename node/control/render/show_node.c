@@ -173,10 +173,9 @@ const char *fc_show_peer_state(enum fc_peer_state state)
     return "?";
 }
 
-void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer)
+void fc_show_peer_members(struct fc_json *json, const struct fc_message_peer *peer)
 {
     const struct fc_peer_info *info = &peer->info;
-    fc_json_object(json, NULL);
     fc_json_key(json, "key", &info->key);
     fc_json_span(json, "name", peer->name);
     fc_json_hash(json, "participant", &info->participant);
@@ -191,5 +190,11 @@ void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer)
     fc_json_uint(json, "bytes_out", info->bytes_out);
     fc_json_uint(json, "messages_in", info->messages_in);
     fc_json_uint(json, "messages_out", info->messages_out);
+}
+
+void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer)
+{
+    fc_json_object(json, NULL);
+    fc_show_peer_members(json, peer);
     fc_json_end(json);
 }

@@ -195,3 +195,23 @@ enum fc_err fc_service_bootstrap_report(struct fc_call *call)
     fc_buf_finish(&text);
     return err;
 }
+
+enum fc_err fc_service_hubs(struct fc_call *call)
+{
+    struct fc_core *core = call->service->core;
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK) {
+        return err;
+    }
+    size_t count = core ? fc_core_hub_count(core) : 0;
+    fc_pack_array(&call->body, (uint32_t)count);
+    for (size_t i = 0; i < count; i++) {
+        struct fc_named_hub hub;
+        fc_core_hub_at(core, i, &hub);
+        fc_pack_array(&call->body, 3);
+        fc_pack_bin(&call->body, fc_span_str(hub.name));
+        fc_pack_bin(&call->body, fc_span(hub.key.b, sizeof hub.key.b));
+        fc_pack_uint(&call->body, hub.state);
+    }
+    return FC_OK;
+}

@@ -139,7 +139,8 @@ void fc_daemon_leave(struct fc_daemon *d)
 /* Settings that were used to create the sockets and the core. */
 static bool needs_restart(const struct fc_config *a, const struct fc_config *b)
 {
-    bool differs = a->listen_count != b->listen_count || a->peers_max != b->peers_max;
+    bool differs = a->listen_count != b->listen_count || a->peers_max != b->peers_max ||
+                   a->dial_only_max != b->dial_only_max;
     for (uint32_t i = 0; !differs && i < a->listen_count; i++) {
         differs = strcmp(a->listen[i], b->listen[i]) != 0;
     }
@@ -150,7 +151,8 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
 {
     if (needs_restart(d->config, next->config)) {
         fc_log_say(&d->log, FC_LOG_WARNING,
-                   "fedcat.yaml: changes to listen and peers_max take effect after a restart");
+                   "fedcat.yaml: changes to dial_only_max, listen and peers_max take effect after "
+                   "a restart");
     }
     d->leaving = d->front;
     d->front = *next;
@@ -159,6 +161,11 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
     d->timekeeping.checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000;
     fc_daemon_announce(d);
     fc_bootstrapper_reload(&d->boot, d->config);
+    enum fc_err err = fc_core_set_hubs(d->core, (const char *const *)(void *)d->config->hubs,
+                                       d->config->hubs_count);
+    if (err != FC_OK) {
+        fc_log_say(&d->log, FC_LOG_ERROR, "hubs: %s; keeping the previous list", fc_err_text(err));
+    }
     if (!d->log_given) {
         fc_log_change(&d->log, &d->config->log);
     }

@@ -125,6 +125,7 @@ static enum fc_err open_core(struct fc_daemon *d)
         .view = &fc_view_registry,
         .spread = &fc_spread_plumtree,
         .peers_active_max = d->config->peers_max,
+        .dial_only_max = d->config->dial_only_max,
         .links_max = d->links_max,
     };
     struct fc_node self;
@@ -134,6 +135,10 @@ static enum fc_err open_core(struct fc_daemon *d)
     enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
     if (err == FC_OK) {
         err = fc_core_create(&config, &d->core);
+    }
+    if (err == FC_OK) {
+        err = fc_core_set_hubs(d->core, (const char *const *)(void *)d->config->hubs,
+                               d->config->hubs_count);
     }
     if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "protocol");

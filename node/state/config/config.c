@@ -99,6 +99,7 @@ void fc_config_free(struct fc_config *config)
     fc_home_names_free(config->announce, config->announce_count);
     fc_home_names_free(config->bootstrap.peers, config->bootstrap.peers_count);
     fc_home_names_free(config->bootstrap.seeds, config->bootstrap.seeds_count);
+    fc_home_names_free(config->hubs, config->hubs_count);
     fc_home_names_free(config->http.cors, config->http.cors_count);
     fc_home_names_free(config->http.proxies, config->http.proxies_count);
     free(config->http.public_url);

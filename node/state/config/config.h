@@ -55,6 +55,9 @@ struct fc_config {
     struct fc_config_http http;
     uint32_t checkpoint_seconds; /* between signed checkpoints, at least; 0: none */
     uint32_t peers_max;          /* 0: the default */
+    uint32_t dial_only_max;      /* 0: the default */
+    char **hubs;                 /* to stay linked to: see fc_core_set_hubs */
+    uint32_t hubs_count;
 };
 
 /* All from their defaults. FC_E_NOMEM. */

@@ -69,6 +69,12 @@ static bool is_address(const char *text)
     return port[digits] == 0 && digits <= 5 && strtoul(port, NULL, 10) <= 65535;
 }
 
+/* Endpoints belong under bootstrap.peers. */
+static bool is_hub(const char *text)
+{
+    return fc_text_valid(fc_span_str(text), 1, FC_TEXT_BYTES_MAX) && !strstr(text, "://");
+}
+
 static bool is_region(const char *text)
 {
     return fc_text_valid(fc_span_str(text), 0, FC_TEXT_BYTES_MAX);
@@ -86,5 +92,6 @@ const struct fc_config_form
     fc_config_form_address = {is_address, "an address with a port", "127.0.0.1:7480"},
     fc_config_form_url = {fc_config_url_fits, "an http or https URL",
                           "https://data.example/catalogue/"},
+    fc_config_form_hub = {is_hub, "a node key, or a member's id or name", "Example Hub GmbH"},
     fc_config_form_region = {is_region, "a string without control characters", "DE"},
     fc_config_form_key = {fc_home_name_fits, "a valid key name", "operator"};

@@ -55,6 +55,8 @@ static const struct field fields[] = {
     {"credential_roots", AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
     {"checkpoint_seconds", AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
     {"peers_max", AS(COUNT, peers_max), .max = UINT32_MAX},
+    {"dial_only_max", AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
+    {"hubs", LIST_IN(hubs), .max = FC_VIEW_NAMED_MAX, .form = &fc_config_form_hub},
     {"bootstrap", .kind = SECTION},
     {"bootstrap.peers", LIST_IN(bootstrap.peers), .max = BOOTSTRAP_PEERS_MAX,
      .form = &fc_config_form_peer},
