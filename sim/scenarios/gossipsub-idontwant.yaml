@@ -2,6 +2,7 @@
 # 18 to 21 % less traffic with IDONTWANT for 500 KB messages. simulating-own-protocols.md compares:
 #   fedcat-sim sweep gossipsub-idontwant --vary modules.gossipsub.idontwant=no,yes --seeds 1..5
 # The post gives all values but degree, d_lazy and prune_backoff, which are from Vac's test node.
+# As in the post, the links are fixed instead of chosen by the daemon's view.
 about: GossipSub with and without IDONTWANT, two thousand nodes and 500 KB messages
 federation: {kind: light, nodes: 2000, view: static, spread: gossipsub}
 topology: {kind: regular, degree: 16, latency: 40 ms..130 ms}

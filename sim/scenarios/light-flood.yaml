@@ -1,4 +1,5 @@
-# Plain flooding over a random graph, to measure events per second. With 100,000 nodes:
+# Plain flooding, to measure events per second. The links are those of a fixed random graph, not of
+# the daemon's view, so that other simulators can do the same work. With 100,000 nodes:
 #   fedcat-sim run light-flood --nodes 100000
 about: Flooding among ten thousand nodes with ten links each
 size: large

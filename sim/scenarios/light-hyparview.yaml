@@ -1,6 +1,7 @@
 # After HyParView (Leitao, Pereira, Rodrigues, DSN 2007): 10,000 nodes join one after the other,
 # shuffle for fifty cycles of 10 s, then a share of them fails at once and a thousand messages are
 # flooded over the active views. Vary faults.0.share from 10 % to 95 %.
+# The subject is HyParView, which the daemon does not use.
 about: HyParView with ten thousand nodes, of which four fifths fail at once
 size: large
 federation: {kind: light, nodes: 10000, start: join, join_over: 500 s, view: hyparview, active: 5, spread: flood}

@@ -1,5 +1,6 @@
 # After Plumtree (Leitao, Pereira, Rodrigues, SRDS 2007): one shared tree over HyParView, one sender.
 # Two broadcasts prune the overlay to a tree; from then on each node gets each message once.
+# It repeats the paper's experiment, so neither the view nor the single tree is the daemon's.
 about: Plumtree's shared tree over HyParView, ten thousand nodes and one sender
 size: large
 federation: {kind: light, nodes: 10000, feeds: 1, start: join, join_over: 500 s, view: hyparview, active: 5, spread: plumtree-shared}

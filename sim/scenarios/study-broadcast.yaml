@@ -6,6 +6,7 @@ federation: {kind: light, nodes: 1000, dials_only: 90 %}
 topology: {kind: map}
 modules:
   gossipsub: {d: 6}
+  gossipsub-hubs: {file: gossipsub, d: 6, d_hi: 2000} # hubs accept all that graft
 workload:
   - {rate: 1/s, content: 2 KB, from: 30 s}
 run: {for: 150 s, settle: 10 s}

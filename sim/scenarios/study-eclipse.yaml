@@ -11,4 +11,5 @@ dishonest:
   - {what: eclipse, share: 50 %}
 bootstrap: {peers: 5, eclipsed_after: 60 s}
 run: {for: 90 s, settle: 0}
+expect: {eclipsed: 10 %}
 small: [federation.nodes=60, faults.0.count=60, bootstrap.eclipsed_after=20 s, run.for=50 s]
