@@ -24,16 +24,26 @@ static const char *text_of(const struct fc_json_value *object, const char *key)
     return text ? text : "";
 }
 
+/* An endpoint that several sources list is shown with the first. */
+static void print_endpoints(const struct fc_json_value *endpoints)
+{
+    for (size_t i = 0; i < fc_json_count(endpoints); i++) {
+        const char *endpoint = text_of(fc_json_at(endpoints, i), "endpoint");
+        size_t first = 0;
+        while (strcmp(text_of(fc_json_at(endpoints, first), "endpoint"), endpoint) != 0)
+            first++;
+        if (first == i)
+            printf("%s%s (%s)", i ? ", " : "            ", endpoint,
+                   text_of(fc_json_at(endpoints, i), "source"));
+    }
+}
+
 static void print_peers(const struct fc_json_value *peers)
 {
     size_t count = fc_json_count(peers);
     for (size_t i = 0; i < count && i < PEERS_SHOWN; i++) {
         const struct fc_json_value *peer = fc_json_at(peers, i);
-        const struct fc_json_value *endpoints = fc_json_get(peer, "endpoints");
-        for (size_t j = 0; j < fc_json_count(endpoints); j++)
-            printf("%s%s (%s)", j ? ", " : "            ",
-                   text_of(fc_json_at(endpoints, j), "endpoint"),
-                   text_of(fc_json_at(endpoints, j), "source"));
+        print_endpoints(fc_json_get(peer, "endpoints"));
         printf(": %s\n", text_of(peer, "reason"));
     }
     if (count > PEERS_SHOWN)

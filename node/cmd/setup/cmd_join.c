@@ -22,18 +22,16 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_join *join)
     }
     fc_hex(boot->federation.b, 32, hex);
     printf("federation %s\n", hex);
-    if (boot->seed_count)
-        fc_cli_note(cli, "%u DNS seeds to ask for peers", boot->seed_count);
-    if (fc_client_node_runs(cli))
-        fc_cli_note(cli, "%u nodes to dial; see fedcat status", boot->node_count);
-    else if (boot->node_count)
-        fc_cli_note(cli,
-                    "%u nodes to dial; they will accept this node once the governors have "
-                    "admitted its operator (fedcat apply)",
-                    boot->node_count);
-    else if (!boot->seed_count)
+    if (boot->node_count + boot->seed_count == 0)
         fc_cli_note(cli,
                     "0 nodes to dial: this is the first node, or its peers must connect to it");
+    else
+        fc_cli_note(cli, "%u node%s to dial and %u DNS seed%s; %s", boot->node_count,
+                    boot->node_count == 1 ? "" : "s", boot->seed_count,
+                    boot->seed_count == 1 ? "" : "s",
+                    fc_client_node_runs(cli) ? "see fedcat status"
+                                             : "peers will accept this node once the governors "
+                                               "have admitted its operator (fedcat apply)");
     return FC_EXIT_OK;
 }
 

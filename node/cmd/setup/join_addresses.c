@@ -262,6 +262,12 @@ static void merge(struct fc_join *join)
                 dropped += fc_bootfile_add_seed(&join->boot, from->seeds[rank].text) != FC_OK;
         }
     }
+    for (size_t i = 0; i < join->count; i++) {
+        const struct fc_join_address *address = &join->addresses[i];
+        if (address->status != FC_EXIT_OK && address->boot.seed_count > 0)
+            fc_cli_note(join->cli, "%s stays in bootstrap.json, and the node will retry it",
+                        address->text);
+    }
     if (dropped > 0)
         fc_cli_warn(join->cli, "left out %u entries: a node stores %d peers and %d seeds", dropped,
                     FC_BOOTFILE_NODES_MAX, FC_BOOTFILE_SEEDS_MAX);

@@ -322,9 +322,8 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, b
             fc_log_say(&d.log, FC_LOG_INFO, "answers at %s", fc_http_url(d.front.http));
         }
         if (fc_hash_is_zero(&d.service.operator_id)) {
-            fc_log_say(
-                &d.log, FC_LOG_INFO,
-                "not admitted yet: peers will accept this node once the governors have signed");
+            fc_log_say(&d.log, FC_LOG_INFO,
+                       "no certificate yet: a peer will send it once the governors have signed");
         }
         check_stemmer(&d);
         err = fc_daemon_serve(&d);
