@@ -116,7 +116,7 @@ def needed(tests: Tests, kind: str) -> list[str]:
 
 def run_suite(options: argparse.Namespace, sanitize: bool, results: Results) -> None:
     folder = "build-asan" if sanitize else "build-gcc"
-    bench = options.all or any(name.startswith("bench") for name in options.names)
+    bench = options.all or any(name.startswith(("bench", "lint")) for name in options.names)
     configure(folder, sanitize, bench and not sanitize)
     tests = select(list_tests(folder), options)
     if options.list:
