@@ -12,7 +12,7 @@ uint32_t fc_redraw_protected(const struct fc_view *view)
 void fc_redraw_on_membership(struct fc_view *view)
 {
     struct fc_redraw *redraw = &view->redraw;
-    if (view->host.bootstrap_count == 0)
+    if (view->host.bootstrap_count < 2)
         return;
     uint64_t nodes = fc_view_count_reachable(&view->host);
     if (nodes <= redraw->nodes + (redraw->nodes / 4))
@@ -33,7 +33,9 @@ bool fc_redraw_pick(struct fc_view *view, struct fc_key *out)
     if (view->now_us < fc_redraw_deadline_us(view))
         return false;
     for (uint32_t i = 0; i < view->count; i++) {
-        const struct fc_registry_place *place = &view->places[i];
+        struct fc_registry_place *place = &view->places[i];
+        /* Colluders accept every request, but a full honest node accepts only a swap. */
+        place->early = place->early || (place->ours && place->purpose == SEEK);
         chosen += place->state == ACTIVE && place->ours && !place->early && !place->named;
     }
     bool found = !view->dial_only && chosen < fc_redraw_protected(view) &&

@@ -1,7 +1,7 @@
 /* Redrawing a newcomer's neighbours. Those that it chose before it had the whole registry may all
- * be colluders, who can also have filled its other slots. So when a bootstrap peer makes the
- * registry much larger, the node chooses some neighbours anew. These functions only decide;
- * registry.c acts. */
+ * be colluders, who can also have filled its other slots. So when one of several bootstrap peers
+ * makes the registry much larger, the node chooses some neighbours anew. These functions only
+ * decide; registry.c acts. */
 #ifndef FC_NET_VIEW_REDRAW_H
 #define FC_NET_VIEW_REDRAW_H
 

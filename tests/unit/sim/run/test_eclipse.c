@@ -85,6 +85,20 @@ static void one_honest_peer_protects_the_registry_view(void **state)
     assert_true(MEASURE(ECLIPSED_WITH_HONEST) == 0);
 }
 
+/* Colluders fill the view first, so this takes the redraw of neighbours. */
+static void most_newcomers_get_an_honest_neighbour(void **state)
+{
+    (void)state;
+    play("federation: {kind: light, nodes: 200, spread: flood}\n"
+         "dishonest: [{what: eclipse, share: 50 %%}]\n"
+         "bootstrap: {peers: 8, honest: 1, eclipsed_after: 60 s}\n"
+         "workload: [{rate: 1/s, from: 10 s}]\n"
+         "faults: [{at: 30 s, what: join, count: 40}]\n"
+         "run: {for: 90 s, settle: 0}\n");
+    const struct fc_warning *later = fc_warnings_find(&summary.warnings, "eclipse-later");
+    assert_in_range(later ? later->count : 0, 0, 14);
+}
+
 /* HyParView joins through one random peer. */
 static void hyparview_is_as_safe_as_its_contact(void **state)
 {
@@ -238,6 +252,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_view_that_asks_all_peers_matches_the_hypergeometric_law),
         cmocka_unit_test(one_honest_peer_protects_the_registry_view),
+        cmocka_unit_test(most_newcomers_get_an_honest_neighbour),
         cmocka_unit_test(hyparview_is_as_safe_as_its_contact),
         cmocka_unit_test(only_dishonest_peers_eclipse_without_breaking_an_invariant),
         cmocka_unit_test(each_newcomer_has_a_row),
