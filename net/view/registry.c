@@ -6,6 +6,7 @@
 #include "net/view/output.h"
 #include "net/view/pick.h"
 #include "net/view/registry_priv.h"
+#include "net/view/roles.h"
 #include "store/base/list.h"
 
 static bool is_in_use(void *ctx, const struct fc_key *key)
@@ -53,16 +54,8 @@ struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc
     return NULL;
 }
 
-static bool is_named(const struct fc_view *view, const struct fc_key *key)
-{
-    for (uint32_t i = 0; i < view->named_count; i++)
-        if (fc_key_eq(&view->named[i], key))
-            return true;
-    return false;
-}
-
 /* NULL when out of memory: the link then closes unused when its other end sees fit. */
-static struct fc_registry_place *add(struct fc_view *view, const struct fc_key *key)
+struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key)
 {
     if (!fc_list_room(view->places, view->count, view->cap))
         return NULL;
@@ -70,7 +63,7 @@ static struct fc_registry_place *add(struct fc_view *view, const struct fc_key *
     uint64_t idle_us = view->count > CROWD ? CROWD_US : IDLE_US;
     *place = (struct fc_registry_place){.key = *key,
                                         .state = CONTACT,
-                                        .named = is_named(view, key),
+                                        .named = fc_roles_is_named(view, key),
                                         .due_us = view->now_us + idle_us};
     return place;
 }
@@ -97,7 +90,7 @@ static uint32_t active_low(const struct fc_view *view)
     return view->host.active_max > 1 ? view->host.active_max - 1 : 1;
 }
 
-static uint32_t degree(const struct fc_view *view)
+uint32_t fc_registry_degree(const struct fc_view *view)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
@@ -113,19 +106,12 @@ static uint32_t near_count(const struct fc_view *view)
     return count;
 }
 
-static bool is_dial_only(struct fc_view *view, const struct fc_key *key)
-{
-    struct fc_view_node node;
-    return view->host.find_node(view->host.ctx, key, &node) && !node.can_dial &&
-           !fc_view_can_dial(&view->host, key);
-}
-
 /* Records a link that another node opened. False when out of memory. */
 static bool add_inbound(struct fc_view *view, const struct fc_key *key)
 {
-    if (is_dial_only(view, key))
+    if (fc_roles_is_dial_only(view, key))
         return fc_served_add(&view->served, key, FC_SERVED_IDLE, view->now_us);
-    return add(view, key) != NULL;
+    return fc_registry_add(view, key) != NULL;
 }
 
 static uint64_t jitter(struct fc_view *view, uint64_t value_us)
@@ -135,11 +121,11 @@ static uint64_t jitter(struct fc_view *view, uint64_t value_us)
 
 /* -- looking for neighbours ------------------------------------------------------------------- */
 
-static void seek_later(struct fc_view *view)
+void fc_registry_seek_later(struct fc_view *view)
 {
     uint32_t doublings = view->rejected < SEEK_DOUBLINGS_MAX ? view->rejected : SEEK_DOUBLINGS_MAX;
     uint64_t at_us = view->now_us + jitter(view, (uint64_t)SEEK_MIN_US << doublings);
-    if (degree(view) < active_low(view) && at_us < view->seek_at_us)
+    if (fc_registry_degree(view) < active_low(view) && at_us < view->seek_at_us)
         view->seek_at_us = at_us;
 }
 
@@ -147,13 +133,13 @@ static void failed(struct fc_view *view, enum fc_registry_purpose purpose)
 {
     if (purpose == SEEK)
         view->rejected++;
-    seek_later(view);
+    fc_registry_seek_later(view);
 }
 
 static void ask(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_view_message message = {.kind = FC_VIEW_NEIGHBOR};
-    bool alone = degree(view) == 0;
+    bool alone = fc_registry_degree(view) == 0;
     if (view->dial_only)
         message.priority = place->named ? FC_VIEW_HIGH : fc_hubs_priority(view);
     else if (alone)
@@ -173,13 +159,16 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
 {
     struct fc_view *view = ctx;
     const struct fc_registry_place *place = fc_registry_find(view, key);
-    return (!place || (place->state == CONTACT && !place->ours)) &&
-           !fc_view_noted(&view->avoided, key, view->now_us) && !is_named(view, key);
+    /* A dial-only node has few links and may have few hubs, so it does not wait for an audit. */
+    bool idle = place && place->state == CONTACT &&
+                (!place->ours || (view->dial_only && place->purpose == AUDIT));
+    return (!place || idle) && !fc_view_noted(&view->avoided, key, view->now_us) &&
+           !fc_roles_is_named(view, key);
 }
 
 static bool may_audit(void *ctx, const struct fc_key *key)
 {
-    return !fc_registry_find(ctx, key) && !is_named(ctx, key);
+    return !fc_registry_find(ctx, key) && !fc_roles_is_named(ctx, key);
 }
 
 static bool start(struct fc_view *view, const struct fc_key *key, enum fc_registry_purpose purpose)
@@ -187,7 +176,7 @@ static bool start(struct fc_view *view, const struct fc_key *key, enum fc_regist
     struct fc_registry_place *place = fc_registry_find(view, key);
     bool is_open = place != NULL;
     if (!place)
-        place = add(view, key);
+        place = fc_registry_add(view, key);
     if (!place)
         return false;
     place->purpose = purpose;
@@ -206,7 +195,7 @@ static bool start(struct fc_view *view, const struct fc_key *key, enum fc_regist
 static void seek(struct fc_view *view)
 {
     struct fc_key key;
-    uint32_t have = degree(view), asks = 0;
+    uint32_t have = fc_registry_degree(view), asks = 0;
     view->seek_at_us = NEVER;
     view->starved = false;
     for (uint32_t i = 0; i < view->count; i++)
@@ -218,7 +207,7 @@ static void seek(struct fc_view *view)
         if (!found || !start(view, &key, SEEK)) {
             view->starved = true;
             view->rejected++;
-            seek_later(view);
+            fc_registry_seek_later(view);
             return;
         }
     }
@@ -253,7 +242,7 @@ static void audit_hubs(struct fc_view *view)
     view->audit_at_us = view->now_us + jitter(view, AUDIT_US);
     if (is_auditing(view))
         return;
-    if (degree(view) >= active_low(view) && fc_hubs_pick_better(view, &key))
+    if (fc_registry_degree(view) >= active_low(view) && fc_hubs_pick_better(view, &key))
         start(view, &key, SWAP);
     if (fc_hubs_may_audit(view) && fc_view_pick(&view->host, may_audit, view, &key))
         start(view, &key, AUDIT);
@@ -351,7 +340,7 @@ static void retire(struct fc_view *view, struct fc_registry_place *place, uint64
     view->host.retire(view->host.ctx, &key);
 }
 
-static void disconnect(struct fc_view *view, struct fc_registry_place *place)
+void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_key key = place->key;
     bool was_active = place->state == ACTIVE;
@@ -390,7 +379,7 @@ static bool make_room(struct fc_view *view, const struct fc_key *asker)
     view->evicted_us[view->evicted_us[0] <= view->evicted_us[1] ? 0 : 1] =
         view->now_us + EVICTION_US;
     fc_view_note(&view->favoured, asker, view->now_us + FAVOUR_US);
-    disconnect(view, victim);
+    fc_registry_disconnect(view, victim);
     return true;
 }
 
@@ -413,7 +402,7 @@ static void on_neighbor(struct fc_view *view, const struct fc_key *key,
     if (place->state == LEAVING)
         return; /* a moment ago it was a neighbour: its patience ends with the link */
     if (!accepted)
-        accepted = degree(view) < view->host.active_max;
+        accepted = fc_registry_degree(view) < view->host.active_max;
     if (!accepted && message->priority != FC_VIEW_LOW)
         accepted = make_room(view, key);
     fc_view_send(&view->host, key,
@@ -438,7 +427,7 @@ static void shed(struct fc_view *view, const struct fc_key *newcomer,
     if (!victim)
         victim = fc_registry_find(view, newcomer);
     if (victim)
-        disconnect(view, victim);
+        fc_registry_disconnect(view, victim);
 }
 
 /* Gives up links until the view is within its bound. */
@@ -446,11 +435,11 @@ static void trim(struct fc_view *view)
 {
     for (;;) {
         struct fc_registry_place *victim = view->dial_only ? fc_hubs_surplus(view) : NULL;
-        if (!victim && degree(view) > view->host.active_max)
+        if (!victim && fc_registry_degree(view) > view->host.active_max)
             victim = random_victim(view, &view->host.self);
         if (!victim)
             return;
-        disconnect(view, victim);
+        fc_registry_disconnect(view, victim);
     }
 }
 
@@ -458,9 +447,10 @@ static void on_accepted(struct fc_view *view, struct fc_registry_place *place)
 {
     struct fc_key key = place->key;
     enum fc_registry_purpose purpose = place->purpose;
-    bool full = !view->dial_only && !place->named && degree(view) >= view->host.active_max;
+    bool full =
+        !view->dial_only && !place->named && fc_registry_degree(view) >= view->host.active_max;
     if (full && purpose == SEEK) { /* others came first */
-        disconnect(view, place);
+        fc_registry_disconnect(view, place);
         return;
     }
     for (uint32_t i = 0; view->dial_only && purpose == NEAR && i < view->count; i++)
@@ -472,7 +462,7 @@ static void on_accepted(struct fc_view *view, struct fc_registry_place *place)
         shed(view, &key, purpose);
     if (view->dial_only)
         trim(view);
-    seek_later(view);
+    fc_registry_seek_later(view);
 }
 
 static void on_reply(struct fc_view *view, const struct fc_key *key, bool accepted)
@@ -481,7 +471,7 @@ static void on_reply(struct fc_view *view, const struct fc_key *key, bool accept
     if (place->state == ACTIVE || place->state == LEAVING) /* both asked */
         return;
     if (place->state == CONTACT && accepted) {
-        disconnect(view, place); /* it took too long */
+        fc_registry_disconnect(view, place); /* it took too long */
     } else if (place->state == ASKED && accepted) {
         on_accepted(view, place);
     } else if (place->state == ASKED) {
@@ -550,93 +540,17 @@ static void on_message(struct fc_view *view, const struct fc_key *key, struct fc
 
 /* -- links ------------------------------------------------------------------------------------ */
 
-/* Moves the links of nodes that withdrew their last endpoint to the dial-only ones. A link that
- * this node dialled stays where it is. */
-static void demote(struct fc_view *view)
-{
-    for (uint32_t i = view->count; i-- > 0;) {
-        const struct fc_registry_place *place = &view->places[i];
-        enum fc_served_state state = place->state == ACTIVE ? FC_SERVED_ACTIVE : FC_SERVED_IDLE;
-        if (place->ours || place->state == LEAVING || !is_dial_only(view, &place->key) ||
-            !fc_served_add(&view->served, &place->key, state, view->now_us))
-            continue;
-        view->places[i] = view->places[--view->count];
-        seek_later(view);
-    }
-}
-
-/* The reverse, for nodes that announced an endpoint. They keep their link if there is room. */
-static void promote(struct fc_view *view)
-{
-    for (uint32_t i = view->served.count; i-- > 0;) {
-        if (i >= view->served.count || !fc_view_can_dial(&view->host, &view->served.peers[i].key))
-            continue;
-        struct fc_served_peer peer = view->served.peers[i];
-        struct fc_registry_place *place = add(view, &peer.key);
-        fc_served_remove(&view->served, &peer.key);
-        if (!place) {
-            view->host.drop(view->host.ctx, &peer.key);
-            continue;
-        }
-        place->due_us = peer.close_us;
-        if (peer.state != FC_SERVED_IDLE)
-            place->state = peer.state == FC_SERVED_ACTIVE ? ACTIVE : LEAVING;
-        if (place->state == ACTIVE && degree(view) > view->host.active_max)
-            disconnect(view, place);
-    }
-}
-
-static void read_named(struct fc_view *view)
-{
-    struct fc_key keys[FC_VIEW_NAMED_MAX];
-    uint32_t count = view->host.named ? view->host.named(view->host.ctx, keys) : 0;
-    for (uint32_t i = count; i-- > 0;)
-        if (fc_key_eq(&keys[i], &view->host.self))
-            keys[i] = keys[--count];
-    if (count == view->named_count &&
-        (count == 0 || memcmp(keys, view->named, count * sizeof *keys) == 0))
-        return;
-    if (!view->named)
-        view->named = malloc(sizeof keys);
-    if (!view->named)
-        return; /* until the next change of membership */
-    memcpy(view->named, keys, count * sizeof *keys);
-    view->named_count = count;
-    view->named_at_us = view->seek_at_us = view->now_us;
-    for (uint32_t i = 0; i < view->count; i++) {
-        struct fc_registry_place *place = &view->places[i];
-        place->named = is_named(view, &place->key);
-        place->near &= !place->named;
-    }
-}
-
-static void read_role(struct fc_view *view)
-{
-    struct fc_view_node self;
-    bool dial_only =
-        view->host.find_node(view->host.ctx, &view->host.self, &self) && !self.can_dial;
-    if (dial_only == view->dial_only)
-        return;
-    view->dial_only = dial_only;
-    view->seek_at_us = view->now_us;
-    for (uint32_t i = 0; i < view->count; i++)
-        view->places[i].near = false;
-}
-
 static void on_membership(struct fc_view *view, uint64_t now_us)
 {
     view->now_us = now_us;
-    read_role(view);
-    read_named(view);
+    fc_roles_update(view);
     fc_redraw_on_membership(view);
-    demote(view);
-    promote(view);
     trim(view);
     view->hubs.settled_count = 0;
     if (view->starved) { /* there may be someone now */
         view->starved = false;
         view->rejected = 0;
-        seek_later(view);
+        fc_registry_seek_later(view);
     }
 }
 
@@ -665,7 +579,7 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
         place->purpose = NAMED;
     else if (place->purpose == AUDIT && came_back && !view->dial_only)
         place->purpose = SWAP;
-    else if (degree(view) < active_low(view))
+    else if (fc_registry_degree(view) < active_low(view))
         place->purpose = SEEK;
     place->state = CONTACT;
     place->due_us = view->now_us + CONTACT_US;

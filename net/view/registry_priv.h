@@ -69,6 +69,14 @@ struct fc_view {
 
 /* NULL: no link or dial. The pointer is valid until the next call to the host. */
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key);
+/* Records an idle link with a reachable node. NULL: out of memory. */
+struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key);
+/* Ends a neighbourship; an active link carries updates for a few more seconds. */
+void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
+/* The number of reachable neighbours, without the named hubs. */
+uint32_t fc_registry_degree(const struct fc_view *view);
+/* Schedules a search for neighbours if there are too few. */
+void fc_registry_seek_later(struct fc_view *view);
 /* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
 bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
 

@@ -200,6 +200,16 @@ static void nodes_leave_a_dead_hub_and_return(void **state)
     assert_int_equal(load(2), before);
 }
 
+static void the_only_spare_hub_takes_over_during_its_audit(void **state)
+{
+    (void)state;
+    start((struct scene){.nodes = 54, .hubs = 4});
+    run(60ULL * SECOND);
+    fc_light_crash(scene.light, 2);
+    run(SECOND / 2);
+    expect_links(3, 3);
+}
+
 static void a_late_hub_gets_its_share(void **state)
 {
     (void)state;
@@ -350,6 +360,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_thousand_spread_evenly_and_then_stay),
         TEST(nodes_leave_a_dead_hub_and_return),
+        TEST(the_only_spare_hub_takes_over_during_its_audit),
         TEST(a_late_hub_gets_its_share),
         TEST(one_hub_in_a_thousand_nodes_is_found),
         TEST(two_hubs_find_each_other),

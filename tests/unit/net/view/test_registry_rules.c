@@ -24,6 +24,7 @@ static struct {
     struct fc_view *view;
     struct node nodes[NODES]; /* the first is the view's own; some at the end have no endpoint */
     uint8_t operators[NODES];
+    bool changed[NODES]; /* has announced or withdrawn its endpoint */
     struct fc_rng rng;
     uint64_t now_us;
 } host;
@@ -44,7 +45,7 @@ static void node_at(void *ctx, size_t index, struct fc_view_node *out)
     (void)ctx;
     *out = (struct fc_view_node){.key = key_of(index),
                                  .participant = {{host.operators[index]}},
-                                 .can_dial = index < FIRST_MUTE};
+                                 .can_dial = (index < FIRST_MUTE) != host.changed[index]};
 }
 static bool find_node(void *ctx, const struct fc_key *key, struct fc_view_node *out)
 {
@@ -417,6 +418,45 @@ static void messages_of_other_views_are_passed_over(void **state)
     assert_int_equal(host.nodes[1].punished, 1);
 }
 
+static void a_full_hub_drops_the_link_that_is_needed_least(void **state)
+{
+    (void)state;
+    enum { THIRD = FIRST_MUTE, SECOND, FIRST, LATE = FIRST_MUTE + ACTIVE_MAX };
+    assert_true(ask(THIRD, FC_VIEW_LOW));
+    assert_true(ask(SECOND, FC_VIEW_SWAP));
+    assert_true(ask(FIRST, FC_VIEW_HIGH));
+    assert_true(ask(FIRST + 1, FC_VIEW_HIGH));
+    assert_true(ask(LATE, FC_VIEW_HIGH));
+    assert_true(host.nodes[THIRD].retired && !host.nodes[SECOND].retired);
+    assert_int_equal(host.nodes[THIRD].said.kind, FC_VIEW_DISCONNECT);
+    assert_false(ask(LATE + 1, FC_VIEW_SWAP));
+    assert_true(ask(LATE + 1, FC_VIEW_HIGH));
+    assert_true(host.nodes[SECOND].retired);
+    assert_false(ask(LATE + 2, FC_VIEW_HIGH));
+    tick(3ULL * SECOND_US);
+    assert_false(host.nodes[THIRD].open || host.nodes[SECOND].open);
+    tick(57ULL * SECOND_US);
+    assert_false(host.nodes[LATE + 2].open);
+    assert_true(is_neighbour(&host.nodes[FIRST]));
+}
+
+static void a_neighbour_may_announce_or_withdraw_its_endpoint(void **state)
+{
+    (void)state;
+    for (size_t i = 1; i <= ACTIVE_MAX; i++) {
+        assert_true(ask(i, FC_VIEW_LOW));
+    }
+    assert_true(ask(FIRST_MUTE, FC_VIEW_LOW));
+    assert_true(ask(FIRST_MUTE + 1, FC_VIEW_LOW));
+    host.changed[1] = host.changed[FIRST_MUTE] = true;
+    fc_view_registry.on_membership(host.view, host.now_us);
+    assert_true(is_neighbour(&host.nodes[1]) && is_neighbour(&host.nodes[FIRST_MUTE]));
+    host.changed[FIRST_MUTE + 1] = true; /* for this one there is no room */
+    fc_view_registry.on_membership(host.view, host.now_us);
+    assert_true(host.nodes[FIRST_MUTE + 1].retired);
+    assert_int_equal(neighbours(), ACTIVE_MAX);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -430,6 +470,8 @@ int main(void)
         TEST(a_neighbour_stays_one_over_its_other_link),
         TEST(nothing_is_waited_for_without_end),
         TEST(an_idle_link_is_closed),
+        TEST(a_full_hub_drops_the_link_that_is_needed_least),
+        TEST(a_neighbour_may_announce_or_withdraw_its_endpoint),
         TEST(a_neighbour_that_leaves_is_replaced_first),
         TEST(an_answer_that_comes_too_late_is_declined),
         TEST(messages_of_other_views_are_passed_over),

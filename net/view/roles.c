@@ -1,0 +1,102 @@
+#include "net/view/roles.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "net/view/registry_priv.h"
+
+bool fc_roles_is_named(const struct fc_view *view, const struct fc_key *key)
+{
+    for (uint32_t i = 0; i < view->named_count; i++)
+        if (fc_key_eq(&view->named[i], key))
+            return true;
+    return false;
+}
+
+bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key)
+{
+    struct fc_view_node node;
+    return view->host.find_node(view->host.ctx, key, &node) && !node.can_dial &&
+           !fc_view_can_dial(&view->host, key);
+}
+
+/* Moves the links of nodes that withdrew their last endpoint to the dial-only ones. A link that
+ * this node dialled stays where it is. */
+static void demote(struct fc_view *view)
+{
+    for (uint32_t i = view->count; i-- > 0;) {
+        const struct fc_registry_place *place = &view->places[i];
+        enum fc_served_state state = place->state == ACTIVE ? FC_SERVED_ACTIVE : FC_SERVED_IDLE;
+        if (place->ours || place->state == LEAVING || !fc_roles_is_dial_only(view, &place->key) ||
+            !fc_served_add(&view->served, &place->key, state, view->now_us))
+            continue;
+        view->places[i] = view->places[--view->count];
+        fc_registry_seek_later(view);
+    }
+}
+
+/* The reverse, for nodes that announced an endpoint. They keep their link if there is room. */
+static void promote(struct fc_view *view)
+{
+    for (uint32_t i = view->served.count; i-- > 0;) {
+        if (i >= view->served.count || !fc_view_can_dial(&view->host, &view->served.peers[i].key))
+            continue;
+        struct fc_served_peer peer = view->served.peers[i];
+        struct fc_registry_place *place = fc_registry_add(view, &peer.key);
+        fc_served_remove(&view->served, &peer.key);
+        if (!place) {
+            view->host.drop(view->host.ctx, &peer.key);
+            continue;
+        }
+        place->due_us = peer.close_us;
+        if (peer.state != FC_SERVED_IDLE)
+            place->state = peer.state == FC_SERVED_ACTIVE ? ACTIVE : LEAVING;
+        if (place->state == ACTIVE && fc_registry_degree(view) > view->host.active_max)
+            fc_registry_disconnect(view, place);
+    }
+}
+
+static void read_named(struct fc_view *view)
+{
+    struct fc_key keys[FC_VIEW_NAMED_MAX];
+    uint32_t count = view->host.named ? view->host.named(view->host.ctx, keys) : 0;
+    for (uint32_t i = count; i-- > 0;)
+        if (fc_key_eq(&keys[i], &view->host.self))
+            keys[i] = keys[--count];
+    if (count == view->named_count &&
+        (count == 0 || memcmp(keys, view->named, count * sizeof *keys) == 0))
+        return;
+    if (!view->named)
+        view->named = malloc(sizeof keys);
+    if (!view->named)
+        return; /* until the next change of membership */
+    memcpy(view->named, keys, count * sizeof *keys);
+    view->named_count = count;
+    view->named_at_us = view->seek_at_us = view->now_us;
+    for (uint32_t i = 0; i < view->count; i++) {
+        struct fc_registry_place *place = &view->places[i];
+        place->named = fc_roles_is_named(view, &place->key);
+        place->near &= !place->named;
+    }
+}
+
+static void read_role(struct fc_view *view)
+{
+    struct fc_view_node self;
+    bool dial_only =
+        view->host.find_node(view->host.ctx, &view->host.self, &self) && !self.can_dial;
+    if (dial_only == view->dial_only)
+        return;
+    view->dial_only = dial_only;
+    view->seek_at_us = view->now_us;
+    for (uint32_t i = 0; i < view->count; i++)
+        view->places[i].near = false;
+}
+
+void fc_roles_update(struct fc_view *view)
+{
+    read_role(view);
+    read_named(view);
+    demote(view);
+    promote(view);
+}
