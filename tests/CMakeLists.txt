@@ -117,7 +117,17 @@ set(wrap_aside -Wl,--wrap=fc_frozen_out)
 # Random seeds rarely have the circumstances that these two need.
 set(find_taken_back run ${here}/sim/regressions/taken-back-as-lost.yaml)
 set(find_aside run ${here}/sim/regressions/incarnation-not-carried.yaml)
-foreach(rule sync graft signature root frozen takedown taken_back aside)
+# These must violate one invariant in particular, in a scenario of their own.
+set(wrap_links -Wl,--wrap=fc_hubs_wanted)
+set(wrap_visits -Wl,--wrap=fc_visits_tick)
+set(wrap_removed -Wl,--wrap=fc_proof_review)
+set(says_links "only dials out")
+set(says_visits "is eclipsed")
+set(says_removed "no longer a member")
+foreach(rule links visits removed)
+    set(find_${rule} run ${here}/broken/${rule}.yaml)
+endforeach()
+foreach(rule sync graft signature root frozen takedown taken_back aside links visits removed)
     if(NOT DEFINED broken_${rule})
         set(broken_${rule} ${rule}.c)
     endif()
@@ -129,7 +139,7 @@ foreach(rule sync graft signature root frozen takedown taken_back aside)
     target_link_libraries(broken_${rule} PRIVATE fc_sim)
     target_link_options(broken_${rule} PRIVATE ${wrap_${rule}})
     target_compile_options(broken_${rule} PRIVATE -Wno-missing-prototypes)
-    fc_add_test(sim_check_broken_${rule} NEEDS broken_${rule}
+    fc_add_test(sim_check_broken_${rule} NEEDS broken_${rule} ENVIRONMENT "SAYS=${says_${rule}}"
                 COMMAND ${here}/broken/run $<TARGET_FILE:broken_${rule}> ${find_${rule}})
 endforeach()
 

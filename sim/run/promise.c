@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/run/bootstrap.h"
-#include "sim/run/hubs.h"
 #include "sim/run/priv.h"
+#include "sim/run/reach.h"
 #include "store/base/list.h"
 #include "store/ledger/frozen.h"
 
@@ -235,18 +235,36 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
     return newest;
 }
 
-/* Honest, up, a member's, and neither stranded nor kept from the others by dishonest peers. */
-static bool counts(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+/* Honest, up, a member's, and not kept from the others by dishonest bootstrap peers. */
+static bool takes_part(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
     return present && fc_world_is_up(run->fleet.world, node) && run->honest[node] &&
-           !fc_eclipse_is_cut_off(run, node) && fc_hubs_is_member(run, present, node) &&
-           fc_hubs_has_peer(run, present, node);
+           !fc_eclipse_is_cut_off(run, node) && fc_reach_is_member(run, present, node);
+}
+
+static bool counts(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+{
+    return takes_part(run, present, node) && fc_reach_has_peer(run, present, node);
+}
+
+static void warn_of_stranded(struct fc_run *run)
+{
+    const struct fc_ledger *present = present_ledger(run);
+    uint32_t members = 0, stranded = 0;
+    for (uint32_t i = 0; i < fc_world_count(run->fleet.world); i++) {
+        bool member = takes_part(run, present, i);
+        members += member;
+        stranded += member && !fc_reach_has_peer(run, present, i);
+    }
+    fc_warn(&run->warnings, "stranded", members > 1 ? stranded : 0,
+            "at the end a node knew no honest, running member that it could link to, so it was "
+            "not required to converge");
 }
 
 bool fc_promise_is_member(struct fc_run *run, uint32_t node)
 {
     const struct fc_ledger *present = present_ledger(run);
-    return present && fc_hubs_is_member(run, present, node);
+    return present && fc_reach_is_member(run, present, node);
 }
 
 bool fc_promise_counts(struct fc_run *run, uint32_t node)
@@ -540,6 +558,7 @@ void fc_promise_end(struct fc_run *run, bool converged)
         converged = fc_promise_is_converged(run);
     if (run->fleet.light || run->failure[0] != 0)
         return;
+    warn_of_stranded(run);
     uint32_t victim = fc_eclipse_find_victim(run);
     if (victim != FC_WORLD_NONE) {
         fc_promise_broken(run, "%s is eclipsed although one of its bootstrap peers is honest",

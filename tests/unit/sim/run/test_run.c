@@ -439,6 +439,42 @@ static void random_federations_can_be_read(void **state)
     }
 }
 
+static void random_federations_have_hubs_and_dishonest_lists(void **state)
+{
+    (void)state;
+    unsigned hubs = 0, crowded = 0, dying = 0, lists = 0;
+    for (unsigned seed = 0; seed < 500; seed++) {
+        struct fc_scenario scenario;
+        struct fc_scenario_error error;
+        char text[16];
+        snprintf(text, sizeof text, "%u", seed);
+        assert_int_equal(fc_check_scenario(text, &scenario, &error), FC_OK);
+        bool has_hubs = scenario.class_count != 0;
+        hubs += has_hubs;
+        crowded += has_hubs && scenario.federation.nodes - scenario.classes[0].pick.count > 32;
+        for (uint32_t i = 0; i < scenario.fault_count; i++)
+            dying += scenario.faults[i].kind == FC_FAULT_CRASH && scenario.faults[i].for_us == 0;
+        lists += scenario.bootstrap.peers > 1 && scenario.bootstrap.honest == 1;
+        fc_scenario_finish(&scenario);
+    }
+    assert_true(hubs > 150 && crowded > 5 && dying > 30 && lists > 50);
+}
+
+static void nodes_without_a_hub_are_reported(void **state)
+{
+    (void)state;
+    struct fc_summary summary = play("federation: {nodes: 5, dials_only: 80 %}\n"
+                                     "workload: [{rate: 2/s, from: 3 s}]\n"
+                                     "faults: [{at: 6 s, what: crash, nodes: [0]}]\n"
+                                     "run: {for: 12 s, probe: yes}\n",
+                                     0);
+    assert_string_equal(summary.failure, "");
+    assert_true(summary.value[FC_MEASURE_DELIVERY] < 1);
+    const struct fc_warning *warning = fc_warnings_find(&summary.warnings, "stranded");
+    assert_non_null(warning);
+    assert_int_equal(warning->count, 4);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -460,6 +496,8 @@ int main(void)
         cmocka_unit_test(a_head_from_the_future_is_waited_for),
         cmocka_unit_test(a_static_view_has_no_other_links),
         cmocka_unit_test(a_run_can_stop_early),
+        cmocka_unit_test(nodes_without_a_hub_are_reported),
+        cmocka_unit_test(random_federations_have_hubs_and_dishonest_lists),
         cmocka_unit_test(random_federations_can_be_read)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,19 +1,19 @@
 /* Which members can link to each other, given that dial-only nodes accept no connections. */
-#ifndef FC_SIM_RUN_HUBS_H
-#define FC_SIM_RUN_HUBS_H
+#ifndef FC_SIM_RUN_REACH_H
+#define FC_SIM_RUN_REACH_H
 
 #include "sim/run/priv.h"
 
 /* Whether a full node is a member's, according to `ledger`. */
-bool fc_hubs_is_member(const struct fc_run *run, const struct fc_ledger *ledger, uint32_t node);
+bool fc_reach_is_member(const struct fc_run *run, const struct fc_ledger *ledger, uint32_t node);
 /* Whether a running node knows of an honest, running member that it can link to. `present` is the
  * ledger that decides membership. A node without one is stranded: no protocol could update it. */
-bool fc_hubs_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node);
+bool fc_reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node);
 /* The last reachable node to which the invariants apply, if there are dial-only nodes and another
  * such hub remains for them. FC_WORLD_NONE otherwise. */
-uint32_t fc_hubs_spare(struct fc_run *run);
+uint32_t fc_reach_spare_hub(struct fc_run *run);
 /* Runs until each dial-only node is linked to two hubs, or to the only one. Reports a violated
  * invariant if that takes too long. */
-void fc_hubs_await_links(struct fc_run *run);
+void fc_reach_await_links(struct fc_run *run);
 
 #endif

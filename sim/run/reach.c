@@ -1,4 +1,4 @@
-#include "sim/run/hubs.h"
+#include "sim/run/reach.h"
 
 enum {
     SECOND_US = 1000000,
@@ -7,14 +7,14 @@ enum {
     NEIGHBOURS = 2 * FC_PEERS_ACTIVE_MAX, /* more than a dial-only node can have */
 };
 
-bool fc_hubs_is_member(const struct fc_run *run, const struct fc_ledger *ledger, uint32_t node)
+bool fc_reach_is_member(const struct fc_run *run, const struct fc_ledger *ledger, uint32_t node)
 {
     struct fc_key key = fc_world_node_key(run->fleet.world, node);
     struct fc_node known;
     return fc_ledger_node(ledger, &key, &known) == FC_OK;
 }
 
-bool fc_hubs_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+bool fc_reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
     const struct fc_world *world = run->fleet.world;
     const struct fc_ledger *own = fc_replica_ledger(fc_world_replica(world, node));
@@ -22,9 +22,9 @@ bool fc_hubs_has_peer(const struct fc_run *run, const struct fc_ledger *present,
     for (uint32_t peer = 0; peer < fc_world_count(world); peer++) {
         if (peer == node || !run->honest[peer] || !fc_world_is_up(world, peer) ||
             (dials_only && fc_fleet_dials_only(&run->fleet, peer)) ||
-            !fc_hubs_is_member(run, present, peer))
+            !fc_reach_is_member(run, present, peer))
             continue;
-        if (fc_hubs_is_member(run, own, peer) ||
+        if (fc_reach_is_member(run, own, peer) ||
             (!run->left[peer] && fc_world_is_contact(world, node, peer)))
             return true;
     }
@@ -51,7 +51,7 @@ static struct census take_census(struct fc_run *run)
     return census;
 }
 
-uint32_t fc_hubs_spare(struct fc_run *run)
+uint32_t fc_reach_spare_hub(struct fc_run *run)
 {
     struct census census = take_census(run);
     return census.dial_only != 0 && census.hubs > 1 ? census.last_hub : FC_WORLD_NONE;
@@ -78,7 +78,7 @@ static uint32_t find_short_of_links(struct fc_run *run)
     return FC_WORLD_NONE;
 }
 
-void fc_hubs_await_links(struct fc_run *run)
+void fc_reach_await_links(struct fc_run *run)
 {
     uint32_t node = find_short_of_links(run);
     for (int s = 0; node != FC_WORLD_NONE && s < LINKED_WITHIN_S; s++) {
