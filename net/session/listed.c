@@ -101,6 +101,7 @@ enum fc_err fc_listed_replace(struct fc_core *core, const struct fc_bootstrap *e
             const struct fc_listed *old = core->listed ? fc_listed_find(core, key) : NULL;
             peer = &list[peers++];
             peer->info = old ? old->info : (struct fc_bootstrap_info){.key = *key, .reason = ""};
+            peer->misses = old ? old->misses : 0;
         }
         ok = add_endpoint(peer, entries[i].endpoint);
     }
@@ -126,6 +127,11 @@ static void note(struct fc_core *core, const struct fc_key *key, enum fc_bootstr
 {
     struct fc_listed *peer = fc_listed_find(core, key);
     if (!peer)
+        return;
+    /* An outdated endpoint must not hide the answer that comes from another. */
+    peer->misses = state == FC_BOOTSTRAP_UNREACHABLE ? peer->misses + 1 : 0;
+    if (peer->info.state == FC_BOOTSTRAP_NOT_ADMITTED && peer->misses > 0 &&
+        peer->misses < peer->endpoint_count)
         return;
     peer->info.state = state;
     peer->info.reason = reason;

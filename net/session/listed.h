@@ -8,7 +8,8 @@ struct fc_listed {
     struct fc_bootstrap_info info;
     struct fc_span *endpoints; /* copies */
     uint32_t endpoint_count, endpoint_cap;
-    bool removed; /* the ledger shows that it was a member's node and no longer is */
+    uint32_t misses; /* failed dials since the last answer */
+    bool removed;    /* the ledger shows that it was a member's node and no longer is */
 };
 
 /* Replaces the list. Entries with one key become one peer, and peers that stay keep their state.

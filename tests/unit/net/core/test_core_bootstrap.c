@@ -215,6 +215,22 @@ static void the_list_can_be_replaced(void **state)
     assert_int_equal(state_of(0), FC_BOOTSTRAP_NOT_ADMITTED);
 }
 
+static void an_outdated_endpoint_does_not_hide_a_refusal(void **state)
+{
+    (void)state;
+    const struct fc_bootstrap list[] = {scene.list[1],
+                                        {scene.list[1].key, fc_span_str("tcp://127.0.0.1:2")}};
+    assert_int_equal(fc_core_set_bootstrap(scene.node.core, list, 2), FC_OK);
+    for (int i = 0; i < 3; i++) {
+        struct fc_event failed = {
+            .kind = FC_EVENT_DIAL_FAILED, .key = list[0].key, .refused = i == 0};
+        core_node_tick(&scene.node);
+        assert_int_equal(core_node_step(&scene.node, failed), FC_OK);
+        assert_int_equal(state_of(0), i < 2 ? FC_BOOTSTRAP_NOT_ADMITTED : FC_BOOTSTRAP_UNREACHABLE);
+        scene.node.now_us += 8 * SECOND_US;
+    }
+}
+
 static void stalled_syncs_do_not_hold_up_the_last_peer(void **state)
 {
     (void)state;
@@ -268,6 +284,7 @@ int main(void)
         TEST(a_removed_peer_gets_nothing_even_after_a_restart),
         TEST(a_stale_revocation_does_not_shut_out_a_member),
         TEST(the_list_can_be_replaced),
+        TEST(an_outdated_endpoint_does_not_hide_a_refusal),
         TEST(stalled_syncs_do_not_hold_up_the_last_peer),
         TEST(a_stalled_feed_is_taken_over),
         TEST(stalled_feeds_do_not_keep_all_slots),

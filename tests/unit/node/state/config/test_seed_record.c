@@ -36,7 +36,7 @@ static void addresses_are_normalised(void **state)
                                       "dns://[::1",
                                       "dns://127.0.0.1:0/a.test",
                                       "dns://127.0.0.1:65589/a.test",
-                                      ID ".test",
+                                      (ID ".test"),
                                       "https://a.test"};
     struct fc_seed_address seed;
     (void)state;
