@@ -186,6 +186,12 @@ uint64_t fc_host_random(void *ctx, uint64_t below)
     return fc_rng_below(&core->rng, below);
 }
 
+static size_t host_node_count(void *ctx)
+{
+    const struct fc_core *core = ctx;
+    return fc_ledger_node_count(fc_replica_ledger(core->config.replica));
+}
+
 struct fc_spread_host fc_host_spread(struct fc_core *core)
 {
     return (struct fc_spread_host){.ctx = core,
@@ -202,6 +208,7 @@ struct fc_spread_host fc_host_spread(struct fc_core *core)
                                    .drop = host_drop,
                                    .punish = host_punish,
                                    .random = fc_host_random,
+                                   .node_count = host_node_count,
                                    .limit = fc_core_limit,
                                    .ops = core->spread_ops,
                                    .fanout = core->config.spread_fanout};

@@ -92,6 +92,7 @@ struct fc_spread_host {
      * as "plumtree-link-limit". May be NULL. */
     void (*limit)(void *ctx, const char *code, uint64_t value);
     const struct fc_spread_ops *ops; /* the table that create() is called through */
+    size_t (*node_count)(void *ctx); /* how many nodes the federation has; may be NULL */
 };
 
 struct fc_spread_ops {

@@ -293,6 +293,7 @@ struct fc_spread_host fc_light_spread_host(struct fc_light_node *node)
                                    .push_item = host_push_item,
                                    .announce = host_announce,
                                    .settle = host_settle,
+                                   .node_count = host_node_count,
                                    .send = host_send_spread,
                                    .holds = host_holds,
                                    .missing = host_missing,
