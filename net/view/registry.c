@@ -7,7 +7,6 @@
 #include "net/view/pick.h"
 #include "net/view/registry_priv.h"
 #include "net/view/roles.h"
-#include "store/base/list.h"
 
 static bool is_in_use(void *ctx, const struct fc_key *key)
 {
@@ -46,36 +45,6 @@ static void destroy(struct fc_view *view)
 
 /* -- places ----------------------------------------------------------------------------------- */
 
-struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key)
-{
-    for (uint32_t i = 0; i < view->count; i++)
-        if (fc_key_eq(&view->places[i].key, key))
-            return &view->places[i];
-    return NULL;
-}
-
-/* NULL when out of memory: the link then closes unused when its other end sees fit. */
-struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key)
-{
-    if (!fc_list_room(view->places, view->count, view->cap))
-        return NULL;
-    struct fc_registry_place *place = &view->places[view->count++];
-    uint64_t idle_us = view->count > CROWD ? CROWD_US : IDLE_US;
-    *place = (struct fc_registry_place){.key = *key,
-                                        .state = CONTACT,
-                                        .named = fc_roles_is_named(view, key),
-                                        .due_us = view->now_us + idle_us};
-    return place;
-}
-
-/* Drops the link, or the dial, with the place; `place` is another one's then. */
-static void leave(struct fc_view *view, struct fc_registry_place *place)
-{
-    struct fc_key key = place->key;
-    *place = view->places[--view->count];
-    view->host.drop(view->host.ctx, &key);
-}
-
 static uint32_t near_max(const struct fc_view *view)
 {
     return view->host.active_max * 2 / 5;
@@ -88,14 +57,6 @@ static uint32_t active_low(const struct fc_view *view)
     if (view->dial_only)
         return fc_hubs_wanted(view);
     return view->host.active_max > 1 ? view->host.active_max - 1 : 1;
-}
-
-uint32_t fc_registry_degree(const struct fc_view *view)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < view->count; i++)
-        count += view->places[i].state == ACTIVE && !view->places[i].named;
-    return count;
 }
 
 static uint32_t near_count(const struct fc_view *view)
@@ -121,7 +82,7 @@ static uint64_t jitter(struct fc_view *view, uint64_t value_us)
 
 /* -- looking for neighbours ------------------------------------------------------------------- */
 
-void fc_registry_seek_later(struct fc_view *view)
+static void seek_later(struct fc_view *view)
 {
     uint32_t doublings = view->rejected < SEEK_DOUBLINGS_MAX ? view->rejected : SEEK_DOUBLINGS_MAX;
     uint64_t at_us = view->now_us + jitter(view, (uint64_t)SEEK_MIN_US << doublings);
@@ -133,7 +94,7 @@ static void failed(struct fc_view *view, enum fc_registry_purpose purpose)
 {
     if (purpose == SEEK)
         view->rejected++;
-    fc_registry_seek_later(view);
+    seek_later(view);
 }
 
 static void ask(struct fc_view *view, struct fc_registry_place *place)
@@ -154,21 +115,9 @@ static void ask(struct fc_view *view, struct fc_registry_place *place)
     fc_view_send(&view->host, &key, message);
 }
 
-/* Links others opened and left idle are as good as any; all else that has a place is in use. */
-bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
-{
-    struct fc_view *view = ctx;
-    const struct fc_registry_place *place = fc_registry_find(view, key);
-    /* A dial-only node has few links and may have few hubs, so it does not wait for an audit. */
-    bool idle = place && place->state == CONTACT &&
-                (!place->ours || (view->dial_only && place->purpose == AUDIT));
-    return (!place || idle) && !fc_view_noted(&view->avoided, key, view->now_us) &&
-           !fc_roles_is_named(view, key);
-}
-
 static bool may_audit(void *ctx, const struct fc_key *key)
 {
-    return !fc_registry_find(ctx, key) && !fc_roles_is_named(ctx, key);
+    return !fc_registry_find(ctx, key) && !fc_registry_is_named(ctx, key);
 }
 
 static bool start(struct fc_view *view, const struct fc_key *key, enum fc_registry_purpose purpose)
@@ -207,7 +156,7 @@ static void seek(struct fc_view *view)
         if (!found || !start(view, &key, SEEK)) {
             view->starved = true;
             view->rejected++;
-            fc_registry_seek_later(view);
+            seek_later(view);
             return;
         }
     }
@@ -331,28 +280,6 @@ static struct fc_registry_place *slowest(struct fc_view *view, bool near,
     return victim;
 }
 
-/* Make before break: the link serves on for a while, and both ends move to others. */
-static void retire(struct fc_view *view, struct fc_registry_place *place, uint64_t for_us)
-{
-    struct fc_key key = place->key;
-    place->state = LEAVING;
-    place->due_us = view->now_us + for_us;
-    view->host.retire(view->host.ctx, &key);
-}
-
-void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place)
-{
-    struct fc_key key = place->key;
-    bool was_active = place->state == ACTIVE;
-    fc_view_note(&view->avoided, &key, view->now_us + AVOID_US);
-    fc_view_send(&view->host, &key, (struct fc_view_message){.kind = FC_VIEW_DISCONNECT});
-    place = fc_registry_find(view, &key); /* sending may close */
-    if (place && was_active)
-        retire(view, place, LEAVE_US);
-    else if (place)
-        leave(view, place);
-}
-
 /* A few evictions in a while, whoever asks for them, and no operator gets two places by one: a
  * storm of joins, or a neighbour that plays one, leaves most of a view as it is. */
 static bool may_evict(struct fc_view *view, const struct fc_key *asker)
@@ -462,7 +389,7 @@ static void on_accepted(struct fc_view *view, struct fc_registry_place *place)
         shed(view, &key, purpose);
     if (view->dial_only)
         trim(view);
-    fc_registry_seek_later(view);
+    seek_later(view);
 }
 
 static void on_reply(struct fc_view *view, const struct fc_key *key, bool accepted)
@@ -493,9 +420,9 @@ static void on_disconnect(struct fc_view *view, const struct fc_key *key)
     if (place->state == LEAVING)
         return; /* both gave it up */
     if (place->state == ACTIVE)
-        retire(view, place, 2 * LEAVE_US); /* the other end closes it */
+        fc_registry_retire(view, place, 2 * LEAVE_US); /* the other end closes it */
     else
-        leave(view, place);
+        fc_registry_leave(view, place);
     if (view->dial_only) {
         fc_hubs_on_lost(view);
         fc_hubs_on_refused(view, key);
@@ -550,7 +477,7 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
     if (view->starved) { /* there may be someone now */
         view->starved = false;
         view->rejected = 0;
-        fc_registry_seek_later(view);
+        seek_later(view);
     }
 }
 
@@ -611,7 +538,7 @@ static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t n
     if (!place)
         return;
     struct fc_registry_place lost = *place;
-    leave(view, place);
+    fc_registry_leave(view, place);
     if (lost.state == ACTIVE) {
         miss(view, key);
         fc_hubs_on_lost(view);
@@ -633,7 +560,7 @@ static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t
     if (!place)
         return;
     if (!place->ours || place->state == LEAVING) {
-        leave(view, place);
+        fc_registry_leave(view, place);
         return;
     }
     if (place->state == ACTIVE)
@@ -652,7 +579,7 @@ static void on_unreachable(struct fc_view *view, const struct fc_key *key, uint6
     if (!place || place->state != DIALLING)
         return;
     enum fc_registry_purpose purpose = place->purpose;
-    leave(view, place);
+    fc_registry_leave(view, place);
     miss(view, key);
     failed(view, purpose);
 }
@@ -681,7 +608,7 @@ static void run_due(struct fc_view *view, struct fc_registry_place *place)
         place->due_us = view->now_us + CROWD_US;
         return;
     }
-    leave(view, place);
+    fc_registry_leave(view, place);
     if (due.state == DIALLING)
         miss(view, &due.key);
     else if (due.state == ASKED)

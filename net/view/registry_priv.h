@@ -67,6 +67,8 @@ struct fc_view {
     uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */
 };
 
+/* The functions of places.c. */
+
 /* NULL: no link or dial. The pointer is valid until the next call to the host. */
 struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc_key *key);
 /* Records an idle link with a reachable node. NULL: out of memory. */
@@ -75,8 +77,11 @@ struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_
 void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
 /* The number of reachable neighbours, without the named hubs. */
 uint32_t fc_registry_degree(const struct fc_view *view);
-/* Schedules a search for neighbours if there are too few. */
-void fc_registry_seek_later(struct fc_view *view);
+/* Drops the link or dial at once. `place` holds another node afterwards. */
+void fc_registry_leave(struct fc_view *view, struct fc_registry_place *place);
+/* Make before break: the link carries updates for a while, and both ends move to others. */
+void fc_registry_retire(struct fc_view *view, struct fc_registry_place *place, uint64_t for_us);
+bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key);
 /* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
 bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
 

@@ -5,14 +5,6 @@
 
 #include "net/view/registry_priv.h"
 
-bool fc_roles_is_named(const struct fc_view *view, const struct fc_key *key)
-{
-    for (uint32_t i = 0; i < view->named_count; i++)
-        if (fc_key_eq(&view->named[i], key))
-            return true;
-    return false;
-}
-
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key)
 {
     struct fc_view_node node;
@@ -31,7 +23,7 @@ static void demote(struct fc_view *view)
             !fc_served_add(&view->served, &place->key, state, view->now_us))
             continue;
         view->places[i] = view->places[--view->count];
-        fc_registry_seek_later(view);
+        view->seek_at_us = view->now_us;
     }
 }
 
@@ -75,7 +67,7 @@ static void read_named(struct fc_view *view)
     view->named_at_us = view->seek_at_us = view->now_us;
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
-        place->named = fc_roles_is_named(view, &place->key);
+        place->named = fc_registry_is_named(view, &place->key);
         place->near &= !place->named;
     }
 }

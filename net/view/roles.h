@@ -5,7 +5,6 @@
 
 #include "net/view/view.h"
 
-bool fc_roles_is_named(const struct fc_view *view, const struct fc_key *key);
 /* A bootstrap peer is not dial-only, whatever the registry says. */
 bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key);
 /* Reads the roles of this node and its peers again. The view may exceed its bound afterwards. */
