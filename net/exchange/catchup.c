@@ -50,6 +50,13 @@ void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char
     end(core, load, true);
 }
 
+bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
+                        uint64_t after_us)
+{
+    uint64_t took_us = core->now_us - load->begun_us;
+    return took_us >= after_us && load->bytes_in < took_us / FC_SECOND_US * FC_SLOW_BYTES_PER_S;
+}
+
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session)
 {
     for (uint32_t i = 0; i < core->load_count; i++) {

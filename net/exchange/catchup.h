@@ -69,12 +69,12 @@ void fc_catchup_settle(struct fc_core *core); /* applies completed transfers whe
 void fc_catchup_failed(struct fc_core *core, struct fc_catchup *load, const char *why);
 void fc_catchup_closed(struct fc_core *core, const struct fc_session *session);
 void fc_catchup_reset(struct fc_core *core);
-
-/* catchup_schedule.c: which feed next, and from whom */
-void fc_catchup_schedule(struct fc_core *core);
 /* Whether the transfer has run for this long and is below FC_SLOW_BYTES_PER_S. */
 bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
                         uint64_t after_us);
+
+/* catchup_schedule.c: which feed next, and from whom */
+void fc_catchup_schedule(struct fc_core *core);
 
 /* catchup_paused.c: interrupted full syncs wait for a peer to send the rest */
 struct fc_paused {

@@ -71,13 +71,6 @@ static struct fc_pending *candidate(struct fc_core *core, struct fc_session *ses
     return NULL;
 }
 
-bool fc_catchup_is_slow(const struct fc_core *core, const struct fc_catchup *load,
-                        uint64_t after_us)
-{
-    uint64_t took_us = core->now_us - load->begun_us;
-    return took_us >= after_us && load->bytes_in < took_us / FC_SECOND_US * FC_SLOW_BYTES_PER_S;
-}
-
 /* Whether a peer with priority waits for this feed, or for any slot. */
 static bool blocks_priority(const struct fc_core *core, const struct fc_catchup *load)
 {

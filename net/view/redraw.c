@@ -26,7 +26,8 @@ void fc_redraw_on_membership(struct fc_view *view)
     redraw->at_us = view->now_us + SPACING_US;
 }
 
-bool fc_redraw_pick(struct fc_view *view, struct fc_key *out)
+bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
+                    struct fc_key *out)
 {
     struct fc_redraw *redraw = &view->redraw;
     uint32_t chosen = 0;
@@ -39,7 +40,7 @@ bool fc_redraw_pick(struct fc_view *view, struct fc_key *out)
         chosen += place->state == ACTIVE && place->ours && !place->early && !place->named;
     }
     bool found = !view->dial_only && chosen < fc_redraw_protected(view) &&
-                 fc_view_pick(&view->host, fc_registry_may_seek, view, out);
+                 fc_view_pick(&view->host, usable, view, out);
     redraw->attempts = found ? redraw->attempts - 1 : 0;
     redraw->at_us = view->now_us + SPACING_US;
     return found;

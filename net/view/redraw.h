@@ -17,7 +17,8 @@ struct fc_redraw {     /* all zero at first */
 uint32_t fc_redraw_protected(const struct fc_view *view);
 void fc_redraw_on_membership(struct fc_view *view);
 /* A node to ask with swap now. False: none is due. */
-bool fc_redraw_pick(struct fc_view *view, struct fc_key *out);
+bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
+                    struct fc_key *out);
 uint64_t fc_redraw_deadline_us(const struct fc_view *view);
 
 #endif

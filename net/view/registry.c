@@ -632,7 +632,7 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
     if (view->audit_at_us <= now_us)
         (view->dial_only ? audit_hubs : audit)(view);
     struct fc_key key;
-    if (fc_redraw_pick(view, &key))
+    if (fc_redraw_pick(view, fc_registry_may_seek, &key))
         start(view, &key, SWAP);
     fc_visits_tick(&view->visits, now_us);
 }
