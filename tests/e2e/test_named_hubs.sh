@@ -1,0 +1,48 @@
+#!/bin/bash
+# A dial-only node stays linked to the hubs that its configuration names, and says what became of each name.
+. "$(dirname "$0")/lib.sh"
+
+# shellcheck disable=SC2034 # read by lib.sh
+LEGAL=([twin1]="Twins Ltd" [twin2]="Twins Ltd")
+found hub provider twin1 twin2
+config=$SCRATCH/provider/fedcat.yaml
+sed -i "/^ *- 'tcp:/d; s/^listen:.*/listen: []/" "$config"
+name_hubs() {
+    sed -i '/^hubs:/d' "$config"
+    echo "hubs: [$1]" >>"$config"
+}
+state_is() { # NAME STATE
+    [ "$(fc provider status --json | jq -r --arg name "$1" '.hubs[] | select(.name == $name).state')" = "$2" ]
+}
+named_peers() {
+    fc provider peers --json | jq -r '.[] | select(.named).key'
+}
+key=$(fc hub status --json | jq -r .node_key)
+
+name_hubs "'tcp://127.0.0.1:7400'"
+refused 2 'hubs: .* is not a node key' fc provider run --check
+
+name_hubs "'Operator of hub', 'Nobody', 'Twins Ltd', 'Operator of provider'"
+start provider
+eventually 60 state_is "Operator of hub" linked
+eventually 60 state_is "Twins Ltd" ambiguous
+state_is Nobody unknown || fail "an unknown name is not reported"
+state_is "Operator of provider" no_endpoint || fail "a member without an endpoint is not reported"
+grep -q 'hubs: "Nobody": no such node' "$SCRATCH/provider.log" || fail "the log lacks the unknown name"
+[ "$(named_peers)" = "$key" ] || fail "peers does not mark the hub"
+fc provider status >"$SCRATCH/out"
+grep -q "^hubs  *Operator of hub (node ${key:0:12}): linked" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
+
+name_hubs "'${key:0:12}'"
+kill -HUP "${PID[provider]}"
+eventually 30 state_is "${key:0:12}" linked
+kill_hard hub
+eventually 30 state_is "${key:0:12}" connecting
+start hub
+eventually 90 state_is "${key:0:12}" linked
+
+name_hubs ""
+kill -HUP "${PID[provider]}"
+eventually 30 state_is "${key:0:12}" ""
+[ -z "$(named_peers)" ] || fail "peers still marks the hub"
+stop provider
