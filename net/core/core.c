@@ -165,11 +165,25 @@ void fc_core_destroy(struct fc_core *core)
 
 /* -- a step ----------------------------------------------------------------------------------- */
 
+/* The module remembers records as held that were rolled back, and would ignore their announcements.
+ * No link is open, so it has nothing to lose. Without memory for a new one, the old one stays. */
+static void restart_spread(struct fc_core *core)
+{
+    struct fc_spread_host host = fc_host_spread(core);
+    struct fc_spread *fresh = NULL;
+    if (core->spread_ops->create(&host, &fresh) != FC_OK) {
+        return;
+    }
+    core->spread_ops->destroy(core->spread);
+    core->spread = fresh;
+}
+
 static void on_reset(struct fc_core *core)
 {
     fc_catchup_reset(core);
     for (uint32_t i = 0; i < core->session_count; i++)
         fc_session_close(core, core->sessions[i], FC_GOODBYE_SHUTDOWN, "starts afresh");
+    restart_spread(core);
     for (uint32_t i = 0; i < core->peer_count; i++)
         core->peers[i]->cursor_epoch = 0;
     struct fc_arrival_mark mark = fc_replica_arrival_mark(core->config.replica);

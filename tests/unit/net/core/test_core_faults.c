@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "net/spread/plumtree.h"
 #include "tests/support/inside.h"
 #include "tests/support/rng.h"
 
@@ -155,6 +156,34 @@ static void a_failed_commit_starts_afresh(void **state)
     assert_true(fc_world_converge(world, 30 * second_us));
     fc_world_run(world, 5 * second_us);
     assert_int_equal(open_links(world, 1), 2);
+    fc_world_destroy(world);
+}
+
+static unsigned spreads_created;
+
+static enum fc_err create_counted(const struct fc_spread_host *host, struct fc_spread **spread)
+{
+    spreads_created++;
+    return fc_spread_plumtree.create(host, spread);
+}
+
+/* Otherwise it would take the record for held, and let the cursor pass its next announcement. */
+static void the_broadcast_module_forgets_what_was_rolled_back(void **state)
+{
+    (void)state;
+    struct fc_spread_ops counted = fc_spread_plumtree;
+    counted.create = create_counted;
+    struct fc_world_config config = {.seed = 5, .spread = &counted};
+    struct fc_world *world;
+    assert_int_equal(fc_world_create(&config, &world), FC_OK);
+    fc_world_admit(world, fc_world_add(world, "a", FC_WORLD_NONE, false), 0);
+    fc_world_admit(world, fc_world_add(world, "b", 0, true), 0);
+    assert_true(fc_world_converge(world, 30 * second_us));
+    assert_int_equal(spreads_created, 2);
+    fc_world_fail_commit(world, 1, FC_E_FULL);
+    assert_int_equal(fc_world_put(world, 0, "urn:offer:1", "{}"), FC_OK);
+    assert_true(fc_world_converge(world, 30 * second_us));
+    assert_int_equal(spreads_created, 3);
     fc_world_destroy(world);
 }
 
@@ -321,6 +350,7 @@ int main(void)
         cmocka_unit_test(links_that_take_little_lose_nothing),
         cmocka_unit_test(one_seed_is_one_trace),
         cmocka_unit_test(a_failed_commit_starts_afresh),
+        cmocka_unit_test(the_broadcast_module_forgets_what_was_rolled_back),
         cmocka_unit_test(a_head_from_the_future_waits),
         cmocka_unit_test(few_links_are_enough),
         cmocka_unit_test(many_missing_contents_are_pulled),
