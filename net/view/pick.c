@@ -84,17 +84,24 @@ static size_t gcd(size_t a, size_t b)
 /* A step of about 0.618 of the registry spreads any run of visits evenly over it. */
 struct fc_view_walk fc_view_walk_begin(const struct fc_view_host *host, uint64_t start)
 {
-    size_t count = host->node_count(host->ctx), step = (size_t)((uint64_t)count * 618 / 1000);
+    size_t count = 0;
+    const uint32_t *index = host->reachable ? host->reachable(host->ctx, &count) : NULL;
+    if (!index)
+        count = host->node_count(host->ctx);
+    size_t step = (size_t)((uint64_t)count * 618 / 1000);
     while (gcd(count, step) > 1)
         step++;
-    return (struct fc_view_walk){
-        .host = host, .count = count, .step = step, .at = count ? (size_t)(start % count) : 0};
+    return (struct fc_view_walk){.host = host,
+                                 .index = index,
+                                 .count = count,
+                                 .step = step,
+                                 .at = count ? (size_t)(start % count) : 0};
 }
 
 bool fc_view_walk_next(struct fc_view_walk *walk, struct fc_view_node *out)
 {
     while (walk->visited < walk->count) {
-        walk->host->node_at(walk->host->ctx, walk->at, out);
+        walk->host->node_at(walk->host->ctx, walk->index ? walk->index[walk->at] : walk->at, out);
         walk->visited++;
         walk->at += walk->step;
         if (walk->at >= walk->count)

@@ -18,6 +18,7 @@ bool fc_view_pick_bootstrap(const struct fc_view_host *host,
 /* Iterator over the nodes with an endpoint, in an order that makes the first ones a fair sample. */
 struct fc_view_walk {
     const struct fc_view_host *host;
+    const uint32_t *index; /* the host's, or NULL */
     size_t count, step, at, visited;
 };
 struct fc_view_walk fc_view_walk_begin(const struct fc_view_host *host, uint64_t start);

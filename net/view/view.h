@@ -33,6 +33,10 @@ struct fc_view_host {
     bool (*find_node)(void *ctx, const struct fc_key *key, struct fc_view_node *out);
     size_t (*node_count)(void *ctx);
     void (*node_at)(void *ctx, size_t index, struct fc_view_node *out);
+    /* An index of the nodes with an endpoint, as arguments for node_at, valid during one call to
+     * the view. It saves scanning a large registry. May be NULL, or return NULL: there is no index.
+     */
+    const uint32_t *(*reachable)(void *ctx, size_t *count);
     /* A random operator first, then one of its nodes, so that one with many nodes gets no more
      * weight. False: that operator has none; there may be others. */
     bool (*draw_node)(void *ctx, struct fc_view_node *out);

@@ -401,6 +401,7 @@ void fc_light_destroy(struct fc_light *light)
     free(light->deltas);
     free(light->arrivals);
     free(light->feeds);
+    free(light->reachable);
     free(light->nodes);
     free(light);
 }

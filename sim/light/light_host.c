@@ -1,5 +1,6 @@
 /* What view and spread modules may ask of a light node. */
 #include "sim/light/light_priv.h"
+#include "store/base/list.h"
 
 static struct fc_light_peer *open_peer(struct fc_light_node *node, const struct fc_key *key)
 {
@@ -44,6 +45,24 @@ static void host_node_at(void *ctx, size_t index, struct fc_view_node *out)
 {
     const struct fc_light_node *node = ctx;
     describe(node, fc_light_registry_at(node, (uint32_t)index), out);
+}
+
+/* One index serves all nodes that know the whole registry, which only grows. */
+static const uint32_t *host_reachable(void *ctx, size_t *count)
+{
+    const struct fc_light_node *node = ctx;
+    struct fc_light *light = node->light;
+    if (!(fc_light_knowledge(light, fc_light_index(node)) & FC_KNOWS_REGISTRY))
+        return NULL;
+    for (; light->indexed < light->registered; light->indexed++) {
+        if (fc_network_dials_only(light->network, light->indexed))
+            continue;
+        if (!fc_list_room_of(light->reachable, light->reachable_count))
+            abort();
+        light->reachable[light->reachable_count++] = light->indexed;
+    }
+    *count = light->reachable_count;
+    return light->reachable;
 }
 
 static bool host_draw_node(void *ctx, struct fc_view_node *out)
@@ -270,6 +289,7 @@ struct fc_view_host fc_light_view_host(struct fc_light_node *node)
         .find_node = host_find_node,
         .node_count = host_node_count,
         .node_at = host_node_at,
+        .reachable = host_reachable,
         .draw_node = host_draw_node,
         .dial = host_dial,
         .drop = host_drop,

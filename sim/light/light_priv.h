@@ -80,6 +80,8 @@ struct fc_light {
     uint32_t protocol_count;
     struct fc_light_join *join; /* NULL: there are no newcomers */
     uint32_t registered;        /* nodes below this number are in the registry */
+    uint32_t *reachable;        /* those with an endpoint among the first `indexed` nodes */
+    uint32_t reachable_count, indexed;
     struct fc_light_feed *feeds;
     struct fc_light_delta *deltas;
     struct fc_arrival *arrivals; /* of each delta, as modules see it; index: its number + 1 */
