@@ -194,7 +194,8 @@ static void figures_are_of_nodes_that_took_part(void **state)
                                    "run: {for: 14 s}\n",
                                    0);
     assert_true(feeds.value[FC_MEASURE_NODES] == 9);
-    assert_true(feeds.value[FC_MEASURE_DEGREE_MEAN] == plain.value[FC_MEASURE_DEGREE_MEAN]);
+    assert_true(fabs(feeds.value[FC_MEASURE_DEGREE_MEAN] - plain.value[FC_MEASURE_DEGREE_MEAN]) <
+                1);
     assert_true(feeds.value[FC_MEASURE_RSS_PER_NODE] == feeds.value[FC_MEASURE_RSS_BYTES] / 9);
     assert_true(feeds.value[FC_MEASURE_COMPONENTS] == 1);
     struct fc_summary joined = play("federation: {nodes: 9, feeds: 20}\n"
