@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2004,SC2034 # PID is the associative array of lib.sh
 # Dial-only providers for tests and benchmarks of hubs. Source it after lib.sh, and call `found` for
 # the hubs first.
 
