@@ -97,13 +97,13 @@ static bool newer_stays(const struct fc_core *core, const struct fc_session *old
     return !inbound == self_is_lower;
 }
 
-/* The last quarter of the links is reserved for reachable nodes. */
+/* The last eighth of the links is reserved for reachable nodes. */
 static bool has_room(const struct fc_core *core, const struct fc_session *session)
 {
     uint32_t links_max = core->config.links_max;
     if (!session->inbound && fc_listed_find(core, &session->key))
         return true; /* others must not be able to crowd out an honest bootstrap peer */
-    if (core->session_count <= links_max - (links_max / 4))
+    if (core->session_count <= links_max * 7 / 8)
         return true;
     return core->session_count <= links_max &&
            !(session->inbound && fc_probe_dials_only(core, &session->key));
