@@ -15,6 +15,7 @@ struct fc_spread {
     struct fc_spread_host host;
     struct link *links;
     uint32_t count, cap;
+    uint64_t settle_at_us; /* no link settles earlier */
 };
 
 static enum fc_err create(const struct fc_spread_host *host, struct fc_spread **out)
@@ -23,6 +24,7 @@ static enum fc_err create(const struct fc_spread_host *host, struct fc_spread **
     if (!*out)
         return FC_E_NOMEM;
     (*out)->host = *host;
+    (*out)->settle_at_us = NEVER;
     if ((*out)->host.fanout == 0)
         (*out)->host.fanout = FC_EAGER_FANOUT;
     return FC_OK;
@@ -51,12 +53,21 @@ static void on_open(struct fc_spread *spread, const struct fc_key *key, uint64_t
     spread->links[spread->count++] = (struct link){.key = *key, .settle_at_us = NEVER};
 }
 
+static void find_deadline(struct fc_spread *spread)
+{
+    spread->settle_at_us = NEVER;
+    for (uint32_t i = 0; i < spread->count; i++)
+        if (spread->links[i].settle_at_us < spread->settle_at_us)
+            spread->settle_at_us = spread->links[i].settle_at_us;
+}
+
 static void on_closed(struct fc_spread *spread, const struct fc_key *key, uint64_t now_us)
 {
     (void)now_us;
     struct link *link = find(spread, key);
     if (link)
         *link = spread->links[--spread->count];
+    find_deadline(spread);
 }
 
 static void choose(struct fc_spread *spread, const struct link *from)
@@ -94,6 +105,8 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
         if (link->settle_at_us == NEVER)
             link->settle_at_us = now_us + FC_EAGER_CURSOR_US / 4 * 3 +
                                  spread->host.random(spread->host.ctx, FC_EAGER_CURSOR_US / 2);
+        if (link->settle_at_us < spread->settle_at_us)
+            spread->settle_at_us = link->settle_at_us;
     }
 }
 
@@ -111,6 +124,8 @@ static void on_bytes(struct fc_spread *spread, const struct fc_key *key, struct 
 
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
+    if (spread->settle_at_us > now_us)
+        return;
     for (uint32_t i = 0; i < spread->count; i++) {
         struct link *link = &spread->links[i];
         if (link->settle_at_us > now_us)
@@ -118,15 +133,12 @@ static void on_tick(struct fc_spread *spread, uint64_t now_us)
         link->settle_at_us = NEVER;
         spread->host.settle(spread->host.ctx, &link->key, false);
     }
+    find_deadline(spread);
 }
 
 static uint64_t deadline_us(const struct fc_spread *spread)
 {
-    uint64_t at_us = NEVER;
-    for (uint32_t i = 0; i < spread->count; i++)
-        if (spread->links[i].settle_at_us < at_us)
-            at_us = spread->links[i].settle_at_us;
-    return at_us;
+    return spread->settle_at_us;
 }
 
 const struct fc_spread_ops fc_spread_eager = {
