@@ -64,7 +64,7 @@ void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint16_t l
     if (!recent->is_wanted || recent->held < recent->wanted)
         return;
     fc_tree_forget_wanted(spread, recent);
-    if (link != FC_GROUP_NONE && recent->asked == link)
+    if (recent->asked == link && fc_tree_is_open(spread, link))
         spread->links[link].unserved /= 2;
 }
 
@@ -222,6 +222,8 @@ static void push_to(struct fc_spread *spread, uint16_t link, const struct fc_spr
     bool by_tree = recent && recent->is_held && recent->from != FC_RECENT_FETCHED;
     uint32_t tag = by_tree ? fc_tree_tag(recent->hops + 1u, recent->far, flags)
                            : fc_tree_tag(FC_SPREAD_HOPS, FC_SPREAD_FAR_UNKNOWN, flags);
+    if (by_tree && recent->lender)
+        tag = fc_tree_borrowed_tag(recent->hops + 1u, recent->lender, 0);
     bool held = recent && recent->is_held && recent->held >= item->version;
     if (held && !flags && !recent->is_wanted && fc_recent_has(recent, FC_RECENT_KNOWN, link))
         return; /* it is on its way there */
@@ -258,7 +260,11 @@ static void on_graft(struct fc_spread *spread, uint16_t link,
     for (uint32_t i = 0; i < message->items.count && fc_tree_is_open(spread, link); i++) {
         struct fc_spread_item item;
         fc_spread_get_item(&at, &item);
-        group = group_for(spread, fc_tree_group_of(spread, &item));
+        const struct fc_recent *recent = fc_recents_find(&spread->recents, item.id);
+        bool borrowed = recent && recent->lender;
+        if (borrowed) /* the lender's tree is broken somewhere, and only its own updates mend it */
+            spread->links[link].bypass_until_us = spread->now_us + FC_TREE_BYPASS_US;
+        group = borrowed ? NULL : group_for(spread, fc_tree_group_of(spread, &item));
         if (group)
             lead(spread, group, link);
         push_to(spread, link, &item, 0);

@@ -3,7 +3,8 @@
 #include <assert.h>
 #include <stdlib.h>
 
-enum { WAYS = 8, USED_SHIFT = 23 }; /* a use is dated to some 8 s */
+enum { SHORT_SHIFT = 12, SET_SHIFT = 16 }; /* bits of a hash that are left out */
+enum { WAYS = 8, USED_SHIFT = 23 };        /* a use is dated to some 8 s */
 _Static_assert(sizeof(struct fc_group) + sizeof(struct fc_group_links) == 56,
                "thousands of nodes with thousands of groups");
 
@@ -56,11 +57,38 @@ void fc_groups_finish(struct fc_groups *groups)
     *groups = (struct fc_groups){0};
 }
 
+static uint32_t hash_of(uint32_t id)
+{
+    return id * 2654435769u;
+}
+
 /* A group is found in one of the few places of its set. */
-static struct fc_group_place *set_of(const struct fc_groups *groups, uint32_t id)
+static struct fc_group_place *set_at(const struct fc_groups *groups, uint32_t hash)
 {
     uint32_t sets = groups->cap / WAYS;
-    return groups->places + (size_t)((id * 2654435769u) >> 16 & (sets - 1)) * WAYS;
+    return groups->places + (size_t)(hash >> SET_SHIFT & (sets - 1)) * WAYS;
+}
+
+static struct fc_group_place *set_of(const struct fc_groups *groups, uint32_t id)
+{
+    return set_at(groups, hash_of(id));
+}
+
+uint32_t fc_group_short_id(uint32_t id)
+{
+    uint32_t short_id = hash_of(id) >> SHORT_SHIFT;
+    return short_id ? short_id : 1;
+}
+
+const struct fc_group *fc_groups_find_short(const struct fc_groups *groups, uint32_t short_id)
+{
+    const struct fc_group_place *set = groups->cap ? set_at(groups, short_id << SHORT_SHIFT) : NULL;
+    const struct fc_group_place *best = NULL;
+    for (int i = 0; set && i < WAYS; i++)
+        if (set[i].id != 0 && fc_group_short_id(set[i].id) == short_id &&
+            (!best || set[i].id < best->id))
+            best = &set[i];
+    return best ? row(groups, best->at) : NULL;
 }
 
 struct fc_group *fc_groups_find(struct fc_groups *groups, uint32_t id, uint64_t now_us)

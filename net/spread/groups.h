@@ -10,7 +10,7 @@
 enum {
     FC_GROUPS_MAX = 65536,
     FC_GROUPS_LINKS_MAX = 2048, /* links are numbered from 0 */
-    FC_GROUP_OFFERS = 8,        /* distances kept per group */
+    FC_GROUP_OFFERS = 7,        /* distances kept per group */
     FC_GROUPS_FAR_UNKNOWN = 0xffff,
     FC_GROUP_NONE = 0xffff, /* no link */
     FC_GROUP_SELF = 0xfffe, /* news of this group begins here */
@@ -35,7 +35,10 @@ struct fc_group {
     uint8_t withdrawn : 1; /* and no neighbour may be one: they were told so */
     uint8_t changed : 1;   /* its distance, which neighbours are to be told */
     uint8_t marked : 1;    /* free for use within one step */
+    uint8_t grown : 1;     /* an update or a distance has come */
+    uint8_t borrowed;      /* updates that this node published along other trees */
     uint8_t usual;         /* as `far`, when news came last; 0: unknown */
+    uint16_t updated;      /* when the last update came; units are the user's */
     uint16_t far;          /* from who publishes to here; units are the user's */
     uint16_t low;          /* the lowest of it since news came last */
     struct fc_group_offer offers[FC_GROUP_OFFERS]; /* an unknown distance ends the list */
@@ -52,6 +55,10 @@ void fc_groups_finish(struct fc_groups *groups);
 
 /* NULL: not there. Pointers hold until the next fc_groups_add. */
 struct fc_group *fc_groups_find(struct fc_groups *groups, uint32_t id, uint64_t now_us);
+/* 20 bits that name a group in a push; never 0. */
+uint32_t fc_group_short_id(uint32_t id);
+/* Of several groups with this short id, the one with the lowest id. NULL: there is none. */
+const struct fc_group *fc_groups_find_short(const struct fc_groups *groups, uint32_t short_id);
 /* A new one; another may go for it if `evict`. NULL: no room, or no memory. */
 struct fc_group *fc_groups_add(struct fc_groups *groups, uint32_t id, bool evict, uint64_t now_us);
 /* All of them in turn: `*at` begins at 0. NULL at the end. */

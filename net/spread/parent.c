@@ -168,6 +168,18 @@ static void follow(struct fc_spread *spread, struct fc_group *group, uint16_t li
         spread->prune_at_us = spread->now_us + FC_TREE_OVERLAP_US;
 }
 
+/* Neighbours are told of a much shorter route at once, so that a tree that was built while the
+ * overlay was still forming does not wait for updates to become short. */
+static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t far)
+{
+    if (far < group->far - group->far / 4) {
+        group->changed = true;
+        if (spread->repair_at_us > spread->now_us + FC_TREE_SETTLE_US)
+            spread->repair_at_us = spread->now_us + FC_TREE_SETTLE_US;
+    }
+    group->far = far;
+}
+
 static void change(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
     if (group->before != link && is_former(spread, group))
@@ -176,7 +188,7 @@ static void change(struct fc_spread *spread, struct fc_group *group, uint16_t li
     follow(spread, group, link);
     fc_group_set_eager(group, link);
     fc_group_set_lazy(group, group->before);
-    group->far = over(spread, group, link);
+    set_far(spread, group, over(spread, group, link));
     if (group->far < group->low)
         group->low = group->far;
 }
@@ -242,7 +254,7 @@ static void hear(struct fc_spread *spread, struct fc_group *group, uint16_t link
     bool known = far != FC_SPREAD_FAR_UNKNOWN;
     fc_group_note_offer(group, link, far);
     if (group->parent == link && known) {
-        group->far = fc_tree_add(far, fc_tree_way(spread, link));
+        set_far(spread, group, fc_tree_add(far, fc_tree_way(spread, link)));
         if (!group->usual)
             fc_tree_note_usual(group);
     } else if (group->parent == link) {
@@ -270,6 +282,7 @@ static struct fc_group *learn(struct fc_spread *spread, uint32_t id)
     struct fc_group *group = fc_groups_add(&spread->groups, id, false, spread->now_us);
     if (!group)
         return NULL;
+    fc_tree_note_update(spread, group);
     fc_tree_start_group(spread, group, false);
     fc_group_set_eager(group, spread->root);
     group->parent = spread->root;

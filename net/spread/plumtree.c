@@ -123,9 +123,8 @@ static void on_leaving(struct fc_spread *spread, const struct fc_key *key, uint6
 
 /* -- news ------------------------------------------------------------------------------------- */
 
-/* A group that is new here, and on the way to here, has no tree: it is flooded. One that is new
- * only here has: this node is a leaf of it. */
-static struct fc_group *group_of(struct fc_spread *spread, uint32_t id, bool flood, bool *made)
+/* This node is a leaf of a group that is new here, unless it turns out to have no tree. */
+static struct fc_group *group_of(struct fc_spread *spread, uint32_t id, bool *made)
 {
     struct fc_group *group = fc_groups_find(&spread->groups, id, spread->now_us);
     *made = !group;
@@ -136,7 +135,7 @@ static struct fc_group *group_of(struct fc_spread *spread, uint32_t id, bool flo
     if (spread->groups.count <= before)
         fc_tree_limit(spread, "plumtree-tree-limit", spread->groups.cap);
     if (group)
-        fc_tree_start_group(spread, group, flood);
+        fc_tree_start_group(spread, group, false);
     return group;
 }
 
@@ -158,6 +157,7 @@ static bool is_last_push(const struct fc_spread *spread, const struct fc_group *
 static void note_parent(struct fc_spread *spread, struct fc_group *group, uint16_t from,
                         uint16_t far)
 {
+    fc_tree_note_update(spread, group);
     if (is_last_push(spread, group, from)) {
         group->low = group->far;
         fc_group_clear_offers(group);
@@ -192,17 +192,25 @@ static uint16_t far_of(struct fc_spread *spread, uint32_t group, uint16_t link, 
     return fc_tree_add(fc_tree_far_of(tag), fc_tree_way(spread, link));
 }
 
-/* To every link but `from`: a push along the tree, an announcement elsewhere. `tree` may be NULL.
- * `skipped` is a link of the tree that gets an announcement too. */
+static bool is_branch(const struct fc_spread *spread, const struct fc_group *tree, uint16_t link,
+                      uint32_t tag)
+{
+    if (fc_tree_lender_of(tag))
+        return fc_tree_carries_borrowed(spread, tree, link, tag);
+    /* A parent that was not the first is about to push it. */
+    return tree && link != tree->parent && fc_group_is_eager(tree, link);
+}
+
+/* To every link but `from`: a push along the tree, which may be NULL; an announcement elsewhere. */
 static void pass_on(struct fc_spread *spread, const struct fc_arrival *arrival,
-                    struct fc_recent *recent, const struct fc_group *tree, uint16_t skipped,
-                    uint16_t from, uint32_t tag)
+                    struct fc_recent *recent, const struct fc_group *tree, uint16_t from,
+                    uint32_t tag)
 {
     for (uint16_t i = 0; i < spread->link_cap; i++) {
         if (!fc_tree_is_open(spread, i))
             continue;
         bool known = i == from || (recent && fc_recent_has(recent, FC_RECENT_KNOWN, i));
-        if (!known && (!tree || i == skipped || !fc_group_is_eager(tree, i))) {
+        if (!known && !is_branch(spread, tree, i, tag)) {
             if (recent)
                 fc_tree_queue(spread, recent, i);
             continue;
@@ -231,7 +239,28 @@ static struct fc_recent *note_held(struct fc_spread *spread, const struct fc_spr
     recent->from = from;
     recent->hops = hops;
     recent->far = far;
+    recent->lender = 0;
     return recent;
+}
+
+static void pass_on_borrowed(struct fc_spread *spread, const struct fc_arrival *arrival,
+                             uint16_t from, uint8_t hops, uint32_t lender, uint32_t wide)
+{
+    struct fc_spread_item item = fc_spread_item_of(arrival);
+    struct fc_recent *recent = note_held(spread, &item, from, hops, FC_SPREAD_FAR_UNKNOWN);
+    if (recent) {
+        recent->lender = lender;
+        fc_tree_came(spread, recent, from);
+    }
+    pass_on(spread, arrival, recent, fc_groups_find_short(&spread->groups, lender), from,
+            fc_tree_borrowed_tag(hops + 1u, lender, wide));
+}
+
+/* Forgets what is left of a tree, so that the update goes over all links and builds a new one. */
+static void begin_flood(struct fc_spread *spread, struct fc_group *group)
+{
+    group->parent = group->before = FC_GROUP_NONE;
+    fc_tree_start_group(spread, group, true);
 }
 
 static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arrival,
@@ -243,9 +272,23 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     spread->now_us = now_us;
     uint16_t link = fc_tree_link_of(spread, from_key);
     bool by_tree = way == FC_SPREAD_PUSHED && link != FC_GROUP_NONE && !(tag & FC_TREE_TAG_WANTED);
-    bool flood = way == FC_SPREAD_OWN || (by_tree && (tag & FC_TREE_TAG_FLOOD));
+    if (way == FC_SPREAD_PUSHED && link != FC_GROUP_NONE && fc_tree_lender_of(tag)) {
+        uint32_t wide = fc_tree_wide_of(tag);
+        pass_on_borrowed(spread, arrival, link, hops_of(tag), fc_tree_lender_of(tag),
+                         wide ? wide - 1 : 0);
+        return;
+    }
     uint32_t id = fc_tree_group_of(spread, &item);
-    struct fc_group *group = group_of(spread, id, flood, &made);
+    struct fc_group *group = group_of(spread, id, &made);
+    struct fc_tree_loan loan;
+    if (group && way == FC_SPREAD_OWN && fc_tree_borrow(spread, group, &loan)) {
+        pass_on_borrowed(spread, arrival, FC_GROUP_SELF, 0, loan.lender, loan.wide);
+        return;
+    }
+    bool flood = (way == FC_SPREAD_OWN || (by_tree && (tag & FC_TREE_TAG_FLOOD))) &&
+                 (made || !fc_tree_exists(spread, group));
+    if (group && flood)
+        begin_flood(spread, group);
     uint8_t hops = way == FC_SPREAD_OWN ? 0 : hops_of(tag);
     bool source = way == FC_SPREAD_OWN && !fc_tree_is_shared(spread, id);
     uint16_t far = source ? 0 : far_of(spread, id, link, tag);
@@ -257,10 +300,8 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     struct fc_recent *recent = note_held(spread, &item, first, hops, far);
     if (recent)
         fc_tree_came(spread, recent, link);
-    /* A parent that was not the first is about to push it. */
-    pass_on(spread, arrival, recent, first != FC_RECENT_FETCHED ? group : NULL,
-            group ? group->parent : FC_GROUP_NONE, link,
-            fc_tree_tag(hops + 1u, far, made && flood ? FC_TREE_TAG_FLOOD : 0));
+    pass_on(spread, arrival, recent, first != FC_RECENT_FETCHED ? group : NULL, link,
+            fc_tree_tag(hops + 1u, far, flood ? FC_TREE_TAG_FLOOD : 0));
     if (group && by_tree && fc_tree_is_open(spread, link))
         fc_tree_hear_far(spread, group, link, fc_tree_far_of(tag));
 }

@@ -27,10 +27,19 @@ enum {
     FC_TREE_UNSERVED_MAX = 8,    /* announced and not served: no more grafts for a while */
     FC_TREE_UNSERVED_DROP = 24,  /* and the link goes */
     FC_TREE_IGNORE_US = 60000000,
-    FC_TREE_FEW_LINKS = 32,     /* so many are searched in turn and have their own timers */
-    FC_TREE_TAG_FLOOD = 0x100,  /* the group has no tree yet where this comes from */
-    FC_TREE_TAG_WANTED = 0x200, /* it was asked for, once: no sign of a tree */
-    FC_TREE_RECORDS = 1,        /* the group of all that is no head */
+    FC_TREE_LENDERS_LEAST = 8,   /* with fewer trees to borrow, a feed builds its own */
+    FC_TREE_LENDERS_ENOUGH = 64, /* with fewer, one update in so many does: */
+    FC_TREE_NEW_LENDER_ODDS = 32,
+    FC_TREE_BORROWS = 16,  /* a feed builds its own tree after this many updates */
+    FC_TREE_WIDE_HOPS = 3, /* a borrowed update goes over all links for so many hops at most */
+    FC_TREE_LEND_S = 3600, /* after its last update a tree is lent for this long */
+    FC_TREE_BYPASS_US = 120000000, /* a graft brings all borrowed updates for this long */
+    FC_TREE_FEW_LINKS = 32,        /* so many are searched in turn and have their own timers */
+    FC_TREE_TAG_FLOOD = 0x100,     /* the group has no tree yet where this comes from */
+    FC_TREE_TAG_WANTED = 0x200,    /* it was asked for, once: no sign of a tree */
+    FC_TREE_TAG_WIDE_SHIFT = 10,   /* with WANTED and FLOOD: two bits of hops over all links */
+    FC_TREE_TAG_LENDER_SHIFT = 12, /* and the short id of a lender */
+    FC_TREE_RECORDS = 1,           /* the group of all that is no head */
 };
 
 struct fc_tree_link {
@@ -45,7 +54,7 @@ struct fc_tree_link {
     bool told;       /* how far this node is from all sources */
     uint32_t failed; /* as a parent, in a row */
     uint32_t unserved;
-    uint64_t ignore_until_us, distrust_until_us;
+    uint64_t ignore_until_us, distrust_until_us, bypass_until_us;
     uint64_t round_us, round_at_us; /* its round trip, and the time of the event it was asked at */
 };
 
@@ -108,6 +117,22 @@ static inline uint32_t fc_tree_tag(uint32_t hops, uint16_t far, uint32_t flags)
 {
     return (hops < FC_SPREAD_HOPS ? hops : FC_SPREAD_HOPS) | flags | (uint32_t)far << 16;
 }
+/* Nodes that know no borrowing see WANTED, ignore the rest, and announce the update. */
+static inline uint32_t fc_tree_borrowed_tag(uint32_t hops, uint32_t lender, uint32_t wide)
+{
+    return fc_tree_tag(hops, 0, FC_TREE_TAG_WANTED | FC_TREE_TAG_FLOOD) |
+           wide << FC_TREE_TAG_WIDE_SHIFT | lender << FC_TREE_TAG_LENDER_SHIFT;
+}
+static inline uint32_t fc_tree_wide_of(uint32_t tag)
+{
+    return tag >> FC_TREE_TAG_WIDE_SHIFT & FC_TREE_WIDE_HOPS;
+}
+/* 0: the push follows no borrowed tree. */
+static inline uint32_t fc_tree_lender_of(uint32_t tag)
+{
+    bool borrowed = (tag & FC_TREE_TAG_WANTED) && (tag & FC_TREE_TAG_FLOOD);
+    return borrowed ? tag >> FC_TREE_TAG_LENDER_SHIFT : 0;
+}
 /* Many publish into it: it has no source to be near to, and no link is upstream for good. */
 static inline bool fc_tree_is_shared(const struct fc_spread *spread, uint32_t group)
 {
@@ -136,6 +161,20 @@ void fc_tree_queue(struct fc_spread *spread, struct fc_recent *recent, uint16_t 
 /* The peer has it: it need not be announced there. */
 void fc_tree_unqueue(struct fc_spread *spread, struct fc_recent *recent, uint16_t link);
 void fc_tree_flush_due(struct fc_spread *spread);
+
+/* net/spread/borrow.c: feeds without a tree of their own */
+void fc_tree_note_update(const struct fc_spread *spread, struct fc_group *group);
+/* False: the group is known here only by name, or its tree has been given up. */
+bool fc_tree_exists(const struct fc_spread *spread, const struct fc_group *group);
+struct fc_tree_loan {
+    uint32_t lender; /* the short id of its group */
+    uint32_t wide;   /* how many hops go over all links first */
+};
+/* Chooses a tree for this node's next update of `own`. False: it uses, or builds, its own. */
+bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tree_loan *loan);
+/* Whether a borrowed update is pushed over an open link. `lender` is NULL if it is unknown here. */
+bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_group *lender,
+                              uint16_t link, uint32_t tag);
 
 /* net/spread/graft.c: what is missing, and who should send it */
 void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, uint16_t link);

@@ -33,6 +33,7 @@ struct fc_recent {
     bool is_held : 1, is_wanted : 1;
     bool asking : 1;  /* is being asked for in this step */
     bool no_tree : 1; /* it was announced as caught up: no push of it is on its way */
+    uint32_t lender;  /* short id of the tree that what is held borrowed, or 0 */
     uint32_t links[][FC_RECENT_SETS];
 };
 struct fc_recents { /* all zero is empty */

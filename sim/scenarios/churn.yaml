@@ -1,5 +1,5 @@
 # Nodes crash and restart after five minutes on average, over lossy links. As in steady-europe-4k, a
-# warm-up builds each feed's tree first, because a feed's first delta is flooded.
+# warm-up first builds the trees that feeds borrow.
 about: A fifth of a thousand nodes crash every hour, and one message in a hundred is lost
 size: large
 federation: {nodes: 1000, feeds: 1000, view: registry, active: 7, spread: plumtree}

@@ -1,6 +1,6 @@
 # Checks two targets: bytes on all links (including membership and anti-entropy) relative to the
 # minimum for any scheme, and time to the last node relative to the direct latency to the farthest.
-# Both are measured after a warm-up, since a feed's tree gets shorter with each of its first deltas.
+# Both are measured after a warm-up, which builds the trees that feeds borrow.
 about: A thousand nodes on the European map, one delta a second with 4 KB of content
 size: large
 federation: {nodes: 1000, feeds: 1000, view: registry, active: 7, spread: plumtree}

@@ -164,7 +164,7 @@ void tree_tick(uint64_t for_us)
 static struct fc_arrival head(uint8_t feed, fc_version version)
 {
     return (struct fc_arrival){
-        .type = FC_RECORD_HEAD, .subject = {{feed}}, .version = version, .index = version};
+        .type = FC_RECORD_HEAD, .subject = {{feed, feed}}, .version = version, .index = version};
 }
 
 static void hold(const struct fc_arrival *arrival)
@@ -212,7 +212,7 @@ void tree_hear(size_t peer, enum fc_spread_kind kind, uint8_t feed, fc_version v
     struct fc_spread_message message = {.kind = kind};
     struct fc_key key = tree_key(peer);
     struct fc_buf groups = {0}, items = {0}, bytes = {0};
-    fc_spread_put_group(&groups, (uint32_t)feed << 24);
+    fc_spread_put_group(&groups, tree_group(feed));
     fc_spread_put_item(&items, &item);
     if (kind != FC_SPREAD_WANT)
         message.groups = (struct fc_spread_list){1, fc_buf_span(&groups)};
@@ -230,7 +230,7 @@ void tree_hear_far(size_t peer, uint8_t feed, uint16_t far)
     struct fc_spread_message message = {.kind = FC_SPREAD_FAR};
     struct fc_key key = tree_key(peer);
     struct fc_buf distances = {0}, bytes = {0};
-    fc_spread_put_far(&distances, (uint32_t)feed << 24, far);
+    fc_spread_put_far(&distances, tree_group(feed), far);
     message.distances = fc_buf_span(&distances);
     fc_spread_encode(&message, &bytes);
     tree_ops->on_message(tree.spread, &key, fc_buf_span(&bytes), tree.now_us);

@@ -32,6 +32,10 @@ extern const struct fc_spread_ops *const tree_ops;
 int tree_begin(void **state);
 int tree_end(void **state);
 struct fc_key tree_key(size_t peer);
+static inline uint32_t tree_group(uint8_t feed)
+{
+    return (uint32_t)feed << 24 | (uint32_t)feed << 16;
+}
 void tree_open(size_t from, size_t to);
 void tree_tick(uint64_t for_us);
 

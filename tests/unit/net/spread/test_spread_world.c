@@ -101,6 +101,21 @@ static uint64_t messages_in(struct fc_world *world, uint64_t for_us)
     return after.messages - before.messages;
 }
 
+static struct fc_spread *spread_of(const struct fc_world *world, uint32_t node)
+{
+    return fc_world_core(world, node)->spread;
+}
+
+/* Publishes as a feed that has used up its borrowed updates, and so gets a tree of its own. */
+static void publish_busily(struct fc_world *world, uint32_t node, uint32_t serial)
+{
+    struct fc_group *group;
+    uint32_t at = 0;
+    while ((group = fc_groups_next(&spread_of(world, node)->groups, &at)) != NULL)
+        group->borrowed = FC_TREE_BORROWS;
+    publish(world, node, serial);
+}
+
 /* Where a source has gone nobody is nearer to it: neighbours that do not know yet must not lead one
  * another around, farther and farther, in search of a way. */
 static void a_source_that_goes_is_given_up(void **state)
@@ -112,7 +127,7 @@ static void a_source_that_goes_is_given_up(void **state)
     fc_overlay_grow(world, NODES, SECOND_US / 5);
     fc_world_run(world, 60 * (uint64_t)SECOND_US);
     for (uint32_t i = 0; i < 3 * SOURCES; i++) {
-        publish(world, i % SOURCES, i);
+        publish_busily(world, i % SOURCES, i);
         fc_world_run(world, SECOND_US / 4);
     }
     must_converge(world);
@@ -126,11 +141,6 @@ static void a_source_that_goes_is_given_up(void **state)
            (unsigned long long)(more / GONE), NODES);
     assert_true(more / GONE < EACH_MAX * NODES);
     fc_world_destroy(world);
-}
-
-static struct fc_spread *spread_of(const struct fc_world *world, uint32_t node)
-{
-    return fc_world_core(world, node)->spread;
 }
 
 /* The node that this one has news of the source from, FC_WORLD_NONE if nobody would push it. */
@@ -208,7 +218,7 @@ static void trees_are_mended_before_there_is_news(void **state)
     fc_overlay_grow(world, nodes, SECOND_US / 5);
     fc_world_run(world, 60 * (uint64_t)SECOND_US);
     for (uint32_t i = 0; i < 3 * SOURCES; i++) {
-        publish(world, i % SOURCES, i);
+        publish_busily(world, i % SOURCES, i);
         fc_world_run(world, SECOND_US / 4);
     }
     must_converge(world);

@@ -31,7 +31,7 @@ static int begin(void **state)
 
 static struct fc_group *group(void)
 {
-    return fc_groups_find(&tree.spread->groups, (uint32_t)FEED << 24, tree.now_us);
+    return fc_groups_find(&tree.spread->groups, tree_group(FEED), tree.now_us);
 }
 
 static void a_closer_end_becomes_the_parent(void **state)

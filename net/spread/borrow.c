@@ -1,0 +1,96 @@
+/* Borrowed trees. Building a tree takes one flood, which costs as much as five updates, and most
+ * feeds publish rarely. A feed without a tree therefore sends its updates along the tree of the
+ * nearest source that has one, the lender, in both directions of each branch. Each push names the
+ * lender; relays keep no state for the feed and do not change the lender's tree. */
+#include "net/spread/plumtree_priv.h"
+
+enum {
+    USUAL_LINKS = 7,
+    SMALL_NODES = 100, /* in so small a federation, one of the first lenders is always near */
+};
+enum { STAMP_SHIFT = 26 }; /* a tree's age is kept in units of 67 s */
+
+static uint16_t stamp_of(uint64_t time_us)
+{
+    return (uint16_t)(time_us >> STAMP_SHIFT);
+}
+
+void fc_tree_note_update(const struct fc_spread *spread, struct fc_group *group)
+{
+    group->updated = stamp_of(spread->now_us);
+    group->grown = true;
+}
+
+bool fc_tree_exists(const struct fc_spread *spread, const struct fc_group *group)
+{
+    return fc_tree_is_shared(spread, group->id) || group->far != FC_SPREAD_FAR_UNKNOWN ||
+           (group->grown && fc_tree_is_open(spread, group->parent));
+}
+
+/* Only a tree's own updates keep it short, so one that has had none for long is not lent. */
+static bool can_lend(const struct fc_spread *spread, const struct fc_group *group)
+{
+    uint16_t age = (uint16_t)(stamp_of(spread->now_us) - group->updated);
+    return group->far != FC_SPREAD_FAR_UNKNOWN &&
+           (group->parent == FC_GROUP_SELF || fc_tree_lasts(spread, group->parent)) &&
+           age <= stamp_of(FC_TREE_LEND_S * UINT64_C(1000000));
+}
+
+/* The nodes beyond those of a small federation. */
+static size_t extra_nodes(const struct fc_spread *spread)
+{
+    size_t nodes = spread->host.node_count ? spread->host.node_count(spread->host.ctx) : 0;
+    return nodes > SMALL_NODES ? nodes - SMALL_NODES : 0;
+}
+
+static bool needs_lender(const struct fc_spread *spread, uint32_t lenders)
+{
+    return lenders < FC_TREE_LENDERS_LEAST ||
+           (lenders < FC_TREE_LENDERS_ENOUGH && extra_nodes(spread) != 0 &&
+            spread->host.random(spread->host.ctx, FC_TREE_NEW_LENDER_ODDS) == 0);
+}
+
+/* The detour by the lender's source is shorter if the update enters the tree in many places, so its
+ * first hops go over all links. They may cost 2/5 of a push per node while lenders are few, and
+ * therefore far, and 1/16 later. */
+static uint32_t wide_hops(const struct fc_spread *spread, uint32_t lenders)
+{
+    size_t nodes = extra_nodes(spread);
+    size_t budget = lenders < FC_TREE_LENDERS_ENOUGH / 2 ? nodes * 2 / 5 : nodes / 16;
+    uint32_t hops = 0;
+    for (size_t pushes = USUAL_LINKS; pushes <= budget && hops < FC_TREE_WIDE_HOPS;
+         pushes *= USUAL_LINKS)
+        hops++;
+    return hops;
+}
+
+bool fc_tree_borrow(struct fc_spread *spread, struct fc_group *own, struct fc_tree_loan *loan)
+{
+    const struct fc_group *group, *nearest = NULL;
+    uint32_t at = 0, lenders = 0;
+    if (fc_tree_exists(spread, own) || own->borrowed == FC_TREE_BORROWS)
+        return false;
+    while ((group = fc_groups_next(&spread->groups, &at)) != NULL) {
+        if (!can_lend(spread, group))
+            continue;
+        lenders++;
+        if ((!nearest || group->far < nearest->far) &&
+            fc_groups_find_short(&spread->groups, fc_group_short_id(group->id)) == group)
+            nearest = group;
+    }
+    if (!nearest || needs_lender(spread, lenders))
+        return false;
+    own->borrowed++;
+    *loan = (struct fc_tree_loan){fc_group_short_id(nearest->id), wide_hops(spread, lenders)};
+    return true;
+}
+
+bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_group *lender,
+                              uint16_t link, uint32_t tag)
+{
+    const struct fc_tree_link *to = &spread->links[link];
+    if (fc_tree_wide_of(tag) != 0 && spread->open_count <= 2 * USUAL_LINKS)
+        return true;
+    return to->bypass_until_us > spread->now_us ||
+           (lender ? fc_group_is_eager(lender, link) : to->rest || link == spread->root);
+}
