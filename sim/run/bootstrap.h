@@ -67,9 +67,6 @@ bool fc_eclipse_is_cut_off(struct fc_run *run, uint32_t node);
 /* For a run that did not converge: newcomers whose links colluders took over later count as cut off
  * too, with a warning. False: there are none. */
 bool fc_eclipse_find_captured(struct fc_run *run);
-/* With run.probe: a full newcomer that is cut off although one of its bootstrap peers is honest and
- * has always been a member. FC_WORLD_NONE: there is none. */
-uint32_t fc_eclipse_find_victim(struct fc_run *run);
 /* Judges each newcomer, and adds the measures and warnings. */
 void fc_eclipse_conclude(struct fc_run *run, struct fc_summary *summary);
 

@@ -72,21 +72,6 @@ bool fc_eclipse_find_captured(struct fc_run *run)
     return captured != 0;
 }
 
-uint32_t fc_eclipse_find_victim(struct fc_run *run)
-{
-    const struct fc_bootstrap_run *all = run->bootstrap;
-    for (uint32_t i = 0; all && run->scenario->probe && i < all->count; i++) {
-        const struct fc_eclipse_row *row = &all->rows[i];
-        if (!fc_fleet_is_up(&run->fleet, row->node) || run->left[row->node] ||
-            !fc_eclipse_is_cut_off(run, row->node) || !fc_promise_is_member(run, row->node))
-            continue;
-        for (uint32_t j = 0; j < row->peer_count; j++)
-            if (!run->left[row->peers[j]] && fc_promise_counts(run, row->peers[j]))
-                return row->node;
-    }
-    return FC_WORLD_NONE;
-}
-
 /* Newcomers that are cut off together do not free each other with their own heads. */
 static bool is_honest_feed(struct fc_run *run, uint32_t feed)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/run/reach.h"
+#include "sim/run/hub_links.h"
 
 enum {
     SECOND_US = 1000000,
@@ -47,7 +47,7 @@ static void run_for(struct fc_run *run, uint64_t us)
 /* A hub that is not the only one, or else the last node that counts. */
 static void take_one_down(struct fc_run *run)
 {
-    uint32_t node = fc_reach_spare_hub(run);
+    uint32_t node = fc_hub_links_spare(run);
     for (uint32_t i = run->fleet.nodes; node == FC_WORLD_NONE && i-- > 1;)
         if (fc_promise_counts(run, i))
             node = i;
@@ -149,10 +149,10 @@ void fc_probe(struct fc_run *run)
 {
     if (run->fleet.light || run->failure[0] != 0 || run->scenario->dishonest_count != 0)
         return;
-    fc_reach_await_links(run);
+    fc_hub_links_await(run);
     if (run->failure[0] != 0 || run->scenario->links.loss_ppm > LOSS_PPM_MAX)
         return;
     check_broadcast(run);
     if (run->failure[0] == 0)
-        fc_reach_await_links(run);
+        fc_hub_links_await(run);
 }

@@ -307,12 +307,28 @@ static bool is_world_converged(struct fc_run *run)
     return true;
 }
 
+/* With run.probe: a full newcomer that is cut off although one of its bootstrap peers is honest and
+ * has always been a member. FC_WORLD_NONE: there is none. */
+static uint32_t find_victim(struct fc_run *run)
+{
+    const struct fc_bootstrap_run *all = run->bootstrap;
+    for (uint32_t i = 0; all && run->scenario->probe && i < all->count; i++) {
+        const struct fc_eclipse_row *row = &all->rows[i];
+        if (!fc_fleet_is_up(&run->fleet, row->node) || run->left[row->node] ||
+            !fc_eclipse_is_cut_off(run, row->node) || !fc_promise_is_member(run, row->node))
+            continue;
+        for (uint32_t j = 0; j < row->peer_count; j++)
+            if (!run->left[row->peers[j]] && fc_promise_counts(run, row->peers[j]))
+                return row->node;
+    }
+    return FC_WORLD_NONE;
+}
+
 bool fc_promise_is_converged(struct fc_run *run)
 {
     bool measured = fc_results_is_converged(run->results);
-    return run->fleet.light
-               ? measured
-               : is_world_converged(run) && fc_eclipse_find_victim(run) == FC_WORLD_NONE;
+    return run->fleet.light ? measured
+                            : is_world_converged(run) && find_victim(run) == FC_WORLD_NONE;
 }
 
 /* -- what readers see ------------------------------------------------------------------------- */
@@ -559,7 +575,7 @@ void fc_promise_end(struct fc_run *run, bool converged)
     if (run->fleet.light || run->failure[0] != 0)
         return;
     warn_of_stranded(run);
-    uint32_t victim = fc_eclipse_find_victim(run);
+    uint32_t victim = find_victim(run);
     if (victim != FC_WORLD_NONE) {
         fc_promise_broken(run, "%s is eclipsed although one of its bootstrap peers is honest",
                           fc_fleet_name(&run->fleet, victim));

@@ -9,11 +9,5 @@ bool fc_reach_is_member(const struct fc_run *run, const struct fc_ledger *ledger
 /* Whether a running node knows of an honest, running member that it can link to. `present` is the
  * ledger that decides membership. A node without one is stranded: no protocol could update it. */
 bool fc_reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node);
-/* The last reachable node to which the invariants apply, if there are dial-only nodes and another
- * such hub remains for them. FC_WORLD_NONE otherwise. */
-uint32_t fc_reach_spare_hub(struct fc_run *run);
-/* Runs until each dial-only node is linked to two hubs, or to the only one. Reports a violated
- * invariant if that takes too long. */
-void fc_reach_await_links(struct fc_run *run);
 
 #endif
