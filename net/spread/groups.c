@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 enum { SHORT_SHIFT = 12, SET_SHIFT = 16 }; /* bits of a hash that are left out */
+enum { SMALL_PLACES = 4096 };              /* a smaller table grows whenever a set is full */
 enum { WAYS = 8, USED_SHIFT = 23 };        /* a use is dated to some 8 s */
 _Static_assert(sizeof(struct fc_group) + sizeof(struct fc_group_links) == 56,
                "thousands of nodes with thousands of groups");
@@ -145,8 +146,8 @@ struct fc_group *fc_groups_add(struct fc_groups *groups, uint32_t id, bool evict
     if (groups->cap == 0)
         return NULL;
     struct fc_group_place *place = oldest(groups, set_of(groups, id), now);
-    for (int i = 0;
-         i < 2 && place->id != 0 && groups->cap < FC_GROUPS_MAX && groups->count >= groups->cap / 4;
+    for (int i = 0; i < 8 && place->id != 0 && groups->cap < FC_GROUPS_MAX &&
+                    (groups->cap < SMALL_PLACES || groups->count >= groups->cap / 4);
          i++) {
         grow(groups, now_us);
         place = oldest(groups, set_of(groups, id), now);

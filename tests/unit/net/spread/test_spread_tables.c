@@ -39,6 +39,21 @@ static void groups_are_found_again(void **state)
     fc_groups_finish(&groups);
 }
 
+static void a_small_table_grows_rather_than_evicts(void **state)
+{
+    (void)state;
+    uint32_t id = 1;
+    for (int table = 0; table < 2000; table++) {
+        struct fc_groups groups = {0};
+        for (int i = 0; i < 100; i++) {
+            id = id * 1664525u + 1013904223u;
+            assert_non_null(fc_groups_add(&groups, id | 1, true, 0));
+        }
+        assert_int_equal(groups.count, 100);
+        fc_groups_finish(&groups);
+    }
+}
+
 /* The bound holds whatever the ids; who was used lately stays. */
 static void groups_are_bounded(void **state)
 {
@@ -131,6 +146,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(groups_are_found_again),
+        cmocka_unit_test(a_small_table_grows_rather_than_evicts),
         cmocka_unit_test(groups_are_bounded),
         cmocka_unit_test(a_group_takes_no_place_unless_it_may),
         cmocka_unit_test(recents_go_oldest_first),
