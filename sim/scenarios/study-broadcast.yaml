@@ -12,4 +12,4 @@ workload:
 run: {for: 150 s, settle: 10 s}
 measure: {from: 30 s}
 expect: {delivery: 100 %}
-small: [federation.nodes=300, run.for=60 s]
+small: [federation.nodes=300]
