@@ -22,9 +22,10 @@ class Federation:
         self.program, self.scratch = program, Path(scratch)
         self.providers = [f"p{i + 1}" for i in range(count)]
         self.streams = selectors.DefaultSelector()
-        self.published = []  # (start time, the providers that have not seen it)
+        self.published = []  # (start time, participant id, the providers that have not seen it)
         self.latencies = []
         self.unread = dict.fromkeys(self.providers, b"")
+        self.ids = {node: self.status(node)["operator"] for node in self.providers}
         for node in self.providers:
             port = re.search(r"answers at http://127.0.0.1:(\d+)", self.log(node))[1]
             stream = socket.create_connection(("127.0.0.1", int(port)))
@@ -48,11 +49,18 @@ class Federation:
                 if not data:
                     sys.exit(f"{key.data} closed its change feed")
                 lines, _, self.unread[key.data] = (self.unread[key.data] + data).rpartition(b"\n")
-                for number in re.findall(rb"offers.example/bench-(\d+)", lines):
-                    began, waiting = self.published[int(number)]
-                    if key.data in waiting:
-                        waiting.remove(key.data)
-                        self.latencies.append(time.monotonic() - began)
+                for line in lines.splitlines():
+                    if line.startswith(b"data:"):
+                        self.take(key.data, line)
+
+    def take(self, node, event):
+        """A version that was fetched instead of pushed does not list its entries."""
+        fetched = re.search(rb'"ops": ?null', event)
+        for number, (began, participant, waiting) in enumerate(self.published):
+            mark = participant if fetched else f'/bench-{number}"'
+            if node in waiting and mark.encode() in event:
+                waiting.remove(node)
+                self.latencies.append(time.monotonic() - began)
 
     def publish(self):
         number = len(self.published)
@@ -61,7 +69,7 @@ class Federation:
         path.write_text(json.dumps({"id": f"https://offers.example/bench-{number}",
                                     "description": os.urandom(DOCUMENT_BYTES // 2).hex()}))
         began = time.monotonic()
-        self.published.append((began, set(self.providers) - {node}))
+        self.published.append((began, self.ids[node], set(self.providers) - {node}))
         with subprocess.Popen(self.command(node, "publish", str(path), "--quiet"),
                               stdout=subprocess.DEVNULL) as publisher:
             self.read(began + 1)
@@ -69,7 +77,7 @@ class Federation:
             sys.exit(f"{node} could not publish")
 
     def missing(self):
-        return sum(len(waiting) for _, waiting in self.published)
+        return sum(len(waiting) for _, _, waiting in self.published)
 
 
 def cpu_seconds(pid):

@@ -13,12 +13,11 @@ add_provider() {
     sed -i "s|^http:.*|&\n  listen: '127.0.0.1:0'|" "$SCRATCH/$2/fedcat.yaml"
 }
 
-# start_all NAME...: starts them at the same time, as after a power cut, with niceness NICE
+# start_all NAME...: starts them at the same time, as after a power cut
 start_all() {
     local node
     for node in "$@"; do
-        nice -n "${NICE:-0}" "${PROGRAM[$node]:-$FEDCAT}" run --home "$SCRATCH/$node" \
-            2>>"$SCRATCH/$node.log" &
+        "${PROGRAM[$node]:-$FEDCAT}" run --home "$SCRATCH/$node" 2>>"$SCRATCH/$node.log" &
         PID[$node]=$!
     done
     for node in "$@"; do
