@@ -256,6 +256,7 @@ static void on_membership(struct fc_core *core)
         return;
     if (look_at_charter(core, true) && had_charter) {
         fc_cursor_restart_all(core); /* what was refused may be acceptable now */
+        fc_state_forget(core);       /* a feed of an earlier state may have been removed since */
         core->want_due = true;       /* a takedown may have ended */
     }
     fc_proof_review(core);
