@@ -13,5 +13,5 @@ workload:
 run: {for: 90 s}
 measure: {from: 30 s}
 expect: {delivery: 100 %}
-small: [federation.nodes=74, federation.feeds=74, workload.0.from=15 s, measure.from=15 s,
+small: [federation.nodes=50, federation.feeds=74, workload.0.from=15 s, measure.from=15 s,
         run.for=30 s]
