@@ -80,7 +80,7 @@ static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
     if (status == FC_EXIT_OK && !apply)
         status = report(cli, &join);
     fc_ask_finish(&ask);
-    fc_join_finish(&join);
+    fc_join_close(&join);
     return status;
 }
 

@@ -309,7 +309,7 @@ void fc_join_json(const struct fc_join *join, struct fc_json *json)
     fc_json_end(json);
 }
 
-void fc_join_finish(struct fc_join *join)
+void fc_join_close(struct fc_join *join)
 {
     for (size_t i = 0; i < join->count; i++) {
         fc_member_close(join->addresses[i].member);

@@ -38,6 +38,6 @@ enum fc_exit fc_join_enter(struct fc_join *join);
 enum fc_exit fc_join_submit(struct fc_join *join, struct fc_span application);
 /* Adds the members that all JSON results of `join` have. */
 void fc_join_json(const struct fc_join *join, struct fc_json *json);
-void fc_join_finish(struct fc_join *join);
+void fc_join_close(struct fc_join *join);
 
 #endif
