@@ -66,6 +66,14 @@ static void ask_page(struct fc_core *core, struct fc_session *session)
     fc_session_send(core, session, &message);
 }
 
+/* A turn counts even if its audit is blocked or cancelled, so that one peer cannot take them all.
+ */
+static uint64_t last_audit_us(const struct fc_session *session)
+{
+    const struct fc_sync *sync = &session->sync;
+    return sync->compared_us > sync->audit_turn_us ? sync->compared_us : sync->audit_turn_us;
+}
+
 /* A cursor says what a peer has told, only a comparison what it holds: now and then one neighbour
  * is compared with, each in turn. */
 static void run_audit(struct fc_core *core)
@@ -79,11 +87,12 @@ static void run_audit(struct fc_core *core)
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
         if (session->state == FC_SESSION_OPEN &&
-            (!choice || session->sync.compared_us < choice->sync.compared_us))
+            (!choice || last_audit_us(session) < last_audit_us(choice)))
             choice = session;
     }
     if (choice) {
         choice->sync.audit = true;
+        choice->sync.audit_turn_us = core->now_us;
         fc_session_wake(choice);
     }
 }

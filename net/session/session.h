@@ -59,6 +59,7 @@ struct fc_sync {
     uint64_t page_next;               /* where the cursor goes once the answer is taken in */
     uint64_t ahead_prev, ahead_index; /* a mark above the cursor: it is passed on reaching `prev` */
     uint64_t compared_us;             /* when a comparison ended; 0: never */
+    uint64_t audit_turn_us;           /* when it was last chosen for an audit; 0: never */
     struct fc_compare *compare;
 };
 

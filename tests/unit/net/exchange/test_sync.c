@@ -188,6 +188,23 @@ static void who_holds_the_same_is_not_asked(void **state)
     assert_int_equal(session->sync.reached, 1000);
 }
 
+static void an_audit_that_never_ends_does_not_take_every_turn(void **state)
+{
+    struct fc_session *first = *state, *second = core_peers_open(&all, 1);
+    first->sync.compared_us = second->sync.compared_us = 0;
+    first->sync.audit = second->sync.audit = false;
+    first->sync.state = second->sync.state = FC_SYNC_ASKED;
+    first->sync.deadline_us = second->sync.deadline_us = UINT64_MAX;
+    struct fc_core *core = core_peers_begin(&all);
+    for (int turn = 0; turn < 2; turn++) {
+        core->audit_at_us = ++core->now_us;
+        fc_sync_run(core);
+    }
+    core_peers_end(&all);
+    assert_true(first->sync.audit);
+    assert_true(second->sync.audit);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
@@ -201,6 +218,7 @@ int main(void)
         TEST(a_peer_with_much_pending_is_not_asked),
         TEST(the_cursor_outlives_the_link),
         TEST(who_holds_the_same_is_not_asked),
+        TEST(an_audit_that_never_ends_does_not_take_every_turn),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
