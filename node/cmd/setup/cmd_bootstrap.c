@@ -131,6 +131,32 @@ static enum fc_err print_records(const struct fc_cli *cli, const char *name, con
     return err;
 }
 
+/* Names the listed nodes, other than this one, to which this node has no open session. */
+static void note_unconnected(struct fc_cli *cli, struct fc_client *client,
+                             const struct fc_key *self, const struct fc_bootfile *boot)
+{
+    bool connected[FC_BOOTFILE_NODES_MAX] = {false};
+    struct fc_unpack in;
+    if (!fc_client_running(client) || fc_client_call(client, FC_VERB_PEERS, NULL, &in) != FC_OK) {
+        fc_cli_note(cli,
+                    "This node is not running, so it cannot tell which of these nodes are up.");
+        return;
+    }
+    uint32_t count = fc_unpack_array(&in, 0, UINT16_MAX);
+    for (uint32_t i = 0; i < count && in.err == FC_OK; i++) {
+        struct fc_message_peer peer;
+        fc_message_get_peer(&in, &peer);
+        for (uint32_t j = 0; j < boot->node_count; j++)
+            if (peer.info.state == FC_PEER_OPEN && fc_key_eq(&peer.info.key, &boot->nodes[j].key))
+                connected[j] = true;
+    }
+    for (uint32_t i = 0; i < boot->node_count; i++)
+        if (!connected[i] && !fc_key_eq(&boot->nodes[i].key, self))
+            fc_cli_note(cli,
+                        "%s: not connected to this node; check that it is up before you publish it",
+                        boot->nodes[i].endpoint);
+}
+
 static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
                                  const struct input *input, const struct fc_config *config,
                                  const struct fc_bootfile *boot)
@@ -148,6 +174,8 @@ static enum fc_exit write_output(struct fc_cli *cli, struct fc_client *client,
         err = fc_file_draft_close(&draft, 0644, printed == FC_OK);
         err = printed == FC_OK ? err : printed;
     }
+    if (err == FC_OK && input->txt)
+        note_unconnected(cli, client, &status.node_key, boot);
     if (boot->node_count == 0)
         fc_cli_note(cli, "The file lists no nodes, because none has a public endpoint.");
     return err == FC_OK ? FC_EXIT_OK

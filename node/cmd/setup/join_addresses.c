@@ -39,6 +39,16 @@ static bool home_federation(const struct fc_cli *cli, struct fc_hash *out)
     return joined;
 }
 
+/* An IPv4 address or HOST:PORT, with or without a path. */
+static bool looks_like_host(const char *text)
+{
+    size_t len = strcspn(text, "/");
+    const char *colon = memrchr(text, ':', len);
+    if (colon)
+        return colon[1] >= '0' && colon[1] <= '9';
+    return text[0] != '.' && memchr(text, '.', len) && strspn(text, "0123456789.") == len;
+}
+
 static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bootfile *out)
 {
     struct fc_buf bytes = {0};
@@ -47,6 +57,9 @@ static enum fc_exit read_file(struct fc_cli *cli, const char *path, struct fc_bo
     enum fc_err err = fc_file_read(path, FC_BOOTFILE_BYTES_MAX, &bytes);
     if (err == FC_OK)
         err = fc_bootfile_parse(fc_buf_span(&bytes), out, fault, sizeof fault);
+    else if (err == FC_E_MISSING && looks_like_host(path))
+        snprintf(fault, sizeof fault,
+                 "no such file; for a member's page, put http:// or https:// before the address");
     else if (err == FC_E_MISSING && fc_seed_address_parse(path, &name))
         snprintf(fault, sizeof fault, "no such file; a URL starts with https://, a seed with dns:");
     fc_buf_finish(&bytes);
