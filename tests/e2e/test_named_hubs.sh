@@ -45,4 +45,40 @@ name_hubs ""
 kill -HUP "${PID[provider]}"
 eventually 30 state_is "${key:0:12}" ""
 [ -z "$(named_peers)" ] || fail "peers still marks the hub"
+
+# A removed hub: its provider says so for each form of its name.
+id=$(fc hub status --json | jq -r .operator)
+name_hubs "'Operator of hub', '${key:0:12}', '${id:0:12}', 'Nobody'"
+kill -HUP "${PID[provider]}"
+eventually 30 state_is "Operator of hub" linked
+fc provider revoke "Operator of hub" --remove --reason left --key "$SCRATCH/alice.key" \
+    --key "$SCRATCH/bruno.key" --submit --out "$SCRATCH/hub.rev" >/dev/null 2>&1
+for name in "Operator of hub" "${key:0:12}" "${id:0:12}"; do eventually 30 state_is "$name" revoked; done
+state_is Nobody unknown || fail "an unknown name is reported as revoked"
+fc provider status >"$SCRATCH/out"
+grep -q "Operator of hub: revoked by the governors" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
+eventually 30 grep -q 'hubs: "Operator of hub": revoked' "$SCRATCH/provider.log"
+hub_unlisted() { fc provider peers --json | jq -e --arg key "$key" 'all(.key != $key)' >/dev/null; }
+eventually 30 hub_unlisted
+fc provider status --json | jq -e '.revocation == null' >/dev/null
+
+# The hub itself says so first: running, stopped and restarted.
+fc hub submit "$SCRATCH/hub.rev" >/dev/null 2>&1
+says_revoked() {
+    fc hub status >"$SCRATCH/out"
+    head -n 1 "$SCRATCH/out" | grep -q "^revoked " || fail "$(cat "$SCRATCH/out")"
+    if grep -E "firewall|admitted|wait for" "$SCRATCH/out"; then fail "status misleads"; fi
+    fc hub status --json | jq -e --arg id "$id" '.revocation == {participant: $id, mode: "remove", reason: "left"}
+        and (.bootstrap == null or .bootstrap.problem == "revoked")' >/dev/null
+}
+says_revoked
+eventually 30 grep -q "have revoked this node's operator" "$SCRATCH/hub.log"
+stop hub
+says_revoked
+: >"$SCRATCH/hub.log"
+start hub
+says_revoked
+grep -q "have revoked this node's operator" "$SCRATCH/hub.log" || fail "the log lacks the revocation"
+if grep "no certificate yet" "$SCRATCH/hub.log"; then fail "the log misleads"; fi
+stop hub
 stop provider

@@ -52,6 +52,7 @@ fc stranger bootstrap --quiet --out "$SCRATCH/stranger.json"
 refused 5 "different federations" joins later "$SCRATCH/plain.json" "$SCRATCH/stranger.json"
 expect 1 joins later "$dead" "$SCRATCH/none.json" 2>"$SCRATCH/err"
 [ "$(wc -l <"$SCRATCH/err")" = 2 ] || fail "not every failure is reported"
+refused 4 "put http:// or https:// before" joins later "${dead#http://}"
 [ ! -e "$SCRATCH/later" ] || fail "a node was created all the same"
 joins later "$dead" "$(page_of founder)" --federation "$id" --listen "tcp://127.0.0.1:*" --json \
     2>"$SCRATCH/err" >"$SCRATCH/out"
@@ -62,7 +63,11 @@ page=http://127.0.0.1:$(new_port)
 sed -i "s|^http:|&\n  listen: '${page#http://}'\n  public_url: '$page'|" "$SCRATCH/later/fedcat.yaml"
 start later
 eventually 60 connected later
+unconnected() { fc later bootstrap --txt seed.test 2>&1 >/dev/null | sed -n 's/.*\(tcp:.*\): not connected.*/\1/p'; }
+[ -z "$(unconnected)" ] || fail "a connected node is noted"
 stop founder
+founder_noted() { [ "$(unconnected)" = "$gone" ]; }
+eventually 30 founder_noted
 
 # The seed has the later member, split into short strings, among junk that needs TCP.
 record=$(fc later bootstrap --txt seed.test --json | jq -r '.records[0]')
@@ -124,6 +129,7 @@ sed -i 's/old\.test/new.test/' "$SCRATCH/configured/fedcat.yaml"
 kill -HUP "${PID[configured]}"
 eventually 60 status_is configured '.bootstrap | .problem == "not admitted" and (.seeds | length) == 1'
 fc configured status | grep -q "^operator  *not admitted yet"
+status_is configured '.bootstrap.remedy | test("already signed.*another member")'
 
 # A seed's peers outlast its server, but not its removal from the configuration.
 dns_stop

@@ -156,14 +156,31 @@ static void troubles_text(const struct fc_message_status *status)
     }
 }
 
+/* Prints the bootstrap report, unless a revocation explains it all. Returns why the node
+ * has no operator, or NULL if it has one. */
+static const char *membership_text(const struct fc_message_status *status,
+                                   const struct fc_status_bootstrap *bootstrap)
+{
+    if (bootstrap->revoked) {
+        return "revoked";
+    }
+    bool unreachable = fc_status_bootstrap_print(fc_buf_span(&bootstrap->report));
+    if (!fc_hash_is_zero(&status->operator_id)) {
+        return NULL;
+    }
+    return unreachable ? "unknown: only a peer can tell this node that it was admitted"
+                       : "not admitted yet";
+}
+
 static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
-                        struct fc_span bootstrap)
+                        const struct fc_status_bootstrap *bootstrap)
 {
     char federation[65], operator_id[65], digest[65], text[FC_CLOCK_TEXT_BYTES];
     const char *word = fc_show_sync(status);
     fc_hex(status->federation.b, 32, federation);
     fc_hex(status->operator_id.b, 32, operator_id);
     fc_hex(status->digest.hash.b, 32, digest);
+    fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
            fc_cli_plain(cli));
     if (status->running && status->core.open > 0) {
@@ -179,9 +196,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("\n");
     clock_text(status);
     troubles_text(status);
-    const char *no_operator = fc_status_bootstrap_print(bootstrap)
-                                  ? "unknown: only a peer can tell this node that it was admitted"
-                                  : "not admitted yet";
+    const char *no_operator = membership_text(status, bootstrap);
     printf("federation  ");
     fc_terminal_put(stdout, status->charter_name.len ? status->charter_name : fc_span_str("?"), 60,
                     false);
@@ -189,7 +204,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
            status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
                             : "",
            federation);
-    printf("operator    %s\n", fc_hash_is_zero(&status->operator_id) ? no_operator : operator_id);
+    printf("operator    %s\n", no_operator ? no_operator : operator_id);
     endings_text(cli, status);
     printf("catalogue   %" PRIu64 " %s of %" PRIu64 " feed%s, %" PRIu64 " bytes",
            status->digest.entries, fc_cli_entries(status->digest.entries), status->digest.feeds,
@@ -226,7 +241,8 @@ static const struct fc_option status_options[] = {
     {0}};
 
 static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
-                                 const struct input *input, struct fc_span bootstrap)
+                                 const struct input *input,
+                                 const struct fc_status_bootstrap *bootstrap)
 {
     struct fc_status_hubs hubs;
     fc_status_hubs_fetch(client, &hubs);
@@ -244,11 +260,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_show_status_members(json, &status);
-        if (bootstrap.len > 0) {
-            fc_json_embed(json, "bootstrap", bootstrap);
-        } else {
-            fc_json_null(json, "bootstrap");
-        }
+        fc_status_bootstrap_json(json, bootstrap);
         fc_status_hubs_json(json, &hubs);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
@@ -260,10 +272,10 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
 
 static enum fc_exit status(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
-    struct fc_buf bootstrap = {0};
+    struct fc_status_bootstrap bootstrap;
     fc_status_bootstrap_fetch(client, &bootstrap);
-    enum fc_exit result = print_status(cli, client, ctx, fc_buf_span(&bootstrap));
-    fc_buf_finish(&bootstrap);
+    enum fc_exit result = print_status(cli, client, ctx, &bootstrap);
+    fc_status_bootstrap_finish(&bootstrap);
     return result;
 }
 

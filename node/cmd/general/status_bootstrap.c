@@ -2,20 +2,62 @@
 
 #include <string.h>
 
+#include "node/os/terminal.h"
+#include "node/state/home/revocation.h"
 #include "store/base/append.h"
 
 enum { PEERS_SHOWN = 16 };
 
-void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_buf *report)
+void fc_status_bootstrap_fetch(struct fc_client *client, struct fc_status_bootstrap *out)
 {
     struct fc_unpack in;
-    if (!fc_client_running(client) ||
-        fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, &in) != FC_OK)
+    *out = (struct fc_status_bootstrap){0};
+    if (fc_client_call(client, FC_VERB_BOOTSTRAP_REPORT, NULL, &in) != FC_OK)
         return;
-    fc_unpack_array(&in, 1, 1);
-    struct fc_span json = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
-    if (fc_unpack_end(&in) == FC_OK)
-        fc_buf_put(report, json);
+    fc_unpack_array(&in, 2, 2);
+    fc_buf_put(&out->report, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    if (!fc_unpack_nil(&in)) {
+        fc_unpack_array(&in, 3, 3);
+        out->participant = fc_message_get_hash(&in);
+        out->revoked = (enum fc_revocation_mode)fc_unpack_uint(&in, FC_REVOKE_REMOVE);
+        fc_buf_put(&out->reason, fc_unpack_bin(&in, FC_RECORD_BYTES_MAX));
+    }
+    if (fc_unpack_end(&in) != FC_OK)
+        fc_status_bootstrap_finish(out);
+}
+
+void fc_status_bootstrap_finish(struct fc_status_bootstrap *bootstrap)
+{
+    fc_buf_finish(&bootstrap->report);
+    fc_buf_finish(&bootstrap->reason);
+    *bootstrap = (struct fc_status_bootstrap){0};
+}
+
+void fc_status_revocation_print(const struct fc_status_bootstrap *bootstrap)
+{
+    if (!bootstrap->revoked)
+        return;
+    printf("revoked     " FC_REVOKED_TEXT "\n            its feed was %s; reason: ",
+           bootstrap->revoked == FC_REVOKE_REMOVE ? "removed" : "frozen");
+    fc_terminal_put(stdout, fc_buf_span(&bootstrap->reason), FC_TEXT_BYTES_MAX, false);
+    puts("\nremedy      " FC_REVOKED_REMEDY);
+}
+
+void fc_status_bootstrap_json(struct fc_json *json, const struct fc_status_bootstrap *bootstrap)
+{
+    if (bootstrap->revoked) {
+        fc_json_object(json, "revocation");
+        fc_json_hash(json, "participant", &bootstrap->participant);
+        fc_json_text(json, "mode", bootstrap->revoked == FC_REVOKE_REMOVE ? "remove" : "freeze");
+        fc_json_span(json, "reason", fc_buf_span(&bootstrap->reason));
+        fc_json_end(json);
+    } else {
+        fc_json_null(json, "revocation");
+    }
+    if (bootstrap->report.len > 0)
+        fc_json_embed(json, "bootstrap", fc_buf_span(&bootstrap->report));
+    else
+        fc_json_null(json, "bootstrap");
 }
 
 static const char *text_of(const struct fc_json_value *object, const char *key)

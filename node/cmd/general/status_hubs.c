@@ -15,13 +15,14 @@ void fc_status_hubs_fetch(struct fc_client *client, struct fc_status_hubs *hubs)
     uint32_t count = fc_unpack_array(&in, 0, 2 * FC_VIEW_NAMED_MAX);
     for (uint32_t i = 0; i < count; i++) {
         struct fc_status_hub *hub = &hubs->list[i];
-        fc_unpack_array(&in, 3, 3);
+        fc_unpack_array(&in, 4, 4);
         struct fc_span name = fc_unpack_bin(&in, sizeof hub->name - 1);
         if (name.len > 0) {
             memcpy(hub->name, name.data, name.len);
         }
         fc_unpack_fixed(&in, hub->key.b, sizeof hub->key.b);
         hub->state = (enum fc_named_hub_state)fc_unpack_uint(&in, FC_NAMED_HUB_TOO_MANY);
+        hub->revoked = fc_unpack_uint(&in, 1) != 0;
     }
     hubs->count = fc_unpack_end(&in) == FC_OK ? count : 0;
 }
@@ -42,7 +43,9 @@ void fc_status_hubs_print(const struct fc_status_hubs *hubs)
             fc_hex(hub->key.b, sizeof hub->key.b, key);
             printf(" (node %.12s)", key);
         }
-        printf(": %s\n", fc_named_hub_text(hub->state));
+        printf(": %s\n", hub->revoked
+                             ? "revoked by the governors; remove it from hubs in fedcat.yaml"
+                             : fc_named_hub_text(hub->state));
     }
 }
 
@@ -58,7 +61,7 @@ void fc_status_hubs_json(struct fc_json *json, const struct fc_status_hubs *hubs
         } else {
             fc_json_null(json, "key");
         }
-        fc_json_text(json, "state", fc_named_hub_code(hub->state));
+        fc_json_text(json, "state", hub->revoked ? "revoked" : fc_named_hub_code(hub->state));
         fc_json_end(json);
     }
     fc_json_end(json);

@@ -9,6 +9,7 @@ struct fc_status_hubs {
         char name[260];
         struct fc_key key;
         enum fc_named_hub_state state;
+        bool revoked; /* which is why the name stands for no node */
     } list[2 * FC_VIEW_NAMED_MAX];
     uint32_t count;
 };

@@ -84,8 +84,8 @@ enum {
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \
                                                    finds; of another epoch: from now on */         \
-    X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON], of a running node */         \
-    X(HUBS, hubs, 30, false)                    /* [] -> [[name, node key, state]...] */
+    X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
+    X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */
 
 enum fc_verb {

@@ -2,6 +2,7 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring.h"
 #include "node/control/rpc/snapshot.h"
+#include "node/state/home/revocation.h"
 
 struct sums {
     uint64_t missing, newest_ms;
@@ -153,11 +154,24 @@ enum fc_err fc_service_status(struct fc_call *call)
     return answer_from(call, describe);
 }
 
+/* A revoked node is still dialled while a bootstrap list names it, but is no longer a peer. */
+static bool is_listed(const struct fc_ledger *ledger, const struct fc_peer_info *peer)
+{
+    return peer->state != FC_PEER_DIALLING || !fc_revocation_of_node(ledger, &peer->key);
+}
+
 static enum fc_err list_peers(struct fc_call *call, const struct fc_snapshot *now)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
-    fc_pack_array(&call->body, (uint32_t)now->peer_count);
+    uint32_t count = 0;
     for (size_t i = 0; i < now->peer_count; i++) {
+        count += is_listed(ledger, &now->peers[i]);
+    }
+    fc_pack_array(&call->body, count);
+    for (size_t i = 0; i < now->peer_count; i++) {
+        if (!is_listed(ledger, &now->peers[i])) {
+            continue;
+        }
         struct fc_message_peer peer = {.info = now->peers[i]};
         struct fc_node node;
         struct fc_participant owner;
@@ -178,20 +192,39 @@ enum fc_err fc_service_peers(struct fc_call *call)
     return answer_from(call, list_peers);
 }
 
+/* Nil, or [participant, mode, reason] if this node's operator is revoked. */
+static void put_own_revocation(struct fc_call *call)
+{
+    const struct fc_revocation *revocation =
+        fc_revocation_of_node(fc_replica_ledger(call->replica), &call->service->node_key);
+    if (!revocation) {
+        fc_pack_nil(&call->body);
+        return;
+    }
+    fc_pack_array(&call->body, 3);
+    fc_message_put_hash(&call->body, &revocation->participant);
+    fc_pack_uint(&call->body, revocation->mode);
+    fc_pack_bin(&call->body, revocation->reason);
+}
+
+/* The report is empty if the node is stopped. */
 enum fc_err fc_service_bootstrap_report(struct fc_call *call)
 {
     const struct fc_service *service = call->service;
     struct fc_buf text = {0};
     enum fc_err err = fc_call_ready(call);
-    if (err != FC_OK || !service->bootstrap_report) {
-        return err == FC_OK ? FC_E_MISSING : err;
+    if (err != FC_OK) {
+        return err;
     }
-    struct fc_json *json = fc_json_create();
-    service->bootstrap_report(service->bootstrap_ctx, json);
-    err = fc_json_write(json, &text);
-    fc_pack_array(&call->body, 1);
+    if (service->bootstrap_report) {
+        struct fc_json *json = fc_json_create();
+        service->bootstrap_report(service->bootstrap_ctx, json);
+        err = fc_json_write(json, &text);
+        fc_json_destroy(json);
+    }
+    fc_pack_array(&call->body, 2);
     fc_pack_bin(&call->body, fc_buf_span(&text));
-    fc_json_destroy(json);
+    put_own_revocation(call);
     fc_buf_finish(&text);
     return err;
 }
@@ -208,10 +241,13 @@ enum fc_err fc_service_hubs(struct fc_call *call)
     for (size_t i = 0; i < count; i++) {
         struct fc_named_hub hub;
         fc_core_hub_at(core, i, &hub);
-        fc_pack_array(&call->body, 3);
+        fc_pack_array(&call->body, 4);
         fc_pack_bin(&call->body, fc_span_str(hub.name));
         fc_pack_bin(&call->body, fc_span(hub.key.b, sizeof hub.key.b));
         fc_pack_uint(&call->body, hub.state);
+        fc_pack_uint(&call->body,
+                     hub.state > FC_NAMED_HUB_SELF &&
+                         fc_revocation_matches_hub(fc_replica_ledger(call->replica), hub.name));
     }
     return FC_OK;
 }

@@ -321,7 +321,8 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config, b
         if (d.front.http) {
             fc_log_say(&d.log, FC_LOG_INFO, "answers at %s", fc_http_url(d.front.http));
         }
-        if (fc_hash_is_zero(&d.service.operator_id)) {
+        fc_alerts_revocation(&d.troubles);
+        if (fc_hash_is_zero(&d.service.operator_id) && !d.troubles.revoked) {
             fc_log_say(&d.log, FC_LOG_INFO,
                        "no certificate yet: a peer will send it once the governors have signed");
         }

@@ -4,6 +4,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/state/home/author.h"
+#include "node/state/home/revocation.h"
 #include "store/os/file.h"
 
 enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
@@ -81,12 +82,50 @@ static void check_own_feeds(struct fc_alerts *alerts, uint64_t now_us)
         err == FC_OK && !alerts->behind ? UINT64_MAX : now_us + BEHIND_AGAIN_US;
 }
 
+static bool is_revoked_hub(const struct fc_service *service, size_t index, struct fc_named_hub *hub)
+{
+    fc_core_hub_at(service->core, index, hub);
+    return hub->state > FC_NAMED_HUB_SELF &&
+           fc_revocation_matches_hub(fc_replica_ledger(service->replica), hub->name);
+}
+
+static void check_named_hubs(struct fc_alerts *alerts)
+{
+    _Static_assert(2 * FC_VIEW_NAMED_MAX <= 32, "revoked_hubs has a bit for each row");
+    uint32_t revoked = 0;
+    for (size_t i = 0; i < fc_core_hub_count(alerts->service->core); i++) {
+        struct fc_named_hub hub;
+        revoked |= (uint32_t)is_revoked_hub(alerts->service, i, &hub) << i;
+        if ((revoked & ~alerts->revoked_hubs) >> i) {
+            fc_log_say(alerts->log, FC_LOG_WARNING,
+                       "hubs: \"%s\": revoked by the governors; remove it from hubs in fedcat.yaml",
+                       hub.name);
+        }
+    }
+    alerts->revoked_hubs = revoked;
+}
+
+void fc_alerts_revocation(struct fc_alerts *alerts)
+{
+    const struct fc_service *service = alerts->service;
+    bool revoked =
+        fc_revocation_of_node(fc_replica_ledger(service->replica), &service->node_key) != NULL;
+    if (revoked && !alerts->revoked) {
+        fc_log_say(alerts->log, FC_LOG_WARNING, FC_REVOKED_TEXT ": " FC_REVOKED_REMEDY);
+    } else if (!revoked && alerts->revoked) {
+        fc_log_say(alerts->log, FC_LOG_INFO, "this node's operator is no longer revoked");
+    }
+    alerts->revoked = revoked;
+}
+
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
 {
     if (now_us < alerts->next_us) {
         return false;
     }
     alerts->next_us = now_us + RUN_US;
+    fc_alerts_revocation(alerts);
+    check_named_hubs(alerts);
     look_at_names(alerts);
     check_own_feeds(alerts, now_us);
     return alerts->service->store_fault == FC_E_FULL &&

@@ -1,5 +1,6 @@
 /* Alerts: logs conditions that need an operator when they begin and when they end. These are a full
- * disk, name servers that do not answer, and a feed that is behind its key. */
+ * disk, name servers that do not answer, a feed that is behind its key, and the revocation of this
+ * node's operator or of a named hub. */
 #ifndef FC_NODE_DAEMON_TASKS_ALERTS_H
 #define FC_NODE_DAEMON_TASKS_ALERTS_H
 
@@ -11,12 +12,15 @@ struct fc_alerts {
     const struct fc_log *log;
     uint64_t free_bytes; /* on the store's disk, when it was full */
     uint64_t next_us, behind_next_us;
-    bool nameless, behind;
+    uint32_t revoked_hubs;
+    bool nameless, behind, revoked;
 };
 /* Reports a failed store write. */
 void fc_alerts_store(struct fc_alerts *alerts, enum fc_err err);
 /* Reports that writes succeed again. */
 void fc_alerts_store_over(struct fc_alerts *alerts);
+/* Logs that this node's operator was revoked or admitted again. Also part of fc_alerts_run. */
+void fc_alerts_revocation(struct fc_alerts *alerts);
 /* Call once a second. Returns true if disk space was freed, so that a write is worth retrying now.
  */
 bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us);

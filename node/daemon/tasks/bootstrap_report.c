@@ -1,6 +1,7 @@
 #include "node/daemon/tasks/bootstrap_report.h"
 
 #include "node/os/clock.h"
+#include "node/state/home/revocation.h"
 
 enum {
     PATIENCE_US = 10 * 1000 * 1000, /* for peers not tried yet, once others have failed */
@@ -19,7 +20,10 @@ static const struct problem
                    "URL, a newer bootstrap file or a DNS seed"},
     not_admitted = {"not admitted", "peers refuse this node until the governors have admitted it",
                     "wait for the governors; if they do not have your application, send them "
-                    "application.fcr or run fedcat join with a member's URL"},
+                    "application.fcr or run fedcat join with a member's URL. If they have already "
+                    "signed, these peers may be out of date or no longer members: run fedcat join "
+                    "with another member's address"},
+    operator_revoked = {"revoked", FC_REVOKED_TEXT, FC_REVOKED_REMEDY},
     not_recognised = {"not recognised", "peers do not accept this node's certificate",
                       "ask the governors whether it was revoked, or has not been submitted to a "
                       "running node yet"};
@@ -52,6 +56,8 @@ static const struct problem *diagnose(const struct fc_bootstrapper *boot, uint64
     bool admitted = !fc_hash_is_zero(&boot->service->operator_id), failed = false, pending = false;
     struct fc_core_status status;
     fc_core_get_status(core, &status);
+    if (fc_revocation_of_node(fc_replica_ledger(boot->service->replica), &boot->service->node_key))
+        return &operator_revoked;
     if (status.open > 0 || boot->isolated_us == 0)
         return NULL;
     if (fc_bootstrapper_is_empty(boot))
@@ -159,7 +165,7 @@ void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us)
         (now_us < boot->logged_us + LOG_INTERVAL_US || states_of(core) == boot->logged_states))
         return;
     const struct problem *problem = diagnose(boot, now_us);
-    if (!problem)
+    if (!problem || problem == &operator_revoked) /* the alerts log a revocation */
         return;
     enum fc_log_level level =
         problem == &not_admitted || problem == &no_addresses ? FC_LOG_INFO : FC_LOG_WARNING;

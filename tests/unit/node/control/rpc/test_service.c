@@ -566,7 +566,9 @@ static void nonsense_is_answered(void **state)
     for (int verb = FC_VERB_DIGEST + 1; fc_verb_name((enum fc_verb)verb); verb++) {
         for (size_t i = 0; i < 6; i++) {
             struct fc_buf arguments = {0};
-            if ((verb == FC_VERB_BOOTSTRAP || verb == FC_VERB_HUBS) && i == 1) {
+            if ((verb == FC_VERB_BOOTSTRAP || verb == FC_VERB_HUBS ||
+                 verb == FC_VERB_BOOTSTRAP_REPORT) &&
+                i == 1) {
                 continue; /* it takes no arguments */
             }
             fc_buf_append(&arguments, nonsense[i], lengths[i]);

@@ -1,0 +1,66 @@
+#include "node/state/home/revocation.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/crypto.h"
+
+enum { PREFIX_DIGITS = 8 }; /* of a key or id in `hubs`, at least */
+
+/* If the record assigns a node key to a revoked participant, returns that key; otherwise NULL. */
+static const struct fc_key *revoked_key(const struct fc_ledger *ledger, size_t index,
+                                        struct fc_participant *owner)
+{
+    const struct fc_held *held = fc_ledger_record_at(ledger, index);
+    bool certificate = held->record.type == FC_RECORD_CERTIFICATE;
+    if (!certificate && held->record.type != FC_RECORD_DESCRIPTOR)
+        return NULL;
+    const struct fc_hash *id =
+        certificate ? &held->certificate.participant : &held->descriptor.participant;
+    if (fc_ledger_participant(ledger, id, owner) != FC_OK || !owner->revocation)
+        return NULL;
+    return certificate ? &held->certificate.node_key : &held->descriptor.node_key;
+}
+
+const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger,
+                                                  const struct fc_key *key)
+{
+    struct fc_node node;
+    if (fc_key_is_zero(key) || fc_ledger_node(ledger, key, &node) == FC_OK)
+        return NULL;
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        struct fc_participant owner;
+        const struct fc_key *found = revoked_key(ledger, i, &owner);
+        if (found && fc_key_eq(found, key))
+            return &owner.revocation->revocation;
+    }
+    return NULL;
+}
+
+static bool starts_with(const uint8_t id[32], const char *prefix)
+{
+    char hex[65];
+    fc_hex(id, 32, hex);
+    return strlen(prefix) >= PREFIX_DIGITS && strncasecmp(hex, prefix, strlen(prefix)) == 0;
+}
+
+bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name)
+{
+    bool revoked = false;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (!starts_with(member.id.b, name) &&
+            !fc_span_eq(member.certificate->certificate.name, fc_span_str(name)))
+            continue;
+        if (!member.revocation)
+            return false;
+        revoked = true;
+    }
+    for (size_t i = 0; i < fc_ledger_record_count(ledger) && !revoked; i++) {
+        struct fc_participant owner;
+        const struct fc_key *key = revoked_key(ledger, i, &owner);
+        revoked = key && starts_with(key->b, name) && fc_revocation_of_node(ledger, key);
+    }
+    return revoked;
+}

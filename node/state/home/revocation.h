@@ -1,0 +1,16 @@
+/* Finds revoked participants, whose nodes the ledger no longer lists, to explain their absence. */
+#ifndef FC_NODE_STATE_HOME_REVOCATION_H
+#define FC_NODE_STATE_HOME_REVOCATION_H
+
+#include "store/ledger/ledger.h"
+
+#define FC_REVOKED_TEXT   "the governors have revoked this node's operator, so peers refuse this node"
+#define FC_REVOKED_REMEDY "ask the governors to admit the operator again, or stop this node"
+
+/* The revocation of the node's operator. NULL if the node is a member's, or is unknown. */
+const struct fc_revocation *fc_revocation_of_node(const struct fc_ledger *ledger,
+                                                  const struct fc_key *key);
+/* Whether an entry of `hubs` is a revoked participant's name, or a prefix of its id or node key. */
+bool fc_revocation_matches_hub(const struct fc_ledger *ledger, const char *name);
+
+#endif
