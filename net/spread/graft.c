@@ -86,9 +86,13 @@ void fc_tree_blame(struct fc_spread *spread, const struct fc_group *group,
 
 /* -- asking for it ---------------------------------------------------------------------------- */
 
+/* Requests that time out together count once: a busy peer is late with all of them. */
 static void note_unserved(struct fc_spread *spread, uint16_t link)
 {
     struct fc_tree_link *to = &spread->links[link];
+    if (spread->now_us < to->count_from_us)
+        return;
+    to->count_from_us = spread->now_us + FC_TREE_ASK_US;
     to->unserved++;
     if (to->unserved >= FC_TREE_UNSERVED_DROP)
         spread->host.drop(spread->host.ctx, &to->key, "announces what it does not serve");

@@ -54,6 +54,7 @@ struct fc_tree_link {
     bool told;       /* how far this node is from all sources */
     uint32_t failed; /* as a parent, in a row */
     uint32_t unserved;
+    uint64_t count_from_us; /* timeouts before this do not add to `unserved` */
     uint64_t ignore_until_us, distrust_until_us, bypass_until_us;
     uint64_t round_us, round_at_us; /* its round trip, and the time of the event it was asked at */
 };

@@ -125,6 +125,19 @@ static void what_never_comes_is_left_to_the_cursor(void **state)
     assert_int_equal(tree.spread->wanted, 0);
 }
 
+static void one_late_batch_does_not_cost_the_link(void **state)
+{
+    (void)state;
+    grow();
+    for (uint8_t feed = 10; feed < 110; feed++)
+        tree_announced_by(1, feed, 1, 0);
+    for (int i = 0; i < 20; i++)
+        tree_tick(FC_TREE_BATCH_US);
+    assert_true(tree.spread->links[1].unserved > 0);
+    assert_true(tree.spread->links[1].ignore_until_us <= tree.now_us);
+    assert_false(tree.peers[1].dropped);
+}
+
 /* A peer that announces and does not serve is asked no more, and in the end is none. */
 static void empty_words_cost_the_link(void **state)
 {
@@ -197,6 +210,7 @@ int main(void)
         TEST(what_is_missing_is_asked_for_in_time),
         TEST(what_never_comes_is_left_to_the_cursor),
         TEST(empty_words_cost_the_link),
+        TEST(one_late_batch_does_not_cost_the_link),
         TEST(a_newcomer_asks_for_the_rest),
         TEST(links_beyond_the_last_are_left_to_the_cursor),
         TEST(bytes_that_are_no_message_are_punished),
