@@ -96,7 +96,9 @@ void fc_promise_started(struct fc_run *run, uint32_t node)
             fc_frozen_by(fc_replica_ledger(fc_world_replica(run->fleet.world, node)), &owner,
                          acknowledged, &freeze))
             continue; /* governors took it back, or its owner did with a new key */
-        enum fc_err err = fc_replica_feed(fc_world_replica(run->fleet.world, node), &owner, &held);
+        /* A later head that a recovery rolled back is hidden, but its entries are still stored. */
+        enum fc_err err =
+            fc_replica_feed_kept(fc_world_replica(run->fleet.world, node), &owner, &held);
         if (acknowledged != 0 && (err != FC_OK || held.version < acknowledged))
             fc_promise_broken(run, "%s lost version %u.%llu, which it had acknowledged",
                               fc_fleet_name(&run->fleet, node),
