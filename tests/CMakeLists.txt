@@ -115,7 +115,7 @@ set(wrap_frozen -Wl,--wrap=fc_frozen_prefers)
 set(wrap_taken_back -Wl,--wrap=fc_frozen_by)
 set(wrap_aside -Wl,--wrap=fc_frozen_out)
 # Random seeds rarely have the circumstances that these two need.
-set(find_taken_back run ${here}/sim/regressions/taken-back-as-lost.yaml)
+set(find_taken_back run ${here}/sim/regressions/recovery-not-carried.yaml)
 set(find_aside run ${here}/sim/regressions/incarnation-not-carried.yaml)
 # These must violate one invariant in particular, in a scenario of their own.
 set(wrap_links -Wl,--wrap=fc_hubs_wanted)
