@@ -43,7 +43,6 @@ start one
 eventually 20 missing_at two https://offers.example/t1
 eventually 20 state_is two one frozen
 eventually 20 second_at two
-eventually 20 fc one get https://offers.example/t2 # given back, pulled from its owner
 stop one
 
 # an application in somebody's name, with keys of its own, renews nobody
@@ -69,6 +68,8 @@ start one
 eventually 20 fc two get https://offers.example/o4
 state_is two one " 2\.[0-9]* .* ok" || fail "not in the incarnation of its recovery"
 eventually 20 same_digest one two
+# Frozen, it was served nothing; now it fetches the entry whose local takedown it lifted.
+eventually 20 fc one get https://offers.example/t2
 
 # removed while stopped, gone on the other node
 stop one
