@@ -7,19 +7,39 @@ bool fc_reach_is_member(const struct fc_run *run, const struct fc_ledger *ledger
     return fc_ledger_node(ledger, &key, &known) == FC_OK;
 }
 
-bool fc_reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+static const struct fc_ledger *ledger_of(const struct fc_run *run, uint32_t node)
+{
+    return fc_replica_ledger(fc_world_replica(run->fleet.world, node));
+}
+
+/* The peer is a running honest member that the node knows of, and one of them can be dialled. */
+static bool knows_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node,
+                       uint32_t peer)
 {
     const struct fc_world *world = run->fleet.world;
-    const struct fc_ledger *own = fc_replica_ledger(fc_world_replica(world, node));
-    bool dials_only = fc_fleet_dials_only(&run->fleet, node);
-    for (uint32_t peer = 0; peer < fc_world_count(world); peer++) {
-        if (peer == node || !run->honest[peer] || !fc_world_is_up(world, peer) ||
-            (dials_only && fc_fleet_dials_only(&run->fleet, peer)) ||
-            !fc_reach_is_member(run, present, peer))
-            continue;
-        if (fc_reach_is_member(run, own, peer) ||
-            (!run->left[peer] && fc_world_is_contact(world, node, peer)))
+    if (peer == node || !run->honest[peer] || !fc_world_is_up(world, peer) ||
+        (fc_fleet_dials_only(&run->fleet, node) && fc_fleet_dials_only(&run->fleet, peer)) ||
+        !fc_reach_is_member(run, present, peer))
+        return false;
+    return fc_reach_is_member(run, ledger_of(run, node), peer) ||
+           (!run->left[peer] && fc_world_is_contact(world, node, peer));
+}
+
+static bool knows_any_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+{
+    for (uint32_t peer = 0; peer < fc_world_count(run->fleet.world); peer++)
+        if (knows_peer(run, present, node, peer))
             return true;
-    }
+    return false;
+}
+
+/* A peer that knows no honest member, such as an eclipsed newcomer, refuses them all. */
+bool fc_reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
+{
+    for (uint32_t peer = 0; peer < fc_world_count(run->fleet.world); peer++)
+        if (knows_peer(run, present, node, peer) &&
+            (fc_reach_is_member(run, ledger_of(run, peer), node) ||
+             knows_any_peer(run, present, peer)))
+            return true;
     return false;
 }
