@@ -266,7 +266,7 @@ static void on_graft(struct fc_spread *spread, uint16_t link,
         fc_spread_get_item(&at, &item);
         const struct fc_recent *recent = fc_recents_find(&spread->recents, item.id);
         bool borrowed = recent && recent->lender;
-        if (borrowed) /* the lender's tree is broken somewhere, and only its own updates mend it */
+        if (borrowed) /* the lender's tree is broken somewhere, and only its own updates fix it */
             spread->links[link].bypass_until_us = spread->now_us + FC_TREE_BYPASS_US;
         group = borrowed ? NULL : group_for(spread, fc_tree_group_of(spread, &item));
         if (group)

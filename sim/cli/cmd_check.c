@@ -100,14 +100,17 @@ static int work(void *ctx, uint32_t job, FILE *out)
     struct fc_run_error error;
     struct fc_buf json = {0};
     struct fc_scratch scratch;
-    struct fc_summary *summary = calloc(1, sizeof *summary);
     snprintf(seed, sizeof seed, "%" PRIu64, options->first + job);
-    if (!summary || fc_check_scenario(seed, &scenario, &wrong) != FC_OK)
+    if (fc_check_scenario(seed, &scenario, &wrong) != FC_OK)
         return FC_EXIT_FAILED;
     snprintf(command, sizeof command, "fedcat-sim run check --seed %s%s", seed,
              choose_store(options, &scenario));
-    if (!fc_cli_make_scratch(&scenario, &scratch))
+    struct fc_summary *summary = calloc(1, sizeof *summary);
+    if (!summary || !fc_cli_make_scratch(&scenario, &scratch)) {
+        free(summary);
+        fc_scenario_finish(&scenario);
         return FC_EXIT_FAILED;
+    }
     struct fc_run_config config = {
         .scenario = &scenario, .command = command, .lmdb_dir = scratch.path};
     enum fc_err err = fc_run(&config, summary, &error);
