@@ -263,9 +263,10 @@ static void weave(struct net *net)
 {
     for (uint32_t i = 0; i < net->count; i++)
         join(net, i, (i + 1) % net->count, 5 * MS + fc_rng_below(&net->rng, 20 * MS));
-    for (uint32_t i = 0; i < net->count; i++)
-        join(net, i, (uint32_t)fc_rng_below(&net->rng, net->count),
-             5 * MS + fc_rng_below(&net->rng, 20 * MS));
+    for (uint32_t i = 0; i < net->count; i++) {
+        uint64_t way_us = 5 * MS + fc_rng_below(&net->rng, 20 * MS);
+        join(net, i, (uint32_t)fc_rng_below(&net->rng, net->count), way_us);
+    }
 }
 
 static void deliver(struct net *net, const struct parcel *parcel)
