@@ -66,12 +66,13 @@ static void ask_page(struct fc_core *core, struct fc_session *session)
     fc_session_send(core, session, &message);
 }
 
-/* A turn counts even if its audit is blocked or cancelled, so that one peer cannot take them all.
- */
+/* One peer must not take every turn: a turn counts even if its audit is blocked or cancelled, and a
+ * peer that reconnects goes to the end of the line. */
 static uint64_t last_audit_us(const struct fc_session *session)
 {
     const struct fc_sync *sync = &session->sync;
-    return sync->compared_us > sync->audit_turn_us ? sync->compared_us : sync->audit_turn_us;
+    uint64_t turn_us = sync->audit_turn_us ? sync->audit_turn_us : session->opened_us;
+    return sync->compared_us > turn_us ? sync->compared_us : turn_us;
 }
 
 /* A cursor says what a peer has told, only a comparison what it holds: now and then one neighbour
