@@ -453,7 +453,7 @@ static bool is_time(const struct fc_core *core)
             others = true;
         }
     }
-    return over || !others || through == FC_THROUGH_MAX || bytes >= FC_THROUGH_BYTES;
+    return over || !others || through >= FC_THROUGH_MAX || bytes >= FC_THROUGH_BYTES;
 }
 
 void fc_catchup_settle(struct fc_core *core)

@@ -156,6 +156,15 @@ static bool loads_room(struct fc_core *core)
     return core->loads != NULL;
 }
 
+/* NULL: completed transfers, which keep their slots until the batch ends, have taken the rest. */
+static struct fc_catchup *free_slot(struct fc_core *core)
+{
+    for (uint32_t i = 0; i < core->load_count; i++)
+        if (!core->loads[i].used)
+            return &core->loads[i];
+    return NULL;
+}
+
 void fc_catchup_schedule(struct fc_core *core)
 {
     time_out(core);
@@ -171,9 +180,9 @@ void fc_catchup_schedule(struct fc_core *core)
             pending = next_candidate(core, true, &session);
         if (!pending || !loads_room(core))
             return;
-        struct fc_catchup *load = core->loads;
-        while (load->used)
-            load++;
+        struct fc_catchup *load = free_slot(core);
+        if (!load)
+            return; /* the next transfer that ends makes this due again */
         fc_catchup_begin(core, load, session, &pending->participant, pending->version);
     }
 }
