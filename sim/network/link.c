@@ -218,6 +218,8 @@ static bool resend(struct fc_network *network, const struct fc_network_link *lin
         }
         network->stats.lost++;
         *delay_us += timeout_us;
+        if (network->stats.resent_until_us < network->now_us + *delay_us)
+            network->stats.resent_until_us = network->now_us + *delay_us;
         timeout_us *= 2;
         if (timeout_us > FC_NETWORK_RESEND_MAX_US)
             timeout_us = FC_NETWORK_RESEND_MAX_US;

@@ -193,6 +193,7 @@ struct fc_network_stats {
     uint64_t blocked;                     /* sends refused */
     uint64_t lost, duplicated, reordered; /* on the wire, by chance */
     uint64_t given_up;                    /* after FC_NETWORK_RESENDS_MAX retransmissions */
+    uint64_t resent_until_us;             /* when the last retransmission timer so far expires */
     uint64_t dropped;                     /* with their link */
     uint64_t links, links_max;            /* now; at most at once */
     uint64_t under_way_max;               /* events at once */

@@ -44,6 +44,19 @@ static void run_for(struct fc_run *run, uint64_t us)
     fc_network_run(fc_fleet_network(&run->fleet), fc_run_now_us(run) + us);
 }
 
+/* Retransmission timers double with each loss, so a message that was lost during a fault can block
+ * its link for minutes after it. If one outlasts the calm period, that period starts after it. */
+static void await_retransmissions(struct fc_run *run)
+{
+    struct fc_network *network = fc_fleet_network(&run->fleet);
+    struct fc_network_stats stats;
+    fc_network_get_stats(network, &stats);
+    if (stats.resent_until_us <= fc_run_now_us(run) + CALM_US)
+        return;
+    fc_run_say(run, "waiting for the retransmission of a lost message, to test the broadcast");
+    fc_network_run(network, stats.resent_until_us);
+}
+
 /* A hub that is not the only one, or else the last node that counts. */
 static void take_one_down(struct fc_run *run)
 {
@@ -133,6 +146,7 @@ static void check_outsiders(struct fc_run *run, const struct probe *probes, uint
 static void check_broadcast(struct fc_run *run)
 {
     struct probe probes[FEEDS_MAX];
+    await_retransmissions(run);
     run_for(run, CALM_US);
     uint32_t count = publish_all(run, probes); /* builds the trees */
     run_for(run, ARRIVES_US);

@@ -415,6 +415,7 @@ static void loss_is_delay_and_holds_up_what_follows(void **state)
     struct fc_network_stats stats;
     fc_network_get_stats(scene.network, &stats);
     assert_in_range(stats.lost, 50, 130);
+    assert_int_equal(stats.resent_until_us, scene.news[199].at_us - 10 * MS);
     /* nothing comes through: the link is reset in the end */
     fc_network_lose(scene.network, 1, 1000000);
     send(&scene, 0, link, 1);
