@@ -43,6 +43,18 @@ bool fc_frozen_prefers(const struct fc_freeze *freeze, struct fc_frozen_head a,
     return has_all ? a.version < b.version : a.version > b.version;
 }
 
+bool fc_frozen_awaits_pin(const struct fc_ledger *ledger, const struct fc_hash *certificate)
+{
+    bool disputed;
+    const struct fc_held *in_force = fc_ledger_charter(ledger, &disputed);
+    const struct fc_held *held = in_force && disputed ? fc_ledger_find(ledger, certificate) : NULL;
+    if (!held || held->record.type != FC_RECORD_CERTIFICATE)
+        return false;
+    const struct fc_held *charter = fc_ledger_find(ledger, &held->certificate.charter);
+    return charter && charter->record.type == FC_RECORD_CHARTER &&
+           charter->charter.version > in_force->charter.version;
+}
+
 bool fc_frozen_out(const struct fc_ledger *ledger, const struct fc_hash *participant,
                    const struct fc_hash *certificate, fc_version version,
                    const struct fc_hash *head)

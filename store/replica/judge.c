@@ -150,6 +150,9 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
         verdict = relate_frozen(replica, record, head, &freeze, row);
     else if (verdict == FC_OK)
         verdict = fc_replica_relate(replica, record, head);
+    if (verdict == FC_E_GAP && row && head->version < row->feed.version &&
+        fc_frozen_awaits_pin(replica->ledger, &row->feed.certificate))
+        verdict = FC_E_DISPUTED;
     if (verdict == FC_OK && contested)
         verdict = FC_E_GAP;
     if (verdict == FC_E_FROZEN)

@@ -44,30 +44,27 @@ static enum fc_err keep_record(struct fc_replica *replica, const struct fc_recor
     return err;
 }
 
-/* Who comes new is refused a head that was taken back; so nobody goes on seeing it. */
-static enum fc_err settle_head(struct fc_replica *replica, const struct fc_hash *participant)
+/* Drops a removed feed, and sets aside a head that new nodes would refuse. A removal that stands
+ * only because a dispute suspends the readmission deletes nothing. */
+static enum fc_err settle_feed(struct fc_replica *replica, const struct fc_hash *participant)
 {
+    struct fc_participant who;
     struct fc_replica_row row;
+    const struct fc_feed *feed = &row.feed;
+    bool removed = fc_ledger_participant(replica->ledger, participant, &who) == FC_OK &&
+                   who.revocation && who.revocation->revocation.mode == FC_REVOKE_REMOVE;
     enum fc_err err = fc_replica_row_get(replica, participant, &row);
+    if (removed && (err != FC_OK || !fc_frozen_awaits_pin(replica->ledger, &feed->certificate)))
+        return fc_replica_feed_remove(replica, participant);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
-    const struct fc_feed *feed = &row.feed;
-    bool aside = fc_frozen_out(replica->ledger, participant, &feed->certificate, feed->version,
-                               &feed->head_hash);
+    bool aside = removed || fc_frozen_out(replica->ledger, participant, &feed->certificate,
+                                          feed->version, &feed->head_hash);
     if (aside != feed->aside) {
         row.feed.aside = aside;
         err = fc_replica_row_store(replica, &row);
     }
     return err == FC_OK ? fc_indexes_settle(replica, feed->generation, aside) : err;
-}
-
-static enum fc_err settle_feed(struct fc_replica *replica, const struct fc_hash *participant)
-{
-    struct fc_participant who;
-    bool removed = fc_ledger_participant(replica->ledger, participant, &who) == FC_OK &&
-                   who.revocation && who.revocation->revocation.mode == FC_REVOKE_REMOVE;
-    return removed ? fc_replica_feed_remove(replica, participant)
-                   : settle_head(replica, participant);
 }
 
 static enum fc_err settle_row(void *ctx, const struct fc_replica_row *row)
