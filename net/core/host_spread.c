@@ -1,6 +1,7 @@
 #include "net/core/host.h"
 
 #include "net/core/push.h"
+#include "net/exchange/best_head.h"
 #include "net/session/pending.h"
 
 static bool host_push(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
@@ -160,6 +161,25 @@ static void host_missing(void *ctx, const struct fc_key *key, const struct fc_sp
         fc_pending_add_news(ctx, session, item);
 }
 
+/* A head that may be better than the one held is requested by cursor. It waits under the highest
+ * version, so that no other head of the feed ends the wait. */
+static void host_ignored(void *ctx, const struct fc_key *key, const struct fc_spread_item *item)
+{
+    struct fc_core *core = ctx;
+    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
+    if (item->version == 0)
+        return;
+    size_t count = fc_ledger_participant_count(ledger);
+    for (size_t i = participant_from(ledger, item->id); i < count; i++) {
+        struct fc_participant participant;
+        fc_ledger_participant_at(ledger, i, &participant);
+        if (fc_get_be64(participant.id.b) != item->id)
+            break;
+        if (fc_best_head_may_be_better(core, &participant, item->version))
+            host_missing(core, key, &(struct fc_spread_item){item->id, UINT64_MAX});
+    }
+}
+
 uint64_t fc_host_round_trip_us(void *ctx, const struct fc_key *key)
 {
     const struct fc_session *session = fc_session_of(ctx, key);
@@ -204,6 +224,7 @@ struct fc_spread_host fc_host_spread(struct fc_core *core)
                                    .send = host_send,
                                    .holds = host_holds,
                                    .missing = host_missing,
+                                   .ignored = host_ignored,
                                    .round_trip_us = fc_host_round_trip_us,
                                    .drop = host_drop,
                                    .punish = host_punish,

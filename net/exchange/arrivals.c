@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 
+#include "net/exchange/best_head.h"
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
 #include "store/base/list.h"
-#include "store/ledger/frozen.h"
 
 struct fc_relayed {
     struct fc_hash participant;
@@ -68,34 +68,6 @@ static enum fc_err gather(void *ctx, const struct fc_arrival *arrival)
     return FC_OK;
 }
 
-/* Peers' older heads of a feed may win now that it is frozen or an incarnation was rolled back.
- * Having once been in a peer's state then no longer proves that this node has all that the peer
- * has. */
-static void compare_frozen(struct fc_core *core, const struct fc_arrival *arrival)
-{
-    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
-    const struct fc_held *held = fc_ledger_find(ledger, &arrival->hash);
-    struct fc_freeze freeze;
-    struct fc_feed feed;
-    if (!held)
-        return;
-    enum fc_err err =
-        fc_replica_feed_kept(core->config.replica,
-                             arrival->type == FC_RECORD_REVOCATION ? &held->revocation.participant
-                                                                   : &held->certificate.participant,
-                             &feed);
-    if (fc_core_store_failed(core, err) || err != FC_OK ||
-        !fc_frozen_by(ledger, &feed.participant, feed.version, &freeze) ||
-        fc_frozen_names(&freeze, &feed.head_hash))
-        return;
-    fc_history_finish(&core->history);
-    core->freezes++;
-    for (uint32_t i = 0; i < core->session_count; i++) {
-        core->sessions[i]->sync.audit = true;
-        fc_session_wake(core->sessions[i]);
-    }
-}
-
 /* `is_theirs`: it is the record from that peer, not another that arrived meanwhile. */
 static void tell(struct fc_core *core, const struct fc_source *from,
                  const struct fc_arrival *arrival, bool is_theirs)
@@ -111,7 +83,7 @@ static void tell(struct fc_core *core, const struct fc_source *from,
     else if (observer->accepted)
         observer->accepted(observer->ctx, key, arrival);
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
-        compare_frozen(core, arrival);
+        fc_best_head_review(core, arrival);
     bool relayed = !from || arrival->type != FC_RECORD_HEAD || may_relay(core, &arrival->subject);
     if (!relayed)
         fc_core_limit(core, "relay-rate-limit", FC_RELAYED_PER_S);
@@ -125,10 +97,12 @@ static void tell(struct fc_core *core, const struct fc_source *from,
     if (relayed)
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,
                                       core->now_us);
+    /* A spread module takes a peer with a higher version to be up to date: use the cursor too. */
+    bool by_cursor = fc_best_head_may_replace_newer(core, arrival);
     for (uint32_t i = 0; i < core->session_count; i++) {
         struct fc_session *session = core->sessions[i];
         fc_pending_drop_news(core, session, &item);
-        if (session->pushed >= arrival->index || session == giver)
+        if ((session->pushed >= arrival->index && !by_cursor) || session == giver)
             continue;
         session->told = arrival->index;
         session->hole = session->state == FC_SESSION_OPEN && session->active;

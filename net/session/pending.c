@@ -94,12 +94,26 @@ static bool has_active(const struct fc_core *core)
     return false;
 }
 
+/* Whether the pending head is better than this one of the same feed. */
+static bool is_better(const struct fc_core *core, const struct fc_pending *pending,
+                      const struct fc_record *record, const struct fc_head *head)
+{
+    struct fc_freeze freeze;
+    if (!fc_frozen_by(fc_replica_ledger(core->config.replica), &head->participant, pending->version,
+                      &freeze))
+        return pending->version > head->version;
+    return fc_frozen_prefers(
+        &freeze,
+        (struct fc_frozen_head){pending->version, fc_frozen_names(&freeze, &pending->hash)},
+        (struct fc_frozen_head){head->version, fc_frozen_names(&freeze, &record->hash)});
+}
+
 bool fc_pending_add(struct fc_core *core, const struct fc_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head)
 {
     struct fc_session *session = from->session;
     struct fc_pending *old = find(session, wait, record, head);
-    if (old && old->type == FC_RECORD_HEAD && head && old->version > head->version)
+    if (old && old->type == FC_RECORD_HEAD && head && is_better(core, old, record, head))
         return true;
     if (old)
         remove_at(session, (uint32_t)(old - session->pending));

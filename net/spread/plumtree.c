@@ -386,6 +386,8 @@ static void on_announce(struct fc_spread *spread, const struct fc_key *key, stru
                 fc_tree_want(spread, &news, link);
             continue;
         }
+        if (spread->host.ignored)
+            spread->host.ignored(spread->host.ctx, key, &news.item);
         if (link == FC_GROUP_NONE || !held || recent->held != news.item.version)
             continue;
         if (news.far <= recent->far) /* else it may want to know that this node is closer */

@@ -81,6 +81,9 @@ struct fc_spread_host {
     /* Within on_announce: the peer has this and the node has not. The host remembers, holds its
      * cursor below, and in the end asks the peer by cursor when it comes by no other way. */
     void (*missing)(void *ctx, const struct fc_key *key, const struct fc_spread_item *item);
+    /* Within on_announce: the module ignores the item, because it or a higher version is held. The
+     * host may still want it, as an older head of a frozen feed. May be NULL. */
+    void (*ignored)(void *ctx, const struct fc_key *key, const struct fc_spread_item *item);
 
     uint64_t (*round_trip_us)(void *ctx, const struct fc_key *key); /* 0: not measured */
     /* It does not do what a peer should; and: it sent what no honest peer sends. */

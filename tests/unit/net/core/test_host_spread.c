@@ -133,6 +133,38 @@ static void what_a_peer_announces_is_remembered(void **state)
     assert_int_equal(session->pending[0].wait, FC_WAIT_NEWS);
 }
 
+static void add_freeze(fc_version last_valid)
+{
+    struct fc_buf revocation = {0};
+    fc_test_revocation(&all.self, &all.fed, last_valid, FC_REVOKE_FREEZE, &revocation);
+    core_peers_end(&all);
+    assert_int_equal(fc_test_add(&all.node.store, &revocation), FC_OK);
+    core_peers_begin(&all);
+    fc_buf_finish(&revocation);
+}
+
+static void an_older_head_is_requested_if_a_freeze_makes_it_better(void **state)
+{
+    struct fc_session *session = *state;
+    struct fc_spread_item worse = own_head(fc_version_make(1, 1));
+    struct fc_spread_item best = own_head(fc_version_make(1, 2));
+    struct fc_spread_item held = own_head(fc_version_make(1, 3));
+    core_peers_end(&all);
+    fc_test_publish_one(&all.node.store, &all.self, "urn:2", "{}");
+    fc_test_publish_one(&all.node.store, &all.self, "urn:3", "{}");
+    core_peers_begin(&all);
+    host->ignored(host->ctx, &key, &best);
+    assert_int_equal(session->news_count, 0);
+    add_freeze(best.version);
+    host->ignored(host->ctx, &key, &worse);
+    host->ignored(host->ctx, &key, &held);
+    assert_int_equal(session->news_count, 0);
+    host->ignored(host->ctx, &key, &best);
+    assert_int_equal(session->news_count, 1);
+    fc_pending_drop_news(all.node.core, session, &held); /* a higher version does not replace it */
+    assert_int_equal(session->news_count, 1);
+}
+
 static void a_peer_is_dropped_or_punished(void **state)
 {
     (void)state;
@@ -160,6 +192,7 @@ int main(void)
         TEST(the_last_announcement_moves_the_mark),
         TEST(what_is_deferred_may_be_settled),
         TEST(what_a_peer_announces_is_remembered),
+        TEST(an_older_head_is_requested_if_a_freeze_makes_it_better),
         TEST(a_peer_is_dropped_or_punished),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;

@@ -1,0 +1,95 @@
+#include "net/exchange/best_head.h"
+
+#include "store/ledger/frozen.h"
+
+/* Whether the held head, or the lack of one, may lose to a head that is no newer. */
+static bool is_open_to_older(struct fc_core *core, const struct fc_hash *participant)
+{
+    struct fc_freeze freeze;
+    struct fc_feed feed;
+    enum fc_err err = fc_replica_feed_kept(core->config.replica, participant, &feed);
+    if (fc_core_store_failed(core, err))
+        return false;
+    if (err != FC_OK)
+        feed = (struct fc_feed){0};
+    return fc_frozen_by(fc_replica_ledger(core->config.replica), participant, feed.version,
+                        &freeze) &&
+           !fc_frozen_names(&freeze, &feed.head_hash);
+}
+
+/* Whether the certificate may end a revocation or a conflict of recoveries, during which heads were
+ * refused. An ordinary renewal does not. */
+static bool may_readmit(const struct fc_ledger *ledger, const struct fc_certificate *certificate)
+{
+    if (certificate->g == 1 || certificate->r != 0)
+        return false;
+    size_t count = fc_ledger_record_count(ledger);
+    for (size_t i = 0; i < count; i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (held->record.type == FC_RECORD_REVOCATION && held->revocation.g < certificate->g &&
+            fc_hash_eq(&held->revocation.participant, &certificate->participant))
+            return true;
+        if (held->record.type == FC_RECORD_CERTIFICATE && held->certificate.r != 0 &&
+            held->certificate.g < certificate->g &&
+            fc_hash_eq(&held->certificate.participant, &certificate->participant))
+            return true;
+    }
+    return false;
+}
+
+void fc_best_head_review(struct fc_core *core, const struct fc_arrival *arrival)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(core->config.replica);
+    const struct fc_held *held = fc_ledger_find(ledger, &arrival->hash);
+    if (!held)
+        return;
+    bool changed = arrival->type == FC_RECORD_REVOCATION
+                       ? is_open_to_older(core, &held->revocation.participant)
+                       : is_open_to_older(core, &held->certificate.participant) ||
+                             may_readmit(ledger, &held->certificate);
+    if (!changed)
+        return;
+    /* Having once been in a peer's state no longer proves that this node has all that it has. */
+    fc_history_finish(&core->history);
+    core->freezes++;
+    for (uint32_t i = 0; i < core->session_count; i++) {
+        core->sessions[i]->sync.audit = true;
+        fc_session_wake(core->sessions[i]);
+    }
+}
+
+bool fc_best_head_may_replace_newer(const struct fc_core *core, const struct fc_arrival *arrival)
+{
+    struct fc_participant who;
+    if (arrival->type != FC_RECORD_HEAD ||
+        fc_ledger_participant(fc_replica_ledger(core->config.replica), &arrival->subject, &who) !=
+            FC_OK)
+        return false;
+    return who.revocation ||
+           fc_version_incarnation(arrival->version) < who.certificate->certificate.incarnation;
+}
+
+bool fc_best_head_may_be_better(struct fc_core *core, const struct fc_participant *participant,
+                                fc_version version)
+{
+    const struct fc_certificate *certificate = &participant->certificate->certificate;
+    const struct fc_held *revocation = participant->revocation;
+    struct fc_freeze freeze;
+    struct fc_feed feed;
+    if (revocation ? revocation->revocation.mode == FC_REVOKE_REMOVE
+                   : certificate->g == 1 && certificate->incarnation == 1)
+        return false;
+    enum fc_err err = fc_replica_feed(core->config.replica, &participant->id, &feed);
+    if (fc_core_store_failed(core, err))
+        return false;
+    if (err != FC_OK || feed.version == 0)
+        return true;
+    if (!fc_frozen_by(fc_replica_ledger(core->config.replica), &participant->id, feed.version,
+                      &freeze))
+        return version > feed.version;
+    /* An announcement has no hash: any head at the last valid version may be the named one. */
+    bool named = version == freeze.last_valid && !fc_hash_is_zero(&freeze.last_head);
+    return fc_frozen_prefers(
+        &freeze, (struct fc_frozen_head){version, named},
+        (struct fc_frozen_head){feed.version, fc_frozen_names(&freeze, &feed.head_hash)});
+}
