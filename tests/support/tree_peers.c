@@ -90,6 +90,11 @@ static void missing(void *ctx, const struct fc_key *key, const struct fc_spread_
     (void)ctx, (void)key, (void)item;
     tree.missing++;
 }
+static void ignored(void *ctx, const struct fc_key *key, const struct fc_spread_item *item)
+{
+    (void)ctx, (void)key, (void)item;
+    tree.ignored++;
+}
 static uint64_t round_trip_us(void *ctx, const struct fc_key *key)
 {
     (void)ctx, (void)key;
@@ -138,6 +143,7 @@ int tree_begin(void **state)
                                          .send = send,
                                          .holds = holds,
                                          .missing = missing,
+                                         .ignored = ignored,
                                          .round_trip_us = round_trip_us,
                                          .drop = drop,
                                          .punish = punish,

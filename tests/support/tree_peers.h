@@ -21,7 +21,7 @@ struct tree_node {
     struct fc_spread *spread;
     struct tree_peer peers[TREE_PEERS];
     struct fc_spread_item held[8];
-    uint32_t held_count, missing;
+    uint32_t held_count, missing, ignored;
     struct fc_rng rng;
     uint64_t now_us, round_us; /* of the next event; of each link */
 };

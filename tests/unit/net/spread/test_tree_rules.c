@@ -199,11 +199,24 @@ static void bytes_that_are_no_message_are_punished(void **state)
     assert_int_equal(tree.peers[2].pushes, 1);
 }
 
+/* Only the host knows whether a freeze has made the older head the better one. */
+static void the_host_is_told_of_an_older_announcement(void **state)
+{
+    (void)state;
+    tree_pushed_by(0, 7, 3, 1);
+    tree_announced_by(1, 7, 1, 0);
+    assert_int_equal(tree.ignored, 1);
+    tree_announced_by(1, 7, 4, 0);
+    assert_int_equal(tree.ignored, 1);
+    assert_int_equal(tree.missing, 1);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, tree_begin, tree_end)
     const struct CMUnitTest tests[] = {
         TEST(the_first_news_floods),
+        TEST(the_host_is_told_of_an_older_announcement),
         TEST(who_comes_second_is_only_told),
         TEST(grafts_and_prunes_change_the_tree),
         TEST(what_is_asked_for_is_pushed),
