@@ -29,8 +29,9 @@ target_link_libraries(fc_rdf PUBLIC fc_json PRIVATE PkgConfig::EXPAT PkgConfig::
 file(GLOB readers CONFIGURE_DEPENDS json/*.c rdf/graph/*.c rdf/jsonld/*.c rdf/parse/*.c)
 set_source_files_properties(${readers} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 
-add_folders(fc_store kv/core record text document ledger proof memo index replica changelog verify)
-target_link_libraries(fc_store PUBLIC fc_json
+add_folders(fc_store kv/core record text document codes vocabulary description ledger proof memo
+            index replica changelog verify)
+target_link_libraries(fc_store PUBLIC fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
 
 # The files of index/thesaurus/words/ are compiled into one table, which the program contains.

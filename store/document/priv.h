@@ -2,7 +2,7 @@
 #ifndef FC_STORE_DOCUMENT_PRIV_H
 #define FC_STORE_DOCUMENT_PRIV_H
 
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
 #include "store/document/tree.h"

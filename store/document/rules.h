@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "store/base/bytes.h"
-#include "store/document/facts.h"
+#include "store/description/facts.h"
 #include "store/document/name.h"
 
 enum fc_document_field {

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/rules.h"
 #include "tests/support/require.h"
 

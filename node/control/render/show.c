@@ -7,7 +7,7 @@
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 static void add_word(char out[FC_SHOW_STATE_BYTES], const char *word)
 {

@@ -43,8 +43,8 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
 void fc_show_peer_members(struct fc_json *json, const struct fc_message_peer *peer);
 void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer);
 
-/* What a document says of itself (store/document/document.h), as a JSON object; null when it says
- * nothing.
+/* What a document says of itself (store/description/document.h), as a JSON object; null when it
+ * says nothing.
  */
 void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content);
 /* The same in lines, and in one line: kind, name, provider, country. */

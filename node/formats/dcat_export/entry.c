@@ -5,7 +5,7 @@
 
 #include "node/formats/dcat_export/reassemble.h"
 #include "node/formats/dcat_export/written.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"

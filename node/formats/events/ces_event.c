@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/formats/input/statement.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/text.h"
 #include "store/json/base64.h"
 #include "store/json/jcs.h"

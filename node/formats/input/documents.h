@@ -4,7 +4,7 @@
 #ifndef FC_NODE_FORMATS_INPUT_DOCUMENTS_H
 #define FC_NODE_FORMATS_INPUT_DOCUMENTS_H
 
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 enum { FC_DOCUMENTS_BYTES_MAX = 512 * 1024 * 1024 }; /* a file that is not NDJSON */
 

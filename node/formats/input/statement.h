@@ -1,6 +1,7 @@
 /* What a document states, as JSON: the nodes that its credentials, graphs and presentations speak
  * about, with JWTs opened. Names are compared by what follows their namespace or prefix, as
- * store/document/document.h does; that one says what a document is, this one hands out parts of it.
+ * store/description/document.h does; that one says what a document is, this one hands out parts of
+ * it.
  */
 #ifndef FC_NODE_FORMATS_INPUT_STATEMENT_H
 #define FC_NODE_FORMATS_INPUT_STATEMENT_H

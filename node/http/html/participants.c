@@ -5,7 +5,7 @@
 #include "node/http/html/pages.h"
 #include "node/http/i18n/names.h"
 #include "store/base/append.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
 #define TEXT(span) (int)(span).len, (const char *)(span).data

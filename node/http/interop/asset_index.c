@@ -5,7 +5,7 @@
 
 #include "node/http/interop/name_index.h"
 #include "store/base/list.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 struct fc_asset_index {
     struct fc_name_index *names; /* prefixes of both hashes */

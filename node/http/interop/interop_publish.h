@@ -5,7 +5,7 @@
 
 #include "node/http/server/http.h"
 #include "node/state/home/token.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 /* FC_OK with the participant whose feed is meant: the token's, or, of one that is good for all, the
  * one that "participant" names in the query, else the node's operator. FC_E_MISSING: no token;

@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "store/base/date.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/text.h"
 
 static const struct {

@@ -5,7 +5,7 @@
 #include "node/formats/input/statement.h"
 #include "node/http/xfsc/xfsc.h"
 #include "store/base/date.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/status.h"
 #include "store/document/text.h"
 

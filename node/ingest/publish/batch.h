@@ -3,7 +3,7 @@
 #define FC_NODE_INGEST_PUBLISH_BATCH_H
 
 #include "node/ingest/publish/publisher.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 enum {
     FC_BATCH_DELTA_BYTES = 6 * 1024 * 1024

@@ -5,7 +5,7 @@
 
 #include "store/base/content.h"
 #include "store/base/hash_table.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/index/analyser/terms.h"
 #include "store/index/analyser/word_terms.h"

@@ -8,7 +8,7 @@
 #ifndef FC_STORE_INDEX_POSTINGS_LEXICON_H
 #define FC_STORE_INDEX_POSTINGS_LEXICON_H
 
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/text/words.h"
 

@@ -7,7 +7,7 @@
 #ifndef FC_STORE_SEARCH_PARSE_QUESTION_H
 #define FC_STORE_SEARCH_PARSE_QUESTION_H
 
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/index/postings/index.h"
 
 enum {

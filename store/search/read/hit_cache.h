@@ -4,7 +4,7 @@
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
 #include "store/base/crypto.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 
 enum {
     FC_HIT_CACHE_BYTES_MAX = 8 * 1024 * 1024,

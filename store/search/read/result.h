@@ -2,7 +2,7 @@
 #ifndef FC_STORE_SEARCH_READ_RESULT_H
 #define FC_STORE_SEARCH_READ_RESULT_H
 
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/replica/replica.h"
 #include "store/search/parse/question.h"
 
@@ -47,7 +47,7 @@ struct fc_query_hit {
      * unknown. */
     struct fc_hash provider_participant, provider_key_hash;
     uint64_t valid_until_ms; /* from the document or its credential; 0: neither has it */
-    const struct fc_document_fact *facts; /* key facts (store/document/facts.h) */
+    const struct fc_document_fact *facts; /* key facts (store/description/facts.h) */
     uint32_t fact_count;
     const struct fc_query_origin
         *others; /* duplicates from other participants; only with `together` */

@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
+#include "store/description/document.h"
 #include "store/document/country.h"
-#include "store/document/document.h"
 #include "store/document/rules.h"
 #include "store/document/text.h"
 #include "store/json/base64.h"

@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "store/base/crypto.h"
-#include "store/document/document.h"
+#include "store/description/document.h"
 #include "store/document/rules.h"
 #include "tests/support/data.h"
 #include "tests/support/golden.h"

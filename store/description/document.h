@@ -7,6 +7,7 @@
 #include "store/base/arena.h"
 #include "store/base/bytes.h"
 #include "store/base/limits.h"
+#include "store/description/description.h"
 
 enum {
     FC_DOCUMENT_WORDS_MAX = 64,
@@ -17,7 +18,7 @@ enum {
     FC_DOCUMENT_TEXT_BYTES_MAX = 1024 * 1024, /* of one document that are indexed */
 };
 
-/* What a buyer asks beside the fields of a document (store/document/facts.h). */
+/* What a buyer asks beside the fields of a document (store/description/facts.h). */
 struct fc_document_fact {
     int field;                                 /* enum fc_document_field */
     char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* of names and descriptions, a tag; else empty */
@@ -48,13 +49,9 @@ struct fc_document {  /* NUL-terminated UTF-8 owned by the document; NULL where 
     uint32_t fact_count;
     const char
         *proof; /* how it is signed: "none", "jwt", "enveloped", "jws-2020", "data-integrity" */
-    struct fc_arena arena; /* that all of it lies in */
-};
-
-/* Where a fault is, for one clear line. */
-struct fc_document_fault {
-    unsigned line, column; /* 0: not known */
-    char text[160];        /* what is wrong and what to do */
+    struct fc_statements statements;
+    struct fc_description about; /* the members above are a summary of it */
+    struct fc_arena arena;       /* that all of it lies in */
 };
 
 /* FC_E_JSON, FC_E_SUBJECT, FC_E_BOUND, FC_E_NOMEM; `fault`, if not NULL, says more. */
