@@ -71,6 +71,14 @@ struct fc_statements {
     const char *const *context_urls;     /* the remote contexts and the namespaces that it names */
     const char *const *unknown_contexts; /* those remote contexts that could not be loaded */
     uint32_t context_url_count, unknown_context_count;
+
+    /* The key for the document's entry: the credential's own id, else its subject's. It is taken
+     * from the JSON as written, so no context changes it. NULL: there is none. It may be longer
+     * than FC_KEY_BYTES_MAX. */
+    const char *key;
+    size_t id_bytes; /* of an id that was too long and is hashed in `key`; else 0 */
+
+    const struct fc_stmt_tables *tables; /* for the lookups below */
 };
 
 struct fc_document_fault { /* why a document cannot be read, for a one-line message */
