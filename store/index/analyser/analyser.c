@@ -7,10 +7,11 @@
 #include "store/document/rules.h"
 #include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
+#include "store/index/analyser/filter_terms.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/index/thesaurus/language.h"
 
-enum { MORE_MAX = 512 };    /* items beside terms of text: facets and the key's words */
+enum { MORE_MAX = 512 };    /* items beside terms of text: the provider and the key's words */
 enum { SLOTS_KEPT = 2048 }; /* a larger table is freed, not cleared, for the next document */
 
 enum fc_err fc_analyser_create(struct fc_analyser **out)
@@ -274,19 +275,6 @@ static void add_text(void *ctx, const struct fc_document_text *text)
         add_parts(context->analyser, text->tier, text->text);
 }
 
-static void add_facet(struct fc_analyser *analyser, enum fc_facet facet, const char *text)
-{
-    char value[FC_INDEX_VALUE_BYTES];
-    if (!text || analyser->facets[facet] == FC_INDEX_FACETS_MAX)
-        return;
-    if (fc_iri_ok(text))
-        text = fc_iri_local(text);
-    size_t len = fc_facet_values_get(&analyser->values, facet, fc_span_str(text), value);
-    uint32_t before = analyser->term_count;
-    add_item(analyser, (uint8_t)(FC_TAG_FACET + facet), fc_span(value, len));
-    analyser->facets[facet] += analyser->term_count - before;
-}
-
 static void add_equal(struct fc_analyser *analyser, struct fc_span value)
 {
     uint8_t term[FC_INDEX_EQUAL_BYTES];
@@ -352,26 +340,6 @@ static uint32_t day_of(const char *text)
     return text && fc_index_day(fc_span_str(text), &day) ? (uint32_t)(day + FC_DAY_ZERO) : 0;
 }
 
-static void add_facets(struct fc_analyser *analyser, const struct fc_document *document)
-{
-    const struct {
-        enum fc_facet facet;
-        char *const *texts;
-        uint32_t count;
-    } facets[] = {
-#define ONE(member)                        &document->member, 1
-#define MANY(member)                       document->member##s, document->member##_count
-#define FACET(id, name, other, found, ...) {FC_FACET_##id, found},
-        FC_FACET_DOCUMENT_TABLE(FACET)
-#undef FACET
-#undef MANY
-#undef ONE
-    };
-    for (size_t i = 0; i < sizeof facets / sizeof facets[0]; i++)
-        for (uint32_t k = 0; k < facets[i].count; k++)
-            add_facet(analyser, facets[i].facet, facets[i].texts[k]);
-}
-
 /* In one line, as much as there is room for. */
 static size_t copy_line(struct fc_span text, char *out, size_t max)
 {
@@ -410,7 +378,7 @@ static void add_name(struct fc_analyser *analyser, struct fc_span name)
 static void add_document(struct fc_analyser *analyser, const struct fc_document *document,
                          struct fc_terms *head)
 {
-    add_facets(analyser, document);
+    fc_filter_terms_add(analyser, document);
     add_provider(analyser, document);
     add_name(analyser, fc_span_str(document->name ? document->name : ""));
     head->from = day_of(document->valid_from);
@@ -444,7 +412,6 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
         fc_hash_table_finish(&analyser->table);
     fc_hash_table_clear(&analyser->table);
     analyser->term_count = analyser->word_count = analyser->languages = 0;
-    memset(analyser->facets, 0, sizeof analyser->facets);
     fc_buf_clear(&analyser->terms);
     fc_buf_clear(&analyser->words);
     fc_buf_clear(&analyser->unsaid);

@@ -30,7 +30,7 @@ struct fc_analyser {
     struct fc_buf plain;        /* its content */
     struct fc_buf unsaid;       /* for texts without a language tag */
     struct fc_hash_table table; /* hash of a term of the current document -> offset in `terms` */
-    uint32_t stamp, term_count, facets[FC_FACETS];
+    uint32_t stamp, term_count;
     uint32_t word_count;
     uint32_t languages; /* of its texts: a bit each, as in fc_stem */
     bool apart;
