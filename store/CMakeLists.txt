@@ -40,7 +40,7 @@ set(stop_words ${CMAKE_CURRENT_SOURCE_DIR}/index/thesaurus/words/small.yaml) # m
 list(REMOVE_ITEM words ${stop_words})
 list(PREPEND words ${stop_words})
 add_executable(fc-concepts index/thesaurus/compile.c index/thesaurus/phrase.c document/stem.c
-               document/endings.c document/rules.c document/country.c document/text.c text/words.c
+               document/endings.c text/iso639.c document/country.c document/text.c text/words.c
                text/theme.c text/name_list.c text/value_name.c)
 target_link_libraries(fc-concepts PRIVATE fc_base PkgConfig::UTF8PROC ${STEMMER})
 set(concepts ${CMAKE_CURRENT_BINARY_DIR}/concepts.table)

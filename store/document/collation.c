@@ -8,7 +8,7 @@
 #include <unicode/ucol.h>
 #include <unicode/ustring.h>
 
-#include "store/document/rules.h"
+#include "store/text/iso639.h"
 
 struct fc_collation {
     UCollator *collator;
@@ -21,7 +21,7 @@ static void set_language(const char *tag, char out[4])
     char code[4] = "";
     for (size_t i = 0; i < 3 && ((tag[i] | 0x20) >= 'a' && (tag[i] | 0x20) <= 'z'); i++)
         code[i] = (char)(tag[i] | 0x20);
-    const char *two = code[2] ? fc_document_language(code) : NULL;
+    const char *two = code[2] ? fc_iso639_alpha2(code) : NULL;
     memcpy(out, two ? two : code, two ? sizeof "xx" : sizeof code);
 }
 

@@ -6,8 +6,8 @@
 
 #include "store/base/quick_hash.h"
 #include "store/document/endings.h"
-#include "store/document/rules.h"
 #include "store/document/stem_probes.h"
+#include "store/text/iso639.h"
 
 /* ISO 639-1, as libstemmer takes them; and those that it does not have. */
 enum { SNOWBALL = FC_STEM_LANGUAGES - FC_ENDINGS_LANGUAGES };
@@ -73,7 +73,7 @@ int fc_stem_language(const char *tag)
         return 0;
     for (size_t i = 0; i < 3 && tag[i] && tag[i] != '-' && tag[i] != '_'; i++)
         code[i] = (char)(tag[i] | 0x20);
-    const char *two = code[2] ? fc_document_language(code) : code;
+    const char *two = code[2] ? fc_iso639_alpha2(code) : code;
     if (two && (strcmp(two, "nb") == 0 || strcmp(two, "nn") == 0))
         two = "no";
     for (int i = 0; two && i < FC_STEM_LANGUAGES; i++)

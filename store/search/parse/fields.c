@@ -3,10 +3,10 @@
 #include "store/base/pack.h"
 #include "store/base/text.h"
 #include "store/document/country.h"
-#include "store/document/rules.h"
 #include "store/index/postings/priv.h"
 #include "store/search/parse/fields.h"
 #include "store/search/parse/shown_names.h"
+#include "store/text/iso639.h"
 #include "store/text/value_name.h"
 #include "store/text/words.h"
 
@@ -88,7 +88,7 @@ static const char *named_value(enum fc_query_field field, struct fc_span value)
         return NULL;
     if (value.len <= CODE_MAX)
         memcpy(code, value.data, value.len);
-    const char *coded = fc_document_language(code);
+    const char *coded = fc_iso639_alpha2(code);
     return coded ? coded : fc_language_named(value);
 }
 
