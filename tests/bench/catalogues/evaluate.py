@@ -15,7 +15,7 @@ def run(args, home, *words):
     """Runs fedcat on a home and returns its standard output."""
     done = subprocess.run([args.fedcat, words[0], f"--home={home}", *map(str, words[1:])],
                           capture_output=True, text=True, check=False)
-    if done.returncode not in (0, 4):
+    if done.returncode not in (0, 3, 4):  # 3: some datasets are invalid; 4: no hits
         raise SystemExit(f"fedcat {words[0]} failed: {done.stderr}")
     return done.stdout
 
