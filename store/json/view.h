@@ -23,6 +23,7 @@ struct fc_json_view {
         struct {
             const struct fc_json_view *first; /* item or member */
             uint32_t count;
+            uint32_t source_len; /* its bytes from `at`; set only by store/json/view_load.h */
         };
     };
 };

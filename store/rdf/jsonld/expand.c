@@ -114,7 +114,7 @@ static enum fc_err expand_map(struct fc_ld_object *o, const struct fc_json_view 
         err = fc_ld_word(o->ld, context, m->name, m->hash, &word);
         if (err == FC_OK && (term->container & FC_LD_BIT(FC_LD_AT_TYPE)) && word->term &&
             word->term->context)
-            err = fc_ld_context_scope(o->ld, context, word->term, FC_LD_NO_PROPAGATE, &context);
+            err = fc_ld_scope(o->ld, context, word->term, FC_LD_NO_PROPAGATE, &context);
         if (err == FC_OK)
             err = fc_ld_place_move(o->ld, &here, context, &place);
         if (err == FC_OK)
@@ -142,7 +142,8 @@ enum fc_err fc_ld_object_member(struct fc_ld_object *o, const struct fc_json_vie
     if (term && term->type.keyword == FC_LD_AT_JSON)
         return fc_ld_result_json(o->ld, member, out);
     if ((container & FC_LD_BIT(FC_LD_AT_LANGUAGE)) && member->kind == FC_JSON_OBJECT &&
-        fc_ld_is_language_map(o->ld, member)) {
+        (o->ld->lossless ? fc_ld_guess_language_map(o->ld, o->context, member, true)
+                         : fc_ld_is_language_map(o->ld, member))) {
         *out = (struct fc_ld_result){.array = true};
         return fc_ld_language_map(o->ld, o->context, term, member, &out->items);
     }
@@ -172,6 +173,31 @@ static enum fc_err take_property(struct fc_ld_object *o, const struct fc_json_vi
     err = fc_ld_property(o->ld, &o->node.properties, word->iri.text, word->iri_hash, at, &property);
     if (err == FC_OK)
         fc_ld_append_all(&property->items, result.items);
+    return err;
+}
+
+/* In lossless mode, a key that expands to no IRI is a property under its own name. */
+static enum fc_err take_undefined(struct fc_ld_object *o, const struct fc_json_view *member)
+{
+    const struct fc_ld_word word = {.iri.text = member->name, .iri_hash = member->hash};
+    return take_property(o, member, &word);
+}
+
+static enum fc_err take_losslessly(struct fc_ld_object *o, const struct fc_ld_place *place,
+                                   const struct fc_json_view *member, const struct fc_ld_word *word)
+{
+    enum fc_ld_keyword keyword =
+        word->iri.keyword || word->likely ? fc_ld_guess_keyword(o, member, word) : FC_LD_NO_KEYWORD;
+    if (!keyword)
+        return word->property ? take_property(o, member, word) : take_undefined(o, member);
+    bool scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT, json = false;
+    enum fc_err err = keyword == FC_LD_AT_VALUE && !scalar ? fc_ld_object_is_json(o, &json) : FC_OK;
+    if (keyword == FC_LD_AT_VALUE && !scalar && !json)
+        keyword = FC_LD_AT_SET; /* several values in one value object */
+    if (err == FC_OK)
+        err = take_keyword(o, place, member, keyword);
+    if (word->likely == FC_LD_AT_ID)
+        o->node.has_id = false;
     return err;
 }
 
@@ -210,6 +236,8 @@ static enum fc_err expand_member(struct fc_ld_object *o, const struct fc_ld_plac
         *nests = true;
         return FC_OK;
     }
+    if (o->ld->lossless)
+        return take_losslessly(o, place, member, word);
     if (word->iri.keyword)
         return take_keyword(o, place, member, word->iri.keyword);
     if (!word->property)
@@ -239,7 +267,7 @@ static enum fc_err expand_nest(struct fc_ld_object *o, const struct fc_json_view
     struct fc_json_view one;
     enum fc_err err = FC_OK;
     if (term && term->context)
-        err = fc_ld_context_scope(o->ld, before, term, FC_LD_OVERRIDE, &o->context);
+        err = fc_ld_scope(o->ld, before, term, FC_LD_OVERRIDE, &o->context);
     struct fc_ld_place place = {
         .under = FC_LD_UNDER_KEY, .context = o->context, .key = member, .term = term};
     for (const struct fc_json_view *v = fc_ld_listed(member, &one); v && err == FC_OK;
@@ -287,7 +315,7 @@ static enum fc_err expand_scalar(struct fc_ld *ld, const struct fc_ld_place *pla
     }
     enum fc_err err = FC_OK;
     if (place->term && place->term->context)
-        err = fc_ld_context_scope(ld, context, place->term, FC_LD_OVERRIDE, &context);
+        err = fc_ld_scope(ld, context, place->term, FC_LD_OVERRIDE, &context);
     if (err == FC_OK)
         err = fc_ld_place_move(ld, place, context, &here);
     if (err != FC_OK)
@@ -337,6 +365,11 @@ static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *pla
                                  const struct fc_json_view *object, struct fc_ld_result *out)
 {
     struct fc_ld_object o = {.ld = ld, .element = object, .key = place->key};
+    if (ld->lossless && place->under == FC_LD_UNDER_KEY &&
+        fc_ld_guess_language_map(ld, place->context, object, false)) {
+        *out = (struct fc_ld_result){.array = true};
+        return fc_ld_language_map(ld, place->context, place->term, object, &out->items);
+    }
     enum fc_err err = fc_ld_object_enter(&o, place);
     return err == FC_OK ? fc_ld_object_expand(&o, place, out) : err;
 }

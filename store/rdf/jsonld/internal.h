@@ -1,6 +1,6 @@
 /* JSON-LD processor internals, in dependency order: spelling, reader, table, words, iri,
- * definition, term, remote_context, settings, context, property, values, the files in
- * store/rdf/jsonld/object.h, expand; literal, to_rdf; fast_path, parts. */
+ * definition, term, remote_context, settings, context, context_cache, property, values, the files
+ * in store/rdf/jsonld/object.h, expand; literal, to_rdf; fast_path, parts; lossless. */
 #ifndef FC_STORE_RDF_JSONLD_INTERNAL_H
 #define FC_STORE_RDF_JSONLD_INTERNAL_H
 
@@ -85,7 +85,33 @@ struct fc_ld {
     uint32_t blanks;   /* blank node labels issued */
     struct fc_buf buf; /* scratch buffer */
     struct fc_ld_fault fault;
+    unsigned defining;                     /* term definitions that wait for one another */
+    const struct fc_ld_lossless *lossless; /* NULL: not in that mode */
+    struct {
+        uint64_t steps;             /* that were spent on its contents */
+        uint32_t contexts;          /* in it */
+        struct fc_ld_name *unknown; /* remote contexts that the one being added lacks */
+    } cache;                        /* of lossless mode, in `shared` */
 };
+
+/* In lossless mode, what is allocated between these two calls belongs to the cache. */
+struct fc_ld_outside {
+    struct fc_arena *into;
+    uint64_t steps;
+};
+static inline struct fc_ld_outside fc_ld_cache_enter(struct fc_ld *ld)
+{
+    const struct fc_ld_outside outside = {ld->into, ld->steps};
+    if (ld->lossless)
+        ld->into = &ld->shared;
+    return outside;
+}
+static inline void fc_ld_cache_leave(struct fc_ld *ld, struct fc_ld_outside outside)
+{
+    if (ld->into != outside.into)
+        ld->cache.steps += outside.steps - ld->steps;
+    ld->into = outside.into;
+}
 
 /* Begins a document. */
 void fc_ld_start(struct fc_ld *ld, struct fc_span text);
@@ -168,6 +194,7 @@ struct fc_ld_word { /* a string that was looked up or defined in a context */
     const struct fc_ld_term *term;    /* NULL: none */
     bool expanded, relative;          /* `iri` is known; it equals the name itself */
     bool property;                    /* it is the name of a property */
+    enum fc_ld_keyword likely;        /* of an undefined "id" or "type" */
     uint32_t iri_hash;
     uint32_t note;        /* for the consumer of statements with this property */
     struct fc_ld_iri iri; /* its expansion as a property */
@@ -189,7 +216,9 @@ struct fc_ld_context {                /* an active context; immutable once built
     bool ready;     /* complete: lookups are cached */
     bool scoped;    /* some term has a scoped context */
     size_t aliases; /* length of the longest keyword alias */
+    uint32_t depth; /* the number of outer contexts */
     struct fc_ld_made *made;
+    struct fc_ld_cached *cached;         /* the same in lossless mode */
     const struct fc_ld_choices *choices; /* for compaction: store/rdf/jsonld/compact.h */
 };
 
@@ -256,6 +285,9 @@ FC_MUST_USE enum fc_err fc_ld_define(struct fc_ld *ld, const struct fc_ld_local 
 FC_MUST_USE enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address,
                                    const struct fc_json_view *at, struct fc_ld_document **document);
 
+/* In lossless mode, notes a remote context that cannot be loaded. */
+FC_MUST_USE enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span address);
+
 /* -- settings.c -------------------------------------------------------------------------------- */
 
 struct fc_ld_entries { /* a context's entries by keyword, with those from @import as defaults */
@@ -288,6 +320,14 @@ FC_MUST_USE enum fc_err fc_ld_context_given(struct fc_ld *ld, struct fc_span tex
                                             const struct fc_json_view **read);
 /* The initial context of a document. */
 FC_MUST_USE enum fc_err fc_ld_context_begin(struct fc_ld *ld, struct fc_ld_context **result);
+
+/* -- context_cache.c --------------------------------------------------------------------------- */
+
+/* In lossless mode, apply a term's scoped context, or an object's own, to `*context`. */
+FC_MUST_USE enum fc_err fc_ld_cache_scope(struct fc_ld *ld, const struct fc_ld_term *term,
+                                          unsigned how, struct fc_ld_context **context);
+FC_MUST_USE enum fc_err fc_ld_cache_embedded(struct fc_ld *ld, const struct fc_json_view *local,
+                                             struct fc_ld_context **context);
 
 /* -- property.c -------------------------------------------------------------------------------- */
 

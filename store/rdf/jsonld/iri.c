@@ -10,7 +10,7 @@ static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct
                              bool *is)
 {
     *is = term && term->prefix && term->iri.text.data;
-    if (!term || !term->namespace || !ld->options.odd || ld->into == &ld->shared)
+    if (!term || !term->namespace || !ld->options.odd || (ld->into == &ld->shared && !ld->lossless))
         return FC_OK;
     const struct fc_ld_odd odd = {FC_LD_PREFIX, name, name.data,
                                   "not defined as a prefix, but read as one", term->iri.text};
@@ -85,8 +85,14 @@ enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, st
     struct fc_ld_word *word = *out;
     if (err != FC_OK || word->expanded)
         return err;
-    err = expand_word(ld, context, name, word->term, &word->iri, &word->relative);
+    const struct fc_ld_outside outside = fc_ld_cache_enter(ld);
+    err = expand_word(ld, context, word->name, word->term, &word->iri, &word->relative);
+    fc_ld_cache_leave(ld, outside);
     word->expanded = err == FC_OK;
+    if (!word->term && fc_span_eq(name, fc_span_str("id")))
+        word->likely = FC_LD_AT_ID;
+    else if (!word->term && fc_span_eq(name, fc_span_str("type")))
+        word->likely = FC_LD_AT_TYPE;
     if (err != FC_OK || !word->iri.text.data)
         return err;
     word->iri_hash = fc_json_view_hash(word->iri.text);

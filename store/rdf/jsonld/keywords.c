@@ -42,7 +42,7 @@ static enum fc_err take_types(struct fc_ld_object *o, const struct fc_json_view 
 }
 
 /* Whether the object is a JSON literal, going by the last type in its first @type key. */
-static enum fc_err is_json_value(const struct fc_ld_object *o, bool *json)
+enum fc_err fc_ld_object_is_json(const struct fc_ld_object *o, bool *json)
 {
     const struct fc_json_view *first = NULL, *last = NULL;
     struct fc_json_view one;
@@ -66,10 +66,10 @@ static enum fc_err is_json_value(const struct fc_ld_object *o, bool *json)
 static enum fc_err take_value(struct fc_ld_object *o, const struct fc_json_view *member)
 {
     bool json = false;
-    enum fc_err err = is_json_value(o, &json);
+    bool scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT;
+    enum fc_err err = scalar && !o->ld->options.mode_1_0 ? FC_OK : fc_ld_object_is_json(o, &json);
     if (err != FC_OK)
         return err;
-    bool scalar = member->kind != FC_JSON_ARRAY && member->kind != FC_JSON_OBJECT;
     if (json ? !o->ld->options.mode_1_0 : scalar)
         o->value = member;
     else

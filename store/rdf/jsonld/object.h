@@ -43,14 +43,29 @@ FC_MUST_USE enum fc_err fc_ld_object_odd(const struct fc_ld_object *o, enum fc_l
 /* The same position with another active context. */
 FC_MUST_USE enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
                                          struct fc_ld_context *context, struct fc_ld_place *to);
+/* Applies a term's scoped context, in any mode. */
+FC_MUST_USE enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
+                                    const struct fc_ld_term *term, unsigned how,
+                                    struct fc_ld_context **result);
 /* Applies the contexts of an object. */
 FC_MUST_USE enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place);
 
 /* -- keywords.c -------------------------------------------------------------------------------- */
 
+FC_MUST_USE enum fc_err fc_ld_object_is_json(const struct fc_ld_object *o, bool *json);
 /* Processes a keyword whose value contains no nodes; `*taken`: it was such a keyword. */
 FC_MUST_USE enum fc_err fc_ld_object_take(struct fc_ld_object *o, enum fc_ld_keyword keyword,
                                           const struct fc_json_view *member, bool *taken);
+
+/* -- guess.c ----------------------------------------------------------------------------------- */
+
+/* The keyword that a member is in lossless mode; none: it is a property. */
+enum fc_ld_keyword fc_ld_guess_keyword(const struct fc_ld_object *o,
+                                       const struct fc_json_view *member,
+                                       const struct fc_ld_word *word);
+/* Whether an object maps languages to strings. `declared`: its term says so. */
+bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *context,
+                              const struct fc_json_view *object, bool declared);
 
 /* -- object.c ---------------------------------------------------------------------------------- */
 

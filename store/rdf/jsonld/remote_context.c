@@ -38,16 +38,28 @@ static enum fc_err tell_missing(struct fc_ld *ld, struct fc_span address, const 
                            : fc_ld_refuse(ld, FC_LD_LOADING_CONTEXT, address, at, text);
 }
 
+enum fc_err fc_ld_note_unknown(struct fc_ld *ld, struct fc_span address)
+{
+    if (!ld->lossless)
+        return FC_OK;
+    struct fc_ld_name *url = fc_ld_new(ld, sizeof *url);
+    if (!url)
+        return fc_ld_no_memory(ld);
+    *url = (struct fc_ld_name){ld->cache.unknown, address, NULL};
+    ld->cache.unknown = url;
+    return FC_OK;
+}
+
 enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address, const struct fc_json_view *at,
                        struct fc_ld_document **document)
 {
     struct fc_buf text = {0};
     struct fc_ld_document *known = ld->loaded;
-    while (known && !fc_span_eq(known->address, address))
-        known = known->next;
+    for (; known && !fc_span_eq(known->address, address); known = known->next)
+        ld->steps -= ld->steps > 0;
     *document = known;
     if (known)
-        return FC_OK;
+        return known->missing ? fc_ld_note_unknown(ld, known->address) : FC_OK;
     enum fc_err err =
         ld->options.load ? ld->options.load(ld->options.ctx, address, &text) : FC_E_MISSING;
     bool missing = err == FC_E_MISSING;
@@ -56,5 +68,5 @@ enum fc_err fc_ld_load(struct fc_ld *ld, struct fc_span address, const struct fc
     if (err == FC_OK)
         err = keep(ld, address, fc_buf_span(&text), missing, document);
     fc_buf_finish(&text);
-    return err;
+    return err == FC_OK && missing ? fc_ld_note_unknown(ld, (*document)->address) : err;
 }

@@ -17,6 +17,14 @@ enum fc_err fc_ld_place_move(struct fc_ld *ld, const struct fc_ld_place *from,
     return err;
 }
 
+enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
+                        const struct fc_ld_term *term, unsigned how, struct fc_ld_context **result)
+{
+    *result = active;
+    return ld->lossless ? fc_ld_cache_scope(ld, term, how, result)
+                        : fc_ld_context_scope(ld, active, term, how, result);
+}
+
 /* -- contexts of an object --------------------------------------------------------------------- */
 
 /* A type-scoped context does not propagate into nested nodes. */
@@ -84,7 +92,7 @@ static enum fc_err apply_scoped(struct fc_ld_object *o)
     err = find_scoped(o, list, &count);
     qsort(list, count, sizeof *list, by_key);
     for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = fc_ld_context_scope(o->ld, o->context, list[i].term, FC_LD_NO_PROPAGATE, &o->context);
+        err = fc_ld_scope(o->ld, o->context, list[i].term, FC_LD_NO_PROPAGATE, &o->context);
     return err;
 }
 
@@ -100,8 +108,10 @@ enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place 
     if (begins)
         *context = (*context)->previous;
     if (err == FC_OK && place->term && place->term->context)
-        err = fc_ld_context_scope(o->ld, *context, place->term, FC_LD_OVERRIDE, context);
-    if (err == FC_OK && embedded)
+        err = fc_ld_scope(o->ld, *context, place->term, FC_LD_OVERRIDE, context);
+    if (err == FC_OK && embedded && o->ld->lossless)
+        err = fc_ld_cache_embedded(o->ld, embedded, context);
+    else if (err == FC_OK && embedded)
         err = fc_ld_context_apply(o->ld, *context, embedded, o->ld->options.base, 0, context);
     o->type_context = *context;
     return err == FC_OK && (*context)->scoped ? apply_scoped(o) : err;

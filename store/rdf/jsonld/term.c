@@ -42,7 +42,15 @@ static bool looks_like_iri(struct fc_span name)
 static enum fc_err need(const struct defining *d, struct fc_span name)
 {
     struct fc_ld_word *word = fc_ld_word_here(d->local->context, name, fc_json_view_hash(name));
-    return word && word->state != FC_LD_KNOWN ? fc_ld_define(d->ld, d->local, word) : FC_OK;
+    if (!word || word->state == FC_LD_KNOWN)
+        return FC_OK;
+    if (d->ld->defining == FC_LD_DEPTH_MAX) /* each takes room on the stack */
+        return fc_ld_refuse(d->ld, FC_LD_NO_FAULT, word->name, word->entry->at,
+                            "more than 128 terms are defined by one another in a chain");
+    d->ld->defining++;
+    enum fc_err err = fc_ld_define(d->ld, d->local, word);
+    d->ld->defining--;
+    return err;
 }
 
 static enum fc_err need_all(const struct defining *d, struct fc_span text)

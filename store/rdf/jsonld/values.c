@@ -93,7 +93,7 @@ enum fc_err fc_ld_language_map(struct fc_ld *ld, struct fc_ld_context *context,
             item->value = v == &one ? m : v;
             if (word->iri.keyword != FC_LD_AT_NONE)
                 item->language = m->name;
-            item->direction = term->has_direction ? term->direction : context->direction;
+            item->direction = term && term->has_direction ? term->direction : context->direction;
             fc_ld_append(items, item);
         }
     }

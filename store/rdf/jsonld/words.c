@@ -12,7 +12,9 @@ struct fc_ld_context *fc_ld_context_derive(struct fc_ld *ld, struct fc_ld_contex
     *context = *outer;
     context->outer = outer;
     context->words = (struct fc_ld_table){0};
+    context->depth++;
     context->made = NULL;
+    context->cached = NULL;
     context->choices = NULL;
     context->ready = false;
     context->stands_for = NULL;
@@ -52,6 +54,8 @@ static struct fc_ld_word *look_out(struct fc_ld *ld, const struct fc_ld_context 
                                    struct fc_span name, uint32_t hash)
 {
     struct fc_ld_word *word = NULL;
+    if (ld->lossless && context) /* the same cost, whichever words earlier documents have cached */
+        ld->steps -= context->depth < ld->steps ? context->depth : ld->steps;
     for (; context && !word; context = context->outer) {
         ld->steps -= ld->steps > 0;
         word = look_up(ld, context, name, hash);
@@ -59,24 +63,34 @@ static struct fc_ld_word *look_out(struct fc_ld *ld, const struct fc_ld_context 
     return word;
 }
 
-enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                       uint32_t hash, struct fc_ld_word **out)
+static enum fc_err add_word(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                            uint32_t hash, struct fc_ld_word **out)
 {
-    struct fc_ld_word *word = look_up(ld, context, name, hash);
-    enum fc_err err = fc_ld_spend(ld, 1);
-    *out = word;
-    if (word || err != FC_OK)
-        return err;
     const struct fc_ld_word *known = look_out(ld, context->outer, name, hash);
-    err = fc_ld_spend(ld, 1);
+    enum fc_err err = fc_ld_spend(ld, 1);
+    if (err == FC_OK && ld->lossless && context->ready) /* the word outlives the document */
+        err = fc_ld_join(ld, name, fc_span("", 0), &name);
     if (err != FC_OK)
         return err;
-    *out = word = fc_ld_new(ld, sizeof *word);
+    struct fc_ld_word *word = *out = fc_ld_new(ld, sizeof *word);
     if (!word)
         return fc_ld_no_memory(ld);
     word->name = name;
     word->term = known ? known->term : NULL;
     return fc_ld_table_add(ld, &context->words, hash, word);
+}
+
+enum fc_err fc_ld_word(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
+                       uint32_t hash, struct fc_ld_word **out)
+{
+    *out = look_up(ld, context, name, hash);
+    enum fc_err err = fc_ld_spend(ld, 1);
+    if (*out || err != FC_OK)
+        return err;
+    const struct fc_ld_outside outside = fc_ld_cache_enter(ld);
+    err = add_word(ld, context, name, hash, out);
+    fc_ld_cache_leave(ld, outside);
+    return err;
 }
 
 const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_context *context,

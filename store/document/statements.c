@@ -1,0 +1,180 @@
+#include "store/document/statements.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/document/nodes.h"
+#include "store/document/processor.h"
+
+enum { NAMED, UNKNOWN }; /* scopes in the table of URLs */
+
+struct reading {
+    struct fc_envelope envelope;
+    size_t bytes;
+    struct fc_arena *arena;
+    struct fc_statements *out;
+};
+
+static void note_url(struct fc_stmt_builder *b, const struct fc_json_view *url)
+{
+    struct fc_stmt_slot *slot = fc_stmt_put(b, &b->urls, NAMED, url->text);
+    if (slot && !slot->value) {
+        slot->value = b;
+        fc_stmt_append(b, &b->context_urls, url->text.data);
+    }
+}
+
+static bool has_authority(const char *text)
+{
+    const char *colon = strchr(text, ':');
+    return colon && colon[1] == '/' && colon[2] == '/';
+}
+
+/* The first definition of a prefix counts. */
+static void note_term(struct fc_stmt_builder *b, const struct fc_json_view *term)
+{
+    const char *iri = fc_json_view_text(term);
+    if (!iri ||
+        (!has_authority(iri) && strncmp(iri, "urn:", 4) != 0 && strncmp(iri, "did:", 4) != 0)) {
+        return;
+    }
+    struct fc_stmt_slot *slot = fc_stmt_put(b, &b->tables->prefixes, 0, term->name);
+    if (slot && !slot->value) {
+        slot->value = (void *)(uintptr_t)iri;
+    }
+    note_url(b, term);
+}
+
+static enum fc_err note_context(void *builder, const struct fc_json_view *list)
+{
+    struct fc_stmt_builder *b = builder;
+    for (const struct fc_json_view *context = fc_json_view_first(list); context;
+         context = fc_json_view_after(list, context)) {
+        if (context->kind == FC_JSON_TEXT) {
+            note_url(b, context);
+        }
+        for (const struct fc_json_view *m = context->kind == FC_JSON_OBJECT ? context->first : NULL;
+             m; m = m->next) {
+            note_term(b, m);
+        }
+    }
+    return b->err;
+}
+
+static enum fc_err note_unknown(void *builder, struct fc_span url)
+{
+    struct fc_stmt_builder *b = builder;
+    struct fc_stmt_slot *slot = fc_stmt_put(b, &b->urls, UNKNOWN, url);
+    if (slot && !slot->value) {
+        slot->value = b;
+        fc_stmt_append(b, &b->unknown_contexts, fc_stmt_copy(b, url));
+    }
+    return b->err;
+}
+
+/* One attempt to make the statements; `mode` lacks its callbacks. */
+static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld_lossless mode)
+{
+    struct fc_stmt_builder b = {.arena = r->arena};
+    struct fc_statements *out = r->out;
+    b.tables = fc_stmt_take(&b, sizeof *b.tables);
+    if (!b.tables) {
+        return b.err;
+    }
+    *b.tables = (struct fc_stmt_tables){0};
+    *out = (struct fc_statements){.tables = b.tables};
+    mode.ctx = &b;
+    mode.context = note_context;
+    mode.unknown = note_unknown;
+    fc_ld_lossless_begin(ld, &mode, r->bytes);
+    fc_stmt_expect_parts(&b, &r->envelope);
+    for (const struct fc_envelope_part *text = r->envelope.texts.first; text && b.err == FC_OK;
+         text = text->next) {
+        struct fc_ld_items items;
+        b.text++;
+        b.err = fc_ld_lossless_expand(ld, text->json, &items);
+        fc_stmt_add_text(&b, &items);
+        if (b.text == 1 && b.top_nodes.count == 1) {
+            out->root = b.top_nodes.items[0];
+        }
+    }
+    if (b.err == FC_OK) {
+        b.text = 1;
+        fc_stmt_list_subjects(&b, &r->envelope, out);
+    }
+    out->nodes = (const struct fc_stmt_node *const *)b.nodes.items;
+    out->node_count = b.nodes.count;
+    out->context_urls = (const char *const *)b.context_urls.items;
+    out->context_url_count = b.context_urls.count;
+    out->unknown_contexts = (const char *const *)b.unknown_contexts.items;
+    out->unknown_context_count = b.unknown_contexts.count;
+    return b.err;
+}
+
+static enum fc_err build_with_cache(const struct reading *r)
+{
+    struct fc_ld *ld;
+    enum fc_err err = fc_processor_take(&ld);
+    if (err == FC_OK) {
+        err = build(r, ld, (struct fc_ld_lossless){.trial = true});
+    }
+    if (err == FC_OK) {
+        fc_processor_give_back(ld);
+    } else {
+        fc_ld_destroy(ld);
+    }
+    return err;
+}
+
+static enum fc_err build_afresh(const struct reading *r, const struct fc_contexts *contexts,
+                                bool ignore_contexts)
+{
+    struct fc_ld *ld;
+    enum fc_err err = fc_processor_create(contexts, &ld);
+    if (err == FC_OK) {
+        err = build(r, ld, (struct fc_ld_lossless){.ignore_contexts = ignore_contexts});
+    }
+    fc_ld_destroy(ld);
+    return err;
+}
+
+/* Only a new processor decides that a document exceeds the limits, so that the result does not
+ * depend on what the thread has read before. The caller's contexts may change and are not cached.
+ */
+static enum fc_err build_statements(const struct reading *r, const struct fc_contexts *contexts)
+{
+    enum fc_err err = build_with_cache(r);
+    if (err == FC_E_BOUND || (err == FC_OK && contexts && r->out->unknown_context_count > 0)) {
+        err = build_afresh(r, contexts, false);
+    }
+    return err == FC_E_BOUND ? build_afresh(r, NULL, true) : err;
+}
+
+enum fc_err fc_statements_read(struct fc_span document, const struct fc_statements_options *options,
+                               struct fc_arena *arena, struct fc_statements *out,
+                               struct fc_document_fault *fault)
+{
+    struct fc_document_fault unused;
+    struct reading r = {.bytes = document.len, .arena = arena, .out = out};
+    fault = fault ? fault : &unused;
+    *fault = (struct fc_document_fault){0};
+    enum fc_err err =
+        fc_envelope_open(document, options && options->strict, arena, &r.envelope, fault);
+    if (err == FC_OK) {
+        err = build_statements(&r, options ? options->contexts : NULL);
+        if (err == FC_E_BOUND) {
+            (void)snprintf(fault->text, sizeof fault->text,
+                           "the document expands to too much data: split it");
+        }
+    }
+    if (err == FC_OK) {
+        err = fc_envelope_identify(&r.envelope, arena, out);
+    }
+    if (err == FC_E_NOMEM) {
+        *fault = (struct fc_document_fault){.text = "out of memory"};
+    }
+    if (err != FC_OK) {
+        *out = (struct fc_statements){.proof = "none"};
+    }
+    return err;
+}

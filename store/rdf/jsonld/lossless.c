@@ -1,0 +1,36 @@
+#include "store/rdf/jsonld/lossless.h"
+
+#include "store/rdf/jsonld/object.h"
+
+enum {
+    SHARE = 4, /* a trial and the cache each get this fraction of the limits */
+    CACHED_BYTES = 8 * 1024 * 1024,
+    CACHED_CONTEXTS = 512,
+};
+
+void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes)
+{
+    const unsigned share = mode->trial ? SHARE : 1;
+    fc_ld_start(ld, fc_span("", 0));
+    ld->lossless = mode;
+    ld->steps = (FC_LD_STEPS + (uint64_t)FC_LD_STEPS_EACH * bytes) / share;
+    ld->arena.bound = (FC_LD_MEMORY + (size_t)FC_LD_MEMORY_EACH * bytes) / share;
+    ld->shared.bound = FC_LD_MEMORY / share;
+    ld->nothing->ready = true;
+}
+
+enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
+                                  struct fc_ld_items *items)
+{
+    const struct fc_ld_place place = {.under = FC_LD_UNDER_NOTHING, .context = ld->nothing};
+    struct fc_ld_result result = {0};
+    enum fc_err err = fc_ld_element(ld, &place, value, &result);
+    *items = result.items;
+    return err;
+}
+
+bool fc_ld_lossless_is_full(const struct fc_ld *ld)
+{
+    return ld->shared.held > CACHED_BYTES || ld->cache.steps > FC_LD_STEPS / SHARE ||
+           ld->cache.contexts > CACHED_CONTEXTS;
+}

@@ -1,0 +1,36 @@
+/* Lossless expansion, for readers that must not drop what a publisher wrote. It differs from the
+ * lenient mode of store/rdf/jsonld/jsonld.h as follows:
+ * - An undefined key becomes a property whose `iri` is the key as written.
+ * - "id" and "type" are keywords unless a context defines them or the object has the keyword. Such
+ *   an id is in the item's `id`, but `has_id` is false.
+ * - An object whose keys are all language tags is a language map.
+ * - A context with errors has no effect.
+ * All processed contexts, inline ones too, are cached for later documents. */
+#ifndef FC_STORE_RDF_JSONLD_LOSSLESS_H
+#define FC_STORE_RDF_JSONLD_LOSSLESS_H
+
+#include "store/rdf/jsonld/jsonld.h"
+
+struct fc_ld_lossless {
+    /* A trial has a quarter of the usual limits. The cache holds at most another quarter of work,
+     * so a document that passes a trial would pass the usual limits with an empty cache. */
+    bool trial;
+    bool ignore_contexts;
+    void *ctx;
+    /* Called for each "@context" in the document. */
+    enum fc_err (*context)(void *ctx, const struct fc_json_view *context);
+    /* Called for each use of a remote context that cannot be loaded. */
+    enum fc_err (*unknown)(void *ctx, struct fc_span url);
+};
+
+/* Begins a document of this size, which may consist of several JSON texts. The reader needs the
+ * `odd` option, and cannot be used in other modes afterwards. `mode` must outlive the document. */
+void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, size_t bytes);
+/* Expands a value from store/json/view_load.h. The items are valid until the next document.
+ * FC_E_BOUND, FC_E_NOMEM, errors from the callbacks; after any error, destroy the reader. */
+FC_MUST_USE enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
+                                              struct fc_ld_items *items);
+/* Whether the cache has outgrown its share, so that the reader must be replaced before a trial. */
+bool fc_ld_lossless_is_full(const struct fc_ld *ld);
+
+#endif
