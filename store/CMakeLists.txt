@@ -2,7 +2,7 @@
 function(add_folders library)
     list(TRANSFORM ARGN APPEND /*.c OUTPUT_VARIABLE patterns)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
-    list(FILTER sources EXCLUDE REGEX "/thesaurus/compile\\.c$")
+    list(FILTER sources EXCLUDE REGEX "/(thesaurus|codes)/compile\\.c$")
     add_library(${library} STATIC ${sources})
 endfunction()
 
@@ -48,6 +48,17 @@ add_custom_command(OUTPUT ${concepts} ${concepts}.h COMMAND fc-concepts ${concep
                    DEPENDS fc-concepts ${words} COMMENT "Compiling the thesaurus")
 set_source_files_properties(index/thesaurus/concepts.c PROPERTIES OBJECT_DEPENDS ${concepts}
     COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${concepts}\";FC_CONCEPTS_HEADER=\"${concepts}.h\"")
+
+# So are the code lists.
+file(GLOB code_lists CONFIGURE_DEPENDS codes/lists/*.txt)
+add_executable(fc-codes codes/compile.c codes/key.c text/iso639.c text/words.c text/name_list.c
+               text/value_name.c)
+target_link_libraries(fc-codes PRIVATE fc_base PkgConfig::UTF8PROC)
+set(codes ${CMAKE_CURRENT_BINARY_DIR}/codes.table.h)
+add_custom_command(OUTPUT ${codes} COMMAND fc-codes ${codes} ${CMAKE_CURRENT_SOURCE_DIR}/codes/lists
+                   DEPENDS fc-codes ${code_lists} COMMENT "Compiling the code lists")
+set_source_files_properties(codes/codes.c PROPERTIES OBJECT_DEPENDS ${codes}
+                            COMPILE_DEFINITIONS "FC_CODES_TABLE=\"${codes}\"")
 
 add_folders(fc_search search)
 target_link_libraries(fc_search PUBLIC fc_store)
