@@ -6,6 +6,7 @@
 #include "node/formats/dsp/policy.h"
 #include "node/formats/vc_proofs/roots.h"
 #include "node/http/server/listen.h"
+#include "node/http/server/site.h"
 
 struct input {
     const char *format, *level;
@@ -60,6 +61,11 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
         err = fc_dsp_policy_load(http->dsp_default_policy, &policy, fault, sizeof fault);
     }
     fc_buf_finish(&policy);
+    struct fc_logo logo = {0};
+    if (err == FC_OK) {
+        err = fc_logo_load(http->site.logo, &logo, fault, sizeof fault);
+    }
+    fc_buf_finish(&logo.bytes);
     struct fc_roots *roots = NULL;
     if (err == FC_OK) {
         err = fc_roots_load(config->credential_roots, &roots, fault, sizeof fault);

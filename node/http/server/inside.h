@@ -13,6 +13,7 @@
 #include "node/http/server/http.h"
 #include "node/http/server/loops.h"
 #include "node/http/server/server.h"
+#include "node/http/server/site.h"
 #include "node/http/server/text.h"
 #include "node/http/server/tools.h"
 #include "node/state/home/token.h"
@@ -31,6 +32,7 @@ struct fc_http {
     bool rate_loopback;                /* holds for clients of this machine as well */
     char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
     char *certificate, *key; /* PEM */
+    struct fc_logo logo;
     struct fc_watches *watches;
     struct fc_memory *memory;
     bool stopping;   /* atomic, as the counts below */
@@ -175,5 +177,8 @@ void fc_http_again_keep(const struct fc_http_call *call);
 /* node/http/server/reply.c: chooses a coding for the answer and sets the headers that follow from
  * it. */
 void fc_http_reply_finish(struct fc_http_call *call);
+
+/* Sets call->replica as fc_http_replica does, but does not answer the call on an error. */
+FC_MUST_USE enum fc_err fc_http_begin_reading(struct fc_http_call *call);
 
 #endif

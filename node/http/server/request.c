@@ -151,7 +151,7 @@ bool fc_http_param_hash(struct fc_http_call *call, const char *name, struct fc_h
 
 /* -- node state -------------------------------------------------------------------------------- */
 
-struct fc_replica *fc_http_replica(struct fc_http_call *call)
+enum fc_err fc_http_begin_reading(struct fc_http_call *call)
 {
     enum fc_err err = FC_OK;
     if (!call->tools) {
@@ -160,6 +160,12 @@ struct fc_replica *fc_http_replica(struct fc_http_call *call)
     if (err == FC_OK && !call->replica) {
         err = fc_reader_begin(call->tools->reader, &call->replica);
     }
+    return err;
+}
+
+struct fc_replica *fc_http_replica(struct fc_http_call *call)
+{
+    enum fc_err err = fc_http_begin_reading(call);
     if (err != FC_OK) {
         fc_http_fail(call, 503, fc_err_name(err), "The store cannot be read at the moment: %s.",
                      fc_err_text(err));

@@ -128,6 +128,9 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
     http->listening = -1;
     enum fc_err err = read_pems(http, fault, fault_bytes);
     if (err == FC_OK) {
+        err = fc_logo_load(setup->config->site.logo, &http->logo, fault, fault_bytes);
+    }
+    if (err == FC_OK) {
         err = make_parts(http);
     }
     if (err == FC_OK) {
@@ -191,6 +194,7 @@ void fc_http_destroy(struct fc_http *http)
     if (http->key) {
         fc_wipe(http->key, strlen(http->key));
     }
+    fc_buf_finish(&http->logo.bytes);
     free(http->certificate);
     free(http->key);
     free(http);

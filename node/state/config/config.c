@@ -104,6 +104,11 @@ void fc_config_free(struct fc_config *config)
     fc_home_names_free(config->http.proxies, config->http.proxies_count);
     free(config->http.public_url);
     free(config->http.catalogue_url);
+    free(config->http.site.logo);
+    free(config->http.site.about_url);
+    free(config->http.site.imprint_url);
+    free(config->http.site.privacy_url);
+    free(config->http.site.accessibility_url);
     free(config->http.listen);
     free(config->http.tls_certificate);
     free(config->http.tls_key);
@@ -193,6 +198,12 @@ static void append_http(struct fc_buf *out, const struct fc_config_http *http)
         {"  listen: ", http->listen, http->listen_given},
         {"  public_url: ", http->public_url, http->public_url[0]},
         {"  catalogue_url: ", http->catalogue_url, http->catalogue_url[0]},
+        {"  logo: ", http->site.logo, http->site.logo != NULL},
+        {"  about_url: ", http->site.about_url, http->site.about_url != NULL},
+        {"  imprint_url: ", http->site.imprint_url, http->site.imprint_url != NULL},
+        {"  privacy_url: ", http->site.privacy_url, http->site.privacy_url != NULL},
+        {"  accessibility_url: ", http->site.accessibility_url,
+         http->site.accessibility_url != NULL},
         {"  tls_certificate: ", http->tls_certificate, http->tls_certificate[0]},
         {"  tls_key: ", http->tls_key, http->tls_certificate[0]},
         {"  dsp_default_policy: ", http->dsp_default_policy, http->dsp_default_policy[0]},

@@ -15,7 +15,12 @@ struct fc_config_log {
     enum fc_log_level level;
 };
 enum { FC_HTTP_RATE_DEFAULT = 500 };
+struct fc_config_site { /* of the web page; NULL: not set */
+    char *logo;         /* an image file */
+    char *about_url, *imprint_url, *privacy_url, *accessibility_url;
+};
 struct fc_config_http {
+    struct fc_config_site site;
     char *listen;      /* "127.0.0.1:7480"; "": no HTTP */
     bool listen_given; /* else, when that is taken, another port of this machine will do */
     char *public_url;  /* where others find this server: "https://data.example/catalogue", without a

@@ -75,6 +75,16 @@ static bool is_hub(const char *text)
     return fc_text_valid(fc_span_str(text), 1, FC_TEXT_BYTES_MAX) && !strstr(text, "://");
 }
 
+/* Unlike a base URL, it may have a query and a fragment. */
+static bool is_link(const char *text)
+{
+    size_t scheme = strncmp(text, "https://", 8) == 0  ? 8
+                    : strncmp(text, "http://", 7) == 0 ? 7
+                                                       : 0;
+    return scheme > 0 && text[scheme] && !strchr(text, ' ') &&
+           fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
+}
+
 static bool is_region(const char *text)
 {
     return fc_text_valid(fc_span_str(text), 0, FC_TEXT_BYTES_MAX);
@@ -92,6 +102,7 @@ const struct fc_config_form
     fc_config_form_address = {is_address, "an address with a port", "127.0.0.1:7480"},
     fc_config_form_url = {fc_config_url_fits, "an http or https URL",
                           "https://data.example/catalogue/"},
+    fc_config_form_link = {is_link, "an http or https URL", "https://www.example.org/privacy"},
     fc_config_form_hub = {is_hub, "a node key, or a member's id or name", "Example Hub GmbH"},
     fc_config_form_region = {is_region, "a string without control characters", "DE"},
     fc_config_form_key = {fc_home_name_fits, "a valid key name", "operator"};

@@ -1,0 +1,58 @@
+#include "node/http/server/site.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/server/inside.h"
+#include "store/os/file.h"
+
+static bool has_at(struct fc_span bytes, size_t at, const char *magic)
+{
+    size_t len = strlen(magic);
+    return bytes.len >= at + len && memcmp(bytes.data + at, magic, len) == 0;
+}
+
+static const char *image_type(struct fc_span bytes)
+{
+    if (has_at(bytes, 0, "\x89PNG"))
+        return "image/png";
+    if (has_at(bytes, 0, "\xff\xd8\xff"))
+        return "image/jpeg";
+    if (has_at(bytes, 0, "RIFF") && has_at(bytes, 8, "WEBP"))
+        return "image/webp";
+    return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : NULL;
+}
+
+enum fc_err fc_logo_load(const char *path, struct fc_logo *out, char *fault, size_t fault_bytes)
+{
+    *out = (struct fc_logo){0};
+    if (!path || !path[0])
+        return FC_OK;
+    enum fc_err err = fc_file_read(path, FC_LOGO_BYTES_MAX, &out->bytes);
+    if (err != FC_OK) {
+        snprintf(fault, fault_bytes, "logo: %s: %s", path, fc_file_err_text(err));
+        return err;
+    }
+    out->media_type = image_type(fc_buf_span(&out->bytes));
+    if (!out->media_type)
+        snprintf(fault, fault_bytes, "logo: %s: not a PNG, JPEG, WebP or SVG image", path);
+    return out->media_type ? FC_OK : FC_E_FORMAT;
+}
+
+const struct fc_logo *fc_site_logo(const struct fc_http_call *call)
+{
+    return &call->server->logo;
+}
+
+const struct fc_config_site *fc_site_config(const struct fc_http_call *call)
+{
+    return &call->server->setup.config->site;
+}
+
+struct fc_span fc_site_name(struct fc_http_call *call)
+{
+    const struct fc_held *held = fc_http_begin_reading(call) == FC_OK
+                                     ? fc_ledger_charter(fc_replica_ledger(call->replica), NULL)
+                                     : NULL;
+    return held ? held->charter.name : fc_span_str("fedcat");
+}
