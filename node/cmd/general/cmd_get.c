@@ -3,25 +3,29 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/signature.h"
+#include "node/control/render/description.h"
 #include "node/control/render/show.h"
 #include "store/os/file.h"
 
 struct input {
     const char *key, *participant, *out;
-    bool about;
+    bool about, urls;
 };
 
 static const struct fc_option options[] = {
     {"participant", 'p', "WHO", "Look in this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
     {"out", 'o', "FILE", "Write the document to this file", FC_TEXT(out)},
-    {"about", 'a', NULL, "Show a summary of the document and whether its signature is valid",
+    {"about", 'a', NULL,
+     "Show its description, files and licences, and whether its signature is valid",
      FC_FLAG(about)},
+    {"urls", 0, NULL, "Print the URLs of a dataset's files, one per line", FC_FLAG(urls)},
     FC_ARGUMENT(key, "missing argument: the entry's key"),
     {0}};
 
 struct found {
     struct fc_cli *cli;
+    struct fc_client *client;
     struct fc_message_entry entry; /* the last; its spans are not used after the search */
     unsigned count;
     char media_type[FC_MEDIA_TYPE_BYTES_MAX + 1];
@@ -46,6 +50,64 @@ static enum fc_err name_feed(void *ctx, const struct fc_message_entry *entry)
     return FC_OK;
 }
 
+static enum fc_err read_part(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out)
+{
+    const struct found *found = ctx;
+    return fc_client_content(found->client, &found->entry.participant, key_hash, out);
+}
+
+static struct fc_files files_of(struct found *found, const char *key, struct fc_span content)
+{
+    return (struct fc_files){
+        .key = fc_span_str(key), .content = content, .read = read_part, .ctx = found};
+}
+
+static enum fc_err print_urls(struct fc_files *files)
+{
+    struct fc_document document = {0};
+    enum fc_err err = fc_document_describe(files->content, &document, NULL);
+    if (err != FC_OK) {
+        return err;
+    }
+    files->about = &document.about;
+    err = fc_description_print_urls(files, stdout);
+    files->about = NULL;
+    fc_document_finish(&document);
+    return err;
+}
+
+static enum fc_err print_about(const struct found *found, struct fc_files *files)
+{
+    struct fc_credential credential;
+    struct fc_roots *roots = fc_signature_roots(found->cli);
+    enum fc_err err = fc_show_document(files, stdout);
+    if (err == FC_OK) {
+        err = fc_signature_check(found->client, files->content, roots, &credential);
+    }
+    fc_roots_destroy(roots);
+    if (err == FC_OK) {
+        fc_signature_print(&credential, stdout);
+    }
+    return err;
+}
+
+static enum fc_exit print_text(struct found *found, const struct input *input,
+                               struct fc_span content)
+{
+    struct fc_files files = files_of(found, input->key, content);
+    enum fc_err err = input->urls ? print_urls(&files) : print_about(found, &files);
+    if (err != FC_OK) {
+        return fc_client_fail(found->cli, found->client, err, input->key);
+    }
+    if (files.missing > 0) {
+        fc_cli_warn(
+            found->cli,
+            "%s: the list of files is incomplete: %u of the dataset's parts are not on this node",
+            input->key, files.missing);
+    }
+    return files.missing > 0 && input->urls ? FC_EXIT_MISSING : FC_EXIT_OK;
+}
+
 static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, struct found *found,
                                const char *key, struct fc_span content, bool has_content)
 {
@@ -64,7 +126,11 @@ static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, str
         fc_json_end(json);
     }
     if (has_content) {
-        fc_show_document_json(json, "about", content);
+        enum fc_err err = fc_show_description_json(json, files_of(found, key, content));
+        if (err != FC_OK) {
+            fc_json_destroy(json);
+            return fc_client_fail(cli, client, err, key);
+        }
         struct fc_roots *roots = fc_signature_roots(cli);
         if (fc_signature_check(client, content, roots, &credential) == FC_OK) {
             fc_signature_json(json, &credential);
@@ -91,17 +157,8 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
         fc_cli_warn(cli, "%s: the entry exists, but its content has not been received yet",
                     input->key);
         status = FC_EXIT_MISSING;
-    } else if (err == FC_OK && input->about) {
-        fc_show_document(fc_buf_span(&content), stdout);
-        struct fc_credential credential;
-        struct fc_roots *roots = fc_signature_roots(cli);
-        err = fc_signature_check(client, fc_buf_span(&content), roots, &credential);
-        fc_roots_destroy(roots);
-        if (err == FC_OK) {
-            fc_signature_print(&credential, stdout);
-        } else {
-            status = fc_client_fail(cli, client, err, input->key);
-        }
+    } else if (err == FC_OK && (input->about || input->urls)) {
+        status = print_text(found, input, fc_buf_span(&content));
     } else if (err == FC_OK) {
         err = fc_file_write(input->out ? input->out : "-", fc_buf_span(&content), 0644, false);
         status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->out);
@@ -116,8 +173,12 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from
 {
     const struct input *input = from;
     struct fc_hash participant;
-    struct found found = {.cli = cli};
+    struct found found = {.cli = cli, .client = client};
     const struct fc_hash *in_feed = NULL;
+    if (input->urls && (input->about || input->out || cli->json)) {
+        fc_cli_warn(cli, "--urls cannot be combined with --about, --json or --out");
+        return FC_EXIT_USAGE;
+    }
     if (input->participant) {
         if (fc_client_find_participant(cli, client, input->participant, &participant) != FC_OK) {
             return cli->status;
@@ -149,8 +210,9 @@ const struct fc_command fc_command_get = {
     .family = "catalogue",
     .args = "KEY",
     .summary = "Print an entry's document, byte for byte",
-    .help = "--json prints the entry's metadata, when its feed was last signed, a summary of the "
-            "document, whether its signature is valid, and the document itself. Signatures "
+    .help = "--json prints the entry's metadata, when its feed was last signed, the description "
+            "with all files and licences, whether its signature is valid, and the document itself. "
+            "Signatures "
             "(VC-JWT, Data "
             "Integrity, JsonWebSignature2020) are verified against did:key, did:jwk and DID "
             "documents in the catalogue; nothing is fetched from the network.",

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/control/render/description.h"
 #include "node/control/render/facts.h"
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
@@ -217,6 +218,26 @@ static void words_json(struct fc_json *json, const char *key, char *const *words
     fc_json_end(json);
 }
 
+static void summary_json(struct fc_json *json, const char *key, const struct fc_document *document)
+{
+    fc_json_object(json, key);
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        const char *value = value_of(document, &fields[i]);
+        if (value) {
+            fc_json_text(json, fields[i].name, value);
+        }
+    }
+    words_json(json, "keywords", document->keywords, document->keyword_count);
+    words_json(json, "themes", document->themes, document->theme_count);
+    words_json(json, "subjects", document->subjects, document->subject_count);
+    if (document->subject) {
+        fc_json_text(json, "subject", document->subject);
+    }
+    fc_json_text(json, "signed_as", document->proof);
+    fc_facts_json(json, document->facts, document->fact_count);
+    fc_json_end(json);
+}
+
 void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content)
 {
     struct fc_document document = {0};
@@ -224,23 +245,23 @@ void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span
         fc_json_null(json, key);
         return;
     }
-    fc_json_object(json, key);
-    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
-        const char *value = value_of(&document, &fields[i]);
-        if (value) {
-            fc_json_text(json, fields[i].name, value);
-        }
-    }
-    words_json(json, "keywords", document.keywords, document.keyword_count);
-    words_json(json, "themes", document.themes, document.theme_count);
-    words_json(json, "subjects", document.subjects, document.subject_count);
-    if (document.subject) {
-        fc_json_text(json, "subject", document.subject);
-    }
-    fc_json_text(json, "signed_as", document.proof);
-    fc_facts_json(json, document.facts, document.fact_count);
-    fc_json_end(json);
+    summary_json(json, key, &document);
     fc_document_finish(&document);
+}
+
+enum fc_err fc_show_description_json(struct fc_json *json, struct fc_files files)
+{
+    struct fc_document document = {0};
+    if (fc_document_describe(files.content, &document, NULL) != FC_OK) {
+        fc_json_null(json, "about");
+        fc_json_null(json, "description");
+        return FC_OK;
+    }
+    files.about = &document.about;
+    summary_json(json, "about", &document);
+    enum fc_err err = fc_description_json(json, "description", &files);
+    fc_document_finish(&document);
+    return err;
 }
 
 static void print_words(FILE *out, const char *name, char *const *words, uint32_t count)
@@ -252,16 +273,16 @@ static void print_words(FILE *out, const char *name, char *const *words, uint32_
     }
 }
 
-void fc_show_document(struct fc_span content, FILE *out)
+enum fc_err fc_show_document(struct fc_files *files, FILE *out)
 {
     struct fc_document document = {0};
-    if (fc_document_describe(content, &document, NULL) != FC_OK) {
+    if (fc_document_describe(files->content, &document, NULL) != FC_OK) {
         fputs("the document has no recognised metadata\n", out);
-        return;
+        return FC_OK;
     }
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
         const char *value = value_of(&document, &fields[i]);
-        if (value) {
+        if (value && value != document.license) { /* all licences follow */
             fprintf(out, "%-14s", fields[i].name);
             fc_terminal_put(out, fc_span_str(value), FC_KEY_BYTES_MAX, false);
             fputc('\n', out);
@@ -271,8 +292,12 @@ void fc_show_document(struct fc_span content, FILE *out)
     print_words(out, "themes", document.themes, document.theme_count);
     print_words(out, "subjects", document.subjects, document.subject_count);
     fc_facts_print(document.facts, document.fact_count, out);
+    files->about = &document.about;
+    enum fc_err err = fc_description_print(files, out);
+    files->about = NULL;
     fprintf(out, "%-14s%s\n", "signed as", document.proof ? document.proof : "not signed");
     fc_document_finish(&document);
+    return err;
 }
 
 void fc_show_document_line(struct fc_span content, FILE *out)

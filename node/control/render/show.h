@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "node/control/render/files.h"
 #include "node/control/rpc/message.h"
 #include "store/json/json.h"
 
@@ -47,8 +48,12 @@ void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer)
  * says nothing.
  */
 void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content);
-/* The same in lines, and in one line: kind, name, provider, country. */
-void fc_show_document(struct fc_span content, FILE *out);
+/* Writes that as "about", and the whole description as "description", into an open object. This
+ * and the next read `content` themselves, and return the errors of fc_files_list. */
+FC_MUST_USE enum fc_err fc_show_description_json(struct fc_json *json, struct fc_files files);
+/* The same in lines. */
+FC_MUST_USE enum fc_err fc_show_document(struct fc_files *files, FILE *out);
+/* In one line: kind, name, provider, country. */
 void fc_show_document_line(struct fc_span content, FILE *out);
 
 #endif

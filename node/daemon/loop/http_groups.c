@@ -4,6 +4,7 @@
 /* Of two patterns that fit a path, that of the first group has the request. */
 #define GROUPS(ROW)                                                                                \
     ROW(fc_api_v1_entries)                                                                         \
+    ROW(fc_api_v1_files)                                                                           \
     ROW(fc_api_v1_participants)                                                                    \
     ROW(fc_api_v1_changes)                                                                         \
     ROW(fc_api_v1_write)                                                                           \

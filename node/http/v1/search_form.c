@@ -7,6 +7,7 @@
 #include "node/control/render/facts.h"
 #include "node/control/render/record_text.h"
 #include "node/http/v1/v1.h"
+#include "store/search/read/card.h"
 
 static unsigned find_facet(struct fc_span name)
 {
@@ -157,6 +158,23 @@ static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
     fc_json_end(json);
 }
 
+static void names_json(struct fc_json *json, const char *key, struct fc_span card,
+                       enum fc_card_field field)
+{
+    fc_json_array(json, key);
+    for (const char *name; (name = fc_card_next(&card, field));) {
+        fc_json_text(json, NULL, name);
+    }
+    fc_json_end(json);
+}
+
+static void card_json(struct fc_json *json, struct fc_span card)
+{
+    names_json(json, "licenses", card, FC_CARD_LICENSE);
+    names_json(json, "formats", card, FC_CARD_FORMAT);
+    fc_json_text(json, "modified", fc_card_next(&card, FC_CARD_MODIFIED));
+}
+
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
                         const char *standing)
 {
@@ -189,6 +207,7 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     }
     fc_json_time(json, "valid_until", hit->valid_until_ms);
     fc_json_text(json, "credential_status", standing);
+    card_json(json, hit->card);
     if (root) {
         more_json(json, hit);
     }

@@ -72,13 +72,20 @@ static void about_json(struct fc_json *json, struct fc_replica *replica,
     bool here = !message->hidden && message->entry.state == FC_CONTENT_PRESENT &&
                 fc_replica_content(replica, &message->participant, &message->entry.key_hash,
                                    &content) == FC_OK;
-    if (here) {
+    const struct fc_files files = {.key = message->entry.key, .content = fc_buf_span(&content)};
+    enum fc_err err = FC_OK;
+    if (here && about->signature) {
+        err = fc_show_description_json(json, files);
+    } else if (here) {
         fc_show_document_json(json, "about", fc_buf_span(&content));
     } else {
         fc_json_null(json, "about");
     }
+    if (!here && about->signature) {
+        fc_json_null(json, "description");
+    }
     if (about->signature) {
-        if (here &&
+        if (here && err == FC_OK &&
             fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential) == FC_OK) {
             fc_signature_json(json, &credential);
         } else {

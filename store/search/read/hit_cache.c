@@ -7,6 +7,7 @@
 #include "store/document/rules.h"
 #include "store/document/stem.h"
 #include "store/document/text.h"
+#include "store/search/read/card.h"
 
 enum { SETS = 2048, WAYS = 4 }; /* where a hit may stand: one of four places */
 
@@ -156,6 +157,8 @@ static struct kept *make(const struct fc_hit_cache *cache, const struct fc_hash 
                    fact_bytes(document, &fact_count) + length(document->name) +
                    length(document->kind) + length(document->provider) +
                    length(document->provider_name) + length(document->country);
+    size_t card_bytes = fc_card_pack(&document->about, NULL);
+    bytes += card_bytes;
     struct kept *kept = malloc(bytes);
     if (!kept)
         return NULL;
@@ -187,6 +190,7 @@ static struct kept *make(const struct fc_hit_cache *cache, const struct fc_hash 
         .facts = facts,
         .fact_count = fact_count,
     };
+    kept->cached.card = fc_span(to, fc_card_pack(&document->about, to));
     return kept;
 }
 

@@ -49,6 +49,7 @@ struct fc_query_hit {
     uint64_t valid_until_ms; /* from the document or its credential; 0: neither has it */
     const struct fc_document_fact *facts; /* key facts (store/description/facts.h) */
     uint32_t fact_count;
+    struct fc_span card; /* modification date, licences and formats (store/search/read/card.h) */
     const struct fc_query_origin
         *others; /* duplicates from other participants; only with `together` */
     uint32_t other_count;

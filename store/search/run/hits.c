@@ -204,6 +204,8 @@ static void describe(struct fc_run *run, const struct fc_cached_hit *cached,
     const struct fc_cached_text *text = best_text(run, cached, &piece);
     put_name(run, cached, &hit->name);
     put_facts(run, cached, hit);
+    if (cached->card.len > 0)
+        hit->card = fc_run_keep(run, cached->card);
     if (text) {
         size_t start = before(text->text, piece.at), rest = text->text.len - start;
         if (rest > (size_t)2 * FC_QUERY_SNIPPET_BYTES)

@@ -1,0 +1,104 @@
+#include "node/control/render/citation.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "store/base/append.h"
+#include "store/base/limits.h"
+
+static const char *own_text(const struct fc_description *about, struct fc_desc_texts texts)
+{
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, about->language);
+    return text ? text->text : NULL;
+}
+
+/* "10.1234/abc", from that or its URL; NULL: it is not a DOI. */
+static const char *doi_of(const char *id)
+{
+    static const char *const prefixes[] = {"",
+                                           "doi:",
+                                           "https://doi.org/",
+                                           "http://doi.org/",
+                                           "https://dx.doi.org/",
+                                           "http://dx.doi.org/"};
+    for (size_t i = 0; id && i < sizeof prefixes / sizeof prefixes[0]; i++) {
+        size_t len = strlen(prefixes[i]);
+        if (strncasecmp(id, prefixes[i], len) == 0 && strncmp(id + len, "10.", 3) == 0 &&
+            strspn(id + len + 3, "0123456789") >= 4 && strchr(id + len, '/'))
+            return id + len;
+    }
+    return NULL;
+}
+
+static void put_identifier(const struct fc_description *about, struct fc_span key,
+                           struct fc_buf *out)
+{
+    const char *doi = doi_of(about->node ? about->node->id : NULL);
+    for (uint32_t i = 0; !doi && i < about->identifiers.count; i++)
+        doi = doi_of(about->identifiers.items[i]);
+    if (doi) {
+        fc_buf_text(out, "https://doi.org/");
+        fc_buf_text(out, doi);
+    } else {
+        fc_buf_put(out, about->homepages.count > 0 ? fc_span_str(about->homepages.items[0]) : key);
+    }
+}
+
+static void end_sentence(struct fc_buf *out)
+{
+    bool ended = out->len > 0 && strchr(".?!", out->data[out->len - 1]);
+    fc_buf_text(out, ended ? " " : ". ");
+}
+
+/* Returns whether any has a name. */
+static bool put_creators(const struct fc_description *about, struct fc_buf *out)
+{
+    bool any = false;
+    for (uint32_t i = 0; i < about->creators.count; i++) {
+        const char *name = own_text(about, about->creators.items[i].names);
+        if (name) {
+            fc_buf_text(out, any ? "; " : "");
+            fc_buf_text(out, name);
+            any = true;
+        }
+    }
+    return any;
+}
+
+static void put_bracketed(struct fc_buf *out, const char *text, size_t len_max)
+{
+    if (!text)
+        return;
+    fc_buf_text(out, " (");
+    fc_buf_append(out, text, strnlen(text, len_max));
+    fc_buf_text(out, ")");
+}
+
+void fc_citation_write(const struct fc_description *about, struct fc_span key, struct fc_buf *out)
+{
+    const char *title = own_text(about, about->titles);
+    const char *publisher = own_text(about, about->publisher.names);
+    const char *date = about->issued ? about->issued : about->modified;
+    if (!title || !about->kind || strcmp(about->kind, "dataset") != 0)
+        return;
+    if (!publisher)
+        publisher = own_text(about, about->provider.names);
+    if (date && strspn(date, "0123456789") != 4)
+        date = NULL;
+    bool created = put_creators(about, out);
+    if (!created && publisher)
+        fc_buf_text(out, publisher);
+    if (created || publisher) {
+        put_bracketed(out, date, 4);
+        end_sentence(out);
+    }
+    fc_buf_text(out, title);
+    put_bracketed(out, about->version, FC_KEY_BYTES_MAX);
+    put_bracketed(out, created || publisher ? NULL : date, 4);
+    end_sentence(out);
+    if (created && publisher) {
+        fc_buf_text(out, publisher);
+        end_sentence(out);
+    }
+    put_identifier(about, key, out);
+}

@@ -1,0 +1,12 @@
+/* Citation of a dataset, in the form that DataCite recommends:
+ * "Creator (year). Title (version). Publisher. Identifier". */
+#ifndef FC_NODE_CONTROL_RENDER_CITATION_H
+#define FC_NODE_CONTROL_RENDER_CITATION_H
+
+#include "store/description/description.h"
+
+/* Appends plain text in the document's own language; nothing unless it is a dataset with a title.
+ * The identifier is its DOI, else its home page, else `key`. */
+void fc_citation_write(const struct fc_description *about, struct fc_span key, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,22 @@
+/* An entry's description (store/description/description.h) as JSON and as text. The JSON is the
+ * schema "Description" of openapi.json; what the document does not say is left out. */
+#ifndef FC_NODE_CONTROL_RENDER_DESCRIPTION_H
+#define FC_NODE_CONTROL_RENDER_DESCRIPTION_H
+
+#include "node/control/render/files.h"
+#include "store/json/json.h"
+
+/* All of these return the errors of fc_files_list. */
+
+/* Writes `files->about` as an object, with the files that `files` selects. */
+FC_MUST_USE enum fc_err fc_description_json(struct fc_json *json, const char *key,
+                                            struct fc_files *files);
+/* Writes only the members "files", "files_next" and "missing_parts" into an open object. */
+FC_MUST_USE enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *files);
+
+/* Prints the lines of `get --about` for licences, time covered, files and the citation. */
+FC_MUST_USE enum fc_err fc_description_print(struct fc_files *files, FILE *out);
+/* Prints the URL of each file, one per line, without services. */
+FC_MUST_USE enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out);
+
+#endif

@@ -1,0 +1,249 @@
+/* The description as JSON. */
+#include <stdio.h>
+
+#include "node/control/render/citation.h"
+#include "node/control/render/description.h"
+
+struct writer {
+    struct fc_json *json;
+    const char *language; /* the document's own */
+};
+
+static void put_text(const struct writer *to, const char *key, const char *text)
+{
+    if (text)
+        fc_json_text(to->json, key, text);
+}
+
+static void put_own_text(const struct writer *to, const char *key, struct fc_desc_texts texts)
+{
+    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, to->language);
+    put_text(to, key, text ? text->text : NULL);
+}
+
+static void put_strings(const struct writer *to, const char *key, struct fc_desc_strings strings)
+{
+    if (strings.count == 0)
+        return;
+    fc_json_array(to->json, key);
+    for (uint32_t i = 0; i < strings.count; i++)
+        fc_json_text(to->json, NULL, strings.items[i]);
+    fc_json_end(to->json);
+}
+
+static void put_texts(const struct writer *to, const char *key, struct fc_desc_texts texts)
+{
+    if (texts.count == 0)
+        return;
+    fc_json_array(to->json, key);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        fc_json_object(to->json, NULL);
+        put_text(to, "text", texts.items[i].text);
+        put_text(to, "language", texts.items[i].language);
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
+static void put_values(const struct writer *to, const char *key, struct fc_desc_values values)
+{
+    if (values.count == 0)
+        return;
+    fc_json_array(to->json, key);
+    for (uint32_t i = 0; i < values.count; i++) {
+        const struct fc_desc_value *value = &values.items[i];
+        const struct fc_code *code = value->code;
+        fc_json_object(to->json, NULL);
+        put_text(to, "name", fc_desc_value_name(value, NULL, to->language));
+        put_text(to, "code", code ? code->code : NULL);
+        put_text(to, "iri", value->iri || !code ? value->iri : code->iri);
+        if (code && code->open)
+            fc_json_bool(to->json, "open", true);
+        put_texts(to, "labels", value->labels);
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
+static void put_agent(const struct writer *to, const char *key, const struct fc_desc_agent *agent)
+{
+    if (!agent->iri && agent->names.count == 0 && !agent->country && !agent->email &&
+        !agent->phone && !agent->url)
+        return;
+    fc_json_object(to->json, key);
+    put_own_text(to, "name", agent->names);
+    put_texts(to, "names", agent->names);
+    put_text(to, "iri", agent->iri);
+    put_text(to, "country", agent->country);
+    put_text(to, "email", agent->email);
+    put_text(to, "phone", agent->phone);
+    put_text(to, "url", agent->url);
+    fc_json_end(to->json);
+}
+
+static void put_agents(const struct writer *to, const char *key, struct fc_desc_agents agents)
+{
+    if (agents.count == 0)
+        return;
+    fc_json_array(to->json, key);
+    for (uint32_t i = 0; i < agents.count; i++)
+        put_agent(to, NULL, &agents.items[i]);
+    fc_json_end(to->json);
+}
+
+static void put_flag(const struct writer *to, const char *key, enum fc_desc_flag flag)
+{
+    if (flag != FC_DESC_UNKNOWN)
+        fc_json_bool(to->json, key, flag == FC_DESC_YES);
+}
+
+/* -- files ------------------------------------------------------------------------------------- */
+
+static void put_file(void *ctx, const struct fc_desc_distribution *file)
+{
+    const struct writer *to = ctx;
+    bool download;
+    fc_json_object(to->json, NULL);
+    put_own_text(to, "title", file->titles);
+    put_text(to, "url", fc_files_url(file, &download));
+    fc_json_bool(to->json, "download", download);
+    fc_json_bool(to->json, "service", file->service);
+    put_values(to, "formats", file->formats);
+    if (file->bytes > 0)
+        fc_json_uint(to->json, "bytes", file->bytes);
+    put_values(to, "licenses", file->licenses);
+    put_strings(to, "conditions", file->conditions);
+    put_text(to, "modified", file->modified);
+    put_text(to, "iri", file->iri);
+    put_texts(to, "titles", file->titles);
+    put_texts(to, "descriptions", file->descriptions);
+    put_strings(to, "download_urls", file->download_urls);
+    put_strings(to, "access_urls", file->access_urls);
+    put_strings(to, "documentation", file->documentation);
+    fc_json_end(to->json);
+}
+
+enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *files)
+{
+    struct writer to = {json, files->about->language};
+    char cursor[FC_FILES_CURSOR_BYTES];
+    fc_json_array(json, "files");
+    enum fc_err err = fc_files_list(files, put_file, &to);
+    fc_json_end(json);
+    put_text(&to, "files_next", files->more ? fc_files_cursor(files->at, cursor) : NULL);
+    if (files->missing > 0)
+        fc_json_uint(json, "missing_parts", files->missing);
+    return err;
+}
+
+/* -- the whole --------------------------------------------------------------------------------- */
+
+static void put_identity(const struct writer *to, const struct fc_description *about)
+{
+    put_text(to, "kind", about->kind);
+    put_text(to, "language", about->language);
+    put_own_text(to, "title", about->titles);
+    put_texts(to, "titles", about->titles);
+    put_texts(to, "alternative_titles", about->alternative_titles);
+    put_texts(to, "descriptions", about->descriptions);
+    put_texts(to, "keywords", about->keywords);
+    put_strings(to, "identifiers", about->identifiers);
+    put_strings(to, "sources", about->sources);
+    put_text(to, "version", about->version);
+    put_agent(to, "provider", &about->provider);
+    put_agent(to, "publisher", &about->publisher);
+    put_agents(to, "creators", about->creators);
+    put_agents(to, "contacts", about->contacts);
+    put_text(to, "country", about->country);
+    put_text(to, "street", about->street);
+    put_text(to, "postcode", about->postcode);
+    put_text(to, "locality", about->locality);
+    put_strings(to, "registration_numbers", about->registration_numbers);
+}
+
+static void put_terms(const struct writer *to, const struct fc_description *about)
+{
+    const struct fc_desc_price *price = &about->price;
+    put_values(to, "licenses", about->licenses);
+    put_values(to, "access_rights", about->access_rights);
+    put_values(to, "rights", about->rights);
+    put_strings(to, "terms", about->terms);
+    put_strings(to, "conditions", about->conditions);
+    put_text(to, "offer_id", about->offer_id);
+    if (price->amount || price->details) {
+        fc_json_object(to->json, "price");
+        put_text(to, "amount", price->amount);
+        put_text(to, "currency", price->currency);
+        put_text(to, "unit", price->unit);
+        put_text(to, "details", price->details);
+        fc_json_end(to->json);
+    }
+    put_flag(to, "free", about->free);
+    put_flag(to, "personal_data", about->personal_data);
+    put_values(to, "certifications", about->certifications);
+    put_values(to, "data_protection", about->data_protection);
+    put_strings(to, "hosting", about->hosting);
+}
+
+static void put_bbox(const struct writer *to, const struct fc_bbox *box)
+{
+    char text[128];
+    if (!box)
+        return;
+    snprintf(text, sizeof text, "[%.9g,%.9g,%.9g,%.9g]", box->west, box->south, box->east,
+             box->north);
+    fc_json_made(to->json, "bbox", fc_span_str(text));
+}
+
+static void put_coverage(const struct writer *to, const struct fc_description *about)
+{
+    put_values(to, "places", about->places);
+    put_bbox(to, about->bbox);
+    if (about->period_count > 0) {
+        fc_json_array(to->json, "periods");
+        for (uint32_t i = 0; i < about->period_count; i++) {
+            fc_json_object(to->json, NULL);
+            put_text(to, "start", about->periods[i].start);
+            put_text(to, "end", about->periods[i].end);
+            fc_json_end(to->json);
+        }
+        fc_json_end(to->json);
+    }
+    put_text(to, "issued", about->issued);
+    put_text(to, "modified", about->modified);
+    put_text(to, "valid_from", about->valid_from);
+    put_text(to, "valid_until", about->valid_until);
+    put_values(to, "frequencies", about->frequencies);
+    put_values(to, "languages", about->languages);
+    put_values(to, "themes", about->themes);
+    put_values(to, "legislation", about->legislation);
+    put_values(to, "hvd_categories", about->hvd_categories);
+    put_values(to, "standards", about->standards);
+    put_values(to, "audiences", about->audiences);
+}
+
+enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc_files *files)
+{
+    const struct fc_description *about = files->about;
+    const struct writer to = {json, about->language};
+    struct fc_buf citation = {0};
+    fc_json_object(json, key);
+    put_identity(&to, about);
+    put_terms(&to, about);
+    put_coverage(&to, about);
+    put_values(&to, "formats", about->formats);
+    put_strings(&to, "endpoints", about->endpoints);
+    put_strings(&to, "homepages", about->homepages);
+    put_strings(&to, "documentation", about->documentation);
+    put_text(&to, "connector", about->connector);
+    enum fc_err err = fc_description_files_json(json, files);
+    fc_citation_write(about, files->key, &citation);
+    if (citation.len > 0)
+        fc_json_span(json, "citation", fc_buf_span(&citation));
+    put_strings(&to, "warnings", about->warnings);
+    fc_json_end(json);
+    if (err == FC_OK)
+        err = fc_buf_check(&citation);
+    fc_buf_finish(&citation);
+    return err;
+}

@@ -1,0 +1,130 @@
+/* The description as lines of text. */
+#include <inttypes.h>
+#include <limits.h>
+#include <string.h>
+
+#include "node/control/render/citation.h"
+#include "node/control/render/description.h"
+#include "node/os/terminal.h"
+
+struct printer {
+    FILE *out;
+    const char *language; /* the document's own */
+    const char *label;    /* of the next line; the following ones have none */
+};
+
+static void put(const struct printer *to, const char *text)
+{
+    fc_terminal_put(to->out, fc_span_str(text), UINT_MAX, false);
+}
+
+static void begin_line(struct printer *to)
+{
+    fprintf(to->out, "%-14s", to->label);
+    to->label = "";
+}
+
+static void print_values(struct printer *to, const char *label, struct fc_desc_values values)
+{
+    to->label = label;
+    for (uint32_t i = 0; i < values.count; i++) {
+        const char *name = fc_desc_value_name(&values.items[i], NULL, to->language);
+        const char *iri = values.items[i].iri;
+        begin_line(to);
+        put(to, name);
+        if (iri && strcmp(iri, name) != 0) {
+            fputs("  ", to->out);
+            put(to, iri);
+        }
+        fputc('\n', to->out);
+    }
+}
+
+static void print_periods(struct printer *to, const struct fc_description *about)
+{
+    to->label = "period";
+    for (uint32_t i = 0; i < about->period_count; i++) {
+        begin_line(to);
+        put(to, about->periods[i].start ? about->periods[i].start : "..");
+        fputc('/', to->out);
+        put(to, about->periods[i].end ? about->periods[i].end : "..");
+        fputc('\n', to->out);
+    }
+}
+
+static void put_names(const struct printer *to, struct fc_desc_values values)
+{
+    for (uint32_t i = 0; i < values.count; i++) {
+        fputs(" | ", to->out);
+        put(to, fc_desc_value_name(&values.items[i], NULL, to->language));
+    }
+}
+
+static void print_file(void *ctx, const struct fc_desc_distribution *file)
+{
+    struct printer *to = ctx;
+    const struct fc_desc_text *title = fc_desc_text_for(file->titles, NULL, to->language);
+    bool download;
+    const char *url = fc_files_url(file, &download);
+    begin_line(to);
+    put(to, url ? url : "(no URL)");
+    if (title) {
+        fputs(" | ", to->out);
+        put(to, title->text);
+    }
+    fputs(file->service ? " | service" : "", to->out);
+    put_names(to, file->formats);
+    if (file->bytes > 0)
+        fprintf(to->out, " | %" PRIu64 " bytes", file->bytes);
+    put_names(to, file->licenses);
+    fputc('\n', to->out);
+}
+
+enum fc_err fc_description_print(struct fc_files *files, FILE *out)
+{
+    const struct fc_description *about = files->about;
+    struct printer to = {out, about->language, ""};
+    struct fc_buf citation = {0};
+    print_values(&to, "license", about->licenses);
+    print_values(&to, "rights", about->rights);
+    print_values(&to, "legislation", about->legislation);
+    print_values(&to, "high_value", about->hvd_categories);
+    print_periods(&to, about);
+    to.label = "files";
+    enum fc_err err = fc_files_list(files, print_file, &to);
+    fc_citation_write(about, files->key, &citation);
+    if (citation.len > 0) {
+        fprintf(out, "%-14s", "citation");
+        fc_terminal_put(out, fc_buf_span(&citation), UINT_MAX, false);
+        fputc('\n', out);
+    }
+    fc_buf_finish(&citation);
+    to.label = "warnings";
+    for (uint32_t i = 0; i < about->warnings.count; i++) {
+        begin_line(&to);
+        put(&to, about->warnings.items[i]);
+        fputc('\n', out);
+    }
+    return err;
+}
+
+/* Percent-encodes what xargs would split or unquote, and all but ASCII. */
+static void print_url(void *ctx, const struct fc_desc_distribution *file)
+{
+    FILE *out = ctx;
+    bool download;
+    const char *url = fc_files_url(file, &download);
+    if (!url || file->service)
+        return;
+    for (const unsigned char *at = (const unsigned char *)url; *at; at++)
+        if (*at > '~' || strchr(" \"'\\", *at))
+            fprintf(out, "%%%02X", *at);
+        else
+            fputc(*at, out);
+    fputc('\n', out);
+}
+
+enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out)
+{
+    return fc_files_list(files, print_url, out);
+}

@@ -1,0 +1,137 @@
+/* GET /v1/files: the files of a dataset, by its key. */
+#include "node/control/render/description.h"
+#include "node/http/v1/v1.h"
+
+enum { FILES_PER_PAGE = 10000 };
+
+struct request {
+    struct fc_span key;
+    struct fc_hash key_hash, participant;
+    struct fc_files_position after;
+    uint64_t limit;
+    unsigned holders;
+};
+
+static enum fc_err count_holder(void *ctx, const struct fc_hash *participant,
+                                const struct fc_entry *entry)
+{
+    struct request *request = ctx;
+    (void)entry;
+    request->participant = *participant;
+    request->holders++;
+    return FC_OK;
+}
+
+/* False: the call has been answered. */
+static bool read_query(struct fc_http_call *call, struct request *request)
+{
+    static const char *const names[] = {"key", "participant", "after", "limit", NULL};
+    struct fc_span text;
+    if (!fc_http_query_only(call, names) ||
+        !fc_http_query_count(call, "limit", FILES_PER_PAGE, &request->limit))
+        return false;
+    if (!fc_http_query(call, "key", &request->key) || request->key.len == 0) {
+        fc_http_fail(call, 400, "QUERY", "\"key\" must be an entry's IRI, percent-encoded.");
+        return false;
+    }
+    if (fc_http_query(call, "after", &text) && !fc_files_cursor_parse(text, &request->after)) {
+        fc_http_fail(call, 400, "QUERY",
+                     "\"after\" must be the \"files_next\" value of the previous page.");
+        return false;
+    }
+    request->key_hash = fc_key_hash(request->key);
+    return true;
+}
+
+/* False: the call has been answered. */
+static bool choose_feed(struct fc_http_call *call, struct fc_replica *replica,
+                        struct request *request)
+{
+    struct fc_span id;
+    char digits[65] = "";
+    if (fc_http_query(call, "participant", &id)) {
+        if (id.len == 64)
+            memcpy(digits, id.data, 64);
+        if (fc_unhex(digits, request->participant.b, 32) == FC_OK)
+            return true;
+        fc_http_fail(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
+        return false;
+    }
+    enum fc_err err = fc_replica_holders(replica, &request->key_hash, count_holder, request);
+    if (err != FC_OK)
+        fc_http_fail_err(call, err, "the entry cannot be looked up");
+    else if (request->holders == 0)
+        fc_http_fail(call, 404, "MISSING", "No feed has an entry with this key.");
+    else if (request->holders > 1)
+        fc_http_fail(call, 400, "QUERY",
+                     "%u feeds have an entry with this key. Add \"participant\"; /v1/entries lists "
+                     "them.",
+                     request->holders);
+    return err == FC_OK && request->holders == 1;
+}
+
+static enum fc_err read_content(struct fc_http_call *call, struct fc_replica *replica,
+                                const struct request *request, struct fc_buf *content)
+{
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    struct fc_feed feed;
+    enum fc_err err = fc_replica_feed(replica, &request->participant, &feed);
+    if (err == FC_OK) {
+        fc_api_note_feed(call, replica, &feed);
+        err = fc_replica_entry(replica, &request->participant, &request->key_hash, &hold, &entry);
+    }
+    if (err == FC_OK && fc_replica_hidden(replica, &request->participant, entry.version))
+        err = FC_E_MISSING;
+    fc_buf_finish(&hold);
+    return err == FC_OK
+               ? fc_replica_content(replica, &request->participant, &request->key_hash, content)
+               : err;
+}
+
+static enum fc_err write_files(struct fc_json *json, struct fc_replica *replica,
+                               const struct request *request, struct fc_span content)
+{
+    struct fc_document document = {0};
+    struct fc_files_feed feed = {replica, &request->participant};
+    struct fc_files files = {.key = request->key,
+                             .content = content,
+                             .about = &document.about,
+                             .read = fc_files_read_stored,
+                             .ctx = &feed,
+                             .limit = request->limit,
+                             .at = request->after};
+    enum fc_err err = fc_document_describe(content, &document, NULL);
+    if (err == FC_E_NOMEM)
+        return err;
+    if (err != FC_OK) /* an unreadable document has no files */
+        document = (struct fc_document){0};
+    fc_json_object(json, NULL);
+    err = fc_description_files_json(json, &files);
+    fc_json_end(json);
+    fc_document_finish(&document);
+    return err;
+}
+
+static void get_files(struct fc_http_call *call)
+{
+    struct request request = {.limit = FILES_PER_PAGE};
+    struct fc_buf content = {0};
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica || !read_query(call, &request) || !choose_feed(call, replica, &request))
+        return;
+    struct fc_json *json = fc_json_create();
+    enum fc_err err = read_content(call, replica, &request, &content);
+    if (err == FC_OK)
+        err = write_files(json, replica, &request, fc_buf_span(&content));
+    fc_buf_finish(&content);
+    if (err == FC_OK) {
+        fc_http_reply_json(call, 200, json);
+        return;
+    }
+    fc_json_destroy(json);
+    fc_http_fail_err(call, err, "the entry's document cannot be read");
+}
+
+static const struct fc_http_route routes[] = {{FC_HTTP_GET, "/v1/files", get_files, 0, 0}};
+const struct fc_http_group fc_api_v1_files = {"files", routes, sizeof routes / sizeof routes[0]};
