@@ -53,14 +53,15 @@ struct fc_replica {
     uint64_t takedowns_local;
     uint8_t rove[36]; /* generation and H(key) of the last content wanted */
     struct fc_load *loads;
-    struct fc_readers *readers;       /* told of every commit; or NULL */
-    struct fc_index *index;           /* or NULL */
-    struct fc_index *second;          /* store/replica/indexes.h; or NULL */
-    struct fc_replica_guest searches; /* store/search/run */
-    struct fc_replica_guest kept;     /* of whoever asks (fc_replica_keep) */
-    struct fc_replica_guest helpers;  /* store/replica/workers.c */
-    bool alone;                       /* has none: it is one of many in a simulation */
-    bool at_commit;                   /* a reader's: `txn` sees one and does not write */
+    struct fc_readers *readers;          /* told of every commit; or NULL */
+    struct fc_index *index;              /* or NULL */
+    struct fc_index *second;             /* store/replica/indexes.h; or NULL */
+    struct fc_thesaurus_slot *thesaurus; /* store/search/thesaurus/slot.h; or NULL */
+    struct fc_replica_guest searches;    /* store/search/run */
+    struct fc_replica_guest kept;        /* of whoever asks (fc_replica_keep) */
+    struct fc_replica_guest helpers;     /* store/replica/workers.c */
+    bool alone;                          /* has none: it is one of many in a simulation */
+    bool at_commit;                      /* a reader's: `txn` sees one and does not write */
     bool index_forget; /* the store may have one that this replica does not keep up */
     struct fc_buf row, old, plain, frame; /* scratch, each used by one function at a time */
 };

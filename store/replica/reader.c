@@ -186,6 +186,7 @@ enum fc_err fc_reader_open(struct fc_readers *readers, struct fc_reader **out)
     reader->readers = readers;
     reader->replica.federation = readers->replica->federation;
     reader->replica.kv = readers->replica->kv; /* to be checked */
+    reader->replica.thesaurus = readers->replica->thesaurus;
     reader->replica.verifier = fc_verifier_plain();
     /* What an index keeps in memory beside the store is each reader's own. */
     if (readers->replica->index)

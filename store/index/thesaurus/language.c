@@ -6,7 +6,7 @@
 enum { WORDS_READ_MAX = 100, KNOWN = 12, RARE = 12 };
 
 /* A word is evidence for each language that has it, the stronger the fewer languages do. */
-static void count(struct fc_language_guess *guess, uint32_t languages)
+void fc_language_guess_count(struct fc_language_guess *guess, uint32_t languages)
 {
     uint32_t share = languages ? RARE / (uint32_t)__builtin_popcount(languages) : 0;
     for (; languages; languages &= languages - 1)
@@ -23,7 +23,7 @@ void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text)
         asked[words++] = fc_known_word_ask(fc_span(word.text, word.len));
     for (size_t i = 0; i < words; i++) {
         struct fc_known_word known = fc_known_word_take(asked[i]);
-        count(guess, known.small | known.languages);
+        fc_language_guess_count(guess, known.small | known.languages);
     }
 }
 

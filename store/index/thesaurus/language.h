@@ -9,6 +9,8 @@ struct fc_language_guess { /* all zero: nothing was read */
     uint32_t words;
 };
 void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text);
+/* Counts one word that exists in this set of languages. */
+void fc_language_guess_count(struct fc_language_guess *guess, uint32_t languages);
 /* As fc_stem_language; the default language if there is no evidence for another. */
 int fc_language_guess_end(const struct fc_language_guess *guess);
 

@@ -107,9 +107,7 @@ static size_t join(const struct reading *reading, size_t from, size_t count,
     return len;
 }
 
-/* Whether a word may be an inflected form of one in the table, which differs only in its ending.
- * Stems alone would take "Sicherheit" for a form of "sichern". */
-static bool is_inflected(int language, struct fc_span typed, struct fc_span word)
+bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word)
 {
     static const char short_endings[] = "en de fr nl it es pt da sv no ca";
     enum { LOST_MAX = 2, SAME_MIN = 4, TYPED_MIN = 3, SHORT_MAX = 3, LONG_MAX = 8 };
@@ -143,7 +141,7 @@ static void look_up(const struct reading *reading, size_t from, size_t count, ui
         struct fc_span stem = fc_span(stems.text, stems.len);
         while (fc_concept_find(reading->stemmer, language, stem, &at, &found)) {
             struct fc_span said = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
-            if (count > 1 || is_inflected(language, typed, said))
+            if (count > 1 || fc_is_inflected(language, typed, said))
                 add_candidate(sense, &found, count == 1 && fc_span_eq(typed, said));
         }
     }

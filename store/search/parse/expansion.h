@@ -20,5 +20,8 @@ struct fc_expansion_word {
  * unknown. */
 void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
                   size_t count);
+/* Whether a folded word may be an inflected form of `word`, which differs only in its ending. Stems
+ * alone would take "Sicherheit" for a form of "sichern". */
+bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word);
 
 #endif

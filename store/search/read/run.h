@@ -63,7 +63,8 @@ struct fc_run {
     struct fc_index *index;
     struct fc_query_memory *memory;
     const struct fc_query *query;
-    struct fc_txn *txn; /* as the index sees it */
+    const struct fc_thesaurus *thesaurus; /* the operator's; NULL: none, or not needed */
+    struct fc_txn *txn;                   /* as the index sees it */
     struct fc_kv_prefix_view side;
     struct fc_kv_cursor *cursor; /* on the index: consecutive lookups are often close together */
     uint32_t chunks;             /* that there are */

@@ -311,6 +311,24 @@ enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span 
     return err;
 }
 
+enum fc_err fc_run_synonym(struct fc_run *run, const struct fc_concept_word *word,
+                           struct fc_span typed, struct fc_unit *unit)
+{
+    struct fc_docs *tiers[FC_TIERS] = {0};
+    struct fc_phrase_stems terms;
+    terms.len = 0;
+    if (run->query->declined_count > 0 && is_declined(run, word->text))
+        return FC_OK;
+    enum fc_err err = concept_word(run, word, &terms, tiers);
+    if (err == FC_OK && !is_empty(tiers)) {
+        mark(run, fc_span(terms.text, terms.len));
+        fc_run_also(run, typed, word->text, fc_stem_language_code(word->language));
+        unite(unit->tiers + FC_TIERS, tiers);
+    }
+    destroy(tiers);
+    return err;
+}
+
 /* -- related concepts -------------------------------------------------------------------------- */
 
 static enum fc_err gather_around(struct fc_run *run, uint16_t concept, struct fc_docs *around)

@@ -5,6 +5,7 @@
 #include "store/search/parse/fields.h"
 #include "store/search/read/run.h"
 #include "store/search/run/query.h"
+#include "store/search/thesaurus/match.h"
 
 /* The documents that hold a term. With `unit`, of a term of text, also where, to rank by. */
 FC_MUST_USE enum fc_err fc_run_term(struct fc_run *run, const struct fc_query_term *term,
@@ -29,6 +30,18 @@ FC_MUST_USE enum fc_err fc_run_typed(struct fc_run *run);
  * `typed`, what was typed for it, the answer names the words. */
 FC_MUST_USE enum fc_err fc_run_concept(struct fc_run *run, uint16_t concept, struct fc_span typed,
                                        struct fc_unit *unit);
+/* The same for one synonym, unless the query excludes it. */
+FC_MUST_USE enum fc_err fc_run_synonym(struct fc_run *run, const struct fc_concept_word *word,
+                                       struct fc_span typed, struct fc_unit *unit);
+/* The same for the labels of run->thesaurus. Call it for each word in order, then finish `found`.
+ */
+struct fc_run_labels { /* all zero: no word has a label */
+    struct fc_label_match matches[FC_EXPANSION_WORDS_MAX];
+    struct fc_unit found; /* the documents of the last label, */
+    size_t end;           /* which covers the words before this one */
+};
+FC_MUST_USE enum fc_err fc_run_labels(struct fc_run *run, struct fc_run_labels *labels, size_t word,
+                                      struct fc_unit *unit);
 /* Puts what is close to the units' concepts into their last places. */
 FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run);
 /* A word that no document has: the nearest that some have, folded. 0: there is none. `languages`:

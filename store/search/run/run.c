@@ -11,6 +11,7 @@
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"
 #include "store/search/run/priv.h"
+#include "store/search/thesaurus/slot.h"
 
 static enum fc_err add_pending(struct fc_run *run, uint32_t doc, struct fc_span row)
 {
@@ -304,6 +305,14 @@ static struct fc_query_memory *memory_of(struct fc_replica *replica)
     return memory;
 }
 
+static bool has_typed_words(const struct fc_query *query)
+{
+    for (uint16_t i = 0; i < query->clause_count; i++)
+        if (query->clauses[i].typed)
+            return true;
+    return false;
+}
+
 enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *query,
                          struct fc_query_result **result)
 {
@@ -332,7 +341,9 @@ enum fc_err fc_query_run(struct fc_replica *replica, const struct fc_query *quer
     run->number = read.own || replica->at_commit ? fc_kv_txn_number(read.txn) : 0;
     run->chunks = (replica->index->next_doc >> FC_DOCS_CHUNK_BITS) + 1;
     run->result = found;
+    run->thesaurus = has_typed_words(query) ? fc_thesaurus_slot_acquire(replica->thesaurus) : NULL;
     err = answer(run);
+    fc_thesaurus_slot_release(replica->thesaurus, run->thesaurus);
     finish(run);
     fc_replica_read_end(&read);
     if (err != FC_OK)

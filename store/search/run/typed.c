@@ -20,6 +20,7 @@ struct typed {
     struct fc_stemmer *stemmer;
     struct fc_expansion_word senses[FC_EXPANSION_WORDS_MAX];
     struct typed_word words[FC_EXPANSION_WORDS_MAX];
+    struct fc_run_labels labels;
     size_t count;
     uint32_t languages; /* its possible languages */
     bool alone;         /* a single unknown word: it may be a name */
@@ -63,7 +64,7 @@ static enum fc_err is_anywhere(struct typed *typed, struct fc_span word, bool *i
     }
     if (err == FC_OK && !*is)
         err = fc_run_member_words(typed->run, word, &members, &count);
-    *is = *is || count > 0;
+    *is = *is || count > 0 || fc_label_knows(typed->run->thesaurus, typed->stemmer, word);
     return err;
 }
 
@@ -82,6 +83,7 @@ static void add_word(struct typed *typed, const struct fc_word *word, const stru
     if (typed->count == FC_EXPANSION_WORDS_MAX)
         return;
     typed->senses[typed->count] = (struct fc_expansion_word){.word = *word};
+    typed->labels.matches[typed->count].typed = how->text;
     typed->words[typed->count++] = *how;
 }
 
@@ -294,6 +296,9 @@ enum fc_err fc_run_typed(struct fc_run *run)
     if (!run->base)
         return FC_E_NOMEM;
     fc_expansion(typed.stemmer, reader_of(run->query), typed.senses, typed.count);
+    if (run->thesaurus)
+        fc_label_match(run->thesaurus, typed.stemmer, reader_of(run->query), typed.senses,
+                       typed.labels.matches, typed.count);
     for (size_t i = 0; i < typed.count && err == FC_OK; i++) {
         const struct fc_expansion_word *sense = &typed.senses[i];
         struct fc_unit unit = {0};
@@ -309,6 +314,8 @@ enum fc_err fc_run_typed(struct fc_run *run)
             err = fc_run_concept(run, sense->concept, typed_text(&typed, i), &before);
         if (err == FC_OK)
             err = copy_behind(&before, &unit);
+        if (err == FC_OK)
+            err = fc_run_labels(run, &typed.labels, i, &unit);
         unit.concept = sense->concept;
         if (err == FC_OK)
             err = find_word(&typed, i, &unit);
@@ -317,5 +324,6 @@ enum fc_err fc_run_typed(struct fc_run *run)
         fc_unit_finish(&unit);
     }
     fc_unit_finish(&before);
+    fc_unit_finish(&typed.labels.found);
     return err;
 }

@@ -1,0 +1,16 @@
+/* SKOS reader: builds a thesaurus from the labels in an RDF graph (SKOS Reference, section 5, and
+ * appendix B for SKOS-XL). Any labelled resource except a scheme or collection is a concept,
+ * because GEMET's language files have no types. */
+#ifndef FC_STORE_SEARCH_THESAURUS_SKOS_H
+#define FC_STORE_SEARCH_THESAURUS_SKOS_H
+
+#include "store/rdf/graph/rdf.h"
+#include "store/search/thesaurus/thesaurus.h"
+
+/* Drops the statements that fc_skos_read ignores; call it after each file to save memory. Returns
+ * the number of label statements that remain. Named graphs must have been joined. */
+size_t fc_skos_prune(struct fc_rdf *rdf);
+/* Sorts the graph. Errors as fc_thesaurus_add. */
+FC_MUST_USE enum fc_err fc_skos_read(struct fc_rdf *rdf, struct fc_thesaurus **thesaurus);
+
+#endif

@@ -1,0 +1,29 @@
+/* Thesaurus slot: holds the thesaurus that a replica's searches use. It can be replaced while other
+ * threads search; each search keeps the one that it started with. */
+#ifndef FC_STORE_SEARCH_THESAURUS_SLOT_H
+#define FC_STORE_SEARCH_THESAURUS_SLOT_H
+
+#include "store/replica/replica.h"
+#include "store/search/thesaurus/thesaurus.h"
+
+struct fc_thesaurus_slot;
+/* Creates an empty slot for the replica and for readers opened from now on. Destroy it after their
+ * last search. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_thesaurus_slot_create(struct fc_replica *replica,
+                                                 struct fc_thesaurus_slot **slot);
+void fc_thesaurus_slot_destroy(struct fc_thesaurus_slot *slot); /* accepts NULL */
+
+/* Installs `thesaurus`, which may be NULL, and returns the previous one once the searches that use
+ * it have ended. The slot owns what it holds. */
+struct fc_thesaurus *fc_thesaurus_slot_swap(struct fc_thesaurus_slot *slot,
+                                            struct fc_thesaurus *thesaurus);
+/* For a single thread: the first search that expands words fills the slot by calling `load`. */
+void fc_thesaurus_slot_defer(struct fc_thesaurus_slot *slot,
+                             struct fc_thesaurus *(*load)(void *ctx), void *ctx);
+
+/* NULL: there is no slot, or it is empty. Pass any other result to fc_thesaurus_slot_release. */
+const struct fc_thesaurus *fc_thesaurus_slot_acquire(struct fc_thesaurus_slot *slot);
+void fc_thesaurus_slot_release(struct fc_thesaurus_slot *slot,
+                               const struct fc_thesaurus *thesaurus);
+
+#endif

@@ -1,0 +1,64 @@
+/* Loaded thesaurus: the concepts and labels of the SKOS files that the operator configured. It is
+ * used only for query expansion. Labels have the same lookup keys as the words of the built-in
+ * table (store/index/thesaurus/concepts.h). Once built, any number of threads may read it. */
+#ifndef FC_STORE_SEARCH_THESAURUS_THESAURUS_H
+#define FC_STORE_SEARCH_THESAURUS_THESAURUS_H
+
+#include "store/base/hash_table.h"
+#include "store/index/thesaurus/concepts.h"
+
+enum {
+    FC_LABEL_WORDS_MAX = 12,
+    FC_LABEL_UNTAGGED = FC_STEM_LANGUAGES, /* as a language: the label counts in all */
+};
+
+struct fc_label {
+    struct fc_span text; /* borrowed from the thesaurus */
+    uint32_t concept;
+    uint8_t language; /* as in fc_stem_language, or FC_LABEL_UNTAGGED */
+    bool preferred;
+    bool acronym; /* up to three capitals, which the index cannot tell from a word: "CAP" */
+};
+struct fc_thesaurus_counts {
+    uint32_t concepts, labels;
+    uint32_t languages; /* a set; bit FC_LABEL_UNTAGGED: some labels have no language */
+    /* Skipped labels: in a language without a stemmer; too long or without a searchable word. */
+    uint32_t unsupported, unsearchable;
+    size_t bytes;
+};
+
+struct fc_thesaurus;
+FC_MUST_USE enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus); /* FC_E_NOMEM */
+void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus);                    /* accepts NULL */
+
+/* The labels added from now on belong to a new concept. `scheme` identifies its vocabulary. */
+void fc_thesaurus_next_concept(struct fc_thesaurus *thesaurus, struct fc_span scheme);
+/* Copies a label, unless the concept has it already. `tag`: its language, or NULL. FC_E_NOMEM;
+ * FC_E_BOUND: the labels exceed 4 GiB. */
+FC_MUST_USE enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *stemmer,
+                                         struct fc_span text, const char *tag, bool preferred);
+
+struct fc_thesaurus_counts fc_thesaurus_counts(const struct fc_thesaurus *thesaurus);
+/* Equal for the concepts of one vocabulary. */
+uint32_t fc_thesaurus_scheme(const struct fc_thesaurus *thesaurus, uint32_t concept);
+/* A concept's labels, numbered from 0; false after the last. */
+bool fc_thesaurus_label(const struct fc_thesaurus *thesaurus, uint32_t concept, uint32_t number,
+                        struct fc_label *label);
+/* The set of languages in which a folded word is part of any label. */
+uint32_t fc_thesaurus_word(const struct fc_thesaurus *thesaurus, struct fc_span word);
+
+/* The stemmer's language for labels in `language`. */
+static inline int fc_label_stemmer(int language)
+{
+    return language == FC_LABEL_UNTAGGED ? fc_stem_language(NULL) : language;
+}
+/* Extends a lookup key by a folded word. */
+void fc_label_key_add(struct fc_concept_phrase *key, struct fc_stemmer *stemmer, int language,
+                      struct fc_span word, uint32_t stop_word_in);
+/* Iterator over the labels whose key has the same hash; the caller compares their stems. */
+struct fc_hash_probe fc_thesaurus_probe(const struct fc_thesaurus *thesaurus,
+                                        const struct fc_concept_phrase *key, int language);
+bool fc_thesaurus_next(const struct fc_thesaurus *thesaurus, struct fc_hash_probe *probe,
+                       struct fc_label *label);
+
+#endif
