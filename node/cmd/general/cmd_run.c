@@ -7,6 +7,7 @@
 #include "node/formats/vc_proofs/roots.h"
 #include "node/http/server/listen.h"
 #include "node/http/server/site.h"
+#include "node/state/config/thesaurus_files.h"
 
 struct input {
     const char *format, *level;
@@ -37,6 +38,26 @@ static int place_of(const char *word, const char *const *words)
         }
     }
     return -1;
+}
+
+static enum fc_err check_thesauri(struct fc_cli *cli, const struct fc_config *config, char *fault,
+                                  size_t fault_bytes)
+{
+    struct fc_thesaurus_files files;
+    enum fc_err err = fc_thesaurus_files_list(&files, &cli->home, config);
+    if (err == FC_OK) {
+        err = fc_thesaurus_files_load(&files);
+    }
+    if (err != FC_OK) {
+        (void)snprintf(fault, fault_bytes, "%s", files.error);
+    } else if (files.warning[0]) {
+        fc_cli_warn(cli, "%s", files.warning);
+    }
+    if (files.summary[0]) {
+        fc_cli_note(cli, "%s", files.summary);
+    }
+    fc_thesaurus_files_finish(&files);
+    return err;
 }
 
 /* What a start would stumble over, as far as it can be known without one. */
@@ -71,6 +92,9 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
         err = fc_roots_load(config->credential_roots, &roots, fault, sizeof fault);
     }
     fc_roots_destroy(roots);
+    if (err == FC_OK) {
+        err = check_thesauri(cli, config, fault, sizeof fault);
+    }
     if (err != FC_OK) {
         fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
         return fc_cli_exit(err);

@@ -8,11 +8,13 @@
 #include "node/control/cli/journal_error.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
+#include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
+#include "store/search/thesaurus/slot.h"
 
 enum {
     BUSY_WAIT_MS = 20000,
@@ -26,10 +28,31 @@ struct fc_client {
     const struct fc_cli *cli;
     int fd; /* -1: the store is open here */
     struct fc_replica *replica;
+    struct fc_thesaurus_slot *thesaurus;
     struct fc_service service;
     struct fc_buf request, response;
     char text[1025];
 };
+
+/* Without a daemon, the first search that expands words reads the thesauri. */
+static struct fc_thesaurus *load_thesaurus(void *ctx)
+{
+    const struct fc_cli *cli = ctx;
+    struct fc_thesaurus_files files = {0};
+    struct fc_config *config = NULL;
+    enum fc_err err = fc_config_load(&cli->home, &config, files.error, sizeof files.error);
+    err = err == FC_OK ? fc_thesaurus_files_list(&files, &cli->home, config) : err;
+    err = err == FC_OK ? fc_thesaurus_files_load(&files) : err;
+    if (err != FC_OK) {
+        fc_cli_warn(cli, "searching without thesauri: %s/fedcat.yaml: %s", cli->home.path,
+                    files.error[0] ? files.error : fc_err_text(err));
+    }
+    struct fc_thesaurus *thesaurus = files.thesaurus;
+    files.thesaurus = NULL;
+    fc_thesaurus_files_finish(&files);
+    fc_config_free(config);
+    return thesaurus;
+}
 
 static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                               struct fc_client *client)
@@ -43,6 +66,12 @@ static enum fc_err open_store(struct fc_cli *cli, struct fc_lmdb_damage *damage,
     }
     if (err == FC_OK) {
         err = fc_replica_open(&config, &client->replica);
+    }
+    if (err == FC_OK) {
+        err = fc_thesaurus_slot_create(client->replica, &client->thesaurus);
+    }
+    if (err == FC_OK) {
+        fc_thesaurus_slot_defer(client->thesaurus, load_thesaurus, cli);
     }
     free(path);
     return err;
@@ -162,6 +191,7 @@ void fc_client_close(struct fc_client *client)
         close(client->fd);
     }
     fc_replica_close(client->replica);
+    fc_thesaurus_slot_destroy(client->thesaurus);
     fc_buf_finish(&client->request);
     fc_buf_finish(&client->response);
     free(client);

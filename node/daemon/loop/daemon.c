@@ -311,8 +311,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
         network = network || fds[i].revents;
     }
     read_signals(d);
-    if (fc_daemon_see_off(d) && d->reread) {
-        d->reread = false;
+    if (fc_daemon_see_off(d) && (d->reread || d->next_config)) {
         fc_daemon_reread(d);
     }
     d->asked = fc_clients_serve(d->clients);

@@ -175,15 +175,41 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
     }
 }
 
+/* The thesauri change first, so that the new front end caches no response made without them. */
+static enum fc_err open_next(struct fc_daemon *d, const struct fc_config *config,
+                             struct fc_front *next, char *fault, size_t fault_bytes)
+{
+    enum fc_err err = fc_thesaurus_loader_apply(&d->thesauri, fault, fault_bytes);
+    if (err == FC_OK) {
+        err = fc_front_open(d, config, d->front.http, next, fault, fault_bytes);
+        fc_thesaurus_loader_end(&d->thesauri, err == FC_OK, &d->log);
+    }
+    return err;
+}
+
+static enum fc_err begin_reload(struct fc_daemon *d, char *fault, size_t fault_bytes)
+{
+    d->reread = false;
+    fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
+    enum fc_err err = fc_config_load(&d->cli->home, &d->next_config, fault, fault_bytes);
+    if (err == FC_OK) {
+        fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->next_config);
+    }
+    return err;
+}
+
 void fc_daemon_reread(struct fc_daemon *d)
 {
-    struct fc_config *config = NULL;
     struct fc_front next = {0};
     char fault[1024] = "";
-    fc_notify("RELOADING=1\nMONOTONIC_USEC=%" PRIu64, fc_clock_mono_us());
-    enum fc_err err = fc_config_load(&d->cli->home, &config, fault, sizeof fault);
+    enum fc_err err = d->next_config ? FC_OK : begin_reload(d, fault, sizeof fault);
+    if (fc_thesaurus_loader_busy(&d->thesauri)) {
+        return;
+    }
+    struct fc_config *config = d->next_config;
+    d->next_config = NULL;
     if (err == FC_OK) {
-        err = fc_front_open(d, config, d->front.http, &next, fault, sizeof fault);
+        err = open_next(d, config, &next, fault, sizeof fault);
     }
     if (err == FC_OK) {
         next.config = config;

@@ -15,6 +15,7 @@
 #include "node/daemon/tasks/changelog_writer.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
+#include "node/daemon/tasks/thesaurus_loader.h"
 #include "node/daemon/tasks/timekeeping.h"
 #include "node/daemon/tasks/upkeep.h"
 #include "node/http/interop/interop.h"
@@ -37,6 +38,8 @@ struct fc_front {
 struct fc_daemon {
     struct fc_cli *cli;
     const struct fc_config *config;
+    struct fc_config *next_config; /* a reload that waits for its thesauri; or NULL */
+    struct fc_thesaurus_loader thesauri;
     bool log_given;
     struct fc_log log;
     struct fc_replica *replica;
@@ -98,7 +101,8 @@ FC_MUST_USE enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_confi
 void fc_front_close(struct fc_front *front);
 /* As others dial this node: what the configuration says, else what is bound and is no wildcard. */
 void fc_daemon_announce(struct fc_daemon *d);
-/* Takes a changed configuration in, as far as that can be done; the log says what came of it. */
+/* Takes a changed configuration in, as far as that can be done; the log says what came of it.
+ * Call it again while `next_config` is set. */
 void fc_daemon_reread(struct fc_daemon *d);
 /* Sees to a front whose place was taken. True: there is none any more. */
 bool fc_daemon_see_off(struct fc_daemon *d);

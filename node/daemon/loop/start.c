@@ -79,6 +79,24 @@ static enum fc_err open_replica(struct fc_daemon *d)
     return err;
 }
 
+static enum fc_err open_thesauri(struct fc_daemon *d)
+{
+    char fault[1024] = "";
+    enum fc_err err = fc_thesaurus_loader_init(&d->thesauri, d->replica);
+    if (err == FC_OK) {
+        fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->config);
+        err = fc_thesaurus_loader_apply(&d->thesauri, fault, sizeof fault);
+    }
+    if (err == FC_OK) {
+        fc_thesaurus_loader_end(&d->thesauri, true, &d->log);
+    } else {
+        fc_cli_warn(d->cli, "%s/fedcat.yaml: %s", d->cli->home.path,
+                    fault[0] ? fault : fc_err_text(err));
+        d->cli->status = fc_cli_exit(err);
+    }
+    return err;
+}
+
 static enum fc_err open_transport(struct fc_daemon *d)
 {
     struct fc_keyfile key = {0};
@@ -232,6 +250,9 @@ static enum fc_err start(struct fc_daemon *d)
     plan_links(d);
     err = open_replica(d);
     if (err == FC_OK) {
+        err = open_thesauri(d);
+    }
+    if (err == FC_OK) {
         err = open_transport(d);
     }
     if (err == FC_OK) {
@@ -278,6 +299,8 @@ static void finish(struct fc_daemon *d)
     fc_core_destroy(d->core);
     fc_transport_destroy(d->transport);
     fc_replica_close(d->replica);
+    fc_thesaurus_loader_finish(&d->thesauri);
+    fc_config_free(d->next_config);
     fc_verify_pool_destroy(d->pool);
     fc_effects_finish(&d->effects);
     fc_bootstrapper_finish(&d->boot);

@@ -99,6 +99,7 @@ void fc_config_free(struct fc_config *config)
     fc_home_names_free(config->announce, config->announce_count);
     fc_home_names_free(config->bootstrap.peers, config->bootstrap.peers_count);
     fc_home_names_free(config->bootstrap.seeds, config->bootstrap.seeds_count);
+    fc_home_names_free(config->thesauri, config->thesauri_count);
     fc_home_names_free(config->hubs, config->hubs_count);
     fc_home_names_free(config->http.cors, config->http.cors_count);
     fc_home_names_free(config->http.proxies, config->http.proxies_count);
@@ -246,6 +247,9 @@ enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)
     fc_buf_text(out, "        # text or json\n  level: ");
     fc_buf_text(out, fc_config_levels[config->log.level]);
     fc_buf_text(out, "         # error, warning, info or debug\n");
+    if (config->thesauri_count > 0) {
+        append_list(out, "thesauri", config->thesauri, config->thesauri_count);
+    }
     if (config->credential_roots[0]) {
         fc_buf_text(out, "credential_roots: ");
         append_quoted(out, config->credential_roots);

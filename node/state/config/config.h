@@ -55,6 +55,8 @@ struct fc_config {
     char *contexts; /* a folder of JSON-LD contexts (store/rdf/contexts/contexts.h); "": none */
     char *credential_roots; /* a folder of certificates that signatures of credentials may rest on;
                                "": none */
+    char **thesauri; /* SKOS files, or folders of them (node/state/config/thesaurus_files.h) */
+    uint32_t thesauri_count;
     struct fc_config_bootstrap bootstrap;
     struct fc_config_log log;
     struct fc_config_http http;

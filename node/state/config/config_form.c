@@ -85,6 +85,12 @@ static bool is_link(const char *text)
            fc_text_valid(fc_span_str(text), 1, SIZE_MAX);
 }
 
+/* Nothing is downloaded. */
+static bool is_path(const char *text)
+{
+    return !strstr(text, "://");
+}
+
 static bool is_region(const char *text)
 {
     return fc_text_valid(fc_span_str(text), 0, FC_TEXT_BYTES_MAX);
@@ -104,5 +110,6 @@ const struct fc_config_form
                           "https://data.example/catalogue/"},
     fc_config_form_link = {is_link, "an http or https URL", "https://www.example.org/privacy"},
     fc_config_form_hub = {is_hub, "a node key, or a member's id or name", "Example Hub GmbH"},
+    fc_config_form_thesaurus = {is_path, "the path of a downloaded file or folder", "eurovoc.rdf"},
     fc_config_form_region = {is_region, "a string without control characters", "DE"},
     fc_config_form_key = {fc_home_name_fits, "a valid key name", "operator"};

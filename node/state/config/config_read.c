@@ -19,6 +19,7 @@ enum {
     HTTP_REQUEST_SECONDS_MAX = 3600,
     HTTP_CORS_MAX = 32,
     HTTP_PROXIES_MAX = 32,
+    THESAURI_MAX = 32,
     URL_BYTES_MAX = 200,
     ITEM_BYTES_MAX = 256,
     PATH_BYTES_MAX = 4096,
@@ -53,6 +54,7 @@ static const struct field fields[] = {
      .form = &fc_config_form_key},
     {"contexts", AS(TEXT, contexts), .max = PATH_BYTES_MAX},
     {"credential_roots", AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
+    {"thesauri", LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
     {"checkpoint_seconds", AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
     {"peers_max", AS(COUNT, peers_max), .max = UINT32_MAX},
     {"dial_only_max", AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
@@ -97,6 +99,7 @@ static const struct field fields[] = {
 enum { FIELDS = sizeof fields / sizeof fields[0] };
 
 _Static_assert((int)FC_ENDPOINTS_MAX <= (int)HTTP_CORS_MAX, "the longest list is of origins");
+_Static_assert(THESAURI_MAX <= HTTP_CORS_MAX, "read_list has room for the thesauri");
 _Static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
                    (int)FC_BOOTFILE_SEEDS_MAX <= (int)HTTP_CORS_MAX,
                "read_list has room for the bootstrap lists");

@@ -1,0 +1,90 @@
+#include "node/daemon/tasks/thesaurus_loader.h"
+
+#include <stdio.h>
+
+enum fc_err fc_thesaurus_loader_init(struct fc_thesaurus_loader *loader, struct fc_replica *replica)
+{
+    *loader = (struct fc_thesaurus_loader){0};
+    return fc_thesaurus_slot_create(replica, &loader->slot);
+}
+
+static void join(struct fc_thesaurus_loader *loader)
+{
+    if (loader->running) {
+        pthread_join(loader->thread, NULL);
+    }
+    loader->running = false;
+}
+
+void fc_thesaurus_loader_finish(struct fc_thesaurus_loader *loader)
+{
+    join(loader);
+    fc_thesaurus_files_finish(&loader->next);
+    fc_thesaurus_slot_destroy(loader->slot);
+}
+
+static bool has_changed(const struct fc_thesaurus_loader *loader)
+{
+    return memcmp(&loader->stamp, &loader->next.stamp, sizeof loader->stamp) != 0;
+}
+
+static void *load(void *arg)
+{
+    struct fc_thesaurus_loader *loader = arg;
+    loader->err = fc_thesaurus_files_load(&loader->next);
+    __atomic_store_n(&loader->done, true, __ATOMIC_RELEASE);
+    return NULL;
+}
+
+void fc_thesaurus_loader_start(struct fc_thesaurus_loader *loader, const struct fc_home *home,
+                               const struct fc_config *config)
+{
+    loader->done = false;
+    loader->err = fc_thesaurus_files_list(&loader->next, home, config);
+    if (loader->err != FC_OK || !has_changed(loader) || loader->next.count == 0) {
+        return;
+    }
+    loader->running = pthread_create(&loader->thread, NULL, load, loader) == 0;
+    if (!loader->running) {
+        load(loader);
+    }
+}
+
+bool fc_thesaurus_loader_busy(const struct fc_thesaurus_loader *loader)
+{
+    return loader->running && !__atomic_load_n(&loader->done, __ATOMIC_ACQUIRE);
+}
+
+static void swap(struct fc_thesaurus_loader *loader)
+{
+    loader->next.thesaurus = fc_thesaurus_slot_swap(loader->slot, loader->next.thesaurus);
+}
+
+enum fc_err fc_thesaurus_loader_apply(struct fc_thesaurus_loader *loader, char *fault,
+                                      size_t fault_bytes)
+{
+    join(loader);
+    if (loader->err != FC_OK) {
+        (void)snprintf(fault, fault_bytes, "%s", loader->next.error);
+        fc_thesaurus_files_finish(&loader->next);
+    } else if (has_changed(loader)) {
+        swap(loader);
+    }
+    return loader->err;
+}
+
+void fc_thesaurus_loader_end(struct fc_thesaurus_loader *loader, bool keep,
+                             const struct fc_log *log)
+{
+    const struct fc_thesaurus_files *next = &loader->next;
+    if (has_changed(loader) && !keep) {
+        swap(loader);
+    } else if (has_changed(loader)) {
+        if (next->warning[0]) {
+            fc_log_say(log, FC_LOG_WARNING, "%s", next->warning);
+        }
+        fc_log_say(log, FC_LOG_INFO, "%s", next->count ? next->summary : "thesauri: none in use");
+        loader->stamp = next->stamp;
+    }
+    fc_thesaurus_files_finish(&loader->next);
+}

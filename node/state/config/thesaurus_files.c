@@ -1,0 +1,286 @@
+#include "node/state/config/thesaurus_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <malloc.h>
+#include <stdarg.h>
+#include <strings.h>
+#include <sys/stat.h>
+
+#include "node/os/gzip.h"
+#include "store/base/ascii.h"
+#include "store/base/list.h"
+#include "store/os/file.h"
+#include "store/os/spill.h"
+#include "store/rdf/graph/diagnostics.h"
+#include "store/rdf/parse/read.h"
+#include "store/search/thesaurus/skos.h"
+
+enum { THESAURUS_UNPACKED_BYTES_MAX = 1024 * 1024 * 1024 };
+
+/* All files share a base, so that a relative IRI names the same concept in each. */
+static const char base[] = "file:///thesauri/";
+
+__attribute__((format(printf, 4, 5))) static enum fc_err fail(struct fc_thesaurus_files *files,
+                                                              enum fc_err err, const char *path,
+                                                              const char *format, ...)
+{
+    char problem[512];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(problem, sizeof problem, format, arguments);
+    va_end(arguments);
+    fc_rdf_format(files->error, sizeof files->error, "thesauri: %s: %s", path, problem);
+    return err;
+}
+
+static enum fc_err fail_with_errno(struct fc_thesaurus_files *files, const char *path)
+{
+    int error = errno;
+    return fail(files, fc_file_error(error), path, "%s: %s", strerror(error),
+                error == EACCES ? "make it readable for the node's user"
+                                : "correct the path, or remove it from the list");
+}
+
+void fc_thesaurus_files_finish(struct fc_thesaurus_files *files)
+{
+    fc_home_names_free(files->paths, files->count);
+    fc_thesaurus_destroy(files->thesaurus);
+    *files = (struct fc_thesaurus_files){0};
+}
+
+/* By the file name without ".gz", else by the text; 0: unknown. */
+static enum fc_rdf_syntax syntax_of(const char *path, struct fc_span text)
+{
+    char name[NAME_MAX + 1];
+    const char *slash = strrchr(path, '/');
+    fc_rdf_format(name, sizeof name, "%s", slash ? slash + 1 : path);
+    char *dot = strrchr(name, '.');
+    if (dot && strcasecmp(dot, ".gz") == 0) {
+        *dot = 0;
+    }
+    return fc_rdf_guess(name, text);
+}
+
+/* -- listing ----------------------------------------------------------------------------------- */
+
+static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
+{
+    struct stat about;
+    if (stat(path, &about) != 0) {
+        return fail_with_errno(files, path);
+    }
+    if (!S_ISREG(about.st_mode)) {
+        return fail(files, FC_E_FORMAT, path, "not a regular file: name a SKOS file or its folder");
+    }
+    char *copy = fc_list_room_of(files->paths, files->count) ? strdup(path) : NULL;
+    if (!copy) {
+        return FC_E_NOMEM;
+    }
+    files->paths[files->count++] = copy;
+    const int64_t facts[] = {(int64_t)about.st_ino, about.st_size, about.st_ctim.tv_sec,
+                             about.st_ctim.tv_nsec};
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.thesauri.1");
+    fc_hasher_add(&hasher, fc_span(&files->stamp, sizeof files->stamp));
+    fc_hasher_add(&hasher, fc_span(facts, sizeof facts));
+    fc_hasher_add(&hasher, fc_span_str(path));
+    files->stamp = fc_hasher_end(&hasher);
+    return FC_OK;
+}
+
+static int is_rdf_file(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.' && syntax_of(entry->d_name, fc_span_str("")) != 0;
+}
+
+static int by_name(const struct dirent **a, const struct dirent **b)
+{
+    return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+static enum fc_err add_path(struct fc_thesaurus_files *files, const char *path)
+{
+    struct dirent **entries;
+    int count = scandir(path, &entries, is_rdf_file, by_name);
+    if (count < 0) {
+        return errno == ENOTDIR ? add_file(files, path) : fail_with_errno(files, path);
+    }
+    enum fc_err err = FC_OK;
+    if (count == 0) {
+        err =
+            fail(files, FC_E_MISSING, path,
+                 "the folder has no RDF files: add SKOS files named like *.rdf, *.ttl or *.nt.gz");
+    }
+    for (int i = 0; i < count; i++) {
+        char file[PATH_MAX];
+        fc_rdf_format(file, sizeof file, "%s%s%s", path, path[strlen(path) - 1] == '/' ? "" : "/",
+                      entries[i]->d_name);
+        err = err == FC_OK ? add_file(files, file) : err;
+        free(entries[i]);
+    }
+    free((void *)entries);
+    return err;
+}
+
+static enum fc_err with_message(struct fc_thesaurus_files *files, enum fc_err err)
+{
+    if (err != FC_OK && !files->error[0]) {
+        fc_rdf_format(files->error, sizeof files->error, "thesauri: %s", fc_err_text(err));
+    }
+    return err;
+}
+
+enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files, const struct fc_home *home,
+                                    const struct fc_config *config)
+{
+    enum fc_err err = FC_OK;
+    *files = (struct fc_thesaurus_files){0};
+    for (uint32_t i = 0; i < config->thesauri_count && err == FC_OK; i++) {
+        const char *given = config->thesauri[i];
+        char *path = given[0] == '/' ? strdup(given) : fc_home_path(home, given);
+        err = path ? add_path(files, path) : FC_E_NOMEM;
+        free(path);
+    }
+    return with_message(files, err);
+}
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+static void note_warning(struct fc_thesaurus_files *files, const char *path,
+                         const struct fc_rdf_diagnostics *diagnostics)
+{
+    uint64_t values = fc_rdf_diagnostics_values(diagnostics);
+    for (int kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS && values > 0 && !files->warning[0]; kind++) {
+        const struct fc_rdf_diagnostic *first = &diagnostics->kept[kind][0];
+        char problem[512], place[32] = "";
+        if (first->count == 0) {
+            continue;
+        }
+        if (first->line) {
+            fc_rdf_format(place, sizeof place, "line %u: ", first->line);
+        }
+        fc_rdf_diagnostic_say((enum fc_rdf_diagnostic_kind)kind, fc_span_str(first->text),
+                              fc_span_str(first->instead), problem, sizeof problem);
+        fc_rdf_format(files->warning, sizeof files->warning,
+                      "thesauri: %s: %s%s (values repaired or skipped in this file: %" PRIu64 ")",
+                      path, place, problem, values);
+    }
+}
+
+static enum fc_err parse(struct fc_thesaurus_files *files, const char *path, struct fc_span text,
+                         struct fc_rdf *rdf)
+{
+    struct fc_rdf_diagnostics diagnostics = {0};
+    struct fc_rdf_fault fault;
+    enum fc_rdf_syntax syntax = syntax_of(path, text);
+    if (fc_ascii_begins(text, "PK\3\4")) {
+        return fail(files, FC_E_FORMAT, path,
+                    "a ZIP archive: unzip it and name the RDF file in it");
+    }
+    if (!syntax) {
+        return fail(files, FC_E_FORMAT, path,
+                    "unknown RDF syntax: end the file's name with .rdf, .ttl, .nt, .nq, .trig or "
+                    ".jsonld");
+    }
+    enum fc_err err = fc_rdf_read(rdf, syntax, text, base, &diagnostics, &fault);
+    note_warning(files, path, &diagnostics);
+    fc_rdf_diagnostics_finish(&diagnostics);
+    if (err == FC_OK) {
+        return fc_rdf_join_graphs(rdf);
+    }
+    char place[32] = "";
+    if (fault.line) {
+        fc_rdf_format(place, sizeof place, "line %u: ", fault.line);
+    }
+    return fail(files, err, path, "%s%s; correct the file or download it again", place,
+                fault.text[0] ? fault.text : fc_err_text(err));
+}
+
+static enum fc_err read_file(struct fc_thesaurus_files *files, const char *path, struct fc_rdf *rdf)
+{
+    /* Copied, not mapped: a download that truncates the file must not crash the node. */
+    struct fc_spill_text file = {0};
+    struct fc_buf unpacked = {0};
+    enum fc_err err = fc_spill_text_load(&file, path);
+    struct fc_span text = fc_spill_text_span(&file);
+    if (err != FC_OK) {
+        err = fail_with_errno(files, path);
+    } else if (fc_ascii_begins(text, "\x1f\x8b")) {
+        err = fc_gzip_unpack(text, THESAURUS_UNPACKED_BYTES_MAX, &unpacked);
+        text = fc_buf_span(&unpacked);
+        if (err == FC_E_BOUND) {
+            err = fail(files, err, path, "more than %d MiB when decompressed: gunzip it first",
+                       THESAURUS_UNPACKED_BYTES_MAX >> 20);
+        } else if (err == FC_E_FORMAT) {
+            err = fail(files, err, path, "damaged or incomplete gzip file: download it again");
+        }
+    }
+    if (err == FC_OK) {
+        err = parse(files, path, text, rdf);
+    }
+    fc_buf_finish(&unpacked);
+    fc_spill_text_finish(&file);
+    return err;
+}
+
+static void summarise(struct fc_thesaurus_files *files)
+{
+    struct fc_thesaurus_counts counts = fc_thesaurus_counts(files->thesaurus);
+    char languages[4 * FC_STEM_LANGUAGES + 16] = "", skipped[160] = "";
+    for (int i = 0; i <= FC_LABEL_UNTAGGED; i++) {
+        size_t len = strlen(languages);
+        if (counts.languages & 1u << i) {
+            fc_rdf_format(languages + len, sizeof languages - len, "%s%s", len ? " " : "",
+                          i == FC_LABEL_UNTAGGED ? "untagged" : fc_stem_language_code(i));
+        }
+    }
+    if (counts.unsupported || counts.unsearchable) {
+        fc_rdf_format(skipped, sizeof skipped,
+                      "; skipped labels: %" PRIu32 " in unsupported languages, %" PRIu32
+                      " too long or without a searchable word",
+                      counts.unsupported, counts.unsearchable);
+    }
+    fc_rdf_format(files->summary, sizeof files->summary,
+                  "thesauri: loaded %" PRIu32 " concept%s with %" PRIu32
+                  " label%s (%s) from %" PRIu32 " file%s, %.1f MiB%s",
+                  counts.concepts, counts.concepts == 1 ? "" : "s", counts.labels,
+                  counts.labels == 1 ? "" : "s", languages, files->count,
+                  files->count == 1 ? "" : "s", (double)counts.bytes / (1024 * 1024), skipped);
+}
+
+enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
+{
+    struct fc_rdf *rdf = NULL;
+    size_t labels = 0;
+    if (files->count == 0) {
+        return FC_OK;
+    }
+    enum fc_err err = fc_rdf_create(&rdf);
+    for (uint32_t i = 0; i < files->count && err == FC_OK; i++) {
+        size_t before = labels;
+        err = read_file(files, files->paths[i], rdf);
+        labels = err == FC_OK ? fc_skos_prune(rdf) : labels;
+        if (err == FC_OK && labels == before && !files->warning[0]) {
+            fc_rdf_format(files->warning, sizeof files->warning,
+                          "thesauri: %s has no SKOS labels (skos:prefLabel, skos:altLabel or "
+                          "SKOS-XL), so it is not needed",
+                          files->paths[i]);
+        }
+    }
+    if (err == FC_OK) {
+        err = fc_skos_read(rdf, &files->thesaurus);
+    }
+    if (err == FC_OK && fc_thesaurus_counts(files->thesaurus).labels == 0) {
+        err = fail(files, FC_E_FORMAT, files->paths[0],
+                   "no SKOS labels in a supported language: name files that have skos:prefLabel, "
+                   "skos:altLabel or SKOS-XL labels");
+    }
+    if (err == FC_OK) {
+        summarise(files);
+    }
+    fc_rdf_destroy(rdf);
+    malloc_trim(0); /* the graph was several times larger than the thesaurus */
+    return with_message(files, err);
+}
