@@ -68,6 +68,9 @@ static inline struct fc_span fc_stmt_position(const uint8_t *const *at)
     return fc_span((const void *)at, sizeof *at);
 }
 
+/* equal_values.c: removes the values that a property has twice, once all texts are added. */
+void fc_stmt_merge_values(struct fc_stmt_builder *b);
+
 /* subjects.c: before the texts are added, and after. */
 void fc_stmt_expect_parts(struct fc_stmt_builder *b, const struct fc_envelope *envelope);
 void fc_stmt_list_subjects(struct fc_stmt_builder *b, const struct fc_envelope *envelope,

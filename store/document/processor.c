@@ -2,6 +2,8 @@
 
 #include <pthread.h>
 
+#include "store/base/append.h"
+
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static pthread_key_t key;
 static bool has_key; /* without one, nothing is cached */
@@ -16,9 +18,29 @@ static void create_key(void)
     has_key = pthread_key_create(&key, destroy) == 0;
 }
 
+/* Every version of the Gaia-X context defines "gx" as its own URL. */
+static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
+{
+    static const char start[] = "https://w3id.org/gaia-x/";
+    if (!fc_span_begins(url, fc_span_str(start))) {
+        return FC_E_MISSING;
+    }
+    url.len -= url.data[url.len - 1] == '#';
+    for (size_t i = sizeof start - 1; i < url.len; i++) {
+        if (url.data[i] <= ' ' || url.data[i] == '"' || url.data[i] == '\\') {
+            return FC_E_MISSING;
+        }
+    }
+    fc_buf_text(text, "{\"@context\":{\"gx\":\"");
+    fc_buf_append(text, url.data, url.len);
+    fc_buf_text(text, "#\"}}");
+    return fc_buf_check(text);
+}
+
 static enum fc_err load(void *contexts, struct fc_span url, struct fc_buf *text)
 {
-    return fc_contexts_find(contexts, url, text);
+    enum fc_err err = fc_contexts_find(contexts, url, text);
+    return err == FC_E_MISSING ? guess_gaia_x(url, text) : err;
 }
 
 static enum fc_err ignore(void *ctx, const struct fc_ld_odd *warning)

@@ -100,6 +100,7 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
     }
     if (b.err == FC_OK) {
         b.text = 1;
+        fc_stmt_merge_values(&b);
         fc_stmt_list_subjects(&b, &r->envelope, out);
     }
     out->nodes = (const struct fc_stmt_node *const *)b.nodes.items;

@@ -3,7 +3,27 @@
 #include <string.h>
 
 #include "store/rdf/graph/iri.h"
+#include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/internal.h"
+
+/* What an undefined prefix conventionally stands for; NULL: nothing. In an id, "org:" and "time:"
+ * are more likely the publisher's own scheme. */
+static const char *usual_namespace(struct fc_span prefix, bool in_id)
+{
+    static const struct fc_rdf_prefix dataspaces[] = {
+        {"dspace", "https://w3id.org/dspace/2025/1/"},
+        {"edc", "https://w3id.org/edc/v0.0.1/ns/"},
+        {"tx", "https://w3id.org/tractusx/v0.0.1/ns/"},
+        {"tx-auth", "https://w3id.org/tractusx/auth/"},
+    };
+    if (in_id &&
+        (fc_span_eq(prefix, fc_span_str("org")) || fc_span_eq(prefix, fc_span_str("time"))))
+        return NULL;
+    for (size_t i = 0; i < sizeof dataspaces / sizeof dataspaces[0]; i++)
+        if (fc_span_eq(prefix, fc_span_str(dataspaces[i].prefix)))
+            return dataspaces[i].ns;
+    return fc_rdf_namespace((const char *)prefix.data, prefix.len);
+}
 
 /* Whether a term is a prefix, or in lenient mode was evidently meant as one. */
 static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct fc_ld_term *term,
@@ -20,7 +40,7 @@ static enum fc_err is_prefix(struct fc_ld *ld, struct fc_span name, const struct
 
 /* Expands "ex:a" with the prefix "ex"; absolute IRIs and blank node ids are unchanged. */
 static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context *context,
-                                   struct fc_span text, struct fc_ld_iri *iri)
+                                   struct fc_span text, bool in_id, struct fc_ld_iri *iri)
 {
     size_t len = fc_ld_prefix_len(text);
     struct fc_span prefix = fc_span(text.data, len);
@@ -34,6 +54,9 @@ static enum fc_err expand_prefixed(struct fc_ld *ld, const struct fc_ld_context 
     enum fc_err err = is_prefix(ld, prefix, term, &is);
     if (err == FC_OK && is)
         return fc_ld_join(ld, term->iri.text, suffix, &iri->text);
+    const char *usual = ld->lossless && !term ? usual_namespace(prefix, in_id) : NULL;
+    if (usual)
+        return fc_ld_join(ld, fc_span_str(usual), suffix, &iri->text);
     if (fc_ld_is_iri(text))
         iri->text = text;
     return err;
@@ -53,7 +76,7 @@ static enum fc_err expand_word(struct fc_ld *ld, const struct fc_ld_context *con
         return FC_OK;
     }
     if (fc_ld_prefix_len(name) > 0)
-        err = expand_prefixed(ld, context, name, iri);
+        err = expand_prefixed(ld, context, name, false, iri);
     if (err != FC_OK || iri->text.data)
         return err;
     if (context->vocab.data)
@@ -131,8 +154,9 @@ static enum fc_err expand_reference(struct fc_ld *ld, const struct fc_ld_context
         term = fc_ld_term_find(ld, context, text, fc_json_view_hash(text));
     if (term)
         iri->keyword = term->iri.keyword;
-    return !iri->keyword && fc_ld_prefix_len(text) > 0 ? expand_prefixed(ld, context, text, iri)
-                                                       : FC_OK;
+    return !iri->keyword && fc_ld_prefix_len(text) > 0
+               ? expand_prefixed(ld, context, text, true, iri)
+               : FC_OK;
 }
 
 enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span text,

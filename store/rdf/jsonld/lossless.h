@@ -4,6 +4,8 @@
  * - "id" and "type" are keywords unless a context defines them or the object has the keyword. Such
  *   an id is in the item's `id`, but `has_id` is false.
  * - An object whose keys are all language tags is a language map.
+ * - An undefined prefix such as "dct" has its conventional meaning.
+ * - The properties of a value, list or set object become a node after it.
  * - A context with errors has no effect.
  * All processed contexts, inline ones too, are cached for later documents. */
 #ifndef FC_STORE_RDF_JSONLD_LOSSLESS_H

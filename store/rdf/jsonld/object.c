@@ -152,6 +152,18 @@ static enum fc_err finish_list(struct fc_ld_object *o, struct fc_ld_result *out)
     return FC_OK;
 }
 
+/* Appends the properties of a value, list or set object as a node. */
+static enum fc_err keep_properties(struct fc_ld_object *o, struct fc_ld_result *out)
+{
+    struct fc_ld_item *item = fc_ld_item(o->ld, FC_LD_NODE, o->element->at);
+    if (!item)
+        return fc_ld_no_memory(o->ld);
+    item->properties = o->node.properties;
+    fc_ld_append(&out->items, item);
+    out->none = false;
+    return FC_OK;
+}
+
 enum fc_err fc_ld_object_finish(struct fc_ld_object *o, const struct fc_ld_place *place,
                                 struct fc_ld_result *out)
 {
@@ -170,6 +182,9 @@ enum fc_err fc_ld_object_finish(struct fc_ld_object *o, const struct fc_ld_place
         out->none = true;
     if (out->none)
         out->items = (struct fc_ld_items){0};
+    if (err == FC_OK && o->ld->lossless && o->node.properties.count > 0 &&
+        (o->has & (FC_LD_BIT(FC_LD_AT_VALUE) | FC_LD_BIT(FC_LD_AT_LIST) | FC_LD_BIT(FC_LD_AT_SET))))
+        return keep_properties(o, out);
     if (err != FC_OK || out->none || out->items.first || out->array ||
         (o->has & FC_LD_BIT(FC_LD_AT_SET)))
         return err;
