@@ -1,16 +1,24 @@
 #include "store/document/processor.h"
 
 #include <pthread.h>
+#include <stdlib.h>
 
 #include "store/base/append.h"
+#include "store/rdf/contexts/snapshot.h"
+
+struct kept {
+    struct fc_ld *ld;     /* NULL while it is in use */
+    uint32_t fingerprint; /* of the operator's contexts that it knows */
+};
 
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static pthread_key_t key;
 static bool has_key; /* without one, nothing is cached */
 
-static void destroy(void *ld)
+static void destroy(void *kept)
 {
-    fc_ld_destroy(ld);
+    fc_ld_destroy(((struct kept *)kept)->ld);
+    free(kept);
 }
 
 static void create_key(void)
@@ -39,7 +47,8 @@ static enum fc_err guess_gaia_x(struct fc_span url, struct fc_buf *text)
 
 static enum fc_err load(void *contexts, struct fc_span url, struct fc_buf *text)
 {
-    enum fc_err err = fc_contexts_find(contexts, url, text);
+    static const struct fc_contexts only_snapshot = {0};
+    enum fc_err err = fc_contexts_find(contexts ? contexts : &only_snapshot, url, text);
     return err == FC_E_MISSING ? guess_gaia_x(url, text) : err;
 }
 
@@ -59,18 +68,34 @@ enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld
 
 enum fc_err fc_processor_take(struct fc_ld **ld)
 {
+    const uint32_t fingerprint = fc_contexts_snapshot_fingerprint();
     (void)pthread_once(&once, create_key);
-    *ld = has_key ? pthread_getspecific(key) : NULL;
-    if (!*ld) {
-        return fc_processor_create(NULL, ld);
+    struct kept *kept = has_key ? pthread_getspecific(key) : NULL;
+    *ld = NULL;
+    if (has_key && !kept) {
+        kept = calloc(1, sizeof *kept);
+        if (!kept || pthread_setspecific(key, kept) != 0) {
+            free(kept);
+            return FC_E_NOMEM;
+        }
     }
-    (void)pthread_setspecific(key, NULL); /* cannot fail: the thread has the slot */
-    return FC_OK;
+    if (kept && kept->fingerprint == fingerprint) {
+        *ld = kept->ld;
+    } else if (kept) {
+        fc_ld_destroy(kept->ld);
+    }
+    if (kept) {
+        *kept = (struct kept){NULL, fingerprint};
+    }
+    return *ld ? FC_OK : fc_processor_create(NULL, ld);
 }
 
 void fc_processor_give_back(struct fc_ld *ld)
 {
-    if (!has_key || fc_ld_lossless_is_full(ld) || pthread_setspecific(key, ld) != 0) {
+    struct kept *kept = has_key ? pthread_getspecific(key) : NULL;
+    if (kept && !fc_ld_lossless_is_full(ld)) {
+        kept->ld = ld;
+    } else {
         fc_ld_destroy(ld);
     }
 }

@@ -45,3 +45,19 @@ start solo
 site=$(sed -n 's/.*answers at //p' solo.log | tail -n 1)
 eventually 30 curl -fsS "$site/dcat/catalog.ttl"
 says 1 'foaf:nick "Sonne"'
+
+# The index uses the folder as it was at the start, and is rebuilt after a change.
+printf '{"@context":"https://firma.example/names","@id":"https://firma.example/rain",
+"@type":"dcat:Dataset","erster":"Regen","zweiter":"Hagel"}' >rain.json
+names() { printf '{"@context":{"%s":"http://purl.org/dc/terms/title"}}' "$1" >contexts/firma.example/names; }
+named() { fc solo search --json "$1" | grep -q "\"name\": *\"$1\""; }
+names erster
+fc solo publish rain.json >/dev/null
+curl -fsS "$site/v1/search?q=Regen" | grep '"name": *"Regen"' && fail "the folder was read again"
+stop solo
+start solo
+eventually 30 named Regen
+names zweiter
+stop solo
+start solo
+eventually 30 named Hagel

@@ -8,12 +8,14 @@
 #include "node/control/cli/journal_error.h"
 #include "node/os/clock.h"
 #include "node/os/socket.h"
+#include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
 #include "store/kv/lmdb/files.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
 #include "store/os/file.h"
+#include "store/rdf/contexts/snapshot.h"
 #include "store/search/thesaurus/slot.h"
 
 enum {
@@ -128,11 +130,28 @@ static enum fc_exit explain(struct fc_cli *cli, enum fc_err err)
     return fc_cli_fail(cli, err, "%s", cli->home.path);
 }
 
+/* The command must describe entries as the node does, and open the index with the same contexts.
+ * Errors are left to the node, which reports them when it starts. */
+static enum fc_err read_contexts(const struct fc_cli *cli)
+{
+    struct fc_config *config = NULL;
+    char fault[300];
+    enum fc_err err = fc_config_load(&cli->home, &config, fault, sizeof fault);
+    if (err == FC_OK) {
+        err = fc_contexts_snapshot_take(config->contexts);
+    }
+    fc_config_free(config);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
 /* A store that is locked is a node on its way up or down, or another command: worth a wait. */
 static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                          struct fc_client *client)
 {
     uint64_t started_us = fc_clock_mono_us();
+    if (read_contexts(cli) != FC_OK) {
+        return FC_E_NOMEM;
+    }
     for (;;) {
         char *path = fc_home_path(&cli->home, "fedcat.sock");
         enum fc_err err = path ? fc_socket_connect(path, &client->fd) : FC_E_NOMEM;

@@ -22,6 +22,7 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
 #include "store/os/entropy.h"
+#include "store/rdf/contexts/snapshot.h"
 
 enum { LOCK_WAIT_MS = 10000 };
 
@@ -47,6 +48,19 @@ static enum fc_err catch_signals(struct fc_daemon *d)
     return d->signal_fd < 0 ? FC_E_IO : FC_OK;
 }
 
+static enum fc_err read_contexts(struct fc_daemon *d)
+{
+    enum fc_err err = fc_contexts_snapshot_take(d->config->contexts);
+    if (err != FC_E_BOUND) {
+        return err;
+    }
+    fc_log_say(&d->log, FC_LOG_WARNING,
+               "contexts: %s has more than %d files or %d MiB, so searches do not use it: remove "
+               "the files that are not JSON-LD contexts",
+               d->config->contexts, FC_CONTEXT_FILES_MAX, FC_CONTEXT_FOLDER_BYTES_MAX >> 20);
+    return FC_OK;
+}
+
 static enum fc_err open_replica(struct fc_daemon *d)
 {
     char *path = fc_home_path(&d->cli->home, "store");
@@ -63,6 +77,9 @@ static enum fc_err open_replica(struct fc_daemon *d)
             usleep(20000);
             err = fc_kv_lmdb_open(&kv_config, &config.kv);
         }
+    }
+    if (err == FC_OK) {
+        err = read_contexts(d);
     }
     if (err == FC_OK) {
         err = fc_replica_open(&config, &d->replica);

@@ -5,6 +5,7 @@
 
 #include "store/os/file.h"
 #include "store/rdf/contexts/published.h"
+#include "store/rdf/contexts/snapshot.h"
 
 /* The part of a URL that names a file: without scheme, fragment and trailing slash. Empty if it is
  * not a URL or would escape the folder. */
@@ -25,6 +26,7 @@ static struct fc_span path_of(struct fc_span address)
     return out ? fc_span("", 0) : path;
 }
 
+/* `folder` NULL: in the snapshot. */
 static enum fc_err find_file(const char *folder, struct fc_span address, struct fc_buf *out)
 {
     static const char *const endings[] = {"", ".jsonld", ".json"};
@@ -32,11 +34,12 @@ static enum fc_err find_file(const char *folder, struct fc_span address, struct 
     size_t before = out->len;
     for (size_t i = 0; path.len > 0 && i < sizeof endings / sizeof endings[0]; i++) {
         char name[1024];
-        int len = snprintf(name, sizeof name, "%s/%.*s%s", folder, (int)path.len,
-                           (const char *)path.data, endings[i]);
+        int len = snprintf(name, sizeof name, "%s%s%.*s%s", folder ? folder : "", folder ? "/" : "",
+                           (int)path.len, (const char *)path.data, endings[i]);
         if (len < 0 || (size_t)len >= sizeof name)
             return FC_E_MISSING;
-        enum fc_err err = fc_file_read(name, FC_CONTEXT_BYTES_MAX, out);
+        enum fc_err err = folder ? fc_file_read(name, FC_CONTEXT_BYTES_MAX, out)
+                                 : fc_contexts_snapshot_read(name, out);
         if (err == FC_OK || err == FC_E_NOMEM)
             return err;
         out->len = before;
@@ -59,7 +62,10 @@ enum fc_err fc_contexts_find(const struct fc_contexts *contexts, struct fc_span 
                              struct fc_buf *out)
 {
     enum fc_err err = fc_context_published(address, false, out);
-    if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0])
+    if (err == FC_E_MISSING && contexts)
+        err = find_file(NULL, address, out);
+    if (err == FC_E_MISSING && contexts && contexts->folder && contexts->folder[0] &&
+        !fc_contexts_snapshot_is_of(contexts->folder))
         err = find_file(contexts->folder, address, out);
     if (err == FC_E_MISSING && contexts && contexts->entry)
         err = find_entry(contexts, address, out);

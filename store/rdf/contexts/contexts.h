@@ -1,6 +1,6 @@
 /* JSON-LD context loader. Looks for a context among the built-in ones, then in the operator's
- * folder, then among the entries of the document's publisher. Built-in contexts cannot be
- * overridden, and nothing is fetched. */
+ * folder (store/rdf/contexts/snapshot.h comes first), then among the entries of the document's
+ * publisher. Built-in contexts cannot be overridden, and nothing is fetched. */
 #ifndef FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 #define FC_STORE_RDF_CONTEXTS_CONTEXTS_H
 
