@@ -101,10 +101,10 @@ enum fc_err fc_replica_relate(struct fc_replica *replica, const struct fc_record
 }
 
 /* A new node accepts a contested feed as it finds it: nodes agree that it is contested, not on its
- * content. */
+ * content. So does a node whose own head was set aside, since it has nothing to show either. */
 static bool newcomer(const struct fc_replica_row *row, const struct fc_head *head)
 {
-    return !row || row->feed.damaged ||
+    return !row || row->feed.damaged || row->feed.aside ||
            fc_version_incarnation(row->feed.version) < fc_version_incarnation(head->version);
 }
 
@@ -150,6 +150,8 @@ enum fc_err fc_replica_judge(struct fc_replica *replica, const struct fc_record 
         verdict = relate_frozen(replica, record, head, &freeze, row);
     else if (verdict == FC_OK)
         verdict = fc_replica_relate(replica, record, head);
+    if (verdict == FC_E_CONTESTED && contested && row && row->feed.aside)
+        verdict = FC_E_GAP; /* the fork is already known */
     if (verdict == FC_E_GAP && row && head->version < row->feed.version &&
         fc_frozen_awaits_pin(replica->ledger, &row->feed.certificate))
         verdict = FC_E_DISPUTED;
