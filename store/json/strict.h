@@ -1,4 +1,4 @@
-/* What may be published: JSON without ambiguity. What is held is read by store/document/tree.h,
+/* What may be published: JSON without ambiguity. What is held is read by store/json/view_load.h,
  * which takes more. */
 #ifndef FC_STORE_JSON_STRICT_H
 #define FC_STORE_JSON_STRICT_H

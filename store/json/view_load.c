@@ -250,3 +250,16 @@ enum fc_err fc_json_view_load(struct fc_arena *arena, struct fc_span text, bool 
     }
     return err;
 }
+
+struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_span text,
+                                   const struct fc_json_view *value)
+{
+    if (!root || (!fc_json_view_is_object(value) && !fc_json_view_is_array(value))) {
+        return fc_span(NULL, 0);
+    }
+    const uintptr_t offset = (uintptr_t)value->at - (uintptr_t)(root + 1); /* see build */
+    if (offset >= text.len || value->source_len == 0 || value->source_len > text.len - offset) {
+        return fc_span(NULL, 0);
+    }
+    return fc_span(text.data + offset, value->source_len);
+}

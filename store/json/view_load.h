@@ -34,6 +34,16 @@ static inline bool fc_json_view_is_array(const struct fc_json_view *value)
     return value && value->kind == FC_JSON_ARRAY;
 }
 
+/* The text of an array or object in the `text` that `root` was loaded from. Empty if it is from
+ * another text or was changed. */
+struct fc_span fc_json_view_source(const struct fc_json_view *root, struct fc_span text,
+                                   const struct fc_json_view *value);
+
+/* The number of items that the next two functions give. */
+static inline size_t fc_json_view_count(const struct fc_json_view *list)
+{
+    return fc_json_view_is_array(list) ? list->count : list != NULL;
+}
 /* Iterates over the items of an array; any other value counts as one item. */
 static inline const struct fc_json_view *fc_json_view_first(const struct fc_json_view *list)
 {

@@ -6,13 +6,13 @@
 #include "node/formats/input/elements.h"
 #include "store/base/limits.h"
 #include "store/base/sorted.h"
-#include "store/document/tree.h"
+#include "store/document/members.h"
 
 enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
 
 struct node {
     struct fc_span text;
-    const struct fc_tree *tree;
+    const struct fc_json_view *tree;
     const char *id;       /* NULL: it has none */
     uint32_t mark;        /* number of the last subject that reached it */
     bool referred, given; /* referenced by another node; already emitted */
@@ -26,13 +26,11 @@ struct graph {
 };
 
 /* Whether all member names are keywords or IRIs; any other would need a context. */
-static bool is_expanded(const struct fc_tree *node)
+static bool is_expanded(const struct fc_json_view *node)
 {
-    const struct fc_tree *value;
-    void *cursor = NULL;
-    const char *name;
-    bool expanded = fc_tree_is_object(node) && !fc_tree_exact(node, "@context");
-    while (expanded && (name = fc_tree_next(node, &cursor, &value))) {
+    bool expanded = fc_json_view_is_object(node) && !fc_json_view_get(node, "@context");
+    for (const struct fc_json_view *m = expanded ? node->first : NULL; m && expanded; m = m->next) {
+        const char *name = (const char *)m->name.data;
         expanded = name[0] == '@' || strchr(name, ':');
     }
     return expanded;
@@ -44,13 +42,14 @@ static int by_id(const void *a, const void *b)
     return strcmp(left->id, right->id);
 }
 
-static bool read_nodes(struct graph *graph, struct fc_span array, const struct fc_tree *root)
+static bool read_nodes(struct graph *graph, struct fc_span array, const struct fc_json_view *root)
 {
     struct fc_elements elements = fc_elements_of(array);
-    for (size_t i = 0; i < graph->count; i++) {
-        struct node *node = &graph->nodes[i];
-        node->tree = fc_tree_at(root, i);
-        node->id = fc_tree_id(node->tree);
+    struct node *node = graph->nodes;
+    for (const struct fc_json_view *v = fc_json_view_first(root); v;
+         v = fc_json_view_after(root, v), node++) {
+        node->tree = v;
+        node->id = fc_member_id(node->tree);
         if (!is_expanded(node->tree) || !fc_elements_next(&elements, &node->text)) {
             return false;
         }
@@ -74,19 +73,15 @@ static void refer(struct graph *graph, const struct node *from, const char *id, 
     }
 }
 
-static void walk(struct graph *graph, const struct node *from, const struct fc_tree *value,
+static void walk(struct graph *graph, const struct node *from, const struct fc_json_view *value,
                  step *each)
 {
-    const struct fc_tree *part;
-    void *cursor = NULL;
-    const char *id = fc_tree_is_object(value) ? fc_tree_id(value) : NULL;
+    const bool nested = fc_json_view_is_object(value) || fc_json_view_is_array(value);
+    const char *id = fc_json_view_is_object(value) ? fc_member_id(value) : NULL;
     if (id) {
         refer(graph, from, id, each);
     }
-    for (size_t i = 0; fc_tree_is_array(value) && i < fc_tree_count(value); i++) {
-        walk(graph, from, fc_tree_at(value, i), each);
-    }
-    while (fc_tree_next(value, &cursor, &part)) {
+    for (const struct fc_json_view *part = nested ? value->first : NULL; part; part = part->next) {
         walk(graph, from, part, each);
     }
 }
@@ -174,17 +169,18 @@ static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void
 enum fc_err fc_split_graph(struct fc_span array, void *ctx, fc_split_each *each, bool *taken)
 {
     struct fc_strict_fault fault;
-    struct fc_tree *root = NULL;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *root = NULL;
     *taken = false;
     if (array.len > FC_CONTENT_BYTES_MAX) {
         return FC_OK;
     }
-    enum fc_err err = fc_tree_load(array, true, &root, &fault);
-    if (err != FC_OK || fc_tree_count(root) == 0) { /* the caller splits the array instead */
-        fc_tree_destroy(root);
+    enum fc_err err = fc_json_view_load(&arena, array, true, &root, &fault);
+    if (err != FC_OK || fc_json_view_count(root) == 0) { /* the caller splits the array instead */
+        fc_arena_finish(&arena);
         return err == FC_E_NOMEM ? err : FC_OK;
     }
-    struct graph graph = {.count = fc_tree_count(root)};
+    struct graph graph = {.count = fc_json_view_count(root)};
     graph.nodes = calloc(graph.count, sizeof *graph.nodes);
     graph.by_id = calloc(graph.count, sizeof(struct node *));
     graph.found = calloc(graph.count, sizeof(struct node *));
@@ -197,6 +193,6 @@ enum fc_err fc_split_graph(struct fc_span array, void *ctx, fc_split_each *each,
     free(graph.nodes);
     free(graph.by_id);
     free(graph.found);
-    fc_tree_destroy(root);
+    fc_arena_finish(&arena);
     return err;
 }

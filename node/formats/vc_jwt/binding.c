@@ -15,9 +15,9 @@ static void refuse(struct fc_credential *one, enum fc_credential_state state, co
 
 /* Everything before the binding must be exactly what the holder signed, with no claim added or
  * removed. */
-static bool is_of(const struct fc_tree *payload, const struct fc_jwt *shown)
+static bool is_of(const struct fc_json_view *payload, const struct fc_jwt *shown)
 {
-    const char *said = fc_tree_text(fc_tree_exact(payload, "sd_hash"));
+    const char *said = fc_json_view_text(fc_json_view_get(payload, "sd_hash"));
     struct fc_hash hash =
         fc_sha256(fc_span(shown->header.data, (size_t)(shown->binding.data - shown->header.data)));
     struct fc_buf bytes = {0};
@@ -31,9 +31,9 @@ static bool is_of(const struct fc_tree *payload, const struct fc_jwt *shown)
 static enum fc_err find_key(const struct fc_token *token,
                             const struct fc_credential_resolver *resolver, struct fc_did_key *key)
 {
-    const struct fc_tree *named = fc_tree_exact(token->payload, "cnf");
-    const struct fc_tree *jwk = fc_tree_exact(named, "jwk");
-    const char *id = fc_tree_text(fc_tree_exact(named, "kid"));
+    const struct fc_json_view *named = fc_json_view_get(token->payload, "cnf");
+    const struct fc_json_view *jwk = fc_json_view_get(named, "jwk");
+    const char *id = fc_json_view_text(fc_json_view_get(named, "kid"));
     struct fc_credential scratch = {.state = FC_CREDENTIAL_UNSIGNED};
     if (jwk)
         return fc_did_jwk_key(jwk, key);
@@ -49,12 +49,12 @@ static enum fc_err find_key(const struct fc_token *token,
 static enum fc_err check_signature(const struct fc_token *binding, const struct fc_did_key *key,
                                    struct fc_credential *one)
 {
-    const char *name = fc_tree_text(fc_tree_exact(binding->header, "alg"));
+    const char *name = fc_json_view_text(fc_json_view_get(binding->header, "alg"));
     struct fc_credential verdict = {.state = FC_CREDENTIAL_UNSIGNED};
     struct fc_span header = binding->jwt.header;
     struct fc_buf signature = {0};
     enum fc_jose_alg alg = fc_jose_alg(name);
-    if (alg == 0 || fc_tree_exact(binding->header, "crit")) {
+    if (alg == 0 || fc_json_view_get(binding->header, "crit")) {
         refuse(one, FC_CREDENTIAL_NOT_VERIFIABLE, alg ? "crit" : "alg");
         return FC_OK;
     }
@@ -72,7 +72,7 @@ static enum fc_err check_signature(const struct fc_token *binding, const struct 
 static enum fc_err judge(const struct fc_token *token, const struct fc_token *binding,
                          const struct fc_credential_resolver *resolver, struct fc_credential *one)
 {
-    const char *type = fc_tree_text(fc_tree_exact(binding->header, "typ"));
+    const char *type = fc_json_view_text(fc_json_view_get(binding->header, "typ"));
     struct fc_did_key key = {0};
     if (!type || strcmp(type, "kb+jwt") != 0) {
         refuse(one, FC_CREDENTIAL_WRONG, "typ");

@@ -79,16 +79,18 @@ enum fc_err fc_roots_add(struct fc_roots *roots, struct fc_span file)
 
 /* -- reading chains ---------------------------------------------------------------------------- */
 
-bool fc_certificates_read(const struct fc_tree *holder, struct fc_certificates *out)
+bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certificates *out)
 {
-    const struct fc_tree *list = fc_tree_exact(holder, "x5c");
+    const struct fc_json_view *list = fc_json_view_get(holder, "x5c");
     *out = (struct fc_certificates){.count = 0};
-    fc_verdict_copy(out->address, sizeof out->address, fc_tree_text(fc_tree_exact(holder, "x5u")));
-    out->unreadable = fc_tree_count(list) > FC_CHAIN_MAX;
-    for (size_t i = 0; i < fc_tree_count(list) && !out->unreadable; i++) {
-        const char *text = fc_tree_text(fc_tree_at(list, i));
+    fc_verdict_copy(out->address, sizeof out->address,
+                    fc_json_view_text(fc_json_view_get(holder, "x5u")));
+    out->unreadable = fc_json_view_count(list) > FC_CHAIN_MAX;
+    for (const struct fc_json_view *v = fc_json_view_first(list); v && !out->unreadable;
+         v = fc_json_view_after(list, v)) {
+        const char *text = fc_json_view_text(v);
         out->unreadable = !text || strlen(text) > DER_BYTES_MAX / 3 * 4 ||
-                          fc_base64_any_decode(text, &out->ders[i]) != FC_OK;
+                          fc_base64_any_decode(text, &out->ders[out->count]) != FC_OK;
         out->count++;
     }
     return list || out->address[0];

@@ -6,7 +6,7 @@
 
 #include "node/formats/vc_jwt/credential.h"
 #include "node/formats/vc_jwt/jose.h"
-#include "store/document/tree.h"
+#include "store/document/members.h"
 
 FC_MUST_USE enum fc_err fc_roots_create(struct fc_roots **roots);
 void fc_roots_destroy(struct fc_roots *roots); /* NULL is fine */
@@ -21,7 +21,7 @@ struct fc_certificates { /* as attached to a key or signature */
     char address[FC_CHAIN_ADDRESS_BYTES];
 };
 /* `holder` is a JWK or a JWS header. False: it has neither certificates nor a URL for them. */
-bool fc_certificates_read(const struct fc_tree *holder, struct fc_certificates *out);
+bool fc_certificates_read(const struct fc_json_view *holder, struct fc_certificates *out);
 void fc_certificates_finish(struct fc_certificates *certificates);
 /* The first certificate must be for exactly this key. `roots` may be NULL. */
 void fc_certificates_judge(const struct fc_certificates *certificates,

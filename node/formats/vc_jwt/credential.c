@@ -15,7 +15,8 @@ struct checking {
     struct fc_credential_resolver within;          /* of what is in it */
     uint64_t now_ms;
     struct fc_credential *out;
-    struct fc_span text; /* what is looked at stands in it */
+    struct fc_span text;             /* what is looked at stands in it */
+    const struct fc_json_view *root; /* of that text */
     uint32_t tokens;
     bool any, bare; /* a signature was met; a credential without one was */
     enum fc_err err;
@@ -24,10 +25,11 @@ struct checking {
 /* -- how long it is valid ---------------------------------------------------------------------- */
 
 /* A value may stand in an object of its own, and be one of a list. */
-static const char *text_of(const struct fc_tree *value)
+static const char *text_of(const struct fc_json_view *value)
 {
-    value = fc_tree_at(value, 0);
-    return fc_tree_text(fc_tree_is_object(value) ? fc_tree_exact(value, "@value") : value);
+    value = fc_json_view_first(value);
+    return fc_json_view_text(fc_json_view_is_object(value) ? fc_json_view_get(value, "@value")
+                                                           : value);
 }
 
 /* What a statement says of when it is valid. */
@@ -50,9 +52,10 @@ static bool read_text(const char *text, uint64_t *ms)
     return fc_time_read(full, ms);
 }
 
-static uint64_t read_time(struct period *period, const struct fc_tree *statement, const char *name)
+static uint64_t read_time(struct period *period, const struct fc_json_view *statement,
+                          const char *name)
 {
-    const struct fc_tree *value = fc_tree_get(statement, name);
+    const struct fc_json_view *value = fc_member_named(statement, name);
     uint64_t ms = 0;
     if (value && !read_text(text_of(value), &ms)) {
         period->odd = period->odd ? period->odd : name;
@@ -61,15 +64,17 @@ static uint64_t read_time(struct period *period, const struct fc_tree *statement
     return ms;
 }
 
-static uint64_t read_seconds(struct period *period, const struct fc_tree *payload, const char *name)
+static uint64_t read_seconds(struct period *period, const struct fc_json_view *payload,
+                             const char *name)
 {
-    const struct fc_tree *value = fc_tree_exact(payload, name);
-    uint64_t seconds = 0;
-    if (value && (!fc_tree_uint(value, &seconds) || seconds >= UINT64_MAX / 1000)) {
+    const struct fc_json_view *value = fc_json_view_get(payload, name);
+    bool number = value && (value->kind == FC_JSON_INT || value->kind == FC_JSON_REAL);
+    double seconds = number ? fc_json_view_real(value) : 0; /* NumericDate may have a fraction */
+    if (value && !(number && seconds >= 0 && seconds < 9e15)) {
         period->odd = period->odd ? period->odd : name;
         return 0;
     }
-    return seconds * 1000;
+    return (uint64_t)seconds * 1000;
 }
 
 /* The worst counts; among equals the first. The period is that of all. */
@@ -83,7 +88,7 @@ static void merge(struct checking *c, const struct fc_credential *one)
     c->any = true;
 }
 
-static void read_period(const struct fc_tree *statement, const struct fc_tree *payload,
+static void read_period(const struct fc_json_view *statement, const struct fc_json_view *payload,
                         struct period *period)
 {
     static const char *const names[][2] = {{"validFrom", "validUntil"},
@@ -105,18 +110,19 @@ static void judge_period(const struct period *period)
 
 /* -- finding them ------------------------------------------------------------------------------ */
 
-/* The ways of store/document/document.c, but every statement counts. */
-static void visit(struct checking *c, const struct fc_tree *value, unsigned wraps);
+/* The ways of store/document/envelope.c, but every statement counts. */
+static void visit(struct checking *c, const struct fc_json_view *value, unsigned wraps);
 
-static void visit_members(struct checking *c, const struct fc_tree *object, unsigned wraps)
+static void visit_members(struct checking *c, const struct fc_json_view *object, unsigned wraps)
 {
     static const char *const names[] = {"verifiableCredential", "verifiableCredentials",
                                         "selfDescriptionCredential", "complianceCredential",
                                         "jwtCredential"};
     for (size_t k = 0; k < sizeof names / sizeof names[0] && c->err == FC_OK; k++) {
-        const struct fc_tree *list = fc_tree_get(object, names[k]);
-        for (size_t i = 0; i < fc_tree_count(list) && c->err == FC_OK; i++)
-            visit(c, fc_tree_at(list, i), wraps);
+        const struct fc_json_view *list = fc_member_named(object, names[k]);
+        for (const struct fc_json_view *v = fc_json_view_first(list); v && c->err == FC_OK;
+             v = fc_json_view_after(list, v))
+            visit(c, v, wraps);
     }
 }
 
@@ -176,22 +182,26 @@ static void visit_token(struct checking *c, struct fc_span text, unsigned wraps)
         merge(c, &one);
     if (err == FC_OK && c->err == FC_OK) {
         struct fc_span around = c->text;
+        const struct fc_json_view *root = c->root;
         c->text = fc_buf_span(&token.text);
+        c->root = token.payload;
         visit_members(c, token.statement, wraps + 1);
         c->text = around;
+        c->root = root;
     }
     fc_token_close(&token);
 }
 
 /* What is known of a proof that nobody here can read. */
-static void name_proof(const struct fc_tree *object, const struct fc_tree *proof,
+static void name_proof(const struct fc_json_view *object, const struct fc_json_view *proof,
                        struct fc_credential *one)
 {
-    proof = fc_tree_at(proof, 0);
-    const char *type = fc_tree_text(fc_tree_at(fc_tree_types(proof), 0));
-    fc_verdict_copy(one->issuer, sizeof one->issuer, fc_token_id(fc_tree_get(object, "issuer")));
+    proof = fc_json_view_first(proof);
+    const char *type = fc_json_view_text(fc_json_view_first(fc_member_types(proof)));
+    fc_verdict_copy(one->issuer, sizeof one->issuer,
+                    fc_token_id(fc_member_named(object, "issuer")));
     fc_verdict_copy(one->key_id, sizeof one->key_id,
-                    fc_token_id(fc_tree_get(proof, "verificationMethod")));
+                    fc_token_id(fc_member_named(proof, "verificationMethod")));
     fc_verdict_copy(one->algorithm, sizeof one->algorithm, "JSON-LD");
     char shown[61];
     fc_verdict_copy(shown, sizeof shown, type);
@@ -199,8 +209,8 @@ static void name_proof(const struct fc_tree *object, const struct fc_tree *proof
                type ? FC_CREDENTIAL_PROOF_GRAPH : FC_CREDENTIAL_PROOF_UNTYPED, shown, NULL);
 }
 
-static void visit_proof(struct checking *c, const struct fc_tree *object,
-                        const struct fc_tree *proof, unsigned wraps)
+static void visit_proof(struct checking *c, const struct fc_json_view *object,
+                        const struct fc_json_view *proof, unsigned wraps)
 {
     const struct fc_credential_resolver *resolver = resolver_at(c, wraps);
     struct fc_credential one = {0};
@@ -208,7 +218,7 @@ static void visit_proof(struct checking *c, const struct fc_tree *object,
     if (resolver && resolver->proofs) {
         if (!count_token(c, 0))
             return;
-        c->err = resolver->proofs(fc_tree_source(object, c->text), resolver, &one);
+        c->err = resolver->proofs(fc_json_view_source(c->root, c->text, object), resolver, &one);
     }
     if (c->err != FC_OK)
         return;
@@ -220,11 +230,11 @@ static void visit_proof(struct checking *c, const struct fc_tree *object,
 }
 
 /* An envelope of another kind than those that are opened here. */
-static bool is_sealed(const struct fc_tree *object, const char *id)
+static bool is_sealed(const struct fc_json_view *object, const char *id)
 {
     return id && strncasecmp(id, "data:", 5) == 0 &&
-           (fc_tree_has_type(object, "EnvelopedVerifiableCredential") ||
-            fc_tree_has_type(object, "EnvelopedVerifiablePresentation"));
+           (fc_member_has_type(object, "EnvelopedVerifiableCredential") ||
+            fc_member_has_type(object, "EnvelopedVerifiablePresentation"));
 }
 
 static void name_envelope(struct checking *c, const char *id)
@@ -245,11 +255,11 @@ static void name_bare(struct checking *c)
     merge(c, &one);
 }
 
-static void visit_object(struct checking *c, const struct fc_tree *object, unsigned wraps)
+static void visit_object(struct checking *c, const struct fc_json_view *object, unsigned wraps)
 {
-    const char *id = fc_tree_id(object);
+    const char *id = fc_member_id(object);
     struct fc_span inside = id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
-    const struct fc_tree *proof = fc_tree_get(object, "proof");
+    const struct fc_json_view *proof = fc_member_named(object, "proof");
     if (inside.len > 0) {
         visit_token(c, inside, wraps);
         return;
@@ -265,14 +275,14 @@ static void visit_object(struct checking *c, const struct fc_tree *object, unsig
     if (!proof && wraps == 0 && c->resolver &&
         (c->resolver->asked.domain || c->resolver->asked.challenge))
         name_bare(c);
-    if (!proof && fc_tree_get(object, "credentialSubject"))
+    if (!proof && fc_member_named(object, "credentialSubject"))
         c->bare = true;
     visit_members(c, object, wraps + 1);
 }
 
-static void visit(struct checking *c, const struct fc_tree *value, unsigned wraps)
+static void visit(struct checking *c, const struct fc_json_view *value, unsigned wraps)
 {
-    const char *text = fc_tree_text(value);
+    const char *text = fc_json_view_text(value);
     struct fc_jwt jwt;
     if (wraps > 2 * FC_CREDENTIAL_WRAPS_MAX) {
         (void)count_token(c, wraps); /* what is not checked must not pass as verified */
@@ -282,21 +292,24 @@ static void visit(struct checking *c, const struct fc_tree *value, unsigned wrap
         struct fc_span inside = fc_jwt_in_data_url(text);
         if (inside.len > 0 || fc_jwt_split(fc_span_str(text), &jwt))
             visit_token(c, inside.len > 0 ? inside : fc_span_str(text), wraps);
-    } else if (fc_tree_is_array(value)) {
-        for (size_t i = 0; i < fc_tree_count(value) && c->err == FC_OK; i++)
-            visit(c, fc_tree_at(value, i), wraps + 1);
-    } else if (fc_tree_is_object(value)) {
+    } else if (fc_json_view_is_array(value)) {
+        for (const struct fc_json_view *v = fc_json_view_first(value); v && c->err == FC_OK;
+             v = fc_json_view_after(value, v))
+            visit(c, v, wraps + 1);
+    } else if (fc_json_view_is_object(value)) {
         visit_object(c, value, wraps);
     }
 }
 
-static void visit_root(struct checking *c, const struct fc_tree *root)
+static void visit_root(struct checking *c, const struct fc_json_view *root)
 {
-    const struct fc_tree *lists[] = {fc_tree_exact(root, "@graph"), fc_tree_get(root, "claims")};
+    const struct fc_json_view *lists[] = {fc_json_view_get(root, "@graph"),
+                                          fc_member_named(root, "claims")};
     visit(c, root, 0);
     for (size_t k = 0; k < 2; k++)
-        for (size_t i = 0; i < fc_tree_count(lists[k]) && c->err == FC_OK; i++)
-            visit(c, fc_tree_at(lists[k], i), 1);
+        for (const struct fc_json_view *v = fc_json_view_first(lists[k]); v && c->err == FC_OK;
+             v = fc_json_view_after(lists[k], v))
+            visit(c, v, 1);
 }
 
 /* One statement that nobody signed keeps the whole from being verified. */
@@ -317,7 +330,7 @@ enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential
                                 uint64_t now_ms, struct fc_credential *out)
 {
     struct checking c = {.resolver = resolver, .now_ms = now_ms, .out = out, .text = bytes};
-    struct fc_tree *root = NULL;
+    struct fc_arena arena = {0};
     struct fc_strict_fault fault = {0};
     struct fc_jwt jwt;
     if (resolver)
@@ -333,11 +346,11 @@ enum fc_err fc_credential_check(struct fc_span bytes, const struct fc_credential
     if (fc_jwt_split(bytes, &jwt)) {
         visit_token(&c, bytes, 0);
     } else {
-        c.err = fc_tree_load(bytes, true, &root, &fault);
+        c.err = fc_json_view_load(&arena, bytes, true, &c.root, &fault);
         if (c.err == FC_OK)
-            visit_root(&c, root);
+            visit_root(&c, c.root);
     }
-    fc_tree_destroy(root);
+    fc_arena_finish(&arena);
     if (c.err == FC_E_BOUND) {
         fc_verdict(out, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_VALUES_MANY, NULL, NULL);
         if (fault.text[0])

@@ -22,15 +22,15 @@ void fc_did_key_finish(struct fc_did_key *key)
 
 /* JWK (RFC 7517). */
 
-static enum fc_err member(const struct fc_tree *jwk, const char *name, struct fc_buf *out)
+static enum fc_err member(const struct fc_json_view *jwk, const char *name, struct fc_buf *out)
 {
-    const char *text = fc_tree_text(fc_tree_exact(jwk, name));
+    const char *text = fc_json_view_text(fc_json_view_get(jwk, name));
     if (!text || !*text || strlen(text) > JWK_BYTES_MAX)
         return FC_E_FORMAT;
     return fc_base64url_decode(fc_span_str(text), out);
 }
 
-static enum fc_err read_ed25519(const struct fc_tree *jwk, struct fc_jose_key **key)
+static enum fc_err read_ed25519(const struct fc_json_view *jwk, struct fc_jose_key **key)
 {
     struct fc_buf x = {0};
     enum fc_err err = member(jwk, "x", &x);
@@ -53,7 +53,7 @@ static const struct curve {
 };
 enum { CURVES = sizeof curves / sizeof curves[0] };
 
-static enum fc_err read_point(const struct fc_tree *jwk, const struct curve *curve,
+static enum fc_err read_point(const struct fc_json_view *jwk, const struct curve *curve,
                               struct fc_jose_key **key)
 {
     struct fc_buf point = {0};
@@ -71,7 +71,7 @@ static enum fc_err read_point(const struct fc_tree *jwk, const struct curve *cur
     return err;
 }
 
-static enum fc_err read_rsa(const struct fc_tree *jwk, struct fc_jose_key **key)
+static enum fc_err read_rsa(const struct fc_json_view *jwk, struct fc_jose_key **key)
 {
     struct fc_buf n = {0}, e = {0};
     enum fc_err err = member(jwk, "n", &n);
@@ -84,29 +84,30 @@ static enum fc_err read_rsa(const struct fc_tree *jwk, struct fc_jose_key **key)
     return err;
 }
 
-static bool is(const struct fc_tree *jwk, const char *name, const char *wanted)
+static bool is(const struct fc_json_view *jwk, const char *name, const char *wanted)
 {
-    const char *text = fc_tree_text(fc_tree_exact(jwk, name));
+    const char *text = fc_json_view_text(fc_json_view_get(jwk, name));
     return text && strcmp(text, wanted) == 0;
 }
 
 /* "use" and "key_ops" (RFC 7517 sections 4.2 and 4.3) where they are given. */
-static bool may_verify(const struct fc_tree *jwk)
+static bool may_verify(const struct fc_json_view *jwk)
 {
-    const struct fc_tree *ops = fc_tree_exact(jwk, "key_ops");
+    const struct fc_json_view *ops = fc_json_view_get(jwk, "key_ops");
     bool verifies = ops == NULL;
-    for (size_t i = 0; i < fc_tree_count(ops); i++) {
-        const char *op = fc_tree_text(fc_tree_at(ops, i));
+    for (const struct fc_json_view *v = fc_json_view_first(ops); v;
+         v = fc_json_view_after(ops, v)) {
+        const char *op = fc_json_view_text(v);
         verifies = verifies || (op && strcmp(op, "verify") == 0);
     }
-    return verifies && (!fc_tree_exact(jwk, "use") || is(jwk, "use", "sig"));
+    return verifies && (!fc_json_view_get(jwk, "use") || is(jwk, "use", "sig"));
 }
 
-enum fc_err fc_did_jwk_key(const struct fc_tree *jwk, struct fc_did_key *out)
+enum fc_err fc_did_jwk_key(const struct fc_json_view *jwk, struct fc_did_key *out)
 {
-    const char *alg = fc_tree_text(fc_tree_exact(jwk, "alg"));
+    const char *alg = fc_json_view_text(fc_json_view_get(jwk, "alg"));
     enum fc_err err = FC_E_FORMAT;
-    if (fc_tree_exact(jwk, "d"))
+    if (fc_json_view_get(jwk, "d"))
         return FC_E_REVOKED;
     if (!may_verify(jwk))
         return FC_E_DENIED;
@@ -158,16 +159,17 @@ bool fc_did_is_self_contained(const char *did)
 static enum fc_err read_did_jwk(const char *text, struct fc_did_key *out)
 {
     struct fc_buf json = {0};
-    struct fc_tree *jwk = NULL;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *jwk = NULL;
     struct fc_strict_fault fault;
     if (strlen(text) > JWK_BYTES_MAX)
         return FC_E_BOUND;
     enum fc_err err = fc_base64url_decode(fc_span_str(text), &json);
     if (err == FC_OK)
-        err = fc_tree_load(fc_buf_span(&json), true, &jwk, &fault);
+        err = fc_json_view_load(&arena, fc_buf_span(&json), true, &jwk, &fault);
     if (err == FC_OK)
         err = fc_did_jwk_key(jwk, out);
-    fc_tree_destroy(jwk);
+    fc_arena_finish(&arena);
     fc_buf_finish(&json);
     return err == FC_E_JSON ? FC_E_FORMAT : err;
 }
@@ -203,55 +205,62 @@ static bool same_key(const char *did, const char *id, const char *wanted)
     return strcmp(id, wanted) == 0;
 }
 
-static bool is_method(const struct fc_tree *method, const char *did, const char *key_id)
+static bool is_method(const struct fc_json_view *method, const char *did, const char *key_id)
 {
-    const char *id = fc_tree_is_object(method) ? fc_tree_id(method) : fc_tree_text(method);
+    const char *id =
+        fc_json_view_is_object(method) ? fc_member_id(method) : fc_json_view_text(method);
     return id && same_key(did, id, key_id);
 }
 
 /* A list under a verification relationship holds references, or methods themselves. */
-static const struct fc_tree *in_list(const struct fc_tree *document, const char *name,
-                                     const char *did, const char *key_id)
+static const struct fc_json_view *in_list(const struct fc_json_view *document, const char *name,
+                                          const char *did, const char *key_id)
 {
-    const struct fc_tree *list = fc_tree_exact(document, name);
-    for (size_t i = 0; i < fc_tree_count(list) && i < METHODS_MAX; i++)
-        if (is_method(fc_tree_at(list, i), did, key_id))
-            return fc_tree_at(list, i);
+    const struct fc_json_view *list = fc_json_view_get(document, name);
+    size_t seen = 0;
+    for (const struct fc_json_view *v = fc_json_view_first(list); v && seen++ < METHODS_MAX;
+         v = fc_json_view_after(list, v))
+        if (is_method(v, did, key_id))
+            return v;
     return NULL;
 }
 
 /* The one key that may assert, where a signature names none. */
-static const char *only_key(const struct fc_tree *document)
+static const char *only_key(const struct fc_json_view *document)
 {
-    const struct fc_tree *list = fc_tree_exact(document, "assertionMethod");
-    const struct fc_tree *method = fc_tree_count(list) == 1 ? fc_tree_at(list, 0) : NULL;
-    return fc_tree_is_object(method) ? fc_tree_id(method) : fc_tree_text(method);
+    const struct fc_json_view *list = fc_json_view_get(document, "assertionMethod");
+    const struct fc_json_view *method =
+        fc_json_view_count(list) == 1 ? fc_json_view_first(list) : NULL;
+    return fc_json_view_is_object(method) ? fc_member_id(method) : fc_json_view_text(method);
 }
 
 /* Some signatures name a key by the "kid" of its JWK. */
-static const struct fc_tree *by_kid(const struct fc_tree *document, const char *kid)
+static const struct fc_json_view *by_kid(const struct fc_json_view *document, const char *kid)
 {
-    const struct fc_tree *list = fc_tree_exact(document, "verificationMethod");
-    for (size_t i = 0; i < fc_tree_count(list) && i < METHODS_MAX; i++)
-        if (is(fc_tree_exact(fc_tree_at(list, i), "publicKeyJwk"), "kid", kid))
-            return fc_tree_at(list, i);
+    const struct fc_json_view *list = fc_json_view_get(document, "verificationMethod");
+    size_t seen = 0;
+    for (const struct fc_json_view *v = fc_json_view_first(list); v && seen++ < METHODS_MAX;
+         v = fc_json_view_after(list, v))
+        if (is(fc_json_view_get(v, "publicKeyJwk"), "kid", kid))
+            return v;
     return NULL;
 }
 
 /* Whether the one key there is must be the one that may assert, under a name that no key has: so
  * did the first clearing house of Gaia-X write its document. */
-static bool is_meant(const struct fc_tree *document, const char *did)
+static bool is_meant(const struct fc_json_view *document, const char *did)
 {
-    const struct fc_tree *list = fc_tree_exact(document, "assertionMethod");
-    const char *name = fc_tree_text(fc_tree_at(list, 0));
-    return fc_tree_count(list) == 1 && name &&
-           fc_tree_count(fc_tree_exact(document, "verificationMethod")) == 1 &&
+    const struct fc_json_view *list = fc_json_view_get(document, "assertionMethod");
+    const char *name = fc_json_view_text(fc_json_view_first(list));
+    return fc_json_view_count(list) == 1 && name &&
+           fc_json_view_count(fc_json_view_get(document, "verificationMethod")) == 1 &&
            strncmp(name, did, strlen(did)) == 0 && name[strlen(did)] == '#' &&
            !in_list(document, "verificationMethod", did, name);
 }
 
-static enum fc_err find_method(const struct fc_tree *document, const char *did, const char *key_id,
-                               enum fc_did_use use, const struct fc_tree **method)
+static enum fc_err find_method(const struct fc_json_view *document, const char *did,
+                               const char *key_id, enum fc_did_use use,
+                               const struct fc_json_view **method)
 {
     if (!key_id)
         key_id = only_key(document);
@@ -260,14 +269,14 @@ static enum fc_err find_method(const struct fc_tree *document, const char *did, 
     *method = in_list(document, "verificationMethod", did, key_id);
     if (!*method)
         *method = by_kid(document, key_id);
-    if (*method && fc_tree_id(*method))
-        key_id = fc_tree_id(*method);
-    const struct fc_tree *listed = NULL;
+    if (*method && fc_member_id(*method))
+        key_id = fc_member_id(*method);
+    const struct fc_json_view *listed = NULL;
     if (use != FC_DID_AUTHENTICATION)
         listed = in_list(document, "assertionMethod", did, key_id);
     if (!listed && use != FC_DID_ASSERTION)
         listed = in_list(document, "authentication", did, key_id);
-    if (!*method && fc_tree_is_object(listed))
+    if (!*method && fc_json_view_is_object(listed))
         *method = listed;
     if (!*method)
         return FC_E_MISSING;
@@ -275,11 +284,11 @@ static enum fc_err find_method(const struct fc_tree *document, const char *did, 
                                                                                : FC_E_DENIED;
 }
 
-static enum fc_err read_method(const struct fc_tree *method, struct fc_did_key *out)
+static enum fc_err read_method(const struct fc_json_view *method, struct fc_did_key *out)
 {
-    const struct fc_tree *jwk = fc_tree_exact(method, "publicKeyJwk");
-    const char *multibase = fc_tree_text(fc_tree_exact(method, "publicKeyMultibase"));
-    if (fc_tree_is_object(jwk))
+    const struct fc_json_view *jwk = fc_json_view_get(method, "publicKeyJwk");
+    const char *multibase = fc_json_view_text(fc_json_view_get(method, "publicKeyMultibase"));
+    if (fc_json_view_is_object(jwk))
         return fc_did_jwk_key(jwk, out);
     return multibase ? read_multikey(multibase, out) : FC_E_FORMAT;
 }
@@ -287,18 +296,19 @@ static enum fc_err read_method(const struct fc_tree *method, struct fc_did_key *
 enum fc_err fc_did_document_key(struct fc_span bytes, const char *did, const char *key_id,
                                 enum fc_did_use use, struct fc_did_key *out)
 {
-    struct fc_tree *document = NULL;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *document = NULL;
     struct fc_strict_fault fault;
-    const struct fc_tree *method = NULL;
+    const struct fc_json_view *method = NULL;
     *out = (struct fc_did_key){0};
-    enum fc_err err = fc_tree_load(bytes, true, &document, &fault);
-    if (err == FC_OK && (!fc_tree_id(document) || strcmp(fc_tree_id(document), did) != 0))
+    enum fc_err err = fc_json_view_load(&arena, bytes, true, &document, &fault);
+    if (err == FC_OK && (!fc_member_id(document) || strcmp(fc_member_id(document), did) != 0))
         err = FC_E_JSON;
     if (err == FC_OK)
         err = find_method(document, did, key_id, use, &method);
     if (err == FC_OK)
         err = read_method(method, out);
-    fc_tree_destroy(document);
+    fc_arena_finish(&arena);
     if (err != FC_OK)
         fc_did_key_finish(out);
     return err;

@@ -5,7 +5,7 @@
 
 #include "node/formats/vc_jwt/certificate.h"
 #include "node/formats/vc_jwt/jose.h"
-#include "store/document/tree.h"
+#include "store/document/members.h"
 
 enum fc_did_use {
     FC_DID_ASSERTION,
@@ -21,7 +21,7 @@ struct fc_did_key {
 void fc_did_key_finish(struct fc_did_key *key);
 
 /* A key as a JSON Web Key says it (RFC 7517). Errors as below. */
-FC_MUST_USE enum fc_err fc_did_jwk_key(const struct fc_tree *jwk, struct fc_did_key *out);
+FC_MUST_USE enum fc_err fc_did_jwk_key(const struct fc_json_view *jwk, struct fc_did_key *out);
 /* Whether the identifier holds its key itself. */
 bool fc_did_is_self_contained(const char *did);
 /* The key of such an identifier. `key_id`: what the signature names, or NULL. */

@@ -6,24 +6,19 @@
 
 #include "node/formats/vc_jwt/signer.h"
 #include "node/formats/vc_jwt/verdict.h"
-#include "store/document/disclosure.h"
+#include "store/document/sd_jwt.h"
 #include "store/json/base64.h"
 
 /* -- parsing ----------------------------------------------------------------------------------- */
 
-static struct fc_tree *load_part(struct fc_span part, struct fc_buf *bytes, enum fc_err *err)
+static enum fc_err load_part(struct fc_arena *arena, struct fc_span part, struct fc_buf *bytes,
+                             const struct fc_json_view **json)
 {
-    struct fc_tree *tree = NULL;
     struct fc_strict_fault fault;
-    *err = fc_base64url_decode(part, bytes);
-    if (*err == FC_OK)
-        *err = fc_tree_load(fc_buf_span(bytes), true, &tree, &fault);
-    if (tree && !fc_tree_is_object(tree)) {
-        fc_tree_destroy(tree);
-        tree = NULL;
-        *err = FC_E_JSON;
-    }
-    return tree;
+    enum fc_err err = fc_base64url_decode(part, bytes);
+    if (err == FC_OK)
+        err = fc_json_view_load(arena, fc_buf_span(bytes), true, json, &fault);
+    return err == FC_OK && !fc_json_view_is_object(*json) ? FC_E_JSON : err;
 }
 
 enum fc_err fc_token_open(struct fc_span text, struct fc_token *token)
@@ -33,36 +28,36 @@ enum fc_err fc_token_open(struct fc_span text, struct fc_token *token)
     *token = (struct fc_token){0};
     if (!fc_jwt_split(text, &token->jwt))
         return err;
-    token->header = load_part(token->jwt.header, &header, &err);
+    err = load_part(&token->arena, token->jwt.header, &header, &token->header);
     fc_buf_finish(&header);
     if (err == FC_OK)
-        token->payload = load_part(token->jwt.payload, &token->text, &err);
+        err = load_part(&token->arena, token->jwt.payload, &token->text, &token->payload);
     if (err == FC_OK)
-        err = fc_disclosures_fold(token->payload, token->jwt.disclosures, &token->disclosed);
+        err = fc_sd_jwt_disclose(&token->arena, token->payload, token->jwt.disclosures);
     if (err != FC_OK)
         return err;
-    const struct fc_tree *vc = fc_tree_exact(token->payload, "vc");
-    const struct fc_tree *vp = fc_tree_exact(token->payload, "vp");
-    token->statement = fc_tree_is_object(vc) ? vc : fc_tree_is_object(vp) ? vp : token->payload;
-    token->presentation = fc_tree_exact(token->statement, "verifiableCredential") != NULL ||
-                          fc_tree_has_type(token->statement, "VerifiablePresentation");
+    const struct fc_json_view *vc = fc_json_view_get(token->payload, "vc");
+    const struct fc_json_view *vp = fc_json_view_get(token->payload, "vp");
+    token->statement = fc_json_view_is_object(vc)   ? vc
+                       : fc_json_view_is_object(vp) ? vp
+                                                    : token->payload;
+    token->presentation = fc_json_view_get(token->statement, "verifiableCredential") != NULL ||
+                          fc_member_has_type(token->statement, "VerifiablePresentation");
     return FC_OK;
 }
 
 void fc_token_close(struct fc_token *token)
 {
-    fc_tree_destroy(token->header);
-    fc_tree_destroy(token->payload);
-    fc_tree_destroy(token->disclosed);
+    fc_arena_finish(&token->arena);
     fc_buf_finish(&token->text);
     free(token->did);
 }
 
 /* -- issuer and key ---------------------------------------------------------------------------- */
 
-const char *fc_token_id(const struct fc_tree *value)
+const char *fc_token_id(const struct fc_json_view *value)
 {
-    return fc_tree_is_object(value) ? fc_tree_id(value) : fc_tree_text(value);
+    return fc_json_view_is_object(value) ? fc_member_id(value) : fc_json_view_text(value);
 }
 
 /* The issuer must be the same wherever the token names it. Otherwise returns NULL and sets *clash.
@@ -70,9 +65,9 @@ const char *fc_token_id(const struct fc_tree *value)
 static const char *issuer_of(const struct fc_token *token, bool *clash)
 {
     const char *said[] = {
-        fc_token_id(fc_tree_exact(token->statement, token->presentation ? "holder" : "issuer")),
-        fc_token_id(fc_tree_exact(token->payload, "iss")),
-        fc_token_id(fc_tree_exact(token->header, "iss")),
+        fc_token_id(fc_json_view_get(token->statement, token->presentation ? "holder" : "issuer")),
+        fc_token_id(fc_json_view_get(token->payload, "iss")),
+        fc_token_id(fc_json_view_get(token->header, "iss")),
     };
     const char *issuer = NULL;
     *clash = false;
@@ -88,7 +83,7 @@ static const char *issuer_of(const struct fc_token *token, bool *clash)
 /* Finds the signer's DID: the part of "kid" before the fragment, else the issuer. */
 static enum fc_err name_key(struct fc_token *token, const char *issuer)
 {
-    const char *kid = fc_tree_text(fc_tree_exact(token->header, "kid"));
+    const char *kid = fc_json_view_text(fc_json_view_get(token->header, "kid"));
     const char *did = kid && strncmp(kid, "did:", 4) == 0 ? kid : issuer;
     token->key_id = kid;
     if (!did)
@@ -120,8 +115,8 @@ static bool is_credential_type(const char *type)
 /* The content type, "cty", may be any more specific type; a nested JWT is not a credential. */
 static bool check_type(const struct fc_token *token, const char *name, struct fc_credential *one)
 {
-    const struct fc_tree *value = fc_tree_exact(token->header, name);
-    const char *type = fc_tree_text(value);
+    const struct fc_json_view *value = fc_json_view_get(token->header, name);
+    const char *type = fc_json_view_text(value);
     char shown[61]; /* sanitised: this is untrusted input */
     bool content = strcmp(name, "cty") == 0;
     if (!value || (type && (content ? strcasecmp(type, "JWT") != 0 : is_credential_type(type))))
@@ -137,7 +132,7 @@ static bool check_type(const struct fc_token *token, const char *name, struct fc
 static bool check_header(const struct fc_token *token, enum fc_jose_alg *alg,
                          struct fc_credential *one)
 {
-    const char *name = fc_tree_text(fc_tree_exact(token->header, "alg"));
+    const char *name = fc_json_view_text(fc_json_view_get(token->header, "alg"));
     *alg = fc_jose_alg(name);
     fc_verdict_copy(one->algorithm, sizeof one->algorithm, name);
     if (!name || strcasecmp(name, "none") == 0 || token->jwt.signature.len == 0) {
@@ -145,7 +140,7 @@ static bool check_header(const struct fc_token *token, enum fc_jose_alg *alg,
                    name ? FC_CREDENTIAL_TOKEN_BARE : FC_CREDENTIAL_TOKEN_NO_ALGORITHM, name, NULL);
         return false;
     }
-    if (fc_tree_exact(token->header, "crit") || fc_tree_exact(token->header, "b64")) {
+    if (fc_json_view_get(token->header, "crit") || fc_json_view_get(token->header, "b64")) {
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
         return false;
     }
@@ -156,10 +151,11 @@ static bool check_header(const struct fc_token *token, enum fc_jose_alg *alg,
 
 /* -- its signature ----------------------------------------------------------------------------- */
 
-static bool has_text(const struct fc_tree *value, const char *wanted)
+static bool has_text(const struct fc_json_view *value, const char *wanted)
 {
-    for (size_t i = 0; i < fc_tree_count(value); i++) {
-        const char *text = fc_tree_text(fc_tree_at(value, i));
+    for (const struct fc_json_view *v = fc_json_view_first(value); v;
+         v = fc_json_view_after(value, v)) {
+        const char *text = fc_json_view_text(v);
         if (text && strcmp(text, wanted) == 0)
             return true;
     }
@@ -167,11 +163,11 @@ static bool has_text(const struct fc_tree *value, const char *wanted)
 }
 
 /* A verifier's domain must match "aud" (RFC 7519, section 4.1.3), and its challenge "nonce". */
-void fc_token_asked(const struct fc_tree *payload, const struct fc_credential_asked *asked,
+void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *one)
 {
-    const struct fc_tree *aud = fc_tree_exact(payload, "aud");
-    const struct fc_tree *nonce = fc_tree_exact(payload, "nonce");
+    const struct fc_json_view *aud = fc_json_view_get(payload, "aud");
+    const struct fc_json_view *nonce = fc_json_view_get(payload, "nonce");
     const char *wrong = asked->domain && !has_text(aud, asked->domain)           ? "aud"
                         : asked->challenge && !has_text(nonce, asked->challenge) ? "nonce"
                                                                                  : NULL;

@@ -4,29 +4,30 @@
 #define FC_NODE_FORMATS_VC_JWT_TOKEN_H
 
 #include "node/formats/vc_jwt/credential.h"
+#include "store/document/members.h"
 #include "store/document/text.h"
-#include "store/document/tree.h"
 
 struct fc_token {
     struct fc_jwt jwt;
-    struct fc_buf text;                           /* the decoded payload */
-    struct fc_tree *header, *payload, *disclosed; /* owned */
-    const struct fc_tree *statement; /* the credential or presentation in the payload */
+    struct fc_buf text;    /* the decoded payload */
+    struct fc_arena arena; /* holds the JSON below */
+    const struct fc_json_view *header, *payload;
+    const struct fc_json_view *statement; /* the credential or presentation in the payload */
     bool presentation;
     char *did; /* of the signing key; owned */
     const char *key_id;
 };
 /* FC_E_JSON, FC_E_FORMAT, FC_E_BOUND: it cannot be parsed; FC_E_DENIED, FC_E_UNKNOWN: invalid
- * disclosures (store/document/disclosure.h); FC_E_NOMEM. Close the token even on error. */
+ * disclosures (store/document/sd_jwt.h); FC_E_NOMEM. Close the token even on error. */
 FC_MUST_USE enum fc_err fc_token_open(struct fc_span text, struct fc_token *token);
 void fc_token_close(struct fc_token *token);
 
 /* The id of an issuer, holder or key: the string itself, or the object's id. NULL: absent. */
-const char *fc_token_id(const struct fc_tree *value);
+const char *fc_token_id(const struct fc_json_view *value);
 
 /* Downgrades the verdict on a valid token that lacks the domain or challenge that a verifier
  * requested. */
-void fc_token_asked(const struct fc_tree *payload, const struct fc_credential_asked *asked,
+void fc_token_asked(const struct fc_json_view *payload, const struct fc_credential_asked *asked,
                     struct fc_credential *one);
 /* FC_OK with the verdict on its signature; FC_E_NOMEM, resolver errors. */
 FC_MUST_USE enum fc_err fc_token_judge(struct fc_token *token,

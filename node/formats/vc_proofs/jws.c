@@ -10,8 +10,8 @@
 
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/internal.h"
+#include "store/document/members.h"
 #include "store/document/text.h"
-#include "store/document/tree.h"
 #include "store/json/base64.h"
 
 struct detached {
@@ -21,17 +21,18 @@ struct detached {
 };
 
 /* False: the verdict has been set. */
-static bool check_header(const struct fc_tree *header, struct detached *jws,
+static bool check_header(const struct fc_json_view *header, struct detached *jws,
                          struct fc_credential *one)
 {
-    const struct fc_tree *extensions = fc_tree_exact(header, "crit");
-    const char *extension = fc_tree_text(fc_tree_at(extensions, 0));
-    const char *name = fc_tree_text(fc_tree_exact(header, "alg"));
-    char b64[FC_TREE_SCALAR_BYTES];
-    bool plain = fc_tree_scalar(fc_tree_exact(header, "b64"), b64) && strcmp(b64, "false") == 0;
+    const struct fc_json_view *extensions = fc_json_view_get(header, "crit");
+    const char *extension = fc_json_view_text(fc_json_view_first(extensions));
+    const char *name = fc_json_view_text(fc_json_view_get(header, "alg"));
+    const struct fc_json_view *b64 = fc_json_view_get(header, "b64");
+    bool plain = b64 && b64->kind == FC_JSON_BOOL && !b64->truth;
     fc_verdict_copy(one->algorithm, sizeof one->algorithm, name);
     jws->alg = fc_jose_alg(name);
-    if (!plain || fc_tree_count(extensions) != 1 || !extension || strcmp(extension, "b64") != 0)
+    if (!plain || fc_json_view_count(extensions) != 1 || !extension ||
+        strcmp(extension, "b64") != 0)
         fc_verdict(one, FC_CREDENTIAL_NOT_VERIFIABLE, FC_CREDENTIAL_EXTENSIONS, NULL, NULL);
     else if (!name)
         fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_TOKEN_NO_ALGORITHM, NULL, NULL);
@@ -43,7 +44,8 @@ static bool check_header(const struct fc_tree *header, struct detached *jws,
 }
 
 /* Splits "header..signature". FC_E_FORMAT: it is malformed. */
-static enum fc_err split(struct fc_span text, struct detached *jws, struct fc_tree **header)
+static enum fc_err split(struct fc_span text, struct fc_arena *arena, struct detached *jws,
+                         const struct fc_json_view **header)
 {
     struct fc_strict_fault fault;
     struct fc_buf json = {0};
@@ -56,7 +58,7 @@ static enum fc_err split(struct fc_span text, struct detached *jws, struct fc_tr
     if (err == FC_OK)
         err = fc_base64url_decode(jws->header, &json);
     if (err == FC_OK)
-        err = fc_tree_load(fc_buf_span(&json), true, header, &fault);
+        err = fc_json_view_load(arena, fc_buf_span(&json), true, header, &fault);
     fc_buf_finish(&json);
     return err == FC_E_NOMEM ? err : err == FC_OK ? FC_OK : FC_E_FORMAT;
 }
@@ -125,16 +127,17 @@ enum fc_err fc_proofs_check_jws(struct fc_proofs *of, const struct fc_suite *sui
 {
     const struct fc_json_view *value = fc_json_view_get(proof, "jws");
     struct detached jws = {.alg = 0};
-    struct fc_tree *header = NULL;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *header = NULL;
     bool text = value && value->kind == FC_JSON_TEXT;
-    enum fc_err err = text ? split(value->text, &jws, &header) : FC_E_FORMAT;
+    enum fc_err err = text ? split(value->text, &arena, &jws, &header) : FC_E_FORMAT;
     if (err == FC_E_FORMAT) {
         fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_PROOF_MEMBER, "jws", NULL);
         err = FC_OK;
     } else if (err == FC_OK && check_header(header, &jws, one)) {
         err = check(of, suite, proof, &jws, key, one);
     }
-    fc_tree_destroy(header);
+    fc_arena_finish(&arena);
     fc_buf_finish(&jws.signature);
     return err;
 }

@@ -23,8 +23,9 @@ void fc_status_list_finish(struct fc_status_list *list)
 /* A credential as it was signed: the JSON object, or the payload of the token. */
 struct reading {
     struct fc_token token;
-    struct fc_tree *root;
-    const struct fc_tree *statement;
+    struct fc_arena arena;
+    const struct fc_json_view *root;
+    const struct fc_json_view *statement;
 };
 
 static enum fc_err open_list(struct fc_span document, struct reading *reading)
@@ -33,8 +34,9 @@ static enum fc_err open_list(struct fc_span document, struct reading *reading)
     struct fc_jwt jwt;
     *reading = (struct reading){.statement = NULL};
     bool bare = fc_jwt_split(document, &jwt);
-    enum fc_err err = bare ? FC_OK : fc_tree_load(document, true, &reading->root, &fault);
-    const char *id = fc_tree_id(reading->root);
+    enum fc_err err =
+        bare ? FC_OK : fc_json_view_load(&reading->arena, document, true, &reading->root, &fault);
+    const char *id = fc_member_id(reading->root);
     struct fc_span token = bare ? document : id ? fc_jwt_in_data_url(id) : fc_span(NULL, 0);
     if (err == FC_OK && token.len > 0)
         err = fc_token_open(token, &reading->token);
@@ -45,14 +47,15 @@ static enum fc_err open_list(struct fc_span document, struct reading *reading)
 static void close_list(struct reading *reading)
 {
     fc_token_close(&reading->token);
-    fc_tree_destroy(reading->root);
+    fc_arena_finish(&reading->arena);
 }
 
-static bool is_for(const struct fc_tree *subject, const char *wanted)
+static bool is_for(const struct fc_json_view *subject, const char *wanted)
 {
-    const struct fc_tree *purposes = fc_tree_exact(subject, "statusPurpose");
-    for (size_t i = 0; i < fc_tree_count(purposes); i++) {
-        const char *purpose = fc_tree_text(fc_tree_at(purposes, i));
+    const struct fc_json_view *purposes = fc_json_view_get(subject, "statusPurpose");
+    for (const struct fc_json_view *v = fc_json_view_first(purposes); v;
+         v = fc_json_view_after(purposes, v)) {
+        const char *purpose = fc_json_view_text(v);
         if (purpose && strcmp(purpose, wanted) == 0)
             return true;
     }
@@ -60,14 +63,15 @@ static bool is_for(const struct fc_tree *subject, const char *wanted)
 }
 
 /* Returns the encoded bits and records their purpose; NULL if it is not a status list. */
-static const char *read_subject(const struct fc_tree *statement, struct fc_status_list *list)
+static const char *read_subject(const struct fc_json_view *statement, struct fc_status_list *list)
 {
-    const struct fc_tree *subject = fc_tree_at(fc_tree_exact(statement, "credentialSubject"), 0);
-    bool typed = fc_tree_has_type(subject, "BitstringStatusList") ||
-                 fc_tree_has_type(subject, "StatusList2021");
+    const struct fc_json_view *subject =
+        fc_json_view_first(fc_json_view_get(statement, "credentialSubject"));
+    bool typed = fc_member_has_type(subject, "BitstringStatusList") ||
+                 fc_member_has_type(subject, "StatusList2021");
     list->revocation = is_for(subject, "revocation");
     list->suspension = is_for(subject, "suspension");
-    return typed ? fc_tree_text(fc_tree_exact(subject, "encodedList")) : NULL;
+    return typed ? fc_json_view_text(fc_json_view_get(subject, "encodedList")) : NULL;
 }
 
 /* Decodes the bits, with or without (as in the draft) a Multibase prefix. Sets the gap if they are

@@ -10,12 +10,14 @@
 #include <string.h>
 
 #include "store/base/crypto.h"
-#include "store/document/disclosure.h"
+#include "store/document/members.h"
+#include "store/document/sd_jwt.h"
 #include "store/json/base64.h"
 
 struct folded {
     char payload[400], behind[400];
-    struct fc_tree *tree, *disclosed;
+    struct fc_arena arena;
+    const struct fc_json_view *tree;
 };
 
 /* The payload is `before`, the claim's hash, and `after`. */
@@ -34,15 +36,16 @@ static enum fc_err fold(struct folded *folded, const char *before, const char *a
              (const char *)text.data);
     fc_buf_finish(&text);
     fc_buf_finish(&hash);
-    assert_int_equal(fc_tree_load(fc_span_str(folded->payload), true, &folded->tree, &fault),
+    folded->arena = (struct fc_arena){0};
+    assert_int_equal(fc_json_view_load(&folded->arena, fc_span_str(folded->payload), true,
+                                       &folded->tree, &fault),
                      FC_OK);
-    return fc_disclosures_fold(folded->tree, fc_span_str(folded->behind), &folded->disclosed);
+    return fc_sd_jwt_disclose(&folded->arena, folded->tree, fc_span_str(folded->behind));
 }
 
 static void finish(struct folded *folded)
 {
-    fc_tree_destroy(folded->tree);
-    fc_tree_destroy(folded->disclosed);
+    fc_arena_finish(&folded->arena);
 }
 
 static void members_and_items(void **state)
@@ -51,12 +54,12 @@ static void members_and_items(void **state)
     (void)state;
     assert_int_equal(fold(&folded, "{\"a\":{\"_sd\":[\"", "\"]}}", "[\"s\",\"gx:name\",\"N\"]"),
                      FC_OK);
-    const struct fc_tree *a = fc_tree_exact(folded.tree, "a");
-    assert_string_equal(fc_tree_text(fc_tree_get(a, "name")), "N");
+    const struct fc_json_view *a = fc_json_view_get(folded.tree, "a");
+    assert_string_equal(fc_json_view_text(fc_member_named(a, "name")), "N");
     finish(&folded);
     assert_int_equal(fold(&folded, "{\"a\":[1,{\"...\":\"", "\"}]}", "[\"s\",\"two\"]"), FC_OK);
-    a = fc_tree_exact(folded.tree, "a");
-    assert_string_equal(fc_tree_text(fc_tree_at(a, 1)), "two");
+    a = fc_json_view_get(folded.tree, "a");
+    assert_string_equal(fc_json_view_text(a->first->next), "two");
     finish(&folded);
     assert_int_equal(fold(&folded, "{\"a\":[\"", "\"]}", "[\"s\",\"n\",1]"), FC_E_DENIED);
     finish(&folded);
@@ -71,11 +74,11 @@ static void what_is_disclosed_stands_nowhere(void **state)
                           "[\"s\",\"vc\",{\"proof\":{\"x\":1}}]"),
                      FC_OK);
     struct fc_span text = fc_span_str(folded.payload);
-    const struct fc_tree *vc = fc_tree_exact(folded.tree, "vc");
-    assert_true(fc_tree_is_object(vc));
-    assert_int_equal(fc_tree_source(vc, text).len, 0);
-    assert_int_equal(fc_tree_source(fc_tree_exact(vc, "proof"), text).len, 0);
-    assert_true(fc_tree_source(fc_tree_exact(folded.tree, "b"), text).len > 0);
+    const struct fc_json_view *vc = fc_json_view_get(folded.tree, "vc");
+    assert_true(fc_json_view_is_object(vc));
+    assert_int_equal(fc_json_view_source(folded.tree, text, vc).len, 0);
+    assert_int_equal(fc_json_view_source(folded.tree, text, fc_json_view_get(vc, "proof")).len, 0);
+    assert_true(fc_json_view_source(folded.tree, text, fc_json_view_get(folded.tree, "b")).len > 0);
     finish(&folded);
 }
 

@@ -1,4 +1,4 @@
-/* Loading document trees, strictly and leniently, and finding members in them. */
+/* Loading documents as views, strictly and leniently, and finding members in them. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,9 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/document/text.h"
-#include "store/document/tree_priv.h"
-#include "store/json/view.h"
+#include "store/document/members.h"
 #include "tests/support/rng.h"
 
 static const char document[] =
@@ -21,48 +19,40 @@ static const char document[] =
     "\"https://a.example/v1#b\":[true,false,null],\"a/b:c\":{},\"l\":[]},{\"@id\":\"urn:2\","
     "\"x:t\":\"\xf0\x9f\x8c\xb3 \\u20ac \\ud83c\\udf33 \\/\",\"t\":\"\"}]} \n";
 
-static bool same(const struct fc_tree *tree, const struct fc_json_view *view, struct fc_span text)
+static bool same(const struct fc_json_view *root, const struct fc_json_view *loaded,
+                 const struct fc_json_view *view, struct fc_span text)
 {
-    if (view->kind == FC_JSON_TEXT)
-        return fc_tree_text(tree) && fc_span_eq(fc_span_str(tree->text), view->text);
-    if (view->kind == FC_JSON_BOOL)
-        return tree->kind == FC_TREE_BOOL && tree->integer == view->truth;
-    if (view->kind == FC_JSON_NULL)
-        return tree->kind == FC_TREE_OTHER;
-    if (view->kind == FC_JSON_INT || view->kind == FC_JSON_REAL)
-        return (tree->kind == FC_TREE_REAL ? tree->real : (double)tree->integer) ==
-               fc_json_view_real(view);
-    const struct fc_tree *child = tree->first;
-    bool object = view->kind == FC_JSON_OBJECT;
-    if (object != fc_tree_is_object(tree) || tree->count != view->count ||
-        (object && fc_tree_source(tree, text).data != view->at))
+    if (loaded->kind != view->kind || !fc_span_eq(loaded->name, view->name))
         return false;
-    for (view = view->first; view; view = view->next, child = child->next)
-        if (!same(child, view, text) ||
-            (object && (!fc_span_eq(fc_span_str(child->key), view->name) ||
-                        child->local != fc_iri_local(child->key))))
+    if (view->kind == FC_JSON_TEXT)
+        return fc_span_eq(fc_span_str(fc_json_view_text(loaded)), view->text);
+    if (view->kind == FC_JSON_BOOL || view->kind == FC_JSON_NULL)
+        return loaded->truth == view->truth;
+    if (view->kind == FC_JSON_INT || view->kind == FC_JSON_REAL)
+        return fc_span_eq(loaded->text, view->text);
+    if (loaded->count != view->count || fc_json_view_source(root, text, loaded).data != view->at)
+        return false;
+    for (view = view->first, loaded = loaded->first; view; view = view->next, loaded = loaded->next)
+        if (!same(root, loaded, view, text))
             return false;
     return true;
 }
 
-/* Returns whether strict loading accepts the text; if so, the tree must equal the view. */
+/* Returns whether strict loading accepts the text; if so, it must agree with reading. */
 static bool compare(const char *bytes, size_t len)
 {
     const struct fc_span text = fc_span(bytes, len);
     struct fc_strict_fault fault;
     struct fc_json_fault view_fault;
     struct fc_arena arena = {0};
-    const struct fc_json_view *view;
-    struct fc_tree *tree;
-    if (fc_tree_load(text, true, &tree, &fault) != FC_OK)
-        return false;
-    if (fc_strict_check(text, &fault) != FC_OK ||
-        fc_json_view_read(&arena, text, NULL, &view, &view_fault) != FC_OK ||
-        !same(tree, view, text))
-        fail_msg("the tree and the view differ: %.*s", (int)len, bytes);
-    fc_tree_destroy(tree);
+    const struct fc_json_view *view, *loaded;
+    bool accepted = fc_json_view_load(&arena, text, true, &loaded, &fault) == FC_OK;
+    if (accepted && (fc_strict_check(text, &fault) != FC_OK ||
+                     fc_json_view_read(&arena, text, NULL, &view, &view_fault) != FC_OK ||
+                     !same(loaded, loaded, view, text)))
+        fail_msg("loading and reading differ: %.*s", (int)len, bytes);
     fc_arena_finish(&arena);
-    return true;
+    return accepted;
 }
 
 /* Stored documents are indexed by these results. */
@@ -82,15 +72,17 @@ static void lenient_loading_accepts_more(void **state)
         {"{\"a\":\"x\"}\xff", NULL},
     };
     struct fc_strict_fault fault;
-    struct fc_tree *tree;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *root;
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fc_span text = fc_span_str(cases[i][0]);
-        assert_int_equal(fc_tree_load(text, true, &tree, &fault), FC_E_JSON);
-        assert_int_equal(fc_tree_load(text, false, &tree, &fault), cases[i][1] ? FC_OK : FC_E_JSON);
+        assert_int_equal(fc_json_view_load(&arena, text, true, &root, &fault), FC_E_JSON);
+        assert_int_equal(fc_json_view_load(&arena, text, false, &root, &fault),
+                         cases[i][1] ? FC_OK : FC_E_JSON);
         if (cases[i][1])
-            assert_string_equal(fc_tree_text(fc_tree_exact(tree, "a")), cases[i][1]);
-        fc_tree_destroy(tree);
+            assert_string_equal(fc_json_view_text(fc_json_view_get(root, "a")), cases[i][1]);
+        fc_arena_finish(&arena);
     }
 }
 
@@ -102,7 +94,17 @@ static void duplicates_are_found_in_objects_of_any_size(void **state)
     for (unsigned count = 0; count < 200; count++) {
         len += (size_t)sprintf(text + len, "\"k%u\":1,", count);
         assert_true(compare(text, len + (size_t)sprintf(text + len, "\"last\":1}")));
-        assert_false(compare(text, len + (size_t)sprintf(text + len, "\"k%u\":1}", count / 2)));
+        assert_false(compare(text, len + (size_t)sprintf(text + len, "\"k%u\":2}", count / 2)));
+        struct fc_strict_fault fault;
+        struct fc_arena arena = {0};
+        const struct fc_json_view *root;
+        uint32_t members = 0;
+        assert_int_equal(fc_json_view_load(&arena, fc_span_str(text), false, &root, &fault), FC_OK);
+        for (const struct fc_json_view *m = root->first; m; m = m->next, members++)
+            assert_int_equal(m->text.data[0], '1');
+        assert_int_equal(members, count + 1);
+        assert_int_equal(root->count, members);
+        fc_arena_finish(&arena);
     }
 }
 
@@ -162,7 +164,7 @@ static size_t change(uint64_t *rng, char *text, size_t len)
     return len;
 }
 
-static void trees_equal_views(void **state)
+static void loading_agrees_with_reading(void **state)
 {
     enum { ROUNDS = 50000 };
     char text[sizeof document + 8];
@@ -187,30 +189,26 @@ static void members_are_found_by_either_name(void **state)
                  {"z/b", 5, 5},   {"c", 0, 0},     {"@c", 6, 6},    {"", 7, 7},
                  {"title", 8, 8}, {"tithe", 9, 9}, {"titan", 0, 0}, {"x:", 10, 10}};
     struct fc_strict_fault fault;
-    struct fc_tree *tree;
+    struct fc_arena arena = {0};
+    const struct fc_json_view *root;
     (void)state;
-    assert_int_equal(fc_tree_load(fc_span_str(text), true, &tree, &fault), FC_OK);
+    assert_int_equal(fc_json_view_load(&arena, fc_span_str(text), true, &root, &fault), FC_OK);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        uint64_t local = 0, exact = 0;
-        (void)fc_tree_uint(fc_tree_get(tree, cases[i].name), &local);
-        (void)fc_tree_uint(fc_tree_exact(tree, cases[i].name), &exact);
+        const struct fc_json_view *named = fc_member_named(root, cases[i].name);
+        const struct fc_json_view *written = fc_json_view_get(root, cases[i].name);
+        double local = named ? fc_json_view_real(named) : 0;
+        double exact = written ? fc_json_view_real(written) : 0;
         if ((int)local != cases[i].local || (int)exact != cases[i].exact)
             fail_msg("%s: %d and %d", cases[i].name, (int)local, (int)exact);
     }
-    static const struct fc_name names[] = {FC_NAME("titan"), FC_NAME("tithe"), FC_NAME("b"), {0}};
-    const struct fc_name *at = names;
-    assert_ptr_equal(fc_tree_find_next(tree, &at), fc_tree_get(tree, "tithe"));
-    assert_ptr_equal(fc_tree_find_next(tree, &at), fc_tree_get(tree, "b"));
-    assert_null(fc_tree_find_next(tree, &at));
-    assert_ptr_equal(at, names + 3);
-    fc_tree_destroy(tree);
+    fc_arena_finish(&arena);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(strict_loading_refuses_errors),
-        cmocka_unit_test(trees_equal_views),
+        cmocka_unit_test(loading_agrees_with_reading),
         cmocka_unit_test(lenient_loading_accepts_more),
         cmocka_unit_test(duplicates_are_found_in_objects_of_any_size),
         cmocka_unit_test(members_are_found_by_either_name),
