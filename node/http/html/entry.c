@@ -1,9 +1,11 @@
-/* Entry page: name, description, provider and details. */
+/* Entry page: title, description, files and facts. */
 #include <string.h>
 
+#include "node/control/render/citation.h"
 #include "node/control/render/show.h"
 #include "node/http/dsp/negotiation.h"
 #include "node/http/html/facts.h"
+#include "node/http/html/file_list.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/schema_org.h"
 #include "node/http/html/times.h"
@@ -20,6 +22,8 @@ struct shown {
     struct fc_span member, country; /* from its certificate */
     struct fc_buf hold;
     struct fc_entry entry;
+    struct fc_buf content;
+    struct fc_document document; /* all zero: it is not here, or unreadable */
     struct fc_json_value *parsed;
     const struct fc_json_value *about; /* points into that; NULL: its document is unknown */
     struct fc_query_result *result;    /* a single hit, for the provider's name */
@@ -28,6 +32,8 @@ struct shown {
 static void finish(struct shown *shown)
 {
     fc_buf_finish(&shown->hold);
+    fc_buf_finish(&shown->content);
+    fc_document_finish(&shown->document);
     fc_json_free(shown->parsed);
     fc_query_result_destroy(shown->result);
 }
@@ -59,12 +65,15 @@ static bool find(struct fc_http_call *call, struct shown *shown)
 
 static void read_about(struct shown *shown)
 {
-    struct fc_buf content = {0}, text = {0};
-    if (fc_replica_content(shown->replica, &shown->participant, &shown->key_hash, &content) ==
-        FC_OK) {
+    struct fc_buf text = {0};
+    if (fc_replica_content(shown->replica, &shown->participant, &shown->key_hash,
+                           &shown->content) == FC_OK) {
+        if (fc_document_describe(fc_buf_span(&shown->content), &shown->document, NULL) != FC_OK) {
+            shown->document = (struct fc_document){0};
+        }
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
-        fc_show_document_json(json, "about", fc_buf_span(&content));
+        fc_show_document_json(json, "about", fc_buf_span(&shown->content));
         fc_json_end(json);
         if (fc_json_write(json, &text) == FC_OK &&
             fc_json_parse(fc_buf_span(&text), &shown->parsed, NULL) == FC_OK) {
@@ -73,7 +82,6 @@ static void read_about(struct shown *shown)
         }
         fc_json_destroy(json);
     }
-    fc_buf_finish(&content);
     fc_buf_finish(&text);
 }
 
@@ -116,35 +124,15 @@ static void put_paragraphs(struct fc_buf *out, const char *text, const char *lan
     fc_markup(out, NULL, "</section>\n");
 }
 
-/* The language of `text` in `texts`, else `otherwise`. */
-static const char *language_of(const struct fc_json_value *texts, const char *text,
-                               const char *otherwise)
+/* The text in the reader's language, else in the document's own; its members are NULL if there is
+ * none. */
+static struct fc_desc_text text_for(const struct shown *shown, struct fc_desc_texts texts)
 {
-    const struct fc_json_value *value;
-    const char *language, *one;
-    void *cursor = NULL;
-    while (text && (language = fc_json_next(texts, &cursor, &value))) {
-        one = fc_json_as_text(value);
-        if (one && strcmp(one, text) == 0) {
-            return language;
-        }
-    }
-    return otherwise;
-}
-
-/* Picks the reader's language if the document has the text in several. */
-static const char *said(const struct shown *shown, const char *name, const char *names,
-                        const char **language)
-{
-    const struct fc_json_value *texts = fc_json_get(shown->about, names);
-    const char *wanted = fc_words_language(shown->page.words);
-    const char *text = fc_json_get_text(texts, wanted);
-    *language = text ? wanted : NULL;
-    if (!text) {
-        text = fc_json_get_text(shown->about, name);
-        *language = language_of(texts, text, fc_json_get_text(shown->about, "language"));
-    }
-    return text;
+    const char *own = shown->document.about.language;
+    const struct fc_desc_text *text =
+        fc_desc_text_for(texts, fc_words_language(shown->page.words), own);
+    return text ? (struct fc_desc_text){text->text, text->language ? text->language : own}
+                : (struct fc_desc_text){0};
 }
 
 static void put_state(struct shown *shown, bool hidden)
@@ -173,31 +161,73 @@ static void put_negotiation(struct shown *shown)
         text.len > 0 && fc_json_parse(fc_buf_span(&text), &negotiation, NULL) != FC_OK) {
         negotiation = NULL;
     }
-    fc_page_negotiation(&shown->page, shown->about, negotiation);
+    fc_page_negotiation(&shown->page, &shown->document.about, negotiation);
     fc_json_free(negotiation);
     fc_buf_finish(&text);
+}
+
+static void put_citation(struct shown *shown)
+{
+    struct fc_buf text = {0};
+    fc_citation_write(&shown->document.about, shown->entry.key, &text);
+    if (text.len > 0) {
+        fc_markup(&shown->page.main, shown->page.words,
+                  "<section class=\"card stack\" aria-labelledby=\"cite\"><h2 "
+                  "id=\"cite\">{cite.title}</h2><p class=\"citation\">%.*s</p></section>\n",
+                  TEXT(text));
+    }
+    fc_buf_finish(&text);
+}
+
+/* A dataset's files come first, and its key facts stand beside them. */
+static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_span provider)
+{
+    struct fc_page *page = &shown->page;
+    const struct fc_description *about = &shown->document.about;
+    struct fc_files_feed feed = {shown->replica, &shown->participant};
+    bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
+    fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
+    if (text.text) {
+        put_paragraphs(&page->main, text.text, text.language);
+    }
+    if (!dataset) {
+        fc_page_key_facts(page, about);
+    }
+    fc_page_file_list(page, (struct fc_files){.key = shown->entry.key,
+                                              .content = fc_buf_span(&shown->content),
+                                              .about = about,
+                                              .read = fc_files_read_stored,
+                                              .ctx = &feed});
+    fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
+    if (dataset) {
+        fc_page_key_facts(page, about);
+    }
+    put_negotiation(shown);
+    fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
+    fc_page_facts(page, about, provider);
+    put_citation(shown);
+    fc_markup(&page->main, NULL, "</div></div>\n");
 }
 
 static void put_entry(struct shown *shown, bool hidden)
 {
     struct fc_page *page = &shown->page;
     char path[FC_API_PAGE_PATH_BYTES], key[FC_KEY_BYTES_MAX + 1], id[65], address[512];
-    const char *name_language, *language;
     struct fc_entry_times times = {.known = false};
     snprintf(key, sizeof key, "%.*s", TEXT(shown->entry.key));
     fc_api_page_path(&shown->participant, &shown->key_hash, path);
     fc_hex(shown->participant.b, 32, id);
-    const char *name = said(shown, "name", "names", &name_language);
-    const char *text = said(shown, "description", "descriptions", &language);
+    const struct fc_description *about = &shown->document.about;
+    struct fc_desc_text name = text_for(shown, about->titles),
+                        text = text_for(shown, about->descriptions);
     struct fc_span provider = shown->about ? provider_of(shown) : fc_span(NULL, 0);
-    const char *kind = fc_json_get_text(shown->about, "kind");
-    const struct fc_title title = {.name = fc_span_str(name ? name : ""),
-                                   .kind = fc_span_str(kind ? kind : ""),
+    const struct fc_title title = {.name = fc_span_str(name.text ? name.text : ""),
+                                   .kind = fc_span_str(about->kind ? about->kind : ""),
                                    .provider = provider,
                                    .key = fc_span_str(key)};
     fc_title_put(&page->title, page->words, &title);
     fc_markup(&page->main, NULL, "<article class=\"entry stack\">\n<h1");
-    fc_markup_language(&page->main, name ? name_language : NULL);
+    fc_markup_language(&page->main, name.language);
     fc_markup(&page->main, page->words,
               "><bdi>%.*s</bdi></h1>\n<p class=\"lead\">{plain.by} "
               "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
@@ -205,9 +235,8 @@ static void put_entry(struct shown *shown, bool hidden)
               TEXT(fc_name_of_country(page->words, shown->country)));
     put_state(shown, hidden);
     fc_buf_append(&page->path, path, strlen(path));
-    if (text) {
-        put_paragraphs(&page->main, text, language);
-        fc_buf_append(&page->about, text, strlen(text));
+    if (text.text) {
+        fc_buf_append(&page->about, text.text, strlen(text.text));
     }
     if (shown->about) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
@@ -220,8 +249,7 @@ static void put_entry(struct shown *shown, bool hidden)
             .changed_ms = fc_entry_changed_ms(&times, shown->replica, &shown->participant,
                                               shown->entry.version),
         };
-        fc_page_facts(page, shown->about, provider);
-        put_negotiation(shown);
+        put_body(shown, text, provider);
         fc_schema_org_put(&linked, &page->head);
         fc_markup(&page->main, page->words,
                   "<p><a href=\"%s/v1/participants/%s/entries/%s\">{document.title}</a></p>\n",

@@ -3,289 +3,304 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/http/html/values.h"
 #include "node/http/i18n/names.h"
 #include "node/http/i18n/price.h"
-#include "node/http/server/text.h"
 #include "store/base/percent.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
-/* How a field's values are formatted; matches the page's facts_text.js. */
-enum form { PLAIN, MESSAGE, COUNTRY, LANGUAGE, DAY, RULE };
-struct shape {
-    const char *field;
-    enum form form;
-    const char *prefix; /* of message keys */
-};
-static const struct shape shapes[] = {
-    {"kind", MESSAGE, "kind"},
-    {"themes", MESSAGE, "theme"},
-    {"access_rights", MESSAGE, "access"},
-    {"data_protection", MESSAGE, "regime"},
-    {"frequency", MESSAGE, "frequency"},
-    {"country", COUNTRY, NULL},
-    {"locations", COUNTRY, NULL},
-    {"coverage", COUNTRY, NULL},
-    {"languages", LANGUAGE, NULL},
-    {"issued", DAY, NULL},
-    {"modified", DAY, NULL},
-    {"valid_from", DAY, NULL},
-    {"valid_until", DAY, NULL},
-    {"conditions", RULE, NULL},
+struct list {
+    struct fc_page *page;
+    const struct fc_description *about;
+    struct fc_buf rows, value;
+    struct fc_value_writer to; /* writes to `value` */
 };
 
-static const struct shape *shape_of(const char *field)
+static void begin_list(struct list *list, struct fc_page *page, const struct fc_description *about)
 {
-    static const struct shape plain = {NULL, PLAIN, NULL};
-    for (size_t i = 0; i < sizeof shapes / sizeof shapes[0]; i++) {
-        if (strcmp(shapes[i].field, field) == 0) {
-            return &shapes[i];
-        }
+    *list = (struct list){.page = page, .about = about};
+    list->to = (struct fc_value_writer){&list->value, page->words, about->language};
+}
+
+static void end_list(struct list *list)
+{
+    struct fc_buf *out = &list->page->main;
+    if (list->rows.len > 0) {
+        fc_markup(out, NULL, "<dl class=\"facts card\">\n");
+        fc_buf_append(out, list->rows.data, list->rows.len);
+        fc_markup(out, NULL, "</dl>\n");
     }
-    return &plain;
+    out->failed |= list->rows.failed;
+    fc_buf_finish(&list->rows);
+    fc_buf_finish(&list->value);
 }
 
-static const char *last_of(const char *iri)
+/* Makes a row of the value that was written, unless that is empty. `label`: a message's key. */
+static void end_row(struct list *list, const char *label)
 {
-    const char *last = strncmp(iri, "http", 4) == 0 ? strrchr(iri, '/') : NULL;
-    return last ? last + 1 : iri;
-}
-
-/* The translated label of a value: "kind.data_service", or "theme.TECH" from an IRI's last segment.
- * NULL: there is none. */
-static const char *message_of(const struct fc_words *words, const char *prefix, const char *text)
-{
-    char key[64];
-    snprintf(key, sizeof key, "%s.%s", prefix, last_of(text));
-    for (char *at = key; *at; at++) {
-        *at = (char)(*at == ' ' ? '_' : *at);
+    if (list->value.len > 0) {
+        fc_markup(&list->rows, NULL, "<dt>%s</dt><dd>", fc_word(list->page->words, label));
+        fc_buf_append(&list->rows, list->value.data, list->value.len);
+        fc_markup(&list->rows, NULL, "</dd>\n");
     }
-    return fc_word(words, key);
+    list->rows.failed |= list->value.failed;
+    fc_buf_clear(&list->value);
 }
 
-/* -- usage rules ------------------------------------------------------------------------------- */
-
-/* "FR,BE" */
-static void put_places(struct fc_buf *out, const struct fc_words *words, const char *codes)
+static void next_line(struct list *list)
 {
-    while (*codes) {
-        size_t len = strcspn(codes, ",");
-        fc_markup(out, NULL, "%.*s%s", TEXT(fc_name_of_country(words, fc_span(codes, len))),
-                  codes[len] ? ", " : "");
-        codes += len + (codes[len] != '\0');
-    }
+    if (list->value.len > 0)
+        fc_markup(&list->value, NULL, "<br>");
 }
 
-/* "prohibition sell", "permission use spatial isPartOf EU"; uninformative rules are omitted. */
-static void put_rule(struct fc_buf *out, const struct fc_words *words, const char *rule)
+static void add_line(struct list *list, const char *text)
 {
-    static const char spatial[] = "permission use spatial ";
-    char key[64];
-    const char *blank = strchr(rule, ' '), *mark;
-    if (strncmp(rule, spatial, sizeof spatial - 1) == 0) {
-        const char *form = fc_word(words, "rule.spatial");
-        const char *places = strchr(rule + sizeof spatial - 1, ' ');
-        if (form && places && (mark = strstr(form, "{places}"))) {
-            fc_markup(out, NULL, "%.*s", (int)(mark - form), form);
-            put_places(out, words, places + 1);
-            fc_markup(out, NULL, "%s", mark + strlen("{places}"));
-        }
-    } else if (blank && !strchr(blank + 1, ' ')) {
-        snprintf(key, sizeof key, "rule.%.*s.%s", (int)(blank - rule), rule, blank + 1);
-        const char *text = fc_word(words, key);
-        fc_markup(out, NULL, "%s", text ? text : "");
+    if (text) {
+        next_line(list);
+        fc_html_link(&list->value, text, text);
     }
 }
 
-/* -- values and lists -------------------------------------------------------------------------- */
-
-static void put_plain(struct fc_buf *out, const char *text)
+static void text_row(struct list *list, const char *label, const char *text)
 {
-    bool link = strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0;
-    if (link) {
-        fc_markup(out, NULL, "<a rel=\"nofollow ugc noreferrer noopener\" href=\"%s\">%s</a>", text,
-                  text);
-    } else {
-        fc_markup(out, NULL, "%s", text);
-    }
+    add_line(list, text);
+    end_row(list, label);
 }
 
-static void put_value(struct fc_buf *out, const struct fc_words *words, const struct shape *shape,
-                      const char *text)
+static void lines_row(struct list *list, const char *label, struct fc_desc_strings lines)
 {
-    struct fc_span last = fc_span_str(last_of(text));
-    const char *name = shape->form == MESSAGE ? message_of(words, shape->prefix, text) : NULL;
-    struct fc_buf day = {0};
-    switch (shape->form) {
-    case COUNTRY:
-        fc_markup(out, NULL, "%.*s", TEXT(fc_name_of_country(words, last)));
-        break;
-    case LANGUAGE:
-        fc_markup(out, NULL, "%.*s", TEXT(fc_name_of_language(words, last)));
-        break;
-    case DAY:
-        fc_name_day(words, fc_span_str(text), &day);
-        fc_markup(out, NULL, "%.*s", TEXT(day));
-        fc_buf_finish(&day);
-        break;
-    case RULE:
-        put_rule(out, words, text);
-        break;
-    case MESSAGE:
-    case PLAIN:
-        put_plain(out, name ? name : text);
-        break;
-    }
+    for (uint32_t i = 0; i < lines.count; i++)
+        add_line(list, lines.items[i]);
+    end_row(list, label);
 }
 
-static void put_values(struct fc_buf *out, const struct fc_words *words, const struct shape *shape,
-                       const struct fc_json_value *values)
+static void values_row(struct list *list, const char *label, struct fc_desc_values values,
+                       enum fc_value_form form, const char *prefix)
 {
-    bool spoken = shape->form == COUNTRY || shape->form == LANGUAGE; /* "Irland und Malta" */
-    size_t count = fc_json_count(values);
-    for (size_t i = 0; i < count; i++) {
-        const char *text = fc_json_as_text(fc_json_at(values, i));
-        struct fc_buf one = {0};
-        put_value(&one, words, shape, text ? text : "");
-        if (one.len > 0 && out->len > 0) {
-            fc_markup(out, NULL, "%s", spoken && i + 1 == count ? fc_name_and(words) : ", ");
-        }
-        fc_buf_append(out, one.data, one.len);
-        fc_buf_finish(&one);
-    }
+    fc_html_values(&list->to, values, form, prefix);
+    end_row(list, label);
 }
 
-/* -- the whole list ---------------------------------------------------------------------------- */
+static void day_row(struct list *list, const char *label, const char *date)
+{
+    fc_html_day(&list->to, date);
+    end_row(list, label);
+}
+
+static const char *text_for(const struct list *list, struct fc_desc_texts texts)
+{
+    const struct fc_desc_text *text =
+        fc_desc_text_for(texts, fc_words_language(list->page->words), list->about->language);
+    return text ? text->text : NULL;
+}
+
+/* The untagged texts, and those in the language that suits the reader best. */
+static void texts_row(struct list *list, const char *label, struct fc_desc_texts texts)
+{
+    const struct fc_desc_text *best =
+        fc_desc_text_for(texts, fc_words_language(list->page->words), list->about->language);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        const char *language = texts.items[i].language;
+        if (!language || (best->language && strcmp(language, best->language) == 0))
+            fc_markup(&list->value, NULL, "%s%s", list->value.len > 0 ? ", " : "",
+                      texts.items[i].text);
+    }
+    end_row(list, label);
+}
+
+/* -- groups of rows ---------------------------------------------------------------------------- */
+
+static bool is_dataset(const struct fc_description *about)
+{
+    return about->kind && strcmp(about->kind, "dataset") == 0;
+}
+
+static void data_rows(struct list *list)
+{
+    const struct fc_description *about = list->about;
+    values_row(list, "field.license", about->licenses, FC_VALUE_LINK, NULL);
+    values_row(list, "field.access_rights", about->access_rights, FC_VALUE_NAME, "access");
+    day_row(list, "field.modified", about->modified);
+    if (about->issued)
+        day_row(list, is_dataset(about) ? "field.published" : "field.issued", about->issued);
+    else
+        day_row(list, "field.valid_from", about->valid_from);
+    values_row(list, "field.frequency", about->frequencies, FC_VALUE_NAME, "frequency");
+    for (uint32_t i = 0; i < about->period_count; i++) {
+        next_line(list);
+        fc_html_day(&list->to, about->periods[i].start);
+        fc_markup(&list->value, NULL, "%s – ", about->periods[i].start ? "" : "…");
+        fc_html_day(&list->to, about->periods[i].end ? about->periods[i].end : "…");
+    }
+    end_row(list, "field.period");
+    values_row(list, "field.coverage", about->places, FC_VALUE_PLACE, NULL);
+}
+
+static void service_rows(struct list *list)
+{
+    const struct fc_description *about = list->about;
+    fc_page_price(&about->price, list->page->words, &list->value);
+    if (!about->price.amount && about->free == FC_DESC_YES)
+        fc_markup(&list->value, list->page->words, "{price.free}");
+    add_line(list, about->price.details);
+    end_row(list, "field.price");
+    values_row(list, "field.labels", about->certifications, FC_VALUE_NAME, NULL);
+    fc_html_places(&list->to, about->hosting);
+    end_row(list, "field.locations");
+}
+
+static void terms_rows(struct list *list)
+{
+    const struct fc_description *about = list->about;
+    values_row(list, "field.audience", about->audiences, FC_VALUE_NAME, NULL);
+    lines_row(list, "field.terms", about->terms);
+    fc_html_rules(&list->to, about->conditions);
+    end_row(list, "field.conditions");
+    values_row(list, "field.rights", about->rights, FC_VALUE_LINK, NULL);
+    values_row(list, "field.data_protection", about->data_protection, FC_VALUE_NAME, "regime");
+    if (about->personal_data != FC_DESC_UNKNOWN)
+        text_row(list, "field.personal_data",
+                 fc_word(list->page->words, about->personal_data == FC_DESC_YES
+                                                ? "offer.personal_yes"
+                                                : "offer.personal_no"));
+    values_row(list, "field.legislation", about->legislation, FC_VALUE_LINK, NULL);
+    values_row(list, "field.hvd", about->hvd_categories, FC_VALUE_NAME, "hvd");
+    day_row(list, "field.valid_until", about->valid_until);
+}
+
+static void content_rows(struct list *list)
+{
+    const struct fc_description *about = list->about;
+    const struct fc_bbox *box = about->bbox;
+    char corners[96];
+    values_row(list, "field.formats", about->formats, FC_VALUE_NAME, NULL);
+    values_row(list, "field.standards", about->standards, FC_VALUE_LINK, NULL);
+    values_row(list, "field.languages", about->languages, FC_VALUE_TONGUE, NULL);
+    if (box) {
+        snprintf(corners, sizeof corners, "%g, %g, %g, %g", box->west, box->south, box->east,
+                 box->north);
+        text_row(list, "field.bbox", corners);
+    }
+    text_row(list, "provenance.version", about->version);
+    texts_row(list, "field.alternative", about->alternative_titles);
+    lines_row(list, "field.identifiers", about->identifiers);
+    values_row(list, "field.themes", about->themes, FC_VALUE_THEME, "theme");
+    texts_row(list, "field.keywords", about->keywords);
+}
 
 /* The provider, with a link to all its offers; many documents have only a name. */
-static void put_provider(struct fc_page *page, const struct fc_json_value *about,
-                         struct fc_span provider)
+static void provider_row(struct list *list, struct fc_span shown)
 {
-    const char *id = fc_json_get_text(about, "provider");
-    const char *name = fc_json_get_text(about, "provider_name"), *known = id ? id : name;
+    const struct fc_desc_agent *provider = &list->about->provider;
+    const struct fc_desc_text *own = fc_desc_text_for(provider->names, NULL, list->about->language);
+    const char *id = provider->iri ? provider->iri : own ? own->text : NULL;
     struct fc_buf encoded = {0};
-    if (!known) {
+    if (!id)
         return;
-    }
-    provider = provider.len > 0 ? provider : fc_span_str(name ? name : id);
-    fc_percent_encode(fc_span_str(known), &encoded);
-    fc_markup(&page->main, page->words,
-              "<dt>{field.provider}</dt><dd><a href=\"%s/provider?id=%.*s\">%.*s</a>", page->root,
-              TEXT(encoded), TEXT(provider));
-    if (id && !fc_span_eq(provider, fc_span_str(id))) {
-        fc_markup(&page->main, NULL, "<br>");
-        put_plain(&page->main, id);
-    }
-    fc_markup(&page->main, NULL, "</dd>\n");
+    if (own || shown.len == 0)
+        shown = fc_span_str(own ? text_for(list, provider->names) : id);
+    fc_percent_encode(fc_span_str(id), &encoded);
+    fc_markup(&list->value, NULL, "<a href=\"%s/provider?id=%.*s\">%.*s</a>", list->page->root,
+              TEXT(encoded), TEXT(shown));
     fc_buf_finish(&encoded);
+    end_row(list, "field.provider");
 }
 
-static bool is_elsewhere(const char *name)
+/* The address is percent-encoded, so that it cannot add recipients or parameters. */
+static void add_contact(struct list *list, const char *scheme, const char *address)
 {
-    static const char *const names[] = {"name", "description", "provider", "connector", "offer_id"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (strcmp(names[i], name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void put_fact(struct fc_page *page, const struct fc_json_value *about, const char *name,
-                     const struct fc_json_value *value)
-{
-    char key[64];
-    struct fc_buf told = {0};
-    snprintf(key, sizeof key, "field.%s", name);
-    const char *label = fc_word(page->words, key), *text = fc_json_as_text(value);
-    if (!label || is_elsewhere(name)) {
+    char escape[4];
+    if (!address)
         return;
+    next_line(list);
+    fc_markup(&list->value, NULL, "<a href=\"%s", scheme);
+    for (const char *at = address; *at; at++) {
+        snprintf(escape, sizeof escape, strchr("%?#&=,; ", *at) ? "%%%02X" : "%c",
+                 (unsigned char)*at);
+        fc_markup(&list->value, NULL, "%s", escape);
     }
-    if (strcmp(name, "price") == 0) {
-        fc_page_price(about, page->words, &told);
-    } else if (text) {
-        put_value(&told, page->words, shape_of(name), text);
-    } else {
-        put_values(&told, page->words, shape_of(name), value);
-    }
-    if (told.len > 0) {
-        fc_markup(&page->main, NULL, "<dt>%s</dt><dd>", label);
-        fc_buf_append(&page->main, told.data, told.len);
-        fc_markup(&page->main, NULL, "</dd>\n");
-    }
-    fc_buf_finish(&told);
+    fc_markup(&list->value, NULL, "\">%s</a>", address);
 }
 
-/* Contact details, one per line. */
-static void put_contact(struct fc_page *page, const struct fc_json_value *about)
+static void agent_rows(struct list *list, struct fc_span provider)
 {
-    static const struct {
-        const char *field, *scheme;
-    } ways[] = {{"contact_name", NULL},
-                {"contact_email", "mailto:"},
-                {"contact_phone", "tel:"},
-                {"contact_url", NULL}};
-    struct fc_buf told = {0};
-    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        const char *text = fc_json_get_text(about, ways[i].field);
-        if (text && told.len > 0) {
-            fc_markup(&told, NULL, "<br>");
-        }
-        if (text && ways[i].scheme) {
-            fc_markup(&told, NULL, "<a href=\"%s%s\">%s</a>", ways[i].scheme, text, text);
-        } else if (text) {
-            put_plain(&told, text);
-        }
+    const struct fc_description *about = list->about;
+    const char *publisher = text_for(list, about->publisher.names);
+    const char *provider_name = text_for(list, about->provider.names);
+    const char *country = about->country ? about->country : about->provider.country;
+    provider_row(list, provider);
+    if (publisher && !(provider_name && strcmp(publisher, provider_name) == 0))
+        text_row(list, "field.publisher", publisher);
+    for (uint32_t i = 0; i < about->creators.count; i++)
+        add_line(list, text_for(list, about->creators.items[i].names));
+    end_row(list, "field.creators");
+    add_line(list, about->street);
+    add_line(list, about->postcode);
+    add_line(list, about->locality);
+    end_row(list, "field.address");
+    fc_html_places(&list->to, (struct fc_desc_strings){&country, country != NULL});
+    end_row(list, "field.country");
+    lines_row(list, "field.registration", about->registration_numbers);
+    for (uint32_t i = 0; i < about->contacts.count; i++) {
+        const struct fc_desc_agent *contact = &about->contacts.items[i];
+        add_line(list, text_for(list, contact->names));
+        add_contact(list, "mailto:", contact->email);
+        add_contact(list, "tel:", contact->phone);
+        add_line(list, contact->url);
     }
-    if (told.len > 0) {
-        fc_markup(&page->main, page->words, "<dt>{field.contact}</dt><dd>");
-        fc_buf_append(&page->main, told.data, told.len);
-        fc_markup(&page->main, NULL, "</dd>\n");
-    }
-    fc_buf_finish(&told);
+    end_row(list, "field.contact");
 }
 
-void fc_page_facts(struct fc_page *page, const struct fc_json_value *about, struct fc_span provider)
+/* -- the lists --------------------------------------------------------------------------------- */
+
+void fc_page_key_facts(struct fc_page *page, const struct fc_description *about)
 {
-    const struct fc_json_value *value;
-    void *cursor = NULL;
-    const char *name;
-    fc_markup(&page->main, NULL, "<dl class=\"facts\">\n");
-    put_provider(page, about, provider);
-    while ((name = fc_json_next(about, &cursor, &value))) {
-        put_fact(page, about, name, value);
-    }
-    put_contact(page, about);
-    fc_markup(&page->main, NULL, "</dl>\n");
+    struct list list;
+    begin_list(&list, page, about);
+    (is_dataset(about) ? data_rows : service_rows)(&list);
+    end_list(&list);
 }
 
-/* -- for connectors ---------------------------------------------------------------------------- */
-
-static void put_row(struct fc_page *page, const char *field, const char *text)
+void fc_page_facts(struct fc_page *page, const struct fc_description *about,
+                   struct fc_span provider)
 {
-    const char *label = fc_word(page->words, field);
-    if (label && text) {
-        fc_markup(&page->main, NULL, "<dt>%s</dt><dd><code>%s</code></dd>\n", label, text);
-    }
+    struct list list;
+    begin_list(&list, page, about);
+    agent_rows(&list, provider);
+    if (about->distribution_count == 0 || !is_dataset(about))
+        lines_row(&list, "field.endpoint", about->endpoints);
+    lines_row(&list, "field.documentation", about->documentation);
+    lines_row(&list, "field.homepage", about->homepages);
+    (is_dataset(about) ? service_rows : data_rows)(&list);
+    terms_rows(&list);
+    content_rows(&list);
+    end_list(&list);
 }
 
-void fc_page_negotiation(struct fc_page *page, const struct fc_json_value *about,
+static void code_row(struct list *list, const char *label, const char *text)
+{
+    if (text)
+        fc_markup(&list->value, NULL, "<code>%s</code>", text);
+    end_row(list, label);
+}
+
+void fc_page_negotiation(struct fc_page *page, const struct fc_description *about,
                          const struct fc_json_value *negotiation)
 {
-    const char *connector = fc_json_get_text(negotiation ? negotiation : about, "connector");
+    const char *connector =
+        negotiation ? fc_json_get_text(negotiation, "connector") : about->connector;
     const struct fc_json_value *offers = fc_json_get(negotiation, "offer_ids");
-    if (!connector) {
+    struct list list;
+    if (!connector)
         return;
-    }
-    if (negotiation) {
+    if (negotiation)
         fc_markup(&page->main, page->words, "<p>{offer.negotiate}</p>\n");
-    }
-    fc_markup(&page->main, NULL, "<dl class=\"facts\">\n");
-    put_row(page, "field.connector", connector);
-    put_row(page, "field.participant_id", fc_json_get_text(negotiation, "participant_id"));
-    put_row(page, "field.dataset_id", fc_json_get_text(negotiation, "asset_id"));
-    for (size_t i = 0; i < fc_json_count(offers); i++) {
-        put_row(page, "field.offer_id", fc_json_as_text(fc_json_at(offers, i)));
-    }
-    fc_markup(&page->main, NULL, "</dl>\n");
+    begin_list(&list, page, about);
+    code_row(&list, "field.connector", connector);
+    code_row(&list, "field.participant_id", fc_json_get_text(negotiation, "participant_id"));
+    code_row(&list, "field.dataset_id", fc_json_get_text(negotiation, "asset_id"));
+    for (size_t i = 0; i < fc_json_count(offers); i++)
+        code_row(&list, "field.offer_id", fc_json_as_text(fc_json_at(offers, i)));
+    end_list(&list);
 }

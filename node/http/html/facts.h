@@ -1,18 +1,21 @@
-/* Details list of an entry page: one line for each document field that has a label. */
+/* The lists of facts on an entry's page. All append to the page's main part, and leave out what
+ * the description does not say. */
 #ifndef FC_NODE_HTTP_HTML_FACTS_H
 #define FC_NODE_HTTP_HTML_FACTS_H
 
 #include "node/http/html/layout.h"
+#include "store/description/description.h"
 #include "store/json/json.h"
 
-/* Appends to the page's main part. `about`: from fc_show_document_json; `provider`: its name, may
- * be empty. */
-void fc_page_facts(struct fc_page *page, const struct fc_json_value *about,
+/* A dataset's licence, dates and coverage; else the price, certifications and location. */
+void fc_page_key_facts(struct fc_page *page, const struct fc_description *about);
+/* All other facts. `provider`: its name from its own entry; may be empty. */
+void fc_page_facts(struct fc_page *page, const struct fc_description *about,
                    struct fc_span provider);
 
-/* Appends a separate list of the values that the reader's connector needs. `negotiation`: from
- * fc_dsp_negotiation; if NULL, only mentions that there is a connector. */
-void fc_page_negotiation(struct fc_page *page, const struct fc_json_value *about,
+/* The values that the reader's connector needs. `negotiation`: from fc_dsp_negotiation; if NULL,
+ * only mentions that there is a connector. */
+void fc_page_negotiation(struct fc_page *page, const struct fc_description *about,
                          const struct fc_json_value *negotiation);
 
 #endif

@@ -3,7 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/http/html/branding.h"
 #include "node/http/i18n/files.h"
+#include "node/http/server/site.h"
 #include "store/base/append.h"
 #include "store/base/crypto.h"
 
@@ -105,14 +107,15 @@ static void put_head(struct fc_buf *out, const struct fc_page *page)
 {
     bool cut;
     struct fc_span about = fc_text_begin(fc_buf_span(&page->about), ABOUT_BYTES, &cut);
+    struct fc_span site = fc_site_name(page->call);
     const char *more = cut ? "…" : "";
     fc_markup(out, NULL,
-              "<title>%.*s · fedcat</title>\n"
+              "<title>%.*s · %.*s</title>\n"
               "<meta property=\"og:title\" content=\"%.*s\" data-here>\n"
               "<meta property=\"og:type\" content=\"website\" data-here>\n"
-              "<meta property=\"og:site_name\" content=\"fedcat\">\n"
+              "<meta property=\"og:site_name\" content=\"%.*s\">\n"
               "<meta name=\"twitter:card\" content=\"summary_large_image\">\n",
-              TEXT(page->title), TEXT(page->title));
+              TEXT(page->title), TEXT(site), TEXT(page->title), TEXT(site));
     if (about.len > 0) {
         fc_markup(out, NULL,
                   "<meta name=\"description\" content=\"%.*s%s\" data-here>\n"
@@ -147,6 +150,14 @@ static void put_part(struct fc_buf *out, const struct fc_page *page, struct fc_s
         fc_markup(out, NULL, "%s", fc_words_language(page->words));
     } else if (strcmp(name, "head") == 0) {
         put_head(out, page);
+    } else if (strcmp(name, "brand") == 0) {
+        fc_page_brand(out, page);
+    } else if (strcmp(name, "site_links") == 0) {
+        fc_page_site_links(out, page);
+    } else if (strcmp(name, "skip_link") == 0) {
+        fc_markup(out, NULL, "<a class=\"skip\" href=\"#%s\">%s</a>",
+                  page->has_results ? "results" : "main",
+                  fc_word(page->words, page->has_results ? "skip_results" : "skip"));
     } else if (strcmp(name, "main") == 0) {
         fc_buf_append(out, page->main.data, page->main.len);
     } else {

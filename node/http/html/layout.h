@@ -17,8 +17,9 @@ struct fc_page {
     struct fc_buf feed;         /* the search query ("q=a"), if `has_feed` */
     struct fc_buf head, main;   /* markup */
     bool has_feed;
-    bool unlisted;  /* search engines skip it but follow its links */
-    bool own_words; /* the text is our own and exists in all languages */
+    bool has_results; /* an element with the id "results", for the skip link */
+    bool unlisted;    /* search engines skip it but follow its links */
+    bool own_words;   /* the text is our own and exists in all languages */
 };
 /* The canonical base URL of entries: http.catalogue_url, else this server's. Returns `base`, or a
  * string that lives as long as the server. */

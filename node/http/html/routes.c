@@ -1,5 +1,6 @@
 /* Routes of the web page. Views that depend on streamed updates or the reader's own files only
  * describe themselves and ask for JavaScript. */
+#include "node/http/html/branding.h"
 #include "node/http/html/pages.h"
 
 /* Sends a view that only describes itself and asks for JavaScript. */
@@ -46,6 +47,7 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/check", get_check, 0, 0},
     {FC_HTTP_GET, "/help", get_help, 0, 0},
     {FC_HTTP_GET, "/provider", fc_page_provider, 0, 0},
+    {FC_HTTP_GET, "/logo", fc_page_logo, 0, 0},
     {FC_HTTP_GET, "/compare", get_compare, 0, 0},
 };
 static const struct fc_http_route nowhere = {FC_HTTP_GET, "/{rest*}", fc_page_nowhere, 0, 0};

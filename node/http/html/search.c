@@ -3,13 +3,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/control/render/files.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search_params.h"
 #include "node/http/html/title.h"
+#include "node/http/html/values.h"
 #include "node/http/i18n/names.h"
 #include "node/http/server/text.h"
 #include "store/base/append.h"
 #include "store/base/percent.h"
+#include "store/search/read/card.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
 
@@ -26,6 +29,33 @@ static void put_others(struct fc_page *page, const struct fc_query_hit *hit)
         fc_markup(&page->main, NULL, "%s<a href=\"%s%s\"><bdi>%.*s</bdi></a>", i > 0 ? ", " : "",
                   page->root, fc_api_page_path(&other->participant, &other->key_hash, path),
                   TEXT(other->member.len > 0 ? other->member : other->key));
+    }
+    fc_markup(&page->main, NULL, "</p>");
+}
+
+/* Lists the first few names. A URL alone tells the reader nothing. */
+static void put_names(struct fc_page *page, struct fc_span card, enum fc_card_field field,
+                      unsigned shown)
+{
+    unsigned count = 0;
+    for (const char *name; count <= shown && (name = fc_card_next(&card, field));) {
+        if (!fc_files_is_link(name)) {
+            fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown ? name : "…");
+        }
+    }
+}
+
+static void put_card_facts(struct fc_page *page, struct fc_span card)
+{
+    if (card.len == 0) {
+        return;
+    }
+    fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
+    put_names(page, card, FC_CARD_FORMAT, 5);
+    put_names(page, card, FC_CARD_LICENSE, 2);
+    const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
+    if (modified) {
+        fc_html_updated(&(struct fc_value_writer){&page->main, page->words, NULL}, modified);
     }
     fc_markup(&page->main, NULL, "</p>");
 }
@@ -48,6 +78,7 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
         fc_markup_language(&page->main, hit->snippet.language);
         fc_markup(&page->main, NULL, ">%.*s</p>", TEXT(hit->snippet.text));
     }
+    put_card_facts(page, hit->card);
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
               provider.len && hit->country.len ? " · " : "",
               TEXT(fc_name_of_country(page->words, hit->country)));
@@ -102,7 +133,10 @@ static void tell_names(struct fc_page *page, const struct fc_query_result *resul
 
 static void put_result(struct fc_page *page, const struct fc_query_result *result)
 {
-    fc_markup(&page->main, page->words, "<ol class=\"results\" aria-label=\"{search.results}\">\n");
+    page->has_results = true;
+    fc_markup(
+        &page->main, page->words,
+        "<ol id=\"results\" tabindex=\"-1\" class=\"results\" aria-label=\"{search.results}\">\n");
     for (uint32_t i = 0; i < result->hit_count; i++) {
         put_hit(page, &result->hits[i]);
     }

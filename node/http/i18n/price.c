@@ -63,18 +63,17 @@ static void put_form(struct fc_buf *out, const char *form, struct fc_span price,
     }
 }
 
-void fc_page_price(const struct fc_json_value *about, const struct fc_words *words,
-                   struct fc_buf *out)
+void fc_page_price(const struct fc_desc_price *of, const struct fc_words *words, struct fc_buf *out)
 {
-    const char *price = fc_json_get_text(about, "price"), *form = NULL;
-    const char *unit = fc_json_get_text(about, "price_unit");
+    const char *price = of->amount, *form = NULL;
+    const char *unit = of->unit;
     struct fc_buf sum = {0};
     double amount = -1;
     if (!price) {
         return;
     }
     if (read_amount(price, &amount)) {
-        fc_name_sum(words, amount, fc_json_get_text(about, "currency"), &sum);
+        fc_name_sum(words, amount, of->currency, &sum);
     } else {
         fc_buf_append(&sum, price, strlen(price));
     }

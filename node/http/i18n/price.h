@@ -3,10 +3,10 @@
 #define FC_NODE_HTTP_I18N_PRICE_H
 
 #include "node/http/i18n/markup.h"
-#include "store/json/json.h"
+#include "store/description/description.h"
 
-/* `about`: from fc_show_document_json. Appends markup, or nothing if there is no price. */
-void fc_page_price(const struct fc_json_value *about, const struct fc_words *words,
+/* Appends markup, or nothing if there is no price. */
+void fc_page_price(const struct fc_desc_price *of, const struct fc_words *words,
                    struct fc_buf *out);
 
 #endif

@@ -9,6 +9,7 @@
 #include <stdio.h>
 
 #include "node/http/html/facts.h"
+#include "node/http/html/values.h"
 #include "node/http/i18n/names.h"
 #include "node/http/i18n/price.h"
 
@@ -64,64 +65,86 @@ static void days_are_told(void **state)
 static void prices_are_told(void **state)
 {
     static const struct {
-        const char *language, *about, *told;
+        const char *language;
+        struct fc_desc_price price;
+        const char *told;
     } cases[] = {
-        {"de", "\"price\": \"2.4\", \"currency\": \"EUR\", \"price_unit\": \"HUR\"",
-         "2,40\u00a0€ je Stunde"},
-        {"en", "\"price\": \"0.0120\", \"currency\": \"EUR\"", "€0.012"},
-        {"en", "\"price\": \"1250\", \"currency\": \"CHF\"", "CHF\u00a01,250"},
-        {"pl", "\"price\": \"1250,5\", \"currency\": \"EUR\"", "1250,50\u00a0€"},
-        {"de", "\"price\": \"1234567\"", "1.234.567"},
-        {"fr", "\"price\": \"0\", \"currency\": \"EUR\", \"price_unit\": \"MON\"", "gratuit"},
-        {"de", "\"price\": \"auf Anfrage\"", "auf Anfrage"},
-        {"de", "\"price\": \"5\", \"price_unit\": \"<kg>\"", "5 (&lt;kg&gt;)"},
-        {"de", "\"free\": true", ""},
+        {"de", {"2.4", "EUR", "HUR"}, "2,40\u00a0€ je Stunde"},
+        {"en", {"0.0120", "EUR"}, "€0.012"},
+        {"en", {"1250", "CHF"}, "CHF\u00a01,250"},
+        {"pl", {"1250,5", "EUR"}, "1250,50\u00a0€"},
+        {"de", {"1234567"}, "1.234.567"},
+        {"fr", {"0", "EUR", "MON"}, "gratuit"},
+        {"de", {"auf Anfrage"}, "auf Anfrage"},
+        {"de", {"5", NULL, "<kg>"}, "5 (&lt;kg&gt;)"},
+        {"de", {NULL}, ""},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[200];
-        struct fc_json_value *about;
         struct fc_buf out = {0};
-        snprintf(text, sizeof text, "{%s}", cases[i].about);
-        assert_int_equal(fc_json_parse(fc_span_str(text), &about, NULL), FC_OK);
-        fc_page_price(about, in(cases[i].language), &out);
+        fc_page_price(&cases[i].price, in(cases[i].language), &out);
         assert_text(&out, cases[i].told);
-        fc_json_free(about);
+    }
+}
+
+static void sizes_are_rounded(void **state)
+{
+    static const struct {
+        uint64_t bytes;
+        const char *told;
+    } cases[] = {{999, "999\u00a0B"},
+                 {1000, "1\u00a0kB"},
+                 {1250000, "1,3\u00a0MB"},
+                 {52400, "52\u00a0kB"},
+                 {UINT64_MAX, "18\u00a0EB"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_buf out = {0};
+        fc_html_size(&(struct fc_value_writer){&out, in("de"), NULL}, cases[i].bytes);
+        assert_text(&out, cases[i].told);
     }
 }
 
 static void facts_are_told(void **state)
 {
-    static const char text[] =
-        "{\"name\": \"A\", \"country\": \"FR\", \"locations\": [\"IE\", \"MT\", \"FI\"], "
-        "\"valid_until\": \"2027-01-02T00:00:00Z\", \"themes\": [\"HEAL\", \"<b>\"], "
-        "\"conditions\": [\"prohibition sell\", \"permission use\", "
-        "\"permission use spatial isPartOf EU,NO\"], \"no_such\": \"x\", "
-        "\"contact_name\": \"C\", \"contact_email\": \"c@a.example\"}";
+    static const char *const hosting[] = {"IE", "MT", "FI"}, *const terms[] = {"javascript:go()"};
+    static const char *const rules[] = {"prohibition sell", "permission use",
+                                        "permission use spatial isPartOf EU,NO"};
+    static const struct fc_desc_text bold = {"<b>", NULL}, name = {"C", NULL};
+    const struct fc_desc_value themes[] = {{.iri = "http://a.example/HEAL"},
+                                           {.iri = "http://a.example/c_b7f6"},
+                                           {.labels = {&bold, 1}}};
+    const struct fc_desc_agent contact = {.names = {&name, 1}, .email = "c?cc=d@a.example"};
+    const struct fc_description about = {.kind = "dataset",
+                                         .country = "FR",
+                                         .hosting = {hosting, 3},
+                                         .terms = {terms, 1},
+                                         .valid_until = "2027-01-02T00:00:00Z",
+                                         .themes = {themes, 3},
+                                         .conditions = {rules, 3},
+                                         .contacts = {&contact, 1}};
     struct fc_page page = {.words = in("de")};
-    struct fc_json_value *about;
     (void)state;
-    assert_int_equal(fc_json_parse(fc_span_str(text), &about, NULL), FC_OK);
-    fc_page_facts(&page, about, fc_span(NULL, 0));
-    assert_text(&page.main, "<dl class=\"facts\">\n"
+    fc_page_key_facts(&page, &about); /* it has none */
+    fc_page_facts(&page, &about, fc_span(NULL, 0));
+    assert_text(&page.main, "<dl class=\"facts card\">\n"
                             "<dt>Land</dt><dd>Frankreich</dd>\n"
+                            "<dt>Kontakt</dt><dd>C<br><a href=\"mailto:c%3Fcc%3Dd@a.example\">"
+                            "c?cc=d@a.example</a></dd>\n"
                             "<dt>Daten liegen in</dt><dd>Irland, Malta und Finnland</dd>\n"
-                            "<dt>Gültig bis</dt><dd>2. Januar 2027</dd>\n"
-                            "<dt>Themen</dt><dd>Gesundheit, &lt;b&gt;</dd>\n"
+                            "<dt>Bedingungen</dt><dd>javascript:go()</dd>\n"
                             "<dt>Nutzungsregeln</dt><dd>kein Weiterverkauf, Nutzung nur in: "
                             "Europäische Union, Norwegen</dd>\n"
-                            "<dt>Kontakt</dt><dd>C<br><a href=\"mailto:c@a.example\">"
-                            "c@a.example</a></dd>\n"
+                            "<dt>Gültig bis</dt><dd>2. Januar 2027</dd>\n"
+                            "<dt>Themen</dt><dd>Gesundheit, &lt;b&gt;</dd>\n"
                             "</dl>\n");
-    fc_json_free(about);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(countries_have_names),
-        cmocka_unit_test(days_are_told),
-        cmocka_unit_test(prices_are_told),
+        cmocka_unit_test(countries_have_names), cmocka_unit_test(days_are_told),
+        cmocka_unit_test(prices_are_told),      cmocka_unit_test(sizes_are_rounded),
         cmocka_unit_test(facts_are_told),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

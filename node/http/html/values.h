@@ -1,0 +1,39 @@
+/* Markup for the values of a description, in the reader's language. The page's facts_text.js
+ * shows them in the same way. */
+#ifndef FC_NODE_HTTP_HTML_VALUES_H
+#define FC_NODE_HTTP_HTML_VALUES_H
+
+#include "node/http/i18n/markup.h"
+#include "store/description/description.h"
+
+struct fc_value_writer {
+    struct fc_buf *out;
+    const struct fc_words *words;
+    const char *language; /* the document's own */
+};
+
+enum fc_value_form {
+    FC_VALUE_NAME,   /* its name */
+    FC_VALUE_LINK,   /* its name, linked to its IRI */
+    FC_VALUE_PLACE,  /* a country's name, else as a link */
+    FC_VALUE_TONGUE, /* a language's name */
+    FC_VALUE_THEME,  /* as a name; omitted if it is only a number */
+};
+/* Appends a comma-separated list. `prefix`, if not NULL, is that of the messages that translate
+ * the codes: "frequency". */
+void fc_html_values(const struct fc_value_writer *to, struct fc_desc_values values,
+                    enum fc_value_form form, const char *prefix);
+/* Appends `text`, as a link if `url` is an http, https or ftp URL. `url` may be NULL. */
+void fc_html_link(struct fc_buf *out, const char *url, const char *text);
+/* Appends "Ireland, Malta and Finland" for country codes and place names. */
+void fc_html_places(const struct fc_value_writer *to, struct fc_desc_strings places);
+/* Appends the rules of a policy as phrases; uninformative ones are omitted. */
+void fc_html_rules(const struct fc_value_writer *to, struct fc_desc_strings rules);
+/* Appends a date; nothing for NULL. */
+void fc_html_day(const struct fc_value_writer *to, const char *date);
+/* Appends "Updated: 3 March 2026". */
+void fc_html_updated(const struct fc_value_writer *to, const char *date);
+/* Appends "1.2 MB". */
+void fc_html_size(const struct fc_value_writer *to, uint64_t bytes);
+
+#endif
