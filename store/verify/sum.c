@@ -13,7 +13,7 @@
 /* Facts are hashed with the entry they are of, not with its number, and added up: the order in
  * which they are met does not matter. */
 
-enum { FACT_CONTESTED = 0x40, FACT_FROM, FACT_UNTIL, FACT_COLUMN = 0x50 /* + enum fc_facet */ };
+enum { FACT_CONTESTED = 0x40, FACT_NUMBER, FACT_COLUMN = 0x50 /* + enum fc_facet */ };
 
 static uint64_t fact(uint64_t entry, uint8_t tag, struct fc_span bytes)
 {
@@ -32,11 +32,12 @@ static void add_place(struct fc_index_sums *sums, uint64_t entry, uint8_t tag, s
     sums->places += fact(entry, tag, bytes);
 }
 
-static void add_day(struct fc_index_sums *sums, uint64_t entry, uint8_t tag, uint32_t day)
+static void add_column(struct fc_index_sums *sums, uint64_t entry, unsigned column, uint32_t value)
 {
-    uint8_t bytes[4];
-    fc_put_be32(bytes, day);
-    add_place(sums, entry, tag, fc_span(bytes, sizeof bytes));
+    uint8_t bytes[5] = {(uint8_t)column};
+    fc_put_be32(bytes + 1, value);
+    if (value != 0)
+        add_place(sums, entry, FACT_NUMBER, fc_span(bytes, sizeof bytes));
 }
 
 /* All that one document's row says. */
@@ -59,8 +60,10 @@ static enum fc_err add_terms(struct fc_index_sums *sums, uint64_t entry, struct 
         add_place(sums, entry, FACT_CONTESTED, (struct fc_span){0});
     if (fc_index_seen(generation, terms.version))
         add_place(sums, entry, FC_INDEX_SET, (struct fc_span){0});
-    add_day(sums, entry, FACT_FROM, terms.from);
-    add_day(sums, entry, FACT_UNTIL, terms.until);
+    uint32_t values[FC_COLUMNS];
+    fc_terms_columns(&terms, values);
+    for (unsigned column = 0; column < FC_COLUMNS; column++)
+        add_column(sums, entry, column, values[column]);
     while (fc_terms_next(&terms.items, &tag, &bytes)) {
         uint64_t sum = fact(entry, tag, bytes);
         if (tag < FC_TIERS) {
@@ -69,8 +72,9 @@ static enum fc_err add_terms(struct fc_index_sums *sums, uint64_t entry, struct 
         } else if (tag < FC_TAG_PROVIDER) {
             sums->facets += sum;
             sums->facet_count++;
-            add_place(sums, entry, (uint8_t)(FACT_COLUMN + tag - FC_TAG_FACET), bytes);
-        } else {
+            if (tag != FC_TAG_FILTER)
+                add_place(sums, entry, (uint8_t)(FACT_COLUMN + tag - FC_TAG_FACET), bytes);
+        } else if (tag != FC_TAG_NUMBER) {
             sums->places += sum;
         }
     }
@@ -345,19 +349,6 @@ static enum fc_err each_written(struct auditing *auditing, struct fc_span key, s
     return FC_OK;
 }
 
-static void add_column(struct auditing *auditing, enum fc_column column, uint64_t entry,
-                       uint32_t value)
-{
-    switch (column) {
-    case FC_COLUMN_FROM:
-        add_day(auditing->sums, entry, FACT_FROM, value);
-        break;
-    case FC_COLUMN_UNTIL:
-        add_day(auditing->sums, entry, FACT_UNTIL, value);
-        break;
-    }
-}
-
 static enum fc_err each_page(struct auditing *auditing, struct fc_span key, struct fc_span value)
 {
     if (key.len != 6 || key.data[1] >= FC_COLUMNS || value.len != (size_t)4 * FC_COLUMN_PAGE)
@@ -367,8 +358,7 @@ static enum fc_err each_page(struct auditing *auditing, struct fc_span key, stru
         uint64_t entry = entry_at(auditing, base + i);
         bool merged = fc_docs_has(auditing->docs, base + i);
         if (entry > 1 && merged)
-            add_column(auditing, (enum fc_column)key.data[1], entry,
-                       fc_get_be32(value.data + 4 * i));
+            add_column(auditing->sums, entry, key.data[1], fc_get_be32(value.data + 4 * i));
     }
     return FC_OK;
 }

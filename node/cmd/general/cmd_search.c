@@ -31,8 +31,8 @@ static const struct fc_option options[] = {
     {"limit", 'n', "COUNT", "Maximum number of entries (default: 20; 0: counts only)",
      FC_NUMBER(limit, FC_QUERY_LIMIT_MAX)},
     {"facets", 'f', "LIST",
-     "Also count by " FC_FACET_DOCUMENT_NAMES
-     "state, provider, participant; a comma-separated list, or all of them if LIST is omitted",
+     "Also count by " FC_FACET_NAMES
+     "as a comma-separated list, or by all of them if LIST is omitted",
      FC_TEXT(facet_names), .flags = OPTION_ARG_OPTIONAL},
     {"exact", 'e', NULL, "Match only entries with all the words, as typed or inflected",
      FC_FLAG(exact)},
@@ -51,9 +51,7 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     const char *facets = input->facet_names;
     if (facets && !fc_search_facets(fc_span_str(facets[0] ? facets : "all"), &input->facets)) {
-        argp_error(state,
-                   "invalid --facets \"%s\": the facets are " FC_FACET_DOCUMENT_NAMES
-                   "state, provider and participant",
+        argp_error(state, "invalid --facets \"%s\": the facets are " FC_FACET_NAMES "or all",
                    facets);
     }
     if (input->follow && (input->cursor || facets)) {
@@ -539,12 +537,18 @@ const struct fc_command fc_command_search = {
             "participants offer is shown once, with all of them; --json lists each separately. "
             "Syntax: a AND b requires both, a OR b either, NOT a or -a excludes a word, \"in "
             "quotes\" is an exact phrase, stor* a prefix, and wrod~ tolerates typos. Fields are "
-            "name, keyword, provider, description, " FC_FACET_DOCUMENT_NAMES
-            "state, participant, valid-from, valid-until and key, as in country:FR,DE "
-            "valid-until:>=2027-01-01. Put -- before the query if it begins with a minus. Results "
-            "are sorted by relevance unless you add sort:newest, oldest, name or -name. --follow "
-            "skips existing entries and prints those that arrive from now on, even across a "
-            "restart of the node; with --json, one object per line.",
+            "name, keyword, description, " FC_FACET_NAMES FC_FILTER_TABLE(
+                FC_FACET_NAME_COMMA) "valid-from, valid-until and key, as in license:open "
+                                     "format:csv,json modified:>=2024 "
+                                     "place:Spain price:<100EUR. country is the provider's; place "
+                                     "is what the data covers. "
+                                     "Put -- before the query if it begins with a minus. Results "
+                                     "are sorted by relevance "
+                                     "unless you add sort:modified, -modified, newest, oldest, "
+                                     "name or -name. --follow "
+                                     "skips existing entries and prints those that arrive from now "
+                                     "on, even across a "
+                                     "restart of the node; with --json, one object per line.",
     .example = "fedcat search 'health provider:ovh country:FR \"object storage\" -beta'",
     .options = options,
     .check = check,

@@ -274,20 +274,19 @@ static void note_state(const struct feed *feed, struct fc_span body)
 /* Parses and runs the query. False: a response has already been sent. */
 static bool run(struct feed *feed)
 {
-    static const char *const names[] = {FC_FACET_TABLE(FC_FACET_NAME) "q", "limit", "cursor",
-                                        "lang", NULL};
+    static const char *const names[] = {FC_SEARCH_FILTER_NAMES "q", "limit", "cursor", "lang",
+                                        NULL};
     struct fc_http_call *call = feed->call;
     struct fc_query query;
     fc_query_init(&query);
     query.sort = FC_QUERY_NEWEST;
     if (!fc_http_query_only(call, names) ||
-        !fc_http_query_count(call, "limit", FC_QUERY_LIMIT_MAX, &feed->limit) ||
-        !fc_search_values(call)) {
+        !fc_http_query_count(call, "limit", FC_QUERY_LIMIT_MAX, &feed->limit)) {
         return false;
     }
-    if (!fc_search_params_read(call, &query, &feed->query)) {
-        fc_http_fail(call, 400, "QUERY",
-                     "The search is too complex, or names a field without a valid value.");
+    struct fc_search_filters filters = {.address = &feed->query};
+    if (!fc_search_params_read(call, &query, &filters)) {
+        fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
         return false;
     }
     query.sort = FC_QUERY_NEWEST; /* overrides any sort in the query text */

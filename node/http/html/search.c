@@ -202,7 +202,8 @@ void fc_page_search(struct fc_http_call *call)
     }
     fc_page_begin(call, &page);
     fc_query_init(&query);
-    bool good = fc_search_params_read(call, &query, &page.feed), any = page.feed.len > 0;
+    struct fc_search_filters filters = {.from_form = true, .address = &page.feed};
+    bool good = fc_search_params_read(call, &query, &filters), any = page.feed.len > 0;
     (void)fc_http_query(call, "q", &text);
     fc_buf_text(&page.path, any ? "/search?" : "/");
     fc_buf_append(&page.path, page.feed.data, page.feed.len);

@@ -2,13 +2,10 @@
 #ifndef FC_NODE_HTTP_HTML_SEARCH_PARAMS_H
 #define FC_NODE_HTTP_HTML_SEARCH_PARAMS_H
 
-#include "node/http/server/http.h"
-#include "store/search/run/query.h"
+#include "node/http/v1/search_filters.h"
 
-/* Adds the text and the selected facet values to `query`, and appends them to `address`,
- * percent-encoded and in a fixed order, so that equal searches have equal URLs. False: a value is
- * invalid, or the search is too complex. */
+/* Adds the text and the filters to `query`, as fc_search_filters_read does for the filters. */
 bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *query,
-                           struct fc_buf *address);
+                           struct fc_search_filters *filters);
 
 #endif

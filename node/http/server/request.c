@@ -106,7 +106,7 @@ bool fc_http_query_count(struct fc_http_call *call, const char *name, uint64_t m
 
 static void refuse_name(struct fc_http_call *call, struct fc_span name, const char *const names[])
 {
-    char known[320] = "";
+    char known[448] = "";
     size_t len = 0;
     for (size_t i = 0; names[i] && len < sizeof known; i++) {
         len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "", names[i]);

@@ -3,6 +3,7 @@
 
 #include "node/control/rpc/signature.h"
 #include "node/http/v1/search_body.h"
+#include "node/http/v1/search_filters.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
 
@@ -36,25 +37,14 @@ static bool read_text(struct fc_http_call *call, struct fc_query *query,
     return false;
 }
 
-/* "kind=service&kind=dataset&country=FR": one of the values of each facet that is named. */
 static bool read_filters(struct fc_http_call *call, struct fc_query *query)
 {
-    for (unsigned i = 0; i < FC_FACETS; i++) {
-        const char *name = fc_facet_name((enum fc_facet)i);
-        struct fc_span value;
-        for (size_t k = 0; fc_http_query_at(call, name, k, &value); k++) {
-            enum fc_query_field field = fc_facet_field((enum fc_facet)i);
-            enum fc_err err = k == 0 ? fc_query_choice(query) : FC_OK;
-            (void)fc_query_value(field, value, &value); /* there is one: fc_search_values */
-            if (err == FC_OK) {
-                err = fc_query_term(query, field, fc_query_match_of(field, value), value);
-            }
-            if (!refuse_query(call, err, name)) {
-                return false;
-            }
-        }
+    struct fc_search_filters filters = {0};
+    if (fc_search_filters_read(call, query, &filters)) {
+        return true;
     }
-    return true;
+    fc_http_fail(call, 400, "QUERY", "%s", filters.fault);
+    return false;
 }
 
 /* "facets=kind,country"; "facets=all". */
@@ -66,8 +56,7 @@ static bool read_facets(struct fc_http_call *call, struct fc_query *query)
     }
     if (!fc_search_facets(list, &query->facets)) {
         fc_http_fail(call, 400, "QUERY",
-                     "\"facets\" accepts " FC_FACET_DOCUMENT_NAMES
-                     "state, provider, participant, separated by commas, or all.");
+                     "\"facets\" accepts " FC_FACET_NAMES "separated by commas, or all.");
         return false;
     }
     return true;
@@ -76,10 +65,10 @@ static bool read_facets(struct fc_http_call *call, struct fc_query *query)
 static bool read_sort(struct fc_http_call *call, struct fc_query *query)
 {
     struct fc_span value;
-    if (!fc_http_query(call, "sort", &value) || fc_search_sort(value, &query->sort)) {
+    if (!fc_http_query(call, "sort", &value) || fc_query_sort_find(value, &query->sort)) {
         return true;
     }
-    fc_http_fail(call, 400, "QUERY", "\"sort\" must be best, newest, oldest, name or -name.");
+    fc_http_fail(call, 400, "QUERY", "\"sort\" must be " FC_QUERY_SORT_NAMES ".");
     return false;
 }
 
@@ -116,7 +105,7 @@ static bool read_manner(struct fc_http_call *call, struct fc_query *query)
 static bool read_query(struct fc_http_call *call, struct fc_query *query,
                        struct fc_query_fault *note)
 {
-    static const char *const names[] = {FC_FACET_TABLE(FC_FACET_NAME) "q",
+    static const char *const names[] = {FC_SEARCH_FILTER_NAMES "q",
                                         "facets",
                                         "facet_values",
                                         "sort",
@@ -131,8 +120,8 @@ static bool read_query(struct fc_http_call *call, struct fc_query *query,
     uint64_t limit = 20, offset = 0, values = 0;
     fc_query_init(query);
     if (!fc_http_query_only(call, names) || !read_text(call, query, note) ||
-        !fc_search_values(call) || !read_filters(call, query) || !read_facets(call, query) ||
-        !read_sort(call, query) || !read_manner(call, query) ||
+        !read_filters(call, query) || !read_facets(call, query) || !read_sort(call, query) ||
+        !read_manner(call, query) ||
         !fc_http_query_uint(call, "limit", FC_QUERY_LIMIT_MAX, &limit) ||
         !fc_http_query_uint(call, "offset", FC_QUERY_OFFSET_MAX, &offset) ||
         !fc_http_query_uint(call, "facet_values", FC_QUERY_FACET_VALUES_MAX, &values)) {

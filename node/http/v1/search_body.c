@@ -7,6 +7,7 @@
 #include "node/http/v1/search_form.h"
 #include "store/json/json.h"
 #include "store/search/parse/days.h"
+#include "store/search/parse/fields.h"
 
 struct reading {
     struct fc_search_body *out;
@@ -25,18 +26,6 @@ __attribute__((format(printf, 3, 4))) static void fail(struct reading *r, enum f
     va_start(list, format);
     vsnprintf(r->fault, FC_SEARCH_FAULT_BYTES, format, list);
     va_end(list);
-}
-
-bool fc_search_sort(struct fc_span name, enum fc_query_sort *sort)
-{
-    static const char *const names[] = {"best", "newest", "oldest", "name", "-name"};
-    for (unsigned i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (fc_span_eq(name, fc_span_str(names[i]))) {
-            *sort = (enum fc_query_sort)i;
-            return true;
-        }
-    }
-    return false;
 }
 
 /* -- values ------------------------------------------------------------------------------------ */
@@ -87,7 +76,7 @@ static void only(struct reading *r, const struct fc_json_value *object, const ch
             i++;
         }
         if (!names[i]) {
-            char known[128] = "";
+            char known[192] = "";
             size_t len = 0;
             for (i = 0; names[i] && len < sizeof known; i++) {
                 len += (size_t)snprintf(known + len, sizeof known - len, "%s%s", i ? ", " : "",
@@ -153,8 +142,8 @@ static bool days_of(struct reading *r, const struct fc_json_value *term, const c
 static struct fc_span known_of(struct reading *r, enum fc_query_field field, struct fc_span value)
 {
     if (r->err == FC_OK && !fc_query_value(field, value, &value)) {
-        fail(r, FC_E_FORMAT, "\"%s\" must be one of %s, not \"%.*s\".", fc_query_field_name(field),
-             fc_query_values(field), (int)(value.len < 40 ? value.len : 40),
+        fail(r, FC_E_FORMAT, "\"%s\" must be %s, not \"%.*s\".", fc_query_field_name(field),
+             fc_query_advice(field), (int)(value.len < 40 ? value.len : 40),
              (const char *)value.data);
     }
     return value;
@@ -183,6 +172,9 @@ static void read_range(struct reading *r, const struct fc_json_value *term,
         fail(r, FC_E_FORMAT, "\"%s\" requires \"from\", \"to\" or both.",
              fc_query_field_name(field));
     }
+    if (from > to && fc_query_is_date(field)) {
+        fail(r, FC_E_FORMAT, "\"from\" is later than \"to\": swap the dates.");
+    }
     if (r->err == FC_OK) {
         take(r, fc_query_range(&r->out->query, field, from, to), field);
     }
@@ -192,7 +184,7 @@ static void read_term(struct reading *r, const struct fc_json_value *term)
 {
     static const char *const names[] = {"field", "match", "value", NULL};
     enum fc_query_field field = field_of(r, term);
-    if (field == FC_QUERY_VALID_FROM || field == FC_QUERY_VALID_UNTIL) {
+    if (fc_query_is_day(field) || (fc_query_is_date(field) && !fc_json_get(term, "value"))) {
         read_range(r, term, field);
         return;
     }
@@ -286,8 +278,7 @@ static void read_facets(struct reading *r, const struct fc_json_value *facets)
         struct fc_span name = text_of(r, fc_json_at(facets, i), "A facet");
         if (r->err == FC_OK && (name.len == 0 || memchr(name.data, ',', name.len) ||
                                 !fc_search_facets(name, &r->out->query.facets))) {
-            fail(r, FC_E_FORMAT,
-                 "\"facets\" accepts " FC_FACET_DOCUMENT_NAMES "state, provider, participant.");
+            fail(r, FC_E_FORMAT, "\"facets\" accepts " FC_FACET_NAMES "or all.");
         }
     }
 }
@@ -314,8 +305,8 @@ static void read_page(struct reading *r, const struct fc_json_value *body)
         query->facet_values = number_of(r, value, "\"facet_values\"", FC_QUERY_FACET_VALUES_MAX);
     }
     if ((value = fc_json_get(body, "sort")) &&
-        !fc_search_sort(text_of(r, value, "\"sort\""), &query->sort)) {
-        fail(r, FC_E_FORMAT, "\"sort\" must be best, newest, oldest, name or -name.");
+        !fc_query_sort_find(text_of(r, value, "\"sort\""), &query->sort)) {
+        fail(r, FC_E_FORMAT, "\"sort\" must be " FC_QUERY_SORT_NAMES ".");
     }
     if ((value = fc_json_get(body, "limit"))) {
         query->limit = number_of(r, value, "\"limit\"", FC_QUERY_LIMIT_MAX);

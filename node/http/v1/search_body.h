@@ -5,7 +5,7 @@
 
 #include "store/search/run/query.h"
 
-enum { FC_SEARCH_BODY_BYTES_MAX = 64 * 1024, FC_SEARCH_FAULT_BYTES = 240 };
+enum { FC_SEARCH_BODY_BYTES_MAX = 64 * 1024, FC_SEARCH_FAULT_BYTES = 320 };
 
 struct fc_search_body {
     struct fc_query query; /* its cursor lies in `cursor`: not to be copied */
@@ -16,7 +16,5 @@ struct fc_search_body {
  * do, as a sentence. */
 FC_MUST_USE enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out,
                                             char fault[FC_SEARCH_FAULT_BYTES]);
-/* "best", "newest", "oldest", "name", "-name"; false: it is none. */
-bool fc_search_sort(struct fc_span name, enum fc_query_sort *sort);
 
 #endif

@@ -12,6 +12,9 @@
 static unsigned find_facet(struct fc_span name)
 {
     unsigned i = 0;
+    if (fc_span_eq(name, fc_span_str("licence"))) {
+        return FC_FACET_LICENSE;
+    }
     while (i < FC_FACETS && !fc_span_eq(name, fc_span_str(fc_facet_name((enum fc_facet)i)))) {
         i++;
     }
@@ -34,24 +37,6 @@ bool fc_search_facets(struct fc_span list, uint32_t *facets)
         *facets |= 1u << facet;
         len += comma != NULL;
         list = fc_span(list.data + len, list.len - len);
-    }
-    return true;
-}
-
-bool fc_search_values(struct fc_http_call *call)
-{
-    struct fc_span value, known;
-    for (unsigned i = 0; i < FC_FACETS; i++) {
-        const char *name = fc_facet_name((enum fc_facet)i);
-        enum fc_query_field field = fc_facet_field((enum fc_facet)i);
-        for (size_t k = 0; fc_http_query_at(call, name, k, &value); k++) {
-            if (!fc_query_value(field, value, &known)) {
-                fc_http_fail(call, 400, "QUERY", "\"%s\" must be one of %s, not \"%.*s\".", name,
-                             fc_query_values(field), (int)(value.len < 40 ? value.len : 40),
-                             (const char *)value.data);
-                return false;
-            }
-        }
     }
     return true;
 }

@@ -9,9 +9,6 @@
 /* "kind,country", or "all", as bits of 1 << enum fc_facet added to `facets`; false: one is unknown.
  */
 bool fc_search_facets(struct fc_span list, uint32_t *facets);
-/* Whether there are such values as a request's query wants of facets. False: it has been answered.
- */
-bool fc_search_values(struct fc_http_call *call);
 /* One hit as an object; `standing`: what status lists say of its credential, or NULL for nothing.
  * `root`: the server's, below which its entry and its page are; NULL: there is no server, and
  * neither has addresses. */

@@ -2,8 +2,14 @@
 
 #include <string.h>
 
+#include "store/base/ascii.h"
+#include "store/base/pack.h"
+#include "store/base/percent.h"
 #include "store/base/quick_hash.h"
+#include "store/document/country.h"
 #include "store/document/text.h"
+#include "store/index/analyser/filter_values.h"
+#include "store/index/analyser/range_terms.h"
 
 /* Appends an item unless the document has it. Returns whether it was new. */
 static bool add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)
@@ -27,33 +33,206 @@ static bool add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span b
     return true;
 }
 
-static bool add_facet(struct fc_analyser *analyser, enum fc_facet facet, const char *text)
+static bool add_value(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span value)
+{
+    return add_once(analyser, (uint8_t)(FC_TAG_FACET + facet), value);
+}
+
+static bool add_filter(struct fc_analyser *analyser, unsigned kind, struct fc_span value)
+{
+    struct fc_filter_item item = fc_filter_item(kind, value);
+    return value.len > 0 && add_once(analyser, FC_TAG_FILTER, fc_span(item.bytes, item.len));
+}
+
+/* Another name that the entry is found by, but not counted under. Returns whether it was new. */
+static bool add_alias(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span text)
+{
+    char key[FC_INDEX_VALUE_BYTES];
+    size_t len = fc_facet_values_get(&analyser->values, facet, text, key);
+    return add_filter(analyser, facet, fc_span(key, len));
+}
+
+/* For the facets whose values are counted in folded form. */
+static void add_folded(struct fc_analyser *analyser, enum fc_facet facet, const char *text)
 {
     char value[FC_INDEX_VALUE_BYTES];
     if (!text)
-        return false;
+        return;
     if (fc_iri_ok(text))
         text = fc_iri_local(text);
     size_t len = fc_facet_values_get(&analyser->values, facet, fc_span_str(text), value);
-    return add_once(analyser, (uint8_t)(FC_TAG_FACET + facet), fc_span(value, len));
+    add_value(analyser, facet, fc_span(value, len));
+}
+
+/* The summary has the first few of a list; the description has the rest. */
+static void add_summarised(struct fc_analyser *analyser, enum fc_facet facet, char *const *texts,
+                           uint32_t count, uint32_t count_max, struct fc_desc_values all)
+{
+    for (uint32_t i = 0; i < count; i++)
+        add_folded(analyser, facet, texts[i]);
+    for (uint32_t i = 0; count == count_max && i < all.count; i++)
+        add_folded(analyser, facet,
+                   all.items[i].iri ? all.items[i].iri
+                                    : fc_desc_value_name(&all.items[i], NULL, NULL));
+}
+
+/* An entry that declares no language is in those of its titles. */
+static void add_languages(struct fc_analyser *analyser, const struct fc_document *document)
+{
+    const struct fc_description *about = &document->about;
+    add_folded(analyser, FC_FACET_LANGUAGE, document->language);
+    for (uint32_t i = 0; i < about->languages.count; i++) {
+        const struct fc_desc_value *value = &about->languages.items[i];
+        add_folded(analyser, FC_FACET_LANGUAGE,
+                   value->code ? value->code->code : fc_desc_value_name(value, NULL, NULL));
+    }
+    for (uint32_t i = 0; about->languages.count == 0 && i < about->titles.count; i++)
+        add_folded(analyser, FC_FACET_LANGUAGE, about->titles.items[i].language);
+}
+
+static void add_place_words(struct fc_analyser *analyser, struct fc_span name)
+{
+    struct fc_word_reader reader = fc_word_reader(name);
+    struct fc_word word;
+    while (fc_word_next(&reader, &word))
+        add_filter(analyser, FC_FILTER_PLACE_WORD, fc_span(word.text, word.len));
+}
+
+/* A name without a code is found in folded form and, if `counted`, counted as it is written. */
+static void add_name(struct fc_analyser *analyser, enum fc_facet facet, const char *text,
+                     bool counted)
+{
+    char shortened[FC_INDEX_VALUE_BYTES];
+    struct fc_span whole = fc_span_str(text), name = fc_facet_text(facet, whole);
+    struct fc_buf decoded = {0};
+    bool is_url = name.len < whole.len;
+    if (is_url && memchr(name.data, '%', name.len)) {
+        enum fc_err err = fc_percent_decode(name, false, &decoded);
+        analyser->terms.failed |= err == FC_E_NOMEM;
+        if (err == FC_OK && fc_utf8_valid(fc_buf_span(&decoded))) {
+            add_alias(analyser, facet, name);
+            name = fc_buf_span(&decoded);
+        }
+    }
+    if (add_alias(analyser, facet, name) && counted)
+        add_value(analyser, facet, fc_facet_shorten(name, shortened));
+    if (facet == FC_FACET_PLACE && !(is_url && memchr(name.data, '/', name.len)))
+        add_place_words(analyser, name);
+    fc_buf_finish(&decoded);
+}
+
+static void add_names(struct fc_analyser *analyser, enum fc_facet facet,
+                      const struct fc_desc_value *value, const char *language)
+{
+    const struct fc_desc_text *label = fc_desc_text_for(value->labels, NULL, language);
+    if (label)
+        add_name(analyser, facet, label->text, true);
+    for (uint32_t i = 0; i < value->labels.count; i++)
+        if (&value->labels.items[i] != label)
+            add_name(analyser, facet, value->labels.items[i].text, false);
+    if (value->iri)
+        add_name(analyser, facet, value->iri, !label);
+}
+
+static void add_coded(struct fc_analyser *analyser, enum fc_facet facet,
+                      struct fc_desc_values values, const char *language)
+{
+    bool closed = facet == FC_FACET_ACCESS || facet == FC_FACET_HVD;
+    for (uint32_t i = 0; i < values.count; i++) {
+        const struct fc_code *code = values.items[i].code;
+        /* A high-value subcategory is counted under its category. */
+        bool broader = facet == FC_FACET_HVD && code && code->family;
+        if (code)
+            add_value(analyser, facet, fc_span_str(broader ? code->family : code->code));
+        else if (closed)
+            add_value(analyser, facet, fc_span_str("other"));
+        else
+            add_names(analyser, facet, &values.items[i], language);
+        if (code && code->family)
+            add_alias(analyser, facet, fc_span_str(broader ? code->code : code->family));
+    }
+}
+
+static void add_open(struct fc_analyser *analyser, struct fc_desc_values licenses)
+{
+    uint32_t open = 0;
+    for (uint32_t i = 0; i < licenses.count; i++)
+        open += licenses.items[i].code && licenses.items[i].code->open;
+    if (licenses.count > 0)
+        add_value(analyser, FC_FACET_OPEN,
+                  fc_span_str(open == licenses.count ? "yes"
+                              : open > 0             ? "partly"
+                                                     : "no"));
+}
+
+/* Adds a text that is a country's code; false: it is none. */
+static bool add_country(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span text)
+{
+    const char *code = text.len == 2 && fc_ascii_upper(text.data[0]) && fc_ascii_upper(text.data[1])
+                           ? fc_country_find(text)
+                           : NULL;
+    if (code)
+        add_value(analyser, facet, fc_span_str(code));
+    return code != NULL;
+}
+
+/* A region counts for its country too, where its IRI tells which that is. */
+static void add_country_of_region(struct fc_analyser *analyser, const char *iri)
+{
+    static const struct {
+        const char *part, *country; /* NULL: the first two letters of the last segment */
+    } registers[] = {{"/nuts/", NULL},
+                     {"//dcat-ap.de/def/politicalGeocoding/", "DE"},
+                     {"//datos.gob.es/recurso/sector-publico/territorio/", "ES"}};
+    for (size_t i = 0; i < sizeof registers / sizeof registers[0]; i++) {
+        if (!strstr(iri, registers[i].part))
+            continue;
+        const char *code = registers[i].country ? registers[i].country : fc_iri_local(iri);
+        add_country(analyser, FC_FACET_PLACE, fc_span(code, strnlen(code, 2)));
+    }
+}
+
+static void add_places(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    for (uint32_t i = 0; i < about->places.count; i++) {
+        const struct fc_desc_value *place = &about->places.items[i];
+        if (place->labels.count > 0 &&
+            add_country(analyser, FC_FACET_PLACE, fc_span_str(place->labels.items[0].text)))
+            continue;
+        add_names(analyser, FC_FACET_PLACE, place, about->language);
+        if (place->iri)
+            add_country_of_region(analyser, place->iri);
+    }
+    for (uint32_t i = 0; i < about->hosting.count; i++)
+        if (!add_country(analyser, FC_FACET_HOSTING, fc_span_str(about->hosting.items[i])))
+            add_name(analyser, FC_FACET_HOSTING, about->hosting.items[i], true);
+}
+
+static void add_price(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    double amount;
+    bool priced = fc_range_price(about, &amount);
+    if (priced || about->free == FC_DESC_NO)
+        add_value(analyser, FC_FACET_PRICE, fc_span_str(priced && amount <= 0 ? "free" : "paid"));
 }
 
 void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document *document)
 {
-    const struct {
-        enum fc_facet facet;
-        char *const *texts;
-        uint32_t count;
-    } facets[] = {
-#define ONE(member)                        &document->member, 1
-#define MANY(member)                       document->member##s, document->member##_count
-#define FACET(id, name, other, found, ...) {FC_FACET_##id, found},
-        FC_FACET_DOCUMENT_TABLE(FACET)
-#undef FACET
-#undef MANY
-#undef ONE
-    };
-    for (size_t i = 0; i < sizeof facets / sizeof facets[0]; i++)
-        for (uint32_t k = 0, added = 0; k < facets[i].count && added < FC_INDEX_FACETS_MAX; k++)
-            added += add_facet(analyser, facets[i].facet, facets[i].texts[k]);
+    const struct fc_description *about = &document->about;
+    add_folded(analyser, FC_FACET_KIND, document->kind);
+    add_folded(analyser, FC_FACET_COUNTRY, document->country);
+    add_summarised(analyser, FC_FACET_THEME, document->themes, document->theme_count,
+                   FC_DOCUMENT_WORDS_MAX, about->themes);
+    add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count,
+                   FC_DOCUMENT_LABELS_MAX, about->certifications);
+    add_languages(analyser, document);
+    add_coded(analyser, FC_FACET_LICENSE, about->licenses, about->language);
+    add_open(analyser, about->licenses);
+    add_coded(analyser, FC_FACET_FORMAT, about->formats, about->language);
+    add_coded(analyser, FC_FACET_ACCESS, about->access_rights, about->language);
+    add_coded(analyser, FC_FACET_LEGISLATION, about->legislation, about->language);
+    add_coded(analyser, FC_FACET_HVD, about->hvd_categories, about->language);
+    add_places(analyser, about);
+    add_price(analyser, about);
+    fc_range_terms_add(&analyser->terms, about);
 }

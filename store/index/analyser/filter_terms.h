@@ -1,4 +1,4 @@
-/* Filter terms: the facet values that an entry is counted and filtered by. */
+/* Filter terms: the facet values, dates and numbers that an entry is counted and filtered by. */
 #ifndef FC_STORE_INDEX_ANALYSER_FILTER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_FILTER_TERMS_H
 

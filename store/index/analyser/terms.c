@@ -1,5 +1,7 @@
 #include "store/index/analyser/terms.h"
 
+#include <string.h>
+
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms)
 {
     fc_put_be32(out, terms->generation);
@@ -20,6 +22,24 @@ enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out)
     out->until = fc_get_be32(row.data + 17);
     out->items = fc_span(row.data + FC_TERMS_HEAD, row.len - FC_TERMS_HEAD);
     return FC_OK;
+}
+
+void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS])
+{
+    if (bytes.len == 5 && bytes.data[0] < FC_COLUMNS)
+        values[bytes.data[0]] = fc_get_be32(bytes.data + 1);
+}
+
+void fc_terms_columns(const struct fc_terms *terms, uint32_t values[FC_COLUMNS])
+{
+    struct fc_span items = terms->items, bytes;
+    uint8_t tag;
+    memset(values, 0, FC_COLUMNS * sizeof *values);
+    values[FC_COLUMN_FROM] = terms->from;
+    values[FC_COLUMN_UNTIL] = terms->until;
+    while (fc_terms_next(&items, &tag, &bytes))
+        if (tag == FC_TAG_NUMBER)
+            fc_terms_number(bytes, values);
 }
 
 bool fc_terms_next(struct fc_span *items, uint8_t *tag, struct fc_span *bytes)

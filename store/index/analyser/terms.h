@@ -11,27 +11,45 @@ enum fc_facet {
     FC_FACET_TABLE(FC_FACET_ENUM)
 #undef FC_FACET_ENUM
 };
-enum { FC_FACETS = FC_FACET_PARTICIPANT + 1, FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
+enum { FC_FACETS = FC_FACET_PRICE + 1, FC_FACETS_ALL = (1 << FC_FACETS) - 1 };
 
 enum {
     FC_INDEX_TERMS_MAX = 32768, /* per document; the rest is not indexed */
-    FC_INDEX_FACETS_MAX = 8,    /* values of one facet of one document */
-    FC_INDEX_VALUE_BYTES = 64,  /* of a facet value; longer ones are truncated */
+    FC_INDEX_VALUE_BYTES = 112, /* of a facet value; see fc_facet_shorten */
     FC_INDEX_PROVIDER_BYTES = 120,
     FC_INDEX_NAME_BYTES = 32,     /* of a folded name, for lookup */
     FC_INDEX_WRITTEN_BYTES = 255, /* of a name as written, for sorting */
 };
 #define FC_DAY_ZERO 0x40000000
 
+/* Columns: a number for each document, for ranges and sorting. 0: not specified. */
+enum fc_column {
+    FC_COLUMN_FROM, /* days + FC_DAY_ZERO, as are the next five */
+    FC_COLUMN_UNTIL,
+    FC_COLUMN_ISSUED,
+    FC_COLUMN_MODIFIED,
+    FC_COLUMN_START, /* of the time covered */
+    FC_COLUMN_END,
+    FC_COLUMN_MODIFIED_AT, /* Unix seconds */
+    FC_COLUMN_WEST,        /* fc_column_of_degrees */
+    FC_COLUMN_SOUTH,
+    FC_COLUMN_EAST, /* a full turn more if the box crosses the antimeridian */
+    FC_COLUMN_NORTH,
+    FC_COLUMN_PRICE, /* fc_column_of_price */
+};
+enum { FC_COLUMNS = FC_COLUMN_PRICE + 1 };
+
 /* Encoded terms: a header and items (tag, length, bytes); tags 0..FC_TIERS-1 are words. */
 enum {
-    FC_TAG_FACET = 0x10, /* + enum fc_facet */
-    FC_TAG_PROVIDER = 0x20,
-    FC_TAG_NAME = 0x21,
-    FC_TAG_WRITTEN_NAME = 0x22,
+    FC_TAG_FACET = 0x10,  /* + enum fc_facet */
+    FC_TAG_FILTER = 0x2f, /* stored like a facet's value, but not counted (filter_values.h) */
+    FC_TAG_PROVIDER = 0x30,
+    FC_TAG_NAME = 0x31,
+    FC_TAG_WRITTEN_NAME = 0x32,
+    FC_TAG_NUMBER = 0x33, /* a column and its value, 32 bits */
     FC_TERMS_HEAD = 21,
 };
-_Static_assert(FC_TAG_FACET + FC_FACETS <= FC_TAG_PROVIDER, "every facet has a tag");
+_Static_assert(FC_TAG_FACET + FC_FACETS <= FC_TAG_FILTER, "every facet has a tag");
 struct fc_terms {
     uint32_t generation;
     fc_version version;
@@ -41,6 +59,9 @@ struct fc_terms {
 };
 FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out);
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);
+void fc_terms_columns(const struct fc_terms *terms, uint32_t values[FC_COLUMNS]);
+/* Sets the value that an FC_TAG_NUMBER item has. */
+void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS]);
 /* False at the end. */
 bool fc_terms_next(struct fc_span *items, uint8_t *tag, struct fc_span *bytes);
 

@@ -5,6 +5,7 @@
 #include "store/base/quick_hash.h"
 #include "store/document/country.h"
 #include "store/index/analyser/analyser.h"
+#include "store/index/analyser/filter_values.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/text/theme.h"
 
@@ -20,12 +21,22 @@ void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]
 size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
                             char out[FC_INDEX_VALUE_BYTES])
 {
+    char shortened[FC_INDEX_VALUE_BYTES];
+    const struct fc_code *listed = fc_facet_code(facet, text);
     const char *code = NULL;
-    if (facet == FC_FACET_COUNTRY)
+    if (listed) {
+        size_t len = strnlen(listed->code, FC_INDEX_VALUE_BYTES);
+        memcpy(out, listed->code, len);
+        return len;
+    }
+    if (facet >= FC_FACET_LICENSE)
+        text = fc_facet_text(facet, text);
+    else if (facet == FC_FACET_COUNTRY)
         code = fc_country_find(text);
     else if (facet == FC_FACET_THEME && fc_may_be_named(text))
         code = fc_theme_find(text);
-    size_t len = fc_fold(code ? fc_span_str(code) : text, out, FC_INDEX_VALUE_BYTES);
+    size_t len = fc_fold(code ? fc_span_str(code) : fc_facet_shorten(text, shortened), out,
+                         FC_INDEX_VALUE_BYTES);
     if (facet == FC_FACET_COUNTRY)
         for (size_t i = 0; i < len; i++)
             if (out[i] >= 'a' && out[i] <= 'z')

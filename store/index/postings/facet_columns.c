@@ -1,14 +1,19 @@
 #include "store/index/postings/facet_columns.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "store/base/reserve.h"
 #include "store/index/postings/merge_priv.h"
 
-enum { UNIT = 8, LIST_UNITS = (4 + 4 * FC_INDEX_FACETS_MAX + UNIT - 1) / UNIT };
-/* Facets of documents, of several values each; a provider and a participant of one. */
-_Static_assert(FC_FACET_COLUMNS_DOCS *(FC_FACET_STATE *LIST_UNITS + 2) <= FC_FACET_COLUMNS_FAR,
-               "every list has a place");
+enum { UNIT = 8, SCALES = 20 };
+_Static_assert(FC_FACET_COLUMNS_DOCS *FC_FACETS <= FC_FACET_COLUMNS_FAR, "every list has a place");
+
+static size_t unit_of(const uint8_t *row)
+{
+    return (size_t)UNIT << row[FC_FACET_COLUMNS_SCALE_AT];
+}
 
 struct fc_index_key fc_facet_columns_key(uint32_t doc)
 {
@@ -17,16 +22,17 @@ struct fc_index_key fc_facet_columns_key(uint32_t doc)
 
 bool fc_facet_columns_valid(struct fc_span row)
 {
-    return row.len >= FC_FACET_COLUMNS_BYTES && (row.len - FC_FACET_COLUMNS_BYTES) % UNIT == 0;
+    return row.len >= FC_FACET_COLUMNS_BYTES && row.data[FC_FACET_COLUMNS_SCALE_AT] < SCALES &&
+           (row.len - FC_FACET_COLUMNS_BYTES) % UNIT == 0;
 }
 
 enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code, struct fc_span *numbers)
 {
-    size_t at = FC_FACET_COLUMNS_BYTES + (size_t)UNIT * (code & (FC_FACET_COLUMNS_FAR - 1));
+    size_t at = FC_FACET_COLUMNS_BYTES + unit_of(row.data) * (code & (FC_FACET_COLUMNS_FAR - 1));
     if (code < FC_FACET_COLUMNS_FAR || at + 4 > row.len)
         return FC_E_CORRUPT;
     uint32_t count = fc_facet_columns_number(fc_span(row.data + at, 4), 0);
-    if (count == 0 || count > FC_INDEX_FACETS_MAX || (size_t)4 * count > row.len - at - 4)
+    if (count == 0 || (size_t)4 * count > row.len - at - 4)
         return FC_E_CORRUPT;
     *numbers = fc_span(row.data + at + 4, (size_t)4 * count);
     return FC_OK;
@@ -45,79 +51,117 @@ static void set_code(struct fc_buf *page, uint32_t place, unsigned facet, uint32
     at[1] = (uint8_t)(code >> 8);
 }
 
-enum fc_err fc_facet_columns_clear(struct fc_buf *page)
+enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale)
 {
     static const uint8_t none[FC_FACET_COLUMNS_BYTES];
     fc_buf_clear(page);
     fc_buf_append(page, none, sizeof none);
+    if (!page->failed)
+        page->data[FC_FACET_COLUMNS_SCALE_AT] = (uint8_t)scale;
     return fc_buf_check(page);
 }
 
 enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
                                  const uint32_t *numbers, size_t count)
 {
-    uint8_t list[UNIT * LIST_UNITS] = {0};
-    assert(place < FC_FACET_COLUMNS_DOCS && facet < FC_FACETS && count <= FC_INDEX_FACETS_MAX);
+    assert(place < FC_FACET_COLUMNS_DOCS && facet < FC_FACETS);
     if (count == 0 || (count == 1 && numbers[0] < FC_FACET_COLUMNS_FAR)) {
         set_code(page, place, facet, count ? numbers[0] : 0);
         return FC_OK;
     }
-    size_t at = (page->len - FC_FACET_COLUMNS_BYTES) / UNIT;
-    assert(at < FC_FACET_COLUMNS_FAR);
+    size_t unit = unit_of(page->data), at = (page->len - FC_FACET_COLUMNS_BYTES) / unit;
+    size_t len = (4 + 4 * count + unit - 1) / unit * unit;
+    if (at >= FC_FACET_COLUMNS_FAR)
+        return FC_E_BOUND;
+    uint8_t *list = fc_buf_extend(page, len);
+    if (!list)
+        return FC_E_NOMEM;
+    memset(list, 0, len);
     put32(list, (uint32_t)count);
     for (size_t i = 0; i < count; i++)
         put32(list + 4 + 4 * i, numbers[i]);
-    fc_buf_append(page, list, (4 + 4 * count + UNIT - 1) / UNIT * UNIT);
-    if (page->failed)
-        return FC_E_NOMEM;
     set_code(page, place, facet, FC_FACET_COLUMNS_FAR | (uint32_t)at);
     return FC_OK;
 }
 
 /* -- merging ----------------------------------------------------------------------------------- */
 
-/* What those documents have that do not change. */
-static enum fc_err keep(struct fc_buf *page, struct fc_span old, const bool *changed)
+struct numbers { /* scratch space for one list */
+    uint32_t *items;
+    size_t cap;
+};
+
+static enum fc_err keep_list(struct fc_buf *page, uint32_t place, unsigned facet,
+                             struct fc_span list, struct numbers *numbers)
+{
+    size_t count = list.len / 4;
+    if (!fc_reserve(numbers->items, numbers->cap, count, 256))
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++)
+        numbers->items[i] = fc_facet_columns_number(list, i);
+    return fc_facet_columns_set(page, place, facet, numbers->items, count);
+}
+
+/* Copies the values of the documents that do not change. */
+static enum fc_err keep(struct fc_buf *page, struct fc_span old, const bool *changed,
+                        struct numbers *numbers)
 {
     enum fc_err err = fc_facet_columns_valid(old) ? FC_OK : FC_E_CORRUPT;
     for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS && err == FC_OK; place++) {
-        const uint8_t *doc = old.data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * place;
-        for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK && !changed[place]; facet++) {
-            uint32_t code = fc_facet_columns_code(doc, facet), numbers[FC_INDEX_FACETS_MAX];
+        size_t at = (size_t)FC_FACET_COLUMNS_DOC_BYTES * place;
+        if (changed[place])
+            continue;
+        memcpy(page->data + at, old.data + at, FC_FACET_COLUMNS_DOC_BYTES);
+        for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++) {
+            uint32_t code = fc_facet_columns_code(old.data + at, facet);
             struct fc_span list;
-            if (code < FC_FACET_COLUMNS_FAR) {
-                set_code(page, place, facet, code);
+            if (code < FC_FACET_COLUMNS_FAR)
                 continue;
-            }
             err = fc_facet_columns_list(old, code, &list);
-            for (size_t i = 0; err == FC_OK && i < list.len / 4; i++)
-                numbers[i] = fc_facet_columns_number(list, i);
             if (err == FC_OK)
-                err = fc_facet_columns_set(page, place, facet, numbers, list.len / 4);
+                err = keep_list(page, place, facet, list, numbers);
         }
     }
     return err;
 }
 
-static enum fc_err set_doc(const struct fc_merge *merge, const struct fc_merge_doc *doc,
-                           struct fc_buf *page)
+/* The facet that an item is a counted value of; FC_FACETS: none. */
+static unsigned facet_of(const struct fc_merge_target *target)
 {
-    uint32_t numbers[FC_FACETS][FC_INDEX_FACETS_MAX] = {{0}}, counts[FC_FACETS] = {0};
-    enum fc_err err = FC_OK;
+    if (target->tag == FC_TAG_PROVIDER)
+        return FC_FACET_PROVIDER;
+    bool counted =
+        target->tag >= FC_TAG_FACET && target->tag < FC_TAG_FACET + FC_FACETS && target->number > 0;
+    return counted ? (unsigned)(target->tag - FC_TAG_FACET) : FC_FACETS;
+}
+
+/* Groups the document's numbers by facet, with a counting sort. */
+static enum fc_err set_doc(const struct fc_merge *merge, const struct fc_merge_doc *doc,
+                           struct fc_buf *page, struct numbers *numbers)
+{
+    uint32_t place = doc->doc % FC_FACET_COLUMNS_DOCS, counts[FC_FACETS] = {0}, ends[FC_FACETS];
+    uint32_t count = 0;
+    if (!fc_reserve(numbers->items, numbers->cap, (size_t)2 * doc->count + 1, 256))
+        return FC_E_NOMEM;
+    uint32_t *counted = numbers->items + doc->count;
     for (uint32_t i = doc->first; i < doc->first + doc->count; i++) {
-        const struct fc_merge_target *target = &merge->targets[merge->items[i]];
-        unsigned facet = target->tag - FC_TAG_FACET;
-        if (target->tag >= FC_TAG_FACET && facet < FC_FACET_PROVIDER && target->number > 0 &&
-            counts[facet] < FC_INDEX_FACETS_MAX)
-            numbers[facet][counts[facet]++] = target->number;
+        unsigned facet = facet_of(&merge->targets[merge->items[i]]);
+        if (facet == FC_FACETS)
+            continue;
+        counts[facet]++;
+        counted[count++] = merge->items[i];
     }
-    if (doc->provider)
-        numbers[FC_FACET_PROVIDER][counts[FC_FACET_PROVIDER]++] =
-            merge->targets[doc->provider - 1].number;
-    numbers[FC_FACET_PARTICIPANT][counts[FC_FACET_PARTICIPANT]++] = doc->generation;
+    for (uint32_t facet = 0, at = 0; facet < FC_FACETS; at += counts[facet++])
+        ends[facet] = at;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fc_merge_target *target = &merge->targets[counted[i]];
+        numbers->items[ends[facet_of(target)]++] = target->number;
+    }
+    enum fc_err err = fc_facet_columns_set(page, place, FC_FACET_PARTICIPANT, &doc->generation, 1);
     for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++)
-        err = fc_facet_columns_set(page, doc->doc % FC_FACET_COLUMNS_DOCS, facet, numbers[facet],
-                                   counts[facet]);
+        if (counts[facet] > 0)
+            err = fc_facet_columns_set(page, place, facet,
+                                       numbers->items + ends[facet] - counts[facet], counts[facet]);
     return err;
 }
 
@@ -127,20 +171,22 @@ static enum fc_err write_page(struct fc_merge *merge, const struct fc_merge_doc 
     struct fc_buf *page = &merge->index->value;
     struct fc_index_key key = fc_facet_columns_key(docs[0].doc);
     struct fc_span old;
+    struct numbers numbers = {0};
     bool changed[FC_FACET_COLUMNS_DOCS] = {0};
     for (size_t i = 0; i < count; i++)
         changed[docs[i].doc % FC_FACET_COLUMNS_DOCS] = true;
-    enum fc_err cleared = fc_facet_columns_clear(page);
-    if (cleared != FC_OK)
-        return cleared;
-    enum fc_err err = fc_index_row_get(txn, &key, &old);
-    if (err == FC_OK)
-        err = keep(page, old, changed);
-    else if (err == FC_E_MISSING)
-        err = FC_OK;
-    for (size_t i = 0; i < count && err == FC_OK; i++)
-        if (docs[i].in)
-            err = set_doc(merge, &docs[i], page);
+    enum fc_err found = fc_index_row_get(txn, &key, &old), err = FC_E_BOUND;
+    if (found != FC_OK && found != FC_E_MISSING)
+        return found;
+    for (unsigned scale = 0; err == FC_E_BOUND && scale < SCALES; scale++) {
+        err = fc_facet_columns_clear(page, scale);
+        if (err == FC_OK && found == FC_OK)
+            err = keep(page, old, changed, &numbers);
+        for (size_t i = 0; i < count && err == FC_OK; i++)
+            if (docs[i].in)
+                err = set_doc(merge, &docs[i], page, &numbers);
+    }
+    free(numbers.items);
     return err == FC_OK ? fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_buf_span(page))
                         : err;
 }
@@ -211,20 +257,19 @@ struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number)
     return value_key(FC_INDEX_VALUE_NUMBER, facet, bytes, sizeof bytes);
 }
 
-/* One more than the last that is given. */
-static enum fc_err next_number(struct fc_index *index, unsigned facet, uint32_t *number)
+enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number)
 {
     struct fc_index_key after = value_key(FC_INDEX_VALUE_NUMBER, facet + 1, NULL, 0);
     struct fc_kv_cursor *cursor = NULL;
     struct fc_span key, value;
-    *number = 1;
-    enum fc_err err = fc_kv_cursor_open(index->txn, FC_TABLE_INDEX, &cursor);
+    *number = 0;
+    enum fc_err err = fc_kv_cursor_open(txn, FC_TABLE_INDEX, &cursor);
     if (err != FC_OK)
         return err;
     err = fc_kv_seek_before(cursor, fc_index_span(&after), &key, &value);
     if (err == FC_OK && key.len == 6 && key.data[0] == FC_INDEX_VALUE_NUMBER &&
         key.data[1] == facet)
-        *number = fc_get_be32(key.data + 2) + 1;
+        *number = fc_get_be32(key.data + 2);
     fc_kv_cursor_close(cursor);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -260,8 +305,10 @@ enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span
         rows = fc_get_be32(row.data + 4);
     } else if (err != FC_E_MISSING || !has) {
         return err == FC_E_MISSING ? FC_OK : err;
-    } else if ((err = next_number(index, facet, number)) != FC_OK) {
+    } else if ((err = fc_value_last_number(txn, facet, number)) != FC_OK) {
         return err;
+    } else {
+        ++*number;
     }
     if (had == has)
         return FC_OK;

@@ -1,9 +1,10 @@
 /* Facet columns: columnar storage of document facets. Each row holds a page of documents, so that
  * counting facets reads few rows, and only the bytes of the matching documents.
  *
- * A row has a 16-bit code per facet for each of FC_FACET_COLUMNS_DOCS documents, and a tail. Code 0
- * is no value; a code below FC_FACET_COLUMNS_FAR is a value number; any other is the offset in the
- * tail, in 8-byte units, of a list: a count and the numbers, 32 bits each. All little-endian. The
+ * A row has a 16-bit code per facet for each of FC_FACET_COLUMNS_DOCS documents, the scale of the
+ * tail, and the tail. Code 0 is no value; a code below FC_FACET_COLUMNS_FAR is a value number; any
+ * other is the offset in the tail of a list: a count and the numbers, 32 bits each. Offsets are in
+ * units of 8 << scale bytes, so that lists of any length have a place. All little-endian. The
  * number is the state itself for a state, that of row PROVIDER_NUMBER for a provider, the
  * generation for a participant, and otherwise that of row VALUE_NUMBER. */
 #ifndef FC_STORE_INDEX_POSTINGS_FACET_COLUMNS_H
@@ -12,9 +13,10 @@
 #include "store/index/postings/priv.h"
 
 enum {
-    FC_FACET_COLUMNS_DOCS = 1000, /* fits in four store pages, with a tail */
+    FC_FACET_COLUMNS_DOCS = 1000,
     FC_FACET_COLUMNS_DOC_BYTES = 2 * FC_FACETS,
-    FC_FACET_COLUMNS_BYTES = FC_FACET_COLUMNS_DOCS * FC_FACET_COLUMNS_DOC_BYTES,
+    FC_FACET_COLUMNS_SCALE_AT = FC_FACET_COLUMNS_DOCS * FC_FACET_COLUMNS_DOC_BYTES,
+    FC_FACET_COLUMNS_BYTES = FC_FACET_COLUMNS_SCALE_AT + 8, /* without the tail */
     FC_FACET_COLUMNS_FAR = 0x8000,
 };
 
@@ -34,8 +36,9 @@ bool fc_facet_columns_valid(struct fc_span row);
 FC_MUST_USE enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code,
                                               struct fc_span *numbers);
 
-/* For writing: creates an empty page, and sets one document's values for a facet. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_facet_columns_clear(struct fc_buf *page);
+/* For writing: creates an empty page, and sets one document's values for a facet. FC_E_NOMEM;
+ * FC_E_BOUND: the page needs a larger scale. */
+FC_MUST_USE enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale);
 FC_MUST_USE enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned facet,
                                              const uint32_t *numbers, size_t count);
 
@@ -46,6 +49,8 @@ FC_MUST_USE enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint3
 /* -- values' numbers ----------------------------------------------------------------------------*/
 
 struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number);
+/* The highest number that a value of the facet has; 0: it has no values. */
+FC_MUST_USE enum fc_err fc_value_last_number(struct fc_txn *txn, unsigned facet, uint32_t *number);
 /* [w] Records that a FACET row was created or deleted: a value keeps its number while it has any
  * row. */
 FC_MUST_USE enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span value,

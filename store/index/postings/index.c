@@ -13,9 +13,14 @@
 
 static uint32_t fingerprint(struct fc_stemmer *stemmer)
 {
-    const uint32_t parts[] = {FC_INDEX_LAYOUT,        FC_FACETS,
-                              fc_concepts_sum(),      fc_stemmer_fingerprint(stemmer),
-                              fc_words_fingerprint(), fc_contexts_snapshot_fingerprint()};
+    const uint32_t parts[] = {FC_INDEX_LAYOUT,
+                              FC_FACETS,
+                              (uint32_t)fc_codes_version(),
+                              (uint32_t)(fc_codes_version() >> 32),
+                              fc_concepts_sum(),
+                              fc_stemmer_fingerprint(stemmer),
+                              fc_words_fingerprint(),
+                              fc_contexts_snapshot_fingerprint()};
     uint32_t sum = 0;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         sum = (sum ^ parts[i]) * 0x01000193u;

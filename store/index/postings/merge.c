@@ -147,7 +147,9 @@ static enum fc_err note_items(struct fc_merge *merge, struct fc_span items,
     uint8_t tag;
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_terms_next(&items, &tag, &bytes)) {
-        if (tag == FC_TAG_WRITTEN_NAME)
+        if (tag == FC_TAG_NUMBER && merged->in)
+            fc_terms_number(bytes, merged->columns);
+        if (tag == FC_TAG_WRITTEN_NAME || tag == FC_TAG_NUMBER)
             continue; /* the document has it */
         if (tag == FC_TAG_NAME)
             *next_key(merge) = fc_index_key_name(bytes, merged->doc);
@@ -177,8 +179,8 @@ enum fc_err fc_merge_note_row(struct fc_merge *merge, uint32_t doc, struct fc_sp
     struct fc_merge_doc merged = {
         .doc = doc, .generation = terms.generation, .in = in, .kind = kind, .first = first};
     if (in) {
-        merged.from = terms.from;
-        merged.until = terms.until;
+        merged.columns[FC_COLUMN_FROM] = terms.from;
+        merged.columns[FC_COLUMN_UNTIL] = terms.until;
         merged.seen = fc_index_seen(&merge->row, terms.version);
         merged.contested = merge->row.contested && merge->row.state == FC_GENERATION_HELD;
     }
@@ -291,7 +293,7 @@ static enum fc_err write_docs(struct fc_merge *merge, struct fc_merge_target *ta
     if (err == FC_OK && target->tag < FC_TIERS && had != (value->len > 0) &&
         fc_term_is_word(fc_span(key.data + WORD_AT, 1)))
         err = count_word(index, key, !had);
-    if (err == FC_OK && target->tag >= FC_TAG_FACET)
+    if (err == FC_OK && target->tag >= FC_TAG_FACET && target->tag != FC_TAG_FILTER)
         err = fc_value_note(index, key.data[1], fc_span(key.data + 4, key.len - 4), had,
                             value->len > 0, &target->number);
     return err;
@@ -429,19 +431,7 @@ static int compare_generations(const void *a, const void *b)
     return compare_docs(a, b);
 }
 
-static uint32_t column_value(const struct fc_merge_doc *merged, enum fc_column column)
-{
-    if (!merged->in)
-        return 0;
-    switch (column) {
-    case FC_COLUMN_FROM:
-        return merged->from;
-    case FC_COLUMN_UNTIL:
-        return merged->until;
-    }
-    return 0;
-}
-
+/* A page is written only if it changes, so one without values has no row. */
 static enum fc_err write_column(struct fc_merge *merge, const struct fc_merge_doc *docs,
                                 size_t count, enum fc_column column)
 {
@@ -458,9 +448,15 @@ static enum fc_err write_column(struct fc_merge *merge, const struct fc_merge_do
             memcpy(page, row.data, sizeof page);
         else if (err != FC_E_MISSING)
             return err == FC_OK ? FC_E_CORRUPT : err;
-        for (; i < count && docs[i].doc / FC_COLUMN_PAGE == number; i++)
-            fc_put_be32(page + 4 * (docs[i].doc % FC_COLUMN_PAGE), column_value(&docs[i], column));
-        err = fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_span(page, sizeof page));
+        bool changed = false;
+        for (; i < count && docs[i].doc / FC_COLUMN_PAGE == number; i++) {
+            uint8_t *at = page + (size_t)4 * (docs[i].doc % FC_COLUMN_PAGE);
+            changed |= fc_get_be32(at) != docs[i].columns[column];
+            fc_put_be32(at, docs[i].columns[column]);
+        }
+        err = changed
+                  ? fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_span(page, sizeof page))
+                  : FC_OK;
     }
     return err;
 }

@@ -19,9 +19,10 @@ struct fc_merge_target {
     uint32_t last;    /* document that came last + 1 */
     uint8_t tag, key_len;
 };
-struct fc_merge_doc {                                /* one document */
-    uint32_t doc, generation, from, until, provider; /* provider: target + 1 */
-    uint32_t first, count;                           /* its targets, in `items` */
+struct fc_merge_doc {                   /* one document */
+    uint32_t doc, generation, provider; /* provider: target + 1 */
+    uint32_t first, count;              /* its targets, in `items` */
+    uint32_t columns[FC_COLUMNS];
     bool in, seen, contested;
     uint8_t kind; /* of the row it came from */
 };

@@ -35,11 +35,6 @@ enum fc_index_row {
     FC_INDEX_POSTINGS = 'p', /* chunk, tier, term -> documents; these two last: loads append */
 };
 enum { FC_COLUMN_PAGE = 480 }; /* numbers: a value of 1,920 bytes */
-enum fc_column {
-    FC_COLUMN_FROM, /* days + FC_DAY_ZERO; 0: not said */
-    FC_COLUMN_UNTIL,
-};
-enum { FC_COLUMNS = FC_COLUMN_UNTIL + 1 };
 
 enum fc_docs_set { FC_SET_SEEN, FC_SET_CONTESTED };
 

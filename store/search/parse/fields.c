@@ -3,8 +3,10 @@
 #include "store/base/pack.h"
 #include "store/base/text.h"
 #include "store/document/country.h"
+#include "store/index/analyser/filter_values.h"
 #include "store/index/postings/priv.h"
 #include "store/search/parse/fields.h"
+#include "store/search/parse/ranges.h"
 #include "store/search/parse/shown_names.h"
 #include "store/text/iso639.h"
 #include "store/text/value_name.h"
@@ -20,14 +22,15 @@ static const char *const names[FC_QUERY_FIELDS] = {[FC_QUERY_ANY] = "",
                                                    [FC_QUERY_VALID_FROM] = "valid-from",
                                                    [FC_QUERY_VALID_UNTIL] = "valid-until",
                                                    [FC_QUERY_KEY] = "key",
-                                                   FC_FACET_TABLE(FIELD_NAME)};
+                                                   FC_FACET_TABLE(FIELD_NAME)
+                                                       FC_FILTER_TABLE(FIELD_NAME)};
 static const struct {
     const char *name; /* empty: there is none */
     enum fc_query_field field;
 } aliases[] = {{"text", FC_QUERY_DESCRIPTION},
                {"title", FC_QUERY_NAME},
                {"id", FC_QUERY_KEY},
-               FC_FACET_TABLE(FIELD_OTHER)};
+               FC_FACET_TABLE(FIELD_OTHER) FC_FILTER_TABLE(FIELD_OTHER)};
 static const enum fc_query_field facets[FC_FACETS] = {FC_FACET_TABLE(FACET_FIELD)};
 
 const char *fc_query_field_name(enum fc_query_field field)
@@ -92,8 +95,48 @@ static const char *named_value(enum fc_query_field field, struct fc_span value)
     return coded ? coded : fc_language_named(value);
 }
 
+/* Sets `*known` to the second word of the pair whose first word is `value`. */
+static bool find_word(const char *const pairs[], struct fc_span value, struct fc_span *known)
+{
+    for (size_t i = 0; pairs[i]; i += 2)
+        if (same(value, pairs[i])) {
+            *known = fc_span_str(pairs[i + 1]);
+            return true;
+        }
+    return false;
+}
+
+static bool filter_value(enum fc_query_field field, struct fc_span value, struct fc_span *known)
+{
+    static const char *const open[] = {"yes",   "yes", "true",   "yes",    "no", "no",
+                                       "false", "no",  "partly", "partly", NULL};
+    static const char *const price[] = {"free", "free", "paid", "paid", NULL};
+    static const char *const other[] = {"other", "other", NULL}, *const license[] = {"open", "open",
+                                                                                     NULL};
+    struct fc_price_range range;
+    struct fc_bbox box;
+    int32_t low, high;
+    *known = value;
+    if (field == FC_QUERY_OPEN)
+        return find_word(open, value, known);
+    if (field == FC_QUERY_PRICE)
+        return find_word(price, value, known) || fc_range_price_read(value, &range);
+    if (field == FC_QUERY_ACCESS || field == FC_QUERY_HVD)
+        return find_word(other, value, known) ||
+               fc_facet_code(field == FC_QUERY_HVD ? FC_FACET_HVD : FC_FACET_ACCESS, value);
+    if (field == FC_QUERY_BBOX)
+        return fc_range_bbox(value, &box);
+    if (fc_query_is_date(field))
+        return fc_range_days(value, &low, &high) && low <= high;
+    if (field == FC_QUERY_LICENSE)
+        (void)find_word(license, value, known);
+    return true;
+}
+
 bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_span *known)
 {
+    if (field > FC_QUERY_KEY)
+        return filter_value(field, value, known);
     const char *const *list = field == FC_QUERY_KIND    ? kinds
                               : field == FC_QUERY_STATE ? states
                                                         : NULL;
@@ -111,14 +154,56 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
     return !list || named;
 }
 
+#define ONE_OF(list)                                                                               \
+    {                                                                                              \
+        list, "one of " list                                                                       \
+    }
+#define DATES                                                                                      \
+    {                                                                                              \
+        "2026, 2026-12-31, >=2026-06, 2020..2026",                                                 \
+            "a date such as 2026 or 2026-12-31, optionally after <, <=, > or >=, or a range such " \
+            "as 2020..2026"                                                                        \
+    }
+static const struct {
+    const char *values, *advice;
+} accepted[FC_QUERY_FIELDS] = {
+    [FC_QUERY_KIND] = ONE_OF("service, data-service, dataset, participant, resource, compliance, "
+                             "credential, did, other"),
+    [FC_QUERY_COUNTRY] = ONE_OF("FR, DE, ..., Italia, Polska"),
+    [FC_QUERY_STATE] = ONE_OF("active, deprecated, ended, revoked, contested"),
+    [FC_QUERY_OPEN] = ONE_OF("yes, partly, no"),
+    [FC_QUERY_ACCESS] = ONE_OF("public, restricted, non-public, other"),
+    [FC_QUERY_HVD] =
+        ONE_OF("geospatial, environment, meteorological, statistics, companies, mobility, other"),
+    [FC_QUERY_PRICE] = {"free, paid, <9.99EUR, 10..50CHF",
+                        "free, paid, or a range in one currency such as <9.99EUR or 10..50CHF"},
+    [FC_QUERY_MODIFIED] = DATES,
+    [FC_QUERY_ISSUED] = DATES,
+    [FC_QUERY_TIME] = DATES,
+    [FC_QUERY_BBOX] = {"-180..180,-90..90,-180..180,-90..90 (W,S,E,N)",
+                       "west,south,east,north in degrees, such as 5.9,47.3,15.0,55.1"},
+};
+
 const char *fc_query_values(enum fc_query_field field)
 {
-    if (field == FC_QUERY_KIND)
-        return "service, data-service, dataset, participant, resource, compliance, credential, "
-               "did, other";
-    if (field == FC_QUERY_COUNTRY)
-        return "FR, DE, ..., Italia, Polska";
-    return field == FC_QUERY_STATE ? "active, deprecated, ended, revoked, contested" : NULL;
+    return accepted[field].values;
+}
+
+const char *fc_query_advice(enum fc_query_field field)
+{
+    return accepted[field].advice;
+}
+
+bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort)
+{
+    static const char *const sorts[] = {"best",  "newest",   "oldest",   "name",
+                                        "-name", "modified", "-modified"};
+    for (unsigned i = 0; i < sizeof sorts / sizeof sorts[0]; i++)
+        if (fc_span_eq(name, fc_span_str(sorts[i]))) {
+            *sort = (enum fc_query_sort)i;
+            return true;
+        }
+    return false;
 }
 
 uint32_t fc_query_character(struct fc_span text, uint16_t at)
@@ -167,14 +252,21 @@ bool fc_query_is_day(enum fc_query_field field)
     return field == FC_QUERY_VALID_FROM || field == FC_QUERY_VALID_UNTIL;
 }
 
+bool fc_query_is_date(enum fc_query_field field)
+{
+    return field == FC_QUERY_MODIFIED || field == FC_QUERY_ISSUED || field == FC_QUERY_TIME;
+}
+
 bool fc_query_takes(enum fc_query_field field, enum fc_query_match match)
 {
+    if (fc_query_is_date(field))
+        return match == FC_QUERY_RANGE || match == FC_QUERY_EQUAL;
     if (fc_query_is_day(field))
         return match == FC_QUERY_RANGE;
     if (fc_query_is_text(field))
         return match != FC_QUERY_RANGE &&
                (match != FC_QUERY_EQUAL || field == FC_QUERY_PROVIDER || field == FC_QUERY_NAME);
-    if (field == FC_QUERY_PARTICIPANT)
+    if (field == FC_QUERY_PARTICIPANT || field == FC_QUERY_PLACE)
         return match == FC_QUERY_EQUAL || match == FC_QUERY_WORD;
     return match == FC_QUERY_EQUAL;
 }
@@ -236,6 +328,12 @@ enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span 
     return field == FC_QUERY_PARTICIPANT && !fc_query_is_id(value) ? FC_QUERY_WORD : FC_QUERY_EQUAL;
 }
 
+enum fc_query_match fc_query_typed_match(enum fc_query_field field, struct fc_span value)
+{
+    return field == FC_QUERY_PLACE && fc_query_has_word(value) ? FC_QUERY_WORD
+                                                               : fc_query_match_of(field, value);
+}
+
 enum fc_err fc_query_term(struct fc_query *query, enum fc_query_field field,
                           enum fc_query_match match, struct fc_span value)
 {
@@ -277,7 +375,7 @@ void fc_query_demand(struct fc_query *query)
 enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field, int32_t low_day,
                            int32_t high_day)
 {
-    if (!fc_query_is_day(field))
+    if (!fc_query_takes(field, FC_QUERY_RANGE))
         return FC_E_ARG;
     const struct fc_query_term term = {
         .field = field, .match = FC_QUERY_RANGE, .low = low_day, .high = high_day};

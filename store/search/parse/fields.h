@@ -6,6 +6,7 @@
 
 bool fc_query_is_text(enum fc_query_field field);
 bool fc_query_is_day(enum fc_query_field field);
+bool fc_query_is_date(enum fc_query_field field); /* modified, issued or time */
 bool fc_query_takes(enum fc_query_field field, enum fc_query_match match);
 bool fc_query_is_id(struct fc_span text); /* a full id or a prefix of one */
 /* The field that a misspelt word may have meant; NULL: none. */

@@ -6,8 +6,8 @@
 
 #include "store/base/pack.h"
 #include "store/index/postings/priv.h"
-#include "store/search/parse/days.h"
 #include "store/search/parse/fields.h"
+#include "store/search/parse/ranges.h"
 #include "store/search/parse/shown_names.h"
 
 struct parser {
@@ -124,42 +124,12 @@ static bool quoted(struct parser *p, struct fc_span *value)
 
 /* -- days -------------------------------------------------------------------------------------- */
 
-/* "a..b", each as below. */
-static bool read_span(struct fc_span value, int32_t *low, int32_t *high)
-{
-    int32_t inner;
-    for (size_t i = 1; i + 2 < value.len; i++)
-        if (memcmp(value.data + i, "..", 2) == 0)
-            return fc_days_read(fc_span(value.data, i), low, &inner) &&
-                   fc_days_read(fc_span(value.data + i + 2, value.len - i - 2), &inner, high);
-    return false;
-}
-
-/* ">=2026-01-01", "<2027", "31.12.2026". */
-static bool read_bound(struct fc_span value, int32_t *low, int32_t *high)
-{
-    size_t sign = 0;
-    int32_t first, last;
-    while (sign < value.len && sign < 2 && memchr("<>=", value.data[sign], 3))
-        sign++;
-    if (!fc_days_read(fc_span(value.data + sign, value.len - sign), &first, &last))
-        return false;
-    bool equal = sign == 2 && value.data[1] == '=';
-    bool above = sign > 0 && value.data[0] == '>', below = sign > 0 && value.data[0] == '<';
-    if (!below)
-        *low = above && !equal ? last + 1 : first;
-    if (!above)
-        *high = below && !equal ? first - 1 : last;
-    return true;
-}
-
 static bool days(struct parser *p, enum fc_query_field field)
 {
     size_t at = p->pos;
     struct fc_span value = bare(p, false);
-    int32_t low = INT32_MIN / 2, high = INT32_MAX / 2;
-    bool good = read_span(value, &low, &high) || read_bound(value, &low, &high);
-    if (!good) {
+    int32_t low, high;
+    if (!fc_range_days(value, &low, &high)) {
         note(p, at, value.len, FC_QUERY_NOTE_DATE, NULL,
              "write a date as 2026-12-31, optionally after <, <=, > or >=, or a range as a..b");
         return false;
@@ -250,51 +220,54 @@ static bool text_value(struct parser *p, enum fc_query_field field)
 
 static bool sorts_by(struct parser *p)
 {
-    static const struct {
-        const char *name;
-        enum fc_query_sort sort;
-    } sorts[] = {{"best", FC_QUERY_BEST},
-                 {"newest", FC_QUERY_NEWEST},
-                 {"oldest", FC_QUERY_OLDEST},
-                 {"name", FC_QUERY_NAME_UP},
-                 {"-name", FC_QUERY_NAME_DOWN}};
     size_t at = p->pos;
     if (!fc_span_begins(fc_span(p->text.data + at, p->text.len - at), fc_span_str("sort:")) ||
         at_end(p, 5))
         return false;
     p->pos += 5;
     struct fc_span value = bare(p, false);
-    for (size_t i = 0; i < sizeof sorts / sizeof sorts[0]; i++)
-        if (fc_span_eq(value, fc_span_str(sorts[i].name))) {
-            p->query->sort = sorts[i].sort;
-            p->sorted = true;
-            return true;
-        }
-    note(p, at + 5, value.len, FC_QUERY_NOTE_SORT, NULL,
-         "sort: must be best, newest, oldest, name or -name");
+    if (fc_query_sort_find(value, &p->query->sort)) {
+        p->sorted = true;
+        return true;
+    }
+    note(p, at + 5, value.len, FC_QUERY_NOTE_SORT, NULL, "sort: must be " FC_QUERY_SORT_NAMES);
     p->pos = at;
     return false;
+}
+
+static bool add_value(struct parser *p, enum fc_query_field field, struct fc_span value, size_t at)
+{
+    struct fc_span known;
+    struct fc_price_range range;
+    if (!fc_query_value(field, value, &known)) {
+        note(p, at, value.len, fc_query_is_date(field) ? FC_QUERY_NOTE_DATE : FC_QUERY_NOTE_VALUE,
+             fc_query_values(field), "%s: must be %s", fc_query_field_name(field),
+             fc_query_advice(field));
+        return false;
+    }
+    if (field == FC_QUERY_PRICE && fc_range_price_read(known, &range) && !range.currency[0])
+        note(p, at, value.len, FC_QUERY_NOTE_CURRENCY, NULL,
+             "price: without a currency this is in euros; for another, write it as in <100CHF");
+    return add(p, field, fc_query_typed_match(field, known), known, at);
 }
 
 /* One of several values: country:FR,DE or theme:"green energy",health */
 static bool value_list(struct parser *p, enum fc_query_field field)
 {
     bool any = false;
+    bool list = field != FC_QUERY_KEY && field != FC_QUERY_BBOX && field != FC_QUERY_PRICE;
     do {
         size_t at = p->pos;
-        struct fc_span value, known;
+        struct fc_span value;
         if (!quoted(p, &value))
-            value = bare(p, field != FC_QUERY_KEY);
+            value = bare(p, list);
         if (value.len == 0)
             note(p, at, 0, FC_QUERY_NOTE_LIST, fc_query_field_name(field),
                  "%s: separate several values with commas and no spaces",
                  fc_query_field_name(field));
-        else if (!fc_query_value(field, value, &known))
-            note(p, at, value.len, FC_QUERY_NOTE_VALUE, fc_query_values(field),
-                 "%s: must be one of %s", fc_query_field_name(field), fc_query_values(field));
-        else if (add(p, field, fc_query_match_of(field, known), known, at))
+        else if (add_value(p, field, value, at))
             any = true;
-    } while (field != FC_QUERY_KEY && peek(p, 0) == ',' && p->pos++ < p->text.len);
+    } while (list && peek(p, 0) == ',' && p->pos++ < p->text.len);
     return any;
 }
 

@@ -36,14 +36,16 @@ enum fc_query_field {
 /* Values, as fc_document has them; counted as facets. */
 #define FC_QUERY_ENUM(id, ...) FC_QUERY_##id,
     FC_FACET_DOCUMENT_TABLE(FC_QUERY_ENUM)
-#undef FC_QUERY_ENUM
         FC_QUERY_STATE,   /* active, deprecated, ended, revoked, contested */
     FC_QUERY_PARTICIPANT, /* hexadecimal id, 8 digits or more, or words of the legal name */
     FC_QUERY_VALID_FROM,  /* days; RANGE only */
     FC_QUERY_VALID_UNTIL,
     FC_QUERY_KEY, /* the entry's exact key, or its hash in 64 digits */
+    /* EQUAL, with a value as it is typed; dates also take RANGE, and a place takes WORD. */
+    FC_FACET_DESCRIPTION_TABLE(FC_QUERY_ENUM) FC_FILTER_TABLE(FC_QUERY_ENUM)
+#undef FC_QUERY_ENUM
 };
-enum { FC_QUERY_FIELDS = FC_QUERY_KEY + 1 };
+enum { FC_QUERY_FIELDS = FC_QUERY_BBOX + 1 };
 const char *fc_query_field_name(enum fc_query_field field); /* its name in queries; "" for ANY */
 /* FC_E_MISSING when there is no such field. */
 FC_MUST_USE enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field);
@@ -79,7 +81,11 @@ enum fc_query_sort {
     FC_QUERY_OLDEST,
     FC_QUERY_NAME_UP, /* in the collation of the reader's language */
     FC_QUERY_NAME_DOWN,
+    FC_QUERY_MODIFIED_DOWN, /* by the data's own date, the latest first; undated entries last */
+    FC_QUERY_MODIFIED_UP,
 };
+#define FC_QUERY_SORT_NAMES "best, newest, oldest, name, -name, modified or -modified"
+bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort); /* false: no such order */
 
 const char *fc_facet_name(enum fc_facet facet);
 enum fc_query_field fc_facet_field(
@@ -116,6 +122,7 @@ struct fc_query {
     X(LIST, "list")                                                                                \
     X(VALUE, "value")                                                                              \
     X(FIELD, "field")                                                                              \
+    X(CURRENCY, "currency")                                                                        \
     X(BLANK, "blank") X(APART, "apart") X(OR, "or") X(EMPTY, "empty") X(ENCODING, "encoding")
 #define FC_QUERY_NOTE_ENUM(id, name) FC_QUERY_NOTE_##id,
 enum fc_query_note { FC_QUERY_NOTE_TABLE(FC_QUERY_NOTE_ENUM) };
@@ -136,12 +143,13 @@ void fc_query_init(struct fc_query *query);
  * unless NULL. FC_E_FORMAT: it is not UTF-8. */
 FC_MUST_USE enum fc_err fc_query_parse(struct fc_query *query, struct fc_span text,
                                        struct fc_query_fault *fault);
-/* Normalises the value of an enumerated field (kind, state): case is ignored, and '-' or '_' may
- * replace a space. False: not a valid value, or not a country. Other fields' values are unchanged.
- */
+/* Validates and normalises a filter's value. Case is ignored, and '-' or '_' may replace a space.
+ * False: the field has a closed list of values or a syntax, and the value is not valid. */
 bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_span *known);
 const char *fc_query_values(
     enum fc_query_field field); /* the valid values as text; NULL: any value */
+/* What such a field needs, to follow "must be". */
+const char *fc_query_advice(enum fc_query_field field);
 /* Converts a byte offset in a text to a character offset. */
 uint32_t fc_query_character(struct fc_span text, uint16_t at);
 /* Query building: adds a clause, and terms to the last clause. FC_E_BOUND; FC_E_ARG if the field
@@ -157,6 +165,8 @@ void fc_query_demand(struct fc_query *query);
 /* The default match type of a field with fixed values: the whole value, or its words for a
  * participant that is not given by id. */
 enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span value);
+/* The same for a value that was typed rather than chosen: a place is also found by its words. */
+enum fc_query_match fc_query_typed_match(enum fc_query_field field, struct fc_span value);
 /* Whether a value contains anything searchable. */
 bool fc_query_has_word(struct fc_span value);
 FC_MUST_USE enum fc_err fc_query_range(struct fc_query *query, enum fc_query_field field,

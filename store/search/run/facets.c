@@ -5,6 +5,7 @@
 #include "store/base/list.h"
 #include "store/base/quick_hash.h"
 #include "store/document/rules.h"
+#include "store/index/analyser/filter_values.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/search/read/places.h"
 #include "store/search/read/spellings.h"
@@ -93,6 +94,7 @@ struct columns {
     struct tally *tallies;
     uint32_t *counts[FC_FACETS], caps[FC_FACETS]; /* by number */
     uint32_t page;
+    uint32_t unmapped;    /* facets that are counted from columns even in dense chunks */
     struct fc_span ahead; /* of the page; empty: none is read yet */
     struct fc_span row;   /* of what is being counted */
 };
@@ -271,20 +273,31 @@ static bool in_bitmaps(unsigned facet)
     return facet != FC_FACET_PROVIDER && facet != FC_FACET_PARTICIPANT;
 }
 
+/* Adds the facets that have too many values to count a bitmap for each, as places may. */
+static enum fc_err find_unmapped(struct columns *columns)
+{
+    enum fc_err err = FC_OK;
+    for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++) {
+        uint32_t last = 0;
+        if (in_bitmaps(facet) && columns->run->counting & 1u << facet)
+            err = fc_value_last_number(columns->run->txn, facet, &last);
+        if (!in_bitmaps(facet) || (last > VALUES_READ_MAX && last < FC_VALUES_NUMBERS_MAX))
+            columns->unmapped |= 1u << facet;
+    }
+    return err;
+}
+
 /* Counts `docs`, all merged, but for what is left to bitmaps. */
 static enum fc_err count_documents(struct columns *columns, const struct fc_docs *docs)
 {
-    uint32_t wanted = columns->run->counting, numbers = 0;
-    enum fc_err err = FC_OK;
-    for (unsigned facet = 0; facet < FC_FACETS; facet++)
-        if (!in_bitmaps(facet))
-            numbers |= 1u << facet;
+    uint32_t wanted = columns->run->counting;
+    enum fc_err err = fc_docs_count(docs) > DENSE_MIN ? find_unmapped(columns) : FC_OK;
     for (uint32_t chunk = 0; err == FC_OK; chunk++) {
         chunk = fc_docs_chunk(docs, chunk);
         if (chunk == UINT32_MAX)
             break;
         bool dense = fc_docs_count_chunk(docs, chunk) > DENSE_MIN;
-        err = count_columns(columns, docs, chunk, dense ? wanted & numbers : wanted);
+        err = count_columns(columns, docs, chunk, dense ? wanted & columns->unmapped : wanted);
     }
     for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++) {
         err = list_counts(columns, facet);
@@ -372,7 +385,7 @@ static enum fc_err count_dense(struct columns *columns, const struct fc_docs *do
             continue;
         fc_docs_open(docs, chunk, &bits);
         for (unsigned facet = 0; facet < FC_FACETS && err == FC_OK; facet++)
-            if (in_bitmaps(facet) && columns->run->counting & 1u << facet)
+            if (columns->run->counting & ~columns->unmapped & 1u << facet)
                 err = count_chunk(columns->run, (enum fc_facet)facet, chunk, &bits,
                                   &columns->tallies[facet]);
     }
@@ -549,8 +562,11 @@ static enum fc_err name_text(struct fc_run *run, enum fc_facet facet, struct fc_
                              struct fc_query_value *out)
 {
     const char *theme = facet == FC_FACET_THEME ? fc_theme_english(text) : NULL;
+    const struct fc_code *code = facet >= FC_FACET_LICENSE ? fc_facet_code(facet, text) : NULL;
     out->value = out->name = fc_run_keep(run, text);
-    if (theme)
+    if (code)
+        out->name = fc_span_str(code->name);
+    else if (theme)
         out->name = fc_span_str(theme);
     else if (facet == FC_FACET_THEME || facet == FC_FACET_LABEL)
         return fc_run_spelled(run, facet, out->value, &out->name);

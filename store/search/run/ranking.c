@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/search/read/by_name.h"
+#include "store/search/run/columns.h"
 #include "store/search/run/priv.h"
 
 /* How much a word counts by where it stands: that a document has it at all counts most, so that
@@ -321,6 +322,10 @@ static enum fc_err find_page(struct fc_run *run, const struct cursor *cursor, ui
     case FC_QUERY_NEWEST:
     case FC_QUERY_OLDEST:
         return page_arrival(run, cursor, wanted, list, count);
+    case FC_QUERY_MODIFIED_DOWN:
+    case FC_QUERY_MODIFIED_UP:
+        return fc_run_by_modified(run, (struct fc_ranked){cursor->score, cursor->doc}, wanted, list,
+                                  count);
     case FC_QUERY_NAME_UP:
     case FC_QUERY_NAME_DOWN:
         return fc_run_by_name(run, &cursor->name, wanted, list, count);

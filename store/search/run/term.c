@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/search/read/places.h"
+#include "store/search/run/filters.h"
 #include "store/search/run/priv.h"
 
 static enum fc_err equal_provider(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
@@ -41,15 +42,17 @@ static enum fc_err facet_docs(struct fc_run *run, enum fc_facet facet, struct fc
 static enum fc_err country_docs(struct fc_run *run, struct fc_span value, struct fc_docs *docs)
 {
     const struct fc_located *list;
-    char kept[FC_INDEX_VALUE_BYTES];
+    const char *part;
+    char code[FC_INDEX_VALUE_BYTES + 1];
     uint32_t count;
-    size_t len = fc_index_facet_value(FC_FACET_COUNTRY, value, kept);
-    enum fc_err err = facet_docs(run, FC_FACET_COUNTRY, value, docs);
-    if (err == FC_OK)
-        err = fc_run_located(run, &list, &count);
-    for (uint32_t i = 0; err == FC_OK && i < count; i++)
-        if (fc_span_eq(fc_span_str(list[i].country), fc_span(kept, len)))
-            fc_docs_or(docs, list[i].docs);
+    code[fc_index_facet_value(FC_FACET_COUNTRY, value, code)] = '\0';
+    enum fc_err err = fc_run_located(run, &list, &count);
+    for (size_t k = 0; err == FC_OK && (part = fc_country_part(code, k)); k++) {
+        err = facet_docs(run, FC_FACET_COUNTRY, fc_span_str(part), docs);
+        for (uint32_t i = 0; i < count; i++)
+            if (strcmp(list[i].country, part) == 0)
+                fc_docs_or(docs, list[i].docs);
+    }
     return err;
 }
 
@@ -58,30 +61,6 @@ static enum fc_err document_facet_docs(struct fc_run *run, enum fc_facet facet,
 {
     return facet == FC_FACET_COUNTRY ? country_docs(run, value, docs)
                                      : facet_docs(run, facet, value, docs);
-}
-
-static enum fc_err range_docs(struct fc_run *run, enum fc_column column,
-                              const struct fc_query_term *term, struct fc_docs *docs)
-{
-    int64_t low = (int64_t)term->low + FC_DAY_ZERO, high = (int64_t)term->high + FC_DAY_ZERO;
-    struct fc_index_key from = fc_index_key_column(column, 0);
-    struct fc_kv_scan scan =
-        fc_kv_scan_from(run->txn, FC_TABLE_INDEX, fc_index_span(&from), from.len - 4);
-    while (fc_kv_scan_next(&scan)) {
-        uint32_t base = fc_get_be32(scan.key.data + 2) * FC_COLUMN_PAGE;
-        for (uint32_t i = 0; i < scan.value.len / 4; i++) {
-            uint32_t day = fc_get_be32(scan.value.data + 4 * i);
-            if (day > 0 && day >= low && day <= high)
-                fc_docs_add(docs, base + i);
-        }
-    }
-    for (uint32_t i = 0; i < run->pending_count; i++) {
-        const struct fc_terms *terms = &run->pending[i].terms;
-        uint32_t day = column == FC_COLUMN_FROM ? terms->from : terms->until;
-        if (day > 0 && day >= low && day <= high)
-            fc_docs_add(docs, run->pending[i].doc);
-    }
-    return fc_kv_scan_end(&scan);
 }
 
 /* -- feeds ------------------------------------------------------------------------------------- */
@@ -169,10 +148,13 @@ static enum fc_err value_docs(struct fc_run *run, const struct fc_query_term *te
     switch (term->field) {
     case FC_QUERY_PROVIDER:
         return equal_provider(run, value, docs);
+#define FILTER_CASE(id, ...) case FC_QUERY_##id:
+        FC_FACET_DESCRIPTION_TABLE(FILTER_CASE)
+        FC_FILTER_TABLE(FILTER_CASE)
+#undef FILTER_CASE
     case FC_QUERY_VALID_FROM:
-        return range_docs(run, FC_COLUMN_FROM, term, docs);
     case FC_QUERY_VALID_UNTIL:
-        return range_docs(run, FC_COLUMN_UNTIL, term, docs);
+        return fc_run_filter(run, term, docs);
     case FC_QUERY_PARTICIPANT:
     case FC_QUERY_KEY:
         return fc_replica_rows_each(run->replica, each_feed, &members);

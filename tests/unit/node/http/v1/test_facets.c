@@ -33,10 +33,10 @@
     "                  \"type\": \"string\"\n"                                                     \
     "                }\n"                                                                          \
     "              }"
-#define COUNTED(id, name, ...)              "                \"" name "\",\n"
-#define FIELD(id, name, ...)                "                  \"" name "\",\n"
-#define IN_TEXT(id, name, ...)              ", `" name "`"
-#define ROW(id, name, other, found, values) "| `" name "` | " other " | " values " |\n"
+#define COUNTED(id, name, ...)       "                \"" name "\",\n"
+#define FIELD(id, name, ...)         "                  \"" name "\",\n"
+#define IN_TEXT(id, name, ...)       ", `" name "`"
+#define ROW(id, name, other, values) "| `" name "` | " other " | " values " |\n"
 
 /* What stands between two pieces of a file. */
 static const struct {

@@ -26,17 +26,22 @@ static void check(const struct fc_buf *page, uint32_t place, unsigned facet,
         assert_int_equal(fc_facet_columns_number(list, i), numbers[i]);
 }
 
-/* As many lists, and as long ones, as there can be. */
+/* As many lists as there can be, which need a larger scale. */
 static void test_full(void **state)
 {
-    uint32_t numbers[FC_INDEX_FACETS_MAX];
+    enum { VALUES = 40 };
+    uint32_t numbers[VALUES] = {0};
     struct fc_buf page = {0};
+    enum fc_err err = fc_facet_columns_clear(&page, 0);
     (void)state;
-    assert_int_equal(fc_facet_columns_clear(&page), FC_OK);
+    for (uint32_t i = 0; i < FC_FACET_COLUMNS_DOCS * FC_FACETS && err == FC_OK; i++)
+        err = fc_facet_columns_set(&page, i / FC_FACETS, i % FC_FACETS, numbers, VALUES);
+    assert_int_equal(err, FC_E_BOUND);
+    assert_int_equal(fc_facet_columns_clear(&page, 5), FC_OK);
     for (uint32_t pass = 0; pass < 2; pass++)
         for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS; place++)
             for (unsigned facet = 0; facet < FC_FACETS; facet++) {
-                size_t count = facet < FC_FACET_STATE ? FC_INDEX_FACETS_MAX : 1;
+                size_t count = facet != FC_FACET_STATE ? VALUES : 1;
                 for (size_t i = 0; i < count; i++)
                     numbers[i] = UINT32_MAX - place - facet - (uint32_t)i;
                 if (facet == FC_FACET_STATE)
@@ -62,7 +67,7 @@ static void test_edges(void **state)
     struct fc_buf page = {0};
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        assert_int_equal(fc_facet_columns_clear(&page), FC_OK);
+        assert_int_equal(fc_facet_columns_clear(&page, 0), FC_OK);
         assert_int_equal(fc_facet_columns_set(&page, FC_FACET_COLUMNS_DOCS - 1,
                                               FC_FACET_PARTICIPANT, cases[i].numbers,
                                               cases[i].count),
@@ -81,7 +86,7 @@ static void test_damaged(void **state)
     struct fc_buf page = {0};
     struct fc_span list;
     (void)state;
-    assert_int_equal(fc_facet_columns_clear(&page), FC_OK);
+    assert_int_equal(fc_facet_columns_clear(&page, 0), FC_OK);
     assert_int_equal(fc_facet_columns_set(&page, 0, 0, two, 2), FC_OK);
     struct fc_span row = fc_buf_span(&page);
     assert_int_equal(fc_facet_columns_list(row, FC_FACET_COLUMNS_FAR, &list), FC_OK);
@@ -99,7 +104,7 @@ static void test_damaged(void **state)
     assert_true(fc_facet_columns_valid(row));
     row.len--;
     assert_false(fc_facet_columns_valid(row));
-    const uint32_t counts[] = {0, FC_INDEX_FACETS_MAX + 1};
+    const uint32_t counts[] = {0, 9};
     for (size_t i = 0; i < 2; i++) {
         page.data[FC_FACET_COLUMNS_BYTES] = (uint8_t)counts[i];
         assert_int_equal(fc_facet_columns_list(fc_buf_span(&page), FC_FACET_COLUMNS_FAR, &list),

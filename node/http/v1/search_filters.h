@@ -1,0 +1,29 @@
+/* Filter parameters in a search's URL, for the API, the feeds and the search page:
+ * "license=cc-by&format=CSV&format=JSON&modified_from=2020". */
+#ifndef FC_NODE_HTTP_V1_SEARCH_FILTERS_H
+#define FC_NODE_HTTP_V1_SEARCH_FILTERS_H
+
+#include "node/http/server/http.h"
+#include "node/http/v1/search_body.h"
+
+#define FC_SEARCH_DATE_NAMES(id, name, ...) name, name "_from", name "_to",
+/* The names of all of them, each followed by a comma. */
+#define FC_SEARCH_FILTER_NAMES                                                                     \
+    FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
+    FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES) "bbox", "licence", "place_name",
+
+struct fc_search_filters {
+    bool from_form; /* ignore empty values, which a form sends for its empty fields */
+    /* If not NULL, gets the parameters, percent-encoded and in a fixed order, so that equal
+     * searches have equal URLs. */
+    struct fc_buf *address;
+    char fault[FC_SEARCH_FAULT_BYTES];
+};
+/* Adds a clause for each filter to `query`. False: filters->fault says what is wrong, and what to
+ * write instead. */
+bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
+                            struct fc_search_filters *filters);
+/* Appends "name=value" to a query string. */
+void fc_search_address_add(struct fc_buf *address, const char *name, struct fc_span value);
+
+#endif

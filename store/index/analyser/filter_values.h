@@ -1,0 +1,38 @@
+/* Encodings of filter values, which the index and the queries share. */
+#ifndef FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
+#define FC_STORE_INDEX_ANALYSER_FILTER_VALUES_H
+
+#include "store/codes/codes.h"
+#include "store/index/analyser/terms.h"
+
+/* The first byte of an FC_TAG_FILTER item is a facet, followed by another name for one of its
+ * values, or one of these. */
+enum fc_filter_term {
+    FC_FILTER_PLACE_WORD = 0x40, /* a word of a place's name */
+    FC_FILTER_CURRENCY,          /* of the price: three capitals, or nothing if none is given */
+    FC_FILTER_GAP,               /* between two periods: its first and last day, 32 bits each */
+};
+struct fc_filter_item {
+    size_t len;
+    uint8_t bytes[1 + FC_INDEX_VALUE_BYTES];
+};
+/* `value` has at most FC_INDEX_VALUE_BYTES. */
+struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value);
+
+/* The entry of the facet's code list; NULL: it has no list, or the text is not in it. */
+const struct fc_code *fc_facet_code(enum fc_facet facet, struct fc_span text);
+/* The part of a text that names the value: of most IRIs, the last segment. */
+struct fc_span fc_facet_text(enum fc_facet facet, struct fc_span text);
+/* A text that is too long for the index is cut, and ends in a hash of all of it so that it stays
+ * distinct. Returns `text`, or the shortened text in `out`. */
+struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYTES]);
+
+/* "12", "-0.5", "1.5E3", whatever the locale. */
+bool fc_decimal_read(struct fc_span text, double *out);
+
+/* Column values. They sort as their arguments do, and are never 0. */
+enum { FC_COLUMN_TURN = 360 * 1000 * 1000 };   /* 360 degrees */
+uint32_t fc_column_of_degrees(double degrees); /* -180 to 540, in millionths */
+uint32_t fc_column_of_price(double amount);    /* not negative; seven significant digits */
+
+#endif

@@ -1,0 +1,125 @@
+#include "store/search/parse/ranges.h"
+
+#include <string.h>
+
+#include "store/base/ascii.h"
+#include "store/index/analyser/filter_values.h"
+#include "store/search/parse/days.h"
+
+struct ends { /* an empty one is open */
+    struct fc_span low, high;
+    bool strict; /* the end itself is excluded */
+};
+
+static struct fc_span trimmed(struct fc_span text)
+{
+    while (text.len > 0 && text.data[0] == ' ')
+        text = fc_span(text.data + 1, text.len - 1);
+    while (text.len > 0 && text.data[text.len - 1] == ' ')
+        text.len--;
+    return text;
+}
+
+static bool split(struct fc_span text, struct ends *out)
+{
+    size_t sign = 0;
+    if (text.len == 0)
+        return false;
+    const uint8_t *dots = memmem(text.data, text.len, "..", 2);
+    while (sign < text.len && sign < 2 && memchr("<>=", text.data[sign], 3))
+        sign++;
+    struct fc_span value = trimmed(fc_span(text.data + sign, text.len - sign)), open = {0};
+    bool above = text.data[0] == '>', below = text.data[0] == '<';
+    *out = (struct ends){below ? open : value, above ? open : value,
+                         (above || below) && !(sign == 2 && text.data[1] == '=')};
+    if (dots && sign == 0) {
+        size_t at = (size_t)(dots - text.data);
+        out->low = trimmed(fc_span(text.data, at));
+        out->high = trimmed(fc_span(dots + 2, text.len - at - 2));
+    }
+    return out->low.len + out->high.len > 0;
+}
+
+bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high)
+{
+    struct ends ends;
+    int32_t first, last;
+    *low = FC_DAYS_BEFORE_ALL;
+    *high = FC_DAYS_AFTER_ALL;
+    if (!split(text, &ends))
+        return false;
+    if (ends.low.len > 0) {
+        if (!fc_days_read(ends.low, &first, &last))
+            return false;
+        *low = ends.strict ? last + 1 : first;
+    }
+    if (ends.high.len > 0) {
+        if (!fc_days_read(ends.high, &first, &last))
+            return false;
+        *high = ends.strict ? first - 1 : last;
+    }
+    return true;
+}
+
+/* Sets `currency` from a code or a sign; false: it is neither, or differs from an earlier one. */
+static bool read_currency(struct fc_span text, char currency[4])
+{
+    static const char *const signs[][2] = {{"€", "EUR"}, {"£", "GBP"}, {"$", "USD"}};
+    char code[4] = "";
+    if (text.len == 0)
+        return true;
+    for (size_t i = 0; text.len == 3 && i < 3 && fc_ascii_letter((char)text.data[i]); i++)
+        code[i] = (char)(text.data[i] & ~0x20);
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+        if (fc_span_eq(text, fc_span_str(signs[i][0])))
+            memcpy(code, signs[i][1], sizeof code);
+    if (strlen(code) != 3 || (currency[0] && strcmp(currency, code) != 0))
+        return false;
+    memcpy(currency, code, sizeof code);
+    return true;
+}
+
+static bool read_amount(struct fc_span text, char currency[4], uint32_t *value)
+{
+    size_t start = 0, end;
+    double amount;
+    while (start < text.len && !memchr("0123456789.", text.data[start], 11))
+        start++;
+    for (end = start; end < text.len && memchr("0123456789.", text.data[end], 11);)
+        end++;
+    if (!fc_decimal_read(fc_span(text.data + start, end - start), &amount))
+        return false;
+    *value = fc_column_of_price(amount);
+    return read_currency(trimmed(fc_span(text.data, start)), currency) &&
+           read_currency(trimmed(fc_span(text.data + end, text.len - end)), currency);
+}
+
+bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
+{
+    struct ends ends;
+    *out = (struct fc_price_range){.low = fc_column_of_price(0), .high = UINT32_MAX};
+    if (!split(text, &ends) ||
+        (ends.low.len > 0 && !read_amount(ends.low, out->currency, &out->low)) ||
+        (ends.high.len > 0 && !read_amount(ends.high, out->currency, &out->high)))
+        return false;
+    out->low += ends.strict && ends.low.len > 0;
+    out->high -= ends.strict && ends.high.len > 0;
+    return out->low <= out->high;
+}
+
+bool fc_range_bbox(struct fc_span text, struct fc_bbox *out)
+{
+    double numbers[4];
+    for (size_t i = 0; i < 4; i++) {
+        const uint8_t *comma = i < 3 && text.len > 0 ? memchr(text.data, ',', text.len) : NULL;
+        size_t len = comma ? (size_t)(comma - text.data) : text.len;
+        double limit = i % 2 == 0 ? 180 : 90;
+        if ((i < 3 && !comma) || !fc_decimal_read(trimmed(fc_span(text.data, len)), &numbers[i]) ||
+            numbers[i] < -limit || numbers[i] > limit)
+            return false;
+        if (comma)
+            text = fc_span(comma + 1, text.len - len - 1);
+    }
+    *out = (struct fc_bbox){numbers[0], numbers[1], numbers[2], numbers[3]};
+    return out->south <= out->north;
+}

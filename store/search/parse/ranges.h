@@ -1,0 +1,23 @@
+/* Parsers for the values of range filters: dates, prices and bounding boxes. A range is a value,
+ * a value after <, <=, > or >=, or "a..b" with at least one of its ends. */
+#ifndef FC_STORE_SEARCH_PARSE_RANGES_H
+#define FC_STORE_SEARCH_PARSE_RANGES_H
+
+#include "store/codes/codes.h"
+
+enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
+
+/* Days since 1970-01-01, both included; `low` is above `high` if the text has them so. */
+bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high);
+
+struct fc_price_range {
+    uint32_t low, high; /* as in fc_column_of_price, both included */
+    char currency[4];   /* ISO 4217; empty: none is given */
+};
+/* "<100EUR", "10..50CHF", "€9.99". False also if it has two currencies, or is reversed. */
+bool fc_range_price_read(struct fc_span text, struct fc_price_range *out);
+
+/* "west,south,east,north" in degrees. */
+bool fc_range_bbox(struct fc_span text, struct fc_bbox *out);
+
+#endif

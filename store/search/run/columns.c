@@ -1,0 +1,210 @@
+#include "store/search/run/columns.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { GROUP = 32 }; /* values that make one mask; no group spans two pages or chunks */
+_Static_assert(FC_COLUMN_PAGE % GROUP == 0, "a page has whole groups");
+
+/* The first page from `*page` on with any of the documents; false: there is none. */
+static bool next_page(const struct fc_docs *docs, uint32_t *page)
+{
+    uint32_t doc;
+    if (*page > UINT32_MAX / FC_COLUMN_PAGE ||
+        fc_docs_up(docs, *page * FC_COLUMN_PAGE, &doc, 1) == 0)
+        return false;
+    *page = doc / FC_COLUMN_PAGE;
+    return true;
+}
+
+/* NULL: no document of the page has a value. */
+static enum fc_err read_page(struct fc_run *run, enum fc_column column, uint32_t page,
+                             const uint8_t **values)
+{
+    struct fc_index_key key = fc_index_key_column(column, page);
+    struct fc_span row;
+    enum fc_err err = fc_run_get(run, &key, &row);
+    *values = NULL;
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    *values = row.data;
+    return row.len == (size_t)4 * FC_COLUMN_PAGE ? FC_OK : FC_E_CORRUPT;
+}
+
+static uint32_t pending_value(const struct fc_unmerged *pending, enum fc_column column)
+{
+    uint32_t values[FC_COLUMNS];
+    fc_terms_columns(&pending->terms, values);
+    return values[column];
+}
+
+struct matches {
+    struct fc_docs *docs;
+    uint32_t chunk; /* of `bits`, which are not in `docs` yet */
+    struct fc_docs_bits bits;
+};
+
+static enum fc_err flush(struct matches *matches, uint32_t next_chunk)
+{
+    enum fc_err err = fc_docs_take(matches->docs, matches->chunk, &matches->bits);
+    memset(&matches->bits, 0, sizeof matches->bits);
+    matches->chunk = next_chunk;
+    return err;
+}
+
+static enum fc_err match_page(struct matches *matches, uint32_t page, const uint8_t *values,
+                              uint32_t low, uint32_t width)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t at = 0; at < FC_COLUMN_PAGE && err == FC_OK; at += GROUP) {
+        uint32_t doc = page * FC_COLUMN_PAGE + at, mask = 0;
+        for (size_t i = GROUP; i-- > 0;)
+            mask += mask + (fc_get_be32(values + 4 * (at + i)) - low <= width);
+        if (mask != 0 && doc >> FC_DOCS_CHUNK_BITS != matches->chunk)
+            err = flush(matches, doc >> FC_DOCS_CHUNK_BITS);
+        matches->bits.words[doc % FC_DOCS_CHUNK / 64] |= (uint64_t)mask << doc % 64;
+    }
+    return err;
+}
+
+enum fc_err fc_run_narrow(struct fc_run *run, enum fc_column column, uint32_t low, uint32_t high,
+                          struct fc_docs *docs)
+{
+    struct matches matches = {.docs = fc_docs_create()};
+    enum fc_err err = matches.docs ? FC_OK : FC_E_NOMEM;
+    low += low == 0; /* 0 is no value */
+    for (uint32_t page = 0; err == FC_OK && low <= high && next_page(docs, &page); page++) {
+        const uint8_t *values;
+        err = read_page(run, column, page, &values);
+        if (err == FC_OK && values)
+            err = match_page(&matches, page, values, low, high - low);
+    }
+    if (err == FC_OK)
+        err = flush(&matches, 0);
+    for (uint32_t i = 0; i < run->pending_count && err == FC_OK; i++) {
+        uint32_t value = pending_value(&run->pending[i], column);
+        if (value >= low && value <= high)
+            fc_docs_add(matches.docs, run->pending[i].doc);
+    }
+    if (err == FC_OK)
+        fc_docs_and(docs, matches.docs);
+    fc_docs_destroy(matches.docs);
+    return err;
+}
+
+struct order {
+    struct fc_ranked after, *list;
+    uint32_t wanted, count;
+    uint32_t flip; /* all ones: the oldest date has the highest score */
+    bool full;     /* list[wanted - 1] is the one to beat */
+};
+struct page {
+    struct fc_ranked bound; /* none of its documents comes earlier */
+    const uint8_t *values;
+};
+
+static uint32_t score_of(const struct order *order, uint32_t value)
+{
+    return value ? value ^ order->flip : 0;
+}
+
+static bool is_before(struct fc_ranked a, struct fc_ranked b)
+{
+    return a.score != b.score ? a.score > b.score : a.doc > b.doc;
+}
+
+/* Also for pages, which begin with their bound. */
+static int compare_ranked(const void *a, const void *b)
+{
+    const struct fc_ranked *left = a, *right = b;
+    return is_before(*right, *left) - is_before(*left, *right);
+}
+
+static void trim(struct order *order)
+{
+    qsort(order->list, order->count, sizeof *order->list, compare_ranked);
+    order->full = order->count >= order->wanted;
+    order->count = order->full ? order->wanted : order->count;
+}
+
+static void offer(struct order *order, uint32_t doc, uint32_t value)
+{
+    const struct fc_ranked ranked = {score_of(order, value), doc};
+    if (!is_before(order->after, ranked) ||
+        (order->full && !is_before(ranked, order->list[order->wanted - 1])))
+        return;
+    order->list[order->count++] = ranked;
+    if (order->count == (order->full ? 2 : 1) * order->wanted)
+        trim(order);
+}
+
+/* The best score of a page that can follow the cursor. */
+static uint32_t best_score(const struct order *order, uint32_t page, const uint8_t *values)
+{
+    uint32_t best = 0, limit = order->after.score;
+    limit -= limit > 0 && page * FC_COLUMN_PAGE >= order->after.doc;
+    for (size_t i = 0; values && i < FC_COLUMN_PAGE; i++) {
+        uint32_t score = score_of(order, fc_get_be32(values + 4 * i));
+        if (__builtin_expect(score > best && score <= limit, 0))
+            best = score;
+    }
+    return best;
+}
+
+static void offer_page(struct order *order, const struct fc_docs *docs, const struct page *page)
+{
+    uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
+    for (size_t i = fc_docs_up(docs, first, list, FC_COLUMN_PAGE); i-- > 0;)
+        if (list[i] <= page->bound.doc)
+            offer(order, list[i],
+                  page->values ? fc_get_be32(page->values + (size_t)4 * (list[i] - first)) : 0);
+}
+
+/* Pages are visited best first, until none can improve the list. */
+static enum fc_err offer_merged(struct fc_run *run, struct order *order, const struct fc_docs *docs)
+{
+    size_t count = 0, cap = (size_t)run->chunks * FC_DOCS_CHUNK / FC_COLUMN_PAGE + 1;
+    struct page *pages = malloc(cap * sizeof *pages);
+    enum fc_err err = pages ? FC_OK : FC_E_NOMEM;
+    for (uint32_t page = 0; err == FC_OK && count < cap && next_page(docs, &page); page++) {
+        const uint8_t *values;
+        if (order->after.score == 0 && page * FC_COLUMN_PAGE >= order->after.doc)
+            break;
+        err = read_page(run, FC_COLUMN_MODIFIED_AT, page, &values);
+        if (err == FC_OK)
+            pages[count++] = (struct page){
+                {best_score(order, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, values};
+    }
+    if (err == FC_OK)
+        qsort(pages, count, sizeof *pages, compare_ranked);
+    for (size_t i = 0; err == FC_OK && i < count; i++) {
+        if (order->full && is_before(order->list[order->wanted - 1], pages[i].bound))
+            break;
+        offer_page(order, docs, &pages[i]);
+    }
+    free(pages);
+    return err;
+}
+
+enum fc_err fc_run_by_modified(struct fc_run *run, struct fc_ranked after, uint32_t wanted,
+                               struct fc_ranked *list, uint32_t *count)
+{
+    struct order order = {.after = after,
+                          .list = list,
+                          .wanted = wanted,
+                          .flip = run->query->sort == FC_QUERY_MODIFIED_UP ? UINT32_MAX : 0};
+    struct fc_docs *merged = fc_docs_copy(run->found);
+    if (!merged)
+        return FC_E_NOMEM;
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        const struct fc_unmerged *pending = &run->pending[i];
+        if (fc_docs_has(merged, pending->doc))
+            offer(&order, pending->doc, pending_value(pending, FC_COLUMN_MODIFIED_AT));
+        fc_docs_remove(merged, pending->doc);
+    }
+    enum fc_err err = offer_merged(run, &order, merged);
+    trim(&order);
+    *count = order.count;
+    fc_docs_destroy(merged);
+    return err;
+}

@@ -1,0 +1,236 @@
+#include "store/search/run/filters.h"
+
+#include <string.h>
+
+#include "store/document/country.h"
+#include "store/index/analyser/filter_values.h"
+#include "store/search/parse/ranges.h"
+#include "store/search/run/columns.h"
+
+const char *fc_country_part(const char *code, size_t index)
+{
+    static const char members[][3] = {"AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES",
+                                      "FI", "FR", "GR", "HR", "HU", "IE", "IT", "LT", "LU",
+                                      "LV", "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK"};
+    if (index == 0)
+        return code;
+    return strcmp(code, "EU") == 0 && index <= sizeof members / sizeof members[0]
+               ? members[index - 1]
+               : NULL;
+}
+
+static enum fc_err filter_docs(struct fc_run *run, unsigned kind, struct fc_span value,
+                               struct fc_docs *docs)
+{
+    struct fc_filter_item item = fc_filter_item(kind, value);
+    return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
+}
+
+static enum fc_err named_docs(struct fc_run *run, enum fc_facet facet, struct fc_span text,
+                              struct fc_docs *docs)
+{
+    char key[FC_INDEX_VALUE_BYTES];
+    struct fc_span value = fc_span(key, fc_index_facet_value(facet, text, key));
+    if (value.len == 0)
+        return FC_OK;
+    enum fc_err err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
+    return err == FC_OK ? filter_docs(run, facet, value, docs) : err;
+}
+
+/* A name may be both a country's and a town's. A region's code does not stand for its country. */
+static enum fc_err place_docs(struct fc_run *run, enum fc_facet facet, struct fc_span text,
+                              struct fc_docs *docs)
+{
+    struct fc_span name = fc_facet_text(facet, text);
+    const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name), *part;
+    enum fc_err err = named_docs(run, facet, text, docs);
+    for (size_t i = 0; err == FC_OK && country && (part = fc_country_part(country, i)); i++)
+        err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(part), docs);
+    return err;
+}
+
+/* The functions below keep those of `docs` that match. */
+
+static enum fc_err keep_place_words(struct fc_run *run, struct fc_span text, struct fc_docs *docs)
+{
+    struct fc_word_reader reader = fc_word_reader(text);
+    struct fc_word word;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && fc_word_next(&reader, &word)) {
+        struct fc_docs *having = fc_docs_create();
+        err = having ? filter_docs(run, FC_FILTER_PLACE_WORD, fc_span(word.text, word.len), having)
+                     : FC_E_NOMEM;
+        fc_docs_and(docs, having);
+        fc_docs_destroy(having);
+    }
+    return err;
+}
+
+static bool gap_contains(struct fc_span gap, uint32_t low, uint32_t high)
+{
+    return gap.len == 9 && gap.data[0] == FC_FILTER_GAP && fc_get_be32(gap.data + 1) <= low &&
+           fc_get_be32(gap.data + 5) >= high;
+}
+
+/* Adds the documents that have low..high between two of their periods. */
+static enum fc_err gap_docs(struct fc_run *run, uint32_t low, uint32_t high, struct fc_docs *docs)
+{
+    static const uint8_t kind = FC_FILTER_GAP;
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+        struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
+        struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
+        while (fc_kv_scan_next(&scan))
+            if (gap_contains(fc_span(scan.key.data + from.len - 1, scan.key.len - from.len + 1),
+                             low, high))
+                scan.err = fc_docs_unpack(docs, chunk, scan.value);
+        err = fc_kv_scan_end(&scan);
+    }
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        struct fc_span items = run->pending[i].terms.items, bytes;
+        uint8_t tag;
+        while (fc_terms_next(&items, &tag, &bytes))
+            if (tag == FC_TAG_FILTER && gap_contains(bytes, low, high))
+                fc_docs_add(docs, run->pending[i].doc);
+    }
+    return err;
+}
+
+static enum fc_err keep_covering(struct fc_run *run, uint32_t low, uint32_t high,
+                                 struct fc_docs *docs)
+{
+    struct fc_docs *gaps = fc_docs_create();
+    enum fc_err err = gaps ? fc_run_narrow(run, FC_COLUMN_START, 0, high, docs) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_run_narrow(run, FC_COLUMN_END, low, UINT32_MAX, docs);
+    if (err == FC_OK)
+        err = gap_docs(run, low, high, gaps);
+    fc_docs_minus(docs, gaps);
+    fc_docs_destroy(gaps);
+    return err;
+}
+
+static uint32_t column_of_day(int32_t day)
+{
+    int64_t value = (int64_t)day + FC_DAY_ZERO;
+    return value < 1 ? 1 : (uint32_t)value;
+}
+
+static enum fc_err keep_dated(struct fc_run *run, const struct fc_query_term *term,
+                              struct fc_docs *docs)
+{
+    static const enum fc_column columns[FC_QUERY_FIELDS] = {
+        [FC_QUERY_VALID_FROM] = FC_COLUMN_FROM,
+        [FC_QUERY_VALID_UNTIL] = FC_COLUMN_UNTIL,
+        [FC_QUERY_MODIFIED] = FC_COLUMN_MODIFIED,
+        [FC_QUERY_ISSUED] = FC_COLUMN_ISSUED,
+    };
+    int32_t low = term->low, high = term->high;
+    if (term->match != FC_QUERY_RANGE && !fc_range_days(fc_run_value(run, term), &low, &high))
+        return FC_E_ARG;
+    if (term->field == FC_QUERY_TIME && low <= high)
+        return keep_covering(run, column_of_day(low), column_of_day(high), docs);
+    return fc_run_narrow(run, columns[term->field], column_of_day(low), column_of_day(high), docs);
+}
+
+/* Adds those of `candidates` whose longitudes overlap west..east. */
+static enum fc_err add_overlapping(struct fc_run *run, const struct fc_docs *candidates,
+                                   int64_t west, int64_t east, struct fc_docs *docs)
+{
+    if (east < 1)
+        return FC_OK;
+    struct fc_docs *some = fc_docs_copy(candidates);
+    enum fc_err err =
+        some ? fc_run_narrow(run, FC_COLUMN_EAST, west < 0 ? 0 : (uint32_t)west, UINT32_MAX, some)
+             : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_run_narrow(run, FC_COLUMN_WEST, 0, (uint32_t)east, some);
+    fc_docs_or(docs, some);
+    fc_docs_destroy(some);
+    return err;
+}
+
+/* A box that crosses the antimeridian ends beyond 180 degrees, so the query is also tried a full
+ * turn to either side. */
+static enum fc_err keep_intersecting(struct fc_run *run, struct fc_span text, struct fc_docs *docs)
+{
+    struct fc_bbox box;
+    if (!fc_range_bbox(text, &box))
+        return FC_E_ARG;
+    int64_t west = fc_column_of_degrees(box.west);
+    int64_t east =
+        (int64_t)fc_column_of_degrees(box.east) + (box.west > box.east ? FC_COLUMN_TURN : 0);
+    struct fc_docs *found = fc_docs_create();
+    enum fc_err err =
+        found ? fc_run_narrow(run, FC_COLUMN_SOUTH, 0, fc_column_of_degrees(box.north), docs)
+              : FC_E_NOMEM;
+    if (err == FC_OK)
+        err =
+            fc_run_narrow(run, FC_COLUMN_NORTH, fc_column_of_degrees(box.south), UINT32_MAX, docs);
+    for (int64_t turn = -FC_COLUMN_TURN; turn <= FC_COLUMN_TURN && err == FC_OK;
+         turn += FC_COLUMN_TURN)
+        err = add_overlapping(run, docs, west + turn, east + turn, found);
+    fc_docs_and(docs, found);
+    fc_docs_destroy(found);
+    return err;
+}
+
+/* Amounts are never converted. A range without a currency is in euros, and also takes the prices
+ * that name none. What is free is so in every currency. */
+static enum fc_err keep_priced(struct fc_run *run, const struct fc_price_range *range,
+                               struct fc_docs *docs)
+{
+    struct fc_docs *comparable = fc_docs_create();
+    if (!comparable)
+        return FC_E_NOMEM;
+    enum fc_err err =
+        filter_docs(run, FC_FILTER_CURRENCY,
+                    fc_span_str(range->currency[0] ? range->currency : "EUR"), comparable);
+    if (err == FC_OK && !range->currency[0])
+        err = filter_docs(run, FC_FILTER_CURRENCY, (struct fc_span){0}, comparable);
+    if (err == FC_OK)
+        err = named_docs(run, FC_FACET_PRICE, fc_span_str("free"), comparable);
+    fc_docs_and(docs, comparable);
+    fc_docs_destroy(comparable);
+    return err == FC_OK ? fc_run_narrow(run, FC_COLUMN_PRICE, range->low, range->high, docs) : err;
+}
+
+static enum fc_err narrowed_docs(struct fc_run *run, const struct fc_query_term *term,
+                                 struct fc_docs *docs)
+{
+    struct fc_span value = fc_run_value(run, term);
+    struct fc_price_range range;
+    struct fc_docs *kept = fc_docs_copy(run->seen);
+    enum fc_err err;
+    if (!kept)
+        return FC_E_NOMEM;
+    if (term->field == FC_QUERY_PLACE)
+        err = fc_query_has_word(value) ? keep_place_words(run, value, kept) : FC_E_ARG;
+    else if (term->field == FC_QUERY_BBOX)
+        err = keep_intersecting(run, value, kept);
+    else if (term->field == FC_QUERY_PRICE)
+        err = fc_range_price_read(value, &range) ? keep_priced(run, &range, kept) : FC_E_ARG;
+    else
+        err = keep_dated(run, term, kept);
+    fc_docs_or(docs, kept);
+    fc_docs_destroy(kept);
+    return err;
+}
+
+enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_term *term,
+                          struct fc_docs *docs)
+{
+    struct fc_span value = fc_run_value(run, term);
+    struct fc_price_range range;
+    unsigned facet = 0;
+    while (facet < FC_FACETS && fc_facet_field((enum fc_facet)facet) != term->field)
+        facet++;
+    if (facet == FC_FACETS || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
+        return narrowed_docs(run, term, docs);
+    if (facet == FC_FACET_LICENSE && fc_span_eq(value, fc_span_str("open")))
+        return named_docs(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
+    if (facet != FC_FACET_PLACE && facet != FC_FACET_HOSTING)
+        return named_docs(run, (enum fc_facet)facet, value, docs);
+    enum fc_err err = place_docs(run, (enum fc_facet)facet, value, docs);
+    return err == FC_OK && term->match == FC_QUERY_WORD ? narrowed_docs(run, term, docs) : err;
+}
