@@ -155,6 +155,10 @@ static const struct fc_code *license_of(const struct reading *reading)
     } else if (reading->elements & (NC | ND | SA) & ~elements_of(code->code)) {
         return NULL; /* a restriction that this licence does not have */
     }
+    if (code && reading->version && strchr(code->code, '.') &&
+        !strstr(code->code, reading->version)) {
+        return NULL; /* two versions */
+    }
     if (code && !code->family) {
         code = find_variant(code, reading->version);
     }
@@ -171,6 +175,12 @@ static const struct fc_code *find_tag(struct fc_span text)
     if (primary < 2 || primary > 3 || primary == text.len ||
         (text.data[primary] != '-' && text.data[primary] != '_')) {
         return NULL;
+    }
+    for (end = primary + 1; end < text.len && fc_ascii_letter(text.data[end]);) {
+        end++;
+    }
+    if (end - primary > sizeof "Latn") {
+        return NULL; /* "no-language" */
     }
     for (end = primary; end < text.len && text.data[end] > ' ' && text.data[end] != ',';) {
         end++;

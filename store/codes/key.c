@@ -11,6 +11,9 @@ static bool append(struct fc_code_key *key, char c)
         fc_ascii_digit((uint8_t)c) != fc_ascii_digit((uint8_t)key->text[key->len - 1])) {
         key->ends[key->len - 1] = true;
     }
+    if (key->len > 1 && fc_ascii_digit((uint8_t)c) && key->text[key->len - 1] == 'v') {
+        key->ends[key->len - 2] = true; /* "GPLv3" */
+    }
     key->ends[key->len] = false;
     key->text[key->len++] = c;
     return true;
