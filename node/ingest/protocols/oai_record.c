@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/ingest/protocols/oai_values.h"
+#include "store/codes/codes.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/parse/xml_events.h"
@@ -42,19 +44,26 @@ static enum fc_err add_rdf(struct fc_catalogue *catalogue, const char *key, stru
 
 /* -- Dublin Core ------------------------------------------------------------------------------- */
 
-enum form { TEXT, LINK, AGENT }; /* LINK: a URL becomes a reference; AGENT: a name */
+/* LINK: a URL becomes a reference; AGENT: a name. */
+enum form { TEXT, LINK, AGENT, DATE, TYPE, RIGHTS };
 static const struct element {
     const char *word, *property;
     enum form form;
-} elements[] = {
-    {"title", FC_DCT "title", TEXT},          {"creator", FC_DCT "creator", AGENT},
-    {"subject", FC_DCAT "keyword", TEXT},     {"description", FC_DCT "description", TEXT},
-    {"publisher", FC_DCT "publisher", AGENT}, {"contributor", FC_DCT "contributor", AGENT},
-    {"date", FC_DCT "issued", TEXT},          {"type", FC_DCT "type", TEXT},
-    {"format", FC_DCT "format", TEXT},        {"identifier", FC_DCT "identifier", TEXT},
-    {"source", FC_DCT "source", LINK},        {"language", FC_DCT "language", TEXT},
-    {"relation", FC_DCT "relation", LINK},    {"coverage", FC_DCT "coverage", TEXT},
-    {"rights", FC_DCT "rights", LINK}};
+} elements[] = {{"title", FC_DCT "title", TEXT},
+                {"creator", FC_DCT "creator", AGENT},
+                {"subject", FC_DCAT "keyword", TEXT},
+                {"description", FC_DCT "description", TEXT},
+                {"publisher", FC_DCT "publisher", AGENT},
+                {"contributor", FC_DCT "contributor", AGENT},
+                {"date", FC_DCT "date", DATE},
+                {"type", FC_DCT "type", TYPE},
+                {"format", FC_DCT "format", TEXT},
+                {"identifier", FC_DCT "identifier", TEXT},
+                {"source", FC_DCT "source", LINK},
+                {"language", FC_DCT "language", TEXT},
+                {"relation", FC_DCT "relation", LINK},
+                {"coverage", FC_DCT "coverage", TEXT},
+                {"rights", FC_DCT "rights", RIGHTS}};
 
 struct reading {
     struct fc_rdf *rdf;
@@ -62,7 +71,8 @@ struct reading {
     const struct element *element; /* current element, or NULL */
     char language[40];
     struct fc_buf text;
-    bool dataset, landed;
+    char issued[40]; /* the earliest date without a qualifier so far */
+    bool dataset, landed, stated_issued;
 };
 
 static enum fc_err say(struct reading *r, fc_rdf_id s, const char *property,
@@ -97,6 +107,62 @@ static bool is_address(const char *text)
            fc_iri_ok(text);
 }
 
+static enum fc_err say_plain(struct reading *r, const char *property, const char *text)
+{
+    const struct fc_rdf_term value = {.kind = FC_RDF_LITERAL, .text = fc_span_str(text)};
+    return say(r, r->node, property, &value);
+}
+
+/* Repositories list the dates of deposit, release and issue alike. The earliest is taken for the
+ * date of issue, and the others stay plain dates. */
+static enum fc_err say_date(struct reading *r, const char *text)
+{
+    const char *property = fc_oai_date_property(&text);
+    if (property || strlen(text) >= sizeof r->issued) {
+        r->stated_issued |= property && strcmp(property, FC_DCT "issued") == 0;
+        return say_plain(r, property ? property : FC_DCT "date", text);
+    }
+    bool earliest = !r->issued[0] || strcmp(text, r->issued) < 0;
+    enum fc_err err = FC_OK;
+    if (r->issued[0] && strcmp(text, r->issued) != 0)
+        err = say_plain(r, FC_DCT "date", earliest ? r->issued : text);
+    if (earliest)
+        snprintf(r->issued, sizeof r->issued, "%s", text);
+    return err;
+}
+
+/* dc:rights holds licences, access rights and other statements alike. */
+static enum fc_err say_rights(struct reading *r, const char *text, const struct fc_rdf_term *value)
+{
+    const struct fc_code *access = fc_code_find(FC_CODES_ACCESS, value->text);
+    if (access) {
+        const struct fc_rdf_term iri = fc_rdf_iri(access->iri);
+        return say(r, r->node, FC_DCT "accessRights", &iri);
+    }
+    const struct fc_rdf_term link = fc_rdf_iri(text);
+    if (is_address(text))
+        return say(r, r->node, fc_oai_is_license_url(text) ? FC_DCT "license" : FC_DCT "rights",
+                   &link);
+    const struct fc_code *license = fc_oai_license_in(text);
+    if (license && !license->iri)
+        return say(r, r->node, FC_DCT "license", value);
+    enum fc_err err = say(r, r->node, FC_DCT "rights", value);
+    if (err != FC_OK || !license)
+        return err;
+    const struct fc_rdf_term iri = fc_rdf_iri(license->iri);
+    return say(r, r->node, FC_DCT "license", &iri);
+}
+
+/* What is known only after the last element. */
+static enum fc_err say_summary(struct reading *r)
+{
+    const struct fc_rdf_term type = fc_rdf_iri(r->dataset ? FC_DCAT "Dataset" : FC_DCAT "Resource");
+    enum fc_err err = say(r, r->node, FC_RDF_TYPE, &type);
+    if (err == FC_OK && r->issued[0])
+        err = say_plain(r, r->stated_issued ? FC_DCT "date" : FC_DCT "issued", r->issued);
+    return err;
+}
+
 static enum fc_err say_element(struct reading *r)
 {
     const struct element *element = r->element;
@@ -115,7 +181,11 @@ static enum fc_err say_element(struct reading *r)
         value.language = fc_span_str(r->language);
     if (element->form == AGENT)
         return say_agent(r, element->property, &value);
-    r->dataset = r->dataset || (strcmp(element->word, "type") == 0 && strcasestr(words, "dataset"));
+    if (element->form == DATE)
+        return say_date(r, words);
+    if (element->form == RIGHTS)
+        return say_rights(r, words, &value);
+    r->dataset = r->dataset || (element->form == TYPE && fc_oai_is_dataset_type(words));
     const struct fc_rdf_term link = fc_rdf_iri(words);
     enum fc_err err =
         say(r, r->node, element->property, address && element->form == LINK ? &link : &value);
@@ -173,11 +243,8 @@ static enum fc_err add_dublin_core(struct fc_catalogue *catalogue, const char *k
     enum fc_err err = fc_rdf_intern_iri(r.rdf, key, &r.node);
     if (err == FC_OK)
         err = fc_xml_events_read(metadata, &events, &catalogue->odds, &fault);
-    if (err == FC_OK) {
-        const struct fc_rdf_term type =
-            fc_rdf_iri(r.dataset ? FC_DCAT "Dataset" : FC_DCAT "Resource");
-        err = say(&r, r.node, FC_RDF_TYPE, &type);
-    }
+    if (err == FC_OK)
+        err = say_summary(&r);
     fc_buf_finish(&r.text);
     return err == FC_E_FORMAT ? tell(catalogue, key, fault.text) : err;
 }

@@ -157,12 +157,51 @@ static void a_record_is_read_by_its_form(void **state)
     fc_catalogue_finish(&catalogue);
 }
 
+static void dublin_core_values_get_their_properties(void **state)
+{
+#define RIGHTS(text) "<dc:rights>" text "</dc:rights>"
+#define DATE(text)   "<dc:date>" text "</dc:date>"
+#define BY           "https://creativecommons.org/licenses/by/4.0/"
+    static const char *const cases[][3] = {
+        {RIGHTS(BY "legalcode"), FC_DCT "license", BY "legalcode"},
+        {RIGHTS("Attribution 4.0 International"), FC_DCT "license", BY},
+        {RIGHTS("(c) The authors. See " BY "."), FC_DCT "license", BY},
+        {RIGHTS("cc-by"), FC_DCT "license", "cc-by"},
+        {RIGHTS("https://r.example/licence.html"), FC_DCT "license",
+         "https://r.example/licence.html"},
+        {RIGHTS("http://rightsstatements.org/vocab/InC/1.0/"), FC_DCT "license", ""},
+        {RIGHTS("All rights reserved"), FC_DCT "rights", "All rights reserved"},
+        {RIGHTS("info:eu-repo/semantics/embargoedAccess"), FC_DCT "accessRights",
+         "http://publications.europa.eu/resource/authority/access-right/RESTRICTED"},
+        {DATE("info:eu-repo/date/embargoEnd/2027-01-01"), FC_DCT "issued", ""},
+        {DATE("info:eu-repo/date/embargoEnd/2027-01-01"), FC_DCT "available", "2027-01-01"},
+        {DATE("2021-03-04T10:00:00Z") DATE("2019"), FC_DCT "issued", "2019"},
+        {DATE("2021-03-04T10:00:00Z") DATE("2019"), FC_DCT "date", "2021-03-04T10:00:00Z"},
+        {DATE("2018") DATE("Issued: 2019"), FC_DCT "issued", "2019"},
+        {"<dc:type>http://purl.org/coar/resource_type/c_ddb1</dc:type>", FC_RDF_TYPE,
+         FC_DCAT "Dataset"},
+        {"<dc:type>Jeu de données</dc:type>", FC_RDF_TYPE, FC_DCAT "Dataset"},
+        {"<dc:type>info:eu-repo/semantics/article</dc:type>", FC_RDF_TYPE, FC_DCAT "Resource"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_catalogue catalogue = {.rdf = NULL};
+        char record[300];
+        snprintf(record, sizeof record, "<oai_dc:dc>%s</oai_dc:dc>", cases[i][0]);
+        assert_int_equal(fc_oai_record_add(&catalogue, "urn:x:1", fc_span_str(record)), FC_OK);
+        assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
+        assert_string_equal(said(&catalogue, "urn:x:1", cases[i][1]), cases[i][2]);
+        fc_catalogue_finish(&catalogue);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(records_stand_alone),
         cmocka_unit_test(lists_go_on),
         cmocka_unit_test(a_record_is_read_by_its_form),
+        cmocka_unit_test(dublin_core_values_get_their_properties),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
