@@ -7,6 +7,12 @@ import type { Feed, Shown } from "../packaging/npm/index.js";
 
 type Schemas = components["schemas"];
 export type Change = Schemas["Change"];
+export type Agent = Schemas["Agent"];
+export type DataFile = Schemas["File"];
+export type Description = Schemas["Description"];
+export type FilePage = Schemas["FilePage"];
+export type Text = Schemas["Text"];
+export type Value = Schemas["Value"];
 export type Entry = Schemas["Entry"];
 export type Hit = Schemas["Hit"];
 export type Participant = Schemas["Participant"];
@@ -16,7 +22,7 @@ export type Status = Schemas["Status"];
 export type Negotiation = NonNullable<Entry["negotiation"]>;
 
 /** What a document says of itself, and what the page adds from a search hit or from the provider's entry. */
-export type About = Schemas["About"] & { country_from?: Hit["country_from"]; provider_says?: About };
+export type About = Schemas["About"] & { country_from?: Hit["country_from"]; provider_says?: Agent };
 
 /* -- the page ------------------------------------------------------------------------------------ */
 

@@ -1,8 +1,7 @@
 /* Formatting of an offer's facts from /v1, such as price, licence and policy. */
 import { h } from "./dom.js";
-import { country, currency, current, date, known, list, t, tongue } from "./i18n.js";
-import { hostOf } from "./search_facets.js";
-/** @import { Content, Hit } from "../types.js" */
+import { country, currency, current, date, known, list, t } from "./i18n.js";
+/** @import { Content, Hit, Text, Value } from "../types.js" */
 
 /** @typedef {Hit["facts"]} Facts */
 
@@ -24,8 +23,28 @@ export function inLanguage(texts, plain, language) {
   const shown = all.find(([, text]) => text === plain);
   return { text: plain ?? all[0]?.[1], language: shown?.[0] ?? (plain === undefined ? all[0]?.[0] : all.length ? undefined : language) };
 }
-/** @type {(texts?: Record<string, string>, shown?: string) => string[]} */
-export const others = (texts, shown) => Object.keys(texts ?? {}).filter((tag) => tag !== shown);
+
+/**
+ * The text in the reader's language, else in the document's own, else an untagged one, else the first.
+ * @param {Text[]} [texts]
+ * @param {string} [own] the document's language
+ * @returns {{ text?: string, language?: string }}
+ */
+export function textFor(texts = [], own = undefined) {
+  const primary = (/** @type {string | undefined} */ tag) => tag?.split("-")[0].toLowerCase();
+  const best = texts.find((it) => primary(it.language ?? own) === current()) ?? texts.find((it) => own && primary(it.language) === primary(own))
+    ?? texts.find((it) => !it.language) ?? texts[0];
+  return best ? { text: best.text, language: best.language ?? own } : {};
+}
+
+/**
+ * A date as precise as the document gives it, and the same day in every time zone.
+ * @type {(text: string) => string}
+ */
+export const day = (text) => {
+  const noon = `${text.slice(0, 10)}T12:00:00`;
+  return /^\d{4}-\d\d-\d\d/.test(text) && !Number.isNaN(Date.parse(noon)) ? date(noon) : text;
+};
 
 /* -- money --------------------------------------------------------------------------------------- */
 
@@ -56,30 +75,16 @@ const lastOf = (iri) => iri.replace(/[/#]+$/, "").split(/[/#]/).at(-1) ?? "";
 /** @type {(prefix: string, code: string) => string} */
 export const inWords = (prefix, code) => known(`${prefix}.${code}`) ? t(`${prefix}.${code}`) : code.replaceAll("_", " ");
 
+/** @type {(value: Value, own?: string) => string} */
+export const nameOf = (value, own) => (!value.code && textFor(value.labels, own).text) || value.name;
 /**
- * "http://…/licence/CC_BY_4_0" and "https://creativecommons.org/licenses/by/4.0/" are both CC BY 4.0.
- * @param {string} text
- * @returns {string}
+ * Its name, as a link if it has a web address.
+ * @type {(value: Value, own?: string) => Content}
  */
-export function licenceOf(text) {
-  const commons = /creativecommons\.org\/licenses\/([a-z-]+)\/(\d\.\d)/i.exec(text);
-  if (commons) return `CC ${commons[1].toUpperCase()} ${commons[2]}`;
-  if (/creativecommons\.org\/publicdomain\/zero/i.test(text)) return "CC0";
-  if (/authority\/licence\//.test(text)) return lastOf(text).replace(/^CC_BY/, "CC BY").replace(/_(\d+)_(\d+)$/, " $1.$2").replace("BYSA", "BY-SA").replace("BYNC", "BY-NC").replaceAll("_", " ");
-  if (/^https?:\/\/(?:www\.)?(?:spdx\.org|opensource\.org)\//.test(text)) return lastOf(text).replace(/\.html$/, "");
-  return /^https?:/.test(text) ? hostOf(text) : text;
-}
+export const linked = (value, own) => value.iri && isLink(value.iri) ? link(value.iri, nameOf(value, own)) : nameOf(value, own);
 
 /** @type {(codes: string[]) => string} */
 export const placesOf = (codes) => list(codes.map((it) => /^https?:/.test(it) ? lastOf(it) : country(it)));
-/** @type {(tags: string[]) => string} */
-export const languagesOf = (tags) => list(tags.map(tongue));
-
-/**
- * "JSON_LD" of the EU's list of file types.
- * @type {(codes: string[]) => string}
- */
-export const formatsOf = (codes) => codes.map((it) => it.replaceAll("_", " ")).join(", ");
 
 /**
  * A rule of a policy as a sentence; undefined if it is trivial or unknown.
@@ -99,36 +104,29 @@ const LONG = 40;
 /** @type {(text: string) => string} */
 const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
 
-/**
- * The two or three most important facts, in that order.
- * @param {Facts} [facts]
- * @returns {string[]}
- */
-export function deciding(facts = {}) {
-  const { labels = [], locations = [], formats = [], access_rights: access, license = "" } = facts, licence = licenceOf(license);
-  return [
-    priceOf(facts),
-    labels.length > 0 && (labels.length > 1 ? t("card.labels", { label: short(labels[0]), n: labels.length - 1 }) : short(labels[0])),
-    locations.length > 0 && t("card.locations", { places: placesOf(locations) }),
-    (licence === license || licence !== hostOf(license)) && short(licence), /* an address alone says nothing */
-    access && known(`access.${access}`) && t(`access.${access}`),
-    formats.length > 0 && short(formatsOf(formats.slice(0, 3))),
-  ].filter(Boolean).slice(0, 3);
-}
+/** @type {(names: string[], n: number) => string[]} */
+const firstOf = (names, n) => {
+  const named = names.filter((it) => !isLink(it)).map(short); /* a URL alone tells the reader nothing */
+  return named.length > n ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })] : named;
+};
 
 /**
- * @param {Facts} [facts]
+ * The facts that a card shows: price, certification and location, or formats and licences.
+ * @param {Hit} hit
  * @returns {Content}
  */
-export function decidingList(facts) {
-  const words = deciding(facts);
-  return words.length > 0 && h("ul", { class: "deciding" }, words.map((it) => h("li", {}, it)));
+export function decidingList({ facts = {}, formats = [], licenses = [] }) {
+  const { labels = [], locations = [], access_rights: access } = facts;
+  const words = [priceOf(facts), ...firstOf(labels, 1), locations.length > 0 && t("card.locations", { places: placesOf(locations) }), ...firstOf(licenses, 2),
+    access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
+  const items = [...firstOf(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
+  return items.length > 0 && h("ul", { class: "deciding" }, items);
 }
 
 /* -- links --------------------------------------------------------------------------------------- */
 
 /** @type {(text: string) => boolean} */
-const isLink = (text) => /^https?:\/\//.test(text);
+export const isLink = (text) => /^(?:https?|ftp):\/\//i.test(text);
 /** @type {(text: string, words?: string) => HTMLElement | string} */
 export const link = (text, words = text) => isLink(text) ? h("a", { href: text, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": words !== text }, words) : text;
 /** @type {(id: string) => string} */

@@ -2,7 +2,7 @@
 import { get, Problem } from "./api.js";
 import { showBar } from "./comparing.js";
 import { h, icon, kept, leave, move, plain, replace, rooted, say, unrooted } from "./dom.js";
-import { base, choose, current, languages, number, start, t } from "./i18n.js";
+import { choose, current, languages, number, start, t } from "./i18n.js";
 import { busy, fault } from "./states.js";
 import * as search from "./view_search.js";
 
@@ -20,8 +20,11 @@ const routes = [
 ];
 /* What the server sends is all there is to see. */
 const served = /^\/sources(?:\/[^/]+)?$/;
-const sections = [["/", "search"], ["/participants", "participants"], ["/federation", "federation"], ["/changes", "changes"], ["/check", "check"]];
+const sections = [["/", "search"], ["/participants", "participants"]];
+const technical = [["/federation", "federation"], ["/changes", "changes"], ["/check", "check"]];
 const main = document.getElementById("main");
+/* The server renders the federation's name, the logo and the operator's links from its configuration. */
+const brand = document.querySelector("#top .brand"), siteLinks = [...document.querySelectorAll("#foot [data-message]")];
 let shown; /* { path, controller, view } */
 
 /* -- going somewhere ----------------------------------------------------------------------------- */
@@ -30,7 +33,8 @@ let shown; /* { path, controller, view } */
 const typing = matchMedia("(hover: hover) and (pointer: fine)");
 
 function settle(view, section, focus) {
-  document.title = view.title ? `${plain(view.title)} · fedcat` : "fedcat";
+  document.title = view.title ? `${plain(view.title)} · ${brand.textContent}` : brand.textContent;
+  document.querySelector("#top .skip").textContent = t(main.querySelector(".results") ? "skip_results" : "skip");
   for (const link of document.querySelectorAll("#top nav a")) {
     if (link.dataset.section === section) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
@@ -137,13 +141,34 @@ function themeButton() {
   return button;
 }
 
+function skip(event) {
+  const target = main.querySelector(".results:not(:empty)") ?? main.querySelector(".count") ?? main;
+  event.preventDefault();
+  target.setAttribute("tabindex", "-1");
+  target.focus();
+}
+
+const navItem = ([href, name]) => h("li", {}, h("a", { href, "data-section": name }, t(`nav.${name}`)));
+
+/* A disclosure, which also works without this script. It closes on Escape and when it is left. */
+function technicalMenu() {
+  const summary = h("summary", {}, t("nav.technical")), menu = h("details", { class: "menu" }, summary, h("ul", {}, technical.map(navItem)));
+  menu.addEventListener("keydown", (event) => {
+    if (event.key !== "Escape") return;
+    menu.open = false;
+    summary.focus();
+  });
+  document.addEventListener("click", (event) => { if (!summary.contains(event.target)) menu.open = false; });
+  document.addEventListener("focusin", (event) => { if (!menu.contains(event.target)) menu.open = false; });
+  return h("li", {}, menu);
+}
+
 function header() {
+  for (const link of siteLinks) link.textContent = t(link.dataset.message);
   replace(document.getElementById("top"),
-    h("a", { class: "skip", href: "#main" }, t("skip")),
-    h("div", { class: "wide bar" },
-      h("a", { class: "brand", href: "/" }, h("img", { src: new URL("icon.svg", base), width: 26, height: 26, alt: "" }), "fedcat"),
-      h("nav", { "aria-label": t("nav.label") }, h("ul", {}, sections.map(([href, name]) =>
-        h("li", {}, h("a", { href, "data-section": name }, t(`nav.${name}`)))))),
+    h("a", { class: "skip", href: "#main", on: { click: skip } }, t("skip")),
+    h("div", { class: "wide bar" }, brand,
+      h("nav", { "aria-label": t("nav.label") }, h("ul", {}, sections.map(navItem), technicalMenu())),
       h("div", { class: "tools" },
         h("select", { "aria-label": t("language"), on: { change: (event) => choose(event.target.value) } },
           Object.entries(languages).map(([code, name]) => h("option", { value: code, lang: code, selected: code === current() }, name))),
@@ -153,7 +178,7 @@ function header() {
 const syncTones = { "in sync": "good", "catching up": "warn", "no peers": "warn", "not running": "bad" };
 async function footer() {
   const foot = document.getElementById("foot");
-  const links = [h("a", { href: "/help" }, t("nav.help")), h("a", { href: "/v1/openapi.json" }, t("foot.api"))];
+  const links = [siteLinks, h("a", { href: "/help" }, t("nav.help")), h("a", { href: "/v1/openapi.json" }, t("foot.api"))];
   let state;
   try {
     const status = await get("/v1/status");

@@ -1,15 +1,13 @@
 /* Offer facts: the rows of the entry page and of the comparison table. */
 import { h, icon, say } from "./dom.js";
-import { formatsOf, inLanguage, inWords, languagesOf, licenceOf, link, placesOf, priceOf, providerLink, ruleOf } from "./facts_text.js";
-import { country, date, list, t } from "./i18n.js";
+import { day, inWords, isLink, link, linked, nameOf, placesOf, priceOf, providerLink, ruleOf, textFor } from "./facts_text.js";
+import { country, known, list, t, tongue } from "./i18n.js";
 import { isSaid, valueName } from "./search_facets.js";
-/** @import { About, Content, Negotiation, Row } from "../types.js" */
+/** @import { About, Agent, Content, Description, Negotiation, Row, Text, Value } from "../types.js" */
 
 /* The entry kinds that are offers, and so can be compared. */
 export const offers = ["service", "dataset", "data service", "resource"];
 
-/** @type {(text: string) => string} */
-const day = (text) => Number.isNaN(Date.parse(text)) ? text : date(text);
 /** @type {(words: string[]) => HTMLElement} */
 const badges = (words) => h("span", { class: "row" }, words.map((it) => h("span", { class: "badge" }, it)));
 /** @type {<Item>(words: Item[] | undefined, show: (words: Item[]) => Content) => Content} */
@@ -21,70 +19,113 @@ const some = (words, show) => !!words?.length && show(words);
  */
 const located = (about) => [country(about.country), about.country_from && h("div", { class: "small muted" }, t(`country.by_${about.country_from}`))];
 
-/** @type {(about: About) => Content} */
-const priced = (about) => {
-  const price = priceOf(about), where = about.pricing && link(about.pricing, t("offer.pricing"));
-  return (price || where) && [price, price && where && " · ", where];
+/** @type {(items?: Content[]) => Content} */
+const lines = (items) => some(items?.filter(Boolean), (all) => all.map((it) => h("div", {}, it)));
+/** @type {(items?: Content[]) => Content} */
+const commas = (items) => some(items, (all) => all.map((it, i) => [i > 0 && ", ", it]));
+/** @type {(urls?: string[]) => Content} */
+const links = (urls) => lines(urls?.map((it) => link(it)));
+/** @type {(values: Value[] | undefined, it: Description) => Content} */
+const linkedValues = (values, it) => lines(values?.map((value) => linked(value, it.language)));
+/**
+ * The names of values, translated where there is a message "prefix.code".
+ * @type {(values: Value[] | undefined, it: Description, prefix?: string) => Content}
+ */
+const names = (values, it, prefix) => commas(values?.map((value) => known(`${prefix}.${value.code ?? value.name}`) ? inWords(prefix ?? "", value.code ?? value.name) : link(nameOf(value, it.language))));
+/**
+ * The untagged texts, and those in the language that suits the reader best.
+ * @type {(texts: Text[] | undefined, it: Description) => string[]}
+ */
+const textsFor = (texts, it) => {
+  const { language } = textFor(texts, it.language);
+  return [...new Set(texts?.filter((text) => !text.language || text.language === language).map(({ text }) => text))];
 };
 
+/** @type {(it: Description) => Content} */
+const priced = ({ price = {}, free }) => {
+  const amount = priceOf({ price: price.amount, currency: price.currency, price_unit: price.unit, free });
+  const where = price.details && link(price.details, isLink(price.details) ? t("offer.pricing") : price.details);
+  return (amount || where) && [amount, amount && where && " · ", where];
+};
+
+/** @type {(value: Value, it: Description) => Content} */
+const placeName = (value, it) => /^[A-Z]{2}$/.test(value.labels?.[0].text ?? "") ? country(value.labels?.[0].text) : link(nameOf(value, it.language));
+/** @type {(value: Value, it: Description) => string | false} */
+const themeName = (value, it) => {
+  const id = value.iri ?? value.name;
+  return value.labels && !known(`theme.${id.split("/").at(-1)}`) ? nameOf(value, it.language) : isSaid("theme", id) && valueName("theme", id);
+};
+/** @type {(word: string) => HTMLElement} */
+const keyword = (word) => h("a", { class: "badge", href: `/search?q=${encodeURIComponent(`keyword:"${word.replaceAll('"', "")}"`)}` }, word);
+
 /**
- * The rows in display order. The first ones are shown even if the offer has no value.
- * @type {[name: string, show: (about: About) => Content][]}
+ * The rows in display order.
+ * @type {[name: string, show: (it: Description) => Content][]}
  */
 const rows = [
   ["price", priced],
-  ["labels", (about) => some(about.labels, badges)],
-  ["locations", (about) => some(about.locations, placesOf)],
-  ["audience", (about) => some(about.audience, list)],
-  ["terms", (about) => about.terms && link(about.terms)],
-  ["conditions", (about) => some(about.conditions?.map(ruleOf).filter(Boolean), (all) => all.map((it) => h("div", {}, it)))],
-  ["license", (about) => about.license && link(about.license, licenceOf(about.license))],
-  ["access_rights", (about) => about.access_rights && inWords("access", about.access_rights)],
-  ["data_protection", (about) => some(about.data_protection, (all) => list(all.map((it) => inWords("regime", it))))],
-  ["personal_data", (about) => about.personal_data !== undefined && t(about.personal_data ? "offer.personal_yes" : "offer.personal_no")],
-  ["formats", (about) => some(about.formats, formatsOf)],
-  ["frequency", (about) => about.frequency && inWords("frequency", about.frequency)],
-  ["coverage", (about) => some(about.coverage, placesOf)],
-  ["standards", (about) => some(about.standards, (all) => all.map((it) => h("div", {}, link(it))))],
-  ["issued", (about) => about.issued ? day(about.issued) : about.valid_from && day(about.valid_from)],
-  ["modified", (about) => about.modified && day(about.modified)],
-  ["valid_until", (about) => about.valid_until && day(about.valid_until)],
-  ["languages", (about) => some(about.languages, languagesOf)],
+  ["labels", (it) => some(it.certifications?.map((value) => nameOf(value, it.language)), badges)],
+  ["locations", (it) => some(it.hosting, placesOf)],
+  ["audience", (it) => some(it.audiences?.map((value) => nameOf(value, it.language)), list)],
+  ["terms", (it) => links(it.terms)],
+  ["conditions", (it) => lines(it.conditions?.map(ruleOf))],
+  ["license", (it) => linkedValues(it.licenses, it)],
+  ["access_rights", (it) => names(it.access_rights, it, "access")],
+  ["rights", (it) => linkedValues(it.rights, it)],
+  ["data_protection", (it) => names(it.data_protection, it, "regime")],
+  ["personal_data", (it) => it.personal_data !== undefined && t(it.personal_data ? "offer.personal_yes" : "offer.personal_no")],
+  ["modified", (it) => it.modified && day(it.modified)],
+  ["published", (it) => it.kind === "dataset" && it.issued && day(it.issued)],
+  ["issued", (it) => it.kind !== "dataset" && it.issued && day(it.issued)],
+  ["valid_from", (it) => !it.issued && it.valid_from && day(it.valid_from)],
+  ["valid_until", (it) => it.valid_until && day(it.valid_until)],
+  ["frequency", (it) => names(it.frequencies?.filter(({ code }) => code !== "UNKNOWN"), it, "frequency")],
+  ["period", (it) => lines(it.periods?.map(({ start = "…", end = "…" }) => start === end ? day(start) : `${day(start)} – ${day(end)}`))],
+  ["coverage", (it) => commas(it.places?.map((value) => placeName(value, it)))],
+  ["bbox", (it) => it.bbox?.map((degrees) => degrees.toFixed(3)).join(", ")],
+  ["formats", (it) => names(it.formats, it)],
+  ["languages", (it) => some(it.languages?.map((value) => value.code ? tongue(value.code) : nameOf(value, it.language)), list)],
+  ["standards", (it) => linkedValues(it.standards, it)],
+  ["legislation", (it) => linkedValues(it.legislation, it)],
+  ["hvd", (it) => names(it.hvd_categories, it, "hvd")],
 ];
-const always = ["price", "labels", "locations"];
-/** @type {() => HTMLElement} */
-const unsaid = () => h("span", { class: "muted" }, t("offer.unsaid"));
+/**
+ * Rows of the entry's page that a comparison does without.
+ * @type {typeof rows}
+ */
+const furtherRows = [
+  ["publisher", (it) => it.publisher?.name !== it.provider?.name && textFor(it.publisher?.names, it.language).text],
+  ["creators", (it) => commas(it.creators?.map((agent) => textFor(agent.names, it.language).text).filter(Boolean))],
+  ["version", (it) => it.version],
+  ["alternative", (it) => lines(textsFor(it.alternative_titles, it))],
+  ["identifiers", (it) => links(it.identifiers)],
+  ["themes", (it) => some(it.themes?.map((value) => themeName(value, it) || "").filter(Boolean), badges)],
+  ["keywords", (it) => some(textsFor(it.keywords, it), (all) => h("span", { class: "row tags" }, all.map(keyword)))],
+];
+const keyRows = { dataset: ["license", "access_rights", "modified", "published", "frequency", "period", "coverage", "price"], service: ["price", "labels", "locations"] };
 
 /**
- * [name, value or undefined] of all rows.
- * @type {(about: About) => Row[]}
+ * [name, value or undefined] of all rows that are compared.
+ * @type {(description: Description) => Row[]}
  */
-export const answers = (about) => rows.map(([name, show]) => [name, show(about) || undefined]);
-
-/** @type {(about: About) => Row[]} */
-export const terms = (about) => /** @type {const} */ (["themes", "keywords"]).map(/** @returns {Row} */ (name) => [name, some(about[name]?.filter((it) => name !== "themes" || isSaid("theme", it)), (all) => h("span", { class: "row" }, all.map((it) =>
-  name === "themes" ? h("span", { class: "badge" }, valueName("theme", it)) : h("a", { class: "badge", href: `/search?q=${encodeURIComponent(`keyword:"${it.replaceAll('"', "")}"`)}` }, it))))]).filter(([, value]) => value);
+export const answers = (description) => rows.map(([name, show]) => [name, show(description) || undefined]);
 
 /** @type {(row: Row) => HTMLElement[]} */
-const pair = ([name, value]) => [h("dt", {}, t(`field.${name}`)), h("dd", {}, value)];
+const pair = ([name, value]) => [h("dt", {}, t(name === "version" ? "provenance.version" : `field.${name}`)), h("dd", {}, value)];
 /** @type {(list: Row[]) => HTMLElement} */
 export const factList = (list) => h("dl", { class: "facts" }, list.map(pair));
 /** @type {(list: Row[]) => HTMLElement} */
 export const keyFacts = (list) => h("dl", { class: "key-facts" }, list.map((it) => h("div", {}, pair(it))));
 
 /**
- * An offer's key facts, and the rest.
- * @param {About} about
- * @param {boolean} offered
+ * An entry's key facts, and the rest; neither has empty rows.
+ * @param {Description} description
  * @returns {{ first: Row[], rest: Row[] }}
  */
-export function glance(about, offered) {
-  const said = answers(about);
-  /** @type {Row[]} */
-  const first = offered ? said.filter(([name]) => always.includes(name)).map(([name, value]) => [name, value ?? unsaid()]) : [];
-  /** @type {Row[]} */
-  const rest = said.filter(([name, value]) => value && !(offered && always.includes(name))).map(([name, value]) => [name === "issued" && !offered ? "valid_from" : name, value]);
-  return { first, rest: [...rest, ...terms(about)] };
+export function glance(description) {
+  const keys = keyRows[description.kind === "dataset" ? "dataset" : "service"];
+  const said = [...rows, ...furtherRows].map(/** @returns {Row} */ ([name, show]) => [name, show(description)]).filter(([, value]) => value);
+  return { first: keys.flatMap((key) => said.filter(([name]) => name === key)), rest: said.filter(([name]) => !keys.includes(name)) };
 }
 
 /* -- how to get it ------------------------------------------------------------------------------- */
@@ -117,28 +158,22 @@ export function copied(text, followed = false) {
  */
 export const mailto = (address) => `mailto:${address.replace(/[%?#&=,;\s]/g, encodeURIComponent)}`;
 
-/**
- * Contact details, one per line.
- * @type {(about: About) => HTMLElement[]}
- */
-export const contactOf = (about) => [about.contact_name, about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email),
-  about.contact_phone && h("a", { href: `tel:${about.contact_phone.replace(/[^+\d]/g, "")}` }, about.contact_phone), about.contact_url && link(about.contact_url)]
-  .filter(Boolean).map((it) => h("div", {}, it));
+/** @type {(agent: Agent, own?: string) => Content[]} */
+const contactLines = ({ names: all, email, phone, url }, own) => [textFor(all, own).text, email && h("a", { href: mailto(email) }, email),
+  phone && h("a", { href: `tel:${phone.replace(/[^+\d]/g, "")}` }, phone), url && link(url)].filter(Boolean).map((it) => h("div", {}, it));
 
 /**
- * An offer without a contact falls back to its provider's.
- * @param {About} about
- * @returns {HTMLElement[]}
+ * Contact details, one per line. An offer without any falls back to its provider's.
+ * @param {Description} description
+ * @param {Agent} [provider]
+ * @returns {Content[]}
  */
-export function contact(about) {
-  const named = contactOf(about), { provider_says: says } = about;
-  if (named.length > 0 || !says) return named;
-  const general = contactOf({ ...says, contact_url: says.contact_url ?? says.homepage });
+export function contact({ contacts = [], language }, provider) {
+  const named = contacts.flatMap((it) => contactLines(it, language));
+  if (named.length > 0 || !provider) return named;
+  const general = contactLines(provider);
   return general.length > 0 ? [...general, h("div", { class: "small muted" }, t("country.by_provider"))] : [];
 }
-
-/** @type {(address: string, title: string) => HTMLElement} */
-const mail = (address, title) => h("a", { class: "button main", href: `${mailto(address)}?subject=${encodeURIComponent(title)}` }, t("offer.write"));
 
 /**
  * The values that a buyer's connector needs, in the order it asks for them.
@@ -148,22 +183,24 @@ const connecting = ({ connector, participant_id: participant, asset_id: asset, o
   ["participant_id", participant && copied(participant)], ["dataset_id", copied(asset)], ["offer_id", offers.map((it) => h("div", {}, copied(it)))]];
 
 /**
- * @param {About} about
- * @param {string} title
+ * How to get an offer or reach its provider. URLs that the list of files has are left out.
+ * @param {Description} description
+ * @param {Agent} [provider] its contact details, for an offer without any
  * @param {Negotiation} [negotiation]
  * @returns {{ facts: Row[], action: Content }}
  */
-export function ways(about, title, negotiation) {
-  const connector = negotiation?.connector ?? about.connector, people = contact(about);
+export function ways(description, provider, negotiation) {
+  const connector = negotiation?.connector ?? description.connector, people = contact(description, provider);
+  const listed = new Set([connector, ...description.files.flatMap((it) => [it.url, ...it.download_urls ?? [], ...it.access_urls ?? []])]);
+  const endpoints = description.endpoints?.filter((it) => !listed.has(it) && !description.homepages?.includes(it)), email = description.contacts?.find((it) => it.email)?.email;
   /** @type {Row[]} */
   const connected = negotiation ? connecting(negotiation) : [["connector", connector && copied(connector)]];
   /** @type {Row[]} */
   const facts = [
-    ["contact", people.length > 0 && people],
-    ["endpoint", about.endpoint && about.endpoint !== connector && copied(about.endpoint, about.kind === "dataset")], ...connected,
-    ["documentation", about.documentation && link(about.documentation)], ["homepage", about.homepage && about.homepage !== about.endpoint && link(about.homepage)],
+    ["contact", people.length > 0 && people], ["endpoint", lines(endpoints?.map((it) => copied(it, description.kind === "dataset")))], ...connected,
+    ["documentation", links(description.documentation)], ["homepage", links(description.homepages)],
   ];
-  return { facts: facts.filter(([, value]) => value), action: about.contact_email && mail(about.contact_email, title) };
+  return { facts: facts.filter(([, value]) => value), action: email && description.kind !== "dataset" && h("a", { class: "button main", href: mailto(email) }, t("offer.write")) };
 }
 
 /* -- who ----------------------------------------------------------------------------------------- */
@@ -173,4 +210,4 @@ export const providerName = (about) => about.provider_name ?? about.provider;
 /** @type {(about: About) => HTMLElement | undefined} */
 export const providerOf = (about) => about.provider || about.provider_name
   ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") }, h("bdi", {}, providerName(about))) : undefined;
-export { inLanguage, located };
+export { located };

@@ -5,6 +5,7 @@ import { bytes as size, country, number, t, time } from "./i18n.js";
 import { Fault, fromHex } from "./proof/bytes.js";
 import { checkSteps } from "./proof/check.js";
 import { statuses } from "./proof/ops.js";
+import { isProvider } from "./same_party.js";
 import { notice } from "./states.js";
 
 const order = ["read", "charters", "certificate", "head", "state", "content", "checkpoints"];
@@ -45,10 +46,6 @@ function providerIn(value, depth = 6) {
   }
   return undefined;
 }
-
-/* A participant is the provider where its certificate names it: by its address or DID, or its legal name. */
-const plainly = (text) => (text ?? "").trim().toLowerCase().replace(/\/+$/, "");
-const isProvider = (shown, { id, name }) => (id && plainly(id).replace(/#.*$/, "") === plainly(shown.url)) || (name && plainly(name) === plainly(shown.name));
 
 function aboutProvider(shown, expected) {
   const named = expected?.provider ?? (shown.content && providerIn(read(shown.content, shown.leaf?.mediaType).value));

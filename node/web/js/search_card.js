@@ -2,9 +2,9 @@
 import { entryLink } from "./api.js";
 import { compareButton } from "./comparing.js";
 import { h } from "./dom.js";
-import { decidingList } from "./facts_text.js";
+import { day, decidingList } from "./facts_text.js";
 import { offers } from "./offer_facts.js";
-import { ago, country, t, time } from "./i18n.js";
+import { country, t } from "./i18n.js";
 import { hostOf } from "./search_facets.js";
 import { calledBy, kindBadge, stateBadges } from "./states.js";
 
@@ -39,8 +39,8 @@ export function card(hit, names) {
     h("h2", {}, h("a", { href: entryLink(hit.participant, hit.key_hash) }, h("bdi", { lang: hit.name?.language }, name))),
     !hit.name?.text && called !== hit.key && h("p", { class: "hash muted key-line" }, hit.key),
     hit.snippet?.text && h("p", { class: "snippet", lang: hit.snippet.language }, marked(hit.snippet.text, hit.snippet.marks), goesOn(hit.snippet.text) ? "…" : ""),
-    decidingList(hit.facts),
+    decidingList(hit),
     h("p", { class: "origin" }, h("span", {}, origin.join(" · ")),
-      hit.as_of && h("time", { datetime: hit.as_of, title: time(hit.as_of) }, t("as_of", { ago: ago(hit.as_of) }))),
+      hit.modified && h("time", { datetime: hit.modified }, t("card.modified", { date: day(hit.modified) }))),
     alsoFrom(hit));
 }

@@ -1,7 +1,7 @@
 /* Download of search results, as CSV or as the JSON of /v1. */
 import { entryLink } from "./api.js";
 import { h, icon, replace, rooted, save, say } from "./dom.js";
-import { formatsOf, licenceOf, placesOf, priceOf } from "./facts_text.js";
+import { placesOf, priceOf } from "./facts_text.js";
 import { country, number, t } from "./i18n.js";
 import { calledBy, told } from "./states.js";
 /** @import { Hit, Problem, SearchPage } from "../types.js" */
@@ -20,7 +20,7 @@ const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
 const columns = () => [
   ["field.name", (it) => it.name?.text || calledBy(it.kind, it.provider, it.key)], ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)], ["field.provider", (it) => it.provider], ["field.country", (it) => it.country && country(it.country)],
   ["field.price", (it) => priceOf(it.facts ?? {})], ["field.labels", (it) => it.facts?.labels?.join(", ")], ["field.locations", (it) => it.facts?.locations && placesOf(it.facts.locations)],
-  ["field.license", (it) => it.facts?.license && licenceOf(it.facts.license)], ["field.formats", (it) => it.facts?.formats && formatsOf(it.facts.formats)],
+  ["field.license", (it) => it.licenses?.join(", ")], ["field.formats", (it) => it.formats?.join(", ")],
   ["participant.state", (it) => t(`state.${it.status}`)], ["provenance.participant", (it) => it.participant_name], ["provenance.key", (it) => it.key], ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
 ];
 

@@ -3,11 +3,13 @@ import { entryLink, entryPath, get, getBytes, Problem } from "./api.js";
 import { h, icon, replace, save, say } from "./dom.js";
 import { documentView, read } from "./document_view.js";
 import { compareButton } from "./comparing.js";
-import { decidingList, inLanguage, providerLink } from "./facts_text.js";
+import { decidingList, providerLink, textFor } from "./facts_text.js";
+import { fileList } from "./file_list.js";
 import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.js";
 import { copied, factList, glance, keyFacts, located, offers, providerName, providerOf, ways } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
+import { isProvider } from "./same_party.js";
 import { calledBy, fault, kindBadge, notice, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
 
 /* -- flags --------------------------------------------------------------------------------------- */
@@ -99,6 +101,19 @@ function fileName(meta) {
   return (meta.key.split(/[/#:]/).filter(Boolean).at(-1) ?? "entry").replace(/[^\w.-]+/g, "_").slice(0, 60) || "entry";
 }
 
+function copyButton(source, label) {
+  const button = h("button", { class: "button", type: "button", "aria-describedby": label, on: { click: async () => {
+    try {
+      await navigator.clipboard.writeText(source.textContent);
+      say(t("copied"));
+      button.lastChild.textContent = t("copied");
+    } catch {
+      getSelection().selectAllChildren(source); /* no clipboard without TLS: it is marked instead */
+    }
+  } } }, icon("copy"), t("copy"));
+  return button;
+}
+
 /* -- the proof ----------------------------------------------------------------------------------- */
 
 function proofSection(meta, about, path, status, signal) {
@@ -119,20 +134,11 @@ function proofSection(meta, about, path, status, signal) {
     check.disabled = false;
   } } }, icon("shield"), t("proof.check"));
   const download = h("button", { class: "button", type: "button", on: { click: () => fetchProof((proof) => save(proof, name, "application/vnd.fedcat.proof")) } }, icon("down"), t("proof.download"));
-  const copy = h("button", { class: "button", type: "button", on: { click: async () => {
-    try {
-      await navigator.clipboard.writeText(command.textContent);
-      say(t("copied"));
-      copy.lastChild.textContent = t("copied");
-    } catch {
-      getSelection().selectAllChildren(command); /* no clipboard without TLS: it is marked instead */
-    }
-  } } }, icon("copy"), t("copy"));
   return h("section", { class: "card stack", "aria-labelledby": "proof" },
     h("h2", { id: "proof" }, t("proof.title")), h("p", { class: "muted" }, t("proof.lead")),
     h("div", { class: "row" }, check, download), place,
     h("details", { open: Boolean(trustedId()) }, h("summary", {}, t("trust.label")), trust.element),
-    h("details", {}, h("summary", {}, t("proof.offline")), h("div", { class: "stack" }, h("p", { class: "small muted" }, t("proof.about")), h("p", { class: "small muted" }, t("proof.offline_text")), h("div", { class: "command" }, h("pre", { class: "code" }, command), copy))));
+    h("details", {}, h("summary", {}, t("proof.offline")), h("div", { class: "stack" }, h("p", { class: "small muted" }, t("proof.about")), h("p", { class: "small muted" }, t("proof.offline_text")), h("div", { class: "command" }, h("pre", { class: "code" }, command), copyButton(command)))));
 }
 
 /* -- the original -------------------------------------------------------------------------------- */
@@ -156,7 +162,7 @@ async function aboutOf(meta, signal) {
   const [hit] = (await get("/v1/search", { query, signal }).catch(() => ({ hits: [] }))).hits;
   if (!hit) return about;
   const named = !about.provider_name && about.provider && hit.provider_from === "provider" ? { provider_name: hit.provider } : {};
-  return { ...about, ...named, own: hit.provider_participant, provider_says: await providerSays(about, hit, signal), ...(about.country || !hit.country ? {} : { country: hit.country, country_from: hit.country_from }) };
+  return { ...about, ...named, own: hit.provider_participant, provider_says: await providerSays(meta.description, hit, signal), ...(about.country || !hit.country ? {} : { country: hit.country, country_from: hit.country_from }) };
 }
 
 /* -- the offer ----------------------------------------------------------------------------------- */
@@ -165,22 +171,36 @@ function prose(text) {
   return text.split(/\n{2,}/).map((it) => h("p", {}, it));
 }
 
-function descriptionOf(about) {
-  const { text, language } = inLanguage(about.descriptions, about.description, about.language);
-  return text && h("section", { class: "prose", lang: language, "aria-label": t("field.description") }, prose(text));
+/* A long description is folded, so that the files stay in view. */
+function descriptionOf(description) {
+  const { text, language } = textFor(description.descriptions, description.language);
+  if (!text) return undefined;
+  const long = description.files.length > 0 && (text.length > 1000 || text.split("\n").length > 16);
+  const section = h("section", { class: long ? "prose folded" : "prose", lang: language, tabindex: "-1", "aria-label": t("field.description") }, prose(text));
+  const more = h("button", { class: "button quiet unfold", type: "button", on: { click: () => {
+    section.classList.remove("folded");
+    section.focus({ preventScroll: true });
+    more.remove();
+  } } }, t("participant.more"));
+  return h("div", {}, section, long && more);
 }
 
-function facts(about) {
-  const { first, rest } = glance(about, offers.includes(about.kind));
-  return first.length + rest.length > 0 && h("section", { class: "card stack", "aria-labelledby": "said-facts" }, h("h2", { id: "said-facts" }, t("entry.says")),
-    first.length > 0 && keyFacts(first), rest.length > 0 && factList(rest));
+const factCard = (id, title, ...lists) => lists.some(Boolean) && h("section", { class: "card stack", "aria-labelledby": id }, h("h2", { id }, t(title)), lists);
+
+function citation({ citation: text, language }) {
+  const shown = h("p", { class: "citation", lang: language }, text);
+  return text && h("section", { class: "card stack", "aria-labelledby": "cite" },
+    h("div", { class: "row" }, h("h2", { id: "cite" }, t("cite.title")), h("span", { class: "end" }, copyButton(shown, "cite"))), shown);
 }
 
-function getting(about, title, negotiation) {
-  const { facts: rows, action } = ways(about, title, negotiation);
+function getting(description, about, negotiation) {
+  const { facts: rows, action } = ways(description, about.provider_says, negotiation);
+  const title = !offers.includes(about.kind) ? "entry.reach" : about.kind === "dataset" && !negotiation && description.files.length > 0 ? "entry.reach" : "offer.get";
   return rows.length > 0 && h("section", { class: "card stack", "aria-labelledby": "getting" },
-    h("div", { class: "row" }, h("h2", { id: "getting" }, t(offers.includes(about.kind) ? "offer.get" : "entry.reach")), action && h("span", { class: "end" }, action)), factList(rows));
+    h("div", { class: "row" }, h("h2", { id: "getting" }, t(title)), action && h("span", { class: "end" }, action)), factList(rows));
 }
+
+const publishesItself = (about, participant) => isProvider(participant, { id: about.provider, name: about.provider_name });
 
 /* Who is said to provide, and what vouches for that. */
 function answering(about, meta, participant) {
@@ -192,7 +212,7 @@ function answering(about, meta, participant) {
     about.registration?.length > 0 && ["registration", about.registration.map((it) => h("div", { class: "hash" }, it))],
     about.issuer && ["issuer", h("span", { class: "hash" }, about.issuer)],
   ].filter(Boolean);
-  const own = providerName(about) && t(about.own ? "offer.own_word" : "offer.no_own_word", { name: providerName(about), participant: participant.name });
+  const own = providerName(about) && !publishesItself(about, participant) && t(about.own ? "offer.own_word" : "offer.no_own_word", { name: providerName(about), participant: participant.name });
   return rows.length > 0 && h("section", { class: "card stack", "aria-labelledby": "answering" }, h("h2", { id: "answering" }, t(about.kind === "participant" ? "entry.who" : "offer.who")),
     factList(rows), about.kind === "participant" && about.subject && h("p", {}, h("a", { href: `${providerLink(about.subject)}&own=${meta.participant}.${meta.key_hash}` }, t("provider.see_offers"))), own && h("p", { class: "small muted" }, own));
 }
@@ -210,7 +230,7 @@ function othersSection(about, { hits, total }) {
   return hits.length > 0 && h("section", { class: "card stack", "aria-labelledby": "others" }, h("h2", { id: "others" }, t("offer.others", { name: providerName(about) })),
     h("ul", { class: "lines" }, hits.map((it) => {
       const name = it.name?.text || calledBy(it.kind, it.provider, it.key);
-      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), compareButton(it.participant, it.key_hash, name)), decidingList(it.facts));
+      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), compareButton(it.participant, it.key_hash, name)), decidingList(it));
     })),
     total > hits.length + 1 && h("p", {}, h("a", { href: providerLink(about.provider ?? about.provider_name) }, t("offer.all_of_provider", { n: total }))));
 }
@@ -225,23 +245,36 @@ async function contentOf(path, meta, signal) {
   }
 }
 
+/* The three blocks of the page: what is read first, what stands beside it, and the rest. */
+function blocks(meta, description, about, participant, signal) {
+  const { first, rest } = glance(description), files = fileList(meta, description, signal), text = descriptionOf(description);
+  const who = answering(about, meta, participant), way = getting(description, about, meta.negotiation), more = rest.length > 0 && factList(rest);
+  if (about.kind === "dataset") {
+    const details = [factCard("details", "provenance.more", more), citation(description)];
+    return [[text, files], [factCard("said-facts", "entry.says", first.length > 0 && factList(first)), way, who], details];
+  }
+  const facts = factCard("said-facts", "entry.says", first.length > 0 && keyFacts(first), more);
+  return offers.includes(about.kind) ? [[text, facts, files], [way, who], []] : [[text, who, way, facts, files], [], []];
+}
+
 export async function open({ place, signal, parts: [participantId, keyHash] }) {
   const path = entryPath(participantId, keyHash);
   const [meta, participant, status] = await Promise.all([get(`${path}/meta`, { signal }), get(`/v1/participants/${participantId}`, { signal }), get("/v1/status", { signal }).catch(() => undefined)]);
   const [content, about] = await Promise.all([contentOf(path, meta, signal), aboutOf(meta, signal)]);
-  const others = await othersOf(about, meta, signal), { text, language } = inLanguage(about.names, about.name, about.language), title = text || calledBy(about.kind, providerName(about), meta.key);
-  const offered = offers.includes(about.kind), who = answering(about, meta, participant), way = getting(about, title, meta.negotiation);
+  const description = meta.description ?? { files: [] }, others = await othersOf(about, meta, signal);
+  const { text, language } = textFor(description.titles, description.language), title = text || calledBy(about.kind, providerName(about), meta.key);
+  const offered = offers.includes(about.kind), [first, beside, rest] = blocks(meta, description, about, participant, signal);
   replace(place, h("article", { class: "entry" },
     h("header", { class: "stack" },
       h("div", { class: "row" }, kindBadge(about.kind), stateBadges([meta.status, participant.contested && "contested", meta.hidden ? "hidden" : meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
         offered && compareButton(meta.participant, meta.key_hash, title)),
       h("h1", { lang: language }, h("bdi", {}, title)),
-      h("p", { class: "lead" }, providerName(about) ? rich("entry.offered", { provider: providerOf(about), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
+      h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
         : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) }))),
     h("div", { class: "stack" }, flags(meta, participant)),
     h("div", { class: "split" },
-      h("div", { class: "stack loose" }, descriptionOf(about), !offered && [who, way], facts(about)),
-      h("div", { class: "beside stack loose" }, offered && [way, who], provenance(meta, participant, about)), /* what a buyer does next stands beside what he reads first */
-      h("div", { class: "stack loose" }, othersSection(about, others), proofSection(meta, about, path, status, signal), original(meta, content)))));
+      h("div", { class: "stack loose" }, first),
+      h("div", { class: "beside stack loose" }, beside, provenance(meta, participant, about)),
+      h("div", { class: "stack loose" }, rest, othersSection(about, others), proofSection(meta, about, path, status, signal), original(meta, content)))));
   return { title };
 }

@@ -4,15 +4,13 @@ import { h, replace } from "./dom.js";
 import { inLanguage, link } from "./facts_text.js";
 import { country, date, t } from "./i18n.js";
 import { factList, mailto, offers } from "./offer_facts.js";
+import { isProvider } from "./same_party.js";
 import { card } from "./search_card.js";
 import { hostOf } from "./search_facets.js";
 import { empty, notice, revokedNotice, stateBadges } from "./states.js";
 /** @import { Entry, Hit, Participant, Row, SearchPage, View, ViewContext } from "../types.js" */
 
 /** @typedef {Pick<SearchPage, "hits" | "total"> & Partial<SearchPage>} Offers */
-
-/** @type {(text?: string) => string} */
-const plainly = (text) => (text ?? "").trim().toLowerCase().replace(/\/+$/, "");
 
 /**
  * Where it speaks for itself: { participant, key } of its own entry, or of its certificate alone. A search of
@@ -27,7 +25,7 @@ async function findOwn(id, hits) {
   const own = /^([0-9a-f]{64})\.([0-9a-f]{64})$/.exec(new URLSearchParams(location.search).get("own") ?? "");
   if (own) return { participant: own[1], key: own[2] };
   const members = /** @type {Promise<Map<string, Participant>>} */ (/** @type {unknown} */ (participantNames()));
-  const member = [...(await members.catch(() => new Map())).values()].find((it) => plainly(it.url) === plainly(id));
+  const member = [...(await members.catch(() => new Map())).values()].find((it) => isProvider(it, { id }) || (hits.some((one) => one.participant === it.participant) && isProvider(it, { name: hits[0].provider ?? id })));
   return { participant: member?.participant };
 }
 
@@ -100,7 +98,7 @@ async function offered(id, signal, after) {
 export async function open({ place, signal }) {
   const id = new URLSearchParams(location.search).get("id") ?? "", page = id ? await offered(id, signal) : { hits: [], total: 0 };
   const { entry, participant } = await ownWord(id, page.hits, signal), about = entry?.about ?? {};
-  const isMember = participant && (!entry || plainly(participant.url) === plainly(id) || plainly(participant.name) === plainly(about.name));
+  const isMember = participant && (!entry || isProvider(participant, { id, name: about.name }));
   const found = page.hits.find((it) => it.provider)?.provider, shown = inLanguage(about.names, about.name);
   const title = shown.text ?? (isMember ? participant.name : undefined) ?? (found && !/^(https?|did):/.test(found) ? found : hostOf(id));
   const list = h("ul", { class: "results" }), foot = h("div", { class: "more" });

@@ -1,0 +1,85 @@
+/* The files and services of a dataset, a few at a time. */
+import { get } from "./api.js";
+import { h, icon, replace } from "./dom.js";
+import { day, isLink, linked, nameOf, ruleOf, textFor } from "./facts_text.js";
+import { bytes, number, t } from "./i18n.js";
+import { fault } from "./states.js";
+/** @import { Content, DataFile, Description, Entry, FilePage, Problem } from "../types.js" */
+
+const FIRST = 10, MORE = 100;
+
+/**
+ * The last segment of the URL's path, else its host.
+ * @param {string} url
+ * @returns {string}
+ */
+function fileName(url) {
+  const name = url.replace(/[?#].*/, "").split("/").filter(Boolean).at(-1) ?? url;
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return name;
+  }
+}
+
+/**
+ * @param {DataFile} file
+ * @param {string} [own] the document's language
+ * @returns {HTMLElement}
+ */
+function item(file, own) {
+  const title = textFor(file.titles, own), text = textFor(file.descriptions, own);
+  const name = title.text ?? (file.url ? fileName(file.url) : t("files.file"));
+  const facts = [file.service && t("kind.data_service"), file.bytes && bytes(file.bytes), ...(file.licenses ?? []).map((it) => linked(it, own)),
+    ...(file.conditions ?? []).map(ruleOf), file.modified && t("card.modified", { date: day(file.modified) })];
+  const elsewhere = !file.url && (file.download_urls ?? file.access_urls)?.[0]; /* in a scheme that is not linked, such as s3: */
+  return h("li", {},
+    h("div", {}, h("h3", { lang: title.language }, h("bdi", {}, name)),
+      text.text && text.text !== name && h("p", { class: "small snippet", lang: text.language }, text.text),
+      elsewhere && h("p", { class: "hash" }, elsewhere),
+      h("p", { class: "file-facts" }, file.formats?.map((it) => h("span", { class: "format" }, nameOf(it, own))), facts.filter(Boolean).map((it) => h("span", {}, it)))),
+    file.url && isLink(file.url) && h("a", { class: "button", href: file.url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true },
+      icon(file.download ? "down" : "away"), t(file.download ? "document.download" : "files.open"), h("span", { class: "unseen" }, `: ${name}`)));
+}
+
+/**
+ * @param {Entry} entry
+ * @param {Description} description
+ * @param {AbortSignal} signal
+ * @returns {Content}
+ */
+export function fileList(entry, description, signal) {
+  const waiting = [...description.files], list = h("ul", { class: "files" }), note = h("div", { role: "status" }), count = h("span", { class: "muted" });
+  let next = description.files_next;
+  if (waiting.length === 0 && !next) return undefined;
+  const more = h("button", { class: "button", type: "button" }, t("participant.more"));
+  /** @type {(n: number) => void} */
+  const show = (n) => {
+    list.append(...waiting.splice(0, n).map((it) => item(it, description.language)));
+    more.hidden = waiting.length === 0 && !next;
+    count.textContent = `${number(list.children.length + waiting.length)}${next ? "+" : ""}`;
+  };
+  const load = async () => {
+    /** @type {FilePage} */
+    const page = await get("/v1/files", { signal, query: [["key", entry.key], ["participant", entry.participant], ["after", next], ["limit", "1000"]] });
+    waiting.push(...page.files);
+    next = page.files_next;
+    if (page.missing_parts) replace(note, h("p", {}, t("files.incomplete")));
+  };
+  let loading = false;
+  more.addEventListener("click", async () => {
+    if (loading) return;
+    loading = true;
+    const before = list.children.length;
+    try {
+      if (waiting.length < MORE && next) await load();
+      show(MORE);
+      list.children[before]?.querySelector("a")?.focus({ preventScroll: true });
+    } catch (problem) {
+      if (!signal.aborted) replace(note, fault(/** @type {Problem} */ (problem)));
+    }
+    loading = false;
+  });
+  show(waiting.length <= FIRST + 2 ? waiting.length : FIRST);
+  return h("section", { class: "card stack", "aria-labelledby": "files" }, h("h2", { id: "files" }, t("files.title"), " ", count), list, note, more);
+}
