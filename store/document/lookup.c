@@ -17,6 +17,16 @@ const struct fc_stmt_node *fc_statements_find(const struct fc_statements *statem
     return node && (node->properties || node->type_count > 0) ? node : NULL;
 }
 
+static const char *namespace_of(const struct fc_stmt_tables *tables, struct fc_span prefix)
+{
+    for (uint32_t i = 0; i < tables->first_prefix_count; i++) {
+        if (fc_span_eq(tables->first_prefixes[i]->name, prefix)) {
+            return fc_json_view_text(tables->first_prefixes[i]);
+        }
+    }
+    return fc_stmt_table_get(&tables->prefixes, 0, prefix);
+}
+
 const char *fc_statements_iri(const struct fc_statements *statements, struct fc_arena *arena,
                               const char *text)
 {
@@ -26,8 +36,7 @@ const char *fc_statements_iri(const struct fc_statements *statements, struct fc_
     }
     const char *base = NULL;
     if (statements->tables && strncmp(colon, "://", 3) != 0) {
-        base = fc_stmt_table_get(&statements->tables->prefixes, 0,
-                                 fc_span(text, (size_t)(colon - text)));
+        base = namespace_of(statements->tables, fc_span(text, (size_t)(colon - text)));
     }
     if (!base || !fc_iri_ok(base)) {
         return text;

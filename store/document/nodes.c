@@ -19,15 +19,6 @@ struct values {
     struct fc_stmt_value *first, *last;
 };
 
-void *fc_stmt_take(struct fc_stmt_builder *b, size_t size)
-{
-    void *memory = b->err == FC_OK ? fc_arena_take(b->arena, size) : NULL;
-    if (!memory && b->err == FC_OK) {
-        b->err = FC_E_NOMEM;
-    }
-    return memory;
-}
-
 char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text)
 {
     char *copy = text.data ? fc_stmt_take(b, text.len + 1) : NULL;
@@ -96,8 +87,13 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id,
 }
 
 /* JSON-LD takes "gx:name" for an IRI if the prefix is undefined, so the scheme must be credible. */
-static struct fc_stmt_name name_of(const char *text)
+static struct fc_stmt_name name_of(const char *text, size_t len)
 {
+    if (len > 8 && (memcmp(text, "http://", 7) == 0 || memcmp(text, "https://", 8) == 0)) {
+        const char *hash = memrchr(text, '#', len);
+        return (struct fc_stmt_name){text,
+                                     (hash ? hash : (const char *)memrchr(text, '/', len)) + 1};
+    }
     const char *colon = strchr(text, ':');
     const bool iri =
         colon &&
@@ -120,7 +116,7 @@ static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, str
     if (!text) {
         return;
     }
-    const struct fc_stmt_name name = name_of(text);
+    const struct fc_stmt_name name = name_of(text, iri.len);
     for (uint32_t i = 0; i < node->type_count && i < FEW; i++) {
         if (same_name(node->types[i], name)) {
             return;
@@ -164,8 +160,9 @@ static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_dr
     if (!property || !text) {
         return NULL;
     }
-    *property = (struct property){
-        .is.name = name_of(text), .name = fc_span(text, from->iri.len), .hash = from->hash};
+    *property = (struct property){.is.name = name_of(text, from->iri.len),
+                                  .name = fc_span(text, from->iri.len),
+                                  .hash = from->hash};
     *(draft->last ? &draft->last->next : &draft->node.properties) = &property->is;
     draft->last = &property->is;
     draft->property_count++;

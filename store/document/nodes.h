@@ -22,9 +22,12 @@ FC_MUST_USE enum fc_err fc_stmt_table_put(struct fc_stmt_table *table, struct fc
                                           uint32_t scope, struct fc_span text,
                                           struct fc_stmt_slot **slot);
 
+enum { FC_STMT_FEW_TERMS = 48 }; /* most documents have fewer, and need no table of them */
 struct fc_stmt_tables {
     struct fc_stmt_table nodes; /* by id in scope 0, and by blank node label in that of a text */
-    struct fc_stmt_table prefixes;
+    const struct fc_json_view *first_prefixes[FC_STMT_FEW_TERMS];
+    uint32_t first_prefix_count;
+    struct fc_stmt_table prefixes; /* the others */
 };
 
 struct fc_stmt_list { /* a growable array in an arena; all zero is empty */
@@ -51,8 +54,16 @@ struct fc_stmt_builder {
     enum fc_err err; /* the first failure; functions return NULL after one */
 };
 
+static inline void *fc_stmt_take(struct fc_stmt_builder *b, size_t size)
+{
+    void *memory = b->err == FC_OK ? fc_arena_take(b->arena, size) : NULL;
+    if (!memory && b->err == FC_OK) {
+        b->err = FC_E_NOMEM;
+    }
+    return memory;
+}
+
 /* nodes.c */
-void *fc_stmt_take(struct fc_stmt_builder *b, size_t size);
 char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text);
 void fc_stmt_append(struct fc_stmt_builder *b, struct fc_stmt_list *list, const void *item);
 struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *b, struct fc_stmt_table *table,

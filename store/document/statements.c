@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/document/nodes.h"
 #include "store/document/processor.h"
 
@@ -17,6 +18,10 @@ struct reading {
 
 static void note_url(struct fc_stmt_builder *b, const struct fc_json_view *url)
 {
+    if (b->context_urls.count < FC_STMT_FEW_TERMS) {
+        fc_stmt_append(b, &b->context_urls, url->text.data);
+        return;
+    }
     struct fc_stmt_slot *slot = fc_stmt_put(b, &b->urls, NAMED, url->text);
     if (slot && !slot->value) {
         slot->value = b;
@@ -26,8 +31,10 @@ static void note_url(struct fc_stmt_builder *b, const struct fc_json_view *url)
 
 static bool has_authority(const char *text)
 {
-    const char *colon = strchr(text, ':');
-    return colon && colon[1] == '/' && colon[2] == '/';
+    while (fc_ascii_letter(*text)) {
+        text++;
+    }
+    return text[0] == ':' && text[1] == '/' && text[2] == '/';
 }
 
 /* The first definition of a prefix counts. */
@@ -38,9 +45,14 @@ static void note_term(struct fc_stmt_builder *b, const struct fc_json_view *term
         (!has_authority(iri) && strncmp(iri, "urn:", 4) != 0 && strncmp(iri, "did:", 4) != 0)) {
         return;
     }
-    struct fc_stmt_slot *slot = fc_stmt_put(b, &b->tables->prefixes, 0, term->name);
-    if (slot && !slot->value) {
-        slot->value = (void *)(uintptr_t)iri;
+    struct fc_stmt_tables *tables = b->tables;
+    if (tables->first_prefix_count < FC_STMT_FEW_TERMS) {
+        tables->first_prefixes[tables->first_prefix_count++] = term;
+    } else {
+        struct fc_stmt_slot *slot = fc_stmt_put(b, &tables->prefixes, 0, term->name);
+        if (slot && !slot->value) {
+            slot->value = (void *)(uintptr_t)iri;
+        }
     }
     note_url(b, term);
 }

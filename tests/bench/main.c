@@ -49,6 +49,7 @@ int main(int argc, char **argv)
     bench_flood(&bench);
     bench_search(&bench);
     bench_read(&bench);
+    bench_describe(&bench);
     bench_tables(&bench);
     if (bench.printed == 0)
         bench_die("no figure has '%s' in its name", bench.only ? bench.only : "");

@@ -361,15 +361,49 @@ enum fc_err fc_ld_object_expand(struct fc_ld_object *o, const struct fc_ld_place
     return err == FC_OK ? fc_ld_object_finish(o, place, out) : err;
 }
 
+/* Most objects in catalogues are {"@id": ...} or {"@value": ..., "@language": ...}. If no scoped
+ * context applies, they need none of the general steps. `*item` is NULL for all other objects. */
+static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *place,
+                                 const struct fc_json_view *object, struct fc_ld_item **item)
+{
+    const struct fc_json_view *first = object->first, *second = first ? first->next : NULL;
+    *item = NULL;
+    if (!first || object->count > 2 || first->kind != FC_JSON_TEXT ||
+        (place->term && place->term->context))
+        return FC_OK;
+    bool reference = !second && fc_span_eq(first->name, fc_span_str("@id"));
+    if (!reference && !(second && second->kind == FC_JSON_TEXT &&
+                        fc_span_eq(first->name, fc_span_str("@value")) &&
+                        fc_span_eq(second->name, fc_span_str("@language"))))
+        return FC_OK;
+    *item = fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, object->at);
+    if (!*item)
+        return fc_ld_no_memory(ld);
+    if (!reference) {
+        (*item)->value = first;
+        (*item)->language = second->text;
+        return FC_OK;
+    }
+    struct fc_ld_iri iri = {0};
+    enum fc_err err = fc_ld_expand_id(ld, place->context, first->text, first->at, 0, &iri);
+    (*item)->has_id = true;
+    (*item)->id = iri.text;
+    return err;
+}
+
 static enum fc_err expand_object(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *object, struct fc_ld_result *out)
 {
-    struct fc_ld_object o = {.ld = ld, .element = object, .key = place->key};
-    if (ld->lossless && place->under == FC_LD_UNDER_KEY &&
-        fc_ld_guess_language_map(ld, place->context, object, false)) {
-        *out = (struct fc_ld_result){.array = true};
-        return fc_ld_language_map(ld, place->context, place->term, object, &out->items);
+    if (ld->lossless && place->under == FC_LD_UNDER_KEY) {
+        struct fc_ld_item *item;
+        enum fc_err err = expand_simple(ld, place, object, &item);
+        *out = (struct fc_ld_result){.items = {item, item}, .array = !item};
+        if (item || err != FC_OK)
+            return err;
+        if (fc_ld_guess_language_map(ld, place->context, object, false))
+            return fc_ld_language_map(ld, place->context, place->term, object, &out->items);
     }
+    struct fc_ld_object o = {.ld = ld, .element = object, .key = place->key};
     enum fc_err err = fc_ld_object_enter(&o, place);
     return err == FC_OK ? fc_ld_object_expand(&o, place, out) : err;
 }

@@ -67,7 +67,7 @@ static bool is_language(struct fc_span tag)
     }
     code[len + 1] = ' ';
     return len >= 2 && (len == tag.len || (tag.data[len] == '-' && tag.len <= 16)) &&
-           memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
+           memcmp(code, " id ", 4) != 0 && memmem(codes, sizeof codes - 1, code, len + 2) != NULL;
 }
 
 static bool has_only_texts(const struct fc_json_view *member)
@@ -80,7 +80,7 @@ bool fc_ld_guess_language_map(struct fc_ld *ld, const struct fc_ld_context *cont
 {
     bool languages = declared;
     for (const struct fc_json_view *m = object->first; m; m = m->next) {
-        if (fc_ld_keyword(m->name) == FC_LD_AT_NONE && has_only_texts(m)) {
+        if (fc_span_eq(m->name, fc_span_str("@none")) && has_only_texts(m)) {
             continue;
         }
         if (m->name.data[0] == '@' || !(declared || is_language(m->name)) || !has_only_texts(m) ||

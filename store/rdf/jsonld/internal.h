@@ -121,7 +121,11 @@ FC_MUST_USE enum fc_err fc_ld_view(struct fc_ld *ld, struct fc_span text, size_t
                                    const struct fc_json_view **view);
 void fc_ld_say_bound(struct fc_ld *ld); /* reports that it expands beyond the limit */
 /* Allocates zeroed memory from `into`. NULL: fc_ld_no_memory gives the reason. */
-void *fc_ld_new(struct fc_ld *ld, size_t size);
+static inline void *fc_ld_new(struct fc_ld *ld, size_t size)
+{
+    void *taken = fc_arena_take(ld->into, size);
+    return taken ? memset(taken, 0, size) : NULL;
+}
 FC_MUST_USE static inline enum fc_err fc_ld_no_memory(struct fc_ld *ld)
 {
     if (ld->into->full)

@@ -22,8 +22,11 @@ void fc_ld_append_all(struct fc_ld_items *items, struct fc_ld_items more)
 
 struct fc_ld_item *fc_ld_item(struct fc_ld *ld, enum fc_ld_kind kind, const uint8_t *at)
 {
-    struct fc_ld_item *item = fc_ld_new(ld, sizeof *item);
+    enum { HALF = sizeof(struct fc_ld_item) / 2 };
+    struct fc_ld_item *item = fc_arena_take(ld->into, sizeof *item);
     if (item) {
+        memset(item, 0, HALF); /* in one call, gcc uses "rep stos", which is slow to start */
+        memset((uint8_t *)item + HALF, 0, sizeof *item - HALF);
         item->kind = kind;
         item->at = at;
     }

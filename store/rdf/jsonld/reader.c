@@ -97,12 +97,6 @@ void fc_ld_say_bound(struct fc_ld *ld)
                  memory ? FC_LD_MEMORY_EACH : FC_LD_STEPS_EACH);
 }
 
-void *fc_ld_new(struct fc_ld *ld, size_t size)
-{
-    void *taken = fc_arena_take(ld->into, size);
-    return taken ? memset(taken, 0, size) : NULL;
-}
-
 enum fc_err fc_ld_join(struct fc_ld *ld, struct fc_span a, struct fc_span b, struct fc_span *out)
 {
     enum fc_err err = fc_ld_spend(ld, 1 + (a.len + b.len) / 4);

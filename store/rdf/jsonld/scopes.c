@@ -27,6 +27,12 @@ enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *active,
 
 /* -- contexts of an object --------------------------------------------------------------------- */
 
+/* Spares most keys a lookup. */
+static bool may_be_keyword(const struct fc_ld_context *context, struct fc_span name)
+{
+    return name.len <= context->aliases || name.data[0] == '@';
+}
+
 /* A type-scoped context does not propagate into nested nodes. */
 static enum fc_err begins_node(struct fc_ld *ld, struct fc_ld_context *context,
                                const struct fc_json_view *element, bool *begins)
@@ -35,6 +41,8 @@ static enum fc_err begins_node(struct fc_ld *ld, struct fc_ld_context *context,
     *begins = true;
     for (const struct fc_json_view *m = element->first; m && err == FC_OK; m = m->next) {
         struct fc_ld_word *word;
+        if (ld->lossless && !may_be_keyword(context, m->name))
+            continue;
         err = fc_ld_expand_key(ld, context, m->name, m->hash, &word);
         if (err == FC_OK && (word->iri.keyword == FC_LD_AT_VALUE ||
                              (word->iri.keyword == FC_LD_AT_ID && element->count == 1)))
@@ -63,6 +71,8 @@ static enum fc_err find_scoped(const struct fc_ld_object *o, struct scoped *list
     for (const struct fc_json_view *m = o->element->first; m && err == FC_OK; m = m->next) {
         struct fc_json_view one;
         struct fc_ld_word *word;
+        if (o->ld->lossless && !may_be_keyword(o->type_context, m->name))
+            continue;
         err = fc_ld_expand_key(o->ld, o->type_context, m->name, m->hash, &word);
         if (err != FC_OK || word->iri.keyword != FC_LD_AT_TYPE)
             continue;
