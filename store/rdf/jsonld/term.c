@@ -250,9 +250,10 @@ static enum fc_err set_index(struct defining *d)
                index->kind == FC_JSON_TEXT;
     enum fc_err err = may ? expand(d, index->text, &iri) : FC_OK;
     if (err == FC_OK && (!iri.text.data || !fc_ld_is_iri(iri.text)))
-        err = pass_over(d, FC_LD_TERM_DEFINITION,
-                        "its @index is not a property, or its @container lacks @index");
-    d->term->index = index->text;
+        return pass_over(d, FC_LD_TERM_DEFINITION,
+                         "its @index is not a property, or its @container lacks @index");
+    if (may)
+        d->term->index = index->text;
     return err;
 }
 

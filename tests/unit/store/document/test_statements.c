@@ -176,6 +176,9 @@ static void bad_contexts_lose_no_members(void **state)
     expect("{'@context':['https://unknown.example/v1','relative',7,{'a':5,'b':null,'c':'urn:c'}],"
            "'a':1,'b':2,'c':3}",
            "_0 a 1; b 2; urn:c 3; about _0 lacks https://unknown.example/v1 lacks relative");
+    expect(
+        "{'@context':{'m':{'@id':'urn:m','@container':'@index','@index':[1]}},'m':{'k':{'n':1}}}",
+        "_0 urn:m _1; _1 n 1; about _0");
     expect("{'@context':[" V2 ",{'name':'urn:other'}],'name':'N','id':5}",
            "_0 https://schema.org/name 'N'; id 5; about _0");
 }
