@@ -121,7 +121,7 @@ async function entry(query, type) {
 
 async function previews() {
   const tree = await entry("q=elbe", "Dataset"), words = DomUtils.textContent(find(tree, "main")[0]);
-  for (const word of ["Wasserstände", "Operator of one", "creativecommons.org", "elbe"]) ok(words.includes(word), `${word} is not in the page`);
+  for (const word of ["Wasserstände", "Operator of one", "CC BY", "elbe"]) ok(words.includes(word), `${word} is not in the page`);
   await entry("q=service+pegel", "Service");
   const search = parseDocument(await text(`${base}/search?q=pegel&lang=de`, { "Accept-Language": "fr" }));
   same([search.children.find((it) => it.name === "html").attribs.lang, meta(search, "og:title"), meta(search, "robots")], ["de", "pegel", "noindex"]);

@@ -27,6 +27,7 @@ async function stays(at, canonical) {
   await page.goBack();
   await page.locator("main:not(:has([data-served])) .hit").first().waitFor();
   for (const link of await page.locator("#top nav a, #foot a:not([href*='/v1/'])").all()) {
+    if (!await link.isVisible()) await page.locator(".menu summary").click();
     await link.click();
     await ready();
     ok(page.url().startsWith(`${at}/`), `${page.url()} is elsewhere`);

@@ -2,7 +2,7 @@
 #include "node/control/render/description.h"
 #include "node/http/v1/v1.h"
 
-enum { FILES_PER_PAGE = 10000 };
+enum { FILES_PAGE_MAX = 10000 };
 
 struct request {
     struct fc_span key;
@@ -28,7 +28,7 @@ static bool read_query(struct fc_http_call *call, struct request *request)
     static const char *const names[] = {"key", "participant", "after", "limit", NULL};
     struct fc_span text;
     if (!fc_http_query_only(call, names) ||
-        !fc_http_query_count(call, "limit", FILES_PER_PAGE, &request->limit))
+        !fc_http_query_count(call, "limit", FILES_PAGE_MAX, &request->limit))
         return false;
     if (!fc_http_query(call, "key", &request->key) || request->key.len == 0) {
         fc_http_fail(call, 400, "QUERY", "\"key\" must be an entry's IRI, percent-encoded.");
@@ -115,7 +115,7 @@ static enum fc_err write_files(struct fc_json *json, struct fc_replica *replica,
 
 static void get_files(struct fc_http_call *call)
 {
-    struct request request = {.limit = FILES_PER_PAGE};
+    struct request request = {.limit = FILES_PAGE_MAX};
     struct fc_buf content = {0};
     struct fc_replica *replica = fc_http_replica(call);
     if (!replica || !read_query(call, &request) || !choose_feed(call, replica, &request))
