@@ -7,6 +7,7 @@ import { openSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { below, proxied } from "./below.mjs";
 import { buying } from "./buying.mjs";
+import { datasets, frame } from "./datasets.mjs";
 import { copies, directions, entryAndProof, offers, proofFiles, signatures, states } from "./entries.mjs";
 import { contested, frozen, manyNodes } from "./feeds.mjs";
 import { likeness } from "./likeness.mjs";
@@ -117,6 +118,7 @@ async function others() {
   ok(await page.evaluate(() => document.activeElement.tagName === "H1"), "the new view's heading has no focus");
   ok((await page.locator(".notice").allTextContents()).some((it) => it.includes("Le certificat de Knooppunt Maas BV expire le")), "a certificate ends in silence");
   await sound(page, "participant");
+  await page.locator(".menu summary").click();
   await page.getByRole("link", { name: "Fédération" }).click();
   await page.locator("svg.map[role=img]").waitFor();
   ok(await page.locator("g.node").count() === 3 + 5 && await page.locator(".map path.link.good").count() === 2, "not three nodes and two links");
@@ -208,6 +210,7 @@ async function changes() {
     }
     await page.getByRole("button", { name: "Try again" }).click();
     await page.getByRole("heading", { name: "Participants" }).waitFor();
+    await page.locator(".menu summary").click();
     await page.getByRole("link", { name: "Changes" }).click();
     await page.getByText("Live", { exact: true }).waitFor();
     publish("de", "three");
@@ -320,7 +323,7 @@ async function tongues() {
 
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, others, tongues, likeness, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  for (const run of [messages, below, searching, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, frame, others, tongues, likeness, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));
