@@ -144,6 +144,8 @@ const asked = {
   entryByKey: [[query("https://nimbus.example/offers/compute"), 200], [query("https://none.example"), 404],
     [query(iri("both")), 300],
     [query("https://nimbus.example/offers/archive"), 451], [{}, 400]],
+  entryFiles: [[query(iri("compute")), 200], [query("https://none.example"), 404],
+    [query(iri("both")), 400], [query(iri("archive")), 451], [{}, 400]],
   submitDelta: [[{ body: file("delta") }, 200], [{ body: "x" }, 400],
     [{ body: Buffer.alloc(8 * 1024 * 1024 - 4095) }, 413]],
   changes: [
