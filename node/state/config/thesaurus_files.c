@@ -82,7 +82,7 @@ static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
     const int64_t facts[] = {(int64_t)about.st_ino, about.st_size, about.st_ctim.tv_sec,
                              about.st_ctim.tv_nsec};
     struct fc_hasher hasher;
-    fc_hasher_init(&hasher, "fedcat.thesauri.1");
+    fc_hasher_init(&hasher, "fedcat.skos.1");
     fc_hasher_add(&hasher, fc_span(&files->stamp, sizeof files->stamp));
     fc_hasher_add(&hasher, fc_span(facts, sizeof facts));
     fc_hasher_add(&hasher, fc_span_str(path));
