@@ -188,7 +188,7 @@ static const struct fc_code *find_tag(struct fc_span text)
     return end == text.len ? find_exact(FC_CODES_LANGUAGE, fc_span(text.data, primary)) : NULL;
 }
 
-/* Removes a media type's parameters, and the query of a licence's address. */
+/* Removes a media type's parameters, and what selects a translation or view of a licence. */
 static struct fc_span without_parameters(enum fc_code_list list, struct fc_span text)
 {
     bool address = fc_ascii_begins(text, "http") && !memchr(text.data, ' ', text.len);
@@ -197,7 +197,12 @@ static struct fc_span without_parameters(enum fc_code_list list, struct fc_span 
         end = memchr(text.data, ';', text.len);
         end = end && memchr(end, '=', text.len - (size_t)(end - text.data)) ? end : NULL;
     } else if (list == FC_CODES_LICENSE && address) {
-        end = memchr(text.data, '?', text.len);
+        static const char *const tails[] = {"?", "/deed", "/legalcode"};
+        for (size_t i = 0; i < sizeof tails / sizeof tails[0]; i++) {
+            size_t len = end ? (size_t)(end - text.data) : text.len;
+            const uint8_t *tail = memmem(text.data, len, tails[i], strlen(tails[i]));
+            end = tail ? tail : end;
+        }
     }
     return end ? fc_span(text.data, (size_t)(end - text.data)) : text;
 }

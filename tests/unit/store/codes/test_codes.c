@@ -37,7 +37,7 @@ static void creative_commons_licences(void **state)
 {
     static const char *const rows[] = {
         "CC-BY-4.0|" CC
-        "licenses/by/4.0/|http://www.creativecommons.org/licenses/by/4.0/deed.de|" CC
+        "licenses/by/4.0/|http://www.creativecommons.org/licenses/by/4.0/deed.ko|" CC
         "licenses/by/4.0/legalcode.nl|" CC "licenses/by/4.0/?ref=chooser-v1|" EU "licence/CC_BY_4_0"
         "|https://spdx.org/licenses/CC-BY-4.0.html|http://dcat-ap.de/def/licenses/cc-by/4.0"
         "|https://w3id.org/italia/controlled-vocabulary/licences/A21_CCBY40| cc by 4.0\n"
