@@ -5,6 +5,7 @@
 
 #include "node/control/render/files.h"
 #include "node/http/html/pages.h"
+#include "node/http/html/search_filter_form.h"
 #include "node/http/html/search_params.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
@@ -86,6 +87,7 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
     fc_markup(&page->main, NULL, "</li>\n");
 }
 
+/* Leaves the form open for the filters, which need the result. */
 static void put_form(struct fc_page *page, struct fc_span text)
 {
     fc_markup(&page->main, page->words,
@@ -94,8 +96,14 @@ static void put_form(struct fc_page *page, struct fc_span text)
               "<label for=\"plain-query\" class=\"unseen\">{search.label}</label>"
               "<input class=\"field\" type=\"search\" id=\"plain-query\" name=\"q\" value=\"%.*s\" "
               "placeholder=\"{search.placeholder}\"> "
-              "<button class=\"button\">{nav.search}</button></form>\n",
+              "<button class=\"button\">{nav.search}</button>\n",
               page->root, TEXT(text));
+}
+
+static void end_form(struct fc_page *page, const struct fc_query_result *result)
+{
+    fc_page_filter_form(page, result);
+    fc_markup(&page->main, NULL, "</form>\n");
 }
 
 /* Lists starting points: the themes that have a label in all languages. */
@@ -146,9 +154,13 @@ static void put_result(struct fc_page *page, const struct fc_query_result *resul
     }
     if (result->next.len > 0) {
         struct fc_buf cursor = {0};
-        fc_percent_encode(result->next, &cursor);
+        struct fc_span sort;
+        if (fc_http_query(page->call, "sort", &sort) && sort.len > 0) {
+            fc_search_address_add(&cursor, "sort", sort);
+        }
+        fc_search_address_add(&cursor, "cursor", result->next);
         fc_markup(&page->main, page->words,
-                  "<p><a class=\"button\" rel=\"next\" href=\"%s/search?%.*s%scursor=%.*s\">"
+                  "<p><a class=\"button\" rel=\"next\" href=\"%s/search?%.*s%s%.*s\">"
                   "{plain.next}</a></p>\n",
                   page->root, TEXT(page->feed), page->feed.len ? "&" : "", TEXT(cursor));
         fc_buf_finish(&cursor);
@@ -164,19 +176,25 @@ static void speak(struct fc_query *query, const struct fc_page *page)
 static void run(struct fc_page *page, struct fc_replica *replica, struct fc_query *query)
 {
     struct fc_query_result *result = NULL;
+    struct fc_span sort;
     bool first = !fc_http_query(page->call, "cursor", &query->cursor);
     speak(query, page);
     query->together = true;
+    query->facets = FC_FORM_FACETS;
     if (page->feed.len == 0) {
         query->sort = FC_QUERY_NEWEST;
-        query->facets = 1u << FC_FACET_THEME;
+        query->facets |= 1u << FC_FACET_THEME;
+    }
+    if (fc_http_query(page->call, "sort", &sort)) {
+        (void)fc_query_sort_find(sort, &query->sort); /* the form sends none for the default */
     }
     enum fc_err err = fc_query_run(replica, query, &result);
     if (err != FC_OK && !first) { /* the index was rebuilt: restart at the first page */
         query->cursor = fc_span(NULL, 0);
         err = fc_query_run(replica, query, &result);
     }
-    if (err == FC_OK && result->facet_count > 0) {
+    end_form(page, result);
+    if (err == FC_OK && page->feed.len == 0) {
         put_themes(page, &result->facets[0]);
     }
     if (err == FC_OK) {
@@ -218,6 +236,10 @@ void fc_page_search(struct fc_http_call *call)
     put_form(&page, text);
     if (good) {
         run(&page, replica, &query);
+    } else {
+        end_form(&page, NULL);
+        fc_markup(&page.main, page.words, "<h2>{search.unclear}</h2>\n<p lang=\"en\">%s</p>\n",
+                  filters.fault);
     }
     if (page.about.len == 0) {
         fc_buf_text(&page.about, fc_word(page.words, "search.lead"));

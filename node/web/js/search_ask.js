@@ -1,17 +1,21 @@
 /* What is asked of /v1/search, and how an address says it. */
 import { get } from "./api.js";
 import { facets as names } from "./facets.js";
+import { rangeNames } from "./search_ranges.js";
 
-export const sorts = ["best", "newest", "oldest", "name"];
+export const sorts = ["best", "modified", "newest", "oldest", "name"];
 const PAGE = 20, FIRST = 100; /* hits; of the first screen, to choose from */
 
-/* { text, chosen: Map of facet -> [value], without: [word not to be looked for], sort } */
+/* The form of the server-rendered page also sends its empty fields. */
+const valuesOf = (query, name) => [...query.getAll(name), ...(name === "license" ? query.getAll("licence") : [])].filter(Boolean);
+
+/* { text, chosen: Map of filter parameter -> [value], without: [word not to be looked for], sort } */
 export function fromAddress(search) {
   const query = new URLSearchParams(search);
   const sort = query.get("sort");
   return {
     text: query.get("q") ?? "",
-    chosen: new Map(names.map((name) => [name, query.getAll(name)]).filter(([, values]) => values.length)),
+    chosen: new Map([...names, ...rangeNames].map((name) => [name, valuesOf(query, name)]).filter(([, values]) => values.length)),
     without: query.getAll("without"),
     sort: sorts.includes(sort) ? sort : "",
   };

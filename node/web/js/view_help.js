@@ -2,7 +2,7 @@
 import { h, replace } from "./dom.js";
 import { t } from "./i18n.js";
 
-const examples = ["storage", "gpu lyon", "\"machine learning\"", "climat*", "kubernets~", "-participant storage", "kind:service country:FR,DE", "keyword:energy OR keyword:energie", "theme:TECH", "state:revoked,contested", "valid-until:>=2027-01-01", "participant:nimbus", "sort:newest"];
+const examples = ["storage", "gpu lyon", "\"machine learning\"", "climat*", "kubernets~", "-participant storage", "kind:service country:FR,DE", "keyword:energy OR keyword:energie", "theme:TECH", "state:revoked,contested", "valid-until:>=2027-01-01", "participant:nimbus", "sort:newest", "license:open format:csv modified:>=2024 sort:modified"];
 const words = ["participant", "signed", "contested", "frozen", "revoked", "withheld", "missing", "digest", "lag", "proof"];
 const keys = [["/", "slash"], ["↓ ↑", "arrows"], ["Enter", "enter"], ["Tab", "tab"]];
 

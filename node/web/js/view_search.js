@@ -3,7 +3,7 @@ import { arrows, h, icon, move, replace, say } from "./dom.js";
 import { number, t } from "./i18n.js";
 import { participantNames } from "./api.js";
 import { ask, fromAddress, isEmpty, sorts, toAddress } from "./search_ask.js";
-import { chips, facetList, mainThemes, valueName } from "./search_facets.js";
+import { chips, facetList, mainThemes, typedFilters, valueName } from "./search_facets.js";
 import { offers } from "./offer_facts.js";
 import { feedLink } from "./feed_link.js";
 import { card } from "./search_card.js";
@@ -56,6 +56,7 @@ class Search {
     this.feed = h("p", { class: "small feed" });
     this.chips = h("ul", { class: "chips", "aria-label": t("search.chosen") });
     this.names = new Map();
+    this.forms = typedFilters((values) => this.filter(values));
     this.sort = h("select", { class: "field", id: "sort", on: { change: () => this.change({ sort: this.sort.value }) } });
     this.build();
   }
@@ -109,6 +110,15 @@ class Search {
     const values = on ? [...others, value] : others;
     if (values.length) chosen.set(facet, values);
     else chosen.delete(facet);
+    this.change({ chosen });
+  }
+
+  filter(values) {
+    const chosen = new Map(this.asked.chosen);
+    for (const [name, value] of Object.entries(values)) {
+      if (value) chosen.set(name, [value]);
+      else chosen.delete(name);
+    }
     this.change({ chosen });
   }
 
@@ -183,7 +193,7 @@ class Search {
     replace(this.also, also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded));
     replace(this.feed, feedLink(this.address));
     document.title = `${nothing ? t("search.title") : this.asked.text.trim() || told} · fedcat`;
-    replace(this.facets, facetList(page, this.asked.chosen, (...change) => this.toggle(...change)),
+    replace(this.facets, facetList(page, this.asked.chosen, (...change) => this.toggle(...change), this.forms),
       this.asked.chosen.size > 0 && h("button", { class: "button", type: "button", on: { click: () => this.change({ chosen: new Map() }) } }, t("search.clear")));
     replace(this.chips, chips(this.asked.chosen, page.facets, (...change) => this.toggle(...change)));
     const sort = this.asked.sort || (nothing ? "newest" : "best");

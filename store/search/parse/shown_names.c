@@ -36,6 +36,19 @@ static const struct {
      "|aanbieder|anbieter|dostawca|fornecedor|fornitore|fornitur|fournisseur|furnizor|leverantor|"
      "pakkuja|ponudnik|poskytovatel|proveedor|provider|pruzatelj|sniedzejs|solathrai|szolgaltato|"
      "tarjoaja|teikejas|udbyder|παροχοσ|доставчик|"},
+    {FC_QUERY_ACCESS,
+     "|acces|acceso|access|accesso|acesso|adgang|atkomst|dostep|dostop|hozzaferes|juurdepaas|"
+     "kayttooikeus|piekluve|prieiga|pristup|rochtain|toegang|zugang|προσβαση|достъп|"},
+    {FC_QUERY_FORMAT, "|formaat|formaid|format|formatas|formato|formats|formatum|tiedostomuoto|"
+                      "vorming|μορφοτυποσ|формат|"},
+    {FC_QUERY_LEGISLATION,
+     "|jogszabalyok|lagstiftning|lainsaadanto|legislacao|legislacion|legislatie|legislation|"
+     "legizlazzjoni|lovgivning|normativa|oigusaktid|przepisy|reachtaiocht|rechtsgrundlage|"
+     "wetgeving|zakonodaja|zakonodavstvo|νομοθεσια|законодателство|"},
+    {FC_QUERY_LICENSE, "|ceadunas|licenc|licenca|licence|licencia|licencija|licencja|licens|"
+                       "licenta|licentie|licenza|licenzja|lisenssi|litsents|lizenz|лиценз|"},
+    {FC_QUERY_PRICE, "|ar|cena|cijena|hind|hinta|kaina|praghas|precio|preco|preis|pret|prezz|"
+                     "prezzo|price|prijs|pris|prix|τιμη|цена|"},
 };
 
 /* `state.*` there. */

@@ -1,0 +1,198 @@
+#include "node/http/html/search_filter_form.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/http/i18n/names.h"
+#include "node/http/v1/search_filters.h"
+
+#define TEXT(span) (int)(span).len, (const char *)(span).data
+
+static struct fc_span given(const struct fc_page *page, const char *name)
+{
+    struct fc_span value;
+    return fc_http_query(page->call, name, &value) ? value : fc_span_str("");
+}
+
+static struct fc_span label_of(const struct fc_page *page, enum fc_facet facet,
+                               const struct fc_query_value *value)
+{
+    char key[32];
+    snprintf(key, sizeof key, "open.%.*s", TEXT(value->value));
+    const char *word = facet == FC_FACET_OPEN ? fc_word(page->words, key) : NULL;
+    if (word) {
+        return fc_span_str(word);
+    }
+    return facet == FC_FACET_PLACE ? fc_name_of_country(page->words, value->name) : value->name;
+}
+
+static void put_box(struct fc_page *page, enum fc_facet facet, const struct fc_query_value *value,
+                    bool ticked)
+{
+    char count[24] = "";
+    if (value->count > 0) {
+        snprintf(count, sizeof count, "%" PRIu64, value->count);
+    }
+    fc_markup(&page->main, NULL,
+              "<li><label><input type=\"checkbox\" name=\"%s\" value=\"%.*s\"%s> <bdi "
+              "class=\"name\">%.*s</bdi> <span class=\"number muted\">%s</span></label></li>\n",
+              fc_facet_name(facet), TEXT(value->value), ticked ? " checked" : "",
+              TEXT(label_of(page, facet, value)), count);
+}
+
+static bool is_ticked(const struct fc_page *page, enum fc_facet facet, struct fc_span value)
+{
+    struct fc_span other;
+    for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(facet), i, &other); i++) {
+        if (fc_span_eq(value, other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_listed(const struct fc_query_facet *counts, struct fc_span value)
+{
+    for (uint32_t i = 0; i < counts->value_count; i++) {
+        if (fc_span_eq(counts->values[i].value, value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* "sws.geonames.org/2510769" tells the reader nothing. */
+static bool is_numbered(struct fc_span place)
+{
+    size_t len = place.len;
+    while (len > 0 && place.data[len - 1] >= '0' && place.data[len - 1] <= '9') {
+        len--;
+    }
+    return len > 0 && len < place.len && place.data[len - 1] == '/';
+}
+
+/* The selected values that are not among the counted ones come first. */
+static void put_boxes(struct fc_page *page, const struct fc_query_facet *counts)
+{
+    struct fc_span value;
+    fc_markup(&page->main, NULL, "<ul>\n");
+    for (size_t i = 0; fc_http_query_at(page->call, fc_facet_name(counts->facet), i, &value); i++) {
+        if (value.len > 0 && !is_listed(counts, value)) {
+            put_box(page, counts->facet, &(struct fc_query_value){value, value, 0}, true);
+        }
+    }
+    for (uint32_t i = 0; i < counts->value_count; i++) {
+        const struct fc_query_value *counted = &counts->values[i];
+        bool ticked = is_ticked(page, counts->facet, counted->value);
+        bool is_number = counts->facet == FC_FACET_PLACE && is_numbered(counted->value);
+        if (ticked || !is_number) {
+            put_box(page, counts->facet, counted, ticked);
+        }
+    }
+    fc_markup(&page->main, NULL, "</ul>");
+}
+
+static void put_facet(struct fc_page *page, const struct fc_query_result *result,
+                      enum fc_facet facet)
+{
+    struct fc_query_facet counts = {.facet = facet};
+    char key[32];
+    for (uint32_t i = 0; result && i < result->facet_count; i++) {
+        counts = result->facets[i].facet == facet ? result->facets[i] : counts;
+    }
+    bool any = counts.value_count > 0 || given(page, fc_facet_name(facet)).len > 0;
+    if (!any && facet != FC_FACET_PLACE) {
+        return;
+    }
+    snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
+    fc_markup(&page->main, NULL, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
+    if (any) {
+        put_boxes(page, &counts);
+    }
+    if (facet == FC_FACET_PLACE) {
+        fc_markup(&page->main, page->words,
+                  "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "
+                  "aria-label=\"{filter.place}\" placeholder=\"{filter.place}\"></div>",
+                  TEXT(given(page, "place_name")));
+    }
+    fc_markup(&page->main, NULL, "</fieldset>\n");
+}
+
+static void put_dates(struct fc_page *page, const char *title, const char *from, const char *to)
+{
+    fc_markup(&page->main, page->words,
+              "<fieldset><legend>%s</legend><div class=\"typed\">"
+              "<label>{filter.from} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label> "
+              "<label>{filter.to} <input class=\"field\" name=\"%s\" value=\"%.*s\"></label>"
+              "<p class=\"small muted\">{filter.date_hint}</p></div></fieldset>\n",
+              fc_word(page->words, title), from, TEXT(given(page, from)), to,
+              TEXT(given(page, to)));
+}
+
+static void put_sort(struct fc_page *page)
+{
+    static const char *const sorts[][2] = {{"", "sort.best"},
+                                           {"modified", "sort.modified"},
+                                           {"newest", "sort.newest"},
+                                           {"oldest", "sort.oldest"},
+                                           {"name", "sort.name"}};
+    fc_markup(&page->main, page->words,
+              "<fieldset><legend>{search.sort}</legend><div class=\"typed\">"
+              "<select class=\"field\" name=\"sort\" aria-label=\"{search.sort}\">");
+    for (size_t i = 0; i < sizeof sorts / sizeof sorts[0]; i++) {
+        fc_markup(&page->main, NULL, "<option value=\"%s\"%s>%s</option>", sorts[i][0],
+                  fc_span_eq(given(page, "sort"), fc_span_str(sorts[i][0])) ? " selected" : "",
+                  fc_word(page->words, sorts[i][1]));
+    }
+    fc_markup(&page->main, NULL, "</select></div></fieldset>\n");
+}
+
+/* Keeps the filters that have no field. Returns whether the request has any filter. */
+static bool put_hidden(struct fc_page *page)
+{
+    static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
+    static const char shown[] = " open license format place place_name modified_from modified_to "
+                                "time_from time_to ";
+    bool any = false;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        char word[32];
+        struct fc_span value;
+        for (size_t k = 0; fc_http_query_at(page->call, names[i], k, &value); k++) {
+            snprintf(word, sizeof word, " %s ", names[i]);
+            any = any || value.len > 0;
+            if (value.len > 0 && !strstr(shown, word)) {
+                fc_markup(&page->main, NULL, "<input type=\"hidden\" name=\"%s\" value=\"%.*s\">",
+                          names[i], TEXT(value));
+            }
+        }
+    }
+    return any;
+}
+
+void fc_page_filter_form(struct fc_page *page, const struct fc_query_result *result)
+{
+    bool filtered = put_hidden(page);
+    fc_markup(&page->main, page->words,
+              "<details class=\"plain-filters\"%s><summary>{search.narrow}</summary>"
+              "<div class=\"facets\">\n",
+              filtered ? " open" : "");
+    put_facet(page, result, FC_FACET_FORMAT);
+    put_facet(page, result, FC_FACET_OPEN);
+    put_facet(page, result, FC_FACET_LICENSE);
+    put_facet(page, result, FC_FACET_PLACE);
+    put_dates(page, "field.modified", "modified_from", "modified_to");
+    put_dates(page, "field.period", "time_from", "time_to");
+    put_sort(page);
+    fc_markup(&page->main, page->words,
+              "</div><p class=\"small muted\">{facet.country_note}</p>"
+              "<p><button class=\"button\">{filter.apply}</button>");
+    if (filtered) {
+        struct fc_buf address = {0};
+        fc_search_address_add(&address, "q", given(page, "q"));
+        fc_markup(&page->main, page->words, " <a href=\"%s/search?%.*s\">{search.clear}</a>",
+                  page->root, TEXT(address));
+        fc_buf_finish(&address);
+    }
+    fc_markup(&page->main, NULL, "</p></details>");
+}

@@ -1,0 +1,84 @@
+/* Filters that are typed rather than ticked: a place's name, and a range of dates. Their forms
+ * outlive the results, so that a new result does not erase what is being typed. */
+import { h } from "./dom.js";
+import { t } from "./i18n.js";
+
+/** @typedef {Map<string, string[]>} Chosen  the values of each URL parameter */
+/** @typedef {(values: Record<string, string>) => void} Apply  an empty value removes its parameter */
+
+/** @type {Record<string, string>} */
+const dates = { modified: "field.modified", issued: "field.published", time: "field.period" };
+const DATE = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`;
+
+/** The URL parameters of filters that are not facets. */
+export const rangeNames = ["place_name", "bbox", ...Object.keys(dates).flatMap((name) => [name, `${name}_from`, `${name}_to`])];
+
+/**
+ * The title and the text of such a parameter's chip.
+ * @param {string} name
+ * @param {string} value
+ * @returns {[string, string]}
+ */
+export function rangeChip(name, value) {
+  const [field, end] = name.split("_");
+  if (!(field in dates)) return [t(name === "bbox" ? "field.bbox" : "facet.name.place"), value];
+  const text = end === "from" ? `≥ ${value}` : end === "to" ? `≤ ${value}` : value;
+  return [t("filter.date"), `${t(dates[field])} ${text}`];
+}
+
+/** @type {(id: string, more: Record<string, string>) => HTMLInputElement} */
+const field = (id, more) => /** @type {HTMLInputElement} */ (h("input", { class: "field", type: "text", autocomplete: "off", "data-id": id, ...more }));
+
+/** @type {(id: string) => HTMLElement} */
+const button = (id) => h("button", { class: "button small", "data-id": id }, t("filter.apply"));
+
+/** @type {(submit: () => void, ...children: HTMLElement[]) => HTMLElement} */
+const form = (submit, ...children) => h("form", { class: "typed", on: { submit: (/** @type {Event} */ event) => {
+  event.preventDefault();
+  submit();
+} } }, ...children);
+
+/**
+ * @param {Apply} apply
+ * @returns {(chosen: Chosen) => HTMLElement} the form, showing what is chosen
+ */
+export function placeForm(apply) {
+  const name = field("place-name", { "aria-label": t("filter.place"), placeholder: t("filter.place") });
+  const element = form(() => apply({ place_name: name.value.trim() }), name, button("place-apply"));
+  return (chosen) => {
+    if (!element.contains(document.activeElement)) name.value = chosen.get("place_name")?.[0] ?? "";
+    return element;
+  };
+}
+
+/**
+ * @param {Apply} apply
+ * @returns {(chosen: Chosen) => HTMLElement} the form, showing what is chosen
+ */
+export function dateForm(apply) {
+  /** @type {Chosen} */
+  let shown = new Map();
+  const [from, to] = ["from", "to"].map((end) => field(`date-${end}`, { pattern: DATE, title: t("filter.date_hint"), "aria-describedby": "date-hint" }));
+  const which = /** @type {HTMLSelectElement} */ (h("select", { class: "field", "aria-label": t("filter.date"), "data-id": "date-which" },
+    Object.entries(dates).map(([value, key]) => h("option", { value }, t(key)))));
+  /** @type {(name: string) => boolean} */
+  const isSet = (name) => shown.has(`${name}_from`) || shown.has(`${name}_to`);
+  const fill = () => {
+    from.value = shown.get(`${which.value}_from`)?.[0] ?? "";
+    to.value = shown.get(`${which.value}_to`)?.[0] ?? "";
+  };
+  which.addEventListener("change", () => isSet(which.value) && fill());
+  const element = form(() => {
+    const [first, last] = [from.value.trim(), to.value.trim()];
+    [from.value, to.value] = last && first.slice(0, last.length) > last ? [last, first] : [first, last];
+    apply({ [`${which.value}_from`]: from.value, [`${which.value}_to`]: to.value });
+  }, which, h("label", {}, t("filter.from"), from), h("label", {}, t("filter.to"), to),
+  h("p", { id: "date-hint", class: "small muted" }, t("filter.date_hint")), button("date-apply"));
+  return (chosen) => {
+    shown = chosen;
+    if (element.contains(document.activeElement)) return element;
+    if (!isSet(which.value)) which.value = Object.keys(dates).find(isSet) ?? which.value;
+    fill();
+    return element;
+  };
+}
