@@ -88,6 +88,15 @@ grep -q 'searching without thesauri.*zz.ttl' "$SCRATCH/err" || fail "no warning"
 rm "$home/words/zz.ttl"
 finds "fr nl" Salzwiesenrand
 
+# Searches without a daemon use a cache, unless it is damaged or a file has changed.
+cache=$(stat -c %i "$home/thesauri.cache")
+finds "fr nl" Salzwiesenrand
+[ "$(stat -c %i "$home/thesauri.cache")" = "$cache" ] || fail "the cache was not used"
+LC_ALL=C sed -i s/kwelderrand/kwelderrxnd/ "$home/thesauri.cache"
+finds "fr nl" Salzwiesenrand
+language_file fr "bord du lac" >"$home/words/fr.rdf"
+finds "half nl" Salzwiesenrand
+
 head -c 40 "$home/words/nl.rdf.gz" >"$home/cut.rdf.gz"
 printf 'PK\3\4' >"$home/eurovoc.zip"
 echo "<x:a> <x:b> <x:c> ." >"$home/other.ttl"
@@ -107,7 +116,7 @@ END
 
 configure words
 start solo
-finds "fr nl" Salzwiesenrand
+finds "half nl" Salzwiesenrand
 configure ""
 reload
 finds_over_http "" Salzwiesenrand

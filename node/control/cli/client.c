@@ -44,7 +44,7 @@ static struct fc_thesaurus *load_thesaurus(void *ctx)
     struct fc_config *config = NULL;
     enum fc_err err = fc_config_load(&cli->home, &config, files.error, sizeof files.error);
     err = err == FC_OK ? fc_thesaurus_files_list(&files, &cli->home, config) : err;
-    err = err == FC_OK ? fc_thesaurus_files_load(&files) : err;
+    err = err == FC_OK ? fc_thesaurus_files_load_cached(&files, &cli->home) : err;
     if (err != FC_OK) {
         fc_cli_warn(cli, "searching without thesauri: %s/fedcat.yaml: %s", cli->home.path,
                     files.error[0] ? files.error : fc_err_text(err));

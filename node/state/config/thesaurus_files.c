@@ -16,6 +16,7 @@
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/parse/read.h"
 #include "store/search/thesaurus/skos.h"
+#include "store/search/thesaurus/snapshot.h"
 
 enum { THESAURUS_UNPACKED_BYTES_MAX = 1024 * 1024 * 1024 };
 
@@ -79,13 +80,13 @@ static enum fc_err add_file(struct fc_thesaurus_files *files, const char *path)
         return FC_E_NOMEM;
     }
     files->paths[files->count++] = copy;
-    const int64_t facts[] = {(int64_t)about.st_ino, about.st_size, about.st_ctim.tv_sec,
-                             about.st_ctim.tv_nsec};
+    const int64_t facts[] = {(int64_t)about.st_dev, (int64_t)about.st_ino, about.st_size,
+                             about.st_ctim.tv_sec, about.st_ctim.tv_nsec};
     struct fc_hasher hasher;
     fc_hasher_init(&hasher, "fedcat.skos.1");
     fc_hasher_add(&hasher, fc_span(&files->stamp, sizeof files->stamp));
     fc_hasher_add(&hasher, fc_span(facts, sizeof facts));
-    fc_hasher_add(&hasher, fc_span_str(path));
+    fc_hasher_add(&hasher, fc_span_str(FEDCAT_VERSION));
     files->stamp = fc_hasher_end(&hasher);
     return FC_OK;
 }
@@ -283,4 +284,31 @@ enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files)
     fc_rdf_destroy(rdf);
     malloc_trim(0); /* the graph was several times larger than the thesaurus */
     return with_message(files, err);
+}
+
+/* -- the cache --------------------------------------------------------------------------------- */
+
+enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
+                                           const struct fc_home *home)
+{
+    struct fc_span source = fc_span(&files->stamp, sizeof files->stamp);
+    struct fc_spill_text cached = {0};
+    struct fc_buf snapshot = {0};
+    char *path = files->count ? fc_home_path(home, "thesauri.cache") : NULL;
+    enum fc_err err = path ? fc_spill_text_map(&cached, path) : FC_E_MISSING;
+    if (err == FC_OK) {
+        err = fc_thesaurus_decode(fc_spill_text_span(&cached), source, &files->thesaurus);
+    }
+    fc_spill_text_finish(&cached);
+    if (err != FC_OK) {
+        err = fc_thesaurus_files_load(files);
+        if (err == FC_OK && path &&
+            fc_thesaurus_encode(files->thesaurus, source, &snapshot) == FC_OK) {
+            /* If this fails, the next search only has to read the files again. */
+            (void)!fc_file_write(path, fc_buf_span(&snapshot), 0644, false);
+        }
+    }
+    fc_buf_finish(&snapshot);
+    free(path);
+    return err;
 }

@@ -8,7 +8,7 @@
 struct fc_thesaurus_files { /* all zero is empty */
     char **paths;
     uint32_t count;
-    struct fc_hash stamp;           /* of their paths, sizes and times; zero without files */
+    struct fc_hash stamp;           /* of their inodes, sizes and times; zero without files */
     struct fc_thesaurus *thesaurus; /* NULL: not loaded, or there are no files */
     char summary[400];              /* what was loaded and what was skipped */
     char warning[1024];             /* the first value that could not be read as written; or "" */
@@ -23,5 +23,9 @@ FC_MUST_USE enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files
                                                 const struct fc_config *config);
 /* Reads them into one thesaurus, on any thread. Also FC_E_FORMAT and FC_E_BOUND. */
 FC_MUST_USE enum fc_err fc_thesaurus_files_load(struct fc_thesaurus_files *files);
+/* The same through the home's thesauri.cache, which is rewritten if the files have changed. There
+ * is no summary or warning. */
+FC_MUST_USE enum fc_err fc_thesaurus_files_load_cached(struct fc_thesaurus_files *files,
+                                                       const struct fc_home *home);
 
 #endif

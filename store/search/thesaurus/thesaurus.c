@@ -3,30 +3,11 @@
 #include "store/base/list.h"
 #include "store/base/text.h"
 #include "store/index/thesaurus/table.h"
+#include "store/search/thesaurus/internal.h"
 
 _Static_assert(FC_LABEL_UNTAGGED < 31, "a set of languages is a value of a hash table");
 
 enum { ACRONYM_LETTERS = 3 };
-
-struct label_row {
-    uint32_t text, concept;
-    uint8_t len, language;
-    bool preferred, acronym;
-};
-struct concept_row {
-    uint32_t first, scheme; /* its labels are consecutive */
-};
-struct fc_thesaurus {
-    struct fc_buf texts;
-    struct label_row *labels;
-    struct concept_row *concepts;
-    size_t label_cap, concept_cap;
-    struct fc_hash_table keys;  /* lookup key and language -> label */
-    struct fc_hash_table words; /* folded word -> languages */
-    struct fc_thesaurus_counts counts;
-    uint32_t next_scheme;
-    bool concept_open; /* the last concept takes more labels */
-};
 
 enum fc_err fc_thesaurus_create(struct fc_thesaurus **thesaurus)
 {
@@ -51,7 +32,7 @@ void fc_thesaurus_destroy(struct fc_thesaurus *thesaurus)
 
 static struct fc_label label_at(const struct fc_thesaurus *thesaurus, uint32_t number)
 {
-    const struct label_row *row = &thesaurus->labels[number];
+    const struct fc_label_row *row = &thesaurus->labels[number];
     return (struct fc_label){.text = fc_span(thesaurus->texts.data + row->text, row->len),
                              .concept = row->concept,
                              .language = row->language,
@@ -63,8 +44,8 @@ struct fc_thesaurus_counts fc_thesaurus_counts(const struct fc_thesaurus *thesau
 {
     struct fc_thesaurus_counts counts = thesaurus->counts;
     counts.bytes =
-        thesaurus->texts.len + counts.labels * sizeof(struct label_row) +
-        counts.concepts * sizeof(struct concept_row) +
+        thesaurus->texts.len + counts.labels * sizeof(struct fc_label_row) +
+        counts.concepts * sizeof(struct fc_concept_row) +
         ((size_t)thesaurus->keys.cap + thesaurus->words.cap) * sizeof(struct fc_hash_slot);
     return counts;
 }
@@ -236,15 +217,15 @@ enum fc_err fc_thesaurus_add(struct fc_thesaurus *thesaurus, struct fc_stemmer *
     }
     if (!thesaurus->concept_open) {
         thesaurus->concepts[counts->concepts++] =
-            (struct concept_row){counts->labels, thesaurus->next_scheme};
+            (struct fc_concept_row){counts->labels, thesaurus->next_scheme};
     }
     thesaurus->concept_open = true;
-    thesaurus->labels[counts->labels] = (struct label_row){.text = at,
-                                                           .concept = counts->concepts - 1,
-                                                           .len = (uint8_t)text.len,
-                                                           .language = (uint8_t)language,
-                                                           .preferred = preferred,
-                                                           .acronym = is_acronym(text)};
+    thesaurus->labels[counts->labels] = (struct fc_label_row){.text = at,
+                                                              .concept = counts->concepts - 1,
+                                                              .len = (uint8_t)text.len,
+                                                              .language = (uint8_t)language,
+                                                              .preferred = preferred,
+                                                              .acronym = is_acronym(text)};
     fc_hash_table_add(&thesaurus->keys, key_hash(&analysis.key, language), counts->labels++);
     add_words(thesaurus, &analysis, language);
     counts->languages |= 1u << language;

@@ -1,0 +1,27 @@
+/* The tables of a loaded thesaurus. */
+#ifndef FC_STORE_SEARCH_THESAURUS_INTERNAL_H
+#define FC_STORE_SEARCH_THESAURUS_INTERNAL_H
+
+#include "store/search/thesaurus/thesaurus.h"
+
+struct fc_label_row {
+    uint32_t text, concept;
+    uint8_t len, language;
+    bool preferred, acronym;
+};
+struct fc_concept_row {
+    uint32_t first, scheme; /* its labels are consecutive */
+};
+struct fc_thesaurus {
+    struct fc_buf texts;
+    struct fc_label_row *labels;
+    struct fc_concept_row *concepts;
+    size_t label_cap, concept_cap;
+    struct fc_hash_table keys;  /* lookup key and language -> label */
+    struct fc_hash_table words; /* folded word -> languages */
+    struct fc_thesaurus_counts counts;
+    uint32_t next_scheme;
+    bool concept_open; /* the last concept takes more labels */
+};
+
+#endif
