@@ -2,7 +2,7 @@
 function(add_folders library)
     list(TRANSFORM ARGN APPEND /*.c OUTPUT_VARIABLE patterns)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
-    list(FILTER sources EXCLUDE REGEX "/(thesaurus|codes)/compile\\.c$")
+    list(FILTER sources EXCLUDE REGEX "/(thesaurus|codes|vocabulary)/compile\\.c$")
     add_library(${library} STATIC ${sources})
 endfunction()
 
@@ -33,6 +33,15 @@ add_folders(fc_store kv/core record text document codes vocabulary description l
             index replica changelog verify)
 target_link_libraries(fc_store PUBLIC fc_rdf
                       PRIVATE PkgConfig::UTF8PROC PkgConfig::ICU roaring::roaring ${STEMMER})
+
+# The tables of vocabulary/ are compiled into one hash table.
+file(GLOB vocabularies CONFIGURE_DEPENDS vocabulary/*.c)
+list(FILTER vocabularies EXCLUDE REGEX "/lookup\\.c$")
+add_executable(fc-vocabularies ${vocabularies})
+target_link_libraries(fc-vocabularies PRIVATE fc_base)
+add_custom_command(OUTPUT vocabularies.c COMMAND fc-vocabularies vocabularies.c
+                   DEPENDS fc-vocabularies COMMENT "Compiling the vocabularies")
+target_sources(fc_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/vocabularies.c)
 
 # The files of index/thesaurus/words/ are compiled into one table, which the program contains.
 file(GLOB words CONFIGURE_DEPENDS index/thesaurus/words/*.yaml)
