@@ -1,6 +1,6 @@
 #include "store/search/thesaurus/snapshot.h"
 
-#include "store/base/quick_hash.h"
+#include "store/base/crypto.h"
 #include "store/search/thesaurus/internal.h"
 #include "store/text/words.h"
 
@@ -23,7 +23,7 @@ static void table_sizes(const struct header *header, size_t sizes[TABLES])
 }
 
 /* It also covers everything that the lookup keys depend on. */
-static enum fc_err checksum(struct fc_span body, struct fc_span source, uint64_t *sum)
+static enum fc_err checksum(struct fc_span body, struct fc_span source, struct fc_hash *sum)
 {
     struct fc_stemmer *stemmer;
     enum fc_err err = fc_stemmer_create(&stemmer);
@@ -33,8 +33,12 @@ static enum fc_err checksum(struct fc_span body, struct fc_span source, uint64_t
     const uint32_t versions[] = {FORMAT, fc_concepts_sum(), fc_stemmer_fingerprint(stemmer),
                                  fc_words_fingerprint()};
     fc_stemmer_destroy(stemmer);
-    *sum = fc_quick_hash(0, fc_span(versions, sizeof versions));
-    *sum = fc_quick_hash(fc_quick_hash(*sum, source), body);
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.labels.1");
+    fc_hasher_add(&hasher, fc_span(versions, sizeof versions));
+    fc_hasher_add(&hasher, source);
+    fc_hasher_add(&hasher, body);
+    *sum = fc_hasher_end(&hasher);
     return FC_OK;
 }
 
@@ -55,7 +59,7 @@ enum fc_err fc_thesaurus_encode(const struct fc_thesaurus *thesaurus, struct fc_
                                         thesaurus->concepts, thesaurus->keys.slots,
                                         thesaurus->words.slots};
     size_t sizes[TABLES];
-    uint64_t sum = 0;
+    struct fc_hash sum = {0};
     table_sizes(&header, sizes);
     fc_buf_append(out, &sum, sizeof sum);
     fc_buf_append(out, &header, sizeof header);
@@ -104,7 +108,7 @@ enum fc_err fc_thesaurus_decode(struct fc_span snapshot, struct fc_span source,
                                 struct fc_thesaurus **thesaurus)
 {
     struct header header;
-    uint64_t sum;
+    struct fc_hash sum;
     *thesaurus = NULL;
     if (snapshot.len < sizeof sum + sizeof header) {
         return FC_E_STALE;
