@@ -24,7 +24,9 @@ uint32_t fc_json_view_hash(struct fc_span name)
     }
     uint64_t rest = name.len > at ? fc_bytes_word(name.data + at, name.len - at) : 0;
     hash = (hash ^ rest) * 0x94d049bb133111ebu;
-    return (uint32_t)(hash ^ hash >> 32);
+    hash =
+        (hash ^ hash >> 32) * 0xbf58476d1ce4e5b9u; /* so that the last bytes reach the low bits */
+    return (uint32_t)(hash >> 32);
 }
 
 static int by_name(const void *a, const void *b)
