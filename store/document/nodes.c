@@ -21,6 +21,10 @@ struct values {
 
 char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text)
 {
+    if (text.len > b->copy_bytes && b->err == FC_OK) {
+        b->err = FC_E_BOUND;
+    }
+    b->copy_bytes -= b->err == FC_OK ? text.len : 0;
     char *copy = text.data ? fc_stmt_take(b, text.len + 1) : NULL;
     if (copy) {
         memcpy(copy, text.data, text.len);

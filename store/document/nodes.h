@@ -50,8 +50,9 @@ struct fc_stmt_builder {
     struct fc_stmt_table urls;  /* those in the next two lists */
     struct fc_stmt_list context_urls, unknown_contexts;
     struct fc_stmt_list nodes, top_nodes;
-    uint32_t text;   /* the number of the JSON text being added, from 1 */
-    enum fc_err err; /* the first failure; functions return NULL after one */
+    size_t copy_bytes; /* that may still be copied: a short term can stand for a long IRI */
+    uint32_t text;     /* the number of the JSON text being added, from 1 */
+    enum fc_err err;   /* the first failure; functions return NULL after one */
 };
 
 static inline void *fc_stmt_take(struct fc_stmt_builder *b, size_t size)

@@ -93,7 +93,7 @@ enum fc_err fc_processor_take(struct fc_ld **ld)
 void fc_processor_give_back(struct fc_ld *ld)
 {
     struct kept *kept = has_key ? pthread_getspecific(key) : NULL;
-    if (kept && !fc_ld_lossless_is_full(ld)) {
+    if (kept && fc_ld_lossless_end(ld)) {
         kept->ld = ld;
     } else {
         fc_ld_destroy(ld);

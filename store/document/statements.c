@@ -8,6 +8,11 @@
 #include "store/document/processor.h"
 
 enum { NAMED, UNKNOWN }; /* scopes in the table of URLs */
+enum {
+    COPY_BYTES = 1024 * 1024, /* of IRIs and language tags in the statements, */
+    COPY_BYTES_EACH = 32,     /* plus this many for each byte of the document */
+    NAMESPACE_BYTES = 512,    /* a longer IRI is not taken for a namespace */
+};
 
 struct reading {
     struct fc_envelope envelope;
@@ -41,7 +46,7 @@ static bool has_authority(const char *text)
 static void note_term(struct fc_stmt_builder *b, const struct fc_json_view *term)
 {
     const char *iri = fc_json_view_text(term);
-    if (!iri ||
+    if (!iri || term->text.len > NAMESPACE_BYTES ||
         (!has_authority(iri) && strncmp(iri, "urn:", 4) != 0 && strncmp(iri, "did:", 4) != 0)) {
         return;
     }
@@ -87,7 +92,8 @@ static enum fc_err note_unknown(void *builder, struct fc_span url)
 /* One attempt to make the statements; `mode` lacks its callbacks. */
 static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld_lossless mode)
 {
-    struct fc_stmt_builder b = {.arena = r->arena};
+    struct fc_stmt_builder b = {.arena = r->arena,
+                                .copy_bytes = COPY_BYTES + COPY_BYTES_EACH * r->bytes};
     struct fc_statements *out = r->out;
     b.tables = fc_stmt_take(&b, sizeof *b.tables);
     if (!b.tables) {

@@ -5,14 +5,17 @@
 #include "store/document/nodes.h"
 #include "store/document/text.h"
 
-enum { LEVELS = 6 }; /* of catalogues in catalogues, and of presentations in presentations */
+enum {
+    LEVELS = 6, /* of catalogues in catalogues, and of presentations in presentations */
+    TYPES = 16, /* of a node, that decide whether a catalogue lists it */
+};
 
 struct lister {
     struct fc_stmt_builder *b;
     struct fc_statements *out;
     struct fc_stmt_list subjects; /* a node and its credential in turn */
     struct fc_stmt_list credentials;
-    uint8_t *visited; /* by node number */
+    uint8_t *visited; /* by node number, in the current pass */
 };
 
 static void expect(struct fc_stmt_builder *b, const struct fc_json_view *json)
@@ -104,7 +107,7 @@ static void list_envelope(struct lister *l, const struct fc_envelope *envelope)
 
 static bool can_be_listed(const struct fc_stmt_node *node)
 {
-    for (uint32_t i = 0; i < node->type_count; i++) {
+    for (uint32_t i = 0; i < node->type_count && i < TYPES; i++) {
         const struct fc_key_rank *rank = fc_key_rank_of_type(node->types[i].local);
         if (rank && rank->dcat) {
             return true;
@@ -118,6 +121,11 @@ static bool first_visit(struct lister *l, const struct fc_stmt_node *node)
     const bool first = !l->visited[node->number];
     l->visited[node->number] = true;
     return first;
+}
+
+static void begin_pass(struct lister *l)
+{
+    memset(l->visited, 0, l->b->nodes.count);
 }
 
 /* Lists a node of plain JSON-LD, and what it lists if it is a catalogue. */
@@ -145,22 +153,20 @@ static void list_node(struct lister *l, const struct fc_stmt_node *node, unsigne
 /* Lists a node if it is a credential or a presentation. */
 static void list_statement(struct lister *l, const struct fc_stmt_node *node, unsigned level)
 {
-    const struct fc_stmt_value *within = fc_stmt_values_named(node, "verifiableCredential");
-    const struct fc_stmt_value *subjects = fc_stmt_values_named(node, "credentialSubject");
-    if ((!within && !subjects) || level > LEVELS || !first_visit(l, node)) {
+    if (level > LEVELS || !first_visit(l, node)) {
         return;
     }
+    const struct fc_stmt_value *within = fc_stmt_values_named(node, "verifiableCredential");
+    const struct fc_stmt_value *subjects = fc_stmt_values_named(node, "credentialSubject");
     if (within && !l->out->presentation) {
         l->out->presentation = node;
     }
     for (const struct fc_stmt_value *v = within; v; v = v->next) {
-        if (v->node && first_visit(l, v->node)) {
-            l->visited[v->node->number] = false;
+        if (v->node) {
             list_statement(l, v->node, level + 1);
-            l->visited[v->node->number] = true;
         }
     }
-    if (within || draft_of(node)->credential) {
+    if (within || !subjects || draft_of(node)->credential) {
         return;
     }
     add_credential(l, draft_of(node));
@@ -180,7 +186,7 @@ static void publish(struct lister *l)
     if (!subjects) {
         return;
     }
-    memset(l->visited, 0, l->b->nodes.count);
+    begin_pass(l);
     for (uint32_t i = 0; i < l->subjects.count; i += 2) {
         const struct fc_stmt_node *node = l->subjects.items[i];
         l->visited[node->number] |= l->subjects.items[i + 1] != NULL;
@@ -207,7 +213,7 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *b, const struct fc_envelope *
     if (!l.visited) {
         return;
     }
-    memset(l.visited, 0, b->nodes.count);
+    begin_pass(&l);
     for (uint32_t i = 0; i < b->top_nodes.count; i++) {
         list_statement(&l, b->top_nodes.items[i], 0);
     }
@@ -216,6 +222,7 @@ void fc_stmt_list_subjects(struct fc_stmt_builder *b, const struct fc_envelope *
                        !envelope->jwt && !envelope->enveloped &&
                        !fc_member_named(envelope->root, "selfDescriptionCredential") &&
                        !fc_json_view_is_array(fc_member_named(envelope->root, "claims"));
+    begin_pass(&l);
     for (uint32_t i = 0; plain && i < b->top_nodes.count; i++) {
         list_node(&l, b->top_nodes.items[i], 0);
     }

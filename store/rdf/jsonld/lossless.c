@@ -29,8 +29,9 @@ enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *v
     return err;
 }
 
-bool fc_ld_lossless_is_full(const struct fc_ld *ld)
+bool fc_ld_lossless_end(struct fc_ld *ld)
 {
-    return ld->shared.held > CACHED_BYTES || ld->cache.steps > FC_LD_STEPS / SHARE ||
-           ld->cache.contexts > CACHED_CONTEXTS;
+    fc_arena_clear(&ld->arena);
+    return ld->shared.held <= CACHED_BYTES && ld->cache.steps <= FC_LD_STEPS / SHARE &&
+           ld->cache.contexts <= CACHED_CONTEXTS;
 }

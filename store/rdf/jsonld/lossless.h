@@ -32,7 +32,8 @@ void fc_ld_lossless_begin(struct fc_ld *ld, const struct fc_ld_lossless *mode, s
  * FC_E_BOUND, FC_E_NOMEM, errors from the callbacks; after any error, destroy the reader. */
 FC_MUST_USE enum fc_err fc_ld_lossless_expand(struct fc_ld *ld, const struct fc_json_view *value,
                                               struct fc_ld_items *items);
-/* Whether the cache has outgrown its share, so that the reader must be replaced before a trial. */
-bool fc_ld_lossless_is_full(const struct fc_ld *ld);
+/* Frees the document's items. Returns false if the cache has outgrown its share, so that the reader
+ * must not be used for another trial. */
+bool fc_ld_lossless_end(struct fc_ld *ld);
 
 #endif

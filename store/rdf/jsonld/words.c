@@ -68,7 +68,7 @@ static enum fc_err add_word(struct fc_ld *ld, struct fc_ld_context *context, str
 {
     const struct fc_ld_word *known = look_out(ld, context->outer, name, hash);
     enum fc_err err = fc_ld_spend(ld, 1);
-    if (err == FC_OK && ld->lossless && context->ready) /* the word outlives the document */
+    if (err == FC_OK && ld->lossless) /* the word outlives the document */
         err = fc_ld_join(ld, name, fc_span("", 0), &name);
     if (err != FC_OK)
         return err;

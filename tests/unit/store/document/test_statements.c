@@ -279,6 +279,21 @@ static void large_nodes_are_merged(void **state)
     fc_buf_finish(&json);
 }
 
+static void similar_names_do_not_collide(void **state)
+{
+    struct fc_buf json = {0};
+    struct result result;
+    (void)state;
+    for (unsigned i = 0; i < 90000; i++) {
+        put(&json, "%c'k%u':1", i ? ',' : '{', i);
+    }
+    fc_buf_append(&json, "}", 2);
+    assert_int_equal(read_json(&result, (const char *)json.data, false), FC_OK);
+    assert_non_null(fc_stmt_values_named(result.statements.root, "k89999"));
+    fc_arena_finish(&result.arena);
+    fc_buf_finish(&json);
+}
+
 static void costly_contexts_are_ignored(void **state)
 {
     struct fc_buf json = {0};
@@ -299,6 +314,27 @@ static void costly_contexts_are_ignored(void **state)
     assert_int_equal(read_json(&result, (const char *)json.data, true), FC_OK);
     assert_null(result.statements.root->properties->name.iri);
     assert_string_equal(result.statements.root->properties->values->text, "1");
+    fc_arena_finish(&result.arena);
+    fc_buf_finish(&json);
+}
+
+static void long_iris_are_not_copied_without_end(void **state)
+{
+    struct fc_buf json = {0};
+    struct result result;
+    (void)state;
+    fc_buf_text(&json, "{'@context':{'n':'urn:");
+    for (unsigned i = 0; i < 4000; i++) {
+        fc_buf_text(&json, "n");
+    }
+    fc_buf_text(&json, "'},'@graph':[{'n':0}");
+    for (unsigned i = 0; i < 20000; i++) {
+        fc_buf_text(&json, ",{'n':1}");
+    }
+    fc_buf_append(&json, "]}", 3);
+    assert_int_equal(read_json(&result, (const char *)json.data, true), FC_OK);
+    assert_int_equal(result.statements.subject_count, 20001);
+    assert_string_equal(result.statements.subjects[0].node->properties->name.local, "n");
     fc_arena_finish(&result.arena);
     fc_buf_finish(&json);
 }
@@ -342,7 +378,9 @@ int main(void)
         cmocka_unit_test(keys_come_from_the_json_as_written),
         cmocka_unit_test(errors_have_a_place),
         cmocka_unit_test(large_nodes_are_merged),
+        cmocka_unit_test(similar_names_do_not_collide),
         cmocka_unit_test(costly_contexts_are_ignored),
+        cmocka_unit_test(long_iris_are_not_copied_without_end),
         cmocka_unit_test(results_do_not_depend_on_the_cache),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
