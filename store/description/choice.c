@@ -19,7 +19,9 @@ static unsigned rank(const char *language, const char *reader, const char *own)
         return strcasecmp(effective, reader) == 0 ? 0 : 1;
     if (same_language(language, own))
         return 2;
-    return language ? 4 : 3;
+    if (!language)
+        return 3;
+    return same_language(language, "en") ? 4 : 5;
 }
 
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,

@@ -93,8 +93,9 @@ struct fc_description {
     struct fc_desc_strings endpoints, homepages, documentation;
     const char *connector; /* the URL of a Dataspace Protocol connector */
 
-    struct fc_desc_values licenses; /* its own and those of all its distributions */
-    struct fc_desc_values formats;  /* likewise */
+    struct fc_desc_values licenses;     /* its own and those of all its distributions */
+    struct fc_desc_values formats;      /* likewise */
+    struct fc_desc_values own_licenses; /* without those of its distributions */
     struct fc_desc_values access_rights;
     struct fc_desc_values rights;      /* other statements about rights */
     struct fc_desc_strings terms;      /* terms and conditions: URLs or text */
@@ -122,8 +123,8 @@ struct fc_description {
     struct fc_desc_strings warnings;  /* for the publisher: misspelt properties and the like */
 };
 
-/* The text in the reader's language, else in the document's own, else an untagged one, else the
- * first. Either language may be NULL. Returns NULL if there are no texts. */
+/* The text in the reader's language, else in the document's own, else an untagged one, else an
+ * English one, else the first. Either language may be NULL. Returns NULL if there are no texts. */
 const struct fc_desc_text *fc_desc_text_for(struct fc_desc_texts texts, const char *reader,
                                             const char *own);
 /* What to show for a value: the name of its code, else a label as above, else its IRI. */

@@ -1,6 +1,5 @@
-/* What a catalogue document says of itself. Reads JSON, JSON-LD, VC-JWT, presentations, Gaia-X
- * Loire and Tagus with their drifting namespaces, DCAT, DID documents: one table of extraction
- * rules (store/document/rules.c), and the bytes are never changed. */
+/* Reads an entry's document: its statements, the description made from them, and a flat summary of
+ * that. The document's bytes are never changed. */
 #ifndef FC_STORE_DOCUMENT_H
 #define FC_STORE_DOCUMENT_H
 
@@ -8,12 +7,10 @@
 #include "store/base/bytes.h"
 #include "store/base/limits.h"
 #include "store/description/description.h"
+#include "store/description/facts.h"
 
 enum {
-    FC_DOCUMENT_WORDS_MAX = 64,
     FC_DOCUMENT_SUBJECTS_MAX = 64,
-    FC_DOCUMENT_LABELS_MAX = 16,
-    FC_DOCUMENT_FACTS_MAX = 256,
     FC_DOCUMENT_LANGUAGE_BYTES = 12,
     FC_DOCUMENT_TEXT_BYTES_MAX = 1024 * 1024, /* of one document that are indexed */
 };
@@ -34,13 +31,14 @@ struct fc_document {  /* NUL-terminated UTF-8 owned by the document; NULL where 
                          credential, other */
     char *format;     /* loire, tagus, dcat, did, json */
     char *name, *description, *provider, *provider_name, *country, *issuer;
-    char *terms, *endpoint, *license, *language;
+    char *terms, *endpoint, *language;
+    char *license; /* its own, else those of all its distributions, separated by ", " */
     char *valid_from, *valid_until;
-    char *keywords[FC_DOCUMENT_WORDS_MAX];
+    char **keywords;
     uint32_t keyword_count;
-    char *themes[FC_DOCUMENT_WORDS_MAX];
+    char **themes;
     uint32_t theme_count;
-    char *labels[FC_DOCUMENT_LABELS_MAX]; /* labels and certifications */
+    char **labels; /* labels and certifications */
     uint32_t label_count;
     char *subjects[FC_DOCUMENT_SUBJECTS_MAX]; /* every subject's IRI */
     uint32_t subject_count;
@@ -86,5 +84,8 @@ FC_MUST_USE enum fc_err fc_document_show(struct fc_span bytes, struct fc_documen
                                                       const struct fc_document_text *text),
                                          void *ctx);
 void fc_document_finish(struct fc_document *document);
+
+/* Whether entries of this kind have a provider. */
+bool fc_document_is_offer(struct fc_span kind);
 
 #endif

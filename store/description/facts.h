@@ -1,6 +1,6 @@
 /* Fact table: what a buyer needs besides name, provider and terms, such as price, certifications,
- * data location, contact and access. It defines the rules' fields, the API and the page's labels.
- * store/document/rules.c specifies where documents keep each fact. */
+ * data location, contact and access. It defines the API and the page's labels;
+ * facts.c takes each fact from the description. */
 #ifndef FC_STORE_FACTS_H
 #define FC_STORE_FACTS_H
 
@@ -46,6 +46,20 @@
     X(STREET, "street", TEXT, false, "The street of the postal address.")                          \
     X(POSTCODE, "postcode", TEXT, false, "The postcode of the postal address.")                    \
     X(LOCALITY, "locality", TEXT, false, "The town of the postal address.")
+
+/* The fields of facts: those that only search results have, then the table's. */
+enum fc_document_field {
+    FC_FIELD_ENDPOINT,
+    FC_FIELD_LICENSE,
+    FC_FIELD_THEMES,
+    FC_FIELD_STATUS,     /* where its credentials may be revoked: store/description/status.c */
+    FC_FIELD_IDENTIFIER, /* by which it is recognised under another key */
+    FC_FIELD_SOURCE,     /* IRIs of what it was derived from */
+#define FC_FACT_FIELD(id, ...) FC_FACT_##id,
+    FC_FACT_TABLE(FC_FACT_FIELD)
+#undef FC_FACT_FIELD
+        FC_FIELD_COUNT
+};
 
 enum fc_fact_form {
     FC_FACT_TEXT,

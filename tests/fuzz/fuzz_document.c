@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "store/description/document.h"
-#include "store/document/rules.h"
 #include "tests/support/require.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -14,8 +13,6 @@ static void check(const struct fc_document *document)
     require(document->proof && strchr(document->key, ':') != NULL);
     require(strlen(document->key) <= FC_KEY_BYTES_MAX);
     require(strlen(document->media_type) <= FC_MEDIA_TYPE_BYTES_MAX);
-    require(document->keyword_count <= FC_DOCUMENT_WORDS_MAX);
-    require(document->theme_count <= FC_DOCUMENT_WORDS_MAX);
     require(document->subject_count <= FC_DOCUMENT_SUBJECTS_MAX);
     for (uint32_t i = 0; i < document->keyword_count; i++)
         require(document->keywords[i][0] != '\0');
@@ -40,7 +37,6 @@ static void check_shown(struct fc_span bytes)
     bool seen[256] = {false};
     if (fc_document_show(bytes, &document, check_text, &left) != FC_OK)
         return;
-    require(document.fact_count <= FC_DOCUMENT_FACTS_MAX);
     for (uint32_t i = 0; i < document.fact_count; i++) {
         const struct fc_document_fact *fact = &document.facts[i];
         require(fact->text && fact->text[0] != '\0');

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/document/rules.h"
+#include "store/document/envelope.h"
 #include "store/document/text.h"
 #include "store/json/base64.h"
 
@@ -74,7 +74,7 @@ const struct fc_json_value *fc_statement_main(const struct fc_statement *stateme
         const struct fc_json_value *types = types_of(statement->nodes[i]);
         for (size_t k = 0; k < fc_statement_count(types); k++) {
             const char *text = fc_json_as_text(fc_statement_at(types, k));
-            unsigned rank = fc_document_kind(text ? fc_iri_local(text) : "")->rank;
+            unsigned rank = fc_key_rank_of_type(text ? fc_iri_local(text) : "")->rank;
             if (!best || rank < best_rank) {
                 best = statement->nodes[i];
                 best_rank = rank;

@@ -64,16 +64,11 @@ static void add_folded(struct fc_analyser *analyser, enum fc_facet facet, const 
     add_value(analyser, facet, fc_span(value, len));
 }
 
-/* The summary has the first few of a list; the description has the rest. */
 static void add_summarised(struct fc_analyser *analyser, enum fc_facet facet, char *const *texts,
-                           uint32_t count, uint32_t count_max, struct fc_desc_values all)
+                           uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
         add_folded(analyser, facet, texts[i]);
-    for (uint32_t i = 0; count == count_max && i < all.count; i++)
-        add_folded(analyser, facet,
-                   all.items[i].iri ? all.items[i].iri
-                                    : fc_desc_value_name(&all.items[i], NULL, NULL));
 }
 
 /* An entry that declares no language is in those of its titles. */
@@ -221,10 +216,8 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     const struct fc_description *about = &document->about;
     add_folded(analyser, FC_FACET_KIND, document->kind);
     add_folded(analyser, FC_FACET_COUNTRY, document->country);
-    add_summarised(analyser, FC_FACET_THEME, document->themes, document->theme_count,
-                   FC_DOCUMENT_WORDS_MAX, about->themes);
-    add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count,
-                   FC_DOCUMENT_LABELS_MAX, about->certifications);
+    add_summarised(analyser, FC_FACET_THEME, document->themes, document->theme_count);
+    add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count);
     add_languages(analyser, document);
     add_coded(analyser, FC_FACET_LICENSE, about->licenses, about->language);
     add_open(analyser, about->licenses);

@@ -12,9 +12,9 @@
 
 #include "store/description/document.h"
 #include "store/document/country.h"
-#include "store/document/rules.h"
 #include "store/document/text.h"
 #include "store/json/base64.h"
+#include "store/text/iso639.h"
 #include "tests/support/data.h"
 
 static struct fc_span load(const char *path)
@@ -559,7 +559,7 @@ static void words_and_subjects_are_bounded(void **state)
         to += sprintf(to, ",{\"@id\":\"https://a.example/%d\"}", i);
     sprintf(to, "]}");
     assert_int_equal(read_text(text, &document, NULL), FC_OK);
-    assert_int_equal(document.keyword_count, FC_DOCUMENT_WORDS_MAX);
+    assert_int_equal(document.keyword_count, 101);
     assert_string_equal(document.keywords[1], "word 0");
     assert_int_equal(document.theme_count, 1);
     assert_int_equal(document.subject_count, FC_DOCUMENT_SUBJECTS_MAX);
@@ -802,8 +802,8 @@ static void countries_and_languages_are_understood(void **state)
         else
             assert_null(code);
     }
-    assert_string_equal(fc_document_language("ELL"), "el");
-    assert_null(fc_document_language("zzz"));
+    assert_string_equal(fc_iso639_alpha2("ELL"), "el");
+    assert_null(fc_iso639_alpha2("zzz"));
 }
 
 static void long_text_is_cut_between_characters(void **state)

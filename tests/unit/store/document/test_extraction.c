@@ -13,7 +13,6 @@
 
 #include "store/base/crypto.h"
 #include "store/description/document.h"
-#include "store/document/rules.h"
 #include "tests/support/data.h"
 #include "tests/support/golden.h"
 
@@ -332,7 +331,7 @@ static void facts_of_the_samples(void **state)
     struct table table = {0};
     (void)state;
     check_facts("samples", FEDCAT_SOURCE_DIR "/node/", folders, &table);
-    for (int field = FC_FIELD_STANDARDS + 1; field < FC_FIELD_COUNT; field++)
+    for (int field = FC_FIELD_SOURCE + 1; field < FC_FIELD_COUNT; field++)
         if (table.found[field] == 0)
             fail_msg("no sample has a %s", fact_name(field));
 }
