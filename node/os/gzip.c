@@ -33,6 +33,7 @@ static enum fc_err unpack(z_stream *stream, size_t plain_max, struct fc_buf *out
 {
     enum { PART = 16 * 1024 };
     int result = Z_OK;
+    size_t start = out->len;
     while (result == Z_OK) {
         size_t before = out->len;
         uint8_t *at = fc_buf_extend(out, PART);
@@ -43,8 +44,13 @@ static enum fc_err unpack(z_stream *stream, size_t plain_max, struct fc_buf *out
         stream->avail_out = PART;
         result = inflate(stream, Z_NO_FLUSH);
         out->len = before + PART - stream->avail_out;
-        if (stream->total_out > plain_max) {
+        if (out->len - start > plain_max) {
             return FC_E_BOUND;
+        }
+        /* A file may have several members (RFC 1952, 2.2), as cat and bgzip write it. */
+        if (result == Z_STREAM_END && stream->avail_in > 1 &&
+            memcmp(stream->next_in, "\x1f\x8b", 2) == 0) {
+            result = inflateReset(stream);
         }
     }
     return result == Z_STREAM_END ? FC_OK : result == Z_MEM_ERROR ? FC_E_NOMEM : FC_E_FORMAT;

@@ -55,7 +55,9 @@ finds_over_http "" Salzwiesenrand
 
 mkdir "$home/words"
 language_file de Salzwiesenrand | iconv -t UTF-16 >"$home/words/de.rdf"
-language_file nl kwelderrand | gzip >"$home/words/nl.rdf.gz"
+for part in 1,2 '3,$'; do # two gzip members
+    language_file nl kwelderrand | sed -n "${part}p" | gzip >>"$home/words/nl.rdf.gz"
+done
 language_file fr "bord de schorre" >"$home/words/fr.rdf"
 echo "not RDF" >"$home/words/README.txt"
 echo "<x:newt> <${xl}prefLabel> <x:de>, <x:it> ." >"$SCRATCH/concepts.ttl"

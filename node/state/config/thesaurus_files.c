@@ -195,8 +195,9 @@ static enum fc_err parse(struct fc_thesaurus_files *files, const char *path, str
     if (fault.line) {
         fc_rdf_format(place, sizeof place, "line %u: ", fault.line);
     }
-    return fail(files, err, path, "%s%s; correct the file or download it again", place,
-                fault.text[0] ? fault.text : fc_err_text(err));
+    bool has_remedy = strstr(fault.text, ": ") != NULL;
+    return fail(files, err, path, "%s%s%s", place, fault.text[0] ? fault.text : fc_err_text(err),
+                has_remedy ? "" : ": correct the file or download it again");
 }
 
 static enum fc_err read_file(struct fc_thesaurus_files *files, const char *path, struct fc_rdf *rdf)
