@@ -129,15 +129,20 @@ static double build_fts(struct search *search)
     return search->documents / seconds;
 }
 
+static void publish_all(struct search *search, struct fc_replica *to)
+{
+    for (unsigned i = 0; i < search->documents; i += OPS) {
+        unsigned count = search->documents - i < OPS ? search->documents - i : OPS;
+        bench_check(fc_kv_reserve(fc_replica_kv(to), 256u << 20), "reserve");
+        fixture_publish(&search->fixture, to, i, count, 0, NULL);
+    }
+}
+
 static void build(struct search *search)
 {
     struct bench *bench = search->bench;
     struct fc_replica *from = fixture_open(&search->fixture, "from");
-    for (unsigned i = 0; i < search->documents; i += OPS) {
-        unsigned count = search->documents - i < OPS ? search->documents - i : OPS;
-        bench_check(fc_kv_reserve(fc_replica_kv(from), 256u << 20), "reserve");
-        fixture_publish(&search->fixture, from, i, count, 0, NULL);
-    }
+    publish_all(search, from);
     struct fc_replica *bare = fixture_open(&search->fixture, "bare");
     double start = bench_now_s();
     load_all(search, from, bare);
@@ -345,8 +350,47 @@ static bool wants(const struct bench *bench, const char *name)
     return !bench->only || strstr(name, bench->only) || strstr(bench->only, name) == bench->only;
 }
 
+/* Ranges and the order by date, on a catalogue of datasets; FTS5 has nothing to compare. */
+static void ask_filters(struct bench *bench)
+{
+    static const char *const filters[][2] = {
+        {"search_filter_license_ms", "license:cc-by format:csv"},
+        {"search_filter_modified_ms", "modified:>=2020"},
+        {"search_filter_time_ms", "time:2005..2006"},
+        {"search_filter_bbox_ms", "bbox:5.9,47.3,15.0,55.1"},
+        {"search_filter_price_ms", "price:10..100EUR"},
+        {"search_filter_latest_ms", "sort:modified"},
+        {"search_filter_earliest_ms", "format:csv sort:-modified"},
+        {"search_filter_facets_ms", "format:csv"},
+    };
+    enum { ROUNDS = 51, FILTERS = sizeof filters / sizeof filters[0] };
+    struct search search = {.bench = bench, .documents = bench->documents};
+    fixture_init(&search.fixture, "filters");
+    search.fixture.key = catalogue_key;
+    search.fixture.write = catalogue_write_dataset;
+    search.replica = fixture_open_index(&search.fixture, "index");
+    publish_all(&search, search.replica);
+    for (size_t i = 0; i < FILTERS; i++) {
+        const struct kind kind = {.facets = strstr(filters[i][0], "facets") != NULL};
+        struct timing timing = {0};
+        double times[ROUNDS];
+        for (size_t k = 0; k < ROUNDS; k++) {
+            double start = bench_cpu_s();
+            ask_ours(&search, &kind, filters[i][1], &timing);
+            times[k] = (bench_cpu_s() - start) * 1000;
+        }
+        qsort(times, ROUNDS, sizeof times[0], compare);
+        bench_note(bench, "%s: %.0f found", filters[i][1], (double)timing.total / ROUNDS);
+        bench_figure(bench, filters[i][0], times[ROUNDS / 2], "ms", BENCH_LOWER, 0, NULL);
+    }
+    fc_replica_close(search.replica);
+    fixture_finish(&search.fixture);
+}
+
 void bench_search(struct bench *bench)
 {
+    if (wants(bench, "search_filter"))
+        ask_filters(bench);
     struct search search = {.bench = bench, .documents = bench->documents};
     bool any = wants(bench, "search_build_per_s") || wants(bench, "search_bytes") ||
                wants(bench, "search_put");

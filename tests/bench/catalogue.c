@@ -108,3 +108,26 @@ void catalogue_write(uint64_t number, uint32_t revision, struct fc_buf *out)
     prose(out, &state, language, 40 + (unsigned)(test_rng(&state) % 100), " ");
     say(out, ".\"}}}");
 }
+
+void catalogue_write_dataset(uint64_t number, uint32_t revision, struct fc_buf *out)
+{
+    static const char *const licenses[] = {"by/4.0", "by/3.0", "by-sa/4.0", "by-nc/4.0"};
+    static const char *const formats[] = {"CSV", "JSON", "PDF", "XLSX", "XML", "WMS"};
+    uint64_t state = number * 1000003 + revision * 77;
+    unsigned r[8];
+    for (size_t i = 0; i < sizeof r / sizeof r[0]; i++)
+        r[i] = (unsigned)(test_rng(&state) % 1000000);
+    unsigned license = zipf(&state, 4), format = zipf(&state, 6);
+    say(out, "{\"@context\":{\"@vocab\":\"https://schema.org/\"},\"@type\":\"Dataset\",\"@id\":\"");
+    catalogue_key(number, out);
+    say(out,
+        "\",\"name\":\"Table\",\"license\":\"https://creativecommons.org/licenses/%s/"
+        "\",\"encodingFormat\":\"%s\",",
+        licenses[license], formats[format]);
+    say(out, "\"dateModified\":\"%u-%02u-%02uT%02u:00:00Z\",\"temporalCoverage\":\"%u/%u\",",
+        2010 + r[0] % 16, 1 + r[1] % 12, 1 + r[2] % 28, r[2] % 23, 1990 + r[3] % 30,
+        1990 + r[3] % 30 + r[4] % 5);
+    say(out, "\"spatialCoverage\":{\"name\":\"Town %u\",\"geo\":{\"box\":\"%u %u %u %u\"}},",
+        r[5] % 2000, 36 + r[5] % 30, r[6] % 30, 37 + r[5] % 30, 1 + r[6] % 30);
+    say(out, "\"offers\":{\"price\":\"%u\",\"priceCurrency\":\"EUR\"}}", r[7] % 500);
+}

@@ -14,5 +14,7 @@ void catalogue_write(uint64_t number, uint32_t revision, struct fc_buf *out);
 void catalogue_key(uint64_t number, struct fc_buf *out);
 /* Word of a language (0..5) by rank: small ranks are frequent. */
 void catalogue_word(unsigned language, uint32_t rank, char out[32]);
+/* A short dataset with a licence, a format, dates, a place, a bounding box and a price. */
+void catalogue_write_dataset(uint64_t number, uint32_t revision, struct fc_buf *out);
 
 #endif

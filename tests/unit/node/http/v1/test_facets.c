@@ -9,14 +9,13 @@
 #include "store/index/analyser/facets.h"
 #include "tests/support/golden.h"
 
-#define PARAMETER(id, name, ...)                                                                   \
+#define PARAMETER(id, name, other, values)                                                         \
     "          {\n"                                                                                \
     "            \"name\": \"" name "\",\n"                                                        \
     "            \"in\": \"query\",\n"                                                             \
     "            \"required\": false,\n"                                                           \
-    "            \"description\": \"Return only entries with one of these values. "                \
-    "Use the values from `facets` or common names: `DE`, `Germany` and `Allemagne` are "           \
-    "equivalent. This facet's own counts ignore the filter.\",\n"                                  \
+    "            \"description\": \"Return only entries with one of these values: " values         \
+    ". This facet's own counts ignore the filter.\",\n"                                            \
     "            \"schema\": {\n"                                                                  \
     "              \"type\": \"array\",\n"                                                         \
     "              \"items\": {\n"                                                                 \
@@ -59,7 +58,9 @@ static const struct {
     {"docs/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
      " | one of the values given"},
     {"docs/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
-     "\n`key` takes"},
+     "\n**Licences.**"},
+    {"docs/searching.md", "| field | alias | matches |\n|---|---|---|\n", FC_FILTER_TABLE(ROW),
+     "\nA date is"},
 };
 
 static void texts_follow_the_table(void **state)
