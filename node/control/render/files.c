@@ -79,18 +79,8 @@ struct listing {
     struct fc_files *files;
     void (*each)(void *ctx, const struct fc_desc_distribution *file);
     void *ctx;
-    struct fc_desc_values licenses; /* for files without their own */
     size_t listed;
 };
-
-/* A description does not say which licences are the dataset's own once a file has one too. */
-static struct fc_desc_values common_licenses(const struct fc_description *about)
-{
-    for (uint32_t i = 0; i < about->distribution_count; i++)
-        if (about->distributions[i].licenses.count > 0)
-            return (struct fc_desc_values){0};
-    return about->licenses;
-}
 
 static void list_from(struct listing *listing, const struct fc_description *about)
 {
@@ -102,7 +92,7 @@ static void list_from(struct listing *listing, const struct fc_description *abou
             return;
         }
         if (file.licenses.count == 0)
-            file.licenses = listing->licenses;
+            file.licenses = files->about->own_licenses;
         listing->each(listing->ctx, &file);
         listing->listed++;
     }
@@ -160,7 +150,7 @@ enum fc_err fc_files_list(struct fc_files *files,
                           void (*each)(void *ctx, const struct fc_desc_distribution *file),
                           void *ctx)
 {
-    struct listing listing = {files, each, ctx, common_licenses(files->about), 0};
+    struct listing listing = {files, each, ctx, 0};
     struct fc_buf named = {0};
     files->more = false;
     files->missing = 0;

@@ -27,8 +27,8 @@ struct fc_files {
     bool more;                   /* afterwards: it stopped before the end */
     uint32_t missing;            /* afterwards: parts that are not stored here, or taken down */
 };
-/* The distribution is valid during the callback. If the dataset's licences apply to all of its
- * files, one without its own has those. FC_E_NOMEM, and other errors of `read`. */
+/* The distribution is valid during the callback. One without a licence of its own has the
+ * dataset's. FC_E_NOMEM, and other errors of `read`. */
 FC_MUST_USE enum fc_err fc_files_list(struct fc_files *files,
                                       void (*each)(void *ctx,
                                                    const struct fc_desc_distribution *file),
