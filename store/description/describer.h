@@ -141,6 +141,8 @@ struct fc_desc_texts fc_desc_descriptions(struct fc_describer *d, const struct f
 void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
                            const struct fc_desc_node *node, const enum fc_property *properties,
                            bool web_only);
+/* Whether the URL of one of the document's contexts or namespaces contains `part`. */
+bool fc_desc_names_context(const struct fc_statements *statements, const char *part);
 enum fc_desc_flag fc_desc_flag(const char *text);
 
 /* values.c. `list` is an enum fc_code_list, or FC_DESC_NO_CODES. */

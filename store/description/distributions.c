@@ -245,7 +245,7 @@ static void describe_addresses(struct fc_describer *d)
     struct fc_description *about = d->about;
     const enum fc_property *via = FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_SERVICE, FC_PROP_DISTRIBUTION);
     struct fc_desc_list documentation = {0};
-    bool dataspace = false;
+    bool dataspace = fc_desc_names_context(d->statements, "w3id.org/dspace");
     about->endpoints = addresses(d, d->main, FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_ACCESS_URL), false);
     about->homepages = addresses(
         d, d->main, FC_PROPS(FC_PROP_LANDING_PAGE, FC_PROP_HOMEPAGE, FC_PROP_URL, FC_PROP_PAGE),
@@ -253,9 +253,6 @@ static void describe_addresses(struct fc_describer *d)
     fc_desc_search(d, d->main,
                    &(struct fc_desc_search){via, add_documentation, &documentation, 3, true});
     about->documentation = fc_desc_strings_of(d, &documentation);
-    for (uint32_t i = 0; i < d->statements->context_url_count; i++) {
-        dataspace = dataspace || strstr(d->statements->context_urls[i], "w3id.org/dspace");
-    }
     fc_desc_search(d, d->main, &(struct fc_desc_search){via, find_connector, &dataspace, 3, false});
 }
 

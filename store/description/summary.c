@@ -127,16 +127,6 @@ static void fill_subjects(struct fc_describer *d, struct fc_document *out)
     }
 }
 
-static bool names_context(const struct fc_statements *statements, const char *part)
-{
-    for (uint32_t i = 0; i < statements->context_url_count; i++) {
-        if (strstr(statements->context_urls[i], part)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static const char *format_of(const struct fc_describer *d)
 {
 #define IS_DCAT(id, kind, rank, dcat) dcat,
@@ -147,17 +137,17 @@ static const char *format_of(const struct fc_describer *d)
         return statements->did ? "did" : "json";
     }
     if (d->credential) {
-        return names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
+        return fc_desc_names_context(statements, "2018/credentials/v1") ? "tagus" : "loire";
     }
-    if (is_dcat[d->class] || names_context(statements, "ns/dcat#") ||
-        names_context(statements, "w3id.org/dspace")) {
+    if (is_dcat[d->class] || fc_desc_names_context(statements, "ns/dcat#") ||
+        fc_desc_names_context(statements, "w3id.org/dspace")) {
         return "dcat";
     }
-    if (names_context(statements, "trustframework#") ||
-        names_context(statements, "registry.gaia-x.eu")) {
+    if (fc_desc_names_context(statements, "trustframework#") ||
+        fc_desc_names_context(statements, "registry.gaia-x.eu")) {
         return "tagus";
     }
-    bool gaia_x = names_context(statements, "w3id.org/gaia-x");
+    bool gaia_x = fc_desc_names_context(statements, "w3id.org/gaia-x");
     for (uint32_t i = 0; i < d->main->source->type_count; i++) {
         const char *iri = d->main->source->types[i].iri;
         gaia_x = gaia_x || (iri && strstr(iri, "w3id.org/gaia-x"));

@@ -222,6 +222,22 @@ void fc_desc_add_addresses(struct fc_describer *d, struct fc_desc_list *strings,
     }
 }
 
+/* strstr spends more time preparing than searching such short strings. */
+bool fc_desc_names_context(const struct fc_statements *statements, const char *part)
+{
+    const size_t len = strlen(part);
+    for (uint32_t i = 0; i < statements->context_url_count; i++) {
+        const char *url = statements->context_urls[i];
+        const char *last = strnlen(url, len) == len ? strchr(url + len - 1, part[len - 1]) : NULL;
+        for (; last; last = strchr(last + 1, part[len - 1])) {
+            if (*(last + 1 - len) == part[0] && memcmp(last + 1 - len, part, len) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 enum fc_desc_flag fc_desc_flag(const char *text)
 {
     struct fc_span word = fc_span_str(text ? fc_iri_local(text) : "");

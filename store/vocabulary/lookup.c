@@ -83,12 +83,15 @@ static const struct fc_vocabulary_slot *find(const struct fc_stmt_name *name, bo
 {
     size_t len = strlen(name->local);
     uint32_t hash = fc_vocabulary_hash(name->local, len, is_class);
-    unsigned vocabulary = vocabulary_of(name, len);
+    unsigned vocabulary = VOCABULARIES; /* not needed unless a table has the name */
     const struct fc_vocabulary_slot *found = NULL;
     enum match best = NO_MATCH;
     for (size_t at = fc_vocabulary_first_slot(hash); fc_vocabulary_slots[at].name && best != OWN;
          at = (at + 1) % FC_VOCABULARY_SLOTS) {
         const struct fc_vocabulary_slot *slot = &fc_vocabulary_slots[at];
+        if (slot->hash == hash && vocabulary == VOCABULARIES) {
+            vocabulary = vocabulary_of(name, len);
+        }
         enum match match =
             slot->hash == hash ? match_of(slot, vocabulary, name->local, len) : NO_MATCH;
         if (match < best) {
