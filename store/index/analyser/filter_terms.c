@@ -117,16 +117,16 @@ static void add_name(struct fc_analyser *analyser, enum fc_facet facet, const ch
 }
 
 static void add_names(struct fc_analyser *analyser, enum fc_facet facet,
-                      const struct fc_desc_value *value, const char *language)
+                      const struct fc_desc_value *value, const char *language, bool counted)
 {
     const struct fc_desc_text *label = fc_desc_text_for(value->labels, NULL, language);
     if (label)
-        add_name(analyser, facet, label->text, true);
+        add_name(analyser, facet, label->text, counted);
     for (uint32_t i = 0; i < value->labels.count; i++)
         if (&value->labels.items[i] != label)
             add_name(analyser, facet, value->labels.items[i].text, false);
     if (value->iri)
-        add_name(analyser, facet, value->iri, !label);
+        add_name(analyser, facet, value->iri, counted && !label);
 }
 
 static void add_coded(struct fc_analyser *analyser, enum fc_facet facet,
@@ -142,22 +142,24 @@ static void add_coded(struct fc_analyser *analyser, enum fc_facet facet,
         else if (closed)
             add_value(analyser, facet, fc_span_str("other"));
         else
-            add_names(analyser, facet, &values.items[i], language);
+            add_names(analyser, facet, &values.items[i], language, true);
         if (code && code->family)
             add_alias(analyser, facet, fc_span_str(broader ? code->code : code->family));
     }
 }
 
-static void add_open(struct fc_analyser *analyser, struct fc_desc_values licenses)
+/* A file without any licence is not open, whatever the other files are. */
+static void add_open(struct fc_analyser *analyser, const struct fc_description *about)
 {
     uint32_t open = 0;
-    for (uint32_t i = 0; i < licenses.count; i++)
-        open += licenses.items[i].code && licenses.items[i].code->open;
-    if (licenses.count > 0)
-        add_value(analyser, FC_FACET_OPEN,
-                  fc_span_str(open == licenses.count ? "yes"
-                              : open > 0             ? "partly"
-                                                     : "no"));
+    for (uint32_t i = 0; i < about->licenses.count; i++)
+        open += about->licenses.items[i].code && about->licenses.items[i].code->open;
+    bool all = open == about->licenses.count;
+    for (uint32_t i = 0; about->own_licenses.count == 0 && i < about->distribution_count; i++)
+        all =
+            all && (about->distributions[i].service || about->distributions[i].licenses.count > 0);
+    if (about->licenses.count > 0)
+        add_value(analyser, FC_FACET_OPEN, fc_span_str(all ? "yes" : open > 0 ? "partly" : "no"));
 }
 
 /* Adds a text that is a country's code; false: it is none. */
@@ -191,10 +193,13 @@ static void add_places(struct fc_analyser *analyser, const struct fc_description
 {
     for (uint32_t i = 0; i < about->places.count; i++) {
         const struct fc_desc_value *place = &about->places.items[i];
-        if (place->labels.count > 0 &&
-            add_country(analyser, FC_FACET_PLACE, fc_span_str(place->labels.items[0].text)))
-            continue;
-        add_names(analyser, FC_FACET_PLACE, place, about->language);
+        struct fc_desc_value named = *place;
+        bool is_country =
+            place->labels.count > 0 &&
+            add_country(analyser, FC_FACET_PLACE, fc_span_str(place->labels.items[0].text));
+        if (is_country)
+            named.labels = (struct fc_desc_texts){place->labels.items + 1, place->labels.count - 1};
+        add_names(analyser, FC_FACET_PLACE, &named, about->language, !is_country);
         if (place->iri)
             add_country_of_region(analyser, place->iri);
     }
@@ -220,7 +225,7 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count);
     add_languages(analyser, document);
     add_coded(analyser, FC_FACET_LICENSE, about->licenses, about->language);
-    add_open(analyser, about->licenses);
+    add_open(analyser, about);
     add_coded(analyser, FC_FACET_FORMAT, about->formats, about->language);
     add_coded(analyser, FC_FACET_ACCESS, about->access_rights, about->language);
     add_coded(analyser, FC_FACET_LEGISLATION, about->legislation, about->language);

@@ -131,6 +131,9 @@ static void add_price(struct fc_buf *terms, const struct fc_description *about)
     const char *currency = about->price.currency ? about->price.currency : "";
     struct fc_filter_item item =
         fc_filter_item(FC_FILTER_CURRENCY, fc_span(currency, strnlen(currency, 4)));
+    for (size_t i = 1; i < item.len; i++)
+        if (item.bytes[i] >= 'a' && item.bytes[i] <= 'z')
+            item.bytes[i] &= (uint8_t)~0x20;
     add_number(terms, FC_COLUMN_PRICE, fc_column_of_price(amount));
     if (amount > 0)
         add_item(terms, FC_TAG_FILTER, item.bytes, item.len);

@@ -24,7 +24,7 @@ static int setup(void **state)
     struct world *world = calloc(1, sizeof *world);
     if (!world)
         return -1;
-    world_init(world, "filters", FC_TEST_MEMORY);
+    world_init(world, "filters", fc_test_backends[0]);
     *state = world;
     return 0;
 }
@@ -97,14 +97,13 @@ static void licences_and_formats(void **state)
             "pdf", CC "licenses/by-nc/4.0/") "]");
     put(world, "c", "\"dcat:distribution\":" FILE_OF("Zork", "https://c.example/terms/"));
     put(world, "d",
-        "\"dct:license\":" LINK(
-            CC
-            "licenses/by/3.0/") ",\"dct:accessRights\":\"restricted\","
-                                "\"dcatap:hvdCategory\":" LINK("http://data.europa.eu/bna/"
-                                                               "c_c3de25e4") ",\"dcatap:"
-                                                                             "applicableLegislation"
-                                                                             "\":" LINK(
-                                                                                 "http://"
+        "\"dct:license\":" LINK(CC
+                                "licenses/by/3.0/") ",\"dct:accessRights\":\"restricted\","
+                                                    "\"dcatap:hvdCategory\":" LINK(
+                                                        "http://data.europa.eu/bna/"
+                                                        "c_c3de25e4") ",\"dcatap:"
+                                                                      "applicableLegislation"
+                                                                      "\":" LINK("http://"
                                                                                  "data.europa.eu/"
                                                                                  "eli/reg_impl/"
                                                                                  "2023/138/oj"));
