@@ -4,8 +4,8 @@
  *
  * Entries that are DCAT keep their class and their own statements, with values in the form that
  * DCAT-AP 3.0.1 wants where they have one; under its profile, what it forbids is left out
- * (node/formats/dcat_ap/conform.h). Nothing is invented. Others are told by what
- * store/description/document.h reads of them: data is a dcat:Dataset, a data service or a service
+ * (node/formats/dcat_ap/conform.h). Nothing is invented. Others are mapped from
+ * their description (mapping.h): data is a dcat:Dataset, a data service or a service
  * with an endpoint and a name a dcat:DataService, a participant with a name a foaf:Agent, all else
  * a dcat:Resource. A record is a dcat:CatalogRecord where its topic is of a class that may have
  * one; else it is a foaf:Document that says the same. */

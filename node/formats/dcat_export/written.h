@@ -1,6 +1,6 @@
 /* Fast path for exporting the documents that an import wrote (node/formats/dcat_import/split.h).
  * Their context and layout are fixed, so they need no JSON-LD processor. The "fedcat export" rows
- * of tests/bench/imports measure it. */
+ * of tests/bench/imports measure it, and test_written_random.c holds it to the processor. */
 #ifndef FC_NODE_FORMATS_DCAT_EXPORT_WRITTEN_H
 #define FC_NODE_FORMATS_DCAT_EXPORT_WRITTEN_H
 
