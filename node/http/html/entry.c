@@ -23,10 +23,8 @@ struct shown {
     struct fc_buf hold;
     struct fc_entry entry;
     struct fc_buf content;
-    struct fc_document document; /* all zero: it is not here, or unreadable */
-    struct fc_json_value *parsed;
-    const struct fc_json_value *about; /* points into that; NULL: its document is unknown */
-    struct fc_query_result *result;    /* a single hit, for the provider's name */
+    struct fc_document document;    /* all zero: it is not here, or unreadable */
+    struct fc_query_result *result; /* a single hit, for the provider's name */
 };
 
 static void finish(struct shown *shown)
@@ -34,7 +32,6 @@ static void finish(struct shown *shown)
     fc_buf_finish(&shown->hold);
     fc_buf_finish(&shown->content);
     fc_document_finish(&shown->document);
-    fc_json_free(shown->parsed);
     fc_query_result_destroy(shown->result);
 }
 
@@ -65,24 +62,12 @@ static bool find(struct fc_http_call *call, struct shown *shown)
 
 static void read_about(struct shown *shown)
 {
-    struct fc_buf text = {0};
     if (fc_replica_content(shown->replica, &shown->participant, &shown->key_hash,
                            &shown->content) == FC_OK) {
         if (fc_document_describe(fc_buf_span(&shown->content), &shown->document, NULL) != FC_OK) {
             shown->document = (struct fc_document){0};
         }
-        struct fc_json *json = fc_json_create();
-        fc_json_object(json, NULL);
-        fc_show_document_json(json, "about", fc_buf_span(&shown->content));
-        fc_json_end(json);
-        if (fc_json_write(json, &text) == FC_OK &&
-            fc_json_parse(fc_buf_span(&text), &shown->parsed, NULL) == FC_OK) {
-            const struct fc_json_value *about = fc_json_get(shown->parsed, "about");
-            shown->about = fc_json_kind(about) == FC_JSON_OBJECT ? about : NULL;
-        }
-        fc_json_destroy(json);
     }
-    fc_buf_finish(&text);
 }
 
 /* A provider's name may be in a separate entry, which the search resolves. */
@@ -220,7 +205,7 @@ static void put_entry(struct shown *shown, bool hidden)
     const struct fc_description *about = &shown->document.about;
     struct fc_desc_text name = text_for(shown, about->titles),
                         text = text_for(shown, about->descriptions);
-    struct fc_span provider = shown->about ? provider_of(shown) : fc_span(NULL, 0);
+    struct fc_span provider = about->kind ? provider_of(shown) : fc_span(NULL, 0);
     const struct fc_title title = {.name = fc_span_str(name.text ? name.text : ""),
                                    .kind = fc_span_str(about->kind ? about->kind : ""),
                                    .provider = provider,
@@ -238,10 +223,10 @@ static void put_entry(struct shown *shown, bool hidden)
     if (text.text) {
         fc_buf_append(&page->about, text.text, strlen(text.text));
     }
-    if (shown->about) {
+    if (about->kind) {
         snprintf(address, sizeof address, "%s%s", page->catalogue, path);
         const struct fc_schema_org linked = {
-            .about = shown->about,
+            .about = &shown->document.about,
             .provider = provider.len ? provider : shown->member,
             .catalogue = page->catalogue,
             .address = address,

@@ -1,8 +1,10 @@
 #include "node/http/html/schema_org.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
-#include "node/os/clock.h"
+#include "store/json/json.h"
 
 static bool is_link(const char *text)
 {
@@ -23,67 +25,250 @@ static void put_link(struct fc_json *json, const char *name, const char *text)
     }
 }
 
-static void put_list(struct fc_json *json, const char *name, const struct fc_json_value *list)
+static const char *first_link(struct fc_desc_strings texts)
 {
-    if (fc_json_count(list) == 0) {
+    for (uint32_t i = 0; i < texts.count; i++) {
+        if (is_link(texts.items[i])) {
+            return texts.items[i];
+        }
+    }
+    return NULL;
+}
+
+/* Several values of a property are an array; one stands alone. */
+static const char *begin_values(struct fc_json *json, const char *name, size_t count)
+{
+    if (count > 1) {
+        fc_json_array(json, name);
+    }
+    return count > 1 ? NULL : name;
+}
+
+static void end_values(struct fc_json *json, size_t count)
+{
+    if (count > 1) {
+        fc_json_end(json);
+    }
+}
+
+static void begin_thing(struct fc_json *json, const char *as, const char *type)
+{
+    fc_json_object(json, as);
+    fc_json_text(json, "@type", type);
+}
+
+/* Translations carry their language; a single text does not need it. */
+static void put_texts(struct fc_json *json, const char *name, struct fc_desc_texts texts)
+{
+    const char *as = begin_values(json, name, texts.count);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        const struct fc_desc_text *text = &texts.items[i];
+        if (as || !text->language) {
+            fc_json_text(json, as, text->text);
+            continue;
+        }
+        fc_json_object(json, NULL);
+        fc_json_text(json, "@value", text->text);
+        fc_json_text(json, "@language", text->language);
+        fc_json_end(json);
+    }
+    end_values(json, texts.count);
+}
+
+static void put_keywords(struct fc_json *json, const char *name, struct fc_desc_texts keywords)
+{
+    if (keywords.count == 0) {
         return;
     }
     fc_json_array(json, name);
-    for (size_t i = 0; i < fc_json_count(list); i++) {
-        fc_json_text(json, NULL, fc_json_as_text(fc_json_at(list, i)));
+    for (uint32_t i = 0; i < keywords.count; i++) {
+        fc_json_text(json, NULL, keywords.items[i].text);
     }
     fc_json_end(json);
 }
 
-/* Writes an object with a name, a URL or both. */
-static void put_thing(struct fc_json *json, const char *as, const char *type, struct fc_span name,
-                      const char *url)
+static void put_names(struct fc_json *json, const char *name, struct fc_desc_values values)
 {
-    if (name.len == 0) {
+    const char *as = begin_values(json, name, values.count);
+    for (uint32_t i = 0; i < values.count; i++) {
+        fc_json_text(json, as, fc_desc_value_name(&values.items[i], NULL, NULL));
+    }
+    end_values(json, values.count);
+}
+
+static void put_licenses(struct fc_json *json, struct fc_desc_values licenses)
+{
+    const char *as = begin_values(json, "license", licenses.count);
+    for (uint32_t i = 0; i < licenses.count; i++) {
+        const struct fc_desc_value *license = &licenses.items[i];
+        const char *url =
+            is_link(license->iri) || !license->code ? license->iri : license->code->iri;
+        if (is_link(url)) {
+            fc_json_text(json, as, url);
+            continue;
+        }
+        begin_thing(json, as, "CreativeWork");
+        put_text(json, "name", fc_desc_value_name(license, NULL, NULL));
+        fc_json_end(json);
+    }
+    end_values(json, licenses.count);
+}
+
+static void put_agents(struct fc_json *json, const char *name, const char *type,
+                       struct fc_desc_agents agents)
+{
+    const char *as = begin_values(json, name, agents.count);
+    for (uint32_t i = 0; i < agents.count; i++) {
+        const struct fc_desc_agent *agent = &agents.items[i];
+        begin_thing(json, as, type);
+        put_texts(json, "name", agent->names);
+        put_link(json, "url", agent->url ? agent->url : agent->iri);
+        put_text(json, "email", agent->email);
+        put_text(json, "telephone", agent->phone);
+        fc_json_end(json);
+    }
+    end_values(json, agents.count);
+}
+
+static void put_provider(struct fc_json *json, const struct fc_schema_org *linked)
+{
+    if (linked->provider.len == 0) {
         return;
     }
-    fc_json_object(json, as);
-    fc_json_text(json, "@type", type);
-    fc_json_span(json, "name", name);
-    put_link(json, "url", url);
+    begin_thing(json, "provider", "Organization");
+    fc_json_span(json, "name", linked->provider);
+    put_link(json, "url", linked->about->provider.iri);
+    put_agents(json, "contactPoint", "ContactPoint", linked->about->contacts);
     fc_json_end(json);
+}
+
+static void put_places(struct fc_json *json, const char *name, const struct fc_description *about)
+{
+    const struct fc_bbox *bbox = about->bbox;
+    size_t count = about->places.count + (bbox ? 1 : 0);
+    const char *as = begin_values(json, name, count);
+    for (uint32_t i = 0; i < about->places.count; i++) {
+        begin_thing(json, as, "Place");
+        put_texts(json, "name", about->places.items[i].labels);
+        put_link(json, "sameAs", about->places.items[i].iri);
+        fc_json_end(json);
+    }
+    if (bbox) {
+        char box[80];
+        (void)snprintf(box, sizeof box, "%.10g %.10g %.10g %.10g", bbox->south, bbox->west,
+                       bbox->north, bbox->east);
+        begin_thing(json, as, "Place");
+        begin_thing(json, "geo", "GeoShape");
+        fc_json_text(json, "box", box);
+        fc_json_end(json);
+        fc_json_end(json);
+    }
+    end_values(json, count);
+}
+
+static void put_periods(struct fc_json *json, const struct fc_description *about)
+{
+    const char *as = begin_values(json, "temporalCoverage", about->period_count);
+    for (uint32_t i = 0; i < about->period_count; i++) {
+        const struct fc_desc_period *period = &about->periods[i];
+        char interval[128];
+        (void)snprintf(interval, sizeof interval, "%s/%s", period->start ? period->start : "..",
+                       period->end ? period->end : "..");
+        fc_json_text(json, as, interval);
+    }
+    end_values(json, about->period_count);
+}
+
+static void put_languages(struct fc_json *json, const struct fc_description *about)
+{
+    const char *as = begin_values(json, "inLanguage", about->languages.count);
+    for (uint32_t i = 0; i < about->languages.count; i++) {
+        const struct fc_desc_value *language = &about->languages.items[i];
+        fc_json_text(json, as,
+                     language->code ? language->code->code
+                                    : fc_desc_value_name(language, NULL, NULL));
+    }
+    end_values(json, about->languages.count);
+    put_text(json, "inLanguage", about->languages.count == 0 ? about->language : NULL);
+}
+
+static void put_download(struct fc_json *json, const char *as,
+                         const struct fc_desc_distribution *file)
+{
+    char size[32];
+    (void)snprintf(size, sizeof size, "%" PRIu64 " B", file->bytes);
+    begin_thing(json, as, "DataDownload");
+    put_texts(json, "name", file->titles);
+    put_link(json, "contentUrl", fc_desc_distribution_url(file));
+    put_names(json, "encodingFormat", file->formats);
+    put_text(json, "contentSize", file->bytes ? size : NULL);
+    put_licenses(json, file->licenses);
+    put_text(json, "dateModified", file->modified);
+    fc_json_end(json);
+}
+
+static void put_distributions(struct fc_json *json, const struct fc_description *about)
+{
+    const char *as = begin_values(json, "distribution", about->distribution_count);
+    for (uint32_t i = 0; i < about->distribution_count; i++) {
+        put_download(json, as, &about->distributions[i]);
+    }
+    end_values(json, about->distribution_count);
+    if (about->distribution_count == 0 && first_link(about->endpoints)) {
+        put_download(json, as,
+                     &(struct fc_desc_distribution){.access_urls = about->endpoints,
+                                                    .formats = about->formats});
+    }
+}
+
+/* A file's licence is the dataset's only if every file has it. */
+static struct fc_desc_values dataset_licenses(const struct fc_description *about)
+{
+    bool shared = about->licenses.count == 1;
+    for (uint32_t i = 0; shared && i < about->distribution_count; i++) {
+        shared = about->distributions[i].licenses.count > 0;
+    }
+    return shared ? about->licenses : about->own_licenses;
 }
 
 static void put_dataset(struct fc_json *json, const struct fc_schema_org *linked)
 {
-    const struct fc_json_value *about = linked->about, *free = fc_json_get(about, "free");
-    const char *endpoint = fc_json_get_text(about, "endpoint");
+    const struct fc_description *about = linked->about;
     char catalogue[512];
-    put_list(json, "keywords", fc_json_get(about, "keywords"));
-    put_text(json, "inLanguage", fc_json_get_text(about, "language"));
-    put_link(json, "license", fc_json_get_text(about, "license"));
-    put_text(json, "datePublished", fc_json_get_text(about, "issued"));
-    if (linked->changed_ms > 0) {
+    put_keywords(json, "keywords", about->keywords);
+    put_languages(json, about);
+    put_licenses(json, dataset_licenses(about));
+    put_agents(json, "publisher", "Organization",
+               (struct fc_desc_agents){&about->publisher, about->publisher.names.count > 0});
+    put_agents(json, "creator", "Organization", about->creators);
+    put_text(json, "version", about->version);
+    put_text(json, "datePublished", about->issued);
+    put_text(json, "dateModified", about->modified);
+    if (!about->modified && linked->changed_ms > 0) {
         fc_json_time(json, "dateModified", linked->changed_ms);
     }
-    if (fc_json_kind(free) == FC_JSON_BOOL) {
-        fc_json_bool(json, "isAccessibleForFree", fc_json_as_bool(free));
+    if (about->free != FC_DESC_UNKNOWN) {
+        fc_json_bool(json, "isAccessibleForFree", about->free == FC_DESC_YES);
     }
-    if (is_link(endpoint)) {
-        fc_json_object(json, "distribution");
-        fc_json_text(json, "@type", "DataDownload");
-        fc_json_text(json, "contentUrl", endpoint);
-        put_list(json, "encodingFormat", fc_json_get(about, "formats"));
-        fc_json_end(json);
-    }
-    snprintf(catalogue, sizeof catalogue, "%s/", linked->catalogue);
-    put_thing(json, "includedInDataCatalog", "DataCatalog", fc_span_str("fedcat"), catalogue);
+    put_places(json, "spatialCoverage", about);
+    put_periods(json, about);
+    put_distributions(json, about);
+    (void)snprintf(catalogue, sizeof catalogue, "%s/", linked->catalogue);
+    begin_thing(json, "includedInDataCatalog", "DataCatalog");
+    fc_json_text(json, "name", "fedcat");
+    put_link(json, "url", catalogue);
+    fc_json_end(json);
 }
 
 static void put_service(struct fc_json *json, const struct fc_schema_org *linked)
 {
-    const struct fc_json_value *about = linked->about;
-    const char *endpoint = fc_json_get_text(about, "endpoint");
-    put_list(json, "category", fc_json_get(about, "keywords"));
-    put_text(json, "termsOfService", fc_json_get_text(about, "terms"));
-    if (is_link(endpoint)) {
-        fc_json_object(json, "availableChannel");
-        fc_json_text(json, "@type", "ServiceChannel");
+    const struct fc_description *about = linked->about;
+    const char *endpoint = first_link(about->endpoints);
+    put_keywords(json, "category", about->keywords);
+    put_text(json, "termsOfService", about->terms.count > 0 ? about->terms.items[0] : NULL);
+    put_places(json, "areaServed", about);
+    if (endpoint) {
+        begin_thing(json, "availableChannel", "ServiceChannel");
         fc_json_text(json, "serviceUrl", endpoint);
         fc_json_end(json);
     }
@@ -101,19 +286,22 @@ static const struct {
 
 static void put_entry(struct fc_json *json, const struct fc_schema_org *linked, size_t kind)
 {
-    const struct fc_json_value *about = linked->about;
+    const struct fc_description *about = linked->about;
     fc_json_object(json, NULL);
     fc_json_text(json, "@context", "https://schema.org");
     fc_json_text(json, "@type", kinds[kind].type);
     fc_json_text(json, "@id", linked->address);
     fc_json_text(json, "url", linked->address);
     fc_json_text(json, "identifier", linked->key);
-    put_text(json, "name", fc_json_get_text(about, "name"));
-    put_text(json, "description", fc_json_get_text(about, "description"));
+    put_texts(json, "name", about->titles);
+    put_texts(json, "alternateName", about->alternative_titles);
+    put_texts(json, "description", about->descriptions);
+    put_link(json, "sameAs", first_link(about->homepages));
     if (kinds[kind].put) {
-        put_thing(json, "provider", "Organization", linked->provider,
-                  fc_json_get_text(about, "provider"));
+        put_provider(json, linked);
         kinds[kind].put(json, linked);
+    } else {
+        put_agents(json, "contactPoint", "ContactPoint", about->contacts);
     }
     fc_json_end(json);
 }
@@ -138,13 +326,13 @@ void fc_schema_org_put(const struct fc_schema_org *linked, struct fc_buf *out)
 {
     static const char begin[] = "<script type=\"application/ld+json\" data-here>",
                       end[] = "</script>\n";
-    const char *kind = fc_json_get_text(linked->about, "kind");
+    const char *kind = linked->about->kind;
     struct fc_buf text = {0};
     size_t i = 0;
     while (i < sizeof kinds / sizeof kinds[0] && (!kind || strcmp(kinds[i].kind, kind) != 0)) {
         i++;
     }
-    if (i == sizeof kinds / sizeof kinds[0] || !fc_json_get_text(linked->about, "name")) {
+    if (i == sizeof kinds / sizeof kinds[0] || linked->about->titles.count == 0) {
         return;
     }
     struct fc_json *json = fc_json_create();

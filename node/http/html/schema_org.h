@@ -2,13 +2,13 @@
 #ifndef FC_NODE_HTTP_HTML_SCHEMA_ORG_H
 #define FC_NODE_HTTP_HTML_SCHEMA_ORG_H
 
-#include "store/json/json.h"
+#include "store/description/description.h"
 
 struct fc_schema_org {
-    const struct fc_json_value *about; /* from fc_show_document_json */
-    struct fc_span provider;           /* its name; empty: unknown */
-    const char *catalogue;             /* the catalogue's base URL, without a trailing slash */
-    const char *address;               /* this entry's URL */
+    const struct fc_description *about;
+    struct fc_span provider; /* the provider's name; empty: unknown */
+    const char *catalogue;   /* the catalogue's base URL, without a trailing slash */
+    const char *address;     /* this entry's URL */
     const char *key;
     uint64_t changed_ms; /* 0: unknown */
 };

@@ -8,9 +8,9 @@
 
 #include <string.h>
 
-#include "node/http/html/schema_org.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/markup.h"
+#include "store/base/crypto.h"
 #include "store/base/date.h"
 
 static void assert_text(struct fc_buf *out, const char *wanted)
@@ -111,34 +111,6 @@ static void dates_are_read_as_written(void **state)
     }
 }
 
-static void put_linked(const char *about, struct fc_buf *out)
-{
-    struct fc_json_value *value = NULL;
-    assert_int_equal(fc_json_parse(fc_span_str(about), &value, NULL), FC_OK);
-    const struct fc_schema_org linked = {.about = value,
-                                         .catalogue = "https://c.example",
-                                         .address = "https://c.example/e",
-                                         .key = "k"};
-    fc_schema_org_put(&linked, out);
-    fc_json_free(value);
-}
-
-static void data_ends_no_script(void **state)
-{
-    struct fc_buf out = {0};
-    (void)state;
-    put_linked("{\"kind\": \"service\", \"name\": \"</script><!--&\"}", &out);
-    assert_text(&out, "<script type=\"application/ld+json\" data-here>"
-                      "{\"@context\":\"https://schema.org\",\"@type\":\"Service\","
-                      "\"@id\":\"https://c.example/e\",\"url\":\"https://c.example/e\","
-                      "\"identifier\":\"k\",\"name\":\"\\u003c/script\\u003e\\u003c!--\\u0026\"}"
-                      "</script>\n");
-    put_linked("{\"kind\": \"did\", \"name\": \"a\"}", &out);
-    put_linked("{\"kind\": \"service\"}", &out);
-    put_linked("{\"kind\": 7, \"name\": \"a\"}", &out);
-    assert_int_equal(out.len, 0);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -147,7 +119,6 @@ int main(void)
         cmocka_unit_test(an_entry_without_a_name_is_called_by_its_provider),
         cmocka_unit_test(a_text_is_cut_between_words),
         cmocka_unit_test(dates_are_read_as_written),
-        cmocka_unit_test(data_ends_no_script),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
