@@ -40,6 +40,27 @@ static void print_values(struct printer *to, const char *label, struct fc_desc_v
     }
 }
 
+/* Scripts read the "license" lines, so a licence's IRI stands alone there. */
+static void print_licenses(struct printer *to, struct fc_desc_values licenses)
+{
+    to->label = "license";
+    for (uint32_t i = 0; i < licenses.count; i++) {
+        const struct fc_desc_value *license = &licenses.items[i];
+        begin_line(to);
+        put(to, license->iri ? license->iri : fc_desc_value_name(license, NULL, to->language));
+        fputc('\n', to->out);
+    }
+    to->label = "license_name";
+    for (uint32_t i = 0; i < licenses.count; i++) {
+        const struct fc_desc_value *license = &licenses.items[i];
+        if (license->iri && (license->code || license->labels.count > 0)) {
+            begin_line(to);
+            put(to, fc_desc_value_name(license, NULL, to->language));
+            fputc('\n', to->out);
+        }
+    }
+}
+
 static void print_periods(struct printer *to, const struct fc_description *about)
 {
     to->label = "period";
@@ -85,7 +106,7 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
     const struct fc_description *about = files->about;
     struct printer to = {out, about->language, ""};
     struct fc_buf citation = {0};
-    print_values(&to, "license", about->licenses);
+    print_licenses(&to, about->licenses);
     print_values(&to, "rights", about->rights);
     print_values(&to, "legislation", about->legislation);
     print_values(&to, "high_value", about->hvd_categories);
