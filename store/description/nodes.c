@@ -242,7 +242,7 @@ void fc_desc_map_nodes(struct fc_describer *d)
         }
     }
     for (uint32_t i = 0; !d->failed && i < count; i++) {
-        if (d->nodes[i].source->properties) {
+        if (d->nodes[i].source->properties || d->nodes[i].source->type_count > 0) {
             map_classes(d, &d->nodes[i]);
         }
     }
