@@ -3,7 +3,7 @@
 
 #include "store/base/ascii.h"
 #include "store/description/describer.h"
-#include "store/document/text.h"
+#include "store/record/part.h"
 
 /* "water, rivers" as two keywords. */
 static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
@@ -203,7 +203,8 @@ static void finish_warnings(struct fc_describer *d)
                            "the description is incomplete, because too many nodes refer to the "
                            "same large nodes; split the document");
     }
-    if (d->about->titles.count == 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
+    bool part = statements->key && fc_part_is(fc_span_str(statements->key));
+    if (d->about->titles.count == 0 && !part && fc_document_is_offer(fc_span_str(d->about->kind))) {
         fc_desc_add_string(
             d, warnings,
             "no title, so it is listed by its identifier; add dct:title or schema:name");

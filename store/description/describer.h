@@ -35,8 +35,9 @@ struct fc_desc_node {
     uint32_t visit;               /* the last search that reached it */
     bool subject, hidden, listed; /* hidden: not searched; listed: among the distributions */
     bool language_map;
-    const struct fc_stmt_value *owner; /* that has a language map's texts in its place */
-    const struct fc_desc_value *value; /* what it was last read as, with its code list */
+    const struct fc_stmt_value *wrapped; /* the values that it only wraps, if any */
+    const struct fc_stmt_value *owner;   /* that has a map's or wrapper's values in its place */
+    const struct fc_desc_value *value;   /* what it was last read as, with its code list */
     int value_list;
     const struct fc_desc_strings *conditions; /* if it has been read as a policy */
 };

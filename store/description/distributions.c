@@ -90,14 +90,17 @@ static void add_all(struct fc_describer *d, struct fc_desc_list *list,
     }
 }
 
-/* By title, then by address, so that blank nodes too are in an order that a reader can follow. */
+/* By title, then by address, so that blank nodes too are in an order that a reader can follow.
+ * Those without an address come last. */
 static int compare_distributions(const void *a, const void *b, void *ctx)
 {
     const struct fc_desc_distribution *items = ctx;
     uint32_t i = *(const uint32_t *)a;
     uint32_t k = *(const uint32_t *)b;
-    int order = fc_desc_compare(items[i].titles.count ? items[i].titles.items[0].text : NULL,
-                                items[k].titles.count ? items[k].titles.items[0].text : NULL);
+    int order = !fc_desc_distribution_url(&items[i]) - !fc_desc_distribution_url(&items[k]);
+    order = order ? order
+                  : fc_desc_compare(items[i].titles.count ? items[i].titles.items[0].text : NULL,
+                                    items[k].titles.count ? items[k].titles.items[0].text : NULL);
     order = order ? order
                   : fc_desc_compare(fc_desc_distribution_url(&items[i]),
                                     fc_desc_distribution_url(&items[k]));

@@ -125,6 +125,16 @@ static bool is_language_map(const struct fc_stmt_node *node)
     return is_map;
 }
 
+/* The values that an attribute of NGSI-LD wraps: {"type": "Property", "value": ...}. */
+static const struct fc_stmt_value *wrapped_values(const struct fc_stmt_node *node)
+{
+    if (node->id || node->type_count != 1 || strcmp(node->types[0].local, "Property") != 0) {
+        return NULL;
+    }
+    const struct fc_stmt_value *values = fc_stmt_values_named(node, "value");
+    return values ? values : fc_stmt_values_named(node, "hasValue");
+}
+
 struct mapping {
     struct fc_describer *d;
     struct fc_desc_node *node; /* NULL: only count the objects */
@@ -148,6 +158,9 @@ static void add_objects(struct mapping *m, const struct fc_stmt_value *value, co
                 bool tagged = p->name.local[0] != '@' && strcmp(p->name.local, "und") != 0;
                 add_objects(m, p->values, tagged ? p->name.local : "", ordered);
             }
+        } else if (node && node->wrapped && !language && (!node->owner || node->owner == value)) {
+            node->owner = value;
+            add_objects(m, node->wrapped, "", ordered);
         } else if (!m->node) {
             m->count++;
         } else {
@@ -233,8 +246,10 @@ void fc_desc_map_nodes(struct fc_describer *d)
     d->nodes = fc_desc_take(d, (count + 1) * sizeof *d->nodes);
     for (uint32_t i = 0; d->nodes && i < count; i++) {
         const struct fc_stmt_node *source = d->statements->nodes[i];
-        d->nodes[i] = (struct fc_desc_node){
-            .source = source, .class = FC_CLASS_UNKNOWN, .language_map = is_language_map(source)};
+        d->nodes[i] = (struct fc_desc_node){.source = source,
+                                            .class = FC_CLASS_UNKNOWN,
+                                            .language_map = is_language_map(source),
+                                            .wrapped = wrapped_values(source)};
     }
     for (uint32_t i = 0; !d->failed && i < count; i++) {
         if (d->nodes[i].source->properties) {

@@ -26,7 +26,8 @@ static bool is_code(const char *text)
 static bool is_prose(const char *text)
 {
     bool json = text[0] == '{' || (text[0] == '[' && text[1] && strchr("{[\"", text[1]));
-    return !json && !fc_iri_ok(text) && !is_code(text) && strcmp(text, "true") != 0 &&
+    bool geometry = strncmp(text, "POLYGON", 7) == 0 || strncmp(text, "MULTIPOLYGON", 12) == 0;
+    return !json && !geometry && !fc_iri_ok(text) && !is_code(text) && strcmp(text, "true") != 0 &&
            strcmp(text, "false") != 0;
 }
 

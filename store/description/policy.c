@@ -9,6 +9,11 @@ enum { NESTED_LEVELS = 4 }; /* of duties within duties, and of logical constrain
 static const char *name_of(struct fc_describer *d, struct fc_desc_object *object)
 {
     const char *text = fc_desc_scalar(d, object);
+    const struct fc_stmt_node *node = object->node ? object->node->source : NULL;
+    /* The Dataspace Protocol's examples write "_:EU". Generated labels have digits. */
+    if (!text && node && node->label && !node->properties && !strpbrk(node->label, "0123456789")) {
+        return node->label;
+    }
     if (!text || !fc_iri_ok(text)) {
         return text;
     }
@@ -49,10 +54,10 @@ static void add_constraints(struct fc_describer *d, const struct rule *rule,
         const char *left = first_name(d, constraint, FC_PROP_LEFT_OPERAND);
         const char *relation = first_name(d, constraint, FC_PROP_OPERATOR);
         const char *right = right_operand(d, constraint);
-        if (left && right) {
+        if (left) { /* a rule must not look unconditional because its operand cannot be named */
             fc_desc_add_string(d, rule->texts,
                                fc_desc_printf(d, "%s %s %s %s %s", rule->kind, rule->action, left,
-                                              relation ? relation : "eq", right));
+                                              relation ? relation : "eq", right ? right : "?"));
         } else if (levels > 0) {
             add_constraints(d, rule, constraint, levels - 1);
         }

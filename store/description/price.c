@@ -71,7 +71,9 @@ static bool find_free(struct fc_describer *d, struct fc_desc_node *node, void *c
 {
     enum fc_desc_flag *flag = ctx;
     const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
-    *flag = type && strcasecmp(type, "free") == 0
+    const char *amount = d->about->price.amount;
+    bool costs = amount && strpbrk(amount, "123456789");
+    *flag = type && !costs && strcasecmp(type, "free") == 0
                 ? FC_DESC_YES
                 : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
     return *flag != FC_DESC_UNKNOWN;

@@ -69,6 +69,11 @@ void fc_describe_subject(struct fc_describer *d)
             d->class = class;
         }
     }
+    /* Plain JSON, as from the API of a portal, has files but no class. */
+    if (d->class == FC_CLASS_UNKNOWN && !d->credential &&
+        fc_desc_has(d->main, FC_PROP_DISTRIBUTION) && d->main->source->type_count == 0) {
+        d->class = FC_CLASS_DATA_PRODUCT;
+    }
     d->about->node = d->main ? d->main->source : NULL;
     d->about->kind = classes[d->class].kind;
     if (statements->did) {

@@ -82,7 +82,9 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id,
     if (!draft) {
         return NULL;
     }
-    *draft = (struct fc_stmt_draft){.node = {.id = label ? NULL : text, .number = b->nodes.count}};
+    *draft = (struct fc_stmt_draft){.node = {.id = label ? NULL : text,
+                                             .label = label ? text + 2 : NULL,
+                                             .number = b->nodes.count}};
     fc_stmt_append(b, &b->nodes, draft);
     if (slot) {
         slot->value = draft;

@@ -40,8 +40,9 @@ struct fc_stmt_property { /* one for each name */
     struct fc_stmt_name name;
     const struct fc_stmt_value *values; /* at least one */
 };
-struct fc_stmt_node { /* everything that the document states about one subject */
-    const char *id;   /* an IRI, or another string that was given as its id; NULL: a blank node */
+struct fc_stmt_node {  /* everything that the document states about one subject */
+    const char *id;    /* an IRI, or another string that was given as its id; NULL: a blank node */
+    const char *label; /* of a blank node, as written after "_:"; may be NULL */
     const struct fc_stmt_name *types;
     uint32_t type_count;
     uint32_t number; /* its position in `nodes`, for tables of visited nodes */

@@ -17,7 +17,7 @@ static const struct fc_vocabulary_row simpl_properties[] = {
     {FC_PROP_FORMAT, "format"},
     {FC_PROP_LICENSE, "license"},
     {FC_PROP_TERMS, "contractTemplate"},
-    {FC_PROP_URL, "contractTemplateURL"},
+    {FC_PROP_URL, "contractTemplateURL billingSchemaURL"},
     {FC_PROP_AUDIENCE, "targetUsers"},
     {FC_PROP_DATA_PROTECTION, "dataProtectionRegime"},
     {FC_PROP_PRICE, "price"},
@@ -26,7 +26,9 @@ static const struct fc_vocabulary_row simpl_properties[] = {
     {FC_PROP_PRICING, "billingSchema"},
     {FC_PROP_POLICY, "usage-policy access-policy"},
     {FC_PROP_IGNORED, "signature assetProperties edcRegistration contractTemplateHashAlg "
-                      "contractTemplateHashValue sharingMethodId"},
+                      "contractTemplateHashValue billingSchemaHashAlg "
+                      "billingSchemaHashValue slaAgreementsHashAlg slaAgreementsHashValue "
+                      "providerDataAddress sharingMethodId"},
     {0},
 };
 static const struct fc_vocabulary_row simpl_classes[] = {

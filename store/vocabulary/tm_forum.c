@@ -9,7 +9,7 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
     {FC_PROP_IDENTIFIER, "productNumber"},
     {FC_PROP_PARTY, "relatedParty"},
     {FC_PROP_ROLE, "role"},
-    {FC_PROP_VALUE, "value partyOrPartyRole"},
+    {FC_PROP_VALUE, "value amount partyOrPartyRole"},
     {FC_PROP_LEGAL_NAME, "tradingName"},
     {FC_PROP_OWNER, "brand"},
     {FC_PROP_TERMS, "productOfferingTerm"},
@@ -22,7 +22,8 @@ static const struct fc_vocabulary_row tm_forum_properties[] = {
     {FC_PROP_VALIDITY, "validFor"},
     {FC_PROP_START, "startDateTime"},
     {FC_PROP_END, "endDateTime"},
-    {FC_PROP_IGNORED, "href referredType schemaLocation baseType valueType"},
+    {FC_PROP_IGNORED, "href @referredType @schemaLocation @baseType referredType "
+                      "valueType"},
     {0},
 };
 static const struct fc_vocabulary_row tm_forum_classes[] = {
