@@ -80,11 +80,16 @@ static char *keep(struct fc_document *about, const char *text)
     return kept ? memcpy(kept, text, size) : NULL;
 }
 
-/* Skips parsing if the result is already known (`plain`). */
-static void read_document(struct reading *reading, const char *iri, struct fc_span document)
+/* Of a larger catalogue, only a sample is parsed for the sake of warnings. */
+enum { CHECKED_ENTRIES = 10000, SAMPLE_ONE_IN = 32 };
+
+/* Skips parsing if the key is already known (`plain`) and no warnings are wanted. */
+static void read_document(const struct fc_harvesting *run, struct reading *reading, const char *iri,
+                          struct fc_span document)
 {
     reading->done = true;
-    if (!reading->source.plain) {
+    if (!reading->source.plain || run->total <= CHECKED_ENTRIES ||
+        fc_key_hash(fc_span_str(iri)).b[0] % SAMPLE_ONE_IN == 0) {
         reading->err = fc_document_read(document, &reading->about, &reading->fault);
         return;
     }
@@ -104,7 +109,7 @@ static void *read_ahead(void *ctx, const char *iri, struct fc_span document,
         return NULL;
     reading->source = *source;
     if (run->memory && !fc_harvest_keys_have(&run->there, &key_hash))
-        read_document(reading, iri, document);
+        read_document(run, reading, iri, document);
     return reading;
 }
 
@@ -153,7 +158,7 @@ static enum fc_err put_or_leave(void *ctx, const struct fc_compared *compared)
     } else {
         reading = reading ? reading : calloc(1, sizeof *reading);
         if (reading && !reading->done)
-            read_document(reading, compared->key, compared->document);
+            read_document(run, reading, compared->key, compared->document);
         err = reading ? put(run, compared, reading) : FC_E_NOMEM;
     }
     if (reading)

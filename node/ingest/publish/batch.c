@@ -6,6 +6,7 @@
 #include "node/control/cli/faults.h"
 #include "node/ingest/publish/error_position.h"
 #include "node/ingest/publish/upload.h"
+#include "node/ingest/publish/warnings.h"
 #include "node/os/background_call.h"
 #include "store/base/hash_map.h"
 #include "store/record/record.h"
@@ -33,6 +34,7 @@ struct fc_batch {
     struct fc_shipment_outcome sent;
     enum fc_err answer;
     struct fc_faults refused, met_meanwhile; /* told in this order */
+    struct fc_warnings warnings;
 };
 
 static size_t window_for(uint64_t bytes)
@@ -183,7 +185,11 @@ static enum fc_err turn(struct fc_batch *batch)
 enum fc_err fc_batch_flush(struct fc_batch *batch)
 {
     enum fc_err err = turn(batch);
-    return err == FC_OK ? fc_batch_wait(batch) : err;
+    err = err == FC_OK ? fc_batch_wait(batch) : err;
+    if (batch->config.publisher) {
+        fc_warnings_print(&batch->warnings, batch->config.publisher->cli);
+    }
+    return err;
 }
 
 static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_span bytes,
@@ -254,6 +260,9 @@ enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct 
 {
     bool good = false;
     enum fc_err err = check_key(batch, place, document, &good);
+    if (good) {
+        fc_warnings_add(&batch->warnings, place, document->about.warnings);
+    }
     return err == FC_OK && good ? append(batch, place, bytes, document) : err;
 }
 
