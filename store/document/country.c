@@ -1,7 +1,9 @@
 #include "store/document/country.h"
 
+#include <pthread.h>
 #include <string.h>
 
+#include "store/base/quick_hash.h"
 #include "store/document/text.h"
 #include "store/text/words.h"
 
@@ -1015,6 +1017,35 @@ const char *fc_country_names(size_t number)
     return number < COUNTRIES ? countries[number].names : NULL;
 }
 
+/* A hash table of all names, filled on first use and constant afterwards. */
+enum { SLOTS = 16384 };
+static pthread_once_t once = PTHREAD_ONCE_INIT;
+static struct slot {
+    uint16_t country, offset; /* of the name in its names; 0: the slot is free */
+} slots[SLOTS];
+
+/* The slot that has this name, given with its closing bar, else the free one for it. */
+static struct slot *slot_of(const char *name, size_t len)
+{
+    size_t at = fc_quick_hash(0, fc_span(name, len)) % SLOTS;
+    while (slots[at].offset &&
+           strncmp(countries[slots[at].country].names + slots[at].offset, name, len) != 0)
+        at = (at + 1) % SLOTS;
+    return &slots[at];
+}
+
+static void fill_slots(void)
+{
+    for (size_t i = 0; i < COUNTRIES; i++) {
+        const char *names = countries[i].names, *bar;
+        for (const char *name = names + 1; (bar = strchr(name, '|')); name = bar + 1) {
+            struct slot *slot = slot_of(name, (size_t)(bar - name) + 1);
+            if (!slot->offset)
+                *slot = (struct slot){(uint16_t)i, (uint16_t)(name - names)};
+        }
+    }
+}
+
 const char *fc_country_named(struct fc_span text)
 {
     char name[NAME_BYTES_MAX + 3] = "|";
@@ -1022,10 +1053,9 @@ const char *fc_country_named(struct fc_span text)
     if (len < 3 || memchr(name + 1, '|', len))
         return NULL;
     name[len + 1] = '|';
-    for (size_t i = 0; i < COUNTRIES; i++)
-        if (strstr(countries[i].names, name))
-            return countries[i].alpha2;
-    return NULL;
+    pthread_once(&once, fill_slots);
+    const struct slot *slot = slot_of(name + 1, len + 1);
+    return slot->offset ? countries[slot->country].alpha2 : NULL;
 }
 
 static bool is_blank(uint8_t c)
