@@ -345,7 +345,7 @@ static void tell_other(struct fc_run *run, uint32_t node, struct fc_replica *oth
 void fc_lie_published(struct fc_run *run, uint32_t node, uint32_t feed)
 {
     struct fc_replica *other = NULL;
-    struct fc_world_op op = {.key = "urn:example:fork", .content = "{\"name\":\"The other\"}"};
+    struct fc_world_op op = {.key = FC_LIE_FORK_KEY, .content = "{\"name\":\"The other\"}"};
     if (!fc_lies_now(run, node) || run->liars[node].kind != FC_DISHONEST_FORK ||
         !run->liars[node].before || feed != node)
         return;

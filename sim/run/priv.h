@@ -242,6 +242,7 @@ bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message
 /* Around each publication at a node. */
 void fc_lie_publishing(struct fc_run *run, uint32_t node);
 void fc_lie_published(struct fc_run *run, uint32_t node, uint32_t feed);
+#define FC_LIE_FORK_KEY "urn:example:fork" /* the entry that a second head adds */
 void fc_lie_finish(struct fc_run *run);
 bool fc_lies_now(const struct fc_run *run, uint32_t node);
 /* Replaces the bytes by the encoded message, which may point into them. */

@@ -160,6 +160,16 @@ static enum fc_err add_withheld(void *ctx, const struct fc_entry *entry)
     return FC_OK;
 }
 
+/* A forking node never sends the document of its second head. If a recovery then builds on that
+ * head, no honest node can get the document. */
+static enum fc_err count_missing(void *ctx, const struct fc_entry *entry)
+{
+    struct view *view = ctx;
+    view->missing +=
+        entry->state == FC_CONTENT_MISSING && !fc_span_eq(entry->key, fc_span_str(FC_LIE_FORK_KEY));
+    return FC_OK;
+}
+
 static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
 {
     struct view *view = ctx;
@@ -175,7 +185,8 @@ static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
         fc_hasher_add(hasher, fc_span(feed->head_hash.b, sizeof feed->head_hash.b));
         if (view->withholds && was_taken_down(view->ledger, &feed->participant))
             return fc_replica_entries(view->replica, &feed->participant, NULL, add_withheld, view);
-        view->missing += feed->missing;
+        if (feed->missing > 0)
+            return fc_replica_entries(view->replica, &feed->participant, NULL, count_missing, view);
     }
     return FC_OK;
 }
