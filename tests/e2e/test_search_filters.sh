@@ -10,7 +10,8 @@ dataset() { # name licence format modified place
         "dcat:distribution":{"dct:format":"%s"},"dct:modified":"%s","dct:spatial":"%s"}' "$1" "$@"
 }
 service() { # name country hosting
-    printf '{"id":"urn:x:%s","type":"gx:ServiceOffering","name":"%s","gx:countryCode":"%s",
+    printf '{"id":"urn:x:%s","type":"gx:ServiceOffering","name":"%s",
+        "gx:legalAddress":{"gx:countryCode":"%s"},
         "gx:hostedOn":{"gx:location":{"gx:countryCode":"%s"}}}' "$1" "$@"
 }
 {

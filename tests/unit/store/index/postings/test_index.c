@@ -1024,7 +1024,8 @@ static void test_emptied(void **state)
     assert_int_equal(rows_of(pair, FC_INDEX_DOCS), 2);
     assert_int_equal(rows_of(pair, FC_INDEX_FACET_COLUMNS), 1);
     assert_int_equal(rows_of(pair, FC_INDEX_VALUE), rows_of(pair, FC_INDEX_VALUE_NUMBER));
-    assert_in_range(rows_of(pair, FC_INDEX_VALUE), 2, 6); /* two kinds and some countries */
+    assert_in_range(rows_of(pair, FC_INDEX_VALUE), 2,
+                    10); /* two kinds; countries, also as hosting */
     check_sums(pair, next);
     for (unsigned i = 0; i < next; i++) {
         snprintf(keys[i], sizeof keys[i], "https://w.example/%u", i);
