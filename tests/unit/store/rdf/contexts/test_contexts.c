@@ -10,8 +10,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "store/rdf/contexts/contexts.h"
+#include "store/rdf/contexts/snapshot.h"
 #include "tests/support/tempdir.h"
 
 static char folder[256];
@@ -94,11 +96,38 @@ static void test_publisher(void **state)
     expect(&contexts, "https://firma.example/own", "file");
 }
 
+static void test_snapshot(void **state)
+{
+    (void)state;
+    const struct fc_contexts contexts = {.folder = folder};
+    char link[512];
+    save("kept.example/v1.json", "old");
+    assert_int_equal(fc_contexts_snapshot_take(folder), FC_OK);
+    uint32_t before = fc_contexts_snapshot_fingerprint();
+    save("kept.example/v1.json", "new");
+    save("kept.example/v2", "later");
+    expect(&contexts, "https://kept.example/v1", "old");
+    expect(&contexts, "https://kept.example/v2", NULL);
+    assert_int_equal(fc_contexts_snapshot_take(folder), FC_OK);
+    expect(&(struct fc_contexts){0}, "https://kept.example/v1", "new");
+    expect(NULL, "https://kept.example/v1", NULL);
+    assert_int_not_equal(fc_contexts_snapshot_fingerprint(), before);
+
+    for (int i = 0; i < 2; i++) { /* two links in a cycle give endless paths */
+        snprintf(link, sizeof link, "%s/kept.example/link%d", folder, i);
+        assert_int_equal(symlink(".", link), 0);
+    }
+    assert_int_equal(fc_contexts_snapshot_take(folder), FC_E_BOUND);
+    assert_int_equal(fc_contexts_snapshot_fingerprint(), 0);
+    expect(&contexts, "https://kept.example/v2", "later");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_folder),
         cmocka_unit_test(test_publisher),
+        cmocka_unit_test(test_snapshot),
     };
     char *made = tempdir_create();
     snprintf(folder, sizeof folder, "%s", made);
