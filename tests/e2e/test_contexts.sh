@@ -25,7 +25,7 @@ terms() { printf '{"@id":"https://firma.example/terms","@context":{"beiname":"%s
 terms http://purl.org/dc/terms/alternative
 fc solo publish terms.json >/dev/null
 says 1 'dct:alternative "Sonne"'
-fc solo publish data.json 2>&1 | grep 'is unknown' && fail "it is known"
+fc solo publish data.json 2>&1 | grep 'is unknown:' && fail "it is known"
 terms http://www.w3.org/2004/02/skos/core#altLabel
 fc solo publish terms.json >/dev/null
 says 1 'skos:altLabel "Sonne"'

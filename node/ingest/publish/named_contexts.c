@@ -51,11 +51,12 @@ void fc_named_contexts_tell(const struct fc_named_contexts *contexts, struct fc_
         uint64_t count = contexts->named[i].documents;
         struct fc_buf text = {0};
         if (fc_contexts_find(&known, fc_span_str(address), &text) == FC_E_MISSING)
-            fc_cli_note(cli,
-                        "the context %s is unknown: properties that only it defines in %" PRIu64
-                        " %s are searchable as plain text only. To fix this, publish the context "
-                        "with that URL as its @id",
-                        address, count, count == 1 ? "document" : "documents");
+            fc_cli_note(
+                cli,
+                "the context %s is unknown: properties that only it defines in %" PRIu64
+                " %s are left out of exports. To fix this, publish the context with that URL "
+                "as its @id, or add it to the node's contexts folder, which search uses too",
+                address, count, count == 1 ? "document" : "documents");
         fc_buf_finish(&text);
     }
     free(folder);
