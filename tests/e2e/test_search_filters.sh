@@ -7,6 +7,7 @@ url=$(sed -n 's/.*answers at //p' "$SCRATCH/solo.log" | tail -n 1)
 dataset() { # name licence format modified place
     printf '{"@context":{"dcat":"http://www.w3.org/ns/dcat#","dct":"http://purl.org/dc/terms/"},
         "@id":"urn:x:%s","@type":"dcat:Dataset","dct:title":"%s","dct:license":{"@id":"%s"},
+        "dct:publisher":{"@id":"urn:org:7","http://xmlns.com/foaf/0.1/name":"Town hall"},
         "dcat:distribution":{"dct:format":"%s"},"dct:modified":"%s","dct:spatial":"%s"}' "$1" "$@"
 }
 service() { # name country hosting
@@ -40,6 +41,7 @@ counts=$(curl -s "$url/v1/search?format=json&facets=format,open" |
     jq -c '.facets | map_values([.values[] | "\(.name) \(.count)"])')
 [ "$counts" = '{"open":["no 1"],"format":["CSV 2","JSON 1"]}' ] || fail "counts: $counts"
 fc solo search --facets=licence | grep -q 'CC BY 4.0 1' || fail "the command does not name licences"
+fc solo search --facets=provider | grep -q 'Town hall 3' || fail "nor providers"
 
 got=$(curl -s -H 'Content-Type: application/json' "$url/v1/search" --data '{"sort":"modified",
     "chosen":{"place":["ES"]},"clauses":[{"any":[{"field":"modified","to":"2015"},

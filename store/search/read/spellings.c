@@ -9,16 +9,16 @@
 enum {
     DOCUMENTS = 8, /* sampled, newest first */
     COMMITS = 1000,
-    SLOTS = 256,
+    SLOTS = 4096,
     NEAR = 8,         /* slots that a value may be in */
-    NAME_BYTES = 128, /* longer values are shown in folded form */
+    NAME_BYTES = 200, /* longer values are shown in folded form */
 };
 
 struct slot {
     uint64_t number; /* of the commit that was sampled; 0: empty */
     enum fc_facet facet;
     uint8_t value_len, name_len;
-    char value[FC_INDEX_VALUE_BYTES], name[NAME_BYTES];
+    char value[FC_INDEX_PROVIDER_BYTES], name[NAME_BYTES];
 };
 struct fc_spellings {
     struct slot slots[SLOTS];
@@ -73,14 +73,26 @@ static void add_vote(enum fc_facet facet, struct fc_span value, char *const *tex
     }
 }
 
+static void add_provider_vote(struct fc_span value, const struct fc_document *document,
+                              struct votes *votes)
+{
+    const char *name = document->provider_name;
+    if (name && name[0] && strlen(name) < NAME_BYTES && document->provider &&
+        fc_span_eq(fc_span_str(document->provider), value))
+        memcpy(votes->names[votes->count++], name, strlen(name) + 1);
+}
+
 static enum fc_err ask_document(struct fc_run *run, uint32_t doc, enum fc_facet facet,
                                 struct fc_span value, struct votes *votes)
 {
     struct fc_buf plain = {0};
     struct fc_document document = {0};
     enum fc_err err = fc_run_content(run, doc, &plain);
-    if (err == FC_OK && plain.len > 0 &&
-        fc_document_index(fc_buf_span(&plain), &document, NULL, NULL) == FC_OK)
+    bool read = err == FC_OK && plain.len > 0 &&
+                fc_document_index(fc_buf_span(&plain), &document, NULL, NULL) == FC_OK;
+    if (read && facet == FC_FACET_PROVIDER)
+        add_provider_vote(value, &document, votes);
+    else if (read)
         add_vote(facet, value, facet == FC_FACET_LABEL ? document.labels : document.themes,
                  facet == FC_FACET_LABEL ? document.label_count : document.theme_count, votes);
     fc_document_finish(&document);
@@ -107,13 +119,19 @@ static enum fc_err ask(struct fc_run *run, enum fc_facet facet, struct fc_span v
 {
     uint32_t list[DOCUMENTS];
     struct fc_docs *docs = fc_docs_create();
-    enum fc_err err =
-        docs ? fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs) : FC_E_NOMEM;
-    size_t count = 0;
-    if (err == FC_OK) {
-        fc_docs_and(docs, run->seen);
-        count = fc_docs_down(docs, UINT32_MAX, list, DOCUMENTS);
-    }
+    uint8_t equal[FC_INDEX_EQUAL_BYTES];
+    bool provider = facet == FC_FACET_PROVIDER;
+    if (!docs)
+        return FC_E_NOMEM;
+    if (provider)
+        fc_index_equal_term(value, equal);
+    enum fc_err err = provider
+                          ? fc_run_item(run, FC_TIER_PROVIDER, fc_span(equal, sizeof equal), docs)
+                          : fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
+    fc_docs_and(docs, run->seen);
+    /* A provider is named by its oldest document, so that later ones cannot rename it. */
+    size_t count =
+        provider ? fc_docs_up(docs, 0, list, 1) : fc_docs_down(docs, UINT32_MAX, list, DOCUMENTS);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = ask_document(run, list[i], facet, value, votes);
     fc_docs_destroy(docs);
@@ -141,7 +159,7 @@ enum fc_err fc_run_spelled(struct fc_run *run, enum fc_facet facet, struct fc_sp
     struct fc_query_memory *memory = run->memory;
     struct votes votes = {.count = 0};
     *name = value;
-    if (value.len == 0 || value.len > FC_INDEX_VALUE_BYTES)
+    if (value.len == 0 || value.len > FC_INDEX_PROVIDER_BYTES)
         return FC_OK;
     if (!memory->spellings && !(memory->spellings = calloc(1, sizeof *memory->spellings)))
         return FC_E_NOMEM;

@@ -504,7 +504,7 @@ static void select_first(struct counted *list, uint32_t count, uint32_t max)
     }
 }
 
-/* An identifier stands in the documents; a name, perhaps, in the provider's own. */
+/* An identifier stands in the documents; a name, perhaps, in the provider's own, else beside it. */
 static enum fc_err name_by_entry(struct fc_run *run, struct fc_query_value *out)
 {
     const struct fc_provider_place *place;
@@ -514,6 +514,8 @@ static enum fc_err name_by_entry(struct fc_run *run, struct fc_query_value *out)
         err = fc_run_place_name(run, place, &name);
     if (err == FC_OK && name.len > 0)
         out->name = name;
+    else if (err == FC_OK && out->value.len > 0 && memchr(out->value.data, ':', out->value.len))
+        err = fc_run_spelled(run, FC_FACET_PROVIDER, out->value, &out->name);
     return err;
 }
 
