@@ -27,8 +27,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     enum fc_dsp_outcome outcome;
     if (fc_dsp_offer_read(fc_span_str("urn:x"), &participant, bytes, &offer, &outcome) == FC_OK &&
         outcome == FC_DSP_DATASET &&
-        fc_dsp_dataset_write(&offer, bytes, fc_span_str("[{\"@id\":\"urn:x\"}]"), true, &out,
-                             &outcome) == FC_OK &&
+        fc_dsp_dataset_write(&offer, fc_span_str("[{\"@id\":\"urn:x\"}]"), true, &out, &outcome) ==
+            FC_OK &&
         outcome == FC_DSP_DATASET) {
         if (fc_json_parse(fc_buf_span(&out), &value, NULL) != FC_OK) {
             abort(); /* what leaves is JSON */

@@ -1,7 +1,6 @@
 #include "node/formats/dsp/dataset.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/formats/dsp/form.h"
@@ -36,11 +35,11 @@ enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *particip
                               struct fc_span content, struct fc_dsp_offer *out,
                               enum fc_dsp_outcome *outcome)
 {
-    *out = (struct fc_dsp_offer){.key = key, .participant = *participant, .content = content};
+    *out = (struct fc_dsp_offer){.key = key, .participant = *participant};
     enum fc_err err = fc_document_read(content, &out->document, NULL);
     *outcome = err == FC_OK && is_offered(out->document.kind) ? FC_DSP_DATASET : FC_DSP_OTHER;
     if (*outcome == FC_DSP_DATASET) {
-        err = fc_dsp_upstream_id(content, key, &out->id);
+        out->id = fc_dsp_upstream_id(out->document.about.node, key);
     }
     return err == FC_E_NOMEM ? err : FC_OK;
 }
@@ -48,16 +47,15 @@ enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *particip
 void fc_dsp_offer_finish(struct fc_dsp_offer *offer)
 {
     fc_document_finish(&offer->document);
-    free(offer->id);
 }
 
 /* -- what it is -------------------------------------------------------------------------------- */
 
 /* What every dataset says of itself, whatever the document's vocabulary: as the document has it
- * under that very name, else as the node's index knows it. */
+ * under that very name, else from its description. */
 struct known {
     const char *iri, *key;
-    const char *text, *thing; /* of the index */
+    const char *text, *thing; /* from the summary: one value, in the document's own language */
 };
 
 static bool write_own(struct fc_dsp_writing *w, const struct known *known)
@@ -84,6 +82,27 @@ static bool write_known(struct fc_dsp_writing *w, const struct known *known)
         fc_json_end(w->json);
     }
     return false;
+}
+
+/* The dataset's own licences, else those of its distributions. */
+static void write_licenses(struct fc_dsp_writing *w)
+{
+    const struct fc_description *about = &w->offer->document.about;
+    const struct known license = {.iri = FC_DCT "license", .key = "dct:license"};
+    struct fc_desc_values list =
+        about->own_licenses.count > 0 ? about->own_licenses : about->licenses;
+    struct fc_dsp_property property = {.name = license.iri};
+    struct fc_dsp_value **end = &property.values;
+    for (uint32_t i = 0; !fc_stmt_values(about->node, license.iri) && i < list.count; i++) {
+        const struct fc_desc_value *one = &list.items[i];
+        const char *iri = one->iri ? one->iri : one->code ? one->code->iri : NULL;
+        if (iri && fc_iri_ok(iri) && (*end = fc_dsp_scratch_take(&w->scratch, sizeof **end))) {
+            **end = (struct fc_dsp_value){.kind = FC_DSP_NODE, .id = iri};
+            end = &(*end)->next;
+        }
+    }
+    (void)(property.values ? fc_dsp_write_property(w, license.key, &property)
+                           : write_own(w, &license));
 }
 
 static void write_keywords(struct fc_dsp_writing *w)
@@ -121,16 +140,16 @@ static void write_about(struct fc_dsp_writing *w)
 {
     const struct fc_document *document = &w->offer->document;
     const struct known title = {FC_DCT "title", "dct:title", document->name, NULL},
-                       language = {FC_DCT "language", "dct:language", document->language, NULL},
+                       language = {FC_DCT "language", "dct:language", .text = document->language},
                        others[] = {
                            {FC_DCT "description", "dct:description", document->description, NULL},
-                           {FC_DCT "publisher", "dct:publisher", NULL, document->provider},
-                           {FC_DCT "license", "dct:license", NULL, document->license},
+                           {FC_DCT "publisher", "dct:publisher", .thing = document->provider},
                        };
     bool said = write_known(w, &title);
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         write_known(w, &others[i]);
     }
+    write_licenses(w);
     if (!said) { /* which language a plain title is in; texts of the document say it themselves */
         write_known(w, &language);
     } else {
@@ -212,60 +231,29 @@ static enum fc_dsp_outcome write_dataset(struct fc_dsp_writing *w, struct fc_spa
     return outcome;
 }
 
-/* A policy that is an entry of its own, read as the one of an entry that is about nothing. What
- * comes of it borrows from it. */
-struct held {
-    struct held *next;
-    struct fc_buf text;
-    struct fc_statement statement;
-};
-struct looking {
-    struct fc_dsp_writing *w;
-    struct held *held;
-};
-
+/* A policy that is an entry of its own. */
 static const struct fc_dsp_value *find_policy(void *ctx, const char *id)
 {
-    static const char before[] = "{\"hasPolicy\":";
-    struct looking *looking = ctx;
-    struct fc_dsp_writing *w = looking->w;
+    struct fc_dsp_writing *w = ctx;
     const struct fc_dsp_entries *entries = w->offer->entries;
-    struct held *held = entries ? calloc(1, sizeof *held) : NULL;
-    if (!held) {
-        w->scratch.failed = w->scratch.failed || entries;
-        return NULL;
-    }
-    held->next = looking->held;
-    looking->held = held;
-    fc_buf_append(&held->text, before, sizeof before - 1);
-    enum fc_err err = entries->content(entries->ctx, id, &held->text);
-    fc_buf_append(&held->text, "}", 1);
+    const struct fc_statements_options options = {.strict = false};
+    struct fc_statements statements;
+    struct fc_buf content = {0};
+    enum fc_err err = entries ? entries->content(entries->ctx, id, &content) : FC_E_MISSING;
     if (err == FC_OK) {
-        err = fc_statement_read(fc_buf_span(&held->text), &held->statement);
+        err = fc_statements_read(fc_buf_span(&content), &options, &w->scratch.arena, &statements,
+                                 NULL);
     }
-    const struct fc_dsp_value *root =
-        err == FC_OK && held->statement.owned_count > 0
-            ? fc_dsp_meaning_read(&w->scratch, &held->statement, held->statement.owned[0])
-            : NULL;
-    return fc_dsp_only(fc_dsp_values(root, "hasPolicy"));
+    fc_buf_finish(&content);
+    w->scratch.failed = w->scratch.failed || err == FC_E_NOMEM;
+    return err == FC_OK ? fc_dsp_policy_frame(&w->scratch, &statements, id) : NULL;
 }
 
 static bool shares_policy(void *ctx, const char *id, bool kept)
 {
-    const struct looking *looking = ctx;
-    const struct fc_dsp_entries *entries = looking->w->offer->entries;
+    const struct fc_dsp_writing *w = ctx;
+    const struct fc_dsp_entries *entries = w->offer->entries;
     return entries && entries->shares && entries->shares(entries->ctx, id, kept);
-}
-
-static void let_go(struct held *held)
-{
-    while (held) {
-        struct held *next = held->next;
-        fc_statement_finish(&held->statement);
-        fc_buf_finish(&held->text);
-        free(held);
-        held = next;
-    }
 }
 
 /* What the document calls it, so that a policy about that is about the dataset. */
@@ -300,36 +288,25 @@ static enum fc_err finish(struct fc_dsp_writing *w, enum fc_dsp_outcome outcome,
     return err;
 }
 
-enum fc_err fc_dsp_dataset_write(const struct fc_dsp_offer *offer, struct fc_span content,
-                                 struct fc_span default_policy, bool root, struct fc_buf *out,
-                                 enum fc_dsp_outcome *outcome)
+enum fc_err fc_dsp_dataset_write(const struct fc_dsp_offer *offer, struct fc_span default_policy,
+                                 bool root, struct fc_buf *out, enum fc_dsp_outcome *outcome)
 {
     const char *ids[FC_DOCUMENT_SUBJECTS_MAX + 2];
-    struct fc_statement statement;
-    struct fc_dsp_writing w = {.offer = offer,
-                               .scratch.known = offer->known,
-                               .json = fc_json_create(),
-                               .room = REST_BYTES_MAX};
-    struct looking looking = {.w = &w};
+    const struct fc_document *document = &offer->document;
+    struct fc_dsp_writing w = {.offer = offer, .json = fc_json_create(), .room = REST_BYTES_MAX};
     *outcome = FC_DSP_OTHER;
-    enum fc_err err = fc_statement_read(content, &statement);
-    const struct fc_json_value *node = err == FC_OK ? fc_statement_main(&statement, NULL) : NULL;
-    err = err == FC_E_NOMEM ? err : FC_OK;
-    if (node) {
-        w.node = fc_dsp_meaning_read(&w.scratch, &statement, node);
-        w.key = offer->id ? offer->id : fc_dsp_scratch_span(&w.scratch, offer->key);
-    }
+    w.key = offer->id ? offer->id : fc_dsp_scratch_span(&w.scratch, offer->key);
+    w.node =
+        fc_dsp_frame(&w.scratch, &document->statements, document->about.node, FC_DSP_FRAME_ONCE);
     if (w.node) {
         w.own = own_of(&w, ids);
         w.own.find = find_policy;
         w.own.shares = shares_policy;
-        w.own.ctx = &looking;
+        w.own.ctx = &w;
         *outcome = write_dataset(&w, default_policy, root);
     }
-    err = node ? finish(&w, *outcome, out) : err;
+    enum fc_err err = finish(&w, *outcome, out);
     fc_dsp_scratch_finish(&w.scratch);
-    let_go(looking.held);
-    fc_statement_finish(&statement);
     fc_json_destroy(w.left_out);
     fc_json_destroy(w.json);
     return err;

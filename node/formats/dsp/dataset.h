@@ -34,13 +34,11 @@ enum { FC_DSP_REASON_BYTES = 480 };
 struct fc_dsp_offer {
     struct fc_span key; /* the entry's; borrowed */
     struct fc_hash participant;
-    struct fc_span content; /* borrowed */
     struct fc_document document;
-    char *id; /* what the dataset is called; NULL: as its key (node/formats/dsp/upstream.h) */
+    const char *id; /* what the dataset is called; NULL: as its key (node/formats/dsp/upstream.h) */
     /* set by who wants them, after reading */
     const struct fc_dsp_entries *entries;
     struct fc_dsp_services *services; /* gets those that the dataset names */
-    struct fc_dsp_known *known; /* contexts from elsewhere (node/formats/dsp/context_cache.h) */
     char *reason; /* FC_DSP_REASON_BYTES: why the protocol's form cannot hold it, as a sentence */
 };
 /* FC_DSP_OTHER, or FC_DSP_DATASET: it may be one. FC_E_NOMEM. Finish it either way. */
@@ -49,13 +47,12 @@ FC_MUST_USE enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_ha
                                           enum fc_dsp_outcome *outcome);
 void fc_dsp_offer_finish(struct fc_dsp_offer *offer);
 
-/* Appends the dataset as a JSON object when the outcome is FC_DSP_DATASET. `content` is what the
- * offer was read from; `default_policy` is an array of fc_dsp_policy_default, or empty; `root`:
- * with the @context that an answer of its own needs. FC_E_NOMEM; errors of the services. */
+/* Appends the dataset as a JSON object when the outcome is FC_DSP_DATASET. `default_policy` is an
+ * array of fc_dsp_policy_default, or empty; `root`: with the @context that an answer of its own
+ * needs. FC_E_NOMEM; errors of the services. */
 FC_MUST_USE enum fc_err fc_dsp_dataset_write(const struct fc_dsp_offer *offer,
-                                             struct fc_span content, struct fc_span default_policy,
-                                             bool root, struct fc_buf *out,
-                                             enum fc_dsp_outcome *outcome);
+                                             struct fc_span default_policy, bool root,
+                                             struct fc_buf *out, enum fc_dsp_outcome *outcome);
 
 /* "@context": [the protocol's own]. */
 void fc_dsp_context(struct fc_json *json);

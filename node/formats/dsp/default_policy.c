@@ -7,28 +7,25 @@
 
 enum { FILE_BYTES_MAX = 64 * 1024 };
 
-/* Reads the file as the only policy of a dummy entry. */
-static enum fc_err read_default(struct fc_span file, struct fc_buf *out, char *fault,
+/* Reads the file as the only policy of a dummy entry. `compact` is its JSON on one line. */
+static enum fc_err read_default(struct fc_span compact, struct fc_buf *out, char *fault,
                                 size_t fault_bytes)
 {
-    static const char before[] = "{\"hasPolicy\":";
-    struct fc_buf document = {0};
-    struct fc_statement statement = {.count = 0};
+    const struct fc_statements_options options = {.strict = false};
+    const struct fc_dsp_own own = {.shared = true, .seed = compact};
+    struct fc_statements statements;
     struct fc_dsp_scratch scratch = {0};
     struct fc_dsp_policies policies = {.count = 0};
-    const struct fc_dsp_own own = {.shared = true};
-    const struct fc_dsp_value *node = NULL;
-    fc_buf_append(&document, before, sizeof before - 1);
-    fc_buf_append(&document, file.data, file.len);
-    fc_buf_append(&document, "}", 1);
-    enum fc_err err = fc_buf_check(&document);
+    struct fc_dsp_property property = {.local = "hasPolicy"};
+    const struct fc_dsp_value entry = {.kind = FC_DSP_NODE, .properties = &property};
+    enum fc_err err = fc_statements_read(compact, &options, &scratch.arena, &statements, NULL);
     if (err == FC_OK) {
-        err = fc_statement_read(fc_buf_span(&document), &statement);
-    }
-    if (err == FC_OK) {
-        node = fc_dsp_meaning_read(&scratch, &statement, statement.owned[0]);
-        err = node ? fc_dsp_policies_write(&scratch, node, &own, fc_span_str("default"), &policies)
-                   : FC_E_NOMEM;
+        property.values = fc_dsp_policy_frame(&scratch, &statements, NULL);
+        err = scratch.failed ? FC_E_NOMEM
+                             : fc_dsp_policies_write(&scratch, &entry, &own, fc_span_str("default"),
+                                                     &policies);
+    } else if (err != FC_E_NOMEM) {
+        err = FC_OK; /* reported below */
     }
     if (err == FC_OK && (policies.count != 1 || policies.written != 1)) {
         snprintf(fault, fault_bytes,
@@ -43,8 +40,6 @@ static enum fc_err read_default(struct fc_span file, struct fc_buf *out, char *f
     }
     fc_dsp_policies_finish(&policies);
     fc_dsp_scratch_finish(&scratch);
-    fc_statement_finish(&statement);
-    fc_buf_finish(&document);
     return err;
 }
 
@@ -53,13 +48,19 @@ enum fc_err fc_dsp_policy_default(struct fc_span file, struct fc_buf *out, char 
 {
     struct fc_json_value *value = NULL;
     struct fc_json_fault at = {0};
+    struct fc_buf compact = {0};
     enum fc_err err = fc_json_parse(file, &value, &at);
-    fc_json_free(value);
     if (err != FC_OK) {
         snprintf(fault, fault_bytes, "line %u, column %u: %s", at.line, at.column, at.text);
         return err;
     }
-    return read_default(file, out, fault, fault_bytes);
+    err = fc_json_dump(fc_json_count(value) == 1 ? fc_json_at(value, 0) : value, &compact);
+    if (err == FC_OK) {
+        err = read_default(fc_buf_span(&compact), out, fault, fault_bytes);
+    }
+    fc_json_free(value);
+    fc_buf_finish(&compact);
+    return err;
 }
 
 enum fc_err fc_dsp_policy_load(const char *path, struct fc_buf *out, char *fault,

@@ -10,11 +10,10 @@
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 
-enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256 };
+enum { DISTRIBUTIONS_MAX = 256, FORMAT_BYTES_MAX = 256, DESCRIBED_BYTES_MAX = 1024 * 1024 };
 
-const char *fc_dsp_address(const struct fc_dsp_value *value)
+static const char *url_of(const char *text)
 {
-    const char *text = fc_dsp_name(value);
     return text && strlen(text) <= FC_DSP_IRI_BYTES_MAX && fc_iri_ok(text) ? text : NULL;
 }
 
@@ -61,15 +60,30 @@ static void write_scheme(struct fc_dsp_writing *w, const char *address)
     fc_json_span(w->json, "format", fc_span(scheme, len));
 }
 
+static bool write_format_name(struct fc_dsp_writing *w, const char *text)
+{
+    bool fine = text && strlen(text) <= FORMAT_BYTES_MAX && !fc_dsp_form_is_taken(text);
+    if (fine) {
+        fc_json_text(w->json, "format", text);
+    }
+    return fine;
+}
+
+/* The format as published, because a provider knows its transfer types by those names; else the
+ * description's. `about` may be NULL. */
 static void write_format(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution,
-                         const char *address)
+                         const struct fc_desc_distribution *about, const char *address)
 {
     static const char *const names[] = {"format", "mediaType", "encodingFormat"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const struct fc_dsp_value *value = fc_dsp_values(distribution, names[i]);
-        const char *text = fc_dsp_name(value);
-        if (text && strlen(text) <= FORMAT_BYTES_MAX && !fc_dsp_form_is_taken(text)) {
-            fc_json_text(w->json, "format", text);
+        if (write_format_name(w, fc_dsp_name(fc_dsp_values(distribution, names[i])))) {
+            return;
+        }
+    }
+    for (uint32_t i = 0; about && i < about->formats.count; i++) {
+        const struct fc_desc_value *format = &about->formats.items[i];
+        if (write_format_name(w, format->code ? format->code->code
+                                              : fc_desc_value_name(format, NULL, NULL))) {
             return;
         }
     }
@@ -144,8 +158,7 @@ static const char *ask_elsewhere(struct fc_dsp_writing *w, const struct fc_dsp_v
     }
     w->err = err == FC_E_MISSING ? w->err : err;
     fc_buf_finish(&found);
-    return endpoint && fc_iri_ok(endpoint) && strlen(endpoint) <= FC_DSP_IRI_BYTES_MAX ? endpoint
-                                                                                       : NULL;
+    return url_of(endpoint);
 }
 
 /* -- distributions ----------------------------------------------------------------------------- */
@@ -168,13 +181,15 @@ static void write_policies(struct fc_dsp_writing *w, const struct fc_dsp_value *
 
 static const char *const files[] = {"accessURL", "downloadURL", "landingPage", "contentUrl", NULL};
 
-/* Writes dcat:accessURL for a file whose URL is only under an undefined term. */
+/* Writes dcat:accessURL for a file whose URL is only under another term. */
 static void write_file(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution,
                        const char *file)
 {
     bool said = false;
     for (const struct fc_dsp_property *p = distribution->properties; p; p = p->next) {
-        said = said || (p->name && p->values && fc_dsp_is_any(p->local, files));
+        said =
+            said || (p->name && p->values &&
+                     (strcmp(p->local, "accessURL") == 0 || strcmp(p->local, "downloadURL") == 0));
     }
     if (!said) {
         fc_json_object(w->json, "dcat:accessURL");
@@ -183,17 +198,23 @@ static void write_file(struct fc_dsp_writing *w, const struct fc_dsp_value *dist
     }
 }
 
-/* Returns true if the distribution has a location. */
-static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution)
+/* Returns true if the distribution has a location. `about` is its description, or NULL. */
+static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_value *distribution,
+                               const struct fc_desc_distribution *about)
 {
     static const char *const whole[] = {"accessService", "hasPolicy", "servicePolicy",
                                         "policy",        NULL,        NULL};
     const char *elsewhere[sizeof whole / sizeof whole[0]];
     const struct fc_dsp_value *service = fc_dsp_values(distribution, "accessService");
-    const char *endpoint = fc_dsp_address(endpoint_of(service));
+    const char *own = w->node->source->id; /* a dataset may be its own service */
+    bool self = service && service->id && own && strcmp(service->id, own) == 0;
+    const char *endpoint = url_of(fc_dsp_name(endpoint_of(self ? w->node : service)));
     endpoint = endpoint ? endpoint : ask_elsewhere(w, service);
-    const char *file = fc_dsp_address(fc_dsp_values(distribution, "accessURL"));
-    file = file ? file : fc_dsp_address(fc_dsp_values(distribution, "downloadURL"));
+    const char *file = url_of(fc_dsp_name(fc_dsp_values(distribution, "accessURL")));
+    file = file ? file : url_of(fc_dsp_name(fc_dsp_values(distribution, "downloadURL")));
+    if (!file && !endpoint && about && about->download_urls.count + about->access_urls.count > 0) {
+        file = url_of(fc_desc_distribution_url(about));
+    }
     memcpy(elsewhere, whole, sizeof whole);
     elsewhere[4] = is_word(fc_dsp_values(distribution, "format")) ? FC_DCT "format" : NULL;
     struct fc_json *around = begin(w);
@@ -201,7 +222,7 @@ static bool write_distribution(struct fc_dsp_writing *w, const struct fc_dsp_val
         fc_json_text(w->json, "@id", distribution->id);
     }
     fc_json_text(w->json, "@type", "Distribution");
-    write_format(w, distribution, endpoint ? endpoint : file);
+    write_format(w, distribution, about, endpoint ? endpoint : file);
     if (endpoint) {
         write_service(w, service, service->id ? service->id : endpoint, endpoint);
     } else {
@@ -237,7 +258,7 @@ static void write_address(struct fc_dsp_writing *w, const char *address)
 {
     fc_json_object(w->json, NULL);
     fc_json_text(w->json, "@type", "Distribution");
-    write_format(w, w->node, address);
+    write_format(w, w->node, NULL, address);
     if (is_files(w->node, address, 2)) {
         fc_json_text(w->json, "accessService", service_id(w, NULL));
         write_file(w, &(struct fc_dsp_value){.kind = FC_DSP_NODE}, address);
@@ -247,26 +268,72 @@ static void write_address(struct fc_dsp_writing *w, const char *address)
     fc_json_end(w->json);
 }
 
-bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
+static const struct fc_desc_distribution *description_of(const struct fc_description *about,
+                                                         const struct fc_stmt_node *node)
 {
-    const struct fc_dsp_value *one = fc_dsp_values(w->node, "distribution");
-    const char *endpoint = w->offer->document.endpoint;
-    bool had = false;
-    fc_json_array(w->json, "distribution");
-    for (size_t i = 0; one && i <= DISTRIBUTIONS_MAX; one = one->next) {
-        if (one->kind != FC_DSP_NODE || fc_dsp_is_reference(one)) {
-            continue;
-        }
-        if (i++ < DISTRIBUTIONS_MAX) {
-            had = write_distribution(w, one) || had;
-        } else {
-            char why[80];
-            snprintf(why, sizeof why, "those beyond the limit of %d", DISTRIBUTIONS_MAX);
-            fc_dsp_leave_out(w, FC_DCAT "distribution", why);
+    for (uint32_t i = 0; i < about->distribution_count; i++) {
+        if (about->distributions[i].node == node) {
+            return &about->distributions[i];
         }
     }
-    if (!had && endpoint && fc_iri_ok(endpoint) && strlen(endpoint) <= FC_DSP_IRI_BYTES_MAX) {
-        write_address(w, endpoint);
+    return NULL;
+}
+
+/* False, and reported, once there are too many. */
+static bool count_distribution(struct fc_dsp_writing *w, size_t *count)
+{
+    char why[80];
+    if ((*count)++ == DISTRIBUTIONS_MAX) {
+        snprintf(why, sizeof why, "those beyond the limit of %d", DISTRIBUTIONS_MAX);
+        fc_dsp_leave_out(w, FC_DCAT "distribution", why);
+    }
+    return *count <= DISTRIBUTIONS_MAX;
+}
+
+/* Writes the files of a vocabulary that has no "distribution" property. */
+static bool write_described(struct fc_dsp_writing *w, size_t *count)
+{
+    const struct fc_document *document = &w->offer->document;
+    const struct fc_dsp_value none = {.kind = FC_DSP_NODE};
+    size_t weight = 0;
+    bool had = false;
+    for (uint32_t i = 0; i < document->about.distribution_count; i++) {
+        const struct fc_desc_distribution *about = &document->about.distributions[i];
+        if (about->service || about->download_urls.count + about->access_urls.count == 0 ||
+            about->node == w->node->source || !count_distribution(w, count)) {
+            continue;
+        }
+        const struct fc_dsp_value *tree =
+            fc_dsp_frame(&w->scratch, &document->statements, about->node, FC_DSP_FRAME_PART);
+        weight += fc_dsp_weight(tree);
+        if (weight > DESCRIBED_BYTES_MAX || (tree && tree->unknown == fc_dsp_too_large)) {
+            fc_dsp_leave_out(w, FC_DCAT "distribution", "the remaining ones are too large");
+            break;
+        }
+        had = write_distribution(w, tree ? tree : &none, about) || had;
+    }
+    return had;
+}
+
+bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
+{
+    const struct fc_document *document = &w->offer->document;
+    const struct fc_dsp_value *one = fc_dsp_values(w->node, "distribution");
+    size_t count = 0;
+    bool had = false;
+    fc_json_array(w->json, "distribution");
+    for (; one; one = one->next) {
+        if (one->unknown == fc_dsp_too_large) { /* its policy may be among what is missing */
+            fc_dsp_leave_out(w, FC_DCAT "distribution", one->unknown);
+        } else if (one->source && !fc_dsp_is_reference(one) && count_distribution(w, &count)) {
+            had = write_distribution(w, one, description_of(&document->about, one->source)) || had;
+        }
+    }
+    if (count == 0) {
+        had = write_described(w, &count);
+    }
+    if (!had && url_of(document->endpoint)) {
+        write_address(w, document->endpoint);
         had = true;
     }
     fc_json_end(w->json);

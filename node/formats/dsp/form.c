@@ -167,7 +167,7 @@ static void write_node(struct fc_json *json, const struct fc_dsp_value *node)
         fc_json_end(json);
     }
     for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
-        fc_dsp_form_write(json, p->name, p->values, p->many);
+        fc_dsp_form_write(json, p->name, p->values, false);
     }
 }
 

@@ -4,7 +4,8 @@
 #ifndef FC_NODE_FORMATS_DSP_FORM_H
 #define FC_NODE_FORMATS_DSP_FORM_H
 
-#include "node/formats/dsp/meaning.h"
+#include "node/formats/dsp/frame.h"
+#include "store/json/json.h"
 
 /* The protocol's term for an ODRL IRI; any other IRI is returned unchanged. */
 const char *fc_dsp_form_word(const char *iri);
@@ -18,7 +19,8 @@ bool fc_dsp_form_id_ok(const char *id);
 
 /* The reason why a value cannot be written, or NULL. */
 const char *fc_dsp_form_fault(struct fc_dsp_scratch *scratch, const struct fc_dsp_value *value);
-/* Writes values that passed that check. `key` is a full IRI or a term without type coercion. */
+/* Writes values that passed that check. `key` is a full IRI or a term without type coercion.
+ * `many`: as an array, even if there is only one. */
 void fc_dsp_form_write(struct fc_json *json, const char *key, const struct fc_dsp_value *values,
                        bool many);
 /* Writes one value as an object, so that type coercion of `key` does not affect it. */

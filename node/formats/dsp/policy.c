@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/formats/dsp/form.h"
-#include "node/formats/dsp/upstream.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/document/text.h"
 
@@ -71,7 +70,7 @@ static void write_term(struct writing *w, const struct fc_dsp_property *property
 static void write_things(struct writing *w, const struct fc_dsp_property *property)
 {
     const char *key = fc_dsp_form_word(property->name);
-    bool many = property->many || !fc_dsp_only(property->values);
+    bool many = !fc_dsp_only(property->values);
     if (many) {
         fc_json_array(w->json, key);
         key = NULL;
@@ -131,7 +130,7 @@ static void write_types(struct writing *w, const struct fc_dsp_value *node)
 static void write_other(struct writing *w, const struct fc_dsp_property *property)
 {
     if (property->values) {
-        fc_dsp_form_write(w->json, property->name, property->values, property->many);
+        fc_dsp_form_write(w->json, property->name, property->values, false);
     }
 }
 
@@ -141,13 +140,18 @@ static void write_constraints(struct writing *w, const struct fc_dsp_property *p
                               const struct fc_dsp_value *list, unsigned depth);
 
 /* Plain texts are texts there; the schema has room for a number only in an object. */
-static void write_right_operand(struct writing *w, const struct fc_dsp_property *property)
+static void write_right_operand(struct writing *w, const struct fc_dsp_value *constraint,
+                                const struct fc_dsp_property *property)
 {
+    static const char *const of_sets[] = {FC_ODRL "isAllOf", FC_ODRL "isAnyOf", FC_ODRL "isNoneOf",
+                                          NULL};
     const struct fc_dsp_value *value = fc_dsp_only(property->values);
-    if (value && !property->many && value->raw) {
+    const char *op = fc_dsp_name(values_of(constraint, "operator"));
+    bool set = op && fc_dsp_is_any(op, of_sets) && property->values->kind != FC_DSP_LIST;
+    if (value && !set && value->raw) {
         fc_dsp_form_object(w->json, "rightOperand", value);
     } else {
-        fc_dsp_form_write(w->json, "rightOperand", property->values, property->many);
+        fc_dsp_form_write(w->json, "rightOperand", property->values, set);
     }
 }
 
@@ -190,7 +194,7 @@ static void write_constraint(struct writing *w, const struct fc_dsp_value *const
             write_operator(w, p);
             atomic++;
         } else if (strcmp(word, "rightOperand") == 0 && p->values) {
-            write_right_operand(w, p);
+            write_right_operand(w, constraint, p);
             atomic++;
         } else {
             write_other(w, p);
@@ -339,20 +343,21 @@ static const char *no_offer(struct fc_dsp_scratch *scratch, const struct fc_dsp_
     for (const struct fc_dsp_value *type = policy->types; type; type = type->next) {
         offer = offer || (type->id && fc_dsp_is_any(fc_iri_local(type->id), types));
     }
-    return !offer ? "it is not an ODRL Offer, Set or Policy"
+    return !offer            ? "it is not an ODRL Offer, Set or Policy"
+           : policy->unknown ? policy->unknown
            : !allows_or_forbids(policy) && !is_free(policy)
                ? "it has no ODRL permission or prohibition"
                : fc_dsp_form_fault(scratch, policy);
 }
 
-/* Whether an identifier is the offer's alone: a connector gave it, or it stands within the dataset
- * and no other dataset has a policy that is called so. */
+/* Whether an identifier is the offer's alone: a connector gave it, or no other dataset has a
+ * policy with that identifier. */
 static bool is_offers_own(const struct writing *w, const struct fc_dsp_value *policy,
                           const char *id)
 {
     const struct fc_dsp_own *own = w->own;
-    bool kept = policy->uid, apart = policy->apart && fc_dsp_upstream_is_key(id);
-    if (w->shared || (apart && !kept)) {
+    bool kept = policy->uid;
+    if (w->shared) {
         return false;
     }
     return !(own->shares && own->shares(own->ctx, id, kept)) || kept;
@@ -360,7 +365,7 @@ static bool is_offers_own(const struct writing *w, const struct fc_dsp_value *po
 
 static void write_id(struct writing *w, const struct fc_dsp_value *policy, struct fc_span key)
 {
-    struct fc_buf says = {0}, made = {0};
+    struct fc_buf made = {0};
     const char *uid = fc_dsp_name(fc_dsp_only(values_of(policy, "uid")));
     const char *id = policy->id ? policy->id : uid;
     id = id && id[0] ? id : NULL;
@@ -372,12 +377,12 @@ static void write_id(struct writing *w, const struct fc_dsp_value *policy, struc
         fc_json_text(w->json, "@id", id);
         return;
     }
-    if (fc_json_dump(policy->source, &says) != FC_OK ||
-        fc_dsp_offer_id(key, fc_buf_span(&says), w->own->shared ? NULL : id, &made) != FC_OK) {
+    const struct fc_hash digest = fc_dsp_digest(policy);
+    struct fc_span seed = w->own->seed.len > 0 ? w->own->seed : fc_span(digest.b, sizeof digest.b);
+    if (fc_dsp_offer_id(key, seed, w->own->shared ? NULL : id, &made) != FC_OK) {
         w->scratch->failed = true;
     }
     fc_json_span(w->json, "@id", fc_buf_span(&made));
-    fc_buf_finish(&says);
     fc_buf_finish(&made);
 }
 
@@ -457,11 +462,10 @@ enum fc_err fc_dsp_policies_write(struct fc_dsp_scratch *scratch, const struct f
                                   const struct fc_dsp_own *own, struct fc_span key,
                                   struct fc_dsp_policies *out)
 {
-    static const char *const names[] = {"hasPolicy", "servicePolicy", "policy", NULL};
     enum fc_err err = FC_OK;
     *out = (struct fc_dsp_policies){.count = 0};
     for (const struct fc_dsp_property *p = node->properties; p; p = p->next) {
-        const struct fc_dsp_value *policy = fc_dsp_is_any(p->local, names) ? p->values : NULL;
+        const struct fc_dsp_value *policy = fc_dsp_is_policy(p->local) ? p->values : NULL;
         for (; policy && err == FC_OK && out->count <= FC_DSP_POLICIES_MAX; policy = policy->next) {
             if (!is_blank(policy)) {
                 err = add_policy(scratch, policy, own, key, out);
@@ -482,4 +486,21 @@ void fc_dsp_policies_finish(struct fc_dsp_policies *policies)
 {
     fc_buf_finish(&policies->offers);
     fc_buf_finish(&policies->left_out);
+}
+
+struct fc_dsp_value *fc_dsp_policy_frame(struct fc_dsp_scratch *scratch,
+                                         const struct fc_statements *statements, const char *id)
+{
+    const struct fc_stmt_node *node = id ? fc_statements_find(statements, id) : NULL;
+    const struct fc_stmt_node *ruled = NULL;
+    size_t count = 0;
+    node = node ? node : statements->root;
+    for (uint32_t i = 0; !node && i < statements->node_count; i++) {
+        const struct fc_stmt_node *one = statements->nodes[i];
+        if (fc_stmt_values_named(one, "permission") || fc_stmt_values_named(one, "prohibition")) {
+            ruled = one;
+            count++;
+        }
+    }
+    return fc_dsp_frame(scratch, statements, count == 1 ? ruled : node, FC_DSP_FRAME_POLICY);
 }

@@ -5,7 +5,8 @@
 #ifndef FC_NODE_FORMATS_DSP_POLICY_H
 #define FC_NODE_FORMATS_DSP_POLICY_H
 
-#include "node/formats/dsp/meaning.h"
+#include "node/formats/dsp/frame.h"
+#include "store/json/json.h"
 
 enum {
     FC_DSP_POLICIES_MAX = 16,        /* of one document */
@@ -26,6 +27,7 @@ struct fc_dsp_own {
     bool (*shares)(void *ctx, const char *id, bool kept);
     void *ctx;
     bool shared; /* the policies are for several datasets: no identifier of theirs is an offer's */
+    struct fc_span seed; /* of generated offer ids; empty: the policy's statements */
 };
 struct fc_dsp_policies {
     size_t count;           /* that the node publishes */
@@ -41,6 +43,10 @@ FC_MUST_USE enum fc_err fc_dsp_policies_write(struct fc_dsp_scratch *scratch,
                                               const struct fc_dsp_own *own, struct fc_span key,
                                               struct fc_dsp_policies *out);
 void fc_dsp_policies_finish(struct fc_dsp_policies *policies);
+/* Frames a document that is a policy: the node `id` if it has one (may be NULL), else its only
+ * top-level node or the only one with rules. NULL if there is none, or when out of memory. */
+struct fc_dsp_value *fc_dsp_policy_frame(struct fc_dsp_scratch *scratch,
+                                         const struct fc_statements *statements, const char *id);
 
 /* -- node/formats/dsp/offer_id.c
  * ----------------------------------------------------------------- */

@@ -48,7 +48,11 @@ bool fc_dsp_write_property(struct fc_dsp_writing *w, const char *key,
         return false;
     }
     key = key ? key : fc_dsp_form_name(&w->scratch, property->name);
-    fc_dsp_form_write(w->json, key, property->values, property->many);
+    if (!key) {
+        return false;
+    }
+    fc_dsp_form_write(w->json, key, property->values,
+                      strcmp(property->name, FC_DCAT "keyword") == 0);
     w->room -= weight;
     return true;
 }

@@ -4,9 +4,7 @@
 
 #include "store/base/arena.h"
 
-struct fc_dsp_known;
-struct fc_dsp_scratch {         /* all zero is empty */
-    struct fc_dsp_known *known; /* external contexts (node/formats/dsp/context_cache.h), or NULL */
+struct fc_dsp_scratch { /* all zero is empty */
     struct fc_arena arena;
     bool failed; /* out of memory: all later calls return NULL */
 };

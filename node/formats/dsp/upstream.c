@@ -5,7 +5,6 @@
 
 #include "node/formats/dsp/vocabulary.h"
 #include "store/document/text.h"
-#include "store/json/json.h"
 
 bool fc_dsp_upstream_is_key(const char *id)
 {
@@ -22,25 +21,9 @@ void fc_dsp_upstream_part(const char *id, struct fc_buf *out)
     }
 }
 
-/* An import embeds its context in the entry, so the member always has this name. */
-enum fc_err fc_dsp_upstream_id(struct fc_span document, struct fc_span key, char **id)
+const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_span key)
 {
-    static const char name[] = "odrl:uid";
-    struct fc_json_value *value = NULL;
-    *id = NULL;
-    if (!memmem(document.data, document.len, name, sizeof name - 1)) {
-        return FC_OK;
-    }
-    enum fc_err err = fc_json_parse(document, &value, NULL);
-    const struct fc_json_value *nodes = fc_json_get(value, "@graph");
-    for (size_t i = 0; i < fc_json_count(nodes) && err == FC_OK && !*id; i++) {
-        const char *iri = fc_json_get_text(fc_json_at(nodes, i), "@id");
-        const char *uid = fc_json_get_text(fc_json_at(nodes, i), name);
-        if (iri && uid && fc_span_eq(fc_span_str(iri), key)) {
-            *id = strdup(uid);
-            err = *id ? FC_OK : FC_E_NOMEM;
-        }
-    }
-    fc_json_free(value);
-    return err == FC_E_JSON ? FC_OK : err;
+    const struct fc_stmt_value *uid = fc_stmt_values(subject, FC_ODRL "uid");
+    bool given = uid && !uid->next && uid->kind == FC_STMT_STRING && uid->text[0];
+    return given && subject->id && fc_span_eq(fc_span_str(subject->id), key) ? uid->text : NULL;
 }

@@ -8,19 +8,19 @@
  * - an id that differs from the IRI is stored as odrl:uid, ODRL's identifier for assets and
  *   policies. Offers and services are always stored this way, without an IRI, so it is harmless
  *   if a connector gives two of them the same id.
- * When the entry is read as a protocol dataset (node/formats/dsp/meaning.h), odrl:uid becomes the
+ * When the entry is read as a protocol dataset (node/formats/dsp/frame.h), odrl:uid becomes the
  * @id, which restores the connector's original. Searches find the entry by such an id, because it
  * ends the key and the words of keys are indexed. */
 #ifndef FC_NODE_FORMATS_DSP_UPSTREAM_H
 #define FC_NODE_FORMATS_DSP_UPSTREAM_H
 
-#include "store/base/bytes.h"
+#include "store/document/statements.h"
 
 /* Whether an id is globally unique and can be used as a key unchanged. */
 bool fc_dsp_upstream_is_key(const char *id);
 /* Appends an id, encoded as a URL fragment. */
 void fc_dsp_upstream_part(const char *id, struct fc_buf *out);
-/* The id of the entry at its connector; `*id` is NULL if that is the key. Free it. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_dsp_upstream_id(struct fc_span document, struct fc_span key, char **id);
+/* The id of the entry at its connector, borrowed from `subject`; NULL if that is the key. */
+const char *fc_dsp_upstream_id(const struct fc_stmt_node *subject, struct fc_span key);
 
 #endif

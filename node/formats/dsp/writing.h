@@ -33,8 +33,6 @@ void fc_dsp_write_rest(struct fc_dsp_writing *w, const struct fc_dsp_value *node
 /* Writes the node's additional types as statements, because "@type" is a single string in the
  * protocol. */
 void fc_dsp_write_types(struct fc_dsp_writing *w, const struct fc_dsp_value *node, const char *but);
-/* A URL, whether written as an IRI or a literal; NULL if the value is neither. */
-const char *fc_dsp_address(const struct fc_dsp_value *value);
 
 /* Writes "distribution": those in the document, or else a service's endpoint. False: the document
  * has no location. */

@@ -3,11 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/formats/input/statement.h"
 #include "store/description/document.h"
 #include "store/document/text.h"
 #include "store/json/base64.h"
 #include "store/json/jcs.h"
+#include "store/rdf/graph/names.h"
 
 enum { ID_BYTES = 88 }; /* epoch, index, version, participant, H(key) */
 static const char jcs[] = "RFC8785:JCS";
@@ -50,6 +50,12 @@ enum fc_err fc_ces_id_read(struct fc_span text, struct fc_ces_id *out)
 
 /* -- writing ----------------------------------------------------------------------------------- */
 
+static bool is_gaia_x(const struct fc_document *document)
+{
+    return document->format &&
+           (strcmp(document->format, "loire") == 0 || strcmp(document->format, "tagus") == 0);
+}
+
 static const char *type_of(const struct fc_document *document)
 {
     static const char *const types[][2] = {
@@ -57,9 +63,7 @@ static const char *type_of(const struct fc_document *document)
         {"dataset", "eu.fedcat.dataset"},
         {"data service", "eu.fedcat.data-service"},
     };
-    bool credential = document->format && (strcmp(document->format, "loire") == 0 ||
-                                           strcmp(document->format, "tagus") == 0);
-    if (credential) {
+    if (is_gaia_x(document)) {
         return "eu.gaia-x.credential";
     }
     for (size_t i = 0; document->kind && i < sizeof types / sizeof types[0]; i++) {
@@ -82,18 +86,45 @@ struct fc_ces_kind fc_ces_kind(struct fc_span content)
     return kind;
 }
 
-/* The type of what it is about, as the credential has it. */
+/* The conventional prefix of a class, or NULL. */
+static const char *prefix_of(const char *iri)
+{
+    size_t local;
+    const struct fc_rdf_prefix *known = fc_rdf_prefix_of(fc_span_str(iri), &local);
+    return known ? known->prefix : strstr(iri, "gaia-x") ? "gx" : NULL;
+}
+
+/* The class of the document's subject, such as "gx:ServiceOffering". Gaia-X's are preferred. */
+static void write_class(struct fc_json *json, const struct fc_document *document)
+{
+    const struct fc_stmt_node *node = document->about.node;
+    const struct fc_stmt_name *type = node->types;
+    char name[256];
+    for (uint32_t i = node->type_count; i-- > 0;) {
+        const char *iri = node->types[i].iri;
+        type = iri && strstr(iri, "gaia-x") ? &node->types[i] : type;
+    }
+    const char *prefix = type->iri ? prefix_of(type->iri) : is_gaia_x(document) ? "gx" : NULL;
+    if (prefix && snprintf(name, sizeof name, "%s:%s", prefix, type->local) < (int)sizeof name) {
+        fc_json_text(json, "gx:type", name);
+    } else {
+        fc_json_text(json, "gx:type", type->iri ? type->iri : type->local);
+    }
+}
+
+/* A document whose subject has no class is known by that of its credential or token. */
 static void write_subject_type(struct fc_json *json, struct fc_span content)
 {
-    struct fc_statement statement;
-    const char *type = NULL;
-    if (fc_statement_read(content, &statement) == FC_OK) {
-        (void)fc_statement_main(&statement, &type);
+    struct fc_document document = {.key = NULL};
+    if (fc_document_index(content, &document, NULL, NULL) == FC_OK) {
+        const struct fc_stmt_node *root = document.statements.root;
+        if (document.about.node && document.about.node->type_count > 0) {
+            write_class(json, &document);
+        } else if (root && root->type_count > 0) {
+            fc_json_text(json, "gx:type", root->types[0].local);
+        }
     }
-    if (type) {
-        fc_json_text(json, "gx:type", type);
-    }
-    fc_statement_finish(&statement);
+    fc_document_finish(&document);
 }
 
 static void write_integrity(struct fc_json *json, struct fc_span content)

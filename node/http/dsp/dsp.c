@@ -329,7 +329,6 @@ static void post_request(struct fc_http_call *call)
     }
     fc_http_keep(call, asking, asking_destroy);
     asking->scan.default_policy = fc_interop_default_policy(fc_http_interop(call));
-    asking->scan.known.folder = fc_interop_contexts(fc_http_interop(call));
     asking->scan.sharing.index = fc_interop_policy_index(fc_http_interop(call));
     asking->give_up_us = fc_clock_mono_us() + SCAN_US_MAX;
     if (!is_json(fc_http_header(call, "Content-Type"))) {
@@ -374,15 +373,12 @@ static void get_dataset(struct fc_http_call *call)
         return;
     }
     struct fc_interop *interop = fc_http_interop(call);
-    struct fc_dsp_known known = {.folder = fc_interop_contexts(interop)};
     struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
                                      .replica = replica,
-                                     .known = &known,
                                      .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US,
                                      .waits = is_patient(call)};
     enum fc_err err =
         fc_dsp_find(&sharing, id, fc_interop_default_policy(interop), &body, &feed, &outcome, lack);
-    fc_dsp_known_finish(&known);
     if (err == FC_E_AGAIN) {
         fc_http_pause(call, get_dataset);
     } else if (err == FC_OK) {

@@ -77,14 +77,12 @@ enum fc_err fc_dsp_look_into(const struct fc_dsp_look *look, const struct fc_has
     enum fc_err err = fc_dsp_offer_read(entry->key, participant, content, &offer, outcome);
     offer.entries = &entries;
     offer.services = look->services;
-    offer.known = look->known;
     offer.reason = look->reason;
     if (err == FC_OK && *outcome == FC_DSP_DATASET) {
         if (look->query && !fc_dsp_query_matches(look->query, &offer)) {
             *outcome = FC_DSP_OTHER;
         } else {
-            err = fc_dsp_dataset_write(&offer, content, look->default_policy, look->root, out,
-                                       outcome);
+            err = fc_dsp_dataset_write(&offer, look->default_policy, look->root, out, outcome);
         }
     }
     fc_dsp_offer_finish(&offer);

@@ -3,7 +3,6 @@
 #ifndef FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 #define FC_NODE_HTTP_DSP_ENTRY_DATASET_H
 
-#include "node/formats/dsp/context_cache.h"
 #include "node/http/dsp/query.h"
 #include "store/replica/replica.h"
 
@@ -11,7 +10,6 @@ struct fc_dsp_look {
     struct fc_replica *replica;
     const struct fc_dsp_query *query; /* a filter it must match, or NULL */
     struct fc_span default_policy;
-    struct fc_dsp_known *known;
     struct fc_dsp_services *services; /* collects services, or NULL */
     bool root;
     char *reason; /* FC_DSP_REASON_BYTES, or NULL: why it is not a dataset */

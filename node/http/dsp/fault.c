@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/withheld.h"
 #include "node/formats/dsp/dataset.h"
-#include "node/formats/input/statement.h"
+#include "node/formats/dsp/message.h"
 
 static void write_reason(struct fc_json *json, const char *type, const char *reason)
 {
@@ -56,8 +56,7 @@ static void refuse_process(struct fc_http_call *call, const char *type, const ch
     write_reason(json, type, reason);
     fc_json_text(json, "code", "BROKER");
     for (size_t i = 0; i < 2; i++) {
-        const char *pid =
-            err == FC_OK ? fc_json_as_text(fc_statement_get(message, names[i])) : NULL;
+        const char *pid = err == FC_OK ? fc_json_as_text(fc_dsp_member(message, names[i])) : NULL;
         fc_json_text(json, names[i], pid ? pid : "urn:fedcat:none");
     }
     fc_json_end(json);

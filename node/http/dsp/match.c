@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/http/dsp/policy_names.h"
 #include "node/http/dsp/query.h"
 #include "store/document/text.h"
 
@@ -104,34 +105,6 @@ static bool any_holds(const struct fc_dsp_criterion *criterion, char *const *val
 
 /* -- matching the document --------------------------------------------------------------------- */
 
-/* The document is parsed once, when the first criterion needs it. */
-struct said {
-    const struct fc_dsp_offer *offer;
-    bool read;
-    struct fc_statement statement;
-    struct fc_dsp_scratch scratch;
-    const struct fc_dsp_value *node; /* its subject; NULL: it cannot be parsed */
-};
-
-static const struct fc_dsp_value *node_of(struct said *said)
-{
-    if (!said->read) {
-        said->read = true;
-        bool fine = fc_statement_read(said->offer->content, &said->statement) == FC_OK;
-        const struct fc_json_value *main = fine ? fc_statement_main(&said->statement, NULL) : NULL;
-        said->node = main ? fc_dsp_meaning_read(&said->scratch, &said->statement, main) : NULL;
-    }
-    return said->node;
-}
-
-static void finish(struct said *said)
-{
-    if (said->read) {
-        fc_dsp_scratch_finish(&said->scratch);
-        fc_statement_finish(&said->statement);
-    }
-}
-
 static bool is_step(const char *way, const char *name)
 {
     size_t len = strcspn(way, "\n");
@@ -191,9 +164,21 @@ static bool participant_holds(const struct fc_dsp_criterion *criterion,
 static bool id_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_offer *offer)
 {
     char *key = (char *)fc_span_dup(offer->key);
-    bool same = any_holds(criterion, &key, 1) || any_holds(criterion, &offer->id, 1);
+    bool same = any_holds(criterion, &key, 1) || (offer->id && holds(criterion, offer->id, false));
     free(key);
     return same;
+}
+
+static bool license_holds(const struct fc_dsp_criterion *criterion,
+                          const struct fc_document *document)
+{
+    for (uint32_t i = 0; i < document->about.licenses.count; i++) {
+        const char *iri = document->about.licenses.items[i].iri;
+        if (iri && holds(criterion, iri, false)) {
+            return true;
+        }
+    }
+    return any_holds(criterion, &document->license, 1);
 }
 
 static bool field_holds(const struct fc_dsp_criterion *criterion, const struct fc_dsp_offer *offer)
@@ -230,8 +215,7 @@ static bool field_holds(const struct fc_dsp_criterion *criterion, const struct f
         value = document->country;
         break;
     case FC_DSP_LICENSE:
-        value = document->license;
-        break;
+        return license_holds(criterion, document);
     case FC_DSP_LANGUAGE:
         value = document->language;
         break;
@@ -257,17 +241,22 @@ static bool is_turned(const struct fc_dsp_criterion *criterion)
 
 bool fc_dsp_query_matches(const struct fc_dsp_query *query, const struct fc_dsp_offer *offer)
 {
-    struct said said = {.offer = offer, .scratch.known = offer->known};
+    const struct fc_document *document = &offer->document;
+    struct fc_dsp_scratch scratch = {0};
+    const struct fc_dsp_value *tree = NULL; /* built when the first criterion needs it */
     bool matches = true;
     for (size_t i = 0; i < query->count && matches; i++) {
         const struct fc_dsp_criterion *criterion = &query->criteria[i];
         bool found = field_holds(criterion, offer);
-        if (!found && criterion->way && node_of(&said)) {
-            found = value_holds(criterion, said.node, criterion->way);
+        if (!found && criterion->way) {
+            tree = tree ? tree
+                        : fc_dsp_frame(&scratch, &document->statements, document->about.node,
+                                       FC_DSP_FRAME_ALWAYS);
+            found = tree && value_holds(criterion, tree, criterion->way);
         }
         matches = found != is_turned(criterion);
     }
-    finish(&said);
+    fc_dsp_scratch_finish(&scratch);
     return matches;
 }
 
@@ -346,17 +335,13 @@ static bool is_only_said(const struct fc_dsp_criterion *criterion)
 
 bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content)
 {
-    /* Signs of Base64, of escapes, and of a context whose terms differ from their IRIs. */
-    static const char *const hidden[] = {"eyJ", "\\u", "DCAT-AP"};
     for (size_t i = 0; i < query->count; i++) {
         const struct fc_dsp_criterion *criterion = &query->criteria[i];
         if (is_only_said(criterion) &&
             !(may_have_way(criterion, content) && may_have_value(criterion, content))) {
-            bool plain = true;
-            for (size_t k = 0; plain && k < sizeof hidden / sizeof hidden[0]; k++) {
-                plain = !has(content, hidden[k], strlen(hidden[k]));
-            }
-            return !plain;
+            /* Base64, escapes and remote contexts can hide names and values. */
+            return has(content, "eyJ", 3) || has(content, "\\u", 2) ||
+                   fc_dsp_has_foreign_context(content);
         }
     }
     return true;

@@ -2,17 +2,16 @@
 
 #include <string.h>
 
+#include "node/formats/dsp/message.h"
 #include "node/formats/dsp/upstream.h"
-#include "node/formats/input/statement.h"
 #include "node/http/dsp/scan.h"
 #include "node/http/server/http.h"
 #include "node/os/clock.h"
-#include "store/document/rules.h"
 
 /* A value's string, or the id that it references. */
 static const char *text_of(const struct fc_json_value *value)
 {
-    value = fc_statement_at(value, 0);
+    value = fc_dsp_item(value, 0);
     const char *text = fc_json_as_text(value);
     text = text ? text : fc_json_get_text(value, "@id");
     return text ? text : fc_json_get_text(value, "@value");
@@ -29,13 +28,18 @@ static struct fc_span publisher_of(struct fc_replica *replica, const struct fc_h
     return fc_span_begins(url, fc_span_str("did:")) ? url : fc_span(NULL, 0);
 }
 
+static const char *stated_participant(const struct fc_document *document)
+{
+    return fc_stmt_text(fc_stmt_values_named(document->about.node, "participantId"));
+}
+
 /* The participant id that the document gives for connectors, else its provider's. DIDs are
  * preferred, because connectors identify each other by them. */
 static struct fc_span participant_of(const struct fc_json_value *dataset,
                                      const struct fc_document *document, struct fc_span publisher)
 {
-    const struct fc_json_value *offer = fc_statement_at(fc_json_get(dataset, "hasPolicy"), 0);
-    const char *said = text_of(fc_statement_get(dataset, "participantId"));
+    const struct fc_json_value *offer = fc_dsp_item(fc_json_get(dataset, "hasPolicy"), 0);
+    const char *said = stated_participant(document);
     const char *names[] = {text_of(fc_json_get(offer, "assigner")), document->provider,
                            document->issuer};
     for (size_t i = 0; i < 3 && !said; i++) {
@@ -71,23 +75,12 @@ static const char *first_endpoint(const struct fc_json_value *dataset)
     return endpoint;
 }
 
-static const char *fact_of(const struct fc_document *document, int field)
-{
-    for (uint32_t i = 0; i < document->fact_count; i++) {
-        if (document->facts[i].field == field) {
-            return document->facts[i].text;
-        }
-    }
-    return NULL;
-}
-
 /* Whether the dataset came from a connector: only connectors name participants this way or use
  * offer ids that are not IRIs. */
 static bool is_connectors(const struct fc_json_value *dataset, const struct fc_document *document)
 {
-    const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")),
-                            fact_of(document, FC_FACT_OFFER_ID)};
-    bool is = fc_statement_get(dataset, "participantId");
+    const char *offers[] = {text_of(fc_json_get(dataset, "hasPolicy")), document->about.offer_id};
+    bool is = stated_participant(document) != NULL;
     for (size_t i = 0; i < 2; i++) {
         is = is || (offers[i] && !fc_dsp_upstream_is_key(offers[i]));
     }
@@ -98,7 +91,7 @@ static bool is_connectors(const struct fc_json_value *dataset, const struct fc_d
 static const char *connector_of(const struct fc_json_value *dataset,
                                 const struct fc_document *document)
 {
-    const char *endpoint = first_endpoint(dataset), *said = fact_of(document, FC_FACT_CONNECTOR);
+    const char *endpoint = first_endpoint(dataset), *said = document->about.connector;
     return !endpoint ? NULL : said ? said : is_connectors(dataset, document) ? endpoint : NULL;
 }
 
@@ -137,10 +130,8 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, struct fc_replica *re
                                const struct fc_hash *participant, const struct fc_entry *entry,
                                struct fc_buf *out)
 {
-    struct fc_dsp_known known = {.folder = fc_interop_contexts(interop)};
     struct fc_dsp_sharing sharing = {.index = fc_interop_policy_index(interop),
                                      .replica = replica,
-                                     .known = &known,
                                      .until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US};
     struct fc_buf content = {0}, text = {0};
     struct fc_json_value *dataset = NULL;
@@ -155,7 +146,6 @@ enum fc_err fc_dsp_negotiation(struct fc_interop *interop, struct fc_replica *re
     if (err == FC_OK) {
         err = write(dataset, &document, publisher_of(replica, participant), out);
     }
-    fc_dsp_known_finish(&known);
     fc_document_finish(&document);
     fc_json_free(dataset);
     fc_buf_finish(&content);

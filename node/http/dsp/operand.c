@@ -9,8 +9,6 @@
 
 #define DSPACE "https://w3id.org/dspace/2025/1/"
 
-enum { PREFIX_BYTES_MAX = 32 };
-
 /* When the document is checked as well as the index: never, for full IRIs only, or always (where
  * connectors expect it). */
 enum said { NEVER, IN_FULL, ALWAYS };
@@ -82,14 +80,11 @@ static bool is_keyword(struct fc_span step)
 /* Appends a property's full IRI. False: the name is not an IRI and has no known prefix. */
 static bool add_property(struct fc_span name, struct fc_buf *way)
 {
-    char prefix[PREFIX_BYTES_MAX + 1] = "";
     const uint8_t *colon = memchr(name.data, ':', name.len);
     size_t len = colon ? (size_t)(colon - name.data) : 0, start = way->len;
     const char *ns = colon ? NULL : FC_EDC;
-    if (len > 0 && len <= PREFIX_BYTES_MAX &&
-        !fc_span_begins(fc_span(colon, name.len - len), fc_span_str("://"))) {
-        memcpy(prefix, name.data, len);
-        ns = fc_dsp_vocabulary_prefix(prefix);
+    if (len > 0 && !fc_span_begins(fc_span(colon, name.len - len), fc_span_str("://"))) {
+        ns = fc_dsp_vocabulary_prefix((const char *)name.data, len);
     }
     fc_buf_put(way, fc_span_str(ns ? ns : ""));
     fc_buf_put(way, ns && colon ? fc_span(colon + 1, name.len - len - 1) : name);

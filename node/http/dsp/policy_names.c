@@ -108,6 +108,8 @@ static void read_policies(struct reading *r)
                 if (next_byte(r) == '"') {
                     hand_on(r, read_text(r));
                 }
+            } else if (objects == 0 && !memchr(text.data, ' ', text.len)) { /* a reference */
+                hand_on(r, text);
             }
             continue;
         }
@@ -160,11 +162,101 @@ static bool find_member(struct reading *r, const char *end)
     return false;
 }
 
+/* Whether the context at a URL is known to name its terms after their IRIs. */
+static bool is_familiar(struct fc_span url)
+{
+    static const char *const parts[] = {
+        "://www.w3.org/",        "://w3id.org/catenax/", "://w3id.org/dspace/",
+        "://w3id.org/edc/",      "://w3id.org/gaia-x/",  "://w3id.org/security/",
+        "://w3id.org/tractusx/", ".gaia-x.eu/",          "://schema.org"};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (has(url, parts[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Scans a context, or an array of them, for an unfamiliar URL. */
+static bool names_foreign_context(struct reading *r)
+{
+    int objects = 0, lists = 0;
+    do {
+        uint8_t byte = next_byte(r);
+        if (byte == '"') {
+            struct fc_span text = read_text(r);
+            if (objects == 0 && !is_familiar(text)) {
+                return true;
+            }
+            continue;
+        }
+        objects += (byte == '{') - (byte == '}');
+        lists += (byte == '[') - (byte == ']');
+        r->at += r->at < r->text.len;
+    } while (lists > 0 && r->at < r->text.len);
+    return false;
+}
+
+bool fc_dsp_has_foreign_context(struct fc_span document)
+{
+    struct reading r = {.text = document};
+    bool foreign = false;
+    while (!foreign && find_member(&r, "\"@context\"")) {
+        foreign = names_foreign_context(&r);
+    }
+    return foreign || has(document, "\"@import\"");
+}
+
+/* Whether a string that ends like this occurs as a value, as it does where a term is defined. */
+static bool has_value(struct fc_span document, const char *end, bool (*excused)(struct fc_span))
+{
+    struct reading r = {.text = document};
+    size_t len = strlen(end);
+    const uint8_t *found;
+    while ((found = memmem(document.data + r.at, document.len - r.at, end, len))) {
+        size_t start = (size_t)(found - document.data);
+        r.at = start + len;
+        if (next_byte(&r) != ':' && !excused(fc_span(document.data, start))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool ends_with(struct fc_span text, const char *end)
+{
+    size_t len = strlen(end);
+    return text.len >= len && memcmp(text.data + text.len - len, end, len) == 0;
+}
+
+/* `before` precedes "olicy": only the names of properties count, not classes or ids. */
+static bool is_no_property(struct fc_span before)
+{
+    return !ends_with(before, "hasP") && !ends_with(before, "serviceP") && !ends_with(before, ":p");
+}
+
+/* `before` precedes the value "@id": type coercion and the usual aliases are harmless. */
+static bool is_usual_id(struct fc_span before)
+{
+    while (before.len > 0 && memchr(": \t\r\n", before.data[before.len - 1], 5)) {
+        before.len--;
+    }
+    return ends_with(before, "\"@type\"") || ends_with(before, "\"id\"") ||
+           ends_with(before, "\"uid\"");
+}
+
+/* Whether a context may give other names to policies or to "@id", or make ids into keys. */
+static bool has_aliases(struct fc_span document)
+{
+    return has_value(document, "olicy\"", is_no_property) ||
+           has_value(document, "\"@id\"", is_usual_id) || fc_dsp_has_foreign_context(document);
+}
+
 /* An import writes policies next to the dataset, with their upstream ids as uid. */
 bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form), void *ctx)
 {
     struct reading r = {.text = document, .each = each, .ctx = ctx};
-    if (is_wrapped(document)) {
+    if (is_wrapped(document) || has_aliases(document)) {
         return false;
     }
     while (!r.hidden && find_member(&r, "olicy\"")) { /* hasPolicy, servicePolicy, policy */

@@ -11,8 +11,12 @@ enum { FC_POLICY_FORMS = 2 };
 void fc_policy_forms(struct fc_span id, uint64_t forms[FC_POLICY_FORMS]);
 
 /* Calls back with a form of each policy id in the document, and possibly of ids nested in a policy.
- * False: Base64 or escapes may hide ids, so the document must be parsed. */
+ * False: Base64, escapes or aliases may hide ids, so the document must be parsed. */
 FC_MUST_USE bool fc_policy_names(struct fc_span document, void (*each)(void *ctx, uint64_t form),
                                  void *ctx);
+
+/* Whether a document names a remote context whose terms may differ from the ends of their IRIs, so
+ * that a search of its bytes proves nothing. */
+bool fc_dsp_has_foreign_context(struct fc_span document);
 
 #endif

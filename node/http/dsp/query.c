@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/formats/dsp/message.h"
 #include "store/base/list.h"
 #include "store/document/text.h"
 
@@ -105,9 +106,8 @@ static enum fc_err add_right(struct reading *r, struct fc_dsp_criterion *criteri
 static enum fc_err read_right(struct reading *r, struct fc_dsp_criterion *criterion,
                               const struct fc_json_value *right)
 {
-    bool alone = fc_statement_count(right) == 1;
-    const struct fc_json_value *list =
-        fc_json_get(alone ? fc_statement_at(right, 0) : NULL, "@list");
+    bool alone = fc_dsp_item_count(right) == 1;
+    const struct fc_json_value *list = fc_json_get(alone ? fc_dsp_item(right, 0) : NULL, "@list");
     bool many = criterion->op == FC_DSP_IN || criterion->op == FC_DSP_NOT_IN;
     right = list ? list : right;
     if (!right) {
@@ -122,8 +122,8 @@ static enum fc_err read_right(struct reading *r, struct fc_dsp_criterion *criter
         return err;
     }
     enum fc_err err = FC_OK;
-    for (size_t i = 0; err == FC_OK && i < fc_statement_count(right); i++) { /* one stands alone */
-        err = add_right(r, criterion, fc_statement_at(right, i));
+    for (size_t i = 0; err == FC_OK && i < fc_dsp_item_count(right); i++) { /* one stands alone */
+        err = add_right(r, criterion, fc_dsp_item(right, i));
     }
     return err;
 }
@@ -152,7 +152,7 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
 static enum fc_err check_type(struct reading *r, const struct fc_json_value *object,
                               const char *type)
 {
-    if (fc_json_get(object, "@type") && !fc_statement_is(object, type)) {
+    if (fc_json_get(object, "@type") && !fc_dsp_has_type(object, type)) {
         return refuse(r, "@type must be %s", type);
     }
     return FC_OK;
@@ -192,8 +192,8 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
     }
     struct fc_dsp_criterion *criterion = &query->criteria[query->count++];
     *criterion = (struct fc_dsp_criterion){.op = FC_DSP_EQUAL};
-    const char *left = fc_json_as_text(plain(fc_statement_get(object, "operandLeft")));
-    const char *text = fc_json_as_text(plain(fc_statement_get(object, "operator")));
+    const char *left = fc_json_as_text(plain(fc_dsp_member(object, "operandLeft")));
+    const char *text = fc_json_as_text(plain(fc_dsp_member(object, "operator")));
     if (!left || !text) {
         return refuse(r, "a criterion must have operandLeft, operator and operandRight");
     }
@@ -209,13 +209,13 @@ static enum fc_err read_criterion(struct reading *r, const struct fc_json_value 
     if (!found) {
         return refuse(r, "operator \"%.40s\" is not supported", text);
     }
-    return read_right(r, criterion, fc_statement_get(object, "operandRight"));
+    return read_right(r, criterion, fc_dsp_member(object, "operandRight"));
 }
 
 static enum fc_err read_number(struct reading *r, const struct fc_json_value *spec,
                                const char *name, uint64_t min, uint64_t max, uint64_t *out)
 {
-    const struct fc_json_value *value = plain(fc_statement_get(spec, name));
+    const struct fc_json_value *value = plain(fc_dsp_member(spec, name));
     enum fc_json_kind kind = fc_json_kind(value);
     if (kind == FC_JSON_NONE || kind == FC_JSON_NULL) {
         return FC_OK;
@@ -235,7 +235,7 @@ static enum fc_err read_order(struct reading *r, const struct fc_json_value *spe
 {
     static const char *const names[] = {"sortField", "sortOrder"};
     for (size_t i = 0; i < 2; i++) {
-        const struct fc_json_value *value = plain(fc_statement_get(spec, names[i]));
+        const struct fc_json_value *value = plain(fc_dsp_member(spec, names[i]));
         enum fc_json_kind kind = fc_json_kind(value);
         const char *text = fc_json_as_text(value);
         bool order = i == 1 && text && strcmp(text, "ASC") != 0 && strcmp(text, "DESC") != 0;
@@ -264,10 +264,10 @@ static enum fc_err read_spec(struct reading *r, const struct fc_json_value *spec
     if (err == FC_OK) {
         err = read_order(r, spec);
     }
-    const struct fc_json_value *list = fc_statement_get(spec, "filterExpression");
+    const struct fc_json_value *list = fc_dsp_member(spec, "filterExpression");
     list = fc_json_kind(list) == FC_JSON_NULL ? NULL : list;
-    for (size_t i = 0; err == FC_OK && i < fc_statement_count(list); i++) {
-        err = read_criterion(r, fc_statement_at(list, i));
+    for (size_t i = 0; err == FC_OK && i < fc_dsp_item_count(list); i++) {
+        err = read_criterion(r, fc_dsp_item(list, i));
     }
     return err;
 }
@@ -302,10 +302,10 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
         kind != FC_JSON_OBJECT) {
         return refuse(&r, "filter must be a QuerySpec, alone or in an array");
     }
-    if (fc_statement_count(filter) > 1) {
+    if (fc_dsp_item_count(filter) > 1) {
         return refuse(&r, "filter must contain only one QuerySpec");
     }
-    const struct fc_json_value *spec = fc_statement_at(filter, 0);
+    const struct fc_json_value *spec = fc_dsp_item(filter, 0);
     if (spec && kind != FC_JSON_NULL) {
         err = fc_json_dump(spec, &out->filter);
         if (err == FC_OK && out->filter.len > FC_DSP_FILTER_BYTES_MAX) {
@@ -325,8 +325,8 @@ enum fc_err fc_dsp_query_read(const struct fc_json_value *filter, struct fc_dsp_
 static bool has_context(const struct fc_json_value *message)
 {
     const struct fc_json_value *context = fc_json_get(message, "@context");
-    for (size_t i = 0; i < fc_statement_count(context); i++) {
-        const char *text = fc_json_as_text(fc_statement_at(context, i));
+    for (size_t i = 0; i < fc_dsp_item_count(context); i++) {
+        const char *text = fc_json_as_text(fc_dsp_item(context, i));
         if (text && strcmp(text, "https://w3id.org/dspace/2025/1/context.jsonld") == 0) {
             return true;
         }
@@ -353,7 +353,7 @@ enum fc_err fc_dsp_message_read(struct fc_span body, struct fc_dsp_query *out, c
     } else if (!has_context(message)) {
         err = refuse(&r, "@context must include https://w3id.org/dspace/2025/1/context.jsonld");
     } else {
-        err = fc_dsp_query_read(fc_statement_get(message, "filter"), out, fault, fault_bytes);
+        err = fc_dsp_query_read(fc_dsp_member(message, "filter"), out, fault, fault_bytes);
     }
     fc_json_free(message);
     return err;

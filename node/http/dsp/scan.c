@@ -14,7 +14,6 @@ void fc_dsp_scan_finish(struct fc_dsp_scan *scan)
     fc_dsp_query_finish(&scan->query);
     fc_dsp_candidates_finish(&scan->candidates);
     fc_dsp_services_finish(&scan->services);
-    fc_dsp_known_finish(&scan->known);
     fc_buf_finish(&scan->items);
     fc_buf_finish(&scan->content);
 }
@@ -44,7 +43,6 @@ static enum fc_err step(void *ctx, const struct fc_entry *entry)
     const struct fc_dsp_look look = {.replica = scan->replica,
                                      .query = &scan->query,
                                      .default_policy = scan->default_policy,
-                                     .known = &scan->known,
                                      .services = emits ? &scan->services : NULL,
                                      .shares = emits ? fc_dsp_shares : NULL,
                                      .ctx = &scan->sharing};
@@ -149,7 +147,6 @@ enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_replica *replica
     enum fc_err err = FC_OK;
     scan->replica = scan->sharing.replica = replica;
     scan->until_us = scan->sharing.until_us = until_us;
-    scan->sharing.known = &scan->known;
     scan->sharing.err = FC_OK;
     if (!scan->asked && !scan->every_entry && !only_id(&scan->query)) {
         err = fc_dsp_candidates_find(replica, &scan->query, &scan->candidates);
@@ -172,10 +169,8 @@ enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing, const struct fc_ha
                               struct fc_buf *out)
 {
     enum fc_dsp_outcome outcome;
-    const struct fc_dsp_look look = {.replica = sharing->replica,
-                                     .known = sharing->known,
-                                     .shares = fc_dsp_shares,
-                                     .ctx = sharing};
+    const struct fc_dsp_look look = {
+        .replica = sharing->replica, .shares = fc_dsp_shares, .ctx = sharing};
     enum fc_err err = fc_dsp_look_at(&look, participant, entry, content, out, &outcome);
     err = err == FC_OK ? sharing->err : err;
     return err == FC_OK && outcome != FC_DSP_DATASET ? FC_E_MISSING : err;
@@ -238,7 +233,6 @@ static enum fc_err look_in(void *ctx, const struct fc_hash *participant,
     const struct fc_dsp_look look = {.replica = finding->replica,
                                      .query = finding->query,
                                      .default_policy = finding->default_policy,
-                                     .known = finding->sharing->known,
                                      .root = true,
                                      .reason = finding->reason,
                                      .shares = fc_dsp_shares,

@@ -4,7 +4,6 @@
 #define FC_NODE_HTTP_DSP_SCAN_H
 
 #include "node/control/rpc/withheld.h"
-#include "node/formats/dsp/context_cache.h"
 #include "node/http/dsp/candidates.h"
 #include "node/http/dsp/sharing.h"
 #include "store/replica/replica.h"
@@ -13,7 +12,6 @@ struct fc_dsp_scan {
     /* what is looked for: set before the first slice */
     struct fc_dsp_query query;
     struct fc_span default_policy;
-    struct fc_dsp_known known;     /* contexts from elsewhere */
     struct fc_dsp_sharing sharing; /* its index, and whether it waits */
     uint64_t limit, skip;
     bool every_entry;           /* without asking the index: the same answers, later */
@@ -46,7 +44,7 @@ FC_MUST_USE enum fc_err fc_dsp_scan_run(struct fc_dsp_scan *scan, struct fc_repl
 void fc_dsp_scan_finish(struct fc_dsp_scan *scan);
 
 /* The dataset that an entry is by itself, without the operator's policy, and the entry's content.
- * `sharing` has the replica that is asked, and contexts from elsewhere. FC_E_MISSING: it is none;
+ * `sharing` has the replica that is asked. FC_E_MISSING: it is none;
  * FC_E_AGAIN: it waits; store errors. */
 FC_MUST_USE enum fc_err fc_dsp_dataset_of(struct fc_dsp_sharing *sharing,
                                           const struct fc_hash *participant,

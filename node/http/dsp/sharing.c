@@ -46,10 +46,8 @@ static enum fc_err note_policies(void *ctx, struct fc_name_index *index,
 {
     const struct fc_dsp_sharing *sharing = ctx;
     struct noting noting = {.index = index, .entry = entry};
-    const struct fc_dsp_look look = {.replica = sharing->replica,
-                                     .known = sharing->known,
-                                     .shares = note_policy,
-                                     .ctx = &noting};
+    const struct fc_dsp_look look = {
+        .replica = sharing->replica, .shares = note_policy, .ctx = &noting};
     struct fc_buf dataset = {0};
     enum fc_dsp_outcome outcome;
     enum fc_err err = FC_OK;
@@ -81,10 +79,8 @@ static enum fc_err look_again(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
     struct seeking *seeking = ctx;
-    const struct fc_dsp_look look = {.replica = seeking->sharing->replica,
-                                     .known = seeking->sharing->known,
-                                     .shares = compare_policy,
-                                     .ctx = seeking};
+    const struct fc_dsp_look look = {
+        .replica = seeking->sharing->replica, .shares = compare_policy, .ctx = seeking};
     struct fc_buf content = {0}, dataset = {0};
     enum fc_dsp_outcome outcome;
     seeking->has = false;

@@ -5,13 +5,11 @@
 #ifndef FC_NODE_HTTP_DSP_SHARING_H
 #define FC_NODE_HTTP_DSP_SHARING_H
 
-#include "node/formats/dsp/context_cache.h"
 #include "node/http/interop/name_index.h"
 
 struct fc_dsp_sharing {
     struct fc_name_index *index; /* fc_interop_policy_index; NULL: no detection */
     struct fc_replica *replica;
-    struct fc_dsp_known *known;
     uint64_t until_us; /* monotonic deadline for updating the index */
     bool waits;        /* wait for a complete index; else use it as it is */
 

@@ -2,7 +2,6 @@
 #include <stdlib.h>
 
 #include "node/control/rpc/signature.h"
-#include "node/formats/input/statement.h"
 #include "node/http/xfsc/xfsc.h"
 #include "store/base/date.h"
 #include "store/description/document.h"
@@ -101,22 +100,9 @@ static bool read_asked(struct fc_http_call *call, const char *name, char **out)
     return *out != NULL;
 }
 
-static bool is_presentation(struct fc_span content)
-{
-    struct fc_statement statement;
-    bool found = false;
-    if (fc_statement_read(content, &statement) == FC_OK) {
-        for (size_t i = 0; i < statement.count && !found; i++) {
-            found = fc_statement_is(statement.nodes[i], "VerifiablePresentation") ||
-                    fc_statement_is(statement.nodes[i], "EnvelopedVerifiablePresentation");
-        }
-    }
-    fc_statement_finish(&statement);
-    return found;
-}
-
 /* False: it asks for what is not done here, and has been answered. */
-static bool read_flags(struct fc_http_call *call, struct flags *flags)
+static bool read_flags(struct fc_http_call *call, const struct fc_document *document,
+                       struct flags *flags)
 {
     struct fc_span text;
     if (!fc_xfsc_query_bool(call, "verifySemantics", &flags->semantics) ||
@@ -141,7 +127,7 @@ static bool read_flags(struct fc_http_call *call, struct flags *flags)
                        "verifyVCSignature=false.");
         return false;
     }
-    if (flags->vc != flags->vp && is_presentation(fc_http_body(call))) {
+    if (flags->vc != flags->vp && document->statements.presentation) {
         fc_xfsc_refuse(
             call, 400, "client_error",
             "The signatures of a presentation and of its credentials are checked together: "
@@ -243,7 +229,7 @@ static void verify(struct fc_http_call *call, struct fc_replica *replica,
     struct flags flags = {.vc = true, .vp = true};
     struct findings findings = {.issuer = document->issuer};
     struct fc_span text;
-    if (read_flags(call, &flags)) {
+    if (read_flags(call, document, &flags)) {
         findings.checked = flags.vc;
         findings.semantics_waived = fc_http_query(call, "verifySemantics", &text);
         if (document->valid_from) {

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/input/statement.h"
+#include "node/formats/dsp/message.h"
 #include "node/ingest/protocols/dsp_to_dcat.h"
 #include "node/ingest/protocols/harvesters.h"
 #include "node/ingest/protocols/offer_ids.h"
@@ -112,13 +112,13 @@ static enum fc_source_lack without(const char *url)
  * the array. */
 static const struct fc_json_value *versions_in(const struct fc_json_value *answer)
 {
-    return fc_json_kind(answer) == FC_JSON_OBJECT ? fc_statement_get(answer, "protocolVersions")
+    return fc_json_kind(answer) == FC_JSON_OBJECT ? fc_dsp_member(answer, "protocolVersions")
                                                   : NULL;
 }
 
 static const char *text_in(const struct fc_json_value *object, const char *name)
 {
-    return fc_json_as_text(fc_statement_get(object, name));
+    return fc_json_as_text(fc_dsp_member(object, name));
 }
 
 static bool is(const struct fc_source_page *page)
@@ -143,8 +143,8 @@ static bool is_version(const char *name, const char *known)
 static const struct version *choose(const struct fc_json_value *list, const char **path)
 {
     for (size_t i = 0; i < VERSIONS; i++)
-        for (size_t k = 0; k < fc_statement_count(list); k++) {
-            const struct fc_json_value *one = fc_statement_at(list, k);
+        for (size_t k = 0; k < fc_dsp_item_count(list); k++) {
+            const struct fc_json_value *one = fc_dsp_item(list, k);
             const char *name = text_in(one, "version"), *binding = text_in(one, "binding");
             *path = text_in(one, "path");
             if (name && *path && is_version(name, versions[i].name) &&
@@ -233,13 +233,13 @@ static void lead_by_link(const struct fc_source_page *page, const struct place *
 static void lead_by_offset(const struct fc_source_page *page, const struct fc_json_value *answer,
                            const struct place *place, const struct fc_source_leads *leads)
 {
-    const struct fc_json_value *datasets = fc_statement_get(answer, "dataset");
-    size_t count = fc_statement_count(datasets);
-    size_t all = count + fc_statement_count(fc_statement_get(answer, "catalog"));
+    const struct fc_json_value *datasets = fc_dsp_member(answer, "dataset");
+    size_t count = fc_dsp_item_count(datasets);
+    size_t all = count + fc_dsp_item_count(fc_dsp_member(answer, "catalog"));
     struct place next = *place;
     if (count == 0 || all % PAGE != 0)
         return;
-    mark(fc_statement_at(datasets, count - 1), next.last);
+    mark(fc_dsp_item(datasets, count - 1), next.last);
     next.offset += all;
     if (strcmp(next.last, place->last) != 0)
         lead_to(leads, page->url, place->address, &next);
@@ -248,14 +248,13 @@ static void lead_by_offset(const struct fc_source_page *page, const struct fc_js
 /* The endpoint of a nested catalogue that has no content of its own. */
 static const char *elsewhere(const struct fc_json_value *catalogue)
 {
-    const struct fc_json_value *service =
-        fc_statement_at(fc_statement_get(catalogue, "service"), 0);
+    const struct fc_json_value *service = fc_dsp_item(fc_dsp_member(catalogue, "service"), 0);
     const struct fc_json_value *distribution =
-        fc_statement_at(fc_statement_get(catalogue, "distribution"), 0);
+        fc_dsp_item(fc_dsp_member(catalogue, "distribution"), 0);
     const char *endpoint = fc_offered_endpoint(service);
-    if (fc_statement_get(catalogue, "dataset") || fc_statement_get(catalogue, "catalog"))
+    if (fc_dsp_member(catalogue, "dataset") || fc_dsp_member(catalogue, "catalog"))
         return NULL;
-    service = fc_statement_at(fc_statement_get(distribution, "accessService"), 0);
+    service = fc_dsp_item(fc_dsp_member(distribution, "accessService"), 0);
     return endpoint ? endpoint : fc_offered_endpoint(service);
 }
 
@@ -264,12 +263,12 @@ static const char *elsewhere(const struct fc_json_value *catalogue)
 static size_t lead_inside(const struct fc_source_page *page, const struct fc_json_value *answer,
                           const struct place *place, const struct fc_source_leads *leads)
 {
-    const struct fc_json_value *list = fc_statement_get(answer, "catalog");
+    const struct fc_json_value *list = fc_dsp_member(answer, "catalog");
     const struct place next = {.version = place->version, .depth = place->depth + 1};
     size_t room = place->depth < DEPTH_MAX ? ELSEWHERE_MAX : 0, found = 0;
-    for (size_t i = 0; i < fc_statement_count(list); i++) {
+    for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
         char address[FC_FETCH_URL_BYTES];
-        const char *endpoint = elsewhere(fc_statement_at(list, i));
+        const char *endpoint = elsewhere(fc_dsp_item(list, i));
         size_t len = endpoint ? strlen(endpoint) : 0;
         while (len > 0 && endpoint[len - 1] == '/')
             len--;

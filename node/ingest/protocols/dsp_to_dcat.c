@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/formats/dsp/message.h"
 #include "node/formats/dsp/upstream.h"
 #include "node/formats/dsp/vocabulary.h"
-#include "node/formats/input/statement.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/jsonld.h"
@@ -36,7 +36,7 @@ const char *fc_offered_endpoint(const struct fc_json_value *service)
 {
     static const char *const names[] = {"endpointURL", "endpointUrl"};
     for (size_t i = 0; i < 2; i++) {
-        const struct fc_json_value *value = fc_statement_get(service, names[i]);
+        const struct fc_json_value *value = fc_dsp_member(service, names[i]);
         const char *text = fc_json_as_text(value);
         text = text ? text : fc_json_get_text(value, "@value");
         text = text ? text : fc_json_get_text(value, "@id");
@@ -130,8 +130,8 @@ static const struct fc_json_value *find_service(const struct reading *r, const c
 {
     for (const struct part *part = r->part; part; part = part->outer) {
         const struct fc_json_value *list = fc_json_get(part->node, FC_DCAT "service");
-        for (size_t i = 0; i < fc_statement_count(list); i++) {
-            const struct fc_json_value *service = fc_statement_at(list, i);
+        for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
+            const struct fc_json_value *service = fc_dsp_item(list, i);
             const char *own = fc_json_get_text(service, "@id");
             if (own && strcmp(own, id) == 0)
                 return service;
@@ -213,7 +213,7 @@ static void put_participant(struct reading *r, struct fc_json *json,
 {
     const struct fc_json_value *who = r->part->participant;
     const char *id = fc_json_get_text(who, "@id");
-    if (!who || fc_statement_get(node, "participantId"))
+    if (!who || fc_dsp_member(node, "participantId"))
         return;
     put_value(r, json, participant_id, who, THING);
     if (id && fc_iri_ok(id) && !fc_json_get(node, FC_DCT "publisher"))
@@ -265,8 +265,7 @@ size_t fc_offered_connector(const char *address)
 /* A nested catalogue may specify its own connector. */
 static struct fc_span connector_of(const struct fc_json_value *node, const struct part *outer)
 {
-    const char *address =
-        fc_offered_endpoint(fc_statement_at(fc_json_get(node, FC_DCAT "service"), 0));
+    const char *address = fc_offered_endpoint(fc_dsp_item(fc_json_get(node, FC_DCAT "service"), 0));
     return address && fc_iri_ok(address) ? fc_span(address, fc_offered_connector(address))
                                          : outer->connector;
 }
@@ -276,10 +275,10 @@ static void read_catalogue(struct reading *r, const struct part *part);
 static void read_inner(struct reading *r, const struct part *outer, const char *property)
 {
     const struct fc_json_value *list = fc_json_get(outer->node, property);
-    for (size_t i = 0; i < fc_statement_count(list); i++) {
-        const struct fc_json_value *node = fc_statement_at(list, i);
-        if (fc_statement_is(node, "Catalog")) {
-            const struct fc_json_value *who = fc_statement_get(node, "participantId");
+    for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
+        const struct fc_json_value *node = fc_dsp_item(list, i);
+        if (fc_dsp_has_type(node, "Catalog")) {
+            const struct fc_json_value *who = fc_dsp_member(node, "participantId");
             const struct part part = {outer, node, who ? who : outer->participant,
                                       connector_of(node, outer)};
             read_catalogue(r, &part);
@@ -366,12 +365,12 @@ enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, co
     catalogue->odds.file = name;
     if (r.err == FC_OK)
         r.err = expand(catalogue, answer, &value, fault, fault_bytes);
-    if (r.err == FC_OK && !fc_statement_is(value, "Catalog")) {
+    if (r.err == FC_OK && !fc_dsp_has_type(value, "Catalog")) {
         snprintf(fault, fault_bytes, "the response is not a Dataspace Protocol catalogue");
         r.err = FC_E_FORMAT;
     }
     if (r.err == FC_OK) {
-        const struct part part = {NULL, value, fc_statement_get(value, "participantId"),
+        const struct part part = {NULL, value, fc_dsp_member(value, "participantId"),
                                   fc_span_str(connector)};
         read_catalogue(&r, &part);
     }

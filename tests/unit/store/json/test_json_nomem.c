@@ -7,9 +7,8 @@
 
 #include <cmocka.h>
 
-#include "node/formats/input/statement.h"
-#include "store/json/base64.h"
 #include "store/json/jcs.h"
+#include "store/json/json.h"
 #include "tests/support/nomem.h"
 
 static const char text[] = "{\"b\":[1,2.5,\"x\\ny\"],\"a\":{\"id\":\"u:1\",\"type\":\"T\"},"
@@ -33,29 +32,10 @@ static enum fc_err built(struct fc_buf *out)
     return err;
 }
 
-static enum fc_err of_a_token(struct fc_buf *out)
-{
-    struct fc_buf token = {0};
-    struct fc_statement statement = {.count = 0};
-    fc_buf_append(&token, "e30.", 4);
-    fc_base64url_encode(fc_span_str(text), &token);
-    fc_buf_append(&token, ".e30", 4);
-    enum fc_err err = fc_buf_check(&token);
-    if (err == FC_OK) {
-        err = fc_statement_read(fc_buf_span(&token), &statement);
-        if (err == FC_OK) {
-            err = fc_json_dump(fc_statement_main(&statement, NULL), out);
-        }
-        fc_statement_finish(&statement);
-    }
-    fc_buf_finish(&token);
-    return err;
-}
-
 static void every_allocation(void **state)
 {
     (void)state;
-    static enum fc_err (*const ways[])(struct fc_buf * out) = {canonical, built, of_a_token};
+    static enum fc_err (*const ways[])(struct fc_buf * out) = {canonical, built};
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
         struct fc_buf whole = {0};
         assert_int_equal(ways[i](&whole), FC_OK);

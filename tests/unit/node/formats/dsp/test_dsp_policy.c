@@ -33,8 +33,7 @@ static const char *dataset_of(const char *content)
                                 &outcome));
     assert_int_equal(outcome, FC_DSP_DATASET);
     offer.reason = reason;
-    assert_ok(
-        fc_dsp_dataset_write(&offer, fc_span_str(content), fc_span_str(""), false, &out, &outcome));
+    assert_ok(fc_dsp_dataset_write(&offer, fc_span_str(""), false, &out, &outcome));
     assert_true(outcome == FC_DSP_DATASET || outcome == FC_DSP_FOREIGN);
     fc_buf_append(&out, "", 1);
     fc_dsp_offer_finish(&offer);
@@ -83,7 +82,7 @@ static void test_words(void **state)
     expect(DATASET(PREFIXES, LIMIT("\"ex:Level\"", "{\"@id\":\"odrl:eq\"}",
                                    ",\"rightOperand\":[\"gold\"],\"odrl:unit\":\"ex:u\"")),
            "\"leftOperand\":\"https://ex.example/#Level\",\"operator\":\"eq\",\"rightOperand\":"
-           "[\"gold\"],\"" ODRL "unit\":\"ex:u\"");
+           "\"gold\",\"" ODRL "unit\":\"ex:u\"");
     expect(DATASET("[" W3C ",{\"@vocab\":\"https://v.example/\"}]",
                    LIMIT("\"Level\"", "\"lt\"", ",\"rightOperand\":5")),
            "\"leftOperand\":\"https://v.example/Level\",\"operator\":\"lt\","
@@ -94,6 +93,8 @@ static void test_words(void **state)
                    "\"odrl:operator\":\"eq\",\"odrl:rightOperand\":{\"@value\":\"ex:b\"}}}}"),
            "{\"action\":\"use\",\"constraint\":[{\"leftOperand\":\"https://ex.example/#a\","
            "\"operator\":\"eq\",\"rightOperand\":\"ex:b\"}]}");
+    expect(DATASET(W3C, LIMIT("\"media\"", "\"isAnyOf\"", ",\"rightOperand\":\"print\"")),
+           "\"rightOperand\":[\"print\"]");
     /* none is asked for: a document without any context is read as one that has ODRL's */
     expect(DATASET("null", LIMIT("\"count\"", "\"lteq\"", ",\"rightOperand\":\"1\"")),
            "\"leftOperand\":\"" ODRL "count\"");
@@ -108,13 +109,17 @@ static void test_contexts(void **state)
     expect(
         DATASET("{\"@import\":" W3C "," EX "}", LIMIT("\"ex:a\"", "\"eq\"", ",\"rightOperand\":1")),
         "\"leftOperand\":\"https://ex.example/#a\"");
-    expect(DATASET("[{" EX "},null]", RULE(",\"ex:a\":1")), "\"ex:a\" is not a valid property IRI");
-    expect(DATASET("{\"a\":\"b\",\"b\":\"a\"}", RULE(",\"a\":1")), "[{\"action\":\"use\"}]");
+    expect(DATASET("[{" EX "},null]", RULE(",\"ex:a\":1")), "\"a\" is not defined");
+    expect(DATASET("{\"a\":\"b\",\"b\":\"a\"}", RULE(",\"a\":1")), "\"a\" is not defined");
     /* a type's own context holds for the node that has it, and none within */
     expect(DATASET("[" W3C ",{" EX
                    ",\"T\":{\"@id\":\"ex:T\",\"@context\":{\"level\":\"ex:level\"}}}]",
                    "{\"@type\":[\"Offer\",\"T\"],\"level\":3,\"permission\":{\"action\":\"use\","
                    "\"level\":4}}"),
+           "\"level\" is not defined by any context");
+    expect(DATASET("[" W3C ",{" EX
+                   ",\"T\":{\"@id\":\"ex:T\",\"@context\":{\"level\":\"ex:level\"}}}]",
+                   "{\"@type\":[\"Offer\",\"T\"],\"level\":3,\"permission\":{\"action\":\"use\"}}"),
            "\"https://ex.example/#level\":3,\"permission\":[{\"action\":\"use\"}]");
     expect(DATASET("{\"@base\":\"https://x.example/a/\"}",
                    "{\"@id\":\"../o\",\"permission\":{\"action\":\"use\"}}"),
@@ -130,8 +135,8 @@ static void test_identifiers(void **state)
            "\"hasPolicy\":[{\"@id\":\"offer 1\"");
     expect(DATASET(PREFIXES, "{\"@id\":\"ex:1\",\"odrl:permission\":{\"odrl:action\":\"use\"}}"),
            "\"hasPolicy\":[{\"@id\":\"https://ex.example/#1\"");
-    /* one that is made follows from the policy alone, and is what it always was */
-    expect(DATASET(W3C, RULE("")), "\"@id\":\"urn:fedcat:offer:1d98289a9b3a33347668f9652a2159d6\"");
+    /* one that is made follows from the statements of the policy alone */
+    expect(DATASET(W3C, RULE("")), "\"@id\":\"urn:fedcat:offer:3d34cf860b71fa8be9e8d26a0cf8b15b\"");
     expect(DATASET(W3C, "{\"@id\":\"_:b1\",\"permission\":{\"action\":\"use\"}}"),
            "\"@id\":\"urn:fedcat:offer:");
 }
@@ -184,11 +189,10 @@ static void test_what_is_left_out(void **state)
          "\"cx-policy:Level\" begins with a prefix that the document does not define"},
         {LIMIT("\"Catalog\"", "\"eq\"", ",\"rightOperand\":1"),
          "would be read as a different term"},
-        {RULE(",\"constraint\":{\"andSequence\":[]}"), "andSequence"},
+        {RULE(",\"constraint\":{\"andSequence\":[{\"leftOperand\":\"count\"}]}"), "andSequence"},
         {RULE(",\"constraint\":{\"and\":[],\"or\":[]}"), "it has an invalid constraint"},
-        {LIMIT("\"count\"", "\"eq\"", ",\"rightOperand\":{\"@value\":[1]}"),
-         "not a string, number"},
-        {RULE(",\"foo:bar\":1"), "\"foo:bar\" is not a valid property IRI"},
+        {RULE(",\"constraints\":{\"leftOperand\":\"count\"}"), "\"constraints\" is not defined"},
+        {RULE(",\"foo:bar\":1"), "\"bar\" is not defined"},
         {RULE(",\"constraint\":{\"leftOperand\":\"count\",\"operator\":\"eq\",\"rightOperand\":"
               "{\"@value\":\"1\",\"@type\":\"http://x.example/%zz\"}}"),
          "which is not an IRI"},
@@ -219,7 +223,8 @@ static void test_strange_contexts(void **state)
     expect(DATASET(STRANGE, LIMIT("\"gx:Level\"", "\"eq\"", ",\"rightOperand\":\"Gold\"")),
            "\"leftOperand\":\"https://w3id.org/gaia-x/2511#Level\"");
     /* ... of a dataset's own properties those are left out */
-    expect("{\"@context\":" STRANGE ",\"@id\":\"urn:d\",\"@type\":\"dcat:Dataset\",\"level\":3,"
+    expect("{\"@context\":\"https://strange.example/"
+           "c\",\"@id\":\"urn:d\",\"@type\":\"dcat:Dataset\",\"level\":3,"
            "\"dct:type\":{\"@id\":\"dct:Service\"},\"hasPolicy\":" RULE(
                "") ","
                    "\"distribution\":{\"format\":\"CSV\",\"accessURL\":\"https://x.example/\"}}",
@@ -255,7 +260,7 @@ static void test_much_by_little(void **state)
     fc_buf_append(&text, head, strlen(head));
     for (int i = 0; i < 22; i++) {
         const char *node = JOINED(",{\"@id\":\"_:", id, "\",\"permission\":[{\"@id\":\"_:", next,
-                                  "\"},{\"@id\":\"_:", next, "\"}],\"action\":\"use\"}");
+                                  "\"}],\"duty\":[{\"@id\":\"_:", next, "\"}],\"action\":\"use\"}");
         fc_buf_append(&text, node, strlen(node));
         id[1]++;
         next[1]++;
@@ -274,10 +279,10 @@ static void test_depth(void **state)
 #define BOTH(c)    "{\"and\":[{\"and\":[{\"and\":[{\"and\":[" c "]}]}]}]}"
 #define ONE(right) "{\"leftOperand\":\"count\",\"operator\":\"eq\",\"rightOperand\":" right "}"
     expect(BEFORE(PREFIXES) RULE("") ",\"ex:a\":" DEEP("1") ",\"ex:b\":" DEEP(IN(IN("1"))) AFTER,
-           "]}]}]}]}]}]},\"urn:fedcat:propertyLeftOut\":[\"https://ex.example/#b: it is nested too "
+           ":1}}}}}},\"urn:fedcat:propertyLeftOut\":[\"https://ex.example/#b: it is nested too "
            "deeply to be written (the limit is 16 levels)\"]}");
     expect(DATASET(W3C, RULE(",\"constraint\":" BOTH(ONE("[{\"@id\":\"urn:x\"}]")))),
-           "\"rightOperand\":[{\"@id\":\"urn:x\"}]");
+           "\"rightOperand\":{\"@id\":\"urn:x\"}");
     expect(DATASET(W3C, RULE(",\"duty\":{\"action\":\"inform\",\"constraint\":" BOTH(
                             ONE("[{\"@id\":\"urn:x\"}]")) "}")),
            "nested too deeply");

@@ -46,15 +46,13 @@ static void ids_end_keys(void **state)
 
 static void a_document_says_by_what_it_is_known(void **state)
 {
-    char *id;
+    struct fc_document read;
     (void)state;
-    assert_int_equal(fc_dsp_upstream_id(fc_span_str(document), fc_span_str(KEY), &id), FC_OK);
-    assert_string_equal(id, "my asset");
-    free(id);
-    assert_int_equal(fc_dsp_upstream_id(fc_span_str(document), fc_span_str("urn:x"), &id), FC_OK);
-    assert_null(id);
-    assert_int_equal(fc_dsp_upstream_id(fc_span_str("odrl:uid"), fc_span_str(KEY), &id), FC_OK);
-    assert_null(id);
+    assert_int_equal(fc_document_read(fc_span_str(document), &read, NULL), FC_OK);
+    assert_string_equal(fc_dsp_upstream_id(read.about.node, fc_span_str(KEY)), "my asset");
+    assert_null(fc_dsp_upstream_id(read.about.node, fc_span_str("urn:x")));
+    assert_null(fc_dsp_upstream_id(NULL, fc_span_str(KEY)));
+    fc_document_finish(&read);
 }
 
 /* Word for word what its connector would say of it. */
@@ -75,9 +73,7 @@ static void it_is_offered_under_its_own_ids(void **state)
     assert_int_equal(
         fc_dsp_offer_read(fc_span_str(KEY), &participant, fc_span_str(document), &offer, &outcome),
         FC_OK);
-    assert_int_equal(
-        fc_dsp_dataset_write(&offer, fc_span_str(document), fc_span("", 0), false, &out, &outcome),
-        FC_OK);
+    assert_int_equal(fc_dsp_dataset_write(&offer, fc_span("", 0), false, &out, &outcome), FC_OK);
     assert_string_equal(reason, "");
     assert_int_equal(outcome, FC_DSP_DATASET);
     fc_buf_append(&out, "", 1);

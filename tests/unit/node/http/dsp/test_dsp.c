@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/formats/dsp/context_cache.h"
 #include "node/http/dsp/token.h"
 
 #define assert_ok(expression) assert_int_equal((expression), FC_OK)
@@ -37,8 +36,7 @@ static enum fc_dsp_outcome dataset_of(const char *key, const char *content,
     assert_ok(
         fc_dsp_offer_read(fc_span_str(key), &participant, fc_span_str(content), &offer, &outcome));
     if (outcome == FC_DSP_DATASET) {
-        assert_ok(fc_dsp_dataset_write(&offer, fc_span_str(content), fc_span_str(default_policy),
-                                       false, &out, &outcome));
+        assert_ok(fc_dsp_dataset_write(&offer, fc_span_str(default_policy), false, &out, &outcome));
     }
     assert_true(outcome == FC_DSP_DATASET || out.len == 0);
     *text = (char *)fc_span_dup(fc_buf_span(&out));
@@ -145,7 +143,8 @@ static void test_others_in_the_document(void **state)
     struct fc_buf content = {0};
     fc_buf_append(&content, before, sizeof before - 1);
     for (int i = 0; i < FC_DSP_VALUES_MAX; i++) {
-        fc_buf_append(&content, ",1", 2);
+        char item[16];
+        fc_buf_append(&content, item, (size_t)snprintf(item, sizeof item, ",%d", i + 1));
     }
     fc_buf_append(&content, "]}]}", 5);
     expect(
@@ -184,27 +183,8 @@ static void test_published_contexts(void **state)
         "{\"@context\":\"https://w3id.org/gaia-x/2511#\",\"@id\":\"https://x.example/1\",\"@type\":"
         "\"ServiceOffering\",\"keyword\":\"compute\",\"endpoint\":{\"endpointURL\":\"https://"
         "s.example/\"}" OFFER(USE) "}";
-    const struct fc_hash participant = {{1}};
-    struct fc_dsp_known known = {.folder = NULL};
-    struct fc_dsp_offer offer;
-    struct fc_buf out = {0};
-    enum fc_dsp_outcome outcome;
-    assert_ok(fc_dsp_offer_read(fc_span_str("https://x.example/1"), &participant,
-                                fc_span_str(content), &offer, &outcome));
-    for (int i = 0; i < 2; i++) {
-        fc_buf_clear(&out);
-        assert_ok(fc_dsp_dataset_write(&offer, fc_span_str(content), fc_span("", 0), false, &out,
-                                       &outcome));
-        fc_buf_append(&out, "", 1);
-        bool said =
-            strstr((char *)out.data, "\"https://w3id.org/gaia-x/2511#keyword\":\"compute\"");
-        assert_true(said == (i == 1));
-        offer.known = &known;
-    }
-    assert_int_equal(known.count, 1);
-    fc_dsp_known_finish(&known);
-    fc_dsp_offer_finish(&offer);
-    fc_buf_finish(&out);
+    expect(content, FC_DSP_DATASET,
+           (const char *[]){"\"https://w3id.org/gaia-x/2511#keyword\":\"compute\"", NULL});
 }
 
 static void test_what_is_left_out(void **state)

@@ -30,14 +30,13 @@ static void test_every_allocation(void **state)
     enum fc_err err = FC_E_NOMEM;
     assert_int_equal(fc_dsp_offer_read(fc_span_str("urn:d"), &participant, bytes, &offer, &outcome),
                      FC_OK);
-    assert_int_equal(fc_dsp_dataset_write(&offer, bytes, fc_span_str(""), true, &whole, &outcome),
-                     FC_OK);
+    assert_int_equal(fc_dsp_dataset_write(&offer, fc_span_str(""), true, &whole, &outcome), FC_OK);
     assert_int_equal(outcome, FC_DSP_DATASET);
     unsigned failures = 0;
     for (; err != FC_OK; failures++) {
         fc_buf_finish(&out);
         nomem_fail(failures);
-        err = fc_dsp_dataset_write(&offer, bytes, fc_span_str(""), true, &out, &outcome);
+        err = fc_dsp_dataset_write(&offer, fc_span_str(""), true, &out, &outcome);
         nomem_stop();
         assert_true(err == FC_OK || err == FC_E_NOMEM);
     }

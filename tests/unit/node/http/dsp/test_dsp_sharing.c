@@ -27,7 +27,6 @@ struct world {
     struct fc_test_party acme, other;
     struct fc_test_node node;
     struct fc_name_index *index;
-    struct fc_dsp_known known;
 };
 
 static int setup(void **state)
@@ -49,7 +48,6 @@ static int teardown(void **state)
 {
     struct world *world = *state;
     fc_name_index_destroy(world->index);
-    fc_dsp_known_finish(&world->known);
     fc_test_node_finish(&world->node);
     fc_test_party_finish(&world->acme);
     fc_test_party_finish(&world->other);
@@ -76,10 +74,8 @@ static const char *offer_of(struct world *world, const char *key)
 {
     static char ids[4][300];
     static unsigned next;
-    struct fc_dsp_sharing sharing = {.index = world->index,
-                                     .replica = world->node.replica,
-                                     .known = &world->known,
-                                     .until_us = UINT64_MAX};
+    struct fc_dsp_sharing sharing = {
+        .index = world->index, .replica = world->node.replica, .until_us = UINT64_MAX};
     char lack[FC_WITHHELD_BYTES], *id = ids[next++ % 4];
     struct fc_buf text = {0};
     struct fc_feed feed;

@@ -47,6 +47,10 @@ static void names_are_found(void **state)
         /* as a whole only the document's contexts say what these are */
         {"{\"hasPolicy\":{\"@id\":\"ex:7\"}}", "https://x.example/policies#7"},
         {"{\"hasPolicy\":{\"@id\":\"../7\"}}", "https://x.example/7"},
+        {"{\"hasPolicy\":[\"urn:x:p\"]}", "urn:x:p"},
+        {"{\"@context\":[\"http://www.w3.org/ns/odrl.jsonld\",{\"id\":\"@id\",\"a\":{\"@type\": "
+         "\"@id\"}}],\"hasPolicy\":{\"id\":\"urn:x:p\"}}",
+         "urn:x:p"},
         /* further on, and beside a signature */
         {"{\"policy\":\"none\",\"distribution\":{\"hasPolicy\":{\"@id\":\"urn:x:p\"}}}", "urn:x:p"},
         {"{\"proof\":{\"jws\":\"eyJhbGciOiJ9..c2ln\"},\"hasPolicy\":{\"id\":\"urn:x:p\"}}",
@@ -87,6 +91,10 @@ static void hidden_names_are_told(void **state)
         "{\"verifiableCredential\":[\"eyJhbGciOiJFZERTQSJ9.e30.c2ln\"]}",
         "{\"id\":\"data:application/vc+jwt,eyJhbGciOiJFZERTQSJ9.e30.c2ln\"}",
         "{\"hasPolicy\":{\"@id\":\"https:\\/\\/x.example\\/7\"}}",
+        "{\"@context\":{\"rules\":\"odrl:hasPolicy\"},\"rules\":{\"@id\":\"urn:x:p\"}}",
+        "{\"@context\":{\"key\":\"@id\"},\"hasPolicy\":{\"key\":\"urn:x:p\"}}",
+        "{\"@context\":{\"hasPolicy\":{\"@container\":\"@id\"}},\"hasPolicy\":{\"urn:x:p\":{}}}",
+        "{\"@context\":[{},\"https://x.example/terms\"],\"rules\":{\"@id\":\"urn:x:p\"}}",
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -1,0 +1,33 @@
+/* Framing: arranges an entry's statements as a tree below one node. Blank nodes, policies, rules,
+ * distributions and services are embedded wherever they occur, and other named nodes once.
+ *
+ * Inside a policy, ODRL's terms need no context. Any other undefined term there marks the policy
+ * as not understood, because dropping it could remove a restriction. */
+#ifndef FC_NODE_FORMATS_DSP_FRAME_H
+#define FC_NODE_FORMATS_DSP_FRAME_H
+
+#include "node/formats/dsp/scratch.h"
+#include "node/formats/dsp/tree.h"
+
+enum {
+    FC_DSP_VALUES_MAX = 16384,   /* in the subject's policies, and again in the rest of it */
+    FC_DSP_PROPERTIES_MAX = 512, /* per node */
+    FC_DSP_NESTING_MAX = 24,
+};
+enum fc_dsp_framing {
+    FC_DSP_FRAME_ONCE,   /* for writing */
+    FC_DSP_FRAME_ALWAYS, /* for following paths: named nodes are embedded at every reference */
+    FC_DSP_FRAME_PART, /* for writing one part of the subject: other named nodes stay references */
+    FC_DSP_FRAME_POLICY, /* the node is itself a policy */
+};
+
+/* The `unknown` of a value that is incomplete because of FC_DSP_VALUES_MAX. */
+extern const char fc_dsp_too_large[];
+
+/* The tree borrows from the statements and the scratch. NULL if `node` is, or when out of memory,
+ * which the scratch records. */
+struct fc_dsp_value *fc_dsp_frame(struct fc_dsp_scratch *scratch,
+                                  const struct fc_statements *statements,
+                                  const struct fc_stmt_node *node, enum fc_dsp_framing framing);
+
+#endif
