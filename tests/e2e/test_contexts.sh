@@ -50,10 +50,10 @@ says 1 'foaf:nick "Sonne"'
 printf '{"@context":"https://firma.example/names","@id":"https://firma.example/rain",
 "@type":"dcat:Dataset","erster":"Regen","zweiter":"Hagel"}' >rain.json
 names() { printf '{"@context":{"%s":"http://purl.org/dc/terms/title"}}' "$1" >contexts/firma.example/names; }
-named() { fc solo search --json "$1" | grep -q "\"name\": *\"$1\""; }
+named() { fc solo search --json "name:$1" | grep -F '"total":1,' | grep -qF "\"name\":{\"text\":\"$1\""; }
 names erster
 fc solo publish rain.json >/dev/null
-curl -fsS "$site/v1/search?q=Regen" | grep '"name": *"Regen"' && fail "the folder was read again"
+named Regen && fail "the folder was read again"
 stop solo
 start solo
 eventually 30 named Regen
