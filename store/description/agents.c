@@ -75,7 +75,7 @@ static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *n
     agent->url = urls.count > 0 ? *(const char **)urls.items : NULL;
 }
 
-/* The node that describes an agent. A reference may name its credential or a TM Forum role. */
+/* The node that describes an agent. A reference may name its credential . */
 static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_desc_object *object)
 {
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
@@ -85,8 +85,7 @@ static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_d
     if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME)) {
         return node;
     }
-    struct fc_desc_objects inner = fc_desc_all(
-        d, node, fc_desc_has(node, FC_PROP_ROLE) ? FC_PROP_VALUE : FC_PROP_CREDENTIAL_SUBJECT);
+    struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_CREDENTIAL_SUBJECT);
     return inner.count == 1 && inner.items[0].node && inner.items[0].node != d->main
                ? inner.items[0].node
                : node;
@@ -128,16 +127,19 @@ static struct fc_desc_agent first_agent(struct fc_describer *d, enum fc_property
     return agent;
 }
 
-/* Among TM Forum's related parties. */
-static struct fc_desc_agent seller(struct fc_describer *d)
+/* The party that offers it, among those of TM Forum and the attributions of GeoDCAT-AP. */
+static struct fc_desc_agent responsible_party(struct fc_describer *d)
 {
-    static const char *const roles[] = {"seller", "provider", "owner", "supplier", "vendor"};
+    static const char *const roles[] = {"seller",           "publisher",   "provider",
+                                        "resourceProvider", "owner",       "supplier",
+                                        "vendor",           "distributor", "custodian"};
     struct fc_desc_objects parties = fc_desc_all(d, d->main, FC_PROP_PARTY);
-    for (size_t k = 0; k < sizeof roles / sizeof roles[0]; k++) {
+    for (size_t k = 0; parties.count > 0 && k < sizeof roles / sizeof roles[0]; k++) {
         for (uint32_t i = 0; i < parties.count; i++) {
             const char *role = fc_desc_first(d, parties.items[i].node, FC_PROP_ROLE);
-            if (role && strcasecmp(role, roles[k]) == 0) {
-                return read_agent(d, &parties.items[i]);
+            if (role && strcasecmp(fc_iri_local(role), roles[k]) == 0) {
+                struct fc_desc_objects inner = fc_desc_all(d, parties.items[i].node, FC_PROP_VALUE);
+                return read_agent(d, inner.count > 0 ? inner.items : &parties.items[i]);
             }
         }
     }
@@ -212,7 +214,7 @@ void fc_describe_agents(struct fc_describer *d)
     about->contacts = all_agents(d, FC_PROP_CONTACT);
     about->provider = first_agent(d, FC_PROP_PROVIDER);
     if (!is_known(&about->provider)) {
-        about->provider = is_known(&about->publisher) ? about->publisher : seller(d);
+        about->provider = is_known(&about->publisher) ? about->publisher : responsible_party(d);
     }
     if (!is_known(&about->provider)) {
         about->provider = first_agent(d, FC_PROP_OWNER);

@@ -108,6 +108,32 @@ static struct fc_desc_values inherited_values(struct fc_describer *d, enum fc_pr
     return fc_desc_values_of(d, &values);
 }
 
+/* Statements of rights are often a licence or access rights, which have fields of their own. */
+static void describe_rights(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_values stated = inherited_values(d, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
+    struct fc_desc_list access = {0};
+    struct fc_desc_list others = {0};
+    for (uint32_t i = 0; i < stated.count; i++) {
+        struct fc_desc_value value = stated.items[i];
+        struct fc_span iri = fc_span_str(value.iri ? value.iri : "");
+        value.code = value.iri ? fc_code_find(FC_CODES_ACCESS, iri) : NULL;
+        const struct fc_code *license = value.iri ? fc_code_find(FC_CODES_LICENSE, iri) : NULL;
+        if (value.code) {
+            fc_desc_append(d, &access, &value, sizeof value);
+        } else if (!license || about->licenses.count != 1 ||
+                   about->licenses.items[0].code != license) {
+            fc_desc_append(d, &others, &value, sizeof value);
+        }
+    }
+    about->rights = fc_desc_values_of(d, &others);
+    about->access_rights = inherited_values(d, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
+    if (about->access_rights.count == 0) {
+        about->access_rights = fc_desc_values_of(d, &access);
+    }
+}
+
 static void describe_values(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
@@ -115,8 +141,7 @@ static void describe_values(struct fc_describer *d)
     about->identifiers = scalars(d, FC_PROP_IDENTIFIER);
     about->sources = scalars(d, FC_PROP_SOURCE);
     about->version = fc_desc_first(d, node, FC_PROP_VERSION);
-    about->access_rights = inherited_values(d, FC_PROP_ACCESS_RIGHTS, FC_CODES_ACCESS);
-    about->rights = inherited_values(d, FC_PROP_RIGHTS, FC_DESC_NO_CODES);
+    describe_rights(d);
     about->languages = inherited_values(d, FC_PROP_LANGUAGE, FC_CODES_LANGUAGE);
     about->legislation = inherited_values(d, FC_PROP_LEGISLATION, FC_CODES_LEGISLATION);
     about->themes = fc_desc_read_values(d, node, FC_PROP_THEME, FC_DESC_NO_CODES);
@@ -159,8 +184,19 @@ static const char *translated_from(struct fc_describer *d)
     return NULL;
 }
 
-/* A declared language, preferably one of the title. English is usually the translation, so it comes
- * last unless the languages are in order. Without a declared one, the language of the texts. */
+/* Of several languages in no order, which is the original: English is usually the translation, and
+ * a regional language usually accompanies an official language of the EU. */
+static unsigned likelihood(const char *code)
+{
+    static const char official[] =
+        "bg cs da de el es et fi fr ga hr hu it lt lv mt nl pl pt ro sk sl sv";
+    if (strcmp(code, "en") == 0) {
+        return 1;
+    }
+    return strlen(code) == 2 && strstr(official, code) ? 3 : 2;
+}
+
+/* A declared language, preferably one of the title. Without one, the language of the texts. */
 static const char *own_language(struct fc_describer *d)
 {
     const struct fc_description *about = d->about;
@@ -174,9 +210,9 @@ static const char *own_language(struct fc_describer *d)
     unsigned best_score = 0;
     for (uint32_t i = 0; stated.count > 0 && i < about->languages.count; i++) {
         const struct fc_code *code = about->languages.items[i].code;
-        unsigned score = code ? 1 + (2U * has_language(texts, code->code)) +
-                                    (ordered || strcmp(code->code, "en") != 0)
-                              : 0;
+        unsigned score =
+            code ? (4U * has_language(texts, code->code)) + (ordered ? 1 : likelihood(code->code))
+                 : 0;
         if (score > best_score) {
             best = code->code;
             best_score = score;

@@ -152,6 +152,9 @@ bool fc_desc_value(struct fc_describer *d, struct fc_desc_object *object, int li
                    struct fc_desc_value *out);
 void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
                         struct fc_desc_objects objects, int list);
+/* Only the values that are in the code list. */
+void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
+                       struct fc_desc_objects objects, int list);
 struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
                                           enum fc_property property, int list);
 struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node);

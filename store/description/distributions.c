@@ -64,6 +64,11 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *d,
     out.documentation = addresses(
         d, node, FC_PROPS(FC_PROP_DOCUMENTATION, FC_PROP_API_DESCRIPTION, FC_PROP_PAGE), true);
     out.formats = fc_desc_formats(d, node);
+    if (out.formats.count == 0) { /* a service names its protocol, such as WMS, as a standard */
+        struct fc_desc_list protocols = {0};
+        fc_desc_add_coded(d, &protocols, fc_desc_all(d, node, FC_PROP_STANDARD), FC_CODES_FORMAT);
+        out.formats = fc_desc_values_of(d, &protocols);
+    }
     out.licenses = fc_desc_licenses(d, node);
     out.conditions = fc_desc_conditions(d, node);
     out.bytes = parse_size(fc_desc_first(d, node, FC_PROP_SIZE));

@@ -117,6 +117,7 @@ static void add_contact(struct facts *facts)
     const struct fc_description *about = facts->d->about;
     struct fc_desc_agent first = {0};
     const char *name = NULL;
+    const char *page = NULL;
     for (uint32_t i = about->contacts.count; i-- > 0;) {
         const struct fc_desc_agent *contact = &about->contacts.items[i];
         const struct fc_desc_text *text = fc_desc_text_for(contact->names, NULL, about->language);
@@ -124,11 +125,12 @@ static void add_contact(struct facts *facts)
         first.email = contact->email ? contact->email : first.email;
         first.phone = contact->phone ? contact->phone : first.phone;
         first.url = contact->url ? contact->url : first.url;
+        page = fc_desc_is_web(contact->iri) ? contact->iri : page;
     }
     add(facts, FC_FACT_CONTACT, name);
     add(facts, FC_FACT_EMAIL, first.email);
     add(facts, FC_FACT_PHONE, first.phone);
-    add(facts, FC_FACT_CONTACT_URL, first.url);
+    add(facts, FC_FACT_CONTACT_URL, first.url ? first.url : page);
 }
 
 /* In the order of FC_FACT_TABLE. */

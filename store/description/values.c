@@ -44,6 +44,30 @@ static void read_inside(struct fc_describer *d, const struct fc_desc_node *node,
     }
 }
 
+/* The code of a frequency that is a duration of OWL-Time, as in Spain's NTI-RISP. */
+static const struct fc_code *duration_code(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    static const struct {
+        enum fc_property property;
+        const char *before, *after;
+    } units[] = {{FC_PROP_YEARS, "P", "Y"},
+                 {FC_PROP_MONTHS, "P", "M"},
+                 {FC_PROP_WEEKS, "P", "W"},
+                 {FC_PROP_DAYS, "P", "D"},
+                 {FC_PROP_HOURS, "PT", "H"}};
+    struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_VALUE);
+    node = inner.count > 0 && inner.items[0].node ? inner.items[0].node : node;
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
+        const char *count = fc_desc_first(d, node, units[i].property);
+        size_t whole = count ? strcspn(count, ".") : 0;
+        if (whole > 0 && count[0] != '0' && count[whole + strspn(count + whole, ".0")] == '\0') {
+            return find_code(FC_CODES_FREQUENCY, fc_desc_printf(d, "%s%.*s%s", units[i].before,
+                                                                (int)whole, count, units[i].after));
+        }
+    }
+    return NULL;
+}
+
 static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_object *object,
                                        const struct fc_desc_node *node, int list)
 {
@@ -51,6 +75,9 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
     value.code = find_code(list, value.iri);
     if (node && node != d->main) {
         read_inside(d, node, list, &value);
+    }
+    if (!value.code && list == FC_CODES_FREQUENCY) {
+        value.code = duration_code(d, node);
     }
     if (!value.iri && value.labels.count == 0) {
         const char *text = object->node ? fc_desc_id(object->node) : fc_desc_text(d, object);
@@ -127,6 +154,17 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct f
     return fc_desc_values_of(d, &values);
 }
 
+void fc_desc_add_coded(struct fc_describer *d, struct fc_desc_list *values,
+                       struct fc_desc_objects objects, int list)
+{
+    for (uint32_t i = 0; i < objects.count; i++) {
+        struct fc_desc_value value;
+        if (fc_desc_value(d, &objects.items[i], list, &value) && value.code) {
+            fc_desc_append(d, values, &value, sizeof value);
+        }
+    }
+}
+
 static bool has_code(const struct fc_desc_list *values)
 {
     const struct fc_desc_value *items = values->items;
@@ -159,13 +197,8 @@ struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_d
     struct fc_desc_list values = {0};
     add_preferred(d, &values, fc_desc_all(d, node, FC_PROP_LICENSE), FC_CODES_LICENSE);
     /* Dublin Core's elements have no licence property, and many portals follow them. */
-    struct fc_desc_objects rights =
-        values.count == 0 ? fc_desc_all(d, node, FC_PROP_RIGHTS) : (struct fc_desc_objects){0};
-    for (uint32_t i = 0; i < rights.count; i++) {
-        struct fc_desc_value value;
-        if (fc_desc_value(d, &rights.items[i], FC_CODES_LICENSE, &value) && value.code) {
-            fc_desc_append(d, &values, &value, sizeof value);
-        }
+    if (values.count == 0) {
+        fc_desc_add_coded(d, &values, fc_desc_all(d, node, FC_PROP_RIGHTS), FC_CODES_LICENSE);
     }
     return fc_desc_values_of(d, &values);
 }

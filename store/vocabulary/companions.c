@@ -96,6 +96,11 @@ const struct fc_vocabulary fc_vocabulary_locations = {
 static const struct fc_vocabulary_row time_properties[] = {
     {FC_PROP_START, "hasBeginning"},
     {FC_PROP_END, "hasEnd"},
+    {FC_PROP_YEARS, "years"},
+    {FC_PROP_MONTHS, "months"},
+    {FC_PROP_WEEKS, "weeks"},
+    {FC_PROP_DAYS, "days"},
+    {FC_PROP_HOURS, "hours"},
     {FC_PROP_INSTANT, "inXSDDateTimeStamp inXSDDateTime inXSDDate inXSDgYearMonth "
                       "inXSDgYear"},
     {0},
@@ -104,6 +109,18 @@ const struct fc_vocabulary fc_vocabulary_time = {
     .title = "OWL-Time",
     .namespaces = "//www.w3.org/2006/time#",
     .properties = time_properties,
+};
+
+static const struct fc_vocabulary_row provenance_properties[] = {
+    {FC_PROP_PARTY, "qualifiedAttribution"},
+    {FC_PROP_ROLE, "hadRole"},
+    {FC_PROP_VALUE, "agent"},
+    {0},
+};
+const struct fc_vocabulary fc_vocabulary_provenance = {
+    .title = "PROV-O",
+    .namespaces = "//www.w3.org/ns/prov#",
+    .properties = provenance_properties,
 };
 
 static const struct fc_vocabulary_row checksums_properties[] = {

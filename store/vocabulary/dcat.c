@@ -9,6 +9,7 @@ static const struct fc_vocabulary_row dcat_properties[] = {
     {FC_PROP_DISTRIBUTION, "distribution"},
     {FC_PROP_SERVICE, "service accessService"},
     {FC_PROP_SERVES, "servesDataset"},
+    {FC_PROP_ROLE, "hadRole"},
     {FC_PROP_ENDPOINT, "endpointURL"},
     {FC_PROP_DOCUMENTATION, "endpointDescription"},
     {FC_PROP_ACCESS_URL, "accessURL"},
@@ -23,9 +24,9 @@ static const struct fc_vocabulary_row dcat_properties[] = {
     {FC_PROP_IGNORED, "temporalResolution spatialResolutionInMeters compressFormat "
                       "packageFormat"},
     {FC_PROP_OTHER, "catalog dataset record resource themeTaxonomy qualifiedRelation "
-                    "hadRole inSeries seriesMember first last prev next hasVersion "
-                    "isVersionOf hasCurrentVersion previousVersion nextVersion "
-                    "inCatalog isDistributionOf"},
+                    "inSeries seriesMember first last prev next hasVersion isVersionOf "
+                    "hasCurrentVersion previousVersion nextVersion inCatalog "
+                    "isDistributionOf"},
     {0},
 };
 static const struct fc_vocabulary_row dcat_classes[] = {

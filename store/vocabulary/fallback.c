@@ -69,7 +69,7 @@ static const struct fc_vocabulary_row fallback_properties[] = {
                       "hostingLocation hostingCountry geoLocation"},
     {FC_PROP_LOCATION, "location locations"},
     {FC_PROP_PLACE, "spatial spatialCoverage areaServed serviceArea"},
-    {FC_PROP_GEOMETRY, "bbox geometry geom geo box coordinates"},
+    {FC_PROP_GEOMETRY, "bbox geometry geom geo box coordinates asWKT asGeoJSON asGML"},
     {FC_PROP_CENTROID, "centroid"},
     {FC_PROP_LATITUDE, "latitude"},
     {FC_PROP_LONGITUDE, "longitude"},

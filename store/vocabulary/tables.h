@@ -8,9 +8,10 @@
 #define FC_VOCABULARIES(X)                                                                         \
     X(simpl)                                                                                       \
     X(gaia_x)                                                                                      \
-    X(dcat) X(dcat_profiles) X(dublin_core) X(schema_org) X(croissant) X(credentials) X(tm_forum)  \
-        X(odrl) X(foaf) X(vcard) X(skos) X(rdf) X(adms) X(locations) X(time) X(checksums)          \
-            X(fallback)
+    X(dcat)                                                                                        \
+    X(dcat_profiles)                                                                               \
+    X(dublin_core) X(schema_org) X(croissant) X(credentials) X(tm_forum) X(odrl) X(foaf) X(vcard)  \
+        X(skos) X(rdf) X(adms) X(locations) X(time) X(provenance) X(checksums) X(fallback)
 
 #define FC_VOCABULARY_DECLARE(name) extern const struct fc_vocabulary fc_vocabulary_##name;
 FC_VOCABULARIES(FC_VOCABULARY_DECLARE)

@@ -84,6 +84,11 @@
     X(START, "start of a period")                                                                  \
     X(END, "end of a period")                                                                      \
     X(INSTANT, "date of an instant")                                                               \
+    X(YEARS, "years of a duration")                                                                \
+    X(MONTHS, "months of a duration")                                                              \
+    X(WEEKS, "weeks of a duration")                                                                \
+    X(DAYS, "days of a duration")                                                                  \
+    X(HOURS, "hours of a duration")                                                                \
     X(FREQUENCY, "update frequency")                                                               \
     X(ISSUED, "issued")                                                                            \
     X(RELEASED, "issued, if there is no such date")                                                \
