@@ -2,6 +2,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "node/http/dsp/policy_names.h"
 #include "node/http/dsp/query.h"
@@ -333,14 +334,46 @@ static bool is_only_said(const struct fc_dsp_criterion *criterion)
     return said;
 }
 
+static bool has_folded(struct fc_span content, const char *word, size_t len)
+{
+    int first = tolower((unsigned char)word[0]);
+    for (size_t i = 0; i + len <= content.len; i++) {
+        if ((content.data[i] | 0x20) == (first | 0x20) &&
+            strncasecmp((const char *)content.data + i, word, len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a title or description may match a pattern: every word of it must occur. */
+static bool may_have_pattern(const struct fc_dsp_criterion *criterion, struct fc_span content)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+    bool fold = criterion->op == FC_DSP_ILIKE;
+    if ((criterion->op != FC_DSP_LIKE && !fold) || criterion->right_count == 0 ||
+        (criterion->field != FC_DSP_NAME && criterion->field != FC_DSP_DESCRIPTION)) {
+        return true;
+    }
+    for (const char *at = criterion->rights[0]; *(at += strcspn(at, letters));) {
+        size_t len = strspn(at, letters);
+        if (!(fold ? has_folded(content, at, len) : has(content, at, len))) {
+            return has(content, "<", 1) || has(content, "&", 1); /* HTML can split a word */
+        }
+        at += len;
+    }
+    return true;
+}
+
 bool fc_dsp_query_may_match_bytes(const struct fc_dsp_query *query, struct fc_span content)
 {
     for (size_t i = 0; i < query->count; i++) {
         const struct fc_dsp_criterion *criterion = &query->criteria[i];
-        if (is_only_said(criterion) &&
-            !(may_have_way(criterion, content) && may_have_value(criterion, content))) {
-            /* Base64, escapes and remote contexts can hide names and values. */
-            return has(content, "eyJ", 3) || has(content, "\\u", 2) ||
+        if (is_only_said(criterion)
+                ? !(may_have_way(criterion, content) && may_have_value(criterion, content))
+                : !may_have_pattern(criterion, content)) {
+            /* Base64, escapes, UTF-16 and remote contexts can hide names and values. */
+            return has(content, "eyJ", 3) || has(content, "\\u", 2) || has(content, "", 1) ||
                    fc_dsp_has_foreign_context(content);
         }
     }

@@ -449,6 +449,22 @@ static void test_operators(void **state)
     assert_true(matches("country", "!=", "\"DE\""));
 }
 
+/* A pattern spares reading documents that lack its words, unless they could be hidden. */
+static void test_patterns_skip_documents(void **state)
+{
+    struct fc_dsp_query query;
+    (void)state;
+    assert_ok(read_filter("{\"filterExpression\":[{\"operandLeft\":\"name\",\"operator\":\"ilike\","
+                          "\"operandRight\":\"%river_ 2%\"}]}",
+                          &query));
+    assert_true(fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"RIVERS 20\"}")));
+    assert_false(fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"Rivers 3\"}")));
+    assert_true(
+        fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"<b>R</b>ivers 2\"}")));
+    assert_true(fc_dsp_query_may_match_bytes(&query, fc_span_str("{\"name\":\"\\u0052ivers 2\"}")));
+    fc_dsp_query_finish(&query);
+}
+
 static void test_expanded_json_ld(void **state)
 {
     (void)state;
@@ -620,6 +636,7 @@ int main(void)
         cmocka_unit_test(test_any_property),
         cmocka_unit_test(test_operators),
         cmocka_unit_test(test_a_published_type),
+        cmocka_unit_test(test_patterns_skip_documents),
         cmocka_unit_test(test_expanded_json_ld),
         cmocka_unit_test(test_refusals),
         cmocka_unit_test(test_bounds_of_queries),
