@@ -1,7 +1,7 @@
 /* Credential status entries, which locate an issuer's revocation list: W3C "Bitstring Status List
  * 1.0", section 2.1, and its draft "StatusList2021". Each entry becomes a fact such as "revocation
  * 94567 https://a.example/status/3 did:web:a.example": purpose, index, list and issuer. */
-#include "store/document/status.h"
+#include "store/description/status.h"
 #include "store/description/describer.h"
 #include "store/document/text.h"
 

@@ -1,5 +1,5 @@
 /* JSON for people's tools: what --json prints, and the small files people pass around. Documents of
- * the catalogue are read in store/document/document.c. */
+ * the catalogue are read in store/document/statements.c. */
 #ifndef FC_STORE_JSON_JSON_H
 #define FC_STORE_JSON_JSON_H
 

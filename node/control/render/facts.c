@@ -4,7 +4,7 @@
 
 #include "node/os/terminal.h"
 #include "store/base/limits.h"
-#include "store/document/rules.h"
+#include "store/description/document.h"
 
 static const struct {
     const char *name;

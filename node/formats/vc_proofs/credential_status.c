@@ -6,10 +6,11 @@
 
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/status_list.h"
-#include "store/document/rules.h"
-#include "store/document/status.h"
+#include "store/description/document.h"
+#include "store/description/status.h"
 
-/* -- status entries, as store/document/status.c writes them ------------------------------------ */
+/* -- status entries, as store/description/status.c writes them ------------------------------------
+ */
 
 struct place {
     bool suspension;

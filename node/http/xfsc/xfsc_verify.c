@@ -5,7 +5,7 @@
 #include "node/http/xfsc/xfsc.h"
 #include "store/base/date.h"
 #include "store/description/document.h"
-#include "store/document/status.h"
+#include "store/description/status.h"
 #include "store/document/text.h"
 
 enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */

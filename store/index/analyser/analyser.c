@@ -4,7 +4,7 @@
 #include "store/base/ascii.h"
 #include "store/base/quick_hash.h"
 #include "store/base/text.h"
-#include "store/document/rules.h"
+#include "store/description/document.h"
 #include "store/document/text.h"
 #include "store/index/analyser/analyser.h"
 #include "store/index/analyser/filter_terms.h"

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "store/document/rules.h"
+#include "store/description/document.h"
 #include "store/search/read/names.h"
 #include "store/text/domain.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "store/base/date.h"
-#include "store/document/rules.h"
+#include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/document/text.h"
 #include "store/search/read/card.h"

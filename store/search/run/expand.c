@@ -2,8 +2,8 @@
  * texts of its own language: English "gift" must not match German "Gift" (poison). */
 #include <string.h>
 
+#include "store/description/document.h"
 #include "store/document/country.h"
-#include "store/document/rules.h"
 #include "store/index/analyser/word_terms.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"

@@ -4,7 +4,7 @@
 #include "store/base/hash_table.h"
 #include "store/base/list.h"
 #include "store/base/quick_hash.h"
-#include "store/document/rules.h"
+#include "store/description/document.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/search/read/places.h"

@@ -1,7 +1,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "store/document/rules.h"
+#include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/search/read/members.h"
 #include "store/search/read/places.h"

@@ -1,6 +1,6 @@
-/* Limits of the facts about a document's credentialStatus entries (store/document/status.c). */
-#ifndef FC_STORE_DOCUMENT_STATUS_H
-#define FC_STORE_DOCUMENT_STATUS_H
+/* Limits of the facts about a document's credentialStatus entries (store/description/status.c). */
+#ifndef FC_STORE_DESCRIPTION_STATUS_H
+#define FC_STORE_DESCRIPTION_STATUS_H
 
 enum { FC_STATUS_ENTRIES_MAX = 128 }; /* in one document: two for each of 64 credentials */
 
