@@ -5,6 +5,7 @@
 
 #include "node/formats/dcat_export/say.h"
 #include "store/base/date.h"
+#include "store/base/percent.h"
 #include "store/document/contact.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
@@ -45,10 +46,37 @@ static bool is_iri(const char *text)
     return text && fc_iri_ok(text);
 }
 
-static void add_links(struct mapping *m, const char *s, const char *p, struct fc_desc_strings iris)
+static bool is_link(const char *text)
 {
-    for (uint32_t i = 0; i < iris.count; i++) {
-        add_node(m, s, p, is_iri(iris.items[i]) ? iris.items[i] : NULL);
+    return text && (strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0 ||
+                    fc_iri_ok(text));
+}
+
+/* The URLs of files often have spaces and other characters that an IRI must escape. */
+static void add_link(struct mapping *m, const char *s, const char *p, const char *url)
+{
+    struct fc_buf iri = {0};
+    if (!is_link(url) || m->err != FC_OK) {
+        return;
+    }
+    for (const char *at = url; *at;) {
+        size_t plain = strcspn(at, " \"<>\\^`{|}");
+        fc_buf_append(&iri, at, plain);
+        at += plain;
+        if (*at) {
+            fc_percent_encode(fc_span(at++, 1), &iri);
+        }
+    }
+    fc_buf_append(&iri, "", 1);
+    m->err = fc_buf_check(&iri);
+    add_node(m, s, p, (const char *)iri.data);
+    fc_buf_finish(&iri);
+}
+
+static void add_links(struct mapping *m, const char *s, const char *p, struct fc_desc_strings urls)
+{
+    for (uint32_t i = 0; i < urls.count; i++) {
+        add_link(m, s, p, urls.items[i]);
     }
 }
 
@@ -139,7 +167,7 @@ static void add_addresses(struct mapping *m, const char *s, const struct fc_desc
         }
         add_node(m, s, properties[1], uri);
     }
-    add_node(m, s, properties[2], is_iri(agent->url) ? agent->url : NULL);
+    add_link(m, s, properties[2], agent->url);
 }
 
 static void add_foaf_addresses(struct mapping *m, const char *s, const struct fc_desc_agent *agent)
@@ -209,6 +237,19 @@ static void add_coverage(struct mapping *m)
     }
 }
 
+/* DCAT-AP allows only IRIs as themes, so the others become keywords. */
+static void add_themes(struct mapping *m)
+{
+    for (uint32_t i = 0; i < m->about->themes.count; i++) {
+        const struct fc_desc_value *theme = &m->about->themes.items[i];
+        if (is_iri(theme->iri)) {
+            add_node(m, m->key, FC_DCAT "theme", theme->iri);
+        } else {
+            add_texts(m, m->key, FC_DCAT "keyword", theme->labels, NULL);
+        }
+    }
+}
+
 static void add_classification(struct mapping *m)
 {
     const struct fc_description *about = m->about;
@@ -216,7 +257,6 @@ static void add_classification(struct mapping *m)
         struct range range;
         struct fc_desc_values values;
     } lists[] = {
-        {{FC_DCAT "theme", SKOS "Concept", SKOS "prefLabel"}, about->themes},
         {{FC_DCT "language", FC_DCT "LinguisticSystem", RDFS_LABEL}, about->languages},
         {{FC_DCT "accrualPeriodicity", FC_DCT "Frequency", RDFS_LABEL}, about->frequencies},
         {{FC_DCT "accessRights", FC_DCT "RightsStatement", RDFS_LABEL}, about->access_rights},
@@ -237,7 +277,7 @@ static void add_classification(struct mapping *m)
 static bool has_link(struct fc_desc_strings iris)
 {
     uint32_t i = 0;
-    while (i < iris.count && !is_iri(iris.items[i])) {
+    while (i < iris.count && !is_link(iris.items[i])) {
         i++;
     }
     return i < iris.count;
@@ -249,8 +289,8 @@ static void add_access(struct mapping *m, const char *node, const struct fc_desc
     const char *url = fc_desc_distribution_url(file);
     if (has_link(file->access_urls)) {
         add_links(m, node, FC_DCAT "accessURL", file->access_urls);
-    } else if (is_iri(url)) {
-        add_node(m, node, FC_DCAT "accessURL", url);
+    } else if (is_link(url)) {
+        add_link(m, node, FC_DCAT "accessURL", url);
     } else {
         add_links(m, node, FC_DCAT "accessURL", m->about->homepages);
     }
@@ -324,6 +364,7 @@ static void add_resource(struct mapping *m)
     add_links(m, key, FC_DCT "source", about->sources);
     add_values(m, key, &license, dataset ? about->own_licenses : about->licenses);
     add_agents(m);
+    add_themes(m);
     add_classification(m);
     add_coverage(m);
     if (dataset) {

@@ -17,7 +17,7 @@
     "\"en\"}],\"description\":\"All paths\"," members "}"
 #define FILES                                                                                      \
     "\"distribution\":[{\"@id\":\"urn:x:sample\",\"contentUrl\":\"https://x.example/sample\","     \
-    "\"license\":\"CC0\"},{\"@id\":\"urn:x:all\",\"contentUrl\":\"https://x.example/all\","        \
+    "\"license\":\"CC0\"},{\"@id\":\"urn:x:all\",\"contentUrl\":\"https://x.example/a b\","        \
     "\"encodingFormat\":\"text/csv\",\"contentSize\":\"1024\"}]"
 
 /* The graph under DCAT-AP's rules, which must have nothing to remove. */
@@ -46,13 +46,14 @@ static void the_whole_description_is_exported(void **state)
 {
     static const char *const rows[][4] = {
         {KEY, FC_DCT "language", NULL, EU "language/CAT"},
+        {KEY, FC_DCAT "keyword", NULL, "Hiking"},
         {KEY, FC_DCT "modified", NULL, "2021-05-06"},
         {KEY, FC_DCT "publisher", FC_FOAF "name", "City"},
         {KEY, FC_DCT "creator", FC_FOAF "name", "Ada"},
         {KEY, FC_DCAT "contactPoint", FC_VCARD "hasEmail", "mailto:a@x.example"},
         {KEY, FC_DCT "temporal", FC_DCAT "endDate", "2020-06"},
         {KEY, FC_DCT "spatial", FC_DCAT "bbox", "POLYGON((4 50,6 50,6 52,4 52,4 50))"},
-        {"urn:x:all", FC_DCAT "downloadURL", NULL, "https://x.example/all"},
+        {"urn:x:all", FC_DCAT "downloadURL", NULL, "https://x.example/a%20b"},
         {"urn:x:all", FC_DCT "format", NULL, EU "file-type/CSV"},
         {"urn:x:all", FC_DCAT "byteSize", NULL, "1024"},
     };
@@ -61,7 +62,8 @@ static void the_whole_description_is_exported(void **state)
     const struct fc_rdf_term english = {
         .kind = FC_RDF_LITERAL, .text = fc_span_str("Paths"), .language = fc_span_str("en")};
     struct fc_rdf *rdf = exported(DATASET(
-        FILES ",\"inLanguage\":\"ca\",\"dateModified\":\"2021-05-06\",\"publisher\":{\"name\":"
+        FILES ",\"http://www.w3.org/ns/dcat#theme\":\"Hiking\","
+              "\"inLanguage\":\"ca\",\"dateModified\":\"2021-05-06\",\"publisher\":{\"name\":"
               "\"City\"},\"creator\":{\"name\":\"Ada\"},\"contactPoint\":{\"email\":"
               "\"a@x.example\"},\"temporalCoverage\":\"2019/2020-06\",\"spatialCoverage\":{\"geo\":"
               "{\"box\":\"50 4 52 6\"}}"));
