@@ -173,7 +173,9 @@ if(NOT FEDCAT_FUZZ)
         COMPILE_DEFINITIONS FC_DICTIONARY_1="${PROJECT_SOURCE_DIR}/store/base/dictionary_1.zdict")
     set_source_files_properties(${PROJECT_SOURCE_DIR}/store/index/thesaurus/concepts.c PROPERTIES
         COMPILE_DEFINITIONS "FC_CONCEPTS_TABLE=\"${PROJECT_BINARY_DIR}/store/concepts.table\";FC_CONCEPTS_HEADER=\"${PROJECT_BINARY_DIR}/store/concepts.table.h\"")
-    add_dependencies(test_reader_tsan fc_store) # which makes that table
+    set_source_files_properties(${PROJECT_SOURCE_DIR}/store/codes/codes.c PROPERTIES
+        COMPILE_DEFINITIONS FC_CODES_TABLE="${PROJECT_BINARY_DIR}/store/codes.table.h")
+    add_dependencies(test_reader_tsan fc_store) # which makes those tables
     target_compile_options(test_reader_tsan PRIVATE -fsanitize=thread -g)
     target_link_options(test_reader_tsan PRIVATE -fsanitize=thread)
     target_link_libraries(test_reader_tsan PRIVATE ${store_libraries} PkgConfig::CMOCKA)

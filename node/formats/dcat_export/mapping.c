@@ -117,7 +117,7 @@ static const char *add_child(struct mapping *m, const char *s, const char *p, co
                              const char *iri, struct blank *blank)
 {
     (void)snprintf(blank->label, sizeof blank->label, "_:mapped%u", m->blanks++);
-    const char *child = is_iri(iri) && strcmp(iri, m->key) != 0 ? iri : blank->label;
+    const char *child = iri && fc_iri_ok(iri) && strcmp(iri, m->key) != 0 ? iri : blank->label;
     add_node(m, s, p, child);
     add_node(m, child, FC_RDF_TYPE, type);
     return child;

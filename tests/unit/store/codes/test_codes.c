@@ -92,8 +92,9 @@ static void other_licences(void **state)
 static void formats(void **state)
 {
     static const char *const rows[] = {
-        "CSV|.csv|text/csv; charset=UTF-8|" EU "file-type/CSV|CSV file|Comma-separated values (CSV)"
-        "|https://www.iana.org/assignments/media-types/text/csv",
+        "CSV|.csv|text/csv; charset=UTF-8|CSV file|Comma-separated values (CSV)",
+        "CSV|http://publications.europa.eu/resource/authority/file-type/CSV",
+        "CSV|https://www.iana.org/assignments/media-types/text/csv",
         "JSON_LD|application/ld+json|jsonld",
         "RDF_XML|application/rdf+xml",
         "XLSX|application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
