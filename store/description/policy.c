@@ -5,15 +5,24 @@
 
 enum { NESTED_LEVELS = 4 }; /* of duties within duties, and of logical constraints */
 
+/* The Dataspace Protocol's examples write the operand "EU" as "_:EU". Generated labels of blank
+ * nodes have digits. */
+static const char *blank_name(const struct fc_desc_object *object)
+{
+    const char *label = NULL;
+    if (object->node && !object->node->source->properties) {
+        label = object->node->source->label;
+    } else if (object->text && strncmp(object->text, "_:", 2) == 0) {
+        label = object->text + 2;
+    }
+    return label && label[0] && !strpbrk(label, "0123456789") ? label : NULL;
+}
+
 /* The local name of "odrl:use" or "urn:iso:std:iso:3166:EU". Other texts are unchanged. */
 static const char *name_of(struct fc_describer *d, struct fc_desc_object *object)
 {
-    const char *text = fc_desc_scalar(d, object);
-    const struct fc_stmt_node *node = object->node ? object->node->source : NULL;
-    /* The Dataspace Protocol's examples write "_:EU". Generated labels have digits. */
-    if (!text && node && node->label && !node->properties && !strpbrk(node->label, "0123456789")) {
-        return node->label;
-    }
+    const char *text = blank_name(object);
+    text = text ? text : fc_desc_scalar(d, object);
     if (!text || !fc_iri_ok(text)) {
         return text;
     }

@@ -269,7 +269,7 @@ static const struct sample samples[] = {
      .country = "BE",
      .issuer = "did:web:wizard.lab.gaia-x.eu:development:api:credentials:*",
      .terms = "https://lab.gaia-x.eu/soterms.json",
-     .license = "EPL-2.0",
+     .license = "EPL-2.0, https://www.ovh.com/*", /* those of all its resources */
      .valid_from = "2023-10-02T08:41:30.703Z",
      .subjects = 10},
     {.path = "gaia-x/tagus/service-input.json",
@@ -543,7 +543,7 @@ static void bounds_are_kept(void **state)
     }
 }
 
-static void words_and_subjects_are_bounded(void **state)
+static void subjects_are_bounded_and_keywords_are_not(void **state)
 {
     struct fc_document document;
     char *text = malloc(64 * 1024), *to = text;
@@ -604,7 +604,7 @@ static void vocabularies_and_shapes_mean_the_same(void **state)
         check_field(ways[i], "name", document.name, "N");
         check_field(ways[i], "description", document.description, "D");
         check_field(ways[i], "provider", document.provider, "did:web:a.example");
-        assert_int_equal(document.keyword_count, i == 1 ? 1 : 2);
+        assert_int_equal(document.keyword_count, 2);
         assert_string_equal(document.keywords[0], "k");
         check_field(ways[i], "language", document.language, i == 3 ? "en" : NULL);
         fc_document_finish(&document);
@@ -837,13 +837,13 @@ static void texts_of_the_main_subject_come_first(void **state)
     } cases[] = {
         {"{\"id\":\"urn:vc\",\"name\":\"N\",\"description\":\"D\","
          "\"credentialSubject\":{\"id\":\"urn:s\",\"keyword\":\"k\"}}",
-         "0 N\n3 D\n1 k\n"},
+         "0 N\n1 k\n3 D\n"},
         {"{\"id\":\"urn:vc\",\"name\":\"N\",\"description\":\"D\","
          "\"credentialSubject\":{\"id\":\"urn:s\",\"name\":\"S\"}}",
-         "3 D\n0 S\n"},
+         "0 S\n3 D\n3 N\n"},
         {"{\"@graph\":[{\"@id\":\"urn:1\",\"@type\":\"dcat:Distribution\",\"title\":\"file\"},"
          "{\"@id\":\"urn:2\",\"@type\":\"dcat:Dataset\",\"title\":\"data\"}]}",
-         "0 data\n0 file\n"},
+         "0 data\n3 file\n"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -927,9 +927,9 @@ static void texts_of_all_subjects_are_read(void **state)
     char *json = malloc((size_t)SUBJECTS * 64), *to = json;
     (void)state;
     assert_non_null(json);
-    to += sprintf(to, "{\"id\":\"urn:vc\",\"credentialSubject\":[{\"name\":\"0\"}");
+    to += sprintf(to, "{\"id\":\"urn:vc\",\"credentialSubject\":[{\"name\":\"n0\"}");
     for (int i = 1; i < SUBJECTS; i++)
-        to += sprintf(to, ",{\"id\":\"urn:%d\",\"name\":\"%d\"}", i, i);
+        to += sprintf(to, ",{\"id\":\"urn:%d\",\"name\":\"n%d\"}", i, i);
     sprintf(to, "]}");
     assert_int_equal(fc_document_index(fc_span_str(json), &document, count_text, &texts), FC_OK);
     assert_int_equal(texts, SUBJECTS);
@@ -955,7 +955,7 @@ static void standards_are_no_labels(void **state)
     assert_string_equal(document.labels[1], "ISO 27001");
     fc_buf_append(&said, "", 1);
     assert_string_equal((const char *)said.data,
-                        "1 SC\n1 ISO 27001\n1 v3.1.0\n1 Straßennetz\n1 inspire\n"
+                        "1 SC\n1 ISO 27001\n1 Straßennetz\n1 inspire\n1 v3.1.0\n"
                         "1 OpenID Connect\n");
     fc_document_finish(&document);
     fc_buf_finish(&said);
@@ -998,7 +998,7 @@ int main(void)
         cmocka_unit_test(a_public_fault_has_a_place),
         cmocka_unit_test(a_fault_has_a_place),
         cmocka_unit_test(bounds_are_kept),
-        cmocka_unit_test(words_and_subjects_are_bounded),
+        cmocka_unit_test(subjects_are_bounded_and_keywords_are_not),
         cmocka_unit_test(vocabularies_and_shapes_mean_the_same),
         cmocka_unit_test(which_key_a_document_has),
         cmocka_unit_test(tokens_are_read_in_every_wrapping),

@@ -63,6 +63,8 @@ static uint32_t values_of(const struct fc_document *document, const struct field
 {
     const char *base = (const char *)document;
     *out = (const char *const *)(const void *)(base + field->offset);
+    if (field->count_offset && field->offset != offsetof(struct fc_document, subjects))
+        *out = *(const char *const *const *)(const void *)(base + field->offset);
     if (field->count_offset)
         return *(const uint32_t *)(const void *)(base + field->count_offset);
     return **out != NULL;
