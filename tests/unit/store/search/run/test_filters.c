@@ -114,7 +114,7 @@ static void licences_and_formats(void **state)
                                        "a",
                                        "Lizenz:\"CC BY 4.0\"",
                                        "a",
-                                       "license:" CC "licenses/by-nc/4.0/",
+                                       "license:https://creativecommons.org/licenses/by-nc/4.0/",
                                        "b",
                                        "license:http://c.example/terms",
                                        "c",
