@@ -270,10 +270,12 @@ void fc_describe_distributions(struct fc_describer *d)
     struct fc_desc_list licenses = {0};
     struct fc_desc_list formats = {0};
     list_distributions(d);
+    /* A catalogue only lists its services, so their licences are not its own. */
+    uint32_t count = d->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
     about->own_licenses = fc_desc_licenses(d, d->main);
     add_values(d, &licenses, about->own_licenses);
     add_values(d, &formats, fc_desc_formats(d, d->main));
-    for (uint32_t i = 0; i < about->distribution_count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         add_values(d, &licenses, about->distributions[i].licenses);
         add_values(d, &formats, about->distributions[i].formats);
     }

@@ -244,7 +244,10 @@ void fc_desc_map_nodes(struct fc_describer *d)
     uint32_t count = d->statements->node_count;
     d->budget = BUDGET_BASE;
     d->nodes = fc_desc_take(d, (count + 1) * sizeof *d->nodes);
-    for (uint32_t i = 0; d->nodes && i < count; i++) {
+    if (!d->nodes) {
+        return;
+    }
+    for (uint32_t i = 0; i < count; i++) {
         const struct fc_stmt_node *source = d->statements->nodes[i];
         d->nodes[i] = (struct fc_desc_node){.source = source,
                                             .class = FC_CLASS_UNKNOWN,

@@ -605,7 +605,7 @@ static void vocabularies_and_shapes_mean_the_same(void **state)
         check_field(ways[i], "description", document.description, "D");
         check_field(ways[i], "provider", document.provider, "did:web:a.example");
         assert_int_equal(document.keyword_count, 2);
-        assert_string_equal(document.keywords[0], "k");
+        assert_string_equal(document.keywords[i == 3], "k"); /* sorted by language */
         check_field(ways[i], "language", document.language, i == 3 ? "en" : NULL);
         fc_document_finish(&document);
     }
