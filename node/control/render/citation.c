@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "node/control/render/files.h"
 #include "store/base/append.h"
 #include "store/base/limits.h"
 
@@ -30,6 +31,20 @@ static const char *doi_of(const char *id)
     return NULL;
 }
 
+/* A web address of the dataset; NULL: it has none. */
+static const char *url_of(const struct fc_description *about)
+{
+    bool download;
+    if (about->homepages.count > 0)
+        return about->homepages.items[0];
+    if (about->node && fc_files_is_link(about->node->id))
+        return about->node->id;
+    for (uint32_t i = 0; i < about->identifiers.count; i++)
+        if (fc_files_is_link(about->identifiers.items[i]))
+            return about->identifiers.items[i];
+    return about->distribution_count == 1 ? fc_files_url(about->distributions, &download) : NULL;
+}
+
 static void put_identifier(const struct fc_description *about, struct fc_span key,
                            struct fc_buf *out)
 {
@@ -40,7 +55,8 @@ static void put_identifier(const struct fc_description *about, struct fc_span ke
         fc_buf_text(out, "https://doi.org/");
         fc_buf_text(out, doi);
     } else {
-        fc_buf_put(out, about->homepages.count > 0 ? fc_span_str(about->homepages.items[0]) : key);
+        const char *url = url_of(about);
+        fc_buf_put(out, url ? fc_span_str(url) : key);
     }
 }
 

@@ -65,7 +65,7 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     fc_markup(to->out, NULL, "><bdi>%.*s</bdi></h3>", TEXT(name));
     if (text && !fc_span_eq(name, fc_span_str(text->text))) {
         struct fc_span begin = fc_text_begin(fc_span_str(text->text), ABSTRACT_BYTES, &cut);
-        fc_markup(to->out, NULL, "<p class=\"small\"");
+        fc_markup(to->out, NULL, "<p class=\"small muted\"");
         fc_markup_language(to->out, text->language);
         fc_markup(to->out, NULL, ">%.*s%s</p>", TEXT(begin), cut ? "…" : "");
     }

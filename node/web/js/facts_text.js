@@ -81,7 +81,7 @@ export const nameOf = (value, own) => (!value.code && textFor(value.labels, own)
  * Its name, as a link if it has a web address.
  * @type {(value: Value, own?: string) => Content}
  */
-export const linked = (value, own) => value.iri && isLink(value.iri) ? link(value.iri, nameOf(value, own)) : nameOf(value, own);
+export const linked = (value, own) => value.iri && isLink(value.iri) ? link(value.iri, shortUrl(nameOf(value, own))) : nameOf(value, own);
 
 /** @type {(codes: string[]) => string} */
 export const placesOf = (codes) => list(codes.map((it) => /^https?:/.test(it) ? lastOf(it) : country(it)));
@@ -127,6 +127,11 @@ export function decidingList({ facts = {}, formats = [], licenses = [] }) {
 
 /** @type {(text: string) => boolean} */
 export const isLink = (text) => /^(?:https?|ftp):\/\//i.test(text);
+/**
+ * A URL without its scheme, and cut if it is long; other text is unchanged.
+ * @type {(text: string) => string}
+ */
+export const shortUrl = (text) => isLink(text) ? text.replace(/^\w+:\/\/(?:www\.)?|\/$/g, "").replace(/^(.{56}).{4,}$/u, "$1…") : text;
 /** @type {(text: string, words?: string) => HTMLElement | string} */
 export const link = (text, words = text) => isLink(text) ? h("a", { href: text, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": words !== text }, words) : text;
 /** @type {(id: string) => string} */

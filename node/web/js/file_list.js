@@ -35,7 +35,7 @@ function item(file, own) {
   const elsewhere = !file.url && (file.download_urls ?? file.access_urls)?.[0]; /* in a scheme that is not linked, such as s3: */
   return h("li", {},
     h("div", {}, h("h3", { lang: title.language }, h("bdi", {}, name)),
-      text.text && text.text !== name && h("p", { class: "small snippet", lang: text.language }, text.text),
+      text.text && text.text !== name && h("p", { class: "small muted snippet", lang: text.language }, text.text),
       elsewhere && h("p", { class: "hash" }, elsewhere),
       h("p", { class: "file-facts" }, file.formats?.map((it) => h("span", { class: "format" }, nameOf(it, own))), facts.filter(Boolean).map((it) => h("span", {}, it)))),
     file.url && isLink(file.url) && h("a", { class: "button", href: file.url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true },

@@ -1,8 +1,8 @@
 /* Offer facts: the rows of the entry page and of the comparison table. */
 import { h, icon, say } from "./dom.js";
-import { day, inWords, isLink, link, linked, nameOf, placesOf, priceOf, providerLink, ruleOf, textFor } from "./facts_text.js";
+import { day, inWords, isLink, link, linked, nameOf, placesOf, priceOf, providerLink, ruleOf, shortUrl, textFor } from "./facts_text.js";
 import { country, known, list, t, tongue } from "./i18n.js";
-import { isSaid, valueName } from "./search_facets.js";
+import { hostOf, isSaid, valueName } from "./search_facets.js";
 /** @import { About, Agent, Content, Description, Negotiation, Row, Text, Value } from "../types.js" */
 
 /* The entry kinds that are offers, and so can be compared. */
@@ -24,7 +24,7 @@ const lines = (items) => some(items?.filter(Boolean), (all) => all.map((it) => h
 /** @type {(items?: Content[]) => Content} */
 const commas = (items) => some(items, (all) => all.map((it, i) => [i > 0 && ", ", it]));
 /** @type {(urls?: string[]) => Content} */
-const links = (urls) => lines(urls?.map((it) => link(it)));
+const links = (urls) => lines(urls?.map((it) => link(it, shortUrl(it))));
 /** @type {(values: Value[] | undefined, it: Description) => Content} */
 const linkedValues = (values, it) => lines(values?.map((value) => linked(value, it.language)));
 /**
@@ -49,7 +49,11 @@ const priced = ({ price = {}, free }) => {
 };
 
 /** @type {(value: Value, it: Description) => Content} */
-const placeName = (value, it) => /^[A-Z]{2}$/.test(value.labels?.[0].text ?? "") ? country(value.labels?.[0].text) : link(nameOf(value, it.language));
+const placeName = (value, it) => {
+  const label = value.labels?.[0].text, end = value.name.split("/").at(-1) ?? "";
+  if (label) return /^[A-Z]{2}$/.test(label) ? country(label) : nameOf(value, it.language);
+  return link(value.name, /^\p{L}[\p{L}_-]+$/u.test(end) ? end.replaceAll("_", " ") : shortUrl(value.name));
+};
 /** @type {(value: Value, it: Description) => string | false} */
 const themeName = (value, it) => {
   const id = value.iri ?? value.name;
@@ -98,7 +102,7 @@ const furtherRows = [
   ["creators", (it) => commas(it.creators?.map((agent) => textFor(agent.names, it.language).text).filter(Boolean))],
   ["version", (it) => it.version],
   ["alternative", (it) => lines(textsFor(it.alternative_titles, it))],
-  ["identifiers", (it) => links(it.identifiers)],
+  ["identifiers", (it) => lines(it.identifiers?.map((id) => link(id)))],
   ["themes", (it) => some(it.themes?.map((value) => themeName(value, it) || "").filter(Boolean), badges)],
   ["keywords", (it) => some(textsFor(it.keywords, it), (all) => h("span", { class: "row tags" }, all.map(keyword)))],
 ];
@@ -206,7 +210,7 @@ export function ways(description, provider, negotiation) {
 /* -- who ----------------------------------------------------------------------------------------- */
 
 /** @type {(about: About) => string | undefined} */
-export const providerName = (about) => about.provider_name ?? about.provider;
+export const providerName = (about) => about.provider_name ?? (about.provider && hostOf(about.provider));
 /** @type {(about: About) => HTMLElement | undefined} */
 export const providerOf = (about) => about.provider || about.provider_name
   ? h("a", { href: providerLink(about.provider ?? about.provider_name ?? "") }, h("bdi", {}, providerName(about))) : undefined;

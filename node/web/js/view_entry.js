@@ -174,7 +174,7 @@ function prose(text) {
 /* A long description is folded, so that the files stay in view. */
 function descriptionOf(description) {
   const { text, language } = textFor(description.descriptions, description.language);
-  if (!text) return undefined;
+  if (!text || text === textFor(description.titles, description.language).text) return undefined;
   const long = description.files.length > 0 && (text.length > 1000 || text.split("\n").length > 16);
   const section = h("section", { class: long ? "prose folded" : "prose", lang: language, tabindex: "-1", "aria-label": t("field.description") }, prose(text));
   const more = h("button", { class: "button quiet unfold", type: "button", on: { click: () => {
