@@ -67,8 +67,9 @@ enum fc_document_tier { /* what a text is to its document, the foremost first */
                         FC_TIER_KEYWORD,
                         FC_TIER_PROVIDER,
                         FC_TIER_TEXT,
+                        FC_TIER_DETAIL, /* minor texts; in the index also the rest of long ones */
 };
-enum { FC_TIERS = FC_TIER_TEXT + 1 };
+enum { FC_TIERS = FC_TIER_DETAIL + 1 };
 struct fc_document_text {
     enum fc_document_tier tier;
     const char *language; /* a tag; NULL where it is not said */

@@ -81,24 +81,24 @@ static void emit_details(struct sink *sink, const struct fc_description *about)
         about->access_rights, about->legislation, about->data_protection};
     const char *const texts[] = {about->street, about->postcode, about->locality,
                                  about->price.details};
-    emit_strings(sink, FC_TIER_TEXT, about->identifiers);
-    emit_strings(sink, FC_TIER_TEXT, about->registration_numbers);
+    emit_strings(sink, FC_TIER_DETAIL, about->identifiers);
+    emit_strings(sink, FC_TIER_DETAIL, about->registration_numbers);
     for (size_t i = 0; i < sizeof values / sizeof values[0]; i++) {
-        emit_values(sink, FC_TIER_TEXT, values[i]);
+        emit_values(sink, FC_TIER_DETAIL, values[i]);
     }
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        emit(sink, FC_TIER_TEXT, texts[i] && !fc_iri_ok(texts[i]) ? texts[i] : NULL, NULL);
+        emit(sink, FC_TIER_DETAIL, texts[i] && !fc_iri_ok(texts[i]) ? texts[i] : NULL, NULL);
     }
     for (uint32_t i = 0; i < about->terms.count; i++) {
-        emit(sink, FC_TIER_TEXT, fc_iri_ok(about->terms.items[i]) ? NULL : about->terms.items[i],
+        emit(sink, FC_TIER_DETAIL, fc_iri_ok(about->terms.items[i]) ? NULL : about->terms.items[i],
              NULL);
     }
     for (uint32_t i = 0; i < about->contacts.count; i++) {
-        emit_texts(sink, FC_TIER_TEXT, about->contacts.items[i].names);
+        emit_texts(sink, FC_TIER_DETAIL, about->contacts.items[i].names);
     }
     for (uint32_t i = 0; i < about->distribution_count; i++) {
-        emit_texts(sink, FC_TIER_TEXT, about->distributions[i].titles);
-        emit_texts(sink, FC_TIER_TEXT, about->distributions[i].descriptions);
+        emit_texts(sink, FC_TIER_DETAIL, about->distributions[i].titles);
+        emit_texts(sink, FC_TIER_DETAIL, about->distributions[i].descriptions);
     }
 }
 
@@ -116,5 +116,5 @@ void fc_search_texts(const struct fc_description *about,
     emit_values(&sink, FC_TIER_KEYWORD, about->standards);
     emit_texts(&sink, FC_TIER_TEXT, about->descriptions);
     emit_details(&sink, about);
-    emit_texts(&sink, FC_TIER_TEXT, about->other_texts);
+    emit_texts(&sink, FC_TIER_DETAIL, about->other_texts);
 }

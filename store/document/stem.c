@@ -17,7 +17,7 @@ static const char *const languages[FC_STEM_LANGUAGES] = {
     "fi", "hu", "ro", "el", "ga", "lt", "tr", "ru", "ca", FC_ENDINGS_TABLE(ENDING)};
 
 /* Greek, Russian and Bulgarian endings have no ASCII letter: such a word is its own stem. */
-enum { GREEK = 13, IRISH = 14, RUSSIAN = 17, BULGARIAN = 24 };
+enum { DUTCH = 3, SPANISH = 5, GREEK = 13, IRISH = 14, RUSSIAN = 17, BULGARIAN = 24 };
 
 enum { SLOTS = 64 * 1024, WORD_MAX = 24 };
 
@@ -105,6 +105,12 @@ static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_sp
 {
     if (language >= SNOWBALL)
         return fc_without_ending(language - SNOWBALL, word);
+    /* Plurals that would not get their singular's stem: "exportaciones", whose singular has lost
+     * its accent, and "parkeerplaatsen", whose singular looks like a plural. */
+    if (word.len > 6 &&
+        ((language == SPANISH && memcmp(word.data + word.len - 5, "iones", 5) == 0) ||
+         (language == DUTCH && memcmp(word.data + word.len - 4, "tsen", 4) == 0)))
+        word.len -= 2;
     struct sb_stemmer *algorithm = stemmer->algorithms[language];
     const sb_symbol *stem = sb_stemmer_stem(algorithm, word.data, (int)word.len);
     int len = stem ? sb_stemmer_length(algorithm) : 0;

@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "node/cmd/general/reindex.h"
+#include "node/cmd/general/search_explain.h"
 #include "node/cmd/general/search_follow.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/rpc/search_reasons.h"
 #include "node/formats/vc_jwt/credential.h"
 #include "node/http/v1/search_form.h"
 #include "node/os/clock.h"
@@ -84,7 +86,8 @@ static void get_text(struct fc_unpack *in, struct fc_query_text *out)
 struct shown {
     struct fc_query_hit hit;
     struct fc_query_origin others[FC_QUERY_OTHERS_MAX]; /* that it leads to */
-    enum fc_standing_state standing;                    /* of its credential */
+    struct fc_query_reason reasons[FC_QUERY_REASONS];
+    enum fc_standing_state standing; /* of its credential */
 };
 
 static void get_hit(struct fc_unpack *in, struct shown *shown)
@@ -92,7 +95,7 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    fc_unpack_array(in, 22, 22);
+    bool explained = fc_unpack_array(in, 22, 23) == 23;
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -123,6 +126,8 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     }
     out->valid_until_ms = fc_unpack_uint(in, UINT64_MAX);
     shown->standing = (enum fc_standing_state)fc_unpack_uint(in, FC_STANDING_REVOKED);
+    out->reasons = shown->reasons;
+    out->reason_count = explained ? fc_reasons_unpack(in, shown->reasons) : 0;
 }
 
 static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUERY_ALSO_MAX])
@@ -229,6 +234,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
         print_text(cli, &hit->snippet, 300);
         putchar('\n');
     }
+    fc_search_print_reasons(hit);
     for (uint32_t i = 0; i < hit->other_count; i++) {
         fputs("  also by", stdout);
         print_by(hit->others[i].member);
@@ -290,7 +296,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
 static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    fc_unpack_array(in, 8, 8);
+    bool explained = fc_unpack_array(in, 8, 10) > 8;
     uint64_t total = fc_unpack_uint(in, UINT64_MAX);
     bool at_most = fc_unpack_uint(in, 1) == 1;
     uint64_t entries = fc_unpack_uint(in, UINT64_MAX);
@@ -314,6 +320,11 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
     struct fc_span next = fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX);
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     print_also(also, get_also(in, also));
+    if (explained) {
+        struct fc_query_filter filters[FC_QUERY_FILTERS];
+        uint32_t count = fc_filters_unpack(in, filters);
+        fc_search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
+    }
     print_next(input, next);
     return fc_unpack_end(in);
 }
@@ -339,7 +350,7 @@ static void facet_json(struct fc_json *json, struct fc_unpack *in)
 static enum fc_err answer_json(struct fc_json *json, const struct input *input,
                                struct fc_unpack *in)
 {
-    fc_unpack_array(in, 8, 8);
+    bool explained = fc_unpack_array(in, 8, 10) > 8;
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
     fc_json_bool(json, "at_most", fc_unpack_uint(in, 1) == 1);
@@ -362,6 +373,9 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     fc_search_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     fc_search_also_json(json, also, get_also(in, also));
+    struct fc_query_filter filters[FC_QUERY_FILTERS];
+    fc_search_filters_json(json, filters, explained ? fc_filters_unpack(in, filters) : 0);
+    fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     fc_search_note_json(json, &input->note);
     fc_json_end(json);
     return fc_unpack_end(in);
@@ -412,9 +426,9 @@ static struct fc_span own_language(void)
 }
 
 static void put_question(struct fc_buf *arguments, const struct input *input, struct fc_span query,
-                         bool together)
+                         bool together, bool explained)
 {
-    fc_pack_array(arguments, 8);
+    fc_pack_array(arguments, 8 + explained);
     fc_pack_str(arguments, query);
     fc_pack_uint(arguments, input->limit);
     fc_pack_uint(arguments, input->facets);
@@ -425,6 +439,9 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
     fc_pack_array(arguments, input->declined_count);
     for (uint32_t i = 0; i < input->declined_count; i++) {
         fc_pack_str(arguments, fc_span_str(input->declined[i]));
+    }
+    if (explained) {
+        fc_pack_uint(arguments, 1);
     }
 }
 
@@ -441,8 +458,12 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         fc_client_close(client);
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
-    put_question(&arguments, input, fc_buf_span(&input->query), !cli->json);
+    put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, true);
     err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    if (err == FC_E_FORMAT || err == FC_E_ARG) { /* an older node cannot explain its hits */
+        put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, false);
+        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
+    }
     enum fc_exit status =
         err == FC_OK ? show(cli, input, &in) : fc_client_fail(cli, client, err, "search");
     fc_client_close(client);
@@ -476,7 +497,7 @@ static enum fc_exit show_new(void *ctx, struct fc_client *client, const struct f
     fc_hex(participant->b, 32, id);
     fc_hex(key_hash->b, 32, key);
     snprintf(text, sizeof text, "key:%s participant:%s", key, id);
-    put_question(&arguments, &one, fc_span_str(text), false);
+    put_question(&arguments, &one, fc_span_str(text), false, false);
     enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
     if (err != FC_OK) {
         return err == FC_E_CLOSED ? FC_EXIT_OK : fc_client_fail(cli, client, err, "search");

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/search_reasons.h"
 #include "node/control/rpc/signature.h"
 #include "store/search/run/query.h"
 
@@ -20,9 +21,9 @@ static void put_text(struct fc_buf *out, const struct fc_query_text *text)
 
 /* `standing`: NULL: SEARCH asks, which has none, and no more of what ASK answers beyond it. */
 static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
-                    const enum fc_standing_state *standing)
+                    const enum fc_standing_state *standing, bool explained)
 {
-    fc_pack_array(out, standing ? 22 : 18);
+    fc_pack_array(out, standing ? 22 + explained : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -55,6 +56,9 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     }
     fc_pack_uint(out, hit->valid_until_ms);
     fc_pack_uint(out, (uint64_t)*standing);
+    if (explained) {
+        fc_reasons_pack(out, hit->reasons, hit->reason_count);
+    }
 }
 
 static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
@@ -73,16 +77,16 @@ static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
 
 /* `standings`: one for each hit; NULL: SEARCH asks. */
 static void put_result(struct fc_buf *out, const struct fc_query_result *result,
-                       const enum fc_standing_state *standings)
+                       const enum fc_standing_state *standings, bool explained)
 {
-    fc_pack_array(out, standings ? 8 : 7);
+    fc_pack_array(out, standings ? 8 + 2 * explained : 7);
     fc_pack_uint(out, result->total);
     fc_pack_uint(out, result->at_most);
     fc_pack_uint(out, result->entries);
     fc_pack_uint(out, result->as_of_ms);
     fc_pack_array(out, result->hit_count);
     for (uint32_t i = 0; i < result->hit_count; i++) {
-        put_hit(out, &result->hits[i], standings ? &standings[i] : NULL);
+        put_hit(out, &result->hits[i], standings ? &standings[i] : NULL, explained);
     }
     fc_pack_array(out, result->facet_count);
     for (uint32_t i = 0; i < result->facet_count; i++) {
@@ -98,6 +102,10 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
         fc_pack_str(out, result->also[i].typed);
         fc_pack_str(out, result->also[i].word);
         fc_pack_str(out, fc_span_str(result->also[i].language));
+    }
+    if (explained) {
+        fc_filters_pack(out, result->filters, result->filter_count);
+        fc_pack_uint(out, result->truncated);
     }
 }
 
@@ -132,7 +140,8 @@ static void explain(struct fc_call *call, enum fc_err err)
     }
 }
 
-static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole)
+static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole,
+                       bool explained)
 {
     struct fc_query_result *result = NULL;
     enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
@@ -148,7 +157,7 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
         err = fc_signature_of_hits(call->replica, result, call->now_ms, standings);
     }
     if (err == FC_OK) {
-        put_result(&call->body, result, whole ? standings : NULL);
+        put_result(&call->body, result, whole ? standings : NULL, explained);
     }
     fc_query_result_destroy(result);
     return err;
@@ -182,7 +191,7 @@ enum fc_err fc_service_search(struct fc_call *call)
     struct fc_span text = read_question(call, &query);
     enum fc_err err = parse(call, &query, text);
     fc_query_demand(&query);
-    return err == FC_OK ? run(call, &query, false) : err;
+    return err == FC_OK ? run(call, &query, false, false) : err;
 }
 
 enum fc_err fc_service_ask(struct fc_call *call)
@@ -197,6 +206,7 @@ enum fc_err fc_service_ask(struct fc_call *call)
     for (uint32_t i = 0; i < declined && err == FC_OK; i++) {
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
     }
+    bool explained = call->arguments > 8 && fc_unpack_uint(&call->in, 1) == 1;
     if (err == FC_OK) {
         err = parse(call, &query, text);
     }
@@ -209,7 +219,7 @@ enum fc_err fc_service_ask(struct fc_call *call)
     if (demanded) {
         fc_query_demand(&query);
     }
-    return run(call, &query, true);
+    return run(call, &query, true, explained);
 }
 
 static void show_progress(void *ctx, const struct fc_index_progress *at)

@@ -79,7 +79,9 @@ enum {
                                                    H(key), key, name]...] who else has it, until   \
                                                    when it is valid, and whether its credential    \
                                                    was taken back; then [[typed, word,             \
-                                                   language]...] */                 \
+                                                   language]...]. With a ninth argument 1, \
+ each HIT ends with its reasons, and the answer with the suggested filters \
+ and the number of truncated entries */                 \
     X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \

@@ -67,6 +67,37 @@ void fc_search_also_json(struct fc_json *json, const struct fc_query_also *also,
     fc_json_end(json);
 }
 
+void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *filters,
+                            uint32_t count)
+{
+    fc_json_array(json, "suggested_filters");
+    for (uint32_t i = 0; i < count; i++) {
+        fc_json_object(json, NULL);
+        fc_json_span(json, "typed", filters[i].typed);
+        fc_json_text(json, "field", fc_query_field_name(filters[i].field));
+        fc_json_span(json, "value", filters[i].value);
+        fc_json_uint(json, "count", filters[i].count);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+static void reasons_json(struct fc_json *json, const struct fc_query_hit *hit)
+{
+    fc_json_array(json, "matched");
+    for (uint32_t i = 0; i < hit->reason_count; i++) {
+        const struct fc_query_reason *reason = &hit->reasons[i];
+        fc_json_object(json, NULL);
+        fc_json_span(json, "typed", reason->typed);
+        fc_json_span(json, "field", reason->field);
+        fc_search_span_json(json, "word", reason->word);
+        fc_json_text(json, "via", fc_query_via_name(reason->via));
+        fc_search_span_json(json, "expansion", reason->expansion);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
 void fc_search_span_json(struct fc_json *json, const char *key, struct fc_span text)
 {
     if (text.len > 0) {
@@ -187,6 +218,7 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     source_json(json, "country_from", hit->country_from);
     text_json(json, "name", &hit->name);
     text_json(json, "snippet", &hit->snippet);
+    reasons_json(json, hit);
     if (hit->other_count > 0) {
         others_json(json, hit);
     }

@@ -20,6 +20,9 @@ void fc_search_value_json(struct fc_json *json, const struct fc_query_value *val
 void fc_search_note_json(struct fc_json *json, const struct fc_query_fault *note);
 /* "also": how else the words were looked for. */
 void fc_search_also_json(struct fc_json *json, const struct fc_query_also *also, uint32_t count);
+/* "suggested_filters". */
+void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *filters,
+                            uint32_t count);
 /* A text, or null where there is none. */
 void fc_search_span_json(struct fc_json *json, const char *key, struct fc_span text);
 

@@ -6,6 +6,7 @@ import { day, decidingList } from "./facts_text.js";
 import { offers } from "./offer_facts.js";
 import { country, t } from "./i18n.js";
 import { hostOf } from "./search_facets.js";
+import { reasons } from "./search_reasons.js";
 import { calledBy, kindBadge, stateBadges } from "./states.js";
 
 /* Marks count bytes of the text's UTF-8. */
@@ -42,5 +43,5 @@ export function card(hit, names) {
     decidingList(hit),
     h("p", { class: "origin" }, h("span", {}, origin.join(" · ")),
       hit.modified && h("time", { datetime: hit.modified }, t("card.modified", { date: day(hit.modified) }))),
-    alsoFrom(hit));
+    reasons(hit), alsoFrom(hit));
 }

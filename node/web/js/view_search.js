@@ -7,6 +7,7 @@ import { chips, facetList, mainThemes, typedFilters, valueName } from "./search_
 import { offers } from "./offer_facts.js";
 import { feedLink } from "./feed_link.js";
 import { card } from "./search_card.js";
+import { suggestedFilters } from "./search_reasons.js";
 import { also, note } from "./search_told.js";
 import { takeAlong } from "./take_along.js";
 import { empty, fault } from "./states.js";
@@ -190,7 +191,8 @@ class Search {
     const told = near ? t("search.nearest") : t(nothing ? "search.all" : page.at_most ? "search.at_most" : "search.found", { n: page.total });
     replace(this.count, h("strong", {}, told));
     replace(this.note, note(page, this.asked.text));
-    replace(this.also, also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded));
+    replace(this.also, also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
+      suggestedFilters(page, (field, value) => this.toggle(field, value, true)));
     replace(this.feed, feedLink(this.address));
     document.title = `${nothing ? t("search.title") : this.asked.text.trim() || told} · fedcat`;
     replace(this.facets, facetList(page, this.asked.chosen, (...change) => this.toggle(...change), this.forms),

@@ -166,19 +166,99 @@ static void add_word(struct fc_analyser *analyser, enum fc_document_tier tier, i
         add_item(analyser, (uint8_t)tier, fc_span(text, known->len[i]));
 }
 
+static void add_pair(struct fc_analyser *analyser, enum fc_document_tier tier, uint64_t pair)
+{
+    uint8_t term[FC_PAIR_TERM_BYTES];
+    if (!fc_pair_is_indexed(pair))
+        return;
+    fc_index_pair_term(pair, term);
+    add_item(analyser, (uint8_t)tier, fc_span(term, sizeof term));
+}
+
+struct neighbours { /* as fc_pair_half; 0: there is none */
+    uint32_t last;
+    uint32_t content; /* the last word that is not a stop word */
+};
+
+/* Pairs a word with the one before it, and with the last one before any stop words. */
+static void add_pairs(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                      const struct fc_word *word, struct neighbours *before)
+{
+    uint32_t half = fc_pair_half(word);
+    if (before->last)
+        add_pair(analyser, tier, fc_pair(language, before->last, half));
+    if (!(fc_small_word(fc_span(word->text, word->len)) & 1u << language)) {
+        if (before->content && before->content != before->last)
+            add_pair(analyser, tier, fc_pair(language, before->content, half));
+        before->content = half;
+    }
+    before->last = half;
+}
+
 static void add_words(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
                       struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
     struct fc_word word;
-    if (language >= 0)
+    struct neighbours before = {0};
+    /* A publisher's name in French does not make the entry French. */
+    if (language >= 0 && tier != FC_TIER_PROVIDER && tier != FC_TIER_DETAIL)
         analyser->languages |= 1u << language;
     while (fc_word_next(&reader, &word) && !are_too_many(analyser)) {
         if (analyser->apart)
             hand_on_word(analyser, tier, language, &word);
         else
             add_word(analyser, tier, language, fc_span(word.text, word.len));
+        if (language >= 0 && tier != FC_TIER_DETAIL)
+            add_pairs(analyser, tier, language, &word, &before);
     }
+}
+
+/* Where a word begins within a run of letters: "participantOVH", "OVHCloud"; with
+ * `numbers` also "census2020". */
+static bool begins_word(struct fc_span text, size_t at, bool numbers)
+{
+    uint8_t before = text.data[at - 1], c = text.data[at];
+    uint8_t next = at + 1 < text.len ? text.data[at + 1] : '\0';
+    if (!fc_ascii_upper(c))
+        return numbers && c >= '0' && c <= '9' && before >= 'a' && before <= 'z';
+    return (before >= 'a' && before <= 'z') ||
+           (fc_ascii_upper(before) && next >= 'a' && next <= 'z');
+}
+
+/* The words of a text in which they are run together. */
+static void add_parts(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                      struct fc_span text)
+{
+    size_t start = 0;
+    for (size_t at = 1; at < text.len; at++)
+        if (begins_word(text, at, tier == FC_TIER_NAME)) {
+            add_words(analyser, tier, language, fc_span(text.data + start, at - start));
+            start = at;
+        }
+    if (start > 0)
+        add_words(analyser, tier, language, fc_span(text.data + start, text.len - start));
+}
+
+/* The length of the part of a description that counts fully: all of a short one, and the first
+ * sentences of a long one. */
+static size_t lead_length(struct fc_span text)
+{
+    enum { SHORT_BYTES = 500, LEAD_BYTES = 250 };
+    const uint8_t *blank =
+        text.len > SHORT_BYTES ? memchr(text.data + LEAD_BYTES, ' ', text.len - LEAD_BYTES) : NULL;
+    return blank ? (size_t)(blank - text.data) : text.len;
+}
+
+static void add_in_language(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
+                            struct fc_span text)
+{
+    size_t lead = tier == FC_TIER_TEXT ? lead_length(text) : text.len;
+    add_words(analyser, tier, language, fc_span(text.data, lead));
+    if (lead < text.len)
+        add_words(analyser, FC_TIER_DETAIL, language, fc_span(text.data + lead, text.len - lead));
+    if (tier == FC_TIER_NAME)
+        add_parts(analyser, tier, language, text);
 }
 
 /* -- texts whose language is not said ---------------------------------------------------------- */
@@ -221,7 +301,7 @@ static void add_unsaid(struct fc_analyser *analyser)
     int language = fc_language_guess_end(&guess);
     rest = fc_buf_span(&analyser->unsaid);
     while (next_unsaid(&rest, &unsaid, &text))
-        add_words(analyser, unsaid.tier, language, text);
+        add_in_language(analyser, unsaid.tier, language, text);
 }
 
 static void add_languages(struct fc_analyser *analyser)
@@ -239,40 +319,16 @@ struct context {
     const struct fc_document *document;
 };
 
-/* Where a word begins within a run of letters: "participantOVH", "OVHCloud". */
-static bool begins_word(struct fc_span text, size_t at)
-{
-    uint8_t before = text.data[at - 1], c = text.data[at];
-    uint8_t next = at + 1 < text.len ? text.data[at + 1] : '\0';
-    if (!fc_ascii_upper(c))
-        return false;
-    return (before >= 'a' && before <= 'z') ||
-           (fc_ascii_upper(before) && next >= 'a' && next <= 'z');
-}
-
-/* Words of an identifier that only capitals part. */
-static void add_parts(struct fc_analyser *analyser, enum fc_document_tier tier, struct fc_span text)
-{
-    size_t start = 0;
-    for (size_t at = 1; at < text.len; at++)
-        if (begins_word(text, at)) {
-            add_words(analyser, tier, -1, fc_span(text.data + start, at - start));
-            start = at;
-        }
-    if (start > 0)
-        add_words(analyser, tier, -1, fc_span(text.data + start, text.len - start));
-}
-
 static void add_text(void *ctx, const struct fc_document_text *text)
 {
     const struct context *context = ctx;
     const char *language = text->language ? text->language : context->document->language;
     if (language)
-        add_words(context->analyser, text->tier, fc_stem_language(language), text->text);
+        add_in_language(context->analyser, text->tier, fc_stem_language(language), text->text);
     else
         put_off(context->analyser, text);
     if (text->tier == FC_TIER_PROVIDER && memchr(text->text.data, ':', text->text.len))
-        add_parts(context->analyser, text->tier, text->text);
+        add_parts(context->analyser, text->tier, -1, text->text);
 }
 
 static void add_equal(struct fc_analyser *analyser, struct fc_span value)
@@ -393,8 +449,8 @@ static void add_key(struct fc_analyser *analyser, struct fc_span key)
             key = fc_span(key.data + i + 3, key.len - i - 3);
             break;
         }
-    add_words(analyser, FC_TIER_TEXT, -1, key);
-    add_parts(analyser, FC_TIER_TEXT, key);
+    add_words(analyser, FC_TIER_DETAIL, -1, key);
+    add_parts(analyser, FC_TIER_DETAIL, -1, key);
 }
 
 enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
@@ -430,6 +486,9 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     if (err == FC_E_NOMEM || analyser->terms.failed || analyser->unsaid.failed)
         return FC_E_NOMEM;
     add_key(analyser, entry->key);
+    if (are_too_many(analyser))
+        add_item(analyser, FC_TIER_TEXT,
+                 fc_span((const uint8_t[]){FC_TERM_LANGUAGE, FC_TERM_TRUNCATED}, 2));
     if (analyser->terms.failed || analyser->words.failed)
         return FC_E_NOMEM;
     fc_terms_head(bytes, &head);

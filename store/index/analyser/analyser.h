@@ -9,6 +9,7 @@
 #include "store/document/stem.h"
 #include "store/index/analyser/terms.h"
 #include "store/index/analyser/word_terms.h"
+#include "store/index/thesaurus/pairs.h"
 #include "store/text/words.h"
 
 /* Cache of normalised facet values, which repeat often in catalogues. */
@@ -63,7 +64,9 @@ enum fc_term { /* no word starts with these */
                FC_TERM_PLACE = 2,    /* in a participant's own document: its identity and country */
                FC_TERM_NOBODY = 3,   /* it could name a provider but does not */
                FC_TERM_LANGUAGE = 4, /* has texts in the language whose fc_stem number follows */
+               FC_TERM_PAIR = 5,     /* two neighbouring words (store/index/thesaurus/pairs.h) */
 };
+enum { FC_TERM_TRUNCATED = 0xff }; /* after FC_TERM_LANGUAGE: not all its words are indexed */
 enum {
     FC_INDEX_EQUAL_BYTES = 17,
     FC_INDEX_PLACE_BYTES = FC_INDEX_EQUAL_BYTES + 3, /* a country's code at the end, or nothing */
@@ -71,7 +74,11 @@ enum {
 };
 static inline bool fc_term_is_word(struct fc_span term)
 {
-    return term.data[0] > FC_TERM_LANGUAGE;
+    return term.data[0] > FC_TERM_PAIR;
+}
+static inline void fc_index_pair_term(uint64_t pair, uint8_t out[FC_PAIR_TERM_BYTES])
+{
+    fc_put_be64(out, (uint64_t)FC_TERM_PAIR << 56 | pair);
 }
 void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]);
 /* Normalises a facet value for storage and comparison; returns its length. */

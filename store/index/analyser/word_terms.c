@@ -5,13 +5,14 @@
 #include "store/base/quick_hash.h"
 #include "store/index/thesaurus/concepts.h"
 
-static size_t put(struct fc_word_terms *out, size_t count, struct fc_span stem, bool part)
+static size_t put(struct fc_word_terms *out, size_t count, struct fc_span stem, char marker)
 {
+    bool part = marker != 0;
     if (stem.len == 0 || stem.len + part > sizeof out->text[0])
         return count;
     memcpy(out->text[count], stem.data, stem.len);
     if (part)
-        out->text[count][stem.len] = FC_TERM_PART;
+        out->text[count][stem.len] = marker;
     out->len[count] = (uint8_t)(stem.len + part);
     return count + 1;
 }
@@ -23,10 +24,13 @@ size_t fc_word_terms(struct fc_stemmer *stemmer, int language, struct fc_span wo
     if (language >= 0 && fc_small_word(word) & 1u << language)
         return 0; /* "para" has the same stem as "Paris" */
     struct fc_span stem = fc_stem(stemmer, language, word);
-    size_t count = fc_span_eq(stem, word) ? 0 : put(out, 0, stem, false);
+    size_t count = fc_span_eq(stem, word) ? 0 : put(out, 0, stem, 0);
     size_t part_count = fc_compound_parts(stemmer, language, word, parts);
+    char marker = part_count > 0 ? FC_TERM_PART : FC_TERM_END;
+    if (part_count == 0)
+        part_count = fc_compound_ends(stemmer, language, word, parts);
     for (size_t i = 0; i < part_count; i++)
-        count = put(out, count, fc_stem(stemmer, language, parts[i]), true);
+        count = put(out, count, fc_stem(stemmer, language, parts[i]), marker);
     return count;
 }
 

@@ -8,6 +8,9 @@
 /* Appended to the stem of a part ("haus" in "Parkhaus"), so that exact word searches do not match
  * it. */
 enum { FC_TERM_PART = 1 };
+/* The same for the less certain parts of fc_compound_ends, which match only in titles and keywords.
+ */
+enum { FC_TERM_END = 2 };
 
 enum { FC_WORD_TERMS_MAX = 1 + FC_COMPOUND_PARTS_MAX };
 struct fc_word_terms {

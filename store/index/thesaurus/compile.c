@@ -6,7 +6,9 @@
  * The first file lists stop words, which are ignored in phrases. Each other file is a subject
  * field, with unindented "concept:" lines and, indented, "xx: a word, another" for each language;
  * "see: concept, concept" lists related concepts. `?` before a word marks it as ambiguous. Any
- * error is reported with its line and fails the build. */
+ * error is reported with its line and fails the build.
+ *
+ * Concepts in specific.yaml need not cover all languages and may repeat words of other files. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,11 +35,13 @@ static const char *const official[] = {"bg", "cs", "da", "de", "el", "en", "es",
                                        "fi", "fr", "ga", "hr", "hu", "it", "lt", "lv",
                                        "mt", "nl", "pl", "pt", "ro", "sk", "sl", "sv"};
 enum { OFFICIAL = sizeof official / sizeof official[0] };
+enum { PAIR_BYTES = FC_STEM_LANGUAGES << FC_PAIR_BITS >> 3 };
 
 struct concept {
     uint32_t name, first, count, file, line;
     uint32_t languages;
     char *see;
+    bool specific;
 };
 struct word {
     uint64_t hash, terms; /* of its stems, and of its index terms */
@@ -54,6 +58,7 @@ struct table {
     uint32_t *stems, *kept;
     uint32_t concept_count, word_count, slots, stem_slots;
     struct fc_buf texts;
+    uint8_t *pairs;
     struct fc_stemmer *stemmer;
     char *const *files;
     uint32_t file, line, faults;
@@ -159,6 +164,10 @@ static void add_word(struct table *table, struct concept *concept, int language,
         return;
     }
     add_forms(table, language, text);
+    for (size_t i = 1; i < stems.words; i++) {
+        uint32_t bit = fc_pair_bit(fc_pair(language, stems.halves[i - 1], stems.halves[i]));
+        table->pairs[bit / 8] |= (uint8_t)(1u << bit % 8);
+    }
     uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
     for (uint32_t i = concept->first; i < table->word_count; i++)
         if (table->words[i].language == (uint32_t)language && table->words[i].terms == looked_up)
@@ -226,6 +235,8 @@ static struct concept *begin_concept(struct table *table, const char *name)
                                 .first = table->word_count,
                                 .file = table->file,
                                 .line = table->line};
+    const char *folder_end = strrchr(table->files[table->file], '/');
+    concept->specific = folder_end && strcmp(folder_end, "/specific.yaml") == 0;
     return concept;
 }
 
@@ -265,7 +276,7 @@ static void read_file(struct table *table, uint32_t file)
 
 static void check_languages(struct table *table, const struct concept *concept)
 {
-    for (size_t i = 0; i < OFFICIAL; i++)
+    for (size_t i = 0; i < OFFICIAL && !concept->specific; i++)
         if (!(concept->languages & 1u << fc_stem_language(official[i])))
             fault(table, concept->file, concept->line, "this concept has no word in ", official[i]);
 }
@@ -283,6 +294,7 @@ static void check_words(struct table *table, const struct word *word, const stru
     char text[2 * UINT8_MAX];
     if (other->language != word->language || other->concept == word->concept ||
         (word->loose && other->loose) ||
+        table->concepts[word->concept].specific != table->concepts[other->concept].specific ||
         !is_same(text_of(table, word->text), text_of(table, other->text)))
         return;
     struct fc_span said = text_of(table, word->text);
@@ -337,7 +349,7 @@ static void put_concept(struct table *table, const struct concept *concept, stru
     put(out, concept->name, 3);
     put(out, concept->first, 3);
     put(out, concept->count, 1);
-    put(out, concept->file, 1);
+    put(out, concept->file | (uint32_t) concept->specific << 7, 1);
     for (char *rest = concept->see, *name; rest && (name = strsep(&rest, ","));)
         if (near < FC_CONCEPT_NEAR_MAX && ++near)
             put(out, find_concept(table, concept, trim(name)), 2);
@@ -468,6 +480,8 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
     fc_buf_append(out, forms.data, forms.len);
     fc_buf_append(out, small.data, small.len);
     counts[FC_CONCEPTS_NAMES] = write_names(out);
+    counts[FC_CONCEPTS_PAIRS] = PAIR_BYTES;
+    fc_buf_append(out, table->pairs, PAIR_BYTES);
     fc_buf_append(out, texts.data, texts.len);
     need(out->failed || forms.failed || small.failed || texts.failed ? NULL : out->data);
     fc_buf_finish(&forms);
@@ -526,6 +540,7 @@ static void finish(struct table *table)
     free(table->forms);
     free(table->stems);
     free(table->kept);
+    free(table->pairs);
 }
 
 int main(int argc, char **argv)
@@ -540,6 +555,7 @@ int main(int argc, char **argv)
     need(table.concepts = calloc(CONCEPTS_MAX, sizeof *table.concepts));
     need(table.words = calloc(WORDS_MAX, sizeof *table.words));
     need(table.kept = calloc(TEXTS_MAX, sizeof *table.kept));
+    need(table.pairs = calloc(PAIR_BYTES, 1));
     need(table.forms = calloc(table.slots, sizeof *table.forms));
     need(fc_stemmer_create(&table.stemmer) == FC_OK ? table.stemmer : NULL);
     (void)keep(&table, (struct fc_span){0}); /* at 0: nothing */

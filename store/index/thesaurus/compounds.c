@@ -5,7 +5,7 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/text/words.h"
 
-enum { SHORTEST = 3, SHORTEST_REST = 4 };
+enum { SHORTEST = 3, SHORTEST_REST = 4, SHORTEST_END = 5 };
 
 /* Linking elements between two parts, longest first, for the languages that form compounds. */
 static const struct {
@@ -41,6 +41,7 @@ struct apart {
     struct fc_stemmer *stemmer;
     int language, place;
     struct fc_span *parts;
+    bool known_too; /* also split a word that is in the thesaurus */
 };
 
 /* The last part or the whole word, exact or inflected. A last part may be a stop word, as in
@@ -94,7 +95,7 @@ static size_t take_apart(const struct apart *apart, struct fc_span word, size_t 
         return number + 1;
     }
     if (number + 1 == FC_COMPOUND_PARTS_MAX || !find_beginnings(apart, word, known_to) ||
-        (number == 0 && is_word(apart, word)))
+        (number == 0 && !apart->known_too && is_word(apart, word)))
         return 0;
     for (size_t cut = word.len - SHORTEST_REST + 1; cut-- > SHORTEST;) {
         size_t len = first_part(apart, fc_span(word.data, cut), known_to);
@@ -112,8 +113,53 @@ static size_t take_apart(const struct apart *apart, struct fc_span word, size_t 
 size_t fc_compound_parts(struct fc_stemmer *stemmer, int language, struct fc_span word,
                          struct fc_span parts[FC_COMPOUND_PARTS_MAX])
 {
-    const struct apart apart = {stemmer, language, place_of(language), parts};
+    const struct apart apart = {stemmer, language, place_of(language), parts, false};
     if (apart.place < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
         return 0;
     return take_apart(&apart, word, 0);
+}
+
+/* The length of the longest known beginning that leaves a remainder; 0: there is none. */
+static size_t known_beginning(const struct apart *apart, struct fc_span word)
+{
+    uint32_t known_to[FC_WORD_BYTES_MAX + 1];
+    if (!find_beginnings(apart, word, known_to))
+        return 0;
+    for (size_t len = word.len - SHORTEST_REST; len >= SHORTEST_END; len--)
+        if (known_to[len] & 1u << apart->language)
+            return len;
+    return 0;
+}
+
+/* Where the longest known ending starts, with or without its inflection; 0: there is none. */
+static size_t known_ending(const struct apart *apart, struct fc_span word, size_t from)
+{
+    size_t stem = fc_stem(apart->stemmer, apart->language, word).len;
+    for (size_t at = from; at + SHORTEST_END <= word.len; at++) {
+        uint32_t languages = fc_known_word(fc_span(word.data + at, word.len - at)).languages;
+        if (stem < word.len && at + SHORTEST_END <= stem)
+            languages |= fc_known_word(fc_span(word.data + at, stem - at)).languages;
+        if (languages & 1u << apart->language)
+            return at;
+    }
+    return 0;
+}
+
+size_t fc_compound_ends(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                        struct fc_span parts[FC_COMPOUND_PARTS_MAX])
+{
+    const struct apart apart = {stemmer, language, place_of(language), parts, true};
+    if (apart.place < 0 || word.len < FC_COMPOUND_BYTES_MIN || word.len > FC_WORD_BYTES_MAX)
+        return 0;
+    size_t count = take_apart(&apart, word, 0);
+    if (count > 0)
+        return count;
+    size_t first = known_beginning(&apart, word);
+    size_t last = known_ending(&apart, word, first > 0 ? first : (size_t)SHORTEST_REST);
+    if ((first == 0 && last == 0) || is_word(&apart, word))
+        return 0;
+    size_t rest = last > 0 ? last : first;
+    parts[0] = fc_span(word.data, first > 0 ? first : last);
+    parts[1] = fc_span(word.data + rest, word.len - rest);
+    return 2;
 }

@@ -1,5 +1,5 @@
-/* Compound splitting: "Krankenhausverzeichnis" is "Krankenhaus" and "Verzeichnis". A word is split
- * only if every part is in the thesaurus for that language, which avoids false splits. */
+/* Compound splitting: "Krankenhausverzeichnis" is "Krankenhaus" and "Verzeichnis". The parts
+ * must be in the thesaurus for that language, which avoids false splits. */
 #ifndef FC_STORE_INDEX_THESAURUS_COMPOUNDS_H
 #define FC_STORE_INDEX_THESAURUS_COMPOUNDS_H
 
@@ -13,5 +13,9 @@ bool fc_language_compounds(int language);
  * itself a known word. */
 size_t fc_compound_parts(struct fc_stemmer *stemmer, int language, struct fc_span word,
                          struct fc_span parts[FC_COMPOUND_PARTS_MAX]);
+/* Like fc_compound_parts, but it also splits known words, and words of which only a long enough
+ * beginning or ending is known. Such parts are less certain. */
+size_t fc_compound_ends(struct fc_stemmer *stemmer, int language, struct fc_span word,
+                        struct fc_span parts[FC_COMPOUND_PARTS_MAX]);
 
 #endif

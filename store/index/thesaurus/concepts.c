@@ -60,7 +60,7 @@ uint16_t fc_concept_count(void)
 struct fc_concept fc_concept(uint16_t concept)
 {
     const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
-    struct fc_concept out = {.name = text_at(row), .field = row[7]};
+    struct fc_concept out = {.name = text_at(row), .field = row[7] & 0x7f, .specific = row[7] >> 7};
     for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
         out.near[i] = number16(row + 8 + 2 * i);
     return out;
@@ -220,6 +220,12 @@ void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t l
         if (len >= from)
             languages[len] = languages_of(FC_CONCEPTS_FORMS, fc_concept_hash_end(hash));
     }
+}
+
+bool fc_pair_is_indexed(uint64_t pair)
+{
+    uint32_t bit = fc_pair_bit(pair);
+    return *row_of(FC_CONCEPTS_PAIRS, bit / 8) >> bit % 8 & 1;
 }
 
 bool fc_may_be_named(struct fc_span text)

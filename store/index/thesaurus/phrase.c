@@ -21,7 +21,8 @@ static bool add_stem(struct fc_phrase_stems *out, struct fc_span stem)
 static bool says_too_little(struct fc_span stem, struct fc_span word)
 {
     enum { LETTERS = 3, LOST = 2 };
-    return fc_utf8_length(stem) <= LETTERS && fc_utf8_length(word) >= fc_utf8_length(stem) + LOST;
+    size_t letters = fc_utf8_length(stem);
+    return letters < LETTERS || (letters == LETTERS && fc_utf8_length(word) >= letters + LOST);
 }
 
 void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span text,
@@ -43,6 +44,8 @@ void fc_phrase_stems(struct fc_stemmer *stemmer, int language, struct fc_span te
             }
             struct fc_span stem = fc_stem(stemmer, language, folded);
             bool whole = form == FC_PHRASE_TERMS && says_too_little(stem, folded);
+            if (out->words < FC_PHRASE_HALVES)
+                out->halves[out->words] = fc_pair_half(&word);
             fits = add_stem(out, whole ? folded : stem);
         }
         if (!fits)

@@ -4,13 +4,15 @@
 #define FC_STORE_INDEX_THESAURUS_PHRASE_H
 
 #include "store/document/stem.h"
+#include "store/index/thesaurus/pairs.h"
 
-enum { FC_PHRASE_BYTES_MAX = 255 };
+enum { FC_PHRASE_BYTES_MAX = 255, FC_PHRASE_HALVES = 8 };
 
 struct fc_phrase_stems {
     size_t words; /* 0: there is none, or the phrase is too long */
     uint8_t len;
-    char text[FC_PHRASE_BYTES_MAX]; /* stems separated by spaces */
+    char text[FC_PHRASE_BYTES_MAX];    /* stems separated by spaces */
+    uint32_t halves[FC_PHRASE_HALVES]; /* fc_pair_half of the first words */
 };
 enum fc_phrase_form {
     FC_PHRASE_STEMS,

@@ -10,17 +10,19 @@
 #include "store/text/words.h"
 
 enum fc_concepts_part {
-    FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field (1), near (4 times 2) */
+    FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field and, in the highest bit,
+                          specific (1), near (4 times 2) */
     FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bit, loose (1) */
     FC_CONCEPTS_STEMS, /* by hash: word + 1, or 0 (3), the last byte of its mark (1) */
     FC_CONCEPTS_FORMS, /* by hash: its mark, or 0 (4), languages that have it (4) */
     FC_CONCEPTS_SMALL, /* the same for the languages in which it is a stop word */
     FC_CONCEPTS_NAMES, /* by hash: the mark of a name of a country, theme..., or 0 (4) */
+    FC_CONCEPTS_PAIRS, /* the Bloom filters of store/index/thesaurus/pairs.h (1) */
     FC_CONCEPTS_TEXTS,
 };
 #define FC_CONCEPTS_SIZES                                                                          \
     {                                                                                              \
-        16, 6, 4, 8, 8, 4, 1                                                                       \
+        16, 6, 4, 8, 8, 4, 1, 1                                                                    \
     }
 
 /* Incremental hash (FNV-1a with a final mix). One half selects the slot and the other is stored as

@@ -107,11 +107,15 @@ static size_t join(const struct reading *reading, size_t from, size_t count,
     return len;
 }
 
+bool fc_has_short_endings(int language)
+{
+    return strstr("en de fr nl it es pt da sv no ca", fc_stem_language_code(language)) != NULL;
+}
+
 bool fc_is_inflected(int language, struct fc_span typed, struct fc_span word)
 {
-    static const char short_endings[] = "en de fr nl it es pt da sv no ca";
     enum { LOST_MAX = 2, SAME_MIN = 4, TYPED_MIN = 3, SHORT_MAX = 3, LONG_MAX = 8 };
-    bool is_short = strstr(short_endings, fc_stem_language_code(language)) != NULL;
+    bool is_short = fc_has_short_endings(language);
     size_t same = 0;
     while (same < typed.len && same < word.len && typed.data[same] == word.data[same])
         same++;
@@ -188,7 +192,8 @@ static void longest(const struct reading *reading, size_t from, struct sense *se
 
 static bool are_related(uint16_t a, uint16_t b)
 {
-    return fc_concept(a).field == fc_concept(b).field || fc_concepts_are_near(a, b);
+    struct fc_concept one = fc_concept(a);
+    return (one.field == fc_concept(b).field && !one.specific) || fc_concepts_are_near(a, b);
 }
 
 static bool is_supported(const struct sense *senses, size_t count, size_t self, uint16_t concept)
@@ -218,7 +223,8 @@ static bool is_foreign(const struct reading *reading, const struct sense *sense,
 
 /* Prefers an exact word to a stem, then the language of the other words, then the meaning in most
  * languages. On a tie, neither wins. */
-static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at)
+static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at,
+                       bool specific)
 {
     const struct sense *sense = &senses[at];
     uint16_t chosen = FC_CONCEPT_NONE;
@@ -226,10 +232,12 @@ static uint16_t choose(const struct reading *reading, const struct sense *senses
     bool exact = false;
     for (size_t i = 0; i < sense->count; i++)
         exact = exact || (sense->candidates[i].exact &&
+                          (specific || !fc_concept(sense->candidates[i].concept).specific) &&
                           !is_foreign(reading, sense, at, &sense->candidates[i]));
     for (size_t i = 0; i < sense->count; i++) {
         const struct candidate *candidate = &sense->candidates[i];
-        if ((exact && !candidate->exact) || is_foreign(reading, sense, at, candidate))
+        if ((exact && !candidate->exact) || is_foreign(reading, sense, at, candidate) ||
+            fc_concept(candidate->concept).specific != specific)
             continue;
         bool supported = is_supported(senses, reading->count, at, candidate->concept);
         if (!supported && is_loose(reading, candidate))
@@ -260,9 +268,12 @@ void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_wo
             longest(&reading, i, &senses[i]);
     }
     for (size_t i = 0; i < count; i += senses[i].words) {
-        uint16_t concept = choose(&reading, senses, i);
+        uint16_t specific = choose(&reading, senses, i, true);
+        uint16_t general = choose(&reading, senses, i, false);
         for (size_t k = 0; k < senses[i].words; k++) {
-            words[i + k].concept = concept;
+            words[i + k].concept = specific != FC_CONCEPT_NONE ? specific : general;
+            words[i + k].broader =
+                specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
             words[i + k].first = (uint8_t)k;
         }
     }

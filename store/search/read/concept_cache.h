@@ -18,7 +18,7 @@ void fc_concept_docs_finish(struct fc_concept_docs *docs);
 /* A cache entry. */
 enum fc_concept_side {
     FC_CONCEPT_ITSELF,
-    FC_CONCEPT_AROUND, /* matches of related concepts; in the first tier */
+    FC_CONCEPT_AROUND, /* matches of its ambiguous words */
 };
 enum { FC_CONCEPT_SIDES = FC_CONCEPT_AROUND + 1 };
 

@@ -83,7 +83,7 @@ static void take_text(void *ctx, const struct fc_document_text *text)
     struct fc_cached_text taken = {.tier = text->tier,
                                    .language = fc_stem_language(text->language),
                                    .text = {NULL, text->text.len}};
-    if (text->tier == FC_TIER_NAME || text->text.len == 0)
+    if (text->text.len == 0)
         return;
     if (text->language && strlen(text->language) < sizeof taken.tag)
         memcpy(taken.tag, text->language, strlen(text->language));

@@ -11,7 +11,7 @@ enum {
     FC_CACHED_HIT_BYTES_MAX = 32 * 1024, /* a larger document is read each time */
 };
 
-struct fc_cached_text { /* not the name */
+struct fc_cached_text {
     enum fc_document_tier tier;
     int language;                         /* as of fc_stem */
     char tag[FC_DOCUMENT_LANGUAGE_BYTES]; /* as written; may be empty */

@@ -94,3 +94,10 @@ const char *fc_query_source_name(enum fc_query_source source)
     }
     return NULL;
 }
+
+const char *fc_query_via_name(enum fc_query_via via)
+{
+    static const char *const names[] = {"word",    "part",    "spelling",
+                                        "synonym", "related", "property"};
+    return names[via];
+}

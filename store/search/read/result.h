@@ -22,6 +22,30 @@ enum fc_query_source { /* the source of the information */
                        FC_SAID_MEMBER,   /* the certificate of the participant that published it */
 };
 const char *fc_query_source_name(enum fc_query_source source); /* NULL: nowhere */
+enum fc_query_via {                  /* how a query word led to a word of a hit */
+                    FC_VIA_WORD,     /* the word itself, in any inflection */
+                    FC_VIA_PART,     /* as a part of a compound, or through one of its own parts */
+                    FC_VIA_SPELLING, /* a spelling correction */
+                    FC_VIA_SYNONYM,  /* or a translation */
+                    FC_VIA_RELATED,  /* a related or ambiguous word; only in partial hits */
+                    FC_VIA_PROPERTY, /* it names a value of a filter */
+};
+const char *fc_query_via_name(enum fc_query_via via);
+enum { FC_QUERY_REASONS = 8, FC_QUERY_FILTERS = 12 };
+struct fc_query_reason { /* why a hit matches a query word */
+    struct fc_span typed;
+    struct fc_span
+        field;           /* name, keyword, provider, description, other, key, or a filter's field */
+    struct fc_span word; /* as the entry has it; of a property its value, or empty for any */
+    enum fc_query_via via;
+    struct fc_span expansion; /* what was searched for instead of `typed`; may be empty */
+};
+struct fc_query_filter { /* a filter that a query word suggests */
+    struct fc_span typed;
+    enum fc_query_field field;
+    struct fc_span value;
+    uint64_t count; /* the hits that it leaves */
+};
 enum { FC_QUERY_OTHERS_MAX = 31 };
 struct fc_query_origin { /* an entry, and who published it */
     struct fc_hash participant, key_hash;
@@ -53,6 +77,8 @@ struct fc_query_hit {
     const struct fc_query_origin
         *others; /* duplicates from other participants; only with `together` */
     uint32_t other_count;
+    const struct fc_query_reason *reasons; /* only with snippets */
+    uint32_t reason_count;
 };
 struct fc_query_value {
     struct fc_span value; /* the value for EQUAL */
@@ -70,9 +96,11 @@ struct fc_query_also { /* an expansion of a query word that had matches */
     const char *language; /* ISO 639-1 of `word`; "" for a spelling correction */
 };
 struct fc_query_result {
-    uint64_t total;    /* entries that match, exact unless `at_most` */
-    bool at_most;      /* a phrase was too frequent to check in every text that has its words */
-    uint64_t entries;  /* searchable entries */
+    uint64_t total;   /* entries that match, exact unless `at_most` */
+    bool at_most;     /* a phrase was too frequent to check in every text that has its words */
+    uint64_t entries; /* searchable entries */
+    uint64_t
+        truncated;     /* of those, with more words than are indexed; 0 for a query without words */
     uint64_t as_of_ms; /* the oldest signed time among the hits' feeds; 0 without hits */
     struct fc_query_hit *hits;
     uint32_t hit_count;
@@ -80,6 +108,8 @@ struct fc_query_result {
     uint32_t facet_count;
     struct fc_query_also *also;
     uint32_t also_count;
+    struct fc_query_filter filters[FC_QUERY_FILTERS];
+    uint32_t filter_count;
     struct fc_span next; /* cursor of the next page; empty: this was the last */
 };
 void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */

@@ -45,8 +45,10 @@ struct fc_unmerged {
 struct fc_unit {
     struct fc_docs *tiers[FC_PLACES]; /* NULL: no matches */
     uint32_t weight;
-    uint16_t concept; /* its concept, or FC_CONCEPT_NONE */
-    bool needed;      /* the matches so far were narrowed to documents that have it */
+    struct fc_span typed; /* owned by the result */
+    uint16_t group;       /* see struct fc_origin */
+    uint16_t concept;     /* its concept, or FC_CONCEPT_NONE */
+    bool needed;          /* the matches so far were narrowed to documents that have it */
 };
 /* A form of a query word, for highlighting. */
 struct fc_form {
@@ -54,6 +56,23 @@ struct fc_form {
     bool prefix;
     char text[FC_WORD_BYTES_MAX];
 };
+/* Where a form comes from, to explain hits. */
+struct fc_origin {
+    struct fc_span expansion; /* valid during the search */
+    enum fc_query_via via;
+    uint16_t group;    /* numbers the query's words; those of one phrase share a number */
+    int8_t language;   /* of the expansion; -1: any */
+    uint8_t following; /* how many of the next forms continue this one's phrase */
+};
+/* A value of a filter that a query word names, and the documents that have it. */
+struct fc_property {
+    struct fc_span typed;
+    enum fc_query_field field;
+    const char *value; /* static; empty: any value */
+    struct fc_docs *docs;
+    uint16_t group;
+};
+_Static_assert((int)FC_UNITS_MAX <= (int)FC_QUERY_REASONS, "every ranking word can be explained");
 struct fc_phrase {
     uint16_t term; /* of the query */
     bool negated;
@@ -85,6 +104,9 @@ struct fc_run {
     struct fc_unit units[FC_UNITS_MAX];
     uint32_t unit_count;
     uint32_t form_count;
+    struct fc_origin origin; /* of the forms that are added next */
+    struct fc_property properties[FC_QUERY_FILTERS];
+    uint32_t property_count;
     bool firsts[256]; /* first bytes of the forms, in both cases */
     struct fc_phrase phrases[FC_QUERY_TERMS_MAX];
     uint32_t phrase_count;
@@ -96,7 +118,8 @@ struct fc_run {
     struct fc_docs
         *nobodys;    /* documents that could name a provider but do not; NULL: not looked up yet */
     enum fc_err err; /* the first error from the functions below */
-    struct fc_form forms[FC_WORDS_MAX]; /* last: not cleared */
+    struct fc_form forms[FC_WORDS_MAX]; /* from here on: not cleared */
+    struct fc_origin origins[FC_WORDS_MAX];
 };
 struct fc_ranked { /* a document of the page, in its order */
     uint32_t score, doc;

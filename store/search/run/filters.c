@@ -217,6 +217,16 @@ static enum fc_err narrowed_docs(struct fc_run *run, const struct fc_query_term 
     return err;
 }
 
+enum fc_err fc_run_filter_value(struct fc_run *run, enum fc_facet facet, struct fc_span value,
+                                struct fc_docs *docs)
+{
+    if (facet == FC_FACET_LICENSE && fc_span_eq(value, fc_span_str("open")))
+        return named_docs(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
+    return facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING
+               ? place_docs(run, facet, value, docs)
+               : named_docs(run, facet, value, docs);
+}
+
 enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_term *term,
                           struct fc_docs *docs)
 {
@@ -227,10 +237,8 @@ enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_term *term,
         facet++;
     if (facet == FC_FACETS || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
         return narrowed_docs(run, term, docs);
-    if (facet == FC_FACET_LICENSE && fc_span_eq(value, fc_span_str("open")))
-        return named_docs(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
-    if (facet != FC_FACET_PLACE && facet != FC_FACET_HOSTING)
-        return named_docs(run, (enum fc_facet)facet, value, docs);
-    enum fc_err err = place_docs(run, (enum fc_facet)facet, value, docs);
-    return err == FC_OK && term->match == FC_QUERY_WORD ? narrowed_docs(run, term, docs) : err;
+    bool words =
+        (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING) && term->match == FC_QUERY_WORD;
+    enum fc_err err = fc_run_filter_value(run, (enum fc_facet)facet, value, docs);
+    return err == FC_OK && words ? narrowed_docs(run, term, docs) : err;
 }

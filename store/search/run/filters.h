@@ -11,5 +11,8 @@ FC_MUST_USE enum fc_err fc_run_filter(struct fc_run *run, const struct fc_query_
 /* Iterates over the country codes that a code stands for: itself and, for "EU", the member states.
  * `index` counts from 0; NULL after the last. */
 const char *fc_country_part(const char *code, size_t index);
+/* Adds the documents with a whole value of a facet in FC_FACET_DESCRIPTION_TABLE. */
+FC_MUST_USE enum fc_err fc_run_filter_value(struct fc_run *run, enum fc_facet facet,
+                                            struct fc_span value, struct fc_docs *docs);
 
 #endif

@@ -42,7 +42,7 @@ static bool is_plain(uint8_t c)
 
 /* Passes over words that cannot match for their first letter; of ASCII alone, which need no
  * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
-static void pass_over(const struct fc_run *run, int language, struct fc_word_reader *reader)
+void fc_run_skip_words(const struct fc_run *run, int language, struct fc_word_reader *reader)
 {
     const uint8_t *text = reader->text.data;
     size_t pos = reader->pos, len = reader->text.len;
@@ -61,7 +61,7 @@ static bool next_match(const struct fc_run *run, int language, struct fc_word_re
                        struct fc_word *word)
 {
     for (;;) {
-        pass_over(run, language, reader);
+        fc_run_skip_words(run, language, reader);
         if (!fc_word_next(reader, word))
             return false;
         if (matches(run, language, word))
@@ -144,6 +144,8 @@ static const struct fc_cached_text *best_text(struct fc_run *run,
     for (uint32_t i = 0; i < cached->text_count; i++) {
         const struct fc_cached_text *text = &cached->texts[i];
         bool described = text->tier == FC_TIER_TEXT;
+        if (text->tier == FC_TIER_NAME)
+            continue;
         if (has_description && (text->tier == FC_TIER_PROVIDER ||
                                 (!described && text->text.len < FC_QUERY_SNIPPET_BYTES / 4)))
             continue; /* a keyword alone says less than a description */
@@ -316,7 +318,8 @@ static enum fc_err know_feed(struct fc_run *run, struct page *page, uint32_t gen
 
 /* What the document says, if its content is here and can be read, and what follows from it. */
 static enum fc_err tell(struct fc_run *run, const struct fc_index_doc *place,
-                        const struct fc_entry *entry, struct page *page, struct fc_query_hit *hit)
+                        const struct fc_entry *entry, uint32_t doc, struct page *page,
+                        struct fc_query_hit *hit)
 {
     const struct fc_cached_hit *cached;
     enum fc_err err = fc_run_cached_hit(run, place, entry, &page->plain, &cached);
@@ -329,6 +332,11 @@ static enum fc_err tell(struct fc_run *run, const struct fc_index_doc *place,
     err = find_provider(run, page, provider, named, hit);
     if (err == FC_OK && hit->country.len == 0 && hit->kind.len > 0)
         err = find_country(run, page, provider, hit);
+    /* Looking up the provider may have evicted it from the cache. */
+    if (err == FC_OK && provider.len > 0 && !named)
+        err = fc_run_cached_hit(run, place, entry, &page->plain, &cached);
+    if (err == FC_OK && cached)
+        fc_run_reasons(run, cached, doc, hit);
     return err == FC_OK ? run->err : err;
 }
 
@@ -360,7 +368,7 @@ static enum fc_err fill_hit(struct fc_run *run, const struct fc_ranked *ranked, 
         hit->member = fc_run_keep(run, page->who.certificate->certificate.name);
     if (run->result->as_of_ms == 0 || hit->time_ms < run->result->as_of_ms)
         run->result->as_of_ms = hit->time_ms;
-    return run->query->snippets ? tell(run, &place, &entry, page, hit) : FC_OK;
+    return run->query->snippets ? tell(run, &place, &entry, ranked->doc, page, hit) : FC_OK;
 }
 
 /* Documents stand far apart: all are on their way before the first is waited for. */

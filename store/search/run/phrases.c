@@ -15,7 +15,8 @@ struct looking {
 static bool field_has(enum fc_query_field field, enum fc_document_tier tier)
 {
     static const enum fc_query_field fields[FC_TIERS] = {FC_QUERY_NAME, FC_QUERY_KEYWORD,
-                                                         FC_QUERY_PROVIDER, FC_QUERY_DESCRIPTION};
+                                                         FC_QUERY_PROVIDER, FC_QUERY_DESCRIPTION,
+                                                         FC_QUERY_DESCRIPTION};
     return field == FC_QUERY_ANY || field == fields[tier];
 }
 

@@ -42,6 +42,40 @@ struct fc_run_labels { /* all zero: no word has a label */
 };
 FC_MUST_USE enum fc_err fc_run_labels(struct fc_run *run, struct fc_run_labels *labels, size_t word,
                                       struct fc_unit *unit);
+/* The same for the words of `broader` in the languages that a specific concept lacks. */
+FC_MUST_USE enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broader,
+                                       struct fc_span typed, struct fc_unit *unit);
+/* One synonym's documents, and its index terms, which mean nothing without documents. */
+FC_MUST_USE enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+                                            struct fc_phrase_stems *terms,
+                                            struct fc_docs *tiers[FC_TIERS]);
+/* Splits off the first of some space-separated terms. */
+struct fc_span fc_take_term(struct fc_span *terms);
+/* Adds the documents with compounds that contain a folded word to the unit's synonyms. */
+FC_MUST_USE enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word,
+                                         struct fc_unit *unit);
+/* Sets of documents by tier, any of which may be NULL. Merging empties `from`; demoting counts
+ * titles as keywords and keywords as text. */
+void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS]);
+void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS]);
+void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS]);
+bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS]);
+/* Adds the documents that may become partial hits. */
+FC_MUST_USE enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs);
+/* How many partial hits are worth showing on a page that has room for so many. */
+uint32_t fc_run_fillers_wanted(const struct fc_run *run, uint32_t room);
+/* Sets the hit's reasons; its name and provider must be set. */
+void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
+                    struct fc_query_hit *hit);
+/* Skips the next words as long as their first letter rules out a match. */
+void fc_run_skip_words(const struct fc_run *run, int language, struct fc_word_reader *reader);
+/* Starts the group of forms (struct fc_origin) of the next query word. */
+static inline void fc_run_next_group(struct fc_run *run)
+{
+    run->origin = (struct fc_origin){.group = (uint16_t)(run->origin.group + 1), .language = -1};
+}
+/* Fills in the result's suggested filters; before the facets are counted. */
+FC_MUST_USE enum fc_err fc_run_suggest(struct fc_run *run);
 /* Puts what is close to the units' concepts into their last places. */
 FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run);
 /* A word that no document has: the nearest that some have, folded. 0: there is none. `languages`:
@@ -56,6 +90,8 @@ FC_MUST_USE enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span wo
                                            struct fc_word_places *places);
 /* A word that may stand in a hit's text, to be marked there. */
 void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix);
+/* The best place in which a document has the word; FC_PLACES: none. */
+unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc);
 void fc_unit_finish(struct fc_unit *unit);
 /* Adds what `more` has, which is empty then. */
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more);

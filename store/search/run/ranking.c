@@ -10,14 +10,39 @@
 static const uint32_t place_weights[FC_PLACES] = {
     [FC_TIER_NAME] = 24,
     [FC_TIER_KEYWORD] = 17,
-    [FC_TIER_PROVIDER] = 16,
+    [FC_TIER_PROVIDER] = 14,
     [FC_TIER_TEXT] = 13,
+    [FC_TIER_DETAIL] = 10,
     [FC_TIERS + FC_TIER_NAME] = 20,
     [FC_TIERS + FC_TIER_KEYWORD] = 16,
-    [FC_TIERS + FC_TIER_PROVIDER] = 14,
+    [FC_TIERS + FC_TIER_PROVIDER] = 11,
     [FC_TIERS + FC_TIER_TEXT] = 12,
+    [FC_TIERS + FC_TIER_DETAIL] = 8,
     [FC_PLACE_NEAR] = 8,
 };
+
+/* The places by falling weight: a word counts only in the best place that has it. */
+static const uint8_t places_by_weight[FC_PLACES] = {
+    FC_TIER_NAME,
+    FC_TIERS + FC_TIER_NAME,
+    FC_TIER_KEYWORD,
+    FC_TIERS + FC_TIER_KEYWORD,
+    FC_TIER_PROVIDER,
+    FC_TIER_TEXT,
+    FC_TIERS + FC_TIER_TEXT,
+    FC_TIERS + FC_TIER_PROVIDER,
+    FC_TIER_DETAIL,
+    FC_TIERS + FC_TIER_DETAIL,
+    FC_PLACE_NEAR,
+};
+
+unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
+{
+    for (unsigned order = 0; order < FC_PLACES; order++)
+        if (fc_docs_has(unit->tiers[places_by_weight[order]], doc))
+            return places_by_weight[order];
+    return FC_PLACES;
+}
 
 /* Where a page begins: behind what was shown last. The words' weights travel along, so that what
  * has not changed keeps its score, and its place, while the catalogue changes. */
@@ -157,10 +182,10 @@ static void rank_set(struct ranking *ranking, const struct fc_docs *docs, uint32
 }
 
 /* Whether all that is found, and has a word in no better place, has it in this one. */
-static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, unsigned place)
+static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, unsigned order)
 {
-    while (++place < FC_PLACES)
-        if (fc_docs_count(unit->tiers[place]) > 0)
+    while (++order < FC_PLACES)
+        if (fc_docs_count(unit->tiers[places_by_weight[order]]) > 0)
             return false;
     return unit->needed && !run->widened;
 }
@@ -177,12 +202,13 @@ static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t 
         rank_set(ranking, docs, score);
         return FC_OK;
     }
-    for (unsigned tier = 0; tier < FC_PLACES && err == FC_OK; tier++) {
+    for (unsigned order = 0; order < FC_PLACES && err == FC_OK; order++) {
+        unsigned tier = places_by_weight[order];
         const struct fc_docs *having = run->units[unit].tiers[tier];
         if (!having)
             continue;
         uint32_t more = run->units[unit].weight * place_weights[tier];
-        if (is_last_place(run, &run->units[unit], tier))
+        if (is_last_place(run, &run->units[unit], order))
             return rank(ranking, docs, unit + 1, score + more);
         struct fc_docs *part = fc_docs_and_of(docs, having);
         if (!part)
@@ -257,9 +283,9 @@ static enum fc_err page_scored(struct fc_run *run, const struct cursor *cursor, 
     memset(scoring.scores, 0, scoring.count * sizeof *scoring.scores);
     memset(scoring.units, 0, scoring.count * sizeof *scoring.units);
     for (uint32_t unit = 0; unit < run->unit_count && err == FC_OK; unit++)
-        for (unsigned tier = 0; tier < FC_PLACES && err == FC_OK; tier++)
-            if (run->units[unit].tiers[tier])
-                err = score_tier(&scoring, run, unit, tier);
+        for (unsigned order = 0; order < FC_PLACES && err == FC_OK; order++)
+            if (run->units[unit].tiers[places_by_weight[order]])
+                err = score_tier(&scoring, run, unit, places_by_weight[order]);
     if (err == FC_OK) {
         uint32_t chosen = choose(&scoring, cursor, wanted, list);
         qsort(list, chosen, sizeof *list, compare_ranked);
@@ -342,12 +368,6 @@ static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
     return err == FC_OK ? write_cursor(run, &cursor, next) : err;
 }
 
-/* What most entries have, such as being a service, brings none of them nearer. */
-static bool tells_apart(const struct fc_run *run, const struct fc_docs *docs)
-{
-    return 2 * fc_docs_count_and(docs, run->seen) <= fc_docs_count(run->seen);
-}
-
 /* What has some of the words, where nothing has them all any more. */
 static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked *list,
                            uint32_t *count)
@@ -357,15 +377,7 @@ static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked
     *count = 0;
     if (!some)
         return FC_E_NOMEM;
-    enum fc_err err = fc_run_near(run);
-    for (uint32_t i = 0; i < run->need_count; i++)
-        if (tells_apart(run, run->needs[i]))
-            fc_docs_or(some, run->needs[i]);
-    for (uint32_t i = 0; i < run->unit_count; i++)
-        if (run->units[i].tiers[FC_PLACE_NEAR])
-            fc_docs_or(some, run->units[i].tiers[FC_PLACE_NEAR]);
-    fc_docs_and(some, run->base);
-    fc_docs_minus(some, found);
+    enum fc_err err = fc_run_filler_candidates(run, some);
     run->found = some;
     run->widened = true;
     if (err == FC_OK)
@@ -399,8 +411,9 @@ enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *c
     memmove(*page, *page + skipped, *count * sizeof **page);
     run->whole = *count;
     if (err == FC_OK && last && run->base && run->query->sort == FC_QUERY_BEST) {
-        uint32_t more = 0;
-        err = fill_up(run, limit - *count, *page + *count, &more);
+        uint32_t more = 0, fillers = fc_run_fillers_wanted(run, limit - *count);
+        if (fillers > 0)
+            err = fill_up(run, fillers, *page + *count, &more);
         *count += more;
     }
     return err;

@@ -130,6 +130,9 @@ static enum fc_err apply_clause(struct fc_run *run, const struct fc_query_clause
     struct fc_unit unit = {.concept = FC_CONCEPT_NONE};
     struct fc_docs *docs = NULL;
     uint32_t phrases = run->phrase_count;
+    fc_run_next_group(run);
+    if (clause->count > 0)
+        unit.typed = fc_run_keep(run, fc_run_value(run, &run->query->terms[clause->first]));
     enum fc_err err = clause_docs(run, clause, &unit, &docs);
     if (err == FC_OK && clause->negated && run->phrase_count == phrases)
         fc_docs_minus(run->found, docs);
@@ -228,6 +231,17 @@ static enum fc_err check(const struct fc_query *query)
     return FC_OK;
 }
 
+static enum fc_err count_truncated(struct fc_run *run)
+{
+    static const uint8_t term[2] = {FC_TERM_LANGUAGE, FC_TERM_TRUNCATED};
+    struct fc_docs *docs = fc_docs_create();
+    enum fc_err err =
+        docs ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), docs) : FC_E_NOMEM;
+    run->result->truncated = fc_docs_count_and(docs, run->seen);
+    fc_docs_destroy(docs);
+    return err;
+}
+
 static enum fc_err answer(struct fc_run *run)
 {
     struct fc_ranked *page = NULL;
@@ -245,6 +259,10 @@ static enum fc_err answer(struct fc_run *run)
     }
     if (err == FC_OK)
         err = fc_run_hits(run, page, count);
+    if (err == FC_OK)
+        err = fc_run_suggest(run);
+    if (err == FC_OK && run->unit_count > 0)
+        err = count_truncated(run);
     if (err == FC_OK && run->query->facets)
         err = fc_run_facets(run);
     if (err == FC_OK)
@@ -262,6 +280,8 @@ static void finish(struct fc_run *run)
         fc_docs_destroy(run->needs[i]);
     for (unsigned i = 0; i < FC_STEM_LANGUAGES; i++)
         fc_docs_destroy(run->spoken[i]);
+    for (uint32_t i = 0; i < run->property_count; i++)
+        fc_docs_destroy(run->properties[i].docs);
     fc_docs_destroy(run->base);
     fc_docs_destroy(run->seen);
     fc_docs_destroy(run->found);

@@ -137,7 +137,9 @@ enum fc_err fc_run_facet(struct fc_run *run, enum fc_query_field field, struct f
     unsigned facet = 0;
     while (facet < FC_FACETS - 1 && fc_facet_field((enum fc_facet)facet) != field)
         facet++;
-    return document_facet_docs(run, (enum fc_facet)facet, value, docs);
+    return facet > FC_FACET_PARTICIPANT
+               ? fc_run_filter_value(run, (enum fc_facet)facet, value, docs)
+               : document_facet_docs(run, (enum fc_facet)facet, value, docs);
 }
 
 static enum fc_err value_docs(struct fc_run *run, const struct fc_query_term *term,

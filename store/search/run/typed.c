@@ -87,8 +87,10 @@ static void add_word(struct typed *typed, const struct fc_word *word, const stru
     typed->words[typed->count++] = *how;
 }
 
-/* Splits a compound in the query's language; false: it is not one. */
-static bool add_parts(struct typed *typed, const struct fc_word *word, struct typed_word *how)
+/* Splits a compound in the query's language; false: it is not one. With `ends`, one known part is
+ * enough. */
+static bool add_parts(struct typed *typed, const struct fc_word *word, bool ends,
+                      struct typed_word *how)
 {
     struct fc_span parts[FC_COMPOUND_PARTS_MAX];
     size_t count = 0;
@@ -96,7 +98,8 @@ static bool add_parts(struct typed *typed, const struct fc_word *word, struct ty
         return false;
     for (int language = 0; language < FC_STEM_LANGUAGES && count == 0; language++)
         if (typed->languages & 1u << language)
-            count = fc_compound_parts(typed->stemmer, language, folded(word), parts);
+            count = (ends ? fc_compound_ends : fc_compound_parts)(typed->stemmer, language,
+                                                                  folded(word), parts);
     how->part = count > 0;
     for (size_t i = 0; i < count; i++) {
         struct fc_word part;
@@ -104,6 +107,28 @@ static bool add_parts(struct typed *typed, const struct fc_word *word, struct ty
         add_word(typed, &part, how);
     }
     return count > 0;
+}
+
+/* Whether the word forms a phrase of the thesaurus with its neighbours, and so is no mistake. */
+static bool is_in_phrase(const struct typed *typed, const struct fc_word *word)
+{
+    const struct fc_query *query = typed->run->query;
+    struct fc_expansion_word words[FC_EXPANSION_WORDS_MAX];
+    size_t count = 0;
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_term *term = &query->terms[query->clauses[i].first];
+        if (!query->clauses[i].typed)
+            continue;
+        struct fc_word_reader reader = fc_word_reader(fc_run_value(typed->run, term));
+        while (count < FC_EXPANSION_WORDS_MAX && fc_word_next(&reader, &words[count].word))
+            count++;
+    }
+    if (count > 1)
+        fc_expansion(typed->stemmer, -1, words, count);
+    for (size_t i = 0; i < count && count > 1; i++)
+        if (words[i].concept != FC_CONCEPT_NONE && fc_span_eq(folded(&words[i].word), folded(word)))
+            return true;
+    return false;
 }
 
 static enum fc_err read_word(struct typed *typed, const struct fc_word *word,
@@ -116,13 +141,14 @@ static enum fc_err read_word(struct typed *typed, const struct fc_word *word,
     how->whole = *word;
     if (how->field && !fc_known_word(folded(word)).languages)
         return FC_OK;
-    if (add_parts(typed, word, how))
+    if (add_parts(typed, word, false, how))
         return FC_OK;
     enum fc_err err = how->prefix ? begins_any(typed, folded(word), &is) : FC_OK;
     if (err == FC_OK && !(how->prefix && is))
         err = is_anywhere(typed, folded(word), &is);
     if (!is)
         how->prefix = 0;
+    is = is || is_in_phrase(typed, word);
     if (err == FC_OK && !is)
         err = fc_run_cut(typed->run, folded(word), &cut);
     if (err == FC_OK && cut > 0) {
@@ -136,6 +162,8 @@ static enum fc_err read_word(struct typed *typed, const struct fc_word *word,
     if (err == FC_OK && !is)
         err = fc_run_respelled(typed->run, folded(word), typed->alone ? 0 : typed->languages, meant,
                                &len);
+    if (err == FC_OK && !is && len == 0 && add_parts(typed, word, true, how))
+        return FC_OK;
     how->respelled = len > 0;
     if (len > 0)
         set_word(&other, fc_span(meant, len));
@@ -247,10 +275,17 @@ static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit
     const struct typed_word *how = &typed->words[i];
     const struct fc_word *word = &typed->senses[i].word;
     struct fc_run *run = typed->run;
+    if (how->part || how->respelled) {
+        run->origin.via = how->part ? FC_VIA_PART : FC_VIA_SPELLING;
+        run->origin.expansion = fc_run_keep(run, folded(word));
+    }
     enum fc_err err = fc_run_word(run, FC_QUERY_WORD, word,
                                   how->part || how->respelled ? folded(word) : how->text, unit);
     if (err == FC_OK && (how->part || how->respelled))
         put_behind(unit);
+    if (err == FC_OK)
+        err = fc_run_compounds(run, folded(word), unit);
+    run->origin = (struct fc_origin){.group = run->origin.group, .language = -1};
     if (err == FC_OK && how->part)
         err = fc_run_word(run, FC_QUERY_WORD, &how->whole, how->text, unit);
     if (err == FC_OK && how->prefix)
@@ -273,7 +308,8 @@ static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_un
     if (!docs)
         return FC_E_NOMEM;
     run->needs[run->need_count++] = docs;
-    for (unsigned place = 0; place < FC_PLACES; place++)
+    /* A synonym deep in a long text is too weak for a complete hit. */
+    for (unsigned place = 0; place < FC_TIERS + FC_TIER_DETAIL; place++)
         if (unit->tiers[place])
             fc_docs_or(docs, unit->tiers[place]);
     unit->weight = fc_run_rarity(run, docs);
@@ -289,6 +325,7 @@ enum fc_err fc_run_typed(struct fc_run *run)
 {
     struct typed typed = {.run = run, .stemmer = run->index->analyser->stemmer};
     struct fc_unit before = {0};
+    struct fc_span text = {0};
     enum fc_err err = read_words(&typed);
     if (err != FC_OK || typed.count == 0)
         return err;
@@ -304,19 +341,23 @@ enum fc_err fc_run_typed(struct fc_run *run)
         struct fc_unit unit = {0};
         if (sense->small)
             continue;
-        if (sense->first == 0)
+        if (sense->first == 0) {
             fc_unit_finish(&before);
-        if (sense->first == 0)
-            err = fc_run_named(run,
-                               typed.words[i].part ? folded(&sense->word) : typed_text(&typed, i),
+            fc_run_next_group(run);
+            text = typed_text(&typed, i);
+            err = fc_run_named(run, typed.words[i].part ? folded(&sense->word) : text,
                                sense->concept, &before);
+        }
         if (err == FC_OK && sense->first == 0 && sense->concept != FC_CONCEPT_NONE)
-            err = fc_run_concept(run, sense->concept, typed_text(&typed, i), &before);
+            err = fc_run_concept(run, sense->concept, text, &before);
+        if (err == FC_OK && sense->first == 0 && sense->broader != FC_CONCEPT_NONE)
+            err = fc_run_broader(run, sense->concept, sense->broader, text, &before);
         if (err == FC_OK)
             err = copy_behind(&before, &unit);
         if (err == FC_OK)
             err = fc_run_labels(run, &typed.labels, i, &unit);
         unit.concept = sense->concept;
+        unit.typed = text;
         if (err == FC_OK)
             err = find_word(&typed, i, &unit);
         if (err == FC_OK)

@@ -74,6 +74,7 @@ static bool has_tiers(const struct fc_unit *unit)
 
 void fc_run_take_unit(struct fc_run *run, struct fc_unit *unit)
 {
+    unit->group = run->origin.group;
     if (has_tiers(unit))
         take_place(run, unit);
     fc_unit_finish(unit);

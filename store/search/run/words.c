@@ -10,6 +10,7 @@ void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
 {
     if (run->form_count == FC_WORDS_MAX || form.len == 0 || form.len > FC_WORD_BYTES_MAX)
         return;
+    run->origins[run->form_count] = run->origin;
     struct fc_form *made = &run->forms[run->form_count++];
     made->len = (uint8_t)form.len;
     made->prefix = prefix;
@@ -29,7 +30,7 @@ static unsigned tiers_of(enum fc_query_field field)
     case FC_QUERY_PROVIDER:
         return 1u << FC_TIER_PROVIDER;
     case FC_QUERY_DESCRIPTION:
-        return 1u << FC_TIER_TEXT;
+        return 1u << FC_TIER_TEXT | 1u << FC_TIER_DETAIL;
     default:
         return (1u << FC_TIERS) - 1;
     }
@@ -108,13 +109,14 @@ static void widen_form(struct forms *forms, struct fc_span text, int language)
 
 /* In the languages that there are documents in. Most agree on most stems: each is looked up once.
  */
-static enum fc_err stem_forms(struct fc_run *run, struct forms *forms, struct fc_span word)
+static enum fc_err stem_forms(struct fc_run *run, struct forms *forms, struct fc_span word,
+                              uint32_t languages)
 {
     enum fc_err err = FC_OK;
     struct fc_form tried[FC_STEM_LANGUAGES];
     uint32_t count = 0;
     for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK; language++) {
-        if (!(run->index->languages & 1u << language))
+        if (!(run->index->languages & languages & 1u << language))
             continue;
         struct fc_span stem = fc_stem(run->index->analyser->stemmer, language, word);
         widen_form(forms, stem, language);
@@ -146,7 +148,7 @@ static enum fc_err word_forms(struct fc_run *run, struct forms *forms, struct fc
 {
     char plain[FC_WORD_BYTES_MAX];
     uint32_t rows = 0;
-    enum fc_err err = stem_forms(run, forms, word);
+    enum fc_err err = stem_forms(run, forms, word, UINT32_MAX);
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++) {
         if (!forms->looked_up[i])
             err = fc_run_word_places(run, form_text(forms, i), &forms->places[i]);
@@ -154,10 +156,10 @@ static enum fc_err word_forms(struct fc_run *run, struct forms *forms, struct fc
         rows += forms->places[i].rows;
     }
     struct fc_span other = with_umlauts(word, plain);
-    if (err != FC_OK || rows > 0 || other.len == 0)
+    if (err != FC_OK || rows > 0 || other.len == 0 || fc_known_word(word).languages)
         return err;
     add_form(run, forms, other);
-    return stem_forms(run, forms, other);
+    return stem_forms(run, forms, other, 1u << fc_stem_language("de")); /* "puentes" is no "punt" */
 }
 
 static void pending_typos(struct fc_run *run, struct forms *forms, struct fc_span word,
@@ -433,7 +435,7 @@ static enum fc_err written_out_forms(struct fc_run *run, struct forms *forms, st
     if (other.len == 0)
         return FC_OK;
     add_form(run, forms, other);
-    return forms->prefix ? FC_OK : stem_forms(run, forms, other);
+    return forms->prefix ? FC_OK : stem_forms(run, forms, other, UINT32_MAX);
 }
 
 /* `typed` is the word as it stands in the query. */

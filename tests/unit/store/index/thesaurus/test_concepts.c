@@ -10,7 +10,8 @@
 #include "store/index/thesaurus/language.h"
 #include "store/text/words.h"
 
-/* Every word is found again by its stems, and every concept has words in all official languages. */
+/* Every word is found again by its stems, and every general concept has words in all official
+ * languages. */
 static void words_lead_to_their_concept(void **state)
 {
     struct fc_stemmer *stemmer;
@@ -40,7 +41,8 @@ static void words_lead_to_their_concept(void **state)
         if (fc_span_eq(concept.name, fc_span_str("small words")))
             continue;
         languages = languages ? languages : has;
-        assert_int_equal(has, languages);
+        if (!concept.specific)
+            assert_int_equal(has, languages);
         assert_int_equal(__builtin_popcount(has), 24);
     }
     fc_stemmer_destroy(stemmer);

@@ -59,11 +59,10 @@ static void a_hit_says_what_the_document_says(void **state)
         assert_int_equal(cached->language, fc_stem_language("de"));
         bool keyword = false, described = false;
         for (uint32_t i = 0; i < cached->text_count; i++) {
-            assert_int_not_equal(cached->texts[i].tier, FC_TIER_NAME);
             keyword = keyword ||
                       (cached->texts[i].tier == FC_TIER_KEYWORD && is(cached->texts[i].text, "k7"));
             described = described || (cached->texts[i].tier == FC_TIER_TEXT &&
-                                      is(cached->texts[i].text, "w7 w8 w9 "));
+                                      is(cached->texts[i].text, "w7 w8 w9"));
         }
         assert_true(keyword && described);
         assert_ptr_equal(fc_hit_cache_find(cache, &one), cached);

@@ -210,12 +210,12 @@ static void a_long_word_may_have_two_mistakes(void **state)
     const struct asking plain = {0};
     start(&world, *(const enum fc_test_backend *)*state);
     fc_test_publish_one(&world.node, &world.acme, "x:zoo",
-                        "{\"type\":\"ServiceOffering\",\"name\":\"Qxzzqjx7\"}");
+                        "{\"type\":\"ServiceOffering\",\"name\":\"Qxzzq7jx\"}");
     world_merge(&world);
     expect(&world, plain, "Objekdspaicher", "speicher stockage ");
     expect(&world, plain, "Objekdspaiche7", "");
-    expect(&world, plain, "Qxzzqjx7", "zoo ");
-    expect(&world, plain, "Qxzzqjxj", "");
+    expect(&world, plain, "Qxzzq7jx", "zoo ");
+    expect(&world, plain, "Qxzzqjjx", "");
     world_finish(&world);
 }
 

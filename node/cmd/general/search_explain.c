@@ -1,0 +1,50 @@
+#include "node/cmd/general/search_explain.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/os/terminal.h"
+
+static void put(const char *before, struct fc_span text)
+{
+    (void)fputs(before, stdout);
+    fc_terminal_put(stdout, text, FC_QUERY_SNIPPET_BYTES, false);
+}
+
+void fc_search_print_reasons(const struct fc_query_hit *hit)
+{
+    static const char *const vias[] = {
+        [FC_VIA_PART] = " (compound, for ",   [FC_VIA_SPELLING] = " (spelling, for ",
+        [FC_VIA_SYNONYM] = " (synonym of ",   [FC_VIA_RELATED] = " (related to ",
+        [FC_VIA_PROPERTY] = " (filter, for ",
+    };
+    for (uint32_t i = 0; i < hit->reason_count; i++) {
+        const struct fc_query_reason *reason = &hit->reasons[i];
+        put(i == 0 ? "  matched " : "; ", reason->field);
+        put(": ", reason->word.len > 0 ? reason->word : fc_span_str("any"));
+        if (reason->via != FC_VIA_WORD) {
+            put(vias[reason->via], reason->typed);
+            putchar(')');
+        }
+    }
+    if (hit->reason_count > 0) {
+        putchar('\n');
+    }
+}
+
+void fc_search_print_advice(const struct fc_query_filter *filters, uint32_t count,
+                            uint64_t truncated)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        struct fc_span value = filters[i].value;
+        const char *quote = value.len > 0 && memchr(value.data, ' ', value.len) ? "\"" : "";
+        printf("%s%s:", i == 0 ? "narrow with " : ", ", fc_query_field_name(filters[i].field));
+        put(quote, value);
+        printf("%s (%" PRIu64 ")%s", quote, filters[i].count, i + 1 == count ? "\n" : "");
+    }
+    if (truncated > 0) {
+        printf("entries of which only the first %d distinct words were searched: %" PRIu64 "\n",
+               FC_INDEX_TERMS_MAX, truncated);
+    }
+}

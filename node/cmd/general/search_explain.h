@@ -1,0 +1,13 @@
+/* The explanations that `fedcat search` prints for people. */
+#ifndef FC_NODE_CMD_GENERAL_SEARCH_EXPLAIN_H
+#define FC_NODE_CMD_GENERAL_SEARCH_EXPLAIN_H
+
+#include "store/search/read/result.h"
+
+/* One line that says why a hit matched, or nothing. */
+void fc_search_print_reasons(const struct fc_query_hit *hit);
+/* The suggested filters in query syntax, and a note if some entries are not fully indexed. */
+void fc_search_print_advice(const struct fc_query_filter *filters, uint32_t count,
+                            uint64_t truncated);
+
+#endif

@@ -1,0 +1,43 @@
+/* Why a hit matched, and the filters that the query's words suggest. */
+import { h } from "./dom.js";
+import { number, t } from "./i18n.js";
+import { valueName } from "./search_facets.js";
+/** @import { Content, Hit, SearchPage } from "../types.js" */
+
+/** @type {Record<string, string>} */
+const FIELDS = {
+  name: "field.name", keyword: "field.keywords", provider: "field.provider", description: "field.description",
+  other: "provenance.more", key: "field.identifiers",
+};
+
+/**
+ * "Name: Feuerwehr → brandweer"; related words get "≈" instead of the arrow.
+ * @param {NonNullable<Hit["matched"]>[number]} reason
+ * @returns {Content[]}
+ */
+function explain({ typed, field, word, via }) {
+  const property = via === "property", found = word && (property ? valueName(field, word, undefined) : word);
+  const route = via !== "word" && [h("bdi", {}, typed), found && (via === "related" ? " ≈ " : " → ")];
+  return [t(property ? `facet.name.${field}` : FIELDS[field]), ": ", ...(route || []), found && h("bdi", {}, found)];
+}
+
+/**
+ * @param {Hit} hit
+ * @returns {Content}
+ */
+export function reasons({ matched = [] }) {
+  return matched.length > 0 && h("p", { class: "small muted matched" }, t("hit.matched"), " – ",
+    matched.flatMap((it, i) => [i > 0 && " · ", ...explain(it)]));
+}
+
+/**
+ * @param {SearchPage} page
+ * @param {(field: string, value: string) => void} choose
+ * @returns {Content}
+ */
+export function suggestedFilters({ suggested_filters: filters = [] }, choose) {
+  return filters.length > 0 && h("div", { class: "small suggested" }, h("span", {}, t("search.suggested")),
+    h("ul", { class: "chips" }, filters.map(({ field, value, count }) => h("li", {},
+      h("button", { type: "button", class: "chip", on: { click: () => choose(field, value) } },
+        h("bdi", {}, `${t(`facet.name.${field}`)}: ${valueName(field, value, undefined)} (${number(count)})`))))));
+}

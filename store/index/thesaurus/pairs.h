@@ -1,0 +1,38 @@
+/* Word pairs, which let the index match the thesaurus's phrases without storing word positions.
+ * Two neighbouring words are indexed as a pair only if they begin like two neighbours in a phrase
+ * of that language. Comparing beginnings covers inflections without stemming. */
+#ifndef FC_STORE_INDEX_THESAURUS_PAIRS_H
+#define FC_STORE_INDEX_THESAURUS_PAIRS_H
+
+#include "store/text/words.h"
+
+enum {
+    FC_PAIR_BITS = 17, /* log2 of the size of each language's Bloom filter */
+    FC_PAIR_TERM_BYTES = 8,
+};
+
+/* The first three bytes of a folded word, padded with spaces; never 0. */
+static inline uint32_t fc_pair_half(const struct fc_word *word)
+{
+    const uint8_t *text = (const uint8_t *)word->text;
+    return (uint32_t)text[0] << 16 | (uint32_t)(word->len > 1 ? text[1] : ' ') << 8 |
+           (word->len > 2 ? text[2] : ' ');
+}
+
+/* The language, plus one, and both halves. */
+static inline uint64_t fc_pair(int language, uint32_t first, uint32_t second)
+{
+    return (uint64_t)(language + 1) << 48 | (uint64_t)first << 24 | second;
+}
+
+/* Its bit in the concatenated filters of all languages. */
+static inline uint32_t fc_pair_bit(uint64_t pair)
+{
+    return (uint32_t)((pair >> 48) - 1) << FC_PAIR_BITS |
+           (uint32_t)(pair * 0x9e3779b97f4a7c15u >> (64 - FC_PAIR_BITS));
+}
+
+/* Whether texts with this pair have a term for it. */
+bool fc_pair_is_indexed(uint64_t pair);
+
+#endif

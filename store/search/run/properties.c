@@ -1,0 +1,195 @@
+/* Query words that name a filter's value: "Frankreich", "CSV", "certified". They also match the
+ * entries that have the value, and the result suggests the filter. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "store/document/country.h"
+#include "store/search/run/priv.h"
+#include "store/text/theme.h"
+#include "store/text/value_name.h"
+
+/* Concepts that stand for a value; an empty value is any. */
+static const struct {
+    const char *concept;
+    enum fc_query_field field;
+    const char *value;
+} meanings[] = {
+    {"certification", FC_QUERY_LABEL, ""},   {"European Union", FC_QUERY_COUNTRY, "EU"},
+    {"Europe", FC_QUERY_COUNTRY, "EU"},      {"free of charge", FC_QUERY_PRICE, "free"},
+    {"open licence", FC_QUERY_OPEN, "yes"},  {"CSV", FC_QUERY_FORMAT, "CSV"},
+    {"JSON", FC_QUERY_FORMAT, "JSON"},       {"GeoJSON", FC_QUERY_FORMAT, "GEOJSON"},
+    {"XML", FC_QUERY_FORMAT, "XML"},         {"PDF", FC_QUERY_FORMAT, "PDF"},
+    {"KML", FC_QUERY_FORMAT, "KML"},         {"GML", FC_QUERY_FORMAT, "GML"},
+    {"shapefile", FC_QUERY_FORMAT, "SHP"},   {"GeoPackage", FC_QUERY_FORMAT, "GPKG"},
+    {"Parquet", FC_QUERY_FORMAT, "PARQUET"},
+};
+
+static enum fc_err labelled_docs(struct fc_run *run, struct fc_docs *docs)
+{
+    const uint8_t tag = FC_TAG_FACET + FC_FACET_LABEL;
+    const struct fc_span any = fc_span_str("");
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+        err = fc_run_prefix_chunk(run, chunk, fc_index_key_item(tag, chunk, any), docs);
+    }
+    fc_run_pending(run, tag, any, true, docs);
+    return err;
+}
+
+static enum fc_err add_value(struct fc_run *run, struct fc_span typed, enum fc_query_field field,
+                             const char *value, struct fc_unit *unit)
+{
+    struct fc_docs **matches = &unit->tiers[FC_TIERS + FC_TIER_KEYWORD];
+    if (!*matches && !(*matches = fc_docs_create())) {
+        return FC_E_NOMEM;
+    }
+    struct fc_docs *docs = fc_docs_create();
+    if (!docs) {
+        return FC_E_NOMEM;
+    }
+    enum fc_err err =
+        value[0] ? fc_run_facet(run, field, fc_span_str(value), docs) : labelled_docs(run, docs);
+    fc_docs_or(*matches, docs);
+    if (run->property_count < FC_QUERY_FILTERS && fc_docs_count(docs) > 0) {
+        run->properties[run->property_count++] =
+            (struct fc_property){fc_run_keep(run, typed), field, value, docs, run->origin.group};
+    } else {
+        fc_docs_destroy(docs);
+    }
+    return err;
+}
+
+/* A country may be the provider's, where the data is stored, or what it covers. */
+static enum fc_err add_property(struct fc_run *run, struct fc_span typed, enum fc_query_field field,
+                                const char *value, struct fc_unit *unit)
+{
+    enum fc_err err = value ? add_value(run, typed, field, value, unit) : FC_OK;
+    if (err == FC_OK && value && field == FC_QUERY_COUNTRY) {
+        err = add_value(run, typed, FC_QUERY_HOSTING, value, unit);
+        if (err == FC_OK) {
+            err = add_value(run, typed, FC_QUERY_PLACE, value, unit);
+        }
+    }
+    return err;
+}
+
+struct names {
+    const char *country, *theme, *language, *kind; /* NULL: it is not such a name */
+};
+
+static void find_names(struct fc_span text, struct names *names)
+{
+    if (!fc_may_be_named(text)) {
+        return;
+    }
+    names->country = fc_country_named(text);
+    names->theme = fc_theme_find(text);
+    names->kind = fc_kind_named(text);
+    if (!names->country) { /* "Suomi" is both */
+        names->language = fc_language_named(text);
+    }
+}
+
+/* An inflected name ("w Polsce") is recognised by its concept. */
+enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t concept,
+                         struct fc_unit *unit)
+{
+    struct names names = {0}, meant = {0};
+    struct fc_span name = concept != FC_CONCEPT_NONE ? fc_concept(concept).name : fc_span_str("");
+    find_names(typed, &names);
+    if (name.len > 0 && !names.country && !names.language && !names.kind) {
+        find_names(name, &meant);
+        meant.theme = names.theme;
+        names = meant;
+    }
+    if (names.kind && !fc_document_is_offer(fc_span_str(names.kind))) {
+        names.kind = NULL;
+    }
+    const struct {
+        enum fc_query_field field;
+        const char *value;
+    } found[] = {{FC_QUERY_COUNTRY, names.country},
+                 {FC_QUERY_THEME, names.theme},
+                 {FC_QUERY_LANGUAGE, names.language},
+                 {FC_QUERY_KIND, names.kind}};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < sizeof found / sizeof found[0] && err == FC_OK; i++) {
+        err = add_property(run, typed, found[i].field, found[i].value, unit);
+    }
+    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0] && err == FC_OK; i++) {
+        if (!names.country && fc_span_eq(name, fc_span_str(meanings[i].concept))) {
+            err = add_property(run, typed, meanings[i].field, meanings[i].value, unit);
+        }
+    }
+    return err;
+}
+
+static bool is_filtered(const struct fc_query *query, enum fc_query_field field)
+{
+    for (uint16_t i = 0; i < query->term_count; i++) {
+        if (query->terms[i].field == field) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void suggest(struct fc_query_result *result, struct fc_query_filter filter)
+{
+    for (uint32_t i = 0; i < result->filter_count; i++) {
+        if (result->filters[i].field == filter.field &&
+            fc_span_eq(result->filters[i].value, filter.value)) {
+            return;
+        }
+    }
+    if (filter.count > 0 && result->filter_count < FC_QUERY_FILTERS) {
+        result->filters[result->filter_count++] = filter;
+    }
+}
+
+/* The most frequent labels of the hits, counted like the facet. */
+static enum fc_err suggest_labels(struct fc_run *run, struct fc_span typed)
+{
+    enum { LABELS = 3 };
+    const struct fc_query *asked = run->query;
+    struct fc_query *query = malloc(sizeof *query);
+    struct fc_query_result *result = run->result;
+    if (!query) {
+        return FC_E_NOMEM;
+    }
+    *query = *asked;
+    query->facets = 1u << FC_FACET_LABEL;
+    query->facet_values = LABELS;
+    run->query = query;
+    enum fc_err err = fc_run_facets(run);
+    run->query = asked;
+    free(query);
+    for (uint32_t i = 0; err == FC_OK && i < result->facets[0].value_count; i++) {
+        const struct fc_query_value *label = &result->facets[0].values[i];
+        suggest(result,
+                (struct fc_query_filter){typed, FC_QUERY_LABEL, label->value, label->count});
+    }
+    result->facets[0] = (struct fc_query_facet){0};
+    result->facet_count = 0;
+    return err;
+}
+
+enum fc_err fc_run_suggest(struct fc_run *run)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->property_count && err == FC_OK; i++) {
+        const struct fc_property *property = &run->properties[i];
+        uint64_t count = fc_docs_count_and(property->docs, run->found);
+        if (count == 0 || is_filtered(run->query, property->field)) {
+            continue;
+        }
+        if (property->value[0]) {
+            struct fc_span value = fc_run_keep(run, fc_span_str(property->value));
+            suggest(run->result,
+                    (struct fc_query_filter){property->typed, property->field, value, count});
+        } else {
+            err = suggest_labels(run, property->typed);
+        }
+    }
+    return err;
+}

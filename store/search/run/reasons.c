@@ -1,0 +1,191 @@
+/* Explains a hit: for each query word, the field and the word that matched it, and the expansion
+ * that led there. The index knows the tier; the word is looked for in the hit's texts. */
+#include <string.h>
+
+#include "store/search/run/priv.h"
+
+struct search {
+    struct fc_run *run;
+    const struct fc_unit *unit;
+    bool related; /* look for related words too */
+    bool apart;   /* accept the first word of a phrase without the others */
+    bool inside;  /* look inside compounds and run-together words */
+    struct fc_query_reason *reason;
+};
+
+static bool is_form(const struct fc_run *run, uint32_t i, int language, const struct fc_word *word)
+{
+    const struct fc_form *form = &run->forms[i];
+    if (run->origins[i].language >= 0) {
+        language = run->origins[i].language;
+    }
+    if (word->text[0] != form->text[0] && fc_stem_keeps_first(language)) {
+        return false;
+    }
+    struct fc_span text = fc_span(word->text, word->len), wanted = fc_span(form->text, form->len);
+    if (form->prefix) {
+        return fc_span_begins(text, wanted);
+    }
+    return fc_span_eq(text, wanted) ||
+           fc_span_eq(fc_stem(run->index->analyser->stemmer, language, text), wanted);
+}
+
+static bool is_inside(const struct fc_run *run, uint32_t i, const struct fc_word *word)
+{
+    const struct fc_form *form = &run->forms[i];
+    return form->len > 2 && run->origins[i].following == 0 &&
+           memmem(word->text, word->len, form->text, form->len) != NULL;
+}
+
+/* Where the phrase that starts with form `i` ends in the text; 0: its other words do not follow. */
+static size_t phrase_end(const struct fc_run *run, uint32_t i, struct fc_word_reader reader,
+                         size_t end)
+{
+    struct fc_word word;
+    uint32_t last = i + run->origins[i].following;
+    while (i < last && last < run->form_count && fc_word_next(&reader, &word)) {
+        if (is_form(run, i + 1, -1, &word)) {
+            i++;
+            end = word.end;
+        } else if (!fc_small_word(fc_span(word.text, word.len))) {
+            break;
+        }
+    }
+    return i == last ? end : 0;
+}
+
+static void explain(const struct search *search, const struct fc_origin *origin,
+                    struct fc_span word)
+{
+    struct fc_query_reason *reason = search->reason;
+    reason->word = fc_run_one_line(search->run, word);
+    reason->via = origin->via == FC_VIA_WORD && search->inside ? FC_VIA_PART : origin->via;
+    reason->expansion = fc_run_keep(search->run, origin->expansion);
+}
+
+static bool find_in_text(const struct search *search, struct fc_span text, int language)
+{
+    const struct fc_run *run = search->run;
+    struct fc_word_reader reader = fc_word_reader(text);
+    struct fc_word word;
+    for (;;) {
+        if (!search->inside) {
+            fc_run_skip_words(run, language, &reader);
+        }
+        if (!fc_word_next(&reader, &word)) {
+            return false;
+        }
+        for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
+            const struct fc_origin *origin = &run->origins[i];
+            if (origin->group != search->unit->group ||
+                (origin->via == FC_VIA_RELATED && !search->related) ||
+                !(search->inside ? is_inside(run, i, &word) : is_form(run, i, language, &word))) {
+                continue;
+            }
+            size_t end = search->apart ? word.end : phrase_end(run, i, reader, word.end);
+            if (end > 0) {
+                explain(search, origin, fc_span(text.data + word.at, end - word.at));
+                return true;
+            }
+        }
+    }
+}
+
+static bool find_in_tier(const struct search *search, const struct fc_cached_hit *cached,
+                         const struct fc_query_hit *hit, unsigned tier)
+{
+    static const char *const fields[FC_TIERS] = {"name", "keyword", "provider", "description",
+                                                 "other"};
+    search->reason->field = fc_span_str(fields[tier]);
+    if (tier == FC_TIER_NAME && find_in_text(search, hit->name.text, cached->language)) {
+        return true; /* the title that is shown goes before its translations */
+    }
+    for (uint32_t i = 0; i < cached->text_count; i++) {
+        const struct fc_cached_text *text = &cached->texts[i];
+        if (text->tier == tier && find_in_text(search, text->text, text->language)) {
+            return true;
+        }
+    }
+    if (tier == FC_TIER_PROVIDER) { /* its name may come from another entry or a certificate */
+        return find_in_text(search, hit->provider, cached->language);
+    }
+    search->reason->field = fc_span_str("key");
+    return tier == FC_TIER_DETAIL && find_in_text(search, hit->key, cached->language);
+}
+
+static bool find_property(const struct search *search, uint32_t doc)
+{
+    struct fc_run *run = search->run;
+    for (uint32_t i = 0; i < run->property_count; i++) {
+        const struct fc_property *property = &run->properties[i];
+        if (property->group == search->unit->group && fc_docs_has(property->docs, doc)) {
+            search->reason->field = fc_span_str(fc_query_field_name(property->field));
+            search->reason->word = fc_run_keep(run, fc_span_str(property->value));
+            search->reason->via = FC_VIA_PROPERTY;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Starts at the tier that gave the score. Less certain matches score as a lower tier than the one
+ * they are in, so the others follow. */
+static bool find(struct search *search, const struct fc_cached_hit *cached,
+                 const struct fc_query_hit *hit, uint32_t doc, unsigned place)
+{
+    unsigned scored = place == FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
+    search->related = place == FC_PLACE_NEAR;
+    if (find_in_tier(search, cached, hit, scored) || find_property(search, doc)) {
+        return true;
+    }
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        search->inside = false;
+        if (tier != scored && find_in_tier(search, cached, hit, tier)) {
+            return true;
+        }
+        search->inside = true;
+        if (find_in_tier(search, cached, hit, tier)) {
+            return true;
+        }
+    }
+    search->inside = false;
+    search->apart = true;
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        if (find_in_tier(search, cached, hit, tier)) {
+            search->reason->via = FC_VIA_RELATED;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_repeated(const struct fc_query_reason *reasons, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        if (fc_span_eq(reasons[i].field, reasons[count].field) &&
+            fc_span_eq(reasons[i].typed, reasons[count].typed) &&
+            fc_span_eq(reasons[i].word, reasons[count].word)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
+                    struct fc_query_hit *hit)
+{
+    struct fc_query_reason *reasons =
+        run->unit_count > 0 ? fc_run_take(run, run->unit_count * sizeof *reasons) : NULL;
+    uint32_t explained = UINT32_MAX; /* the words of a phrase share a group */
+    hit->reasons = reasons;
+    for (uint32_t i = 0; reasons && i < run->unit_count; i++) {
+        const struct fc_unit *unit = &run->units[i];
+        struct search search = {.run = run, .unit = unit, .reason = &reasons[hit->reason_count]};
+        unsigned place = unit->group == explained ? (unsigned)FC_PLACES : fc_unit_place(unit, doc);
+        *search.reason = (struct fc_query_reason){.typed = unit->typed};
+        if (place < FC_PLACES && find(&search, cached, hit, doc, place)) {
+            explained = unit->group;
+            hit->reason_count += !is_repeated(reasons, hit->reason_count);
+        }
+    }
+}

@@ -1,0 +1,259 @@
+/* Finds the documents that contain one synonym. It counts only in texts of its own language
+ * (English "gift" must not match German "Gift"), and several words count only as a phrase. */
+#include <string.h>
+
+#include "store/index/analyser/word_terms.h"
+#include "store/search/run/priv.h"
+
+void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        fc_docs_destroy(tiers[tier]);
+        tiers[tier] = NULL;
+    }
+}
+
+static void move(struct fc_docs **to, struct fc_docs **from)
+{
+    if (*to) {
+        fc_docs_or(*to, *from);
+        fc_docs_destroy(*from);
+    } else {
+        *to = *from;
+    }
+    *from = NULL;
+}
+
+void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        move(&to[tier], &from[tier]);
+    }
+}
+
+void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
+{
+    move(&tiers[FC_TIER_TEXT], &tiers[FC_TIER_KEYWORD]);
+    move(&tiers[FC_TIER_KEYWORD], &tiers[FC_TIER_NAME]);
+}
+
+bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        if (fc_docs_count(tiers[tier]) > 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Adds a term's postings in the first `count` tiers to `tiers`, allocating them as needed. */
+static enum fc_err term_docs(struct fc_run *run, struct fc_span term, unsigned count,
+                             struct fc_docs *tiers[FC_TIERS])
+{
+    struct fc_word_places places;
+    enum fc_err err = fc_run_word_places(run, term, &places);
+    for (uint8_t tier = 0; tier < count && err == FC_OK; tier++) {
+        bool merged = places.tiers & 1u << tier;
+        if (!merged && run->pending_count == 0) {
+            continue;
+        }
+        if (!tiers[tier] && !(tiers[tier] = fc_docs_create())) {
+            return FC_E_NOMEM;
+        }
+        if (merged) {
+            fc_run_prefetch_item(run, tier, term, places.chunks);
+        }
+        for (uint32_t chunk = 0; merged && chunk < run->chunks && err == FC_OK; chunk++) {
+            if (places.chunks & fc_word_chunk(chunk)) {
+                err = fc_run_item_chunk(run, tier, chunk, term, tiers[tier]);
+            }
+        }
+        fc_run_pending(run, tier, term, false, tiers[tier]);
+    }
+    return err;
+}
+
+/* Keeps the documents that also have a term with this prefix in the same tier. */
+static enum fc_err keep_prefix(struct fc_run *run, struct fc_span prefix,
+                               struct fc_docs *tiers[FC_TIERS])
+{
+    enum fc_err err = FC_OK;
+    for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++) {
+        if (fc_docs_count(tiers[tier]) == 0) {
+            continue;
+        }
+        struct fc_docs *having = fc_docs_create();
+        err = having ? FC_OK : FC_E_NOMEM;
+        for (uint32_t chunk = fc_docs_chunk(tiers[tier], 0); chunk < run->chunks && err == FC_OK;
+             chunk = fc_docs_chunk(tiers[tier], chunk + 1)) {
+            err = fc_run_prefix_chunk(run, chunk, fc_index_key_item(tier, chunk, prefix), having);
+        }
+        if (err == FC_OK) {
+            fc_run_pending(run, tier, prefix, true, having);
+            fc_docs_and(tiers[tier], having);
+        }
+        fc_docs_destroy(having);
+    }
+    return err;
+}
+
+/* Adds the documents with a compound that has this stem as a part. They rank below whole words. */
+static enum fc_err part_docs(struct fc_run *run, struct fc_span stem,
+                             struct fc_docs *tiers[FC_TIERS])
+{
+    char term[FC_WORD_BYTES_MAX + 1];
+    struct fc_docs *parts[FC_TIERS] = {0};
+    if (stem.len >= sizeof term) {
+        return FC_OK;
+    }
+    memcpy(term, stem.data, stem.len);
+    term[stem.len] = FC_TERM_PART;
+    enum fc_err err = term_docs(run, fc_span(term, stem.len + 1), FC_TIERS, parts);
+    term[stem.len] = FC_TERM_END;
+    if (err == FC_OK) {
+        err = term_docs(run, fc_span(term, stem.len + 1), FC_TIER_KEYWORD + 1, parts);
+    }
+    fc_tiers_demote(parts);
+    fc_tiers_merge(tiers, parts);
+    return err;
+}
+
+/* Stemmers also remove suffixes that change the meaning: "invention" and "invented" have one stem.
+ * In languages with short inflections a long suffix is of that kind, so its first letters must
+ * match too. Returns the length of that prefix of `word`; 0: the stem is enough. */
+static size_t derived_prefix(int language, struct fc_span word, struct fc_span stem)
+{
+    enum { SUFFIX_MIN = 3, SUFFIX_KEPT = 2 };
+    bool derived = word.len >= stem.len + SUFFIX_MIN && fc_span_begins(word, stem);
+    return derived && fc_has_short_endings(language) ? stem.len + SUFFIX_KEPT : 0;
+}
+
+static enum fc_err word_docs(struct fc_run *run, const struct fc_concept_word *synonym,
+                             struct fc_span term, struct fc_docs *tiers[FC_TIERS])
+{
+    struct fc_word_reader reader = fc_word_reader(synonym->text);
+    struct fc_word word;
+    if (!fc_word_next(&reader, &word)) {
+        return FC_OK;
+    }
+    struct fc_span folded = fc_span(word.text, word.len);
+    size_t prefix = derived_prefix(synonym->language, folded, term);
+    enum fc_err err = term_docs(run, term, FC_TIERS, tiers);
+    if (err == FC_OK && prefix > 0) {
+        err = keep_prefix(run, fc_span(word.text, prefix), tiers);
+    }
+    if (err == FC_OK && fc_language_compounds(synonym->language)) {
+        err = part_docs(run, fc_stem(run->index->analyser->stemmer, synonym->language, folded),
+                        tiers);
+    }
+    return err;
+}
+
+struct fc_span fc_take_term(struct fc_span *terms)
+{
+    const uint8_t *blank = memchr(terms->data, ' ', terms->len);
+    struct fc_span term = fc_span(terms->data, blank ? (size_t)(blank - terms->data) : terms->len);
+    size_t len = term.len + (blank != NULL);
+    *terms = fc_span(terms->data + len, terms->len - len);
+    return term;
+}
+
+static void intersect(struct fc_docs *tiers[FC_TIERS], struct fc_docs *const other[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        if (tiers[tier] && other[tier]) {
+            fc_docs_and(tiers[tier], other[tier]);
+        } else {
+            fc_docs_destroy(tiers[tier]);
+            tiers[tier] = NULL;
+        }
+    }
+}
+
+/* Keeps the documents in which each word follows the one before. The index has no pairs for most
+ * phrases of the operator's thesauri; their words may be apart. */
+static enum fc_err keep_adjacent(struct fc_run *run, int language,
+                                 const struct fc_phrase_stems *phrase,
+                                 struct fc_docs *tiers[FC_TIERS])
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 1; i < phrase->words && i < FC_PHRASE_HALVES && err == FC_OK; i++) {
+        uint64_t pair = fc_pair(language, phrase->halves[i - 1], phrase->halves[i]);
+        uint8_t term[FC_PAIR_TERM_BYTES];
+        fc_index_pair_term(pair, term);
+        if (fc_pair_is_indexed(pair)) {
+            err = keep_prefix(run, fc_span(term, sizeof term), tiers);
+        }
+    }
+    return err;
+}
+
+/* A document that has the words in one tier, but apart, counts like a match in a detail. The
+ * letters of "A&E" mean nothing apart. */
+static enum fc_err phrase_docs(struct fc_run *run, int language,
+                               const struct fc_phrase_stems *phrase,
+                               struct fc_docs *tiers[FC_TIERS])
+{
+    struct fc_span terms = fc_span(phrase->text, phrase->len);
+    struct fc_docs *apart = fc_docs_create();
+    enum fc_err err = apart ? FC_OK : FC_E_NOMEM;
+    bool telling = true;
+    for (size_t i = 0; terms.len > 0 && err == FC_OK && (i == 0 || !fc_tiers_empty(tiers)); i++) {
+        struct fc_docs *having[FC_TIERS] = {0};
+        struct fc_span term = fc_take_term(&terms);
+        telling = telling && term.len > 2 && !(fc_small_word(term) & 1u << language);
+        err = term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : having);
+        if (i > 0) {
+            intersect(tiers, having);
+        }
+        fc_tiers_finish(having);
+    }
+    for (unsigned tier = 0; tier < FC_TIER_DETAIL && telling && err == FC_OK; tier++) {
+        fc_docs_or(apart, tiers[tier]);
+    }
+    if (err == FC_OK) {
+        err = keep_adjacent(run, language, phrase, tiers);
+    }
+    tiers[FC_TIER_DETAIL] = apart;
+    return err;
+}
+
+enum fc_err fc_run_synonym_docs(struct fc_run *run, const struct fc_concept_word *word,
+                                struct fc_phrase_stems *terms, struct fc_docs *tiers[FC_TIERS])
+{
+    const struct fc_docs *spoken = NULL;
+    terms->len = 0;
+    enum fc_err err = fc_run_spoken(run, word->language, &spoken);
+    if (err != FC_OK || fc_docs_count(spoken) == 0) {
+        return err;
+    }
+    fc_concept_terms(run->index->analyser->stemmer, word->language, word->text, terms);
+    if (terms->words == 1) {
+        err = word_docs(run, word, fc_span(terms->text, terms->len), tiers);
+    } else if (terms->words > 1) {
+        err = phrase_docs(run, word->language, terms, tiers);
+    }
+    for (unsigned tier = 0; tier < FC_TIERS && err == FC_OK; tier++) {
+        if (tiers[tier]) {
+            fc_docs_and(tiers[tier], spoken);
+        }
+    }
+    return err;
+}
+
+enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word, struct fc_unit *unit)
+{
+    enum { SHORTEST = 4 };
+    uint32_t known = fc_known_word(word).languages;
+    uint32_t languages = run->index->languages & (known ? known : UINT32_MAX);
+    enum fc_err err = FC_OK;
+    for (; languages && word.len >= SHORTEST && err == FC_OK; languages &= languages - 1) {
+        int language = __builtin_ctz(languages);
+        if (fc_language_compounds(language)) {
+            err = part_docs(run, fc_stem(run->index->analyser->stemmer, language, word),
+                            unit->tiers + FC_TIERS);
+        }
+    }
+    return err;
+}
