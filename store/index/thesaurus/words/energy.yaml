@@ -1283,7 +1283,7 @@ street lighting:
   ga: soilsiú sráide, soilse sráide
   hr: javna rasvjeta, ulična rasvjeta, ulične lampe, ulična svjetiljka
   hu: közvilágítás, utcai lámpa, utcai világítás, lámpaoszlop
-  it: illuminazione pubblica, lampioni, lampione spento, luce stradale
+  it: illuminazione pubblica, lampioni, lampione spento, luce stradale, pali luce
   lt: gatvių apšvietimas, gatvių šviestuvai
   lv: ielu apgaismojums, ielu lampas, laternas
   mt: dawl tat-toroq, lampi tat-triq, dawl fit-triq

@@ -1287,7 +1287,7 @@ sports facility:
   lt: sporto bazė, stadionas, sporto salė, sporto aikštynas, arena
   lv: sporta bāze, stadions, sporta halle, sporta laukums, sporta zāle, arēna
   mt: faċilità sportiva, stadium, grawnd, faċilitajiet sportivi, pitch, grawnds, kumpless sportiv
-  nl: sportaccommodatie, sporthal, sportveld, stadion, sporthallen, gymzaal, sportzaal
+  nl: sportaccommodatie, sporthal, sportveld, stadion, sporthallen, gymzaal, sportzaal, sportterrein
   pl: obiekt sportowy, stadion, hala sportowa, boisko, boisko szkolne, orlik
   pt: instalação desportiva, estádio, pavilhão desportivo, campo desportivo, pavilhões desportivos, pavilhão, campo de futebol
   ro: bază sportivă, stadion, sală de sport, teren de sport, stadioane, terenuri de sport, sală polivalentă

@@ -176,7 +176,7 @@ traffic accident:
   ga: timpiste bóthair, timpiste tráchta, timpiste, timpistí
   hr: prometna nesreća, nesreća na cesti, sudar
   hu: közlekedési baleset, közúti baleset, autóbaleset, balesetek, karambol, közlekedési balesetek, autóbalesetek
-  it: incidente stradale, incidente auto, ?incidente
+  it: incidente stradale, incidente auto, ?incidente, incidenti, sinistri stradali
   lt: eismo įvykis, autoįvykis, avarija, autoavarija
   lv: ceļu satiksmes negadījums, autoavārija, avārija, CSNg, satiksmes negadījums
   mt: inċident tat-traffiku, inċident, ħabta
@@ -284,11 +284,11 @@ road works:
   ga: oibreacha bóthair
   hr: radovi na cesti, zatvorena cesta, regulacija prometa, prometovanje regulirano
   hu: útépítés, útlezárás, útfelújítás, terelés, lezárt út
-  it: lavori stradali, cantiere stradale, chiusura strada, strada chiusa, lavori in corso, deviazione
+  it: lavori stradali, cantiere stradale, chiusura strada, strada chiusa, lavori in corso, deviazione, cantieri stradali
   lt: kelio darbai, kelio remontas, eismo ribojimas, gatvės remontas
   lv: ceļa remonts, ceļu būvdarbi, ielas remonts, satiksmes ierobežojumi
   mt: xogħlijiet fit-toroq, toroq magħluqa, road works
-  nl: wegwerkzaamheden, wegwerken, wegafsluiting, werkzaamheden, wegomleiding, afgesloten weg
+  nl: wegwerkzaamheden, wegwerken, wegafsluiting, werkzaamheden, wegomleiding, afgesloten weg, wegenwerken
   pl: roboty drogowe, remont drogi, roboty na drodze, zamknięta ulica
   pt: obras na estrada, obras na via pública, obras na rua, rua cortada, estrada cortada, trânsito condicionado, cortes de trânsito
   ro: lucrări rutiere, lucrări de drumuri, lucrări pe stradă, stradă închisă, drum închis, străzi închise, lucrări la drum
@@ -586,7 +586,7 @@ railway station:
   lv: dzelzceļa stacija, stacija
   mt: stazzjon tal-ferrovija
   nl: treinstation, spoorwegstation, station, perron
-  pl: dworzec kolejowy, stacja kolejowa, dworzec, dworce, ?stacja
+  pl: dworzec kolejowy, stacja kolejowa, dworzec, dworce, ?stacja, dworce kolejowe, stacje kolejowe
   pt: estação ferroviária, estação de comboios, estações de comboio, estação de trem, gare
   ro: ?gară, stație de cale ferată, gara de nord, stații de tren
   sk: železničná stanica, vlaková stanica, hlavná stanica
@@ -770,11 +770,11 @@ cycle path:
   ga: cosán rothaíochta, raon rothar, lána rothar, glasbhealach, raonta rothar
   hr: biciklistička staza, biciklistička ruta
   hu: kerékpárút, bicikliút, kerékpárutak, bringaút, kerékpáros térkép, bicikliutak, bringautak
-  it: pista ciclabile, ciclovia, ciclabile, corsia ciclabile
+  it: pista ciclabile, ciclovia, ciclabile, corsia ciclabile, percorso ciclabile
   lt: dviračių takas, dviračių maršrutas
   lv: veloceliņš, veloceļš, velo maršruts
   mt: korsija tar-roti, mogħdija għar-roti, bike lane
-  nl: fietspad, fietsroute, fietsroutes, fietsknooppunten, fietssnelweg
+  nl: fietspad, fietsroute, fietsroutes, fietsknooppunten, fietssnelweg, fietsnetwerk, fietsinfrastructuur
   pl: ścieżka rowerowa, droga rowerowa, trasa rowerowa, DDR, ścieżek rowerowych
   pt: ciclovia, via ciclável, pista ciclável, ecopista, vias cicláveis, faixa para bicicletas
   ro: pistă de biciclete
@@ -814,7 +814,7 @@ car sharing:
   bg: споделено ползване на автомобили, споделени автомобили, carsharing, споделено пътуване, BlaBlaCar
   cs: sdílení aut, carsharing, spolujízda, BlaBlaCar
   da: delebil, delebilsordning, dele bil, samkørsel, GoMore
-  de: Carsharing, Mitfahrgelegenheit, Fahrgemeinschaft, Auto teilen, Mitfahrzentrale
+  de: Carsharing, Mitfahrgelegenheit, Fahrgemeinschaft, Auto teilen, Mitfahrzentrale, Carsharing-Station
   el: κοινή χρήση αυτοκινήτων, συνεπιβατισμός, carpooling, car sharing
   en: car sharing, carpooling, ride sharing, carshare, car club, lift share, BlaBlaCar
   es: coche compartido, carsharing, compartir coche, BlaBlaCar, car sharing
@@ -828,7 +828,7 @@ car sharing:
   lt: dalijimasis automobiliais, automobilių dalijimasis, CityBee, Bolt Drive, kelionių bendrakeleiviai, pavėžėjimas
   lv: automašīnu koplietošana, auto koplietošana, CityBee, Bolt Drive, kopbraukšana
   mt: kondiviżjoni tal-karozzi
-  nl: autodelen, deelauto, carpoolen, deelauto's, auto delen, meerijden
+  nl: autodelen, deelauto, carpoolen, deelauto's, auto delen, meerijden, autodeelplaats, deelwagen
   pl: współdzielenie samochodów, carsharing, wspólne przejazdy, car sharing, wynajem na minuty, BlaBlaCar
   pt: carsharing, partilha de automóveis, boleia partilhada, partilha de carro, BlaBlaCar, carona, boleia
   ro: partajarea mașinii, car sharing, ridesharing, BlaBlaCar, carpooling
@@ -909,7 +909,7 @@ charging station:
   lt: įkrovimo stotelė, įkrovimo prieiga, įkrovimas, elektromobilio įkroviklis
   lv: uzlādes stacija, uzlādes punkts, uzlāde, uzlāžu
   mt: stazzjon tal-iċċarġjar, punt tal-iċċarġjar, iċċarġjar, chargers, ċarġer
-  nl: laadpaal, laadstation, laadpunt, laadinfrastructuur, auto opladen
+  nl: laadpaal, laadstation, laadpunt, laadinfrastructuur, auto opladen, laadpalen, oplaadplaats, oplaadpunt
   pl: stacja ładowania, punkt ładowania, ładowarka, ładowanie samochodu, ładowarek
   pt: posto de carregamento, ponto de carregamento, carregador elétrico, carregar carro elétrico
   ro: stație de încărcare, punct de încărcare, încărcător mașină electrică, încărcare auto electric
@@ -1584,7 +1584,7 @@ speed limit:
   lt: greičio ribojimas, greičio matuoklis, greitis mieste, greičio kamera
   lv: ātruma ierobežojums, fotoradars, ātrums pilsētā, radars
   mt: limitu tal-veloċità, kamera tal-veloċità, speed camera, speed cameras
-  nl: snelheidslimiet, maximumsnelheid, flitspaal, 30 km-zone, flitser, snelheidscontrole, snelheidsgrens
+  nl: snelheidslimiet, maximumsnelheid, flitspaal, 30 km-zone, flitser, snelheidscontrole, snelheidsgrens, snelheidsregime
   pl: ograniczenie prędkości, fotoradar, odcinkowy pomiar prędkości
   pt: limite de velocidade, radar de velocidade, radares, zona 30, velocidade máxima
   ro: limită de viteză, radar de viteză, ?radare, viteză maximă

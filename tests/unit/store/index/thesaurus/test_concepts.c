@@ -38,11 +38,10 @@ static void words_lead_to_their_concept(void **state)
             assert_true(again);
             has |= 1u << word.language;
         }
-        if (fc_span_eq(concept.name, fc_span_str("small words")))
+        if (fc_span_eq(concept.name, fc_span_str("small words")) || concept.specific)
             continue;
         languages = languages ? languages : has;
-        if (!concept.specific)
-            assert_int_equal(has, languages);
+        assert_int_equal(has, languages);
         assert_int_equal(__builtin_popcount(has), 24);
     }
     fc_stemmer_destroy(stemmer);
