@@ -79,9 +79,6 @@ static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *n
 static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_desc_object *object)
 {
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
-    if (node == d->main && d->class != FC_CLASS_PARTICIPANT) {
-        return NULL; /* an offer that shares its provider's id says nothing about the provider */
-    }
     if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME)) {
         return node;
     }
@@ -96,11 +93,30 @@ static bool is_known(const struct fc_desc_agent *agent)
     return agent->iri || agent->names.count > 0 || agent->email || agent->phone || agent->url;
 }
 
+/* Gaia-X offerings and DCAT catalogues often have their provider's id, so that one node describes
+ * both. The provider's name is then the legal name, or a name besides the preferred title. */
+static void read_shared_node(struct fc_describer *d, struct fc_desc_agent *agent)
+{
+    struct fc_desc_objects titles = fc_desc_all(d, d->main, FC_PROP_TITLE);
+    struct fc_desc_list names = {0};
+    fc_desc_add_texts(d, &names, fc_desc_best(d, d->main, FC_PROP_LEGAL_NAME));
+    bool legal = names.count > 0;
+    for (uint32_t i = 1; !legal && i < titles.count; i++) {
+        if (titles.items[i].rank != titles.items[0].rank) {
+            fc_desc_add_texts(d, &names, (struct fc_desc_objects){&titles.items[i], 1});
+        }
+    }
+    agent->names = fc_desc_texts_of(d, &names);
+    agent->country = fc_desc_country(d, d->main);
+}
+
 static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_object *object)
 {
     struct fc_desc_agent agent = {.iri = fc_desc_iri(d, object)};
     const struct fc_desc_node *node = agent_node(d, object);
-    if (node) {
+    if (node == d->main && d->class != FC_CLASS_PARTICIPANT) {
+        read_shared_node(d, &agent);
+    } else if (node) {
         read_agent_node(d, node, &agent);
     }
     if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */

@@ -26,7 +26,8 @@ static const char *from_numbers(struct fc_describer *d, const char *text)
         numbers[i] = (unsigned)strtoul(text, NULL, 10);
         text += len + (i < 2);
     }
-    if ((first != 4 && len != 4) || (*text != '\0' && *text != ' ' && *text != 'T')) {
+    if ((first != 4 && len != 4) || (*text != '\0' && *text != ' ' && *text != 'T') ||
+        strchr(text, '/') || strstr(text, " - ")) {
         return NULL;
     }
     unsigned year = numbers[first == 4 ? 0 : 2];

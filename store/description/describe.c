@@ -40,12 +40,27 @@ static void add_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
     }
 }
 
+/* An offer's legal name is that of its provider, with whom it shares its id. */
+static struct fc_desc_texts titles_of(struct fc_describer *d)
+{
+    struct fc_desc_objects legal = fc_desc_all(d, d->main, FC_PROP_LEGAL_NAME);
+    struct fc_desc_list titles = {0};
+    if (legal.count > 0 && fc_document_is_offer(fc_span_str(d->about->kind))) {
+        fc_desc_add_texts(d, &titles, fc_desc_best(d, d->main, FC_PROP_TITLE));
+        if (titles.count > 0 || legal.items[0].taken) {
+            return fc_desc_texts_of(d, &titles);
+        }
+    }
+    return fc_desc_names(d, d->main);
+}
+
+/* Call it after the agents, whose names are not alternative titles. */
 static void describe_texts(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
     struct fc_desc_list names = {0};
     struct fc_desc_list keywords = {0};
-    about->titles = fc_desc_names(d, d->main);
+    about->titles = titles_of(d);
     about->titles = about->titles.count > 0 ? about->titles : fc_desc_names(d, d->credential);
     about->descriptions = fc_desc_descriptions(d, d->main);
     if (about->descriptions.count == 0) {
@@ -58,7 +73,11 @@ static void describe_texts(struct fc_describer *d)
     for (const enum fc_property *p =
              FC_PROPS(FC_PROP_ALTERNATIVE_TITLE, FC_PROP_LEGAL_NAME, FC_PROP_TITLE, FC_PROP_LABEL);
          *p; p++) {
-        fc_desc_add_texts(d, &names, fc_desc_all(d, d->main, *p));
+        struct fc_desc_objects objects = fc_desc_all(d, d->main, *p);
+        for (uint32_t i = 0; i < objects.count; i++) {
+            fc_desc_add_texts(d, &names,
+                              (struct fc_desc_objects){&objects.items[i], !objects.items[i].taken});
+        }
     }
     struct fc_desc_texts all = fc_desc_texts_of(d, &names);
     if (all.count > about->titles.count) {
@@ -267,8 +286,8 @@ void fc_describe(struct fc_describer *d)
     if (d->main) {
         fc_desc_merge_sections(d, d->main);
         const char *source = translated_from(d);
-        describe_texts(d);
         fc_describe_agents(d);
+        describe_texts(d);
         fc_describe_dates(d);
         fc_describe_places(d);
         fc_describe_policy(d);

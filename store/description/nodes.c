@@ -113,7 +113,8 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
 /* Whether a blank node is plain JSON such as {"en": "Rivers", "de": "Flüsse"}. */
 static bool is_language_map(const struct fc_stmt_node *node)
 {
-    bool is_map = !node->id && node->type_count == 0 && node->properties;
+    /* The Indonesian text, "id", is taken for an identifier. */
+    bool is_map = node->type_count == 0 && node->properties && !(node->id && strchr(node->id, ':'));
     for (const struct fc_stmt_property *p = node->properties; is_map && p; p = p->next) {
         const char *name = p->name.local;
         is_map =

@@ -44,6 +44,24 @@ static bool extend_by_point(struct fc_describer *d, struct extent *extent, const
            extend(extent, fc_desc_printf(d, "POINT(%s %s)", longitude, latitude));
 }
 
+/* DCAT-US, as ArcGIS writes it: "west,south,east,north". */
+static bool extend_by_corners(struct fc_describer *d, struct extent *extent, const char *text)
+{
+    const char *parts[4];
+    if (!text || text[strspn(text, "-.0123456789, ")] != '\0') {
+        return false;
+    }
+    for (size_t i = 0; i < 4; i++) {
+        size_t len = strcspn(text, ",");
+        parts[i] = fc_desc_copy(d, text, len);
+        if (!parts[i] || (text[len] == '\0') != (i == 3)) {
+            return false;
+        }
+        text += len + 1;
+    }
+    return extend(extent, fc_desc_printf(d, "%s %s %s %s", parts[1], parts[0], parts[3], parts[2]));
+}
+
 static bool is_number(const struct fc_desc_object *object)
 {
     return object->text && object->text[0] &&
@@ -103,7 +121,8 @@ static void describe_coverage(struct fc_describer *d)
         struct fc_desc_object *object = &objects.items[i];
         const struct fc_desc_node *node = fc_desc_node_of(d, object);
         struct fc_desc_value place;
-        if (!node && extend(&extent, object->text)) {
+        if (!node &&
+            (extend_by_corners(d, &extent, object->text) || extend(&extent, object->text))) {
             object->taken = true;
             continue;
         }

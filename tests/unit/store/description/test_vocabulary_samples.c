@@ -178,6 +178,34 @@ static void schema_org_datasets_have_coverage(void **state)
     assert_true(has_text(about->other_texts, "Polar Fund"));
 }
 
+static void an_offer_may_have_its_providers_id(void **state)
+{
+    const struct fc_document *document = *state;
+    describe(
+        state,
+        "{'verifiableCredential':[{'id':'urn:1','credentialSubject':{'id':'did:web:x',"
+        "'type':'LegalParticipant','legalName':'Firm'}},{'id':'urn:2','credentialSubject':"
+        "{'id':'did:web:x','type':'ServiceOffering','name':'Backup','providedBy':'did:web:x'}}]}");
+    assert_string_equal(document->name, "Backup");
+    assert_string_equal(document->provider_name, "Firm");
+    describe(state, DATASET "'dct:title':'Set','dct:publisher':{'@id':'urn:x',"
+                            "'http://xmlns.com/foaf/0.1/name':'Town'}}");
+    assert_string_equal(document->name, "Set");
+    assert_string_equal(document->provider_name, "Town");
+    assert_int_equal(document->about.alternative_titles.count, 0);
+}
+
+static void plain_json_has_coverage(void **state)
+{
+    const struct fc_description *about = describe(
+        state, "{'id':'urn:x','title':{'en':'Rivers','id':'Sungai'},"
+               "'spatial':'-117.5,41,-111,48','temporal':'2019-01-01T00:00:00Z/2020-01-01'}");
+    assert_string_equal(about->titles.items[0].text, "Rivers");
+    assert_true(about->bbox->west == -117.5 && about->bbox->north == 48);
+    assert_int_equal(about->places.count, 0);
+    assert_string_equal(about->periods[0].end, "2020-01-01");
+}
+
 static void only_lists_and_plain_arrays_keep_their_order(void **state)
 {
     assert_string_equal(
@@ -270,6 +298,8 @@ int main(void)
         cmocka_unit_test(simpl_sections_belong_to_the_offering),
         cmocka_unit_test(tm_forum_offerings_have_a_seller_and_a_price),
         cmocka_unit_test(schema_org_datasets_have_coverage),
+        cmocka_unit_test(an_offer_may_have_its_providers_id),
+        cmocka_unit_test(plain_json_has_coverage),
         cmocka_unit_test(only_lists_and_plain_arrays_keep_their_order),
         cmocka_unit_test(large_documents_are_read_whole),
         cmocka_unit_test(excessive_sharing_ends_with_a_warning),
