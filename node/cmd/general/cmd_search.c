@@ -460,7 +460,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
     }
     put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, true);
     err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    if (err == FC_E_FORMAT || err == FC_E_ARG) { /* an older node cannot explain its hits */
+    if (err == FC_E_BOUND) { /* an older node cannot explain its hits */
         put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, false);
         err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
     }
