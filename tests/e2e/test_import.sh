@@ -118,7 +118,7 @@ told 0 '^key.jsonld:2: "note" is neither a term' key.jsonld
     for i in $(seq 50); do echo "<https://odd.example/set/$i> a dcat:Dataset ; dcat:landingPage <page $i> ."; done
 } >many.ttl
 told 3 'and 42 more like these' many.ttl
-[ "$(wc -l <"$SCRATCH/err")" = 9 ]
+[ "$(wc -l <"$SCRATCH/err")" = 10 ] # the tenth says that none has a title
 [ -z "$(fc solo import --keep --dry-run "$data/ckan.rdf" 2>&1 >/dev/null)" ] || fail "nothing is odd in it"
 expect 2 fc solo import --base nowhere odd.ttl 2>/dev/null
 

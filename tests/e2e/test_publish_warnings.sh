@@ -16,6 +16,8 @@ cat >"$SCRATCH/rivers.ttl" <<'TURTLE'
 @prefix dcat: <http://www.w3.org/ns/dcat#> .
 <https://water.example/rivers> a dcat:Dataset ; dcat:title "Rivers" .
 TURTLE
+fc solo import --dry-run "$SCRATCH/rivers.ttl" >/dev/null 2>"$SCRATCH/err"
+grep -q "warning: " "$SCRATCH/err" || fail "a dry run does not warn"
 fc solo import "$SCRATCH/rivers.ttl" >/dev/null 2>"$SCRATCH/err"
 grep -q 'rivers: .*dcat#title is not in its vocabulary and was read as "title"' "$SCRATCH/err" ||
     fail "$(cat "$SCRATCH/err")"

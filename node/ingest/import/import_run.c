@@ -131,6 +131,8 @@ static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *comp
     }
     if (!fc_part_is(fc_span_str(iri)))
         compared->held == FC_OK ? run->counts->changed++ : run->counts->fresh++;
+    if (run->harvest->dry_run)
+        fc_batch_warn(run->batch, iri, &reading->about);
     enum fc_err err = run->harvest->dry_run
                           ? FC_OK
                           : fc_batch_add_read(run->batch, iri, compared->document, &reading->about);

@@ -255,13 +255,18 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
     return err;
 }
 
+void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document)
+{
+    fc_warnings_add(&batch->warnings, place, document->about.warnings);
+}
+
 enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,
                               const struct fc_document *document)
 {
     bool good = false;
     enum fc_err err = check_key(batch, place, document, &good);
     if (good) {
-        fc_warnings_add(&batch->warnings, place, document->about.warnings);
+        fc_batch_warn(batch, place, document);
     }
     return err == FC_OK && good ? append(batch, place, bytes, document) : err;
 }
