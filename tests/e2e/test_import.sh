@@ -119,7 +119,9 @@ told 0 '^key.jsonld:2: "note" is neither a term' key.jsonld
 } >many.ttl
 told 3 'and 42 more like these' many.ttl
 [ "$(wc -l <"$SCRATCH/err")" = 10 ] # the tenth says that none has a title
-[ -z "$(fc solo import --keep --dry-run "$data/ckan.rdf" 2>&1 >/dev/null)" ] || fail "nothing is odd in it"
+fc solo import --keep --dry-run "$data/ckan.rdf" >/dev/null 2>"$SCRATCH/err"
+[ "$(wc -l <"$SCRATCH/err")" = 1 ] && grep -q '"irgendwann" is not a date' "$SCRATCH/err" ||
+    fail "only a date is odd in it: $(cat "$SCRATCH/err")"
 expect 2 fc solo import --base nowhere odd.ttl 2>/dev/null
 
 # a page is not the whole: it deletes nothing. All of them are, as files or joined
