@@ -255,6 +255,20 @@ static uint16_t choose(const struct reading *reading, const struct sense *senses
     return chosen;
 }
 
+/* The concept that a word of a phrase would have without its neighbours. */
+static uint16_t choose_alone(const struct reading *reading, size_t at)
+{
+    struct reading one = {.stemmer = reading->stemmer, .words = &reading->words[at], .count = 1};
+    struct sense sense;
+    if (reading->words[at].small)
+        return FC_CONCEPT_NONE;
+    memcpy(one.scores, reading->scores, sizeof one.scores);
+    one.small[0] = reading->small[at];
+    one.known[0] = reading->known[at];
+    longest(&one, 0, &sense);
+    return choose(&one, &sense, 0, false);
+}
+
 void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
                   size_t count)
 {
@@ -275,6 +289,8 @@ void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_wo
             words[i + k].broader =
                 specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
             words[i + k].first = (uint8_t)k;
+            words[i + k].alone =
+                senses[i].words > 1 ? choose_alone(&reading, i + k) : (uint16_t)FC_CONCEPT_NONE;
         }
     }
 }

@@ -15,6 +15,7 @@ struct fc_expansion_word {
     bool small;       /* a stop word: it need not match */
     uint16_t concept; /* FC_CONCEPT_NONE: no certain concept */
     uint16_t broader; /* of a specific concept: what the word would mean without it, or NONE */
+    uint16_t alone;   /* of a word of a phrase: its own concept, or NONE */
     uint8_t first;    /* its offset in the phrase that forms the concept */
 };
 /* `reader`: the language (as in fc_stem_language) to prefer if the words are inconclusive; -1:

@@ -48,6 +48,7 @@ struct fc_unit {
     struct fc_span typed; /* owned by the result */
     uint16_t group;       /* see struct fc_origin */
     uint16_t concept;     /* its concept, or FC_CONCEPT_NONE */
+    uint16_t alone;       /* as in struct fc_expansion_word; only beside a concept */
     bool needed;          /* the matches so far were narrowed to documents that have it */
 };
 /* A form of a query word, for highlighting. */

@@ -191,6 +191,8 @@ enum fc_err fc_run_near(struct fc_run *run)
         struct fc_concept concept = fc_concept(unit->concept);
         run->origin.group = unit->group;
         err = add_related(run, unit->concept, FC_CONCEPT_AROUND, &unit->tiers[FC_PLACE_NEAR]);
+        if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
+            err = add_related(run, unit->alone, FC_CONCEPT_ITSELF, &unit->tiers[FC_PLACE_NEAR]);
         for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
             if (concept.near[k] != FC_CONCEPT_NONE)
                 err = add_related(run, concept.near[k], FC_CONCEPT_ITSELF,

@@ -8,18 +8,19 @@ static bool is_selective(const struct fc_run *run, const struct fc_docs *docs)
     return 2 * fc_docs_count_and(docs, run->seen) <= fc_docs_count(run->seen);
 }
 
-uint32_t fc_run_fillers_wanted(const struct fc_run *run, uint32_t room)
+uint32_t fc_run_fillers_kept(const struct fc_run *run, const struct fc_ranked *page, uint32_t whole,
+                             uint32_t fillers)
 {
-    enum { PER_SUBJECT = 4 };
-    uint32_t subjects = 0; /* words, of which those of a phrase count once */
-    for (uint32_t i = 0; i < run->unit_count; i++) {
-        subjects += i == 0 || run->units[i].group != run->units[i - 1].group;
+    enum { PER_WORD = 4, CLOSE_PERCENT = 60 };
+    uint32_t kept = whole > 0 ? 0 : fillers;
+    for (uint32_t i = 1; i < run->unit_count; i++) { /* the words of a phrase count once */
+        kept += run->units[i].group != run->units[i - 1].group ? PER_WORD : 0;
     }
-    if (fc_docs_count(run->found) == 0 || subjects == 0) {
-        return room;
+    while (kept < fillers &&
+           (uint64_t)page[whole + kept].score * 100 >= (uint64_t)page[0].score * CLOSE_PERCENT) {
+        kept++;
     }
-    uint32_t wanted = PER_SUBJECT * (subjects - 1);
-    return wanted < room ? wanted : room;
+    return kept < fillers ? kept : fillers;
 }
 
 enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs)

@@ -62,8 +62,9 @@ void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS]);
 bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS]);
 /* Adds the documents that may become partial hits. */
 FC_MUST_USE enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs);
-/* How many partial hits are worth showing on a page that has room for so many. */
-uint32_t fc_run_fillers_wanted(const struct fc_run *run, uint32_t room);
+/* How many of the ranked partial hits that follow `whole` complete ones are worth showing. */
+uint32_t fc_run_fillers_kept(const struct fc_run *run, const struct fc_ranked *page, uint32_t whole,
+                             uint32_t fillers);
 /* Sets the hit's reasons; its name and provider must be set. */
 void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit);

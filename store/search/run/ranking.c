@@ -12,12 +12,12 @@ static const uint32_t place_weights[FC_PLACES] = {
     [FC_TIER_KEYWORD] = 17,
     [FC_TIER_PROVIDER] = 14,
     [FC_TIER_TEXT] = 13,
-    [FC_TIER_DETAIL] = 10,
+    [FC_TIER_DETAIL] = 11,
     [FC_TIERS + FC_TIER_NAME] = 20,
     [FC_TIERS + FC_TIER_KEYWORD] = 16,
     [FC_TIERS + FC_TIER_PROVIDER] = 11,
     [FC_TIERS + FC_TIER_TEXT] = 12,
-    [FC_TIERS + FC_TIER_DETAIL] = 8,
+    [FC_TIERS + FC_TIER_DETAIL] = 10,
     [FC_PLACE_NEAR] = 8,
 };
 
@@ -411,10 +411,9 @@ enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *c
     memmove(*page, *page + skipped, *count * sizeof **page);
     run->whole = *count;
     if (err == FC_OK && last && run->base && run->query->sort == FC_QUERY_BEST) {
-        uint32_t more = 0, fillers = fc_run_fillers_wanted(run, limit - *count);
-        if (fillers > 0)
-            err = fill_up(run, fillers, *page + *count, &more);
-        *count += more;
+        uint32_t more = 0, room = limit - *count;
+        err = room > 0 ? fill_up(run, room, *page + *count, &more) : FC_OK;
+        *count += fc_run_fillers_kept(run, *page, *count, more);
     }
     return err;
 }

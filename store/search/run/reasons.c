@@ -7,6 +7,7 @@
 struct search {
     struct fc_run *run;
     const struct fc_unit *unit;
+    bool literal; /* the typed word itself gave the score: ignore its synonyms */
     bool related; /* look for related words too */
     bool apart;   /* accept the first word of a phrase without the others */
     bool inside;  /* look inside compounds and run-together words */
@@ -78,6 +79,7 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
             const struct fc_origin *origin = &run->origins[i];
             if (origin->group != search->unit->group ||
+                (origin->via == FC_VIA_SYNONYM && search->literal) ||
                 (origin->via == FC_VIA_RELATED && !search->related) ||
                 !(search->inside ? is_inside(run, i, &word) : is_form(run, i, language, &word))) {
                 continue;
@@ -134,6 +136,7 @@ static bool find(struct search *search, const struct fc_cached_hit *cached,
                  const struct fc_query_hit *hit, uint32_t doc, unsigned place)
 {
     unsigned scored = place == FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
+    search->literal = place < FC_TIERS;
     search->related = place == FC_PLACE_NEAR;
     if (find_in_tier(search, cached, hit, scored) || find_property(search, doc)) {
         return true;

@@ -98,21 +98,27 @@ static enum fc_err keep_prefix(struct fc_run *run, struct fc_span prefix,
     return err;
 }
 
-/* Adds the documents with a compound that has this stem as a part. They rank below whole words. */
-static enum fc_err part_docs(struct fc_run *run, struct fc_span stem,
-                             struct fc_docs *tiers[FC_TIERS])
+/* Like term_docs, for a stem with the marker of a compound's part. */
+static enum fc_err part_term_docs(struct fc_run *run, struct fc_span stem, char marker,
+                                  unsigned count, struct fc_docs *tiers[FC_TIERS])
 {
     char term[FC_WORD_BYTES_MAX + 1];
-    struct fc_docs *parts[FC_TIERS] = {0};
     if (stem.len >= sizeof term) {
         return FC_OK;
     }
     memcpy(term, stem.data, stem.len);
-    term[stem.len] = FC_TERM_PART;
-    enum fc_err err = term_docs(run, fc_span(term, stem.len + 1), FC_TIERS, parts);
-    term[stem.len] = FC_TERM_END;
+    term[stem.len] = marker;
+    return term_docs(run, fc_span(term, stem.len + 1), count, tiers);
+}
+
+/* Adds the documents with a compound that has this stem as a part. They rank below whole words. */
+static enum fc_err part_docs(struct fc_run *run, struct fc_span stem,
+                             struct fc_docs *tiers[FC_TIERS])
+{
+    struct fc_docs *parts[FC_TIERS] = {0};
+    enum fc_err err = part_term_docs(run, stem, FC_TERM_PART, FC_TIERS, parts);
     if (err == FC_OK) {
-        err = term_docs(run, fc_span(term, stem.len + 1), FC_TIER_KEYWORD + 1, parts);
+        err = part_term_docs(run, stem, FC_TERM_END, FC_TIER_KEYWORD + 1, parts);
     }
     fc_tiers_demote(parts);
     fc_tiers_merge(tiers, parts);
@@ -204,6 +210,9 @@ static enum fc_err phrase_docs(struct fc_run *run, int language,
         struct fc_span term = fc_take_term(&terms);
         telling = telling && term.len > 2 && !(fc_small_word(term) & 1u << language);
         err = term_docs(run, term, FC_TIER_DETAIL, i == 0 ? tiers : having);
+        if (err == FC_OK && fc_language_compounds(language)) {
+            err = part_term_docs(run, term, FC_TERM_PART, FC_TIER_DETAIL, i == 0 ? tiers : having);
+        }
         if (i > 0) {
             intersect(tiers, having);
         }

@@ -357,6 +357,7 @@ enum fc_err fc_run_typed(struct fc_run *run)
         if (err == FC_OK)
             err = fc_run_labels(run, &typed.labels, i, &unit);
         unit.concept = sense->concept;
+        unit.alone = sense->alone;
         unit.typed = text;
         if (err == FC_OK)
             err = find_word(&typed, i, &unit);

@@ -1,0 +1,149 @@
+/* What matches and what comes first, why it did, and the filters that words suggest. */
+#include "tests/support/search_world.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/search/run/query.h"
+
+static void publish(struct world *world, const char *key, const char *language, const char *name,
+                    const char *more)
+{
+    static char content[400 * 1024];
+    (void)snprintf(content, sizeof content,
+                   "{\"type\":\"ServiceOffering\",\"language\":\"%s\",\"name\":\"%s\"%s%s}",
+                   language, name, more[0] ? "," : "", more);
+    fc_test_publish_one(&world->node, &world->acme, key, content);
+}
+
+static struct fc_query_result *search(struct world *world, const char *text)
+{
+    struct fc_query query;
+    struct fc_query_result *result;
+    fc_query_init(&query);
+    assert_ok(fc_query_parse(&query, fc_span_str(text), NULL));
+    assert_ok(fc_query_run(world->node.replica, &query, &result));
+    return result;
+}
+
+static void append(struct fc_buf *out, const char *before, struct fc_span text)
+{
+    fc_buf_append(out, before, strlen(before));
+    fc_buf_append(out, text.data, text.len);
+}
+
+/* The hits in order, as "KEY FIELD:WORD/VIA...;" with "~" before partial ones; then the filters. */
+static void expect(struct world *world, const char *text, const char *wanted)
+{
+    struct fc_query_result *result = search(world, text);
+    struct fc_buf out = {0};
+    for (uint32_t i = 0; i < result->hit_count; i++) {
+        const struct fc_query_hit *hit = &result->hits[i];
+        append(&out, hit->partial ? "~" : "", hit->key);
+        for (uint32_t k = 0; k < hit->reason_count; k++) {
+            append(&out, " ", hit->reasons[k].field);
+            append(&out, ":", hit->reasons[k].word);
+            append(&out, "/", fc_span_str(fc_query_via_name(hit->reasons[k].via)));
+        }
+        fc_buf_append(&out, ";", 1);
+    }
+    for (uint32_t i = 0; i < result->filter_count; i++) {
+        append(&out, " ", fc_span_str(fc_query_field_name(result->filters[i].field)));
+        append(&out, "=", result->filters[i].value);
+    }
+    fc_buf_append(&out, "", 1);
+    assert_string_equal((const char *)out.data, wanted);
+    fc_buf_finish(&out);
+    fc_query_result_destroy(result);
+}
+
+static void expansion_makes_no_false_matches(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "Waiting times in A&E", "");
+    publish(world, "x:2", "en", "A rack and an e-bike", "");
+    publish(world, "x:3", "en", "Inventions", "");
+    publish(world, "x:4", "en", "Invented names", "");
+    publish(world, "x:5", "it", "Incidenti stradali", "");
+    publish(world, "x:6", "it", "Cantieri stradali senza gravi incidenti", "");
+    publish(world, "x:7", "it", "Divorzi", "");
+    publish(world, "x:8", "it", "Matrimoni", "");
+    for (int merged = 0; merged < 2; merged++) {
+        expect(world, "Notaufnahme", "x:1 name:A&E/synonym;");
+        expect(world, "patenty", "x:3 name:Inventions/synonym;");
+        expect(world, "Scheidung", "x:7 name:Divorzi/synonym;");
+        struct fc_query_result *result = search(world, "traffic accidents");
+        assert_true(fc_span_eq(result->hits[0].key, fc_span_str("x:5")));
+        fc_query_result_destroy(result);
+        world_merge(world);
+    }
+}
+
+static void titles_and_their_parts_come_first(void **state)
+{
+    struct world *world = *state;
+    char text[1024];
+    publish(world, "x:1", "nl", "gis/brandweerxyzzy", "");
+    publish(world, "x:2", "nl", "Wijken", "\"provider\":{\"name\":\"Brandweer\"}");
+    publish(world, "x:3", "en", "zebraCount2020", "");
+    publish(world, "x:4", "en", "Short", "\"description\":\"A zebra\"");
+    (void)snprintf(text, sizeof text, "\"description\":\"%0300d %0300d zebra\"", 1, 2);
+    publish(world, "x:5", "en", "Long", text);
+    publish(world, "x:6", "nl", "xyzzyziekenhuis", "");
+    expect(world, "brandweer", "x:1 name:brandweerxyzzy/part;x:2 provider:Brandweer/word;");
+    expect(world, "Krankenhaus", "x:6 name:xyzzyziekenhuis/synonym;");
+    expect(world, "zebra",
+           "x:3 name:zebraCount2020/part;x:4 description:zebra/word;x:5 description:zebra/word;");
+}
+
+static void words_lead_to_filters(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "de", "Speicher", "\"country\":\"DE\",\"certification\":\"C5\"");
+    publish(world, "x:2", "de", "Speicher", "\"country\":\"US\",\"certification\":\"C5\"");
+    expect(world, "certified storage in the EU",
+           "x:1 label:/property name:Speicher/synonym country:EU/property;"
+           " label=c5 country=EU hosting=EU");
+}
+
+static void an_entry_with_too_many_words_is_reported(void **state)
+{
+    static char text[300 * 1024];
+    struct world *world = *state;
+    size_t len = (size_t)snprintf(text, sizeof text, "\"description\":\"");
+    for (int i = 0; i < FC_INDEX_TERMS_MAX + 10; i++) {
+        len += (size_t)snprintf(text + len, sizeof text - len, "%d ", i);
+    }
+    (void)snprintf(text + len, sizeof text - len, "\"");
+    publish(world, "x:1", "en", "Numbers", text);
+    publish(world, "x:2", "en", "Letters", "");
+    struct fc_query_result *result = search(world, "letters");
+    assert_int_equal(result->truncated, 1);
+    fc_query_result_destroy(result);
+}
+
+static int set_up(void **state)
+{
+    static struct world world;
+    world_init(&world, "relevance", fc_test_backends[0]);
+    *state = &world;
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    world_finish(*state);
+    return 0;
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(expansion_makes_no_false_matches, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(titles_and_their_parts_come_first, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
+                                        tear_down),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
