@@ -137,8 +137,9 @@ static void describe_rights(struct fc_describer *d)
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value = stated.items[i];
         struct fc_span iri = fc_span_str(value.iri ? value.iri : "");
-        value.code = value.iri ? fc_code_find(FC_CODES_ACCESS, iri) : NULL;
-        const struct fc_code *license = value.iri ? fc_code_find(FC_CODES_LICENSE, iri) : NULL;
+        value.code = value.iri ? fc_desc_cache_code(d->cache, FC_CODES_ACCESS, iri) : NULL;
+        const struct fc_code *license =
+            value.iri ? fc_desc_cache_code(d->cache, FC_CODES_LICENSE, iri) : NULL;
         if (value.code) {
             fc_desc_append(d, &access, &value, sizeof value);
         } else if (!license || about->licenses.count != 1 ||

@@ -3,6 +3,7 @@
 #ifndef FC_STORE_DESCRIPTION_DESCRIBER_H
 #define FC_STORE_DESCRIPTION_DESCRIBER_H
 
+#include "store/description/cache.h"
 #include "store/description/document.h"
 #include "store/vocabulary/vocabulary.h"
 
@@ -44,6 +45,7 @@ struct fc_desc_node {
 
 struct fc_describer {
     struct fc_arena *arena;
+    struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;
     struct fc_description *about;
     struct fc_desc_node *nodes;             /* by their numbers */

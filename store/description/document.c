@@ -5,12 +5,14 @@
 
 #include "store/description/describer.h"
 #include "store/description/search_texts.h"
+#include "store/document/envelope.h"
 
 struct request {
     bool stored; /* it was published already, so duplicate names and a missing key do not matter */
     bool facts;
     void (*each)(void *ctx, const struct fc_document_text *text);
     void *ctx;
+    struct fc_desc_cache *cache;
 };
 
 static enum fc_err check_key(const char *key, struct fc_document_fault *fault)
@@ -33,8 +35,10 @@ static enum fc_err check_key(const char *key, struct fc_document_fault *fault)
 static enum fc_err describe(const struct request *request, struct fc_document *out,
                             struct fc_document_fault *fault)
 {
-    struct fc_describer d = {
-        .arena = &out->arena, .statements = &out->statements, .about = &out->about};
+    struct fc_describer d = {.arena = &out->arena,
+                             .cache = request->cache,
+                             .statements = &out->statements,
+                             .about = &out->about};
     out->key = fc_summary_text(&d, out->statements.key, FC_CONTENT_BYTES_MAX);
     out->id_bytes = out->statements.id_bytes;
     fc_describe(&d);
@@ -81,6 +85,37 @@ enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
     return read_document(&(struct request){0}, bytes, out, fault);
 }
 
+enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
+                                 struct fc_document_fault *fault)
+{
+    struct fc_envelope envelope;
+    struct fc_statements found = {0};
+    struct fc_document_fault ignored;
+    fault = fault ? fault : &ignored;
+    *fault = (struct fc_document_fault){0};
+    *out = (struct fc_document){.proof = "none"};
+    enum fc_err err = fc_envelope_open(bytes, true, &out->arena, &envelope, fault);
+    if (err == FC_OK) {
+        err = fc_envelope_identify(&envelope, &out->arena, &found);
+    }
+    if (err == FC_OK) {
+        err = check_key(found.key, fault);
+    }
+    if (err == FC_E_NOMEM) {
+        *fault = (struct fc_document_fault){.text = "out of memory"};
+    }
+    if (err != FC_OK) {
+        fc_document_finish(out);
+        return err;
+    }
+    struct fc_describer d = {.arena = &out->arena};
+    out->key = fc_summary_text(&d, found.key, FC_KEY_BYTES_MAX);
+    out->id_bytes = found.id_bytes;
+    out->media_type = fc_summary_text(&d, found.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+    out->proof = found.proof;
+    return FC_OK;
+}
+
 enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
                                  struct fc_document_fault *fault)
 {
@@ -91,14 +126,30 @@ enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
                               void (*each)(void *ctx, const struct fc_document_text *text),
                               void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx}, bytes, out, NULL);
+    return fc_document_index_cached(NULL, bytes, out, each, ctx);
 }
 
 enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
                              void (*each)(void *ctx, const struct fc_document_text *text),
                              void *ctx)
 {
-    return read_document(&(struct request){true, true, each, ctx}, bytes, out, NULL);
+    return fc_document_show_cached(NULL, bytes, out, each, ctx);
+}
+
+enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span bytes,
+                                     struct fc_document *out,
+                                     void (*each)(void *ctx, const struct fc_document_text *text),
+                                     void *ctx)
+{
+    return read_document(&(struct request){true, false, each, ctx, cache}, bytes, out, NULL);
+}
+
+enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
+                                    struct fc_document *out,
+                                    void (*each)(void *ctx, const struct fc_document_text *text),
+                                    void *ctx)
+{
+    return read_document(&(struct request){true, true, each, ctx, cache}, bytes, out, NULL);
 }
 
 void fc_document_finish(struct fc_document *document)

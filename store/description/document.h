@@ -55,7 +55,11 @@ struct fc_document {  /* NUL-terminated UTF-8 owned by the document; NULL where 
 /* FC_E_JSON, FC_E_SUBJECT, FC_E_BOUND, FC_E_NOMEM; `fault`, if not NULL, says more. */
 FC_MUST_USE enum fc_err fc_document_read(struct fc_span bytes, struct fc_document *out,
                                          struct fc_document_fault *fault);
-/* The same, with its facts. */
+/* The same, but it sets only `key`, `id_bytes`, `media_type` and `proof`. They follow from the JSON
+ * as written, so no context is processed and nothing is described. */
+FC_MUST_USE enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
+                                             struct fc_document_fault *fault);
+/* As fc_document_read, with its facts. */
 FC_MUST_USE enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
                                              struct fc_document_fault *fault);
 /* What the index reads: the same of content that is held, which was published elsewhere and may be
@@ -84,6 +88,14 @@ FC_MUST_USE enum fc_err fc_document_show(struct fc_span bytes, struct fc_documen
                                          void (*each)(void *ctx,
                                                       const struct fc_document_text *text),
                                          void *ctx);
+/* The last two again, for a caller that reads many documents (store/description/cache.h). */
+struct fc_desc_cache;
+FC_MUST_USE enum fc_err fc_document_index_cached(
+    struct fc_desc_cache *cache, struct fc_span bytes, struct fc_document *out,
+    void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
+FC_MUST_USE enum fc_err fc_document_show_cached(
+    struct fc_desc_cache *cache, struct fc_span bytes, struct fc_document *out,
+    void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
 void fc_document_finish(struct fc_document *document);
 
 /* Whether entries of this kind have a provider. */

@@ -206,7 +206,7 @@ static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
     }
     m = (struct mapping){.d = d, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-        m.meaning = fc_vocabulary_property(&p->name);
+        m.meaning = fc_desc_cache_property(d->cache, &p->name);
         m.position = 0;
         if (m.meaning.misspelt) {
             warn_misspelt(d, p->name.iri, m.meaning.property);
@@ -217,9 +217,10 @@ static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
     sort_objects(d, node->objects);
 }
 
-static void add_class(struct fc_desc_node *node, const struct fc_stmt_name *name)
+static void add_class(struct fc_describer *d, struct fc_desc_node *node,
+                      const struct fc_stmt_name *name)
 {
-    enum fc_class class = fc_vocabulary_class(name);
+    enum fc_class class = fc_desc_cache_class(d->cache, name);
     node->class = class < node->class ? class : node->class;
 }
 
@@ -227,7 +228,7 @@ static void map_classes(struct fc_describer *d, struct fc_desc_node *node)
 {
     const struct fc_stmt_node *source = node->source;
     for (uint32_t i = 0; i < source->type_count; i++) {
-        add_class(node, &source->types[i]);
+        add_class(d, node, &source->types[i]);
     }
     struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_TYPE);
     for (uint32_t i = 0; i < types.count; i++) {
@@ -235,7 +236,7 @@ static void map_classes(struct fc_describer *d, struct fc_desc_node *node)
             types.items[i].node ? types.items[i].node->source->id : types.items[i].text;
         types.items[i].taken = true;
         if (iri) {
-            add_class(node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
+            add_class(d, node, &(struct fc_stmt_name){iri, fc_iri_local(iri)});
         }
     }
 }

@@ -2,10 +2,10 @@
 #include "store/description/describer.h"
 #include "store/document/text.h"
 
-static const struct fc_code *find_code(int list, const char *text)
+static const struct fc_code *find_code(struct fc_describer *d, int list, const char *text)
 {
     return text && list != FC_DESC_NO_CODES
-               ? fc_code_find((enum fc_code_list)list, fc_span_str(text))
+               ? fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span_str(text))
                : NULL;
 }
 
@@ -30,7 +30,7 @@ static void read_inside(struct fc_describer *d, const struct fc_desc_node *node,
     for (; *inside; inside++) {
         struct fc_desc_objects objects = fc_desc_best(d, node, *inside);
         const char *text = objects.count > 0 ? fc_desc_scalar(d, objects.items) : NULL;
-        out->code = out->code ? out->code : find_code(list, text);
+        out->code = out->code ? out->code : find_code(d, list, text);
         if (text && fc_iri_ok(text)) {
             out->iri = out->iri ? out->iri : text;
         } else if (text && out->labels.count == 0) {
@@ -61,8 +61,9 @@ static const struct fc_code *duration_code(struct fc_describer *d, const struct 
         const char *count = fc_desc_first(d, node, units[i].property);
         size_t whole = count ? strcspn(count, ".") : 0;
         if (whole > 0 && count[0] != '0' && count[whole + strspn(count + whole, ".0")] == '\0') {
-            return find_code(FC_CODES_FREQUENCY, fc_desc_printf(d, "%s%.*s%s", units[i].before,
-                                                                (int)whole, count, units[i].after));
+            return find_code(
+                d, FC_CODES_FREQUENCY,
+                fc_desc_printf(d, "%s%.*s%s", units[i].before, (int)whole, count, units[i].after));
         }
     }
     return NULL;
@@ -72,7 +73,7 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
                                        const struct fc_desc_node *node, int list)
 {
     struct fc_desc_value value = {.iri = fc_desc_iri(d, object)};
-    value.code = find_code(list, value.iri);
+    value.code = find_code(d, list, value.iri);
     if (node && node != d->main) {
         read_inside(d, node, list, &value);
     }
@@ -84,7 +85,7 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
         value.labels = one_label(d, text, object->language);
     }
     for (uint32_t i = 0; !value.code && i < value.labels.count; i++) {
-        value.code = find_code(list, value.labels.items[i].text);
+        value.code = find_code(d, list, value.labels.items[i].text);
     }
     return value;
 }
@@ -121,7 +122,7 @@ static bool add_parts(struct fc_describer *d, struct fc_desc_list *values, const
     while (*(text += strspn(text, ",; "))) {
         size_t len = strcspn(text, ",;");
         struct fc_desc_value value = {
-            .code = fc_code_find((enum fc_code_list)list, fc_span(text, len))};
+            .code = fc_desc_cache_code(d->cache, (enum fc_code_list)list, fc_span(text, len))};
         if (!value.code) {
             values->count = before;
             return false;

@@ -473,8 +473,9 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     fc_buf_clear(&analyser->unsaid);
     fc_buf_append(&analyser->terms, bytes, sizeof bytes);
     struct context context = {.analyser = analyser, .document = &document};
-    enum fc_err err =
-        plain.data ? fc_document_index(plain, &document, add_text, &context) : FC_E_JSON;
+    enum fc_err err = plain.data ? fc_document_index_cached(&analyser->names, plain, &document,
+                                                            add_text, &context)
+                                 : FC_E_JSON;
     if (err == FC_OK) {
         add_unsaid(analyser);
         add_languages(analyser);

@@ -5,6 +5,7 @@
 
 #include "store/base/content.h"
 #include "store/base/hash_table.h"
+#include "store/description/cache.h"
 #include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/index/analyser/terms.h"
@@ -35,6 +36,7 @@ struct fc_analyser {
     uint32_t word_count;
     uint32_t languages; /* of its texts: a bit each, as in fc_stem */
     bool apart;
+    struct fc_desc_cache names;
     struct fc_facet_values values;
     struct fc_words_known words_known;
 };

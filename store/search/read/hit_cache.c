@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/base/date.h"
+#include "store/description/cache.h"
 #include "store/description/document.h"
 #include "store/document/stem.h"
 #include "store/document/text.h"
@@ -25,6 +26,7 @@ struct fc_hit_cache {
     struct kept *large;   /* read last, and not to be kept */
     struct fc_buf texts;  /* struct fc_card_text, their `data` offsets into `words` yet */
     struct fc_buf words;
+    struct fc_desc_cache names;
 };
 
 struct fc_hit_cache *fc_hit_cache_create(void)
@@ -242,7 +244,7 @@ enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *
     struct fc_document document;
     fc_buf_clear(&cache->texts);
     fc_buf_clear(&cache->words);
-    enum fc_err err = fc_document_show(plain, &document, take_text, cache);
+    enum fc_err err = fc_document_show_cached(&cache->names, plain, &document, take_text, cache);
     if (err == FC_E_NOMEM)
         return err;
     if (err != FC_OK)

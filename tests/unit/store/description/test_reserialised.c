@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "store/base/append.h"
+#include "store/description/cache.h"
 #include "store/description/document.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"
@@ -428,12 +429,12 @@ static int by_text(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-static void describe(struct fc_span text, struct fc_buf *out)
+static void describe(struct fc_desc_cache *cache, struct fc_span text, struct fc_buf *out)
 {
     struct fc_document document;
     struct lines *lines = calloc(1, sizeof *lines);
     assert_non_null(lines);
-    assert_int_equal(fc_document_index(text, &document, NULL, NULL), FC_OK);
+    assert_int_equal(fc_document_index_cached(cache, text, &document, NULL, NULL), FC_OK);
     add_description(lines, &document.about);
     qsort(lines->items, lines->count, LINE_BYTES, by_text);
     fc_buf_clear(out);
@@ -445,10 +446,26 @@ static void describe(struct fc_span text, struct fc_buf *out)
     free(lines);
 }
 
+static void check_identity(struct fc_span text)
+{
+    struct fc_document full;
+    struct fc_document brief;
+    enum fc_err err = fc_document_read(text, &full, NULL);
+    assert_int_equal(fc_document_identify(text, &brief, NULL), err);
+    if (err == FC_OK) {
+        assert_string_equal(brief.key, full.key);
+        assert_string_equal(brief.media_type, full.media_type);
+        assert_string_equal(brief.proof, full.proof);
+    }
+    fc_document_finish(&full);
+    fc_document_finish(&brief);
+}
+
 static void check(const struct triple *triples, const char *title, const char *nested)
 {
     struct fc_buf text = {0};
     struct fc_buf first = {0};
+    static struct fc_desc_cache cache; /* all documents share it, and it must change nothing */
     struct fc_buf other = {0};
     for (uint64_t seed = 1; seed <= ROUNDS; seed++) {
         fc_buf_clear(&text);
@@ -457,7 +474,8 @@ static void check(const struct triple *triples, const char *title, const char *n
             convert(&text, FC_RDF_JSON_LD);
             convert(&text, FC_RDF_TURTLE);
         }
-        describe(fc_buf_span(&text), seed == 1 ? &first : &other);
+        check_identity(fc_buf_span(&text));
+        describe(seed % 2 ? NULL : &cache, fc_buf_span(&text), seed == 1 ? &first : &other);
         if (seed > 1 && !fc_span_eq(fc_buf_span(&first), fc_buf_span(&other))) {
             (void)fprintf(stderr, "%.*s\ngives\n%sand not\n%s", (int)text.len, text.data,
                           other.data, first.data);

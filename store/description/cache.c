@@ -1,0 +1,66 @@
+#include "store/description/cache.h"
+
+#include <string.h>
+
+#include "store/base/quick_hash.h"
+
+/* Each kind of name is followed by the same without an IRI, and CODE by the other code lists. */
+enum { PROPERTY = 1, CLASS = 3, CODE = 5 };
+
+/* The slot for a text; NULL: it cannot be cached. Unless `*known`, the caller sets its result. */
+static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, unsigned kind,
+                                                   struct fc_span text, bool *known)
+{
+    *known = false;
+    if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES) {
+        return NULL;
+    }
+    struct fc_desc_cache_slot *slot =
+        &cache->slots[fc_quick_hash(kind, text) % FC_DESC_CACHE_SLOTS];
+    *known = slot->kind == kind && fc_span_eq(fc_span(slot->text, slot->len), text);
+    if (!*known) {
+        slot->kind = (uint8_t)kind;
+        slot->len = (uint8_t)text.len;
+        memcpy(slot->text, text.data, text.len);
+    }
+    return slot;
+}
+
+static struct fc_desc_cache_slot *find_name(struct fc_desc_cache *cache, unsigned kind,
+                                            const struct fc_stmt_name *name, bool *known)
+{
+    return find_slot(cache, name->iri ? kind : kind + 1,
+                     fc_span_str(name->iri ? name->iri : name->local), known);
+}
+
+struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
+                                                  const struct fc_stmt_name *name)
+{
+    bool known;
+    struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &known);
+    if (slot && !known) {
+        slot->property = fc_vocabulary_property(name);
+    }
+    return slot ? slot->property : fc_vocabulary_property(name);
+}
+
+enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+{
+    bool known;
+    struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
+    if (slot && !known) {
+        slot->class = fc_vocabulary_class(name);
+    }
+    return slot ? slot->class : fc_vocabulary_class(name);
+}
+
+const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,
+                                         struct fc_span text)
+{
+    bool known;
+    struct fc_desc_cache_slot *slot = find_slot(cache, CODE + (unsigned)list, text, &known);
+    if (slot && !known) {
+        slot->code = fc_code_find(list, text);
+    }
+    return slot ? slot->code : fc_code_find(list, text);
+}
