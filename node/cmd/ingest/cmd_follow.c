@@ -110,7 +110,7 @@ static void close_batch(struct work *work)
 static enum fc_err make_room(struct work *work, struct fc_span bytes)
 {
     struct fc_document document;
-    enum fc_err err = fc_document_read(bytes, &document, NULL);
+    enum fc_err err = fc_document_identify(bytes, &document, NULL);
     if (err != FC_OK) {
         fc_document_finish(&document);
         return err == FC_E_NOMEM ? err : FC_OK; /* the batch says what is wrong with it */

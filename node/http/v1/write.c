@@ -247,7 +247,7 @@ static void post_entry(struct fc_http_call *call)
     enum fc_err err = fc_documents_single(fc_http_body(call), &hold, &bytes, &fault);
     struct fc_op op = {.kind = FC_OP_PUT, .size = bytes.len, .status = FC_STATUS_ACTIVE};
     if (err == FC_OK) {
-        err = fc_document_read(bytes, &document, &fault);
+        err = fc_document_identify(bytes, &document, &fault);
     }
     if (err != FC_OK) {
         refuse_document(call, err, &fault);

@@ -17,7 +17,7 @@ enum fc_err fc_signed_add(struct fc_catalogue *catalogue, const char *place, str
     if (err == FC_OK)
         err = fc_documents_single(bytes, &hold, &one, &fault);
     if (err == FC_OK)
-        err = fc_document_read(one, &document, &fault);
+        err = fc_document_identify(one, &document, &fault);
     if (err == FC_OK)
         err = fc_newest_put(catalogue->rdf, document.key, one);
     if (err == FC_E_JSON || err == FC_E_SUBJECT || err == FC_E_FORMAT ||

@@ -271,11 +271,19 @@ enum fc_err fc_batch_add_read(struct fc_batch *batch, const char *place, struct 
     return err == FC_OK && good ? append(batch, place, bytes, document) : err;
 }
 
+/* A document is described only for the sake of its warnings, which are notes. */
+static bool shows_warnings(const struct fc_batch *batch)
+{
+    const struct fc_cli *cli = batch->config.publisher ? batch->config.publisher->cli : NULL;
+    return cli && !cli->quiet && !cli->json;
+}
+
 enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_span bytes)
 {
     struct fc_document document = {0};
     struct fc_document_fault fault = {0};
-    enum fc_err err = fc_document_read(bytes, &document, &fault);
+    enum fc_err err = shows_warnings(batch) ? fc_document_read(bytes, &document, &fault)
+                                            : fc_document_identify(bytes, &document, &fault);
     if (err == FC_E_NOMEM) {
         return err;
     }
