@@ -216,6 +216,15 @@ static void add_price(struct fc_analyser *analyser, const struct fc_description 
         add_value(analyser, FC_FACET_PRICE, fc_span_str(priced && amount <= 0 ? "free" : "paid"));
 }
 
+/* Lets facet counts find a provider's name without reading documents that have none. */
+static void add_named_provider(struct fc_analyser *analyser, const struct fc_document *document)
+{
+    char shortened[FC_INDEX_VALUE_BYTES];
+    if (document->provider && document->provider_name)
+        add_filter(analyser, FC_FILTER_NAMED_PROVIDER,
+                   fc_facet_shorten(fc_span_str(document->provider), shortened));
+}
+
 void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document *document)
 {
     const struct fc_description *about = &document->about;
@@ -223,6 +232,7 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     add_folded(analyser, FC_FACET_COUNTRY, document->country);
     add_summarised(analyser, FC_FACET_THEME, document->themes, document->theme_count);
     add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count);
+    add_named_provider(analyser, document);
     add_languages(analyser, document);
     add_coded(analyser, FC_FACET_LICENSE, about->licenses, about->language);
     add_open(analyser, about);

@@ -10,6 +10,7 @@
 enum fc_filter_term {
     FC_FILTER_PLACE_WORD = 0x40, /* a word of a place's name */
     FC_FILTER_CURRENCY,          /* of the price: three capitals, or nothing if none is given */
+    FC_FILTER_NAMED_PROVIDER,    /* the IRI of a provider whose name the document gives too */
     FC_FILTER_GAP,               /* between two periods: its first and last day, 32 bits each */
 };
 struct fc_filter_item {

@@ -5,6 +5,7 @@
 
 #include "store/base/quick_hash.h"
 #include "store/document/text.h"
+#include "store/index/analyser/filter_values.h"
 
 enum {
     DOCUMENTS = 8, /* sampled, newest first */
@@ -119,14 +120,14 @@ static enum fc_err ask(struct fc_run *run, enum fc_facet facet, struct fc_span v
 {
     uint32_t list[DOCUMENTS];
     struct fc_docs *docs = fc_docs_create();
-    uint8_t equal[FC_INDEX_EQUAL_BYTES];
+    char shortened[FC_INDEX_VALUE_BYTES];
     bool provider = facet == FC_FACET_PROVIDER;
     if (!docs)
         return FC_E_NOMEM;
-    if (provider)
-        fc_index_equal_term(value, equal);
+    struct fc_filter_item named =
+        fc_filter_item(FC_FILTER_NAMED_PROVIDER, fc_facet_shorten(value, shortened));
     enum fc_err err = provider
-                          ? fc_run_item(run, FC_TIER_PROVIDER, fc_span(equal, sizeof equal), docs)
+                          ? fc_run_item(run, FC_TAG_FILTER, fc_span(named.bytes, named.len), docs)
                           : fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
     fc_docs_and(docs, run->seen);
     /* A provider is named by its oldest document, so that later ones cannot rename it. */
