@@ -66,7 +66,7 @@ struct fc_origin {
     uint8_t following; /* how many of the next forms continue this one's phrase */
 };
 /* A value of a filter that a query word names, and the documents that have it. */
-struct fc_property {
+struct fc_run_property {
     struct fc_span typed;
     enum fc_query_field field;
     const char *value; /* static; empty: any value */
@@ -106,7 +106,7 @@ struct fc_run {
     uint32_t unit_count;
     uint32_t form_count;
     struct fc_origin origin; /* of the forms that are added next */
-    struct fc_property properties[FC_QUERY_FILTERS];
+    struct fc_run_property properties[FC_QUERY_FILTERS];
     uint32_t property_count;
     bool firsts[256]; /* first bytes of the forms, in both cases */
     struct fc_phrase phrases[FC_QUERY_TERMS_MAX];

@@ -51,8 +51,8 @@ static enum fc_err add_value(struct fc_run *run, struct fc_span typed, enum fc_q
         value[0] ? fc_run_facet(run, field, fc_span_str(value), docs) : labelled_docs(run, docs);
     fc_docs_or(*matches, docs);
     if (run->property_count < FC_QUERY_FILTERS && fc_docs_count(docs) > 0) {
-        run->properties[run->property_count++] =
-            (struct fc_property){fc_run_keep(run, typed), field, value, docs, run->origin.group};
+        run->properties[run->property_count++] = (struct fc_run_property){
+            fc_run_keep(run, typed), field, value, docs, run->origin.group};
     } else {
         fc_docs_destroy(docs);
     }
@@ -178,7 +178,7 @@ enum fc_err fc_run_suggest(struct fc_run *run)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->property_count && err == FC_OK; i++) {
-        const struct fc_property *property = &run->properties[i];
+        const struct fc_run_property *property = &run->properties[i];
         uint64_t count = fc_docs_count_and(property->docs, run->found);
         if (count == 0 || is_filtered(run->query, property->field)) {
             continue;

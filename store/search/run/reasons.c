@@ -119,7 +119,7 @@ static bool find_property(const struct search *search, uint32_t doc)
 {
     struct fc_run *run = search->run;
     for (uint32_t i = 0; i < run->property_count; i++) {
-        const struct fc_property *property = &run->properties[i];
+        const struct fc_run_property *property = &run->properties[i];
         if (property->group == search->unit->group && fc_docs_has(property->docs, doc)) {
             search->reason->field = fc_span_str(fc_query_field_name(property->field));
             search->reason->word = fc_run_keep(run, fc_span_str(property->value));
