@@ -32,30 +32,6 @@ static bool matches(const struct fc_run *run, int language, const struct fc_word
     return is_form(run, (const char *)stem.data, stem.len);
 }
 
-/* What words of ASCII are made of. */
-static bool is_plain(uint8_t c)
-{
-    static const bool plain[256] = {
-        ['0' ... '9'] = true, ['A' ... 'Z'] = true, ['a' ... 'z'] = true};
-    return plain[c];
-}
-
-/* Passes over words that cannot match for their first letter; of ASCII alone, which need no
- * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
-void fc_run_skip_words(const struct fc_run *run, int language, struct fc_word_reader *reader)
-{
-    const uint8_t *text = reader->text.data;
-    size_t pos = reader->pos, len = reader->text.len;
-    unsigned between = 1;
-    if (!fc_stem_keeps_first(language))
-        return;
-    for (; pos < len && !((text[pos] >> 7) | (between & run->firsts[text[pos]])); pos++)
-        between = !is_plain(text[pos]);
-    while (pos < len && pos > reader->pos && is_plain(text[pos - 1]))
-        pos--; /* it goes on, perhaps */
-    reader->pos = pos;
-}
-
 /* The next word that matches. */
 static bool next_match(const struct fc_run *run, int language, struct fc_word_reader *reader,
                        struct fc_word *word)
