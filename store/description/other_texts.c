@@ -51,6 +51,34 @@ static bool is_searched(enum fc_property property)
            property != FC_PROP_GEOMETRY && property != FC_PROP_CENTROID && property != FC_PROP_ROLE;
 }
 
+static void add_prose(struct fc_describer *d, struct fc_desc_list *texts, const char *text)
+{
+    if (text && is_prose(text)) {
+        fc_desc_append(d, texts, &(struct fc_desc_text){text, NULL}, sizeof(struct fc_desc_text));
+    }
+}
+
+/* Free text in fields that are meant for codes and numbers, which the index does not read as text.
+ */
+static void add_free_texts(struct fc_describer *d, struct fc_desc_list *texts)
+{
+    const struct fc_description *about = d->about;
+    const struct fc_desc_values lists[] = {about->formats, about->frequencies, about->languages};
+    add_prose(d, texts, about->version);
+    add_prose(d, texts, about->price.amount);
+    for (uint32_t i = 0; i < about->hosting.count; i++) {
+        const char *place = about->hosting.items[i];
+        add_prose(d, texts, strlen(place) > 2 ? place : NULL);
+    }
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        for (uint32_t k = 0; k < lists[i].count; k++) {
+            const struct fc_desc_value *value = &lists[i].items[k];
+            add_prose(d, texts,
+                      value->code ? NULL : fc_desc_value_name(value, NULL, about->language));
+        }
+    }
+}
+
 void fc_describe_other_texts(struct fc_describer *d)
 {
     enum { HIDDEN_LEVELS = 4 };
@@ -73,6 +101,7 @@ void fc_describe_other_texts(struct fc_describer *d)
             }
         }
     }
+    add_free_texts(d, &texts);
     if (texts.count > 1) {
         qsort(texts.items, texts.count, sizeof(struct fc_desc_text), fc_desc_compare_texts);
     }

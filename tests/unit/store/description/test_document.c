@@ -840,10 +840,10 @@ static void texts_of_the_main_subject_come_first(void **state)
          "0 N\n1 k\n3 D\n"},
         {"{\"id\":\"urn:vc\",\"name\":\"N\",\"description\":\"D\","
          "\"credentialSubject\":{\"id\":\"urn:s\",\"name\":\"S\"}}",
-         "0 S\n3 D\n3 N\n"},
+         "0 S\n3 D\n4 N\n"},
         {"{\"@graph\":[{\"@id\":\"urn:1\",\"@type\":\"dcat:Distribution\",\"title\":\"file\"},"
          "{\"@id\":\"urn:2\",\"@type\":\"dcat:Dataset\",\"title\":\"data\"}]}",
-         "0 data\n3 file\n"},
+         "0 data\n4 file\n"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

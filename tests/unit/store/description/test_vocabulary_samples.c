@@ -168,13 +168,15 @@ static void schema_org_datasets_have_coverage(void **state)
         "'},'@id':'urn:x','@type':'Dataset','name':'Krill',"
         "'temporalCoverage':'2001-08/..','spatialCoverage':{'geo':{'box':'-68 -75 -65 -60'}},"
         "'identifier':{'propertyID':'DOI','value':'10.1/2'},'funder':{'name':'Polar Fund'},"
+        "'version':'Spring edition','encodingFormat':['text/csv','Krillpack'],"
         "'sameAs':'https://a.example/"
         "','award':['42','2020-01-01','0123456789abcdef0123456789abcdef']}");
     assert_string_equal(about->periods[0].start, "2001-08");
     assert_null(about->periods[0].end);
     assert_true(about->bbox->west == -75 && about->bbox->south == -68);
     assert_string_equal(about->identifiers.items[0], "10.1/2");
-    assert_int_equal(about->other_texts.count, 1);
+    assert_int_equal(about->other_texts.count, 3);
+    assert_true(has_text(about->other_texts, "Krillpack"));
     assert_true(has_text(about->other_texts, "Polar Fund"));
 }
 
