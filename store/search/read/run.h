@@ -62,7 +62,7 @@ struct fc_origin {
     struct fc_span expansion; /* valid during the search */
     enum fc_query_via via;
     uint16_t group;    /* numbers the query's words; those of one phrase share a number */
-    int8_t language;   /* of the expansion; -1: any */
+    int language;      /* of the expansion; -1: any */
     uint8_t following; /* how many of the next forms continue this one's phrase */
 };
 /* A value of a filter that a query word names, and the documents that have it. */

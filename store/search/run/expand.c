@@ -86,10 +86,8 @@ static void mark(struct fc_run *run, const struct fc_concept_word *word, enum fc
 {
     struct fc_origin before = run->origin;
     uint32_t first = run->form_count;
-    run->origin = (struct fc_origin){.expansion = word->text,
-                                     .via = via,
-                                     .group = before.group,
-                                     .language = (int8_t)word->language};
+    run->origin = (struct fc_origin){
+        .expansion = word->text, .via = via, .group = before.group, .language = word->language};
     while (terms.len > 0)
         fc_run_mark(run, fc_take_term(&terms), false);
     if (run->form_count > first)
