@@ -282,7 +282,7 @@ async function guarded() {
   await page.goto(base);
   await page.locator("main input[type=search]").fill("gpu lyon");
   await page.keyboard.press("Enter");
-  await page.waitForURL("**/search?q=gpu+lyon");
+  await page.waitForURL((url) => url.searchParams.get("q") === "gpu lyon");
   const follow = async (link) => page.goto(new URL(await link.getAttribute("href"), base).href);
   await follow(page.locator(".hit a").first());
   ok((await page.locator("main h1").innerText()).includes("GPU"), "no entry without JavaScript");
