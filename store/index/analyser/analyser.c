@@ -187,7 +187,8 @@ static void add_pairs(struct fc_analyser *analyser, enum fc_document_tier tier, 
     uint32_t half = fc_pair_half(word);
     if (before->last)
         add_pair(analyser, tier, fc_pair(language, before->last, half));
-    if (!(fc_small_word(fc_span(word->text, word->len)) & 1u << language)) {
+    if (!fc_pair_is_indexed(fc_pair_of_stop_word(language, word)) ||
+        !(fc_small_word(fc_span(word->text, word->len)) & 1u << language)) {
         if (before->content && before->content != before->last)
             add_pair(analyser, tier, fc_pair(language, before->content, half));
         before->content = half;

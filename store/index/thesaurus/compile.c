@@ -130,12 +130,20 @@ static bool is_small_word(void *ctx, struct fc_span word, int language)
     return form_of(ctx, word)->small & 1u << language;
 }
 
+static void add_pair(struct table *table, uint64_t pair)
+{
+    uint32_t bit = fc_pair_bit(pair);
+    table->pairs[bit / 8] |= (uint8_t)(1u << bit % 8);
+}
+
 static void add_small(struct table *table, int language, const char *text)
 {
     struct fc_word_reader reader = fc_word_reader(fc_span_str(text));
     struct fc_word word;
-    while (fc_word_next(&reader, &word))
+    while (fc_word_next(&reader, &word)) {
         form_of(table, fc_span(word.text, word.len))->small |= 1u << language;
+        add_pair(table, fc_pair_of_stop_word(language, &word));
+    }
 }
 
 /* Also the words of phrases: they belong to that language. */
@@ -165,8 +173,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
     }
     add_forms(table, language, text);
     for (size_t i = 1; i < stems.words; i++) {
-        uint32_t bit = fc_pair_bit(fc_pair(language, stems.halves[i - 1], stems.halves[i]));
-        table->pairs[bit / 8] |= (uint8_t)(1u << bit % 8);
+        add_pair(table, fc_pair(language, stems.halves[i - 1], stems.halves[i]));
     }
     uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
     for (uint32_t i = concept->first; i < table->word_count; i++)

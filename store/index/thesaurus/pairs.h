@@ -25,6 +25,13 @@ static inline uint64_t fc_pair(int language, uint32_t first, uint32_t second)
     return (uint64_t)(language + 1) << 48 | (uint64_t)first << 24 | second;
 }
 
+/* The filters also hold this for each stop word, which spares other words a lookup. It equals no
+ * pair, because a length is below every half. */
+static inline uint64_t fc_pair_of_stop_word(int language, const struct fc_word *word)
+{
+    return fc_pair(language, (uint32_t)word->len, fc_pair_half(word));
+}
+
 /* Its bit in the concatenated filters of all languages. */
 static inline uint32_t fc_pair_bit(uint64_t pair)
 {
