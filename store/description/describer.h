@@ -193,7 +193,9 @@ enum {
 char *fc_summary_text(struct fc_describer *d, const char *text, size_t bytes_max); /* truncates */
 /* A label, preferably in English; else the IRI. */
 const char *fc_summary_label(const struct fc_describer *d, const struct fc_desc_value *value);
-void fc_summary_fill(struct fc_describer *d, struct fc_document *out);
+void fc_summary_fill_indexed(struct fc_describer *d,
+                             struct fc_document *out); /* what the index needs */
+void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out);
 /* `stored`: also the facts that only search results and status checks use. */
 void fc_summary_facts(struct fc_describer *d, struct fc_document *out, bool stored);
 struct fc_desc_strings fc_summary_statuses(struct fc_describer *d);

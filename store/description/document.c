@@ -13,6 +13,7 @@ struct request {
     void (*each)(void *ctx, const struct fc_document_text *text);
     void *ctx;
     struct fc_desc_cache *cache;
+    bool brief; /* only the part of the summary that the index needs */
 };
 
 static enum fc_err check_key(const char *key, struct fc_document_fault *fault)
@@ -43,7 +44,10 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     out->id_bytes = out->statements.id_bytes;
     fc_describe(&d);
     if (!d.failed) {
-        fc_summary_fill(&d, out);
+        fc_summary_fill_indexed(&d, out);
+    }
+    if (!d.failed && !request->brief) {
+        fc_summary_fill_rest(&d, out);
     }
     if (!d.failed && request->facts) {
         fc_summary_facts(&d, out, request->stored);
@@ -126,7 +130,7 @@ enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
                               void (*each)(void *ctx, const struct fc_document_text *text),
                               void *ctx)
 {
-    return fc_document_index_cached(NULL, bytes, out, each, ctx);
+    return read_document(&(struct request){true, false, each, ctx}, bytes, out, NULL);
 }
 
 enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
@@ -141,7 +145,7 @@ enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span
                                      void (*each)(void *ctx, const struct fc_document_text *text),
                                      void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx, cache}, bytes, out, NULL);
+    return read_document(&(struct request){true, false, each, ctx, cache, true}, bytes, out, NULL);
 }
 
 enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,

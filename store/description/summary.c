@@ -50,12 +50,8 @@ static char **finish_words(struct fc_describer *d, struct fc_desc_list *words, u
 static void fill_lists(struct fc_describer *d, struct fc_document *out)
 {
     const struct fc_description *about = d->about;
-    struct fc_desc_list keywords = {0};
     struct fc_desc_list themes = {0};
     struct fc_desc_list labels = {0};
-    for (uint32_t i = 0; i < about->keywords.count; i++) {
-        add_word(d, &keywords, about->keywords.items[i].text);
-    }
     for (uint32_t i = 0; i < about->themes.count; i++) {
         add_word(d, &themes, fc_summary_label(d, &about->themes.items[i]));
     }
@@ -65,7 +61,6 @@ static void fill_lists(struct fc_describer *d, struct fc_document *out)
     for (uint32_t i = 0; i < about->certifications.count; i++) {
         add_word(d, &labels, fc_summary_label(d, &about->certifications.items[i]));
     }
-    out->keywords = finish_words(d, &keywords, &out->keyword_count);
     out->themes = finish_words(d, &themes, &out->theme_count);
     out->labels = finish_words(d, &labels, &out->label_count);
 }
@@ -166,32 +161,45 @@ static char *validity_of(struct fc_describer *d, const char *date,
     return field(d, date);
 }
 
-void fc_summary_fill(struct fc_describer *d, struct fc_document *out)
+void fc_summary_fill_indexed(struct fc_describer *d, struct fc_document *out)
 {
     const struct fc_description *about = d->about;
     const char *country = about->country ? about->country : about->provider.country;
-    out->media_type = field(d, d->statements->media_type);
-    out->proof = d->statements->proof;
     out->kind = field(d, about->kind);
-    out->format = field(d, format_of(d));
-    fill_subjects(d, out);
     if (!d->main) {
         return;
     }
     out->subject = fc_summary_text(d, iri_of(d, d->main), FC_CONTENT_BYTES_MAX);
     out->name = field(d, own_text(d, about->titles));
-    out->description =
-        fc_summary_text(d, own_text(d, about->descriptions), FC_SUMMARY_DESCRIPTION_BYTES_MAX);
     out->language = field(d, about->language);
     out->provider = field(d, about->provider.iri);
     out->provider_name = field(d, own_text(d, about->provider.names));
     out->country = field(d, country ? country : about->publisher.country);
-    out->issuer = field(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
-    out->terms = field(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
-    out->endpoint = field(d, endpoint_of(d));
-    out->license = field(d, license_of(d));
     out->valid_from =
         validity_of(d, about->valid_from, FC_PROPS(FC_PROP_VALID_FROM, FC_PROP_ISSUED));
     out->valid_until = validity_of(d, about->valid_until, FC_PROPS(FC_PROP_VALID_UNTIL));
     fill_lists(d, out);
+}
+
+void fc_summary_fill_rest(struct fc_describer *d, struct fc_document *out)
+{
+    const struct fc_description *about = d->about;
+    struct fc_desc_list keywords = {0};
+    out->media_type = field(d, d->statements->media_type);
+    out->proof = d->statements->proof;
+    out->format = field(d, format_of(d));
+    fill_subjects(d, out);
+    if (!d->main) {
+        return;
+    }
+    out->description =
+        fc_summary_text(d, own_text(d, about->descriptions), FC_SUMMARY_DESCRIPTION_BYTES_MAX);
+    out->issuer = field(d, fc_desc_first(d, d->credential, FC_PROP_ISSUER));
+    out->terms = field(d, about->terms.count > 0 ? about->terms.items[0] : NULL);
+    out->endpoint = field(d, endpoint_of(d));
+    out->license = field(d, license_of(d));
+    for (uint32_t i = 0; i < about->keywords.count; i++) {
+        add_word(d, &keywords, about->keywords.items[i].text);
+    }
+    out->keywords = finish_words(d, &keywords, &out->keyword_count);
 }
