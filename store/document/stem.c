@@ -77,7 +77,7 @@ int fc_stem_language(const char *tag)
     if (two && (strcmp(two, "nb") == 0 || strcmp(two, "nn") == 0))
         two = "no";
     for (int i = 0; two && i < FC_STEM_LANGUAGES; i++)
-        if (strcmp(two, languages[i]) == 0)
+        if (two[0] == languages[i][0] && strcmp(two, languages[i]) == 0)
             return i;
     return -1;
 }

@@ -74,7 +74,7 @@ static bool is_barred(uint8_t c)
 }
 
 /* The same of sixteen bytes, of which there are no zeros: whether any is. */
-static bool are_barred(const char *bytes)
+static inline bool are_barred(const char *bytes)
 {
     const fc_simd some = fc_simd_at(bytes);
     return fc_simd_first((fc_simd)((some <= ' ') | (some == '"') | (some == '<') | (some == '>') |
@@ -91,9 +91,12 @@ bool fc_iri_ok(const char *text)
         c++;
     if (*c != ':' || c[1] == '\0')
         return false;
-    for (size_t len = strlen(c); len >= 16; len -= 16, c += 16)
-        if (are_barred(c))
-            return false;
+    const char *end = c + strlen(c);
+    if (end - text >= 16) { /* the last block overlaps the others, or the scheme */
+        while (end - c > 16 && !are_barred(c))
+            c += 16;
+        return end - c <= 16 && !are_barred(end - 16);
+    }
     while (!is_barred((uint8_t)*c))
         c++;
     return *c == '\0'; /* which is barred, too */

@@ -143,7 +143,7 @@ static bool take(struct fc_word_reader *reader, struct fc_word *word, bool *full
 
 /* How many of sixteen bytes, from the first, are letters and digits of ASCII; `out` gets them
  * folded, and what follows. */
-static size_t fold_sixteen(const uint8_t *bytes, char out[16])
+static inline size_t fold_sixteen(const uint8_t *bytes, char out[16])
 {
     const fc_simd some = fc_simd_at(bytes), small = some | 0x20; /* digits have that bit */
     const fc_simd letters = (fc_simd)(small - 'a' < (fc_simd){0} + 26);
@@ -153,7 +153,7 @@ static size_t fold_sixteen(const uint8_t *bytes, char out[16])
 }
 
 /* Most words are of ASCII: what a word begins with of that, after what divides it from the last. */
-static void begin(struct fc_word_reader *reader, struct fc_word *word)
+static inline void begin(struct fc_word_reader *reader, struct fc_word *word)
 {
     const uint8_t *at = reader->text.data + reader->pos;
     const uint8_t *end = reader->text.data + reader->text.len;
@@ -169,7 +169,8 @@ static void begin(struct fc_word_reader *reader, struct fc_word *word)
     word->end = reader->pos = (size_t)(at - reader->text.data);
 }
 
-bool fc_word_next(struct fc_word_reader *reader, struct fc_word *word)
+/* The general case. It is kept out of line so that the common one saves no registers. */
+__attribute__((noinline)) static bool read_word(struct fc_word_reader *reader, struct fc_word *word)
 {
     while (reader->pos < reader->text.len) {
         bool full = false;
@@ -185,6 +186,22 @@ bool fc_word_next(struct fc_word_reader *reader, struct fc_word *word)
         }
     }
     return false;
+}
+
+bool fc_word_next(struct fc_word_reader *reader, struct fc_word *word)
+{
+    const uint8_t *text = reader->text.data;
+    size_t at = reader->pos;
+    while (at < reader->text.len && text[at] < 0x80 && !folded[text[at]])
+        at++;
+    reader->pos = at;
+    size_t len = at + 16 <= reader->text.len ? fold_sixteen(text + at, word->text) : 16;
+    if (len == 16 || text[at + len] >= 0x80)
+        return read_word(reader, word);
+    word->at = at;
+    word->len = len;
+    word->end = reader->pos = at + len;
+    return true;
 }
 
 static bool is_umlaut(int32_t c)
@@ -271,6 +288,10 @@ size_t fc_fold(struct fc_span text, char *out, size_t max)
     bool gap = false;
     for (size_t pos = 0, size; pos < text.len; pos += size) {
         int32_t c = point_at(text, pos, &size);
+        if (c > ' ' && c < 0x80 && !gap && len < max) {
+            out[len++] = (char)(c >= 'A' && c <= 'Z' ? c | 0x20 : c);
+            continue;
+        }
         if (c < 0)
             continue;
         if (c <= ' ' || c == 0xa0 || (c >= 0x2000 && c <= 0x200a) || c == 0x3000) {
