@@ -8,7 +8,7 @@
 /* Whether it is a number, a date, a hash or a signature: all digits, or long and without blanks. */
 static bool is_code(const char *text)
 {
-    enum { SHORTEST_HASH = 32 };
+    enum { SHORTEST_HASH = 32, SHORTEST_HEX = 24 /* 96 bits, as in generated ids */ };
     size_t len = 0;
     size_t digits = 0;
     size_t letters = 0;
@@ -20,7 +20,8 @@ static bool is_code(const char *text)
         digits += fc_ascii_digit(c);
         letters += fc_ascii_letter(c) && !(digits > 0 && (c == 'T' || c == 'Z'));
     }
-    return letters == 0 || (len >= SHORTEST_HASH && digits > 0);
+    bool hex = len >= SHORTEST_HEX && strspn(text, "0123456789abcdefABCDEF") == len;
+    return letters == 0 || hex || (len >= SHORTEST_HASH && digits > 0);
 }
 
 static bool is_prose(const char *text)

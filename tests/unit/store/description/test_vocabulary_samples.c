@@ -170,7 +170,8 @@ static void schema_org_datasets_have_coverage(void **state)
         "'identifier':{'propertyID':'DOI','value':'10.1/2'},'funder':{'name':'Polar Fund'},"
         "'version':'Spring edition','encodingFormat':['text/csv','Krillpack'],"
         "'sameAs':'https://a.example/"
-        "','award':['42','2020-01-01','0123456789abcdef0123456789abcdef']}");
+        "','award':['42','2020-01-01','0123456789abcdef0123456789abcdef',"
+        "'d254741f599dc6f7111ac529']}");
     assert_string_equal(about->periods[0].start, "2001-08");
     assert_null(about->periods[0].end);
     assert_true(about->bbox->west == -75 && about->bbox->south == -68);
