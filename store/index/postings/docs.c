@@ -77,9 +77,22 @@ uint64_t fc_docs_count_and(const struct fc_docs *a, const struct fc_docs *b)
     return a && b ? roaring_bitmap_and_cardinality(bitmap(a), bitmap(b)) : 0;
 }
 
+/* Whether its chunks have, on average, a few hundred numbers or more. */
+static bool is_dense(const struct fc_docs *docs)
+{
+    enum { DENSE = 256 };
+    uint64_t count = fc_docs_count(docs);
+    return count >= DENSE &&
+           count / DENSE > roaring_bitmap_maximum(bitmap(docs)) >> FC_DOCS_CHUNK_BITS;
+}
+
+/* Merging two long lists mispredicts a branch at most steps; setting bits has no such branch. */
 void fc_docs_or(struct fc_docs *docs, const struct fc_docs *other)
 {
-    if (other)
+    if (is_dense(other) && is_dense(docs)) {
+        roaring_bitmap_lazy_or_inplace(bitmap(docs), bitmap(other), true);
+        roaring_bitmap_repair_after_lazy(bitmap(docs));
+    } else if (other)
         roaring_bitmap_or_inplace(bitmap(docs), bitmap(other));
 }
 
@@ -91,10 +104,16 @@ void fc_docs_and(struct fc_docs *docs, const struct fc_docs *other)
         roaring_bitmap_clear(bitmap(docs));
 }
 
+/* Roaring skips through a much longer list when it intersects, but not when it subtracts. */
 void fc_docs_minus(struct fc_docs *docs, const struct fc_docs *other)
 {
+    enum { MUCH_LONGER = 64 };
+    struct fc_docs *both = MUCH_LONGER * fc_docs_count(docs) < fc_docs_count(other)
+                               ? fc_docs_and_of(docs, other)
+                               : NULL;
     if (other)
-        roaring_bitmap_andnot_inplace(bitmap(docs), bitmap(other));
+        roaring_bitmap_andnot_inplace(bitmap(docs), bitmap(both ? both : other));
+    fc_docs_destroy(both);
 }
 
 struct fc_docs *fc_docs_and_of(const struct fc_docs *a, const struct fc_docs *b)

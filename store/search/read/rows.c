@@ -145,28 +145,21 @@ enum fc_err fc_run_spoken(struct fc_run *run, int language, const struct fc_docs
     return err;
 }
 
-/* Most documents have texts in one language, so starting with the most common leaves few to check.
- */
+/* Finds the documents that are in none of the languages, which takes one operation for each. */
 enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages, struct fc_docs *docs,
                               struct fc_docs *to)
 {
-    enum fc_err err = FC_OK;
-    while (languages && err == FC_OK && fc_docs_count(docs) > 0) {
+    struct fc_docs *others = fc_docs_copy(docs);
+    enum fc_err err = others ? FC_OK : FC_E_NOMEM;
+    for (; languages && err == FC_OK && fc_docs_count(others) > 0; languages &= languages - 1) {
         const struct fc_docs *spoken = NULL;
         err = fc_run_spoken(run, __builtin_ctz(languages), &spoken);
-        if (err == FC_OK && fc_docs_count_and(docs, spoken) == fc_docs_count(docs)) {
-            fc_docs_or(to, docs);
-            return FC_OK;
-        }
-        struct fc_docs *both = err == FC_OK ? fc_docs_and_of(docs, spoken) : NULL;
-        if (err == FC_OK && !both)
-            err = FC_E_NOMEM;
-        if (both && fc_docs_count(both) > 0) {
-            fc_docs_minus(docs, both);
-            fc_docs_or(to, both);
-        }
-        fc_docs_destroy(both);
-        languages &= languages - 1;
+        fc_docs_minus(others, spoken);
     }
+    if (err == FC_OK) {
+        fc_docs_minus(docs, others);
+        fc_docs_or(to, docs);
+    }
+    fc_docs_destroy(others);
     return err;
 }
