@@ -85,11 +85,42 @@ static void damage_is_not_patched(void **state)
     fc_buf_finish(&out);
 }
 
+/* Unions and differences are computed in several ways, depending on the sizes. */
+static void sets_of_all_sizes_unite_and_subtract(void **state)
+{
+    static const uint32_t sizes[] = {0, 3, 300, 3000, MOST};
+    enum { SIZES = sizeof sizes / sizeof sizes[0] };
+    (void)state;
+    for (size_t pair = 0; pair < (size_t)SIZES * SIZES; pair++) {
+        const uint32_t evens = sizes[pair / SIZES], threes = sizes[pair % SIZES];
+        struct fc_docs *either = fc_docs_create(), *other = fc_docs_create();
+        for (uint32_t i = 0; i < evens; i++)
+            fc_docs_add(either, 2 * i);
+        for (uint32_t i = 0; i < threes; i++)
+            fc_docs_add(other, 3 * i);
+        struct fc_docs *only = fc_docs_copy(either);
+        uint64_t count = 0;
+        fc_docs_or(either, other);
+        fc_docs_minus(only, other);
+        for (uint32_t doc = 0; doc < 3 * MOST; doc++) {
+            bool even = doc % 2 == 0 && doc / 2 < evens, three = doc % 3 == 0 && doc / 3 < threes;
+            assert_int_equal(fc_docs_has(either, doc), even || three);
+            assert_int_equal(fc_docs_has(only, doc), even && !three);
+            count += even || three;
+        }
+        assert_int_equal(fc_docs_count(either), count);
+        fc_docs_destroy(either);
+        fc_docs_destroy(other);
+        fc_docs_destroy(only);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(patches_come_to_what_sets_do),
         cmocka_unit_test(damage_is_not_patched),
+        cmocka_unit_test(sets_of_all_sizes_unite_and_subtract),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
