@@ -7,6 +7,7 @@
 #include "node/http/html/pages.h"
 #include "node/http/html/search_filter_form.h"
 #include "node/http/html/search_params.h"
+#include "node/http/html/search_reasons.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/i18n/names.h"
@@ -83,6 +84,7 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
               provider.len && hit->country.len ? " · " : "",
               TEXT(fc_name_of_country(page->words, hit->country)));
+    fc_page_hit_reasons(page, hit);
     put_others(page, hit);
     fc_markup(&page->main, NULL, "</li>\n");
 }
