@@ -1,5 +1,7 @@
 #include "store/description/search_texts.h"
 
+#include <strings.h>
+
 #include "store/base/text.h"
 #include "store/document/text.h"
 
@@ -35,13 +37,14 @@ static void emit_texts(struct sink *sink, enum fc_document_tier tier, struct fc_
     }
 }
 
-/* An IRI is found by its last part. */
+/* A web URL is found by its last part, and any other identifier ("doi:10.1/2") by all of them. */
 static void emit_strings(struct sink *sink, enum fc_document_tier tier,
                          struct fc_desc_strings strings)
 {
     for (uint32_t i = 0; i < strings.count; i++) {
         const char *text = strings.items[i];
-        emit(sink, tier, fc_iri_ok(text) ? fc_iri_local(text) : text, NULL);
+        bool is_url = strncasecmp(text, "http://", 7) == 0 || strncasecmp(text, "https://", 8) == 0;
+        emit(sink, tier, is_url ? fc_iri_local(text) : text, NULL);
     }
 }
 
