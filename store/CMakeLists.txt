@@ -44,7 +44,7 @@ add_custom_command(OUTPUT vocabularies.c COMMAND fc-vocabularies vocabularies.c
 target_sources(fc_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/vocabularies.c)
 
 # The files of index/thesaurus/words/ are compiled into one table, which the program contains.
-file(GLOB words CONFIGURE_DEPENDS index/thesaurus/words/*.yaml)
+file(GLOB_RECURSE words CONFIGURE_DEPENDS index/thesaurus/words/*.yaml)
 set(stop_words ${CMAKE_CURRENT_SOURCE_DIR}/index/thesaurus/words/small.yaml) # must come first
 list(REMOVE_ITEM words ${stop_words})
 list(PREPEND words ${stop_words})

@@ -8,7 +8,7 @@
  * "see: concept, concept" lists related concepts. `?` before a word marks it as ambiguous. Any
  * error is reported with its line and fails the build.
  *
- * Concepts in specific.yaml need not cover all languages and may repeat words of other files. */
+ * Concepts in specific/ need not cover all languages and may repeat words of the other files. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -242,8 +242,7 @@ static struct concept *begin_concept(struct table *table, const char *name)
                                 .first = table->word_count,
                                 .file = table->file,
                                 .line = table->line};
-    const char *folder_end = strrchr(table->files[table->file], '/');
-    concept->specific = folder_end && strcmp(folder_end, "/specific.yaml") == 0;
+    concept->specific = strstr(table->files[table->file], "words/specific/") != NULL;
     return concept;
 }
 

@@ -19,7 +19,7 @@ enum {
 struct fc_concept {
     struct fc_span name; /* unique, in English */
     uint16_t field;      /* subject field (computing, health...), one per word file */
-    bool specific;       /* from specific.yaml: preferred to a broader concept with the same word */
+    bool specific;       /* from specific/: preferred to a broader concept with the same word */
     uint16_t near[FC_CONCEPT_NEAR_MAX]; /* related concepts, or NONE */
 };
 struct fc_concept_word {

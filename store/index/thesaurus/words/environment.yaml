@@ -841,22 +841,22 @@ landslide:
   bg: свлачище, свлачища
   cs: sesuv půdy, sesuv
   da: jordskred, skred
-  de: Erdrutsch, Hangrutsch, Mure, Steinschlag, Bergsturz, Schlammlawine
+  de: Erdrutsch, Hangrutsch, Mure, Steinschlag, Bergsturz, Schlammlawine, Erdrutsche, Rutschung
   el: κατολίσθηση
   en: landslide, rockfall, mudslide, rock fall
-  es: deslizamiento de tierra, corrimiento de tierras, deslizamientos, desprendimientos, derrumbe
+  es: deslizamiento de tierra, corrimiento de tierras, deslizamientos, desprendimientos, derrumbe, movimientos de ladera
   et: maalihe
   fi: maanvyöry, maanvyörymä
   fr: glissement de terrain, éboulement, chute de pierres
   ga: sciorradh talún
   hr: klizište, odron
   hu: földcsuszamlás
-  it: frana, dissesto idrogeologico, smottamento, rischio frane
+  it: frana, dissesto idrogeologico, smottamento, rischio frane, frane, franoso, fenomeni franosi
   lt: nuošliauža
   lv: zemes nogruvums, noslīdenis
   mt: żerżiq tal-art
-  nl: aardverschuiving, modderstroom, grondverschuiving
-  pl: osuwisko
+  nl: aardverschuiving, modderstroom, grondverschuiving, aardverschuivingen
+  pl: osuwisko, osuwiska
   pt: deslizamento de terras, derrocada, deslizamentos, aluimento de terras, desabamento
   ro: alunecare de teren, alunecări de teren, surpare
   sk: zosuv pôdy, zosuv
@@ -1840,7 +1840,7 @@ waste incineration:
   bg: изгаряне на отпадъци, инсинератор
   cs: spalovna, energetické využití odpadu, ZEVO, spaloven
   da: affaldsforbrænding, forbrændingsanlæg
-  de: Müllverbrennung, Müllheizkraftwerk, Abfallverbrennung
+  de: Müllverbrennung, Müllheizkraftwerk, Abfallverbrennung, Müllverbrennungsanlage, Verbrennungsanlage
   el: αποτέφρωση απορριμμάτων, καύση απορριμμάτων
   en: waste incineration, waste-to-energy, incinerator
   es: incineración de residuos, incineradora, valorización energética
@@ -1854,7 +1854,7 @@ waste incineration:
   lt: atliekų deginimas
   lv: atkritumu sadedzināšana
   mt: inċinerazzjoni tal-iskart, inċineratur
-  nl: afvalverbranding, verbrandingsoven, afvalenergiecentrale, vuilverbranding
+  nl: afvalverbranding, verbrandingsoven, afvalenergiecentrale, vuilverbranding, afvaloven
   pl: spalarnia odpadów, spalanie odpadów, spalarnia, spalarnia śmieci
   pt: incineração de resíduos, incineradora, queima de resíduos
   ro: incinerarea deșeurilor, incinerator, ardere deșeuri

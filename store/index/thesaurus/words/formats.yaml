@@ -203,11 +203,11 @@ press release:
   ga: preaseisiúint, preasráiteas, preaseisiúintí, preasráitis
   hr: priopćenje za medije, priopćenje, izjava za medije
   hu: sajtóközlemény, közlemény
-  it: comunicato stampa, cartella stampa
+  it: comunicato stampa, cartella stampa, comunicati stampa
   lt: pranešimas spaudai, pranešimas žiniasklaidai
   lv: preses relīze, paziņojums presei
   mt: stqarrija għall-istampa, stqarrija stampa, press release
-  nl: persbericht, persbericht versturen
+  nl: persbericht, persbericht versturen, nieuwsbericht
   pl: komunikat prasowy, informacja prasowa, komunikat, dla prasy
   pt: comunicado de imprensa, nota de imprensa, comunicado, press release
   ro: comunicat de presă

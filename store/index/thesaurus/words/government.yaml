@@ -1759,22 +1759,22 @@ degree programme:
   bg: специалност, бакалавър, магистър, магистратура, следвам, бакалаври, магистри
   cs: studijní program, studijní obor, bakalář, studium, obor studia, magistr, studovat
   da: bachelor, kandidatuddannelse, studieretning, bacheloruddannelse, kandidat, master, studier
-  de: Studiengang, ?Studium, Hochschulabschluss, Bachelor, studieren, Master
+  de: Studiengang, ?Studium, Hochschulabschluss, Bachelor, studieren, Master, Studiengänge, Studienangebot
   el: πρόγραμμα σπουδών, πτυχίο, μεταπτυχιακό, σπουδές, μάστερ, διδακτορικό, πτυχία
   en: degree programme, study programme, bachelor, master's degree, ?degree, ?degrees, masters
-  es: titulación, grado universitario, máster, plan de estudios, ?grado, carreras universitarias, ?carrera
+  es: titulación, grado universitario, máster, plan de estudios, ?grado, carreras universitarias, ?carrera, oferta académica, oferta de estudios
   et: õppekava, bakalaureus, magistriõpe, kraadiõpe, magister, doktorantuur, erialad
   fi: tutkinto-ohjelma, tutkinto, maisteri, tutkinnot, kandidaatti, opiskella, opintolinja
-  fr: diplôme, ?filière, cursus, licence universitaire, master, études supérieures, formation diplômante
+  fr: diplôme, ?filière, cursus, licence universitaire, master, études supérieures, formation diplômante, offre de formation
   ga: clár céime, céim ollscoile, céim, céimeanna, máistreacht, CAO, máistreachta
   hr: studijski program, diploma, studij, studirati, diplomski, magisterij
   hu: ?szak, diploma, alapképzés, mesterképzés, alapszak, mesterszak
-  it: corso di laurea, laurea, laureati, ?master, laurea magistrale
+  it: corso di laurea, laurea, laureati, ?master, laurea magistrale, corsi di studio, offerta formativa
   lt: studijų programa, bakalauras, magistrantūra, studijos, magistras
   lv: studiju programma, bakalaurs, maģistrs, studijas, maģistrantūra, doktorantūra
   mt: kors universitarju, lawrja, degree, masters, dottorat
-  nl: opleiding, studierichting, bacheloropleiding, masteropleiding, bachelor, master, ?studie
-  pl: kierunek studiów, studia, dyplom, studiów, kierunki studiów, magister, licencjat
+  nl: opleiding, studierichting, bacheloropleiding, masteropleiding, bachelor, master, ?studie, studieaanbod
+  pl: kierunek studiów, studia, dyplom, studiów, kierunki studiów, magister, licencjat, oferta studiów
   pt: curso superior, licenciatura, mestrado, graduação, pós-graduação, doutoramento, graduações
   ro: program de studii, licență universitară, masterat, diplomă, licență facultate, doctorat
   sk: študijný program, študijný odbor, bakalár, štúdium, magister, študovať, štúdia

@@ -2191,22 +2191,22 @@ playground:
   bg: детска площадка, площадка за игра, люлка, пързалка за деца
   cs: dětské hřiště, hřiště pro děti, houpačky, prolézačky
   da: legeplads, legepladser, naturlegeplads, gynger
-  de: Spielplatz, Kinderspielplatz, Bolzplatz
+  de: Spielplatz, Kinderspielplatz, Bolzplatz, Spielplätze, Spielfläche
   el: παιδική χαρά, κούνιες, τσουλήθρα
   en: playground, play area, play park, swings
-  es: parque infantil, zona de juegos, área infantil, columpios, tobogán, juegos infantiles, toboganes
+  es: parque infantil, zona de juegos, área infantil, columpios, tobogán, juegos infantiles, toboganes, área de juegos
   et: mänguväljak, kiiged, liumägi, liumäe
   fi: leikkipuisto, leikkipaikka, leikkikenttä, keinu
-  fr: aire de jeux, terrain de jeux, jeux pour enfants, terrain d'aventure
+  fr: aire de jeux, terrain de jeux, jeux pour enfants, terrain d'aventure, aires de jeux
   ga: clós súgartha, áit súgartha, clóis súgartha, luascáin
   hr: dječje igralište, igralište, ljuljačka, tobogan
   hu: játszótér, játszóterek, hinta
-  it: parco giochi, area giochi, giochi per bambini, scivolo e altalene
+  it: parco giochi, area giochi, giochi per bambini, scivolo e altalene, aree gioco
   lt: vaikų žaidimų aikštelė, žaidimų aikštelė, sūpynės
   lv: bērnu rotaļu laukums, rotaļlaukums, spēļu laukums, rotaļu laukumi, šūpoles, slidkalniņš
   mt: bandli, post għal-logħob tat-tfal, playing field, ġnien tat-tfal
-  nl: speeltuin, speelplaats, speelplek, speeltoestel
-  pl: plac zabaw, place zabaw, huśtawka, piaskownica dla dzieci, huśtawek
+  nl: speeltuin, speelplaats, speelplek, speeltoestel, speelterrein, speelplein, speelruimte
+  pl: plac zabaw, place zabaw, huśtawka, piaskownica dla dzieci, huśtawek, placów zabaw
   pt: ?parque infantil, espaço de jogo e recreio, parques infantis, escorrega, baloiços, parquinho
   ro: loc de joacă, teren de joacă, locuri de joacă, leagăne, tobogan, terenuri de joacă
   sk: detské ihrisko, detské ihriská, hojdačky, preliezky
@@ -2218,21 +2218,21 @@ holiday camp:
   bg: детски лагер, летен лагер, занималня, лагер, летни лагери, зелено училище
   cs: letní tábor, dětský tábor, příměstský tábor, tábor
   da: feriekoloni, sommerlejr, ferieaktiviteter
-  de: Ferienlager, Ferienprogramm, Sommercamp, Stadtranderholung
+  de: Ferienlager, Ferienprogramm, Sommercamp, Stadtranderholung, Ferienangebot, Ferienbetreuung
   el: παιδική κατασκήνωση, θερινό πρόγραμμα, κατασκήνωση παιδιών
   en: summer camp, holiday camp, after-school club, holiday club, kids camp
-  es: campamento de verano, ?colonias, actividades extraescolares, campamentos, campamento urbano, extraescolares, ludoteca
+  es: campamento de verano, ?colonias, actividades extraescolares, campamentos, campamento urbano, extraescolares, ludoteca, campamentos de verano, escuela de verano
   et: laste suvelaager, suvelaager, noortelaager, laagrid, suvelaagrid, lastelaager
   fi: lasten kesäleiri, kesäleiri, iltapäiväkerho
   fr: colonie de vacances, centre de loisirs, centre aéré, périscolaire, colo, garderie périscolaire
   ga: campa samhraidh, club iarscoile, campaí samhraidh, coláiste samhraidh, coláistí samhraidh
   hr: ljetni kamp, dječje ljetovanje, produženi boravak, kamp za djecu, kolonija
   hu: gyermektábor, nyári tábor, napközi, táborok, gyerektábor, napközis tábor
-  it: centro estivo, colonia estiva, doposcuola, campi estivi, pre-scuola
+  it: centro estivo, colonia estiva, doposcuola, campi estivi, pre-scuola, centri estivi
   lt: vaikų stovykla, vasaros stovykla, pailginta dienos grupė, stovykla
   lv: bērnu nometne, vasaras nometne, pagarinātā dienas grupa, nometnes
   mt: skola sajf, klabb wara l-iskola, SkolaSajf, summer school
-  nl: zomerkamp, vakantiekamp, buitenschoolse opvang, bso
+  nl: zomerkamp, vakantiekamp, buitenschoolse opvang, bso, vakantieaanbod, speelpleinwerking
   pl: ?kolonie, półkolonie, obóz letni, świetlica szkolna, obóz, wakacje dla dzieci, zimowisko
   pt: colónia de férias, campo de férias, atividades de tempos livres, ATL, férias desportivas, ocupação de tempos livres
   ro: tabără de vară, tabără școlară, after school, tabere, tabără, tabere de vară, afterschool

@@ -1327,22 +1327,22 @@ ferry:
   bg: ферибот
   cs: trajekt, přívoz
   da: færge, færgerute, færgeoverfart, færgeafgang
-  de: Fähre, Fährverbindung
+  de: Fähre, Fährverbindung, Fähren
   el: πορθμείο, φέρι, ακτοπλοΐα, ακτοπλοϊκά, ακτοπλοϊκά εισιτήρια, φέριμποτ, ferry
   en: ferry, car ferry, ferry crossing
-  es: transbordador, ferri, ferry, ferris, barco a Baleares
+  es: transbordador, ferri, ferry, ferris, barco a Baleares, transbordadores
   et: parvlaev, praam, praamipilet, Tallink, laevapilet, praamipileti, laevapileti
   fi: lautta, lossi, autolautta, laivamatka, lautan
-  fr: ferry, traversier, ?bac, ferries, car-ferry, traversée
+  fr: ferry, traversier, ?bac, ferries, car-ferry, traversée, navette fluviale
   ga: bád farantóireachta, farantóireacht, bád go hÁrainn
   hr: trajekt, Jadrolinija, katamaran
   hu: komp, rév, kompátkelés
-  it: traghetto, aliscafo, traghetti per Sardegna
+  it: traghetto, aliscafo, traghetti per Sardegna, traghetti
   lt: keltas
   lv: prāmis, prāmji, Tallink
   mt: lanċa tal-passiġġieri, vapur tal-passiġġieri, ferry, Gozo Channel, vapur ta' Għawdex
-  nl: veerboot, veerpont, pont, veerdienst
-  pl: prom, prom do Szwecji
+  nl: veerboot, veerpont, pont, veerdienst, overzetboot, overzetboten, waterbus, veerboten
+  pl: prom, prom do Szwecji, promy, przeprawa promowa, tramwaj wodny
   pt: ferryboat, balsa, ferry, barco para a Madeira, cacilheiro, travessia de barco
   ro: feribot, bac, ?bacuri, feriboturi, trecere bac
   sk: trajekt, kompa

@@ -2191,22 +2191,22 @@ burglary:
   bg: кражба, взлом, обир, крадец, крада, крадци
   cs: vloupání, krádež, loupež, zloděj, krást, vloupat, lupič
   da: indbrud, tyveri, røveri, tyv, stjålet, stjæle, indbrudstyv
-  de: Einbruch, Diebstahl, Raub, Dieb, gestohlen, stehlen
+  de: Einbruch, Diebstahl, Raub, Dieb, gestohlen, stehlen, Wohnungseinbruch, Einbrüche
   el: διάρρηξη, κλοπή, ληστεία, κλέφτης
   en: burglary, theft, robbery, stolen goods, burglar, thief, stolen
-  es: robo, hurto, robo con fuerza, ladrones, atraco
+  es: robo, hurto, robo con fuerza, ladrones, atraco, robo en viviendas
   et: sissemurdmine, vargus, röövimine, vargused, röövimised, sissemurdmise
   fi: murto, varkaus, ryöstö, varas, varkaudet, varastettu, varastaa
   fr: cambriolage, vol avec effraction, vols et cambriolages, cambrioleur, cambriolé
   ga: buirgléireacht, gadaíocht, robáil, gadaí, goid, buirgléirí, gadaíochta
   hr: provala, krađa, razbojništvo, lopov, ukrasti, provalnik, provalnici
   hu: betörés, lopás, rablás, tolvaj, ellopták, betörő, ellopott
-  it: furto, furto con scasso, rapina, ladri, scippo
+  it: furto, furto con scasso, rapina, ladri, scippo, furti in abitazione
   lt: vagystė, įsilaužimas į būstą, plėšimas, vagis, apvogė
   lv: zādzība, ielaušanās mājoklī, laupīšana, zaglis, apzagts
   mt: serq, serqa, ħalliel, ħallelin
-  nl: inbraak, diefstal, woninginbraak, inbreker, dief, gestolen, stelen
-  pl: włamanie, kradzież, rozbój, złodziej, kraść, złodzieja
+  nl: inbraak, diefstal, woninginbraak, inbreker, dief, gestolen, stelen, inbraken
+  pl: włamanie, kradzież, rozbój, złodziej, kraść, złodzieja, włamania
   pt: furto, assalto, roubo, ladrão, ladrões
   ro: furt, spargere, tâlhărie, furturi, hoț, spargeri
   sk: vlámanie, krádež, lúpež, zlodej, kradnúť, vlámať, zlodeja
@@ -2326,17 +2326,17 @@ fire hydrant:
   bg: пожарен хидрант, хидрант
   cs: hydrant, požární hydrant
   da: brandhane, brandhydrant, hydrant
-  de: Hydrant, Löschwasser, Feuerlöschteich
+  de: Hydrant, Löschwasser, Feuerlöschteich, Hydranten
   el: πυροσβεστικός κρουνός, υδροστόμιο
   en: fire hydrant, hydrant, firefighting water
-  es: hidrante, boca de incendio
+  es: hidrante, boca de incendio, boca de incendios
   et: hüdrant, tuletõrjehüdrant, tuletõrje veevõtukoht, hüdrandid, tuletõrjehüdrandi
   fi: paloposti, sammutusvesi, sammutusveden
-  fr: borne incendie, bouche d'incendie, poteau d'incendie, hydrant
+  fr: borne incendie, bouche d'incendie, poteau d'incendie, hydrant, poteau incendie
   ga: hiodrant, hiodrant dóiteáin
   hr: hidrant, vatrogasni hidrant
   hu: tűzcsap, oltóvíz
-  it: idrante, idrante antincendio
+  it: idrante, idrante antincendio, idranti
   lt: gaisrinis hidrantas, hidrantas
   lv: ugunsdzēsības hidrants, hidrants
   mt: idrant, idrant tan-nar
@@ -2437,19 +2437,19 @@ emergency shelter:
   de: Schutzraum, Bunker, Luftschutzkeller, Notunterkunft, Bunkeranlage
   el: καταφύγιο, καταφύγιο πολιτικής άμυνας
   en: emergency shelter, bomb shelter, air-raid shelter, bunker, nuclear shelter, ?shelters
-  es: refugio antiaéreo, refugio de emergencia, búnker, refugio nuclear
+  es: refugio antiaéreo, refugio de emergencia, búnker, refugio nuclear, punto de evacuación
   et: varjumiskoht, varjumiskohti
   fi: pommisuoja, sirpalesuoja
   fr: abri antiaérien, abri d'urgence, bunker, abris, abri antiatomique
   ga: foscadán éigeandála, foscadán aer-ruathair
   hr: sklonište, zaklon, bunker
   hu: óvóhely, bunker
-  it: rifugio antiaereo, bunker, ricovero di emergenza, rifugio antiatomico
+  it: rifugio antiaereo, bunker, ricovero di emergenza, rifugio antiatomico, aree di emergenza, aree di attesa
   lt: slėptuvė, priedangos žemėlapis
   lv: bumbu patvertne
   mt: xelter, xelter tal-gwerra
   nl: schuilkelder, noodopvang, bunker, schuilplaats
-  pl: schron, miejsce schronienia, bunkier, ukrycie, bunkry
+  pl: schron, miejsce schronienia, bunkier, ukrycie, bunkry, miejsce ewakuacji
   pt: abrigo antiaéreo, abrigo de emergência, bunker, abrigo nuclear
   ro: adăpost antiaerian, adăpost de protecție civilă, buncăr, buncăre, adăposturi antiaeriene, adăposturi
   sk: protiletecký kryt, úkryt civilnej ochrany, bunker, kryt, úkryt, bunkru

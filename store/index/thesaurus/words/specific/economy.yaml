@@ -1,0 +1,320 @@
+# Businesses, work and farming: narrow subjects of open data portals. See ../../compile.c.
+
+exports:
+  de: Export, Ausfuhr, Ausfuhren
+  en: exports
+  es: exportación, exportaciones
+  fr: exportations
+  it: esportazioni, esportati, export
+  nl: export, uitvoer
+  pl: eksport
+  see: foreign trade
+
+imports:
+  de: Einfuhr, Einfuhren, Importe
+  en: imports
+  es: importación, importaciones
+  fr: importations
+  it: importazioni, importati
+  nl: invoer
+  pl: import towarów
+  see: foreign trade
+
+short-time work:
+  de: Kurzarbeit
+  en: short-time work, furlough
+  es: ERTE
+  fr: chômage partiel
+  it: cassa integrazione
+  nl: tijdelijke werkloosheid
+  pl: przestój ekonomiczny
+  see: unemployment
+
+craft business:
+  de: Handwerksbetrieb, Handwerksunternehmen, Kunsthandwerk
+  en: craft business, artisan
+  es: artesano, artesanía, empresas artesanas
+  fr: artisan, entreprise artisanale
+  it: imprese artigiane, artigiani, artigianato
+  nl: ambachtsman, ambacht
+  pl: rzemieślnik, rzemieślnicy, rzemiosło
+  see: craftsman
+
+entrepreneur:
+  de: Unternehmer, Unternehmerin
+  en: entrepreneur
+  es: empresario, emprendedor
+  fr: entrepreneur, chef d'entreprise
+  it: imprenditori, imprenditore
+  nl: ondernemer
+  pl: przedsiębiorca, przedsiębiorcy
+  see: startup, company
+
+women-owned business:
+  de: Unternehmerinnen, frauengeführte Unternehmen
+  en: women-owned business
+  es: mujeres empresarias, empresarias
+  fr: entrepreneuriat féminin
+  it: imprese femminili, imprenditoria femminile, imprenditrici
+  nl: vrouwelijke ondernemers
+  pl: firmy kobiet, przedsiębiorczość kobiet
+  see: company, women
+
+young entrepreneurs:
+  de: Jungunternehmer, junge Unternehmer
+  en: young entrepreneurs
+  es: jóvenes empresarios, jóvenes emprendedores
+  fr: jeunes entrepreneurs
+  it: imprese giovanili, imprenditoria giovanile
+  nl: jonge ondernemers
+  pl: młodzi przedsiębiorcy
+  see: startup
+
+merchant:
+  de: ?Händler, Kaufleute, Einzelhändler
+  en: merchant, shopkeeper
+  es: comerciante
+  fr: commerçant
+  it: commercianti, commerciante
+  nl: handelaar, winkelier
+  pl: kupcy
+  see: trade, retail
+
+street vendor:
+  de: Straßenhändler, Reisegewerbe
+  en: street vendor
+  es: venta ambulante
+  fr: commerce ambulant
+  it: commercio ambulante, ambulanti
+  pl: handel obwoźny, handel uliczny
+  see: street market
+
+business centre:
+  de: Gründerzentrum, Gewerbezentrum, Gewerbehof
+  en: business centre, business incubator
+  es: vivero de empresas, centro de empresas, centro de negocios
+  fr: pépinière d'entreprises
+  it: incubatore di imprese
+  nl: bedrijvencentrum, bedrijvencentra
+  pl: inkubator przedsiębiorczości, centrum biznesu
+  see: startup
+
+coworking:
+  de: Coworking
+  en: coworking
+  es: coworking
+  fr: coworking
+  it: coworking
+  nl: coworking, flexwerkplek
+  pl: coworking
+  see: meeting room
+
+new hires:
+  de: Neueinstellungen
+  en: new hires
+  es: contratos laborales, contrataciones laborales
+  fr: embauches
+  it: assunzioni, avviamenti al lavoro
+  nl: aanwervingen
+  pl: przyjęcia do pracy
+  see: employment, recruitment
+
+dismissal:
+  de: Entlassung, Entlassungen
+  en: dismissal
+  es: despido
+  fr: licenciement
+  it: licenziamenti
+  nl: ontslag
+  pl: zwolnienia grupowe, zwolnienia z pracy
+  see: labour law, employment
+
+employment rate:
+  de: Erwerbstätigenquote, Beschäftigungsquote, Erwerbsquote
+  en: employment rate
+  es: tasa de empleo, tasa de ocupación laboral
+  fr: taux d'emploi
+  it: tasso di occupazione
+  nl: werkzaamheidsgraad, arbeidsparticipatie
+  pl: wskaźnik zatrudnienia, stopa zatrudnienia
+  see: employment
+
+job centre:
+  de: Arbeitsamt, Arbeitsagentur
+  en: job centre
+  es: oficina de empleo
+  fr: agence pour l'emploi
+  it: centro per l'impiego, centri per l'impiego
+  nl: werkwinkel, arbeidsbureau
+  pl: urząd pracy
+  see: job search
+
+strike:
+  de: Streik
+  en: strike
+  es: huelga
+  fr: grève
+  it: sciopero
+  nl: staking
+  pl: strajk
+  see: trade union
+
+disability pension:
+  de: Erwerbsminderungsrente, Invalidenrente, Invaliditätsrente
+  en: disability pension
+  es: pensión de invalidez, pensión de incapacidad
+  fr: pension d'invalidité
+  it: pensioni di invalidità
+  nl: invaliditeitsuitkering
+  pl: renta inwalidzka, ?renty
+  see: pension, disability
+
+newsstand:
+  de: Zeitungskiosk
+  en: newsstand
+  es: quiosco de prensa
+  fr: kiosque à journaux
+  it: edicola, edicole
+  nl: krantenwinkel
+  pl: kiosk z prasą
+  see: kiosk
+
+tobacconist:
+  de: Tabakladen, Trafik
+  en: tobacconist
+  es: estanco
+  fr: bureau de tabac
+  it: tabaccheria, tabaccai
+  nl: tabakswinkel
+  pl: sklep tytoniowy
+  see: kiosk, shop
+
+bookshop:
+  de: Buchhandlung, Buchladen
+  en: bookshop
+  es: librería
+  fr: librairie
+  it: libreria
+  nl: boekhandel, boekwinkel
+  pl: księgarnia
+  see: book
+
+laundry:
+  de: Wäscherei, Waschsalon
+  en: laundry, launderette
+  es: lavandería
+  fr: laverie, blanchisserie
+  it: lavanderia
+  nl: wasserette, wassalon
+  pl: pralnia
+  see: cleaning service
+
+beauty salon:
+  de: Kosmetikstudio, Schönheitssalon
+  en: beauty salon
+  es: centro de estética
+  fr: institut de beauté
+  it: estetisti, centro estetico
+  nl: schoonheidssalon
+  pl: salon kosmetyczny
+  see: hairdresser
+
+fishmonger:
+  de: Fischgeschäft
+  en: fishmonger
+  es: pescadería
+  fr: poissonnerie
+  it: pescheria
+  nl: viswinkel
+  pl: sklep rybny
+  see: fish, shop
+
+flea market:
+  de: Flohmarkt, Trödelmarkt
+  en: flea market
+  es: rastrillo, mercado de pulgas
+  fr: marché aux puces, brocante
+  it: mercatino dell'usato
+  nl: rommelmarkt, vlooienmarkt
+  pl: pchli targ
+  see: second-hand goods, market, street market
+
+Christmas market:
+  de: Weihnachtsmarkt
+  en: Christmas market
+  es: mercado navideño
+  fr: marché de Noël
+  it: mercatini di Natale
+  nl: kerstmarkt
+  pl: jarmark bożonarodzeniowy
+  see: market, street market
+
+pavement café:
+  de: Außengastronomie, Biergarten
+  en: pavement café, outdoor seating
+  es: terrazas de hostelería, veladores
+  fr: terrasse de café
+  it: dehors
+  nl: horecaterras, terrasvergunning
+  pl: ogródek gastronomiczny
+  see: restaurant
+
+slaughterhouse:
+  de: Schlachthof
+  en: slaughterhouse
+  es: matadero
+  fr: abattoir
+  it: macello, mattatoio
+  nl: slachthuis
+  pl: ubojnia, rzeźnia
+  see: meat
+
+vineyard:
+  de: Weinberg, Rebfläche
+  en: vineyard
+  es: viñedo
+  fr: vignoble
+  it: vigneto, vigneti
+  nl: wijngaard
+  pl: winnica
+  see: wine
+
+orchard:
+  de: Obstgarten, Streuobstwiese
+  en: orchard
+  es: huerto frutal
+  fr: verger
+  it: frutteto
+  nl: boomgaard
+  pl: sad owocowy
+  see: fruit
+
+local produce:
+  de: regionale Produkte, Spezialitäten
+  en: local produce, typical products
+  es: productos típicos, productos locales
+  fr: produits du terroir
+  it: prodotti tipici, prodotti enogastronomici
+  nl: streekproducten
+  pl: produkty regionalne, produkty lokalne
+  see: protected designation of origin, food
+
+quarry:
+  de: Steinbruch, Kiesgrube
+  en: quarry
+  es: cantera
+  fr: carrière de pierre
+  it: attività estrattive
+  nl: steengroeve
+  pl: kamieniołom, żwirownia
+  see: mining
+
+land value:
+  de: Bodenrichtwert, Grundstückspreis, Bodenpreis
+  en: land value
+  es: valor del suelo, precio del suelo
+  fr: valeur foncière, prix du foncier
+  it: valore dei terreni, valori agricoli
+  nl: grondprijs
+  pl: ceny gruntów, ceny działek
+  see: property price

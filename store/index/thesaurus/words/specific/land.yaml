@@ -1,0 +1,151 @@
+# Land, buildings and planning: narrow subjects of open data portals. See ../../compile.c.
+
+building block:
+  de: Baublock, Häuserblock, Häuserblöcke
+  en: building block, city block
+  es: manzana urbana, manzanas catastrales
+  fr: îlot urbain
+  it: ?isolato, ?isolati
+  nl: bouwblok
+  pl: kwartał zabudowy
+  see: building
+
+built-up area:
+  de: bebaute Fläche, Bebauung, Siedlungsfläche
+  en: built-up area
+  es: suelo edificado, núcleo urbano
+  fr: zone bâtie
+  it: edificato, centro abitato, centri abitati
+  nl: bebouwde kom, bebouwing
+  pl: zabudowa, teren zabudowany
+  see: building
+
+high-rise building:
+  de: Hochhaus, Hochhäuser
+  en: high-rise building
+  es: rascacielos, edificios en altura
+  fr: gratte-ciel
+  it: grattacielo
+  nl: hoogbouw
+  pl: wieżowiec, wysokościowiec
+  see: building
+
+historic centre:
+  de: Altstadt
+  en: historic centre, old town
+  es: casco antiguo, casco histórico, centro histórico
+  fr: centre historique, vieille ville
+  it: centro storico
+  nl: historisch centrum, historische binnenstad
+  pl: stare miasto, starówka
+  see: city district
+
+administrative boundary:
+  de: Verwaltungsgrenze, Gemeindegrenze, Stadtgrenze
+  en: administrative boundary
+  es: límites administrativos, límites municipales, término municipal
+  fr: limites administratives, limites communales
+  it: limiti amministrativi, confini comunali, confini amministrativi
+  nl: gemeentegrens, bestuurlijke grenzen, stadsgrens
+  pl: granice administracyjne, granice gmin, granice miasta
+  see: boundary
+
+cadastral map:
+  de: Katasterkarte, Liegenschaftskarte
+  en: cadastral map
+  es: mapa catastral, cartografía catastral
+  fr: plan cadastral
+  it: carta catastale, mappa catastale
+  nl: kadastrale kaart, kadasterkaart
+  pl: mapa katastralna, mapa ewidencyjna
+  see: cadastre
+
+landscape plan:
+  de: Landschaftsplan
+  en: landscape plan
+  es: plan de paisaje
+  fr: plan de paysage
+  it: piano paesaggistico, piano territoriale paesistico, PTPR
+  nl: landschapsplan
+  pl: plan krajobrazowy, audyt krajobrazowy
+  see: landscape, spatial planning
+
+right of first refusal:
+  de: Vorkaufsrecht
+  en: right of first refusal
+  es: derecho de tanteo
+  fr: droit de préemption
+  it: diritto di prelazione
+  nl: recht van voorkoop, voorkooprecht
+  pl: prawo pierwokupu
+  see: real estate
+
+easement:
+  de: Dienstbarkeit, Wegerecht
+  en: easement
+  es: servidumbre
+  fr: servitude
+  it: servitù
+  nl: erfdienstbaarheid
+  pl: służebność
+  see: land registry
+
+brownfield:
+  de: Brachfläche, Industriebrache
+  en: brownfield
+  es: solares vacíos, terrenos abandonados
+  fr: friche
+  it: aree dismesse
+  nl: braakliggend terrein, brownfield
+  pl: tereny poprzemysłowe
+  see: contaminated site, vacant property
+
+derelict building:
+  de: Schrottimmobilie, verwahrloste Gebäude, baufällig
+  en: derelict building
+  es: edificios en ruina, infravivienda
+  fr: immeuble insalubre
+  it: edifici degradati, edifici abbandonati
+  nl: verwaarloosde, krot, verkrotting
+  pl: zaniedbane budynki, rudera
+  see: vacant property
+
+illegal building:
+  de: Schwarzbau
+  en: illegal building
+  es: construcción ilegal, disciplina urbanística
+  fr: construction illégale
+  it: abusi edilizi, abusivismo
+  nl: bouwovertreding
+  pl: samowola budowlana
+  see: building regulations
+
+eviction:
+  de: Zwangsräumung
+  en: eviction
+  es: desahucio
+  fr: expulsion locative
+  it: sfratto, sfratti
+  nl: uithuiszetting
+  pl: eksmisja
+  see: tenancy law
+
+second home:
+  de: Zweitwohnung, Zweitwohnsitz
+  en: second home
+  es: segunda residencia
+  fr: résidence secondaire
+  it: seconde case
+  nl: tweede verblijf
+  pl: drugi dom
+  see: holiday home
+
+property sales:
+  de: Immobilienverkäufe, Kauffälle
+  en: property sales
+  es: compraventa de viviendas
+  fr: transactions immobilières
+  it: compravendite, compravendita
+  nl: vastgoedtransacties, woningverkopen
+  pl: transakcje nieruchomości
+  see: real estate, property price
