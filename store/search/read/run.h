@@ -11,8 +11,9 @@
 
 enum {
     FC_UNITS_MAX = 8,              /* words that affect ranking; others only have to match */
-    FC_PLACES = 2 * FC_TIERS + 1,  /* the tiers of a word itself; then those of its synonyms */
-    FC_PLACE_NEAR = FC_PLACES - 1, /* and last, related concepts, to fill a page */
+    FC_PLACES = 2 * FC_TIERS + 2,  /* the tiers of a word itself; then those of its synonyms */
+    FC_PLACE_NEAR = FC_PLACES - 2, /* then, to fill a page, related concepts in the name */
+    FC_PLACE_FAR = FC_PLACES - 1,  /* and in other texts */
     FC_WORDS_MAX = 256,            /* forms of the query words, for highlighting */
     FC_TYPOS_MAX = 64,             /* spelling candidates for a mistyped word */
     FC_PHRASE_DOCS_MAX = 2000,     /* texts scanned for phrases */

@@ -166,13 +166,15 @@ enum fc_err fc_run_broader(struct fc_run *run, uint16_t concept, uint16_t broade
 /* -- related concepts -------------------------------------------------------------------------- */
 
 static enum fc_err add_related(struct fc_run *run, uint16_t concept, enum fc_concept_side side,
-                               struct fc_docs **related)
+                               struct fc_unit *unit)
 {
     struct fc_concept_docs own = {0};
     const struct fc_concept_docs *docs;
     enum fc_err err = docs_of(run, concept, side, &own, &docs);
-    for (unsigned tier = 0; tier < FC_TIER_DETAIL && err == FC_OK; tier++)
-        err = add_docs(related, docs->tiers[tier]);
+    for (unsigned tier = 0; tier < FC_TIER_DETAIL && err == FC_OK; tier++) {
+        unsigned place = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
+        err = add_docs(&unit->tiers[place], docs->tiers[tier]);
+    }
     if (err == FC_OK)
         tell_words(run, concept, NULL, fc_buf_span(&docs->words));
     fc_concept_docs_finish(&own);
@@ -188,13 +190,12 @@ enum fc_err fc_run_near(struct fc_run *run)
             continue;
         struct fc_concept concept = fc_concept(unit->concept);
         run->origin.group = unit->group;
-        err = add_related(run, unit->concept, FC_CONCEPT_AROUND, &unit->tiers[FC_PLACE_NEAR]);
+        err = add_related(run, unit->concept, FC_CONCEPT_AROUND, unit);
         if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
-            err = add_related(run, unit->alone, FC_CONCEPT_ITSELF, &unit->tiers[FC_PLACE_NEAR]);
+            err = add_related(run, unit->alone, FC_CONCEPT_ITSELF, unit);
         for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
             if (concept.near[k] != FC_CONCEPT_NONE)
-                err = add_related(run, concept.near[k], FC_CONCEPT_ITSELF,
-                                  &unit->tiers[FC_PLACE_NEAR]);
+                err = add_related(run, concept.near[k], FC_CONCEPT_ITSELF, unit);
     }
     return err;
 }

@@ -18,7 +18,8 @@ static const uint32_t place_weights[FC_PLACES] = {
     [FC_TIERS + FC_TIER_PROVIDER] = 11,
     [FC_TIERS + FC_TIER_TEXT] = 12,
     [FC_TIERS + FC_TIER_DETAIL] = 10,
-    [FC_PLACE_NEAR] = 8,
+    [FC_PLACE_NEAR] = 11,
+    [FC_PLACE_FAR] = 7,
 };
 
 /* The places by falling weight: a word counts only in the best place that has it. */
@@ -34,6 +35,7 @@ static const uint8_t places_by_weight[FC_PLACES] = {
     FC_TIER_DETAIL,
     FC_TIERS + FC_TIER_DETAIL,
     FC_PLACE_NEAR,
+    FC_PLACE_FAR,
 };
 
 unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)

@@ -135,9 +135,9 @@ static bool find_property(const struct search *search, uint32_t doc)
 static bool find(struct search *search, const struct fc_cached_hit *cached,
                  const struct fc_query_hit *hit, uint32_t doc, unsigned place)
 {
-    unsigned scored = place == FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
+    unsigned scored = place >= FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
     search->literal = place < FC_TIERS;
-    search->related = place == FC_PLACE_NEAR;
+    search->related = place >= FC_PLACE_NEAR;
     if (find_in_tier(search, cached, hit, scored) || find_property(search, doc)) {
         return true;
     }

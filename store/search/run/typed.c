@@ -39,6 +39,19 @@ static void set_word(struct fc_word *word, struct fc_span text)
 
 /* -- typed words ------------------------------------------------------------------------------- */
 
+/* Whether the thesaurus has another form of the word, if only inside a phrase: Polish "ścieżki"
+ * beside "ścieżka rowerowa". `stem` has room for one more letter. */
+static bool has_other_form(int language, char *stem, size_t len)
+{
+    enum { SHORTEST = 5 };
+    for (const char *ending = "aeoy"; *ending && len >= SHORTEST; ending++) {
+        stem[len] = *ending;
+        if (fc_known_word(fc_span(stem, len + 1)).languages & 1u << language)
+            return true;
+    }
+    return false;
+}
+
 /* Whether any document, name or concept has the word in some form. */
 static enum fc_err is_anywhere(struct typed *typed, struct fc_span word, bool *is)
 {
@@ -50,17 +63,18 @@ static enum fc_err is_anywhere(struct typed *typed, struct fc_span word, bool *i
     *is = places.rows > 0 || known.languages || known.small || fc_run_waits(typed->run, word);
     for (int language = 0; language < FC_STEM_LANGUAGES && err == FC_OK && !*is; language++) {
         struct fc_concept_word found;
-        char text[FC_WORD_BYTES_MAX];
+        char text[FC_WORD_BYTES_MAX + 1];
         uint32_t at = 0;
         struct fc_span stem = fc_stem(typed->stemmer, language, word);
-        if (stem.len > sizeof text)
+        if (stem.len >= sizeof text)
             continue;
         memcpy(text, stem.data, stem.len); /* what follows stems other words */
         stem = fc_span(text, stem.len);
         if (!fc_span_eq(stem, word))
             err = fc_run_word_places(typed->run, stem, &places);
         *is = places.rows > 0 || fc_run_waits(typed->run, stem) ||
-              fc_concept_find(typed->stemmer, language, stem, &at, &found);
+              fc_concept_find(typed->stemmer, language, stem, &at, &found) ||
+              (stem.len < word.len && has_other_form(language, text, stem.len));
     }
     if (err == FC_OK && !*is)
         err = fc_run_member_words(typed->run, word, &members, &count);
@@ -87,6 +101,22 @@ static void add_word(struct typed *typed, const struct fc_word *word, const stru
     typed->words[typed->count++] = *how;
 }
 
+/* Whether it is a form of a concept's word in one of the query's languages: German "Bäckereien"
+ * must not be split into two words of another language. */
+static bool is_inflection(struct typed *typed, struct fc_span word)
+{
+    for (uint32_t left = typed->languages; left; left &= left - 1) {
+        int language = __builtin_ctz(left);
+        struct fc_phrase_stems stems;
+        struct fc_concept_word found;
+        uint32_t at = 0;
+        fc_concept_stems(typed->stemmer, language, word, &stems);
+        if (fc_concept_find(typed->stemmer, language, fc_span(stems.text, stems.len), &at, &found))
+            return true;
+    }
+    return false;
+}
+
 /* Splits a compound in the query's language; false: it is not one. With `ends`, one known part is
  * enough. */
 static bool add_parts(struct typed *typed, const struct fc_word *word, bool ends,
@@ -100,6 +130,8 @@ static bool add_parts(struct typed *typed, const struct fc_word *word, bool ends
         if (typed->languages & 1u << language)
             count = (ends ? fc_compound_ends : fc_compound_parts)(typed->stemmer, language,
                                                                   folded(word), parts);
+    if (count > 0 && is_inflection(typed, folded(word)))
+        return false;
     how->part = count > 0;
     for (size_t i = 0; i < count; i++) {
         struct fc_word part;

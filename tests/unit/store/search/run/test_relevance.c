@@ -122,6 +122,35 @@ static void an_entry_with_too_many_words_is_reported(void **state)
     fc_query_result_destroy(result);
 }
 
+static void a_related_word_counts_most_in_the_name(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "Air quality", "");
+    publish(world, "x:2", "en", "Smog", "");
+    publish(world, "x:3", "en", "Trees", "\"description\":\"They help against smog\"");
+    publish(world, "x:4", "nl", "Parkeerverbod", "");
+    publish(world, "x:5", "en", "Parking", "");
+    expect(world, "ilmanlaatu", "x:1 name:Air quality/synonym;~x:2 name:Smog/related;");
+    expect(world, "Parkverbot", "x:4 name:Parkeerverbod/synonym;");
+}
+
+static void inflected_words_are_not_split_or_corrected(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "nl", "Bakker", "");
+    publish(world, "x:2", "pl", "Przyprawy", "");
+    expect(world, "Bäckereien", "x:1 name:Bakker/synonym;");
+    expect(world, "przeprawy", ""); /* the thesaurus has only "przeprawa promowa" */
+}
+
+static void identifiers_are_indexed_whole_except_web_urls(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "One", "\"dct:identifier\":\"doi:10.4711/2\"");
+    publish(world, "x:2", "en", "Two", "\"dct:identifier\":\"https://a.example/4711/2\"");
+    expect(world, "4711", "x:1 other:4711/word;");
+}
+
 static int set_up(void **state)
 {
     static struct world world;
@@ -141,6 +170,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(expansion_makes_no_false_matches, set_up, tear_down),
         cmocka_unit_test_setup_teardown(titles_and_their_parts_come_first, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_related_word_counts_most_in_the_name, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(inflected_words_are_not_split_or_corrected, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(identifiers_are_indexed_whole_except_web_urls, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),
