@@ -9,6 +9,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 SHOWN = 10
+SETS = ("tuning", "held-out", "second", "third")
 
 
 def run(args, home, *words):
@@ -39,9 +40,9 @@ def create_node(args, home, work):
             run(args, home, "import", "--keep", args.folder / source["file"])
 
 
-def evaluate(args, home, half):
+def evaluate(args, home, name):
     """Prints the figures for one set of queries."""
-    lines = (HERE / f"{half}.jsonl").read_text(encoding="utf-8").splitlines()
+    lines = (HERE / f"{name}.jsonl").read_text(encoding="utf-8").splitlines()
     first = five = shown = good = empty = recall = 0
     for query in map(json.loads, lines):
         answer = run(args, home, "search", "--json", "--limit", SHOWN, "--", query["text"])
@@ -53,24 +54,25 @@ def evaluate(args, home, half):
         good += sum(marks)
         empty += not hits
         recall += sum(marks) / min(SHOWN, len(query["relevant"]))
-        if half == args.show:
+        if name == args.show:
             print(query["text"])
             for hit, mark in zip(hits, marks):
                 print("   ", "+" if mark else "-", "~" if hit.get("partial") else " ", hit["key"])
     count = len(lines)
-    print(f"{half}: {count} queries; relevant in the first five {five / count:.0%}, in first place"
+    print(f"{name}: {count} queries; relevant in the first five {five / count:.0%}, in first place"
           f" {first / count:.0%}; {good} of {shown} hits relevant ({good / max(shown, 1):.0%});"
           f" recall {recall / count:.2f}; {empty} without hits")
 
 
 def main():
-    """Evaluates both halves."""
+    """Evaluates the sets of queries."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("fedcat", help="the program to measure")
     parser.add_argument("folder", type=pathlib.Path, help="has the files listed in sources.tsv")
     parser.add_argument("--home", type=pathlib.Path, help="keep the node here, and reuse it")
     parser.add_argument("--config", type=pathlib.Path, help="YAML to append to a new node's")
-    parser.add_argument("--show", choices=["tuning", "held-out"], help="list this half's hits")
+    parser.add_argument("--show", choices=SETS, help="list this set's hits")
+    parser.add_argument("--only", choices=SETS, action="append", help="evaluate only this set")
     args = parser.parse_args()
     with tempfile.TemporaryDirectory() as work:
         home = args.home or pathlib.Path(work, "node")
@@ -79,8 +81,8 @@ def main():
             if args.config:
                 with open(home / "fedcat.yaml", "a", encoding="utf-8") as config:
                     config.write(args.config.read_text(encoding="utf-8"))
-        for half in ("tuning", "held-out"):
-            evaluate(args, home, half)
+        for name in args.only or SETS:
+            evaluate(args, home, name)
 
 
 if __name__ == "__main__":
