@@ -18,7 +18,7 @@ static bool is_named_alike(const struct fc_run *run, uint32_t doc)
         if (unit->concept != FC_CONCEPT_NONE && fc_concept(unit->concept).specific) {
             return false;
         }
-        alike = alike || fc_unit_place(unit, doc) == FC_PLACE_NEAR;
+        alike = alike || fc_docs_has(unit->tiers[FC_PLACE_NEAR], doc);
     }
     return alike;
 }
