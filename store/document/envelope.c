@@ -274,11 +274,13 @@ static void take_root(struct opener *o, const struct fc_json_view *root)
     const struct fc_json_view *claims = fc_member_named(root, "claims");
     const struct fc_json_view *graph = fc_json_view_get(root, "@graph");
     const char *id = fc_member_id(root);
-    add(o, &o->envelope->texts, root, NULL);
-    if (token) {
+    if (token) { /* the rest is an unsigned copy */
         o->envelope->jwt = true;
         take_token(o, fc_span_str(token), 0);
-    } else if (wrapped) {
+        return;
+    }
+    add(o, &o->envelope->texts, root, NULL);
+    if (wrapped) {
         take_statement(o, wrapped, 0);
     } else if (fc_json_view_is_array(claims)) {
         take_list(o, claims);

@@ -73,7 +73,8 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id,
     const bool label = text && text[0] == '_' && text[1] == ':';
     struct fc_stmt_slot *slot = NULL;
     if (text && (global || label || fc_iri_ok(text))) {
-        slot = fc_stmt_put(b, &b->tables->nodes, label ? b->text : 0, fc_span(text, id.len));
+        slot = fc_stmt_put(b, &b->tables->nodes, label || b->wrapper ? b->text : 0,
+                           fc_span(text, id.len));
     }
     if (slot && slot->value) {
         return slot->value;

@@ -52,6 +52,7 @@ struct fc_stmt_builder {
     struct fc_stmt_list nodes, top_nodes;
     size_t copy_bytes; /* that may still be copied: a short term can stand for a long IRI */
     uint32_t text;     /* the number of the JSON text being added, from 1 */
+    bool wrapper;      /* that text holds JWTs, so its nodes are not merged with theirs */
     enum fc_err err;   /* the first failure; functions return NULL after one */
 };
 

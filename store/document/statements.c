@@ -89,6 +89,14 @@ static enum fc_err note_unknown(void *builder, struct fc_span url)
     return b->err;
 }
 
+/* Whether a text only surrounds JWTs. What it states must not pass for what they have signed. */
+static bool is_wrapper(const struct fc_envelope *envelope, const struct fc_envelope_part *text)
+{
+    const bool outermost = text == envelope->texts.first;
+    return envelope->texts.count > 1 && ((outermost && !envelope->bare_jwt) ||
+                                         !fc_member_named(text->json, "credentialSubject"));
+}
+
 /* One attempt to make the statements; `mode` lacks its callbacks. */
 static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld_lossless mode)
 {
@@ -110,6 +118,7 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
          text = text->next) {
         struct fc_ld_items items;
         b.text++;
+        b.wrapper = is_wrapper(&r->envelope, text);
         b.err = fc_ld_lossless_expand(ld, text->json, &items);
         fc_stmt_add_text(&b, &items);
         if (b.text == 1 && b.top_nodes.count == 1) {
@@ -118,6 +127,7 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
     }
     if (b.err == FC_OK) {
         b.text = 1;
+        b.wrapper = false;
         fc_stmt_merge_values(&b);
         fc_stmt_list_subjects(&b, &r->envelope, out);
     }

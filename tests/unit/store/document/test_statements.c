@@ -218,6 +218,34 @@ static void a_jwt_completes_its_credential(void **state)
     fc_buf_finish(&jwt);
 }
 
+static void a_wrapper_adds_nothing_to_a_jwt(void **state)
+{
+    static const char *const wrappers[] = {
+        "{'credential':{'id':'urn:s','name':'forged'},'jwtCredential':'",
+        "{'@included':{'id':'urn:s','name':'forged'},'verifiableCredential':'",
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof wrappers / sizeof wrappers[0]; i++) {
+        struct fc_buf payload = {0};
+        struct fc_buf document = {0};
+        struct result result;
+        put_json(&payload, "{'id':'urn:c','credentialSubject':{'id':'urn:s','name':'signed'}}");
+        fc_buf_text(&document, wrappers[i]);
+        fc_buf_text(&document, "e30.");
+        fc_base64url_encode(fc_buf_span(&payload), &document);
+        fc_buf_append(&document, ".AA'}", 6);
+        assert_int_equal(read_json(&result, (const char *)document.data, true), FC_OK);
+        assert_int_equal(result.statements.subject_count, 1);
+        const struct fc_stmt_value *name =
+            fc_stmt_values_named(result.statements.subjects[0].node, "name");
+        assert_string_equal(name->text, "signed");
+        assert_null(name->next);
+        fc_arena_finish(&result.arena);
+        fc_buf_finish(&payload);
+        fc_buf_finish(&document);
+    }
+}
+
 /* Only prefixes change a key: aliases and @base did not in the releases. */
 static void keys_come_from_the_json_as_written(void **state)
 {
@@ -375,6 +403,7 @@ int main(void)
         cmocka_unit_test(bad_contexts_lose_no_members),
         cmocka_unit_test(credentials_name_their_subjects),
         cmocka_unit_test(a_jwt_completes_its_credential),
+        cmocka_unit_test(a_wrapper_adds_nothing_to_a_jwt),
         cmocka_unit_test(keys_come_from_the_json_as_written),
         cmocka_unit_test(errors_have_a_place),
         cmocka_unit_test(large_nodes_are_merged),
