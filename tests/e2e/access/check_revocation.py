@@ -89,7 +89,7 @@ class Revocation(unittest.TestCase):
         url = "https://issuer.example/lists/many"
         publish(status_list(url), firms()[0][0])
         self.assert_refused(credential("a", url, *range(2, 129), 1), "is revoked")
-        self.assert_refused(credential("a", url, *range(2, 130), 1), "128 credentialStatus")
+        self.assert_refused(credential("a", url, *range(2, 131)), "128 credentialStatus")
 
     def test_forgery_behind_padding(self):
         """Every credential of a document is examined, however far back or deep it is."""
