@@ -84,7 +84,7 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
     fc_buf_finish(&policy);
     struct fc_logo logo = {0};
     if (err == FC_OK) {
-        err = fc_logo_load(http->site.logo, &logo, fault, sizeof fault);
+        err = fc_logo_load(&cli->home, http->site.logo, &logo, fault, sizeof fault);
     }
     fc_buf_finish(&logo.bytes);
     struct fc_roots *roots = NULL;

@@ -128,7 +128,7 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
     http->listening = -1;
     enum fc_err err = read_pems(http, fault, fault_bytes);
     if (err == FC_OK) {
-        err = fc_logo_load(setup->config->site.logo, &http->logo, fault, fault_bytes);
+        err = fc_logo_load(setup->home, setup->config->site.logo, &http->logo, fault, fault_bytes);
     }
     if (err == FC_OK) {
         err = make_parts(http);

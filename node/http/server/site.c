@@ -1,6 +1,7 @@
 #include "node/http/server/site.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/http/server/inside.h"
@@ -23,11 +24,8 @@ static const char *image_type(struct fc_span bytes)
     return bytes.len > 0 && memmem(bytes.data, bytes.len, "<svg", 4) ? "image/svg+xml" : NULL;
 }
 
-enum fc_err fc_logo_load(const char *path, struct fc_logo *out, char *fault, size_t fault_bytes)
+static enum fc_err read_logo(const char *path, struct fc_logo *out, char *fault, size_t fault_bytes)
 {
-    *out = (struct fc_logo){0};
-    if (!path || !path[0])
-        return FC_OK;
     enum fc_err err = fc_file_read(path, FC_LOGO_BYTES_MAX, &out->bytes);
     if (err != FC_OK) {
         snprintf(fault, fault_bytes, "logo: %s: %s", path, fc_file_err_text(err));
@@ -37,6 +35,18 @@ enum fc_err fc_logo_load(const char *path, struct fc_logo *out, char *fault, siz
     if (!out->media_type)
         snprintf(fault, fault_bytes, "logo: %s: not a PNG, JPEG, WebP or SVG image", path);
     return out->media_type ? FC_OK : FC_E_FORMAT;
+}
+
+enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc_logo *out,
+                         char *fault, size_t fault_bytes)
+{
+    *out = (struct fc_logo){0};
+    if (!path || !path[0])
+        return FC_OK;
+    char *whole = path[0] == '/' ? strdup(path) : fc_home_path(home, path);
+    enum fc_err err = whole ? read_logo(whole, out, fault, fault_bytes) : FC_E_NOMEM;
+    free(whole);
+    return err;
 }
 
 const struct fc_logo *fc_site_logo(const struct fc_http_call *call)

@@ -4,6 +4,7 @@
 
 #include "node/http/server/http.h"
 #include "node/state/config/config.h"
+#include "node/state/home/home.h"
 
 enum { FC_LOGO_BYTES_MAX = 256 * 1024 };
 
@@ -11,10 +12,10 @@ struct fc_logo {
     struct fc_buf bytes;
     const char *media_type; /* NULL: there is no logo */
 };
-/* Reads http.logo; an empty path gives no logo. Finish `bytes` afterwards. FC_E_FORMAT or an error
- * of fc_file_read, with a message in `fault`. */
-FC_MUST_USE enum fc_err fc_logo_load(const char *path, struct fc_logo *out, char *fault,
-                                     size_t fault_bytes);
+/* Reads http.logo; an empty path gives no logo, and a relative one starts at the home. Finish
+ * `bytes` afterwards. FC_E_FORMAT or an error of fc_file_read, with a message in `fault`. */
+FC_MUST_USE enum fc_err fc_logo_load(const struct fc_home *home, const char *path,
+                                     struct fc_logo *out, char *fault, size_t fault_bytes);
 
 /* Both live as long as the server. */
 const struct fc_logo *fc_site_logo(const struct fc_http_call *call);
