@@ -1,5 +1,7 @@
 #include "node/os/terminal.h"
 
+#include <limits.h>
+
 /* Length in bytes of the UTF-8 character at `at`; 0 if it is invalid or a control character. */
 static size_t printable(const uint8_t *at, size_t left)
 {
@@ -64,5 +66,27 @@ void fc_terminal_put(FILE *out, struct fc_span text, unsigned columns, bool pad)
     }
     for (; pad && shown < columns; shown++) {
         fputc(' ', out);
+    }
+}
+
+static bool is_break(uint8_t byte)
+{
+    return byte == '\n' || byte == '\r' || byte == '\t';
+}
+
+void fc_terminal_put_unwrapped(FILE *out, struct fc_span text)
+{
+    for (size_t at = 0; at < text.len;) {
+        size_t start = at;
+        while (at < text.len && !is_break(text.data[at])) {
+            at++;
+        }
+        fc_terminal_put(out, fc_span(text.data + start, at - start), UINT_MAX, false);
+        while (at < text.len && (is_break(text.data[at]) || text.data[at] == ' ')) {
+            at++;
+        }
+        if (at < text.len) {
+            fputc(' ', out);
+        }
     }
 }

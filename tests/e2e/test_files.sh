@@ -8,7 +8,9 @@ cat >"$SCRATCH/town.ttl" <<'END'
 @prefix dcat: <http://www.w3.org/ns/dcat#> .
 @prefix dct: <http://purl.org/dc/terms/> .
 @prefix foaf: <http://xmlns.com/foaf/0.1/> .
-<https://town.example/trees> a dcat:Dataset; dct:title "Trees"@en; dct:issued "2021-05-04";
+<https://town.example/trees> a dcat:Dataset; dct:title "Trees"@en;
+  dct:description "Oaks.\r\n\r\nElms."; dct:spatial [ dcat:bbox "POLYGON((1 2,3 2,3 4,1 4,1 2))" ];
+  dcat:contactPoint [ foaf:name "Desk A" ], [ foaf:name "Desk B" ]; dct:issued "2021-05-04";
   dct:modified "2024-02-03"; dct:identifier "doi:10.1234/trees"; dct:creator [ foaf:name "Ada" ];
   dct:publisher [ foaf:name "The Town" ];
   dcat:distribution [ dct:title "Sample"; dct:format "text/csv"; dcat:byteSize 1500;
@@ -36,6 +38,10 @@ equal "$(fc solo get --urls https://town.example/trees | sort | xargs)" \
     "https://files.example/a%20sample.csv https://files.example/all"
 refused 2 "cannot be combined" fc solo get --urls --json https://town.example/trees
 fc solo get --about https://town.example/trees >"$SCRATCH/out"
+has "Oaks. Elms."
+has "1,2,3,4"
+has "Desk A"
+has "Desk B"
 has "CC BY-NC 4.0"
 has "Sample | CSV | 1500 bytes | CC0"
 has "Ada (2021). Trees. The Town. https://doi.org/10.1234/trees"
@@ -43,8 +49,8 @@ equal "$(fc solo get --urls https://town.example/tiles | sort -u | wc -l)" 1500
 equal "$(fc solo get --json https://town.example/tiles |
     json '[f["licenses"][0]["code"] for f in d["description"]["files"]].count("CC-BY-4.0")')" 1500
 
-echo '<svg xmlns="http://www.w3.org/2000/svg"/>' >"$SCRATCH/logo.svg"
-sed -i "s|^http:|http:\n  logo: $SCRATCH/logo.svg\n  privacy_url: 'https://town.example/?a=1\&b'|" \
+echo '<svg xmlns="http://www.w3.org/2000/svg"/>' >"$SCRATCH/solo/logo.svg"
+sed -i "s|^http:|http:\n  logo: logo.svg\n  privacy_url: 'https://town.example/?a=1\&b'|" \
     "$SCRATCH/solo/fedcat.yaml"
 stop solo
 start solo
@@ -61,7 +67,7 @@ has 'href="https://files.example/all"'
 has 'href="https://town.example/?a=1&amp;b" data-message="site.privacy"'
 has '<img src="/logo"'
 ! grep -q 'href="file:\|site.imprint' "$SCRATCH/out" || fail "a link that must not be there"
-get /logo | cmp - "$SCRATCH/logo.svg"
+get /logo | cmp - "$SCRATCH/solo/logo.svg"
 
 # /meta has the first files, and /v1/files continues where it ends.
 get "$(get "/v1/search?q=tiles" | json 'd["hits"][0]["href"]')/meta" |
@@ -85,5 +91,5 @@ refused 4 "incomplete" fc solo get --urls https://town.example/tiles
 equal "$(get "/v1/files?key=https://town.example/tiles" | json 'd["missing_parts"]')" 1
 
 stop solo
-echo text >"$SCRATCH/logo.svg"
+echo text >"$SCRATCH/solo/logo.svg"
 refused 2 "logo: .*not a PNG" fc solo run

@@ -7,9 +7,10 @@
 #include "store/base/append.h"
 #include "store/base/limits.h"
 
-static const char *own_text(const struct fc_description *about, struct fc_desc_texts texts)
+static const char *text_for(const struct fc_description *about, const char *reader,
+                            struct fc_desc_texts texts)
 {
-    const struct fc_desc_text *text = fc_desc_text_for(texts, NULL, about->language);
+    const struct fc_desc_text *text = fc_desc_text_for(texts, reader, about->language);
     return text ? text->text : NULL;
 }
 
@@ -67,11 +68,11 @@ static void end_sentence(struct fc_buf *out)
 }
 
 /* Returns whether any has a name. */
-static bool put_creators(const struct fc_description *about, struct fc_buf *out)
+static bool put_creators(const struct fc_description *about, const char *reader, struct fc_buf *out)
 {
     bool any = false;
     for (uint32_t i = 0; i < about->creators.count; i++) {
-        const char *name = own_text(about, about->creators.items[i].names);
+        const char *name = text_for(about, reader, about->creators.items[i].names);
         if (name) {
             fc_buf_text(out, any ? "; " : "");
             fc_buf_text(out, name);
@@ -90,18 +91,19 @@ static void put_bracketed(struct fc_buf *out, const char *text, size_t len_max)
     fc_buf_text(out, ")");
 }
 
-void fc_citation_write(const struct fc_description *about, struct fc_span key, struct fc_buf *out)
+void fc_citation_write(const struct fc_description *about, const char *reader, struct fc_span key,
+                       struct fc_buf *out)
 {
-    const char *title = own_text(about, about->titles);
-    const char *publisher = own_text(about, about->publisher.names);
+    const char *title = text_for(about, reader, about->titles);
+    const char *publisher = text_for(about, reader, about->publisher.names);
     const char *date = about->issued ? about->issued : about->modified;
     if (!title || !about->kind || strcmp(about->kind, "dataset") != 0)
         return;
     if (!publisher)
-        publisher = own_text(about, about->provider.names);
+        publisher = text_for(about, reader, about->provider.names);
     if (date && strspn(date, "0123456789") != 4)
         date = NULL;
-    bool created = put_creators(about, out);
+    bool created = put_creators(about, reader, out);
     if (!created && publisher)
         fc_buf_text(out, publisher);
     if (created || publisher) {

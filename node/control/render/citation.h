@@ -5,8 +5,10 @@
 
 #include "store/description/description.h"
 
-/* Appends plain text in the document's own language; nothing unless it is a dataset with a title.
- * The identifier is its DOI, else its web address, else `key`. */
-void fc_citation_write(const struct fc_description *about, struct fc_span key, struct fc_buf *out);
+/* Appends plain text in the reader's language (may be NULL), else in the document's own; nothing
+ * unless it is a dataset with a title. The identifier is its DOI, else its web address, else `key`.
+ */
+void fc_citation_write(const struct fc_description *about, const char *reader, struct fc_span key,
+                       struct fc_buf *out);
 
 #endif

@@ -237,7 +237,7 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
     put_strings(&to, "documentation", about->documentation);
     put_text(&to, "connector", about->connector);
     enum fc_err err = fc_description_files_json(json, files);
-    fc_citation_write(about, files->key, &citation);
+    fc_citation_write(about, NULL, files->key, &citation);
     if (citation.len > 0)
         fc_json_span(json, "citation", fc_buf_span(&citation));
     put_strings(&to, "warnings", about->warnings);

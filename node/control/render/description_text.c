@@ -1,6 +1,5 @@
 /* The description as lines of text. */
 #include <inttypes.h>
-#include <limits.h>
 #include <string.h>
 
 #include "node/control/render/citation.h"
@@ -15,7 +14,7 @@ struct printer {
 
 static void put(const struct printer *to, const char *text)
 {
-    fc_terminal_put(to->out, fc_span_str(text), UINT_MAX, false);
+    fc_terminal_put_unwrapped(to->out, fc_span_str(text));
 }
 
 static void begin_line(struct printer *to)
@@ -73,6 +72,30 @@ static void print_periods(struct printer *to, const struct fc_description *about
     }
 }
 
+/* The summary's "contact" line has only one of them. */
+static void print_contacts(struct printer *to, struct fc_desc_agents contacts)
+{
+    to->label = "contacts";
+    for (uint32_t i = 0; i < contacts.count; i++) {
+        const struct fc_desc_agent *agent = &contacts.items[i];
+        const struct fc_desc_text *name = fc_desc_text_for(agent->names, NULL, to->language);
+        const char *parts[] = {name ? name->text : NULL, agent->email, agent->phone, agent->url};
+        bool begun = false;
+        for (size_t k = 0; k < sizeof parts / sizeof parts[0]; k++) {
+            if (!parts[k])
+                continue;
+            if (begun)
+                fputs(" | ", to->out);
+            else
+                begin_line(to);
+            put(to, parts[k]);
+            begun = true;
+        }
+        if (begun)
+            fputc('\n', to->out);
+    }
+}
+
 static void put_names(const struct printer *to, struct fc_desc_values values)
 {
     for (uint32_t i = 0; i < values.count; i++) {
@@ -111,12 +134,17 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
     print_values(&to, "legislation", about->legislation);
     print_values(&to, "high_value", about->hvd_categories);
     print_periods(&to, about);
+    if (about->bbox)
+        fprintf(out, "%-14s%.9g,%.9g,%.9g,%.9g\n", "bbox", about->bbox->west, about->bbox->south,
+                about->bbox->east, about->bbox->north);
+    if (about->contacts.count > 1)
+        print_contacts(&to, about->contacts);
     to.label = "files";
     enum fc_err err = fc_files_list(files, print_file, &to);
-    fc_citation_write(about, files->key, &citation);
+    fc_citation_write(about, NULL, files->key, &citation);
     if (citation.len > 0) {
         fprintf(out, "%-14s", "citation");
-        fc_terminal_put(out, fc_buf_span(&citation), UINT_MAX, false);
+        fc_terminal_put_unwrapped(out, fc_buf_span(&citation));
         fputc('\n', out);
     }
     fc_buf_finish(&citation);

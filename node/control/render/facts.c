@@ -53,7 +53,7 @@ void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *
         bool first = i == 0 || facts[i - 1].field != facts[i].field;
         if (told[facts[i].field].name && told[facts[i].field].form != FC_FACT_SAID) {
             fprintf(out, "%-13s ", first ? told[facts[i].field].name : "");
-            fc_terminal_put(out, fc_span_str(facts[i].text), FC_KEY_BYTES_MAX, false);
+            fc_terminal_put_unwrapped(out, fc_span_str(facts[i].text));
             fputc('\n', out);
         }
     }

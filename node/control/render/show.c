@@ -268,7 +268,7 @@ static void print_words(FILE *out, const char *name, char *const *words, uint32_
 {
     for (uint32_t i = 0; i < count; i++) {
         fprintf(out, "%-14s", i == 0 ? name : "");
-        fc_terminal_put(out, fc_span_str(words[i]), FC_KEY_BYTES_MAX, false);
+        fc_terminal_put_unwrapped(out, fc_span_str(words[i]));
         fputc('\n', out);
     }
 }
@@ -284,7 +284,7 @@ enum fc_err fc_show_document(struct fc_files *files, FILE *out)
         const char *value = value_of(&document, &fields[i]);
         if (value && value != document.license) { /* all licences follow */
             fprintf(out, "%-14s", fields[i].name);
-            fc_terminal_put(out, fc_span_str(value), FC_KEY_BYTES_MAX, false);
+            fc_terminal_put_unwrapped(out, fc_span_str(value));
             fputc('\n', out);
         }
     }

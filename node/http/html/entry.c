@@ -154,7 +154,8 @@ static void put_negotiation(struct shown *shown)
 static void put_citation(struct shown *shown)
 {
     struct fc_buf text = {0};
-    fc_citation_write(&shown->document.about, shown->entry.key, &text);
+    fc_citation_write(&shown->document.about, fc_words_language(shown->page.words),
+                      shown->entry.key, &text);
     if (text.len > 0) {
         fc_markup(&shown->page.main, shown->page.words,
                   "<section class=\"card stack\" aria-labelledby=\"cite\"><h2 "

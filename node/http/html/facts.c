@@ -116,9 +116,25 @@ static bool is_dataset(const struct fc_description *about)
     return about->kind && strcmp(about->kind, "dataset") == 0;
 }
 
+/* "Unknown" says nothing, and contradicts a frequency beside it. */
+static void frequency_row(struct list *list)
+{
+    struct fc_desc_values all = list->about->frequencies;
+    for (uint32_t i = 0; i < all.count; i++) {
+        if (all.items[i].code && strcmp(all.items[i].code->code, "UNKNOWN") == 0)
+            continue;
+        next_line(list);
+        fc_html_values(&list->to, (struct fc_desc_values){&all.items[i], 1}, FC_VALUE_NAME,
+                       "frequency");
+    }
+    end_row(list, "field.frequency");
+}
+
 static void data_rows(struct list *list)
 {
     const struct fc_description *about = list->about;
+    if (about->licenses.count == 0 && is_dataset(about))
+        fc_markup(&list->value, list->page->words, "{offer.unsaid}");
     values_row(list, "field.license", about->licenses, FC_VALUE_LINK, NULL);
     values_row(list, "field.access_rights", about->access_rights, FC_VALUE_NAME, "access");
     day_row(list, "field.modified", about->modified);
@@ -126,7 +142,7 @@ static void data_rows(struct list *list)
         day_row(list, is_dataset(about) ? "field.published" : "field.issued", about->issued);
     else
         day_row(list, "field.valid_from", about->valid_from);
-    values_row(list, "field.frequency", about->frequencies, FC_VALUE_NAME, "frequency");
+    frequency_row(list);
     for (uint32_t i = 0; i < about->period_count; i++) {
         next_line(list);
         fc_html_day(&list->to, about->periods[i].start);

@@ -6,6 +6,7 @@
 #include "node/control/render/files.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/search_filter_form.h"
+#include "node/http/html/search_notes.h"
 #include "node/http/html/search_params.h"
 #include "node/http/html/search_reasons.h"
 #include "node/http/html/title.h"
@@ -81,9 +82,12 @@ static void put_hit(struct fc_page *page, const struct fc_query_hit *hit)
         fc_markup(&page->main, NULL, ">%.*s</p>", TEXT(hit->snippet.text));
     }
     put_card_facts(page, hit->card);
+    /* The publishing participant's country says nothing about another provider. */
+    bool foreign = hit->country_from == FC_SAID_MEMBER && !fc_span_eq(hit->provider, hit->member);
+    struct fc_span country = foreign ? fc_span_str("") : hit->country;
     fc_markup(&page->main, NULL, "<p class=\"origin\">%.*s%s%.*s</p>", TEXT(provider),
-              provider.len && hit->country.len ? " · " : "",
-              TEXT(fc_name_of_country(page->words, hit->country)));
+              provider.len && country.len ? " · " : "",
+              TEXT(fc_name_of_country(page->words, country)));
     fc_page_hit_reasons(page, hit);
     put_others(page, hit);
     fc_markup(&page->main, NULL, "</li>\n");
@@ -201,6 +205,7 @@ static void run(struct fc_page *page, struct fc_replica *replica, struct fc_quer
     }
     if (err == FC_OK) {
         put_result(page, result);
+        fc_page_search_notes(page, replica, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
         fc_markup(&page->main, page->words,
                   "<h2>{fault.INDEX.title}</h2>\n<p>{fault.INDEX.text}</p>\n");

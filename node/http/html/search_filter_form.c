@@ -130,6 +130,21 @@ static void put_dates(struct fc_page *page, const char *title, const char *from,
               TEXT(given(page, to)));
 }
 
+/* Whether the order is this one, by the parameter or else by "sort:" in the query. */
+static bool is_sorted_by(struct fc_page *page, const char *name)
+{
+    struct fc_query query;
+    enum fc_query_sort sort;
+    if (given(page, "sort").len > 0)
+        return fc_span_eq(given(page, "sort"), fc_span_str(name));
+    fc_query_init(&query);
+    if (fc_query_parse(&query, given(page, "q"), NULL) != FC_OK || query.sort == FC_QUERY_BEST)
+        return !name[0];
+    sort = FC_QUERY_BEST;
+    (void)fc_query_sort_find(fc_span_str(name), &sort);
+    return sort == query.sort;
+}
+
 static void put_sort(struct fc_page *page)
 {
     static const char *const sorts[][2] = {{"", "sort.best"},
@@ -142,7 +157,7 @@ static void put_sort(struct fc_page *page)
               "<select class=\"field\" name=\"sort\" aria-label=\"{search.sort}\">");
     for (size_t i = 0; i < sizeof sorts / sizeof sorts[0]; i++) {
         fc_markup(&page->main, NULL, "<option value=\"%s\"%s>%s</option>", sorts[i][0],
-                  fc_span_eq(given(page, "sort"), fc_span_str(sorts[i][0])) ? " selected" : "",
+                  is_sorted_by(page, sorts[i][0]) ? " selected" : "",
                   fc_word(page->words, sorts[i][1]));
     }
     fc_markup(&page->main, NULL, "</select></div></fieldset>\n");

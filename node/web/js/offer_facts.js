@@ -3,7 +3,7 @@ import { h, icon, say } from "./dom.js";
 import { day, inWords, isLink, link, linked, nameOf, placesOf, priceOf, providerLink, ruleOf, shortUrl, textFor } from "./facts_text.js";
 import { country, known, list, t, tongue } from "./i18n.js";
 import { hostOf, isSaid, valueName } from "./search_facets.js";
-/** @import { About, Agent, Content, Description, Negotiation, Row, Text, Value } from "../types.js" */
+/** @import { About, Agent, Content, Description, Hit, Negotiation, Row, Text, Value } from "../types.js" */
 
 /* The entry kinds that are offers, and so can be compared. */
 export const offers = ["service", "dataset", "data service", "resource"];
@@ -73,7 +73,7 @@ const rows = [
   ["audience", (it) => some(it.audiences?.map((value) => nameOf(value, it.language)), list)],
   ["terms", (it) => links(it.terms)],
   ["conditions", (it) => lines(it.conditions?.map(ruleOf))],
-  ["license", (it) => linkedValues(it.licenses, it)],
+  ["license", (it) => linkedValues(it.licenses, it) || (it.kind === "dataset" && t("offer.unsaid"))],
   ["access_rights", (it) => names(it.access_rights, it, "access")],
   ["rights", (it) => linkedValues(it.rights, it)],
   ["data_protection", (it) => names(it.data_protection, it, "regime")],
@@ -208,6 +208,12 @@ export function ways(description, provider, negotiation) {
 }
 
 /* -- who ----------------------------------------------------------------------------------------- */
+
+/**
+ * A hit's country, unless that is only the country of a participant that published another's offer.
+ * @type {(hit?: Hit) => string | undefined}
+ */
+export const providerCountry = (hit) => hit?.country_from === "certificate" && hit.provider !== hit.participant_name ? undefined : hit?.country ?? undefined;
 
 /** @type {(about: About) => string | undefined} */
 export const providerName = (about) => about.provider_name ?? (about.provider && hostOf(about.provider));

@@ -41,6 +41,9 @@ export function toAddress(asked) {
   return query ? `/search?${query}` : "/";
 }
 
+/* The order that "sort:" in the text asks for, if the selector has it. */
+export const typedSort = (text) => sorts.find((name) => text.toLowerCase().split(/\s+/).includes(`sort:${name}`));
+
 export const isEmpty = ({ text, chosen }) => text.trim() === "" && chosen.size === 0;
 
 /* The word that is being typed may go on: it also stands for those that begin so. */

@@ -3,7 +3,7 @@ import { entryLink } from "./api.js";
 import { compareButton } from "./comparing.js";
 import { h } from "./dom.js";
 import { day, decidingList } from "./facts_text.js";
-import { offers } from "./offer_facts.js";
+import { offers, providerCountry } from "./offer_facts.js";
 import { country, t } from "./i18n.js";
 import { hostOf } from "./search_facets.js";
 import { reasons } from "./search_reasons.js";
@@ -34,7 +34,7 @@ export function card(hit, names) {
   const expired = hit.valid_until && Date.parse(hit.valid_until) < Date.now() && "expired";
   const states = [...new Set([hit.status, takenBack, expired, hit.contested && "contested", hit.content].filter(Boolean))];
   const via = names.get(hit.participant)?.name, provider = hit.provider && hostOf(hit.provider);
-  const origin = [provider, hit.country && country(hit.country), via && via !== provider && t("hit.via", { name: via })].filter(Boolean);
+  const origin = [provider, providerCountry(hit) && country(hit.country), via && via !== provider && t("hit.via", { name: via })].filter(Boolean);
   return h("li", { class: "card hit" },
     h("div", { class: "row" }, kindBadge(hit.kind), stateBadges(states), offers.includes(hit.kind) && compareButton(hit.participant, hit.key_hash, called)),
     h("h2", {}, h("a", { href: entryLink(hit.participant, hit.key_hash) }, h("bdi", { lang: hit.name?.language }, name))),

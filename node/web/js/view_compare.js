@@ -4,7 +4,7 @@ import { compareLink, forget, MOST } from "./comparing.js";
 import { h, icon, replace } from "./dom.js";
 import { textFor } from "./facts_text.js";
 import { t } from "./i18n.js";
-import { answers, contact, located, providerOf } from "./offer_facts.js";
+import { answers, contact, located, providerCountry, providerOf } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
 import { calledBy, empty, kindBadge, stateBadges } from "./states.js";
 /** @import { About, Agent, Content, Description, Entry, Hit, View, ViewContext } from "../types.js" */
@@ -25,7 +25,7 @@ async function read(id, signal) {
   /** @type {Hit | undefined} */
   const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
   const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, says = await providerSays(description, hit, signal);
-  return { id, participant, key, meta, description, says, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? hit?.country ?? undefined, country_from: about.country ? undefined : hit?.country_from } };
+  return { id, participant, key, meta, description, says, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country ? undefined : hit?.country_from } };
 }
 
 /**

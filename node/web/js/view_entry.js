@@ -6,7 +6,7 @@ import { compareButton } from "./comparing.js";
 import { decidingList, providerLink, textFor } from "./facts_text.js";
 import { fileList } from "./file_list.js";
 import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.js";
-import { copied, factList, glance, keyFacts, located, offers, providerName, providerOf, ways } from "./offer_facts.js";
+import { copied, factList, glance, keyFacts, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
 import { providerSays } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
 import { isProvider } from "./same_party.js";
@@ -162,7 +162,7 @@ async function aboutOf(meta, signal) {
   const [hit] = (await get("/v1/search", { query, signal }).catch(() => ({ hits: [] }))).hits;
   if (!hit) return about;
   const named = !about.provider_name && about.provider && hit.provider_from === "provider" ? { provider_name: hit.provider } : {};
-  return { ...about, ...named, own: hit.provider_participant, provider_says: await providerSays(meta.description, hit, signal), ...(about.country || !hit.country ? {} : { country: hit.country, country_from: hit.country_from }) };
+  return { ...about, ...named, own: hit.provider_participant, provider_says: await providerSays(meta.description, hit, signal), ...(about.country || !providerCountry(hit) ? {} : { country: hit.country, country_from: hit.country_from }) };
 }
 
 /* -- the offer ----------------------------------------------------------------------------------- */
@@ -187,8 +187,11 @@ function descriptionOf(description) {
 
 const factCard = (id, title, ...lists) => lists.some(Boolean) && h("section", { class: "card stack", "aria-labelledby": id }, h("h2", { id }, t(title)), lists);
 
-function citation({ citation: text, language }) {
-  const shown = h("p", { class: "citation", lang: language }, text);
+/* The API cites the title in the document's own language; the page cites the one in its heading. */
+function citation({ citation: own, titles = [], language }) {
+  const [cited] = titles.map((it) => it.text).filter((it) => own?.includes(it)).sort((a, b) => b.length - a.length);
+  const heading = textFor(titles, language), text = cited ? own.replace(cited, () => heading.text) : own;
+  const shown = h("p", { class: "citation", lang: heading.language }, text);
   return text && h("section", { class: "card stack", "aria-labelledby": "cite" },
     h("div", { class: "row" }, h("h2", { id: "cite" }, t("cite.title")), h("span", { class: "end" }, copyButton(shown, "cite"))), shown);
 }

@@ -2,10 +2,11 @@
 import { arrows, h, icon, move, replace, say } from "./dom.js";
 import { number, t } from "./i18n.js";
 import { participantNames } from "./api.js";
-import { ask, fromAddress, isEmpty, sorts, toAddress } from "./search_ask.js";
+import { ask, fromAddress, isEmpty, sorts, toAddress, typedSort } from "./search_ask.js";
 import { chips, facetList, mainThemes, typedFilters, valueName } from "./search_facets.js";
 import { offers } from "./offer_facts.js";
 import { feedLink } from "./feed_link.js";
+import { blockingFilters } from "./search_blocking.js";
 import { card } from "./search_card.js";
 import { suggestedFilters } from "./search_reasons.js";
 import { also, note } from "./search_told.js";
@@ -192,13 +193,14 @@ class Search {
     replace(this.count, h("strong", {}, told));
     replace(this.note, note(page, this.asked.text));
     replace(this.also, also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
-      suggestedFilters(page, (field, value) => this.toggle(field, value, true)));
+      suggestedFilters(page, (field, value) => this.toggle(field, value, true)),
+      page.truncated_entries > 0 && h("p", { class: "small muted" }, t("search.truncated", { count: number(page.truncated_entries) })));
     replace(this.feed, feedLink(this.address));
     document.title = `${nothing ? t("search.title") : this.asked.text.trim() || told} · fedcat`;
     replace(this.facets, facetList(page, this.asked.chosen, (...change) => this.toggle(...change), this.forms),
       this.asked.chosen.size > 0 && h("button", { class: "button", type: "button", on: { click: () => this.change({ chosen: new Map() }) } }, t("search.clear")));
     replace(this.chips, chips(this.asked.chosen, page.facets, (...change) => this.toggle(...change)));
-    const sort = this.asked.sort || (nothing ? "newest" : "best");
+    const sort = this.asked.sort || typedSort(this.asked.text) || (nothing ? "newest" : "best");
     replace(this.sort, sorts.filter((name) => name !== "best" || !nothing).map((name) => h("option", { value: name, selected: name === sort }, t(`sort.${name}`))));
     this.tail();
     if (again) this.tell(focus);
@@ -226,6 +228,7 @@ class Search {
     if (page.hits.length === 0 && !page.next) {
       replace(this.more, isEmpty(this.asked) ? empty("search", t("search.nothing_held"), h("p", {}, t("search.nothing_held_text")))
         : empty("search", t("search.none"), h("p", {}, t("search.none_text")),
+          blockingFilters(this.asked, this.running.signal, (part) => { this.field.value = part.text ?? this.field.value; this.change(part); }),
           this.anew()));
       return;
     }

@@ -1,0 +1,45 @@
+/* For an empty result: the filters without which there would be hits. */
+import { h, icon, replace } from "./dom.js";
+import { t } from "./i18n.js";
+import { ask } from "./search_ask.js";
+import { valueName } from "./search_facets.js";
+import { rangeChip, rangeNames } from "./search_ranges.js";
+/** @typedef {{ text: string, chosen: Map<string, string[]> }} Asked */
+
+const TRIED = 8; /* each costs a search */
+
+/**
+ * Each filter, ticked or typed, with the change that removes it.
+ * @param {Asked} asked
+ * @returns {{ name: string, without: Partial<Asked> }[]}
+ */
+function filtersOf({ text, chosen }) {
+  const ticked = [...chosen].map(([facet, values]) => ({
+    name: rangeNames.includes(facet) ? rangeChip(facet, values[0]).join(": ")
+      : `${t(`facet.name.${facet}`)}: ${values.map((it) => valueName(facet, it, undefined)).join(", ")}`,
+    without: { chosen: new Map([...chosen].filter(([other]) => other !== facet)) },
+  }));
+  const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w+:(?:"[^"]*"|\S+)/g)].map(({ 0: name, index }) => ({
+    name, without: { text: (text.slice(0, index) + text.slice(index + name.length)).trim() },
+  }));
+  return [...ticked, ...typed].slice(0, TRIED);
+}
+
+/**
+ * An element that is filled once the searches have answered.
+ * @param {Asked} asked
+ * @param {AbortSignal} signal
+ * @param {(part: Partial<Asked>) => void} change
+ * @returns {HTMLElement}
+ */
+export function blockingFilters(asked, signal, change) {
+  const place = h("div", { class: "blocking" });
+  Promise.all(filtersOf(asked).map(async ({ name, without }) => {
+    const page = await ask({ ...asked, ...without }, { limit: 1, signal }).catch(() => undefined);
+    return page?.total > 0 && h("li", {}, h("button", { type: "button", class: "chip", on: { click: () => change(without) } },
+      h("bdi", {}, name), ` (${t("search.found", { n: page.total })})`, icon("cross")));
+  })).then((items) => {
+    if (items.some(Boolean)) replace(place, h("p", {}, t("search.blocking")), h("ul", { class: "chips" }, items.filter(Boolean)));
+  });
+  return place;
+}
