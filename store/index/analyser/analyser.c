@@ -320,9 +320,8 @@ struct context {
     const struct fc_document *document;
 };
 
-static void add_text(void *ctx, const struct fc_document_text *text)
+static void add_prose(const struct context *context, const struct fc_document_text *text)
 {
-    const struct context *context = ctx;
     const char *language = text->language ? text->language : context->document->language;
     if (language)
         add_in_language(context->analyser, text->tier, fc_stem_language(language), text->text);
@@ -330,6 +329,54 @@ static void add_text(void *ctx, const struct fc_document_text *text)
         put_off(context->analyser, text);
     if (text->tier == FC_TIER_PROVIDER && memchr(text->text.data, ':', text->text.len))
         add_parts(context->analyser, text->tier, -1, text->text);
+}
+
+/* The first web URL in a text, up to the next blank; empty: it has none. */
+static struct fc_span first_url(struct fc_span text)
+{
+    const uint8_t *end = text.data + text.len;
+    const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, "://", 3) : NULL, *start = at;
+    if (!at)
+        return fc_span(NULL, 0);
+    while (start > text.data && start[-1] >= 'a' && start[-1] <= 'z')
+        start--;
+    while (at<end && * at> ' ')
+        at++;
+    return fc_span(start, (size_t)(at - start));
+}
+
+static void add_url(struct fc_analyser *analyser, struct fc_span url)
+{
+    struct fc_word_reader reader = fc_word_reader(url);
+    struct fc_word word;
+    char term[sizeof word.text + 1];
+    while (fc_word_next(&reader, &word)) {
+        memcpy(term, word.text, word.len);
+        term[word.len] = FC_TERM_IN_URL;
+        add_item(analyser, FC_TIER_DETAIL, fc_span(term, word.len));
+        if (word.len < FC_WORD_BYTES_MAX)
+            add_item(analyser, FC_TIER_DETAIL, fc_span(term, word.len + 1u));
+    }
+}
+
+/* URLs in descriptions and details are no words of the text's language. */
+static void add_text(void *ctx, const struct fc_document_text *text)
+{
+    const struct context *context = ctx;
+    struct fc_document_text part = *text;
+    struct fc_span rest = text->text, url;
+    bool prose = text->tier == FC_TIER_TEXT || text->tier == FC_TIER_DETAIL;
+    while (prose && (url = first_url(rest)).len > 0) {
+        part.text = fc_span(rest.data, (size_t)(url.data - rest.data));
+        add_prose(context, &part);
+        add_url(context->analyser, url);
+        if (part.tier == FC_TIER_TEXT &&
+            (size_t)(url.data + url.len - text->text.data) >= lead_length(text->text))
+            part.tier = FC_TIER_DETAIL;
+        rest = fc_span(url.data + url.len, rest.len - part.text.len - url.len);
+    }
+    part.text = rest;
+    add_prose(context, &part);
 }
 
 static void add_equal(struct fc_analyser *analyser, struct fc_span value)

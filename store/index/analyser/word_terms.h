@@ -11,6 +11,8 @@ enum { FC_TERM_PART = 1 };
 /* The same for the less certain parts of fc_compound_ends, which match only in titles and keywords.
  */
 enum { FC_TERM_END = 2 };
+/* Appended to a word of a URL inside a text, which is found as typed but not as a synonym. */
+enum { FC_TERM_IN_URL = 3 };
 
 enum { FC_WORD_TERMS_MAX = 1 + FC_COMPOUND_PARTS_MAX };
 struct fc_word_terms {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/document/country.h"
+#include "store/search/run/partial.h"
 #include "store/search/run/priv.h"
 #include "store/text/theme.h"
 #include "store/text/value_name.h"
@@ -147,10 +148,11 @@ static void suggest(struct fc_query_result *result, struct fc_query_filter filte
     }
 }
 
-/* The most frequent labels of the hits, counted like the facet. */
-static enum fc_err suggest_labels(struct fc_run *run, struct fc_span typed)
+/* The hits' most frequent values of a facet, if there are at least `fewest`. */
+static enum fc_err suggest_values(struct fc_run *run, struct fc_span typed, enum fc_facet facet,
+                                  uint32_t fewest)
 {
-    enum { LABELS = 3 };
+    enum { VALUES = 3 };
     const struct fc_query *asked = run->query;
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = run->result;
@@ -158,23 +160,24 @@ static enum fc_err suggest_labels(struct fc_run *run, struct fc_span typed)
         return FC_E_NOMEM;
     }
     *query = *asked;
-    query->facets = 1u << FC_FACET_LABEL;
-    query->facet_values = LABELS;
+    query->facets = 1u << facet;
+    query->facet_values = VALUES;
     run->query = query;
     enum fc_err err = fc_run_facets(run);
     run->query = asked;
     free(query);
-    for (uint32_t i = 0; err == FC_OK && i < result->facets[0].value_count; i++) {
-        const struct fc_query_value *label = &result->facets[0].values[i];
+    uint32_t count = result->facets[0].value_count;
+    for (uint32_t i = 0; err == FC_OK && count >= fewest && i < count; i++) {
+        const struct fc_query_value *value = &result->facets[0].values[i];
         suggest(result,
-                (struct fc_query_filter){typed, FC_QUERY_LABEL, label->value, label->count});
+                (struct fc_query_filter){typed, fc_facet_field(facet), value->value, value->count});
     }
     result->facets[0] = (struct fc_query_facet){0};
     result->facet_count = 0;
     return err;
 }
 
-enum fc_err fc_run_suggest(struct fc_run *run)
+static enum fc_err suggest_properties(struct fc_run *run)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->property_count && err == FC_OK; i++) {
@@ -188,8 +191,32 @@ enum fc_err fc_run_suggest(struct fc_run *run)
             suggest(run->result,
                     (struct fc_query_filter){property->typed, property->field, value, count});
         } else {
-            err = suggest_labels(run, property->typed);
+            err = suggest_values(run, property->typed, FC_FACET_LABEL, 1);
         }
     }
+    return err;
+}
+
+/* Without complete hits there are no facets, so the partial hits' kinds are suggested too. */
+enum fc_err fc_run_suggest(struct fc_run *run)
+{
+    struct fc_docs *found = run->found, *levels[FC_UNITS_MAX + 1];
+    if (run->result->total > 0 || run->result->hit_count == 0 || !run->base) {
+        return suggest_properties(run);
+    }
+    enum fc_err err = fc_run_by_word_count(run, run->base, levels);
+    uint32_t most = run->unit_count;
+    while (err == FC_OK && most > 0 && fc_docs_count(levels[most]) == 0) {
+        most--;
+    }
+    if (err == FC_OK && most > 0) {
+        run->found = levels[most > 2 ? most - 1 : most];
+        if (!is_filtered(run->query, FC_QUERY_KIND)) {
+            err = suggest_values(run, run->units[0].typed, FC_FACET_KIND, 2);
+        }
+        err = err == FC_OK ? suggest_properties(run) : err;
+        run->found = found;
+    }
+    fc_word_levels_finish(levels);
     return err;
 }

@@ -3,6 +3,7 @@
 
 #include "store/search/read/by_name.h"
 #include "store/search/run/columns.h"
+#include "store/search/run/partial.h"
 #include "store/search/run/priv.h"
 
 /* How much a word counts by where it stands: that a document has it at all counts most, so that
@@ -370,7 +371,7 @@ static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
     return err == FC_OK ? write_cursor(run, &cursor, next) : err;
 }
 
-/* What has some of the words, where nothing has them all any more. */
+/* What has some of the words, where nothing has them all any more: those with more come first. */
 static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked *list,
                            uint32_t *count)
 {
@@ -380,10 +381,22 @@ static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked
     if (!some)
         return FC_E_NOMEM;
     enum fc_err err = fc_run_filler_candidates(run, some);
-    run->found = some;
-    run->widened = true;
+    struct fc_docs *levels[FC_UNITS_MAX + 1] = {0};
     if (err == FC_OK)
-        err = page_best(run, &first, wanted, list, count);
+        err = fc_run_by_word_count(run, some, levels);
+    run->widened = true;
+    for (uint32_t words = run->unit_count + 1; words-- > 0 && *count < wanted && err == FC_OK;) {
+        uint32_t more = 0;
+        run->found = words > 1 ? levels[words] : some; /* one word ranks beside related concepts */
+        if (words > 1)
+            fc_docs_and(run->found, some);
+        err = page_best(run, &first, wanted - *count, list + *count, &more);
+        *count += more;
+        if (words <= 1)
+            break;
+        fc_docs_minus(some, run->found);
+    }
+    fc_word_levels_finish(levels);
     run->found = found;
     fc_docs_destroy(some);
     return err;

@@ -135,6 +135,41 @@ static size_t derived_prefix(int language, struct fc_span word, struct fc_span s
     return derived && fc_has_short_endings(language) ? stem.len + SUFFIX_KEPT : 0;
 }
 
+/* Written in capitals, like "TARI". */
+static bool is_abbreviation(struct fc_span text)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        if (text.data[i] < 'A' || text.data[i] > 'Z') {
+            return false;
+        }
+    }
+    return text.len > 1;
+}
+
+/* An abbreviation has no stem, but may have a plural: "APIs". */
+static enum fc_err abbreviation_docs(struct fc_run *run, struct fc_span word,
+                                     struct fc_docs *tiers[FC_TIERS])
+{
+    enum fc_err err = term_docs(run, word, FC_TIERS, tiers);
+    return err == FC_OK ? part_term_docs(run, word, 's', FC_TIERS, tiers) : err;
+}
+
+/* Removes the details that have the term in a URL. */
+static enum fc_err drop_urls(struct fc_run *run, struct fc_span term,
+                             struct fc_docs *tiers[FC_TIERS])
+{
+    struct fc_docs *urls[FC_TIERS] = {0};
+    if (fc_docs_count(tiers[FC_TIER_DETAIL]) == 0) {
+        return FC_OK;
+    }
+    enum fc_err err = part_term_docs(run, term, FC_TERM_IN_URL, FC_TIERS, urls);
+    if (urls[FC_TIER_DETAIL]) {
+        fc_docs_minus(tiers[FC_TIER_DETAIL], urls[FC_TIER_DETAIL]);
+    }
+    fc_tiers_finish(urls);
+    return err;
+}
+
 static enum fc_err word_docs(struct fc_run *run, const struct fc_concept_word *synonym,
                              struct fc_span term, struct fc_docs *tiers[FC_TIERS])
 {
@@ -144,12 +179,17 @@ static enum fc_err word_docs(struct fc_run *run, const struct fc_concept_word *s
         return FC_OK;
     }
     struct fc_span folded = fc_span(word.text, word.len);
-    size_t prefix = derived_prefix(synonym->language, folded, term);
-    enum fc_err err = term_docs(run, term, FC_TIERS, tiers);
+    bool unstemmed = is_abbreviation(synonym->text) && !fc_span_eq(folded, term);
+    size_t prefix = unstemmed ? 0 : derived_prefix(synonym->language, folded, term);
+    enum fc_err err =
+        unstemmed ? abbreviation_docs(run, folded, tiers) : term_docs(run, term, FC_TIERS, tiers);
+    if (err == FC_OK) {
+        err = drop_urls(run, unstemmed ? folded : term, tiers);
+    }
     if (err == FC_OK && prefix > 0) {
         err = keep_prefix(run, fc_span(word.text, prefix), tiers);
     }
-    if (err == FC_OK && fc_language_compounds(synonym->language)) {
+    if (err == FC_OK && !unstemmed && fc_language_compounds(synonym->language)) {
         err = part_docs(run, fc_stem(run->index->analyser->stemmer, synonym->language, folded),
                         tiers);
     }

@@ -151,6 +151,38 @@ static void identifiers_are_indexed_whole_except_web_urls(void **state)
     expect(world, "4711", "x:1 other:4711/word;");
 }
 
+static void synonyms_skip_urls_and_keep_abbreviations_whole(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "it", "Tar molise", "");
+    publish(world, "x:2", "it", "TARI", "");
+    publish(world, "x:3", "nl", "Hittekaart", "\"description\":\"Zie https://s3-a.example/k nu\"");
+    for (int merged = 0; merged < 2; merged++) {
+        expect(world, "Wasserkosten", "x:2 name:TARI/synonym;");
+        expect(world, "Objektspeicher", "");
+        struct fc_query_result *result = search(world, "s3");
+        assert_int_equal(result->total, 1);
+        fc_query_result_destroy(result);
+        world_merge(world);
+    }
+}
+
+static void partial_hits_with_more_words_come_first(void **state)
+{
+    struct world *world = *state;
+    const char *two = "\"description\":\"quux blorp\"";
+    publish(world, "x:1", "en", "Zork", "");
+    publish(world, "x:2", "en", "Two", two);
+    publish(world, "x:3", "en", "Three", two);
+    publish(world, "x:4", "en", "Four", two);
+    publish(world, "x:5", "en", "Five", "");
+    publish(world, "x:6", "en", "Six", "");
+    struct fc_query_result *result = search(world, "zork quux blorp");
+    assert_int_equal(result->hit_count, 4);
+    assert_true(fc_span_eq(result->hits[3].key, fc_span_str("x:1")));
+    fc_query_result_destroy(result);
+}
+
 static int set_up(void **state)
 {
     static struct world world;
@@ -175,6 +207,9 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(identifiers_are_indexed_whole_except_web_urls, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(synonyms_skip_urls_and_keep_abbreviations_whole, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(partial_hits_with_more_words_come_first, set_up, tear_down),
         cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),
