@@ -250,6 +250,51 @@ static int compare_warnings(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
+static bool ends_with_any(const char *key, struct fc_desc_strings texts)
+{
+    size_t len = strlen(key);
+    for (uint32_t i = 0; i < texts.count; i++) {
+        size_t tail = strlen(texts.items[i]);
+        if (tail <= len && strcmp(key + len - tail, texts.items[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_iri(const struct fc_desc_node *node)
+{
+    const char *id = fc_desc_id(node);
+    return id && strchr(id, ':');
+}
+
+/* Says where the key comes from if that is not an id (store/document/identity.c). */
+static void warn_of_substitute_key(struct fc_describer *d)
+{
+    const char *key = d->statements->key;
+    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential)) {
+        return;
+    }
+    const char *id = fc_desc_id(d->main);
+    const char *source = NULL;
+    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0) {
+        source = "UUID";
+    } else if (ends_with_any(key, d->about->homepages)) {
+        source = "URL";
+    } else if (ends_with_any(key, d->about->identifiers)) {
+        source = "identifier";
+    } else if (!d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key)) {
+        source = "URL"; /* "href", which the description does not have */
+    }
+    if (source) {
+        fc_desc_add_string(d, &d->warnings,
+                           fc_desc_printf(d,
+                                          "no id that is an IRI, so its %s is its key: %s; add "
+                                          "\"@id\" to choose another",
+                                          source, key));
+    }
+}
+
 static void finish_warnings(struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
@@ -259,6 +304,7 @@ static void finish_warnings(struct fc_describer *d)
                            "the description is incomplete, because too many nodes refer to the "
                            "same large nodes; split the document");
     }
+    warn_of_substitute_key(d);
     bool part = statements->key && fc_part_is(fc_span_str(statements->key));
     if (d->about->titles.count == 0 && !part && fc_document_is_offer(fc_span_str(d->about->kind))) {
         fc_desc_add_string(

@@ -16,13 +16,15 @@ struct request {
     bool brief; /* only the part of the summary that the index needs */
 };
 
-static enum fc_err check_key(const char *key, struct fc_document_fault *fault)
+static enum fc_err check_key(const struct fc_statements *found, struct fc_document_fault *fault)
 {
+    const char *key = found->key;
     if (!key) {
-        snprintf(
-            fault->text, sizeof fault->text,
-            "no identifier: give the credential an \"id\", or its subject an \"id\", that is an "
-            "IRI such as https://... or did:...");
+        bool credential = strncmp(found->media_type, "application/v", strlen("application/v")) == 0;
+        snprintf(fault->text, sizeof fault->text,
+                 "no identifier: give %s, that is an IRI such as https://... or did:...",
+                 credential ? "the credential an \"id\", or its subject an \"id\""
+                            : "the document an \"@id\", or a \"url\" or \"identifier\"");
         return FC_E_SUBJECT;
     }
     if (strlen(key) > FC_KEY_BYTES_MAX) {
@@ -72,7 +74,7 @@ static enum fc_err read_document(const struct request *request, struct fc_span b
     *out = (struct fc_document){.proof = "none"};
     enum fc_err err = fc_statements_read(bytes, &options, &out->arena, &out->statements, fault);
     if (err == FC_OK && !request->stored) {
-        err = check_key(out->statements.key, fault);
+        err = check_key(&out->statements, fault);
     }
     if (err == FC_OK) {
         err = describe(request, out, fault);
@@ -103,7 +105,7 @@ enum fc_err fc_document_identify(struct fc_span bytes, struct fc_document *out,
         err = fc_envelope_identify(&envelope, &out->arena, &found);
     }
     if (err == FC_OK) {
-        err = check_key(found.key, fault);
+        err = check_key(&found, fault);
     }
     if (err == FC_E_NOMEM) {
         *fault = (struct fc_document_fault){.text = "out of memory"};

@@ -1,6 +1,7 @@
 /* What an envelope says about its document: the key of its entry, its media type and its proof. */
 #include <string.h>
 
+#include "store/base/ascii.h"
 #include "store/base/crypto.h"
 #include "store/base/limits.h"
 #include "store/document/envelope.h"
@@ -115,6 +116,57 @@ static const char *choose_key(struct chooser *c, const struct fc_envelope_part *
         key = iri_of(c, part, part->json);
     }
     return key ? key : iri_of(c, NULL, envelope->root);
+}
+
+static bool is_uuid(const char *text)
+{
+    return strlen(text) == 36 && text[strspn(text, "0123456789abcdefABCDEF-")] == '\0' &&
+           text[8] == '-' && text[13] == '-' && text[18] == '-' && text[23] == '-';
+}
+
+/* A URL, URN, DID or DOI, as an IRI. Other texts with a colon are local codes. */
+static const char *global_name(struct chooser *c, const char *text)
+{
+    if (!text) {
+        return NULL;
+    }
+    if (strncmp(text, "10.", 3) == 0 && strspn(text + 3, "0123456789") >= 4 && strchr(text, '/')) {
+        text = join(c, "https://doi.org/", text);
+    }
+    const struct fc_span span = fc_span_str(text ? text : "");
+    bool global = text && (strstr(text, "://") || fc_ascii_begins(span, "doi:") ||
+                           fc_ascii_begins(span, "urn:") || fc_ascii_begins(span, "did:"));
+    return global && fc_iri_ok(text) ? text : NULL;
+}
+
+static const char *global_name_in(struct chooser *c, const struct fc_json_view *list)
+{
+    static const char *const members[] = {"@id", "@value", "url", "value"};
+    const char *name = NULL;
+    for (const struct fc_json_view *v = fc_json_view_first(list); v && !name;
+         v = fc_json_view_after(list, v)) {
+        name = global_name(c, fc_json_view_text(v));
+        for (size_t i = 0; !name && i < sizeof members / sizeof members[0]; i++) {
+            name = global_name(c, fc_json_view_text(fc_member_named(v, members[i])));
+        }
+    }
+    return name;
+}
+
+/* For a document without any IRI as an id. A UUID comes first, because the "url" of a CKAN dataset
+ * is its source, which other datasets share. */
+static const char *substitute_key(struct chooser *c, const struct fc_json_view *subject)
+{
+    static const char *const members[] = {"url", "href", "identifier"};
+    if (!fc_json_view_is_object(subject)) {
+        return NULL;
+    }
+    const char *id = fc_member_id(subject);
+    const char *key = id && is_uuid(id) ? join(c, "urn:uuid:", id) : NULL;
+    for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++) {
+        key = global_name_in(c, fc_member_named(subject, members[i]));
+    }
+    return key;
 }
 
 /* Some issuers make ids of the paths where they store credentials, and an id is signed, so nobody
@@ -239,6 +291,9 @@ enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_a
     out->media_type = media_type_of(envelope, out->did);
     out->proof = proof_of(envelope, main);
     out->key = choose_key(&c, main);
+    if (!out->key) {
+        out->key = substitute_key(&c, main ? main->json : envelope->root);
+    }
     if (out->key && strlen(out->key) > FC_KEY_BYTES_MAX) {
         shorten_key(&c, main, out);
     }

@@ -58,7 +58,7 @@ static const struct fc_vocabulary_row dcat_profiles_properties[] = {
     {0},
 };
 const struct fc_vocabulary fc_vocabulary_dcat_profiles = {
-    .title = "DCAT-AP and its national and sectoral profiles, DCAT-US, Dataspace Protocol",
+    .title = "DCAT-AP and its national and sectoral profiles, Dataspace Protocol",
     .namespaces = "//data.europa.eu/r5r/ //data.europa.eu/930/ "
                   "//dcat-ap.de/def/dcatde/* //dati.gov.it/onto/dcatapit# "
                   "//healthdataportal.eu/ns/health# //w3id.org/mobilitydcat-ap# "

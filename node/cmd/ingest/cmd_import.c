@@ -176,8 +176,11 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     work->report.dry_run = input->dry_run;
     work->report.keep = input->keep;
     if (fc_dcat_count(work->catalogue.rdf) == 0)
-        fc_cli_note(work->report.cli, "%s: no dcat:Dataset, DataService or DatasetSeries found",
-                    input->paths[0]);
+        fc_cli_note(
+            work->report.cli,
+            "%s: no dcat:Dataset, DataService or DatasetSeries found (for a single description in "
+            "other JSON, such as Croissant or schema.org, use fedcat publish)",
+            input->paths[0]);
     fc_progress_start(&work->progress, work->report.cli, "entries:");
     return report(work, input, fc_harvest_run(&harvest, work->catalogue.rdf, &work->report.counts));
 }
