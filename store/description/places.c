@@ -1,5 +1,6 @@
 /* The places that an entry covers, their bounding box, and where its data is stored. */
 #include "store/base/ascii.h"
+#include "store/codes/gazetteer.h"
 #include "store/description/describer.h"
 #include "store/document/country.h"
 #include "store/document/text.h"
@@ -91,10 +92,23 @@ static bool extend_by_node(struct fc_describer *d, struct extent *extent,
     return found || extend(extent, centroid);
 }
 
-/* Puts the code of a country before its labels. */
+/* Puts the code of a country before its labels, and names a known city that has no label. */
 static void add_country(struct fc_describer *d, struct fc_desc_value *place)
 {
-    const char *code = place->iri ? fc_country_find(fc_span_str(place->iri)) : NULL;
+    struct fc_gazetteer_place known =
+        place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
+    if (known.name) {
+        struct fc_desc_text *name = place->labels.count == 0 ? fc_desc_take(d, sizeof *name) : NULL;
+        if (name) {
+            *name = (struct fc_desc_text){known.name, NULL};
+            place->labels = (struct fc_desc_texts){name, 1};
+        }
+        return;
+    }
+    const char *code = known.is_country ? known.country : NULL;
+    if (!code && place->iri) {
+        code = fc_country_find(fc_span_str(place->iri));
+    }
     /* With an IRI of another kind, Luxembourg may be the city. */
     bool by_label =
         !place->iri || strstr(place->iri, "geonames.org") || strstr(place->iri, "ountr");

@@ -6,6 +6,7 @@
 #include "store/base/pack.h"
 #include "store/base/percent.h"
 #include "store/base/quick_hash.h"
+#include "store/codes/gazetteer.h"
 #include "store/document/country.h"
 #include "store/document/text.h"
 #include "store/index/analyser/filter_values.h"
@@ -173,20 +174,14 @@ static bool add_country(struct fc_analyser *analyser, enum fc_facet facet, struc
     return code != NULL;
 }
 
-/* A region counts for its country too, where its IRI tells which that is. */
-static void add_country_of_region(struct fc_analyser *analyser, const char *iri)
+/* A city or region counts for its country too, where its IRI tells which that is. */
+static void add_known_place(struct fc_analyser *analyser, const char *iri)
 {
-    static const struct {
-        const char *part, *country; /* NULL: the first two letters of the last segment */
-    } registers[] = {{"/nuts/", NULL},
-                     {"//dcat-ap.de/def/politicalGeocoding/", "DE"},
-                     {"//datos.gob.es/recurso/sector-publico/territorio/", "ES"}};
-    for (size_t i = 0; i < sizeof registers / sizeof registers[0]; i++) {
-        if (!strstr(iri, registers[i].part))
-            continue;
-        const char *code = registers[i].country ? registers[i].country : fc_iri_local(iri);
-        add_country(analyser, FC_FACET_PLACE, fc_span(code, strnlen(code, 2)));
-    }
+    struct fc_gazetteer_place known = fc_gazetteer_find(iri);
+    if (known.country)
+        add_country(analyser, FC_FACET_PLACE, fc_span_str(known.country));
+    if (known.name)
+        add_name(analyser, FC_FACET_PLACE, known.name, false);
 }
 
 static void add_places(struct fc_analyser *analyser, const struct fc_description *about)
@@ -201,7 +196,7 @@ static void add_places(struct fc_analyser *analyser, const struct fc_description
             named.labels = (struct fc_desc_texts){place->labels.items + 1, place->labels.count - 1};
         add_names(analyser, FC_FACET_PLACE, &named, about->language, !is_country);
         if (place->iri)
-            add_country_of_region(analyser, place->iri);
+            add_known_place(analyser, place->iri);
     }
     for (uint32_t i = 0; i < about->hosting.count; i++)
         if (!add_country(analyser, FC_FACET_HOSTING, fc_span_str(about->hosting.items[i])))
