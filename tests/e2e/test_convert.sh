@@ -71,6 +71,11 @@ refused 4 'nowhere.ttl' convert nowhere.ttl
 expect 1 convert plain.ttl >/dev/full 2>err
 grep -q 'standard output' err || fail "$(cat err)"
 
+# a date that searches find needs no warning, whatever its datatype
+printf '<https://e/1> <https://e/p> "2011-11-22"^^<http://www.w3.org/2001/XMLSchema#dateTime> .\n' >day.ttl
+convert day.ttl --to ntriples 2>err >/dev/null
+if grep -q 'valid date' err; then fail "$(cat err)"; fi
+
 # a date that is none is kept, and told
 printf '<https://e/1> <https://e/p> "2026-02-29"^^<http://www.w3.org/2001/XMLSchema#date> .\n' >date.ttl
 convert date.ttl --to ntriples 2>err | grep -q '"2026-02-29"' || fail "a date that is none is gone"

@@ -20,7 +20,7 @@
     X(DATATYPE, "datatype", true, "\"",                                                            \
       "\" is not a valid datatype: the literal is kept without it", "")                            \
     X(DATE, "date", false, "\"",                                                                   \
-      "\" is not a valid date, so date searches will not find it: write dates like ", "")          \
+      "\" is not a valid date, so date searches may not find it: write dates like ", "")           \
     X(TEXT, "text", true, "\"", "\" ", "")                                                         \
     X(CONTEXT, "context", true, "the context ",                                                    \
       " is unknown, and contexts are never fetched: its terms are skipped. Save it in the "        \

@@ -261,15 +261,16 @@ static enum fc_err mend_datatype(struct fc_rdf_reader *reader, struct fc_span gi
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATATYPE, given, none());
 }
 
-/* An invalid date is kept as it is: any repair would be a guess. */
+/* An invalid date is kept as it is: any repair would be a guess. Searches read all of
+ * ISO 8601, whichever of the two datatypes it has. */
 static enum fc_err check_date(struct fc_rdf_reader *reader, const struct fc_rdf_term *literal)
 {
     static const char date[] = FC_XSD "date", time[] = FC_XSD "dateTime";
     struct fc_date parsed;
     bool is_time = fc_span_eq(literal->datatype, fc_span(time, sizeof time - 1));
     if ((!is_time && !fc_span_eq(literal->datatype, fc_span(date, sizeof date - 1))) ||
-        (fc_date_parse(literal->text, FC_DATE_XSD, &parsed) &&
-         (parsed.precision == FC_DATE_TIME) == is_time))
+        fc_date_parse(literal->text, FC_DATE_XSD, &parsed) ||
+        fc_date_parse(literal->text, FC_DATE_ISO8601, &parsed))
         return FC_OK;
     return fc_rdf_diagnostic(reader, FC_RDF_DIAGNOSTIC_DATE, literal->text,
                              fc_span_str(is_time ? "2026-03-31T10:00:00Z" : "2026-03-31"));
