@@ -163,6 +163,61 @@ static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
     }
 }
 
+static void add_values(struct fc_describer *d, struct fc_desc_list *list,
+                       struct fc_desc_values values)
+{
+    for (uint32_t i = 0; i < values.count; i++) {
+        fc_desc_append(d, list, &values.items[i], sizeof values.items[i]);
+    }
+}
+
+static bool repeats(const struct fc_desc_distribution *service,
+                    const struct fc_desc_distribution *file)
+{
+    const char *url = fc_desc_distribution_url(service);
+    return url && service->access_urls.count == 1 && service->titles.count > 0 &&
+           file->titles.count > 0 && service->documentation.count == 0 &&
+           service->licenses.count == 0 && service->conditions.count == 0 &&
+           service->descriptions.count == 0 &&
+           fc_desc_compare(url, fc_desc_distribution_url(file)) == 0 &&
+           strcmp(service->titles.items[0].text, file->titles.items[0].text) == 0;
+}
+
+/* GeoNetwork wraps each service in a distribution with the same title and URL: that is one item. */
+static void add_services_of(struct fc_describer *d, struct fc_desc_list *list, uint32_t number)
+{
+    const struct fc_stmt_node *node = ((struct fc_desc_distribution *)list->items)[number].node;
+    uint32_t before = list->count;
+    if (node) {
+        add_all(d, list, fc_desc_all(d, &d->nodes[node->number], FC_PROP_SERVICE), true);
+    }
+    struct fc_desc_distribution *items = list->items;
+    if (list->count == before + 1 && repeats(&items[before], &items[number])) {
+        struct fc_desc_list formats = {0};
+        add_values(d, &formats, items[number].formats);
+        add_values(d, &formats, items[before].formats);
+        items[number].formats = fc_desc_values_of(d, &formats);
+        list->count = before;
+    }
+}
+
+static void warn_of_relative_urls(struct fc_describer *d)
+{
+    for (uint32_t i = 0; i < d->about->distribution_count; i++) {
+        const struct fc_desc_distribution *file = &d->about->distributions[i];
+        const char *url = file->service ? NULL : fc_desc_distribution_url(file);
+        if (url && !strchr(url, ':')) {
+            fc_desc_add_string(
+                d, &d->warnings,
+                fc_desc_printf(d,
+                               "the file URL \"%s\" is relative, so nobody can download it; "
+                               "write all file URLs in full, as https://...",
+                               fc_summary_text(d, url, FC_SUMMARY_WORD_BYTES_MAX)));
+            return;
+        }
+    }
+}
+
 static void list_distributions(struct fc_describer *d)
 {
     const struct fc_desc_node *dataset = dataset_of(d);
@@ -182,22 +237,11 @@ static void list_distributions(struct fc_describer *d)
         add_all(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
     }
     for (uint32_t i = 0; i < file_count; i++) {
-        const struct fc_stmt_node *file = ((struct fc_desc_distribution *)list.items)[i].node;
-        if (file) {
-            add_all(d, &list, fc_desc_all(d, &d->nodes[file->number], FC_PROP_SERVICE), true);
-        }
+        add_services_of(d, &list, i);
     }
     add_serving(d, &list, dataset);
     d->about->distributions = list.items;
     d->about->distribution_count = list.count;
-}
-
-static void add_values(struct fc_describer *d, struct fc_desc_list *list,
-                       struct fc_desc_values values)
-{
-    for (uint32_t i = 0; i < values.count; i++) {
-        fc_desc_append(d, list, &values.items[i], sizeof values.items[i]);
-    }
 }
 
 static bool add_licenses(struct fc_describer *d, struct fc_desc_node *node, void *list)
@@ -270,6 +314,7 @@ void fc_describe_distributions(struct fc_describer *d)
     struct fc_desc_list licenses = {0};
     struct fc_desc_list formats = {0};
     list_distributions(d);
+    warn_of_relative_urls(d);
     /* A catalogue only lists its services, so their licences are not its own. */
     uint32_t count = d->class == FC_CLASS_CATALOG ? 0 : about->distribution_count;
     about->own_licenses = fc_desc_licenses(d, d->main);

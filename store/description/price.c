@@ -73,9 +73,15 @@ static bool find_free(struct fc_describer *d, struct fc_desc_node *node, void *c
     const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
     const char *amount = d->about->price.amount;
     bool costs = amount && strpbrk(amount, "123456789");
-    *flag = type && !costs && strcasecmp(type, "free") == 0
-                ? FC_DESC_YES
-                : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
+    bool is_free = type && strcasecmp(type, "free") == 0;
+    if (is_free && costs && node == d->main) { /* Simpl's form requires an amount in any case */
+        fc_desc_add_string(
+            d, &d->warnings,
+            fc_desc_printf(d, "the price type is \"free\", so the price %s is ignored", amount));
+        d->about->price = (struct fc_desc_price){.details = d->about->price.details};
+        costs = false;
+    }
+    *flag = is_free && !costs ? FC_DESC_YES : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
     return *flag != FC_DESC_UNKNOWN;
 }
 
@@ -84,8 +90,11 @@ static const char *details_of(struct fc_describer *d)
     struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PRICING);
     struct fc_desc_list addresses = {0};
     fc_desc_add_addresses(d, &addresses, d->main, FC_PROPS(FC_PROP_PRICING), false);
-    if (addresses.count > 0) {
-        return *(const char **)addresses.items;
+    if (addresses.count > 0 && objects.count > 0) {
+        const char *address = *(const char **)addresses.items;
+        if (fc_iri_ok(address) || !fc_desc_has(objects.items[0].node, FC_PROP_URL)) {
+            return address;
+        }
     }
     return objects.count > 0 ? fc_desc_first(d, objects.items[0].node, FC_PROP_DESCRIPTION) : NULL;
 }

@@ -31,7 +31,9 @@ static const char *plain_text(struct fc_describer *d, const char *text, size_t l
         if (!copy) {
             return "";
         }
-        span = fc_span(copy, fc_html_read(copy, len));
+        bool escaped = !memchr(text, '<', len) && memmem(text, len, "&lt;/", 5); /* tags too */
+        len = fc_html_read(copy, len);
+        span = fc_span(copy, escaped ? fc_html_read(copy, len) : len);
         copy[span.len] = '\0';
     }
     span = trim(span);

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "store/codes/gazetteer.h"
 #include "store/description/document.h"
 
 #define CONTEXT                                                                                    \
@@ -284,6 +285,76 @@ static int create(void **state)
     return *state ? 0 : -1;
 }
 
+static void a_document_without_an_id_gets_a_key(void **state)
+{
+    static const char *const rows[][3] = {
+        {"{'@context':'https://schema.org/','name':'A','url':'https://a.example/1'}",
+         "https://a.example/1", "its URL"},
+        {"{'id':'7','name':'A','href':'https://a.example/7','@type':'ProductOffering'}",
+         "https://a.example/7", "its URL"},
+        {"{'name':'A','identifier':['a:1','10.1234/x']}", "https://doi.org/10.1234/x",
+         "its identifier"},
+        {"{'id':'00000000-1111-2222-3333-444444444444','title':'A','url':'https://a.example/'}",
+         "urn:uuid:00000000-1111-2222-3333-444444444444", "its UUID"},
+    };
+    struct fc_document *document = *state;
+    struct fc_document_fault fault;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct fc_description *about = describe(state, rows[i][0]);
+        assert_string_equal(document->key, rows[i][1]);
+        assert_int_equal(about->warnings.count, 1);
+        assert_non_null(strstr(about->warnings.items[0], rows[i][2]));
+    }
+    fc_document_finish(document);
+    assert_int_equal(fc_document_read(fc_span_str("{\"name\":\"A\"}"), document, &fault),
+                     FC_E_SUBJECT);
+    assert_null(strstr(fault.text, "credential"));
+}
+
+static void places_are_known_by_their_iris(void **state)
+{
+    const struct fc_description *about =
+        describe(state, DATASET "'dct:spatial':[{'@id':'https://sws.geonames.org/2797656/'},"
+                                "{'@id':'https://sws.geonames.org/2802361/'}]}");
+    assert_string_equal(about->places.items[0].labels.items[0].text, "Gent");
+    assert_string_equal(about->places.items[1].labels.items[0].text, "BE");
+    assert_string_equal(fc_gazetteer_find("http://sws.geonames.org/2797650").country, "BE");
+    assert_string_equal(fc_gazetteer_find("http://data.europa.eu/nuts/code/EL30").country, "GR");
+    assert_string_equal(
+        fc_gazetteer_find("http://publications.europa.eu/resource/authority/place/AUT_VIE").country,
+        "AT");
+    assert_null(fc_gazetteer_find("https://sws.geonames.org/5128581/").country);
+}
+
+static void a_free_offering_has_no_price(void **state)
+{
+    const struct fc_description *about = describe(
+        state, "{'@context':{'s':'http://w3id.org/gaia-x/simpl#'},'@id':'urn:x','s:name':'A',"
+               "'s:billingSchema':{'s:billingSchemaURL':'none'},"
+               "'s:offeringPrice':{'s:price':20,'s:currency':'EUR','s:priceType':'free'}}");
+    assert_int_equal(about->free, FC_DESC_YES);
+    assert_null(about->price.amount);
+    assert_null(about->price.details);
+    assert_non_null(strstr(about->warnings.items[0], "price 20 is ignored"));
+}
+
+static void untidy_datasets_are_shown_plainly(void **state)
+{
+    const struct fc_description *about =
+        describe(state, DATASET
+                 "'dct:title':'A','dct:description':'&lt;p&gt;Krill&lt;/p&gt;',"
+                 "'dct:license':['afl-3.0','https://creativecommons.org/licenses/by/3.0/it/'],"
+                 "'dcat:distribution':[{'dcat:downloadURL':'data/a.csv'},"
+                 "{'dct:title':'Map','dcat:accessURL':'https://a.example/wms',"
+                 "'dcat:accessService':{'dct:title':'Map',"
+                 "'dcat:endpointURL':'https://a.example/wms'}}]}");
+    assert_string_equal(about->descriptions.items[0].text, "Krill");
+    assert_string_equal(about->licenses.items[0].code->code, "AFL-3.0");
+    assert_string_equal(about->licenses.items[1].code->name, "CC BY 3.0 IT");
+    assert_int_equal(about->distribution_count, 2);
+    assert_non_null(strstr(about->warnings.items[0], "\"data/a.csv\" is relative"));
+}
+
 static int destroy(void **state)
 {
     fc_document_finish(*state);
@@ -304,6 +375,10 @@ int main(void)
         cmocka_unit_test(an_offer_may_have_its_providers_id),
         cmocka_unit_test(plain_json_has_coverage),
         cmocka_unit_test(only_lists_and_plain_arrays_keep_their_order),
+        cmocka_unit_test(a_document_without_an_id_gets_a_key),
+        cmocka_unit_test(places_are_known_by_their_iris),
+        cmocka_unit_test(a_free_offering_has_no_price),
+        cmocka_unit_test(untidy_datasets_are_shown_plainly),
         cmocka_unit_test(large_documents_are_read_whole),
         cmocka_unit_test(excessive_sharing_ends_with_a_warning),
     };
