@@ -222,7 +222,9 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
     print_standing(shown, now_ms);
     print_part(hit->kind);
     print_part(hit->provider);
-    print_part(hit->country);
+    if (hit->country_from != FC_SAID_MEMBER || fc_span_eq(hit->member, hit->provider)) {
+        print_part(hit->country);
+    }
     if (hit->member.len > 0 && !fc_span_eq(hit->member, hit->provider)) {
         fputs(", by", stdout);
         print_by(hit->member);
