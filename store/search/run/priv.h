@@ -104,6 +104,9 @@ FC_MUST_USE enum fc_err fc_run_titled(struct fc_run *run, const struct fc_query_
                                       struct fc_docs *docs);
 /* Takes those out that have a phrase's words but not the phrase. */
 FC_MUST_USE enum fc_err fc_run_phrases(struct fc_run *run);
+/* The documents that have a word which names no filter: "storage", but not "certified" or "EU". The
+ * caller destroys them. NULL: out of memory. */
+struct fc_docs *fc_run_subject_docs(const struct fc_run *run);
 /* The page: documents in order, with scores, and the cursor of the next. */
 FC_MUST_USE enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *count,
                                     struct fc_buf *next);

@@ -125,6 +125,37 @@ enum fc_err fc_run_named(struct fc_run *run, struct fc_span typed, uint16_t conc
     return err;
 }
 
+static bool names_filter(const struct fc_run *run, const struct fc_unit *unit)
+{
+    struct fc_span name =
+        unit->concept != FC_CONCEPT_NONE ? fc_concept(unit->concept).name : fc_span_str("");
+    bool names = false;
+    for (size_t i = 0; i < sizeof meanings / sizeof meanings[0]; i++) {
+        names = names || fc_span_eq(name, fc_span_str(meanings[i].concept));
+    }
+    for (uint32_t i = 0; i < run->property_count; i++) {
+        names = names || run->properties[i].group == unit->group;
+    }
+    return names;
+}
+
+struct fc_docs *fc_run_subject_docs(const struct fc_run *run)
+{
+    struct fc_docs *docs = fc_docs_create();
+    for (uint32_t i = 0; docs && i < run->unit_count; i++) {
+        const struct fc_unit *unit = &run->units[i];
+        if (names_filter(run, unit)) {
+            continue;
+        }
+        for (unsigned place = 0; place < FC_PLACE_NEAR; place++) {
+            if (unit->tiers[place]) {
+                fc_docs_or(docs, unit->tiers[place]);
+            }
+        }
+    }
+    return docs;
+}
+
 static bool is_filtered(const struct fc_query *query, enum fc_query_field field)
 {
     for (uint16_t i = 0; i < query->term_count; i++) {

@@ -371,11 +371,30 @@ static enum fc_err next_cursor(struct fc_run *run, const struct fc_ranked *last,
     return err == FC_OK ? write_cursor(run, &cursor, next) : err;
 }
 
+/* Appends the best of the documents that are in all three sets, and removes them all from `left`.
+ */
+static enum fc_err take_best(struct fc_run *run, const struct fc_docs *level,
+                             const struct fc_docs *among, struct fc_docs *left, uint32_t wanted,
+                             struct fc_ranked *list, uint32_t *count)
+{
+    const struct cursor first = {.score = UINT32_MAX, .doc = UINT32_MAX};
+    uint32_t more = 0;
+    if (*count == wanted)
+        return FC_OK;
+    if (!(run->found = fc_docs_and_of(level, among)))
+        return FC_E_NOMEM;
+    fc_docs_and(run->found, left);
+    enum fc_err err = page_best(run, &first, wanted - *count, list + *count, &more);
+    *count += more;
+    fc_docs_minus(left, run->found);
+    fc_docs_destroy(run->found);
+    return err;
+}
+
 /* What has some of the words, where nothing has them all any more: those with more come first. */
 static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked *list,
                            uint32_t *count)
 {
-    const struct cursor first = {.score = UINT32_MAX, .doc = UINT32_MAX};
     struct fc_docs *found = run->found, *some = fc_docs_create();
     *count = 0;
     if (!some)
@@ -385,17 +404,16 @@ static enum fc_err fill_up(struct fc_run *run, uint32_t wanted, struct fc_ranked
     if (err == FC_OK)
         err = fc_run_by_word_count(run, some, levels);
     run->widened = true;
-    for (uint32_t words = run->unit_count + 1; words-- > 0 && *count < wanted && err == FC_OK;) {
-        uint32_t more = 0;
-        run->found = words > 1 ? levels[words] : some; /* one word ranks beside related concepts */
-        if (words > 1)
-            fc_docs_and(run->found, some);
-        err = page_best(run, &first, wanted - *count, list + *count, &more);
-        *count += more;
-        if (words <= 1)
-            break;
-        fc_docs_minus(some, run->found);
+    struct fc_docs *subject = fc_run_subject_docs(run);
+    err = err == FC_OK && !subject ? FC_E_NOMEM : err;
+    for (uint32_t words = run->unit_count; words > 1 && err == FC_OK; words--) {
+        err = take_best(run, levels[words], subject, some, wanted, list, count);
+        if (err == FC_OK)
+            err = take_best(run, levels[words], some, some, wanted, list, count);
     }
+    if (err == FC_OK) /* one word ranks beside related concepts */
+        err = take_best(run, some, some, some, wanted, list, count);
+    fc_docs_destroy(subject);
     fc_word_levels_finish(levels);
     run->found = found;
     fc_docs_destroy(some);

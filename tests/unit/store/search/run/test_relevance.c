@@ -181,6 +181,13 @@ static void partial_hits_with_more_words_come_first(void **state)
     assert_int_equal(result->hit_count, 4);
     assert_true(fc_span_eq(result->hits[3].key, fc_span_str("x:1")));
     fc_query_result_destroy(result);
+    publish(world, "x:7", "en", "Certified", "\"description\":\"Available as CSV\"");
+    publish(world, "x:9", "en", "Nine", "\"description\":\"blorp\",\"format\":\"CSV\"");
+    result = search(world, "certified blorp CSV");
+    assert_true(fc_span_eq(result->hits[0].key, fc_span_str("x:9")));
+    assert_int_equal(result->total, 0);
+    assert_true(result->filter_count > 0);
+    fc_query_result_destroy(result);
 }
 
 static int set_up(void **state)
