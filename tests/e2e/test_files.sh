@@ -36,6 +36,13 @@ equal() { [ "$1" = "$2" ] || fail "$1 instead of $2"; }
 
 equal "$(fc solo get --urls https://town.example/trees | sort | xargs)" \
     "https://files.example/a%20sample.csv https://files.example/all"
+echo '{"name":"Ships","url":"https://town.example/ships","datePublished":"2020-01-02",
+  "@context":"https://schema.org/","@type":"Dataset","distribution":{"contentUrl":"a.csv"}}' \
+    >"$SCRATCH/ships.json"
+fc solo publish "$SCRATCH/ships.json" >/dev/null 2>&1
+refused 4 "left out: 1 of 1" fc solo get --urls https://town.example/ships
+equal "$(fc solo get --about https://town.example/ships | grep -c '^valid_from' || true)" 0
+fc solo delete https://town.example/ships >/dev/null
 refused 2 "cannot be combined" fc solo get --urls --json https://town.example/trees
 fc solo get --about https://town.example/trees >"$SCRATCH/out"
 has "Oaks. Elms."

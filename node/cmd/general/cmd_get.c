@@ -62,7 +62,7 @@ static struct fc_files files_of(struct found *found, const char *key, struct fc_
         .key = fc_span_str(key), .content = content, .read = read_part, .ctx = found};
 }
 
-static enum fc_err print_urls(struct fc_files *files)
+static enum fc_err print_urls(struct fc_files *files, struct fc_url_counts *counts)
 {
     struct fc_document document = {0};
     enum fc_err err = fc_document_describe(files->content, &document, NULL);
@@ -70,7 +70,7 @@ static enum fc_err print_urls(struct fc_files *files)
         return err;
     }
     files->about = &document.about;
-    err = fc_description_print_urls(files, stdout);
+    err = fc_description_print_urls(files, stdout, counts);
     files->about = NULL;
     fc_document_finish(&document);
     return err;
@@ -95,7 +95,8 @@ static enum fc_exit print_text(struct found *found, const struct input *input,
                                struct fc_span content)
 {
     struct fc_files files = files_of(found, input->key, content);
-    enum fc_err err = input->urls ? print_urls(&files) : print_about(found, &files);
+    struct fc_url_counts counts = {0};
+    enum fc_err err = input->urls ? print_urls(&files, &counts) : print_about(found, &files);
     if (err != FC_OK) {
         return fc_client_fail(found->cli, found->client, err, input->key);
     }
@@ -105,7 +106,15 @@ static enum fc_exit print_text(struct found *found, const struct input *input,
             "%s: the list of files is incomplete: %u of the dataset's parts are not on this node",
             input->key, files.missing);
     }
-    return files.missing > 0 && input->urls ? FC_EXIT_MISSING : FC_EXIT_OK;
+    if (counts.without_url > 0) {
+        fc_cli_warn(found->cli,
+                    "%s: files without a full http, https or ftp URL are left out: %u of %u",
+                    input->key, counts.without_url, counts.without_url + counts.printed);
+    } else if (input->urls && counts.printed == 0 && files.missing == 0) {
+        fc_cli_warn(found->cli, "%s: the entry lists no files", input->key);
+    }
+    bool none_usable = counts.without_url > 0 && counts.printed == 0;
+    return (files.missing > 0 && input->urls) || none_usable ? FC_EXIT_MISSING : FC_EXIT_OK;
 }
 
 static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, struct found *found,

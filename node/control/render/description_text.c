@@ -157,14 +157,22 @@ enum fc_err fc_description_print(struct fc_files *files, FILE *out)
     return err;
 }
 
+struct url_printer {
+    FILE *out;
+    struct fc_url_counts *counts;
+};
+
 /* Percent-encodes what xargs would split or unquote, and all but ASCII. */
 static void print_url(void *ctx, const struct fc_desc_distribution *file)
 {
-    FILE *out = ctx;
+    const struct url_printer *to = ctx;
+    FILE *out = to->out;
     bool download;
     const char *url = fc_files_url(file, &download);
+    to->counts->without_url += !url && !file->service;
     if (!url || file->service)
         return;
+    to->counts->printed++;
     for (const unsigned char *at = (const unsigned char *)url; *at; at++)
         if (*at > '~' || strchr(" \"'\\", *at))
             fprintf(out, "%%%02X", *at);
@@ -173,7 +181,9 @@ static void print_url(void *ctx, const struct fc_desc_distribution *file)
     fputc('\n', out);
 }
 
-enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out)
+enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out,
+                                      struct fc_url_counts *counts)
 {
-    return fc_files_list(files, print_url, out);
+    *counts = (struct fc_url_counts){0};
+    return fc_files_list(files, print_url, &(struct url_printer){out, counts});
 }

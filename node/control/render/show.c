@@ -282,7 +282,9 @@ enum fc_err fc_show_document(struct fc_files *files, FILE *out)
     }
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
         const char *value = value_of(&document, &fields[i]);
-        if (value && value != document.license) { /* all licences follow */
+        bool repeated = value && value == document.valid_from && !document.about.valid_from &&
+                        document.about.issued;                 /* it was taken from `issued` */
+        if (value && !repeated && value != document.license) { /* all licences follow */
             fprintf(out, "%-14s", fields[i].name);
             fc_terminal_put_unwrapped(out, fc_span_str(value));
             fputc('\n', out);
