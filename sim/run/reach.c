@@ -33,13 +33,24 @@ static bool knows_any_peer(const struct fc_run *run, const struct fc_ledger *pre
     return false;
 }
 
-/* A peer that knows no honest member, such as an eclipsed newcomer, refuses them all. */
+static bool is_known_elsewhere(const struct fc_run *run, uint32_t node)
+{
+    const struct fc_world *world = run->fleet.world;
+    for (uint32_t other = 0; other < fc_world_count(world); other++)
+        if (other != node && run->honest[other] && fc_world_is_up(world, other) &&
+            fc_reach_is_member(run, ledger_of(run, other), node))
+            return true;
+    return false;
+}
+
+/* A peer refuses a node until it learns of its membership. It never does if it knows no honest
+ * member, like an eclipsed newcomer, or if the records are left only on the node itself. */
 bool fc_reach_has_peer(const struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
     for (uint32_t peer = 0; peer < fc_world_count(run->fleet.world); peer++)
         if (knows_peer(run, present, node, peer) &&
             (fc_reach_is_member(run, ledger_of(run, peer), node) ||
-             knows_any_peer(run, present, peer)))
+             (knows_any_peer(run, present, peer) && is_known_elsewhere(run, node))))
             return true;
     return false;
 }
