@@ -1,0 +1,429 @@
+# Buildings, housing and planning: narrow subjects of open data portals. See ../../compile.c.
+
+balcony:
+  de: Balkon
+  en: balcony
+  es: balcón
+  fr: balcon
+  it: balcone
+  nl: balkon
+  pl: balkon
+
+basement:
+  de: Keller, Untergeschoss
+  en: basement, cellar
+  es: sótano
+  fr: étage en sous-sol
+  it: seminterrato, scantinato
+  nl: kelder
+  pl: piwnica
+
+attic:
+  de: Dachboden, Dachgeschoss
+  en: attic
+  es: buhardilla, desván
+  fr: grenier
+  it: sottotetto, mansarda
+  nl: zolder
+  pl: poddasze, strych
+
+courtyard:
+  de: Innenhof, Hinterhof
+  en: courtyard
+  es: patio interior
+  fr: cour intérieure
+  it: cortile
+  nl: binnenplaats
+  pl: podwórko, dziedziniec
+
+storeys:
+  de: Stockwerk, Geschosszahl
+  en: storeys, number of floors
+  es: número de plantas
+  fr: nombre d'étages
+  it: numero di piani
+  nl: bouwlagen
+  pl: kondygnacja
+
+building height:
+  de: Gebäudehöhe
+  en: building height
+  es: altura de edificios
+  fr: hauteur des bâtiments
+  it: altezza degli edifici
+  nl: gebouwhoogte, bouwhoogte
+  pl: wysokość budynków
+
+year of construction:
+  de: Baujahr, Baualter
+  en: year of construction, year built, building age
+  es: año de construcción
+  fr: année de construction
+  it: anno di costruzione, epoca di costruzione
+  nl: bouwjaar
+  pl: rok budowy
+
+living space:
+  de: Wohnfläche
+  en: living space, floor area
+  es: superficie útil
+  fr: surface habitable
+  it: superficie abitabile
+  nl: woonoppervlakte
+  pl: powierzchnia użytkowa
+
+bedroom:
+  de: Schlafzimmer
+  en: bedroom
+  es: dormitorio
+  fr: chambre à coucher
+  it: camera da letto
+  nl: slaapkamer
+  pl: sypialnia
+
+terraced house:
+  de: Reihenhaus
+  en: terraced house, row house
+  es: vivienda adosada
+  fr: maison mitoyenne
+  it: casa a schiera
+  nl: rijtjeshuis, rijwoning
+  pl: dom szeregowy
+  see: house
+
+apartment building:
+  de: Mehrfamilienhaus, Wohnblock
+  en: apartment building, block of flats
+  es: bloque de viviendas
+  fr: immeuble collectif
+  it: edificio plurifamiliare
+  nl: flatgebouw, meergezinswoning
+  pl: budynek wielorodzinny
+
+housing estate:
+  de: Wohnsiedlung, Großsiedlung
+  en: housing estate
+  es: polígono residencial
+  fr: ensemble résidentiel
+  it: complesso residenziale
+  nl: woonwijk
+  pl: osiedle mieszkaniowe
+
+housing cooperative:
+  de: Wohnungsgenossenschaft
+  en: housing cooperative
+  es: cooperativa de viviendas
+  fr: coopérative d'habitation
+  it: cooperativa edilizia
+  nl: wooncoöperatie
+  pl: spółdzielnia mieszkaniowa
+
+housing completions:
+  de: Baufertigstellungen
+  en: housing completions
+  es: viviendas terminadas
+  fr: logements achevés
+  it: abitazioni ultimate
+  nl: opgeleverde woningen
+  pl: mieszkania oddane do użytkowania
+
+home ownership:
+  de: Wohneigentum, Eigentümerquote
+  en: home ownership, owner-occupied
+  es: vivienda en propiedad
+  fr: propriétaires occupants
+  it: abitazione di proprietà
+  nl: eigenwoningbezit, koopwoning
+  pl: własność mieszkań
+
+overcrowding:
+  de: Überbelegung
+  en: overcrowding
+  es: hacinamiento
+  fr: surpeuplement
+  it: sovraffollamento
+  nl: overbewoning
+  pl: przeludnienie
+
+slum:
+  de: Elendsviertel
+  en: slum, shanty town
+  es: chabolismo
+  fr: bidonville
+  it: baraccopoli
+  nl: sloppenwijk
+  pl: slumsy
+
+gentrification:
+  de: Gentrifizierung
+  en: gentrification
+  es: gentrificación
+  fr: gentrification
+  it: gentrificazione
+  nl: gentrificatie
+  pl: gentryfikacja
+
+urban sprawl:
+  de: Zersiedelung
+  en: urban sprawl
+  es: dispersión urbana
+  fr: étalement urbain
+  it: dispersione urbana
+  nl: stedelijke wildgroei
+  pl: rozlewanie się miast
+
+densification:
+  de: Nachverdichtung
+  en: densification, infill development
+  es: densificación
+  fr: densification
+  it: densificazione
+  nl: inbreiding
+  pl: dogęszczanie zabudowy
+
+scaffolding:
+  de: Baugerüst
+  en: scaffolding
+  es: andamio
+  fr: échafaudage
+  it: ponteggio, impalcatura
+  nl: bouwsteiger
+  pl: rusztowanie
+
+tower crane:
+  de: Baukran
+  en: tower crane
+  es: grúa torre
+  fr: grue à tour
+  it: gru a torre
+  nl: bouwkraan, torenkraan
+  pl: żuraw wieżowy
+
+ground lease:
+  de: Erbbaurecht, Erbpacht
+  en: ground lease, leasehold
+  es: derecho de superficie
+  fr: bail emphytéotique
+  it: diritto di superficie
+  nl: erfpacht
+  pl: użytkowanie wieczyste
+
+building line:
+  de: Baulinie, Baugrenze
+  en: building line
+  es: alineación oficial
+  fr: marge de recul
+  it: allineamento edilizio
+  nl: rooilijn
+  pl: linia zabudowy
+
+green belt:
+  de: Grüngürtel
+  en: green belt
+  es: cinturón verde, anillo verde
+  fr: ceinture verte
+  it: cintura verde
+  nl: groene gordel
+  pl: zielony pierścień
+
+office building:
+  de: Bürogebäude, Bürofläche
+  en: office building, office space
+  es: edificio de oficinas
+  fr: immeuble de bureaux
+  it: edificio per uffici
+  nl: kantoorgebouw, kantoorruimte
+  pl: biurowiec
+
+barracks:
+  de: Kaserne
+  en: barracks
+  es: cuartel militar
+  fr: caserne militaire
+  it: caserma militare
+  nl: legerkazerne
+  pl: koszary
+
+military area:
+  de: Truppenübungsplatz, Militärgelände
+  en: military area, military training area
+  es: zona militar
+  fr: terrain militaire
+  it: zona militare
+  nl: militair terrein
+  pl: teren wojskowy
+
+bell tower:
+  de: Glockenturm, Kirchturm
+  en: bell tower, belfry
+  es: campanario
+  fr: clocher, beffroi
+  it: campanile
+  nl: klokkentoren, kerktoren
+  pl: dzwonnica
+
+ruins:
+  de: Ruine
+  en: ruins
+  es: ruinas
+  fr: ruines
+  it: rudere, ruderi
+  nl: ruïne
+  pl: ruiny
+
+bricks:
+  de: Ziegel, Backstein
+  en: bricks
+  es: ladrillo
+  fr: brique
+  it: mattoni, laterizi
+  nl: baksteen
+  pl: cegła
+  see: building material
+
+housing stock:
+  de: Wohnungsbestand
+  en: housing stock, dwelling stock
+  es: parque de viviendas
+  fr: parc de logements
+  it: patrimonio abitativo
+  nl: woningvoorraad
+  pl: zasoby mieszkaniowe
+  see: housing
+
+housing shortage:
+  de: Wohnungsnot, Wohnungsmangel
+  en: housing shortage
+  es: escasez de vivienda
+  fr: pénurie de logements
+  it: emergenza abitativa
+  nl: woningtekort, woningnood
+  pl: deficyt mieszkaniowy
+  see: housing
+
+number of rooms:
+  de: Zimmerzahl, Zahl der Räume
+  en: number of rooms
+  es: número de habitaciones
+  fr: nombre de pièces
+  it: numero di stanze
+  nl: aantal kamers
+  pl: liczba izb
+
+shared flat:
+  de: Wohngemeinschaft
+  en: shared flat, flatshare
+  es: piso compartido
+  fr: colocation
+  it: appartamento condiviso
+  nl: woningdelen
+  pl: mieszkanie współdzielone
+
+cohousing:
+  de: gemeinschaftliches Wohnen
+  en: cohousing
+  es: covivienda
+  fr: habitat participatif
+  it: cohousing
+  nl: cohousing, woongroep
+  pl: cohousing
+
+squatting:
+  de: Hausbesetzung
+  en: squatting, squatter
+  es: okupa, okupación
+  fr: squat
+  it: occupazione abusiva
+  nl: kraakpand
+  pl: squat
+
+mobile home:
+  de: Mobilheim
+  en: mobile home
+  es: casa móvil
+  fr: mobil-home
+  it: casa mobile
+  nl: stacaravan
+  pl: domek holenderski
+
+half-timbered house:
+  de: Fachwerkhaus
+  en: half-timbered house
+  es: casa de entramado
+  fr: maison à colombages
+  it: casa a graticcio
+  nl: vakwerkhuis
+  pl: dom szachulcowy, mur pruski
+
+green wall:
+  de: Fassadenbegrünung
+  en: green wall, green facade
+  es: jardín vertical
+  fr: mur végétalisé
+  it: parete verde
+  nl: gevelgroen, groene gevel
+  pl: zielona ściana
+
+double glazing:
+  de: Doppelverglasung, Isolierglas
+  en: double glazing
+  es: doble acristalamiento
+  fr: double vitrage
+  it: doppi vetri
+  nl: dubbel glas
+  pl: szyby zespolone
+  see: insulation
+
+change of use:
+  de: Nutzungsänderung
+  en: change of use
+  es: cambio de uso
+  fr: changement de destination
+  it: cambio di destinazione d'uso
+  nl: functiewijziging
+  pl: zmiana sposobu użytkowania
+
+floor area ratio:
+  de: Geschossflächenzahl
+  en: floor area ratio
+  es: coeficiente de edificabilidad
+  fr: coefficient d'occupation des sols
+  it: indice di edificabilità
+  nl: vloerterreinindex
+  pl: intensywność zabudowy
+
+occupancy permit:
+  de: Nutzungsbewilligung
+  en: occupancy permit
+  es: licencia de primera ocupación, cédula de habitabilidad
+  fr: permis d'habiter
+  it: agibilità
+  nl: gebruiksvergunning
+  pl: pozwolenie na użytkowanie
+
+building collapse:
+  de: Gebäudeeinsturz
+  en: building collapse
+  es: derrumbe
+  fr: effondrement d'immeuble
+  it: crollo di edifici
+  nl: instorting
+  pl: katastrofa budowlana
+
+Roman aqueduct:
+  de: Aquädukt
+  en: Roman aqueduct
+  es: acueducto romano
+  fr: aqueduc
+  it: acquedotto romano
+  nl: aquaduct
+  pl: akwedukt
+
+city gate:
+  de: Stadttor
+  en: city gate
+  es: puerta de la muralla
+  fr: porte fortifiée
+  it: porta urbica
+  nl: stadspoort
+  pl: brama miejska

@@ -1,0 +1,758 @@
+# Crops, farm work, fishing and food: narrow subjects of open data portals. See ../../compile.c.
+
+buckwheat:
+  de: Buchweizen
+  en: buckwheat
+  es: trigo sarraceno
+  fr: sarrasin
+  it: grano saraceno
+  nl: boekweit
+  pl: gryka
+
+sorghum:
+  de: Sorghum
+  en: sorghum
+  es: sorgo
+  fr: sorgho
+  it: sorgo da granella
+  nl: sorghum
+  pl: sorgo
+
+alfalfa:
+  de: Saat-Luzerne, Alfalfa
+  en: alfalfa
+  es: alfalfa
+  fr: luzerne
+  it: erba medica
+  nl: luzerne
+  pl: lucerna
+
+clover:
+  de: Klee
+  en: clover
+  es: trébol
+  fr: trèfle
+  it: trifoglio
+  nl: klaver
+  pl: koniczyna
+
+hay:
+  de: Heuernte
+  en: hay
+  es: heno
+  fr: foin
+  it: fieno
+  nl: hooi
+  pl: siano
+  see: animal feed
+
+fallow land:
+  de: Brachland, Ackerbrache
+  en: fallow land, fallow
+  es: barbecho
+  fr: jachère
+  it: maggese
+  nl: braakland
+  pl: ugór, ugory
+
+crop rotation:
+  de: Fruchtfolge
+  en: crop rotation
+  es: rotación de cultivos
+  fr: rotation des cultures, assolement
+  it: rotazione colturale
+  nl: vruchtwisseling
+  pl: płodozmian
+  see: crop
+
+cover crop:
+  de: Zwischenfrucht
+  en: cover crop, catch crop
+  es: cultivo de cobertura
+  fr: culture intermédiaire
+  it: coltura di copertura
+  nl: groenbemester, vanggewas
+  pl: międzyplon, poplon
+
+tillage:
+  de: Bodenbearbeitung
+  en: tillage, ploughing
+  es: laboreo
+  fr: travail du sol
+  it: aratura
+  nl: grondbewerking
+  pl: uprawa roli
+
+flower strip:
+  de: Blühstreifen, Blühfläche
+  en: flower strip
+  es: banda floral
+  fr: bande fleurie
+  it: fascia fiorita
+  nl: bloemenrand
+  pl: pas kwietny
+
+buffer strip:
+  de: Gewässerrandstreifen
+  en: buffer strip
+  es: franja de protección
+  fr: bande tampon, bande enherbée
+  it: fascia tampone
+  nl: bufferstrook
+  pl: pas buforowy
+
+less-favoured area:
+  de: benachteiligtes Gebiet
+  en: less-favoured area
+  es: zona desfavorecida
+  fr: zone agricole défavorisée
+  it: zona svantaggiata
+  nl: benadeeld gebied
+  pl: obszary ONW
+
+drove road:
+  de: Wanderschäferei
+  en: drove road, transhumance
+  es: trashumancia
+  fr: transhumance
+  it: tratturo, transumanza
+  nl: transhumance
+  pl: redyk
+
+alpine pasture:
+  de: Almweide, Almwirtschaft
+  en: alpine pasture
+  es: pasto de montaña
+  fr: alpage
+  it: alpeggio, malga
+  nl: alpenweide
+  pl: pastwisko górskie
+
+shepherd:
+  de: Schäferei
+  en: shepherd
+  es: pastor de ovejas
+  fr: berger de moutons
+  it: pecoraio
+  nl: schaapherder
+  pl: pasterz
+
+hatchery:
+  de: Brüterei
+  en: hatchery
+  es: sala de incubación
+  fr: couvoir, écloserie
+  it: incubatoio
+  nl: broederij
+  pl: wylęgarnia
+
+fur farm:
+  de: Pelztierfarm
+  en: fur farm
+  es: granja peletera
+  fr: élevage de fourrure
+  it: animali da pelliccia
+  nl: pelsdierhouderij
+  pl: zwierzęta futerkowe
+
+cod:
+  de: Kabeljau, Dorsch
+  en: cod
+  es: bacalao
+  fr: cabillaud, morue
+  it: merluzzo
+  nl: kabeljauw
+  pl: dorsz
+
+herring:
+  de: Hering
+  en: herring
+  es: arenque
+  fr: hareng
+  it: aringa
+  nl: haring
+  pl: śledź atlantycki
+  see: fish
+
+mackerel:
+  de: Makrele
+  en: mackerel
+  es: verdel
+  fr: maquereau
+  it: sgombro
+  nl: makreel
+  pl: makrela
+
+sardine:
+  de: Sardine
+  en: sardine
+  es: sardina
+  fr: sardine
+  it: sardina
+  nl: sardine
+  pl: sardynka
+
+anchovy:
+  de: Sardelle
+  en: anchovy
+  es: boquerón
+  fr: anchois
+  it: acciuga, acciughe
+  nl: ansjovis
+  pl: sardela
+
+hake:
+  de: Seehecht
+  en: hake
+  es: merluza
+  fr: merlu
+  it: nasello
+  nl: Europese heek
+  pl: morszczuk
+  see: fish
+
+trout:
+  de: Forelle
+  en: trout
+  es: trucha
+  fr: truite
+  it: trota
+  nl: forel
+  pl: pstrąg
+
+carp:
+  de: Karpfen
+  en: carp
+  es: carpa común
+  fr: carpe
+  it: carpa
+  nl: karper
+  pl: karp
+
+eel:
+  de: Aal
+  en: eel
+  es: anguila
+  fr: anguille
+  it: anguilla
+  nl: paling
+  pl: węgorz
+
+sturgeon:
+  de: Störfisch
+  en: sturgeon
+  es: esturión
+  fr: esturgeon
+  it: storione
+  nl: steur
+  pl: jesiotr
+
+oyster:
+  de: Auster
+  en: oyster
+  es: ostra
+  fr: huître, ostréiculture
+  it: ostrica, ostriche
+  nl: oester
+  pl: ostryga
+  see: aquaculture
+
+shrimp:
+  de: Garnele
+  en: shrimp, prawn
+  es: langostino
+  fr: crevette
+  it: gambero
+  nl: garnaal, garnalen
+  pl: krewetka
+
+lobster:
+  de: Hummer
+  en: lobster
+  es: bogavante
+  fr: homard
+  it: astice, aragosta
+  nl: zeekreeft
+  pl: homar
+
+crayfish:
+  de: Flusskrebs
+  en: crayfish
+  es: cangrejo de río
+  fr: écrevisse
+  it: gambero di fiume
+  nl: rivierkreeft
+  pl: rak szlachetny
+
+octopus:
+  de: Oktopus
+  en: octopus
+  es: pulpo
+  fr: poulpe
+  it: polpo
+  nl: octopus
+  pl: ośmiornica
+
+squid:
+  de: Tintenfisch
+  en: squid
+  es: calamar común, chipirón
+  fr: calmar, encornet
+  it: calamaro
+  nl: pijlinktvis
+  pl: kałamarnica
+
+bycatch:
+  de: Beifang
+  en: bycatch
+  es: captura accesoria
+  fr: prises accessoires
+  it: catture accessorie
+  nl: bijvangst
+  pl: przyłów
+
+fishing gear:
+  de: Fanggerät
+  en: fishing gear
+  es: artes de pesca
+  fr: engin de pêche
+  it: attrezzi da pesca
+  nl: vistuig
+  pl: narzędzia połowowe
+
+fishing port:
+  de: Fischereihafen
+  en: fishing port
+  es: puerto pesquero
+  fr: port de pêche
+  it: porto peschereccio
+  nl: vissershaven
+  pl: port rybacki
+
+fish stocking:
+  de: Fischbesatz
+  en: fish stocking
+  es: repoblación piscícola
+  fr: empoissonnement, alevinage
+  it: ripopolamento ittico
+  nl: visuitzetting
+  pl: zarybianie
+
+spawning ground:
+  de: Laichplatz, Laichgebiet
+  en: spawning ground
+  es: zona de desove, frezadero
+  fr: frayère
+  it: area di frega
+  nl: paaiplaats
+  pl: tarlisko
+
+onion:
+  de: Zwiebel
+  en: onion
+  es: cebolla
+  fr: oignon
+  it: cipolla
+  nl: uien
+  pl: cebula
+  see: vegetables
+
+cabbage:
+  de: Weißkohl, Kopfkohl
+  en: cabbage
+  es: repollo
+  fr: chou, choux
+  it: cavolo
+  nl: sluitkool, witte kool
+  pl: kapusta
+
+cauliflower:
+  de: Blumenkohl
+  en: cauliflower
+  es: coliflor
+  fr: chou-fleur
+  it: cavolfiore
+  nl: bloemkool
+  pl: kalafior
+
+broccoli:
+  de: Brokkoli
+  en: broccoli
+  es: brócoli
+  fr: brocoli
+  it: broccoli
+  nl: broccoli
+  pl: brokuł
+
+cucumber:
+  de: Gurke
+  en: cucumber
+  es: pepino
+  fr: concombre
+  it: cetriolo
+  nl: komkommer
+  pl: ogórek, ogórki
+  see: vegetables
+
+asparagus:
+  de: Spargel
+  en: asparagus
+  es: espárrago
+  fr: asperge
+  it: asparago, asparagi
+  nl: asperge
+  pl: szparagi
+
+spinach:
+  de: Spinat
+  en: spinach
+  es: espinaca
+  fr: épinard
+  it: spinaci
+  nl: spinazie
+  pl: szpinak
+
+leek:
+  de: Lauch, Porree
+  en: leek
+  es: puerro
+  fr: poireau
+  it: porro
+  nl: prei
+  pl: por uprawny
+
+pumpkin:
+  de: Kürbis
+  en: pumpkin
+  es: calabaza
+  fr: citrouille, potiron
+  it: zucca
+  nl: pompoen
+  pl: dynia
+
+courgette:
+  de: Zucchini
+  en: courgette, zucchini
+  es: calabacín
+  fr: courgette
+  it: zucchina
+  nl: courgette
+  pl: cukinia
+
+aubergine:
+  de: Aubergine
+  en: aubergine, eggplant
+  es: berenjena
+  fr: aubergine
+  it: melanzana
+  nl: aubergine
+  pl: bakłażan
+
+artichoke:
+  de: Artischocke
+  en: artichoke
+  es: alcachofa
+  fr: artichaut
+  it: carciofo
+  nl: artisjok
+  pl: karczoch
+
+plum:
+  de: Pflaume, Zwetschge
+  en: plum
+  es: ciruela
+  fr: prune
+  it: susina, prugna
+  nl: pruim
+  pl: śliwka
+
+apricot:
+  de: Aprikose, Marille
+  en: apricot
+  es: albaricoque
+  fr: abricot
+  it: albicocca
+  nl: abrikoos
+  pl: morela
+
+melon:
+  de: Melone
+  en: melon
+  es: melón
+  fr: melon
+  it: melone
+  nl: meloen
+  pl: melon
+
+watermelon:
+  de: Wassermelone
+  en: watermelon
+  es: sandía
+  fr: pastèque
+  it: anguria, cocomero
+  nl: watermeloen
+  pl: arbuz
+
+banana:
+  de: Banane
+  en: banana
+  es: banana
+  fr: banane
+  it: banana
+  nl: banaan, bananen
+  pl: banan
+
+avocado:
+  de: Avocado
+  en: avocado
+  es: aguacate
+  fr: avocatier
+  it: avocado
+  nl: avocado
+  pl: awokado
+
+currants:
+  de: Johannisbeere
+  en: currants
+  es: grosella
+  fr: groseille
+  it: ribes
+  nl: aalbes
+  pl: porzeczka
+
+cocoa:
+  de: Kakao
+  en: cocoa
+  es: cacao
+  fr: cacao
+  it: cacao
+  nl: cacao
+  pl: kakao
+
+pasta:
+  de: Nudeln, Teigwaren
+  en: pasta
+  es: pastas alimenticias
+  fr: pâtes alimentaires
+  it: pasta alimentare
+  nl: deegwaren
+  pl: makaron
+
+ice cream:
+  de: Speiseeis, Eisdiele
+  en: ice cream
+  es: heladería
+  fr: crème glacée
+  it: gelateria
+  nl: roomijs, ijssalon
+  pl: lodziarnia
+
+marmalade:
+  de: Marmelade, Konfitüre
+  en: marmalade, fruit jam
+  es: mermelada
+  fr: confiture
+  it: marmellata, confettura
+  nl: confituur
+  pl: dżem, konfitura
+
+vinegar:
+  de: Essig
+  en: vinegar
+  es: vinagre
+  fr: vinaigre
+  it: aceto
+  nl: azijn
+  pl: ocet
+
+cider:
+  de: Apfelwein
+  en: cider
+  es: sidra
+  fr: cidre
+  it: sidro
+  nl: cider
+  pl: cydr
+
+distillery:
+  de: Brennerei
+  en: distillery
+  es: destilería
+  fr: distillerie
+  it: distilleria
+  nl: distilleerderij
+  pl: gorzelnia, destylarnia
+
+frozen food:
+  de: Tiefkühlkost
+  en: frozen food
+  es: alimentos congelados
+  fr: surgelés
+  it: surgelati
+  nl: diepvriesproducten
+  pl: mrożonki
+
+fast food:
+  de: Schnellrestaurant, Imbiss
+  en: fast food
+  es: comida rápida
+  fr: restauration rapide
+  it: fast food
+  nl: snackbar, fastfood
+  pl: fast food
+
+food truck:
+  de: Imbisswagen, Foodtruck
+  en: food truck
+  es: gastroneta
+  fr: camion-restaurant
+  it: food truck
+  nl: foodtruck
+  pl: food truck
+
+durum wheat:
+  de: Hartweizen
+  en: durum wheat
+  es: trigo duro
+  fr: blé dur
+  it: grano duro, frumento duro
+  nl: durumtarwe
+  pl: pszenica twarda
+
+triticale:
+  de: Triticale
+  en: triticale
+  es: triticale
+  fr: triticale
+  it: triticale
+  nl: triticale
+  pl: pszenżyto
+  see: cereals
+
+spelt:
+  de: Dinkel
+  en: spelt
+  es: espelta
+  fr: épeautre
+  it: farro
+  nl: speltgraan
+  pl: orkisz
+
+lupin:
+  de: Lupine
+  en: lupin
+  es: altramuz
+  fr: lupin
+  it: lupino
+  nl: lupine
+  pl: łubin
+
+saffron:
+  de: Safran
+  en: saffron
+  es: azafrán
+  fr: safran
+  it: zafferano
+  nl: saffraan
+  pl: szafran
+  see: spices and herbs
+
+sugar cane:
+  de: Zuckerrohr
+  en: sugar cane
+  es: caña de azúcar
+  fr: canne à sucre
+  it: canna da zucchero
+  nl: suikerriet
+  pl: trzcina cukrowa
+  see: sugar
+
+common land:
+  de: Allmende
+  en: common land
+  es: monte comunal
+  fr: biens communaux
+  it: usi civici
+  nl: gemene gronden
+  pl: wspólnota gruntowa
+
+young farmer:
+  de: Junglandwirt
+  en: young farmer
+  es: joven agricultor
+  fr: jeune agriculteur
+  it: giovane agricoltore
+  nl: jonge landbouwer
+  pl: młody rolnik
+
+plaice:
+  de: Goldbutt
+  en: plaice
+  es: solla
+  fr: plie commune
+  it: platessa
+  nl: pladijs
+  pl: gładzica
+
+sprat:
+  de: Sprotte
+  en: sprat
+  es: espadín
+  fr: sprat
+  it: spratto
+  nl: sprot
+  pl: szprot
+
+sea bass:
+  de: Wolfsbarsch
+  en: sea bass
+  es: lubina
+  fr: bar européen
+  it: spigola, branzino
+  nl: zeebaars
+  pl: labraks
+
+swordfish:
+  de: Schwertfisch
+  en: swordfish
+  es: pez espada
+  fr: espadon
+  it: pesce spada
+  nl: zwaardvis
+  pl: miecznik
+
+pike:
+  de: Hecht
+  en: pike
+  es: lucio europeo
+  fr: brochet
+  it: luccio
+  nl: snoek
+  pl: szczupak
+
+clam:
+  de: Venusmuschel
+  en: clam
+  es: almeja
+  fr: palourde
+  it: vongola
+  nl: venusschelp
+  pl: małże jadalne
+
+scallop:
+  de: Jakobsmuschel
+  en: scallop
+  es: vieira
+  fr: coquille Saint-Jacques
+  it: capasanta
+  nl: sint-jakobsschelp
+  pl: przegrzebek
+
+overfishing:
+  de: Überfischung
+  en: overfishing
+  es: sobrepesca
+  fr: surpêche
+  it: sovrapesca
+  nl: overbevissing
+  pl: przełowienie

@@ -1,0 +1,656 @@
+# Landforms, rocks, soils, surveying and instruments: narrow subjects of open data portals. See ../../compile.c.
+
+gravel:
+  de: Kies
+  en: gravel
+  es: gravera
+  fr: gravier, gravière
+  it: ghiaia
+  nl: grind
+  pl: żwir
+
+clay soil:
+  de: Tonboden, Lehm
+  en: clay soil, clay
+  es: arcilla
+  fr: argile
+  it: argilla
+  nl: klei
+  pl: glina
+
+limestone:
+  de: Kalkstein
+  en: limestone
+  es: caliza
+  fr: calcaire
+  it: roccia calcarea
+  nl: kalksteen
+  pl: wapień
+
+sandstone:
+  de: Sandstein
+  en: sandstone
+  es: arenisca
+  fr: roche gréseuse
+  it: arenaria
+  nl: zandsteen
+  pl: piaskowiec
+
+granite:
+  de: Granit
+  en: granite
+  es: granito
+  fr: granit
+  it: roccia granitica
+  nl: graniet
+  pl: granit
+
+marble:
+  de: Marmor
+  en: marble
+  es: mármol
+  fr: marbre
+  it: marmo
+  nl: marmer
+  pl: marmur
+
+gypsum:
+  de: Gips
+  en: gypsum
+  es: yeso
+  fr: gypse
+  it: pietra da gesso
+  nl: gips
+  pl: gips
+
+loess:
+  de: Lössboden
+  en: loess
+  es: loess
+  fr: loess
+  it: loess
+  nl: lössgrond
+  pl: gleby lessowe
+
+peat:
+  de: Torf
+  en: peat
+  es: turba
+  fr: tourbe
+  it: torba
+  nl: veengrond
+  pl: torf
+  see: wetland
+
+sediment:
+  de: Sediment
+  en: sediment
+  es: sedimento
+  fr: sédiment
+  it: depositi sedimentari
+  nl: sediment
+  pl: osady denne
+
+bedrock:
+  de: Festgestein, Grundgebirge
+  en: bedrock
+  es: roca madre
+  fr: substratum rocheux
+  it: substrato roccioso
+  nl: vast gesteente
+  pl: podłoże skalne
+
+lithology:
+  de: Lithologie
+  en: lithology
+  es: litología
+  fr: lithologie
+  it: litologia
+  nl: lithologie
+  pl: litologia
+
+hydrogeology:
+  de: Hydrogeologie
+  en: hydrogeology
+  es: hidrogeología
+  fr: hydrogéologie
+  it: idrogeologia
+  nl: hydrogeologie
+  pl: hydrogeologia
+
+geomorphology:
+  de: Geomorphologie
+  en: geomorphology, landform
+  es: geomorfología
+  fr: géomorphologie
+  it: geomorfologia
+  nl: geomorfologie
+  pl: geomorfologia
+
+geological fault:
+  de: tektonische Störung
+  en: geological fault, fault line
+  es: falla geológica
+  fr: faille géologique
+  it: faglia, faglie
+  nl: breuklijn
+  pl: uskok
+
+geosite:
+  de: Geotop
+  en: geosite, geotope
+  es: lugar de interés geológico
+  fr: géosite
+  it: geosito
+  nl: aardkundig monument
+  pl: geostanowisko
+
+geopark:
+  de: Geopark
+  en: geopark
+  es: geoparque
+  fr: géoparc
+  it: geoparco
+  nl: geopark
+  pl: geopark
+
+karst:
+  de: Karst
+  en: karst
+  es: karst, kárstico
+  fr: karst, karstique
+  it: carsismo, carsico
+  nl: karst
+  pl: zjawiska krasowe
+
+sinkhole:
+  de: Erdfall, Doline
+  en: sinkhole
+  es: socavón
+  fr: doline
+  it: voragine
+  nl: zinkgat
+  pl: zapadlisko
+  see: ground motion
+
+palaeontology:
+  de: Paläontologie
+  en: palaeontology, paleontology
+  es: paleontología
+  fr: paléontologie
+  it: paleontologia
+  nl: paleontologie
+  pl: paleontologia, skamieniałości
+
+mineral deposit:
+  de: Lagerstätte
+  en: mineral deposit, ore deposit
+  es: yacimiento mineral
+  fr: gisement minéral
+  it: giacimento minerario
+  nl: delfstoffen
+  pl: złoża kopalin
+
+opencast mine:
+  de: Tagebau
+  en: opencast mine, open-pit mine
+  es: mina a cielo abierto
+  fr: mine à ciel ouvert
+  it: miniera a cielo aperto
+  nl: dagbouw
+  pl: kopalnia odkrywkowa
+
+spoil heap:
+  de: Abraumhalde, Bergehalde
+  en: spoil heap, slag heap
+  es: escombrera
+  fr: terril
+  it: discarica mineraria
+  nl: mijnsteenberg
+  pl: hałda
+
+copper:
+  de: Kupfer
+  en: copper
+  es: mineral de cobre
+  fr: cuivre
+  it: minerale di rame
+  nl: kopererts
+  pl: ruda miedzi
+  see: metal
+
+iron ore:
+  de: Eisenerz
+  en: iron ore
+  es: mineral de hierro
+  fr: minerai de fer
+  it: minerale di ferro
+  nl: ijzererts
+  pl: ruda żelaza
+
+uranium:
+  de: Uran
+  en: uranium
+  es: uranio
+  fr: uranium
+  it: uranio
+  nl: uranium
+  pl: uran
+
+slope gradient:
+  de: Hangneigung, Geländeneigung
+  en: slope gradient, terrain slope
+  es: pendiente del terreno
+  fr: pente du terrain
+  it: pendenza, acclività
+  nl: hellingsgraad
+  pl: nachylenie terenu
+
+valley:
+  de: Täler, Flusstal
+  en: valley
+  es: valle fluvial
+  fr: vallée
+  it: vallata, fondovalle
+  nl: vallei
+  pl: dolina
+
+cliff:
+  de: Klippe, Steilküste
+  en: cliff
+  es: acantilado
+  fr: falaise
+  it: falesia, scogliera
+  nl: klif
+  pl: klif
+
+canyon:
+  de: Schlucht
+  en: canyon, ravine
+  es: barranco, desfiladero
+  fr: ravin, canyon
+  it: canyon, burrone
+  nl: ravijn
+  pl: wąwóz
+
+peninsula:
+  de: Halbinsel
+  en: peninsula
+  es: península
+  fr: péninsule, presqu'île
+  it: penisola
+  nl: schiereiland
+  pl: półwysep
+
+heathland:
+  de: Heidefläche, Heideland
+  en: heathland
+  es: brezal
+  fr: lande à bruyère
+  it: brughiera
+  nl: heide
+  pl: wrzosowisko
+
+scrubland:
+  de: Gebüsch
+  en: scrubland, shrubland
+  es: matorral
+  fr: garrigue, broussailles
+  it: macchia mediterranea, arbusteti
+  nl: struweel
+  pl: zarośla
+
+polder:
+  de: Polder
+  en: polder
+  es: pólder
+  fr: polder
+  it: polder
+  nl: polder
+  pl: polder
+
+humus:
+  de: Humus
+  en: humus, soil organic matter
+  es: humus
+  fr: humus
+  it: humus
+  nl: humus
+  pl: próchnica gleby
+  see: soil analysis
+
+soil compaction:
+  de: Bodenverdichtung
+  en: soil compaction
+  es: compactación del suelo
+  fr: tassement du sol
+  it: compattazione del suolo
+  nl: bodemverdichting
+  pl: zagęszczenie gleby
+
+map sheet:
+  de: Blattschnitt, Kartenblatt
+  en: map sheet, sheet index
+  es: hoja cartográfica
+  fr: tableau d'assemblage
+  it: quadro d'unione
+  nl: bladindeling, kaartblad
+  pl: arkusz mapy, skorowidz map
+
+hillshade:
+  de: Schummerung
+  en: hillshade, shaded relief
+  es: sombreado del relieve
+  fr: ombrage du relief
+  it: ombreggiatura del rilievo
+  nl: reliëfschaduw
+  pl: cieniowanie rzeźby
+
+survey marker:
+  de: Festpunkt, Höhenfestpunkt
+  en: survey marker, geodetic control point
+  es: vértice geodésico
+  fr: repère de nivellement, point géodésique
+  it: caposaldo, vertice trigonometrico
+  nl: peilmerk
+  pl: osnowa geodezyjna, reper
+  see: surveying
+
+boundary stone:
+  de: Grenzstein
+  en: boundary stone
+  es: mojón
+  fr: borne frontière
+  it: cippo di confine
+  nl: grenspaal, grenssteen
+  pl: kamień graniczny
+
+geoid:
+  de: Geoid
+  en: geoid
+  es: geoide
+  fr: géoïde
+  it: geoide
+  nl: geoïde
+  pl: geoida
+
+gravimetry:
+  de: Gravimetrie, Schwerefeld
+  en: gravimetry
+  es: gravimetría
+  fr: gravimétrie
+  it: gravimetria
+  nl: gravimetrie
+  pl: grawimetria
+
+geomagnetism:
+  de: Erdmagnetfeld, Geomagnetik
+  en: geomagnetism
+  es: geomagnetismo
+  fr: géomagnétisme
+  it: geomagnetismo
+  nl: aardmagnetisme
+  pl: geomagnetyzm
+
+geophysics:
+  de: Geophysik
+  en: geophysics
+  es: geofísica
+  fr: géophysique
+  it: geofisica
+  nl: geofysica
+  pl: geofizyka
+
+geochemistry:
+  de: Geochemie
+  en: geochemistry
+  es: geoquímica
+  fr: géochimie
+  it: geochimica
+  nl: geochemie
+  pl: geochemia
+
+photogrammetry:
+  de: Photogrammetrie
+  en: photogrammetry
+  es: fotogrametría
+  fr: photogrammétrie
+  it: fotogrammetria
+  nl: fotogrammetrie
+  pl: fotogrametria
+
+floor plan:
+  de: Grundriss
+  en: floor plan
+  es: plano de planta
+  fr: plan d'étage
+  it: planimetria dei locali
+  nl: plattegrond gebouw
+  pl: rzut kondygnacji
+
+biogeographical region:
+  de: biogeografische Region
+  en: biogeographical region
+  es: región biogeográfica
+  fr: région biogéographique
+  it: regione biogeografica
+  nl: biogeografische regio
+  pl: region biogeograficzny
+
+camera trap:
+  de: Fotofalle, Wildkamera
+  en: camera trap
+  es: fototrampeo
+  fr: piège photographique
+  it: fototrappola
+  nl: cameraval, wildcamera
+  pl: fotopułapka
+
+piezometer:
+  de: Grundwassermessstelle
+  en: piezometer
+  es: piezómetro
+  fr: piézomètre
+  it: piezometro
+  nl: peilbuis
+  pl: piezometr
+
+tide gauge:
+  de: Küstenpegel
+  en: tide gauge
+  es: mareógrafo
+  fr: marégraphe
+  it: mareografo
+  nl: getijmeter
+  pl: mareograf
+
+seismometer:
+  de: Seismometer, Seismograph
+  en: seismometer, seismograph
+  es: sismógrafo
+  fr: sismomètre
+  it: sismografo
+  nl: seismometer
+  pl: sejsmograf
+
+anemometer:
+  de: Windmesser
+  en: anemometer
+  es: anemómetro
+  fr: anémomètre
+  it: anemometro
+  nl: windmeter
+  pl: wiatromierz
+  see: wind
+
+radiosonde:
+  de: Radiosonde, Wetterballon
+  en: radiosonde, weather balloon
+  es: radiosondeo
+  fr: radiosondage
+  it: radiosondaggio
+  nl: weerballon
+  pl: radiosonda
+
+basalt:
+  de: Basalt
+  en: basalt
+  es: basalto
+  fr: basalte
+  it: basalto
+  nl: basalt
+  pl: bazalt
+
+slate:
+  de: Dachschiefer
+  en: slate
+  es: roca de pizarra
+  fr: ardoise
+  it: ardesia
+  nl: leisteen
+  pl: łupek
+
+chalk:
+  de: Kreidefels
+  en: chalk
+  es: roca de creta
+  fr: craie
+  it: calcare cretaceo
+  nl: krijtgesteente
+  pl: kreda pisząca
+
+rock salt:
+  de: Steinsalz, Salzbergwerk
+  en: rock salt, salt mine
+  es: sal gema, mina de sal
+  fr: sel gemme, mine de sel
+  it: salgemma
+  nl: steenzout, zoutwinning
+  pl: sól kamienna, kopalnia soli
+
+salt pan:
+  de: Salzgarten
+  en: salt pan, saltworks
+  es: salinas marinas
+  fr: marais salant
+  it: salina marittima
+  nl: zoutpan
+  pl: warzelnia soli
+
+sand extraction:
+  de: Sandabbau, Sandgrube
+  en: sand extraction
+  es: extracción de arena
+  fr: sablière
+  it: cava di sabbia
+  nl: zandwinning
+  pl: piaskownia
+
+zinc:
+  de: Zink
+  en: zinc
+  es: zinc
+  fr: zinc
+  it: zinco
+  nl: zink
+  pl: cynk
+  see: metal
+
+nickel:
+  de: Nickel
+  en: nickel
+  es: níquel
+  fr: nickel
+  it: nichel
+  nl: nikkel
+  pl: nikiel
+
+cobalt:
+  de: Kobalt
+  en: cobalt
+  es: cobalto
+  fr: cobalt
+  it: cobalto
+  nl: kobalt
+  pl: kobalt
+
+moraine:
+  de: Moräne
+  en: moraine
+  es: morrena
+  fr: moraine
+  it: morena
+  nl: morene, stuwwal
+  pl: morena
+
+erratic boulder:
+  de: Findling
+  en: erratic boulder
+  es: bloque errático
+  fr: bloc erratique
+  it: masso erratico
+  nl: zwerfsteen
+  pl: głaz narzutowy
+
+rock outcrop:
+  de: geologischer Aufschluss
+  en: rock outcrop
+  es: afloramiento rocoso
+  fr: affleurement
+  it: affioramento
+  nl: gesteenteontsluiting
+  pl: odsłonięcie geologiczne
+
+stratigraphy:
+  de: Stratigraphie
+  en: stratigraphy
+  es: estratigrafía
+  fr: stratigraphie
+  it: stratigrafia
+  nl: stratigrafie
+  pl: stratygrafia
+
+tectonics:
+  de: Tektonik
+  en: tectonics
+  es: tectónica
+  fr: tectonique
+  it: tettonica
+  nl: tektoniek
+  pl: tektonika
+
+alluvium:
+  de: Schwemmland
+  en: alluvium, alluvial deposits
+  es: depósitos aluviales
+  fr: alluvions
+  it: depositi alluvionali
+  nl: alluvium
+  pl: aluwia
+
+debris flow:
+  de: Murgang
+  en: debris flow
+  es: flujo de detritos
+  fr: lave torrentielle
+  it: colata detritica
+  nl: puinstroom
+  pl: spływ gruzowy
+
+geotechnics:
+  de: Geotechnik, Baugrund
+  en: geotechnics, geotechnical
+  es: geotecnia, geotécnico
+  fr: géotechnique
+  it: geotecnica
+  nl: geotechniek
+  pl: geotechnika
+
+meteorite:
+  de: Meteorit
+  en: meteorite
+  es: meteorito
+  fr: météorite
+  it: caduta di meteoriti
+  nl: meteoriet
+  pl: meteoryt

@@ -1,0 +1,1327 @@
+# Plants and animals: narrow subjects of open data portals. See ../../compile.c.
+
+oak:
+  de: Eiche
+  en: oak
+  es: roble
+  fr: chêne
+  it: quercia, querce
+  nl: eik, eiken
+  pl: dąb szypułkowy, dęby
+
+beech:
+  de: Rotbuche, Buchenwald
+  en: beech
+  es: hayedo
+  fr: hêtraie, hêtre commun
+  it: faggio, faggeta
+  nl: beuk, beukenbos
+  pl: buczyna, buk zwyczajny
+
+pine tree:
+  de: Kiefernwald, Waldkiefer
+  en: pine tree, pine forest
+  es: pino silvestre, pinar
+  fr: pinède, pin sylvestre
+  it: pino, pineta
+  nl: dennenbos, grove den
+  pl: sosna
+
+spruce:
+  de: Fichte
+  en: spruce
+  es: pícea
+  fr: épicéa commun, pessière
+  it: abete rosso
+  nl: fijnspar
+  pl: świerk
+
+fir tree:
+  de: Tanne, Weißtanne
+  en: fir tree, silver fir
+  es: abeto
+  fr: sapin
+  it: abete bianco
+  nl: zilverspar
+  pl: jodła
+
+birch:
+  de: Birke
+  en: birch
+  es: abedul
+  fr: bouleau
+  it: betulla
+  nl: berk
+  pl: brzoza
+
+maple:
+  de: Ahorn
+  en: maple
+  es: arce
+  fr: érable
+  it: acero campestre
+  nl: esdoorn
+  pl: klon zwyczajny
+
+linden:
+  de: Lindenbaum, Winterlinde
+  en: linden, lime tree
+  es: tilo
+  fr: tilleul
+  it: tiglio, tigli
+  nl: lindeboom
+  pl: lipa drobnolistna
+
+poplar:
+  de: Pappel
+  en: poplar
+  es: chopo, álamo
+  fr: peuplier
+  it: pioppo, pioppeto
+  nl: populier
+  pl: topola
+
+willow:
+  de: Weidenbaum, Kopfweide
+  en: willow
+  es: sauce llorón, sauceda
+  fr: saule
+  it: salice
+  nl: wilg, knotwilg
+  pl: wierzba
+
+elm:
+  de: Ulmenbaum, Bergulme
+  en: elm
+  es: olmo
+  fr: orme
+  it: olmo
+  nl: iep
+  pl: wiąz pospolity
+
+ash tree:
+  de: Esche
+  en: ash tree
+  es: fresno
+  fr: frêne
+  it: frassino
+  nl: essenboom
+  pl: jesion
+
+alder:
+  de: Erle, Schwarzerle
+  en: alder
+  es: aliso
+  fr: aulne
+  it: ontano
+  nl: zwarte els
+  pl: olsza, olcha
+
+larch:
+  de: Lärche
+  en: larch
+  es: alerce
+  fr: mélèze
+  it: larice
+  nl: lariks
+  pl: modrzew
+
+plane tree:
+  de: Platane
+  en: plane tree
+  es: plátano de sombra
+  fr: platane
+  it: platano
+  nl: plataan
+  pl: platan
+
+palm tree:
+  de: Palme
+  en: palm tree
+  es: palmera
+  fr: palmier
+  it: palmizio, palmeto
+  nl: palmboom
+  pl: palma
+
+cork oak:
+  de: Korkeiche
+  en: cork oak
+  es: alcornoque
+  fr: chêne-liège
+  it: sughera
+  nl: kurkeik
+  pl: dąb korkowy
+
+eucalyptus:
+  de: Eukalyptus
+  en: eucalyptus
+  es: eucalipto
+  fr: eucalyptus
+  it: eucalipto
+  nl: eucalyptus
+  pl: eukaliptus
+
+conifer:
+  de: Nadelbaum, Nadelwald
+  en: conifer, coniferous forest
+  es: conífera
+  fr: conifère, résineux
+  it: conifere
+  nl: naaldboom, naaldbos
+  pl: las iglasty, drzewa iglaste
+
+broadleaved forest:
+  de: Laubbaum, Laubwald
+  en: broadleaved forest, deciduous tree
+  es: frondosas
+  fr: feuillus
+  it: latifoglie
+  nl: loofboom, loofbos
+  pl: las liściasty, drzewa liściaste
+
+fruit tree:
+  de: Obstbaum, Obstbäume
+  en: fruit tree
+  es: árbol frutal, frutales
+  fr: arbre fruitier
+  it: albero da frutto
+  nl: fruitboom
+  pl: drzewa owocowe
+  see: fruit
+
+tree canopy:
+  de: Baumkrone
+  en: tree canopy, canopy cover
+  es: cobertura arbórea
+  fr: canopée
+  it: copertura arborea
+  nl: boomkroon
+  pl: korony drzew
+
+tree planting:
+  de: Baumpflanzung
+  en: tree planting
+  es: plantación de árboles
+  fr: plantation d'arbres
+  it: piantumazione
+  nl: boomaanplant
+  pl: nasadzenia drzew
+  see: tree
+
+tree nursery:
+  de: Baumschule
+  en: tree nursery
+  es: vivero forestal
+  fr: pépinière forestière
+  it: vivaio forestale
+  nl: boomkwekerij
+  pl: szkółka leśna
+
+pruning:
+  de: Baumschnitt, Gehölzschnitt
+  en: pruning
+  es: poda de árboles
+  fr: élagage
+  it: potatura
+  nl: snoeien
+  pl: przycinanie drzew
+  see: tree
+
+afforestation:
+  de: Aufforstung
+  en: afforestation, reforestation
+  es: reforestación, repoblación forestal
+  fr: reboisement
+  it: rimboschimento
+  nl: bebossing, herbebossing
+  pl: zalesianie
+
+deadwood:
+  de: Totholz
+  en: deadwood
+  es: madera muerta
+  fr: bois mort
+  it: legno morto
+  nl: dood hout
+  pl: martwe drewno
+
+old-growth forest:
+  de: Urwald
+  en: old-growth forest, primeval forest
+  es: bosque primario
+  fr: forêt primaire
+  it: foresta vetusta
+  nl: oerbos
+  pl: las pierwotny, starodrzew
+
+riparian forest:
+  de: Auwald, Auenwald
+  en: riparian forest
+  es: bosque de ribera
+  fr: ripisylve
+  it: bosco ripariale
+  nl: ooibos
+  pl: las łęgowy
+
+lawn:
+  de: Rasenfläche
+  en: lawn
+  es: césped
+  fr: pelouse, gazon
+  it: tappeto erboso
+  nl: gazon, grasveld
+  pl: trawnik
+  see: green space
+
+mowing:
+  de: Mahd
+  en: mowing
+  es: siega
+  fr: fauchage
+  it: sfalcio
+  nl: maaien, maaibeheer
+  pl: koszenie
+
+moss:
+  de: Moose
+  en: moss, mosses
+  es: musgo
+  fr: bryophytes
+  it: briofite
+  nl: mossen
+  pl: mchy, mszaki
+
+lichen:
+  de: Flechten
+  en: lichen
+  es: liquen, líquenes
+  fr: lichen
+  it: licheni
+  nl: korstmos
+  pl: porosty
+
+fern:
+  de: Farn
+  en: fern
+  es: helecho
+  fr: fougère
+  it: felce
+  nl: varenplant
+  pl: paproć, paprocie
+
+orchid:
+  de: Orchidee
+  en: orchid
+  es: orquídea
+  fr: orchidée
+  it: orchidea
+  nl: orchidee
+  pl: storczyk
+
+reed bed:
+  de: Schilf, Röhricht
+  en: reed bed, reeds
+  es: carrizal
+  fr: roselière
+  it: canneto
+  nl: rietland
+  pl: trzcinowisko, szuwary
+
+seagrass:
+  de: Seegras
+  en: seagrass
+  es: pradera marina, posidonia
+  fr: herbier marin, posidonie
+  it: posidonia
+  nl: zeegras
+  pl: trawa morska
+
+giant hogweed:
+  de: Riesenbärenklau, Herkulesstaude
+  en: giant hogweed
+  es: perejil gigante
+  fr: berce du Caucase
+  it: panace di Mantegazza
+  nl: reuzenberenklauw
+  pl: barszcz Sosnowskiego
+
+knotweed:
+  de: Staudenknöterich
+  en: knotweed
+  es: hierba nudosa
+  fr: renouée du Japon
+  it: poligono del Giappone
+  nl: duizendknoop
+  pl: rdestowiec
+
+tulip:
+  de: Tulpe
+  en: tulip
+  es: tulipán
+  fr: tulipe
+  it: tulipano
+  nl: tulp
+  pl: tulipan
+
+lavender:
+  de: Lavendel
+  en: lavender
+  es: lavanda
+  fr: lavande
+  it: lavandeto
+  nl: lavendel
+  pl: lawenda
+
+medicinal plant:
+  de: Heilpflanze, Arzneipflanze
+  en: medicinal plant
+  es: planta medicinal
+  fr: plante médicinale
+  it: piante officinali
+  nl: geneeskrachtige plant
+  pl: rośliny lecznicze
+
+herbarium:
+  de: Herbarium
+  en: herbarium
+  es: herbario
+  fr: herbier botanique
+  it: erbario
+  nl: herbarium
+  pl: zielnik
+
+mammal:
+  de: Säugetier
+  en: mammal
+  es: mamífero
+  fr: mammifère
+  it: mammifero
+  nl: zoogdier
+  pl: ssak, ssaki
+
+bats:
+  de: Fledermaus, Fledermäuse
+  en: bats
+  es: murciélago, quirópteros
+  fr: chauve-souris, chiroptères
+  it: pipistrello, chirotteri
+  nl: vleermuis, vleermuizen
+  pl: nietoperz
+
+beaver:
+  de: Biber
+  en: beaver
+  es: castor
+  fr: castor
+  it: castoro
+  nl: bever
+  pl: bóbr, bobry
+
+otter:
+  de: Fischotter
+  en: otter
+  es: nutria europea
+  fr: loutre
+  it: lontra
+  nl: otter
+  pl: wydra
+
+fox:
+  de: Fuchs, Füchse
+  en: fox
+  es: zorro
+  fr: renard
+  it: volpe
+  nl: vossen
+  pl: lis rudy, lisy
+
+badger:
+  de: Dachsbau
+  en: badger
+  es: tejón
+  fr: blaireau
+  it: tasso europeo
+  nl: dassenburcht
+  pl: borsuk
+
+deer:
+  de: Hirsch, Rotwild
+  en: deer
+  es: ciervo
+  fr: cerf élaphe, cervidés
+  it: cervo
+  nl: hert, edelhert
+  pl: jeleń
+
+roe deer:
+  de: Reh, Rehwild
+  en: roe deer
+  es: corzo
+  fr: chevreuil
+  it: capriolo
+  nl: reeën
+  pl: sarna
+  see: wildlife
+
+moose:
+  de: Elch
+  en: moose
+  es: alce
+  fr: élan d'Europe
+  it: alce
+  nl: eland
+  pl: łoś euroazjatycki
+
+reindeer:
+  de: Rentierzucht
+  en: reindeer
+  es: renos
+  fr: renne sauvage
+  it: renna
+  nl: rendier
+  pl: renifer
+
+bison:
+  de: Wisent
+  en: bison
+  es: bisonte
+  fr: bison
+  it: bisonte
+  nl: wisent
+  pl: żubr
+
+chamois:
+  de: Gämse
+  en: chamois
+  es: rebeco
+  fr: chamois
+  it: camoscio
+  nl: alpengems
+  pl: kozica
+
+hare:
+  de: Feldhase
+  en: hare
+  es: liebre
+  fr: lièvre
+  it: lepre
+  nl: haas
+  pl: zając szarak
+
+rabbit:
+  de: Kaninchen
+  en: rabbit
+  es: conejo
+  fr: lapin
+  it: coniglio, conigli
+  nl: konijn
+  pl: królik
+
+hedgehog:
+  de: Igel
+  en: hedgehog
+  es: erizo
+  fr: hérisson
+  it: riccio europeo
+  nl: egel
+  pl: jeż europejski
+
+squirrel:
+  de: Eichhörnchen
+  en: squirrel
+  es: ardilla
+  fr: écureuil
+  it: scoiattolo
+  nl: eekhoorn
+  pl: wiewiórka
+
+hamster:
+  de: Feldhamster, Hamster
+  en: hamster
+  es: hámster
+  fr: hamster
+  it: criceto
+  nl: hamster
+  pl: chomik
+
+raccoon:
+  de: Waschbär
+  en: raccoon
+  es: mapache
+  fr: raton laveur
+  it: procione
+  nl: wasbeer
+  pl: szop pracz
+
+wildcat:
+  de: Wildkatze
+  en: wildcat
+  es: gato montés
+  fr: chat forestier
+  it: gatto selvatico
+  nl: wilde kat
+  pl: żbik
+
+brown bear:
+  de: Braunbär
+  en: brown bear
+  es: oso pardo
+  fr: ours brun
+  it: orso, orso bruno
+  nl: bruine beer
+  pl: niedźwiedź
+
+rodent:
+  de: Nagetier
+  en: rodent
+  es: roedor
+  fr: rongeur
+  it: roditore
+  nl: knaagdier
+  pl: gryzoń, gryzonie
+
+donkey:
+  de: Esel
+  en: donkey
+  es: asno
+  fr: âne
+  it: asino
+  nl: ezel
+  pl: osioł, osły
+
+buffalo:
+  de: Büffel
+  en: buffalo
+  es: búfalo
+  fr: buffle
+  it: bufalini
+  nl: buffel
+  pl: bawół
+
+pigeon:
+  de: Stadttaube
+  en: pigeon
+  es: paloma
+  fr: pigeon
+  it: piccione
+  nl: duif, duiven
+  pl: gołąb, gołębie
+
+gull:
+  de: Möwe
+  en: gull, seagull
+  es: gaviota
+  fr: mouette, goéland
+  it: gabbiano
+  nl: meeuw
+  pl: mewa
+
+stork:
+  de: Storch, Störche, Weißstorch
+  en: stork
+  es: cigüeña
+  fr: cigogne
+  it: cicogna
+  nl: ooievaar
+  pl: bocian
+  see: birds
+
+swan:
+  de: Höckerschwan, Schwäne
+  en: swan
+  es: cisne
+  fr: cygne
+  it: cigno
+  nl: zwaan, zwanen
+  pl: łabędź, łabędzie
+
+goose:
+  de: Gans, Gänse
+  en: goose, geese
+  es: ganso, ánsar
+  fr: oie
+  it: oche
+  nl: ganzen
+  pl: gęś, gęsi
+  see: birds
+
+duck:
+  de: Enten
+  en: duck
+  es: pato
+  fr: canard
+  it: anatra
+  nl: eend
+  pl: kaczka
+
+eagle:
+  de: Adler
+  en: eagle
+  es: águila
+  fr: aigle
+  it: aquila reale
+  nl: arend
+  pl: orzeł, orły
+
+owl:
+  de: Eule
+  en: owl
+  es: búho, lechuza
+  fr: hibou, hiboux
+  it: gufo
+  nl: uil
+  pl: sowa
+
+vulture:
+  de: Geier
+  en: vulture
+  es: buitre
+  fr: vautour
+  it: avvoltoio
+  nl: vale gier
+  pl: sęp płowy
+
+bird of prey:
+  de: Greifvogel, Greifvögel
+  en: bird of prey, raptor
+  es: aves rapaces
+  fr: rapace
+  it: rapaci
+  nl: roofvogel
+  pl: ptaki drapieżne
+
+woodpecker:
+  de: Specht
+  en: woodpecker
+  es: pájaro carpintero
+  fr: pic épeiche, picidés
+  it: picchio rosso
+  nl: specht
+  pl: dzięcioł
+
+sparrow:
+  de: Sperling, Spatz
+  en: sparrow
+  es: gorrión
+  fr: moineau
+  it: passero domestico
+  nl: huismus
+  pl: wróbel
+
+heron:
+  de: Reiher, Graureiher
+  en: heron
+  es: garza
+  fr: héron
+  it: airone
+  nl: reiger
+  pl: czapla
+
+cormorant:
+  de: Kormoran
+  en: cormorant
+  es: cormorán
+  fr: cormoran
+  it: cormorano
+  nl: aalscholver
+  pl: kormoran
+
+waterfowl:
+  de: Wasservogel, Wasservögel
+  en: waterfowl, waterbird
+  es: aves acuáticas
+  fr: oiseaux d'eau
+  it: uccelli acquatici
+  nl: watervogel
+  pl: ptaki wodne
+
+seabird:
+  de: Seevogel, Seevögel
+  en: seabird
+  es: aves marinas
+  fr: oiseaux marins
+  it: uccelli marini
+  nl: zeevogel
+  pl: ptaki morskie
+
+breeding bird:
+  de: Brutvogel, Brutvögel
+  en: breeding bird
+  es: aves nidificantes
+  fr: oiseaux nicheurs
+  it: uccelli nidificanti
+  nl: broedvogel
+  pl: ptaki lęgowe
+  see: birds
+
+migratory bird:
+  de: Zugvogel, Vogelzug
+  en: migratory bird, bird migration
+  es: aves migratorias
+  fr: oiseaux migrateurs
+  it: uccelli migratori
+  nl: trekvogel, vogeltrek
+  pl: ptaki wędrowne
+  see: birds
+
+nest box:
+  de: Nistkasten
+  en: nest box, birdhouse
+  es: caja nido
+  fr: nichoir
+  it: cassetta nido
+  nl: nestkast
+  pl: budka lęgowa
+
+toad:
+  de: Kröte
+  en: toad
+  es: sapo común
+  fr: crapaud
+  it: rospo
+  nl: paddentrek, gewone pad
+  pl: ropucha
+  see: amphibians and reptiles
+
+newt:
+  de: Molch, Kammmolch
+  en: newt
+  es: tritón
+  fr: triton
+  it: tritone
+  nl: watersalamander, kamsalamander
+  pl: traszka
+
+butterfly:
+  de: Schmetterling, Tagfalter
+  en: butterfly
+  es: mariposa
+  fr: papillon
+  it: farfalla
+  nl: vlinder
+  pl: motyl
+
+dragonfly:
+  de: Libelle
+  en: dragonfly
+  es: libélula, odonatos
+  fr: libellule, odonates
+  it: libellula, odonati
+  nl: libellen
+  pl: ważki różnoskrzydłe
+
+beetle:
+  de: Käfer
+  en: beetle
+  es: escarabajo, coleópteros
+  fr: coléoptère
+  it: coleottero
+  nl: kever
+  pl: chrząszcz
+  see: insects
+
+processionary moth:
+  de: Eichenprozessionsspinner
+  en: processionary moth
+  es: procesionaria
+  fr: chenille processionnaire
+  it: processionaria
+  nl: eikenprocessierups, processierups
+  pl: korowódka
+
+hornet:
+  de: Hornisse
+  en: hornet
+  es: avispón, avispa asiática
+  fr: frelon
+  it: calabrone, vespa velutina
+  nl: hoornaar
+  pl: szerszeń
+
+bumblebee:
+  de: Hummel
+  en: bumblebee
+  es: abejorro
+  fr: bourdon terrestre
+  it: bombo terrestre
+  nl: hommel
+  pl: trzmiel
+
+ants:
+  de: Ameise
+  en: ants
+  es: hormiga
+  fr: fourmi
+  it: formiche
+  nl: mieren
+  pl: mrówka
+
+spiders:
+  de: Spinnentiere
+  en: spiders
+  es: araña
+  fr: araignée
+  it: ragno
+  nl: spinachtigen
+  pl: pająk
+
+grasshopper:
+  de: Heuschrecke
+  en: grasshopper, locust
+  es: saltamontes
+  fr: sauterelle, criquet
+  it: cavalletta
+  nl: sprinkhaan
+  pl: szarańcza, pasikonik
+
+snail:
+  de: Schnecke
+  en: snail
+  es: caracol
+  fr: escargot
+  it: lumaca, lumache
+  nl: landslakken
+  pl: ślimak
+
+earthworm:
+  de: Regenwurm
+  en: earthworm
+  es: lombriz
+  fr: ver de terre, lombric
+  it: lombrico
+  nl: regenworm
+  pl: dżdżownica
+
+invertebrate:
+  de: Wirbellose
+  en: invertebrate
+  es: invertebrado
+  fr: invertébré
+  it: invertebrati
+  nl: ongewervelden
+  pl: bezkręgowce
+
+jellyfish:
+  de: Qualle
+  en: jellyfish
+  es: medusa
+  fr: méduse
+  it: medusa
+  nl: kwal
+  pl: meduza
+
+plankton:
+  de: Plankton, Phytoplankton
+  en: plankton, phytoplankton
+  es: plancton, fitoplancton
+  fr: plancton, phytoplancton
+  it: plancton, fitoplancton
+  nl: plankton, fytoplankton
+  pl: plankton, fitoplankton
+
+coral:
+  de: Koralle
+  en: coral
+  es: arrecife de coral
+  fr: corail, coraux
+  it: corallo
+  nl: koraal
+  pl: koralowiec
+
+shark:
+  de: Haifisch
+  en: shark
+  es: tiburón
+  fr: requin
+  it: squalo
+  nl: haai
+  pl: rekin
+
+wildlife crossing:
+  de: Grünbrücke, Wildbrücke
+  en: wildlife crossing, ecoduct
+  es: paso de fauna, ecoducto
+  fr: passage à faune, écopont
+  it: ecodotto
+  nl: ecoduct, faunapassage
+  pl: przejście dla zwierząt
+
+cypress:
+  de: Zypresse
+  en: cypress
+  es: ciprés
+  fr: cyprès
+  it: cipresso
+  nl: cipres
+  pl: cyprys
+
+juniper:
+  de: Wacholder
+  en: juniper
+  es: enebro
+  fr: genévrier
+  it: ginepro
+  nl: jeneverbes
+  pl: jałowiec
+
+yew:
+  de: Eibe
+  en: yew
+  es: tejo común
+  fr: if commun
+  it: Taxus baccata
+  nl: taxus
+  pl: cis pospolity
+
+hornbeam:
+  de: Hainbuche
+  en: hornbeam
+  es: carpe europeo
+  fr: charme commun
+  it: carpino
+  nl: haagbeuk
+  pl: grab pospolity
+
+holm oak:
+  de: Steineiche
+  en: holm oak
+  es: encina
+  fr: chêne vert
+  it: leccio, lecceta
+  nl: steeneik
+  pl: dąb ostrolistny
+
+horse chestnut:
+  de: Rosskastanie
+  en: horse chestnut
+  es: castaño de Indias
+  fr: marronnier
+  it: ippocastano
+  nl: paardenkastanje
+  pl: kasztanowiec
+
+black locust:
+  de: Robinie
+  en: black locust, robinia
+  es: falsa acacia
+  fr: robinier
+  it: robinia
+  nl: robinia
+  pl: robinia
+
+Douglas fir:
+  de: Douglasie
+  en: Douglas fir
+  es: abeto de Douglas
+  fr: sapin de Douglas
+  it: douglasia
+  nl: douglasspar
+  pl: daglezja
+
+ivy:
+  de: Efeu
+  en: ivy
+  es: hiedra
+  fr: lierre
+  it: edera
+  nl: klimop
+  pl: bluszcz
+
+mistletoe:
+  de: Mistel
+  en: mistletoe
+  es: muérdago
+  fr: gui blanc
+  it: vischio
+  nl: maretak
+  pl: jemioła
+
+bamboo:
+  de: Bambus
+  en: bamboo
+  es: bambú
+  fr: bambou
+  it: bambù
+  nl: bamboe
+  pl: bambus
+
+aquatic plant:
+  de: Wasserpflanze, Makrophyten
+  en: aquatic plant, macrophyte
+  es: planta acuática, macrófitos
+  fr: plante aquatique, macrophytes
+  it: piante acquatiche, macrofite
+  nl: waterplant
+  pl: rośliny wodne, makrofity
+
+wildflower:
+  de: Wildblume
+  en: wildflower
+  es: flores silvestres
+  fr: fleurs sauvages
+  it: fiori selvatici
+  nl: wilde bloemen
+  pl: łąka kwietna
+
+tree stump:
+  de: Baumstumpf
+  en: tree stump
+  es: tocón
+  fr: souche d'arbre
+  it: ceppaia
+  nl: boomstronk
+  pl: pniak
+
+tree pit:
+  de: Baumscheibe
+  en: tree pit
+  es: alcorque
+  fr: pied d'arbre
+  it: aiuola d'albero
+  nl: boomspiegel
+  pl: misa drzewa
+
+fallen leaves:
+  de: Herbstlaub, Laubsammlung
+  en: fallen leaves, leaf litter
+  es: hojarasca
+  fr: feuilles mortes
+  it: foglie secche
+  nl: bladafval, bladkorf
+  pl: opadłe liście
+
+rose garden:
+  de: Rosengarten
+  en: rose garden
+  es: rosaleda
+  fr: roseraie
+  it: roseto
+  nl: rozentuin
+  pl: ogród różany
+
+marten:
+  de: Steinmarder, Marder
+  en: marten
+  es: garduña
+  fr: fouine, martre
+  it: martora, faina
+  nl: marter, steenmarter
+  pl: kuna domowa, kuna leśna
+
+mink:
+  de: Nerz
+  en: mink
+  es: visón
+  fr: vison
+  it: visone
+  nl: nerts
+  pl: norka amerykańska
+
+muskrat:
+  de: Bisamratte
+  en: muskrat
+  es: rata almizclera
+  fr: rat musqué
+  it: topo muschiato
+  nl: muskusrat
+  pl: piżmak
+
+marmot:
+  de: Murmeltier
+  en: marmot
+  es: marmota
+  fr: marmotte
+  it: marmotta
+  nl: marmot
+  pl: świstak
+
+dormouse:
+  de: Haselmaus, Siebenschläfer
+  en: dormouse
+  es: lirón
+  fr: muscardin
+  it: ghiro
+  nl: hazelmuis, slaapmuis
+  pl: popielica
+
+Alpine ibex:
+  de: Alpensteinbock
+  en: Alpine ibex
+  es: cabra montés
+  fr: bouquetin
+  it: stambecco
+  nl: alpensteenbok
+  pl: koziorożec alpejski
+
+fallow deer:
+  de: Damhirsch, Damwild
+  en: fallow deer
+  es: gamo común
+  fr: daim
+  it: daino
+  nl: damhert
+  pl: daniel zwyczajny
+
+jackal:
+  de: Goldschakal
+  en: jackal
+  es: chacal
+  fr: chacal
+  it: sciacallo
+  nl: jakhals
+  pl: szakal
+
+porpoise:
+  de: Schweinswal
+  en: porpoise
+  es: marsopa
+  fr: marsouin
+  it: focena
+  nl: bruinvis
+  pl: morświn
+  see: marine mammals
+
+falcon:
+  de: Wanderfalke, Turmfalke
+  en: falcon
+  es: halcón
+  fr: faucon
+  it: falco
+  nl: slechtvalk, torenvalk
+  pl: sokół
+
+red kite:
+  de: Rotmilan
+  en: red kite
+  es: milano real
+  fr: milan royal
+  it: nibbio
+  nl: rode wouw
+  pl: kania ruda
+
+pheasant:
+  de: Fasan
+  en: pheasant
+  es: faisán
+  fr: faisan de Colchide
+  it: fagiano
+  nl: fazant
+  pl: bażant
+
+partridge:
+  de: Rebhuhn
+  en: partridge
+  es: perdiz
+  fr: perdrix
+  it: pernice
+  nl: patrijs
+  pl: kuropatwa
+
+capercaillie:
+  de: Auerhuhn
+  en: capercaillie
+  es: urogallo
+  fr: grand tétras
+  it: gallo cedrone
+  nl: auerhoen
+  pl: głuszec
+
+lapwing:
+  de: Kiebitz
+  en: lapwing
+  es: avefría
+  fr: vanneau
+  it: pavoncella
+  nl: kievit
+  pl: czajka
+
+skylark:
+  de: Feldlerche
+  en: skylark
+  es: alondra
+  fr: alouette
+  it: allodola
+  nl: veldleeuwerik
+  pl: skowronek
+
+kingfisher:
+  de: Eisvogel
+  en: kingfisher
+  es: martín pescador
+  fr: martin-pêcheur
+  it: martin pescatore
+  nl: ijsvogel
+  pl: zimorodek
+
+barn swallow:
+  de: Schwalbe, Rauchschwalbe
+  en: barn swallow
+  es: golondrina
+  fr: hirondelle
+  it: rondine
+  nl: zwaluw
+  pl: jaskółka
+
+parakeet:
+  de: Papagei, Halsbandsittich
+  en: parakeet, parrot
+  es: cotorra
+  fr: perruche, perroquet
+  it: pappagallo, parrocchetto
+  nl: parkiet, papegaai
+  pl: papuga
+
+flamingo:
+  de: Flamingo
+  en: flamingo
+  es: flamenco rosado
+  fr: flamant rose
+  it: fenicottero
+  nl: flamingo
+  pl: flaming
+
+bird ringing:
+  de: Vogelberingung
+  en: bird ringing
+  es: anillamiento
+  fr: baguage
+  it: inanellamento
+  nl: vogelringen
+  pl: obrączkowanie ptaków
+
+salamander:
+  de: Feuersalamander, Salamander
+  en: salamander
+  es: salamandra
+  fr: salamandre
+  it: salamandra
+  nl: vuursalamander
+  pl: salamandra
+
+bedbug:
+  de: Bettwanze
+  en: bedbug
+  es: chinche
+  fr: punaise de lit
+  it: cimice dei letti
+  nl: bedwants
+  pl: pluskwa
+
+aphid:
+  de: Blattlaus, Blattläuse
+  en: aphid
+  es: pulgón
+  fr: puceron
+  it: afide
+  nl: bladluis
+  pl: mszyca
+
+poaching:
+  de: Wilderei
+  en: poaching
+  es: caza furtiva
+  fr: braconnage
+  it: bracconaggio
+  nl: stroperij
+  pl: kłusownictwo

@@ -1,0 +1,975 @@
+# Street furniture, roads, vehicles, railways, shipping and aviation: narrow subjects of open data portals. See ../../compile.c.
+
+kerb:
+  de: Bordstein
+  en: kerb, kerbstone
+  es: bordillo
+  fr: bordure de trottoir
+  it: cordolo
+  nl: stoeprand, trottoirband
+  pl: krawężnik
+
+stairs:
+  de: Treppe
+  en: stairs, staircase, stairway
+  es: escalera, escalinata
+  fr: escalier
+  it: scalinata
+  nl: buitentrap, trappenhuis
+  pl: schody
+
+underpass:
+  de: Unterführung
+  en: underpass
+  es: paso subterráneo, paso inferior
+  fr: passage souterrain
+  it: sottopasso, sottopassaggio
+  nl: onderdoorgang
+  pl: przejście podziemne
+
+footbridge:
+  de: Fußgängerbrücke
+  en: footbridge, pedestrian bridge
+  es: pasarela peatonal, puente peatonal
+  fr: passerelle piétonne
+  it: ponte pedonale, passerella pedonale
+  nl: voetgangersbrug
+  pl: kładka
+  see: bridge
+
+drawbridge:
+  de: Klappbrücke, Zugbrücke
+  en: drawbridge, movable bridge
+  es: puente levadizo
+  fr: pont mobile, pont levant
+  it: ponte mobile, ponte levatoio
+  nl: ophaalbrug, beweegbare brug
+  pl: most zwodzony
+
+guardrail:
+  de: Leitplanke, Schutzplanke
+  en: guardrail, crash barrier
+  es: guardarraíl, quitamiedos
+  fr: glissière de sécurité
+  it: guardrail, barriere stradali
+  nl: vangrail, geleiderail
+  pl: bariera drogowa, bariery ochronne
+
+handrail:
+  de: Handlauf
+  en: handrail
+  es: barandilla, pasamanos
+  fr: garde-corps
+  it: corrimano, ringhiera
+  nl: trapleuning
+  pl: poręcz, balustrada
+
+retaining wall:
+  de: Stützmauer, Stützwand
+  en: retaining wall
+  es: muro de contención
+  fr: mur de soutènement
+  it: muro di sostegno
+  nl: keermuur
+  pl: mur oporowy
+
+cobblestones:
+  de: Kopfsteinpflaster
+  en: cobblestones
+  es: adoquín, adoquines
+  fr: rue pavée
+  it: acciottolato, sampietrini
+  nl: kasseien, kinderkopjes
+  pl: kostka brukowa
+
+traffic island:
+  de: Verkehrsinsel, Mittelinsel
+  en: traffic island
+  es: isleta
+  fr: îlot directionnel
+  it: isola spartitraffico
+  nl: vluchtheuvel, verkeerseiland
+  pl: wysepka drogowa, azyl dla pieszych
+
+cul-de-sac:
+  de: Sackgasse
+  en: cul-de-sac, dead-end street
+  es: calle sin salida
+  fr: voie sans issue
+  it: strada senza uscita, vicolo cieco
+  nl: doodlopende straat
+  pl: ślepa ulica
+
+carriageway:
+  de: Fahrbahn
+  en: carriageway, roadway
+  es: ancho de calzada
+  fr: chaussée
+  it: carreggiata
+  nl: rijbaan
+  pl: jezdnia
+
+roadside verge:
+  de: Straßenbegleitgrün, Straßenrand
+  en: roadside verge, road verge
+  es: arcén
+  fr: accotement
+  it: banchina stradale
+  nl: wegberm
+  pl: pobocze
+
+forest road:
+  de: Waldweg, Forstweg, Forststraße
+  en: forest road, forest track
+  es: pista forestal, camino forestal
+  fr: route forestière, piste forestière
+  it: strada forestale
+  nl: bosweg, bospad
+  pl: droga leśna
+
+mountain pass:
+  de: Gebirgspass, Alpenpass
+  en: mountain pass
+  es: puerto de montaña
+  fr: col de montagne
+  it: passo montano, valico alpino
+  nl: bergpas
+  pl: przełęcz
+
+driveway:
+  de: Grundstückszufahrt
+  en: driveway
+  es: vado permanente
+  fr: entrée charretière
+  it: passo carrabile, passi carrai
+  nl: inrit, oprit
+  pl: zjazd z drogi
+
+height restriction:
+  de: Durchfahrtshöhe, Höhenbeschränkung
+  en: height restriction, clearance height
+  es: gálibo
+  fr: limitation de hauteur
+  it: limite di altezza
+  nl: doorrijhoogte
+  pl: ograniczenie wysokości
+
+weight restriction:
+  de: Gewichtsbeschränkung
+  en: weight restriction, weight limit
+  es: limitación de peso
+  fr: limitation de tonnage
+  it: limite di peso
+  nl: gewichtsbeperking
+  pl: ograniczenie tonażu
+
+public clock:
+  de: öffentliche Uhr
+  en: public clock
+  es: reloj público
+  fr: horloge publique
+  it: orologio pubblico, orologi pubblici
+  nl: openbare klok
+  pl: zegar miejski
+
+flagpole:
+  de: Fahnenmast
+  en: flagpole
+  es: mástil de bandera
+  fr: mât de drapeau
+  it: asta della bandiera
+  nl: vlaggenmast
+  pl: maszt flagowy
+
+flower bed:
+  de: Blumenbeet
+  en: flower bed, flowerbed
+  es: parterre, macizo de flores
+  fr: massif fleuri
+  it: aiuola, aiuole
+  nl: bloemperk
+  pl: rabata kwiatowa, kwietnik
+
+planter box:
+  de: Pflanzkübel, Blumenkübel
+  en: planter box, flower box
+  es: macetero
+  fr: bac à fleurs
+  it: fioriera
+  nl: bloembak, plantenbak
+  pl: donica
+
+ashtray:
+  de: Aschenbecher
+  en: ashtray
+  es: cenicero
+  fr: cendrier
+  it: posacenere
+  nl: asbak
+  pl: popielniczka
+
+grit bin:
+  de: Streugutbehälter, Streugutkiste
+  en: grit bin, salt bin
+  es: contenedor de sal
+  fr: bac à sel
+  it: contenitore per sale
+  nl: zoutkist
+  pl: skrzynia na piasek
+
+parcel locker:
+  de: Packstation, Paketstation, Paketautomat
+  en: parcel locker
+  es: taquilla de paquetería
+  fr: consigne à colis
+  it: locker per pacchi
+  nl: pakketautomaat, pakketkluis
+  pl: paczkomat
+  see: parcel
+
+public shower:
+  de: öffentliche Dusche
+  en: public shower
+  es: ducha pública
+  fr: bains-douches
+  it: docce pubbliche
+  nl: openbare douche
+  pl: łaźnia miejska
+
+urinal:
+  de: Urinal, Pissoir
+  en: urinal
+  es: urinario público
+  fr: urinoir
+  it: orinatoio
+  nl: urinoir
+  pl: pisuar
+
+bandstand:
+  de: Musikpavillon
+  en: bandstand
+  es: templete
+  fr: kiosque à musique
+  it: chiosco della musica
+  nl: muziekkoepel
+  pl: muszla koncertowa
+
+Christmas lights:
+  de: Weihnachtsbeleuchtung
+  en: Christmas lights
+  es: alumbrado navideño, luces de Navidad
+  fr: illuminations de Noël
+  it: luminarie natalizie
+  nl: kerstverlichting
+  pl: iluminacja świąteczna
+
+street sweeper:
+  de: Kehrmaschine
+  en: street sweeper
+  es: barredora
+  fr: balayeuse
+  it: spazzatrice
+  nl: veegwagen, veegmachine
+  pl: zamiatarka
+  see: street cleaning
+
+trolleybus:
+  de: Oberleitungsbus, Trolleybus
+  en: trolleybus
+  es: trolebús
+  fr: trolleybus
+  it: filobus, filovia
+  nl: trolleybus
+  pl: trolejbus
+
+night bus:
+  de: Nachtbus
+  en: night bus
+  es: autobús nocturno
+  fr: bus de nuit
+  it: autobus notturno
+  nl: nachtbus
+  pl: autobus nocny
+
+shuttle bus:
+  de: Pendelbus, Shuttlebus
+  en: shuttle bus
+  es: autobús lanzadera
+  fr: navette bus
+  it: bus navetta
+  nl: pendelbus
+  pl: autobus wahadłowy
+
+night train:
+  de: Nachtzug, Nachtzüge
+  en: night train, sleeper train
+  es: tren nocturno
+  fr: train de nuit
+  it: treno notturno
+  nl: nachttrein
+  pl: pociąg nocny
+
+commuter train:
+  de: S-Bahn
+  en: commuter train, suburban railway
+  es: tren de cercanías
+  fr: train de banlieue
+  it: ferrovia suburbana
+  nl: voorstadstrein
+  pl: kolej podmiejska, kolej aglomeracyjna
+
+railway platform:
+  de: Bahnsteig
+  en: railway platform, station platform
+  es: andén
+  fr: quai de gare
+  it: banchina ferroviaria
+  nl: treinperron
+  pl: peron
+  see: railway station
+
+overhead contact line:
+  de: Oberleitung, Fahrleitung
+  en: overhead contact line, catenary
+  es: catenaria
+  fr: caténaire
+  it: linea di contatto
+  nl: bovenleiding
+  pl: sieć trakcyjna
+
+railway siding:
+  de: Gleisanschluss, Abstellgleis
+  en: railway siding
+  es: apartadero
+  fr: voie de garage
+  it: raccordo ferroviario
+  nl: zijspoor
+  pl: bocznica
+
+marshalling yard:
+  de: Rangierbahnhof
+  en: marshalling yard
+  es: estación de clasificación
+  fr: gare de triage
+  it: scalo di smistamento
+  nl: rangeerterrein
+  pl: stacja rozrządowa
+
+disused railway:
+  de: stillgelegte Bahnstrecke
+  en: disused railway
+  es: ferrocarril abandonado
+  fr: voie ferrée désaffectée
+  it: ferrovia dismessa
+  nl: opgeheven spoorlijn
+  pl: nieczynna linia kolejowa
+
+bus depot:
+  de: Busdepot, Straßenbahndepot
+  en: bus depot, tram depot
+  es: cocheras de autobuses
+  fr: dépôt de bus
+  it: deposito autobus
+  nl: busremise, tramremise
+  pl: zajezdnia
+
+ticket machine:
+  de: Fahrkartenautomat, Fahrscheinautomat
+  en: ticket machine
+  es: máquina de billetes
+  fr: distributeur de titres
+  it: biglietteria automatica
+  nl: kaartautomaat
+  pl: biletomat
+
+fare evasion:
+  de: Schwarzfahren, Schwarzfahrer
+  en: fare evasion, fare dodging
+  es: viajar sin billete
+  fr: voyageurs sans billet
+  it: evasione tariffaria
+  nl: zwartrijden, zwartrijder
+  pl: jazda bez biletu, gapowicze
+
+luggage:
+  de: Gepäck
+  en: luggage, baggage
+  es: equipaje
+  fr: bagages
+  it: bagaglio, bagagli
+  nl: bagage
+  pl: bagaż
+
+mileage:
+  de: Fahrleistung, Kilometerstand
+  en: mileage, vehicle kilometres
+  es: kilometraje
+  fr: kilométrage
+  it: chilometraggio
+  nl: kilometerstand, voertuigkilometers
+  pl: przebieg pojazdu
+
+car wash:
+  de: Waschanlage, Autowäsche
+  en: car wash
+  es: lavado de coches
+  fr: station de lavage
+  it: autolavaggio
+  nl: wasstraat
+  pl: myjnia
+
+classic car:
+  de: Oldtimer
+  en: classic car, vintage car
+  es: vehículo histórico
+  fr: véhicule de collection
+  it: auto d'epoca
+  nl: oldtimer
+  pl: pojazd zabytkowy
+
+hybrid car:
+  de: Hybridfahrzeug, Hybridauto
+  en: hybrid car, hybrid vehicle
+  es: vehículo híbrido
+  fr: véhicule hybride
+  it: auto ibrida
+  nl: hybride auto
+  pl: samochód hybrydowy
+
+seat belt:
+  de: Sicherheitsgurt
+  en: seat belt, seatbelt
+  es: cinturón de seguridad
+  fr: ceinture de sécurité
+  it: cintura di sicurezza
+  nl: autogordel, veiligheidsgordel
+  pl: pasy bezpieczeństwa
+
+helmet:
+  de: Schutzhelm, Fahrradhelm
+  en: helmet
+  es: casco de protección
+  fr: casque de vélo
+  it: casco protettivo
+  nl: fietshelm
+  pl: kask
+
+drink driving:
+  de: Trunkenheit am Steuer, Alkoholunfall
+  en: drink driving, drunk driving
+  es: alcoholemia
+  fr: alcool au volant
+  it: guida in stato di ebbrezza
+  nl: rijden onder invloed
+  pl: nietrzeźwi kierujący
+
+penalty points:
+  de: Punkte in Flensburg
+  en: penalty points
+  es: carné por puntos
+  fr: permis à points
+  it: punti patente
+  nl: strafpunten
+  pl: punkty karne
+
+roadkill:
+  de: Wildunfall, Wildunfälle
+  en: roadkill, wildlife collision
+  es: atropello de fauna
+  fr: collision avec la faune
+  it: incidenti con fauna selvatica
+  nl: wildaanrijding
+  pl: kolizje ze zwierzętami
+
+bicycle theft:
+  de: Fahrraddiebstahl
+  en: bicycle theft, bike theft
+  es: robo de bicicletas
+  fr: vol de vélo
+  it: furto di biciclette
+  nl: fietsdiefstal, fietsendiefstal
+  pl: kradzież roweru
+
+car theft:
+  de: Autodiebstahl, Kfz-Diebstahl
+  en: car theft, vehicle theft
+  es: robo de vehículos
+  fr: vol de voiture
+  it: furto d'auto
+  nl: autodiefstal
+  pl: kradzież samochodu
+
+mountain bike:
+  de: Mountainbike
+  en: mountain bike, mountain biking
+  es: bicicleta de montaña
+  fr: VTT
+  it: mountain bike
+  nl: mountainbike
+  pl: rower górski
+  see: bicycle
+
+cycle highway:
+  de: Radschnellweg
+  en: cycle highway
+  es: autopista ciclista
+  fr: autoroute cyclable
+  it: superstrada ciclabile
+  nl: fietssnelweg, snelfietsroute
+  pl: velostrada
+  see: cycle path
+
+rush hour:
+  de: Hauptverkehrszeit, Berufsverkehr
+  en: rush hour
+  es: hora punta
+  fr: heure de pointe
+  it: ora di punta
+  nl: spitsuur
+  pl: godziny szczytu
+
+helicopter:
+  de: Hubschrauber, Helikopter
+  en: helicopter
+  es: helicóptero
+  fr: hélicoptère
+  it: elicottero
+  nl: helikopter
+  pl: śmigłowiec, helikopter
+
+heliport:
+  de: Hubschrauberlandeplatz
+  en: heliport, helipad
+  es: helipuerto
+  fr: héliport, hélistation
+  it: eliporto, elisuperficie
+  nl: helihaven
+  pl: lądowisko
+
+runway:
+  de: Landebahn, Startbahn
+  en: runway
+  es: pista de aterrizaje
+  fr: piste d'atterrissage
+  it: pista di atterraggio
+  nl: landingsbaan, startbaan
+  pl: pas startowy
+
+glider:
+  de: Segelflugzeug
+  en: glider
+  es: vuelo sin motor
+  fr: vol à voile
+  it: aliante
+  nl: zweefvliegtuig
+  pl: szybowiec
+
+shipwreck:
+  de: Schiffswrack
+  en: shipwreck
+  es: pecio, naufragio
+  fr: naufrage
+  it: naufragio
+  nl: scheepswrak
+  pl: wrak statku
+
+slipway:
+  de: Slipanlage
+  en: slipway, boat ramp
+  es: rampa de varada
+  fr: cale de mise à l'eau
+  it: scivolo di alaggio
+  nl: trailerhelling, boothelling
+  pl: pochylnia dla łodzi
+
+anchorage:
+  de: Ankerplatz
+  en: anchorage
+  es: fondeadero
+  fr: zone de mouillage
+  it: zona di ancoraggio
+  nl: ankerplaats
+  pl: kotwicowisko
+
+breakwater:
+  de: Wellenbrecher
+  en: breakwater
+  es: rompeolas
+  fr: brise-lames
+  it: frangiflutti
+  nl: golfbreker
+  pl: falochron
+
+houseboat:
+  de: Hausboot
+  en: houseboat
+  es: casa flotante
+  fr: bateau-logement
+  it: casa galleggiante
+  nl: woonboot, woonschip
+  pl: barka mieszkalna
+
+tugboat:
+  de: Schleppschiff
+  en: tugboat
+  es: remolcador
+  fr: bateau remorqueur
+  it: rimorchiatore
+  nl: sleepboot
+  pl: holownik
+
+dredging:
+  de: Nassbaggerung, Baggergut
+  en: dredging
+  es: dragado
+  fr: dragage
+  it: dragaggio
+  nl: baggeren, baggerwerk
+  pl: prace pogłębiarskie
+
+traffic mirror:
+  de: Verkehrsspiegel
+  en: traffic mirror
+  es: espejo de tráfico
+  fr: miroir routier
+  it: specchio stradale
+  nl: verkeersspiegel
+  pl: lustro drogowe
+
+dropped kerb:
+  de: Bordsteinabsenkung
+  en: dropped kerb, curb ramp
+  es: rebaje de acera
+  fr: abaissement de trottoir
+  it: scivolo per disabili
+  nl: verlaagde stoeprand
+  pl: obniżony krawężnik
+
+wheelchair ramp:
+  de: Rollstuhlrampe
+  en: wheelchair ramp
+  es: rampa de acceso
+  fr: rampe d'accès
+  it: rampa per disabili
+  nl: rolstoelhelling
+  pl: podjazd dla wózków
+  see: accessibility
+
+hard shoulder:
+  de: Standstreifen, Seitenstreifen
+  en: hard shoulder, emergency lane
+  es: carril de emergencia
+  fr: bande d'arrêt d'urgence
+  it: corsia di emergenza
+  nl: vluchtstrook, pechstrook
+  pl: pas awaryjny
+
+central reservation:
+  de: Mittelstreifen
+  en: central reservation, median strip
+  es: mediana de la calzada
+  fr: terre-plein central
+  it: spartitraffico
+  nl: middenberm
+  pl: pas rozdziału
+
+slip road:
+  de: Autobahnausfahrt, Anschlussstelle
+  en: slip road, motorway exit
+  es: salida de autopista
+  fr: bretelle d'autoroute
+  it: svincolo
+  nl: afrit
+  pl: węzeł drogowy
+  see: motorway
+
+variable message sign:
+  de: Wechselverkehrszeichen
+  en: variable message sign
+  es: panel de mensaje variable
+  fr: panneau à message variable
+  it: pannello a messaggio variabile
+  nl: matrixbord
+  pl: znak zmiennej treści
+
+emergency telephone:
+  de: Notrufsäule
+  en: emergency telephone, emergency call box
+  es: poste SOS
+  fr: borne d'appel d'urgence
+  it: colonnina SOS
+  nl: praatpaal
+  pl: kolumna alarmowa
+
+road salt:
+  de: Streusalz
+  en: road salt
+  es: sal de deshielo
+  fr: sel de déneigement
+  it: sale antighiaccio
+  nl: strooizout
+  pl: sól drogowa
+  see: road maintenance
+
+private road:
+  de: Privatstraße, Privatweg
+  en: private road
+  es: calle privada
+  fr: voie privée
+  it: strada privata
+  nl: privéweg
+  pl: droga prywatna
+
+towpath:
+  de: Treidelpfad, Leinpfad
+  en: towpath
+  es: camino de sirga
+  fr: chemin de halage
+  it: alzaia
+  nl: jaagpad
+  pl: ścieżka holownicza
+
+seafront promenade:
+  de: Strandpromenade, Uferpromenade
+  en: seafront promenade, esplanade
+  es: paseo marítimo
+  fr: front de mer
+  it: lungomare
+  nl: strandboulevard
+  pl: promenada
+
+wayside cross:
+  de: Wegkreuz, Bildstock
+  en: wayside cross, wayside shrine
+  es: cruz de término
+  fr: croix de chemin
+  it: edicola votiva
+  nl: wegkruis
+  pl: krzyż przydrożny
+
+sundial:
+  de: Sonnenuhr
+  en: sundial
+  es: reloj de sol
+  fr: cadran solaire
+  it: orologio solare
+  nl: zonnewijzer
+  pl: zegar słoneczny
+
+wash house:
+  de: Waschhaus
+  en: wash house
+  es: lavadero público
+  fr: lavoir
+  it: lavatoio
+  nl: wasplaats
+  pl: pralnia publiczna
+
+public bookcase:
+  de: Bücherschrank
+  en: public bookcase, little free library
+  es: punto de intercambio de libros
+  fr: boîte à livres
+  it: casetta dei libri
+  nl: minibieb, boekenruilkast
+  pl: biblioteczka plenerowa
+
+bus fleet:
+  de: Busflotte
+  en: bus fleet
+  es: flota de autobuses
+  fr: parc de bus
+  it: parco autobus
+  nl: busvloot
+  pl: tabor autobusowy
+
+low-floor vehicle:
+  de: Niederflurbus, Niederflurfahrzeug
+  en: low-floor vehicle
+  es: piso bajo
+  fr: plancher bas
+  it: pianale ribassato
+  nl: lagevloerbus
+  pl: pojazd niskopodłogowy
+
+replacement bus:
+  de: Schienenersatzverkehr
+  en: replacement bus
+  es: autobús sustitutorio
+  fr: bus de substitution
+  it: autobus sostitutivo
+  nl: vervangend vervoer
+  pl: komunikacja zastępcza
+  see: public transport disruption
+
+narrow-gauge railway:
+  de: Schmalspurbahn
+  en: narrow-gauge railway
+  es: vía estrecha
+  fr: voie étroite
+  it: scartamento ridotto
+  nl: smalspoor
+  pl: kolej wąskotorowa
+
+rack railway:
+  de: Zahnradbahn
+  en: rack railway, cog railway
+  es: tren cremallera
+  fr: train à crémaillère
+  it: ferrovia a cremagliera
+  nl: tandradbaan
+  pl: kolej zębata
+
+signal box:
+  de: Stellwerk
+  en: signal box
+  es: enclavamiento ferroviario
+  fr: poste d'aiguillage
+  it: cabina di manovra
+  nl: seinhuis
+  pl: nastawnia
+
+derailment:
+  de: Entgleisung
+  en: derailment
+  es: descarrilamiento
+  fr: déraillement
+  it: deragliamento
+  nl: ontsporing
+  pl: wykolejenie
+
+hit-and-run:
+  de: Fahrerflucht, Unfallflucht
+  en: hit-and-run
+  es: atropello con fuga
+  fr: délit de fuite
+  it: pirata della strada
+  nl: vluchtmisdrijf
+  pl: ucieczka z miejsca wypadku
+
+accident black spot:
+  de: Unfallschwerpunkt, Unfallhäufungsstelle
+  en: accident black spot
+  es: tramo de concentración de accidentes
+  fr: zone accidentogène
+  it: tratta ad alta incidentalità
+  nl: ongevallenconcentratie
+  pl: czarny punkt
+
+vehicle breakdown:
+  de: Pannenhilfe, Autopanne
+  en: vehicle breakdown, roadside assistance
+  es: asistencia en carretera
+  fr: dépannage automobile
+  it: soccorso stradale
+  nl: pechhulp
+  pl: pomoc drogowa
+  see: car repair
+
+child car seat:
+  de: Kindersitz
+  en: child car seat
+  es: silla infantil
+  fr: siège auto
+  it: seggiolino auto
+  nl: autostoeltje
+  pl: fotelik samochodowy
+
+pushchair:
+  de: Kinderwagen
+  en: pushchair, pram, stroller
+  es: carrito de bebé
+  fr: poussette
+  it: passeggino
+  nl: kinderwagen
+  pl: wózek dziecięcy
+
+horse-drawn carriage:
+  de: Pferdekutsche, Fiaker
+  en: horse-drawn carriage
+  es: coche de caballos
+  fr: calèche
+  it: carrozza a cavalli
+  nl: paardenkoets
+  pl: dorożka
+
+snowmobile:
+  de: Motorschlitten, Schneemobil
+  en: snowmobile
+  es: moto de nieve
+  fr: motoneige
+  it: motoslitta
+  nl: sneeuwscooter
+  pl: skuter śnieżny
+
+jet ski:
+  de: Wassermotorrad, Jetski
+  en: jet ski
+  es: moto acuática
+  fr: scooter des mers
+  it: moto d'acqua
+  nl: waterscooter
+  pl: skuter wodny
+
+hot-air balloon:
+  de: Heißluftballon
+  en: hot-air balloon
+  es: globo aerostático
+  fr: montgolfière
+  it: mongolfiera
+  nl: luchtballon
+  pl: balon na ogrzane powietrze
+
+bird strike:
+  de: Vogelschlag
+  en: bird strike
+  es: choque con aves
+  fr: péril aviaire
+  it: impatto con volatili
+  nl: vogelaanvaring
+  pl: zderzenie z ptakami
+
+night flight:
+  de: Nachtflug, Nachtflüge
+  en: night flight
+  es: vuelo nocturno
+  fr: vol de nuit
+  it: volo notturno
+  nl: nachtvlucht
+  pl: loty nocne
+
+oil tanker:
+  de: Tankschiff
+  en: oil tanker
+  es: buque petrolero
+  fr: navire pétrolier
+  it: nave cisterna
+  nl: olietanker
+  pl: tankowiec
+
+icebreaker:
+  de: Eisbrecher
+  en: icebreaker
+  es: rompehielos
+  fr: brise-glace
+  it: rompighiaccio
+  nl: ijsbreker
+  pl: lodołamacz
+
+shipping lane:
+  de: Fahrrinne, Fahrwasser
+  en: shipping lane, fairway
+  es: canal de navegación
+  fr: chenal
+  it: canale di navigazione
+  nl: vaargeul
+  pl: tor wodny
+
+ballast water:
+  de: Ballastwasser
+  en: ballast water
+  es: agua de lastre
+  fr: eaux de ballast
+  it: acque di zavorra
+  nl: ballastwater
+  pl: wody balastowe

@@ -1,0 +1,526 @@
+# Energy, waste, pollutants and emergency equipment: narrow subjects of open data portals. See ../../compile.c.
+
+oil refinery:
+  de: Raffinerie
+  en: oil refinery, refinery
+  es: refinería
+  fr: raffinerie
+  it: raffineria
+  nl: raffinaderij
+  pl: rafineria
+
+oil rig:
+  de: Bohrinsel
+  en: oil rig, oil platform
+  es: plataforma petrolífera
+  fr: plateforme pétrolière
+  it: piattaforma petrolifera
+  nl: booreiland
+  pl: platforma wiertnicza
+
+shale gas:
+  de: Schiefergas, Fracking
+  en: shale gas, fracking
+  es: gas de esquisto
+  fr: gaz de schiste
+  it: gas di scisto
+  nl: schaliegas
+  pl: gaz łupkowy
+
+gas leak:
+  de: Gasleck, Gasaustritt
+  en: gas leak
+  es: fuga de gas
+  fr: fuite de gaz
+  it: fuga di gas
+  nl: gaslek
+  pl: wyciek gazu
+
+underground cable:
+  de: Erdkabel
+  en: underground cable
+  es: cable subterráneo
+  fr: câble souterrain
+  it: cavo interrato
+  nl: grondkabel
+  pl: kabel podziemny
+
+pumped storage:
+  de: Pumpspeicher, Pumpspeicherwerk
+  en: pumped storage
+  es: central de bombeo
+  fr: pompage-turbinage
+  it: pompaggio idroelettrico
+  nl: pompcentrale
+  pl: elektrownia szczytowo-pompowa
+  see: hydropower
+
+district cooling:
+  de: Fernkälte
+  en: district cooling
+  es: red de frío
+  fr: réseau de froid
+  it: teleraffrescamento
+  nl: koudenet
+  pl: chłód sieciowy
+
+fuel cell:
+  de: Brennstoffzelle
+  en: fuel cell
+  es: pila de combustible
+  fr: pile à combustible
+  it: cella a combustibile
+  nl: brandstofcel
+  pl: ogniwo paliwowe
+
+charcoal:
+  de: Holzkohle
+  en: charcoal
+  es: carbón vegetal
+  fr: charbon de bois
+  it: carbone vegetale
+  nl: houtskool
+  pl: węgiel drzewny
+
+kerosene:
+  de: Kerosin
+  en: kerosene, jet fuel
+  es: queroseno
+  fr: kérosène
+  it: cherosene
+  nl: kerosine
+  pl: paliwo lotnicze
+
+scrap metal:
+  de: Schrott, Altmetall
+  en: scrap metal
+  es: chatarra
+  fr: ferraille
+  it: rottami metallici
+  nl: schroot
+  pl: złom
+
+medical waste:
+  de: medizinische Abfälle
+  en: medical waste, clinical waste
+  es: residuos sanitarios
+  fr: déchets médicaux
+  it: rifiuti sanitari
+  nl: medisch afval
+  pl: odpady medyczne
+
+marine litter:
+  de: Meeresmüll
+  en: marine litter
+  es: basura marina
+  fr: déchets marins
+  it: rifiuti marini
+  nl: zwerfvuil op zee
+  pl: odpady morskie
+
+cigarette butts:
+  de: Zigarettenkippen
+  en: cigarette butts
+  es: colillas
+  fr: mégots
+  it: mozziconi
+  nl: peuken
+  pl: niedopałki
+
+Christmas tree:
+  de: Weihnachtsbaum, Weihnachtsbäume
+  en: Christmas tree
+  es: árbol de Navidad
+  fr: sapin de Noël
+  it: albero di Natale
+  nl: kerstboom, kerstbomen
+  pl: choinka
+
+bin bag:
+  de: Müllsack, Abfallsack
+  en: bin bag, rubbish bag
+  es: bolsa de basura
+  fr: sac poubelle
+  it: sacco per rifiuti
+  nl: vuilniszak, huisvuilzak
+  pl: worek na śmieci
+  see: waste container
+
+garbage truck:
+  de: Müllwagen, Müllfahrzeug
+  en: garbage truck, bin lorry
+  es: camión de basura
+  fr: camion poubelle
+  it: camion della spazzatura
+  nl: vuilniswagen
+  pl: śmieciarka
+  see: waste collection
+
+bottle deposit:
+  de: Flaschenpfand, Einwegpfand
+  en: bottle deposit
+  es: depósito de envases
+  fr: consigne des bouteilles
+  it: vuoto a rendere
+  nl: statiegeld
+  pl: system kaucyjny
+  see: packaging waste
+
+repair cafe:
+  de: Reparaturcafé
+  en: repair cafe
+  es: café de reparaciones
+  fr: café réparation
+  it: repair café
+  nl: repaircafé
+  pl: kawiarenka naprawcza
+
+leachate:
+  de: Deponiesickerwasser
+  en: leachate
+  es: lixiviado
+  fr: lixiviat
+  it: percolato
+  nl: percolaat
+  pl: odcieki
+
+oil spill:
+  de: Ölpest, Ölunfall
+  en: oil spill
+  es: marea negra
+  fr: marée noire
+  it: sversamento di petrolio
+  nl: olieramp, olielek
+  pl: wyciek ropy
+
+sulphur dioxide:
+  de: Schwefeldioxid
+  en: sulphur dioxide, sulfur dioxide
+  es: dióxido de azufre
+  fr: dioxyde de soufre
+  it: biossido di zolfo
+  nl: zwaveldioxide
+  pl: dwutlenek siarki
+
+carbon monoxide:
+  de: Kohlenmonoxid
+  en: carbon monoxide
+  es: monóxido de carbono
+  fr: monoxyde de carbone
+  it: monossido di carbonio
+  nl: koolmonoxide
+  pl: tlenek węgla
+
+benzene:
+  de: Benzol
+  en: benzene
+  es: benceno
+  fr: benzène
+  it: benzene
+  nl: benzeen
+  pl: benzen
+
+soot:
+  de: Rußpartikel
+  en: soot, black carbon
+  es: hollín
+  fr: carbone suie
+  it: fuliggine
+  nl: roet
+  pl: sadza
+
+dioxin:
+  de: Dioxin
+  en: dioxin
+  es: dioxina
+  fr: dioxine
+  it: diossina
+  nl: dioxine
+  pl: dioksyny
+
+volatile organic compounds:
+  de: flüchtige organische Verbindungen
+  en: volatile organic compounds
+  es: compuestos orgánicos volátiles
+  fr: composés organiques volatils
+  it: composti organici volatili
+  nl: vluchtige organische stoffen
+  pl: lotne związki organiczne
+
+nitrous oxide:
+  de: Lachgas, Distickstoffoxid
+  en: nitrous oxide
+  es: óxido nitroso
+  fr: protoxyde d'azote
+  it: protossido di azoto
+  nl: lachgas
+  pl: podtlenek azotu
+
+chlorine:
+  de: Chlor
+  en: chlorine
+  es: cloro
+  fr: chlore
+  it: cloro
+  nl: chloor
+  pl: chlor
+
+fluoride:
+  de: Fluorid
+  en: fluoride
+  es: fluoruro
+  fr: fluorure
+  it: fluoruro
+  nl: fluoride
+  pl: fluorki
+
+acid rain:
+  de: saurer Regen
+  en: acid rain
+  es: lluvia ácida
+  fr: pluie acide
+  it: pioggia acida, piogge acide
+  nl: zure regen
+  pl: kwaśny deszcz
+
+quiet area:
+  de: ruhiges Gebiet
+  en: quiet area
+  es: zona tranquila
+  fr: zone calme
+  it: zona silenziosa
+  nl: stiltegebied
+  pl: obszar cichy
+
+fire engine:
+  de: Löschfahrzeug, Feuerwehrfahrzeug
+  en: fire engine, fire truck
+  es: camión de bomberos
+  fr: camion de pompiers
+  it: autopompa
+  nl: brandweerwagen
+  pl: wóz strażacki
+  see: fire brigade
+
+firebreak:
+  de: Brandschneise
+  en: firebreak
+  es: franja cortafuegos
+  fr: coupure de combustible
+  it: viale tagliafuoco
+  nl: brandsingel
+  pl: pas przeciwpożarowy
+
+arson:
+  de: Brandstiftung
+  en: arson
+  es: incendio provocado
+  fr: incendie criminel
+  it: incendio doloso
+  nl: brandstichting
+  pl: podpalenie
+
+false alarm:
+  de: Fehlalarm
+  en: false alarm
+  es: falsa alarma
+  fr: fausse alerte
+  it: falso allarme
+  nl: loos alarm
+  pl: fałszywy alarm
+
+warning siren:
+  de: Sirene
+  en: warning siren, siren
+  es: sirena de alerta
+  fr: sirène d'alerte
+  it: sirena di allarme
+  nl: sirene
+  pl: syrena alarmowa
+  see: public warning
+
+assembly point:
+  de: Notfalltreffpunkt
+  en: assembly point
+  es: punto de reunión
+  fr: point de rassemblement
+  it: area di attesa, punto di raccolta emergenza
+  nl: verzamelplaats
+  pl: miejsce zbiórki
+  see: evacuation
+
+rescue point:
+  de: Rettungspunkt
+  en: rescue point
+  es: punto de rescate
+  fr: point de secours
+  it: punto di soccorso
+  nl: reddingspunt
+  pl: punkt ratunkowy
+
+sea rescue:
+  de: Seenotrettung
+  en: sea rescue
+  es: salvamento marítimo
+  fr: sauvetage en mer
+  it: soccorso in mare
+  nl: redding op zee
+  pl: ratownictwo morskie
+  see: search and rescue
+
+coastguard:
+  de: Küstenwache
+  en: coastguard, coast guard
+  es: guardacostas
+  fr: garde-côtes
+  it: guardia costiera
+  nl: kustwacht
+  pl: straż przybrzeżna
+
+explosion:
+  de: Explosion
+  en: explosion
+  es: explosión
+  fr: explosion
+  it: esplosione
+  nl: explosie, ontploffing
+  pl: eksplozja
+
+sandbag:
+  de: Sandsack
+  en: sandbag
+  es: saco terrero
+  fr: sac de sable
+  it: sacco di sabbia
+  nl: zandzak
+  pl: worki z piaskiem
+
+dog bite:
+  de: Hundebiss, Beißvorfall
+  en: dog bite
+  es: mordedura de perro
+  fr: morsure de chien
+  it: morso di cane
+  nl: hondenbeet
+  pl: pogryzienie przez psa
+
+gas flaring:
+  de: Gasfackel
+  en: gas flaring
+  es: quema en antorcha
+  fr: torchage
+  it: combustione in torcia
+  nl: affakkelen
+  pl: spalanie w pochodni
+
+utility pole:
+  de: Leitungsmast, Telefonmast
+  en: utility pole
+  es: poste eléctrico
+  fr: poteau électrique
+  it: palo della luce
+  nl: elektriciteitspaal
+  pl: słup energetyczny
+  see: power line
+
+light bulb:
+  de: Glühbirne, Leuchtmittel
+  en: light bulb
+  es: bombilla
+  fr: ampoule électrique
+  it: lampadina
+  nl: gloeilamp
+  pl: żarówka
+  see: lighting
+
+shore power:
+  de: Landstrom
+  en: shore power
+  es: suministro eléctrico a buques
+  fr: électrification des quais
+  it: elettrificazione delle banchine
+  nl: walstroom
+  pl: zasilanie z lądu
+
+nappies:
+  de: Windel
+  en: nappies, diapers
+  es: pañal
+  fr: couches jetables
+  it: pannolini
+  nl: luier
+  pl: pieluchy
+
+mattress:
+  de: Matratze
+  en: mattress
+  es: colchón
+  fr: matelas
+  it: materasso
+  nl: matras
+  pl: materac
+
+polycyclic aromatic hydrocarbons:
+  de: Benzopyren
+  en: polycyclic aromatic hydrocarbons, benzopyrene
+  es: benzopireno
+  fr: hydrocarbures aromatiques polycycliques
+  it: benzopirene
+  nl: benzopyreen
+  pl: benzopiren
+
+formaldehyde:
+  de: Formaldehyd
+  en: formaldehyde
+  es: formaldehído
+  fr: formaldéhyde
+  it: formaldeide
+  nl: formaldehyde
+  pl: formaldehyd
+
+lightning rod:
+  de: Blitzableiter
+  en: lightning rod
+  es: pararrayos
+  fr: paratonnerre
+  it: parafulmine
+  nl: bliksemafleider
+  pl: piorunochron
+
+firefighting water:
+  de: Löschwasser
+  en: firefighting water
+  es: agua contra incendios
+  fr: défense extérieure contre l'incendie
+  it: acqua antincendio
+  nl: bluswater
+  pl: woda gaśnicza
+  see: fire hydrant
+
+fire lookout tower:
+  de: Feuerwachturm
+  en: fire lookout tower
+  es: torre de vigilancia forestal
+  fr: tour de guet
+  it: torretta antincendio
+  nl: brandtoren
+  pl: dostrzegalnia
+
+life jacket:
+  de: Rettungsweste, Schwimmweste
+  en: life jacket
+  es: chaleco salvavidas
+  fr: gilet de sauvetage
+  it: giubbotto di salvataggio
+  nl: reddingsvest
+  pl: kamizelka ratunkowa
+
+landmine:
+  de: Landmine, Minenräumung
+  en: landmine, demining
+  es: desminado
+  fr: déminage
+  it: sminamento
+  nl: landmijn
+  pl: rozminowanie
+  see: unexploded ordnance

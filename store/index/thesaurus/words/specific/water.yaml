@@ -1,0 +1,617 @@
+# Rivers, seas, waterworks and weather: narrow subjects of open data portals. See ../../compile.c.
+
+waterfall:
+  de: Wasserfall, Wasserfälle
+  en: waterfall
+  es: salto de agua
+  fr: chute d'eau
+  it: salto d'acqua
+  nl: waterval
+  pl: wodospad
+
+weir:
+  de: Stauwehr, Wehranlage
+  en: weir
+  es: azud
+  fr: seuil en rivière
+  it: traversa fluviale
+  nl: stuw
+  pl: jaz
+
+fish ladder:
+  de: Fischtreppe, Fischaufstiegsanlage
+  en: fish ladder, fish pass
+  es: escala de peces
+  fr: passe à poissons
+  it: scala di risalita
+  nl: vistrap, vispassage
+  pl: przepławka
+
+estuary:
+  de: Ästuar, Flussmündung
+  en: estuary
+  es: estuario, desembocadura
+  fr: estuaire
+  it: estuario
+  nl: estuarium, riviermonding
+  pl: estuarium, ujście rzeki
+
+lagoon:
+  de: Lagune, Haff
+  en: lagoon
+  es: albufera, laguna costera
+  fr: lagune
+  it: laguna
+  nl: lagune
+  pl: laguna
+
+fjord:
+  de: Fjord
+  en: fjord
+  es: fiordo
+  fr: fjord
+  it: fiordo
+  nl: fjord
+  pl: fiord
+
+reef:
+  de: Riff
+  en: reef
+  es: arrecife
+  fr: récif
+  it: barriera corallina
+  nl: koraalrif
+  pl: rafa
+
+mudflat:
+  de: Wattfläche, Wattenmeer
+  en: mudflat, tidal flat
+  es: llanura mareal
+  fr: vasière, estran
+  it: piana di marea
+  nl: wadplaat, slikken
+  pl: równia pływowa
+
+salt marsh:
+  de: Salzwiese
+  en: salt marsh
+  es: marisma
+  fr: pré salé
+  it: barena, palude salmastra
+  nl: kwelder, schorren
+  pl: słonawy, solnisko
+  see: wetland
+
+tributary:
+  de: Nebenfluss
+  en: tributary
+  es: afluente
+  fr: affluent
+  it: affluente
+  nl: zijrivier
+  pl: dopływ
+
+oxbow lake:
+  de: Altarm, Altwasser
+  en: oxbow lake
+  es: meandro abandonado
+  fr: bras mort
+  it: lanca
+  nl: dode rivierarm
+  pl: starorzecze
+
+river discharge:
+  de: Abflussmenge, Durchfluss
+  en: river discharge, streamflow
+  es: caudal
+  fr: débit des cours d'eau
+  it: portata fluviale
+  nl: rivierafvoer, debiet
+  pl: przepływ rzeki
+  see: water level
+
+low water:
+  de: Niedrigwasser
+  en: low water, low flow
+  es: estiaje
+  fr: étiage
+  it: portata di magra
+  nl: laagwater
+  pl: niżówka
+
+storm surge:
+  de: Sturmflut
+  en: storm surge
+  es: marejada ciclónica
+  fr: submersion marine
+  it: mareggiata
+  nl: stormvloed
+  pl: wezbranie sztormowe
+
+ocean current:
+  de: Meeresströmung
+  en: ocean current, sea current
+  es: corriente marina
+  fr: courant marin
+  it: corrente marina
+  nl: zeestroming
+  pl: prąd morski
+
+salinity:
+  de: Salzgehalt
+  en: salinity
+  es: salinidad
+  fr: salinité
+  it: salinità
+  nl: zoutgehalte, verzilting
+  pl: zasolenie
+
+turbidity:
+  de: Trübung
+  en: turbidity
+  es: turbidez
+  fr: turbidité
+  it: torbidità
+  nl: troebelheid
+  pl: mętność
+
+water hardness:
+  de: Wasserhärte
+  en: water hardness
+  es: dureza del agua
+  fr: dureté de l'eau
+  it: durezza dell'acqua
+  nl: waterhardheid
+  pl: twardość wody
+  see: drinking water
+
+dissolved oxygen:
+  de: Sauerstoffgehalt
+  en: dissolved oxygen
+  es: oxígeno disuelto
+  fr: oxygène dissous
+  it: ossigeno disciolto
+  nl: zuurstofgehalte
+  pl: tlen rozpuszczony
+
+eutrophication:
+  de: Eutrophierung
+  en: eutrophication
+  es: eutrofización
+  fr: eutrophisation
+  it: eutrofizzazione
+  nl: eutrofiëring
+  pl: eutrofizacja
+
+acidification:
+  de: Versauerung
+  en: acidification
+  es: acidificación
+  fr: acidification
+  it: acidificazione
+  nl: verzuring
+  pl: zakwaszenie
+
+chlorophyll:
+  de: Chlorophyll
+  en: chlorophyll
+  es: clorofila
+  fr: chlorophylle
+  it: clorofilla
+  nl: chlorofyl
+  pl: chlorofil
+
+water tower:
+  de: Wasserturm
+  en: water tower
+  es: torre de agua
+  fr: château d'eau
+  it: torre piezometrica
+  nl: watertoren
+  pl: wieża ciśnień
+
+pumping station:
+  de: Pumpwerk, Schöpfwerk
+  en: pumping station
+  es: estación de bombeo
+  fr: station de pompage
+  it: stazione di pompaggio, idrovora
+  nl: gemaal, pompstation
+  pl: przepompownia
+
+retention basin:
+  de: Rückhaltebecken, Regenrückhaltebecken
+  en: retention basin
+  es: tanque de tormentas
+  fr: bassin de rétention
+  it: vasca di laminazione
+  nl: retentiebekken, wachtbekken
+  pl: zbiornik retencyjny
+  see: stormwater
+
+cistern:
+  de: Zisterne
+  en: cistern
+  es: aljibe
+  fr: citerne d'eau
+  it: cisterna d'acqua
+  nl: regenput
+  pl: zbiornik na deszczówkę
+  see: stormwater
+
+sewage sludge:
+  de: Klärschlamm
+  en: sewage sludge
+  es: lodos de depuradora
+  fr: boues d'épuration
+  it: fanghi di depurazione
+  nl: zuiveringsslib
+  pl: osady ściekowe
+  see: wastewater
+
+desalination:
+  de: Entsalzung
+  en: desalination
+  es: desalación, desaladora
+  fr: dessalement
+  it: dissalazione
+  nl: ontzilting
+  pl: odsalanie
+
+water abstraction:
+  de: Wasserentnahme
+  en: water abstraction
+  es: captación de agua
+  fr: prélèvement d'eau
+  it: prelievo idrico
+  nl: wateronttrekking
+  pl: pobór wody
+  see: water consumption
+
+water leak:
+  de: Wasserverlust, Rohrbruch
+  en: water leak, water loss, burst pipe
+  es: fuga de agua
+  fr: fuite d'eau
+  it: perdite idriche
+  nl: waterlek
+  pl: straty wody, awaria wodociągowa
+  see: water supply
+
+dew point:
+  de: Taupunkt
+  en: dew point
+  es: punto de rocío
+  fr: point de rosée
+  it: punto di rugiada
+  nl: dauwpunt
+  pl: punkt rosy
+
+evaporation:
+  de: Verdunstung
+  en: evaporation, evapotranspiration
+  es: evaporación, evapotranspiración
+  fr: évaporation, évapotranspiration
+  it: evaporazione, evapotraspirazione
+  nl: verdamping
+  pl: ewapotranspiracja, parowanie
+
+wind direction:
+  de: Windrichtung
+  en: wind direction
+  es: dirección del viento
+  fr: direction du vent
+  it: direzione del vento
+  nl: windrichting
+  pl: kierunek wiatru
+  see: wind
+
+snowmelt:
+  de: Schneeschmelze
+  en: snowmelt
+  es: deshielo
+  fr: fonte des neiges
+  it: scioglimento della neve
+  nl: sneeuwsmelt
+  pl: roztopy
+
+heavy rain:
+  de: Starkregen
+  en: heavy rain, cloudburst
+  es: lluvia torrencial
+  fr: pluie intense
+  it: nubifragio
+  nl: wolkbreuk, hevige regen
+  pl: ulewa, deszcz nawalny
+  see: precipitation
+
+rain gauge:
+  de: Regenmesser, Niederschlagsmesser
+  en: rain gauge
+  es: pluviómetro
+  fr: pluviomètre
+  it: pluviometro
+  nl: regenmeter
+  pl: deszczomierz
+
+lightning strike:
+  de: Blitzeinschlag, Blitzschlag
+  en: lightning strike
+  es: caída de rayos
+  fr: foudre
+  it: fulmine
+  nl: bliksem, blikseminslag
+  pl: piorun, wyładowania atmosferyczne
+  see: storm
+
+cold wave:
+  de: Kältewelle
+  en: cold wave, cold spell
+  es: ola de frío
+  fr: vague de froid
+  it: ondata di freddo
+  nl: koudegolf
+  pl: fala mrozów
+
+tropical night:
+  de: Tropennacht
+  en: tropical night
+  es: noche tropical
+  fr: nuit tropicale
+  it: notte tropicale
+  nl: tropennacht
+  pl: noc tropikalna
+
+soil temperature:
+  de: Bodentemperatur
+  en: soil temperature
+  es: temperatura del suelo
+  fr: température du sol
+  it: temperatura del suolo
+  nl: bodemtemperatuur
+  pl: temperatura gleby
+
+growing season:
+  de: Vegetationsperiode
+  en: growing season
+  es: periodo vegetativo
+  fr: saison de végétation
+  it: stagione vegetativa
+  nl: groeiseizoen
+  pl: okres wegetacyjny
+
+sunrise:
+  de: Sonnenaufgang
+  en: sunrise
+  es: amanecer
+  fr: lever du soleil
+  it: sorgere del sole
+  nl: zonsopgang
+  pl: wschód słońca
+
+sunset:
+  de: Sonnenuntergang
+  en: sunset
+  es: puesta de sol
+  fr: coucher du soleil
+  it: tramonto
+  nl: zonsondergang
+  pl: zachód słońca
+
+cold air corridor:
+  de: Kaltluftschneise, Frischluftschneise
+  en: cold air corridor
+  es: corredor de ventilación
+  fr: couloir de ventilation
+  it: corridoio di ventilazione
+  nl: ventilatiecorridor
+  pl: korytarz przewietrzania
+
+tsunami:
+  de: Tsunami
+  en: tsunami
+  es: tsunami, maremoto
+  fr: tsunami
+  it: tsunami, maremoto
+  nl: tsunami
+  pl: tsunami
+
+sandbank:
+  de: Sandbank
+  en: sandbank
+  es: banco de arena
+  fr: banc de sable
+  it: banco di sabbia
+  nl: zandbank
+  pl: mielizna
+
+groyne:
+  de: Buhnenfeld
+  en: groyne
+  es: espigón
+  fr: épi de protection
+  it: pennello costiero
+  nl: strandhoofd
+  pl: ostroga brzegowa
+
+beach nourishment:
+  de: Sandvorspülung
+  en: beach nourishment
+  es: regeneración de playas
+  fr: rechargement de plage
+  it: ripascimento
+  nl: zandsuppletie
+  pl: refulacja
+
+continental shelf:
+  de: Festlandsockel
+  en: continental shelf
+  es: plataforma continental
+  fr: plateau continental
+  it: piattaforma continentale
+  nl: continentaal plat
+  pl: szelf kontynentalny
+
+territorial waters:
+  de: Hoheitsgewässer, Küstenmeer
+  en: territorial waters
+  es: mar territorial
+  fr: eaux territoriales
+  it: acque territoriali
+  nl: territoriale zee
+  pl: morze terytorialne
+
+exclusive economic zone:
+  de: ausschließliche Wirtschaftszone
+  en: exclusive economic zone
+  es: zona económica exclusiva
+  fr: zone économique exclusive
+  it: zona economica esclusiva
+  nl: exclusieve economische zone
+  pl: wyłączna strefa ekonomiczna
+
+riverbed:
+  de: Flussbett, Gewässersohle
+  en: riverbed
+  es: cauce
+  fr: lit mineur
+  it: alveo fluviale
+  nl: rivierbedding
+  pl: koryto rzeki
+  see: river
+
+meander:
+  de: Mäander
+  en: meander
+  es: meandro
+  fr: méandre
+  it: meandro
+  nl: meander
+  pl: meander
+
+groundwater recharge:
+  de: Grundwasserneubildung
+  en: groundwater recharge
+  es: recarga de acuíferos
+  fr: recharge des nappes
+  it: ricarica della falda
+  nl: grondwateraanvulling
+  pl: zasilanie wód podziemnych
+
+water balance:
+  de: Wasserbilanz, Wasserhaushalt
+  en: water balance
+  es: balance hídrico
+  fr: bilan hydrique
+  it: bilancio idrico
+  nl: waterbalans
+  pl: bilans wodny
+
+water reuse:
+  de: Wasserwiederverwendung
+  en: water reuse, reclaimed water
+  es: agua regenerada
+  fr: réutilisation des eaux usées
+  it: riuso delle acque
+  nl: waterhergebruik
+  pl: ponowne wykorzystanie wody
+
+sewer overflow:
+  de: Mischwasserentlastung, Regenüberlauf
+  en: sewer overflow
+  es: aliviadero
+  fr: déversoir d'orage
+  it: scolmatore
+  nl: riooloverstort
+  pl: przelew burzowy
+
+rain garden:
+  de: Regengarten, Versickerungsmulde
+  en: rain garden
+  es: jardín de lluvia
+  fr: jardin de pluie
+  it: giardino della pioggia
+  nl: regentuin
+  pl: ogród deszczowy
+
+hot spring:
+  de: Thermalquelle
+  en: hot spring
+  es: manantial termal
+  fr: source thermale
+  it: sorgente termale
+  nl: warmwaterbron
+  pl: gorące źródła
+
+black ice:
+  de: Eisregen, Blitzeis
+  en: black ice, freezing rain
+  es: lluvia engelante
+  fr: pluie verglaçante
+  it: gelicidio
+  nl: ijzel
+  pl: gołoledź
+  see: frost
+
+sleet:
+  de: Schneeregen
+  en: sleet
+  es: aguanieve
+  fr: neige fondue
+  it: nevischio
+  nl: natte sneeuw
+  pl: deszcz ze śniegiem
+
+blizzard:
+  de: Schneesturm
+  en: blizzard, snowstorm
+  es: ventisca
+  fr: tempête de neige
+  it: bufera di neve
+  nl: sneeuwstorm
+  pl: śnieżyca
+
+wind chill:
+  de: gefühlte Temperatur
+  en: wind chill, apparent temperature
+  es: sensación térmica
+  fr: température ressentie
+  it: temperatura percepita
+  nl: gevoelstemperatuur
+  pl: temperatura odczuwalna
+
+Saharan dust:
+  de: Saharastaub
+  en: Saharan dust
+  es: polvo sahariano, calima
+  fr: poussières sahariennes
+  it: polvere sahariana
+  nl: Saharastof
+  pl: pył saharyjski
+
+aerosol:
+  de: Aerosol
+  en: aerosol
+  es: aerosol
+  fr: aérosol
+  it: aerosol
+  nl: aerosol
+  pl: aerozol
+
+northern lights:
+  de: Polarlicht
+  en: northern lights, aurora borealis
+  es: aurora boreal
+  fr: aurore boréale
+  it: aurora boreale
+  nl: noorderlicht
+  pl: zorza polarna
+
+solar eclipse:
+  de: Sonnenfinsternis
+  en: solar eclipse
+  es: eclipse solar
+  fr: éclipse solaire
+  it: eclissi solare
+  nl: zonsverduistering
+  pl: zaćmienie słońca
