@@ -1,0 +1,585 @@
+# Culture and religion: narrow subjects of open data portals.
+# See ../../compile.c.
+
+cathedral:
+  de: Kathedrale
+  en: cathedral
+  es: catedral
+  fr: cathédrale
+  it: cattedrale, duomo
+  nl: kathedraal
+  pl: kościół katedralny
+
+basilica:
+  de: Basilika
+  en: basilica
+  es: basílica
+  fr: église basilique
+  it: chiesa basilicale
+  nl: basiliek
+  pl: bazylika
+
+diocese:
+  de: Bistum, Diözese
+  en: diocese
+  es: diócesis
+  fr: diocèse
+  it: diocesi
+  nl: bisdom
+  pl: diecezja
+
+priest:
+  de: Priester, Pfarrer
+  en: priest, clergy
+  es: sacerdote
+  fr: prêtre, clergé
+  it: sacerdote, clero
+  nl: priester
+  pl: ksiądz, księża
+
+Catholic:
+  de: katholisch, Katholiken
+  en: Catholic
+  es: católico
+  fr: catholique
+  it: cattolico
+  nl: katholiek
+  pl: katolicki, katolicy
+
+Muslim:
+  de: Muslime, Islam
+  en: Muslim, Islam
+  es: musulmán, islam
+  fr: musulman, islam
+  it: musulmano, islam
+  nl: moslim, islam
+  pl: muzułmanie, islam
+
+Jewish:
+  de: jüdisch, Juden, Judentum
+  en: Jewish, Jews, Judaism
+  es: judaísmo
+  fr: juif, judaïsme
+  it: ebraico, ebrei
+  nl: joods, joden
+  pl: żydowski, Żydzi, judaizm
+
+Buddhism:
+  de: Buddhismus
+  en: Buddhism, Buddhist
+  es: budismo
+  fr: bouddhisme
+  it: buddismo
+  nl: boeddhisme
+  pl: buddyzm
+
+religious affiliation:
+  de: Religionszugehörigkeit, Konfession
+  en: religious affiliation
+  es: confesión religiosa
+  fr: appartenance religieuse
+  it: appartenenza religiosa
+  nl: geloofsovertuiging
+  pl: wyznanie religijne
+
+baptism:
+  de: Taufe
+  en: baptism
+  es: bautismo, bautizo
+  fr: baptême
+  it: battesimo
+  nl: doopsel
+  pl: chrzest, chrzty
+
+church service:
+  de: Gottesdienst
+  en: church service
+  es: servicio religioso
+  fr: office religieux
+  it: funzione religiosa
+  nl: kerkdienst
+  pl: nabożeństwo
+
+Christmas:
+  de: Weihnachten
+  en: Christmas
+  es: Navidad
+  fr: Noël
+  it: feste natalizie
+  nl: Kerstmis
+  pl: Boże Narodzenie
+
+Easter:
+  de: Osterfest
+  en: Easter
+  es: Semana Santa, Pascua
+  fr: Pâques
+  it: Pasqua
+  nl: paasfeest
+  pl: Wielkanoc
+
+New Year's Eve:
+  de: Silvester
+  en: New Year's Eve
+  es: Nochevieja
+  fr: Saint-Sylvestre
+  it: Capodanno
+  nl: oudejaarsavond
+  pl: noc sylwestrowa
+
+Holocaust:
+  de: Holocaust
+  en: Holocaust
+  es: Holocausto
+  fr: Shoah, Holocauste
+  it: Olocausto, Shoah
+  nl: Holocaust
+  pl: Holokaust
+
+First World War:
+  de: Erster Weltkrieg
+  en: First World War
+  es: Primera Guerra Mundial
+  fr: Première Guerre mondiale
+  it: prima guerra mondiale
+  nl: Eerste Wereldoorlog
+  pl: pierwsza wojna światowa
+
+Second World War:
+  de: Zweiter Weltkrieg
+  en: Second World War
+  es: Segunda Guerra Mundial
+  fr: Seconde Guerre mondiale
+  it: seconda guerra mondiale
+  nl: Tweede Wereldoorlog
+  pl: druga wojna światowa
+
+Middle Ages:
+  de: Mittelalter, mittelalterlich
+  en: Middle Ages, medieval
+  es: medieval
+  fr: médiéval
+  it: medievale
+  nl: middeleeuwen, middeleeuws
+  pl: średniowiecze, średniowieczny
+
+prehistory:
+  de: Urgeschichte, prähistorisch
+  en: prehistory, prehistoric
+  es: prehistoria
+  fr: préhistoire
+  it: preistoria
+  nl: prehistorie
+  pl: prehistoria
+
+baroque:
+  de: Barock
+  en: baroque
+  es: barroco
+  fr: baroque
+  it: barocco
+  nl: barok
+  pl: barokowy
+
+Art Nouveau:
+  de: Jugendstil
+  en: Art Nouveau
+  es: art nouveau
+  fr: Art nouveau
+  it: stile liberty
+  nl: jugendstil, art nouveau
+  pl: secesyjny
+
+war grave:
+  de: Kriegsgräber, Soldatenfriedhof
+  en: war grave, war cemetery
+  es: cementerio militar
+  fr: cimetière militaire
+  it: cimitero di guerra
+  nl: oorlogsgraven
+  pl: groby wojenne, cmentarz wojenny
+
+industrial heritage:
+  de: Industriekultur, Industriedenkmal
+  en: industrial heritage
+  es: patrimonio industrial
+  fr: patrimoine industriel
+  it: archeologia industriale
+  nl: industrieel erfgoed
+  pl: zabytki techniki
+
+manuscript:
+  de: Manuskript
+  en: manuscript
+  es: manuscrito
+  fr: manuscrit
+  it: manoscritto
+  nl: manuscript
+  pl: rękopis
+
+postcard:
+  de: Postkarte, Ansichtskarte
+  en: postcard
+  es: tarjeta postal
+  fr: carte postale
+  it: cartolina
+  nl: ansichtkaart, prentbriefkaart
+  pl: pocztówka
+
+postage stamp:
+  de: Briefmarke
+  en: postage stamp
+  es: sello postal
+  fr: timbre-poste
+  it: francobollo
+  nl: postzegel
+  pl: znaczek pocztowy
+
+numismatics:
+  de: Numismatik
+  en: numismatics
+  es: numismática
+  fr: numismatique
+  it: numismatica
+  nl: numismatiek
+  pl: numizmatyka
+
+comic book:
+  de: Comic
+  en: comic book, comics
+  es: cómic, tebeo
+  fr: bande dessinée
+  it: fumetto
+  nl: stripverhaal
+  pl: komiks
+
+children's book:
+  de: Kinderbuch
+  en: children's book
+  es: literatura infantil
+  fr: littérature jeunesse
+  it: libri per bambini
+  nl: kinderboek
+  pl: książki dla dzieci
+
+mobile library:
+  de: Bücherbus, Fahrbibliothek
+  en: mobile library, bookmobile
+  es: bibliobús
+  fr: bibliobus
+  it: bibliobus
+  nl: bibliobus
+  pl: bibliobus
+
+book fair:
+  de: Buchmesse
+  en: book fair
+  es: feria del libro
+  fr: salon du livre
+  it: fiera del libro
+  nl: boekenbeurs
+  pl: targi książki
+
+biography:
+  de: Biografie, Biographie
+  en: biography
+  es: biografía
+  fr: biographie
+  it: biografia
+  nl: biografie
+  pl: biografia
+
+choir:
+  de: Chor, Chöre
+  en: choir
+  es: agrupación coral
+  fr: chorale
+  it: coro musicale
+  nl: zangkoor
+  pl: zespół chóralny
+
+orchestra:
+  de: Orchester
+  en: orchestra
+  es: orquesta
+  fr: orchestre
+  it: orchestra
+  nl: orkest
+  pl: orkiestra
+
+brass band:
+  de: Blaskapelle, Blasmusik
+  en: brass band
+  es: banda de música
+  fr: fanfare
+  it: banda musicale
+  nl: fanfare
+  pl: orkiestra dęta
+
+music composer:
+  de: Komponist
+  en: music composer
+  es: compositor
+  fr: compositeur
+  it: compositore
+  nl: componist
+  pl: kompozytor
+
+sheet music:
+  de: Musiknoten, Partitur
+  en: sheet music
+  es: partitura
+  fr: partition musicale
+  it: spartito musicale
+  nl: bladmuziek
+  pl: partytura
+
+jazz:
+  de: Jazz
+  en: jazz
+  es: jazz
+  fr: jazz
+  it: jazz
+  nl: jazz
+  pl: jazz
+
+puppet theatre:
+  de: Puppentheater
+  en: puppet theatre
+  es: títeres
+  fr: marionnettes
+  it: teatro dei burattini
+  nl: poppentheater
+  pl: teatr lalek
+
+busker:
+  de: Straßenmusiker, Straßenkünstler
+  en: busker, street performer
+  es: artista callejero
+  fr: artiste de rue
+  it: artista di strada
+  nl: straatmuzikant, straatartiest
+  pl: artysta uliczny
+
+film festival:
+  de: Filmfestival
+  en: film festival
+  es: festival de cine
+  fr: festival de cinéma
+  it: festival del cinema
+  nl: filmfestival
+  pl: festiwal filmowy
+
+documentary film:
+  de: Dokumentarfilm
+  en: documentary film
+  es: cine documental
+  fr: film documentaire
+  it: film documentario
+  nl: documentairefilm
+  pl: film dokumentalny
+
+open-air cinema:
+  de: Freiluftkino
+  en: open-air cinema
+  es: cine de verano
+  fr: cinéma en plein air
+  it: cinema all'aperto
+  nl: openluchtbioscoop
+  pl: kino plenerowe
+
+open-air museum:
+  de: Freilichtmuseum
+  en: open-air museum
+  es: museo al aire libre
+  fr: musée de plein air
+  it: museo all'aperto
+  nl: openluchtmuseum
+  pl: skansen
+
+planetarium:
+  de: Planetarium
+  en: planetarium
+  es: planetario astronómico
+  fr: planétarium
+  it: planetario astronomico
+  nl: planetarium
+  pl: planetarium
+
+spectators:
+  de: Zuschauer
+  en: spectators
+  es: espectadores
+  fr: spectateurs
+  it: spettatori
+  nl: toeschouwers
+  pl: widzowie
+
+bullfighting:
+  de: Stierkampf
+  en: bullfighting
+  es: tauromaquia, festejos taurinos
+  fr: tauromachie
+  it: tauromachia
+  nl: stierenvechten
+  pl: korrida
+
+Protestant church:
+  de: evangelisch, evangelische Kirche
+  en: Protestant church
+  es: iglesia evangélica
+  fr: église protestante
+  it: chiesa evangelica
+  nl: protestantse kerk
+  pl: ewangelicki
+
+Orthodox church:
+  de: orthodoxe Kirche
+  en: Orthodox church
+  es: iglesia ortodoxa
+  fr: église orthodoxe
+  it: chiesa ortodossa
+  nl: orthodoxe kerk
+  pl: cerkiew, prawosławny
+
+leaving the church:
+  de: Kirchenaustritt
+  en: leaving the church
+  es: apostasía
+  fr: apostasie
+  it: apostasia
+  nl: kerkverlating
+  pl: apostazja
+
+pipe organ:
+  de: Kirchenorgel
+  en: pipe organ
+  es: órgano de tubos
+  fr: orgue à tuyaux
+  it: organo a canne
+  nl: kerkorgel
+  pl: organy piszczałkowe
+
+stained glass:
+  de: Glasmalerei
+  en: stained glass
+  es: vidriera
+  fr: vitrail, vitraux
+  it: vetrata artistica
+  nl: glas in lood
+  pl: witraż
+
+amphitheatre:
+  de: Amphitheater
+  en: amphitheatre
+  es: anfiteatro
+  fr: amphithéâtre romain
+  it: anfiteatro
+  nl: amfitheater
+  pl: amfiteatr
+
+megalith:
+  de: Hünengrab, Megalith
+  en: megalith, dolmen
+  es: dolmen, megalito
+  fr: dolmen, mégalithe
+  it: dolmen, megalite
+  nl: hunebed
+  pl: megalit
+
+concentration camp:
+  de: Konzentrationslager
+  en: concentration camp
+  es: campo de concentración
+  fr: camp de concentration
+  it: campo di concentramento
+  nl: concentratiekamp
+  pl: obóz koncentracyjny
+
+civil war:
+  de: Bürgerkrieg
+  en: civil war
+  es: guerra civil
+  fr: guerre civile
+  it: guerra civile
+  nl: burgeroorlog
+  pl: wojna domowa
+
+contemporary art:
+  de: zeitgenössische Kunst
+  en: contemporary art
+  es: arte contemporáneo
+  fr: art contemporain
+  it: arte contemporanea
+  nl: hedendaagse kunst
+  pl: sztuka współczesna
+
+classical music:
+  de: klassische Musik
+  en: classical music
+  es: música clásica
+  fr: musique classique
+  it: musica classica
+  nl: klassieke muziek
+  pl: muzyka klasyczna
+
+artist's studio:
+  de: Künstleratelier
+  en: artist's studio
+  es: taller de artista
+  fr: atelier d'artiste
+  it: studio d'artista
+  nl: kunstenaarsatelier
+  pl: pracownia artystyczna
+
+library card:
+  de: Bibliotheksausweis
+  en: library card
+  es: carné de biblioteca
+  fr: carte de bibliothèque
+  it: tessera della biblioteca
+  nl: bibliotheekpas
+  pl: karta biblioteczna
+
+reading room:
+  en: reading room
+  es: sala de lectura
+  fr: salle de lecture
+  it: sala di lettura
+  nl: leeszaal
+
+book club:
+  de: Lesekreis
+  en: book club
+  es: club de lectura
+  fr: club de lecture
+  it: gruppo di lettura
+  nl: leesclub
+  pl: klub książki
+
+fairy tale:
+  de: Märchen
+  en: fairy tale
+  es: cuento de hadas
+  fr: conte de fées
+  it: fiaba
+  nl: sprookje
+  pl: baśń, baśnie
+
+short film:
+  de: Kurzfilm
+  en: short film
+  es: cortometraje
+  fr: court métrage
+  it: cortometraggio
+  nl: kortfilm
+  pl: film krótkometrażowy
+
+patron saint festival:
+  de: Patronatsfest, Kirchweih
+  en: patron saint festival
+  es: fiestas patronales
+  fr: fête patronale
+  it: festa patronale
+  nl: patroonsfeest
+  pl: odpust parafialny

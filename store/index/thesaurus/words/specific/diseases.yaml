@@ -1,0 +1,864 @@
+# Diseases, treatments and medical professions: narrow subjects of open data portals.
+# See ../../compile.c.
+
+heart failure:
+  de: Herzinsuffizienz
+  en: heart failure
+  es: insuficiencia cardíaca
+  fr: insuffisance cardiaque
+  it: scompenso cardiaco
+  nl: hartfalen
+  pl: niewydolność serca
+
+cardiac arrest:
+  de: Herzstillstand
+  en: cardiac arrest
+  es: parada cardíaca
+  fr: arrêt cardiaque
+  it: arresto cardiaco
+  nl: hartstilstand
+  pl: zatrzymanie krążenia
+
+lung cancer:
+  de: Lungenkrebs
+  en: lung cancer
+  es: cáncer de pulmón
+  fr: cancer du poumon
+  it: tumore del polmone
+  nl: longkanker
+  pl: rak płuca, rak płuc
+
+bowel cancer:
+  de: Darmkrebs
+  en: bowel cancer, colorectal cancer
+  es: cáncer colorrectal, cáncer de colon
+  fr: cancer colorectal
+  it: tumore del colon
+  nl: darmkanker
+  pl: rak jelita grubego
+
+prostate cancer:
+  de: Prostatakrebs
+  en: prostate cancer
+  es: cáncer de próstata
+  fr: cancer de la prostate
+  it: tumore della prostata
+  nl: prostaatkanker
+  pl: rak prostaty
+
+cervical cancer:
+  de: Gebärmutterhalskrebs
+  en: cervical cancer
+  es: cáncer de cérvix
+  fr: cancer du col utérin
+  it: tumore della cervice
+  nl: baarmoederhalskanker
+  pl: rak szyjki macicy
+
+leukaemia:
+  de: Leukämie
+  en: leukaemia, leukemia
+  es: leucemia
+  fr: leucémie
+  it: leucemia
+  nl: leukemie
+  pl: białaczka
+
+pneumonia:
+  de: Lungenentzündung
+  en: pneumonia
+  es: neumonía
+  fr: pneumonie
+  it: polmonite
+  nl: longontsteking
+  pl: zapalenie płuc
+
+bronchitis:
+  de: Bronchitis
+  en: bronchitis
+  es: bronquitis
+  fr: bronchite
+  it: bronchite
+  nl: bronchitis
+  pl: zapalenie oskrzeli
+
+chickenpox:
+  de: Windpocken
+  en: chickenpox, varicella
+  es: varicela
+  fr: varicelle
+  it: varicella
+  nl: waterpokken
+  pl: ospa wietrzna
+
+whooping cough:
+  de: Keuchhusten
+  en: whooping cough, pertussis
+  es: tosferina, tos ferina
+  fr: coqueluche
+  it: pertosse
+  nl: kinkhoest
+  pl: krztusiec
+
+mumps:
+  de: Mumps
+  en: mumps
+  es: parotiditis
+  fr: oreillons
+  it: parotite
+  nl: bofvirus
+  pl: zapalenie przyusznic
+
+meningitis:
+  de: Hirnhautentzündung, Meningitis
+  en: meningitis
+  es: meningitis
+  fr: méningite
+  it: meningite
+  nl: hersenvliesontsteking
+  pl: zapalenie opon mózgowych
+
+polio:
+  de: Kinderlähmung
+  en: polio, poliomyelitis
+  es: poliomielitis
+  fr: poliomyélite
+  it: poliomielite
+  nl: kinderverlamming
+  pl: poliomyelitis
+
+tetanus:
+  de: Tetanus
+  en: tetanus
+  es: tétanos
+  fr: tétanos
+  it: tetano
+  nl: tetanus
+  pl: tężec
+
+malaria:
+  de: Malaria
+  en: malaria
+  es: malaria, paludismo
+  fr: paludisme
+  it: malaria
+  nl: malaria
+  pl: malaria
+
+cholera:
+  de: Cholera
+  en: cholera
+  fr: choléra
+  nl: cholera
+  pl: cholera
+
+rabies:
+  de: Tollwut
+  en: rabies
+  es: virus de la rabia
+  fr: virus de la rage
+  it: virus della rabbia
+  nl: hondsdolheid
+  pl: wścieklizna
+
+salmonella:
+  de: Salmonellen
+  en: salmonella, salmonellosis
+  es: salmonelosis
+  fr: salmonellose
+  it: salmonellosi
+  nl: salmonella
+  pl: salmonelloza
+
+legionella:
+  de: Legionellen
+  en: legionella
+  es: legionela, legionelosis
+  fr: légionellose, légionelle
+  it: legionella, legionellosi
+  nl: legionella
+  pl: legionella, legionelloza
+
+mpox:
+  de: Affenpocken
+  en: mpox, monkeypox
+  es: viruela del mono
+  fr: variole du singe
+  it: vaiolo delle scimmie
+  nl: apenpokken
+  pl: ospa małpia
+
+syphilis:
+  de: Syphilis
+  en: syphilis
+  es: sífilis
+  fr: syphilis
+  it: sifilide
+  nl: syfilis
+  pl: syfilis
+
+diarrhoea:
+  de: Durchfall
+  en: diarrhoea, diarrhea
+  es: diarrea
+  fr: diarrhée
+  it: diarrea
+  nl: diarree
+  pl: biegunka
+
+sepsis:
+  de: Sepsis, Blutvergiftung
+  en: sepsis
+  es: sepsis
+  fr: septicémie
+  it: sepsi
+  nl: sepsis
+  pl: sepsa
+
+multiple sclerosis:
+  de: Multiple Sklerose
+  en: multiple sclerosis
+  es: esclerosis múltiple
+  fr: sclérose en plaques
+  it: sclerosi multipla
+  nl: multiple sclerose
+  pl: stwardnienie rozsiane
+
+schizophrenia:
+  de: Schizophrenie
+  en: schizophrenia
+  es: esquizofrenia
+  fr: schizophrénie
+  it: schizofrenia
+  nl: schizofrenie
+  pl: schizofrenia
+
+eating disorder:
+  de: Essstörung, Magersucht
+  en: eating disorder, anorexia
+  es: trastorno alimentario, anorexia
+  fr: anorexie
+  it: disturbi alimentari, anoressia
+  nl: eetstoornis
+  pl: zaburzenia odżywiania, anoreksja
+
+osteoporosis:
+  de: Osteoporose
+  en: osteoporosis
+  es: osteoporosis
+  fr: ostéoporose
+  it: osteoporosi
+  nl: osteoporose
+  pl: osteoporoza
+
+bone fracture:
+  de: Knochenbruch
+  en: bone fracture
+  es: fractura ósea
+  fr: fracture osseuse
+  it: frattura ossea
+  nl: botbreuk
+  pl: złamanie kości
+
+coeliac disease:
+  de: Zöliakie
+  en: coeliac disease
+  es: celiaquía
+  fr: maladie cœliaque
+  it: celiachia
+  nl: coeliakie
+  pl: celiakia
+
+thyroid:
+  de: Schilddrüse
+  en: thyroid
+  es: tiroides
+  fr: thyroïde
+  it: tiroide
+  nl: schildklier
+  pl: tarczyca
+
+tooth decay:
+  de: Karies
+  en: tooth decay, caries
+  es: caries
+  fr: carie dentaire
+  it: carie dentale
+  nl: tandbederf
+  pl: próchnica zębów
+
+malnutrition:
+  de: Mangelernährung, Unterernährung
+  en: malnutrition
+  es: desnutrición
+  fr: malnutrition
+  it: malnutrizione
+  nl: ondervoeding
+  pl: niedożywienie
+
+birth defect:
+  de: Fehlbildung
+  en: birth defect, congenital anomaly
+  es: anomalías congénitas
+  fr: malformation congénitale
+  it: malformazioni congenite
+  nl: aangeboren afwijking
+  pl: wady wrodzone
+
+overdose:
+  de: Überdosis
+  en: overdose
+  es: sobredosis
+  fr: surdose
+  it: overdose
+  nl: overdosis
+  pl: przedawkowanie
+
+heatstroke:
+  de: Hitzschlag
+  en: heatstroke
+  es: golpe de calor
+  fr: coup de chaleur
+  it: colpo di calore
+  nl: hitteberoerte
+  pl: udar cieplny
+
+caesarean:
+  de: Kaiserschnitt
+  en: caesarean, cesarean
+  es: cesárea
+  fr: césarienne
+  it: parto cesareo
+  nl: keizersnede
+  pl: cesarskie cięcie
+
+miscarriage:
+  de: Fehlgeburt
+  en: miscarriage
+  es: aborto espontáneo
+  fr: fausse couche
+  it: aborto spontaneo
+  nl: miskraam
+  pl: poronienie
+
+infertility:
+  de: Unfruchtbarkeit
+  en: infertility
+  es: infertilidad
+  fr: infertilité
+  it: infertilità
+  nl: onvruchtbaarheid
+  pl: niepłodność
+
+quarantine:
+  de: Quarantäne
+  en: quarantine
+  es: cuarentena
+  fr: mise en quarantaine
+  it: quarantena
+  nl: quarantaine
+  pl: kwarantanna
+
+lockdown:
+  de: Lockdown
+  en: lockdown
+  es: confinamiento
+  fr: confinement
+  it: lockdown
+  nl: lockdown
+  pl: lockdown
+
+curfew:
+  de: Ausgangssperre
+  en: curfew
+  es: toque de queda
+  fr: couvre-feu
+  it: coprifuoco
+  nl: avondklok
+  pl: godzina policyjna
+
+rapid test:
+  de: Schnelltest, Antigentest
+  en: rapid test, antigen test
+  es: test de antígenos
+  fr: test antigénique
+  it: test antigenico, tampone rapido
+  nl: sneltest
+  pl: test antygenowy
+
+vaccination centre:
+  de: Impfzentrum, Impfzentren
+  en: vaccination centre
+  es: centro de vacunación
+  fr: centre de vaccination
+  it: centro vaccinale
+  nl: vaccinatiecentrum
+  pl: punkt szczepień
+
+vaccination coverage:
+  de: Impfquote
+  en: vaccination coverage, vaccination rate
+  es: cobertura vacunal
+  fr: couverture vaccinale
+  it: copertura vaccinale
+  nl: vaccinatiegraad
+  pl: wyszczepialność
+
+morbidity:
+  de: Morbidität
+  en: morbidity
+  es: morbilidad
+  fr: morbidité
+  it: morbosità
+  nl: morbiditeit
+  pl: zachorowalność
+
+hospital discharge:
+  de: Krankenhausentlassung
+  en: hospital discharge
+  es: altas hospitalarias
+  fr: sortie d'hôpital
+  it: dimissioni ospedaliere
+  nl: ziekenhuisontslag
+  pl: wypis ze szpitala
+
+length of stay:
+  de: Verweildauer, Aufenthaltsdauer
+  en: length of stay
+  es: estancia media
+  fr: durée de séjour
+  it: permanenza media, degenza media
+  nl: verblijfsduur
+  pl: długość pobytu
+
+operating theatre:
+  de: Operationssaal
+  en: operating theatre, operating room
+  es: quirófano
+  fr: bloc opératoire
+  it: sala operatoria
+  nl: operatiekamer
+  pl: sala operacyjna
+
+duty pharmacy:
+  de: Notdienstapotheke, Apothekennotdienst
+  en: duty pharmacy, night pharmacy
+  es: farmacia de guardia
+  fr: pharmacie de garde
+  it: farmacia di turno
+  nl: apotheek van wacht, dienstapotheek
+  pl: apteka dyżurna, dyżury aptek
+
+generic drug:
+  de: Generika, Generikum
+  en: generic drug
+  es: medicamento genérico
+  fr: médicament générique
+  it: farmaco generico
+  nl: generiek geneesmiddel
+  pl: leki generyczne
+
+urology:
+  de: Urologie, Urologe
+  en: urology, urologist
+  es: urología, urólogo
+  fr: urologie, urologue
+  it: urologia, urologo
+  nl: urologie, uroloog
+  pl: urologia, urolog
+
+geriatrics:
+  de: Geriatrie
+  en: geriatrics
+  es: geriatría
+  fr: gériatrie
+  it: geriatria
+  nl: geriatrie
+  pl: geriatria
+
+podiatrist:
+  de: Podologe, Fußpflege
+  en: podiatrist, chiropodist
+  es: podólogo
+  fr: podologue
+  it: podologo
+  nl: podoloog
+  pl: podolog
+
+occupational therapy:
+  de: Ergotherapie
+  en: occupational therapy
+  es: terapia ocupacional
+  fr: ergothérapie
+  it: terapia occupazionale
+  nl: ergotherapie
+  pl: terapia zajęciowa
+
+dietitian:
+  de: Ernährungsberater
+  en: dietitian, nutritionist
+  es: dietista
+  fr: diététicien
+  it: dietista
+  nl: diëtist
+  pl: dietetyk
+
+autopsy:
+  de: Obduktion, Autopsie
+  en: autopsy
+  es: autopsia
+  fr: autopsie
+  it: autopsia
+  nl: autopsie
+  pl: sekcja zwłok
+
+health resort:
+  de: Kurort, Heilbad
+  en: health resort, spa town
+  es: estación termal
+  fr: station thermale
+  it: località termale
+  nl: kuuroord
+  pl: uzdrowisko
+
+pacemaker:
+  de: Herzschrittmacher
+  en: pacemaker
+  es: marcapasos
+  fr: stimulateur cardiaque
+  it: pacemaker
+  nl: pacemaker
+  pl: rozrusznik serca
+
+school health:
+  de: Schularzt, Schulgesundheit
+  en: school health, school doctor
+  es: salud escolar
+  fr: santé scolaire
+  it: medicina scolastica
+  nl: schoolarts
+  pl: medycyna szkolna
+
+anaemia:
+  de: Anämie, Blutarmut
+  en: anaemia, anemia
+  es: anemia
+  fr: anémie
+  it: anemia
+  nl: bloedarmoede
+  pl: niedokrwistość
+
+thrombosis:
+  de: Thrombose
+  en: thrombosis
+  es: trombosis
+  fr: thrombose
+  it: trombosi
+  nl: trombose
+  pl: zakrzepica
+
+cirrhosis:
+  de: Leberzirrhose
+  en: cirrhosis
+  es: cirrosis
+  fr: cirrhose
+  it: cirrosi
+  nl: levercirrose
+  pl: marskość wątroby
+
+glaucoma:
+  de: Glaukom
+  en: glaucoma
+  es: glaucoma
+  fr: glaucome
+  it: glaucoma
+  nl: glaucoom
+  pl: jaskra
+
+cystic fibrosis:
+  de: Mukoviszidose
+  en: cystic fibrosis
+  es: fibrosis quística
+  fr: mucoviscidose
+  it: fibrosi cistica
+  nl: taaislijmziekte
+  pl: mukowiscydoza
+
+trisomy 21:
+  de: Down-Syndrom
+  en: trisomy 21
+  es: síndrome de Down
+  fr: trisomie 21
+  it: sindrome di Down
+  nl: downsyndroom
+  pl: zespół Downa
+
+dyslexia:
+  de: Legasthenie
+  en: dyslexia
+  es: dislexia
+  fr: dyslexie
+  it: dislessia
+  nl: dyslexie
+  pl: dysleksja
+
+diphtheria:
+  de: Diphtherie
+  en: diphtheria
+  es: difteria
+  fr: diphtérie
+  it: difterite
+  nl: difterie
+  pl: błonica
+
+scarlet fever:
+  de: Scharlach
+  en: scarlet fever
+  es: escarlatina
+  fr: scarlatine
+  it: scarlattina
+  nl: roodvonk
+  pl: szkarlatyna
+
+scabies:
+  de: Skabies
+  en: scabies
+  es: sarna
+  fr: gale sarcoptique
+  it: scabbia
+  nl: schurft
+  pl: świerzb
+
+head lice:
+  de: Kopfläuse
+  en: head lice
+  es: piojos
+  fr: pédiculose
+  it: pidocchi
+  nl: hoofdluis
+  pl: wszawica
+
+dengue:
+  de: Denguefieber
+  en: dengue
+  es: dengue
+  fr: dengue
+  it: dengue
+  nl: knokkelkoorts
+  pl: gorączka denga
+
+gonorrhoea:
+  de: Gonorrhö
+  en: gonorrhoea, gonorrhea
+  es: gonorrea
+  fr: gonorrhée
+  it: gonorrea
+  nl: gonorroe
+  pl: rzeżączka
+
+gastroenteritis:
+  de: Gastroenteritis
+  en: gastroenteritis
+  es: gastroenteritis
+  fr: gastro-entérite
+  it: gastroenterite
+  nl: buikgriep
+  pl: nieżyt żołądkowo-jelitowy
+
+stomach cancer:
+  de: Magenkrebs
+  en: stomach cancer
+  es: cáncer de estómago
+  fr: cancer de l'estomac
+  it: tumore dello stomaco
+  nl: maagkanker
+  pl: rak żołądka
+
+menopause:
+  de: Wechseljahre
+  en: menopause
+  es: menopausia
+  fr: ménopause
+  it: menopausa
+  nl: menopauze
+  pl: menopauza
+
+fertility treatment:
+  de: künstliche Befruchtung
+  en: fertility treatment, IVF
+  es: reproducción asistida
+  fr: procréation assistée
+  it: procreazione assistita
+  nl: vruchtbaarheidsbehandeling
+  pl: zapłodnienie in vitro
+
+euthanasia:
+  de: Sterbehilfe
+  en: euthanasia
+  es: eutanasia
+  fr: euthanasie
+  it: eutanasia
+  nl: euthanasie
+  pl: eutanazja
+
+colonoscopy:
+  de: Darmspiegelung
+  en: colonoscopy
+  es: colonoscopia
+  fr: coloscopie
+  it: colonscopia
+  nl: coloscopie
+  pl: kolonoskopia
+
+hip replacement:
+  de: Hüftprothese
+  en: hip replacement
+  es: prótesis de cadera
+  fr: prothèse de hanche
+  it: protesi d'anca
+  nl: heupprothese
+  pl: endoproteza biodra
+
+bone marrow:
+  de: Knochenmark
+  en: bone marrow
+  es: médula ósea
+  fr: moelle osseuse
+  it: midollo osseo
+  nl: beenmerg
+  pl: szpik kostny
+
+blood group:
+  de: Blutgruppe
+  en: blood group, blood type
+  es: grupo sanguíneo
+  fr: groupe sanguin
+  it: gruppo sanguigno
+  nl: bloedgroep
+  pl: grupa krwi
+
+cocaine:
+  de: Kokain
+  en: cocaine
+  es: cocaína
+  fr: cocaïne
+  it: cocaina
+  nl: cocaïne
+  pl: kokaina
+
+e-cigarette:
+  de: E-Zigarette
+  en: e-cigarette, vaping
+  es: cigarrillo electrónico
+  fr: vapotage
+  it: sigaretta elettronica
+  nl: e-sigaret
+  pl: e-papieros
+
+gambling addiction:
+  de: Spielsucht
+  en: gambling addiction
+  es: ludopatía
+  fr: jeu pathologique
+  it: ludopatia
+  nl: gokverslaving
+  pl: uzależnienie od hazardu
+
+condom:
+  de: Kondom
+  en: condom
+  es: condón
+  fr: préservatif masculin
+  it: profilattico
+  nl: condoom
+  pl: prezerwatywa
+
+day hospital:
+  de: Tagesklinik
+  en: day hospital
+  es: hospital de día
+  fr: hôpital de jour
+  it: day hospital
+  nl: dagziekenhuis
+  pl: oddział dzienny
+
+private hospital:
+  de: Privatklinik
+  en: private hospital
+  es: hospital privado
+  fr: clinique privée
+  it: clinica privata
+  nl: privékliniek
+  pl: szpital prywatny
+
+health card:
+  de: Gesundheitskarte
+  en: health card
+  es: tarjeta sanitaria
+  fr: carte vitale
+  it: tessera sanitaria
+  nl: zorgpas
+  pl: karta ubezpieczenia zdrowotnego
+
+health district:
+  de: Gesundheitsregion
+  en: health district
+  es: zona básica de salud, área sanitaria
+  fr: territoire de santé
+  it: distretto sanitario
+  nl: zorgregio
+  pl: okręg zdrowotny
+
+co-payment:
+  de: Zuzahlung
+  en: co-payment
+  es: copago
+  fr: ticket modérateur
+  it: ticket sanitario
+  nl: remgeld
+  pl: dopłata pacjenta
+
+air ambulance:
+  de: Rettungshubschrauber, Luftrettung
+  en: air ambulance
+  es: helicóptero sanitario
+  fr: hélicoptère sanitaire
+  it: elisoccorso
+  nl: traumahelikopter
+  pl: pogotowie lotnicze
+
+patient transport:
+  de: Krankentransport
+  en: patient transport
+  es: transporte sanitario
+  fr: transport sanitaire
+  it: trasporto sanitario
+  nl: ziekenvervoer
+  pl: transport sanitarny
+
+contact tracing:
+  de: Kontaktnachverfolgung
+  en: contact tracing
+  es: rastreo de contactos
+  fr: traçage des contacts
+  it: tracciamento dei contatti
+  nl: contactonderzoek
+  pl: śledzenie kontaktów
+
+case fatality:
+  de: Letalität
+  en: case fatality
+  es: letalidad
+  fr: létalité
+  it: letalità
+  nl: letaliteit
+  pl: śmiertelność przypadków
+
+survival rate:
+  de: Überlebensrate
+  en: survival rate
+  es: tasa de supervivencia
+  fr: taux de survie
+  it: tasso di sopravvivenza
+  nl: overlevingskans
+  pl: przeżywalność

@@ -1,0 +1,503 @@
+# Families, the course of life and housing situations: narrow subjects of open data portals.
+# See ../../compile.c.
+
+multiple birth:
+  de: Mehrlingsgeburt, Mehrlingsgeburten
+  en: multiple birth
+  es: parto múltiple
+  fr: naissance multiple
+  it: parto plurimo
+  nl: meerlinggeboorte
+  pl: poród mnogi, porody mnogie
+
+stillbirth:
+  de: Totgeburt, Totgeborene
+  en: stillbirth, stillborn
+  es: muerte fetal, mortinatos
+  fr: mortinaissance, mortinatalité
+  it: nati morti, natimortalità
+  nl: doodgeboorte, doodgeborenen
+  pl: urodzenia martwe
+
+live birth:
+  de: Lebendgeburt, Lebendgeborene
+  en: live birth
+  es: nacidos vivos
+  fr: naissances vivantes
+  it: nati vivi
+  nl: levendgeborenen
+  pl: urodzenia żywe
+
+premature birth:
+  de: Frühgeburt, Frühgeborene
+  en: premature birth, preterm birth
+  es: parto prematuro
+  fr: naissance prématurée, prématurité
+  it: parto prematuro, parto pretermine
+  nl: vroeggeboorte
+  pl: wcześniak, poród przedwczesny
+
+birth weight:
+  de: Geburtsgewicht
+  en: birth weight
+  es: peso al nacer
+  fr: poids de naissance
+  it: peso alla nascita
+  nl: geboortegewicht
+  pl: masa urodzeniowa
+
+date of birth:
+  de: Geburtsdatum, Geburtsjahr, Geburtsjahrgang
+  en: date of birth, year of birth
+  es: fecha de nacimiento, año de nacimiento
+  fr: date de naissance, année de naissance
+  it: data di nascita, anno di nascita
+  nl: geboortedatum, geboortejaar
+  pl: data urodzenia, rok urodzenia
+
+siblings:
+  de: Geschwister
+  en: siblings
+  es: hermanos y hermanas
+  fr: frères et sœurs
+  it: fratelli e sorelle
+  nl: broers en zussen
+  pl: rodzeństwo
+
+grandparents:
+  de: Großeltern
+  en: grandparents
+  es: abuelos
+  fr: grands-parents
+  it: nonni
+  nl: grootouders
+  pl: dziadkowie
+
+grandchild:
+  de: Enkel, Enkelkinder
+  en: grandchild, grandchildren
+  es: nietos
+  fr: petits-enfants
+  it: nipoti
+  nl: kleinkind, kleinkinderen
+  pl: wnuk, wnuki
+
+spouse:
+  de: Ehepartner, Ehegatte, Ehepaar
+  en: spouse, married couple
+  es: cónyuge
+  fr: époux, couple marié
+  it: coniuge, coniugi
+  nl: echtgenoot, echtpaar
+  pl: małżonek, małżonkowie
+
+unmarried:
+  de: Ledige, unverheiratet
+  en: unmarried
+  es: soltero, solteros
+  fr: célibataire
+  it: celibi, nubili
+  nl: ongehuwd, ongehuwden
+  pl: kawalerowie i panny, stanu wolnego
+
+cohabitation:
+  de: nichteheliche Lebensgemeinschaft
+  en: cohabitation, unmarried couple
+  es: pareja no casada
+  fr: concubinage, union libre
+  it: coppia convivente, conviventi
+  nl: samenwonen, samenwonenden
+  pl: konkubinat, związek nieformalny
+
+same-sex marriage:
+  de: gleichgeschlechtliche Ehe
+  en: same-sex marriage
+  es: matrimonio homosexual, matrimonio igualitario
+  fr: mariage homosexuel
+  it: matrimonio omosessuale
+  nl: homohuwelijk
+  pl: małżeństwo jednopłciowe
+
+childless:
+  de: kinderlos, Kinderlosigkeit
+  en: childless
+  fr: couples sans enfant
+  it: coppie senza figli
+  nl: kinderloos, kinderloze
+  pl: bezdzietność, bezdzietni
+
+large family:
+  de: kinderreiche Familie, Mehrkindfamilie
+  en: large family
+  es: familia numerosa
+  fr: famille nombreuse
+  it: famiglia numerosa
+  nl: kroostrijk gezin
+  pl: rodzina wielodzietna, rodziny wielodzietne
+
+child maintenance:
+  de: Kindesunterhalt, Unterhaltsvorschuss
+  en: child maintenance, alimony
+  es: pensión alimenticia
+  fr: pension alimentaire
+  it: assegno di mantenimento
+  nl: alimentatie
+  pl: alimenty, fundusz alimentacyjny
+
+household type:
+  de: Haushaltstyp, Haushaltsstruktur
+  en: household type, household composition
+  es: tipo de hogar, composición del hogar
+  fr: type de ménage, composition des ménages
+  it: tipologia familiare
+  nl: huishoudenstype, huishoudsamenstelling
+  pl: typ gospodarstwa domowego
+
+head of household:
+  de: Haushaltsvorstand
+  en: head of household
+  es: cabeza de familia
+  fr: chef de ménage
+  it: capofamiglia
+  nl: gezinshoofd
+  pl: głowa gospodarstwa domowego
+
+adults:
+  de: Erwachsene, Volljährige
+  en: adults
+  es: adultos
+  fr: adultes
+  it: adulti, maggiorenni
+  nl: volwassenen, meerderjarigen
+  pl: dorośli, osoby dorosłe
+
+average age:
+  de: Durchschnittsalter
+  en: average age, mean age
+  es: edad media
+  fr: âge moyen
+  it: età media
+  nl: gemiddelde leeftijd
+  pl: średni wiek, średnia wieku
+
+working age:
+  de: erwerbsfähiges Alter, Erwerbsalter
+  en: working age
+  es: edad laboral, edad de trabajar
+  fr: âge de travailler
+  it: età lavorativa
+  nl: beroepsactieve leeftijd
+  pl: wiek produkcyjny, wieku produkcyjnym
+
+retirement age:
+  de: Rentenalter, Renteneintrittsalter
+  en: retirement age
+  es: edad de jubilación
+  fr: âge de la retraite
+  it: età pensionabile
+  nl: pensioenleeftijd
+  pl: wiek emerytalny, wiek poprodukcyjny
+
+natural increase:
+  de: Geburtenüberschuss, Geburtensaldo
+  en: natural increase
+  es: crecimiento vegetativo, saldo vegetativo
+  fr: solde naturel, accroissement naturel
+  it: saldo naturale
+  nl: geboorteoverschot, natuurlijke aangroei
+
+internal migration:
+  de: Binnenwanderung, Binnenmigration
+  en: internal migration
+  es: migraciones interiores
+  fr: migrations internes
+  it: migrazioni interne
+  nl: binnenlandse migratie
+  pl: migracje wewnętrzne
+
+depopulation:
+  de: Bevölkerungsrückgang, Entvölkerung
+  en: depopulation, population decline
+  es: despoblación
+  fr: dépeuplement
+  it: spopolamento
+  nl: ontvolking, bevolkingskrimp
+  pl: wyludnianie, depopulacja
+
+migration background:
+  de: Migrationshintergrund
+  en: migration background
+  es: origen inmigrante
+  fr: origine immigrée
+  it: background migratorio
+  nl: migratieachtergrond
+  pl: pochodzenie migracyjne
+
+main residence:
+  de: Hauptwohnsitz, Hauptwohnung
+  en: main residence
+  es: residencia habitual, vivienda principal
+  fr: résidence principale
+  it: abitazione principale
+  nl: hoofdverblijfplaats
+  pl: miejsce stałego pobytu
+
+place of residence:
+  de: Wohnort, Wohnsitz
+  en: place of residence
+  es: lugar de residencia
+  fr: lieu de résidence
+  it: luogo di residenza
+  nl: woonplaats
+  pl: miejsce zamieszkania
+
+length of residence:
+  de: Wohndauer
+  en: length of residence
+  es: tiempo de residencia
+  fr: ancienneté d'emménagement
+  it: anzianità di residenza
+  nl: woonduur
+  pl: okres zamieszkania
+
+mother tongue:
+  de: Muttersprache
+  en: mother tongue, native language
+  es: lengua materna
+  fr: langue maternelle
+  it: lingua madre, madrelingua
+  nl: moedertaal
+  pl: język ojczysty
+
+stateless:
+  de: staatenlos, Staatenlose
+  en: stateless
+  es: apátrida
+  fr: apatride
+  it: apolide
+  nl: staatloos, staatlozen
+  pl: bezpaństwowiec, bezpaństwowcy
+
+family reunification:
+  de: Familiennachzug, Familienzusammenführung
+  en: family reunification
+  es: reagrupación familiar
+  fr: regroupement familial
+  it: ricongiungimento familiare
+  nl: gezinshereniging
+  pl: łączenie rodzin
+
+deportation:
+  de: Abschiebung
+  en: deportation
+  es: expulsión de extranjeros
+  fr: reconduite à la frontière
+  it: rimpatrio forzato
+  nl: deportatie
+  pl: deportacja
+
+unaccompanied minor:
+  de: unbegleitete Minderjährige
+  en: unaccompanied minor
+  es: menores no acompañados
+  fr: mineurs non accompagnés
+  it: minori non accompagnati
+  nl: niet-begeleide minderjarigen
+  pl: małoletni bez opieki
+
+refugee shelter:
+  de: Flüchtlingsunterkunft, Asylunterkunft, Flüchtlingsheim
+  en: refugee shelter, refugee accommodation
+  es: centro de refugiados
+  fr: centre pour réfugiés
+  it: centro accoglienza rifugiati
+  nl: asielzoekerscentrum
+  pl: ośrodek dla uchodźców
+
+loneliness:
+  de: Einsamkeit
+  en: loneliness
+  es: soledad no deseada
+  fr: solitude
+  it: solitudine
+  nl: eenzaamheid
+  pl: samotność
+
+excess mortality:
+  de: Übersterblichkeit
+  en: excess mortality, excess deaths
+  es: exceso de mortalidad
+  fr: surmortalité
+  it: eccesso di mortalità
+  nl: oversterfte
+  pl: nadmiarowe zgony
+
+maternal mortality:
+  de: Müttersterblichkeit
+  en: maternal mortality
+  es: mortalidad materna
+  fr: mortalité maternelle
+  it: mortalità materna
+  nl: moedersterfte
+  pl: umieralność matek
+
+obituary:
+  de: Todesanzeige, Nachruf
+  en: obituary
+  es: esquela, obituario
+  fr: nécrologie, avis de décès
+  it: necrologio
+  nl: overlijdensbericht
+  pl: nekrolog
+
+name change:
+  de: Namensänderung
+  en: name change
+  es: cambio de apellido
+  fr: changement de patronyme
+  it: cambio di cognome
+  nl: naamswijziging
+  pl: zmiana nazwiska
+
+birth order:
+  de: Geburtenfolge
+  en: birth order
+  es: orden de nacimiento
+  fr: rang de naissance
+  it: ordine di nascita
+  nl: rangnummer geboorte
+  pl: kolejność urodzenia
+
+mother's age:
+  de: Alter der Mutter
+  en: mother's age, maternal age
+  es: edad de la madre
+  fr: âge de la mère
+  it: età della madre
+  nl: leeftijd van de moeder
+  pl: wiek matki
+
+teenage pregnancy:
+  de: Teenagerschwangerschaft
+  en: teenage pregnancy
+  es: embarazo adolescente
+  fr: grossesse adolescente
+  it: gravidanza adolescenziale
+  nl: tienerzwangerschap
+  pl: ciąża nastolatek
+
+legal separation:
+  de: Trennung von Ehepaaren
+  en: legal separation
+  es: separación matrimonial
+  fr: séparation de corps
+  it: separazione legale
+  nl: scheiding van tafel en bed
+  pl: separacja prawna
+
+stepfamily:
+  de: Patchworkfamilie, Stieffamilie
+  en: stepfamily, blended family
+  es: familia reconstituida
+  fr: famille recomposée
+  it: famiglia ricostituita
+  nl: samengesteld gezin
+  pl: rodzina patchworkowa
+
+family planning:
+  de: Familienplanung
+  en: family planning
+  es: planificación familiar
+  fr: planning familial
+  it: pianificazione familiare
+  nl: gezinsplanning
+  pl: planowanie rodziny
+
+household members:
+  de: Haushaltsmitglieder
+  en: household members
+  es: miembros del hogar
+  fr: membres du ménage
+  it: componenti della famiglia
+  nl: gezinsleden
+  pl: członkowie gospodarstwa domowego
+
+return migration:
+  de: Rückwanderung
+  en: return migration
+  es: migración de retorno
+  fr: migration de retour
+  it: migrazione di ritorno
+  nl: remigratie
+  pl: reemigracja
+
+brain drain:
+  de: Braindrain
+  en: brain drain
+  es: fuga de cerebros
+  fr: fuite des cerveaux
+  it: fuga dei cervelli
+  nl: hersenvlucht
+  pl: drenaż mózgów
+
+daytime population:
+  de: Tagbevölkerung
+  en: daytime population
+  es: población diurna
+  fr: population diurne
+  it: popolazione diurna
+  nl: dagbevolking
+  pl: ludność dzienna
+
+sex ratio:
+  de: Geschlechterverhältnis
+  en: sex ratio
+  es: índice de masculinidad
+  fr: rapport de masculinité
+  it: rapporto di mascolinità
+  nl: geslachtsverhouding
+  pl: współczynnik feminizacji
+
+social class:
+  de: soziale Schicht
+  en: social class
+  es: clase social
+  fr: classe sociale
+  it: classe sociale
+  nl: sociale klasse
+  pl: klasa społeczna
+
+social mobility:
+  de: soziale Mobilität
+  en: social mobility
+  es: movilidad social
+  fr: mobilité sociale
+  it: mobilità sociale
+  nl: sociale mobiliteit
+  pl: mobilność społeczna
+
+columbarium:
+  de: Kolumbarium, Urnenwand
+  en: columbarium
+  es: columbario
+  fr: columbarium
+  it: colombario
+  nl: columbarium, urnenmuur
+  pl: kolumbarium
+
+mortuary:
+  de: Leichenhalle
+  en: mortuary, morgue
+  fr: morgue, funérarium
+  it: obitorio
+  nl: mortuarium
+  pl: kostnica
+
+exhumation:
+  de: Exhumierung
+  en: exhumation
+  es: exhumación
+  fr: exhumation
+  it: esumazione
+  nl: ontgraving
+  pl: ekshumacja

@@ -1,0 +1,673 @@
+# Elections, public bodies, justice and crime: narrow subjects of open data portals.
+# See ../../compile.c.
+
+presidential election:
+  de: Präsidentschaftswahl, Bundespräsidentenwahl
+  en: presidential election
+  es: elecciones presidenciales
+  fr: élection présidentielle
+  it: elezioni presidenziali
+  nl: presidentsverkiezing
+  pl: wybory prezydenckie
+
+mayoral election:
+  de: Bürgermeisterwahl, Oberbürgermeisterwahl
+  en: mayoral election
+  es: elección de alcalde
+  fr: élection du maire
+  it: elezione del sindaco
+  nl: burgemeestersverkiezing
+  pl: wybory burmistrza
+
+runoff election:
+  de: Stichwahl
+  en: runoff election, second ballot
+  es: segunda vuelta
+  fr: second tour
+  it: ballottaggio
+  nl: tweede stemronde
+  pl: druga tura
+
+ballot paper:
+  de: Stimmzettel
+  en: ballot paper
+  es: papeleta electoral
+  fr: bulletin de vote
+  it: scheda elettorale
+  nl: stembiljet
+  pl: karta do głosowania
+
+invalid votes:
+  de: ungültige Stimmen
+  en: invalid votes, spoilt ballots
+  es: votos nulos
+  fr: votes nuls
+  it: schede nulle, voti nulli
+  nl: ongeldige stemmen
+  pl: głosy nieważne
+
+abstention:
+  de: Stimmenthaltung, Nichtwähler
+  en: abstention
+  es: abstención
+  fr: abstention
+  it: astensione
+  nl: stemonthouding
+  pl: absencja wyborcza
+
+preference votes:
+  de: Vorzugsstimmen
+  en: preference votes
+  es: voto preferente
+  fr: votes préférentiels
+  pl: głosy preferencyjne
+
+distribution of seats:
+  de: Sitzverteilung
+  en: distribution of seats
+  es: reparto de escaños
+  fr: répartition des sièges
+  it: ripartizione dei seggi
+  nl: zetelverdeling
+  pl: podział mandatów
+
+poll worker:
+  de: Wahlhelfer
+  en: poll worker
+  es: miembro de mesa electoral
+  fr: assesseur
+  it: scrutatore
+  nl: stembureaulid
+  pl: członek komisji wyborczej
+
+electoral commission:
+  de: Wahlausschuss, Wahlkommission
+  en: electoral commission
+  es: junta electoral
+  fr: commission électorale
+  it: commissione elettorale
+  nl: kiesraad
+  pl: komisja wyborcza
+
+parliamentary group:
+  de: Parlamentsfraktion, Ratsfraktion
+  en: parliamentary group
+  es: grupo parlamentario, grupo municipal
+  fr: groupe parlementaire
+  it: gruppo consiliare, gruppo parlamentare
+  nl: raadsfractie, kamerfractie
+  pl: klub parlamentarny, klub radnych
+
+parliamentary question:
+  de: parlamentarische Anfrage
+  en: parliamentary question
+  es: pregunta parlamentaria
+  fr: question parlementaire
+  it: interrogazione parlamentare, interpellanza
+  nl: kamervraag, parlementaire vraag
+  pl: interpelacja
+
+draft law:
+  de: Gesetzentwurf
+  en: draft law
+  es: proyecto de ley
+  fr: projet de loi
+  it: disegno di legge
+  nl: wetsvoorstel, wetsontwerp
+  pl: projekt ustawy
+
+term of office:
+  de: Amtszeit, Wahlperiode
+  en: term of office
+  es: duración del mandato
+  fr: mandature
+  it: durata del mandato
+  nl: ambtstermijn
+  pl: kadencja
+
+plenary session:
+  de: Plenarsitzung
+  en: plenary session
+  es: sesión plenaria
+  fr: séance plénière
+  it: seduta plenaria
+  nl: plenaire vergadering
+  pl: posiedzenie plenarne
+
+district council:
+  de: Bezirksvertretung, Ortsbeirat
+  en: district council
+  es: junta de distrito
+  fr: conseil de quartier
+  it: consiglio di quartiere
+  nl: wijkraad, districtsraad
+  pl: rada dzielnicy, rada osiedla
+
+youth council:
+  de: Jugendparlament, Jugendgemeinderat
+  en: youth council
+  es: consejo de la juventud
+  fr: conseil des jeunes
+  it: consiglio dei giovani
+  nl: jeugdraad
+  pl: młodzieżowa rada
+
+advisory board:
+  de: Beirat
+  en: advisory board
+  es: consejo asesor
+  fr: conseil consultatif
+  it: comitato consultivo
+  nl: adviesraad
+  pl: rada doradcza
+
+attendance allowance:
+  de: Sitzungsgeld
+  en: attendance allowance
+  es: dietas de asistencia
+  fr: jetons de présence
+  it: gettone di presenza
+  nl: presentiegeld
+  pl: diety radnych
+
+honorary citizen:
+  de: Ehrenbürger
+  en: honorary citizen
+  es: hijo predilecto
+  fr: citoyen d'honneur
+  it: cittadino onorario
+  nl: ereburger
+  pl: honorowy obywatel
+
+municipal merger:
+  de: Gemeindefusion, Eingemeindung
+  en: municipal merger
+  es: fusión de municipios
+  fr: fusion de communes
+  it: fusione di comuni
+  nl: gemeentelijke herindeling
+  pl: łączenie gmin
+
+processing time:
+  de: Bearbeitungszeit, Bearbeitungsdauer
+  en: processing time
+  es: tiempo de tramitación
+  fr: délai de traitement
+  it: tempi dei procedimenti
+  nl: doorlooptijd
+  pl: czas załatwienia sprawy
+
+conscription:
+  de: Wehrpflicht, Wehrdienst
+  en: conscription, military service
+  es: servicio militar
+  fr: service militaire
+  it: servizio militare
+  nl: dienstplicht
+  pl: służba wojskowa
+
+volunteer fire brigade:
+  de: Freiwillige Feuerwehr
+  en: volunteer fire brigade
+  es: bomberos voluntarios
+  fr: pompiers volontaires
+  it: vigili del fuoco volontari
+  nl: vrijwillige brandweer
+  pl: ochotnicza straż pożarna
+
+robbery:
+  de: Raubüberfall
+  en: robbery, mugging
+  es: atraco
+  fr: braquage
+  it: rapina
+  nl: beroving
+  pl: rozbój
+
+pickpocketing:
+  de: Taschendiebstahl
+  en: pickpocketing, pickpocket
+  es: carterista
+  fr: vol à la tire
+  it: borseggio
+  nl: zakkenrollerij
+  pl: kradzież kieszonkowa
+
+shoplifting:
+  de: Ladendiebstahl
+  en: shoplifting
+  es: hurto en tiendas
+  fr: vol à l'étalage
+  it: taccheggio
+  nl: winkeldiefstal
+  pl: kradzież sklepowa
+
+bodily harm:
+  de: Körperverletzung
+  en: bodily harm
+  es: delito de lesiones
+  fr: coups et blessures
+  it: lesioni personali
+  nl: slagen en verwondingen
+  pl: uszkodzenie ciała
+
+sexual assault:
+  de: Vergewaltigung, sexuelle Gewalt
+  en: sexual assault, sexual violence
+  es: agresión sexual, violencia sexual
+  fr: agression sexuelle, violences sexuelles
+  it: violenza sessuale, stupro
+  nl: verkrachting, seksueel geweld
+  pl: zgwałcenie, przemoc seksualna
+
+sexual harassment:
+  de: sexuelle Belästigung
+  en: sexual harassment
+  es: acoso sexual
+  fr: harcèlement sexuel
+  it: molestie sessuali
+  nl: seksuele intimidatie
+  pl: molestowanie seksualne
+
+femicide:
+  de: Femizid
+  en: femicide
+  es: feminicidio
+  fr: féminicide
+  it: femminicidio
+  nl: femicide
+  pl: kobietobójstwo
+
+hate crime:
+  de: Hasskriminalität
+  en: hate crime
+  es: delito de odio
+  fr: crime de haine
+  it: crimine d'odio
+  nl: haatmisdrijf
+  pl: przestępstwo z nienawiści
+
+kidnapping:
+  de: Entführung
+  en: kidnapping
+  es: secuestro de personas
+  fr: kidnapping
+  it: sequestro di persona
+  nl: ontvoering
+  pl: uprowadzenie
+
+extortion:
+  de: Erpressung
+  en: extortion, blackmail
+  es: extorsión
+  fr: extorsion
+  it: estorsione
+  nl: afpersing
+  pl: szantaż
+
+smuggling:
+  de: Schmuggel
+  en: smuggling
+  es: contrabando
+  fr: contrebande
+  it: contrabbando
+  nl: smokkel
+  pl: przemyt
+
+crime suspect:
+  de: Tatverdächtige
+  en: crime suspect
+  es: presuntos autores
+  fr: mis en cause
+  it: persone indagate
+  nl: verdachten
+  pl: podejrzani
+
+convicted:
+  de: Verurteilte, Verurteilung
+  en: convicted, criminal conviction
+  es: condenados
+  fr: condamnés, condamnation
+  it: condannati
+  nl: veroordeelden, veroordeling
+  pl: skazani
+
+acquittal:
+  de: Freispruch
+  en: acquittal
+  es: sentencia absolutoria
+  fr: acquittement
+  it: assoluzione
+  nl: vrijspraak
+  pl: uniewinnienie
+
+reoffending:
+  de: Rückfallquote
+  en: reoffending, recidivism
+  es: reincidencia
+  fr: récidivisme
+  it: recidivismo
+  nl: recidive
+  pl: recydywa
+
+pre-trial detention:
+  de: Untersuchungshaft
+  en: pre-trial detention
+  es: prisión preventiva
+  fr: détention provisoire
+  it: custodia cautelare
+  nl: voorlopige hechtenis
+  pl: tymczasowe aresztowanie
+
+clear-up rate:
+  de: Aufklärungsquote
+  en: clear-up rate
+  es: tasa de esclarecimiento
+  fr: taux d'élucidation
+  it: tasso di reati scoperti
+  nl: ophelderingspercentage
+  pl: wykrywalność
+
+confiscation:
+  de: Beschlagnahme
+  en: confiscation, confiscated
+  es: decomiso, incautación
+  fr: confiscation
+  it: confisca, beni confiscati
+  nl: inbeslagname
+  pl: konfiskata
+
+lay judge:
+  de: Schöffe, Geschworene
+  en: lay judge, juror
+  es: tribunal del jurado
+  fr: juré d'assises
+  it: giudice popolare
+  nl: lekenrechter
+  pl: ławnik
+
+justice of the peace:
+  de: Friedensrichter
+  en: justice of the peace
+  es: juez de paz, juzgado de paz
+  fr: juge de paix
+  it: giudice di pace
+  nl: vrederechter
+  pl: sędzia pokoju
+
+labour court:
+  de: Arbeitsgericht
+  en: labour court, employment tribunal
+  es: juzgado de lo social
+  fr: prud'hommes
+  it: tribunale del lavoro
+  nl: arbeidsrechtbank
+  pl: sąd pracy
+
+court of appeal:
+  de: Berufungsgericht, Oberlandesgericht
+  en: court of appeal
+  es: tribunal de apelación
+  fr: cour d'appel
+  it: corte d'appello
+  nl: hof van beroep
+  pl: sąd apelacyjny
+
+administrative offence:
+  de: Ordnungswidrigkeit
+  en: administrative offence
+  es: infracción administrativa
+  fr: infraction administrative
+  it: illecito amministrativo
+  nl: bestuurlijke overtreding
+  pl: wykroczenie
+
+feeling of safety:
+  de: Sicherheitsgefühl
+  en: feeling of safety
+  es: percepción de seguridad
+  fr: sentiment de sécurité
+  it: percezione di sicurezza
+  nl: veiligheidsgevoel
+  pl: poczucie bezpieczeństwa
+
+eligible voters:
+  en: eligible voters
+  es: personas con derecho a voto
+  fr: électeurs inscrits
+  it: aventi diritto al voto
+  pl: uprawnieni do głosowania
+
+valid votes:
+  de: gültige Stimmen
+  en: valid votes
+  es: votos válidos
+  fr: suffrages exprimés
+  it: voti validi
+  nl: geldige stemmen
+  pl: głosy ważne
+
+blank votes:
+  de: leere Stimmzettel
+  en: blank votes
+  es: votos en blanco
+  fr: votes blancs
+  it: schede bianche
+  nl: blanco stemmen
+  pl: głosy puste
+
+roll-call vote:
+  de: namentliche Abstimmung
+  en: roll-call vote
+  es: votación nominal
+  fr: scrutin public
+  it: voto nominale
+  nl: hoofdelijke stemming
+  pl: głosowanie imienne
+
+citizens' initiative:
+  de: Bürgerbegehren, Volksbegehren
+  en: citizens' initiative
+  es: iniciativa popular
+  fr: initiative citoyenne
+  it: iniziativa popolare
+  nl: burgerinitiatief
+  pl: inicjatywa obywatelska
+
+election manifesto:
+  de: Wahlprogramm
+  en: election manifesto
+  es: programa electoral
+  fr: programme électoral
+  it: programma elettorale
+  nl: verkiezingsprogramma
+  pl: program wyborczy
+
+election poster:
+  de: Wahlplakat
+  en: election poster
+  es: cartel electoral
+  fr: affichage électoral
+  it: manifesto elettorale
+  nl: verkiezingsaffiche
+  pl: plakat wyborczy
+
+head of state:
+  de: Staatsoberhaupt
+  en: head of state
+  es: jefe de Estado
+  fr: chef de l'État
+  it: capo dello Stato
+  nl: staatshoofd
+  pl: głowa państwa
+
+monarchy:
+  de: Monarchie, Königshaus
+  en: monarchy, royal family
+  es: monarquía
+  fr: monarchie
+  it: monarchia
+  nl: monarchie, koningshuis
+  pl: monarchia
+
+regional parliament:
+  de: Landtag
+  en: regional parliament
+  es: parlamento autonómico
+  fr: conseil régional
+  it: consiglio regionale
+  nl: provinciale staten
+  pl: sejmik
+
+council committee:
+  de: Ratsausschuss
+  en: council committee
+  es: comisión municipal
+  fr: commission municipale
+  it: commissione consiliare
+  nl: raadscommissie
+  pl: komisja rady
+
+rules of procedure:
+  de: Geschäftsordnung
+  en: rules of procedure
+  es: reglamento orgánico
+  fr: règlement intérieur
+  it: regolamento interno
+  nl: reglement van orde
+  pl: regulamin obrad
+
+public hearing:
+  de: öffentliche Anhörung
+  en: public hearing
+  es: audiencia pública
+  fr: audition publique
+  it: audizione pubblica
+  nl: hoorzitting
+  pl: wysłuchanie publiczne
+
+municipal association:
+  de: Gemeindeverband, Zweckverband
+  en: municipal association
+  es: mancomunidad
+  fr: intercommunalité
+  it: unione di comuni
+  nl: intercommunale
+  pl: związek gmin
+
+decentralisation:
+  de: Dezentralisierung
+  en: decentralisation, decentralization
+  es: descentralización
+  fr: décentralisation
+  it: decentramento
+  nl: decentralisatie
+  pl: decentralizacja
+
+bureaucracy:
+  de: Bürokratie
+  en: bureaucracy, red tape
+  es: burocracia
+  fr: bureaucratie
+  it: burocrazia
+  nl: bureaucratie
+  pl: biurokracja
+
+disciplinary proceedings:
+  de: Disziplinarverfahren
+  en: disciplinary proceedings
+  es: expediente disciplinario
+  fr: procédure disciplinaire
+  it: procedimento disciplinare
+  nl: tuchtprocedure
+  pl: postępowanie dyscyplinarne
+
+public order:
+  de: öffentliche Ordnung
+  en: public order
+  es: orden público
+  fr: ordre public
+  it: ordine pubblico
+  nl: openbare orde
+  pl: porządek publiczny
+
+police operation:
+  de: Polizeieinsatz
+  en: police operation, police intervention
+  es: intervención policial
+  fr: intervention de police
+  it: interventi di polizia
+  nl: politie-interventie
+  pl: interwencje policji
+
+drug offence:
+  de: Drogendelikt, Rauschgiftkriminalität
+  en: drug offence
+  es: delitos de drogas
+  fr: infraction stupéfiants
+  it: reati di droga
+  nl: drugsdelict
+  pl: przestępstwa narkotykowe
+
+restraining order:
+  de: Kontaktverbot
+  en: restraining order
+  es: orden de alejamiento
+  fr: ordonnance de protection
+  it: divieto di avvicinamento
+  nl: contactverbod
+  pl: zakaz zbliżania
+
+community service order:
+  de: gemeinnützige Arbeit
+  en: community service order
+  es: trabajos en beneficio comunitario
+  fr: travail d'intérêt général
+  it: lavori di pubblica utilità
+  nl: taakstraf
+  pl: prace społecznie użyteczne
+
+death penalty:
+  de: Todesstrafe
+  en: death penalty
+  es: pena de muerte
+  fr: peine de mort
+  it: pena di morte
+  nl: doodstraf
+  pl: kara śmierci
+
+amnesty:
+  de: Amnestie, Begnadigung
+  en: amnesty
+  es: amnistía, indulto
+  fr: amnistie
+  it: amnistia, indulto
+  nl: amnestie
+  pl: amnestia, ułaskawienie
+
+torture:
+  de: Folter
+  en: torture
+  es: tortura
+  fr: torture
+  it: tortura
+  nl: foltering
+  pl: tortury
+
+pending cases:
+  de: anhängige Verfahren
+  en: pending cases
+  es: asuntos pendientes
+  fr: affaires pendantes
+  it: procedimenti pendenti
+  nl: aanhangige zaken
+  pl: sprawy w toku
+
+court fees:
+  de: Gerichtskosten
+  en: court fees
+  es: tasas judiciales
+  fr: frais de justice
+  it: spese di giustizia
+  nl: griffierecht
+  pl: koszty sądowe

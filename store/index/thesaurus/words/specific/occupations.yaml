@@ -1,0 +1,455 @@
+# Work and occupations: narrow subjects of open data portals.
+# See ../../compile.c.
+
+workplace:
+  de: Arbeitsort, Arbeitsstätte
+  en: workplace, place of work
+  es: lugar de trabajo
+  fr: lieu de travail
+  it: luogo di lavoro
+  nl: werkplek
+  pl: miejsce wykonywania pracy
+
+long-term unemployed:
+  de: Langzeitarbeitslose, Langzeitarbeitslosigkeit
+  en: long-term unemployed
+  es: parados de larga duración
+  fr: chômeurs de longue durée
+  it: disoccupati di lunga durata
+  nl: langdurig werklozen
+  pl: długotrwale bezrobotni
+
+economically inactive:
+  de: Nichterwerbspersonen
+  en: economically inactive
+  es: población inactiva
+  fr: population inactive
+  it: popolazione inattiva
+  pl: bierni zawodowo
+
+activity rate:
+  en: activity rate
+  es: tasa de actividad
+  fr: taux d'activité
+  it: tasso di attività
+  nl: activiteitsgraad
+  pl: współczynnik aktywności zawodowej
+
+underemployment:
+  de: Unterbeschäftigung
+  en: underemployment
+  es: subempleo
+  it: sottoccupazione
+  nl: ondertewerkstelling
+  pl: niepełne zatrudnienie
+
+permanent contract:
+  de: unbefristeter Vertrag
+  en: permanent contract
+  es: contrato indefinido
+  fr: contrat à durée indéterminée
+  it: contratto a tempo indeterminato
+  nl: vast contract
+  pl: umowa na czas nieokreślony
+
+shift work:
+  de: Schichtarbeit
+  en: shift work
+  es: trabajo a turnos
+  fr: travail posté
+  it: lavoro a turni
+  nl: ploegenarbeid, ploegendienst
+  pl: praca zmianowa
+
+annual leave:
+  de: Jahresurlaub, Urlaubstage
+  en: annual leave, paid leave
+  es: vacaciones pagadas
+  fr: congés payés
+  it: ferie retribuite
+  nl: vakantiedagen
+  pl: urlop wypoczynkowy
+
+length of service:
+  de: Dienstalter, Betriebszugehörigkeit
+  en: length of service
+  es: antigüedad laboral
+  fr: ancienneté professionnelle
+  it: anzianità di servizio
+  nl: anciënniteit
+  pl: staż pracy
+
+staff turnover:
+  de: Personalfluktuation
+  en: staff turnover
+  es: rotación de personal
+  fr: rotation du personnel
+  it: turnover del personale
+  nl: personeelsverloop
+  pl: rotacja pracowników
+
+full-time equivalent:
+  de: Vollzeitäquivalent
+  en: full-time equivalent, FTE
+  es: equivalente a jornada completa
+  fr: équivalent temps plein
+  it: equivalente a tempo pieno
+  nl: voltijdequivalent
+  pl: ekwiwalent pełnego czasu pracy
+
+staffing plan:
+  de: Stellenplan
+  en: staffing plan
+  es: relación de puestos de trabajo
+  fr: tableau des effectifs
+  it: dotazione organica, pianta organica
+  nl: personeelsformatie
+  pl: plan etatów
+
+pay scale:
+  de: Gehaltstabelle, Entgeltgruppe
+  en: pay scale
+  es: tabla salarial
+  fr: grille salariale
+  it: tabella stipendiale
+  nl: salarisschaal
+  pl: tabela wynagrodzeń
+
+severance pay:
+  de: Abfindung
+  en: severance pay
+  es: indemnización por despido
+  fr: indemnité de licenciement
+  it: trattamento di fine rapporto
+  nl: ontslagvergoeding
+  pl: odprawa pracownicza
+
+meal voucher:
+  de: Essensgutschein
+  en: meal voucher
+  es: vale de comida
+  fr: titre-restaurant
+  nl: maaltijdcheque
+  pl: bon żywieniowy
+
+occupational disease:
+  de: Berufskrankheit
+  en: occupational disease
+  es: enfermedad profesional
+  fr: maladie professionnelle
+  it: malattia professionale
+  nl: beroepsziekte
+  pl: choroba zawodowa
+
+labour inspection:
+  de: Arbeitsinspektion, Gewerbeaufsicht
+  en: labour inspection
+  es: inspección de trabajo
+  fr: inspection du travail
+  it: ispettorato del lavoro
+  nl: arbeidsinspectie
+  pl: inspekcja pracy
+
+cross-border worker:
+  de: Grenzgänger, Grenzpendler
+  en: cross-border worker
+  es: trabajador transfronterizo
+  fr: travailleur frontalier
+  nl: grensarbeider
+  pl: pracownik przygraniczny
+
+foreign worker:
+  de: ausländische Arbeitnehmer
+  en: foreign worker
+  es: trabajadores extranjeros
+  fr: travailleurs étrangers
+  it: lavoratori stranieri
+  nl: arbeidsmigrant
+  pl: pracownicy zagraniczni
+
+domestic worker:
+  de: Hausangestellte, Haushaltshilfe
+  en: domestic worker
+  es: empleada de hogar
+  fr: employé de maison
+  it: lavoratori domestici, colf
+  nl: huishoudhulp
+  pl: pomoc domowa
+
+retraining:
+  de: Umschulung
+  en: retraining
+  es: recualificación
+  fr: reconversion professionnelle
+  it: riqualificazione professionale
+  nl: omscholing
+  pl: przekwalifikowanie
+
+work-life balance:
+  de: Vereinbarkeit von Familie und Beruf
+  en: work-life balance
+  es: conciliación laboral
+  fr: équilibre travail-famille
+  it: conciliazione vita-lavoro
+  nl: werk-privébalans
+  pl: równowaga praca-życie
+
+liberal professions:
+  de: freie Berufe
+  en: liberal professions
+  es: profesiones liberales
+  fr: professions libérales
+  it: libere professioni
+  nl: vrije beroepen
+  pl: wolne zawody
+
+bricklayer:
+  de: Maurer
+  en: bricklayer
+  es: albañil
+  fr: maçon
+  it: muratore
+  nl: metselaar
+  pl: murarz
+
+locksmith:
+  de: Schlüsseldienst
+  en: locksmith
+  es: cerrajero
+  fr: serrurier
+  it: fabbro
+  nl: slotenmaker
+  pl: ślusarz
+
+waiter:
+  de: Kellner
+  en: waiter, waitress
+  es: camarero
+  fr: serveur de restaurant
+  it: cameriere di sala
+  nl: kelner
+  pl: kelner
+
+dressmaker:
+  de: Schneiderei
+  en: dressmaker, seamstress
+  es: sastre
+  fr: couturière
+  it: sartoria
+  nl: kleermaker
+  pl: krawiec, krawcowa
+
+shoemaker:
+  de: Schuhmacher
+  en: shoemaker, cobbler
+  es: zapatero
+  fr: cordonnier
+  it: calzolaio
+  nl: schoenmaker
+  pl: szewc
+
+watchmaker:
+  de: Uhrmacher
+  en: watchmaker
+  es: relojero
+  fr: horloger
+  it: orologiaio
+  nl: horlogemaker
+  pl: zegarmistrz
+
+postman:
+  de: Briefträger
+  en: postman
+  es: repartidor de correos
+  fr: facteur postal
+  it: portalettere
+  nl: postbode
+  pl: listonosz
+
+cashier:
+  de: Kassierer
+  en: cashier
+  es: cajera de supermercado
+  fr: caissier
+  it: addetto alla cassa
+  nl: kassamedewerker
+  pl: kasjer
+
+shop assistant:
+  de: Verkaufspersonal
+  en: shop assistant
+  es: dependiente de comercio
+  fr: vendeur en magasin
+  it: addetto alle vendite
+  nl: winkelbediende
+  pl: ekspedient
+
+blue-collar worker:
+  de: Arbeiterschaft
+  en: blue-collar worker, manual worker
+  es: obreros
+  fr: travailleur manuel
+  it: lavoratori manuali
+  nl: handarbeider
+  pl: robotnicy
+
+skilled worker:
+  de: Facharbeiter
+  en: skilled worker
+  es: trabajador cualificado
+  fr: ouvrier qualifié
+  it: operaio specializzato
+  nl: geschoolde arbeider
+  pl: pracownik wykwalifikowany
+
+low pay:
+  de: Niedriglohn
+  en: low pay, low wage
+  es: salarios bajos
+  fr: bas salaires
+  it: bassi salari
+  nl: laag loon
+  pl: niskie płace
+
+hourly wage:
+  de: Stundenlohn
+  en: hourly wage
+  es: salario por hora
+  fr: salaire horaire
+  it: retribuzione oraria
+  nl: uurloon
+  pl: płaca godzinowa
+
+gross pay:
+  de: Bruttolohn, Bruttoverdienst
+  en: gross pay, gross salary
+  es: salario bruto
+  fr: salaire brut
+  it: retribuzione lorda
+  nl: brutoloon
+  pl: wynagrodzenie brutto
+
+net pay:
+  de: Nettolohn
+  en: net pay, net salary
+  es: salario neto
+  fr: salaire net
+  it: retribuzione netta
+  nl: nettoloon
+  pl: wynagrodzenie netto
+
+performance bonus:
+  de: Leistungsprämie
+  en: performance bonus
+  es: complemento de productividad
+  fr: prime de performance
+  it: premio di risultato
+  nl: prestatiebonus
+  pl: premia uznaniowa
+
+working conditions:
+  de: Arbeitsbedingungen
+  en: working conditions
+  es: condiciones de trabajo
+  fr: conditions de travail
+  it: condizioni di lavoro
+  nl: arbeidsomstandigheden
+  pl: warunki pracy
+
+job satisfaction:
+  de: Arbeitszufriedenheit
+  en: job satisfaction
+  es: satisfacción laboral
+  fr: satisfaction au travail
+  it: soddisfazione lavorativa
+  nl: werktevredenheid
+  pl: satysfakcja z pracy
+
+professional experience:
+  de: Berufserfahrung
+  en: professional experience
+  es: experiencia laboral
+  fr: expérience professionnelle
+  it: esperienza lavorativa
+  nl: werkervaring
+  pl: doświadczenie zawodowe
+
+second job:
+  de: Nebenjob, Nebentätigkeit
+  en: second job, side job
+  es: pluriempleo
+  fr: cumul d'emplois
+  it: doppio lavoro
+  nl: bijbaan
+  pl: praca dodatkowa
+
+mass redundancy:
+  de: Massenentlassung
+  en: mass redundancy, collective redundancies
+  es: despido colectivo
+  fr: licenciement collectif
+  it: licenziamento collettivo
+  nl: collectief ontslag
+
+wage subsidy:
+  de: Lohnkostenzuschuss
+  en: wage subsidy
+  es: subvención salarial
+  fr: aide à l'embauche
+  it: incentivi all'assunzione
+  nl: loonkostensubsidie
+  pl: dofinansowanie wynagrodzeń
+
+job fair:
+  de: Jobmesse
+  en: job fair
+  es: feria de empleo
+  fr: salon de l'emploi
+  it: fiera del lavoro
+  nl: banenmarkt, jobbeurs
+  pl: targi pracy
+
+child labour:
+  de: Kinderarbeit
+  en: child labour
+  es: trabajo infantil
+  fr: travail des enfants
+  it: lavoro minorile
+  nl: kinderarbeid
+  pl: praca dzieci
+
+housework:
+  de: unbezahlte Arbeit
+  en: housework, unpaid work
+  es: tareas domésticas
+  fr: tâches ménagères
+  it: lavori domestici
+  nl: huishoudelijk werk
+  pl: prace domowe
+
+housewife:
+  de: Hausfrau
+  en: housewife
+  es: ama de casa
+  fr: femme au foyer
+  it: casalinga
+  nl: huisvrouw
+  pl: gospodyni domowa
+
+security guard:
+  de: Wachmann, Wachdienst
+  en: security guard
+  es: vigilante de seguridad
+  fr: agent de sécurité
+  it: guardia giurata
+  nl: bewakingsagent
+  pl: ochroniarz
+
+professional association:
+  de: Berufsverband, Berufskammer
+  en: professional association, professional body
+  es: colegio profesional
+  fr: ordre professionnel
+  it: ordine professionale
+  nl: beroepsvereniging
+  pl: samorząd zawodowy

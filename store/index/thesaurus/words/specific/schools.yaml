@@ -1,0 +1,533 @@
+# Schools, universities and fields of study: narrow subjects of open data portals.
+# See ../../compile.c.
+
+private school:
+  de: Privatschule
+  en: private school
+  es: colegio privado
+  fr: école privée
+  it: scuola privata, scuola paritaria
+  nl: privéschool, particuliere school
+  pl: szkoła prywatna, szkoła niepubliczna
+
+state school:
+  de: öffentliche Schule
+  en: state school
+  es: colegio público
+  fr: école publique
+  it: scuola statale
+  nl: openbare school
+  pl: szkoła publiczna
+
+boarding school:
+  de: Internatsschule
+  en: boarding school
+  es: colegio internado
+  fr: pensionnat
+  it: convitto
+  nl: kostschool
+  pl: szkoła z internatem
+
+all-day school:
+  de: Ganztagsschule
+  en: all-day school
+  es: escuela a tiempo completo
+  fr: école à temps plein
+  it: scuola a tempo pieno
+  nl: hele dag school
+  pl: szkoła całodzienna
+
+type of school:
+  de: Schulart, Schulform, Schultyp
+  en: type of school
+  es: tipo de centro educativo
+  fr: type d'école
+  it: tipo di scuola
+  nl: schooltype, schoolsoort
+  pl: typ szkoły
+
+class size:
+  de: Klassengröße, Klassenstärke
+  en: class size
+  es: alumnos por aula
+  fr: taille des classes
+  it: alunni per classe
+  nl: klasgrootte
+  pl: liczebność klas
+
+head teacher:
+  de: Schulleiter, Schulleitung
+  en: head teacher, headmaster
+  es: director de colegio
+  fr: chef d'établissement
+  it: dirigente scolastico
+  nl: schooldirecteur, schoolleider
+  pl: dyrektor szkoły
+
+school leaver:
+  de: Schulabgänger
+  en: school leaver
+  es: egresados escolares
+  fr: sortants du système scolaire
+  it: studenti diplomati
+  nl: schoolverlater
+  pl: absolwenci szkół
+
+grade repetition:
+  de: Klassenwiederholung, Sitzenbleiber
+  en: grade repetition
+  es: repetición de curso
+  fr: redoublement
+  it: ripetenti
+  nl: zittenblijven, zittenblijvers
+  pl: drugoroczność
+
+truancy:
+  de: Schulschwänzen, Schulabsentismus
+  en: truancy
+  es: absentismo escolar
+  fr: absentéisme scolaire
+  it: assenteismo scolastico
+  nl: spijbelen, schoolverzuim
+  pl: wagary
+
+compulsory education:
+  de: Schulpflicht
+  en: compulsory education
+  es: educación obligatoria
+  fr: scolarité obligatoire
+  it: obbligo scolastico
+  nl: leerplicht
+  pl: obowiązek szkolny
+
+bullying:
+  de: Mobbing
+  en: bullying
+  es: acoso escolar
+  fr: harcèlement scolaire
+  it: bullismo
+  nl: pestgedrag
+  pl: nękanie w szkole
+
+schoolyard:
+  de: Schulhof
+  en: schoolyard
+  es: patio escolar
+  fr: cour d'école
+  it: cortile scolastico
+  nl: schoolplein
+  pl: dziedziniec szkolny
+
+school trip:
+  de: Klassenfahrt, Schulausflug
+  en: school trip
+  es: excursión escolar
+  fr: sortie scolaire
+  it: gita scolastica
+  nl: schoolreis
+  pl: wycieczka szkolna
+
+school supplies:
+  de: Schulbedarf
+  en: school supplies
+  es: material escolar
+  fr: fournitures scolaires
+  it: materiale scolastico
+  nl: schoolbenodigdheden
+  pl: przybory szkolne, wyprawka szkolna
+
+school inspection:
+  de: Schulaufsicht, Schulinspektion
+  en: school inspection
+  es: inspección educativa
+  fr: inspection académique
+  it: ispezione scolastica
+  nl: onderwijsinspectie
+  pl: nadzór pedagogiczny
+
+home schooling:
+  de: Hausunterricht
+  en: home schooling
+  es: educación en casa
+  fr: instruction en famille
+  it: istruzione parentale
+  nl: thuisonderwijs
+  pl: edukacja domowa
+
+bilingual:
+  de: zweisprachig, bilingual
+  en: bilingual
+  es: bilingüe
+  fr: bilingue
+  it: bilingue
+  nl: tweetalig
+  pl: dwujęzyczny
+
+physical education:
+  de: Sportunterricht, Schulsport
+  en: physical education
+  es: educación física
+  fr: éducation physique
+  it: educazione fisica
+  nl: lichamelijke opvoeding
+  pl: wychowanie fizyczne
+
+religious education:
+  de: Religionsunterricht
+  en: religious education
+  es: enseñanza religiosa
+  fr: enseignement religieux
+  it: insegnamento della religione
+  nl: godsdienstonderwijs
+  pl: lekcje religii
+
+career guidance:
+  de: Berufsberatung, Berufsorientierung
+  en: career guidance
+  es: orientación profesional, orientación laboral
+  fr: orientation professionnelle
+  it: orientamento professionale
+  nl: loopbaanbegeleiding
+  pl: doradztwo zawodowe
+
+teacher training:
+  de: Lehrerbildung, Lehramt
+  en: teacher training
+  es: formación del profesorado
+  fr: formation des enseignants
+  it: formazione dei docenti
+  nl: lerarenopleiding
+  pl: kształcenie nauczycieli
+
+education spending:
+  de: Bildungsausgaben
+  en: education spending
+  es: gasto en educación
+  fr: dépenses d'éducation
+  it: spesa per istruzione
+  nl: onderwijsuitgaven
+  pl: wydatki na oświatę
+
+entrance exam:
+  de: Aufnahmeprüfung
+  en: entrance exam
+  es: prueba de acceso
+  fr: examen d'entrée
+  it: test di ammissione
+  nl: toelatingsexamen
+  pl: egzamin wstępny
+
+semester:
+  de: Semester
+  en: semester
+  es: semestre
+  fr: semestre
+  it: semestre
+  nl: semester
+  pl: semestr
+
+academic credits:
+  de: Leistungspunkte, ECTS
+  en: academic credits, ECTS
+  es: créditos ECTS
+  fr: crédits ECTS
+  it: crediti formativi
+  nl: studiepunten
+  pl: punkty ECTS
+
+university rector:
+  de: Rektor, Rektorat
+  en: university rector, vice-chancellor
+  es: rectorado
+  fr: président d'université
+  it: rettore
+  nl: rector magnificus
+  pl: rektor
+
+postdoc:
+  de: Postdoktorand
+  en: postdoc, postdoctoral
+  es: posdoctoral, postdoctoral
+  fr: postdoctorat
+  it: post-dottorato
+  nl: postdoc
+  pl: staż podoktorski
+
+honorary doctorate:
+  de: Ehrendoktor
+  en: honorary doctorate
+  es: doctor honoris causa
+  fr: docteur honoris causa
+  it: laurea honoris causa
+  nl: eredoctoraat
+  pl: doktor honoris causa
+
+technical university:
+  de: Technische Universität, Technische Hochschule
+  en: technical university
+  es: universidad politécnica
+  fr: université de technologie
+  it: politecnico
+  nl: technische universiteit
+  pl: politechnika
+
+student union:
+  de: Studierendenvertretung
+  en: student union
+  es: consejo de estudiantes
+  fr: syndicat étudiant
+  it: rappresentanza studentesca
+  nl: studentenraad
+  pl: samorząd studencki
+
+bibliometrics:
+  de: Bibliometrie
+  en: bibliometrics
+  es: bibliometría
+  fr: bibliométrie
+  it: bibliometria
+  nl: bibliometrie
+  pl: bibliometria
+
+science park:
+  de: Technologiepark, Wissenschaftspark
+  en: science park, technology park
+  es: parque tecnológico, parque científico
+  fr: technopole
+  it: parco tecnologico
+  nl: wetenschapspark
+  pl: park technologiczny
+
+citizen science:
+  de: Bürgerwissenschaft
+  en: citizen science
+  es: ciencia ciudadana
+  fr: sciences participatives
+  it: scienza partecipata
+  nl: burgerwetenschap
+  pl: nauka obywatelska
+
+animal testing:
+  de: Tierversuch
+  en: animal testing
+  es: experimentación animal
+  fr: expérimentation animale
+  it: sperimentazione animale
+  nl: dierproeven
+  pl: doświadczenia na zwierzętach
+
+linguistics:
+  de: Sprachwissenschaft, Linguistik
+  en: linguistics
+  es: lingüística
+  fr: sciences du langage
+  it: glottologia
+  nl: taalkunde
+  pl: językoznawstwo
+
+philology:
+  de: Philologie
+  en: philology
+  es: filología
+  fr: philologie
+  it: filologia
+  nl: filologie
+  pl: filologia
+
+theology:
+  de: Theologie
+  en: theology
+  es: teología
+  fr: théologie
+  it: teologia
+  nl: theologie
+  pl: teologia
+
+anthropology:
+  de: Anthropologie
+  en: anthropology
+  es: antropología
+  fr: anthropologie
+  it: antropologia
+  nl: antropologie
+  pl: antropologia
+
+pedagogy:
+  de: Pädagogik, Erziehungswissenschaft
+  en: pedagogy
+  es: pedagogía
+  fr: pédagogie
+  it: pedagogia
+  nl: pedagogiek
+  pl: pedagogika
+
+dialect:
+  de: Dialekt, Mundart
+  en: dialect
+  es: dialecto
+  fr: dialecte
+  it: dialetto
+  nl: dialect
+  pl: dialekt, gwara
+
+middle school:
+  de: Mittelschule, Sekundarstufe I
+  en: middle school, lower secondary
+  es: educación secundaria obligatoria
+  fr: premier cycle secondaire
+  it: scuola media
+  nl: middenschool
+  pl: gimnazjum
+
+school class:
+  de: Schulklasse
+  en: school class, school classes
+  es: grupos escolares
+  fr: classes scolaires
+  it: classi scolastiche
+  nl: schoolklas
+  pl: oddziały szkolne
+
+school report:
+  de: Schulzeugnis
+  en: school report, report card
+  es: boletín de notas
+  fr: bulletin scolaire
+  it: pagella
+  nl: schoolrapport
+  pl: świadectwo szkolne
+
+school library:
+  de: Schulbibliothek
+  en: school library
+  es: biblioteca escolar
+  fr: bibliothèque scolaire
+  it: biblioteca scolastica
+  nl: schoolbibliotheek
+  pl: biblioteka szkolna
+
+university library:
+  de: Universitätsbibliothek
+  en: university library
+  es: biblioteca universitaria
+  fr: bibliothèque universitaire
+  it: biblioteca universitaria
+  nl: universiteitsbibliotheek
+  pl: biblioteka uniwersytecka
+
+parents' association:
+  de: Elternverein, Elternbeirat
+  en: parents' association
+  es: asociación de padres
+  fr: parents d'élèves
+  it: comitato genitori
+  nl: ouderraad
+  pl: rada rodziców
+
+school psychologist:
+  de: Schulpsychologe
+  en: school psychologist
+  es: psicólogo escolar
+  fr: psychologue scolaire
+  it: psicologo scolastico
+  nl: schoolpsycholoog
+  pl: psycholog szkolny
+
+extracurricular activities:
+  de: außerschulische Angebote
+  en: extracurricular activities
+  es: actividades extraescolares
+  fr: activités extrascolaires
+  it: attività extrascolastiche
+  nl: buitenschoolse activiteiten
+  pl: zajęcia pozalekcyjne
+
+road safety education:
+  de: Verkehrserziehung
+  en: road safety education
+  es: educación vial
+  fr: éducation routière
+  it: educazione stradale
+  nl: verkeerseducatie
+  pl: wychowanie komunikacyjne
+
+gifted pupils:
+  de: Hochbegabte
+  en: gifted pupils
+  es: altas capacidades
+  fr: élèves surdoués
+  it: plusdotazione
+  nl: hoogbegaafd
+  pl: uczniowie zdolni
+
+substitute teacher:
+  de: Vertretungslehrer
+  en: substitute teacher, supply teacher
+  es: profesor sustituto
+  fr: enseignant remplaçant
+  it: docente supplente
+  nl: invalleerkracht
+  pl: nauczyciel na zastępstwo
+
+summer school:
+  de: Sommerschule
+  en: summer school
+  es: curso de verano
+  fr: école d'été
+  it: scuola estiva
+  nl: zomerschool
+  pl: szkoła letnia
+
+double degree:
+  de: Doppelabschluss
+  en: double degree
+  es: doble grado
+  fr: double diplôme
+  it: doppia laurea
+  nl: dubbel diploma
+  pl: podwójny dyplom
+
+study places:
+  de: Studienplätze
+  en: study places
+  es: plazas universitarias
+  fr: capacité d'accueil universitaire
+  it: posti universitari
+  nl: studieplaatsen
+  pl: limit przyjęć
+
+teaching load:
+  de: Lehrdeputat
+  en: teaching load
+  es: carga docente
+  fr: service d'enseignement
+  it: carico didattico
+  nl: onderwijslast
+  pl: pensum dydaktyczne
+
+teaching evaluation:
+  de: Lehrevaluation
+  en: teaching evaluation
+  es: evaluación docente
+  fr: évaluation des enseignements
+  it: valutazione della didattica
+  nl: onderwijsevaluatie
+  pl: ocena zajęć dydaktycznych
+
+business administration:
+  de: Betriebswirtschaft
+  en: business administration
+  es: administración de empresas
+  fr: gestion des entreprises
+  it: economia aziendale
+  nl: bedrijfskunde
+  pl: zarządzanie przedsiębiorstwem
+
+spin-off:
+  de: Ausgründung
+  en: spin-off
+  es: spin-off
+  fr: essaimage
+  it: spin-off
+  nl: spin-off
+  pl: spółka spin-off

@@ -1,0 +1,414 @@
+# Shops, trades and businesses: narrow subjects of open data portals.
+# See ../../compile.c.
+
+jeweller:
+  de: Juwelier, Schmuck
+  en: jeweller, jewellery
+  es: joyería
+  fr: bijouterie
+  it: gioielleria
+  nl: juwelier, sieraden
+  pl: jubiler, biżuteria
+
+greengrocer:
+  de: Gemüseladen, Obstladen
+  en: greengrocer
+  es: verdulería
+  fr: marchand de primeurs
+  it: fruttivendolo
+  nl: groenteboer
+  pl: warzywniak
+
+pizzeria:
+  de: Pizzeria, Pizza
+  en: pizzeria, pizza
+  es: pizzería, pizza
+  fr: pizzeria, pizza
+  it: pizzeria, pizza
+  nl: pizzeria, pizza
+  pl: pizzeria, pizza
+
+liquor store:
+  de: Spirituosengeschäft
+  en: liquor store, off-licence
+  es: licorería
+  fr: caviste
+  it: negozio di liquori
+  nl: slijterij
+  pl: sklep monopolowy
+
+perfumery:
+  de: Parfümerie
+  en: perfumery
+  es: perfumería
+  fr: parfumerie
+  it: profumeria
+  nl: parfumerie
+  pl: perfumeria
+
+stationery:
+  de: Schreibwaren
+  en: stationery
+  es: papelería
+  fr: papeterie
+  it: cartoleria
+  nl: kantoorboekhandel
+  pl: artykuły papiernicze
+
+shoe shop:
+  de: Schuhgeschäft
+  en: shoe shop
+  es: zapatería
+  fr: magasin de chaussures
+  it: negozio di scarpe
+  nl: schoenenwinkel
+  pl: sklep obuwniczy
+
+antique shop:
+  de: Antiquitäten
+  en: antique shop, antiques
+  es: anticuario
+  fr: antiquaire
+  it: antiquariato
+  nl: antiekwinkel
+  pl: antyki
+
+department store:
+  de: Kaufhaus, Warenhaus
+  en: department store
+  es: grandes almacenes
+  fr: grand magasin
+  it: grandi magazzini
+  nl: warenhuis
+  pl: dom towarowy
+
+night shop:
+  de: Spätkauf, Spätverkauf
+  en: night shop
+  es: tienda nocturna
+  fr: épicerie de nuit
+  it: negozio notturno
+  nl: nachtwinkel, avondwinkel
+  pl: sklep nocny
+
+pawnshop:
+  de: Pfandhaus, Pfandleihe
+  en: pawnshop
+  es: casa de empeños
+  fr: prêteur sur gages
+  it: banco dei pegni
+  nl: pandjeshuis
+
+tattoo:
+  de: Tätowierung, Tattoostudio
+  en: tattoo, tattoo studio
+  es: tatuaje
+  fr: tatouage
+  it: tatuaggio
+  nl: tatoeage
+  pl: tatuaż
+
+market hall:
+  de: Markthalle
+  en: market hall, covered market
+  es: mercado de abastos
+  fr: marché couvert
+  it: mercato coperto
+  nl: markthal
+  pl: hala targowa
+
+market stall:
+  de: Marktstand
+  en: market stall
+  es: puesto de mercado
+  fr: étal de marché
+  it: bancarella
+  nl: marktkraam
+  pl: stragan
+
+wholesale market:
+  de: Großmarkt
+  en: wholesale market
+  es: mercado mayorista
+  fr: marché de gros
+  it: mercato all'ingrosso
+  nl: groothandelsmarkt
+  pl: rynek hurtowy
+
+sales area:
+  de: Verkaufsfläche
+  en: sales area, retail space
+  es: superficie de venta
+  fr: surface de vente
+  it: superficie di vendita
+  nl: winkelvloeroppervlakte
+  pl: powierzchnia sprzedaży, powierzchnia handlowa
+
+commercial premises:
+  de: Ladenlokal, Gewerberäume
+  en: commercial premises
+  es: local comercial
+  fr: local commercial, locaux commerciaux
+  it: locale commerciale
+  nl: handelspand, winkelpand
+  pl: lokal użytkowy, lokale użytkowe
+
+Sunday shopping:
+  de: verkaufsoffener Sonntag
+  en: Sunday shopping, Sunday trading
+  es: apertura dominical
+  fr: ouverture dominicale
+  it: apertura domenicale
+  nl: koopzondag
+  pl: niedziela handlowa
+
+business closure:
+  de: Gewerbeabmeldung, Betriebsschließung
+  en: business closure
+  es: cierre de empresas
+  fr: cessation d'activité
+  it: imprese cessate
+  nl: bedrijfsbeëindiging
+  pl: likwidacja działalności
+
+family business:
+  de: Familienunternehmen
+  en: family business
+  es: empresa familiar
+  fr: entreprise familiale
+  it: impresa familiare
+  nl: familiebedrijf
+  pl: firma rodzinna
+
+microenterprise:
+  de: Kleinstunternehmen
+  en: microenterprise
+  es: microempresa
+  fr: microentreprise
+  it: microimpresa
+  nl: micro-onderneming
+  pl: mikroprzedsiębiorstwo
+
+company size:
+  de: Unternehmensgröße, Betriebsgröße
+  en: company size
+  es: tamaño de empresa
+  fr: taille d'entreprise
+  it: dimensione aziendale
+  nl: bedrijfsgrootte
+  pl: wielkość przedsiębiorstwa
+
+headquarters:
+  de: Hauptsitz, Firmensitz
+  en: headquarters, head office
+  es: sede social
+  fr: siège social
+  it: sede legale
+  nl: hoofdkantoor
+  pl: siedziba firmy
+
+cooperative society:
+  de: Genossenschaft
+  en: cooperative society
+  es: sociedad cooperativa
+  fr: société coopérative
+  it: società cooperativa
+  nl: coöperatie
+  pl: spółdzielnia
+
+service sector:
+  de: Dienstleistungssektor
+  en: service sector, tertiary sector
+  es: sector terciario
+  fr: secteur tertiaire
+  it: settore terziario
+  nl: dienstensector
+  pl: sektor usług
+
+trade balance:
+  de: Handelsbilanz
+  en: trade balance
+  es: balanza comercial
+  fr: balance commerciale
+  it: bilancia commerciale
+  nl: handelsbalans
+  pl: bilans handlowy
+
+producer prices:
+  de: Erzeugerpreise
+  en: producer prices
+  es: precios industriales
+  fr: prix à la production
+  it: prezzi alla produzione
+  nl: producentenprijzen
+  pl: ceny producentów
+
+economic development agency:
+  de: Wirtschaftsförderung
+  en: economic development agency, business promotion
+  es: promoción económica
+  fr: promotion économique
+  it: promozione economica
+  nl: economische stimulering
+  pl: wspieranie przedsiębiorczości
+
+free zone:
+  de: Sonderwirtschaftszone, Freizone
+  en: free zone, special economic zone
+  es: zona franca
+  fr: zone franche
+  it: zona franca
+  nl: vrijhandelszone
+  pl: specjalna strefa ekonomiczna
+
+leather:
+  de: Gerberei
+  en: leather, tannery
+  es: cuero, curtiduría
+  fr: tannerie, maroquinerie
+  it: conceria, cuoio
+  nl: leerlooierij
+  pl: garbarnia
+
+slot machine:
+  de: Spielautomat
+  en: slot machine
+  es: tragaperras
+  it: slot machine
+  nl: gokautomaat, speelautomaat
+  pl: automat do gier
+
+amusement arcade:
+  de: Spielhalle
+  en: amusement arcade
+  es: salón de juegos
+  fr: salle de jeux
+  it: sala giochi
+  nl: speelhal
+  pl: salon gier
+
+delicatessen:
+  de: Feinkost
+  en: delicatessen
+  es: tienda gourmet
+  fr: épicerie fine
+  it: negozio di gastronomia
+  nl: delicatessenzaak
+  pl: delikatesy
+
+sports shop:
+  de: Sportgeschäft
+  en: sports shop
+  es: tienda de deportes
+  fr: magasin de sport
+  it: negozio di articoli sportivi
+  nl: sportwinkel
+  pl: sklep sportowy
+
+bike shop:
+  de: Fahrradladen
+  en: bike shop
+  es: tienda de bicicletas
+  fr: magasin de vélos
+  it: negozio di biciclette
+  nl: fietsenwinkel
+  pl: sklep rowerowy
+
+souvenir shop:
+  de: Souvenirladen
+  en: souvenir shop
+  es: tienda de recuerdos
+  fr: boutique de souvenirs
+  it: negozio di souvenir
+  nl: souvenirwinkel
+  pl: sklep z pamiątkami
+
+health food shop:
+  de: Reformhaus, Bioladen
+  en: health food shop
+  es: herbolario
+  fr: magasin bio
+  it: erboristeria
+  nl: natuurvoedingswinkel
+  pl: sklep zielarski
+
+discount store:
+  de: Discounter
+  en: discount store
+  es: tienda de descuento
+  fr: hard-discount
+  it: hard discount
+  nl: discountwinkel
+  pl: dyskont spożywczy
+
+hypermarket:
+  de: Verbrauchermarkt
+  en: hypermarket
+  es: hipermercado
+  fr: hypermarché
+  it: ipermercato
+  nl: hypermarkt
+  pl: hipermarket
+
+franchise:
+  de: Franchise
+  en: franchise
+  es: franquicia comercial
+  fr: commerce franchisé
+  it: franchising
+  nl: franchise
+  pl: franczyza
+
+historic shop:
+  de: Traditionsgeschäft
+  en: historic shop
+  es: comercio histórico
+  fr: commerce historique
+  it: bottega storica, negozio storico
+  nl: historische winkel
+  pl: sklep z tradycjami
+
+vacant shops:
+  de: Ladenleerstand
+  en: vacant shops
+  es: locales vacíos
+  fr: vacance commerciale
+  it: negozi sfitti
+  nl: winkelleegstand
+  pl: puste lokale użytkowe
+
+shop window:
+  de: Schaufenster
+  en: shop window
+  es: escaparate
+  fr: devanture
+  it: vetrina del negozio
+  nl: etalage
+  pl: witryna sklepowa
+
+wine bar:
+  de: Weinbar, Vinothek
+  en: wine bar
+  es: vinoteca
+  fr: bar à vin
+  it: enoteca
+  nl: wijnbar
+  pl: bar winny
+
+market share:
+  de: Marktanteil
+  en: market share
+  es: cuota de mercado
+  fr: part de marché
+  it: quota di mercato
+  nl: marktaandeel
+  pl: udział w rynku
+
+subsidiary company:
+  de: Tochtergesellschaft
+  en: subsidiary company
+  es: empresa filial
+  fr: société filiale
+  it: società controllata
+  nl: dochteronderneming
+  pl: spółka zależna

@@ -1,0 +1,523 @@
+# Sport, leisure and tourism: narrow subjects of open data portals.
+# See ../../compile.c.
+
+table tennis:
+  de: Tischtennis
+  en: table tennis, ping-pong
+  es: tenis de mesa
+  fr: tennis de table
+  it: tennistavolo
+  nl: tafeltennis
+  pl: tenis stołowy
+
+chess:
+  de: Schach
+  en: chess
+  es: ajedrez
+  fr: jeu d'échecs
+  it: scacchi
+  nl: schaken
+  pl: szachy
+
+boules:
+  de: Boule, Bouleplatz
+  en: boules, petanque
+  es: petanca
+  fr: pétanque, boulodrome
+  it: bocciodromo
+  nl: petanque, jeu de boules
+  pl: petanka
+
+bowling:
+  de: Bowling, Kegelbahn
+  en: bowling
+  es: bolera
+  fr: bowling
+  it: bowling
+  nl: bowlingbaan
+  pl: kręgielnia
+
+martial arts:
+  de: Kampfsport
+  en: martial arts
+  es: artes marciales
+  fr: arts martiaux
+  it: arti marziali
+  nl: vechtsport
+  pl: sztuki walki
+
+judo:
+  de: Judo
+  en: judo
+  es: judo
+  fr: judo
+  it: judo
+  nl: judo
+  pl: judo
+
+gymnastics:
+  de: Gymnastik
+  en: gymnastics
+  es: gimnasia artística
+  fr: gymnastique
+  it: ginnastica
+  nl: gymnastiek
+  pl: gimnastyka
+
+yoga:
+  de: Yoga
+  en: yoga
+  es: yoga
+  fr: yoga
+  it: yoga
+  nl: yoga
+  pl: joga
+
+ice hockey:
+  de: Eishockey
+  en: ice hockey
+  es: hockey sobre hielo
+  fr: hockey sur glace
+  it: hockey su ghiaccio
+  nl: ijshockey
+  pl: hokej na lodzie
+
+baseball:
+  de: Baseball
+  en: baseball
+  es: béisbol
+  fr: baseball
+  it: baseball
+  nl: honkbal
+  pl: baseball
+
+beach volleyball:
+  de: Beachvolleyball
+  en: beach volleyball
+  es: vóley playa
+  fr: beach-volley
+  it: beach volley
+  nl: beachvolleybal
+  pl: siatkówka plażowa
+
+padel:
+  de: Padel
+  en: padel
+  es: pádel
+  fr: padel
+  it: campo da padel
+  nl: padel
+  pl: padel
+
+archery:
+  de: Bogenschießen
+  en: archery
+  es: tiro con arco
+  fr: tir à l'arc
+  it: tiro con l'arco
+  nl: boogschieten
+  pl: łucznictwo
+
+shooting range:
+  de: Schießstand
+  en: shooting range
+  es: campo de tiro
+  fr: stand de tir
+  it: poligono di tiro
+  nl: schietbaan
+  pl: strzelnica
+
+triathlon:
+  de: Triathlon
+  en: triathlon
+  es: triatlón
+  fr: triathlon
+  it: triathlon
+  nl: triatlon
+  pl: triathlon
+
+velodrome:
+  de: Radrennbahn
+  en: velodrome
+  es: velódromo
+  fr: vélodrome
+  it: velodromo
+  nl: wielerbaan
+  pl: tor kolarski
+
+racecourse:
+  de: Pferderennbahn, Pferderennen
+  en: racecourse, horse racing
+  es: hipódromo
+  fr: hippodrome
+  it: ippodromo
+  nl: paardenrenbaan
+  pl: wyścigi konne
+
+motorsport:
+  de: Motorsport
+  en: motorsport
+  es: deportes de motor
+  fr: sport automobile
+  it: sport motoristici
+  nl: autosport
+  pl: sporty motorowe
+
+cross-country skiing:
+  de: Langlauf, Loipe
+  en: cross-country skiing
+  es: esquí de fondo
+  fr: ski de fond
+  it: sci di fondo
+  nl: langlaufen
+  pl: narciarstwo biegowe
+
+sledging:
+  de: Rodeln, Rodelbahn
+  en: sledging, tobogganing
+  es: trineo
+  fr: luge
+  it: slittino
+  nl: rodelbaan
+  pl: saneczkarstwo
+
+paragliding:
+  de: Gleitschirmfliegen
+  en: paragliding
+  es: parapente
+  fr: parapente
+  it: parapendio
+  nl: parapente
+  pl: paralotniarstwo
+
+minigolf:
+  de: Minigolf
+  en: minigolf, crazy golf
+  es: minigolf
+  fr: minigolf
+  it: minigolf
+  nl: midgetgolf, minigolf
+  pl: minigolf
+
+indoor pool:
+  de: Hallenbad
+  en: indoor pool
+  es: piscina cubierta
+  fr: piscine couverte
+  it: piscina coperta
+  nl: binnenzwembad
+  pl: pływalnia kryta
+
+paddling pool:
+  de: Planschbecken
+  en: paddling pool
+  es: piscina infantil
+  fr: pataugeoire
+  it: piscina per bambini
+  nl: pierenbad
+  pl: brodzik dla dzieci
+
+artificial turf:
+  de: Kunstrasen
+  en: artificial turf
+  es: césped artificial
+  fr: gazon synthétique
+  it: erba sintetica
+  nl: kunstgras
+  pl: sztuczna murawa
+
+changing room:
+  de: Umkleide
+  en: changing room
+  es: vestuarios
+  fr: vestiaire
+  it: spogliatoio
+  nl: kleedkamer
+  pl: szatnia
+
+sports federation:
+  de: Sportverband
+  en: sports federation
+  es: federación deportiva
+  fr: fédération sportive
+  it: federazione sportiva
+  nl: sportbond, sportfederatie
+  pl: związek sportowy
+
+sporting event:
+  de: Sportveranstaltung
+  en: sporting event
+  es: evento deportivo
+  fr: manifestation sportive
+  it: manifestazione sportiva
+  nl: sportevenement
+  pl: impreza sportowa
+
+referee:
+  de: Schiedsrichter
+  en: referee
+  es: árbitro deportivo
+  fr: arbitre sportif
+  it: arbitro sportivo
+  nl: scheidsrechter
+  pl: sędzia sportowy
+
+medal:
+  de: Medaille
+  en: medal
+  es: medalla
+  fr: médaille
+  it: medaglia
+  nl: medaille
+  pl: medal
+
+doping:
+  de: Doping
+  en: doping
+  es: dopaje
+  fr: dopage
+  it: doping
+  nl: doping
+  pl: doping
+
+Paralympics:
+  de: Behindertensport, Paralympics
+  en: Paralympics, disability sport
+  es: deporte adaptado, paralímpico
+  fr: handisport, paralympique
+  it: paralimpico
+  nl: gehandicaptensport
+  pl: paraolimpiada
+
+scouting movement:
+  de: Pfadfinder
+  en: scouting movement, scouts
+  es: escultismo
+  fr: scoutisme
+  it: scautismo
+  nl: padvinders
+  pl: harcerstwo, harcerze
+
+nature trail:
+  de: Naturlehrpfad, Lehrpfad
+  en: nature trail
+  es: sendero interpretativo
+  fr: sentier de découverte
+  it: sentiero natura
+  nl: natuurpad
+  pl: ścieżka przyrodnicza, ścieżka dydaktyczna
+
+excursion:
+  de: Ausflug, Tagesausflug
+  en: excursion, day trip
+  es: excursión de un día
+  fr: excursion
+  it: gita di un giorno
+  nl: daguitstap
+  pl: wycieczka
+
+boat trip:
+  de: Bootsfahrt, Schiffsrundfahrt
+  en: boat trip
+  es: paseo en barco
+  fr: promenade en bateau
+  it: gita in barca
+  nl: rondvaart
+  pl: rejs wycieczkowy
+
+foreign tourists:
+  de: ausländische Gäste
+  en: foreign tourists
+  es: turistas extranjeros
+  fr: touristes étrangers
+  it: turisti stranieri
+  nl: buitenlandse toeristen
+  pl: turyści zagraniczni
+
+tourist spending:
+  de: Tourismusausgaben
+  en: tourist spending
+  es: gasto turístico
+  fr: dépenses touristiques
+  it: spesa turistica
+  nl: toeristische bestedingen
+  pl: wydatki turystów
+
+hotel beds:
+  de: Gästebetten, Hotelbetten
+  en: hotel beds, bed places
+  es: plazas hoteleras
+  fr: lits touristiques
+  it: posti letto alberghieri
+  nl: hotelbedden
+  pl: miejsca noclegowe
+
+wine tourism:
+  de: Weintourismus, Weinstraße
+  en: wine tourism, wine route
+  es: enoturismo
+  fr: œnotourisme
+  it: enoturismo, strada del vino
+  nl: wijntoerisme
+  pl: enoturystyka
+
+seaside resort:
+  de: Seebad, Badeort
+  en: seaside resort
+  es: localidad balnearia
+  fr: station balnéaire
+  it: località balneare
+  nl: badplaats
+  pl: kurort nadmorski
+
+holiday village:
+  de: Feriendorf, Ferienpark
+  en: holiday village
+  es: complejo vacacional
+  fr: village de vacances
+  it: villaggio turistico
+  nl: vakantiepark
+  pl: ośrodek wypoczynkowy
+
+beer garden:
+  en: beer garden
+  es: cervecería al aire libre
+  fr: brasserie en plein air
+  it: birreria all'aperto
+  nl: biertuin
+  pl: ogródek piwny
+
+luggage storage:
+  de: Gepäckaufbewahrung
+  en: luggage storage, left luggage
+  es: consigna de equipaje
+  fr: consigne à bagages
+  it: deposito bagagli
+  nl: bagagedepot
+  pl: przechowalnia bagażu
+
+futsal:
+  de: Futsal, Hallenfußball
+  en: futsal
+  es: fútbol sala
+  fr: futsal
+  it: calcio a cinque, calcetto
+  nl: zaalvoetbal
+  pl: futsal
+
+water polo:
+  de: Wasserball
+  en: water polo
+  es: waterpolo
+  fr: water-polo
+  it: pallanuoto
+  nl: waterpolo
+  pl: piłka wodna
+
+weightlifting:
+  de: Gewichtheben
+  en: weightlifting
+  es: halterofilia
+  fr: haltérophilie
+  it: sollevamento pesi
+  nl: gewichtheffen
+  pl: podnoszenie ciężarów
+
+orienteering race:
+  de: Orientierungslauf
+  en: orienteering race
+  es: carrera de orientación
+  fr: course d'orientation
+  it: corsa di orientamento
+  nl: oriëntatieloop
+  pl: bieg na orientację
+
+billiards:
+  de: Billard
+  en: billiards, snooker
+  es: billar
+  fr: billard
+  it: biliardo
+  nl: biljart
+  pl: bilard
+
+ski jump:
+  de: Skisprungschanze, Skispringen
+  en: ski jump
+  es: salto de esquí
+  fr: saut à ski
+  it: salto con gli sci
+  nl: skischans
+  pl: skocznia narciarska
+
+via ferrata:
+  de: Klettersteig
+  en: via ferrata
+  es: vía ferrata
+  fr: via ferrata
+  it: via ferrata
+  nl: via ferrata
+  pl: via ferrata
+
+sports coach:
+  de: Übungsleiter
+  en: sports coach
+  es: entrenador deportivo
+  fr: entraîneur sportif
+  it: allenatore
+  nl: sporttrainer
+  pl: trener sportowy
+
+club members:
+  de: Vereinsmitglieder
+  en: club members
+  es: socios de clubes
+  fr: licenciés sportifs
+  it: tesserati
+  nl: clubleden
+  pl: członkowie klubów
+
+cruise passengers:
+  de: Kreuzfahrtpassagiere
+  en: cruise passengers
+  es: pasajeros de cruceros
+  fr: croisiéristes
+  it: crocieristi
+  nl: cruisepassagiers
+  pl: pasażerowie wycieczkowców
+
+business tourism:
+  de: Geschäftstourismus
+  en: business tourism
+  es: turismo de negocios
+  fr: tourisme d'affaires
+  it: turismo d'affari
+  nl: zakelijk toerisme
+  pl: turystyka biznesowa
+
+cycle tourism:
+  de: Radtourismus
+  en: cycle tourism
+  es: cicloturismo
+  fr: cyclotourisme
+  it: cicloturismo
+  nl: fietstoerisme
+  pl: turystyka rowerowa
+
+ecotourism:
+  de: Ökotourismus
+  en: ecotourism
+  es: ecoturismo
+  fr: écotourisme
+  it: ecoturismo
+  nl: ecotoerisme
+  pl: ekoturystyka
+
+nudist:
+  de: FKK
+  en: nudist, nudism
+  es: nudismo, nudista
+  fr: nudisme
+  it: nudismo, nudista
+  nl: naaktstrand
+  pl: naturyzm

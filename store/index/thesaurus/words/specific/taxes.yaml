@@ -1,0 +1,414 @@
+# Taxes, public money and contracts: narrow subjects of open data portals.
+# See ../../compile.c.
+
+dog tax:
+  de: Hundesteuer
+  en: dog tax
+  es: tasa por perros
+  fr: taxe sur les chiens
+  it: tassa sui cani
+  nl: hondenbelasting
+  pl: opłata od posiadania psów
+
+business tax:
+  de: Gewerbesteuer
+  en: business tax, trade tax
+  es: impuesto de actividades económicas
+  fr: taxe professionnelle
+  it: imposta sulle attività produttive
+  nl: bedrijfsbelasting
+  pl: podatek od działalności gospodarczej
+
+property transfer tax:
+  de: Grunderwerbsteuer
+  en: property transfer tax
+  es: impuesto de transmisiones patrimoniales
+  fr: droits de mutation
+  it: imposta di registro
+  nl: overdrachtsbelasting
+  pl: podatek od czynności cywilnoprawnych
+
+stamp duty:
+  de: Stempelsteuer
+  en: stamp duty
+  es: impuesto del timbre
+  fr: droit de timbre
+  it: imposta di bollo
+  nl: zegelrecht
+  pl: opłata skarbowa
+
+entertainment tax:
+  de: Vergnügungssteuer
+  en: entertainment tax
+  es: impuesto sobre espectáculos
+  fr: taxe sur les spectacles
+  it: imposta sugli intrattenimenti
+  nl: vermakelijkheidsbelasting
+  pl: podatek od rozrywki
+
+advertising tax:
+  de: Werbeabgabe
+  en: advertising tax
+  es: impuesto sobre publicidad
+  fr: taxe sur la publicité
+  it: imposta sulla pubblicità
+  nl: reclamebelasting
+  pl: opłata reklamowa
+
+tax rate:
+  de: Steuersatz, Hebesatz
+  en: tax rate
+  es: tipo impositivo
+  fr: taux d'imposition
+  it: aliquota
+  nl: belastingtarief, aanslagvoet
+  pl: stawka podatku, stawki podatkowe
+
+taxpayer:
+  de: Steuerzahler, Steuerpflichtige
+  en: taxpayer
+  es: contribuyente
+  fr: foyers fiscaux
+  it: contribuente
+  nl: belastingbetaler, belastingplichtige
+  pl: podatnik
+
+taxable income:
+  de: zu versteuerndes Einkommen
+  en: taxable income
+  es: renta imponible, base imponible
+  fr: revenu imposable
+  it: reddito imponibile
+  nl: belastbaar inkomen
+  pl: dochód do opodatkowania
+
+tax arrears:
+  de: Steuerrückstände
+  en: tax arrears
+  es: deuda tributaria
+  fr: arriérés d'impôts
+  it: debiti tributari
+  nl: belastingschuld
+  pl: zaległości podatkowe
+
+tax refund:
+  de: Steuererstattung
+  en: tax refund
+  es: devolución de impuestos
+  fr: remboursement d'impôt
+  it: rimborso fiscale
+  nl: belastingteruggave
+  pl: zwrot podatku
+
+tax burden:
+  de: Steuerlast, Steuerquote
+  en: tax burden
+  es: presión fiscal
+  fr: pression fiscale
+  it: pressione fiscale
+  nl: belastingdruk
+  pl: obciążenia podatkowe
+
+budget surplus:
+  de: Haushaltsüberschuss
+  en: budget surplus
+  es: superávit
+  fr: excédent budgétaire
+  it: avanzo di amministrazione
+  nl: begrotingsoverschot
+  pl: nadwyżka budżetowa
+
+budget amendment:
+  de: Nachtragshaushalt
+  en: budget amendment, supplementary budget
+  es: modificación presupuestaria
+  fr: budget rectificatif
+  it: variazione di bilancio
+  nl: begrotingswijziging
+  pl: zmiany w budżecie
+
+draft budget:
+  de: Haushaltsentwurf
+  en: draft budget
+  es: proyecto de presupuestos
+  fr: projet de budget
+  it: progetto di bilancio
+  nl: ontwerpbegroting
+  pl: projekt budżetu
+
+capital expenditure:
+  de: Investitionsausgaben
+  en: capital expenditure
+  es: gastos de capital
+  fr: dépenses d'investissement
+  it: spese in conto capitale
+  nl: investeringsuitgaven
+  pl: wydatki majątkowe, wydatki inwestycyjne
+
+operating expenditure:
+  de: Betriebsausgaben, Betriebskosten
+  en: operating expenditure, running costs
+  es: gastos corrientes
+  fr: dépenses de fonctionnement
+  it: spese correnti
+  nl: exploitatiekosten
+  pl: wydatki bieżące
+
+multiannual financial plan:
+  de: mittelfristige Finanzplanung
+  en: multiannual financial plan
+  es: presupuesto plurianual
+  fr: budget pluriannuel
+  it: bilancio pluriennale
+  nl: meerjarenbegroting
+  pl: wieloletnia prognoza finansowa
+
+fiscal year:
+  de: Haushaltsjahr, Geschäftsjahr
+  en: fiscal year, financial year
+  es: ejercicio presupuestario
+  fr: exercice budgétaire
+  it: esercizio finanziario
+  nl: boekjaar, begrotingsjaar
+  pl: rok budżetowy
+
+fiscal equalisation:
+  de: Finanzausgleich
+  en: fiscal equalisation
+  es: nivelación fiscal
+  fr: péréquation
+  it: perequazione
+  nl: financiële verevening
+  pl: subwencja wyrównawcza
+
+depreciation:
+  de: Abschreibung
+  en: depreciation
+  es: amortización
+  fr: amortissement
+  it: ammortamento
+  nl: afschrijving
+  pl: amortyzacja
+
+fixed assets:
+  de: Anlagevermögen
+  en: fixed assets
+  es: inmovilizado
+  fr: actifs immobilisés
+  it: immobilizzazioni
+  nl: vaste activa
+  pl: środki trwałe
+
+creditor:
+  de: Gläubiger
+  en: creditor
+  es: acreedor
+  fr: créancier
+  it: creditore
+  nl: schuldeiser
+  pl: wierzyciel
+
+debtor:
+  de: Schuldner
+  en: debtor
+  es: deudor
+  fr: débiteur
+  it: debitore
+  nl: schuldenaar
+  pl: dłużnik
+
+shareholder:
+  de: Aktionär
+  en: shareholder
+  fr: actionnaire
+  nl: aandeelhouder
+  pl: akcjonariusz
+
+remittances:
+  de: Rücküberweisungen
+  en: remittances
+  es: remesas
+  fr: envois de fonds
+  it: rimesse degli immigrati
+  nl: geldzendingen
+  pl: przekazy emigrantów
+
+banknote:
+  de: Banknote, Geldschein
+  en: banknote
+  es: billete de banco
+  fr: billet de banque
+  it: banconota
+  nl: bankbiljet
+  pl: banknot
+
+disposable income:
+  de: verfügbares Einkommen
+  en: disposable income
+  es: renta disponible
+  fr: revenu disponible
+  it: reddito disponibile
+  nl: besteedbaar inkomen
+  pl: dochód rozporządzalny
+
+procurement plan:
+  de: Beschaffungsplan
+  en: procurement plan
+  es: plan de contratación
+  fr: programmation des achats
+  it: programma degli acquisti
+  nl: inkoopplan
+  pl: plan zamówień, plan postępowań
+
+contracting authority:
+  de: Vergabestelle, öffentlicher Auftraggeber
+  en: contracting authority
+  es: órgano de contratación
+  fr: pouvoir adjudicateur
+  it: stazione appaltante
+  nl: aanbestedende dienst
+  pl: zamawiający
+
+contract register:
+  de: Vertragsregister
+  en: contract register
+  es: registro de contratos
+  fr: registre des contrats
+  it: registro dei contratti
+  nl: contractenregister
+  pl: rejestr umów
+
+privatisation:
+  de: Privatisierung
+  en: privatisation
+  es: privatización
+  fr: privatisation
+  it: privatizzazione
+  nl: privatisering
+  pl: prywatyzacja
+
+institutional advertising:
+  de: Regierungswerbung
+  en: institutional advertising
+  es: publicidad institucional
+  fr: publicité institutionnelle
+  it: pubblicità istituzionale
+  nl: overheidsreclame
+  pl: reklama rządowa
+
+withholding tax:
+  de: Quellensteuer
+  en: withholding tax
+  es: retención fiscal
+  fr: retenue à la source
+  it: ritenuta d'acconto
+  nl: bronbelasting
+  pl: podatek u źródła
+
+capital gains tax:
+  de: Kapitalertragsteuer
+  en: capital gains tax
+  es: impuesto sobre plusvalías
+  fr: impôt sur les plus-values
+  it: imposta sulle plusvalenze
+  nl: meerwaardebelasting
+  pl: podatek od zysków kapitałowych
+
+church tax:
+  de: Kirchensteuer
+  en: church tax
+  es: impuesto eclesiástico
+  fr: impôt ecclésiastique
+  it: imposta ecclesiastica
+  nl: kerkbelasting
+  pl: podatek kościelny
+
+tax inspection:
+  de: Steuerprüfung
+  en: tax inspection, tax audit
+  es: inspección tributaria
+  fr: contrôle fiscal
+  it: accertamento fiscale
+  nl: belastingcontrole
+  pl: kontrola podatkowa
+
+budget item:
+  de: Haushaltsstelle, Haushaltsposten
+  en: budget item, budget line
+  es: partida presupuestaria
+  fr: ligne budgétaire
+  it: capitolo di bilancio
+  nl: begrotingspost
+  pl: pozycja budżetowa
+
+chart of accounts:
+  de: Kontenplan
+  en: chart of accounts
+  es: plan contable
+  fr: plan comptable
+  it: piano dei conti
+  nl: rekeningschema
+  pl: plan kont
+
+cost centre:
+  de: Kostenstelle
+  en: cost centre
+  es: centro de coste
+  fr: centre de coûts
+  it: centro di costo
+  nl: kostenplaats
+  pl: centrum kosztów
+
+debt service:
+  de: Schuldendienst
+  en: debt service
+  es: servicio de la deuda
+  fr: service de la dette
+  it: servizio del debito
+  nl: schuldendienst
+  pl: obsługa długu
+
+entertainment expenses:
+  de: Repräsentationskosten
+  en: entertainment expenses
+  es: gastos de representación
+  fr: frais de représentation
+  it: spese di rappresentanza
+  nl: representatiekosten
+  pl: wydatki reprezentacyjne
+
+co-financing:
+  de: Kofinanzierung
+  en: co-financing
+  es: cofinanciación
+  fr: cofinancement
+  it: cofinanziamento
+  nl: cofinanciering
+  pl: współfinansowanie
+
+negotiated procedure:
+  de: Verhandlungsverfahren
+  en: negotiated procedure
+  es: procedimiento negociado
+  fr: procédure négociée
+  it: procedura negoziata
+  nl: onderhandelingsprocedure
+  pl: negocjacje z ogłoszeniem
+
+contract amendment:
+  de: Vertragsänderung
+  en: contract amendment
+  es: modificación de contrato
+  fr: avenant au contrat
+  it: modifica contrattuale
+  nl: contractwijziging
+  pl: aneks do umowy
+
+contract value:
+  de: Auftragswert
+  en: contract value
+  es: importe del contrato
+  fr: montant du marché
+  it: importo del contratto
+  nl: opdrachtwaarde
+  pl: wartość zamówienia

@@ -1,0 +1,380 @@
+# Benefits and social services: narrow subjects of open data portals.
+# See ../../compile.c.
+
+minimum income:
+  de: Grundsicherung, Mindestsicherung, Bürgergeld
+  en: minimum income, basic income support
+  es: ingreso mínimo vital, renta mínima
+  fr: revenu minimum, minima sociaux
+  it: reddito minimo, reddito di cittadinanza
+  nl: leefloon, bijstandsuitkering
+  pl: dochód minimalny
+
+care allowance:
+  de: Pflegegeld
+  en: care allowance
+  es: prestación por dependencia
+  fr: allocation personnalisée d'autonomie
+  it: indennità di accompagnamento
+  nl: zorgtegemoetkoming
+  pl: zasiłek pielęgnacyjny, świadczenie pielęgnacyjne
+
+birth grant:
+  de: Geburtenbeihilfe
+  en: birth grant, baby bonus
+  es: cheque bebé
+  fr: prime de naissance
+  it: bonus bebè
+  nl: geboortepremie
+  pl: becikowe
+
+survivor's pension:
+  de: Witwenrente, Hinterbliebenenrente
+  en: survivor's pension, widow's pension
+  es: pensión de viudedad
+  fr: pension de réversion
+  it: pensione di reversibilità
+  nl: nabestaandenpensioen, overlevingspensioen
+  pl: renta rodzinna
+
+early retirement:
+  de: Vorruhestand, Frührente
+  en: early retirement
+  es: jubilación anticipada, prejubilación
+  fr: retraite anticipée, préretraite
+  it: prepensionamento, pensione anticipata
+  nl: vervroegd pensioen, brugpensioen
+  pl: wcześniejsza emerytura
+
+child poverty:
+  de: Kinderarmut
+  en: child poverty
+  es: pobreza infantil
+  fr: pauvreté infantile
+  it: povertà infantile, povertà minorile
+  nl: kinderarmoede
+  pl: ubóstwo dzieci
+
+overindebtedness:
+  de: Überschuldung
+  en: overindebtedness
+  es: sobreendeudamiento
+  fr: surendettement
+  it: sovraindebitamento
+  nl: overmatige schuldenlast, problematische schulden
+  pl: nadmierne zadłużenie
+
+night shelter:
+  de: Notschlafstelle, Notübernachtung
+  en: night shelter
+  es: albergue nocturno
+  fr: hébergement d'urgence
+  it: dormitorio pubblico
+  nl: nachtopvang
+  pl: noclegownia
+
+meals on wheels:
+  de: Essen auf Rädern, Mahlzeitendienst
+  en: meals on wheels
+  es: comida a domicilio
+  fr: portage de repas
+  it: pasti a domicilio
+  nl: maaltijdservice
+  pl: dowóz posiłków
+
+telecare:
+  de: Hausnotruf
+  en: telecare
+  es: teleasistencia
+  fr: téléassistance
+  it: telesoccorso, teleassistenza
+  nl: personenalarmering
+  pl: teleopieka
+
+sheltered workshop:
+  de: Behindertenwerkstatt
+  en: sheltered workshop
+  es: centro especial de empleo
+  fr: atelier protégé
+  it: laboratorio protetto
+  nl: beschutte werkplaats, maatwerkbedrijf
+  pl: zakład pracy chronionej
+
+children's home:
+  de: Kinderheim, Waisenhaus
+  en: children's home, orphanage
+  es: orfanato
+  fr: orphelinat
+  it: orfanotrofio
+  nl: weeshuis, kindertehuis
+  pl: dom dziecka, domy dziecka
+
+child abuse:
+  de: Kindesmisshandlung, Kindeswohlgefährdung
+  en: child abuse
+  es: maltrato infantil
+  fr: maltraitance infantile
+  it: maltrattamento di minori
+  nl: kindermishandeling
+  pl: krzywdzenie dzieci
+
+severe disability:
+  de: Schwerbehinderung, Schwerbehinderte
+  en: severe disability
+  es: discapacidad grave
+  fr: handicap lourd
+  it: disabilità grave
+  nl: zware handicap
+  pl: znaczny stopień niepełnosprawności
+
+intellectual disability:
+  de: geistige Behinderung
+  en: intellectual disability
+  es: discapacidad intelectual
+  fr: déficience intellectuelle
+  it: disabilità intellettiva
+  nl: verstandelijke beperking
+  pl: niepełnosprawność intelektualna
+
+guide dog:
+  de: Blindenhund, Assistenzhund
+  en: guide dog, assistance dog
+  es: perro guía
+  fr: chien guide
+  it: cane guida
+  nl: geleidehond
+  pl: pies przewodnik
+
+self-help group:
+  de: Selbsthilfegruppe
+  en: self-help group
+  es: grupo de autoayuda
+  fr: groupe d'entraide
+  it: gruppo di auto aiuto
+  nl: zelfhulpgroep
+  pl: grupa samopomocowa
+
+social enterprise:
+  de: Sozialunternehmen, Sozialwirtschaft
+  en: social enterprise, social economy
+  es: economía social
+  fr: économie sociale
+  it: impresa sociale, cooperativa sociale
+  nl: sociale economie
+  pl: ekonomia społeczna, spółdzielnia socjalna
+
+social inclusion:
+  de: soziale Teilhabe
+  en: social inclusion
+  es: inclusión social
+  fr: inclusion sociale
+  it: inclusione sociale
+  nl: sociale inclusie
+  pl: włączenie społeczne
+
+Red Cross:
+  de: Rotes Kreuz
+  en: Red Cross
+  es: Cruz Roja
+  fr: Croix-Rouge
+  it: Croce Rossa
+  nl: Rode Kruis
+  pl: Czerwony Krzyż
+
+war veterans:
+  de: Kriegsveteranen
+  en: war veterans
+  es: veteranos de guerra
+  fr: anciens combattants
+  it: reduci di guerra
+  nl: oud-strijders
+  pl: kombatanci
+
+begging:
+  de: Bettelei, Bettler
+  en: begging, beggar
+  es: mendicidad
+  fr: mendicité
+  it: accattonaggio
+  nl: bedelarij
+  pl: żebractwo
+
+prostitution:
+  de: Prostitution, Sexarbeit
+  en: prostitution, sex work
+  es: prostitución
+  fr: prostitution
+  it: prostituzione
+  nl: prostitutie
+  pl: prostytucja
+
+early intervention:
+  de: Frühförderung
+  en: early intervention
+  es: atención temprana
+  fr: intervention précoce
+  it: intervento precoce
+  nl: vroegbegeleiding
+  pl: wczesne wspomaganie rozwoju
+
+baby changing table:
+  de: Wickeltisch, Wickelraum
+  en: baby changing table
+  es: cambiador de bebés
+  fr: table à langer
+  it: fasciatoio
+  nl: verschoontafel
+  pl: przewijak
+
+heating allowance:
+  de: Heizkostenzuschuss
+  en: heating allowance
+  es: ayuda para calefacción
+  fr: aide au chauffage
+  it: bonus riscaldamento
+  nl: verwarmingstoelage
+  pl: dopłata do ogrzewania
+
+social tariff:
+  de: Sozialtarif
+  en: social tariff
+  es: bono social
+  fr: tarif social
+  it: tariffa sociale
+  nl: sociaal tarief
+  pl: taryfa socjalna
+
+basic income:
+  de: Grundeinkommen
+  en: basic income
+  es: renta básica
+  fr: revenu de base
+  it: reddito di base
+  nl: basisinkomen
+  pl: dochód podstawowy
+
+social grocery:
+  de: Sozialmarkt, Sozialkaufhaus
+  en: social grocery
+  es: economato social
+  fr: épicerie solidaire
+  it: emporio solidale
+  nl: sociale kruidenier
+  pl: sklep socjalny
+
+street outreach:
+  de: Straßensozialarbeit, Streetwork
+  en: street outreach
+  es: educador de calle
+  fr: éducateur de rue
+  it: educativa di strada
+  nl: straathoekwerk
+  pl: streetworking
+
+care level:
+  de: Pflegegrad, Pflegestufe
+  en: care level, level of dependency
+  es: grado de dependencia
+  fr: niveau de dépendance
+  it: grado di autosufficienza
+  nl: zorgzwaarte
+  pl: stopień niesamodzielności
+
+care insurance:
+  de: Pflegeversicherung
+  en: care insurance
+  es: seguro de dependencia
+  fr: assurance dépendance
+  it: assicurazione di assistenza
+  nl: verzekering langdurige zorg
+  pl: ubezpieczenie pielęgnacyjne
+
+personal assistance:
+  de: persönliche Assistenz
+  en: personal assistance
+  es: asistencia personal
+  fr: auxiliaire de vie
+  it: assistenza personale
+  nl: persoonlijke assistentie
+  pl: asystent osobisty
+
+disability card:
+  de: Behindertenausweis, Schwerbehindertenausweis
+  en: disability card
+  es: tarjeta de discapacidad
+  fr: carte d'invalidité
+  it: carta della disabilità
+  nl: gehandicaptenkaart
+  pl: orzeczenie o niepełnosprawności
+
+reduced mobility:
+  de: mobilitätseingeschränkt
+  en: reduced mobility
+  es: movilidad reducida
+  fr: mobilité réduite
+  it: mobilità ridotta
+  nl: beperkte mobiliteit
+  pl: ograniczona mobilność
+
+Braille:
+  de: Blindenschrift, Braille
+  en: Braille
+  es: braille
+  fr: braille
+  it: braille
+  nl: braille
+  pl: alfabet Braille'a
+
+active ageing:
+  de: aktives Altern
+  en: active ageing
+  es: envejecimiento activo
+  fr: vieillissement actif
+  it: invecchiamento attivo
+  nl: actief ouder worden
+  pl: aktywne starzenie
+
+university of the third age:
+  de: Seniorenstudium
+  en: university of the third age
+  es: universidad de mayores
+  fr: université du troisième âge
+  it: università della terza età
+  nl: seniorenuniversiteit
+  pl: uniwersytet trzeciego wieku
+
+voluntary service:
+  de: Freiwilligendienst
+  en: voluntary service
+  es: servicio de voluntariado
+  fr: service civique
+  it: servizio civile
+  nl: vrijwilligersdienst
+  pl: służba wolontariacka
+
+social cohesion:
+  de: sozialer Zusammenhalt
+  en: social cohesion
+  es: cohesión social
+  fr: cohésion sociale
+  it: coesione sociale
+  nl: sociale cohesie
+  pl: spójność społeczna
+
+deprived neighbourhood:
+  de: benachteiligter Stadtteil
+  en: deprived neighbourhood
+  es: barrio vulnerable
+  fr: quartier prioritaire
+  it: quartiere svantaggiato
+  nl: achterstandswijk
+  pl: obszar zdegradowany
+
+nursery fees:
+  de: Kitagebühren, Elternbeiträge
+  en: nursery fees, childcare fees
+  es: cuotas de guardería
+  fr: tarifs de crèche
+  it: rette asilo nido
+  nl: ouderbijdrage
+  pl: opłaty za przedszkole
