@@ -11,22 +11,34 @@
 #include "store/index/postings/word_prefixes.h"
 
 /* An index that will be queried has the table to itself. */
+static bool owns_table(const struct fc_index *index)
+{
+    return index->role == FC_INDEX_ASKED && !index->other_side;
+}
+
 static bool is_anothers(const struct fc_index *index, struct fc_span key)
 {
     return index->role != FC_INDEX_ASKED && !index->other_side &&
            key.data[0] >= FC_INDEX_OTHER_SIDE;
 }
 
+/* Clearing the whole table is much faster than deleting rows, but cannot be done in short steps. */
+enum { LONG_STEP_ROWS = 1024 * 1024 };
+
 enum fc_err fc_index_clear(struct fc_index *index, uint32_t rows_max, bool *more)
 {
+    /* So that no version mistakes the remaining rows for an index. */
+    index->stale = index->changed = true;
+    if (rows_max >= LONG_STEP_ROWS && owns_table(index)) {
+        *more = false;
+        return fc_kv_clear(index->txn, FC_TABLE_INDEX); /* the commit writes row INFO again */
+    }
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, (struct fc_span){0});
     uint32_t left = rows_max;
     for (; left > 0 && fc_kv_scan_next(&scan) && !is_anothers(index, scan.key); left--)
         if (!(scan.key.len == 1 && scan.key.data[0] == FC_INDEX_INFO))
             fc_kv_scan_del(&scan);
     *more = left == 0;
-    index->stale = index->changed =
-        true; /* so that no version mistakes the remaining rows for an index */
     return fc_kv_scan_end(&scan);
 }
 

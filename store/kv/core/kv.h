@@ -54,6 +54,8 @@ FC_MUST_USE enum fc_err fc_kv_append(struct fc_txn *txn, enum fc_table table, st
                                      struct fc_span value);
 /* FC_E_MISSING when there is none. */
 FC_MUST_USE enum fc_err fc_kv_del(struct fc_txn *txn, enum fc_table table, struct fc_span key);
+/* Deletes all rows of a table. Not while a mark is set (store/kv/core/undo.h). */
+FC_MUST_USE enum fc_err fc_kv_clear(struct fc_txn *txn, enum fc_table table);
 
 /* Keys that are made when they are wanted, as often as they are: in `room`, or anywhere else. One
  * that is empty is passed over. */
@@ -143,6 +145,7 @@ struct fc_kv_ops {
     enum fc_err (*put)(struct fc_txn *txn, enum fc_table table, struct fc_span key,
                        struct fc_span value, bool append);
     enum fc_err (*del)(struct fc_txn *txn, enum fc_table table, struct fc_span key);
+    enum fc_err (*clear)(struct fc_txn *txn, enum fc_table table); /* NULL: row by row */
     /* NULL: all is at hand. */
     void (*prefetch)(struct fc_txn *txn, enum fc_table table, const struct fc_kv_keys *keys);
     enum fc_err (*cursor_open)(struct fc_txn *txn, enum fc_table table,

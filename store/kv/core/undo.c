@@ -238,6 +238,15 @@ static enum fc_err undo_del(struct fc_txn *txn, enum fc_table table, struct fc_s
     return err;
 }
 
+static enum fc_err undo_clear(struct fc_txn *txn, enum fc_table table)
+{
+    struct undo_txn *undo = undo_of(txn);
+    assert(!undo->marked);
+    if (undo->failed == FC_OK)
+        undo->failed = fc_kv_clear(undo->inner, table);
+    return undo->failed;
+}
+
 static enum fc_err undo_cursor_open(struct fc_txn *txn, enum fc_table table,
                                     struct fc_kv_cursor **cursor)
 {
@@ -260,6 +269,7 @@ static const struct fc_kv_ops undo_ops = {.commit = undo_commit,
                                           .get = undo_get,
                                           .put = undo_put,
                                           .del = undo_del,
+                                          .clear = undo_clear,
                                           .prefetch = undo_prefetch,
                                           .cursor_open = undo_cursor_open,
                                           .number = undo_number};

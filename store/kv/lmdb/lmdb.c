@@ -742,6 +742,21 @@ static enum fc_err lmdb_del(struct fc_txn *base, enum fc_table table, struct fc_
     return rc ? fail(txn, rc) : changed(txn, &change);
 }
 
+static enum fc_err lmdb_clear(struct fc_txn *base, enum fc_table table)
+{
+    struct lmdb_txn *txn = (struct lmdb_txn *)base;
+    assert(txn->write);
+    if (txn->failed)
+        return txn->failed;
+    do /* it reads the whole table, so it counts as a pass */
+        count_change(txn);
+    while (txn->changes < PASS_CHANGES);
+    if (txn->lmdb->journal) /* as for changes that do not fit: the commit syncs the data file */
+        txn->lmdb->changes.failed = true;
+    int rc = mdb_drop(txn->txn, txn->lmdb->tables[table], 0);
+    return rc ? fail(txn, rc) : FC_OK;
+}
+
 /* Before its first write a transaction needs no mark: it can begin again. */
 static bool lmdb_mark(struct fc_txn *base)
 {
@@ -1046,6 +1061,7 @@ static const struct fc_kv_ops lmdb_ops = {
     .get = lmdb_get,
     .put = lmdb_put,
     .del = lmdb_del,
+    .clear = lmdb_clear,
     .prefetch = lmdb_prefetch,
     .cursor_open = lmdb_cursor_open,
     .cursor_close = lmdb_cursor_close,

@@ -354,6 +354,34 @@ static void cursor_deletes_as_it_goes(void **state)
     assert_true(stat.used_bytes > ROWS / 5 * 16);
 }
 
+static void clear_empties_one_table(void **state)
+{
+    enum { ROWS = 3000 };
+    struct fc_txn *txn = begin(kv_of(state), true);
+    struct fc_kv_stat stat;
+    uint8_t key[8];
+    for (uint64_t i = 0; i < ROWS; i++) {
+        fc_put_be64(key, i);
+        OK(fc_kv_append(txn, FC_TABLE_INDEX, fc_span(key, 8), fc_span(key, 8)));
+    }
+    OK(fc_kv_put(txn, FC_TABLE_META, str("m"), str("1")));
+    OK(fc_kv_commit(txn));
+
+    txn = begin(kv_of(state), true);
+    OK(fc_kv_clear(txn, FC_TABLE_INDEX));
+    fc_kv_abort(txn);
+    OK(fc_kv_stat(kv_of(state), &stat));
+    assert_int_equal(stat.rows[FC_TABLE_INDEX], ROWS);
+
+    txn = begin(kv_of(state), true);
+    OK(fc_kv_clear(txn, FC_TABLE_INDEX));
+    OK(fc_kv_put(txn, FC_TABLE_INDEX, str("new"), str("2")));
+    OK(fc_kv_commit(txn));
+    OK(fc_kv_stat(kv_of(state), &stat));
+    assert_int_equal(stat.rows[FC_TABLE_INDEX], 1);
+    assert_int_equal(stat.rows[FC_TABLE_META], 1);
+}
+
 static void append_takes_any_order(void **state)
 {
     struct fc_txn *txn = begin(kv_of(state), true);
@@ -619,8 +647,9 @@ static void memory_has_no_backup(void **state)
         ON(backend, abort_undoes), ON(backend, one_writer), ON(backend, cursor_moves),             \
         ON(backend, cursor_goes_before), ON(backend, cursor_stands_by_key),                        \
         ON(backend, cursor_deletes_as_it_goes), ON(backend, append_takes_any_order),               \
-        ON(backend, reserve_makes_room), ON(backend, model_of_few_keys),                           \
-        ON(backend, model_of_many_keys), ON(backend, model_of_large_values)
+        ON(backend, clear_empties_one_table), ON(backend, reserve_makes_room),                     \
+        ON(backend, model_of_few_keys), ON(backend, model_of_many_keys),                           \
+        ON(backend, model_of_large_values)
 
 int main(void)
 {
