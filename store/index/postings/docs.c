@@ -249,16 +249,19 @@ static enum fc_err pack_body(enum form form, const uint8_t *body, size_t len, st
 /* Nothing where no bit is set. */
 static enum fc_err pack_words(const uint64_t words[WORDS], struct fc_buf *out)
 {
-    uint16_t list[LIST_MAX];
+    enum { STEP = 8 }; /* words that are skipped together: most rows are sparse */
+    uint16_t list[LIST_MAX + STEP * 64];
     size_t count = 0;
-    for (uint32_t i = 0; i < WORDS && count <= LIST_MAX; i++)
-        count += bits_set(words[i]);
+    for (uint32_t from = 0; from < WORDS && count <= LIST_MAX; from += STEP) {
+        uint64_t any = 0;
+        for (uint32_t i = 0; i < STEP; i++)
+            any |= words[from + i];
+        for (uint32_t i = from; any && i < from + STEP; i++)
+            for (uint64_t word = words[i]; word; word &= word - 1)
+                list[count++] = htole16((uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(word)));
+    }
     if (count > LIST_MAX)
         return pack_body(FORM_BITS, (const uint8_t *)words, FC_DOCS_CHUNK / 8, out);
-    count = 0;
-    for (uint32_t i = 0; i < WORDS; i++)
-        for (uint64_t word = words[i]; word; word &= word - 1)
-            list[count++] = htole16((uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(word)));
     return count > 0 ? pack_body(FORM_LIST, (const uint8_t *)list, 2 * count, out) : FC_OK;
 }
 

@@ -133,17 +133,14 @@ static enum fc_err write_words(struct fc_postings *postings, const uint8_t *made
 
 /* -- all at once ------------------------------------------------------------------------------- */
 
-enum fc_err fc_postings_write(struct fc_postings *postings)
+static enum fc_err write_all(struct fc_postings *postings, uint32_t rows)
 {
     struct fc_index *index = postings->index;
-    uint32_t rows;
-    enum fc_err err = fc_lexicon_close(postings->lexicon, index->analyser->stemmer, &rows);
-    if (err != FC_OK)
-        return err;
     const uint8_t first = FC_INDEX_WORDS;
     bool words = false, others = false;
     uint8_t *made = calloc(rows + (size_t)1, 1);
-    err = made ? find_key(index->txn, fc_span(&first, 1), FC_INDEX_WORDS, &words) : FC_E_NOMEM;
+    enum fc_err err =
+        made ? find_key(index->txn, fc_span(&first, 1), FC_INDEX_WORDS, &words) : FC_E_NOMEM;
     if (err == FC_OK && !words)
         err = find_key(index->txn, fc_span(&first, 1), FC_INDEX_POSTINGS, &others);
     bool fresh = !words && !others;
@@ -157,6 +154,14 @@ enum fc_err fc_postings_write(struct fc_postings *postings)
         err = write_words(postings, made, false);
     free(made);
     return err;
+}
+
+enum fc_err fc_postings_write(struct fc_postings *postings)
+{
+    uint32_t rows;
+    enum fc_err err =
+        fc_lexicon_close(postings->lexicon, postings->index->analyser->stemmer, &rows);
+    return err == FC_OK ? write_all(postings, rows) : err;
 }
 
 /* -- in batches -------------------------------------------------------------------------------- */
@@ -196,7 +201,10 @@ enum fc_err fc_postings_write_some(struct fc_postings *postings, uint32_t words_
     struct fc_span word;
     unsigned tiers = 0;
     enum fc_err err = FC_OK;
-    *more = true;
+    uint32_t rows = fc_lexicon_tier(postings->lexicon, FC_TIERS);
+    *more = rows > words_max;
+    if (!*more) /* in key order, so that rows are appended */
+        return write_all(postings, rows);
     for (uint32_t i = 0; i < words_max && err == FC_OK && *more; i++) {
         tiers = next_word(postings->lexicon, postings->at, &word);
         *more = tiers != 0;
