@@ -92,17 +92,6 @@ static void hand_on_word(struct fc_analyser *analyser, enum fc_document_tier tie
     analyser->word_count++;
 }
 
-bool fc_analysed_word_next(struct fc_span *words, struct fc_analysed_word *word)
-{
-    if (words->len < 3)
-        return false;
-    const uint8_t *head = words->data;
-    *word = (struct fc_analysed_word){(enum fc_document_tier)head[0], (int8_t)head[1],
-                                      fc_span(head + 3, head[2])};
-    *words = fc_span(head + 3 + head[2], words->len - 3 - head[2]);
-    return true;
-}
-
 /* A word that was handed on may bring others. */
 static bool are_too_many(const struct fc_analyser *analyser)
 {
@@ -196,22 +185,45 @@ static void add_pairs(struct fc_analyser *analyser, enum fc_document_tier tier, 
     before->last = half;
 }
 
+enum { WORD_BATCH = 32 };
+
+/* Prefetches the pairs that add_pairs will most likely look up: each is a cache miss otherwise. */
+static void prefetch_pairs(int language, const struct fc_word *words, size_t count, uint32_t last)
+{
+    uint32_t before_last = last;
+    for (size_t i = 0; i < count; i++) {
+        uint32_t half = fc_pair_half(&words[i]);
+        fc_pair_prefetch(fc_pair(language, last, half));
+        fc_pair_prefetch(fc_pair_of_stop_word(language, &words[i]));
+        fc_pair_prefetch(fc_pair(language, before_last, half));
+        before_last = last;
+        last = half;
+    }
+}
+
 static void add_words(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
                       struct fc_span text)
 {
     struct fc_word_reader reader = fc_word_reader(text);
-    struct fc_word word;
+    struct fc_word words[WORD_BATCH];
     struct neighbours before = {0};
+    bool paired = language >= 0 && tier != FC_TIER_DETAIL;
     /* A publisher's name in French does not make the entry French. */
     if (language >= 0 && tier != FC_TIER_PROVIDER && tier != FC_TIER_DETAIL)
         analyser->languages |= 1u << language;
-    while (fc_word_next(&reader, &word) && !are_too_many(analyser)) {
-        if (analyser->apart)
-            hand_on_word(analyser, tier, language, &word);
-        else
-            add_word(analyser, tier, language, fc_span(word.text, word.len));
-        if (language >= 0 && tier != FC_TIER_DETAIL)
-            add_pairs(analyser, tier, language, &word, &before);
+    for (size_t count = WORD_BATCH; count == WORD_BATCH && !are_too_many(analyser);) {
+        for (count = 0; count < WORD_BATCH && fc_word_next(&reader, &words[count]);)
+            count++;
+        if (paired)
+            prefetch_pairs(language, words, count, before.last);
+        for (size_t i = 0; i < count && !are_too_many(analyser); i++) {
+            if (analyser->apart)
+                hand_on_word(analyser, tier, language, &words[i]);
+            else
+                add_word(analyser, tier, language, fc_span(words[i].text, words[i].len));
+            if (paired)
+                add_pairs(analyser, tier, language, &words[i], &before);
+        }
     }
 }
 

@@ -59,7 +59,17 @@ struct fc_analysed_word {
     struct fc_span text;
 };
 /* False at the end. */
-bool fc_analysed_word_next(struct fc_span *words, struct fc_analysed_word *word);
+static inline bool fc_analysed_word_next(struct fc_span *words, struct fc_analysed_word *word)
+{
+    if (words->len < 3)
+        return false;
+    const uint8_t *head = words->data;
+    *word = (struct fc_analysed_word){(enum fc_document_tier)head[0], (int8_t)head[1],
+                                      fc_span(head + 3, head[2])};
+    *words = fc_span(head + 3 + head[2], words->len - 3 - head[2]);
+    return true;
+}
+
 /* Marker bytes for terms that index a whole value in its tier. */
 enum fc_term { /* no word starts with these */
                FC_TERM_EQUAL = 1,

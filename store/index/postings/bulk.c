@@ -53,11 +53,7 @@ void fc_bulk_destroy(struct fc_bulk *bulk)
 
 static enum fc_err keep_words(struct fc_bulk *bulk, uint32_t doc, struct fc_span words)
 {
-    struct fc_analysed_word word;
-    enum fc_err err = fc_lexicon_begin(bulk->lexicon, (uint16_t)(doc % FC_DOCS_CHUNK));
-    while (err == FC_OK && fc_analysed_word_next(&words, &word))
-        err = fc_lexicon_take(bulk->lexicon, word.tier, word.language, word.text);
-    return err;
+    return fc_lexicon_add(bulk->lexicon, (uint16_t)(doc % FC_DOCS_CHUNK), words);
 }
 
 static enum fc_err keep(struct fc_bulk *bulk, const struct fc_team_terms *entry)

@@ -9,11 +9,12 @@
 #include "store/base/quick_hash.h"
 #include "store/base/reserve.h"
 #include "store/base/wide.h"
-#include "store/index/analyser/word_terms.h"
+#include "store/index/analyser/analyser.h"
 #include "store/index/postings/docs.h"
 
 enum {
-    WAITING_MAX = 16,
+    WAITING_MAX = 64,
+    START_BYTES = 16,        /* of a word, which are hashed and compared as numbers */
     GRAIN = 4,               /* words begin at multiples of so many bytes */
     BLOCK_BYTES = 64 * 1024, /* of stems that are no beginnings of their words */
 };
@@ -23,15 +24,16 @@ struct word {
     uint32_t stamp; /* of the document that has it */
     int8_t language;
     uint8_t tier, len;
-    char text[]; /* up to the next grain */
+    char text[]; /* padded with zeros to START_BYTES, then up to the next grain */
 };
 enum { WORD_HEAD = offsetof(struct word, text) };
 
-struct waiting { /* a word that memory is being fetched for */
+struct waiting {                     /* a word that memory is being fetched for */
+    uint64_t start[START_BYTES / 8]; /* padded with zeros */
+    const uint8_t *text;
     uint32_t hash;
     int8_t language;
     uint8_t tier, len;
-    char text[FC_WORD_BYTES_MAX];
 };
 _Static_assert(FC_WORD_BYTES_MAX <= UINT8_MAX, "a word holds its length");
 
@@ -61,9 +63,7 @@ struct fc_lexicon {
     struct fc_hash_table table; /* hash of a word -> its offset in `spelt`, in grains */
     uint32_t words;
     struct fc_buf spelt; /* struct word, one after another */
-    struct waiting waiting[WAITING_MAX];
-    uint32_t waiting_count;
-    uint32_t *items; /* words, document by document */
+    uint32_t *items;     /* words, document by document */
     uint32_t item_count, item_cap;
     struct fc_buf said; /* struct said */
     uint32_t stamp;
@@ -106,7 +106,7 @@ void fc_lexicon_forget(struct fc_lexicon *lexicon)
     open_again(lexicon);
     fc_hash_table_clear(&lexicon->table);
     fc_buf_clear(&lexicon->spelt);
-    lexicon->words = lexicon->waiting_count = lexicon->item_count = 0;
+    lexicon->words = lexicon->item_count = 0;
     lexicon->stamp = 0;
     fc_buf_clear(&lexicon->said);
 }
@@ -155,20 +155,40 @@ static struct word *word_at(const struct fc_lexicon *lexicon, uint32_t place)
 
 static size_t word_bytes(const struct word *word)
 {
-    return (WORD_HEAD + (size_t)word->len + GRAIN - 1) / GRAIN * GRAIN;
+    size_t len = word->len > START_BYTES ? word->len : START_BYTES;
+    return (WORD_HEAD + len + GRAIN - 1) / GRAIN * GRAIN;
 }
 
-static uint32_t hash_of(const struct waiting *waiting)
+/* Masks a fixed number of bytes, because a branch on a word's length is often mispredicted. The
+ * bytes up to `end` may be read. */
+static struct waiting waiting_of(const struct fc_analysed_word *word, const uint8_t *end)
 {
-    uint64_t seed = (uint64_t)waiting->tier << 8 | (uint8_t)waiting->language;
-    return (uint32_t)fc_quick_hash(seed, fc_span(waiting->text, waiting->len));
+    static const uint64_t masks[] = {UINT64_MAX, UINT64_MAX, 0, 0};
+    const uint8_t *text = word->text.data;
+    size_t len = word->text.len < START_BYTES ? word->text.len : START_BYTES;
+    const uint8_t *mask = (const uint8_t *)masks + START_BYTES - len;
+    uint8_t last[START_BYTES] = {0};
+    if (end - text < START_BYTES)
+        text = memcpy(last, text, len);
+    struct waiting out = {.start = {fc_quick_hash_load(text) & fc_quick_hash_load(mask),
+                                    fc_quick_hash_load(text + 8) & fc_quick_hash_load(mask + 8)},
+                          .text = word->text.data,
+                          .language = (int8_t)word->language,
+                          .tier = (uint8_t)word->tier,
+                          .len = (uint8_t)word->text.len};
+    uint64_t seed = (uint64_t)out.tier << 8 | (uint8_t)out.language;
+    out.hash =
+        (uint32_t)(out.len > START_BYTES ? fc_quick_hash(seed, word->text)
+                                         : fc_quick_hash(seed, fc_span(out.start, START_BYTES)));
+    return out;
 }
 
 static bool is_word(const struct word *word, const struct waiting *waiting)
 {
     return word->len == waiting->len && word->tier == waiting->tier &&
            word->language == waiting->language &&
-           memcmp(word->text, waiting->text, waiting->len) == 0;
+           memcmp(word->text, waiting->start, START_BYTES) == 0 &&
+           (word->len <= START_BYTES || memcmp(word->text, waiting->text, word->len) == 0);
 }
 
 /* There is room for it. */
@@ -181,6 +201,7 @@ static struct word *add_word(struct fc_lexicon *lexicon, const struct waiting *w
     fc_hash_table_add(&lexicon->table, waiting->hash, (uint32_t)(lexicon->spelt.len / GRAIN));
     struct word *word = (struct word *)(void *)fc_buf_extend(&lexicon->spelt, word_bytes(&head));
     memcpy(word, &head, WORD_HEAD);
+    memcpy(word->text, waiting->start, START_BYTES);
     memcpy(word->text, waiting->text, waiting->len);
     return word;
 }
@@ -208,59 +229,45 @@ static struct word *find_or_add(struct fc_lexicon *lexicon, const struct waiting
     return add_word(lexicon, waiting);
 }
 
-static enum fc_err flush(struct fc_lexicon *lexicon)
+/* Takes a batch from the front of `words`. There is room for it. */
+static void take_batch(struct fc_lexicon *lexicon, struct fc_span *words)
 {
-    enum fc_err err = make_room(lexicon);
-    if (err != FC_OK)
-        return err;
-    /* Not as words come: a text that was written just now is slow to read in whole. */
-    for (uint32_t i = 0; i < lexicon->waiting_count; i++) {
-        lexicon->waiting[i].hash = hash_of(&lexicon->waiting[i]);
-        fc_hash_table_prefetch(&lexicon->table, lexicon->waiting[i].hash);
+    struct waiting waiting[WAITING_MAX];
+    struct fc_analysed_word next;
+    struct fc_span rest = *words;
+    const uint8_t *end = rest.data + rest.len;
+    uint32_t count = 0;
+    for (; count < WAITING_MAX && fc_analysed_word_next(&rest, &next); count++) {
+        assert(next.text.len > 0 && next.text.len <= FC_WORD_BYTES_MAX);
+        waiting[count] = waiting_of(&next, end);
+        fc_hash_table_prefetch(&lexicon->table, waiting[count].hash);
     }
-    for (uint32_t i = 0; i < lexicon->waiting_count; i++) {
-        struct fc_hash_probe probe = fc_hash_table_probe(&lexicon->table, lexicon->waiting[i].hash);
+    assert(count > 0);
+    *words = rest;
+    for (uint32_t i = 0; i < count; i++) {
+        struct fc_hash_probe probe = fc_hash_table_probe(&lexicon->table, waiting[i].hash);
         if (fc_hash_probe_next(&probe))
             __builtin_prefetch(word_at(lexicon, probe.value), 1);
     }
-    for (uint32_t i = 0; i < lexicon->waiting_count; i++) {
-        struct word *word = find_or_add(lexicon, &lexicon->waiting[i]);
-        if (word->stamp == lexicon->stamp)
-            continue;
+    for (uint32_t i = 0; i < count; i++) {
+        struct word *word = find_or_add(lexicon, &waiting[i]);
+        lexicon->items[lexicon->item_count] = word->number;
+        lexicon->item_count += word->stamp != lexicon->stamp;
         word->stamp = lexicon->stamp;
-        lexicon->items[lexicon->item_count++] = word->number;
     }
-    lexicon->waiting_count = 0;
-    return FC_OK;
 }
 
-static void end_document(struct fc_lexicon *lexicon)
+enum fc_err fc_lexicon_add(struct fc_lexicon *lexicon, uint16_t low, struct fc_span words)
 {
-    size_t count = lexicon->said.len / sizeof(struct said);
-    if (count > 0)
-        ((struct said *)(void *)lexicon->said.data)[count - 1].end = lexicon->item_count;
-}
-
-enum fc_err fc_lexicon_begin(struct fc_lexicon *lexicon, uint16_t low)
-{
-    const struct said said = {.low = low};
-    enum fc_err err = lexicon->waiting_count > 0 ? flush(lexicon) : FC_OK;
-    end_document(lexicon);
     lexicon->stamp++;
+    while (words.len > 0) {
+        if (make_room(lexicon) != FC_OK)
+            return FC_E_NOMEM;
+        take_batch(lexicon, &words);
+    }
+    const struct said said = {.end = lexicon->item_count, .low = low};
     fc_buf_append(&lexicon->said, &said, sizeof said);
-    return err == FC_OK ? fc_buf_check(&lexicon->said) : err;
-}
-
-enum fc_err fc_lexicon_take(struct fc_lexicon *lexicon, enum fc_document_tier tier, int language,
-                            struct fc_span word)
-{
-    assert(word.len > 0 && word.len <= FC_WORD_BYTES_MAX);
-    struct waiting *waiting = &lexicon->waiting[lexicon->waiting_count++];
-    waiting->tier = (uint8_t)tier;
-    waiting->language = (int8_t)language;
-    waiting->len = (uint8_t)word.len;
-    memcpy(waiting->text, word.data, word.len);
-    return lexicon->waiting_count == WAITING_MAX ? flush(lexicon) : FC_OK;
+    return fc_buf_check(&lexicon->said);
 }
 
 /* -- rows -------------------------------------------------------------------------------------- */
@@ -449,10 +456,6 @@ static void *scatter_main(void *arg)
 enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer, uint32_t *rows)
 {
     *rows = 0;
-    enum fc_err err = lexicon->waiting_count > 0 ? flush(lexicon) : FC_OK;
-    end_document(lexicon);
-    if (err != FC_OK)
-        return err;
     const struct word *word;
     size_t most = FC_TIERS + 1;
     for (size_t at = 0; (word = next_word(lexicon, &at));)
@@ -464,8 +467,9 @@ enum fc_err fc_lexicon_close(struct fc_lexicon *lexicon, struct fc_stemmer *stem
     struct term *other = fc_wide_alloc(most * sizeof *other);
     lexicon->terms = fc_wide_alloc(most * sizeof *lexicon->terms);
     lexicon->rows = fc_wide_alloc(most * sizeof *lexicon->rows);
-    err = other && lexicon->terms && lexicon->rows ? order_terms(lexicon, stemmer, other)
-                                                   : FC_E_NOMEM;
+    enum fc_err err = other && lexicon->terms && lexicon->rows
+                          ? order_terms(lexicon, stemmer, other)
+                          : FC_E_NOMEM;
     free(other);
     if (beside)
         pthread_join(thread, NULL);

@@ -20,12 +20,10 @@ void fc_lexicon_destroy(struct fc_lexicon *lexicon);    /* NULL is fine */
 void fc_lexicon_forget(struct fc_lexicon *lexicon);     /* all that was gathered */
 bool fc_lexicon_full(const struct fc_lexicon *lexicon); /* close it and forget */
 
-/* What follows is of document `low` of the chunk, a greater one than the last. */
-FC_MUST_USE enum fc_err fc_lexicon_begin(struct fc_lexicon *lexicon, uint16_t low);
-/* A folded word, 1 to FC_WORD_BYTES_MAX bytes. `language` as of fc_stem; -1: it has no stem.
- * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_lexicon_take(struct fc_lexicon *lexicon, enum fc_document_tier tier,
-                                        int language, struct fc_span word);
+/* The words of document `low` of the chunk, a greater one than the last, as fc_analyse_apart writes
+ * them. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_lexicon_add(struct fc_lexicon *lexicon, uint16_t low,
+                                       struct fc_span words);
 
 struct fc_lexicon_row { /* spans live until the next call */
     enum fc_document_tier tier;

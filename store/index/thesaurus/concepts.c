@@ -228,6 +228,11 @@ bool fc_pair_is_indexed(uint64_t pair)
     return *row_of(FC_CONCEPTS_PAIRS, bit / 8) >> bit % 8 & 1;
 }
 
+void fc_pair_prefetch(uint64_t pair)
+{
+    __builtin_prefetch(row_of(FC_CONCEPTS_PAIRS, fc_pair_bit(pair) / 8));
+}
+
 bool fc_may_be_named(struct fc_span text)
 {
     uint64_t hash = fc_concept_hash_words(text);

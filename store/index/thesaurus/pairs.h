@@ -41,5 +41,7 @@ static inline uint32_t fc_pair_bit(uint64_t pair)
 
 /* Whether texts with this pair have a term for it. */
 bool fc_pair_is_indexed(uint64_t pair);
+/* Starts loading what that reads into the CPU cache. */
+void fc_pair_prefetch(uint64_t pair);
 
 #endif

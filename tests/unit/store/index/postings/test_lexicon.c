@@ -24,6 +24,7 @@ struct bench {
     struct fc_stemmer *stemmer, *plain; /* one of them is the lexicon's */
     struct fact *facts;
     size_t count;
+    struct fc_buf words; /* of the current document */
 };
 
 static int compare(const void *a, const void *b)
@@ -50,13 +51,21 @@ static void say(struct bench *bench, unsigned tier, int language, uint16_t doc, 
                 size_t len)
 {
     struct fc_span span = fc_span(word, len);
-    assert_int_equal(fc_lexicon_take(bench->lexicon, (enum fc_document_tier)tier, language, span),
-                     FC_OK);
+    const uint8_t head[3] = {(uint8_t)tier, (uint8_t)language, (uint8_t)len};
+    fc_buf_append(&bench->words, head, sizeof head);
+    fc_buf_append(&bench->words, word, len);
     note(bench, tier, doc, span);
     struct fc_word_terms more;
     size_t count = fc_word_terms(bench->plain, language, span, &more);
     for (size_t i = 0; i < count; i++)
         note(bench, tier, doc, fc_span(more.text[i], more.len[i]));
+}
+
+static void end_document(struct bench *bench, uint16_t doc)
+{
+    assert_int_equal(fc_lexicon_add(bench->lexicon, doc, fc_buf_span(&bench->words)), FC_OK);
+    fc_buf_finish(&bench->words);
+    bench->words = (struct fc_buf){0};
 }
 
 /* Words of all lengths, many of which begin alike, with zeros within. */
@@ -116,12 +125,12 @@ static void gather(struct bench *bench, uint64_t seed, unsigned documents, unsig
     for (unsigned i = 0; i < documents; i++) {
         uint16_t doc = (uint16_t)(i * 65535u / documents);
         unsigned count = (unsigned)test_rng_below(&seed, words);
-        assert_int_equal(fc_lexicon_begin(bench->lexicon, doc), FC_OK);
         for (unsigned k = 0; k < count; k++) {
             size_t len = random_word(&seed, word);
             say(bench, (unsigned)test_rng_below(&seed, FC_TIERS), (int)test_rng_below(&seed, 4) - 1,
                 doc, word, len);
         }
+        end_document(bench, doc);
     }
     compare_rows(bench);
 }
@@ -139,16 +148,16 @@ static void rows_are_what_documents_say(void **state)
 
 /* More different words than its first table holds, one at the longest, and one document with all.
  */
-/* As many words as may wait, none of them looked at before the end, each with a stem. */
+/* Less than a batch of words, each with a stem. */
 static void the_last_words_have_room(void **state)
 {
     struct bench *bench = *state;
     char word[16];
-    assert_int_equal(fc_lexicon_begin(bench->lexicon, 7), FC_OK);
     for (char c = 'a'; c < 'a' + 15; c++) {
         snprintf(word, sizeof word, "cloud%cings", c);
         say(bench, FC_TIER_NAME, fc_stem_language("en"), 7, word, strlen(word));
     }
+    end_document(bench, 7);
     compare_rows(bench);
 }
 
@@ -159,11 +168,11 @@ static void it_grows(void **state)
     bench->count = 0;
     fc_lexicon_forget(bench->lexicon);
     for (uint16_t doc = 0; doc < 3; doc++) {
-        assert_int_equal(fc_lexicon_begin(bench->lexicon, doc), FC_OK);
         for (unsigned i = 0; i < 50000; i++) {
             int len = snprintf(word, sizeof word, i % 7 ? "%uq" : "%056uqqqq", i / (doc + 1));
             say(bench, FC_TIER_TEXT, -1, doc, word, (size_t)len);
         }
+        end_document(bench, doc);
     }
     compare_rows(bench);
 }
