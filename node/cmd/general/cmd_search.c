@@ -298,7 +298,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
 static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    bool explained = fc_unpack_array(in, 8, 10) > 8;
+    bool explained = fc_unpack_array(in, 8, 11) > 8;
     uint64_t total = fc_unpack_uint(in, UINT64_MAX);
     bool at_most = fc_unpack_uint(in, 1) == 1;
     uint64_t entries = fc_unpack_uint(in, UINT64_MAX);
@@ -326,6 +326,7 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
         struct fc_query_filter filters[FC_QUERY_FILTERS];
         uint32_t count = fc_filters_unpack(in, filters);
         fc_search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
+        fc_search_print_loose(fc_unpack_uint(in, UINT64_MAX));
     }
     print_next(input, next);
     return fc_unpack_end(in);
@@ -352,7 +353,7 @@ static void facet_json(struct fc_json *json, struct fc_unpack *in)
 static enum fc_err answer_json(struct fc_json *json, const struct input *input,
                                struct fc_unpack *in)
 {
-    bool explained = fc_unpack_array(in, 8, 10) > 8;
+    bool explained = fc_unpack_array(in, 8, 11) > 8;
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
     fc_json_bool(json, "at_most", fc_unpack_uint(in, 1) == 1);
@@ -378,6 +379,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     struct fc_query_filter filters[FC_QUERY_FILTERS];
     fc_search_filters_json(json, filters, explained ? fc_filters_unpack(in, filters) : 0);
     fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
+    fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     fc_search_note_json(json, &input->note);
     fc_json_end(json);
     return fc_unpack_end(in);

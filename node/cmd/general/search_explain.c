@@ -48,3 +48,10 @@ void fc_search_print_advice(const struct fc_query_filter *filters, uint32_t coun
                FC_INDEX_TERMS_MAX, truncated);
     }
 }
+
+void fc_search_print_loose(uint64_t count)
+{
+    if (count > 0) {
+        printf("looser matches: %" PRIu64 " (add match:all to see them)\n", count);
+    }
+}

@@ -9,5 +9,7 @@ void fc_search_print_reasons(const struct fc_query_hit *hit);
 /* The suggested filters in query syntax, and a note if some entries are not fully indexed. */
 void fc_search_print_advice(const struct fc_query_filter *filters, uint32_t count,
                             uint64_t truncated);
+/* Says how many loose matches were left out, if any, and how to get them. */
+void fc_search_print_loose(uint64_t count);
 
 #endif

@@ -79,7 +79,7 @@ static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
 static void put_result(struct fc_buf *out, const struct fc_query_result *result,
                        const enum fc_standing_state *standings, bool explained)
 {
-    fc_pack_array(out, standings ? 8 + 2 * explained : 7);
+    fc_pack_array(out, standings ? 8 + 3 * explained : 7);
     fc_pack_uint(out, result->total);
     fc_pack_uint(out, result->at_most);
     fc_pack_uint(out, result->entries);
@@ -106,6 +106,7 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
     if (explained) {
         fc_filters_pack(out, result->filters, result->filter_count);
         fc_pack_uint(out, result->truncated);
+        fc_pack_uint(out, result->loose);
     }
 }
 

@@ -54,6 +54,13 @@ void fc_page_search_notes(struct fc_page *page, struct fc_replica *replica,
     if (result->hit_count == 0) {
         put_blocking(page, replica, query);
     }
+    if (result->loose > 0) {
+        char count[24];
+        (void)snprintf(count, sizeof count, "%" PRIu64, result->loose);
+        fc_markup(&page->main, page->words,
+                  "<p class=\"small muted\">{search.loose} (%s): <code>match:all</code></p>\n",
+                  count);
+    }
     if (result->truncated > 0 && gap) {
         char count[24];
         (void)snprintf(count, sizeof count, "%" PRIu64, (uint64_t)result->truncated);

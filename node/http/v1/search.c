@@ -181,6 +181,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     fc_search_also_json(json, result->also, result->also_count);
     fc_search_filters_json(json, result->filters, result->filter_count);
     fc_json_uint(json, "truncated_entries", result->truncated);
+    fc_json_uint(json, "loose_matches", result->loose);
     fc_search_note_json(json, note);
     fc_json_end(json);
     set_headers(call);

@@ -194,6 +194,8 @@ class Search {
     replace(this.note, note(page, this.asked.text));
     replace(this.also, also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
       suggestedFilters(page, (field, value) => this.toggle(field, value, true)),
+      page.loose_matches > 0 && h("p", {}, h("button", { type: "button", class: "chip", on: { click: () => this.change({ text: `match:all ${this.asked.text}` }) } },
+        `${t("search.loose")} (${number(page.loose_matches)})`)),
       page.truncated_entries > 0 && h("p", { class: "small muted" }, t("search.truncated", { count: number(page.truncated_entries) })));
     replace(this.feed, feedLink(this.address));
     document.title = `${nothing ? t("search.title") : this.asked.text.trim() || told} · fedcat`;

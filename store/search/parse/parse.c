@@ -366,6 +366,15 @@ static bool is_typed(const struct parser *p, const struct fc_query_clause *claus
            term->field == FC_QUERY_ANY && term->match == FC_QUERY_WORD;
 }
 
+static bool matches_all(struct parser *p)
+{
+    if (!skip_word(p, "match:all"))
+        return false;
+    p->query->loose = true;
+    p->sorted = true; /* like sort:, it is a query without words */
+    return true;
+}
+
 static void clause(struct parser *p)
 {
     if (skip_word(p, "OR")) /* there is one word */
@@ -383,7 +392,7 @@ static void clause(struct parser *p)
         p->negated = true;
         p->pos++;
     }
-    if (!at_operand(p) || (!p->negated && sorts_by(p)))
+    if (!at_operand(p) || (!p->negated && (sorts_by(p) || matches_all(p))))
         return;
     size_t last = p->pos;
     bool whole = true;

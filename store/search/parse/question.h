@@ -107,6 +107,7 @@ struct fc_query {
     uint32_t facet_values; /* values per facet; 0: 20 */
     char language[FC_DOCUMENT_LANGUAGE_BYTES]; /* the reader's language, preferred for names and
                                                   snippets; empty: any */
+    bool loose;    /* match:all: keep loose matches, and fill the page with partial hits */
     bool snippets; /* read the documents of hits for names and snippets */
     bool together; /* merge entries that hold the same dataset into one hit that lists them all
                       (store/search/read/duplicates.h); `total` still counts entries */

@@ -98,6 +98,7 @@ struct fc_query_also { /* an expansion of a query word that had matches */
 struct fc_query_result {
     uint64_t total;   /* entries that match, exact unless `at_most` */
     bool at_most;     /* a phrase was too frequent to check in every text that has its words */
+    uint64_t loose;   /* loose matches that were left out (store/search/run/loose.h) */
     uint64_t entries; /* searchable entries */
     uint64_t
         truncated;     /* of those, with more words than are indexed; 0 for a query without words */

@@ -10,6 +10,7 @@
 #include "store/search/read/spellings.h"
 #include "store/search/read/unmerged.h"
 #include "store/search/read/values.h"
+#include "store/search/run/loose.h"
 #include "store/search/run/priv.h"
 #include "store/search/thesaurus/slot.h"
 
@@ -252,6 +253,8 @@ static enum fc_err answer(struct fc_run *run)
         err = read_seen(run);
     if (err == FC_OK)
         err = find(run);
+    if (err == FC_OK)
+        err = fc_run_drop_loose(run);
     if (err == FC_OK) {
         run->result->total = fc_docs_count(run->found);
         run->result->entries = fc_docs_count(run->seen);

@@ -97,7 +97,7 @@ static void each_has_the_score_of_its_places(void **state)
 static void what_fills_a_page_scores_by_the_word_it_has(void **state)
 {
     struct fc_query_result *one = search(*state, "qxa", (struct fc_span){0});
-    struct fc_query_result *some = search(*state, "qxa qxc", (struct fc_span){0});
+    struct fc_query_result *some = search(*state, "qxa qxc match:all", (struct fc_span){0});
     assert_int_equal(some->total, 0);
     assert_int_equal(some->hit_count, 90);
     for (uint32_t i = 0; i < some->hit_count; i++) {

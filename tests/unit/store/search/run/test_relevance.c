@@ -190,6 +190,47 @@ static void partial_hits_with_more_words_come_first(void **state)
     fc_query_result_destroy(result);
 }
 
+static void loose_matches_give_way_to_titles(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "nl", "Wijken", "\"description\":\"Met een ziekenhuis\"");
+    expect(world, "Krankenhaus", "x:1 description:ziekenhuis/synonym;");
+    publish(world, "x:2", "nl", "Ziekenhuis", "");
+    publish(world, "x:5", "nl", "Straten", "\"description\":\"Bij een ziekenhuis\"");
+    publish(world, "x:6", "nl", "Bomen", "\"description\":\"Naast een ziekenhuis\"");
+    publish(world, "x:3", "de", "Wege", "\"description\":\"Zum Krankenhaus\"");
+    publish(world, "x:4", "de", "Listen", "\"description\":\"Das Krankenhausverzeichnis\"");
+    for (int merged = 0; merged < 2; merged++) {
+        struct fc_query_result *few = search(world, "Krankenhaus");
+        struct fc_query_result *all = search(world, "Krankenhaus match:all");
+        assert_int_equal(few->total, 3);
+        assert_int_equal(few->hit_count, 3);
+        assert_int_equal(few->loose, 3);
+        assert_int_equal(all->total, 6);
+        assert_int_equal(all->loose, 0);
+        fc_query_result_destroy(few);
+        fc_query_result_destroy(all);
+        expect(world, "Krankenhaus key:x:1", "x:1 description:ziekenhuis/synonym;");
+        world_merge(world);
+    }
+}
+
+static void one_common_word_does_not_fill_the_page(void **state)
+{
+    struct world *world = *state;
+    for (int i = 0; i < 40; i++) {
+        char key[16];
+        (void)snprintf(key, sizeof key, "x:%d", i);
+        publish(world, key, "en", i < 18 ? "Quux" : "Other", "");
+    }
+    struct fc_query_result *few = search(world, "zorkzork quux");
+    struct fc_query_result *all = search(world, "match:all zorkzork quux");
+    assert_int_equal(few->hit_count, 4);
+    assert_int_equal(all->hit_count, 18);
+    fc_query_result_destroy(few);
+    fc_query_result_destroy(all);
+}
+
 static int set_up(void **state)
 {
     static struct world world;
@@ -217,6 +258,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(synonyms_skip_urls_and_keep_abbreviations_whole, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(partial_hits_with_more_words_come_first, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(loose_matches_give_way_to_titles, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(one_common_word_does_not_fill_the_page, set_up, tear_down),
         cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),

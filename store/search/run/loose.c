@@ -1,0 +1,113 @@
+#include "store/search/run/loose.h"
+
+#include "store/search/run/priv.h"
+
+/* In a long list, loose matches are far behind the first pages, and not worth the time. */
+static bool is_short_list(const struct fc_run *run)
+{
+    enum { SHORT = 1000 };
+    for (uint32_t i = 0; i < run->need_count; i++) {
+        if (fc_docs_count(run->needs[i]) <= SHORT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Counts the entries with every word, or a synonym, in the title. Filters are ignored, so that
+ * adding one gives the number of hits that its facet promised. */
+static enum fc_err count_titled(const struct fc_run *run, uint64_t *count)
+{
+    struct fc_docs *titled = NULL;
+    for (uint32_t i = 0; i < run->unit_count; i++) {
+        const struct fc_unit *unit = &run->units[i];
+        if (!unit->needed) {
+            continue;
+        }
+        struct fc_docs *named = fc_docs_create();
+        if (!named) {
+            fc_docs_destroy(titled);
+            return FC_E_NOMEM;
+        }
+        fc_docs_or(named, unit->tiers[FC_TIER_NAME]);
+        fc_docs_or(named, unit->tiers[FC_TIERS + FC_TIER_NAME]);
+        fc_docs_and(named, titled ? titled : run->seen);
+        fc_docs_destroy(titled);
+        titled = named;
+    }
+    *count = fc_docs_count(titled);
+    fc_docs_destroy(titled);
+    return FC_OK;
+}
+
+/* Removes the entries that have a word in one of the first `places`. */
+static void remove_places(struct fc_docs *loose, const struct fc_unit *unit, unsigned places)
+{
+    for (unsigned place = 0; place < places; place++) {
+        if (unit->tiers[place]) {
+            fc_docs_minus(loose, unit->tiers[place]);
+        }
+    }
+}
+
+/* Removes the entries with a typed word inside a compound, which rank among the synonyms. */
+static enum fc_err remove_compounds(struct fc_run *run, struct fc_span typed, struct fc_docs *loose)
+{
+    struct fc_word_reader reader = fc_word_reader(typed);
+    struct fc_word word;
+    struct fc_unit inside = {0};
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && fc_docs_count(loose) > 0 && fc_word_next(&reader, &word)) {
+        err = fc_run_compounds(run, fc_span(word.text, word.len), &inside);
+    }
+    remove_places(loose, &inside, FC_PLACES);
+    fc_unit_finish(&inside);
+    return err;
+}
+
+/* Narrows `loose` to the entries with synonyms only, and none in the title or keywords. */
+static enum fc_err keep_loose(struct fc_run *run, struct fc_docs *loose)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->unit_count; i++) {
+        if (run->units[i].needed) {
+            remove_places(loose, &run->units[i], FC_TIERS + FC_TIER_KEYWORD + 1);
+        }
+    }
+    for (uint32_t i = 0; i < run->property_count; i++) {
+        fc_docs_minus(loose, run->properties[i].docs);
+    }
+    for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++) {
+        if (run->units[i].needed) {
+            err = remove_compounds(run, run->units[i].typed, loose);
+        }
+    }
+    return err;
+}
+
+enum fc_err fc_run_drop_loose(struct fc_run *run)
+{
+    enum { FEWEST = 3 }; /* one or two do not make a list long */
+    uint64_t titled = 0, found = fc_docs_count(run->found);
+    if (run->query->loose || run->widened || found <= FEWEST || run->unit_count == FC_UNITS_MAX ||
+        !is_short_list(run)) {
+        return FC_OK;
+    }
+    enum fc_err err = count_titled(run, &titled);
+    if (err != FC_OK || titled == 0) {
+        return err;
+    }
+    struct fc_docs *loose = fc_docs_copy(run->open ? run->open : run->found);
+    err = loose ? keep_loose(run, loose) : FC_E_NOMEM;
+    uint64_t count = err == FC_OK ? fc_docs_count_and(loose, run->found) : found;
+    if (count >= FEWEST && count < found) { /* filters may have left nothing better */
+        run->result->loose = count;
+        fc_docs_minus(run->found, loose);
+        fc_docs_minus(run->base, loose);
+        if (run->open) {
+            fc_docs_minus(run->open, loose);
+        }
+    }
+    fc_docs_destroy(loose);
+    return err;
+}
