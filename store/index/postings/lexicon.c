@@ -161,7 +161,7 @@ static size_t word_bytes(const struct word *word)
 
 /* Masks a fixed number of bytes, because a branch on a word's length is often mispredicted. The
  * bytes up to `end` may be read. */
-static struct waiting waiting_of(const struct fc_analysed_word *word, const uint8_t *end)
+static void prepare(const struct fc_analysed_word *word, const uint8_t *end, struct waiting *out)
 {
     static const uint64_t masks[] = {UINT64_MAX, UINT64_MAX, 0, 0};
     const uint8_t *text = word->text.data;
@@ -170,17 +170,18 @@ static struct waiting waiting_of(const struct fc_analysed_word *word, const uint
     uint8_t last[START_BYTES] = {0};
     if (end - text < START_BYTES)
         text = memcpy(last, text, len);
-    struct waiting out = {.start = {fc_quick_hash_load(text) & fc_quick_hash_load(mask),
-                                    fc_quick_hash_load(text + 8) & fc_quick_hash_load(mask + 8)},
-                          .text = word->text.data,
-                          .language = (int8_t)word->language,
-                          .tier = (uint8_t)word->tier,
-                          .len = (uint8_t)word->text.len};
-    uint64_t seed = (uint64_t)out.tier << 8 | (uint8_t)out.language;
-    out.hash =
-        (uint32_t)(out.len > START_BYTES ? fc_quick_hash(seed, word->text)
-                                         : fc_quick_hash(seed, fc_span(out.start, START_BYTES)));
-    return out;
+    const uint64_t start[] = {fc_quick_hash_load(text) & fc_quick_hash_load(mask),
+                              fc_quick_hash_load(text + 8) & fc_quick_hash_load(mask + 8)};
+    uint64_t seed = (uint64_t)word->tier << 8 | (uint8_t)word->language;
+    out->start[0] = start[0];
+    out->start[1] = start[1];
+    out->text = word->text.data;
+    out->language = (int8_t)word->language;
+    out->tier = (uint8_t)word->tier;
+    out->len = (uint8_t)word->text.len;
+    out->hash = (uint32_t)(word->text.len > START_BYTES
+                               ? fc_quick_hash(seed, word->text)
+                               : fc_quick_hash(seed, fc_span(start, sizeof start)));
 }
 
 static bool is_word(const struct word *word, const struct waiting *waiting)
@@ -239,7 +240,7 @@ static void take_batch(struct fc_lexicon *lexicon, struct fc_span *words)
     uint32_t count = 0;
     for (; count < WAITING_MAX && fc_analysed_word_next(&rest, &next); count++) {
         assert(next.text.len > 0 && next.text.len <= FC_WORD_BYTES_MAX);
-        waiting[count] = waiting_of(&next, end);
+        prepare(&next, end, &waiting[count]);
         fc_hash_table_prefetch(&lexicon->table, waiting[count].hash);
     }
     assert(count > 0);
