@@ -73,13 +73,12 @@ static bool is_barred(uint8_t c)
     return barred[c >> 6] >> (c & 63) & 1;
 }
 
-/* The same of sixteen bytes, of which there are no zeros: whether any is. */
-static inline bool are_barred(const char *bytes)
+/* The same for each of sixteen bytes. */
+static inline fc_simd are_barred(const char *bytes)
 {
     const fc_simd some = fc_simd_at(bytes);
-    return fc_simd_first((fc_simd)((some <= ' ') | (some == '"') | (some == '<') | (some == '>') |
-                                   (some == '\\') | (some == '^') | (some == '`') |
-                                   (some - '{' < 3) | (some == 0x7f))) < 16;
+    return (fc_simd)((some <= ' ') | (some == '"') | ((some | 2) == '>') | ((some | 2) == '^') |
+                     (some == '`') | (some - '{' < 3) | (some == 0x7f));
 }
 
 bool fc_iri_ok(const char *text)
@@ -87,15 +86,18 @@ bool fc_iri_ok(const char *text)
     const char *c = text;
     if (!fc_ascii_letter(*c))
         return false;
+    if (c[0] == 'h' && c[1] == 't' && c[2] == 't' && c[3] == 'p')
+        c += 4;
     while (fc_ascii_letter(*c) || (*c >= '0' && *c <= '9') || *c == '+' || *c == '-' || *c == '.')
         c++;
     if (*c != ':' || c[1] == '\0')
         return false;
     const char *end = c + strlen(c);
     if (end - text >= 16) { /* the last block overlaps the others, or the scheme */
-        while (end - c > 16 && !are_barred(c))
-            c += 16;
-        return end - c <= 16 && !are_barred(end - 16);
+        fc_simd barred = are_barred(end - 16);
+        for (; end - c > 16; c += 16)
+            barred |= are_barred(c);
+        return fc_simd_first(barred) == 16;
     }
     while (!is_barred((uint8_t)*c))
         c++;

@@ -2,6 +2,10 @@
 #ifndef FC_STORE_JSON_SCAN_H
 #define FC_STORE_JSON_SCAN_H
 
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
+
 #include "store/base/bytes.h"
 #include "store/base/simd.h"
 
@@ -10,9 +14,16 @@ static inline const uint8_t *fc_json_mark(const uint8_t *at, const uint8_t *end)
 {
     for (; end - at >= 16; at += 16) {
         const fc_simd bytes = fc_simd_at(at);
-        unsigned mark = fc_simd_first((fc_simd)((bytes == '"') | (bytes == '\\') | (bytes < ' ')));
+        const fc_simd marks = (fc_simd)((bytes == '"') | (bytes == '\\') | (bytes < ' '));
+#ifdef __SSE2__
+        const unsigned bits = (unsigned)_mm_movemask_epi8((__m128i)marks);
+        if (bits)
+            return at + (unsigned)__builtin_ctz(bits);
+#else
+        const unsigned mark = fc_simd_first(marks);
         if (mark < 16)
             return at + mark;
+#endif
     }
     while (at < end && *at != '"' && *at != '\\' && *at >= ' ')
         at++;

@@ -3,6 +3,7 @@
 
 #include "store/base/hash_table.h"
 #include "store/base/pack.h"
+#include "store/base/quick_hash.h"
 #include "store/json/inside.h"
 #include "store/json/view.h"
 
@@ -16,17 +17,7 @@ static void *allocate(struct fc_json_parser *parser, size_t size)
 
 uint32_t fc_json_view_hash(struct fc_span name)
 {
-    uint64_t hash = name.len * 0x9e3779b97f4a7c15u;
-    size_t at = 0;
-    for (; name.len - at >= 8; at += 8) {
-        hash = (hash ^ fc_bytes_word(name.data + at, 8)) * 0xbf58476d1ce4e5b9u;
-        hash ^= hash >> 31;
-    }
-    uint64_t rest = name.len > at ? fc_bytes_word(name.data + at, name.len - at) : 0;
-    hash = (hash ^ rest) * 0x94d049bb133111ebu;
-    hash =
-        (hash ^ hash >> 32) * 0xbf58476d1ce4e5b9u; /* so that the last bytes reach the low bits */
-    return (uint32_t)(hash >> 32);
+    return (uint32_t)fc_quick_hash(0, name);
 }
 
 static int by_name(const void *a, const void *b)

@@ -76,7 +76,7 @@ static bool drop_duplicates(struct loader *loader, struct fc_json_view *object)
     return true;
 }
 
-static bool read_value(struct loader *loader, struct fc_json_view *value, unsigned depth);
+static inline bool read_value(struct loader *loader, struct fc_json_view *value, unsigned depth);
 
 /* Reads the elements of an array or object after its opening bracket. */
 static bool read_elements(struct loader *loader, struct fc_json_view *parent, unsigned depth)
@@ -117,7 +117,9 @@ static bool read_elements(struct loader *loader, struct fc_json_view *parent, un
            (!object || parent->count <= FEW_MEMBERS || drop_duplicates(loader, parent));
 }
 
-static bool read_value(struct loader *loader, struct fc_json_view *value, unsigned depth)
+__attribute__((always_inline)) static inline bool read_value(struct loader *loader,
+                                                             struct fc_json_view *value,
+                                                             unsigned depth)
 {
     (void)fc_json_parser_peek(&loader->parser);
     value->at = loader->parser.at;
