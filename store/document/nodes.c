@@ -4,8 +4,10 @@
 
 #include <string.h>
 
+#include "store/document/processor.h"
 #include "store/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/rdf/jsonld/plain.h"
 
 enum { FEW = 32 }; /* up to this many properties or types of a node are searched linearly */
 
@@ -19,7 +21,7 @@ struct values {
     struct fc_stmt_value *first, *last;
 };
 
-char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text)
+static inline char *copy_text(struct fc_stmt_builder *b, struct fc_span text)
 {
     if (text.len > b->copy_bytes && b->err == FC_OK) {
         b->err = FC_E_BOUND;
@@ -31,6 +33,11 @@ char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text)
         copy[text.len] = '\0';
     }
     return copy;
+}
+
+char *fc_stmt_copy(struct fc_stmt_builder *b, struct fc_span text)
+{
+    return copy_text(b, text);
 }
 
 /* An array with room for one more item; NULL after a failure. */
@@ -69,7 +76,7 @@ struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *b, struct fc_stmt_table
 
 struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id, bool global)
 {
-    const char *text = id.len > 0 ? fc_stmt_copy(b, id) : NULL;
+    const char *text = id.len > 0 ? copy_text(b, id) : NULL;
     const bool label = text && text[0] == '_' && text[1] == ':';
     struct fc_stmt_slot *slot = NULL;
     if (text && (global || label || fc_iri_ok(text))) {
@@ -94,7 +101,7 @@ struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id,
 }
 
 /* JSON-LD takes "gx:name" for an IRI if the prefix is undefined, so the scheme must be credible. */
-static struct fc_stmt_name name_of(const char *text, size_t len)
+static struct fc_stmt_name split_name(const char *text, size_t len)
 {
     if (len > 8 && (memcmp(text, "http://", 7) == 0 || memcmp(text, "https://", 8) == 0)) {
         const char *hash = memrchr(text, '#', len);
@@ -110,20 +117,35 @@ static struct fc_stmt_name name_of(const char *text, size_t len)
     return (struct fc_stmt_name){iri ? text : NULL, fc_iri_local(text)};
 }
 
+/* `memo` may be NULL. */
+static inline struct fc_stmt_name name_of(const char *text, size_t len, struct fc_ld_memo *memo)
+{
+    if (!memo) {
+        return split_name(text, len);
+    }
+    if (memo->serial == 0) {
+        const struct fc_stmt_name name = split_name(text, len);
+        *memo = (struct fc_ld_memo){fc_processor_next_serial(), (uint32_t)(name.local - text),
+                                    name.iri != NULL};
+    }
+    return (struct fc_stmt_name){memo->is_iri ? text : NULL, text + memo->local_at, memo->serial};
+}
+
 static bool same_name(struct fc_stmt_name a, struct fc_stmt_name b)
 {
     return a.iri && b.iri ? strcmp(a.iri, b.iri) == 0
                           : a.iri == b.iri && strcmp(a.local, b.local) == 0;
 }
 
-static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, struct fc_span iri)
+static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, struct fc_span iri,
+                     struct fc_ld_memo *memo)
 {
     struct fc_stmt_node *node = &draft->node;
     const char *text = fc_stmt_copy(b, iri);
     if (!text) {
         return;
     }
-    const struct fc_stmt_name name = name_of(text, iri.len);
+    const struct fc_stmt_name name = name_of(text, iri.len, memo);
     for (uint32_t i = 0; i < node->type_count && i < FEW; i++) {
         if (same_name(node->types[i], name)) {
             return;
@@ -147,7 +169,8 @@ static void add_type(struct fc_stmt_builder *b, struct fc_stmt_draft *draft, str
 
 /* `fresh`: the node is known not to have the property. */
 static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
-                                    const struct fc_ld_property *from, bool fresh)
+                                    const struct fc_ld_property *from, struct fc_ld_memo *memo,
+                                    bool fresh)
 {
     const struct fc_stmt_property *known = fresh ? NULL : draft->node.properties;
     for (uint32_t i = 0; known && i < FEW; i++, known = known->next) {
@@ -163,11 +186,11 @@ static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_dr
         return slot->value;
     }
     struct property *property = fc_stmt_take(b, sizeof *property);
-    const char *text = fc_stmt_copy(b, from->iri);
+    const char *text = copy_text(b, from->iri);
     if (!property || !text) {
         return NULL;
     }
-    *property = (struct property){.is.name = name_of(text, from->iri.len),
+    *property = (struct property){.is.name = name_of(text, from->iri.len, memo),
                                   .name = fc_span(text, from->iri.len),
                                   .hash = from->hash};
     *(draft->last ? &draft->last->next : &draft->node.properties) = &property->is;
@@ -180,17 +203,18 @@ static struct property *property_of(struct fc_stmt_builder *b, struct fc_stmt_dr
 }
 
 static void add_values(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
-                       const struct fc_ld_property *from, struct values values, bool fresh)
+                       const struct fc_ld_property *from, struct fc_ld_memo *memo,
+                       struct values values, bool fresh)
 {
-    struct property *property = values.first ? property_of(b, draft, from, fresh) : NULL;
+    struct property *property = values.first ? property_of(b, draft, from, memo, fresh) : NULL;
     if (property) {
         *(property->last ? &property->last->next : &property->is.values) = values.first;
         property->last = values.last;
     }
 }
 
-static struct fc_stmt_value *new_value(struct fc_stmt_builder *b, struct values *values,
-                                       enum fc_stmt_kind kind)
+static inline struct fc_stmt_value *new_value(struct fc_stmt_builder *b, struct values *values,
+                                              enum fc_stmt_kind kind)
 {
     struct fc_stmt_value *value = fc_stmt_take(b, sizeof *value);
     if (!value) {
@@ -235,7 +259,9 @@ static void add_literal(struct fc_stmt_builder *b, struct values *values,
     if (!value) {
         return;
     }
-    if (item->type.len > 0 && item->type.data[0] == '@') {
+    /* An array or object may also have "@json" after another type. */
+    if ((item->type.len > 0 && item->type.data[0] == '@') || json->kind == FC_JSON_ARRAY ||
+        json->kind == FC_JSON_OBJECT) {
         value->kind = FC_STMT_JSON;
         value->text = json_text(b, json);
         return;
@@ -296,10 +322,10 @@ static bool add_as_types(struct fc_stmt_builder *b, struct fc_stmt_draft *draft,
     }
     for (const struct fc_ld_item *item = property->items.first; item; item = item->next) {
         if (item->kind == FC_LD_NODE) {
-            add_type(b, draft, item->id);
+            add_type(b, draft, item->id, NULL);
             (void)add_node(b, item);
         } else if (item->kind == FC_LD_VALUE && item->value->kind == FC_JSON_TEXT) {
-            add_type(b, draft, item->value->text);
+            add_type(b, draft, item->value->text, NULL);
         }
     }
     return true;
@@ -313,7 +339,7 @@ static void add_reverse(struct fc_stmt_builder *b, const struct fc_stmt_draft *o
         struct values values = {0};
         if (subject) {
             add_reference(b, &values, object);
-            add_values(b, subject, property, values, false);
+            add_values(b, subject, property, NULL, values, false);
             fc_stmt_append(b, &b->top_nodes, subject); /* nothing else need lead to it */
         }
     }
@@ -339,18 +365,28 @@ void fc_stmt_add_text(struct fc_stmt_builder *b, const struct fc_ld_items *items
     }
 }
 
-static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc_ld_item *item)
+/* The node of the object at a position in the text. */
+static struct fc_stmt_draft *node_at(struct fc_stmt_builder *b, const uint8_t *at,
+                                     struct fc_span id, bool global)
 {
-    struct fc_stmt_draft *draft = fc_stmt_node(b, item->id, item->has_id);
-    if (!draft) {
-        return NULL;
-    }
-    struct fc_stmt_draft **part = fc_stmt_table_get(&b->parts, 0, fc_stmt_position(&item->at));
+    struct fc_stmt_draft *draft = fc_stmt_node(b, id, global);
+    struct fc_stmt_draft **part = b->part_bits & fc_stmt_position_bit(at)
+                                      ? fc_stmt_table_get(&b->parts, 0, fc_stmt_position(&at))
+                                      : NULL;
     if (part) {
         *part = draft;
     }
+    return draft;
+}
+
+static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc_ld_item *item)
+{
+    struct fc_stmt_draft *draft = node_at(b, item->at, item->id, item->has_id);
+    if (!draft) {
+        return NULL;
+    }
     for (const struct fc_ld_name *type = item->types; type; type = type->next) {
-        add_type(b, draft, type->iri);
+        add_type(b, draft, type->iri, NULL);
     }
     uint32_t own = 0; /* properties from this item, which all differ */
     for (const struct fc_ld_property *p = item->properties.first; p; p = p->next) {
@@ -359,7 +395,7 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc
             add_items(b, &values, &p->items);
         }
         const uint32_t before = draft->property_count;
-        add_values(b, draft, p, values, before == own);
+        add_values(b, draft, p, NULL, values, before == own);
         own += draft->property_count - before;
     }
     for (const struct fc_ld_property *p = item->reverse ? item->reverse->first : NULL; p;
@@ -369,4 +405,94 @@ static struct fc_stmt_draft *add_node(struct fc_stmt_builder *b, const struct fc
     fc_stmt_add_text(b, &item->graph);
     fc_stmt_add_text(b, &item->included);
     return b->err == FC_OK ? draft : NULL;
+}
+
+/* -- the same for ordinary objects, straight from the JSON --------------------------------------
+ */
+
+static struct fc_stmt_draft *add_plain(struct fc_stmt_builder *b, struct fc_ld *ld,
+                                       const uint8_t *at, const struct fc_ld_plain *node);
+
+static bool succeeds(struct fc_stmt_builder *b, enum fc_err err)
+{
+    b->err = b->err == FC_OK ? err : b->err;
+    return b->err == FC_OK;
+}
+
+static void add_json(struct fc_stmt_builder *b, struct fc_ld *ld, struct values *values,
+                     const struct fc_ld_member *member, const struct fc_json_view *json)
+{
+    struct fc_ld_item literal;
+    struct fc_ld_plain node;
+    if (json->kind == FC_JSON_ARRAY) {
+        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next) {
+            add_json(b, ld, values, member, v);
+        }
+    } else if (fc_ld_plain_literal(member, json, &literal)) {
+        add_literal(b, values, &literal);
+    } else if (succeeds(b, fc_ld_plain_open(ld, member, json, &node))) {
+        if (node.kind == FC_LD_PLAIN_NODE) {
+            add_reference(b, values, add_plain(b, ld, json->at, &node));
+        } else {
+            add_items(b, values, &node.items);
+        }
+    }
+}
+
+static struct fc_stmt_draft *add_plain(struct fc_stmt_builder *b, struct fc_ld *ld,
+                                       const uint8_t *at, const struct fc_ld_plain *node)
+{
+    struct fc_stmt_draft *draft = node_at(b, at, node->id, node->has_id);
+    for (uint32_t i = 0; draft && i < node->type_count; i++) {
+        add_type(b, draft, node->types[i], node->type_memos[i]);
+    }
+    uint32_t own = 0;
+    for (uint32_t i = 0; draft && i < node->member_count && b->err == FC_OK; i++) {
+        const struct fc_ld_member *member = &node->members[i];
+        struct fc_ld_property p = {.iri = member->iri, .hash = member->hash};
+        struct values values = {0};
+        if (!member->whole && !fc_span_eq(p.iri, fc_span_str(FC_RDF_TYPE))) {
+            add_json(b, ld, &values, member, member->json);
+        } else if (succeeds(b, fc_ld_plain_expand(ld, member, &p.items)) &&
+                   !add_as_types(b, draft, &p)) {
+            add_items(b, &values, &p.items);
+        }
+        const uint32_t before = draft->property_count;
+        add_values(b, draft, &p, member->memo, values, before == own);
+        own += draft->property_count - before;
+    }
+    return b->err == FC_OK ? draft : NULL;
+}
+
+static void add_top(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc_ld_member *top,
+                    const struct fc_json_view *json)
+{
+    struct fc_ld_plain node;
+    if (json->kind == FC_JSON_ARRAY) {
+        for (const struct fc_json_view *v = json->first; v && b->err == FC_OK; v = v->next) {
+            add_top(b, ld, top, v);
+        }
+        return;
+    }
+    if (!succeeds(b, fc_ld_plain_open(ld, top, json, &node))) {
+        return;
+    }
+    if (node.kind == FC_LD_PLAIN_OTHER) {
+        fc_stmt_add_text(b, &node.items);
+    } else if (node.kind == FC_LD_PLAIN_GRAPH) {
+        add_top(b, ld, &(struct fc_ld_member){.context = node.context}, node.graph);
+    } else {
+        const uint32_t position = b->top_nodes.count;
+        fc_stmt_append(b, &b->top_nodes, NULL);
+        const struct fc_stmt_draft *draft = add_plain(b, ld, json->at, &node);
+        if (draft) {
+            b->top_nodes.items[position] = draft;
+        }
+    }
+}
+
+void fc_stmt_add_json(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc_json_view *json)
+{
+    const struct fc_ld_member top = fc_ld_plain_top(ld);
+    add_top(b, ld, &top, json);
 }

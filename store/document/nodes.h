@@ -47,6 +47,7 @@ struct fc_stmt_builder {
     struct fc_stmt_tables *tables;
     struct fc_stmt_table names; /* the properties and types of nodes that have many */
     struct fc_stmt_table parts; /* the nodes of the envelope's parts, by position in the text */
+    uint64_t part_bits;         /* the union of fc_stmt_position_bit for those */
     struct fc_stmt_table urls;  /* those in the next two lists */
     struct fc_stmt_list context_urls, unknown_contexts;
     struct fc_stmt_list nodes, top_nodes;
@@ -75,10 +76,16 @@ struct fc_stmt_slot *fc_stmt_put(struct fc_stmt_builder *b, struct fc_stmt_table
 struct fc_stmt_draft *fc_stmt_node(struct fc_stmt_builder *b, struct fc_span id, bool global);
 /* Adds the top-level items of an expanded JSON text. */
 void fc_stmt_add_text(struct fc_stmt_builder *b, const struct fc_ld_items *items);
+/* The same as expanding a JSON text and adding that, but faster. */
+void fc_stmt_add_json(struct fc_stmt_builder *b, struct fc_ld *ld, const struct fc_json_view *json);
 /* The key in `parts` for an object at this position. */
 static inline struct fc_span fc_stmt_position(const uint8_t *const *at)
 {
     return fc_span((const void *)at, sizeof *at);
+}
+static inline uint64_t fc_stmt_position_bit(const uint8_t *at)
+{
+    return (uint64_t)1 << (uintptr_t)at % 64;
 }
 
 /* equal_values.c: removes the values that a property has twice, once all texts are added. */

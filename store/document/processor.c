@@ -1,6 +1,7 @@
 #include "store/document/processor.h"
 
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 
 #include "store/base/append.h"
@@ -14,6 +15,7 @@ struct kept {
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static pthread_key_t key;
 static bool has_key; /* without one, nothing is cached */
+static atomic_uint_least64_t serials;
 
 static void destroy(void *kept)
 {
@@ -98,4 +100,9 @@ void fc_processor_give_back(struct fc_ld *ld)
     } else {
         fc_ld_destroy(ld);
     }
+}
+
+uint64_t fc_processor_next_serial(void)
+{
+    return ++serials;
 }

@@ -116,11 +116,9 @@ static enum fc_err build(const struct reading *r, struct fc_ld *ld, struct fc_ld
     fc_stmt_expect_parts(&b, &r->envelope);
     for (const struct fc_envelope_part *text = r->envelope.texts.first; text && b.err == FC_OK;
          text = text->next) {
-        struct fc_ld_items items;
         b.text++;
         b.wrapper = is_wrapper(&r->envelope, text);
-        b.err = fc_ld_lossless_expand(ld, text->json, &items);
-        fc_stmt_add_text(&b, &items);
+        fc_stmt_add_json(&b, ld, text->json);
         if (b.text == 1 && b.top_nodes.count == 1) {
             out->root = b.top_nodes.items[0];
         }

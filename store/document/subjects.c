@@ -27,6 +27,7 @@ static void expect(struct fc_stmt_builder *b, const struct fc_json_view *json)
     struct fc_stmt_slot *slot = fc_stmt_put(b, &b->parts, 0, fc_stmt_position(&json->at));
     if (node && slot) {
         *node = NULL;
+        b->part_bits |= fc_stmt_position_bit(json->at);
         slot->value = (void *)node;
     }
 }

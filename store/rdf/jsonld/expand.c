@@ -361,27 +361,21 @@ enum fc_err fc_ld_object_expand(struct fc_ld_object *o, const struct fc_ld_place
     return err == FC_OK ? fc_ld_object_finish(o, place, out) : err;
 }
 
-/* Most objects in catalogues are {"@id": ...} or {"@value": ..., "@language": ...}. If no scoped
- * context applies, they need none of the general steps. `*item` is NULL for all other objects. */
+/* `*item` is NULL if the object is not simple. */
 static enum fc_err expand_simple(struct fc_ld *ld, const struct fc_ld_place *place,
                                  const struct fc_json_view *object, struct fc_ld_item **item)
 {
-    const struct fc_json_view *first = object->first, *second = first ? first->next : NULL;
+    const struct fc_json_view *first = object->first;
+    const bool reference = fc_ld_is_simple_reference(place->term, object);
     *item = NULL;
-    if (!first || object->count > 2 || first->kind != FC_JSON_TEXT ||
-        (place->term && place->term->context))
-        return FC_OK;
-    bool reference = !second && fc_span_eq(first->name, fc_span_str("@id"));
-    if (!reference && !(second && second->kind == FC_JSON_TEXT &&
-                        fc_span_eq(first->name, fc_span_str("@value")) &&
-                        fc_span_eq(second->name, fc_span_str("@language"))))
+    if (!reference && !fc_ld_is_simple_string(place->term, object))
         return FC_OK;
     *item = fc_ld_item(ld, reference ? FC_LD_NODE : FC_LD_VALUE, object->at);
     if (!*item)
         return fc_ld_no_memory(ld);
     if (!reference) {
         (*item)->value = first;
-        (*item)->language = second->text;
+        (*item)->language = first->next->text;
         return FC_OK;
     }
     struct fc_ld_iri iri = {0};

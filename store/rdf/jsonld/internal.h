@@ -1,6 +1,6 @@
 /* JSON-LD processor internals, in dependency order: spelling, reader, table, words, iri,
  * definition, term, remote_context, settings, context, context_cache, property, values, the files
- * in store/rdf/jsonld/object.h, expand; literal, to_rdf; fast_path, parts; lossless. */
+ * in store/rdf/jsonld/object.h, expand; literal, to_rdf; fast_path, parts; lossless, plain. */
 #ifndef FC_STORE_RDF_JSONLD_INTERNAL_H
 #define FC_STORE_RDF_JSONLD_INTERNAL_H
 
@@ -8,6 +8,7 @@
 
 #include "store/base/hash_table.h"
 #include "store/rdf/jsonld/jsonld.h"
+#include "store/rdf/jsonld/plain.h"
 
 /* -- spelling.c -------------------------------------------------------------------------------- */
 
@@ -200,8 +201,9 @@ struct fc_ld_word { /* a string that was looked up or defined in a context */
     bool property;                    /* it is the name of a property */
     enum fc_ld_keyword likely;        /* of an undefined "id" or "type" */
     uint32_t iri_hash;
-    uint32_t note;        /* for the consumer of statements with this property */
-    struct fc_ld_iri iri; /* its expansion as a property */
+    uint32_t note;          /* for the consumer of statements with this property */
+    struct fc_ld_iri iri;   /* its expansion as a property */
+    struct fc_ld_memo memo; /* about `iri` */
 };
 struct fc_ld_made { /* cached result of applying another context to this one */
     struct fc_ld_made *next;
@@ -244,10 +246,25 @@ const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_co
 FC_MUST_USE enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context,
                                           struct fc_span name, uint32_t hash, struct fc_ld_iri *iri,
                                           bool *relative);
+/* The general case of the next function. */
+FC_MUST_USE enum fc_err fc_ld_expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                             struct fc_span name, uint32_t hash,
+                                             struct fc_ld_word **word);
 /* The word for a member's key, with its expansion. */
-FC_MUST_USE enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                         struct fc_span name, uint32_t hash,
-                                         struct fc_ld_word **word);
+FC_MUST_USE static inline enum fc_err fc_ld_expand_key(struct fc_ld *ld,
+                                                       struct fc_ld_context *context,
+                                                       struct fc_span name, uint32_t hash,
+                                                       struct fc_ld_word **word)
+{
+    struct fc_hash_probe probe = fc_hash_table_probe(&context->words.index, hash);
+    if (fc_hash_probe_next(&probe)) {
+        const uint64_t steps = (uint64_t)fc_ld_table_skipped(&probe) + 1;
+        *word = context->words.items[probe.value];
+        if ((*word)->expanded && fc_span_eq((*word)->name, name))
+            return fc_ld_spend(ld, steps);
+    }
+    return fc_ld_expand_new_key(ld, context, name, hash, word);
+}
 enum { FC_LD_AS_WORD = 1 }; /* with `vocab` */
 /* The same with `document relative`: for an id, a type, or a term used as a value. */
 FC_MUST_USE enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context,

@@ -101,8 +101,8 @@ enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, s
     return err;
 }
 
-enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, struct fc_span name,
-                             uint32_t hash, struct fc_ld_word **out)
+enum fc_err fc_ld_expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                 struct fc_span name, uint32_t hash, struct fc_ld_word **out)
 {
     enum fc_err err = fc_ld_word(ld, context, name, hash, out);
     struct fc_ld_word *word = *out;
@@ -163,6 +163,11 @@ enum fc_err fc_ld_expand_id(struct fc_ld *ld, struct fc_ld_context *context, str
                             const uint8_t *at, unsigned how, struct fc_ld_iri *iri)
 {
     bool relative = true;
+    if (!(how & FC_LD_AS_WORD) && text.len > context->aliases && text.len > 8 &&
+        (memcmp(text.data, "https://", 8) == 0 || memcmp(text.data, "http://", 7) == 0)) {
+        *iri = (struct fc_ld_iri){.text = text}; /* as most ids are */
+        return FC_OK;
+    }
     enum fc_err err =
         how & FC_LD_AS_WORD
             ? fc_ld_expand_name(ld, context, text, fc_json_view_hash(text), iri, &relative)

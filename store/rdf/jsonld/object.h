@@ -49,6 +49,10 @@ FC_MUST_USE enum fc_err fc_ld_scope(struct fc_ld *ld, struct fc_ld_context *acti
                                     struct fc_ld_context **result);
 /* Applies the contexts of an object. */
 FC_MUST_USE enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place);
+/* Its two steps: all but the contexts of the object's types, and then those. */
+FC_MUST_USE enum fc_err fc_ld_object_enter_untyped(struct fc_ld_object *o,
+                                                   const struct fc_ld_place *place);
+FC_MUST_USE enum fc_err fc_ld_object_apply_types(struct fc_ld_object *o);
 
 /* -- keywords.c -------------------------------------------------------------------------------- */
 
@@ -83,6 +87,24 @@ FC_MUST_USE enum fc_err fc_ld_object_finish(struct fc_ld_object *o, const struct
                                             struct fc_ld_result *out);
 
 /* -- expand.c ---------------------------------------------------------------------------------- */
+
+/* Most objects in catalogues are {"@id": ...} or {"@value": ..., "@language": ...}. If the term of
+ * their property has no scoped context, they need none of the general steps. */
+static inline bool fc_ld_is_simple_reference(const struct fc_ld_term *term,
+                                             const struct fc_json_view *object)
+{
+    const struct fc_json_view *id = object->first;
+    return object->count == 1 && id->kind == FC_JSON_TEXT &&
+           fc_span_eq(id->name, fc_span_str("@id")) && !(term && term->context);
+}
+static inline bool fc_ld_is_simple_string(const struct fc_ld_term *term,
+                                          const struct fc_json_view *object)
+{
+    const struct fc_json_view *value = object->first;
+    return object->count == 2 && value->kind == FC_JSON_TEXT && value->next->kind == FC_JSON_TEXT &&
+           fc_span_eq(value->name, fc_span_str("@value")) &&
+           fc_span_eq(value->next->name, fc_span_str("@language")) && !(term && term->context);
+}
 
 /* Expands a member's value according to its term. */
 FC_MUST_USE enum fc_err fc_ld_object_member(struct fc_ld_object *o,

@@ -63,8 +63,9 @@ static int by_key(const void *a, const void *b)
     return order ? order : fc_span_cmp(x->type, y->type);
 }
 
-/* Counts the types that have a context, and notes them in `list` unless it is NULL. */
-static enum fc_err find_scoped(const struct fc_ld_object *o, struct scoped *list, size_t *count)
+/* Counts the types that have a context, and notes as many in `list` as it has room for. */
+static enum fc_err find_scoped(const struct fc_ld_object *o, struct scoped *list, size_t room,
+                               size_t *count)
 {
     enum fc_err err = FC_OK;
     *count = 0;
@@ -82,7 +83,7 @@ static enum fc_err find_scoped(const struct fc_ld_object *o, struct scoped *list
             err = fc_ld_word(o->ld, o->type_context, v->text, fc_json_view_hash(v->text), &word);
             if (err != FC_OK || !word->term || !word->term->context)
                 continue;
-            if (list)
+            if (*count < room)
                 list[*count] = (struct scoped){m->name, v->text, word->term};
             ++*count;
         }
@@ -90,23 +91,24 @@ static enum fc_err find_scoped(const struct fc_ld_object *o, struct scoped *list
     return err;
 }
 
-static enum fc_err apply_scoped(struct fc_ld_object *o)
+enum fc_err fc_ld_object_apply_types(struct fc_ld_object *o)
 {
-    size_t count;
-    enum fc_err err = find_scoped(o, NULL, &count);
-    if (err != FC_OK || count == 0)
-        return err;
-    struct scoped *list = fc_ld_new(o->ld, count * sizeof *list);
-    if (!list)
-        return fc_ld_no_memory(o->ld);
-    err = find_scoped(o, list, &count);
-    qsort(list, count, sizeof *list, by_key);
+    struct scoped one, *list = &one;
+    size_t count = 0;
+    enum fc_err err = o->context->scoped ? find_scoped(o, list, 1, &count) : FC_OK;
+    if (err == FC_OK && count > 1) {
+        list = fc_ld_new(o->ld, count * sizeof *list);
+        if (!list)
+            return fc_ld_no_memory(o->ld);
+        err = find_scoped(o, list, count, &count);
+        qsort(list, count, sizeof *list, by_key);
+    }
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = fc_ld_scope(o->ld, o->context, list[i].term, FC_LD_NO_PROPAGATE, &o->context);
     return err;
 }
 
-enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place)
+enum fc_err fc_ld_object_enter_untyped(struct fc_ld_object *o, const struct fc_ld_place *place)
 {
     const struct fc_json_view *embedded = fc_json_view_get(o->element, "@context");
     struct fc_ld_context **context = &o->context;
@@ -124,5 +126,11 @@ enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place 
     else if (err == FC_OK && embedded)
         err = fc_ld_context_apply(o->ld, *context, embedded, o->ld->options.base, 0, context);
     o->type_context = *context;
-    return err == FC_OK && (*context)->scoped ? apply_scoped(o) : err;
+    return err;
+}
+
+enum fc_err fc_ld_object_enter(struct fc_ld_object *o, const struct fc_ld_place *place)
+{
+    enum fc_err err = fc_ld_object_enter_untyped(o, place);
+    return err == FC_OK ? fc_ld_object_apply_types(o) : err;
 }
