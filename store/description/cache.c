@@ -15,14 +15,21 @@ static inline struct fc_desc_cache_slot *find_slot(struct fc_desc_cache *cache, 
     if (!cache || text.len == 0 || text.len > FC_DESC_CACHE_TEXT_BYTES) {
         return NULL;
     }
-    struct fc_desc_cache_slot *slot =
-        &cache->slots[fc_quick_hash(kind, text) % FC_DESC_CACHE_SLOTS];
-    *known = slot->kind == kind && fc_span_eq(fc_span(slot->text, slot->len), text);
-    if (!*known) {
-        slot->kind = (uint8_t)kind;
-        slot->len = (uint8_t)text.len;
-        memcpy(slot->text, text.data, text.len);
+    /* IRIs differ most at their ends. Two texts with one hash share a pair of slots. */
+    const size_t tail = text.len < 16 ? text.len : 16;
+    const uint64_t hash =
+        fc_quick_hash(kind + (text.len << 8), fc_span(text.data + text.len - tail, tail));
+    struct fc_desc_cache_slot *slot = &cache->slots[hash % (FC_DESC_CACHE_SLOTS / 2) * 2];
+    for (size_t i = 0; i < 2; i++) {
+        if (slot[i].kind == kind && fc_span_eq(fc_span(slot[i].text, slot[i].len), text)) {
+            *known = true;
+            return &slot[i];
+        }
     }
+    slot[1] = slot[0];
+    slot->kind = (uint8_t)kind;
+    slot->len = (uint8_t)text.len;
+    memcpy(slot->text, text.data, text.len);
     return slot;
 }
 
@@ -33,8 +40,8 @@ static struct fc_desc_cache_slot *find_name(struct fc_desc_cache *cache, unsigne
                      fc_span_str(name->iri ? name->iri : name->local), known);
 }
 
-struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
-                                                  const struct fc_stmt_name *name)
+static struct fc_property_meaning property_by_text(struct fc_desc_cache *cache,
+                                                   const struct fc_stmt_name *name)
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, PROPERTY, name, &known);
@@ -44,7 +51,7 @@ struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
     return slot ? slot->property : fc_vocabulary_property(name);
 }
 
-enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+static enum fc_class class_by_text(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
 {
     bool known;
     struct fc_desc_cache_slot *slot = find_name(cache, CLASS, name, &known);
@@ -52,6 +59,45 @@ enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_s
         slot->class = fc_vocabulary_class(name);
     }
     return slot ? slot->class : fc_vocabulary_class(name);
+}
+
+/* Unless `*known`, the caller sets the result. */
+static inline struct fc_desc_cache_serial *find_serial(struct fc_desc_cache *cache, bool is_class,
+                                                       const struct fc_stmt_name *name, bool *known)
+{
+    enum { SLOTS = sizeof cache->serials / sizeof cache->serials[0] };
+    struct fc_desc_cache_serial *slot = &cache->serials[name->serial % SLOTS];
+    const uint64_t key = (2 * name->serial) + is_class;
+    *known = slot->key == key;
+    slot->key = key;
+    return slot;
+}
+
+struct fc_property_meaning fc_desc_cache_property(struct fc_desc_cache *cache,
+                                                  const struct fc_stmt_name *name)
+{
+    if (!cache || name->serial == 0) {
+        return property_by_text(cache, name);
+    }
+    bool known;
+    struct fc_desc_cache_serial *slot = find_serial(cache, false, name, &known);
+    if (!known) {
+        slot->property = property_by_text(cache, name);
+    }
+    return slot->property;
+}
+
+enum fc_class fc_desc_cache_class(struct fc_desc_cache *cache, const struct fc_stmt_name *name)
+{
+    if (!cache || name->serial == 0) {
+        return class_by_text(cache, name);
+    }
+    bool known;
+    struct fc_desc_cache_serial *slot = find_serial(cache, true, name, &known);
+    if (!known) {
+        slot->class = class_by_text(cache, name);
+    }
+    return slot->class;
 }
 
 const struct fc_code *fc_desc_cache_code(struct fc_desc_cache *cache, enum fc_code_list list,

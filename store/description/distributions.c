@@ -262,7 +262,8 @@ static bool add_documentation(struct fc_describer *d, struct fc_desc_node *node,
 
 static bool names_dataspace(const char *text)
 {
-    return text && (strstr(text, "w3id.org/dspace") || strcasestr(text, "dataspace protocol"));
+    return text && (strstr(text, "w3id.org/dspace") ||
+                    (strchr(text, ' ') && strcasestr(text, "dataspace protocol")));
 }
 
 static bool claims_dataspace(struct fc_describer *d, const struct fc_desc_node *node)

@@ -101,14 +101,14 @@ static bool *find_repeats(struct fc_describer *d, struct comparison *by, uint32_
     return repeats;
 }
 
-void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
-                    int (*compare)(const void *, const void *))
+static void remove_repeats(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+                           int (*compare)(const void *, const void *))
 {
     enum { SHORT_LIST = 16 };
     char *items = list->items;
     struct comparison by = {items, bytes, compare};
     const bool *repeats = list->count > SHORT_LIST ? find_repeats(d, &by, list->count) : NULL;
-    if (list->count < 2 || d->failed) {
+    if (d->failed) {
         return;
     }
     uint32_t kept = 1;
@@ -123,6 +123,14 @@ void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t by
         kept += !repeat;
     }
     list->count = kept;
+}
+
+void fc_desc_unique(struct fc_describer *d, struct fc_desc_list *list, size_t bytes,
+                    int (*compare)(const void *, const void *))
+{
+    if (list->count > 1) {
+        remove_repeats(d, list, bytes, compare);
+    }
 }
 
 int fc_desc_compare(const char *a, const char *b)

@@ -99,7 +99,10 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
     for (uint32_t i = 1; i < objects.count; i++) {
         struct fc_desc_object object = objects.items[i];
         uint32_t at = i;
-        for (; at > 0 && objects.items[at - 1].property >= object.property &&
+        for (; at > 0 && objects.items[at - 1].property > object.property; at--) {
+            objects.items[at] = objects.items[at - 1];
+        }
+        for (; at > 0 && objects.items[at - 1].property == object.property &&
                compare_objects(&objects.items[at - 1], &object, d) > 0;
              at--) {
             objects.items[at] = objects.items[at - 1];
@@ -198,7 +201,11 @@ static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
 {
     struct mapping m = {.d = d};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-        add_objects(&m, p->values, NULL, false);
+        if (p->values->text && !p->values->next) {
+            m.count++;
+        } else {
+            add_objects(&m, p->values, NULL, false);
+        }
     }
     node->objects.items = m.count ? fc_desc_take(d, m.count * sizeof *node->objects.items) : NULL;
     if (!node->objects.items) {

@@ -64,9 +64,10 @@ static void add_constraints(struct fc_describer *d, const struct rule *rule,
         const char *relation = first_name(d, constraint, FC_PROP_OPERATOR);
         const char *right = right_operand(d, constraint);
         if (left) { /* a rule must not look unconditional because its operand cannot be named */
+            const char *const words[] = {rule->kind, rule->action, left, relation ? relation : "eq",
+                                         right ? right : "?"};
             fc_desc_add_string(d, rule->texts,
-                               fc_desc_printf(d, "%s %s %s %s %s", rule->kind, rule->action, left,
-                                              relation ? relation : "eq", right ? right : "?"));
+                               fc_desc_join(d, (struct fc_desc_strings){words, 5}, " "));
         } else if (levels > 0) {
             add_constraints(d, rule, constraint, levels - 1);
         }
@@ -89,7 +90,9 @@ static void add_rules(struct fc_describer *d, struct fc_desc_list *texts, const 
             add_constraints(d, &rule, node, NESTED_LEVELS);
             add_constraints(d, &rule, actions.items[k].node, NESTED_LEVELS);
             if (texts->count == before) {
-                fc_desc_add_string(d, texts, fc_desc_printf(d, "%s %s", kind, rule.action));
+                const char *const words[] = {kind, rule.action};
+                fc_desc_add_string(d, texts,
+                                   fc_desc_join(d, (struct fc_desc_strings){words, 2}, " "));
             }
         }
         if (levels > 0) {

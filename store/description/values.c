@@ -150,6 +150,9 @@ void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
 struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct fc_desc_node *node,
                                           enum fc_property property, int list)
 {
+    if (!fc_desc_has(node, property)) {
+        return (struct fc_desc_values){0};
+    }
     struct fc_desc_list values = {0};
     fc_desc_add_values(d, &values, fc_desc_all(d, node, property), list);
     return fc_desc_values_of(d, &values);
