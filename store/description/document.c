@@ -13,7 +13,7 @@ struct request {
     void (*each)(void *ctx, const struct fc_document_text *text);
     void *ctx;
     struct fc_desc_cache *cache;
-    bool brief; /* only the part of the summary that the index needs */
+    enum { WHOLE, INDEXED, IDENTITY } summary; /* the part of it that is needed */
 };
 
 static enum fc_err check_key(const struct fc_statements *found, struct fc_document_fault *fault)
@@ -45,10 +45,14 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     out->key = fc_summary_text(&d, out->statements.key, FC_CONTENT_BYTES_MAX);
     out->id_bytes = out->statements.id_bytes;
     fc_describe(&d);
-    if (!d.failed) {
+    if (request->summary == IDENTITY) {
+        out->media_type =
+            fc_summary_text(&d, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
+        out->proof = out->statements.proof;
+    } else if (!d.failed) {
         fc_summary_fill_indexed(&d, out);
     }
-    if (!d.failed && !request->brief) {
+    if (!d.failed && request->summary == WHOLE) {
         fc_summary_fill_rest(&d, out);
     }
     if (!d.failed && request->facts) {
@@ -147,7 +151,8 @@ enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span
                                      void (*each)(void *ctx, const struct fc_document_text *text),
                                      void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx, cache, true}, bytes, out, NULL);
+    return read_document(&(struct request){true, false, each, ctx, cache, INDEXED}, bytes, out,
+                         NULL);
 }
 
 enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
@@ -156,6 +161,12 @@ enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span 
                                     void *ctx)
 {
     return read_document(&(struct request){true, true, each, ctx, cache}, bytes, out, NULL);
+}
+
+enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
+                              struct fc_document *out, struct fc_document_fault *fault)
+{
+    return read_document(&(struct request){.cache = cache, .summary = IDENTITY}, bytes, out, fault);
 }
 
 void fc_document_finish(struct fc_document *document)

@@ -98,6 +98,10 @@ FC_MUST_USE enum fc_err fc_document_index_cached(
 FC_MUST_USE enum fc_err fc_document_show_cached(
     struct fc_desc_cache *cache, struct fc_span bytes, struct fc_document *out,
     void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
+/* As fc_document_read, but of the summary it sets only what fc_document_identify does. For a caller
+ * that wants the warnings of many documents. */
+FC_MUST_USE enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,
+                                          struct fc_document *out, struct fc_document_fault *fault);
 void fc_document_finish(struct fc_document *document);
 
 /* Whether entries of this kind have a provider. */

@@ -9,6 +9,7 @@
 #include "node/ingest/publish/warnings.h"
 #include "node/os/background_call.h"
 #include "store/base/hash_map.h"
+#include "store/description/cache.h"
 #include "store/record/record.h"
 
 enum {
@@ -35,6 +36,7 @@ struct fc_batch {
     enum fc_err answer;
     struct fc_faults refused, met_meanwhile; /* told in this order */
     struct fc_warnings warnings;
+    struct fc_desc_cache names;
 };
 
 static size_t window_for(uint64_t bytes)
@@ -282,8 +284,9 @@ enum fc_err fc_batch_add(struct fc_batch *batch, const char *place, struct fc_sp
 {
     struct fc_document document = {0};
     struct fc_document_fault fault = {0};
-    enum fc_err err = shows_warnings(batch) ? fc_document_read(bytes, &document, &fault)
-                                            : fc_document_identify(bytes, &document, &fault);
+    enum fc_err err = shows_warnings(batch)
+                          ? fc_document_check(&batch->names, bytes, &document, &fault)
+                          : fc_document_identify(bytes, &document, &fault);
     if (err == FC_E_NOMEM) {
         return err;
     }
