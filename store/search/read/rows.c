@@ -93,16 +93,16 @@ enum fc_err fc_run_prefix_chunk(struct fc_run *run, uint32_t chunk, struct fc_in
                                 struct fc_docs *docs)
 {
     struct fc_docs_bits bits;
-    bool any = false;
+    size_t rows = 0;
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
-    while (fc_kv_scan_next(&scan)) {
-        if (!any)
+    for (; fc_kv_scan_next(&scan); rows++) { /* often there is only one */
+        if (rows == 1)
             memset(&bits, 0, sizeof bits);
-        any = true;
-        scan.err = fc_docs_bits_add(&bits, scan.value);
+        scan.err = rows == 0 ? fc_docs_unpack(docs, chunk, scan.value)
+                             : fc_docs_bits_add(&bits, scan.value);
     }
     enum fc_err err = fc_kv_scan_end(&scan);
-    return err == FC_OK && any ? fc_docs_take(docs, chunk, &bits) : err;
+    return err == FC_OK && rows > 1 ? fc_docs_take(docs, chunk, &bits) : err;
 }
 
 enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation, struct fc_docs *docs)

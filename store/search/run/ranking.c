@@ -177,7 +177,7 @@ static void rank_set(struct ranking *ranking, const struct fc_docs *docs, uint32
     size_t count = fc_docs_down(docs, below, ranking->docs, ranking->wanted);
     for (size_t i = 0; i < count; i++)
         ranking->list[ranking->count++] = (struct fc_ranked){score, ranking->docs[i]};
-    if (ranking->count <= ranking->wanted)
+    if (ranking->count < ranking->wanted || count == 0)
         return;
     qsort(ranking->list, ranking->count, sizeof *ranking->list, compare_ranked);
     ranking->count = ranking->wanted;
@@ -211,6 +211,8 @@ static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t 
         if (!having)
             continue;
         uint32_t more = run->units[unit].weight * place_weights[tier];
+        if (score + more + ranking->best[unit + 1] < ranking->least)
+            return FC_OK; /* nor can the places that follow reach the page */
         if (is_last_place(run, &run->units[unit], order))
             return rank(ranking, docs, unit + 1, score + more);
         struct fc_docs *part = fc_docs_and_of(docs, having);

@@ -297,11 +297,17 @@ enum fc_err fc_run_compounds(struct fc_run *run, struct fc_span word, struct fc_
     uint32_t known = fc_known_word(word).languages;
     uint32_t languages = run->index->languages & (known ? known : UINT32_MAX);
     enum fc_err err = FC_OK;
+    struct fc_form last = {0}; /* most languages agree on the stem */
     for (; languages && word.len >= SHORTEST && err == FC_OK; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
-        if (fc_language_compounds(language)) {
-            err = part_docs(run, fc_stem(run->index->analyser->stemmer, language, word),
-                            unit->tiers + FC_TIERS);
+        if (!fc_language_compounds(language)) {
+            continue;
+        }
+        struct fc_span stem = fc_stem(run->index->analyser->stemmer, language, word);
+        if (stem.len <= sizeof last.text && !fc_span_eq(stem, fc_span(last.text, last.len))) {
+            last.len = (uint8_t)stem.len;
+            memcpy(last.text, stem.data, stem.len);
+            err = part_docs(run, stem, unit->tiers + FC_TIERS);
         }
     }
     return err;
