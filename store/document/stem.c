@@ -157,7 +157,8 @@ struct fc_span fc_stem(struct fc_stemmer *stemmer, int language, struct fc_span 
         return word;
     if (word.len > WORD_MAX)
         return ask(stemmer, language, word);
-    uint32_t hash = (uint32_t)fc_quick_hash((uint8_t)language, word);
+    /* A search stems a word in every language: those slots are neighbours in memory. */
+    uint32_t hash = (uint32_t)fc_quick_hash(0, word) + (uint32_t)language;
     struct slot *slot = &stemmer->slots[hash % SLOTS];
     if (slot->hash == hash && slot->language == language && slot->word_len == word.len &&
         memcmp(slot->word, word.data, word.len) == 0) {

@@ -77,23 +77,33 @@ uint64_t fc_docs_count_and(const struct fc_docs *a, const struct fc_docs *b)
     return a && b ? roaring_bitmap_and_cardinality(bitmap(a), bitmap(b)) : 0;
 }
 
-/* Whether its chunks have, on average, a few hundred numbers or more. */
-static bool is_dense(const struct fc_docs *docs)
-{
-    enum { DENSE = 256 };
-    uint64_t count = fc_docs_count(docs);
-    return count >= DENSE &&
-           count / DENSE > roaring_bitmap_maximum(bitmap(docs)) >> FC_DOCS_CHUNK_BITS;
-}
-
-/* Merging two long lists mispredicts a branch at most steps; setting bits has no such branch. */
 void fc_docs_or(struct fc_docs *docs, const struct fc_docs *other)
 {
-    if (is_dense(other) && is_dense(docs)) {
-        roaring_bitmap_lazy_or_inplace(bitmap(docs), bitmap(other), true);
-        roaring_bitmap_repair_after_lazy(bitmap(docs));
-    } else if (other)
+    if (other)
         roaring_bitmap_or_inplace(bitmap(docs), bitmap(other));
+}
+
+/* Merging long lists mispredicts a branch at most steps; setting bits has no such branch. */
+struct fc_docs *fc_docs_or_of(struct fc_docs *const *sets, size_t count)
+{
+    enum { DENSE = 512 }; /* numbers in a chunk, on average */
+    struct fc_docs *all = fc_docs_create();
+    uint64_t numbers = 0, chunks = 1;
+    for (size_t i = 0; i < count; i++) {
+        uint32_t last = sets[i] ? roaring_bitmap_maximum(bitmap(sets[i])) >> FC_DOCS_CHUNK_BITS : 0;
+        chunks = last < chunks ? chunks : last + 1;
+        numbers += fc_docs_count(sets[i]);
+    }
+    bool dense = all && numbers >= DENSE * chunks;
+    for (size_t i = 0; all && i < count; i++) {
+        if (dense && sets[i])
+            roaring_bitmap_lazy_or_inplace(bitmap(all), bitmap(sets[i]), true);
+        else
+            fc_docs_or(all, sets[i]);
+    }
+    if (dense)
+        roaring_bitmap_repair_after_lazy(bitmap(all));
+    return all;
 }
 
 void fc_docs_and(struct fc_docs *docs, const struct fc_docs *other)
@@ -601,7 +611,8 @@ enum fc_err fc_docs_bits_add(struct fc_docs_bits *bits, struct fc_span value)
 
 enum fc_err fc_docs_take(struct fc_docs *docs, uint32_t chunk, const struct fc_docs_bits *bits)
 {
-    uint32_t count = 0, list[LIST_MAX], base = chunk << FC_DOCS_CHUNK_BITS;
+    uint16_t list[LIST_MAX];
+    uint32_t count = 0;
     for (size_t i = 0; i < WORDS; i++)
         count += bits_set(bits->words[i]);
     if (count > LIST_MAX)
@@ -609,7 +620,54 @@ enum fc_err fc_docs_take(struct fc_docs *docs, uint32_t chunk, const struct fc_d
     count = 0;
     for (uint32_t i = 0; i < WORDS; i++)
         for (uint64_t word = bits->words[i]; word; word &= word - 1)
-            list[count++] = base + i * 64 + (uint32_t)__builtin_ctzll(word);
-    fc_docs_add_many(docs, list, count);
-    return FC_OK;
+            list[count++] = htole16((uint16_t)(i * 64 + (uint32_t)__builtin_ctzll(word)));
+    return count > 0 ? read_body(docs, chunk, count, list, count * sizeof *list) : FC_OK;
+}
+
+static void unite(uint64_t *restrict to, const uint64_t *restrict words)
+{
+    for (size_t i = 0; i < WORDS; i++)
+        to[i] |= words[i];
+}
+
+/* A sound list, without a branch that depends on its numbers. */
+static inline enum fc_err unpack_list_within(struct fc_docs *docs, uint32_t chunk,
+                                             struct fc_span value,
+                                             const struct fc_docs_bits *const *sets,
+                                             size_t set_count)
+{
+    uint16_t list[LIST_MAX];
+    uint32_t count = 0;
+    for (size_t at = 1; at < value.len; at += 2) {
+        uint16_t low = get16(value.data + at);
+        uint64_t word = 0;
+        for (size_t i = 0; i < set_count; i++)
+            word |= sets[i]->words[low / 64];
+        list[count] = htole16(low);
+        count += word >> low % 64 & 1;
+    }
+    return count > 0 ? read_body(docs, chunk, count, list, count * sizeof *list) : FC_OK;
+}
+
+enum fc_err fc_docs_unpack_within(struct fc_docs *docs, uint32_t chunk, struct fc_span value,
+                                  const struct fc_docs_bits *const *sets, size_t set_count)
+{
+    enum { SHORT = 256 }; /* numbers that cost less to look up than the sets to unite */
+    struct fc_docs_bits any, bits;
+    uint32_t count;
+    bool is_list = value.len > 0 && value.data[0] == FORM_LIST;
+    if (chunk > UINT16_MAX || (is_list && !sound(value, &count)))
+        return FC_E_CORRUPT;
+    if (is_list && (count <= SHORT || set_count == 1))
+        return unpack_list_within(docs, chunk, value, sets, set_count);
+    memset(any.words, 0, sizeof any.words);
+    for (size_t k = 0; k < set_count; k++)
+        unite(any.words, sets[k]->words);
+    if (is_list)
+        return unpack_list_within(docs, chunk, value, &(const struct fc_docs_bits *){&any}, 1);
+    memset(bits.words, 0, sizeof bits.words);
+    enum fc_err err = fc_docs_bits_add(&bits, value);
+    for (size_t i = 0; i < WORDS; i++)
+        bits.words[i] &= any.words[i];
+    return err == FC_OK ? fc_docs_take(docs, chunk, &bits) : err;
 }

@@ -26,6 +26,7 @@ uint64_t fc_docs_count_and(const struct fc_docs *a, const struct fc_docs *b);
 void fc_docs_or(struct fc_docs *docs, const struct fc_docs *other); /* in place */
 void fc_docs_and(struct fc_docs *docs, const struct fc_docs *other);
 void fc_docs_minus(struct fc_docs *docs, const struct fc_docs *other);
+struct fc_docs *fc_docs_or_of(struct fc_docs *const *sets, size_t count);
 struct fc_docs *fc_docs_and_of(const struct fc_docs *a, const struct fc_docs *b);
 
 /* Up to `max` numbers below `below`, descending; or from `from` on, ascending. Returns how many. */
@@ -61,6 +62,11 @@ void fc_docs_open(const struct fc_docs *docs, uint32_t chunk, struct fc_docs_bit
 FC_MUST_USE enum fc_err fc_docs_bits_add(struct fc_docs_bits *bits, struct fc_span value);
 FC_MUST_USE enum fc_err fc_docs_take(struct fc_docs *docs, uint32_t chunk,
                                      const struct fc_docs_bits *bits);
+/* Like fc_docs_unpack, for the numbers that are also in one of `sets`. */
+FC_MUST_USE enum fc_err fc_docs_unpack_within(struct fc_docs *docs, uint32_t chunk,
+                                              struct fc_span value,
+                                              const struct fc_docs_bits *const *sets,
+                                              size_t set_count);
 /* How many numbers a value has in common with it. FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_docs_common(const struct fc_docs_bits *bits, struct fc_span value,
                                        uint32_t *count);

@@ -1,4 +1,5 @@
 /* Reading index rows and pending (unmerged) rows for searches. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "store/search/read/unmerged.h"
@@ -114,42 +115,110 @@ enum fc_err fc_run_generation(struct fc_run *run, uint32_t generation, struct fc
     return fc_index_docs_all(run->txn, fc_index_span(&prefix), docs);
 }
 
-/* Read once per commit, or once per search if the commit may still change. */
-static struct fc_docs **spoken_of(struct fc_run *run, int language)
+/* -- languages --------------------------------------------------------------------------------- */
+
+/* The documents with texts in each language. NULL: not read yet. */
+struct fc_spoken {
+    uint64_t number; /* of the commit */
+    struct fc_docs *docs[FC_STEM_LANGUAGES];
+    struct fc_docs_bits *merged[FC_STEM_LANGUAGES]; /* for each chunk; without pending rows */
+};
+
+void fc_spoken_destroy(struct fc_spoken *spoken)
 {
-    struct fc_query_memory *memory = run->memory;
-    if (run->number == 0)
-        return &run->spoken[language];
-    for (unsigned i = 0; memory->spoken_number != run->number && i < FC_STEM_LANGUAGES; i++) {
-        fc_docs_destroy(memory->spoken[i]);
-        memory->spoken[i] = NULL;
+    for (unsigned i = 0; spoken && i < FC_STEM_LANGUAGES; i++) {
+        fc_docs_destroy(spoken->docs[i]);
+        free(spoken->merged[i]);
     }
-    memory->spoken_number = run->number;
-    return &memory->spoken[language];
+    free(spoken);
+}
+
+/* Read once per commit, or once per search if the commit may still change. NULL: no memory. */
+static struct fc_spoken *spoken_of(struct fc_run *run)
+{
+    struct fc_spoken **kept = &run->memory->spoken;
+    if (!*kept || (!run->has_spoken && (run->number == 0 || (*kept)->number != run->number))) {
+        fc_spoken_destroy(*kept);
+        *kept = calloc(1, sizeof **kept);
+        if (*kept)
+            (*kept)->number = run->number;
+    }
+    run->has_spoken = true;
+    return *kept;
 }
 
 enum fc_err fc_run_spoken(struct fc_run *run, int language, const struct fc_docs **docs)
 {
     const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
-    struct fc_docs **kept = spoken_of(run, language), *read = NULL;
-    enum fc_err err = FC_OK;
-    if (!*kept) {
-        read = fc_docs_create();
-        err = read ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), read) : FC_E_NOMEM;
-    }
-    if (err == FC_OK && read)
-        *kept = read;
+    struct fc_spoken *spoken = spoken_of(run);
+    *docs = spoken ? spoken->docs[language] : NULL;
+    if (*docs)
+        return FC_OK;
+    struct fc_docs *read = spoken ? fc_docs_create() : NULL;
+    enum fc_err err =
+        read ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), read) : FC_E_NOMEM;
+    if (err == FC_OK)
+        *docs = spoken->docs[language] = read;
     else
         fc_docs_destroy(read);
-    *docs = *kept;
     return err;
 }
 
-/* Finds the documents that are in none of the languages, which takes one operation for each. */
-enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages, struct fc_docs *docs,
-                              struct fc_docs *to)
+/* The merged documents of a language as plain bits, which are much faster to filter by. */
+static enum fc_err spoken_bits(struct fc_run *run, int language, const struct fc_docs_bits **bits)
 {
-    struct fc_docs *others = fc_docs_copy(docs);
+    const uint8_t term[2] = {FC_TERM_LANGUAGE, (uint8_t)(1 + language)};
+    struct fc_spoken *spoken = spoken_of(run);
+    *bits = spoken ? spoken->merged[language] : NULL;
+    if (*bits)
+        return FC_OK;
+    struct fc_docs_bits *read = spoken ? calloc(run->chunks, sizeof *read) : NULL;
+    enum fc_err err = read ? FC_OK : FC_E_NOMEM;
+    fc_run_prefetch_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), UINT64_MAX);
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+        struct fc_index_key key =
+            fc_index_key_item(FC_TIER_TEXT, chunk, fc_span(term, sizeof term));
+        struct fc_span row;
+        err = fc_run_get(run, &key, &row);
+        if (err == FC_OK)
+            err = fc_docs_bits_add(&read[chunk], row);
+        else if (err == FC_E_MISSING)
+            err = FC_OK;
+    }
+    if (err == FC_OK)
+        *bits = spoken->merged[language] = read;
+    else
+        free(read);
+    return err;
+}
+
+enum fc_err fc_run_spoken_chunk(struct fc_run *run, uint8_t tier, uint32_t chunk,
+                                struct fc_span term, uint32_t languages, struct fc_docs *docs)
+{
+    struct fc_index_key key = fc_index_key_item(tier, chunk, term);
+    const struct fc_docs_bits *sets[FC_STEM_LANGUAGES];
+    struct fc_span row;
+    size_t count = 0;
+    for (; languages; languages &= languages - 1) {
+        enum fc_err err = spoken_bits(run, __builtin_ctz(languages), &sets[count]);
+        if (err != FC_OK)
+            return err;
+        sets[count++] += chunk;
+    }
+    enum fc_err err = fc_run_get(run, &key, &row);
+    if (err == FC_OK)
+        err = fc_docs_unpack_within(docs, chunk, row, sets, count);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_run_spoken_pending(struct fc_run *run, uint8_t tier, struct fc_span term,
+                                  uint32_t languages, struct fc_docs *docs)
+{
+    struct fc_docs *having = fc_docs_create();
+    if (!having)
+        return FC_E_NOMEM;
+    fc_run_pending(run, tier, term, false, having);
+    struct fc_docs *others = fc_docs_copy(having);
     enum fc_err err = others ? FC_OK : FC_E_NOMEM;
     for (; languages && err == FC_OK && fc_docs_count(others) > 0; languages &= languages - 1) {
         const struct fc_docs *spoken = NULL;
@@ -157,9 +226,10 @@ enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages, struct fc_
         fc_docs_minus(others, spoken);
     }
     if (err == FC_OK) {
-        fc_docs_minus(docs, others);
-        fc_docs_or(to, docs);
+        fc_docs_minus(having, others);
+        fc_docs_or(docs, having);
     }
     fc_docs_destroy(others);
+    fc_docs_destroy(having);
     return err;
 }

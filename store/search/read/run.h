@@ -31,9 +31,8 @@ struct fc_query_memory {
     struct fc_spellings *spellings;
     uint32_t names_read_max,
         names_kept_max; /* as in store/search/read/by_name.h; smaller in tests */
-    struct fc_docs
-        *spoken[FC_STEM_LANGUAGES]; /* documents with texts in each language, as of a commit */
-    uint64_t spoken_number;         /* of that commit */
+    struct fc_spoken *spoken;
+    uint64_t truncated, truncated_number; /* as in the result, and the commit it was counted in */
 };
 
 /* A pending (unmerged) row, which is searched directly. */
@@ -93,11 +92,9 @@ struct fc_run {
     struct fc_docs *base; /* matches without the search box words; NULL: there are no such words */
     struct fc_docs *needs[FC_EXPANSION_WORDS_MAX]; /* the matches of each of those words */
     uint32_t need_count;
-    bool widened;   /* `found` may have documents without them */
-    uint32_t whole; /* hits of the page that have all words; others follow */
-    struct fc_docs
-        *spoken[FC_STEM_LANGUAGES]; /* documents with texts in a language; NULL: not loaded yet */
-    struct fc_docs *open;           /* matches without facet selections; NULL: same as `found` */
+    bool widened;                      /* `found` may have documents without them */
+    uint32_t whole;                    /* hits of the page that have all words; others follow */
+    struct fc_docs *open;              /* matches without facet selections; NULL: same as `found` */
     struct fc_docs *chosen[FC_FACETS]; /* matches of the facet selections; NULL: none */
     uint32_t counting;                 /* facets, at the moment */
     struct fc_unmerged *pending;
@@ -117,6 +114,7 @@ struct fc_run {
     bool has_places;   /* memory->places is of this run */
     bool has_members;  /* the same for memory->members */
     bool has_concepts; /* and of memory->concepts */
+    bool has_spoken;   /* and of memory->spoken */
     struct fc_docs
         *nobodys;    /* documents that could name a provider but do not; NULL: not looked up yet */
     enum fc_err err; /* the first error from the functions below */
@@ -147,9 +145,13 @@ void fc_run_also(struct fc_run *run, struct fc_span typed, struct fc_span word,
 /* Documents with texts in a language. */
 FC_MUST_USE enum fc_err fc_run_spoken(struct fc_run *run, int language,
                                       const struct fc_docs **docs);
-/* Adds those of `docs` that have texts in any of the languages; they may be removed from `docs`. */
-FC_MUST_USE enum fc_err fc_run_spoken_any(struct fc_run *run, uint32_t languages,
-                                          struct fc_docs *docs, struct fc_docs *to);
+/* Like fc_run_item_chunk and fc_run_pending, for documents with texts in any of the languages. */
+FC_MUST_USE enum fc_err fc_run_spoken_chunk(struct fc_run *run, uint8_t tier, uint32_t chunk,
+                                            struct fc_span term, uint32_t languages,
+                                            struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_spoken_pending(struct fc_run *run, uint8_t tier, struct fc_span term,
+                                              uint32_t languages, struct fc_docs *docs);
+void fc_spoken_destroy(struct fc_spoken *spoken); /* NULL is fine */
 /* Prefetches an item's rows (fc_kv_prefetch) in the chunks that `chunks` has a bit for
  * (fc_word_chunk). */
 void fc_run_prefetch_item(struct fc_run *run, uint8_t tag, struct fc_span item, uint64_t chunks);

@@ -235,10 +235,16 @@ static enum fc_err check(const struct fc_query *query)
 static enum fc_err count_truncated(struct fc_run *run)
 {
     static const uint8_t term[2] = {FC_TERM_LANGUAGE, FC_TERM_TRUNCATED};
+    struct fc_query_memory *memory = run->memory;
+    if (run->number != 0 && memory->truncated_number == run->number) {
+        run->result->truncated = memory->truncated;
+        return FC_OK;
+    }
     struct fc_docs *docs = fc_docs_create();
     enum fc_err err =
         docs ? fc_run_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), docs) : FC_E_NOMEM;
-    run->result->truncated = fc_docs_count_and(docs, run->seen);
+    run->result->truncated = memory->truncated = fc_docs_count_and(docs, run->seen);
+    memory->truncated_number = err == FC_OK ? run->number : 0;
     fc_docs_destroy(docs);
     return err;
 }
@@ -281,8 +287,6 @@ static void finish(struct fc_run *run)
         fc_unit_finish(&run->units[i]);
     for (uint32_t i = 0; i < run->need_count; i++)
         fc_docs_destroy(run->needs[i]);
-    for (unsigned i = 0; i < FC_STEM_LANGUAGES; i++)
-        fc_docs_destroy(run->spoken[i]);
     for (uint32_t i = 0; i < run->property_count; i++)
         fc_docs_destroy(run->properties[i].docs);
     fc_docs_destroy(run->base);
@@ -310,8 +314,7 @@ static void memory_destroy(void *kept)
     fc_name_orders_destroy(memory->orders);
     fc_unmerged_items_destroy(memory->unmerged);
     fc_spellings_destroy(memory->spellings);
-    for (unsigned i = 0; i < FC_STEM_LANGUAGES; i++)
-        fc_docs_destroy(memory->spoken[i]);
+    fc_spoken_destroy(memory->spoken);
     free(memory);
 }
 

@@ -311,12 +311,13 @@ static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit
         run->origin.via = how->part ? FC_VIA_PART : FC_VIA_SPELLING;
         run->origin.expansion = fc_run_keep(run, folded(word));
     }
-    enum fc_err err = fc_run_word(run, FC_QUERY_WORD, word,
-                                  how->part || how->respelled ? folded(word) : how->text, unit);
+    /* First, while the cursor is still at the word's page of the dictionary. */
+    enum fc_err err = fc_run_compounds(run, folded(word), unit);
+    if (err == FC_OK)
+        err = fc_run_word(run, FC_QUERY_WORD, word,
+                          how->part || how->respelled ? folded(word) : how->text, unit);
     if (err == FC_OK && (how->part || how->respelled))
         put_behind(unit);
-    if (err == FC_OK)
-        err = fc_run_compounds(run, folded(word), unit);
     run->origin = (struct fc_origin){.group = run->origin.group, .language = -1};
     if (err == FC_OK && how->part)
         err = fc_run_word(run, FC_QUERY_WORD, &how->whole, how->text, unit);
@@ -336,14 +337,11 @@ static uint32_t words_together(const struct typed *typed, size_t i)
 
 static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_unit *unit)
 {
-    struct fc_docs *docs = fc_docs_create();
+    /* A synonym deep in a long text is too weak for a complete hit. */
+    struct fc_docs *docs = fc_docs_or_of(unit->tiers, FC_TIERS + FC_TIER_DETAIL);
     if (!docs)
         return FC_E_NOMEM;
     run->needs[run->need_count++] = docs;
-    /* A synonym deep in a long text is too weak for a complete hit. */
-    for (unsigned place = 0; place < FC_TIERS + FC_TIER_DETAIL; place++)
-        if (unit->tiers[place])
-            fc_docs_or(docs, unit->tiers[place]);
     unit->weight = fc_run_rarity(run, docs);
     if (together > 1)
         unit->weight = 3 * unit->weight / (2 * together);

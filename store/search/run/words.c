@@ -254,6 +254,20 @@ static void prefetch_forms(struct fc_run *run, const struct forms *forms, unsign
                 fc_run_prefetch_item(run, tier, form_text(forms, i), forms->places[i].chunks);
 }
 
+/* A stem counts in texts of the languages that have it: "par" of a Hungarian word is no French
+ * "par". */
+static enum fc_err form_chunk(struct fc_run *run, const struct forms *forms, uint32_t i,
+                              uint8_t tier, uint32_t chunk, struct fc_unit *unit)
+{
+    struct fc_span text = form_text(forms, i);
+    enum fc_err err = need_tier(unit, tier);
+    if (err != FC_OK)
+        return err;
+    return forms->languages[i]
+               ? fc_run_spoken_chunk(run, tier, chunk, text, forms->languages[i], unit->tiers[tier])
+               : fc_run_item_chunk(run, tier, chunk, text, unit->tiers[tier]);
+}
+
 /* In the order of the rows: forms of one word lie side by side. */
 static enum fc_err merged_forms(struct fc_run *run, struct forms *forms, unsigned tiers,
                                 struct fc_unit *unit)
@@ -267,57 +281,32 @@ static enum fc_err merged_forms(struct fc_run *run, struct forms *forms, unsigne
     for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
         for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
             for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
-                if (!forms->languages[i] && tiers & forms->places[i].tiers & 1u << tier &&
-                    forms->places[i].chunks & fc_word_chunk(chunk)) {
-                    err = need_tier(unit, tier);
-                    if (err == FC_OK)
-                        err = fc_run_item_chunk(run, tier, chunk, form_text(forms, i),
-                                                unit->tiers[tier]);
-                }
+                if (tiers & forms->places[i].tiers & 1u << tier &&
+                    forms->places[i].chunks & fc_word_chunk(chunk))
+                    err = form_chunk(run, forms, i, tier, chunk, unit);
     return err;
 }
 
-/* A stem in texts of the languages that have it: "par" of a Hungarian word is no French "par". */
-static enum fc_err stem_tier(struct fc_run *run, const struct forms *forms, uint32_t i,
-                             uint8_t tier, struct fc_unit *unit)
+static enum fc_err pending_form(struct fc_run *run, const struct forms *forms, uint32_t i,
+                                uint8_t tier, struct fc_docs *docs)
 {
-    struct fc_docs *having = fc_docs_create();
-    enum fc_err err = having ? need_tier(unit, tier) : FC_E_NOMEM;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
-        if (forms->places[i].chunks & fc_word_chunk(chunk))
-            err = fc_run_item_chunk(run, tier, chunk, form_text(forms, i), having);
-    if (err == FC_OK)
-        fc_run_pending(run, tier, form_text(forms, i), false, having);
-    if (err == FC_OK)
-        err = fc_run_spoken_any(run, forms->languages[i], having, unit->tiers[tier]);
-    fc_docs_destroy(having);
-    return err;
-}
-
-static enum fc_err stems_docs(struct fc_run *run, const struct forms *forms, unsigned tiers,
-                              struct fc_unit *unit)
-{
-    enum fc_err err = FC_OK;
-    for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
-        for (uint8_t tier = 0; tier < FC_TIERS && forms->languages[i] && err == FC_OK; tier++)
-            if (tiers & 1u << tier &&
-                (forms->places[i].tiers & 1u << tier || run->pending_count > 0))
-                err = stem_tier(run, forms, i, tier, unit);
-    return err;
+    if (forms->languages[i])
+        return fc_run_spoken_pending(run, tier, form_text(forms, i), forms->languages[i], docs);
+    fc_run_pending(run, tier, form_text(forms, i), false, docs);
+    return FC_OK;
 }
 
 static enum fc_err all_forms(struct fc_run *run, struct forms *forms, unsigned tiers,
                              struct fc_unit *unit)
 {
     enum fc_err err = merged_forms(run, forms, tiers, unit);
-    if (err == FC_OK)
-        err = stems_docs(run, forms, tiers, unit);
-    if (err == FC_OK && run->pending_count > 0)
-        err = need_tiers(unit, tiers);
-    for (uint32_t i = 0; i < forms->count && err == FC_OK && run->pending_count > 0; i++)
-        for (uint8_t tier = 0; tier < FC_TIERS && !forms->languages[i]; tier++)
+    if (err != FC_OK || run->pending_count == 0)
+        return err;
+    err = need_tiers(unit, tiers);
+    for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
+        for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
             if (tiers & 1u << tier)
-                fc_run_pending(run, tier, form_text(forms, i), false, unit->tiers[tier]);
+                err = pending_form(run, forms, i, tier, unit->tiers[tier]);
     return err;
 }
 
@@ -369,16 +358,6 @@ static enum fc_err forms_docs(struct fc_run *run, struct forms *forms, unsigned 
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
         err = prefix_form_docs(run, form_text(forms, i), tiers, unit);
     return err;
-}
-
-static enum fc_err union_of(const struct fc_unit *unit, struct fc_docs **docs)
-{
-    *docs = fc_docs_create();
-    if (!*docs)
-        return FC_E_NOMEM;
-    for (unsigned tier = 0; tier < FC_TIERS; tier++)
-        fc_docs_or(*docs, unit->tiers[tier]);
-    return FC_OK;
 }
 
 /* Those whose provider's own entry has such a word in its name. */
@@ -510,8 +489,8 @@ enum fc_err fc_run_words(struct fc_run *run, const struct fc_query_term *term,
             each.match = FC_QUERY_EXACT;
         err =
             word_docs(run, &each, &word, fc_span(value.data + word.at, word.end - word.at), &unit);
-        if (err == FC_OK)
-            err = union_of(&unit, &having);
+        if (err == FC_OK && !(having = fc_docs_or_of(unit.tiers, FC_TIERS)))
+            err = FC_E_NOMEM;
         if (err == FC_OK && *docs)
             fc_docs_and(*docs, having);
         if (err == FC_OK && !*docs) {

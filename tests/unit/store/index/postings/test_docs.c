@@ -99,6 +99,7 @@ static void sets_of_all_sizes_unite_and_subtract(void **state)
         for (uint32_t i = 0; i < threes; i++)
             fc_docs_add(other, 3 * i);
         struct fc_docs *only = fc_docs_copy(either);
+        struct fc_docs *all = fc_docs_or_of((struct fc_docs *[]){either, NULL, other}, 3);
         uint64_t count = 0;
         fc_docs_or(either, other);
         fc_docs_minus(only, other);
@@ -109,10 +110,53 @@ static void sets_of_all_sizes_unite_and_subtract(void **state)
             count += even || three;
         }
         assert_int_equal(fc_docs_count(either), count);
+        assert_int_equal(fc_docs_count(all), count);
+        assert_int_equal(fc_docs_count_and(all, either), count);
+        fc_docs_destroy(all);
         fc_docs_destroy(either);
         fc_docs_destroy(other);
         fc_docs_destroy(only);
     }
+}
+
+static struct fc_docs *draw_set(uint64_t *rng)
+{
+    static uint32_t list[MOST];
+    struct fc_docs *docs = fc_docs_create();
+    fc_docs_add_many(docs, list, draw(rng, list));
+    fc_docs_add(docs, BASE + 7); /* a value is never empty */
+    return docs;
+}
+
+static void values_of_all_forms_are_filtered_by_sets(void **state)
+{
+    static struct fc_docs_bits bits[3];
+    const struct fc_docs_bits *const sets[] = {&bits[0], &bits[1], &bits[2]};
+    unsigned forms[UINT8_MAX + 1] = {0};
+    uint64_t rng = 2;
+    (void)state;
+    for (unsigned round = 0; round < 1000; round++) {
+        struct fc_docs *model = draw_set(&rng), *any = fc_docs_create(), *read = fc_docs_create();
+        struct fc_buf value = {0};
+        for (size_t i = 0; i < round % 4; i++) {
+            struct fc_docs *set = draw_set(&rng);
+            fc_docs_open(set, CHUNK, &bits[i]);
+            fc_docs_or(any, set);
+            fc_docs_destroy(set);
+        }
+        assert_int_equal(fc_docs_pack(model, CHUNK, &value), FC_OK);
+        assert_int_equal(fc_docs_unpack_within(read, CHUNK, fc_buf_span(&value), sets, round % 4),
+                         FC_OK);
+        fc_docs_and(model, any);
+        assert_int_equal(fc_docs_count(read), fc_docs_count(model));
+        assert_int_equal(fc_docs_count_and(read, model), fc_docs_count(model));
+        forms[value.data[0]]++;
+        fc_buf_finish(&value);
+        fc_docs_destroy(model);
+        fc_docs_destroy(any);
+        fc_docs_destroy(read);
+    }
+    assert_true(forms['A'] > 0 && forms['B'] > 0 && forms['R'] > 0);
 }
 
 int main(void)
@@ -121,6 +165,7 @@ int main(void)
         cmocka_unit_test(patches_come_to_what_sets_do),
         cmocka_unit_test(damage_is_not_patched),
         cmocka_unit_test(sets_of_all_sizes_unite_and_subtract),
+        cmocka_unit_test(values_of_all_forms_are_filtered_by_sets),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
