@@ -37,7 +37,7 @@ static bool next_match(const struct fc_run *run, int language, struct fc_word_re
                        struct fc_word *word)
 {
     for (;;) {
-        fc_run_skip_words(run, language, reader);
+        fc_skip_words(run->firsts, language, reader);
         if (!fc_word_next(reader, word))
             return false;
         if (matches(run, language, word))

@@ -69,7 +69,8 @@ uint32_t fc_run_fillers_kept(const struct fc_run *run, const struct fc_ranked *p
 void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
                     struct fc_query_hit *hit);
 /* Skips the next words as long as their first letter rules out a match. */
-void fc_run_skip_words(const struct fc_run *run, int language, struct fc_word_reader *reader);
+void fc_skip_words(const bool firsts[256], int language, struct fc_word_reader *reader);
+void fc_firsts_add(bool firsts[256], uint8_t first); /* in both cases */
 /* Starts the group of forms (struct fc_origin) of the next query word. */
 static inline void fc_run_next_group(struct fc_run *run)
 {

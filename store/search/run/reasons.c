@@ -12,6 +12,7 @@ struct search {
     bool apart;   /* accept the first word of a phrase without the others */
     bool inside;  /* look inside compounds and run-together words */
     struct fc_query_reason *reason;
+    bool firsts[256]; /* first bytes of the forms that are looked for */
 };
 
 static bool is_form(const struct fc_run *run, uint32_t i, int language, const struct fc_word *word)
@@ -64,6 +65,23 @@ static void explain(const struct search *search, const struct fc_origin *origin,
     reason->expansion = fc_run_keep(search->run, origin->expansion);
 }
 
+static bool is_wanted(const struct search *search, const struct fc_origin *origin)
+{
+    return origin->group == search->unit->group &&
+           (origin->via != FC_VIA_SYNONYM || !search->literal) &&
+           (origin->via != FC_VIA_RELATED || search->related);
+}
+
+static void find_firsts(struct search *search)
+{
+    const struct fc_run *run = search->run;
+    for (uint32_t i = 0; i < run->form_count; i++) {
+        if (is_wanted(search, &run->origins[i])) {
+            fc_firsts_add(search->firsts, (uint8_t)run->forms[i].text[0]);
+        }
+    }
+}
+
 static bool find_in_text(const struct search *search, struct fc_span text, int language)
 {
     const struct fc_run *run = search->run;
@@ -71,16 +89,14 @@ static bool find_in_text(const struct search *search, struct fc_span text, int l
     struct fc_word word;
     for (;;) {
         if (!search->inside) {
-            fc_run_skip_words(run, language, &reader);
+            fc_skip_words(search->firsts, language, &reader);
         }
         if (!fc_word_next(&reader, &word)) {
             return false;
         }
         for (uint32_t i = 0; i < run->form_count; i += 1 + run->origins[i].following) {
             const struct fc_origin *origin = &run->origins[i];
-            if (origin->group != search->unit->group ||
-                (origin->via == FC_VIA_SYNONYM && search->literal) ||
-                (origin->via == FC_VIA_RELATED && !search->related) ||
+            if (!is_wanted(search, origin) ||
                 !(search->inside ? is_inside(run, i, &word) : is_form(run, i, language, &word))) {
                 continue;
             }
@@ -138,6 +154,7 @@ static bool find(struct search *search, const struct fc_cached_hit *cached,
     unsigned scored = place >= FC_PLACE_NEAR ? (unsigned)FC_TIER_NAME : place % FC_TIERS;
     search->literal = place < FC_TIERS;
     search->related = place >= FC_PLACE_NEAR;
+    find_firsts(search);
     if (find_in_tier(search, cached, hit, scored) || find_property(search, doc)) {
         return true;
     }

@@ -6,6 +6,13 @@
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
 
+void fc_firsts_add(bool firsts[256], uint8_t first)
+{
+    firsts[first] = true;
+    if (first >= 'a' && first <= 'z')
+        firsts[first - 'a' + 'A'] = true;
+}
+
 void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
 {
     if (run->form_count == FC_WORDS_MAX || form.len == 0 || form.len > FC_WORD_BYTES_MAX)
@@ -14,9 +21,7 @@ void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix)
     struct fc_form *made = &run->forms[run->form_count++];
     made->len = (uint8_t)form.len;
     made->prefix = prefix;
-    run->firsts[form.data[0]] = true;
-    if (form.data[0] >= 'a' && form.data[0] <= 'z')
-        run->firsts[form.data[0] - 'a' + 'A'] = true;
+    fc_firsts_add(run->firsts, form.data[0]);
     memcpy(made->text, form.data, form.len);
 }
 
@@ -30,14 +35,14 @@ static bool is_plain(uint8_t c)
 
 /* Passes over words that cannot match for their first letter; of ASCII alone, which need no
  * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
-void fc_run_skip_words(const struct fc_run *run, int language, struct fc_word_reader *reader)
+void fc_skip_words(const bool firsts[256], int language, struct fc_word_reader *reader)
 {
     const uint8_t *text = reader->text.data;
     size_t pos = reader->pos, len = reader->text.len;
     unsigned between = 1;
     if (!fc_stem_keeps_first(language))
         return;
-    for (; pos < len && !((text[pos] >> 7) | (between & run->firsts[text[pos]])); pos++)
+    for (; pos < len && !((text[pos] >> 7) | (between & firsts[text[pos]])); pos++)
         between = !is_plain(text[pos]);
     while (pos < len && pos > reader->pos && is_plain(text[pos - 1]))
         pos--; /* it goes on, perhaps */
