@@ -256,12 +256,13 @@ void fc_desc_map_nodes(struct fc_describer *d)
     if (!d->nodes) {
         return;
     }
+    memset(d->nodes, 0, count * sizeof *d->nodes);
     for (uint32_t i = 0; i < count; i++) {
-        const struct fc_stmt_node *source = d->statements->nodes[i];
-        d->nodes[i] = (struct fc_desc_node){.source = source,
-                                            .class = FC_CLASS_UNKNOWN,
-                                            .language_map = is_language_map(source),
-                                            .wrapped = wrapped_values(source)};
+        struct fc_desc_node *node = &d->nodes[i];
+        node->source = d->statements->nodes[i];
+        node->class = FC_CLASS_UNKNOWN;
+        node->language_map = is_language_map(node->source);
+        node->wrapped = wrapped_values(node->source);
     }
     for (uint32_t i = 0; !d->failed && i < count; i++) {
         if (d->nodes[i].source->properties) {

@@ -110,9 +110,12 @@ static enum fc_err enter(struct fc_ld_object *o, const struct fc_ld_place *place
 {
     bool scoped = false;
     enum fc_err err = fc_ld_object_enter_untyped(o, place);
+    if (err == FC_OK && !place->key) { /* top-level types, as of credentials, often have contexts */
+        err = fc_ld_object_apply_types(o);
+    }
     err = err == FC_OK ? read_keys(o, node, found, plain) : err;
     err = err == FC_OK ? read_types(o, found->type, node, plain, &scoped) : err;
-    if (err != FC_OK || (*plain && !scoped)) {
+    if (err != FC_OK || !place->key || (*plain && !scoped)) {
         return err;
     }
     err = fc_ld_object_apply_types(o);
