@@ -347,7 +347,10 @@ static void add_prose(const struct context *context, const struct fc_document_te
 static struct fc_span first_url(struct fc_span text)
 {
     const uint8_t *end = text.data + text.len;
-    const uint8_t *at = text.len > 0 ? memmem(text.data, text.len, "://", 3) : NULL, *start = at;
+    const uint8_t *at = text.len > 0 ? memchr(text.data, ':', text.len) : NULL;
+    while (at && (end - at < 3 || memcmp(at, "://", 3) != 0)) /* memmem is slow to start */
+        at = memchr(at + 1, ':', (size_t)(end - at - 1));
+    const uint8_t *start = at;
     if (!at)
         return fc_span(NULL, 0);
     while (start > text.data && start[-1] >= 'a' && start[-1] <= 'z')
