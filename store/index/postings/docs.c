@@ -86,7 +86,7 @@ void fc_docs_or(struct fc_docs *docs, const struct fc_docs *other)
 /* Merging long lists mispredicts a branch at most steps; setting bits has no such branch. */
 struct fc_docs *fc_docs_or_of(struct fc_docs *const *sets, size_t count)
 {
-    enum { DENSE = 512 }; /* numbers in a chunk, on average */
+    enum { DENSE = 1536 }; /* numbers in a chunk, on average */
     struct fc_docs *all = fc_docs_create();
     uint64_t numbers = 0, chunks = 1;
     for (size_t i = 0; i < count; i++) {
