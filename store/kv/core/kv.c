@@ -2,8 +2,6 @@
 
 #include <assert.h>
 
-#include "store/kv/core/scan.h"
-
 static bool key_fits(struct fc_span key)
 {
     return key.len >= 1 && key.len <= FC_KV_KEY_BYTES_MAX;
@@ -77,17 +75,6 @@ enum fc_err fc_kv_del(struct fc_txn *txn, enum fc_table table, struct fc_span ke
     if (!key_fits(key))
         return FC_E_MISSING;
     return txn->ops->del(txn, table, key);
-}
-
-enum fc_err fc_kv_clear(struct fc_txn *txn, enum fc_table table)
-{
-    assert(table_exists(table));
-    if (txn->ops->clear)
-        return txn->ops->clear(txn, table);
-    struct fc_kv_scan scan = fc_kv_scan(txn, table, (struct fc_span){0});
-    while (fc_kv_scan_next(&scan))
-        fc_kv_scan_del(&scan);
-    return fc_kv_scan_end(&scan);
 }
 
 enum fc_err fc_kv_cursor_open(struct fc_txn *txn, enum fc_table table, struct fc_kv_cursor **cursor)

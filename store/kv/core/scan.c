@@ -55,3 +55,13 @@ enum fc_err fc_kv_scan_end(struct fc_kv_scan *scan)
     scan->cursor = NULL;
     return scan->err;
 }
+
+enum fc_err fc_kv_clear(struct fc_txn *txn, enum fc_table table)
+{
+    if (txn->ops->clear)
+        return txn->ops->clear(txn, table);
+    struct fc_kv_scan scan = fc_kv_scan(txn, table, (struct fc_span){0});
+    while (fc_kv_scan_next(&scan))
+        fc_kv_scan_del(&scan);
+    return fc_kv_scan_end(&scan);
+}
