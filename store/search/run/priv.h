@@ -92,6 +92,8 @@ FC_MUST_USE enum fc_err fc_run_word_places(struct fc_run *run, struct fc_span wo
                                            struct fc_word_places *places);
 /* A word that may stand in a hit's text, to be marked there. */
 void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix);
+/* The places by falling weight (ranking.c): a word counts only in the best place that has it. */
+extern const uint8_t fc_places_by_weight[FC_PLACES];
 /* The best place in which a document has the word; FC_PLACES: none. */
 unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc);
 void fc_unit_finish(struct fc_unit *unit);

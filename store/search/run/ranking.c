@@ -23,30 +23,6 @@ static const uint32_t place_weights[FC_PLACES] = {
     [FC_PLACE_FAR] = 7,
 };
 
-/* The places by falling weight: a word counts only in the best place that has it. */
-static const uint8_t places_by_weight[FC_PLACES] = {
-    FC_TIER_NAME,
-    FC_TIERS + FC_TIER_NAME,
-    FC_TIER_KEYWORD,
-    FC_TIERS + FC_TIER_KEYWORD,
-    FC_TIER_PROVIDER,
-    FC_TIER_TEXT,
-    FC_TIERS + FC_TIER_TEXT,
-    FC_TIERS + FC_TIER_PROVIDER,
-    FC_TIER_DETAIL,
-    FC_TIERS + FC_TIER_DETAIL,
-    FC_PLACE_NEAR,
-    FC_PLACE_FAR,
-};
-
-unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
-{
-    for (unsigned order = 0; order < FC_PLACES; order++)
-        if (fc_docs_has(unit->tiers[places_by_weight[order]], doc))
-            return places_by_weight[order];
-    return FC_PLACES;
-}
-
 /* Where a page begins: behind what was shown last. The words' weights travel along, so that what
  * has not changed keeps its score, and its place, while the catalogue changes. */
 struct cursor {
@@ -188,7 +164,7 @@ static void rank_set(struct ranking *ranking, const struct fc_docs *docs, uint32
 static bool is_last_place(const struct fc_run *run, const struct fc_unit *unit, unsigned order)
 {
     while (++order < FC_PLACES)
-        if (fc_docs_count(unit->tiers[places_by_weight[order]]) > 0)
+        if (fc_docs_count(unit->tiers[fc_places_by_weight[order]]) > 0)
             return false;
     return unit->needed && !run->widened;
 }
@@ -206,7 +182,7 @@ static enum fc_err rank(struct ranking *ranking, struct fc_docs *docs, uint32_t 
         return FC_OK;
     }
     for (unsigned order = 0; order < FC_PLACES && err == FC_OK; order++) {
-        unsigned tier = places_by_weight[order];
+        unsigned tier = fc_places_by_weight[order];
         const struct fc_docs *having = run->units[unit].tiers[tier];
         if (!having)
             continue;
@@ -289,8 +265,8 @@ static enum fc_err page_scored(struct fc_run *run, const struct cursor *cursor, 
     memset(scoring.units, 0, scoring.count * sizeof *scoring.units);
     for (uint32_t unit = 0; unit < run->unit_count && err == FC_OK; unit++)
         for (unsigned order = 0; order < FC_PLACES && err == FC_OK; order++)
-            if (run->units[unit].tiers[places_by_weight[order]])
-                err = score_tier(&scoring, run, unit, places_by_weight[order]);
+            if (run->units[unit].tiers[fc_places_by_weight[order]])
+                err = score_tier(&scoring, run, unit, fc_places_by_weight[order]);
     if (err == FC_OK) {
         uint32_t chosen = choose(&scoring, cursor, wanted, list);
         qsort(list, chosen, sizeof *list, compare_ranked);

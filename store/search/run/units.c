@@ -1,6 +1,29 @@
 /* Ranking words: the postings of each. */
 #include "store/search/run/priv.h"
 
+const uint8_t fc_places_by_weight[FC_PLACES] = {
+    FC_TIER_NAME,
+    FC_TIERS + FC_TIER_NAME,
+    FC_TIER_KEYWORD,
+    FC_TIERS + FC_TIER_KEYWORD,
+    FC_TIER_PROVIDER,
+    FC_TIER_TEXT,
+    FC_TIERS + FC_TIER_TEXT,
+    FC_TIERS + FC_TIER_PROVIDER,
+    FC_TIER_DETAIL,
+    FC_TIERS + FC_TIER_DETAIL,
+    FC_PLACE_NEAR,
+    FC_PLACE_FAR,
+};
+
+unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
+{
+    for (unsigned order = 0; order < FC_PLACES; order++)
+        if (fc_docs_has(unit->tiers[fc_places_by_weight[order]], doc))
+            return fc_places_by_weight[order];
+    return FC_PLACES;
+}
+
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more)
 {
     for (unsigned tier = 0; tier < FC_PLACES; tier++) {
