@@ -33,7 +33,14 @@ static bool is_plain(uint8_t c)
     return plain[c];
 }
 
-/* Passes over words that cannot match for their first letter; of ASCII alone, which need no
+/* Whether a letter from U+00C0 to U+00FF is at `pos`: all but the signs for times and division. */
+static bool is_accented(const uint8_t *text, size_t pos, size_t len)
+{
+    return pos + 1 < len && text[pos] == 0xc3 && (text[pos + 1] & 0xc0) == 0x80 &&
+           (text[pos + 1] | 0x20) != 0xb7;
+}
+
+/* Skips words that cannot match because of their first letter, if that is ASCII and so needs no
  * folding. Where words begin and end cannot be foreseen, so no branch depends on it. */
 void fc_skip_words(const bool firsts[256], int language, struct fc_word_reader *reader)
 {
@@ -42,9 +49,13 @@ void fc_skip_words(const bool firsts[256], int language, struct fc_word_reader *
     unsigned between = 1;
     if (!fc_stem_keeps_first(language))
         return;
-    for (; pos < len && !((text[pos] >> 7) | (between & firsts[text[pos]])); pos++)
-        between = !is_plain(text[pos]);
-    while (pos < len && pos > reader->pos && is_plain(text[pos - 1]))
+    for (;; pos += 2) {
+        for (; pos < len && !((text[pos] >> 7) | (between & firsts[text[pos]])); pos++)
+            between = !is_plain(text[pos]);
+        if (between || !is_accented(text, pos, len))
+            break;
+    }
+    while (pos < len && pos > reader->pos && (is_plain(text[pos - 1]) || text[pos - 1] >> 7))
         pos--; /* it goes on, perhaps */
     reader->pos = pos;
 }
