@@ -1,7 +1,6 @@
 #!/bin/bash
 # SKOS thesauri in fedcat.yaml: loading, reloading, errors, and searches with and without a daemon.
 . "$(dirname "$0")/lib.sh"
-require curl jq gzip iconv
 home=$SCRATCH/solo
 skos=http://www.w3.org/2004/02/skos/core#
 xl=http://www.w3.org/2008/05/skos-xl#
