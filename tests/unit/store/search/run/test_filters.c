@@ -202,9 +202,9 @@ static void places(void **state)
     put(world, "c", "\"dct:spatial\":[\"Norway\"," BOX("170", "-20", "-170", "-10") "]");
     put(world, "d", "\"dct:spatial\":" LINK("http://data.europa.eu/nuts/code/DE21"));
     check(world, (const char *const[]){"place:Spanien",
-                                       "a",
+                                       "ab",
                                        "place:es",
-                                       "a",
+                                       "ab",
                                        "place:madrid",
                                        "b",
                                        "place:\"Region Madrid\"",
@@ -212,7 +212,7 @@ static void places(void **state)
                                        "place:http://sws.geonames.org/3117732",
                                        "b",
                                        "place:EU",
-                                       "ad",
+                                       "abd",
                                        "place:Norvège",
                                        "c",
                                        "place:DE21",
