@@ -8,7 +8,7 @@
 
 enum { FC_LD_PLAIN_MEMBERS = 40, FC_LD_PLAIN_TYPES = 4 }; /* larger objects are expanded */
 
-/* What the caller has worked out about an IRI. It is kept with the context, and is zero at first.
+/* What the caller has computed about an IRI. It is kept with the context, and is zero at first.
  */
 struct fc_ld_memo {
     uint64_t serial;
