@@ -221,6 +221,22 @@ static bool is_foreign(const struct reading *reading, const struct sense *sense,
            best_score(reading, candidate->languages) < best_score(reading, reading->known[at]);
 }
 
+/* Whether a related broader concept has the exact word. The specific concept then means the same
+ * word in another form: it lists "matrimonio", and the broader one "matrimonios". */
+static bool narrows_exact(const struct sense *sense, const struct candidate *candidate)
+{
+    struct fc_concept concept = fc_concept(candidate->concept);
+    for (size_t i = 0; concept.specific && i < sense->count; i++) {
+        const struct candidate *other = &sense->candidates[i];
+        if (!(other->exact & candidate->languages) || fc_concept(other->concept).specific)
+            continue;
+        for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX; k++)
+            if (concept.near[k] == other->concept)
+                return true;
+    }
+    return false;
+}
+
 /* Prefers an exact word to a stem, then the language of the other words, then the meaning in most
  * languages. On a tie, neither wins. */
 static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at,
@@ -236,13 +252,15 @@ static uint16_t choose(const struct reading *reading, const struct sense *senses
                           !is_foreign(reading, sense, at, &sense->candidates[i]));
     for (size_t i = 0; i < sense->count; i++) {
         const struct candidate *candidate = &sense->candidates[i];
-        if ((exact && !candidate->exact) || is_foreign(reading, sense, at, candidate) ||
+        if ((exact && !candidate->exact && !narrows_exact(sense, candidate)) ||
+            is_foreign(reading, sense, at, candidate) ||
             fc_concept(candidate->concept).specific != specific)
             continue;
         bool supported = is_supported(senses, reading->count, at, candidate->concept);
         if (!supported && is_loose(reading, candidate))
             continue;
-        uint32_t weight = 1 + ((uint32_t)supported << 12) +
+        uint32_t weight = 1 + ((uint32_t)(candidate->exact != 0) << 13) +
+                          ((uint32_t)supported << 12) +
                           (best_score(reading, candidate->languages) << 5) +
                           (uint32_t)__builtin_popcount(candidate->languages);
         if (weight == best)
