@@ -6,7 +6,8 @@
  * The first file lists stop words, which are ignored in phrases. Each other file is a subject
  * field, with unindented "concept:" lines and, indented, "xx: a word, another" for each language;
  * "see: concept, concept" lists related concepts. `?` before a word marks it as ambiguous. Any
- * error is reported with its line and fails the build.
+ * error is reported with its line and fails the build. "general: true" marks a concept that usually
+ * only qualifies the subject of a query, such as "monthly" or "map".
  *
  * Concepts in specific/ need not cover all languages and may repeat words of the other files. */
 #include <inttypes.h>
@@ -27,6 +28,7 @@ enum {
     CONCEPTS_MAX = 16 * 1024,
     WORDS_MAX = 512 * 1024,
     CONCEPT_WORDS_MAX = UINT8_MAX,
+    FIELDS = 64,
     LINE_MAX = 4096,
     TEXTS_MAX = 1 << 20
 };
@@ -41,7 +43,7 @@ struct concept {
     uint32_t name, first, count, file, line;
     uint32_t languages;
     char *see;
-    bool specific;
+    bool specific, general;
 };
 struct word {
     uint64_t hash, terms; /* of its stems, and of its index terms */
@@ -217,6 +219,10 @@ static void read_value(struct table *table, struct concept *concept, const char 
         need(concept->see = strdup(value));
         return;
     }
+    if (strcmp(name, "general") == 0 && strcmp(value, "true") == 0) {
+        concept->general = true;
+        return;
+    }
     if (language < 0) {
         fault(table, table->file, table->line, "not an official EU language: ", name);
         return;
@@ -272,6 +278,8 @@ static void read_file(struct table *table, uint32_t file)
         perror(table->files[file]);
         exit(1);
     }
+    if (file >= FIELDS)
+        fault(table, file, 1, "too many word files", "");
     table->file = file;
     for (table->line = 1; fgets(line, sizeof line, in); table->line++)
         read_line(table, &concept, line);
@@ -355,7 +363,7 @@ static void put_concept(struct table *table, const struct concept *concept, stru
     put(out, concept->name, 3);
     put(out, concept->first, 3);
     put(out, concept->count, 1);
-    put(out, concept->file | (uint32_t) concept->specific << 7, 1);
+    put(out, concept->file | (concept->general ? 0x40u : 0) | (concept->specific ? 0x80u : 0), 1);
     for (char *rest = concept->see, *name; rest && (name = strsep(&rest, ","));)
         if (near < FC_CONCEPT_NEAR_MAX && ++near)
             put(out, find_concept(table, concept, trim(name)), 2);

@@ -60,7 +60,10 @@ uint16_t fc_concept_count(void)
 struct fc_concept fc_concept(uint16_t concept)
 {
     const uint8_t *row = row_of(FC_CONCEPTS_ROWS, concept);
-    struct fc_concept out = {.name = text_at(row), .field = row[7] & 0x7f, .specific = row[7] >> 7};
+    struct fc_concept out = {.name = text_at(row),
+                             .field = row[7] & 0x3f,
+                             .specific = row[7] >> 7,
+                             .general = row[7] >> 6 & 1};
     for (size_t i = 0; i < FC_CONCEPT_NEAR_MAX; i++)
         out.near[i] = number16(row + 8 + 2 * i);
     return out;

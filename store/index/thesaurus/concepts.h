@@ -20,6 +20,7 @@ struct fc_concept {
     struct fc_span name; /* unique, in English */
     uint16_t field;      /* subject field (computing, health...), one per word file */
     bool specific;       /* from specific/: preferred to a broader concept with the same word */
+    bool general;        /* usually qualifies a query's subject: "monthly", "map" */
     uint16_t near[FC_CONCEPT_NEAR_MAX]; /* related concepts, or NONE */
 };
 struct fc_concept_word {

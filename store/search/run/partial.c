@@ -1,5 +1,7 @@
 #include "store/search/run/partial.h"
 
+#include "store/search/run/priv.h"
+
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
 {
     for (unsigned i = 0; i <= FC_UNITS_MAX; i++) {
@@ -7,18 +9,23 @@ void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1])
     }
 }
 
-/* Raises the documents that have this word by one level; `top` is the highest so far. */
-static enum fc_err add_word(const struct fc_unit *unit, uint32_t top, struct fc_docs *levels[])
+/* Raises the documents that have word number `top`, or its phrase, by one level. */
+static enum fc_err add_word(const struct fc_run *run, uint32_t top, struct fc_docs *levels[])
 {
     struct fc_docs *having = fc_docs_create();
     levels[top + 1] = fc_docs_create();
     enum fc_err err = having && levels[top + 1] ? FC_OK : FC_E_NOMEM;
-    for (unsigned place = 0; place < FC_PLACE_NEAR && err == FC_OK; place++) {
-        if (unit->tiers[place]) {
-            fc_docs_or(having, unit->tiers[place]);
+    const struct fc_unit *first = &run->units[top], *end = run->units + run->unit_count;
+    bool counts = !fc_unit_is_general(first) && (top == 0 || first[-1].group != first->group);
+    for (const struct fc_unit *unit = first; counts && unit < end && unit->group == first->group;
+         unit++) {
+        for (unsigned place = 0; place < FC_PLACE_NEAR && err == FC_OK; place++) {
+            if (unit->tiers[place]) {
+                fc_docs_or(having, unit->tiers[place]);
+            }
         }
     }
-    for (uint32_t level = top + 1; level > 0 && err == FC_OK; level--) {
+    for (uint32_t level = top + 1; counts && level > 0 && err == FC_OK; level--) {
         struct fc_docs *raised = fc_docs_and_of(levels[level - 1], having);
         if (raised) {
             fc_docs_or(levels[level], raised);
@@ -40,7 +47,7 @@ enum fc_err fc_run_by_word_count(const struct fc_run *run, const struct fc_docs 
     levels[0] = fc_docs_copy(docs);
     enum fc_err err = levels[0] ? FC_OK : FC_E_NOMEM;
     for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++) {
-        err = add_word(&run->units[i], i, levels);
+        err = add_word(run, i, levels);
     }
     return err;
 }

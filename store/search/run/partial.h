@@ -5,7 +5,8 @@
 #include "store/search/read/run.h"
 
 /* Sets `levels[n]`, for n up to the number of units, to those of `docs` that have at least n words.
- * Related concepts do not count. Finish `levels` afterwards, also after an error. */
+ * A phrase counts once; general words and related concepts do not count. Finish `levels`
+ * afterwards, also after an error. */
 FC_MUST_USE enum fc_err fc_run_by_word_count(const struct fc_run *run, const struct fc_docs *docs,
                                              struct fc_docs *levels[FC_UNITS_MAX + 1]);
 void fc_word_levels_finish(struct fc_docs *levels[FC_UNITS_MAX + 1]);

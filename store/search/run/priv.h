@@ -62,8 +62,9 @@ void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS]);
 bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS]);
 /* Adds the documents that may become partial hits. */
 FC_MUST_USE enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs);
-/* How many of the ranked partial hits that follow `whole` complete ones are worth showing. */
-uint32_t fc_run_fillers_kept(const struct fc_run *run, const struct fc_ranked *page, uint32_t whole,
+/* Of the ranked partial hits that follow `whole` complete ones, keeps those worth showing. Returns
+ * their number. */
+uint32_t fc_run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, uint32_t whole,
                              uint32_t fillers);
 /* Sets the hit's reasons; its name and provider must be set. */
 void fc_run_reasons(struct fc_run *run, const struct fc_cached_hit *cached, uint32_t doc,
@@ -96,6 +97,11 @@ void fc_run_mark(struct fc_run *run, struct fc_span form, bool prefix);
 extern const uint8_t fc_places_by_weight[FC_PLACES];
 /* The best place in which a document has the word; FC_PLACES: none. */
 unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc);
+/* Whether the word only qualifies a subject: "monthly", "map". */
+static inline bool fc_unit_is_general(const struct fc_unit *unit)
+{
+    return unit->concept != FC_CONCEPT_NONE && fc_concept(unit->concept).general;
+}
 void fc_unit_finish(struct fc_unit *unit);
 /* Adds what `more` has, which is empty then. */
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more);

@@ -424,7 +424,7 @@ enum fc_err fc_run_page(struct fc_run *run, struct fc_ranked **page, uint32_t *c
     if (err == FC_OK && last && run->base && run->query->sort == FC_QUERY_BEST) {
         uint32_t more = 0, room = limit - *count;
         err = room > 0 ? fill_up(run, room, *page + *count, &more) : FC_OK;
-        *count += fc_run_fillers_kept(run, *page, *count, more);
+        *count += fc_run_keep_fillers(run, *page, *count, more);
     }
     return err;
 }

@@ -335,6 +335,15 @@ static uint32_t words_together(const struct typed *typed, size_t i)
     return count;
 }
 
+/* A word without translations is counted in one language only, so it seems rarer than it is. */
+static uint32_t weigh(const struct fc_unit *unit, uint32_t rarity, uint32_t together)
+{
+    uint32_t weight = together > 1 ? 3 * rarity / (2 * together) : rarity;
+    if (unit->concept == FC_CONCEPT_NONE)
+        return 7 * weight / 10;
+    return fc_unit_is_general(unit) ? weight / 3 : weight;
+}
+
 static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_unit *unit)
 {
     /* A synonym deep in a long text is too weak for a complete hit. */
@@ -342,9 +351,7 @@ static enum fc_err take_need(struct fc_run *run, uint32_t together, struct fc_un
     if (!docs)
         return FC_E_NOMEM;
     run->needs[run->need_count++] = docs;
-    unit->weight = fc_run_rarity(run, docs);
-    if (together > 1)
-        unit->weight = 3 * unit->weight / (2 * together);
+    unit->weight = weigh(unit, fc_run_rarity(run, docs), together);
     fc_docs_and(run->found, docs);
     unit->needed = true;
     fc_run_take_unit(run, unit);

@@ -2248,7 +2248,7 @@ fibre crops:
   de: Faserpflanzen, Flachs, Nutzhanf, Baumwolle, Hanf
   el: βαμβάκι, βιομηχανική κάνναβη, λινάρι
   en: hemp, flax, cotton, fibre crops, wool, linen
-  es: algodón, cáñamo, lino, cáñamo industrial
+  es: algodón, cáñamo, ?lino, cáñamo industrial
   et: lina, kiukanep, puuvill
   fi: pellava, kuituhamppu, puuvilla, hamppu
   fr: chanvre, lin textile, coton, lin, laine

@@ -55,6 +55,7 @@ geography:
   see: geodata, map
 
 map:
+  general: true
   bg: ?карта, ?карти, картография, карта на града, картографски
   cs: mapa, mapy, kartografie, plán města, mapový, mapka, mapek
   da: ?kort, landkort, kortlægning, kortmateriale, Google Maps, bykort, kartografi
@@ -757,6 +758,7 @@ Europe:
   see: European Union, country
 
 city:
+  general: true
   bg: град, градски, градове, столица, градче, мегаполис
   cs: město, městský, města, hlavní město, městečko, velkoměsto, městeček
   da: ?by, byer, hovedstad, købstad, storby, bymidte, centrum
@@ -865,6 +867,7 @@ metropolitan area:
   see: city, region
 
 place:
+  general: true
   bg: ?място, местоположение, местност, ?къде, локация
   cs: ?místo, lokalita, ?poloha, ?kde, lokace
   da: ?sted, lokalitet, beliggenhed, lokation

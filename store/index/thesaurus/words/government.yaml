@@ -1,6 +1,7 @@
 # Government: administration, elections, procurement, municipal services, education, science, social services.
 
 public administration:
+  general: true
   bg: публична администрация, държавна администрация, администрация
   cs: veřejná správa, státní správa, správa státu
   da: offentlig forvaltning, offentlig administration, myndighed, det offentlige, forvaltning, offentlig sektor
@@ -82,6 +83,7 @@ ministry:
   see: government
 
 municipality:
+  general: true
   bg: община, общински, местна власт, местно самоуправление
   cs: obec, obecní, městský úřad, obce, samospráva, municipalita
   da: kommune, kommunal, kommunalt
@@ -757,6 +759,7 @@ transparency:
   see: open data, public administration
 
 open data:
+  general: true
   bg: отворени данни, open data, публични данни
   cs: otevřená data, open data, veřejná data
   da: åbne data, offentlige data, open data, opendata, frie data

@@ -1411,7 +1411,7 @@ labour law:
   de: Arbeitsrecht, Arbeitsvertrag, Arbeitsgericht, Kündigungsschutz
   el: εργατικό δίκαιο, σύμβαση εργασίας, συλλογική σύμβαση, εργατικά, εργασιακά δικαιώματα, απόλυση
   en: labour law, employment law, employment contract, employment rights, dismissal, ?redundancy, labor law
-  es: derecho laboral, contrato de trabajo, despido, finiquito, abogado laboralista, laboral, estatuto de los trabajadores
+  es: derecho laboral, contrato de trabajo, despido, finiquito, abogado laboralista, ?laboral, estatuto de los trabajadores
   et: tööõigus, tööleping, koondamine, töövaidlus, tööõigused, koondamise
   fi: työoikeus, työsopimus, työsopimukset, irtisanominen töistä, työsuhde, työoikeuden, työsuhteen
   fr: droit du travail, contrat de travail, code du travail, licenciement, CDI, prud'homal

@@ -585,7 +585,7 @@ railway station:
   lt: geležinkelio stotis, stotis, stočių
   lv: dzelzceļa stacija, stacija
   mt: stazzjon tal-ferrovija
-  nl: treinstation, spoorwegstation, station, perron
+  nl: treinstation, spoorwegstation, ?station, perron
   pl: dworzec kolejowy, stacja kolejowa, dworzec, dworce, ?stacja, dworce kolejowe, stacje kolejowe
   pt: estação ferroviária, estação de comboios, estações de comboio, estação de trem, gare
   ro: ?gară, stație de cale ferată, gara de nord, stații de tren

@@ -649,6 +649,7 @@ real-time:
   see: real-time data, up to date, real-time analytics
 
 up to date:
+  general: true
   bg: актуален, актуални данни, най-нови данни, ?нов, обновен, най-новите
   cs: aktuální, aktuální data, nejnovější, ?nový, aktualizovaný
   da: aktuel, opdateret, nyeste, ?ny, seneste, ajourført
@@ -703,6 +704,7 @@ update frequency:
   see: daily, up to date, metadata
 
 daily:
+  general: true
   bg: ежедневно, дневен, дневни данни, дневни
   cs: denní, denně, denní data, každý den
   da: daglig, dagligt, hver dag, per dag, om dagen
@@ -730,6 +732,7 @@ daily:
   see: update frequency, hourly, weekly
 
 hourly:
+  general: true
   bg: почасово, ежечасно, часови данни
   cs: hodinový, každou hodinu, hodinová data, po hodině
   da: timeværdier, hver time, timebaseret
@@ -757,6 +760,7 @@ hourly:
   see: daily, real-time
 
 weekly:
+  general: true
   bg: седмично, ежеседмично, седмичен
   cs: týdenní, týdně, každý týden
   da: ugentlig, ugentligt, hver uge, om ugen, per uge
@@ -784,6 +788,7 @@ weekly:
   see: update frequency, daily, monthly
 
 monthly:
+  general: true
   bg: месечно, ежемесечно, месечен
   cs: měsíční, měsíčně, každý měsíc
   da: månedlig, månedligt, hver måned, om måneden, per måned
@@ -811,6 +816,7 @@ monthly:
   see: update frequency, weekly, annual
 
 annual:
+  general: true
   bg: годишно, ежегодно, годишен
   cs: roční, ročně, každý rok, každoroční
   da: årlig, årligt, hvert år, om året, per år
@@ -1135,6 +1141,7 @@ national:
   see: local, Europe, region
 
 local:
+  general: true
   bg: местен, местно, близо до мен, наблизо, в района, локален, локални
   cs: místní, lokální, v okolí, poblíž, v mém okolí
   da: lokal, i nærheden, lokalt, på stedet
@@ -1837,6 +1844,7 @@ prepaid:
   see: payment, subscription
 
 quarterly:
+  general: true
   bg: тримесечен, на тримесечие, тримесечие, тримесечни
   cs: čtvrtletní, čtvrtletně, kvartální, čtvrtletí, kvartál
   da: kvartalsvis, hvert kvartal

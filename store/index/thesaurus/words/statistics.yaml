@@ -1,6 +1,7 @@
 # Statistics: population, economy, surveys, indicators, labour market, time series.
 
 statistics:
+  general: true
   bg: статистика, статистически данни, статистически
   cs: statistika, statistická data, statistické údaje, statistický
   da: statistik, statistiske data, ?tal, statistisk, statistikbanken
@@ -1027,6 +1028,7 @@ sample:
   see: survey, statistics
 
 indicator:
+  general: true
   bg: показател, индикатор, ключови показатели, KPI
   cs: ukazatel, indikátor, klíčový ukazatel, KPI
   da: nøgletal, indikator, indikatorer, KPI, måltal
@@ -1189,6 +1191,7 @@ microdata:
   see: statistics, survey, anonymisation
 
 data table:
+  general: true
   bg: статистическа таблица, таблица с данни
   cs: statistická tabulka, datová tabulka, kontingenční tabulka, statistických tabulek, datových tabulek, kontingenčních tabulek
   da: statistisk tabel, datatabel, pivottabel
@@ -1216,6 +1219,7 @@ data table:
   see: statistics, spreadsheet
 
 average:
+  general: true
   bg: средна стойност, средно, медиана, средно аритметично, усреднен
   cs: průměr, průměrná hodnota, medián, průměrný
   da: gennemsnit, gennemsnitlig, median, middelværdi, snit
@@ -1243,6 +1247,7 @@ average:
   see: statistics, percentage
 
 percentage:
+  general: true
   bg: процент, ?дял, относителен дял, на сто
   cs: procento, ?podíl, procentní podíl
   da: procent, andel, procentandel, procentdel
@@ -1270,6 +1275,7 @@ percentage:
   see: average, statistics
 
 trend:
+  general: true
   bg: тенденция, тренд, развитие във времето
   cs: trend, vývoj v čase, tendence
   da: tendens, trend, udvikling over tid, tendenser, ?udvikling
@@ -1297,6 +1303,7 @@ trend:
   see: time series, prediction
 
 historical data:
+  general: true
   bg: исторически данни, архивни данни
   cs: historická data, archivní data
   da: historiske data, arkivdata
@@ -1324,6 +1331,7 @@ historical data:
   see: time series, trend
 
 annual data:
+  general: true
   bg: годишни данни, статистически годишник
   cs: roční údaje, roční data, statistická ročenka, statistických ročenek
   da: årlige data, årstal, statistisk årbog
@@ -1351,6 +1359,7 @@ annual data:
   see: time series, statistics
 
 monthly data:
+  general: true
   bg: месечни данни, тримесечни данни
   cs: měsíční údaje, čtvrtletní údaje
   da: månedlige data, månedstal, kvartalstal

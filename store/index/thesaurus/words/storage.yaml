@@ -946,6 +946,7 @@ data lake:
   see: data warehouse, big data, object storage
 
 dataset:
+  general: true
   bg: набор от данни, набори от данни, масив от данни, dataset, датасет
   cs: datová sada, datové sady, soubor dat, dataset
   da: datasæt, ?data, dataset, datasamling

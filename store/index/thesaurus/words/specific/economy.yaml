@@ -6,7 +6,7 @@ exports:
   es: exportación, exportaciones
   fr: exportations
   it: esportazioni, esportati, export
-  nl: export, uitvoer
+  nl: export, ?uitvoer
   pl: eksport
   see: foreign trade
 

@@ -2,6 +2,7 @@
 # See ../../compile.c.
 
 per capita:
+  general: true
   de: pro Kopf
   en: per capita
   es: per cápita
@@ -188,6 +189,7 @@ socio-economic:
   pl: społeczno-ekonomiczny
 
 frequent:
+  general: true
   de: häufig, häufigste, häufigsten
   en: frequent
   es: frecuente, frecuentes

@@ -5,7 +5,7 @@ house number:
   en: house number
   es: número de portal, número de policía
   fr: numéro de voirie
-  it: numero civico, numeri civici, civici
+  it: numero civico, numeri civici, ?civici
   nl: huisnummer
   pl: numer domu, numery domów, punkty adresowe
   see: address
@@ -253,7 +253,7 @@ mooring:
 tram line:
   de: Straßenbahnlinie, Tramlinie, Straßenbahnnetz
   en: tram line, tram network
-  es: línea de tranvía, red de tranvía
+  es: línea de tranvía, líneas de tranvía, red de tranvía
   fr: ligne de tramway
   it: linea tranviaria, rete tranviaria
   nl: tramlijn, tramnet

@@ -72,6 +72,7 @@ static void expansion_makes_no_false_matches(void **state)
         expect(world, "Notaufnahme", "x:1 name:A&E/synonym;");
         expect(world, "patenty", "x:3 name:Inventions/synonym;");
         expect(world, "Scheidung", "x:7 name:Divorzi/synonym;");
+        expect(world, "matrimonios", "x:8 name:Matrimoni/synonym;");
         struct fc_query_result *result = search(world, "traffic accidents");
         assert_true(fc_span_eq(result->hits[0].key, fc_span_str("x:5")));
         fc_query_result_destroy(result);
@@ -231,6 +232,60 @@ static void one_common_word_does_not_fill_the_page(void **state)
     fc_query_result_destroy(all);
 }
 
+static void publish_many(struct world *world, int from, int count, const char *name)
+{
+    for (int i = from; i < from + count; i++) {
+        char key[16];
+        (void)snprintf(key, sizeof key, "x:%d", i);
+        publish(world, key, "en", name, "");
+    }
+}
+
+static void expect_hits(struct world *world, const char *text, uint32_t count, const char *first)
+{
+    struct fc_query_result *result = search(world, text);
+    assert_int_equal(result->hit_count, count);
+    assert_true(fc_span_eq(result->hits[0].key, fc_span_str(first)));
+    fc_query_result_destroy(result);
+}
+
+static void a_general_word_does_not_outrank_the_subject(void **state)
+{
+    struct world *world = *state;
+    publish_many(world, 1, 3, "Deaths");
+    publish(world, "x:4", "en", "Monthly rainfall", "");
+    publish_many(world, 10, 20, "Other");
+    expect_hits(world, "Sterbefälle pro Monat", 3, "x:3");
+    expect_hits(world, "pro Monat", 1, "x:4");
+}
+
+static void a_common_word_does_not_follow_a_better_hit(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "Zork", "");
+    publish_many(world, 10, 12, "Quux");
+    publish_many(world, 30, 20, "Other");
+    expect_hits(world, "zork quux", 13, "x:1");
+    publish(world, "x:2", "en", "Quux", "");
+    expect_hits(world, "zork quux", 1, "x:1");
+    expect_hits(world, "zork quux match:all", 14, "x:1");
+}
+
+static void related_titles_follow_only_if_both_are_few(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "Smog", "");
+    publish_many(world, 2, 2, "Air quality");
+    expect_hits(world, "ilmanlaatu", 3, "x:3");
+    publish(world, "x:4", "en", "Air quality", "");
+    expect_hits(world, "ilmanlaatu", 3, "x:4");
+    publish(world, "x:5", "en", "Hospital", "");
+    publish_many(world, 6, 2, "Health care");
+    expect_hits(world, "szpitale", 3, "x:5");
+    publish(world, "x:8", "en", "Health care", "");
+    expect_hits(world, "szpitale", 1, "x:5");
+}
+
 static int set_up(void **state)
 {
     static struct world world;
@@ -260,6 +315,12 @@ int main(void)
         cmocka_unit_test_setup_teardown(partial_hits_with_more_words_come_first, set_up, tear_down),
         cmocka_unit_test_setup_teardown(loose_matches_give_way_to_titles, set_up, tear_down),
         cmocka_unit_test_setup_teardown(one_common_word_does_not_fill_the_page, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_general_word_does_not_outrank_the_subject, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(a_common_word_does_not_follow_a_better_hit, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(related_titles_follow_only_if_both_are_few, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),
