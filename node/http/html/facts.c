@@ -133,8 +133,6 @@ static void frequency_row(struct list *list)
 static void data_rows(struct list *list)
 {
     const struct fc_description *about = list->about;
-    if (about->licenses.count == 0 && is_dataset(about))
-        fc_markup(&list->value, list->page->words, "{offer.unsaid}");
     values_row(list, "field.license", about->licenses, FC_VALUE_LINK, NULL);
     values_row(list, "field.access_rights", about->access_rights, FC_VALUE_NAME, "access");
     day_row(list, "field.modified", about->modified);

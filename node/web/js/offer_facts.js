@@ -73,7 +73,7 @@ const rows = [
   ["audience", (it) => some(it.audiences?.map((value) => nameOf(value, it.language)), list)],
   ["terms", (it) => links(it.terms)],
   ["conditions", (it) => lines(it.conditions?.map(ruleOf))],
-  ["license", (it) => linkedValues(it.licenses, it) || (it.kind === "dataset" && t("offer.unsaid"))],
+  ["license", (it) => linkedValues(it.licenses, it)],
   ["access_rights", (it) => names(it.access_rights, it, "access")],
   ["rights", (it) => linkedValues(it.rights, it)],
   ["data_protection", (it) => names(it.data_protection, it, "regime")],
