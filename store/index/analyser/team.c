@@ -10,6 +10,8 @@ enum {
     BATCH_ENTRIES = 32,
     BATCH_BYTES_MAX = 256 * 1024, /* of rows and contents; a larger entry is alone in its batch */
     BATCHES = 256,                /* in the ring: so many are ahead of the caller */
+    BATCHES_FIRST = 24,           /* ahead of the caller at first */
+    BATCHES_PER_STEP = 8,         /* submitted for each further one that may be ahead */
     BATCHES_ALONE = 4,            /* submitted before the first worker starts */
 };
 
@@ -136,10 +138,12 @@ static void hand_in(struct fc_team *team)
         fc_thread_pool_add_thread(team->pool);
 }
 
-/* One batch at least is free: an entry may end one and begin another. */
+/* One batch at least is free: an entry may end one and begin another. A long lead keeps workers
+ * busy while the caller writes a chunk of the index; until then it only costs page faults. */
 bool fc_team_full(const struct fc_team *team)
 {
-    return team->filling - team->taking >= BATCHES - 1;
+    uint64_t ahead = team->filling - team->taking;
+    return ahead >= BATCHES - 1 || ahead >= BATCHES_FIRST + team->filling / BATCHES_PER_STEP;
 }
 
 enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
@@ -179,6 +183,12 @@ static void reuse(struct fc_team *team)
     batch->count = batch->taken = 0;
     batch->bytes = 0;
     batch->done = false;
+    struct batch *next = batch_at(team, team->filling);
+    if (next->count == 0 && !next->in.data && !next->out.data) { /* it takes over the memory */
+        next->in = batch->in;
+        next->out = batch->out;
+        batch->in = batch->out = (struct fc_buf){0};
+    }
 }
 
 enum fc_err fc_team_take(struct fc_team *team, struct fc_team_terms *terms)
