@@ -29,6 +29,8 @@ void fc_named_contexts_note(struct fc_named_contexts *contexts, struct fc_span d
     const struct fc_json_view *top, *context = NULL;
     struct fc_json_fault fault;
     struct fc_arena arena = {0};
+    if (fc_span_begins(document, fc_span_str("{\"@context\":{")))
+        return; /* an inline context, as in every imported document */
     if (fc_json_view_read(&arena, document, NULL, &top, &fault) == FC_OK)
         context = fc_json_view_get(top, "@context");
     if (context && context->kind == FC_JSON_ARRAY)
