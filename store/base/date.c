@@ -62,9 +62,13 @@ static bool number(struct fc_span *text, size_t digits, unsigned *value)
 }
 
 /* Consumes one character if it is in `set`. */
-static bool skip(struct fc_span *text, const char *set)
+static inline bool skip(struct fc_span *text, const char *set)
 {
-    if (text->len == 0 || text->data[0] == 0 || !strchr(set, text->data[0]))
+    if (text->len == 0)
+        return false;
+    while (*set && (uint8_t)*set != text->data[0])
+        set++;
+    if (!*set)
         return false;
     *text = fc_span(text->data + 1, text->len - 1);
     return true;

@@ -24,10 +24,15 @@ char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len)
 
 char *fc_desc_printf(struct fc_describer *d, const char *format, ...)
 {
+    char start[256];
     va_list args;
     va_start(args, format);
-    int len = vsnprintf(NULL, 0, format, args);
+    int len = vsnprintf(start, sizeof start, format, args);
     va_end(args);
+    if (len >= 0 && (size_t)len < sizeof start) {
+        d->budget -= len / 16;
+        return fc_desc_copy(d, start, (size_t)len);
+    }
     char *text = len < 0 ? NULL : fc_desc_take(d, (size_t)len + 1);
     if (text) {
         d->budget -= len / 16;

@@ -61,6 +61,9 @@ const char *fc_desc_language_tag(struct fc_describer *d, const char *tag)
 {
     char out[FC_DOCUMENT_LANGUAGE_BYTES];
     size_t len = 0;
+    if (tag && tag[0] >= 'a' && tag[0] <= 'z' && tag[1] >= 'a' && tag[1] <= 'z' && !tag[2]) {
+        return tag;
+    }
     while (tag && len < 4 && fc_ascii_letter(tag[len])) {
         out[len] = (char)(tag[len] | 0x20);
         len++;

@@ -11,14 +11,15 @@ const struct fc_json_view *fc_member_named(const struct fc_json_view *object, co
     for (const struct fc_json_view *m = fc_json_view_is_object(object) ? object->first : NULL; m;
          m = m->next) {
         const char *key = (const char *)m->name.data;
-        if (m->name.len < len || key[m->name.len - len] != name[0] ||
-            memcmp(key + m->name.len - len, name, len) != 0) {
+        /* The letter is tested first, because a branch on the length is often mispredicted. */
+        const size_t start = (m->name.len > len ? m->name.len : len) - len;
+        if (key[start] != name[0] || m->name.len < len || memcmp(key + start, name, len) != 0) {
             continue;
         }
         if (m->name.len == len) {
             return m;
         }
-        if (!found && key[0] != '@' && fc_iri_local(key) == key + m->name.len - len) {
+        if (!found && key[0] != '@' && fc_iri_local(key) == key + start) {
             found = m;
         }
     }

@@ -74,10 +74,10 @@ int fc_stem_language(const char *tag)
     for (size_t i = 0; i < 3 && tag[i] && tag[i] != '-' && tag[i] != '_'; i++)
         code[i] = (char)(tag[i] | 0x20);
     const char *two = code[2] ? fc_iso639_alpha2(code) : code;
-    if (two && (strcmp(two, "nb") == 0 || strcmp(two, "nn") == 0))
+    if (two && two[0] == 'n' && (two[1] == 'b' || two[1] == 'n'))
         two = "no";
     for (int i = 0; two && i < FC_STEM_LANGUAGES; i++)
-        if (two[0] == languages[i][0] && strcmp(two, languages[i]) == 0)
+        if (memcmp(two, languages[i], 2) == 0)
             return i;
     return -1;
 }

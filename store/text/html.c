@@ -169,8 +169,9 @@ static enum effect effect_of(const char *name, size_t len)
         wanted[i + 1] = (char)(name[i] | 0x20);
     wanted[len + 1] = ' ';
     for (size_t i = 0; i < sizeof elements / sizeof elements[0]; i++)
-        if (strstr(elements[i].names, wanted))
-            return elements[i].effect;
+        for (const char *at = elements[i].names; (at = strchr(at + 1, wanted[1]));)
+            if (at[-1] == ' ' && strncmp(at - 1, wanted, len + 2) == 0) /* strstr is slower */
+                return elements[i].effect;
     return NONE;
 }
 

@@ -112,23 +112,34 @@ static const char folded[256] = {
     BOTH('u'),   BOTH('v'),   BOTH('w'),   BOTH('x'),   BOTH('y'),   BOTH('z'),
 };
 
+/* The ASCII letter that a letter of Latin-1 at `pos` is folded to; 0: there is no such letter. */
+static char folded_latin1(struct fc_span text, size_t pos)
+{
+    static const char letters[] = "aaaaaa-ceeeeiiii-nooooo-ouuuuy--"  /* from U+00C0 */
+                                  "aaaaaa-ceeeeiiii-nooooo-ouuuuy-y"; /* from U+00E0 */
+    if (text.data[pos] != 0xc3 || pos + 1 == text.len || (text.data[pos + 1] & 0xc0) != 0x80)
+        return '\0';
+    char letter = letters[text.data[pos + 1] & 0x3f];
+    return (char)(letter == '-' ? '\0' : letter);
+}
+
 /* Takes what continues a word; false at its end. */
 static bool take(struct fc_word_reader *reader, struct fc_word *word, bool *full)
 {
     size_t size = 1;
     uint8_t byte = reader->text.data[reader->pos];
-    if (byte < 0x80) {
-        char c = folded[byte];
-        if (c == '\0')
-            return false;
+    char plain = (char)(byte < 0x80 ? folded[byte] : folded_latin1(reader->text, reader->pos));
+    if (plain != '\0') {
         if (word->len < FC_WORD_BYTES_MAX && !*full)
-            word->text[word->len++] = c;
+            word->text[word->len++] = plain;
         else
             *full = true;
-        reader->pos++;
+        reader->pos += byte < 0x80 ? 1 : 2;
         word->end = reader->pos;
         return true;
     }
+    if (byte < 0x80)
+        return false;
     int32_t c = point_at(reader->text, reader->pos, &size);
     enum class kind = c < 0 ? CLASS_BREAK : class_of(c);
     bool fresh = word->end == word->at;
@@ -195,8 +206,14 @@ bool fc_word_next(struct fc_word_reader *reader, struct fc_word *word)
     while (at < reader->text.len && text[at] < 0x80 && !folded[text[at]])
         at++;
     reader->pos = at;
-    size_t len = at + 16 <= reader->text.len ? fold_sixteen(text + at, word->text) : 16;
-    if (len == 16 || text[at + len] >= 0x80)
+    size_t left = reader->text.len - at, len = 0;
+    if (left == 0)
+        return false;
+    if (left >= 16)
+        len = fold_sixteen(text + at, word->text);
+    for (char c; left < 16 && len < left && (c = folded[text[at + len]]); len++)
+        word->text[len] = c;
+    if (len == 16 || (len < left && text[at + len] >= 0x80))
         return read_word(reader, word);
     word->at = at;
     word->len = len;
@@ -274,6 +291,8 @@ static size_t category_at(struct fc_span text, size_t pos, unsigned categories)
 
 size_t fc_blank_at(struct fc_span text, size_t pos)
 {
+    if (pos < text.len && text.data[pos] < 0x80)
+        return text.data[pos] <= ' ' || text.data[pos] == 0x7f;
     return category_at(text, pos, IN(ZS) | IN(ZL) | IN(ZP) | IN(CC));
 }
 

@@ -232,9 +232,11 @@ static void add_words(struct fc_analyser *analyser, enum fc_document_tier tier, 
 static bool begins_word(struct fc_span text, size_t at, bool numbers)
 {
     uint8_t before = text.data[at - 1], c = text.data[at];
+    if ((uint8_t)(c - '0') > 'Z' - '0') /* one test for small letters and blanks */
+        return false;
     uint8_t next = at + 1 < text.len ? text.data[at + 1] : '\0';
     if (!fc_ascii_upper(c))
-        return numbers && c >= '0' && c <= '9' && before >= 'a' && before <= 'z';
+        return numbers && c <= '9' && before >= 'a' && before <= 'z';
     return (before >= 'a' && before <= 'z') ||
            (fc_ascii_upper(before) && next >= 'a' && next <= 'z');
 }
@@ -397,7 +399,7 @@ static void add_text(void *ctx, const struct fc_document_text *text)
 static void add_equal(struct fc_analyser *analyser, struct fc_span value)
 {
     uint8_t term[FC_INDEX_EQUAL_BYTES];
-    fc_index_equal_term(value, term);
+    fc_equal_terms_get(&analyser->providers, value, term);
     add_item(analyser, FC_TIER_PROVIDER, fc_span(term, sizeof term));
 }
 

@@ -23,6 +23,14 @@ struct fc_facet_values { /* all zero is empty */
     struct fc_facet_value known[FC_FACET_VALUES];
 };
 
+/* Cache of fc_index_equal_term, a cryptographic hash, for the providers of a catalogue. */
+enum { FC_INDEX_EQUAL_BYTES = 17, FC_EQUAL_TERMS = 128, FC_EQUAL_SAID_BYTES = 174 };
+struct fc_equal_terms { /* all zero is empty */
+    struct fc_equal_term {
+        uint8_t said_len, said[FC_EQUAL_SAID_BYTES], term[FC_INDEX_EQUAL_BYTES];
+    } known[FC_EQUAL_TERMS];
+};
+
 /* Each thread has its own analyser. */
 struct fc_analyser {
     struct fc_stemmer *stemmer;
@@ -38,6 +46,7 @@ struct fc_analyser {
     bool apart;
     struct fc_desc_cache names;
     struct fc_facet_values values;
+    struct fc_equal_terms providers;
     struct fc_words_known words_known;
 };
 FC_MUST_USE enum fc_err fc_analyser_create(struct fc_analyser **analyser);
@@ -80,7 +89,6 @@ enum fc_term { /* no word starts with these */
 };
 enum { FC_TERM_TRUNCATED = 0xff }; /* after FC_TERM_LANGUAGE: not all its words are indexed */
 enum {
-    FC_INDEX_EQUAL_BYTES = 17,
     FC_INDEX_PLACE_BYTES = FC_INDEX_EQUAL_BYTES + 3, /* a country's code at the end, or nothing */
     FC_INDEX_EQUAL_TEXT_MAX = 2048,
 };
@@ -93,6 +101,9 @@ static inline void fc_index_pair_term(uint64_t pair, uint8_t out[FC_PAIR_TERM_BY
     fc_put_be64(out, (uint64_t)FC_TERM_PAIR << 56 | pair);
 }
 void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]);
+/* The same, using the cache. */
+void fc_equal_terms_get(struct fc_equal_terms *terms, struct fc_span value,
+                        uint8_t out[FC_INDEX_EQUAL_BYTES]);
 /* Normalises a facet value for storage and comparison; returns its length. */
 size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
                             char out[FC_INDEX_VALUE_BYTES]);

@@ -18,6 +18,22 @@ void fc_index_equal_term(struct fc_span value, uint8_t out[FC_INDEX_EQUAL_BYTES]
     memcpy(out + 1, hash.b, FC_INDEX_EQUAL_BYTES - 1);
 }
 
+void fc_equal_terms_get(struct fc_equal_terms *terms, struct fc_span value,
+                        uint8_t out[FC_INDEX_EQUAL_BYTES])
+{
+    if (value.len == 0 || value.len > FC_EQUAL_SAID_BYTES) {
+        fc_index_equal_term(value, out);
+        return;
+    }
+    struct fc_equal_term *known = &terms->known[fc_quick_hash(0, value) % FC_EQUAL_TERMS];
+    if (!fc_span_eq(fc_span(known->said, known->said_len), value)) {
+        known->said_len = (uint8_t)value.len;
+        memcpy(known->said, value.data, value.len);
+        fc_index_equal_term(value, known->term);
+    }
+    memcpy(out, known->term, FC_INDEX_EQUAL_BYTES);
+}
+
 size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
                             char out[FC_INDEX_VALUE_BYTES])
 {

@@ -370,14 +370,32 @@ static void test_damaged_sets_are_refused(void **state)
     fc_docs_destroy(docs);
 }
 
+/* The word reader has a table for these letters; fc_fold asks utf8proc. */
+static void test_latin1_letters_are_folded(void **state)
+{
+    (void)state;
+    for (int point = 0xc0; point <= 0xff; point++) {
+        const char text[] = {'x', (char)0xc3, (char)(point - 0x40), 'y', '\0'};
+        char expected[16] = "x|y|", words[16];
+        if (point != 0xd7 && point != 0xf7) /* the multiplication and division signs */
+            memcpy(expected + fc_fold(fc_span_str(text), expected, 8), "|", 2);
+        assert_string_equal(words_of(text, words), expected);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_words_are_folded),         cmocka_unit_test(test_words_of_ascii),
-        cmocka_unit_test(test_umlauts_are_written_out),  cmocka_unit_test(test_long_words_are_cut),
-        cmocka_unit_test(test_inflections_meet),         cmocka_unit_test(test_days),
-        cmocka_unit_test(test_a_query_is_read),          cmocka_unit_test(test_sets_of_every_form),
+        cmocka_unit_test(test_words_are_folded),
+        cmocka_unit_test(test_words_of_ascii),
+        cmocka_unit_test(test_umlauts_are_written_out),
+        cmocka_unit_test(test_long_words_are_cut),
+        cmocka_unit_test(test_inflections_meet),
+        cmocka_unit_test(test_days),
+        cmocka_unit_test(test_a_query_is_read),
+        cmocka_unit_test(test_sets_of_every_form),
         cmocka_unit_test(test_damaged_sets_are_refused),
+        cmocka_unit_test(test_latin1_letters_are_folded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -48,8 +48,25 @@ static void known_values_are_the_same(void **state)
     free(values);
 }
 
+/* More names than slots, of every length up to beyond what is cached, each asked twice. */
+static void test_cached_equal_terms_match(void **state)
+{
+    static struct fc_equal_terms terms;
+    char name[FC_EQUAL_SAID_BYTES + 2];
+    uint8_t cached[FC_INDEX_EQUAL_BYTES], computed[FC_INDEX_EQUAL_BYTES];
+    (void)state;
+    for (size_t i = 0; i < 6 * sizeof name; i++) {
+        struct fc_span value = fc_span(name, i / 2 % sizeof name);
+        memset(name, (int)('a' + i / 2 % 23), sizeof name);
+        fc_equal_terms_get(&terms, value, cached);
+        fc_index_equal_term(value, computed);
+        assert_memory_equal(cached, computed, sizeof cached);
+    }
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(known_values_are_the_same)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_cached_equal_terms_match),
+                                       cmocka_unit_test(known_values_are_the_same)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
