@@ -277,14 +277,16 @@ static void warn_of_substitute_key(struct fc_describer *d)
     }
     const char *id = fc_desc_id(d->main);
     const char *source = NULL;
+    const bool homepage = ends_with_any(key, d->about->homepages);
+    /* The description has no member for "href". */
+    const bool href =
+        !d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key);
     if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0) {
         source = "UUID";
-    } else if (ends_with_any(key, d->about->homepages)) {
-        source = "URL";
-    } else if (ends_with_any(key, d->about->identifiers)) {
+    } else if (!homepage && ends_with_any(key, d->about->identifiers)) {
         source = "identifier";
-    } else if (!d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key)) {
-        source = "URL"; /* "href", which the description does not have */
+    } else if (homepage || href) {
+        source = "URL";
     }
     if (source) {
         fc_desc_add_string(d, &d->warnings,

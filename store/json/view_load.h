@@ -47,7 +47,7 @@ static inline size_t fc_json_view_count(const struct fc_json_view *list)
 /* Iterates over the items of an array; any other value counts as one item. */
 static inline const struct fc_json_view *fc_json_view_first(const struct fc_json_view *list)
 {
-    return fc_json_view_is_array(list) ? list->first : list;
+    return list && list->kind == FC_JSON_ARRAY ? list->first : list;
 }
 static inline const struct fc_json_view *fc_json_view_after(const struct fc_json_view *list,
                                                             const struct fc_json_view *item)

@@ -6,7 +6,7 @@
 #include "node/http/server/http.h"
 #include "node/http/v1/search_body.h"
 
-#define FC_SEARCH_DATE_NAMES(id, name, ...) name, name "_from", name "_to",
+#define FC_SEARCH_DATE_NAMES(id, name, ...) name, (name "_from"), (name "_to"),
 /* The names of all of them, each followed by a comma. */
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \

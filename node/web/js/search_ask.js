@@ -52,6 +52,11 @@ function asTyped(text) {
   return last && !["OR", "AND", "NOT"].includes(last[1]) ? `${text} OR ${last[1]}*` : text;
 }
 
+/**
+ * Runs a search, with facet counts on its first page.
+ * @param {any} asked
+ * @param {{cursor?: string, limit?: number, signal?: AbortSignal}} [options]
+ */
 export function ask(asked, { cursor, limit = isEmpty(asked) && !asked.sort ? FIRST : PAGE, signal } = {}) {
   const query = fields({ ...asked, text: asTyped(fitting(asked.text)) });
   if (isEmpty(asked) && !asked.sort) query.push(["sort", "newest"]);

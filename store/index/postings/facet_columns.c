@@ -141,7 +141,8 @@ static enum fc_err set_doc(const struct fc_merge *merge, const struct fc_merge_d
 {
     uint32_t place = doc->doc % FC_FACET_COLUMNS_DOCS, counts[FC_FACETS] = {0}, ends[FC_FACETS];
     uint32_t count = 0;
-    if (!fc_reserve(numbers->items, numbers->cap, (size_t)2 * doc->count + 1, 256))
+    if (!fc_reserve(numbers->items, numbers->cap, (size_t)2 * doc->count + 1, 256) ||
+        !numbers->items)
         return FC_E_NOMEM;
     uint32_t *counted = numbers->items + doc->count;
     for (uint32_t i = doc->first; i < doc->first + doc->count; i++) {

@@ -26,7 +26,7 @@ static enum fc_err derive(struct fc_ld *ld, struct fc_ld_context *from, struct f
 {
     *out = fc_ld_context_derive(ld, from);
     if (!*out)
-        return fc_ld_no_memory(ld);
+        return fc_ld_no_memory(ld) == FC_E_BOUND ? FC_E_BOUND : FC_E_NOMEM;
     return fc_ld_spend(ld, 4);
 }
 
