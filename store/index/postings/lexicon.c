@@ -15,6 +15,7 @@
 enum {
     WAITING_MAX = 64,
     START_BYTES = 16,        /* of a word, which are hashed and compared as numbers */
+    MERGED_LISTS = 8,        /* more lists than this are united in a bitmap */
     GRAIN = 4,               /* words begin at multiples of so many bytes */
     BLOCK_BYTES = 64 * 1024, /* of stems that are no beginnings of their words */
 };
@@ -381,35 +382,72 @@ static const struct word *next_word(const struct fc_lexicon *lexicon, size_t *at
     return word;
 }
 
-/* Words and what else they are found by, tier by tier; `ends` become where each tier's end. */
-static enum fc_err spell(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
-                         uint32_t ends[FC_TIERS])
+static bool same_term(const struct term *a, const struct term *b)
 {
-    struct term *terms = lexicon->terms;
+    return a->len == b->len && memcmp(a->text, b->text, a->len) == 0;
+}
+
+/* Appends the stem and the parts of the word that `terms[*end - 1]` is. */
+static enum fc_err derive_terms(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
+                                int language, uint32_t *end)
+{
+    struct term term = lexicon->terms[*end - 1];
+    const struct fc_span text = fc_span(term.text, term.len);
     struct fc_word_terms more;
-    const struct word *word;
-    for (size_t at = 0; (word = next_word(lexicon, &at));) {
-        struct term term = {
-            .text = (const uint8_t *)word->text, .number = word->number, .len = word->len};
-        struct fc_span text = fc_span(term.text, term.len);
-        terms[ends[word->tier]++] = term;
-        size_t count = fc_word_terms(stemmer, word->language, text, &more);
-        for (size_t i = 0; i < count; i++) {
-            term.len = more.len[i];
-            term.text = text.data;
-            if (term.len > text.len || memcmp(more.text[i], text.data, term.len) != 0)
-                term.text = keep(lexicon, more.text[i], term.len);
-            if (!term.text)
-                return FC_E_NOMEM;
-            terms[ends[word->tier]++] = term;
-        }
+    size_t count = fc_word_terms(stemmer, language, text, &more);
+    for (size_t i = 0; i < count; i++) {
+        term.len = more.len[i];
+        term.text = text.data;
+        if (term.len > text.len || memcmp(more.text[i], text.data, term.len) != 0)
+            term.text = keep(lexicon, more.text[i], term.len);
+        if (!term.text)
+            return FC_E_NOMEM;
+        lexicon->terms[(*end)++] = term;
     }
     return FC_OK;
 }
 
-static bool same_term(const struct term *a, const struct term *b)
+/* A word that occurs in several tiers is stemmed and split once. `known` maps words to their first
+ * term, whose `head` holds the language and the number of further terms until they are sorted. */
+static enum fc_err add_terms(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
+                             const struct word *word, struct fc_hash_table *known, uint32_t *end)
 {
-    return a->len == b->len && memcmp(a->text, b->text, a->len) == 0;
+    struct term *terms = lexicon->terms;
+    const uint8_t language = (uint8_t)word->language;
+    const uint32_t first = (*end)++;
+    terms[first] = (struct term){
+        .text = (const uint8_t *)word->text, .number = word->number, .len = word->len};
+    if (word->language < 0)
+        return derive_terms(lexicon, stemmer, word->language, end);
+    uint32_t hash = (uint32_t)fc_quick_hash(language, fc_span(word->text, word->len));
+    struct fc_hash_probe probe = fc_hash_table_probe(known, hash);
+    while (fc_hash_probe_next(&probe)) {
+        const struct term *same = &terms[probe.value];
+        if ((uint8_t)same->head != language || !same_term(same, &terms[first]))
+            continue;
+        for (uint64_t i = 1; i <= same->head >> 8; i++) {
+            terms[*end] = same[i];
+            terms[(*end)++].number = word->number;
+        }
+        return FC_OK;
+    }
+    enum fc_err err = derive_terms(lexicon, stemmer, word->language, end);
+    terms[first].head = (uint64_t)(*end - first - 1) << 8 | language;
+    fc_hash_table_add(known, hash, first);
+    return err;
+}
+
+/* Words and what else they are found by, tier by tier; `ends` become where each tier's end. */
+static enum fc_err spell(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
+                         uint32_t ends[FC_TIERS])
+{
+    struct fc_hash_table known = {0};
+    const struct word *word;
+    enum fc_err err = fc_hash_table_reserve(&known, lexicon->words);
+    for (size_t at = 0; err == FC_OK && (word = next_word(lexicon, &at));)
+        err = add_terms(lexicon, stemmer, word, &known, &ends[word->tier]);
+    fc_hash_table_finish(&known);
+    return err;
 }
 
 static enum fc_err order_terms(struct fc_lexicon *lexicon, struct fc_stemmer *stemmer,
@@ -498,11 +536,33 @@ static uint32_t unite(const uint16_t *a, uint32_t a_count, const uint16_t *b, ui
     return count;
 }
 
+/* The union of many lists, as for a common part of compounds. Merging them one by one would take
+ * quadratic time. */
+static uint32_t unite_many(const struct fc_lexicon *lexicon, const struct row *row, uint16_t *out)
+{
+    uint64_t bits[FC_DOCS_CHUNK / 64] = {0};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < row->count; i++) {
+        uint32_t word = lexicon->terms[row->first + i].number;
+        for (uint32_t k = lexicon->starts[word]; k < lexicon->starts[word + 1]; k++)
+            bits[lexicon->list[k] / 64] |= (uint64_t)1 << lexicon->list[k] % 64;
+    }
+    for (uint32_t i = 0; i < FC_DOCS_CHUNK / 64; i++)
+        for (uint64_t left = bits[i]; left; left &= left - 1)
+            out[count++] = (uint16_t)(64 * i + (uint32_t)__builtin_ctzll(left));
+    return count;
+}
+
 void fc_lexicon_row(struct fc_lexicon *lexicon, uint32_t number, struct fc_lexicon_row *row)
 {
     const struct row *at = &lexicon->rows[number];
     fc_lexicon_term(lexicon, number, row);
     row->count = 0;
+    if (at->count > MERGED_LISTS) {
+        row->count = unite_many(lexicon, at, lexicon->merged[0]);
+        row->docs = lexicon->merged[0];
+        return;
+    }
     for (uint32_t i = 0; i < at->count; i++) {
         uint32_t word = lexicon->terms[at->first + i].number;
         const uint16_t *docs = lexicon->list + lexicon->starts[word];
