@@ -4,7 +4,7 @@ finance:
   bg: финанси, финансови услуги, финансов, пари
   cs: finance, finanční služby, finanční, peníze, peněžní, finančních služeb
   da: finans, finansielle tjenester, økonomi og finans, penge, finansiering, finansiel
-  de: Finanzen, Finanzdienstleistungen, Finanzwesen, finanziell, Geld
+  de: Finanzen, Finanzdienstleistungen, Finanzwesen, finanziell, ?Geld
   el: χρηματοοικονομικά, χρηματοπιστωτικές υπηρεσίες, ?οικονομικά, χρήμα, οικονομικές υπηρεσίες, χρηματοοικονομικός
   en: finance, financial services, financial
   es: finanzas, servicios financieros, financiero, financiera, financiación
@@ -18,8 +18,8 @@ finance:
   lt: finansai, finansinės paslaugos, finansinis
   lv: finanses, finanšu pakalpojumi, finansiāls, nauda
   mt: finanzi, servizzi finanzjarji, flus, finanzjarju
-  nl: financiën, financiële diensten, financieel, geld, financieren
-  pl: finanse, usługi finansowe, pieniądze
+  nl: financiën, financiële diensten, financieel, ?geld, financieren
+  pl: finanse, usługi finansowe, ?pieniądze
   pt: finanças, serviços financeiros, financeiro
   ro: finanțe, servicii financiare, financiar
   sk: financie, finančné služby, finančný, peniaze, peňažný, finančných služieb
@@ -58,7 +58,7 @@ bank account:
   bg: банкова сметка, IBAN, сметка в банка, разплащателна сметка, откриване на сметка
   cs: bankovní účet, IBAN, účet, číslo účtu, běžný účet
   da: bankkonto, kontonummer, konto, konti, NemKonto, IBAN, kontonumre
-  de: Bankkonto, Girokonto, Bankverbindung, IBAN, Konto, Kontonummer, Konten
+  de: Bankkonto, Girokonto, Bankverbindung, IBAN, ?Konto, Kontonummer, ?Konten
   el: τραπεζικός λογαριασμός, IBAN, λογαριασμός τράπεζας, άνοιγμα λογαριασμού
   en: bank account, current account, IBAN, open bank account, business account, checking account
   es: cuenta bancaria, cuenta corriente, IBAN, abrir una cuenta, cuenta de empresa
@@ -73,7 +73,7 @@ bank account:
   lv: bankas konts, norēķinu konts, atvērt kontu
   mt: kont bankarju, kont tal-bank, iftaħ kont
   nl: bankrekening, betaalrekening, IBAN, rekeningnummer, ?rekening, zichtrekening
-  pl: konto bankowe, rachunek bankowy, IBAN, konto, rachunek, numer konta, konto w banku
+  pl: konto bankowe, rachunek bankowy, IBAN, ?konto, ?rachunek, numer konta, konto w banku
   pt: conta bancária, conta à ordem, IBAN, abrir conta, conta corrente
   ro: cont bancar, cont curent, IBAN, conturi bancare, cont în bancă, deschidere cont
   sk: bankový účet, bežný účet, IBAN, účet, číslo účtu, založiť účet
@@ -99,7 +99,7 @@ payment:
   lt: mokėjimas, mokėjimo paslaugos, mokėti, atsiskaitymas, apmokėjimas
   lv: maksājums, maksājumu pakalpojumi, maksāt, samaksa, norēķini
   mt: pagament, servizz ta' pagament, tħallas
-  nl: betaling, betaaldienst, betalingsverkeer, betaald, betaalmethode
+  nl: betaling, betaaldienst, betalingsverkeer, ?betaald, betaalmethode
   pl: płatność, płatności, usługi płatnicze, płacić, zapłata, zapłacić, wpłata
   pt: pagamento, pagamentos, serviço de pagamento, pagar, pagamento de serviços, cobrar
   ro: plată, plăți, servicii de plată, încasare
@@ -247,7 +247,7 @@ currency:
   bg: валута, обменен курс, валутен курс, курс на еврото, чейндж, валутни курсове, курс на лева
   cs: měna, směnný kurz, devizový kurz, kurz eura, kurzy měn, směnárna, kurz koruny
   da: valuta, valutakurs, vekselkurs, euro, kroner, dollar, valutaomregner
-  de: Währung, Wechselkurs, Devisen, Euro, Währungsrechner, Dollar
+  de: Währung, Wechselkurs, Devisen, ?Euro, Währungsrechner, Dollar
   el: νόμισμα, συναλλαγματική ισοτιμία, συνάλλαγμα, ισοτιμίες, ευρώ, δολάριο
   en: currency, exchange rate, forex, exchange money, foreign currency, currency converter
   es: divisa, moneda extranjera, tipo de cambio, ?moneda, cambio de moneda, dólar, dólares
@@ -261,7 +261,7 @@ currency:
   lt: valiuta, valiutos kursas
   lv: valūta, valūtas kurss, eiro, dolārs
   mt: munita, rata tal-kambju, kambju, euro, ewro, dollaru
-  nl: valuta, wisselkoers, euro, munteenheid, dollar, wisselkoersen, ?munt
+  nl: valuta, wisselkoers, ?euro, munteenheid, dollar, wisselkoersen, ?munt
   pl: waluta, kurs walut, kurs wymiany, kantor, kurs euro, kurs dolara
   pt: moeda estrangeira, taxa de câmbio, divisas, câmbio, ?moeda, dólar
   ro: valută, curs valutar, curs de schimb, curs BNR, schimb valutar, ?monedă, euro leu
@@ -384,19 +384,19 @@ loan:
   da: lån, kredit, banklån, låne penge, privatlån, lånetilbud
   de: Kredit, Darlehen, Geld leihen, Privatkredit
   el: δάνειο, πίστωση, δανείζομαι
-  en: loan, credit, lending, borrow money, personal loan
+  en: loan, ?credit, lending, borrow money, personal loan
   es: préstamo, crédito, préstamos, pedir un préstamo, microcrédito
   et: laen, krediit, laenama, krediidi
   fi: laina, luotto, lainata rahaa, lainaraha, kulutuslaina, pankkilaina
-  fr: prêt bancaire, crédit, emprunt, ?prêt, emprunter de l'argent, crédits
+  fr: prêt bancaire, crédit, emprunt, ?prêt, emprunter de l'argent, ?crédits
   ga: iasacht airgid, creidmheas, iasacht, iasachtaí, comhar creidmheasa, creidmhis, iasachta
   hr: kredit, zajam, posudba novca, gotovinski kredit, zajmovi
   hu: hitel, kölcsön, kölcsönt felvenni, hitelfelvétel, kölcsönök
-  it: prestito, credito, finanziamento bancario, chiedere un prestito, finanziamento, finanziamenti
+  it: prestito, credito, finanziamento bancario, chiedere un prestito, ?finanziamento, ?finanziamenti
   lt: paskola, kreditas
   lv: aizdevums, kredīts, aizņemties
   mt: self, kreditu, loan, loans
-  nl: lening, krediet, geld lenen, lenen
+  nl: lening, krediet, geld lenen, ?lenen
   pl: kredyt, pożyczka, pożyczek, pożyczyć pieniądze, chwilówka, chwilówek
   pt: empréstimo, crédito, empréstimos, pedir empréstimo, crédito pessoal
   ro: împrumut, credit, împrumuturi, credit bancar, credit nevoi personale
@@ -463,7 +463,7 @@ debt:
   bg: задължения, дълг, неплатени вземания, длъжник, колектор, задлъжнялост, длъжници
   cs: dluh, vymáhání pohledávek, exekuce, dlužník, zadlužení, pohledávka, dlužníci
   da: gæld, inkasso, skyldner, gældssanering, gældspost, skylde penge
-  de: Schulden, Inkasso, Forderungen, verschuldet, Mahnbescheid, Schuldner
+  de: Schulden, Inkasso, ?Forderungen, verschuldet, Mahnbescheid, Schuldner
   el: οφειλή, χρέος, είσπραξη οφειλών, κόκκινα δάνεια, ληξιπρόθεσμες οφειλές
   en: debt, debt collection, receivables, overdue debt, indebtedness, owe money
   es: deuda, cobro de deudas, morosidad, endeudamiento, deudor, morosos
@@ -477,7 +477,7 @@ debt:
   lt: skola, skolų išieškojimas, skolininkas
   lv: parāds, parādu piedziņa, parādnieks
   mt: dejn, ġbir ta' dejn, djun
-  nl: schuld, incasso, schulden, schuldeiser, schuldenaar, aanmaning
+  nl: schuld, ?incasso, schulden, schuldeiser, schuldenaar, aanmaning
   pl: dług, windykacja, zadłużenie, dłużnik, komornik długi, dłużnicy
   pt: dívida, cobrança de dívidas, endividamento, devedor
   ro: datorie, recuperare creanțe, creanțe, restanțe, datornic, îndatorare
@@ -492,19 +492,19 @@ insolvency:
   da: konkurs, insolvens, konkurser, gå konkurs, konkursbo, fallit
   de: Insolvenz, Konkurs, Insolvenzbekanntmachung, pleite, Privatinsolvenz, zahlungsunfähig, insolvent
   el: αφερεγγυότητα, πτώχευση, πτωχευτικός, χρεοκοπία, εξωδικαστικός μηχανισμός
-  en: insolvency, bankruptcy, liquidation, bankrupt
-  es: insolvencia, concurso de acreedores, quiebra, bancarrota, suspensión de pagos, segunda oportunidad
+  en: insolvency, bankruptcy, ?liquidation, bankrupt
+  es: insolvencia, concurso de acreedores, quiebra, bancarrota, suspensión de pagos, ?segunda oportunidad, procedimiento concursal
   et: maksejõuetus, pankrot, pankrotid, pankrotihaldur, saneerimine, saneerimise
   fi: konkurssi, maksukyvyttömyys, mennä konkurssiin, maksukyvytön, maksukyvyttömyyden, maksukyvyttömän
   fr: insolvabilité, faillite, procédure collective, liquidation judiciaire, redressement judiciaire, dépôt de bilan, banqueroute
   ga: dócmhainneacht, féimheacht, féimheachta
   hr: stečaj, insolventnost, osobni stečaj, stečajni, bankrot
   hu: fizetésképtelenség, csődeljárás, felszámolás, csőd, fizetésképtelen, csődbe menni
-  it: insolvenza, fallimento, liquidazione giudiziale, procedura fallimentare, concordato preventivo, bancarotta
+  it: insolvenza, fallimento, liquidazione giudiziale, procedura fallimentare, concordato preventivo, bancarotta, procedure concorsuali
   lt: nemokumas, bankrotas, bankrutuoti, restruktūrizavimas
   lv: maksātnespēja, bankrots, bankrotēt
   mt: insolvenza, falliment
-  nl: faillissement, insolventie, failliet, bankroet, surseance
+  nl: faillissement, insolventie, failliet, bankroet, surseance, faling
   pl: upadłość, niewypłacalność, bankructwo, upadłość konsumencka, bankrut, upadłość firmy, bankruci
   pt: insolvência, falência, falido, bancarrota, recuperação judicial
   ro: insolvență, faliment, falit, faliment personal, lichidare firmă
@@ -550,7 +550,7 @@ investment:
   es: inversión, inversiones, inversor, invertir
   et: investeering, investeerimine, investor, investeerima, investeerimise
   fi: investointi, sijoittaminen, sijoittaja, sijoittaa, investoida, sijoitukset, investoinnit
-  fr: investissement, investisseur, placement financier, placement
+  fr: investissement, investisseur, placement financier, ?placement
   ga: infheistíocht, infheisteoir, infheistigh, infheistíochtaí, infheisteoirí, infheistíochta, infheisteora
   hr: ulaganje, investicija, ulagač, investirati, ulagati, investitor
   hu: befektetés, beruházás, befektető, befektetni
@@ -612,8 +612,8 @@ share:
   lt: akcija, akcijos, vertybiniai popieriai, dividendai, akcininkas
   lv: akcijas, vērtspapīri, dividendes, akcionārs, dividenžu
   mt: ishma, titoli, dividend, sehem f'kumpanija, azzjonist
-  nl: aandeel, aandelen, effecten, dividend
-  pl: ?akcji, papiery wartościowe, dywidenda, akcjonariusz, udziały
+  nl: aandeel, aandelen, ?effecten, dividend
+  pl: ?akcji, papiery wartościowe, dywidenda, akcjonariusz, ?udziały
   pt: valores mobiliários, dividendo, ?ações, acionista, dividendos, ações cotadas
   ro: valori mobiliare, dividend, ?acțiuni, acționar, acțiuni la bursă
   sk: akcie, cenné papiere, dividenda, akcionár, akcia firmy
@@ -628,14 +628,14 @@ bond:
   de: Anleihe, Staatsanleihe, Schuldverschreibung
   el: ομόλογο, ομόλογα, κρατικά ομόλογα, έντοκα γραμμάτια
   en: government bond, corporate bond, green bond, ?bond
-  es: bono del Estado, renta fija, deuda corporativa, bonos verdes, bonos, letras del Tesoro, obligaciones del Estado
+  es: bono del Estado, renta fija, deuda corporativa, bonos verdes, ?bonos, letras del Tesoro, obligaciones del Estado
   et: võlakiri, võlakirjad
   fi: joukkovelkakirja, valtion obligaatio
   fr: obligation d'État, emprunt obligataire, obligation verte, obligations d'entreprise, OAT
   ga: banna rialtais, banna corparáideach
   hr: obveznica, obveznice
   hu: kötvény, államkötvény, állampapír, PMÁP
-  it: obbligazione, titoli di Stato, BTP, bond, BOT
+  it: obbligazione, titoli di Stato, BTP, bond, ?BOT
   lt: obligacija, obligacijos
   lv: obligācija, obligācijas
   mt: bond tal-gvern, bonds
@@ -652,9 +652,9 @@ investment fund:
   bg: инвестиционен фонд, взаимен фонд, управление на активи, ETF, взаимни фондове
   cs: investiční fond, podílový fond, správa aktiv, ETF, fondy, podílové fondy
   da: investeringsfond, investeringsforening, formueforvaltning, ETF, indeksfond, investeringsbevis
-  de: Investmentfonds, Fonds, Vermögensverwaltung, ETF
+  de: Investmentfonds, ?Fonds, Vermögensverwaltung, ETF
   el: επενδυτικό κεφάλαιο, αμοιβαίο κεφάλαιο, διαχείριση κεφαλαίων, ETF
-  en: investment fund, mutual fund, ETF, wealth management, funds
+  en: investment fund, mutual fund, ETF, wealth management, ?funds
   es: fondo de inversión, gestión de patrimonios, ETF, ?fondos, gestora de fondos
   et: investeerimisfond, varahaldur, ETF, fondid, indeksfond
   fi: sijoitusrahasto, varainhoito, ETF, rahasto, indeksirahasto, varainhoidon
@@ -979,14 +979,14 @@ insurance claim:
   de: Schadenmeldung, Versicherungsschaden, Schadenregulierung, Schadenersatz, Schaden melden, Versicherungsfall
   el: αποζημίωση ασφάλισης, δήλωση ζημίας, ασφαλιστική αποζημίωση, δήλωση ατυχήματος
   en: insurance claim, claims handling, compensation for damage, make a claim
-  es: siniestro de seguro, reclamación al seguro, indemnización, parte de accidente, dar parte, siniestro, indemnizaciones
+  es: siniestro de seguro, reclamación al seguro, indemnización, parte de accidente, dar parte, ?siniestro, indemnizaciones
   et: kahjukäsitlus, kindlustushüvitis, kahjuavaldus, kahju hüvitamine, kindlustusjuhtum, kahjuavaldused
   fi: vahinkoilmoitus, vakuutuskorvaus, korvaushakemus, ilmoita vahingosta, korvausvaatimus, vahinkoilmoituksen, vakuutuskorvauksen
   fr: sinistre d'assurance, déclaration de sinistre, indemnisation, indemnité d'assurance
   ga: éileamh árachais
   hr: prijava štete, odštetni zahtjev, šteta, prijaviti štetu, naknada štete osiguranje
   hu: kárbejelentés, kárrendezés, kártérítés, kárt bejelenteni, kárfelmérés, káresemény
-  it: sinistro assicurativo, denuncia di sinistro, risarcimento danni, sinistri, indennizzo, constatazione amichevole
+  it: sinistro assicurativo, denuncia di sinistro, risarcimento danni, ?sinistri, indennizzo, constatazione amichevole
   lt: draudimo išmoka, žalos atlyginimas, žalų administravimas, žala, draudžiamasis įvykis
   lv: apdrošināšanas atlīdzība, atlīdzības pieteikums, apdrošināšanas gadījums
   mt: klejm tal-assigurazzjoni
@@ -1198,7 +1198,7 @@ tax evasion:
   es: evasión fiscal, fraude fiscal, paraíso fiscal, fraude a hacienda, evadir impuestos, defraudar
   et: maksupettus, maksudest kõrvalehoidumine, maksuparadiis, maksupettused
   fi: veronkierto, veropetos, veroparatiisi, verovilppi, pimeät rahat, veronkierron, veropetoksen
-  fr: évasion fiscale, fraude fiscale, paradis fiscal, évasion, fraude aux impôts, fraudeur fiscal
+  fr: évasion fiscale, fraude fiscale, paradis fiscal, ?évasion, fraude aux impôts, fraudeur fiscal
   ga: imghabháil cánach, calaois chánach
   hr: utaja poreza, porezna prijevara
   hu: adócsalás, adóelkerülés, adóparadicsom, áfacsalás, feketepénz
@@ -1273,13 +1273,13 @@ receipt:
   bg: касова бележка, разписка, разходи за командировка, касов бон, командировъчни
   cs: účtenka, stvrzenka, cestovní výdaje, paragon, cesťák, účtenek, stvrzenek
   da: kvittering, bon, rejseafregning, udlæg, bilag
-  de: Quittung, Kassenbon, Beleg, Spesenabrechnung, Kassenzettel, Reisekostenabrechnung
+  de: Quittung, Kassenbon, ?Beleg, Spesenabrechnung, Kassenzettel, Reisekostenabrechnung
   el: απόδειξη πληρωμής, έξοδα ταξιδίου, απόδειξη, οδοιπορικά έξοδα
   en: receipt, travel expenses, expense claim, till receipt
-  es: recibo, tique de compra, nota de gastos, ticket, tique, gastos de viaje
+  es: recibo, tique de compra, nota de gastos, ?ticket, tique, gastos de viaje
   et: kviitung, ostutšekk, kuluaruanne, tšekk, kuludokument, kuluaruande, kuluaruanded
   fi: kuitti, matkalasku, kulukorvaus, kuitit, kulukorvaukset, kululasku
-  fr: reçu, ticket de caisse, note de frais, reçus, ticket, justificatif d'achat
+  fr: reçu, ticket de caisse, note de frais, ?reçus, ?ticket, justificatif d'achat
   ga: admháil íocaíochta, costais taistil, admháil, admhálacha, admhála
   hr: potvrda o plaćanju, fiskalni račun, putni troškovi, putni nalog
   hu: nyugta, blokk, költségelszámolás, bizonylat, kiküldetés elszámolás, bizonylatok
@@ -1288,7 +1288,7 @@ receipt:
   lv: kvīts, čeks, komandējuma izdevumi
   mt: riċevuta, spejjeż tal-ivvjaġġar, receipt
   nl: kassabon, betaalbewijs, onkostendeclaratie, ?bon, bonnetje, kasticket, declareren, kwitantie, ontvangstbewijs
-  pl: paragon, pokwitowanie, rozliczenie delegacji, delegacja
+  pl: paragon, pokwitowanie, rozliczenie delegacji, ?delegacja
   pt: recibo, talão, despesas de deslocação, talões, fatura simplificada, ajudas de custo
   ro: chitanță, bon fiscal, decont de cheltuieli, bonuri fiscale, decont, bon, bonuri
   sk: pokladničný blok, potvrdenka, cestovné výdavky, bloček, pokladničný doklad, cestovný príkaz, potvrdeniek
@@ -1300,7 +1300,7 @@ annual accounts:
   bg: годишен финансов отчет, счетоводен баланс, годишен доклад
   cs: účetní závěrka, rozvaha, výroční zpráva, účetních závěrek
   da: årsregnskab, årsrapport, ?balance, årsberetning
-  de: Jahresabschluss, Bilanz, Geschäftsbericht
+  de: Jahresabschluss, ?Bilanz, Geschäftsbericht
   el: ετήσιος ισολογισμός, οικονομικές καταστάσεις, ισολογισμός, απολογισμός
   en: annual accounts, financial statements, balance sheet, annual report, profit and loss
   es: cuentas anuales, estados financieros, balance contable, informe anual, ?balance, cuenta de resultados, balance de situación
@@ -1310,12 +1310,12 @@ annual accounts:
   ga: cuntais bhliantúla, clár comhardaithe, tuarascáil bhliantúil
   hr: godišnji financijski izvještaj, bilanca, godišnje financijsko izvješće, GFI
   hu: éves beszámoló, ?mérleg, pénzügyi kimutatás, éves jelentés, eredménykimutatás
-  it: bilancio d'esercizio, stato patrimoniale, relazione annuale, bilancio aziendale, conto economico, bilancio, bilanci
+  it: bilancio d'esercizio, stato patrimoniale, relazione annuale, bilancio aziendale, conto economico, ?bilancio, ?bilanci
   lt: finansinė atskaitomybė, balansas, metinė ataskaita
   lv: gada pārskats, finanšu pārskats, bilance
   mt: kontijiet annwali, rapport annwali, karta tal-bilanċ
-  nl: jaarrekening, jaarverslag, balans, balansen
-  pl: sprawozdanie finansowe, bilans, raport roczny
+  nl: jaarrekening, jaarverslag, ?balans, balansen
+  pl: sprawozdanie finansowe, ?bilans, raport roczny
   pt: contas anuais, demonstrações financeiras, balanço contabilístico, relatório e contas, ?balanço, balancete, IES
   ro: situații financiare, bilanț contabil, raport anual, bilanț, bilanțuri, bilanțul firmei, cont de profit
   sk: účtovná závierka, súvaha, výročná správa, účtovných závierok
@@ -1327,7 +1327,7 @@ financial audit:
   bg: финансов одит, вътрешен одит
   cs: účetní audit, finanční audit
   da: regnskabsrevision, finansiel revision
-  de: Wirtschaftsprüfung, Wirtschaftsprüfer, Abschlussprüfung, Revision
+  de: Wirtschaftsprüfung, Wirtschaftsprüfer, Abschlussprüfung, ?Revision
   el: οικονομικός έλεγχος, ορκωτός λογιστής, εσωτερικός έλεγχος, ορκωτοί ελεγκτές
   en: financial audit, internal audit, statutory auditor, external audit
   es: auditoría financiera, auditor de cuentas, auditoría interna, auditoría de cuentas, auditor financiero
@@ -1354,21 +1354,21 @@ profit:
   bg: печалба, приходи, марж, ?загуба
   cs: zisk, výnosy, marže, příjmy firmy, ztráta firmy
   da: overskud, indtægter, indtjening, underskud, gevinst, fortjeneste, resultatopgørelse
-  de: Gewinn, Einnahmen, Ertrag, Gewinn und Verlust, Verlust, Erlös, Rendite
+  de: Gewinn, ?Einnahmen, ?Ertrag, Gewinn und Verlust, ?Verlust, Erlös, Rendite
   el: κέρδος, έσοδα, κερδοφορία, ζημίες και κέρδη
-  en: profit, revenue, earnings, profitability, profits, profitable, ?margin
-  es: beneficio empresarial, ingresos, rentabilidad, beneficios, ganancias, rentable
+  en: profit, ?revenue, ?earnings, profitability, profits, profitable, ?margin
+  es: beneficio empresarial, ?ingresos, rentabilidad, ?beneficios, ganancias, rentable
   et: kasum, tulud, kasumlikkus
   fi: liikevoitto, tuotot, kannattavuus, voitto, tappio, tuloslaskelma, kannattavuuden
   fr: bénéfice, rentabilité, revenus d'entreprise, profits, marge bénéficiaire, rentable
   ga: brabús, ioncam gnó, brabúsacht, brabúis
   hr: dobit, prihodi, profit, marža, gubitak, zarada tvrtke
   hu: nyereség, profit, bevétel, jövedelmezőség, haszon, veszteség, hozam
-  it: utile d'esercizio, ricavi, profitto, redditività, guadagno, utili, ?margine
+  it: utile d'esercizio, ricavi, profitto, redditività, guadagno, ?utili, ?margine
   lt: pelnas, įmonės pajamos, pelningumas
   lv: peļņa, ieņēmumi, rentabilitāte
   mt: profitt, dħul, qligħ
-  nl: winst, bedrijfsresultaat, winstgevendheid, winst en verlies, verlies, rendement, opbrengsten
+  nl: winst, bedrijfsresultaat, winstgevendheid, winst en verlies, ?verlies, ?rendement, ?opbrengsten
   pl: zysk, przychody, rentowność, dochód firmy, ?marża
   pt: lucro, ?receitas, rentabilidade, margem de lucro, ganhos, rentável
   ro: profit, venituri, rentabilitate, profituri, câștig, marjă de profit
@@ -1381,10 +1381,10 @@ payroll:
   bg: заплата, ведомост за заплати, ТРЗ, заплати, възнаграждение, фиш за заплата, възнаграждения
   cs: mzda, mzdové účetnictví, plat, výplata, výplatní páska, výplat, výplatních pásek
   da: løn, lønadministration, lønseddel, lønninger, lønkørsel, lønsedler
-  de: Gehalt, Lohn, Gehaltsabrechnung, Lohnbuchhaltung, Lohnzettel, verdienen, verdient
+  de: Gehalt, Lohn, Gehaltsabrechnung, Lohnbuchhaltung, Lohnzettel, verdienen, verdient, Löhne, Gehälter
   el: μισθοδοσία, μισθός, πληρωμή μισθών
   en: salary, wage, payslip, pay slip
-  es: nómina, salario, sueldo
+  es: nómina, salario, sueldo, retribuciones
   et: palk, palgaarvestus, töötasu, palgad, palgakalkulaator, palga
   fi: palkanlaskenta, palkka, palkkahallinto, palkkalaskelma, palkanmaksu, liksa, palkkahallinnon
   fr: paie, salaire, bulletin de paie, fiche de paie, fiche de paye, bulletins de salaire, paye
@@ -1395,8 +1395,8 @@ payroll:
   lt: atlyginimas, darbo užmokestis, algalapis, alga
   lv: alga, darba samaksa, algu aprēķins, atalgojuma aprēķins, bruto neto
   mt: salarju, paga, payroll, payslip, FSS
-  nl: loonadministratie, salaris, loon, loonstrook, salarissen, loonbrief, salarisadministratie
-  pl: płace, wynagrodzenie, lista płac, pensja, zarobki, wypłata, zarabiać
+  nl: loonadministratie, salaris, loon, loonstrook, salarissen, loonbrief, salarisadministratie, lonen
+  pl: płace, wynagrodzenie, lista płac, pensja, zarobki, ?wypłata, zarabiać
   pt: salário, vencimento, processamento salarial, ordenado, recibo de vencimento, folha de salários
   ro: salariu, salarizare, stat de plată, salarii, leafă, fluturaș de salariu, calcul salariu
   sk: mzda, mzdové účtovníctvo, plat, výplata, výplatná páska, výplatných pások
@@ -1557,7 +1557,7 @@ subsidy:
   lt: subsidija, dotacija, finansinė parama, parama verslui, finansavimas, ?parama
   lv: subsīdija, dotācija, granti, finansiāls atbalsts, finansējums, atbalsts uzņēmējiem
   mt: sussidju, għotja, skema ta' finanzjament, skemi, grant, fondi għan-negozji
-  nl: subsidie, subsidieregeling, subsidies, premie, steunmaatregel
+  nl: subsidie, subsidieregeling, subsidies, ?premie, steunmaatregel
   pl: dotacja, dofinansowanie, subwencja, grant
   pt: subsídio, subvenção, apoios financeiros, incentivos, ?apoios, subvenções
   ro: subvenție, finanțare nerambursabilă, grant, ajutor financiar, finanțări nerambursabile, granturi, bani nerambursabili
@@ -1626,8 +1626,8 @@ donation:
   da: donation, indsamling, velgørenhed, donere, støtte velgørende formål, gave
   de: Spende, Spenden, Fundraising, Spendenaktion
   el: δωρεά, δωρεές, έρανος, δωρίζω, φιλανθρωπία
-  en: donation, fundraising, donor, give to charity
-  es: donación, donativo, recaudación de fondos, donar, donante
+  en: donation, fundraising, ?donor, give to charity
+  es: donación, donativo, recaudación de fondos, donar, ?donante
   et: annetus, annetused, heategevus, annetama
   fi: lahjoitus, varainhankinta, hyväntekeväisyys, lahjoittaa, lahjoitukset, keräys, hyväntekeväisyyden
   fr: don, collecte de fonds, faire un don, donateur
@@ -1638,8 +1638,8 @@ donation:
   lt: aukojimas, paaukoti, ?parama, aukoti
   lv: ziedojums, ziedojumi, labdarība, ziedot, ziedotājs
   mt: donazzjoni, ġbir ta' fondi, karità, L-Istrina
-  nl: donatie, gift, fondsenwerving, doneren, schenking, geld inzamelen
-  pl: darowizna, zbiórka pieniędzy, dobroczynność, zbiórka, charytatywny, datek, zbiórek
+  nl: donatie, ?gift, fondsenwerving, doneren, schenking, geld inzamelen
+  pl: darowizna, zbiórka pieniędzy, dobroczynność, ?zbiórka, charytatywny, datek, ?zbiórek
   pt: doação, donativo, angariação de fundos, doações, doar, doador
   ro: donație, donații, strângere de fonduri, donez, dona, redirecționare impozit, sponsorizare
   sk: finančný dar, zbierka peňazí, charita, dar, darovať, zbierka, zbierok
@@ -1813,9 +1813,9 @@ cost:
   bg: разходи, себестойност, анализ на разходите, разноски
   cs: náklady, nákladové účetnictví, controlling, výdaje, nákladový, útrata, útrat
   da: omkostninger, udgifter, økonomistyring, koste
-  de: Kosten, Kostenrechnung, Controlling, Aufwand, Ausgaben, ?Aufwendungen
+  de: Kosten, Kostenrechnung, Controlling, ?Aufwand, Ausgaben, ?Aufwendungen
   el: κόστος, δαπάνες, κοστολόγηση, έξοδα
-  en: costs, expenses, cost accounting, controlling, expenditure
+  en: costs, expenses, cost accounting, ?controlling, expenditure
   es: coste, costes, gastos, control de gestión, costo, costos, cuánto cuesta
   et: kulud, maksumus, kuluarvestus, väljaminek, kulutused
   fi: kustannukset, kulut, kustannuslaskenta, kustannus, menot
@@ -1828,7 +1828,7 @@ cost:
   lv: izmaksas, izdevumi, tēriņi
   mt: kost, spejjeż, spiża, infiq, kemm jiswa
   nl: kosten, uitgaven, kostprijs, onkosten, duurte, kostprijzen
-  pl: koszt, koszty, wydatki, controlling, wydatek
+  pl: koszt, koszty, wydatki, ?controlling, wydatek
   pt: custo, custos, despesas, quanto custa, ?gastos
   ro: costuri, cheltuieli, cost, ?cheltuială
   sk: náklady, výdavky, controlling, výdavok, nákladový, útrata
@@ -1840,7 +1840,7 @@ financial planning:
   bg: финансово планиране, паричен поток, ликвидност, кеш флоу, семеен бюджет
   cs: finanční plánování, peněžní tok, likvidita, cash flow, rodinný rozpočet
   da: likviditet, pengestrøm, budgettering, budgetlægning, cashflow, økonomisk planlægning
-  de: Finanzplanung, Liquidität, Cashflow, Budgetierung, Budget, Budgetplanung
+  de: Finanzplanung, Liquidität, Cashflow, Budgetierung, ?Budget, Budgetplanung
   el: χρηματοοικονομικός σχεδιασμός, ταμειακή ροή, ρευστότητα
   en: financial planning, cash flow, liquidity, budgeting, business plan, cashflow
   es: planificación financiera, flujo de caja, liquidez, tesorería, plan financiero, plan de negocio, cash flow
@@ -1854,7 +1854,7 @@ financial planning:
   lt: finansų planavimas, pinigų srautas, likvidumas
   lv: finanšu plānošana, naudas plūsma, likviditāte
   mt: ippjanar finanzjarju, fluss tal-flus
-  nl: financiële planning, kasstroom, liquiditeit, budget, budgetteren, cashflow, budgetplanning
+  nl: financiële planning, kasstroom, liquiditeit, ?budget, budgetteren, cashflow, budgetplanning
   pl: planowanie finansowe, przepływy pieniężne, płynność finansowa, cash flow, budżet domowy
   pt: planeamento financeiro, fluxo de caixa, tesouraria, liquidez, plano financeiro, plano de negócios, cash flow
   ro: planificare financiară, flux de numerar, lichiditate, plan financiar, plan de afaceri, cash flow
@@ -1921,9 +1921,9 @@ merger:
   bg: сливания и придобивания, сливане на дружества, придобиване на фирма, продажба на фирма, покупка на фирма
   cs: fúze, akvizice, převzetí podniku, prodej firmy, koupě firmy
   da: fusion, virksomhedsoverdragelse, virksomhedskøb, opkøb, virksomhedssalg, generationsskifte, købe virksomhed
-  de: Fusion, Übernahme, Unternehmensnachfolge, Unternehmensverkauf, Unternehmenskauf, Nachfolge, M&A
+  de: Fusion, ?Übernahme, Unternehmensnachfolge, Unternehmensverkauf, Unternehmenskauf, ?Nachfolge, M&A
   el: συγχώνευση, εξαγορά επιχείρησης, εξαγορά εταιρείας
-  en: merger, acquisition, takeover, business succession, mergers and acquisitions, buy a business, business for sale
+  en: merger, ?acquisition, takeover, business succession, mergers and acquisitions, buy a business, business for sale
   es: fusión de empresas, adquisición de empresas, traspaso de negocio, fusiones y adquisiciones, ?fusión
   et: ühinemine, omandamine, ettevõtte müük, ühinemise, omandamise
   fi: yrityskauppa, fuusio, sukupolvenvaihdos, yritysosto, yrityksen myynti, yrityksen ostaminen, sukupolvenvaihdoksen
@@ -1935,7 +1935,7 @@ merger:
   lt: susijungimas, įmonės įsigijimas, įmonės pardavimas
   lv: apvienošanās, uzņēmumu iegāde, uzņēmumu iegāžu
   mt: amalgamazzjoni, akkwist ta' kumpanija
-  nl: fusie, overname, bedrijfsoverdracht, bedrijfsovername, overnemen, fusies, M&A
+  nl: fusie, overname, bedrijfsoverdracht, bedrijfsovername, ?overnemen, fusies, M&A
   pl: fuzja, przejęcie firmy, sukcesja firmy, kupno firmy, sprzedaż firmy, fuzje i przejęcia
   pt: fusões e aquisições, aquisição de empresas, transmissão de empresa, fusão de empresas, comprar uma empresa, ?fusão, fusões
   ro: fuziune, achiziție de companii, preluare firmă, fuziuni și achiziții, cumpărare firmă, vânzare firmă
@@ -2008,7 +2008,7 @@ pension fund:
   es: fondo de pensiones, plan de pensiones, jubilación privada
   et: pensionifond, pensionisammas, pensionifondid, teine sammas
   fi: eläkerahasto, eläkesäästäminen, työeläkeyhtiö, lisäeläke, eläkevakuutus, työeläke, eläkesäästämisen
-  fr: fonds de pension, épargne retraite, PER, plan d'épargne retraite, retraite complémentaire
+  fr: fonds de pension, épargne retraite, ?PER, plan d'épargne retraite, retraite complémentaire
   ga: ciste pinsin
   hr: mirovinski fond, mirovinska štednja, drugi mirovinski stup, treći stup, mirovinsko osiguranje
   hu: nyugdíjpénztár, nyugdíjalap
@@ -2029,7 +2029,7 @@ consumer credit:
   bg: потребителски кредит, бърз кредит, на изплащане, вноски
   cs: spotřebitelský úvěr, nákup na splátky, splátky, na splátky, rychlá půjčka, rychlých půjček
   da: forbrugslån, afbetaling, kviklån, sms-lån, købe på afbetaling
-  de: Verbraucherkredit, Ratenkredit, Ratenzahlung, Raten, auf Raten kaufen
+  de: Verbraucherkredit, Ratenkredit, Ratenzahlung, ?Raten, auf Raten kaufen
   el: καταναλωτικό δάνειο, αγορά με δόσεις, δόσεις, άτοκες δόσεις, προσωπικό δάνειο
   en: consumer credit, instalment payment, buy now pay later, BNPL, pay in instalments, payday loan, instalments
   es: crédito al consumo, pago a plazos, compra a plazos, préstamo personal, minicréditos
@@ -2164,7 +2164,7 @@ public-private partnership:
   bg: публично-частно партньорство, концесия
   cs: partnerství veřejného a soukromého sektoru, koncese, PPP
   da: offentlig-privat partnerskab, OPP, koncession
-  de: öffentlich-private Partnerschaft, ÖPP, Konzession
+  de: öffentlich-private Partnerschaft, ÖPP, ?Konzession
   el: σύμπραξη δημόσιου και ιδιωτικού τομέα, ΣΔΙΤ, παραχώρηση, συμβάσεις παραχώρησης
   en: public-private partnership, PPP
   es: colaboración público-privada, concesión administrativa, CPP
@@ -2178,8 +2178,8 @@ public-private partnership:
   lt: viešojo ir privataus sektorių partnerystė, koncesija
   lv: publiskā un privātā partnerība, koncesija
   mt: sħubija pubblika-privata, konċessjoni
-  nl: publiek-private samenwerking, PPS, concessie
-  pl: partnerstwo publiczno-prywatne, PPP, koncesja
+  nl: publiek-private samenwerking, PPS, ?concessie
+  pl: partnerstwo publiczno-prywatne, PPP, ?koncesja
   pt: parceria público-privada, PPP, concessão, concessões
   ro: parteneriat public-privat, PPP, concesiune
   sk: verejno-súkromné partnerstvo, PPP, koncesia, koncesií
@@ -2218,13 +2218,13 @@ economic crisis:
   bg: финансова криза, икономическа криза, криза, рецесия
   cs: finanční krize, hospodářská krize, recese, krize
   da: finanskrise, økonomisk krise, recession, lavkonjunktur
-  de: Finanzkrise, Wirtschaftskrise, Rezession, Krise
+  de: Finanzkrise, Wirtschaftskrise, Rezession, ?Krise
   el: οικονομική κρίση, χρηματοπιστωτική κρίση, ύφεση, κρίση, ύφεση οικονομίας
   en: financial crisis, economic crisis, recession, economic downturn, slump
   es: crisis económica, crisis financiera, recesión, ?crisis, recesión económica
   et: majanduskriis, finantskriis, majanduslangus, majanduskriisi, finantskriisi
   fi: talouskriisi, finanssikriisi, taantuma, lama
-  fr: crise économique, crise financière, récession, crise, récession économique, krach
+  fr: crise économique, crise financière, récession, ?crise, récession économique, krach
   ga: géarchéim airgeadais, géarchéim eacnamaíoch, cúlú eacnamaíochta
   hr: gospodarska kriza, financijska kriza, recesija, kriza
   hu: gazdasági válság, pénzügyi válság, recesszió, válság
@@ -2232,8 +2232,8 @@ economic crisis:
   lt: ekonomikos krizė, finansų krizė, recesija
   lv: ekonomikas krīze, finanšu krīze, recesija
   mt: kriżi ekonomika, kriżi finanzjarja
-  nl: economische crisis, financiële crisis, recessie, crisis, economische recessie
-  pl: kryzys gospodarczy, kryzys finansowy, recesja, kryzys, krach
+  nl: economische crisis, financiële crisis, recessie, ?crisis, economische recessie
+  pl: kryzys gospodarczy, kryzys finansowy, recesja, ?kryzys, krach
   pt: crise económica, crise financeira, recessão, ?crise, recessões
   ro: criză economică, criză financiară, recesiune, ?criză
   sk: hospodárska kríza, finančná kríza, recesia, kríza, recesií
@@ -2422,7 +2422,7 @@ grant application:
   lv: pieteikums finansējumam, projektu konkurss, projekta pieteikums, pieteikumu iesniegšana
   mt: applikazzjoni għal għotja, sejħa għal proposti, applikazzjoni għal fondi
   nl: subsidieaanvraag, oproep tot voorstellen, subsidieoproep, subsidie aanvragen
-  pl: wniosek o dofinansowanie, nabór wniosków, wniosek o dotację, jak dostać dotację, nabory
+  pl: wniosek o dofinansowanie, nabór wniosków, wniosek o dotację, jak dostać dotację, ?nabory
   pt: candidatura a financiamento, aviso de abertura de candidaturas, convite à apresentação de propostas, candidaturas a fundos, ?candidaturas, avisos de candidatura, pedir subsídio
   ro: cerere de finanțare, apel de proiecte, aplicare fonduri europene, depunere proiecte
   sk: žiadosť o dotáciu, výzva na predkladanie projektov, ako získať dotáciu, výzva na dotáciu

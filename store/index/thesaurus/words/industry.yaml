@@ -58,7 +58,7 @@ factory:
   bg: завод, фабрика, ?цех
   cs: továrna, výrobní závod, fabrika, závod výrobní, továren
   da: fabrik, produktionsanlæg, fabrikshal
-  de: Fabrik, Werk, Produktionsanlage, Betriebsstätte, Produktionsstätte
+  de: Fabrik, ?Werk, Produktionsanlage, Betriebsstätte, Produktionsstätte
   el: εργοστάσιο, βιομηχανική εγκατάσταση, εργοστάσια, εργοστασιακός, βιοτεχνία παραγωγής
   en: factory, production plant, shop floor, manufacturing plant, production site
   es: fábrica, planta de producción, planta industrial, fábricas, planta de fabricación, fabril
@@ -68,12 +68,12 @@ factory:
   ga: monarcha, monarchana, monarchan
   hr: tvornica, proizvodni pogon, pogon, tvornički
   hu: gyár, üzem, termelőüzem, gyártócsarnok, üzemek, termelőüzemek
-  it: fabbrica, stabilimento, fabbriche, opificio, impianto produttivo, opifici
+  it: fabbrica, ?stabilimento, fabbriche, opificio, impianto produttivo, opifici
   lt: gamykla, fabrikas, cechas
   lv: rūpnīca, fabrika, ražotne, cehs
   mt: fabbrika
   nl: fabriek, productielocatie, productiebedrijf, productiehal, productiebedrijven
-  pl: fabryka, zakład produkcyjny, hala produkcyjna, zakłady, hala, zakład pracy
+  pl: fabryka, zakład produkcyjny, hala produkcyjna, ?zakłady, ?hala, zakład pracy
   pt: fábrica, unidade fabril, fábricas, unidade de produção, unidades fabris
   ro: fabrică, uzină, fabrici, unitate de producție
   sk: továreň, výrobný závod, fabrika, závod, továrne
@@ -195,8 +195,8 @@ machine tool:
   da: værktøjsmaskine, fræsning, CNC-bearbejdning, drejebænk, CNC, fræser
   de: Werkzeugmaschine, CNC-Fräsen, Zerspanung, Drehmaschine, Drehbank, CNC, Fräse
   el: εργαλειομηχανή, κατεργασία CNC, τόρνος, CNC
-  en: machine tool, CNC machining, milling, turning, lathe, CNC
-  es: máquina herramienta, mecanizado, fresado CNC, torno, CNC, fresadora
+  en: machine tool, CNC machining, milling, ?turning, lathe, CNC
+  es: máquina herramienta, mecanizado, fresado CNC, ?torno, CNC, fresadora
   et: tööpink, metallitöötluspink, CNC töötlus, freesimine, CNC, treipink, treimine
   fi: työstökone, koneistus, jyrsintä, sorvi, CNC, CNC-koneistus, koneistuksen
   fr: machine-outil, usinage, fraisage CNC, tour numérique, fraiseuse, CNC
@@ -343,7 +343,7 @@ maintenance:
   lv: iekārtu apkope, tehniskā apkope, apkope, tehniskā uzturēšana, apkopju
   mt: manutenzjoni tat-tagħmir, manutenzjoni, servicing
   nl: machineonderhoud, industrieel onderhoud, technisch onderhoud, onderhoud, onderhoudsdienst
-  pl: utrzymanie ruchu, konserwacja maszyn, serwis maszyn, konserwacja, konserwator, przegląd maszyn, konserwować
+  pl: utrzymanie ruchu, konserwacja maszyn, serwis maszyn, konserwacja, ?konserwator, przegląd maszyn, konserwować
   pt: manutenção industrial, manutenção de equipamentos, manutenção, técnico de manutenção, manutenções
   ro: mentenanță, întreținerea echipamentelor, ?întreținere, întreținere utilaje, mentenanță industrială
   sk: údržba strojov, údržba zariadení, údržba, údržbár, ?servis
@@ -505,7 +505,7 @@ quality control:
   lv: kvalitātes kontrole, kvalitātes vadība, kvalitāte
   mt: kontroll tal-kwalità, assigurazzjoni tal-kwalità, kwalità, quality control
   nl: kwaliteitscontrole, kwaliteitsborging, kwaliteitszorg, ?kwaliteit, kwaliteitsmanagement
-  pl: kontrola jakości, zarządzanie jakością, kontroler jakości, jakość
+  pl: kontrola jakości, zarządzanie jakością, kontroler jakości, ?jakość
   pt: controlo de qualidade, gestão da qualidade, garantia da qualidade, ?qualidade, sistema de gestão da qualidade
   ro: controlul calității, managementul calității, asigurarea calității, ?calitate
   sk: kontrola kvality, riadenie kvality, manažérstvo kvality, kvalita, kvalitár
@@ -517,7 +517,7 @@ product:
   bg: продукт, изделие, стока, изделия, артикул
   cs: výrobek, produkt, zboží, výrobky, artikl
   da: produkt, vare, artikel, varenummer, artikler, varenumre
-  de: Produkt, Ware, Artikel, Erzeugnis, Güter, Artikelnummer
+  de: Produkt, ?Ware, ?Artikel, Erzeugnis, ?Güter, Artikelnummer
   el: προϊόν, προϊόντα, είδος προϊόντος, εμπόρευμα
   en: product, goods, merchandise, products, ?item
   es: producto, mercancía, productos, ?artículo
@@ -527,11 +527,11 @@ product:
   ga: táirge, earraí, táirgí, earra
   hr: proizvod, roba, artikl
   hu: termék, áru, termékek, cikk, árucikk
-  it: prodotto, merce, ?articolo
+  it: prodotto, ?merce, ?articolo, merci
   lt: produktas, gaminys, prekė
   lv: produkts, prece, izstrādājums
   mt: prodott, oġġett, merkanzija tal-ħanut
-  nl: product, goederen, artikel, waren
+  nl: product, goederen, ?artikel, ?waren
   pl: produkt, wyrób, towar
   pt: produto, mercadoria, produtos, ?artigo
   ro: produs, marfă, produse, mărfuri, ?articol
@@ -1823,11 +1823,11 @@ foreign trade:
   ga: trádáil eachtrach, allmhairiú, onnmhairiú, easpórtáil, onnmhairí, allmhairí, allmhairithe
   hr: vanjska trgovina, uvoz, izvoz, izvoznik, uvoznik, izvoziti, uvoziti
   hu: külkereskedelem, import, export, exportálni, importálni, behozatal, kivitel
-  it: commercio estero, importazione, esportazione, export, internazionalizzazione
+  it: commercio estero, importazione, esportazione, export, internazionalizzazione, interscambio commerciale
   lt: užsienio prekyba, importas, eksportas
   lv: ārējā tirdzniecība, imports, eksports, importēt, eksportēt, importētājs, eksportētājs
   mt: kummerċ barrani, importazzjoni, esportazzjoni, importatur, esportatur, importa, esporta
-  nl: buitenlandse handel, import, export, uitvoer, exporteren, importeren, invoer
+  nl: buitenlandse handel, import, export, ?uitvoer, exporteren, importeren, ?invoer
   pl: handel zagraniczny, import, eksport, eksportować, importer, eksporter, importować
   pt: comércio externo, importação, exportação, exportar, importar, exportações, importações
   ro: comerț exterior, import, export, exporturi, importuri
@@ -1921,7 +1921,7 @@ shop:
   bg: магазин, търговски обект, дюкян
   cs: prodejna, ?obchod, krám, prodejen
   da: butik, forretning, shop
-  de: Geschäft, Laden, Ladengeschäft, Shop, einkaufen gehen
+  de: Geschäft, ?Laden, Ladengeschäft, Shop, einkaufen gehen, Läden
   el: κατάστημα, μαγαζί, ψώνια
   en: shop, store, local shops, corner shop, small shops
   es: tienda, comercio local, comercio de proximidad, pequeño comercio
@@ -1931,11 +1931,11 @@ shop:
   ga: siopa, siopaí, siopadóireacht
   hr: prodavaonica, dućan
   hu: bolt, üzlet, boltok, üzletek, áruház, shop
-  it: negozio, bottega, esercizio commerciale, ?shop
+  it: negozio, bottega, esercizio commerciale, ?shop, negozi
   lt: parduotuvė, apsipirkimas
   lv: veikals, bode, iepirkšanās, božu
   mt: ħanut, ħwienet, shop, tax-xiri, shopping
-  nl: winkel, winkels, shop, winkelzaak
+  nl: winkel, winkels, shop, winkelzaak, handelszaak, handelszaken
   pl: sklep, punkt handlowy
   pt: loja, estabelecimento comercial, comércio local, lojista, pequeno comércio, comércio tradicional
   ro: magazin, punct comercial, prăvălie, magazin de cartier, butic, shop
@@ -1948,22 +1948,22 @@ supermarket:
   bg: супермаркет, хранителен магазин, Кауфланд, Лидл, Билла
   cs: supermarket, hypermarket, obchod s potravinami, Kaufland, Lidl, Albert, potraviny obchod
   da: supermarked, dagligvarebutik, Netto, købmand, købmænd
-  de: Supermarkt, Lebensmittelgeschäft, Discounter, Aldi, Rewe
+  de: Supermarkt, Lebensmittelgeschäft, Discounter, Aldi, Rewe, Supermärkte
   el: σουπερμάρκετ, παντοπωλείο, σούπερ μάρκετ, μίνι μάρκετ
   en: supermarket, grocery store, grocer, hypermarket
-  es: supermercado, tienda de alimentación, súper, hipermercado, ultramarinos, Mercadona
+  es: supermercado, tienda de alimentación, ?súper, hipermercado, ultramarinos, Mercadona
   et: supermarket, toidupood, toidupoed, Selver, Maxima, Rimi, supermarketi
   fi: supermarket, ruokakauppa, päivittäistavarakauppa, lähikauppa, marketti, Prisma, K-kauppa
   fr: supermarché, épicerie, grande surface, hypermarché, ?courses
   ga: ollmhargadh, siopa grósaera, ollmhargaí, siopaí grósaera
   hr: supermarket, trgovina hranom, Konzum, Lidl, Kaufland, trgovina živežnim
   hu: szupermarket, élelmiszerbolt, élelmiszerboltok, hipermarket, Tesco, Lidl, szupermarketek
-  it: supermercato, negozio di alimentari, ipermercato, spesa online, alimentari
+  it: supermercato, negozio di alimentari, ipermercato, spesa online, ?alimentari
   lt: maisto prekių parduotuvė, prekybos tinklas, Maxima, Lidl, supermarketas
   lv: lielveikals, pārtikas veikals, Rimi, Maxima
   mt: supermarket, ħanut tal-merċa, supermarkets, grocer, Lidl
-  nl: supermarkt, kruidenier, Albert Heijn, buurtwinkel, boodschappen
-  pl: supermarket, sklep spożywczy, market, Biedronka, Lidl, hipermarket
+  nl: supermarkt, kruidenier, Albert Heijn, buurtwinkel, ?boodschappen
+  pl: supermarket, sklep spożywczy, ?market, Biedronka, Lidl, hipermarket
   pt: supermercado, mercearia, hipermercado, Pingo Doce
   ro: supermarket, băcănie, magazin alimentar, supermarketuri, hipermarket, Kaufland, Lidl
   sk: supermarket, potraviny, Kaufland, Lidl, Tesco
@@ -2029,17 +2029,17 @@ sales:
   bg: продажби, търговски отдел, търговски представител, продавач, оборот
   cs: prodej, odbyt, tržby, obchodník, obchodní zástupce, obrat, obchodníci
   da: salg, salgstal, omsætning, salgsafdeling, afsætning, sælger
-  de: Verkauf, Vertrieb, Umsatz, Absatz, Verkaufszahlen
+  de: Verkauf, Vertrieb, Umsatz, ?Absatz, Verkaufszahlen
   el: πωλήσεις, τζίρος, πώληση προϊόντων, πωλητής, κύκλος εργασιών
   en: sales, sales figures, turnover, salesperson, sales rep
   es: ventas, cifra de ventas, vendedor, fuerza de ventas, agente comercial
   et: müük, müügitulu, müügimees, käive, müüja, müügimehe
   fi: myynti, liikevaihto, myyntiluvut, myyjä, myynnin, liikevaihdon
-  fr: ventes, chiffre d'affaires, force de vente, vendeur, CA
+  fr: ventes, chiffre d'affaires, force de vente, vendeur, ?CA
   ga: díolacháin, láimhdeachas, díoltóir, díoltóirí, láimhdeachais, díoltóra
   hr: prodaja, prodajni, prodavač, komercijalist, promet tvrtke
   hu: értékesítés, eladás, árbevétel, értékesíteni, értékesítő
-  it: vendite, fatturato, venditore, agente di commercio, forza vendita, rappresentante
+  it: vendite, fatturato, venditore, agente di commercio, forza vendita, ?rappresentante
   lt: pardavimai, apyvarta, pardavėjas
   lv: pārdošana, apgrozījums, realizācija, pārdevējs
   mt: bejgħ, fatturat, bejjiegħ, salesman
@@ -2056,17 +2056,17 @@ marketing:
   bg: маркетинг, реклама, рекламен, рекламирам, промоциране, рекламни
   cs: marketing, reklama, reklamní, propagace, inzerce, reklam
   da: markedsføring, reklame, annoncering, annonce, reklamebureau
-  de: Marketing, Werbung, Anzeige, Reklame, werben, Werbeagentur
+  de: Marketing, Werbung, ?Anzeige, Reklame, ?werben, Werbeagentur
   el: μάρκετινγκ, διαφήμιση, διαφημίσεις, διαφημιστικός, marketing, διαφημιστική εταιρεία
   en: marketing, advertising, advertising agency, ?ads
-  es: marketing, publicidad, mercadotecnia, anuncio, publicitario, campaña publicitaria
+  es: marketing, publicidad, mercadotecnia, ?anuncio, publicitario, campaña publicitaria
   et: turundus, reklaam, reklaamibüroo, reklaamima, turundamine, marketing, turundamise
   fi: markkinointi, mainonta, mainos, mainostoimisto, mainostaa, mainokset, markkinoinnin
-  fr: marketing, publicité, publicitaire, pub, campagne publicitaire
+  fr: marketing, publicité, publicitaire, ?pub, campagne publicitaire
   ga: margaíocht, fógraíocht, fógra tráchtála, margaíochta, fógraíochta
   hr: marketing, oglašavanje, reklama, reklame, oglas, promocija
   hu: marketing, reklám, hirdetés, reklámok, hirdetni, reklámügynökség
-  it: marketing, pubblicità, pubblicitario, spot, campagna pubblicitaria
+  it: marketing, pubblicità, pubblicitario, ?spot, campagna pubblicitaria
   lt: rinkodara, reklama, marketingas
   lv: mārketings, reklāma, reklamēt
   mt: marketing, reklamar, kummerċjalizzazzjoni, reklam
@@ -2110,13 +2110,13 @@ company:
   bg: фирма, предприятие, дружество, компания, предприятия, ЕООД, фирмен
   cs: firma, podnik, obchodní společnost, ?společnost, firem, s.r.o, firemní
   da: virksomhed, firma, selskab, ApS, aktieselskab
-  de: Unternehmen, Firma, Betrieb, Gesellschaft, Firmen, GmbH
+  de: Unternehmen, Firma, ?Betrieb, ?Gesellschaft, Firmen, GmbH
   el: επιχείρηση, εταιρεία, φίρμα, ?εταιρία
   en: company, enterprise, firm, business, corporate
   es: empresa, sociedad mercantil, compañía, ?negocio, sociedad limitada
   et: ettevõte, firma, äriühing, ettevõtted, OÜ, ettevõtja, äri
   fi: yritys, yhtiö, firma, osakeyhtiö, oy, yritykset
-  fr: entreprise, société commerciale, ?société, firme
+  fr: entreprise, société commerciale, ?société, ?firme
   ga: cuideachta, fiontar, gnólacht, cuideachtaí, comhlacht, comhlachtaí, gnó
   hr: tvrtka, poduzeće, trgovačko društvo, firma, d.o.o
   hu: vállalat, cég, vállalkozás, vállalatok, kft, ?társaság
@@ -2137,7 +2137,7 @@ startup:
   bg: стартъп, стартираща фирма, бизнес инкубатор, инкубатор, startup
   cs: startup, začínající firma, podnikatelský inkubátor, inkubátor, nová firma
   da: startup, iværksætter, nystartet virksomhed, starte virksomhed, start-up, starte firma, iværksætteri
-  de: Start-up, Existenzgründung, Gründer, Gründerzentrum, Startup, Firma gründen, Gründung
+  de: Start-up, Existenzgründung, ?Gründer, Gründerzentrum, Startup, Firma gründen, ?Gründung
   el: νεοφυής επιχείρηση, νεοφυής εταιρεία, θερμοκοιτίδα επιχειρήσεων, startup, startups, θερμοκοιτίδα
   en: startup, start-up, entrepreneurship, business incubator, start a business, start-ups, entrepreneur
   es: startup, empresa emergente, emprendimiento, emprendedor, start-up, startups, montar una empresa
@@ -2353,22 +2353,22 @@ measuring instrument:
   bg: измервателен уред, калибриране, измерване, везна, уред за измерване, измервателни уреди
   cs: měřicí přístroj, měření, kalibrace, měřák, měřidlo, váha, kalibrovat
   da: måleinstrument, måleudstyr, kalibrering, ?vægt, måleapparat
-  de: Messgerät, Messtechnik, Kalibrierung, Waage, Messung, messen
+  de: Messgerät, Messtechnik, Kalibrierung, Waage, ?Messung, ?messen
   el: όργανο μέτρησης, διακρίβωση, μετρολογία, μετρητικά όργανα, ζυγαριά, ζυγός
   en: measuring instrument, metrology, calibration, weighing scale, measuring device, ?scales
-  es: instrumento de medida, metrología, calibración, báscula, calibrar, aparatos de medición, balanza
+  es: instrumento de medida, metrología, calibración, báscula, calibrar, aparatos de medición, ?balanza
   et: mõõteriist, mõõtevahend, kalibreerimine, mõõteriistad, kaal, kaalud, mõõdik
   fi: mittalaite, mittaustekniikka, kalibrointi, mitata, mittaus, vaaka, kalibroinnin
-  fr: instrument de mesure, métrologie, étalonnage, balance, appareil de mesure, étalonner
+  fr: instrument de mesure, métrologie, étalonnage, ?balance, appareil de mesure, étalonner
   ga: ionstraim thomhais, calabrú, calabraithe
   hr: mjerni instrument, mjeriteljstvo, umjeravanje, vaga, mjerač, kalibracija
   hu: mérőműszer, mérőeszköz, kalibrálás, mérés, műszer, mérni
-  it: strumento di misura, metrologia, taratura, bilancia, calibrazione
+  it: strumento di misura, metrologia, taratura, ?bilancia, calibrazione
   lt: matavimo prietaisas, metrologija, kalibravimas, matuoklis, svarstyklės
   lv: mērinstruments, metroloģija, kalibrēšana, svari, mērītājs
   mt: strument tal-kejl, kalibrazzjoni, miżien, mwieżen
-  nl: meetinstrument, meettechniek, kalibratie, ijking, meten, meetapparatuur, weegschaal
-  pl: przyrząd pomiarowy, metrologia, kalibracja, wzorcowanie, waga, miernik elektryczny, kalibrować
+  nl: meetinstrument, meettechniek, kalibratie, ijking, ?meten, meetapparatuur, weegschaal
+  pl: przyrząd pomiarowy, metrologia, kalibracja, wzorcowanie, ?waga, miernik elektryczny, kalibrować
   pt: instrumento de medição, metrologia, calibração, calibrar, aparelho de medida
   ro: instrument de măsură, metrologie, calibrare, etalonare, aparate de măsură, cântar
   sk: merací prístroj, meradlo, kalibrácia, merač, kalibrovať, meradiel, kalibrácií
@@ -2471,12 +2471,12 @@ cosmetics:
   ga: cosmaidí, smideadh, cumhrán, cumhráin
   hr: kozmetika, kozmetički proizvodi, parfem, krema, šminka
   hu: kozmetikum, kozmetikai termék, smink, sampon, parfüm, kozmetikumok, parfümök
-  it: cosmetici, prodotti cosmetici, trucco, profumo, prodotti di bellezza
+  it: cosmetici, prodotti cosmetici, ?trucco, profumo, prodotti di bellezza
   lt: kosmetika, kvepalai, makiažas
   lv: kosmētika, smaržas, parfimērija
   mt: kożmetiċi, makeup, fwieħa
   nl: cosmetica, make-up, shampoo, parfum
-  pl: kosmetyki, perfumy, krem, makijaż
+  pl: kosmetyki, perfumy, ?krem, makijaż
   pt: cosméticos, produtos cosméticos, maquilhagem, perfume, maquiagem, produtos de beleza
   ro: cosmetice, produse cosmetice, machiaj, parfum, farduri
   sk: kozmetika, parfum, krém, kozmetický
@@ -2490,8 +2490,8 @@ second-hand goods:
   da: brugte varer, genbrugsbutik, brugt, second hand, DBA, loppefund
   de: Gebrauchtwaren, Secondhand, Secondhandladen, gebraucht, gebraucht kaufen, aus zweiter Hand, Kleinanzeigen
   el: μεταχειρισμένα είδη, μεταχειρισμένα, δεύτερο χέρι
-  en: second-hand goods, used goods, thrift shop, reuse, second-hand, used items, pre-owned
-  es: artículos de segunda mano, productos usados, segunda mano, usado, rastro, rastrillo
+  en: second-hand goods, used goods, thrift shop, ?reuse, second-hand, used items, pre-owned
+  es: artículos de segunda mano, productos usados, segunda mano, ?usado, rastro, rastrillo
   et: kasutatud kaup, taaskasutuspood, korduskasutus, kasutatud, second hand, kaltsukas
   fi: käytetty tavara, second hand, käytetty, kierrätystavara, Tori.fi
   fr: produits d'occasion, seconde main, ressourcerie, réemploi, ?occasion, friperie, brocante
@@ -2502,8 +2502,8 @@ second-hand goods:
   lt: naudoti daiktai, dėvėti drabužiai, naudotos prekės, dėvėti rūbai, padėvėti drabužiai, sendaikčiai
   lv: lietotas preces, lietotu preču veikals, second hand, humpalas, lietots
   mt: oġġetti użati, second hand, użat, oġġetti second hand
-  nl: tweedehands, kringloopwinkel, hergebruik, tweedehandswinkel, gebruikt, kringloop, rommelwinkel
-  pl: rzeczy używane, towary używane, lumpeks, używane, z drugiej ręki, second hand, OLX
+  nl: tweedehands, kringloopwinkel, ?hergebruik, tweedehandswinkel, ?gebruikt, ?kringloop, rommelwinkel
+  pl: rzeczy używane, towary używane, lumpeks, ?używane, z drugiej ręki, second hand, OLX
   pt: artigos em segunda mão, produtos usados, segunda mão, usados, OLX, feira da ladra
   ro: produse second hand, lucruri folosite, second-hand, la mâna a doua, folosit, OLX, talcioc
   sk: použitý tovar, bazár, second hand, z druhej ruky, bazoš, použité
@@ -2596,7 +2596,7 @@ returns:
   bg: връщане на стока, рекламация, връщане, върна стока
   cs: vrácení zboží, reklamace, vratka, reklamovat, vrátit zboží, vratek
   da: returnering, returvare, reklamation, returnere, retur, bytte vare, sende tilbage
-  de: Retoure, Rücksendung, Reklamation, zurückgeben, Rückgabe, Umtausch, zurückschicken
+  de: Retoure, Rücksendung, Reklamation, zurückgeben, ?Rückgabe, Umtausch, zurückschicken
   el: επιστροφή προϊόντος, επιστροφές προϊόντων, επιστροφή
   en: product return, returned goods, reverse logistics, ?returns, return an item, send back
   es: devolución de productos, devoluciones, logística inversa, ?devolver, ?devolución, devolver un producto
@@ -2606,12 +2606,12 @@ returns:
   ga: earraí aischurtha, earraí a thabhairt, aischur
   hr: povrat robe, reklamacija, vraćanje robe, povrat
   hu: termékvisszaküldés, visszáru, reklamáció, visszaküldés, visszaküldeni, visszáruk, ?csere
-  it: reso prodotto, restituzione merce, logistica inversa, ?reso, restituire un prodotto, restituzione
+  it: reso prodotto, restituzione merce, logistica inversa, ?reso, restituire un prodotto, ?restituzione
   lt: prekių grąžinimas, grąžinimas, grąžinti prekę
   lv: preču atgriešana, preces atdošana, atgriešana, atgriezt preci
   mt: ritorn ta' prodotti, ritorn, refund ta' prodott
-  nl: retourzending, retourneren, retour, terugsturen, ruilen van aankoop
-  pl: zwrot towaru, reklamacja, zwroty, oddać towar
+  nl: retourzending, retourneren, ?retour, terugsturen, ruilen van aankoop
+  pl: zwrot towaru, reklamacja, ?zwroty, oddać towar
   pt: devolução de produtos, logística inversa, devoluções, ?devolver, ?devolução, devolver um produto
   ro: retur produse, returnarea produselor, retururi, ?retur, ?returnare, returnez produs
   sk: vrátenie tovaru, reklamácia, reklamovať, vrátiť tovar, reklamácií
@@ -2623,17 +2623,17 @@ order:
   bg: поръчка, поръчки, поръчвам, поръчай
   cs: objednávka, objednávky, objednat, objednávat, objednávek
   da: ordre, bestilling, bestille
-  de: Bestellung, Auftragsverwaltung, Auftragseingang, Aufträge
+  de: Bestellung, Auftragsverwaltung, Auftragseingang, ?Aufträge
   el: παραγγελία, παραγγελίες, παραγγέλνω
   en: order management, incoming orders, ?order, place an order
-  es: pedido, pedidos, gestión de pedidos, hacer un pedido, encargo
+  es: pedido, pedidos, gestión de pedidos, hacer un pedido, ?encargo
   et: tellimus, tellimused, tellimine, tellimise
   fi: tilaus, tilausten hallinta, tilaukset, tilata
   fr: commande, gestion des commandes, carnet de commandes, passer commande
   ga: ordú earraí, orduithe, ordú, ordaithe
   hr: narudžba, narudžbe, naručiti, naručivanje
   hu: megrendelés, rendeléskezelés, ?rendelés, rendelni
-  it: ordinazione, gestione ordini, ?ordine, ordini, ordinare, effettuare un ordine
+  it: ordinazione, gestione ordini, ?ordine, ?ordini, ?ordinare, effettuare un ordine
   lt: užsakymas, užsakymai, užsakyti
   lv: pasūtījums, pasūtījumi, pasūtīt, pasūtīšana
   mt: ordnijiet, ġestjoni tal-ordnijiet, tordna
@@ -2665,7 +2665,7 @@ competitiveness:
   lv: konkurētspēja, produktivitāte
   mt: kompetittività, produttività
   nl: concurrentievermogen, productiviteit
-  pl: konkurencyjność, produktywność, wydajność pracy, konkurencyjny, konkurencja
+  pl: konkurencyjność, produktywność, wydajność pracy, konkurencyjny, ?konkurencja
   pt: competitividade, produtividade
   ro: competitivitate, productivitate
   sk: konkurencieschopnosť, produktivita práce, konkurencia, produktivita, konkurencií
@@ -2734,14 +2734,14 @@ supply shortage:
   de: Materialmangel, Lieferkettenrisiko
   el: έλλειψη προμηθειών, διαταραχή εφοδιαστικής αλυσίδας, ελλείψεις προϊόντων
   en: supply shortage, supply chain disruption, supply chain risk, ?shortages
-  es: desabastecimiento, interrupción del suministro, riesgo de la cadena de suministro, escasez, falta de suministro
+  es: desabastecimiento, interrupción del suministro, riesgo de la cadena de suministro, ?escasez, falta de suministro
   et: tarnehäire, materjalipuudus, tarneraskused
   fi: toimitusvaikeudet, materiaalipula, toimitusketjun häiriö
-  fr: pénurie d'approvisionnement, rupture d'approvisionnement, risque fournisseur, pénurie
+  fr: pénurie d'approvisionnement, rupture d'approvisionnement, risque fournisseur, ?pénurie
   ga: ganntanas soláthair, cur isteach ar an slabhra soláthair
   hr: nestašica materijala, poremećaj opskrbe
   hu: ellátási zavar, anyaghiány, ellátási kockázat
-  it: carenza di materiali, interruzione delle forniture, rischio di fornitura, carenza di componenti, carenze
+  it: carenza di materiali, interruzione delle forniture, rischio di fornitura, carenza di componenti, ?carenze
   lt: tiekimo sutrikimai, žaliavų trūkumas
   lv: piegādes traucējumi, materiālu trūkums
   mt: nuqqas ta' provvista, tfixkil fil-provvista
@@ -2947,22 +2947,22 @@ roof:
   bg: покрив, фасада, прозорци и врати, прозорци, врати, дограма, майстор покриви
   cs: střecha, fasáda, okna a dveře, okna, dveře, pokrývač, střech
   da: tag, tagdækker, facade, vinduer, døre, tagsten, taglægger
-  de: Dach, Fassade, Fenster, Dachdecker, Dachziegel, Türen
+  de: Dach, ?Fassade, ?Fenster, Dachdecker, Dachziegel, ?Türen, Dächer, Dachfläche
   el: στέγη, πρόσοψη κτιρίου, κουφώματα, σκεπή, ταράτσα, παράθυρα, κουφώματα αλουμινίου
-  en: roof, roofing, facade, windows and doors, roofer, window
-  es: tejado, cubierta, fachada, ventanas, ?techo
+  en: roof, roofing, ?facade, ?windows and doors, roofer, ?window
+  es: tejado, ?cubierta, ?fachada, ?ventanas, ?techo
   et: katus, fassaad, aknad, aken, katused, uksed, katusetööd
   fi: katto, julkisivu, ikkunat, ikkuna, ovet, kattoremontti
-  fr: toiture, façade, fenêtres, couvreur, toit, ?tuiles
+  fr: toiture, ?façade, ?fenêtres, couvreur, toit, ?tuiles
   ga: díon tí, aghaidh foirgnimh, díonta, fuinneoga, doirse, díonadóir, díonadóirí
   hr: krov, fasada, prozori i vrata, prozori, vrata, krovopokrivač
   hu: tető, homlokzat, nyílászáró, tetőfedő, ablak, ablakok, ajtó
-  it: tetto, facciata, infissi, serramenti, ?finestre, tegole, copertura tetto
+  it: tetto, ?facciata, ?infissi, ?serramenti, ?finestre, tegole, copertura tetto, tetti
   lt: stogas, fasadas, langai ir durys, langai, durys, stogdengys
   lv: jumts, fasāde, logi un durvis, durvis, jumiķis, ?logi
   mt: saqaf, faċċata, bejt, bibien, twieqi, aperturi
-  nl: dak, gevel, kozijnen, dakdekker, deuren, dakwerken, ramen
-  pl: dach, elewacja, okna i drzwi, okna, drzwi, dekarz
+  nl: dak, ?gevel, ?kozijnen, dakdekker, ?deuren, dakwerken, ?ramen, daken
+  pl: dach, ?elewacja, ?okna i drzwi, ?okna, ?drzwi, dekarz, dachy
   pt: telhado, fachada, janelas e portas, ?janelas, ?cobertura
   ro: acoperiș, fațadă, ferestre și uși, acoperișuri, țiglă, termopan, ?ferestre
   sk: strecha, fasáda, okná a dvere, okná, dvere, pokrývač, dvier
@@ -2974,17 +2974,17 @@ paint:
   bg: бои и лакове, лепило, боя, бои, лак, боядисване
   cs: barvy a laky, lepidlo, nátěr, barva, lak, malíř pokojů, lepidel
   da: maling, lim, lak, farve, malerarbejde, ?male
-  de: Farben und Lacke, Klebstoff, Beschichtung, Farbe, Lack, ?streichen, Kleber
+  de: Farben und Lacke, Klebstoff, Beschichtung, ?Farbe, Lack, ?streichen, Kleber
   el: χρώματα και βερνίκια, κόλλα, επίστρωση, βαφή, μπογιά, μπογιατζής, ελαιοχρωματιστής
   en: paint, coating, adhesive, varnish, paints, ?glue, painter and decorator
-  es: pintura industrial, barniz, adhesivo, revestimiento, pintor, pegamento, barnices
+  es: pintura industrial, barniz, adhesivo, revestimiento, ?pintor, pegamento, barnices
   et: värvid ja lakid, liim, pinnakate, värv, maaler, värvimine, maalritööd
   fi: maalit, liima, pinnoite, maalata, lakka, lakan
-  fr: peinture industrielle, vernis, colle, revêtement, peintre en bâtiment
+  fr: peinture industrielle, vernis, colle, ?revêtement, peintre en bâtiment
   ga: péint thionsclaíoch, greamachán, péint, péinteáil, greamacháin, péinteála
   hr: boje i lakovi, ljepilo, premaz, boja, lak, bojanje zidova
   hu: festék, lakk, ragasztó, bevonat, festeni, festékek, falfesték
-  it: vernici, adesivi, rivestimento, pittura, ?colla, imbianchino
+  it: vernici, adesivi, ?rivestimento, ?pittura, ?colla, imbianchino
   lt: dažai ir lakai, klijai, danga, dažai, dažymas
   lv: krāsas un lakas, līme, pārklājums, krāsa, krāsošana, krāsotājs
   mt: żebgħa, kolla, kisi, pittur tad-dar
@@ -3001,7 +3001,7 @@ electric cable:
   bg: електрически кабел, проводник, електроматериали, кабел, разклонител, проводници
   cs: elektrický kabel, kabeláž, elektroinstalační materiál, kabely, drát, prodlužovačka
   da: elkabel, ledning, kabel, kabler, forlængerledning, strømkabel
-  de: Elektrokabel, Leitung, Kabel, Stromkabel, Verlängerungskabel
+  de: Elektrokabel, ?Leitung, Kabel, Stromkabel, Verlängerungskabel
   el: ηλεκτρικό καλώδιο, ηλεκτρολογικό υλικό, καλώδια
   en: electric cable, electrical equipment, switchgear
   es: cable eléctrico, material eléctrico, cableado
@@ -3028,13 +3028,13 @@ market:
   bg: пазар, тържище, фермерски пазар, битпазар, базар
   cs: tržiště, tržnice, farmářské trhy, bleší trh, trh, blešák
   da: torvemarked, torvedag, loppemarked, ?marked, kræmmermarked, julemarked
-  de: Wochenmarkt, Markthalle, Flohmarkt, Weihnachtsmarkt, ?Markt
+  de: Wochenmarkt, Markthalle, Flohmarkt, Weihnachtsmarkt, ?Markt, Wochenmärkte
   el: λαϊκή αγορά, υπαίθρια αγορά, δημοτική αγορά, παζάρι, λαϊκή
   en: market, street market, farmers' market, flea market, Christmas market, food market
   es: mercadillo, mercado municipal, mercado de abastos, ?mercado, mercado de navidad
   et: turuplats, taluturg, kirbuturg, ?turg, laat, laadad, turg Tallinnas
   fi: tori, kauppahalli, kirpputori, kirppis, markkinat, joulumarkkinat
-  fr: marché hebdomadaire, halle, marché aux puces, ?marché, marché de Noël, jour de marché, marché couvert
+  fr: marché hebdomadaire, ?halle, marché aux puces, ?marché, marché de Noël, jour de marché, marché couvert
   ga: margadh sráide, margadh feirmeoirí, margadh, margaí, margaidh
   hr: tržnica, plac, buvljak, plac Dolac, sajam antikviteta
   hu: termelői piac, vásárcsarnok, bolhapiac, piac, karácsonyi vásár

@@ -116,14 +116,14 @@ population density:
   de: Bevölkerungsdichte, Einwohnerdichte
   el: πυκνότητα πληθυσμού
   en: population density, inhabitants per km2
-  es: densidad de población, densidad, habitantes por km2, densidades
+  es: densidad de población, ?densidad, habitantes por km2, ?densidades
   et: rahvastikutihedus, asustustihedus
   fi: väestötiheys, asukastiheys, väestötiheyden, asukastiheyden
-  fr: densité de population, densité, habitants au km2
+  fr: densité de population, ?densité, habitants au km2
   ga: dlús daonra
   hr: gustoća naseljenosti, gustoća stanovništva
   hu: népsűrűség
-  it: densità di popolazione, densità abitativa, densità, abitanti per km2
+  it: densità di popolazione, densità abitativa, ?densità, abitanti per km2
   lt: gyventojų tankis, gyventojų tankumas
   lv: iedzīvotāju blīvums, apdzīvotības blīvums
   mt: densità tal-popolazzjoni
@@ -182,7 +182,7 @@ census:
   lv: tautas skaitīšana
   mt: ċensiment, ċensiment tal-popolazzjoni
   nl: volkstelling, census
-  pl: spis powszechny, spis ludności, narodowy spis, spis, NSP
+  pl: spis powszechny, spis ludności, narodowy spis, ?spis, NSP
   pt: censos, recenseamento da população, recenseamento, Censos 2021
   ro: recensământ, recensământul populației, recensăminte
   sk: sčítanie obyvateľov, sčítanie ľudu, sčítanie, SODB
@@ -305,7 +305,7 @@ marriage:
   de: Eheschließungen, Ehe, Scheidung, Familienstand, verheiratet, geschieden, Ehen
   el: γάμοι, διαζύγιο, οικογενειακή κατάσταση, διαζύγια
   en: marriage, divorce, marital status, married
-  es: matrimonios, matrimonio, divorcio, estado civil, separaciones, separación matrimonial, casados
+  es: matrimonios, matrimonio, divorcio, estado civil, ?separaciones, separación matrimonial, casados
   et: abielud, abielu, lahutus, perekonnaseisuandmed, abielulahutused, lahutused
   fi: avioliitto, avioero, siviilisääty, eronnut, vihityt, naimisissa, siviilisäädyn
   fr: mariage, mariages, divorce, PACS, pacsé, nombre de mariages
@@ -316,8 +316,8 @@ marriage:
   lt: santuoka, santuokos, ?skyrybos, ištuokos, susituokę, skyrybų skaičius
   lv: laulības, laulība, šķiršanās
   mt: żwieġ, żwiġijiet, divorzju, miżżewġin
-  nl: huwelijk, huwelijken, echtscheiding, burgerlijke staat, getrouwd, gescheiden, scheiding
-  pl: małżeństwa, małżeństwo, rozwody, stan cywilny, żona, mąż, męża
+  nl: huwelijk, huwelijken, echtscheiding, burgerlijke staat, getrouwd, gescheiden, ?scheiding
+  pl: małżeństwa, małżeństwo, rozwody, stan cywilny, ?żona, ?mąż, ?męża
   pt: casamentos, casamento, divórcio, estado civil, divorciados, uniões de facto, casados
   ro: căsătorii, căsătorie, divorț, divorțuri
   sk: sobáše, manželstvo, rozvod, rozvodovosť, manžel, manželka, manželiek
@@ -329,7 +329,7 @@ migration:
   bg: миграция, мигранти, имиграция, имигрант, емигранти, емиграция
   cs: migrace, přistěhovalectví, imigrace, emigrace, migrant, imigrant, přistěhovalec
   da: migration, indvandring, flytninger, indvandrere, udvandring, emigration
-  de: Migration, Zuwanderung, Einwanderung, Wanderungen, Migranten, Einwanderer, Auswanderung
+  de: Migration, Zuwanderung, Einwanderung, ?Wanderungen, Migranten, Einwanderer, Auswanderung
   el: μετανάστευση, μετανάστες, μεταναστευτικός
   en: migration, immigration, emigration, migrant
   es: migración, inmigración, emigración, inmigrante, migrantes, emigrantes, flujos migratorios
@@ -437,13 +437,13 @@ economic growth:
   bg: икономически растеж, ръст на БВП
   cs: hospodářský růst, ekonomický růst, růst HDP
   da: økonomisk vækst, vækst
-  de: Wirtschaftswachstum, Wachstumsrate
+  de: Wirtschaftswachstum, ?Wachstumsrate
   el: οικονομική ανάπτυξη, ?ανάπτυξη, ρυθμός ανάπτυξης
   en: economic growth, business cycle, ?growth, GDP growth, economic recovery
   es: crecimiento económico, ?crecimiento, coyuntura económica, recuperación económica, ?coyuntura
   et: majanduskasv
   fi: talouskasvu, suhdanne, suhdanteen
-  fr: croissance économique, conjoncture, croissance, reprise économique
+  fr: croissance économique, conjoncture, ?croissance, reprise économique
   ga: fás eacnamaíoch
   hr: gospodarski rast, rast BDP-a
   hu: gazdasági növekedés, konjunktúra, konjunktúrák
@@ -524,7 +524,7 @@ average wage:
   es: salario medio, salario mínimo, sueldo medio, SMI, salario mediano
   et: keskmine palk, alampalk, miinimumpalk, keskmine brutopalk, alampalga, miinimumpalga
   fi: keskipalkka, ansiotaso, minimipalkka, keskituloinen, mediaanipalkka, keskituloisen
-  fr: salaire moyen, salaire minimum, SMIC, salaire médian, rémunération
+  fr: salaire moyen, salaire minimum, SMIC, salaire médian, ?rémunération
   ga: meánphá, íosphá, pá íosta
   hr: prosječna plaća, minimalna plaća, minimalac, minimalna, minimalca
   hu: átlagkereset, átlagbér, minimálbér, átlagfizetés, keresetek, mediánbér, átlagkeresetek
@@ -548,7 +548,7 @@ gender pay gap:
   de: Verdienstunterschied, Gender Pay Gap, Lohnlücke, Entgeltgleichheit, Lohngleichheit, Lohnschere
   el: μισθολογικό χάσμα, χάσμα αμοιβών
   en: gender pay gap, equal pay, pay gap
-  es: brecha salarial, igualdad salarial, diferencia salarial, brecha de género
+  es: brecha salarial, igualdad salarial, diferencia salarial, ?brecha de género
   et: sooline palgalõhe, palgalõhe
   fi: sukupuolten palkkaero, palkkaero, samapalkkaisuus, samapalkkaisuuden
   fr: écart salarial, inégalités salariales, index égalité, écart de salaire, égalité salariale
@@ -640,8 +640,8 @@ wealth:
   lt: namų ūkių turtas, gyventojų turtas
   lv: bagātība, mājsaimniecību turība, turība
   mt: ġid, ġid tal-familji
-  nl: vermogen, vermogensverdeling, rijkdom, rijk, miljonairs
-  pl: bogactwo, majątek gospodarstw domowych, zamożność, bogaty, majątek, majątku
+  nl: vermogen, vermogensverdeling, rijkdom, ?rijk, miljonairs
+  pl: bogactwo, majątek gospodarstw domowych, zamożność, bogaty, ?majątek, ?majątku
   pt: riqueza, riqueza das famílias, fortuna, rico, ricos
   ro: avere, bogăție
   sk: bohatstvo, majetok domácností, bohatý, majetok, majetku
@@ -709,7 +709,7 @@ employment:
   da: beskæftigelse, beskæftigede, ansættelse, arbejde, ansatte, arbejdspladser, arbejdsgiver
   de: Beschäftigung, Erwerbstätigkeit, Beschäftigte, Arbeitsplätze, Arbeitnehmer, Arbeit
   el: απασχόληση, απασχολούμενοι, εργαζόμενοι, εργασία
-  en: employment, employee, employed persons, employment rate, workers, work
+  en: employment, employee, employed persons, employment rate, workers, ?work
   es: empleo, ocupados, empleado, tasa de empleo, trabajadores, puestos de trabajo
   et: tööhõive, hõivatud, töötajad, hõive, töökohtade arv
   fi: työllisyys, työlliset, työntekijä, työ, työssäkäyvä, työnantaja, työpaikkojen määrä
@@ -721,7 +721,7 @@ employment:
   lt: užimtumas, užimti gyventojai, ?darbuotojas, dirbantieji
   lv: nodarbinātība, nodarbinātie, darbinieks, strādājošie
   mt: impjieg, impjegati, ħaddiema, impjegat
-  nl: werkgelegenheid, arbeid, werknemers, werkzame personen, werk, werkenden, arbeidsplaatsen
+  nl: werkgelegenheid, arbeid, werknemers, werkzame personen, ?werk, werkenden, arbeidsplaatsen
   pl: zatrudnienie, pracujący, pracownik, pracownicy, zatrudnić, pracodawca, pracować
   pt: emprego, população empregada, trabalhadores, postos de trabalho
   ro: ocuparea forței de muncă, angajați, populație ocupată, ?lucru, muncitori, salariați, muncă
@@ -761,7 +761,7 @@ working time:
   bg: отработено време, непълно работно време, извънреден труд, пълен работен ден, половин работен ден, извънреден, извънредни
   cs: pracovní doba, zkrácený úvazek, přesčas, úvazek, poloviční úvazek, částečný úvazek, úvazku
   da: arbejdstid, deltidsarbejde, overarbejde, fuldtid, deltid, arbejdstimer
-  de: Arbeitszeit, Teilzeit, Überstunden, Arbeitsbedingungen, Vollzeit, Arbeitsstunden
+  de: Arbeitszeit, Teilzeit, Überstunden, ?Arbeitsbedingungen, Vollzeit, Arbeitsstunden
   el: ωράριο εργασίας, μερική απασχόληση, υπερωρίες, ώρες εργασίας, υπερωρία, τετραήμερη εργασία
   en: working time, hours worked, part-time work, overtime, working hours, part time, full-time
   es: jornada laboral, horas trabajadas, tiempo parcial, horas extraordinarias, horas extra, media jornada, ?jornada
@@ -771,7 +771,7 @@ working time:
   ga: am oibre, obair pháirtaimseartha, ragobair, uaireanta oibre, páirtaimseartha
   hr: radni sati, rad u nepunom radnom vremenu, prekovremeni rad, prekovremeni, puno radno vrijeme, pola radnog vremena, skraćeno radno vrijeme
   hu: munkaidő, részmunkaidő, túlóra, teljes munkaidő, munkaórák, túlórák, négyórás munka
-  it: orario di lavoro, tempo parziale, ore lavorate, straordinario, part time, full time
+  it: orario di lavoro, tempo parziale, ore lavorate, ?straordinario, part time, full time
   lt: dirbtas laikas, ne visas darbo laikas, viršvalandžiai, darbo valandų skaičius, darbo grafikas savaitei, pusė etato
   lv: nostrādātās stundas, nepilns darba laiks, virsstundas, darba stundas, pusslodze
   mt: ħin tax-xogħol, xogħol part-time, sahra, part-time, overtime, sigħat tax-xogħol
@@ -794,11 +794,11 @@ self-employment:
   es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, cuota de autónomos
   et: füüsilisest isikust ettevõtja, FIE, vabakutseline, vabakutselised
   fi: yksinyrittäjä, freelancer, itsensätyöllistäjä, freelance, kevytyrittäjä
-  fr: travailleur indépendant, indépendants, auto-entrepreneur, freelance, autoentrepreneur, micro-entreprise, micro-entrepreneur
+  fr: travailleur indépendant, ?indépendants, auto-entrepreneur, freelance, autoentrepreneur, micro-entreprise, micro-entrepreneur
   ga: féinfhostaíocht, féinfhostaithe, féinfhostaíochta
   hr: samozaposleni, samozapošljavanje, slobodno zanimanje, freelancer, paušalni obrt, samostalna djelatnost
   hu: önfoglalkoztató, egyéni vállalkozó, szabadúszó, freelancer, katás
-  it: lavoro autonomo, lavoratori autonomi, libero professionista, freelance, partita IVA forfettaria, autonomi
+  it: lavoro autonomo, lavoratori autonomi, libero professionista, freelance, partita IVA forfettaria, ?autonomi
   lt: savarankiškas darbas, savarankiškai dirbantys, laisvai samdomas, freelancer
   lv: pašnodarbinātie, pašnodarbinātais, ārštata darbinieks, frīlanceris
   mt: persuni li jaħdmu għal rashom, freelancer, self-employed, freelancers, jaħdem għal rasu
@@ -910,7 +910,7 @@ economic activity:
   lt: ekonominė veikla, veiklos rūšis, EVRK, ūkio šaka
   lv: saimnieciskā darbība, nozare, NACE, darbības veids
   mt: attività ekonomika, settur ekonomiku, NACE, setturi ekonomiċi
-  nl: economische activiteit, bedrijfstak, SBI-code, NACE, sector, branche
+  nl: economische activiteit, bedrijfstak, SBI-code, NACE, ?sector, branche
   pl: działalność gospodarcza, branża, PKD, ?sektor, kod PKD, ?działalność
   pt: atividade económica, setor de atividade, ?CAE, código CAE, CNAE
   ro: activitate economică, ramură economică, CAEN, cod CAEN, coduri CAEN, domeniu de activitate, sectoare economice
@@ -1223,7 +1223,7 @@ average:
   bg: средна стойност, средно, медиана, средно аритметично, усреднен
   cs: průměr, průměrná hodnota, medián, průměrný
   da: gennemsnit, gennemsnitlig, median, middelværdi, snit
-  de: Durchschnitt, Mittelwert, Median, durchschnittlich, Schnitt
+  de: Durchschnitt, Mittelwert, Median, durchschnittlich, ?Schnitt
   el: μέσος όρος, μέση τιμή, διάμεσος, μέσος
   en: average, mean value, median, ?mean
   es: promedio, media aritmética, mediana, ?media
@@ -1237,7 +1237,7 @@ average:
   lt: vidurkis, vidutinė vertė, mediana, vidutinis
   lv: vidējais rādītājs, vidējā vērtība, mediāna, vidējais, vidēji
   mt: medja, valur medju, medjan, average
-  nl: gemiddelde, gemiddeld, mediaan, doorsnee
+  nl: gemiddelde, gemiddeld, mediaan, ?doorsnee
   pl: średnia, wartość średnia, mediana, średnio, przeciętnie
   pt: média aritmética, valor médio, mediana, média
   ro: medie, valoare medie, mediană, ?media
@@ -1265,7 +1265,7 @@ percentage:
   lt: procentas, procentinė dalis, lyginamasis svoris
   lv: procents, īpatsvars, procentuālā daļa
   mt: perċentwal, ?sehem, proporzjon, fil-mija, perċentaġġ
-  nl: percentage, verhouding, procent, percentages
+  nl: percentage, ?verhouding, procent, percentages
   pl: procent, odsetek, udział procentowy
   pt: percentagem, proporção, percentagens, por cento, porcentagem
   ro: procent, procentaj, pondere, la sută, procentual
@@ -1404,7 +1404,7 @@ estimate:
   lt: įvertis, išankstiniai duomenys, negalutiniai duomenys, įverčiai
   lv: novērtējums, provizoriskie dati, aplēse
   mt: stima, data provviżorja
-  nl: schatting, raming, voorlopige cijfers, schatten, geschat
+  nl: schatting, raming, voorlopige cijfers, ?schatten, geschat
   pl: szacunek, dane szacunkowe, dane wstępne, szacunki, oszacowanie, szacować
   pt: estimativa, dados provisórios
   ro: estimare, date provizorii, estimări
@@ -1417,7 +1417,7 @@ correlation:
   bg: корелация, регресионен анализ
   cs: korelace, regresní analýza
   da: korrelation, regressionsanalyse
-  de: Korrelation, Regressionsanalyse, Zusammenhang
+  de: Korrelation, Regressionsanalyse, ?Zusammenhang
   el: συσχέτιση, ανάλυση παλινδρόμησης
   en: correlation, regression analysis
   es: correlación, análisis de regresión

@@ -1,23 +1,23 @@
 # Businesses, work and farming: narrow subjects of open data portals. See ../../compile.c.
 
 exports:
-  de: Export, Ausfuhr, Ausfuhren
+  de: Export, Ausfuhr, Ausfuhren, Exporte, Warenausfuhr
   en: exports
   es: exportación, exportaciones
   fr: exportations
   it: esportazioni, esportati, export
-  nl: export, ?uitvoer
+  nl: export, ?uitvoer, goederenuitvoer
   pl: eksport
   see: foreign trade
 
 imports:
-  de: Einfuhr, Einfuhren, Importe
+  de: Einfuhr, Einfuhren, Importe, Import, Wareneinfuhr
   en: imports
   es: importación, importaciones
   fr: importations
-  it: importazioni, importati
-  nl: invoer
-  pl: import towarów
+  it: importazioni, ?importati
+  nl: import, goedereninvoer, ?invoer
+  pl: import towarów, import
   see: foreign trade
 
 short-time work:
@@ -86,6 +86,7 @@ street vendor:
   es: venta ambulante
   fr: commerce ambulant
   it: commercio ambulante, ambulanti
+  nl: straathandel
   pl: handel obwoźny, handel uliczny
   see: street market
 
@@ -130,7 +131,7 @@ dismissal:
   see: labour law, employment
 
 employment rate:
-  de: Erwerbstätigenquote, Beschäftigungsquote, Erwerbsquote
+  de: Erwerbstätigenquote, Beschäftigungsquote
   en: employment rate
   es: tasa de empleo, tasa de ocupación laboral
   fr: taux d'emploi
@@ -140,13 +141,13 @@ employment rate:
   see: employment
 
 job centre:
-  de: Arbeitsamt, Arbeitsagentur
+  de: Arbeitsamt, Arbeitsagentur, Jobcenter, Agentur für Arbeit
   en: job centre
   es: oficina de empleo
   fr: agence pour l'emploi
   it: centro per l'impiego, centri per l'impiego
   nl: werkwinkel, arbeidsbureau
-  pl: urząd pracy
+  pl: urząd pracy, urzędy pracy
   see: job search
 
 strike:
@@ -180,7 +181,7 @@ newsstand:
   see: kiosk
 
 tobacconist:
-  de: Tabakladen, Trafik
+  de: Tabakladen, ?Trafik
   en: tobacconist
   es: estanco
   fr: bureau de tabac
@@ -230,17 +231,17 @@ fishmonger:
   see: fish, shop
 
 flea market:
-  de: Flohmarkt, Trödelmarkt
+  de: Flohmarkt, Trödelmarkt, Flohmärkte
   en: flea market
   es: rastrillo, mercado de pulgas
-  fr: marché aux puces, brocante
+  fr: marché aux puces, ?brocante
   it: mercatino dell'usato
   nl: rommelmarkt, vlooienmarkt
   pl: pchli targ
   see: second-hand goods, market, street market
 
 Christmas market:
-  de: Weihnachtsmarkt
+  de: Weihnachtsmarkt, Weihnachtsmärkte, Christkindlmarkt
   en: Christmas market
   es: mercado navideño
   fr: marché de Noël
@@ -315,6 +316,6 @@ land value:
   es: valor del suelo, precio del suelo
   fr: valeur foncière, prix du foncier
   it: valore dei terreni, valori agricoli
-  nl: grondprijs
+  nl: grondprijs, grondprijzen
   pl: ceny gruntów, ceny działek
   see: property price

@@ -3,10 +3,13 @@
 
 per capita:
   general: true
-  de: pro Kopf
+  de: pro Kopf, je Einwohner
   en: per capita
-  es: per cápita
-  it: pro capite
+  es: per cápita, por habitante
+  fr: par habitant
+  it: pro capite, per abitante
+  nl: per inwoner
+  pl: na mieszkańca
 
 annual average:
   de: Jahresdurchschnitt, Jahresmittel
@@ -193,6 +196,8 @@ frequent:
   de: häufig, häufigste, häufigsten
   en: frequent
   es: frecuente, frecuentes
+  fr: fréquent
+  it: frequente
   nl: veelvoorkomend, vaakst
   pl: najczęstsze, najczęściej
 

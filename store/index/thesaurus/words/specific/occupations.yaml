@@ -25,9 +25,11 @@ economically inactive:
   es: población inactiva
   fr: population inactive
   it: popolazione inattiva
+  nl: niet-beroepsbevolking, inactieven
   pl: bierni zawodowo
 
 activity rate:
+  de: Erwerbsquote
   en: activity rate
   es: tasa de actividad
   fr: taux d'activité
@@ -39,6 +41,7 @@ underemployment:
   de: Unterbeschäftigung
   en: underemployment
   es: subempleo
+  fr: sous-emploi
   it: sottoccupazione
   nl: ondertewerkstelling
   pl: niepełne zatrudnienie
@@ -47,8 +50,8 @@ permanent contract:
   de: unbefristeter Vertrag
   en: permanent contract
   es: contrato indefinido
-  fr: contrat à durée indéterminée
-  it: contratto a tempo indeterminato
+  fr: contrat à durée indéterminée, CDI
+  it: contratto a tempo indeterminato, tempo indeterminato
   nl: vast contract
   pl: umowa na czas nieokreślony
 
@@ -89,12 +92,12 @@ staff turnover:
   pl: rotacja pracowników
 
 full-time equivalent:
-  de: Vollzeitäquivalent
+  de: Vollzeitäquivalent, VZÄ
   en: full-time equivalent, FTE
   es: equivalente a jornada completa
-  fr: équivalent temps plein
+  fr: équivalent temps plein, ETP
   it: equivalente a tempo pieno
-  nl: voltijdequivalent
+  nl: voltijdequivalent, VTE, fte
   pl: ekwiwalent pełnego czasu pracy
 
 staffing plan:
@@ -129,6 +132,7 @@ meal voucher:
   en: meal voucher
   es: vale de comida
   fr: titre-restaurant
+  it: buoni pasto
   nl: maaltijdcheque
   pl: bon żywieniowy
 
@@ -155,6 +159,7 @@ cross-border worker:
   en: cross-border worker
   es: trabajador transfronterizo
   fr: travailleur frontalier
+  it: frontalieri
   nl: grensarbeider
   pl: pracownik przygraniczny
 
@@ -450,6 +455,6 @@ professional association:
   en: professional association, professional body
   es: colegio profesional
   fr: ordre professionnel
-  it: ordine professionale
+  it: ordine professionale, albo professionale
   nl: beroepsvereniging
   pl: samorząd zawodowy

@@ -74,12 +74,12 @@ antique shop:
   pl: antyki
 
 department store:
-  de: Kaufhaus, Warenhaus
+  de: Kaufhaus, Warenhaus, Kaufhäuser
   en: department store
   es: grandes almacenes
   fr: grand magasin
   it: grandi magazzini
-  nl: warenhuis
+  nl: warenhuis, warenhuizen
   pl: dom towarowy
 
 night shop:
@@ -98,6 +98,7 @@ pawnshop:
   fr: prêteur sur gages
   it: banco dei pegni
   nl: pandjeshuis
+  pl: lombard
 
 tattoo:
   de: Tätowierung, Tattoostudio
@@ -118,12 +119,12 @@ market hall:
   pl: hala targowa
 
 market stall:
-  de: Marktstand
+  de: Marktstand, Marktstände
   en: market stall
   es: puesto de mercado
   fr: étal de marché
   it: bancarella
-  nl: marktkraam
+  nl: marktkraam, marktkramen
   pl: stragan
 
 wholesale market:
@@ -150,7 +151,7 @@ commercial premises:
   es: local comercial
   fr: local commercial, locaux commerciaux
   it: locale commerciale
-  nl: handelspand, winkelpand
+  nl: handelspand, winkelpand, handelspanden, bedrijfspand
   pl: lokal użytkowy, lokale użytkowe
 
 Sunday shopping:
@@ -165,10 +166,10 @@ Sunday shopping:
 business closure:
   de: Gewerbeabmeldung, Betriebsschließung
   en: business closure
-  es: cierre de empresas
+  es: cierre de empresas, sociedades disueltas
   fr: cessation d'activité
   it: imprese cessate
-  nl: bedrijfsbeëindiging
+  nl: bedrijfsbeëindiging, stopzettingen, opheffingen
   pl: likwidacja działalności
 
 family business:
@@ -274,6 +275,7 @@ slot machine:
   de: Spielautomat
   en: slot machine
   es: tragaperras
+  fr: machine à sous
   it: slot machine
   nl: gokautomaat, speelautomaat
   pl: automat do gier
@@ -362,9 +364,9 @@ franchise:
 historic shop:
   de: Traditionsgeschäft
   en: historic shop
-  es: comercio histórico
+  es: comercio histórico, comercios centenarios
   fr: commerce historique
-  it: bottega storica, negozio storico
+  it: bottega storica, negozio storico, botteghe storiche, locali storici
   nl: historische winkel
   pl: sklep z tradycjami
 
