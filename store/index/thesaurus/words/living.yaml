@@ -14,11 +14,11 @@ housing:
   ga: tithíocht, teaghais, tithe, teaghaise, áit chónaithe, tithíochta
   hr: stanovanje, stambeni fond, stambeni, stanovati
   hu: lakhatás, lakásállomány, lakásügy, lakáshiány, lakáspiac, lakásépítés, lakni
-  it: alloggio, abitazione, patrimonio abitativo, abitazioni, abitare, emergenza abitativa
+  it: alloggio, abitazione, patrimonio abitativo, abitazioni, abitare, emergenza abitativa, alloggi, abitativo
   lt: būstas, būsto fondas, gyvenamoji vieta, gyvenamasis plotas
   lv: mājoklis, dzīvojamais fonds, dzīvesvieta, dzīvošana
   mt: akkomodazzjoni residenzjali, djar, akkomodazzjoni, housing
-  nl: huisvesting, wonen, woning, woningvoorraad, woningnood, woningbouw, woningmarkt
+  nl: huisvesting, wonen, woning, woningvoorraad, woningnood, woningbouw, woningmarkt, woningen, woongelegenheid
   pl: mieszkalnictwo, zasób mieszkaniowy, mieszkaniowy, mieszkać, lokale mieszkalne
   pt: habitação, alojamento familiar, habitações, habitacional, crise da habitação, acesso à habitação
   ro: locuință, locuire, fond locativ, case și apartamente, domiciliu
@@ -31,13 +31,13 @@ apartment:
   bg: апартамент, квартира, гарсониера, двустаен, блок, двустайни
   cs: byt, byty, garsonka, panelák, garsonek
   da: lejlighed, etagebolig, ?værelse, ejerlejlighed, andelsbolig
-  de: Wohnung, Wohnungssuche, Eigentumswohnung, WG-Zimmer, Zimmer, Apartment
+  de: Wohnung, Wohnungssuche, Eigentumswohnung, WG-Zimmer, ?Zimmer, Apartment
   el: διαμέρισμα, γκαρσονιέρα
   en: apartment, ?flat, studio flat
-  es: piso, apartamento, pisos, ?estudio apartamento, ático
+  es: piso, apartamento, pisos, ?estudio apartamento, ?ático
   et: korter, korterid, toakorter
   fi: asunto, huoneisto, kerrostaloasunto, asunnon etsintä, kämppä, yksiö, kaksio
-  fr: appartement, ?studio, studios, T2
+  fr: appartement, ?studio, studios, ?T2
   ga: árasán, árasáin
   hr: ?stan, ?stanovi, garsonijera, stan za život
   hu: lakás, társasházi lakás, apartman, garzon, eladó lakás, panellakás, szoba
@@ -45,8 +45,8 @@ apartment:
   lt: butas, butai, kambarys
   lv: dzīvoklis, dzīvokļi, istaba
   mt: appartament, flat, flats, penthouse
-  nl: appartement, ?flat, studio, ?kamer, woning zoeken
-  pl: mieszkanie, mieszkania, lokal, kawalerka, apartament, kawalerek
+  nl: appartement, ?flat, ?studio, ?kamer, woning zoeken
+  pl: mieszkanie, mieszkania, ?lokal, kawalerka, apartament, kawalerek, mieszkań
   pt: apartamento, ?andar, T2, T1, ?estúdio, kitchenette
   ro: apartament, garsonieră, ?studio, bloc de apartamente, apartament două camere
   sk: byt, byty, garsónka, panelák, garsónok
@@ -58,7 +58,7 @@ house:
   bg: къща, еднофамилна къща, вила
   cs: dům, rodinný dům, domy, domek, vila, domku
   da: hus, enfamiliehus, villa, parcelhus, rækkehus
-  de: Haus, Einfamilienhaus, Wohnhaus, Eigenheim, Reihenhaus
+  de: Haus, Einfamilienhaus, Wohnhaus, Eigenheim, Reihenhaus, Häuser, Wohnhäuser
   el: σπίτι, μονοκατοικία, μονοκατοικίες, μεζονέτα
   en: house, single-family house, ?home, houses, villa, detached house, bungalow
   es: casa, vivienda unifamiliar, chalet, chalés, chalet adosado, adosado
@@ -118,7 +118,7 @@ social housing:
   es: vivienda social, vivienda protegida, VPO, pisos sociales, vivienda de protección oficial, VPP
   et: sotsiaaleluruum, munitsipaaleluruum, sotsiaalkorter
   fi: kohtuuhintainen asuminen, ARA-asunto, kaupungin vuokra-asunnot, ARA-asunnot, kaupungin asunto, sosiaalinen asuntotuotanto
-  fr: logement social, HLM, bailleur social, demande de HLM
+  fr: logement social, HLM, bailleur social, demande de HLM, logements sociaux, RPLS
   ga: tithíocht shóisialta, tithíocht inacmhainne
   hr: socijalno stanovanje, priuštivo stanovanje, gradski stanovi, POS stanovi, socijalni stan
   hu: szociális bérlakás, önkormányzati lakás, megfizethető lakhatás, bérlakásprogram, bérlakásprogramok
@@ -126,8 +126,8 @@ social housing:
   lt: socialinis būstas, savivaldybės būstas
   lv: sociālais dzīvoklis, pašvaldības dzīvoklis
   mt: akkomodazzjoni soċjali, housing soċjali
-  nl: sociale huurwoning, sociale huur, woningcorporatie, sociale woning, woningcorporaties, sociale woningbouw
-  pl: mieszkanie komunalne, budownictwo społeczne, TBS, mieszkanie socjalne
+  nl: sociale huurwoning, sociale huur, woningcorporatie, sociale woning, woningcorporaties, sociale woningbouw, sociale huisvesting, corporatiewoning
+  pl: mieszkanie komunalne, budownictwo społeczne, TBS, mieszkanie socjalne, lokale socjalne, lokale komunalne
   pt: habitação social, habitação pública, renda acessível, habitações sociais, bairro social, renda apoiada, casas de renda acessível
   ro: locuință socială, locuințe sociale, ANL, locuințe ANL, cerere locuință socială
   sk: sociálne bývanie, nájomný byt, mestský byt, štartovací byt, sociálny byt
@@ -199,7 +199,7 @@ household:
   es: ?hogar, hogares, unidad familiar, unidades familiares
   et: leibkond, leibkonnad
   fi: kotitalous, asuntokunta, kotitaloudet, ruokakunta
-  fr: ?ménage, ménages, foyer fiscal, foyers
+  fr: ?ménage, ménages, foyer fiscal, ?foyers
   ga: líon tí, líonta tí
   hr: kućanstvo, domaćinstvo, kućanstava
   hu: háztartás, háztartások
@@ -207,7 +207,7 @@ household:
   lt: namų ūkis, namų ūkiai
   lv: mājsaimniecība, mājsaimniecības
   mt: unità domestika, familji residenti
-  nl: huishouden, huishoudens, gezinnen
+  nl: huishouden, huishoudens, ?gezinnen
   pl: gospodarstwo domowe, gospodarstwa domowe
   pt: agregado familiar, agregados domésticos, domicílio
   ro: gospodărie, gospodării, menaj
@@ -274,7 +274,7 @@ culture:
   bg: култура, културен, културна институция, културни, културно събитие
   cs: kultura, kulturní, kulturní akce
   da: kultur, kulturel, kulturliv, kulturinstitution
-  de: Kultur, kulturell, Kultureinrichtung, Kulturangebote
+  de: Kultur, kulturell, Kultureinrichtung, Kulturangebote, Kulturstätte
   el: πολιτισμός, πολιτιστικός, πολιτιστικά, κουλτούρα
   en: culture, cultural, cultural institution, cultural life, arts and culture
   es: cultura, cultural, equipamiento cultural, agenda de cultura
@@ -304,10 +304,10 @@ cultural heritage:
   de: Kulturerbe, Denkmalschutz, Kulturgut
   el: πολιτιστική κληρονομιά
   en: cultural heritage, heritage protection, ?heritage, heritage site
-  es: patrimonio cultural, patrimonio histórico, ?patrimonio, patrimonio artístico, patrimonio arquitectónico, BIC
+  es: patrimonio cultural, patrimonio histórico, ?patrimonio, patrimonio artístico, patrimonio arquitectónico, ?BIC
   et: kultuuripärand, muinsuskaitse, kultuuripäranna
   fi: kulttuuriperintö, rakennussuojelu, kulttuuriperinnön
-  fr: patrimoine culturel, patrimoine, protection du patrimoine, patrimoine bâti, journées du patrimoine
+  fr: patrimoine culturel, ?patrimoine, protection du patrimoine, patrimoine bâti, journées du patrimoine
   ga: oidhreacht chultúrtha, oidhreacht, oidhreachta
   hr: kulturna baština, kulturno dobro, baština, konzervatorski
   hu: kulturális örökség, örökségvédelem, műemlékvédelem, örökségvédelmi, műemlékvédelmi
@@ -328,7 +328,7 @@ monument:
   bg: паметник на културата, паметник, исторически паметник, паметници, монумент
   cs: památka, kulturní památka, pomník, památek, památník, kulturních památek
   da: fredet bygning, fortidsminde, mindesmærke, monument, fredede bygninger
-  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Gedenkstätte
+  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Gedenkstätte, Denkmäler, Denkmalliste
   el: μνημείο, διατηρητέο κτίριο, διατηρητέα
   en: monument, listed building, historic building, memorial, historic monuments
   es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos
@@ -338,12 +338,12 @@ monument:
   ga: séadchomhartha, foirgneamh stairiúil, déanmhas cosanta, séadchomharthaí, leacht, leachta
   hr: spomenik, spomenik kulture, spomenici, zaštićena baština
   hu: műemlék, emlékmű, műemlékek, emlékművek, emlékhely
-  it: monumento, edificio storico, bene vincolato, edifici storici, monumentale
+  it: monumento, edificio storico, bene vincolato, edifici storici, monumentale, beni architettonici
   lt: paminklas, kultūros vertybė, memorialas
   lv: piemineklis, kultūras piemineklis, piemiņas vieta
   mt: monument, bini storiku, binja skedata, tempji
-  nl: monument, rijksmonument, gedenkteken, gedenkplaats, beschermd gebouw
-  pl: zabytek, pomnik, rejestr zabytków, zabytki
+  nl: monument, rijksmonument, gedenkteken, gedenkplaats, beschermd gebouw, onroerend erfgoed, beschermd monument
+  pl: zabytek, pomnik, rejestr zabytków, zabytki, zabytków, zabytkowy
   pt: monumento, imóvel classificado, edifício histórico, monumental, monumento nacional
   ro: monument, monument istoric, clădire istorică, clădiri istorice
   sk: pamiatka, kultúrna pamiatka, pomník, pamätník, pamiatok, kultúrnych pamiatok, pamätníci
@@ -385,19 +385,19 @@ exhibition:
   de: Ausstellung, Galerie, Kunsthalle
   el: έκθεση τέχνης, πινακοθήκη, γκαλερί, γκαλερί τέχνης
   en: exhibition, gallery, art gallery
-  es: exposición, galería, sala de exposiciones, exposición de arte, galería de arte
+  es: ?exposición, galería, sala de exposiciones, exposición de arte, galería de arte
   et: näitus, galerii, näitused, kunstinäitus, kunstinäitused
   fi: näyttely, galleria, galleriat, taidenäyttely
-  fr: exposition artistique, galerie, salle d'exposition, exposition, expo, galerie d'art, vernissage
+  fr: exposition artistique, galerie, salle d'exposition, ?exposition, expo, galerie d'art, vernissage
   ga: taispeántas, gailearaí, dánlann, taispeántais, gailearaithe, dánlainne, dánlanna
   hr: izložba, galerija, otvorenje izložbe
   hu: kiállítás, galéria, galériák, kiállítani, tárlat, tárlatok, műcsarnok
-  it: ?mostra, galleria, pinacoteca, mostra d'arte, esposizione, gallerie d'arte
+  it: ?mostra, ?galleria, pinacoteca, mostra d'arte, ?esposizione, gallerie d'arte, mostre
   lt: paroda, galerija
   lv: izstāde, galerija, izstāžu
   mt: wirja, esibizzjoni, gallerija
   nl: tentoonstelling, expositie, galerie, exposeren, galeries, exposities
-  pl: wystawa, galeria, ekspozycja, wernisaż
+  pl: wystawa, ?galeria, ?ekspozycja, wernisaż
   pt: exposição, galeria, exposições, exposição de arte, galeria de arte, ?mostra
   ro: expoziție, galerie de artă, expoziții, ?galerie, vernisaj
   sk: výstava, galéria, vernisáž, expozícia, galérií, expozícií
@@ -412,7 +412,7 @@ art:
   de: ?Kunst, Kunstwerk, Künstler, Gemälde, Künstlerin, Bildende Kunst, Malerei
   el: τέχνη, έργο τέχνης, καλλιτέχνης, ζωγραφική, ζωγράφος
   en: art, artwork, artist, painting, paintings, painter, fine art
-  es: arte, obra de arte, artista, pintura, bellas artes, cuadro, cuadros
+  es: arte, obra de arte, artista, pintura, bellas artes, ?cuadro, ?cuadros
   et: kunst, kunstiteos, kunstnik, maal, maalid, kunstiteosed, kunstigalerii
   fi: taide, taideteos, taiteilija, maalaus, taulu, kuvataide, taiteen
   fr: œuvre d'art, beaux-arts, artiste, peinture, arts
@@ -423,8 +423,8 @@ art:
   lt: menas, meno kūrinys, menininkas, ?paveikslas, dailė, dailininkas, tapyba
   lv: māksla, mākslas darbs, mākslinieks, glezna, gleznotājs, glezniecība
   mt: arti, xogħol tal-arti, artist, pittura, kwadri
-  nl: kunst, kunstwerk, kunstenaar, schilderij, kunstschilder
-  pl: sztuka, dzieło sztuki, artysta, malarstwo, artyści, obraz olejny, artystyczny
+  nl: kunst, ?kunstwerk, kunstenaar, schilderij, kunstschilder
+  pl: ?sztuka, dzieło sztuki, artysta, malarstwo, artyści, obraz olejny, artystyczny
   pt: arte, obra de arte, artista, pintura, ?artes, ?quadro, artes plásticas
   ro: artă, operă de artă, artist, pictură, arte, tablou, tablouri
   sk: umenie, umelecké dielo, umelec, maľba, umelci, umelecký, maliar
@@ -463,7 +463,7 @@ library:
   bg: библиотека, библиотечен, вземане на книги, библиотечни
   cs: knihovna, knihovní, půjčit knihu, knihoven
   da: bibliotek, folkebibliotek, låne bøger, bibliotekar
-  de: Bibliothek, Bücherei, Stadtbibliothek, Bücher ausleihen
+  de: Bibliothek, Bücherei, Stadtbibliothek, Bücher ausleihen, Stadtbücherei
   el: βιβλιοθήκη, δημόσια βιβλιοθήκη, βιβλιοθηκονόμος
   en: library, public library, borrow books, librarian
   es: biblioteca, biblioteca pública, préstamo de libros, bibliotecario
@@ -473,7 +473,7 @@ library:
   ga: leabharlann, leabharlann phoiblí, leabharlanna, leabharlannaí, leabharlainne
   hr: knjižnica, gradska knjižnica, posudba knjiga, biblioteka
   hu: könyvtár, közkönyvtár, könyvkölcsönzés, könyvtáros
-  it: biblioteca, biblioteca comunale, prestito libri, bibliotecario
+  it: biblioteca, biblioteca comunale, prestito libri, bibliotecario, biblioteche
   lt: biblioteka, viešoji biblioteka, bibliotekininkas
   lv: bibliotēka, publiskā bibliotēka, bibliotekārs
   mt: librerija, librerija pubblika, librar
@@ -496,11 +496,11 @@ book:
   es: libro, libros, editorial, leer libros, librería
   et: raamat, raamatud, kirjastus, raamatupood, raamatupoe, raamatupoodi
   fi: kirja, kirjat, kustantaja, kirjakauppa, romaani, kustantamo
-  fr: livre, livres, édition de livres, bouquin, librairie, ?édition
+  fr: ?livre, livres, édition de livres, bouquin, librairie, ?édition
   ga: leabhar, leabhair, foilsitheoir leabhar, foilsitheoir, foilsitheoirí
   hr: knjiga, knjige, nakladnik, knjižara, roman, knjižni, nakladništvo
   hu: könyv, könyvek, könyvkiadó, könyvesbolt, regény, könyvesboltok
-  it: libro, libri, casa editrice, libreria, editoria
+  it: libro, libri, casa editrice, ?libreria, editoria
   lt: knyga, knygos, leidykla, knygynas
   lv: grāmata, grāmatas, izdevniecība, grāmatnīca
   mt: ktieb, kotba, pubblikatur, bookshop
@@ -532,7 +532,7 @@ literature:
   lv: literatūra, rakstnieks, dzeja, romāns, dzejoļi
   mt: letteratura, kittieb, poeżija, rumanz, poeta
   nl: literatuur, schrijver, poëzie, gedicht, auteur
-  pl: literatura, pisarz, poezja, literacki, wiersz, poeta, literackiego
+  pl: literatura, pisarz, poezja, literacki, ?wiersz, poeta, literackiego
   pt: literatura, escritor, poesia, romance, literário, poeta
   ro: literatură, scriitor, poezie, poet, literar, ?roman, ?romane
   sk: literatúra, spisovateľ, poézia, básne, literárny, báseň, poézií
@@ -682,7 +682,7 @@ theatre:
   de: Theater, Schauspiel, Theateraufführung, ?Bühne, Theaterstück, Kabarett
   el: θέατρο, παράσταση, θεατρικός
   en: theatre, performing arts, stage play, theater, ?drama, ?shows
-  es: teatro, artes escénicas, obra de teatro, espectáculos, obras de teatro, actor
+  es: teatro, artes escénicas, obra de teatro, espectáculos, obras de teatro, ?actor
   et: teater, etendus, etenduskunst, teatrid, etendused, lavastus, etenduskunsti
   fi: teatteri, teatteriesitys, esittävät taiteet, näytelmä, näyttelijä, stand up, teatteriesityksen
   fr: théâtre, spectacle vivant, pièce de théâtre, spectacle
@@ -743,11 +743,11 @@ concert:
   ga: ceolchoirm, ceoláras, ceolchoirmeacha, gig, ceolchoirme, ceolárais
   hr: koncert, koncertna dvorana, koncertni, filharmonija
   hu: koncert, hangverseny, koncertterem, koncertek, élőzene, koncertjegy, koncerttermek
-  it: concerto, sala da concerto, musica dal vivo, concerti, live music
+  it: ?concerto, sala da concerto, musica dal vivo, concerti, live music
   lt: koncertas, koncertų salė
   lv: koncerts, koncertzāle
   mt: kunċert, sala tal-kunċerti
-  nl: concert, concertzaal, livemuziek, optreden, concertkaartjes
+  nl: concert, concertzaal, livemuziek, ?optreden, concertkaartjes
   pl: koncert, sala koncertowa, filharmonia
   pt: concerto, sala de concertos, música ao vivo, espetáculo musical
   ro: concert, sală de concerte, muzică live
@@ -760,7 +760,7 @@ music:
   bg: музика, музикален, песен, песни, музикант, музикална група, музикални
   cs: hudba, hudební, píseň, písničky, kapela, hudebník, písně
   da: musik, sang, musikskole, kor, orkester, ?band
-  de: Musik, Musikschule, Lied, Chor, Orchester, Band
+  de: Musik, Musikschule, Lied, Chor, Orchester, ?Band
   el: μουσική, τραγούδι, ωδείο
   en: music, song, music school, musician, musical instrument
   es: música, canción, escuela de música, musical, instrumento musical, conservatorio de música
@@ -802,7 +802,7 @@ cinema:
   lv: kinoteātris, kino, filma, kinofilmas
   mt: ċinema, film, films, cinemas
   nl: bioscoop, film, films, speelfilm, filmzaal
-  pl: kino, film, kinematografia, repertuar
+  pl: kino, film, kinematografia, ?repertuar
   pt: cinema, filme, sala de cinema, sessões de cinema
   ro: cinematograf, film, cinema, program cinema
   sk: kino, film, kinematografia, filmový, kinematografií
@@ -856,7 +856,7 @@ news:
   lv: ziņas, avīze, plašsaziņas līdzekļi, prese, jaunumi, laikraksts, žurnālists
   mt: aħbarijiet, gazzetta, midja, ġurnali, ġurnalist, Times of Malta
   nl: nieuws, krant, media, ?pers, nieuwsberichten, journalist
-  pl: wiadomości, gazeta, ?media, prasa, aktualności, newsy, dziennikarz
+  pl: wiadomości, gazeta, ?media, prasa, ?aktualności, newsy, dziennikarz
   pt: notícias, jornal, meios de comunicação, ?imprensa, jornais, atualidade, comunicação social
   ro: știri, ziar, mass-media, presă, jurnalist, ziarist
   sk: ?správy, noviny, médiá, ?tlač, spravodajstvo, novinár, novinky
@@ -901,7 +901,7 @@ religion:
   es: religión, iglesia, templo, lugar de culto, religioso, mezquita, parroquia
   et: religioon, kirik, usk, klooster, kogudus, usuline, jumalateenistus
   fi: uskonto, kirkko, seurakunta, luostari, moskeija, jumalanpalvelus, usko
-  fr: religion, église, lieu de culte, monastère, religieux, mosquée, messe
+  fr: religion, église, lieu de culte, monastère, religieux, mosquée, ?messe
   ga: reiligiún, eaglais, séipéal, mainistir, eaglaisí, aifreann, creideamh
   hr: religija, crkva, vjera, samostan, župa, vjerski, crkava
   hu: vallás, templom, egyház, kolostor, templomok, mise, istentisztelet
@@ -910,7 +910,7 @@ religion:
   lv: reliģija, baznīca, klosteris, draudze, dievkalpojums, ticība
   mt: reliġjon, knisja, kappella, monasteru, knejjes, parroċċa, quddies
   nl: religie, kerk, godsdienst, klooster, moskee, geloof, kerkdienst
-  pl: religia, kościół, klasztor, parafia, kościelny, ksiądz, wiara
+  pl: religia, kościół, klasztor, parafia, kościelny, ksiądz, ?wiara, religijny
   pt: religião, igreja, local de culto, mosteiro, religioso, mesquita, missa
   ro: religie, biserică, lăcaș de cult, mănăstire, moschee, preot, mănăstiri
   sk: náboženstvo, kostol, cirkev, kláštor, farnosť, omša, bohoslužba
@@ -924,7 +924,7 @@ castle:
   da: ?slot, ?borg, herregård, fæstning, slotsruin
   de: ?Burg, ?Schloss, Festung, Burgruine
   el: κάστρο, φρούριο, παλάτι, φρούρια
-  en: castle, palace, fortress, manor house, fort, stately home
+  en: castle, palace, fortress, manor house, ?fort, stately home
   es: castillo, palacio, fortaleza, alcázar, alcázares
   et: linnus, ?loss, mõis, kindlus, lossid, mõisad, linnused
   fi: ?linna, kartano, linnoitus, linnan rauniot, linnoituksen
@@ -932,11 +932,11 @@ castle:
   ga: caisleán, pálás, ?dún, caisleáin, dúnta
   hr: dvorac, utvrda, palača, dvorci, tvrđava
   hu: kastély, vár, palota, erőd, várrom, erődök, várromok
-  it: castello, palazzo storico, fortezza, rocca
+  it: castello, palazzo storico, fortezza, ?rocca, castelli
   lt: ?pilis, ?dvaras, tvirtovė
   lv: ?pils, muiža, cietoksnis, pilsdrupas
   mt: kastell, palazz, fortizza, torri
-  nl: kasteel, paleis, vesting, fort, burcht, paleizen
+  nl: kasteel, paleis, vesting, fort, burcht, paleizen, kastelen
   pl: ?zamek, pałac, twierdza, ?dwór, ?zamki, pałacyk
   pt: castelo, palácio, fortaleza
   ro: castel, palat, cetate, conac, castele
@@ -1040,12 +1040,12 @@ hotel:
   ga: óstán, lóistín, brú, óstáin, brúnna, leaba agus bricfeasta, óstlann
   hr: hotel, smještaj, hostel, sobe, pansion
   hu: szálloda, szálláshely, panzió, hotel, szállás, vendégház
-  it: albergo, hotel, struttura ricettiva, ostello, bed and breakfast, B&B, pensione completa
+  it: albergo, hotel, struttura ricettiva, ostello, bed and breakfast, B&B, pensione completa, alberghi, alberghiero
   lt: viešbutis, apgyvendinimas, svečių namai, viešbučiai, apartamentai, hostelis
   lv: viesnīca, naktsmītne, hostelis, viesu nams, nakšņošana, apartamenti
   mt: lukanda, akkomodazzjoni turistika, hostel, hotel, hotels, guest house
-  nl: hotel, overnachtingsplaats, hostel, pension, bed and breakfast, accommodatie, logies
-  pl: hotel, nocleg, obiekt noclegowy, pensjonat, hostel, pokój, zakwaterowanie
+  nl: hotel, overnachtingsplaats, hostel, ?pension, bed and breakfast, ?accommodatie, logies
+  pl: hotel, nocleg, obiekt noclegowy, pensjonat, hostel, ?pokój, zakwaterowanie
   pt: hotel, alojamento turístico, pousada de juventude, hotéis, hostel, ?pensão, pousada
   ro: hotel, cazare, structură de primire turistică, pensiune turistică, hoteluri, pensiuni, hostel
   sk: hotel, ubytovanie, ubytovacie zariadenie, penzión, ubytovňa, nocľah, izba
@@ -1063,7 +1063,7 @@ holiday home:
   es: vivienda turística, apartamento turístico, casa rural, alquiler vacacional, Airbnb, piso turístico, vivienda vacacional
   et: puhkemaja, suvila, lühiajaline üür, Airbnb, suvemaja
   fi: loma-asunto, mökki, kesämökki, lyhytaikainen vuokraus, mökit, mökkivuokraus, Airbnb
-  fr: meublé de tourisme, location saisonnière, gîte, résidence secondaire, gîtes, Airbnb, location de vacances
+  fr: meublé de tourisme, location saisonnière, ?gîte, résidence secondaire, ?gîtes, Airbnb, location de vacances
   ga: teach saoire, ligean gearrthéarmach, tithe saoire, Airbnb, féinfhreastal
   hr: kuća za odmor, apartman za najam, kratkoročni najam, apartman, vikendica, Airbnb, vila za odmor
   hu: nyaraló, üdülő, rövid távú lakáskiadás, apartmanok, Airbnb, hétvégi ház
@@ -1084,7 +1084,7 @@ camping:
   bg: къмпинг, палатка, каравана, кемпер, къмпингуване
   cs: kemp, kempink, tábořiště, karavan, stan, stanování
   da: campingplads, camping, teltplads, campingpladser, telt, autocamper, campingvogn
-  de: Campingplatz, Camping, Wohnmobilstellplatz, Zeltplatz, zelten, Wohnmobil
+  de: Campingplatz, Camping, Wohnmobilstellplatz, Zeltplatz, zelten, Wohnmobil, Campingplätze
   el: κατασκήνωση, κάμπινγκ, τροχόσπιτο, camping, αυτοκινούμενο
   en: campsite, camping, caravan site, motorhome, ?tent, camper van, caravan
   es: camping, autocaravana, zona de acampada, campings, acampar, caravana, tienda de campaña
@@ -1094,7 +1094,7 @@ camping:
   ga: campáil, láithreán campála, láithreán carbhán, puball, carbhán, campála
   hr: kamp, kampiranje, kamp kućica, šator, kampirati, autokamp, kamper
   hu: kemping, kempingezés, lakókocsi, sátor, sátorozás, lakóautó, sátrak
-  it: campeggio, area sosta camper, camper, ?tenda, roulotte, area camper
+  it: campeggio, area sosta camper, camper, ?tenda, roulotte, area camper, campeggi
   lt: kempingas, stovyklavietė, kemperis, palapinė, kempervanas, stovyklaviečių
   lv: kempings, telšu vieta, kemperis, telts
   mt: ikkampjar, sit tal-ikkampjar, tinda, karavan, campsite
@@ -1144,7 +1144,7 @@ travel agency:
   es: agencia de viajes, viaje organizado, vacaciones, paquete vacacional, turoperador
   et: reisibüroo, pakettreis, puhkusereis, reis, reisid, puhkus, reisikorraldaja
   fi: matkatoimisto, valmismatka, lomamatka, matka, pakettimatka
-  fr: agence de voyages, voyagiste, vacances, tour-opérateur, séjour
+  fr: agence de voyages, voyagiste, vacances, tour-opérateur, ?séjour
   ga: gníomhaireacht taistil, saoire, turas
   hr: putnička agencija, turistička agencija, paket aranžman, last minute, aranžman
   hu: utazási iroda, utazásszervező, nyaralás, last minute, üdülés
@@ -1152,7 +1152,7 @@ travel agency:
   lt: kelionių agentūra, kelionių organizatorius, poilsinė kelionė, kelionė, atostogos
   lv: ceļojumu aģentūra, tūroperators, ceļojums, tūrisma aģentūra
   mt: aġenzija tal-ivvjaġġar, vaganza, travel agent, vjaġġ
-  nl: reisbureau, touroperator, vakantiereis, reis, reisorganisatie, reis boeken, vakantie boeken
+  nl: reisbureau, touroperator, vakantiereis, ?reis, reisorganisatie, reis boeken, vakantie boeken
   pl: biuro podróży, organizator turystyki, wczasy, wycieczka, last minute, wycieczek
   pt: agência de viagens, operador turístico, férias, pacotes de férias, agência de viagem
   ro: agenție de turism, agenție de voiaj, vacanță, pachete turistice, ?sejur, bilete de odihnă
@@ -1179,8 +1179,8 @@ guided tour:
   lt: ekskursija, gidas, audiogidas
   lv: ekskursija, gids, audiogids
   mt: żjara ggwidata, gwida turistika, tours, gwidi turistiċi, tour
-  nl: rondleiding, stadsgids, audiotour, stadswandeling, gidsen, gids
-  pl: zwiedzanie z przewodnikiem, przewodnik turystyczny, audioprzewodnik, przewodnik, oprowadzanie, wycieczka z przewodnikiem, przewodnicy
+  nl: rondleiding, stadsgids, audiotour, stadswandeling, ?gidsen, ?gids
+  pl: zwiedzanie z przewodnikiem, przewodnik turystyczny, audioprzewodnik, ?przewodnik, oprowadzanie, wycieczka z przewodnikiem, przewodnicy
   pt: visita guiada, guia turístico, audioguia, passeio guiado
   ro: tur ghidat, ghid turistic, audioghid, ghizi turistici, tururi ghidate, vizită ghidată
   sk: komentovaná prehliadka, turistický sprievodca, sprievodca, prehliadky mesta, prehliadka, komentovaných prehliadok, prehliadok
@@ -1202,7 +1202,7 @@ restaurant:
   ga: bialann, teach tábhairne, teach caifé, bialanna, teach itheacháin, bia amuigh
   hr: restoran, kafić, ugostiteljstvo, konoba, pizzeria, gostionica
   hu: étterem, kávézó, vendéglátás, vendéglő, éttermek, pizzéria, étkezde
-  it: ristorante, bar, ristorazione, trattoria, pizzeria, caffetteria, trattorie
+  it: ristorante, bar, ristorazione, trattoria, pizzeria, caffetteria, trattorie, pubblici esercizi
   lt: restoranas, kavinė, maitinimo įstaiga, dienos pietūs, maitinimas, picerija
   lv: restorāns, kafejnīca, ēdināšanas uzņēmums, krodziņš, ēdināšana, picērija, pusdienas
   mt: ristorant, kafetterija, restaurant, take away, bar
@@ -1221,7 +1221,7 @@ nightlife:
   da: natteliv, natklub, diskotek, bar, pub, byen om aftenen
   de: Nachtleben, Diskothek, Nachtclub, Kneipe, Disco, ?Club
   el: νυχτερινή ζωή, νυχτερινό κέντρο, κλαμπ, μπαρ, μπουζούκια
-  en: nightlife, night club, disco, nightclub, clubs
+  en: nightlife, night club, disco, nightclub, ?clubs
   es: vida nocturna, ocio nocturno, discoteca, pubs, salir de noche, salir de fiesta
   et: ööelu, ööklubi, diskoteek, baar, pubi, klubi
   fi: yöelämä, yökerho, disko, baari, pubi, bileet
@@ -1233,7 +1233,7 @@ nightlife:
   lt: naktinis gyvenimas, naktinis klubas, diskoteka, baras, pubas
   lv: naktsdzīve, naktsklubs, diskotēka, bārs, krogs
   mt: ħajja ta' billejl, diskoteka, nightclub, klabbs, Paceville, bars
-  nl: nachtleven, nachtclub, discotheek, uitgaan, kroeg, ?bar, disco
+  nl: nachtleven, nachtclub, discotheek, ?uitgaan, kroeg, ?bar, disco
   pl: życie nocne, klub nocny, dyskoteka, pub, impreza nocna, ?klub
   pt: vida noturna, discoteca, bar noturno, bares, sair à noite
   ro: viață de noapte, club de noapte, discotecă, ?cluburi, ?club, ?baruri, ?bar
@@ -1260,7 +1260,7 @@ sport:
   lt: sportas, sportininkas, treneris
   lv: sports, sportists, sportot, treneris
   mt: sport, sportiv, sports, atleti
-  nl: sport, sporter, bewegen, sportief, sportaanbod
+  nl: sport, sporter, ?bewegen, sportief, sportaanbod
   pl: sport, sportowy, sportowiec, sportowcy
   pt: desporto, desportivo, desportista, esporte
   ro: sport, sportiv, sporturi
@@ -1279,15 +1279,15 @@ sports facility:
   es: instalación deportiva, polideportivo, estadio, pabellón deportivo, instalaciones deportivas, pista deportiva, campo de fútbol
   et: spordirajatis, staadion, spordihall, spordikeskus, võimla, spordisaal, spordirajatised
   fi: liikuntapaikka, urheilukenttä, liikuntahalli, stadion, urheilupaikka, liikuntasali, urheiluhalli
-  fr: équipement sportif, stade, gymnase, terrain de sport
+  fr: équipement sportif, ?stade, gymnase, terrain de sport
   ga: áis spóirt, staidiam, halla spóirt, páirc imeartha, páirceanna imeartha, hallaí spóirt, staidiamaí
   hr: sportski objekt, stadion, sportska dvorana, sportsko igralište, igralište sportsko, dvorana
   hu: sportlétesítmény, stadion, sportcsarnok, sportpálya, tornaterem, stadionok, sportcsarnokok
-  it: impianto sportivo, stadio, palestra, palazzetto dello sport, campo sportivo
+  it: impianto sportivo, ?stadio, palestra, palazzetto dello sport, campo sportivo, impianti sportivi
   lt: sporto bazė, stadionas, sporto salė, sporto aikštynas, arena
   lv: sporta bāze, stadions, sporta halle, sporta laukums, sporta zāle, arēna
   mt: faċilità sportiva, stadium, grawnd, faċilitajiet sportivi, pitch, grawnds, kumpless sportiv
-  nl: sportaccommodatie, sporthal, sportveld, stadion, sporthallen, gymzaal, sportzaal, sportterrein
+  nl: sportaccommodatie, sporthal, sportveld, stadion, sporthallen, gymzaal, sportzaal, sportterrein, sportinfrastructuur, sportvoorziening, sportlocatie, sportcentrum
   pl: obiekt sportowy, stadion, hala sportowa, boisko, boisko szkolne, orlik
   pt: instalação desportiva, estádio, pavilhão desportivo, campo desportivo, pavilhões desportivos, pavilhão, campo de futebol
   ro: bază sportivă, stadion, sală de sport, teren de sport, stadioane, terenuri de sport, sală polivalentă
@@ -1315,7 +1315,7 @@ sports club:
   lv: sporta klubs, sporta biedrība, sporta skola
   mt: klabb sportiv, għaqda sportiva, klabbs sportivi, nursery tal-futbol, tim sportiv
   nl: sportvereniging, sportclub
-  pl: klub sportowy, stowarzyszenie sportowe, drużyna
+  pl: klub sportowy, stowarzyszenie sportowe, ?drużyna
   pt: clube desportivo, associação desportiva, clube de futebol, clubes
   ro: club sportiv, asociație sportivă, cluburi sportive, CSM, asociații sportive
   sk: športový klub, športový zväz, športové kluby, oddiel
@@ -1333,7 +1333,7 @@ football:
   es: futbol, partido de fútbol
   et: jalgpall, jalgpalliklubi, jalgpalli
   fi: jalkapallo, futis, jalkapallokenttä, jalkapalloseura, Veikkausliiga
-  fr: football, match de football, foot, match de foot, Ligue 1
+  fr: football, match de football, ?foot, match de foot, Ligue 1
   ga: sacar, peil, peileadóir, peileadóirí, peileadóra
   hr: nogomet, nogometna utakmica, nogometni, nogometaš, utakmice
   hu: labdarúgás, futball, foci, focipálya, focicsapat, focimeccs, labdarúgó
@@ -1360,7 +1360,7 @@ sports results:
   es: resultados deportivos, campeonato, torneo, juegos olímpicos, olimpiadas, resultados de partidos
   et: sporditulemused, võistlus, meistrivõistlused, olümpiamängud, võistlused, olümpia
   fi: urheilutulokset, kilpailut, mestaruuskilpailut, olympialaiset, ottelu, turnaus, olympialaisten tulokset
-  fr: résultats sportifs, championnat, tournoi, jeux olympiques, JO 2024, tournois, scores
+  fr: résultats sportifs, championnat, tournoi, jeux olympiques, JO 2024, tournois, ?scores
   ga: torthaí spóirt, craobhchomórtas, comórtas spóirt, cluichí oilimpeacha, cluichí, corn
   hr: sportski rezultati, prvenstvo, turnir, olimpijske igre, liga, olimpijada
   hu: sporteredmények, bajnokság, sportverseny, olimpiai játékok, ?verseny, meccs, ?eredmények
@@ -1368,7 +1368,7 @@ sports results:
   lt: sporto rezultatai, čempionatas, varžybos, olimpinės žaidynės, turnyras, olimpiada
   lv: sporta rezultāti, čempionāts, sacensības, olimpiskās spēles, turnīrs, olimpiāde
   mt: riżultati sportivi, kampjonat, tournament, logħob olimpiku, kompetizzjoni
-  nl: sportuitslagen, kampioenschap, toernooi, olympische spelen, wedstrijd, uitslagen, Olympisch
+  nl: sportuitslagen, kampioenschap, toernooi, olympische spelen, ?wedstrijd, ?uitslagen, Olympisch
   pl: wyniki sportowe, mistrzostwa, turniej, igrzyska olimpijskie, turnieju, liga, olimpiada
   pt: resultados desportivos, campeonato, torneio, jogos olímpicos, olimpíadas, resultados dos jogos
   ro: rezultate sportive, campionat, turneu sportiv, jocuri olimpice, olimpiadă, scoruri, rezultate meciuri
@@ -1381,9 +1381,9 @@ swimming pool:
   bg: плувен басейн, басейн, плуване, плувам, аквапарк, уроци по плуване
   cs: bazén, koupaliště, plavání, aquapark, plavat, krytý bazén
   da: svømmehal, svømmebad, svømning, svømme, friluftsbad, svømmeundervisning
-  de: Schwimmbad, Freibad, Hallenbad, Schwimmen
+  de: Schwimmbad, Freibad, Hallenbad, Schwimmen, Schwimmbäder, Bäder, Schwimmhalle
   el: πισίνα, κολυμβητήριο, κολύμβηση, κολυμβητήρια, κολυμπάω
-  en: swimming pool, swimming, lido, pools, swimming lessons
+  en: swimming pool, swimming, lido, ?pools, swimming lessons
   es: piscina, natación, piscina municipal, nadar, clases de natación
   et: ujula, bassein, ujumine, ujumistrenn, ujuma, ujumise
   fi: uimahalli, uima-allas, maauimala, uinti, uida, uimakoulu, uima-altaat
@@ -1408,7 +1408,7 @@ bathing place:
   bg: плаж, морски плаж, къпане, къпя се, плажен, плажни
   cs: pláž, přírodní koupaliště, koupání, koupat se, koupací místa
   da: strand, badestrand, badested, havnebad, bade
-  de: Badestelle, Badesee, Strand, ?Baden, Baden gehen
+  de: Badestelle, Badesee, Strand, ?Baden, Baden gehen, Strände
   el: παραλία, ακτή κολύμβησης, πλαζ, παραλίες, πλαζ παραλία, μπάνιο στη θάλασσα
   en: beach, bathing site, bathing place, wild swimming
   es: playa, zona de baño, piscinas naturales, bañarse
@@ -1418,7 +1418,7 @@ bathing place:
   ga: trá, láthair snámha, tránna, cladaigh
   hr: plaža, kupalište, kupanje, kupati se
   hu: strand, fürdőhely, természetes fürdőhely, fürdeni, szabadstrand, strandolás, szabadstrandok
-  it: spiaggia, stabilimento balneare, balneazione, fare il bagno, lido, lidi
+  it: spiaggia, stabilimento balneare, balneazione, fare il bagno, lido, lidi, spiagge
   lt: paplūdimys, maudykla, maudymosi vieta
   lv: pludmale, peldvieta
   mt: bajja, xtajta tal-għawm, beach, xatt il-baħar
@@ -1445,11 +1445,11 @@ hiking:
   ga: siúlóid, cosán siúil, cnocadóireacht, siúlóidí, slí siúlóide, cosáin siúil
   hr: planinarenje, planinarska staza, pješačka staza, planinar, izlet u prirodu, planinarski, šetnja
   hu: túrázás, túraútvonal, turistaút, tanösvény, túra, túrázni, túrák
-  it: escursionismo, sentiero, percorso escursionistico, trekking, camminata, passeggiata
+  it: escursionismo, sentiero, percorso escursionistico, trekking, camminata, passeggiata, sentieri, rete escursionistica
   lt: pėsčiųjų takas, žygiai pėsčiomis, pažintinis takas, žygiai
   lv: pārgājiens, dabas taka, pārgājienu maršruts, takas
   mt: mixi fil-kampanja, mogħdija tal-mixi, mixjiet, hiking, passiġġata
-  nl: wandelen, wandelroute, wandelpad, wandelaar, wandeltocht
+  nl: wandelen, wandelroute, wandelpad, wandelaar, wandeltocht, wandelnetwerk, wandelknooppunt, wandeling
   pl: szlak turystyczny, szlak pieszy, turystyka piesza, szlak, wędrówka, chodzenie po górach, spacer
   pt: caminhada, percurso pedestre, trilho, passadiços, pedestrianismo
   ro: drumeție, traseu turistic, potecă marcată, trasee turistice, trasee montane, drumeție montană, potecă
@@ -1504,7 +1504,7 @@ gym:
   lv: trenažieru zāle, āra trenažieri, fitness, trenažieri
   mt: ġinnasju, gym, fitness, gyms, personal trainer
   nl: sportschool, beweegtuin, fitnesscentrum, fitnesszaal, fitnesscentra
-  pl: siłownia, siłownia plenerowa, klub fitness, fitness, trening, trener personalny
+  pl: siłownia, siłownia plenerowa, klub fitness, fitness, ?trening, trener personalny
   pt: ginásio, academia de fitness, fitness, crossfit, personal trainer, ?academia
   ro: sală de fitness, fitness, sală de forță, antrenor personal
   sk: posilňovňa, vonkajšia posilňovňa, fitnescentrum, fitko, fitness, tréning
@@ -1530,7 +1530,7 @@ leisure:
   lt: laisvalaikis, pramogos, rekreacija, poilsis, pomėgiai, hobis
   lv: brīvais laiks, atpūta, izklaide, hobijs, pulciņi, izklaižu
   mt: ħin liberu, rikreazzjoni, divertiment, passatemp, hobbies
-  nl: vrije tijd, recreatie, vermaak, hobby, vrijetijdsbesteding, ontspanning
+  nl: vrije tijd, recreatie, vermaak, hobby, vrijetijdsbesteding, ontspanning, vrijetijd
   pl: czas wolny, rekreacja, rozrywka, rekreacyjny, hobby, zabawa, relaks
   pt: lazer, tempos livres, entretenimento, passatempo, diversão, atividades de lazer
   ro: timp liber, agrement, divertisment, hobby, distracție, activități recreative, ?relaxare
@@ -1607,7 +1607,7 @@ event:
   ga: imeacht, féilire imeachtaí, ócáid, imeachtaí, ócáidí, imeachta
   hr: događanje, ?događaj, kalendar događanja, priredba, što raditi, manifestacija, eventi
   hu: rendezvény, ?esemény, ?programok, eseménynaptár, programajánló, hova menjünk, ?program
-  it: evento, calendario eventi, manifestazione, cosa fare oggi, appuntamenti culturali
+  it: evento, calendario eventi, ?manifestazione, cosa fare oggi, appuntamenti culturali
   lt: renginys, renginių kalendorius, kas vyksta
   lv: pasākums, pasākumu kalendārs, afiša, notikumi
   mt: avveniment, kalendarju tal-avvenimenti, event, events, attività, attivitajiet
@@ -1624,7 +1624,7 @@ festival:
   bg: фестивал, празненство, карнавал, събор, празник на града
   cs: festival, slavnost, karneval
   da: festival, byfest, karneval, musikfestival, fest
-  de: Festival, Volksfest, Stadtfest, Karneval, Fasching, Fest, Kirmes
+  de: Festival, Volksfest, Stadtfest, Karneval, Fasching, ?Fest, Kirmes
   el: φεστιβάλ, πανηγύρι, καρναβάλι, φεστιβάλ μουσικής, γιορτή, απόκριες
   en: festival, carnival, funfair, ?fair, fete
   es: festival, fiesta popular, ?feria, carnaval, ?fiestas, fiestas populares, verbena
@@ -1666,7 +1666,7 @@ conference:
   lv: konference, kongress, forums
   mt: konferenza, kungress, fiera
   nl: conferentie, vakbeurs, congres, congressen, symposium, vakbeurzen, conferenties
-  pl: konferencja, kongres, ?targi, zjazd, sympozjum, sympozja
+  pl: konferencja, kongres, ?targi, ?zjazd, sympozjum, sympozja
   pt: conferência, congresso, feira comercial, feiras profissionais, colóquio
   ro: conferință, congres, târg comercial, congrese, târguri comerciale, simpozion
   sk: konferencia, kongres, veľtrh, konferenčný, zjazd, konferencií
@@ -1719,7 +1719,7 @@ community centre:
   lt: bendruomenės centras, kultūros centras, kultūros namai, bendruomenė
   lv: kultūras centrs, kultūras nams, kopienas centrs, tautas nams
   mt: ċentru komunitarju, ċentru kulturali
-  nl: buurthuis, wijkcentrum, cultureel centrum, dorpshuis, gemeenschapscentrum, buurthuizen, wijkcentra
+  nl: buurthuis, wijkcentrum, cultureel centrum, dorpshuis, gemeenschapscentrum, buurthuizen, wijkcentra, ontmoetingscentrum, ontmoetingscentra
   pl: dom kultury, centrum kultury, świetlica, centrum społecznościowe, MDK, GOK, ośrodek kultury
   pt: centro comunitário, centro cultural, centro cívico, associação de moradores, centros culturais, casa do povo
   ro: centru comunitar, cămin cultural, casă de cultură, centre comunitare
@@ -1735,7 +1735,7 @@ ticket sales:
   de: Eintrittskarte, Ticketverkauf, Eintrittspreis, Eintritt, Tickets kaufen
   el: πώληση εισιτηρίων, είσοδος, τιμή εισόδου, εισιτήρια, εισιτήρια συναυλίας, κράτηση εισιτηρίων
   en: ticket sales, event ticket, admission fee, box office, buy tickets, concert tickets, theatre tickets
-  es: venta de entradas, entradas, taquilla, comprar entradas, entrada concierto, entradas de teatro, venta de tickets
+  es: venta de entradas, ?entradas, taquilla, comprar entradas, entrada concierto, entradas de teatro, venta de tickets
   et: piletimüük, sissepääs, sissepääsutasu, piletid, Piletilevi, kontserdipilet
   fi: lipunmyynti, pääsylippu, pääsymaksu, liput tapahtumaan, lipun hinta, lipunmyynnin
   fr: billetterie, billet d'entrée, tarif d'entrée, billet de spectacle, billetterie en ligne
@@ -1761,7 +1761,7 @@ visitor numbers:
   da: besøgstal, besøgende
   de: Besucherzahlen, Besucher, Besucherzählung
   el: αριθμός επισκεπτών, επισκεψιμότητα
-  en: visitor numbers, visitors, attendance, footfall
+  en: visitor numbers, visitors, ?attendance, footfall
   es: número de visitantes, visitantes, afluencia
   et: külastajate arv, külastatavus, külastajad
   fi: kävijämäärä, kävijät, kävijälaskenta
@@ -1769,12 +1769,12 @@ visitor numbers:
   ga: líon cuairteoirí, cuairteoirí
   hr: broj posjetitelja, posjećenost
   hu: látogatószám, látogatók, látogatószámok
-  it: numero di visitatori, visitatori, affluenza
+  it: numero di visitatori, visitatori, ?affluenza
   lt: lankytojų skaičius, lankomumas
   lv: apmeklētāju skaits, apmeklējums
   mt: numru ta' viżitaturi, viżitaturi
   nl: bezoekersaantallen, bezoekers, passanten
-  pl: liczba zwiedzających, frekwencja, liczba odwiedzających
+  pl: liczba zwiedzających, ?frekwencja, liczba odwiedzających
   pt: número de visitantes, visitantes, afluência
   ro: număr de vizitatori, vizitatori, câți vizitatori
   sk: návštevnosť, počet návštevníkov
@@ -1801,7 +1801,7 @@ opening hours:
   lv: darba laiks, darbalaiks, atvērts
   mt: ħinijiet tal-ftuħ, miftuħ, x'ħin jiftaħ, opening hours
   nl: openingstijden, openingsuren, geopend, open op zondag
-  pl: godziny otwarcia, godziny urzędowania, otwarte w niedzielę, niedziele handlowe, czynne
+  pl: godziny otwarcia, godziny urzędowania, otwarte w niedzielę, niedziele handlowe, ?czynne
   pt: horário de funcionamento, horário de abertura, ?horários, aberto hoje, aberto ao domingo, hora de fecho
   ro: program de funcționare, orar de funcționare, program cu publicul, ?program, ?orar, deschis azi, deschis duminică
   sk: otváracie hodiny, úradné hodiny, otvorené, kedy majú otvorené, otváracia doba, prevádzková doba
@@ -1854,7 +1854,7 @@ job vacancy:
   lt: darbo skelbimas, laisva darbo vieta, darbo pasiūlymas, ?darbas
   lv: vakance, darba sludinājums, brīva darba vieta, darbs
   mt: post battal, offerta ta' impjieg, vakanza tax-xogħol, xogħol, vakanzi, job, jobs
-  nl: vacature, vacatures, openstaande vacature, banen, job
+  nl: vacature, vacatures, openstaande vacature, ?banen, job
   pl: oferta pracy, ogłoszenie o pracę, wolne miejsce pracy, ?praca, wakat, etat
   pt: oferta de emprego, vaga de emprego, anúncio de emprego, ?vagas
   ro: loc de muncă vacant, anunț de angajare, ofertă de muncă, locuri de muncă, job, joburi, anunțuri de angajare
@@ -2201,7 +2201,7 @@ playground:
   ga: clós súgartha, áit súgartha, clóis súgartha, luascáin
   hr: dječje igralište, igralište, ljuljačka, tobogan
   hu: játszótér, játszóterek, hinta
-  it: parco giochi, area giochi, giochi per bambini, scivolo e altalene, aree gioco
+  it: parco giochi, area giochi, giochi per bambini, scivolo e altalene, aree gioco, aree ludiche
   lt: vaikų žaidimų aikštelė, žaidimų aikštelė, sūpynės
   lv: bērnu rotaļu laukums, rotaļlaukums, spēļu laukums, rotaļu laukumi, šūpoles, slidkalniņš
   mt: bandli, post għal-logħob tat-tfal, playing field, ġnien tat-tfal
@@ -2718,7 +2718,7 @@ tradition:
   lt: tradicija, tautosaka, papročiai, nematerialus paveldas, liaudies dainos, tautiniai šokiai, Kūčios
   lv: tradīcija, folklora, nemateriālais kultūras mantojums, tautas dejas, tautasdziesmas, tautastērps
   mt: tradizzjoni, folklor, drawwiet, għana, bizzilla
-  nl: traditie, volkscultuur, immaterieel erfgoed, tradities, ?gebruiken, gewoonte
+  nl: traditie, volkscultuur, immaterieel erfgoed, tradities, ?gebruiken, ?gewoonte
   pl: tradycja, folklor, zwyczaje ludowe, dziedzictwo niematerialne, ludowy, obrzęd, zwyczaj
   pt: tradição, folclore, património imaterial, tradições, tradicional, costumes
   ro: tradiție, folclor, obiceiuri populare, patrimoniu imaterial, tradițional, obiceiuri, port popular
@@ -2734,7 +2734,7 @@ creative industries:
   de: Kreativwirtschaft, Kulturwirtschaft, Design, Designer
   el: δημιουργικές βιομηχανίες, ντιζάιν, design, σχεδιαστής
   en: creative industries, design, designer, cultural industries, creative sector
-  es: industrias creativas, industrias culturales, diseño
+  es: industrias creativas, industrias culturales, ?diseño
   et: loomemajandus, disain, loometööstus, disainer, disainibüroo
   fi: luovat alat, muotoilu, design, muotoilija, suunnittelija
   fr: industries créatives, industries culturelles, design, graphiste
@@ -2880,7 +2880,7 @@ vacant property:
   lt: tušti būstai, negyvenami būstai
   lv: neapdzīvoti mājokļi, tukšie dzīvokļi
   mt: djar vojta, proprjetajiet battala
-  nl: leegstand, leegstaande woningen, leegstaand, kraken, leegstaand pand
+  nl: leegstand, leegstaande woningen, leegstaand, ?kraken, leegstaand pand
   pl: pustostany, niezamieszkane mieszkania
   pt: fogos vagos, alojamentos vagos, casas devolutas, casas vazias, casa abandonada, prédio devoluto
   ro: locuințe neocupate, locuințe goale, case părăsite, case abandonate, clădire abandonată, clădiri abandonate
@@ -3042,7 +3042,7 @@ women:
   lt: moterys, moteris, mergaitės, mergina, mergaičių
   lv: sievietes, sieviete, meitenes, sieviešu
   mt: nisa, mara, tfajliet
-  nl: vrouwen, vrouw, meisjes, vrouwelijk, dames, meisje
+  nl: vrouwen, vrouw, meisjes, vrouwelijk, ?dames, meisje
   pl: kobiety, kobieta, dziewczęta, dziewczyna
   pt: mulheres, mulher, raparigas, feminino, moças
   ro: femei, femeie, fete, fată, feminin

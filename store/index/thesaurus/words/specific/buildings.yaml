@@ -37,13 +37,13 @@ courtyard:
   pl: podwórko, dziedziniec
 
 storeys:
-  de: Stockwerk, Geschosszahl
+  de: Stockwerk, Geschosszahl, Etage, Geschoss, Geschossanzahl
   en: storeys, number of floors
   es: número de plantas
   fr: nombre d'étages
   it: numero di piani
-  nl: bouwlagen
-  pl: kondygnacja
+  nl: bouwlagen, verdieping
+  pl: kondygnacja, piętro
 
 building height:
   de: Gebäudehöhe
@@ -55,12 +55,12 @@ building height:
   pl: wysokość budynków
 
 year of construction:
-  de: Baujahr, Baualter
+  de: Baujahr, Baualter, Baualtersklasse
   en: year of construction, year built, building age
   es: año de construcción
   fr: année de construction
   it: anno di costruzione, epoca di costruzione
-  nl: bouwjaar
+  nl: bouwjaar, bouwperiode
   pl: rok budowy
 
 living space:
@@ -69,7 +69,7 @@ living space:
   es: superficie útil
   fr: surface habitable
   it: superficie abitabile
-  nl: woonoppervlakte
+  nl: woonoppervlakte, woonoppervlak
   pl: powierzchnia użytkowa
 
 bedroom:
@@ -82,22 +82,22 @@ bedroom:
   pl: sypialnia
 
 terraced house:
-  de: Reihenhaus
+  de: Reihenhaus, Reihenhäuser
   en: terraced house, row house
   es: vivienda adosada
   fr: maison mitoyenne
   it: casa a schiera
-  nl: rijtjeshuis, rijwoning
+  nl: rijtjeshuis, rijwoning, tussenwoning
   pl: dom szeregowy
   see: house
 
 apartment building:
-  de: Mehrfamilienhaus, Wohnblock
+  de: Mehrfamilienhaus, Wohnblock, Mehrfamilienhäuser
   en: apartment building, block of flats
   es: bloque de viviendas
   fr: immeuble collectif
   it: edificio plurifamiliare
-  nl: flatgebouw, meergezinswoning
+  nl: flatgebouw, meergezinswoning, appartementsgebouw
   pl: budynek wielorodzinny
 
 housing estate:

@@ -2,13 +2,13 @@
 # See ../../compile.c.
 
 cathedral:
-  de: Kathedrale
+  de: Kathedrale, ?Dom
   en: cathedral
   es: catedral
   fr: cathédrale
   it: cattedrale, duomo
   nl: kathedraal
-  pl: kościół katedralny
+  pl: kościół katedralny, ?katedra
 
 basilica:
   de: Basilika
@@ -105,17 +105,17 @@ Christmas:
   en: Christmas
   es: Navidad
   fr: Noël
-  it: feste natalizie
-  nl: Kerstmis
+  it: feste natalizie, ?Natale
+  nl: Kerstmis, kerst
   pl: Boże Narodzenie
 
 Easter:
-  de: Osterfest
+  de: Osterfest, Ostern
   en: Easter
   es: Semana Santa, Pascua
   fr: Pâques
   it: Pasqua
-  nl: paasfeest
+  nl: paasfeest, ?Pasen
   pl: Wielkanoc
 
 New Year's Eve:
@@ -294,9 +294,9 @@ choir:
   en: choir
   es: agrupación coral
   fr: chorale
-  it: coro musicale
-  nl: zangkoor
-  pl: zespół chóralny
+  it: coro musicale, coro
+  nl: zangkoor, koor
+  pl: zespół chóralny, ?chór
 
 orchestra:
   de: Orchester

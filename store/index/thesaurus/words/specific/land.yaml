@@ -21,7 +21,7 @@ built-up area:
   see: building
 
 high-rise building:
-  de: Hochhaus, Hochhäuser
+  de: Hochhaus, Hochhäuser, Wolkenkratzer
   en: high-rise building
   es: rascacielos, edificios en altura
   fr: gratte-ciel
@@ -46,7 +46,7 @@ administrative boundary:
   es: límites administrativos, límites municipales, término municipal
   fr: limites administratives, limites communales
   it: limiti amministrativi, confini comunali, confini amministrativi
-  nl: gemeentegrens, bestuurlijke grenzen, stadsgrens
+  nl: gemeentegrens, bestuurlijke grenzen, stadsgrens, gemeentegrenzen
   pl: granice administracyjne, granice gmin, granice miasta
   see: boundary
 
@@ -95,7 +95,7 @@ brownfield:
   en: brownfield
   es: solares vacíos, terrenos abandonados
   fr: friche
-  it: aree dismesse
+  it: aree dismesse, siti dismessi
   nl: braakliggend terrein, brownfield
   pl: tereny poprzemysłowe
   see: contaminated site, vacant property
@@ -136,7 +136,7 @@ second home:
   es: segunda residencia
   fr: résidence secondaire
   it: seconde case
-  nl: tweede verblijf
+  nl: tweede verblijf, tweede woning, tweede verblijven
   pl: drugi dom
   see: holiday home
 

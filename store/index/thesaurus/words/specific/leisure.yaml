@@ -6,7 +6,7 @@ dog park:
   es: área canina, parque para perros, pipicán
   fr: parc canin, caniparc
   it: area cani, area sgambamento
-  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone
+  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied
   pl: wybieg dla psów
   see: dog, park
 
@@ -16,8 +16,8 @@ sports hall:
   es: pabellón deportivo, polideportivo
   fr: gymnase, salle de sport
   it: palazzetto dello sport, palestra comunale
-  nl: sporthal, sportzaal
-  pl: hala sportowa
+  nl: sporthal, sportzaal, gymzaal, sporthallen
+  pl: hala sportowa, sala gimnastyczna
   see: sports facility
 
 youth centre:
@@ -26,7 +26,7 @@ youth centre:
   es: centro juvenil, casa de la juventud
   fr: maison des jeunes
   it: centro giovanile
-  nl: jeugdhuis, jeugdcentrum, jongerencentrum
+  nl: jeugdhuis, jeugdcentrum, jongerencentrum, jeugdhuizen
   pl: klub młodzieżowy, świetlica
   see: young people
 
@@ -36,7 +36,7 @@ place of worship:
   es: lugar de culto
   fr: lieu de culte
   it: luogo di culto
-  nl: gebedshuis
+  nl: gebedshuis, gebedshuizen
   pl: miejsce kultu, świątynia
   see: religion
 
@@ -85,7 +85,7 @@ street market:
   en: street market, weekly market, farmers' market
   es: mercadillo, mercado semanal
   fr: marché hebdomadaire, marché de plein air
-  it: mercato settimanale, mercati settimanali, mercato rionale
+  it: mercato settimanale, mercati settimanali, mercato rionale, mercati rionali
   nl: weekmarkt, openbare markt, ambulante handel
   pl: targowisko, bazar
   see: market
@@ -111,7 +111,7 @@ butcher:
   see: meat, shop
 
 pub:
-  de: Kneipe, Café, Cafés
+  de: Kneipe, Café, Cafés, Kneipen
   en: pub, café
   es: cafetería, bares
   fr: café, bistrot
@@ -131,7 +131,7 @@ shopping street:
   see: shop, retail
 
 sandpit:
-  de: Sandkasten, Sandkiste
+  de: Sandkasten, Sandkiste, Sandkästen
   en: sandpit
   es: arenero
   fr: ?bac à sable
@@ -161,7 +161,7 @@ sports ground:
   see: sports facility
 
 stadium:
-  de: Stadion
+  de: Stadion, Stadien
   en: stadium
   es: estadio
   fr: ?stade
@@ -171,7 +171,7 @@ stadium:
   see: sports facility
 
 outdoor gym:
-  de: Trimm-dich-Pfad, Outdoor-Fitness, Fitnessparcours
+  de: Trimm-dich-Pfad, Outdoor-Fitness, Fitnessparcours, Calisthenics
   en: outdoor gym, fitness trail
   es: circuito biosaludable, calistenia
   fr: parcours de santé
@@ -201,7 +201,7 @@ ice rink:
   see: winter sports
 
 tennis court:
-  de: Tennisplatz
+  de: Tennisplatz, Tennisplätze
   en: tennis court
   es: pista de tenis
   fr: court de tennis
@@ -211,7 +211,7 @@ tennis court:
   see: ball sports
 
 golf course:
-  de: Golfplatz
+  de: Golfplatz, Golfplätze
   en: golf course
   es: campo de golf
   fr: terrain de golf
@@ -221,13 +221,13 @@ golf course:
   see: sports facility
 
 riding school:
-  de: Reitschule, Reitweg
+  de: Reitschule
   en: riding school
-  es: hípica
+  es: centro ecuestre, escuela de equitación, picadero
   fr: centre équestre
   it: maneggio
-  nl: manege, ruiterpad
-  pl: stadnina, jeździectwo
+  nl: manege
+  pl: stadnina
   see: horse
 
 picnic area:
@@ -236,7 +236,7 @@ picnic area:
   es: merendero, área de picnic
   fr: aire de pique-nique
   it: area picnic
-  nl: picknickplaats
+  nl: picknickplaats, picknicktafel, picknickbank
   pl: miejsce piknikowe
   see: barbecue area
 
@@ -356,7 +356,7 @@ windmill:
   es: molino
   fr: moulin
   it: mulino
-  nl: watermolen
+  nl: watermolen, molen
   pl: młyn
   see: monument
 
@@ -371,7 +371,7 @@ city wall:
   see: castle
 
 monastery:
-  de: Kloster, Abtei
+  de: Kloster, Abtei, Klöster
   en: monastery, abbey
   es: monasterio, convento, abadía
   fr: monastère, abbaye

@@ -2,12 +2,12 @@
 # See ../../compile.c.
 
 table tennis:
-  de: Tischtennis
+  de: Tischtennis, Tischtennisplatte
   en: table tennis, ping-pong
   es: tenis de mesa
   fr: tennis de table
   it: tennistavolo
-  nl: tafeltennis
+  nl: tafeltennis, pingpongtafel, tafeltennistafel
   pl: tenis stołowy
 
 chess:
@@ -24,8 +24,8 @@ boules:
   en: boules, petanque
   es: petanca
   fr: pétanque, boulodrome
-  it: bocciodromo
-  nl: petanque, jeu de boules
+  it: bocciodromo, bocce
+  nl: petanque, jeu de boules, petanquebaan, petanqueveld
   pl: petanka
 
 bowling:
@@ -200,12 +200,12 @@ minigolf:
   pl: minigolf
 
 indoor pool:
-  de: Hallenbad
+  de: Hallenbad, Hallenbäder, Schwimmhalle
   en: indoor pool
   es: piscina cubierta
   fr: piscine couverte
   it: piscina coperta
-  nl: binnenzwembad
+  nl: binnenzwembad, binnenbad, overdekt zwembad
   pl: pływalnia kryta
 
 paddling pool:
@@ -295,7 +295,7 @@ scouting movement:
   es: escultismo
   fr: scoutisme
   it: scautismo
-  nl: padvinders
+  nl: padvinders, scouting, scouts
   pl: harcerstwo, harcerze
 
 nature trail:

@@ -1,0 +1,4524 @@
+# Everyday words for housing, planning, heritage, culture, sport and tourism. See ../../../compile.c.
+
+kitchen:
+  de: Küche
+  en: kitchen
+  es: cocina
+  fr: cuisine
+  it: cucina
+  nl: keuken
+  pl: kuchnia
+
+bathroom:
+  de: Badezimmer
+  en: bathroom
+  es: cuarto de baño
+  fr: salle de bain
+  it: stanza da bagno
+  nl: badkamer
+  pl: łazienka
+
+living room:
+  de: Wohnzimmer
+  en: living room
+  es: sala de estar
+  fr: salle de séjour
+  it: ?soggiorno
+  nl: woonkamer
+  pl: pokój dzienny
+
+ground floor:
+  de: Erdgeschoss
+  en: ground floor
+  es: planta baja
+  fr: rez-de-chaussée
+  it: piano terra
+  nl: begane grond, gelijkvloers
+  pl: parter
+
+shed:
+  de: Schuppen, Gartenhaus
+  en: shed
+  es: cobertizo
+  fr: abri de jardin
+  it: ?tettoia, capanno
+  nl: tuinhuis, berging
+  pl: szopa, ?altana
+
+barn:
+  de: Scheune
+  en: barn
+  es: granero, pajar
+  fr: grange
+  it: fienile
+  nl: schuur, schuren
+  pl: stodoła
+
+farmhouse:
+  de: Bauernhaus, Bauernhäuser
+  en: farmhouse
+  es: masía, caserío, cortijo
+  fr: corps de ferme
+  it: cascina, masseria, casale
+  nl: hoeve, woonboerderij
+  pl: dom wiejski
+
+outbuilding:
+  de: Nebengebäude
+  en: outbuilding
+  es: edificio anexo
+  fr: bâtiment annexe
+  it: pertinenze
+  nl: bijgebouw
+  pl: budynek gospodarczy
+  see: building
+
+flat roof:
+  de: Flachdach, Flachdächer
+  en: flat roof
+  es: azotea, cubierta plana
+  fr: toit plat, toiture-terrasse
+  it: tetto piano
+  nl: plat dak, platte daken
+  pl: dach płaski
+  see: roof
+
+roof shape:
+  de: Dachform
+  en: roof shape
+  es: tipo de cubierta
+  fr: forme de toit
+  it: tipo di copertura
+  nl: dakvorm
+  pl: kształt dachu
+  see: roof
+
+dormer:
+  de: Dachgaube, Gaube
+  en: dormer
+  fr: lucarne
+  it: abbaino
+  nl: dakkapel
+  pl: lukarna
+
+building foundation:
+  de: Fundament
+  en: building foundation
+  es: cimentación, cimientos
+  fr: fondations du bâtiment
+  it: fondamenta
+  nl: fundering
+  pl: fundamenty
+
+residential building:
+  de: Wohngebäude, Wohnbauten
+  en: residential building
+  es: edificio residencial, edificios de viviendas
+  fr: bâtiment résidentiel, immeuble d'habitation
+  it: edificio residenziale, fabbricati residenziali
+  nl: woongebouw
+  pl: budynek mieszkalny
+  see: building, housing
+
+non-residential building:
+  de: Nichtwohngebäude
+  en: non-residential building
+  es: edificio no residencial
+  fr: locaux non résidentiels
+  it: fabbricati non residenziali
+  nl: utiliteitsbouw, niet-residentiële gebouwen
+  pl: budynek niemieszkalny
+  see: building
+
+new build:
+  de: Neubau, Neubauten, Neubauwohnung
+  en: new build, new housing
+  es: obra nueva, vivienda nueva
+  fr: logement neuf, construction neuve
+  it: nuova costruzione, nuove abitazioni
+  nl: nieuwbouw, nieuwbouwwoning
+  pl: nowe budynki, nowe mieszkania
+  see: housing completions, construction
+
+old building:
+  de: Altbau, Altbauten
+  en: old building
+  es: edificio antiguo
+  fr: bâti ancien, logement ancien
+  it: vecchi edifici
+  nl: oude gebouwen
+  pl: stare budownictwo
+  see: year of construction
+
+housing starts:
+  de: Baubeginne
+  en: housing starts
+  es: viviendas iniciadas
+  fr: logements commencés, mises en chantier
+  it: abitazioni iniziate
+  nl: in aanbouw genomen woningen
+  pl: mieszkania rozpoczęte
+  see: housing completions
+
+semi-detached house:
+  de: Doppelhaus, Doppelhaushälfte, Zweifamilienhaus
+  en: semi-detached house
+  es: vivienda pareada
+  fr: maison jumelée
+  it: casa bifamiliare
+  nl: twee-onder-een-kap, halfopen bebouwing
+  pl: dom bliźniaczy
+  see: house
+
+detached house:
+  de: Einfamilienhaus, Einfamilienhäuser, Eigenheim
+  en: detached house, single-family house
+  es: vivienda unifamiliar, chalet
+  fr: maison individuelle
+  it: casa unifamiliare, villetta
+  nl: eengezinswoning, vrijstaande woning
+  pl: dom jednorodzinny
+  see: house
+
+tenement:
+  de: Mietshaus, Mietshäuser, Zinshaus
+  en: tenement
+  es: casa de vecinos
+  fr: immeuble de rapport
+  it: casa di ringhiera
+  nl: huurkazerne
+  pl: kamienica
+  see: apartment building
+
+dwelling type:
+  de: Wohnungstyp, Wohnform
+  en: dwelling type, housing type
+  es: tipo de vivienda
+  fr: type de logement
+  it: tipo di alloggio, tipologia abitativa
+  nl: woningtype, woonvorm
+  pl: rodzaj mieszkania
+  see: housing
+
+building type:
+  de: Gebäudetyp, Gebäudeart
+  en: building type
+  es: tipo de edificio
+  fr: type de bâtiment
+  it: tipologia edilizia
+  nl: gebouwtype
+  pl: rodzaj budynku
+  see: building
+
+building use:
+  de: Gebäudenutzung, Gebäudefunktion
+  en: building use
+  es: uso del edificio
+  fr: usage des bâtiments
+  it: destinazione d'uso
+  nl: gebruiksdoel, gebouwfunctie
+  pl: funkcja budynku
+  see: building
+
+building condition:
+  de: Gebäudezustand, Bauzustand
+  en: building condition
+  es: estado del edificio
+  fr: état du bâti
+  it: stato di conservazione edifici
+  nl: bouwkundige staat
+  pl: stan techniczny budynków
+  see: building
+
+building inspection:
+  de: Bauaufsicht, Baupolizei
+  en: building inspection
+  es: inspección técnica de edificios
+  fr: contrôle des constructions
+  it: vigilanza edilizia
+  nl: bouwtoezicht
+  pl: nadzór budowlany
+  see: building permit
+
+building application:
+  de: Bauantrag, Bauanträge, Baugesuch
+  en: building application, planning application
+  es: solicitud de licencia de obras
+  fr: demande de permis de construire
+  it: pratiche edilizie, istanze edilizie
+  nl: bouwaanvraag, bouwaanvragen
+  pl: wniosek o pozwolenie na budowę
+  see: building permit
+
+building project:
+  de: Bauprojekt, Bauvorhaben
+  en: building project
+  es: proyecto de construcción
+  fr: projet de construction
+  it: intervento edilizio
+  nl: bouwproject, bouwplan
+  pl: inwestycja budowlana
+  see: construction
+
+property developer:
+  de: Bauträger, Projektentwickler
+  en: property developer
+  es: promotor inmobiliario
+  fr: promoteur immobilier
+  it: promotore immobiliare
+  nl: projectontwikkelaar, bouwpromotor
+  pl: deweloper
+
+tenant:
+  de: Mieter
+  en: tenant
+  es: inquilino, arrendatario
+  fr: locataire
+  it: inquilino, locatario
+  nl: huurder
+  pl: najemca, lokator
+  see: rent
+
+landlord:
+  de: Vermieter
+  en: landlord
+  es: arrendador
+  fr: bailleur
+  it: locatore
+  nl: verhuurder
+  pl: wynajmujący
+  see: rent
+
+tenancy agreement:
+  de: Mietvertrag, Mietverträge
+  en: tenancy agreement, rental contract
+  es: contrato de alquiler, contrato de arrendamiento
+  fr: contrat de location, bail
+  it: contratto di locazione, contratto di affitto
+  nl: huurcontract, huurovereenkomst
+  pl: umowa najmu
+  see: rent
+
+rent arrears:
+  de: Mietschulden, Mietrückstände
+  en: rent arrears
+  es: impago de alquiler
+  fr: impayés de loyer
+  it: morosità incolpevole
+  nl: huurachterstand
+  pl: zaległości czynszowe
+
+rent control:
+  de: Mietpreisbremse, Mietendeckel
+  en: rent control
+  es: límite de alquiler, zona tensionada
+  fr: encadrement des loyers
+  it: canone concordato
+  nl: huurregulering
+  pl: regulacja czynszów
+  see: rent
+
+rent increase:
+  de: Mieterhöhung
+  en: rent increase
+  es: subida del alquiler
+  fr: hausse des loyers
+  it: aumento degli affitti
+  nl: huurverhoging, huurstijging
+  pl: podwyżka czynszu
+  see: rent
+
+housing costs:
+  de: Wohnkosten
+  en: housing costs
+  es: gastos de vivienda
+  fr: coût du logement
+  it: spese per l'abitazione
+  nl: ?woonlasten, woonkosten
+  pl: koszty mieszkaniowe
+  see: rent
+
+housing conditions:
+  de: Wohnverhältnisse, Wohnsituation, Wohnqualität
+  en: housing conditions
+  es: condiciones de la vivienda
+  fr: conditions de logement
+  it: condizioni abitative
+  nl: woonsituatie, woningkwaliteit, woonkwaliteit
+  pl: warunki mieszkaniowe
+  see: housing
+
+housing applicants:
+  de: Wohnungssuchende
+  en: housing applicants
+  es: demandantes de vivienda, solicitantes de vivienda
+  fr: demandeurs de logement
+  it: domande di alloggio
+  nl: woningzoekenden, kandidaat-huurders
+  pl: oczekujący na mieszkanie
+  see: social housing
+
+housing allocation:
+  de: Wohnungsvergabe
+  en: housing allocation
+  es: adjudicación de viviendas
+  fr: attribution de logements
+  it: assegnazione alloggi
+  nl: woningtoewijzing, woonruimteverdeling
+  pl: przydział mieszkań
+  see: social housing
+
+housing subsidy:
+  de: Wohnraumförderung, Wohnbauförderung
+  en: housing subsidy
+  es: ayudas a la vivienda
+  fr: aides à la pierre
+  it: edilizia agevolata
+  nl: woonsubsidie, woonpremie
+  pl: dopłaty mieszkaniowe
+  see: social housing
+
+housing tenure:
+  de: Wohnstatus, Wohnbesitzverhältnis
+  en: housing tenure
+  es: régimen de tenencia
+  fr: statut d'occupation
+  it: titolo di godimento
+  nl: eigendomssituatie
+  pl: tytuł prawny do mieszkania
+  see: home ownership
+
+unfit housing:
+  de: unbewohnbar
+  en: unfit housing, substandard housing
+  fr: habitat indigne, logement insalubre
+  it: inagibile, inagibilità
+  nl: onbewoonbaar
+  pl: mieszkania substandardowe
+  see: derelict building
+
+occupied dwellings:
+  de: bewohnte Wohnungen
+  en: occupied dwellings
+  es: viviendas ocupadas, viviendas principales
+  fr: logements occupés
+  it: abitazioni occupate
+  nl: bewoonde woningen
+  pl: mieszkania zamieszkane
+  see: housing stock
+
+senior housing:
+  de: Seniorenwohnung, Altenwohnung
+  en: senior housing
+  es: viviendas para mayores
+  fr: résidence senior
+  it: alloggi per anziani
+  nl: seniorenwoning, ouderenwoning
+  pl: mieszkania dla seniorów
+  see: assisted living
+
+price per square metre:
+  de: Quadratmeterpreis
+  en: price per square metre
+  es: precio por metro cuadrado
+  fr: prix au mètre carré
+  it: prezzo al metro quadro
+  nl: vierkantemeterprijs
+  pl: cena za metr kwadratowy
+  see: property price
+
+cadastral value:
+  de: Einheitswert, Grundsteuerwert
+  en: cadastral value
+  es: valor catastral
+  fr: valeur locative cadastrale
+  it: rendita catastale
+  nl: kadastraal inkomen, WOZ-waarde, WOZ
+  pl: wartość katastralna
+  see: property price
+
+property valuation:
+  de: Immobilienbewertung, Wertermittlung, Verkehrswert
+  en: property valuation
+  es: tasación
+  fr: expertise immobilière
+  it: stima immobiliare
+  nl: taxatie
+  pl: wycena nieruchomości
+  see: property price
+
+landowner:
+  de: Grundeigentümer, Grundbesitzer, Grundstückseigentümer
+  en: landowner
+  es: propietario del suelo
+  fr: propriétaire foncier
+  it: proprietario terriero
+  nl: grondeigenaar, grondbezit
+  pl: właściciel gruntu
+  see: land registry
+
+land lease:
+  de: Pacht, Verpachtung
+  en: land lease
+  es: arrendamiento rústico
+  fr: fermage
+  it: affitto terreni
+  nl: pacht, verpachting
+  pl: dzierżawa
+
+land subdivision:
+  de: Grundstücksteilung, Parzellierung
+  en: land subdivision
+  es: parcelación
+  fr: lotissement
+  it: lottizzazione
+  nl: verkaveling
+  pl: podział nieruchomości
+  see: land parcel
+
+land readjustment:
+  de: Baulandumlegung, Umlegung
+  en: land readjustment
+  es: reparcelación
+  fr: remembrement urbain
+  it: ?ricomposizione fondiaria
+  nl: herverkaveling
+  pl: scalenie i podział
+
+cadastral district:
+  de: Gemarkung, Katastralgemeinde
+  en: cadastral district
+  es: polígono catastral
+  fr: section cadastrale
+  it: foglio catastale, comune catastale
+  nl: kadastrale gemeente, kadastrale sectie, kadastrale afdeling
+  pl: obręb ewidencyjny, obręby
+  see: cadastre
+
+undeveloped land:
+  de: unbebaut, unbebaute Grundstücke
+  en: undeveloped land
+  es: sin edificar, suelo vacante
+  fr: non bâti
+  it: inedificato
+  nl: onbebouwd, onbebouwde percelen
+  pl: niezabudowany
+  see: building land
+
+residential area:
+  de: Wohngebiet, Wohnbaufläche
+  en: residential area
+  es: zona residencial, suelo residencial
+  fr: zone résidentielle
+  it: aree residenziali
+  nl: woongebied, woonzone
+  pl: tereny mieszkaniowe
+  see: zoning plan
+
+mixed-use area:
+  de: Mischgebiet, Mischnutzung
+  en: mixed-use area
+  es: uso mixto
+  fr: zone mixte
+  it: zona mista
+  nl: gemengd gebied
+  pl: zabudowa mieszkaniowo-usługowa
+  see: zoning plan
+
+development area:
+  de: Neubaugebiet, Entwicklungsgebiet
+  en: development area
+  es: suelo urbanizable
+  fr: zone à urbaniser, ZAC
+  it: zona di espansione, ambiti di trasformazione
+  nl: woonuitbreidingsgebied, ontwikkelingsgebied
+  pl: tereny rozwojowe
+  see: building land, zoning plan
+
+regional plan:
+  de: Regionalplan, Regionalplanung, Raumordnungsplan
+  en: regional plan
+  es: plan territorial
+  fr: SCoT, SRADDET
+  it: piano territoriale, PTCP
+  nl: gewestplan, streekplan
+  pl: plan zagospodarowania województwa
+  see: spatial planning
+
+master plan:
+  de: Masterplan, Rahmenplan, Stadtentwicklungskonzept
+  en: master plan
+  es: plan director
+  fr: schéma directeur, plan guide
+  it: masterplan, piano strutturale
+  nl: masterplan, structuurvisie, structuurplan, omgevingsvisie
+  pl: studium uwarunkowań
+  see: urban planning
+
+development freeze:
+  de: Veränderungssperre, Bausperre
+  en: development freeze
+  es: suspensión de licencias
+  fr: sursis à statuer
+  it: misure di salvaguardia
+  nl: voorbereidingsbesluit
+  pl: zakaz zabudowy
+
+planning restriction:
+  de: Baubeschränkung, Baulast
+  en: planning restriction
+  es: afecciones urbanísticas
+  fr: prescriptions d'urbanisme
+  it: vincoli urbanistici
+  nl: publiekrechtelijke beperking
+  pl: ograniczenia zabudowy
+  see: zoning plan
+
+planning agreement:
+  de: städtebaulicher Vertrag
+  en: planning agreement
+  es: convenio urbanístico
+  fr: projet urbain partenarial
+  it: convenzione urbanistica
+  nl: anterieure overeenkomst
+  pl: umowa urbanistyczna
+
+planning certificate:
+  de: Bauvorbescheid
+  en: planning certificate
+  es: cédula urbanística
+  fr: certificat d'urbanisme
+  it: certificato di destinazione urbanistica
+  nl: stedenbouwkundig attest
+  pl: warunki zabudowy
+  see: building permit
+
+development charge:
+  de: Erschließungsbeitrag
+  en: development charge
+  es: cuotas de urbanización
+  fr: taxe d'aménagement
+  it: oneri di urbanizzazione
+  nl: exploitatiebijdrage
+  pl: opłata adiacencka
+
+building density:
+  de: Bebauungsdichte
+  en: building density
+  es: densidad edificatoria
+  fr: densité bâtie
+  it: densità edilizia
+  nl: bebouwingsdichtheid, woningdichtheid
+  pl: gęstość zabudowy
+
+townscape:
+  de: Stadtbild, Ortsbild
+  en: townscape
+  es: paisaje urbano
+  fr: paysage urbain
+  it: paesaggio urbano
+  nl: stadsbeeld, beeldkwaliteit
+  pl: krajobraz miejski
+
+conservation area:
+  de: Denkmalbereich, Erhaltungssatzung, Denkmalzone
+  en: conservation area
+  es: conjunto histórico
+  fr: site patrimonial remarquable, secteur sauvegardé
+  it: nuclei storici
+  nl: beschermd stadsgezicht, dorpsgezicht
+  pl: strefa ochrony konserwatorskiej
+  see: monument
+
+temporary use:
+  de: Zwischennutzung
+  en: temporary use
+  es: uso temporal
+  fr: urbanisme transitoire
+  it: usi temporanei
+  nl: tijdelijke invulling
+  pl: tymczasowe zagospodarowanie
+
+city centre:
+  de: Innenstadt, Stadtzentrum, Stadtmitte, Ortskern
+  en: city centre, town centre, downtown
+  es: centro urbano, centro ciudad
+  fr: centre-ville, centre-bourg
+  it: centro città, centro cittadino
+  nl: binnenstad, stadscentrum, stadskern
+  pl: śródmieście, centrum miasta
+  see: historic centre
+
+hamlet:
+  de: Weiler
+  en: hamlet
+  es: aldea, pedanía
+  fr: hameau, lieu-dit
+  it: ?frazione, borgata
+  nl: gehucht, buurtschap
+  pl: przysiółek, osada
+  see: village
+
+small town:
+  de: Kleinstadt, Kleinstädte
+  en: small town
+  es: pequeña ciudad
+  fr: petite ville
+  it: cittadina, piccoli comuni
+  nl: kleine stad
+  pl: miasteczko, małe miasta
+
+capital city:
+  de: Hauptstadt, Landeshauptstadt
+  en: capital city
+  es: capital de provincia
+  fr: chef-lieu, ?capitale
+  it: capoluogo, ?capitale
+  nl: hoofdstad, hoofdsteden
+  pl: stolica
+
+neighbours:
+  de: Nachbarn, Nachbarschaft
+  en: neighbours, neighbors
+  es: ?vecinos, vecindad
+  fr: voisins, voisinage
+  it: vicinato, vicini di casa
+  nl: ?buren, buurtbewoners
+  pl: sąsiedzi, sąsiedztwo, sąsiedzki
+
+neighbourhood association:
+  de: Nachbarschaftsverein, Bürgerverein
+  en: neighbourhood association
+  es: asociación de vecinos, asociación vecinal
+  fr: comité de quartier
+  it: comitato di quartiere
+  nl: buurtvereniging, buurtcomité, wijkcomité
+  pl: stowarzyszenie mieszkańców
+  see: association
+
+neighbourhood management:
+  de: Quartiersmanagement
+  en: neighbourhood management
+  es: plan de barrios
+  fr: gestion urbaine de proximité
+  it: contratto di quartiere
+  nl: wijkbeheer, wijkaanpak
+  pl: zarządzanie dzielnicą
+
+liveability:
+  de: Wohnumfeld
+  en: liveability, livability
+  es: habitabilidad urbana
+  fr: cadre de vie
+  it: vivibilità
+  nl: leefbaarheid, woonomgeving
+  pl: warunki zamieszkania
+
+street renaming:
+  de: Straßenumbenennung, Straßenbenennung
+  en: street renaming
+  es: cambio de nombre de calles
+  fr: dénomination des voies
+  it: intitolazione strade
+  nl: straatnaamwijziging
+  pl: zmiana nazwy ulicy
+  see: street name
+
+palace:
+  de: Palast, Palais, ?Schloss, Schlösser
+  en: palace
+  es: palacio
+  fr: palais
+  it: reggia, palazzo storico
+  nl: paleis, paleizen
+  pl: pałac
+  see: castle
+
+manor house:
+  de: Gutshaus, Gutshof, Rittergut
+  en: manor house, stately home, country estate
+  es: pazo
+  fr: manoir
+  it: villa padronale
+  nl: landgoed, buitenplaats, landhuis
+  pl: dworek, ?dwór
+  see: historic house
+
+bunker:
+  de: Bunker, Luftschutzbunker
+  en: bunker, air-raid shelter
+  es: búnker, ?refugio antiaéreo
+  fr: blockhaus, bunker
+  it: bunker, ?rifugio antiaereo
+  nl: bunker, ?schuilkelder
+  pl: ?schron, bunkier
+
+moat:
+  de: Burggraben, Stadtgraben
+  en: moat
+  es: foso
+  fr: douves
+  it: fossato
+  nl: slotgracht
+  pl: fosa
+
+burial mound:
+  de: Grabhügel, Hügelgrab
+  en: burial mound
+  es: túmulo
+  fr: tumulus
+  it: tumulo
+  nl: grafheuvel
+  pl: kurhan
+  see: archaeology
+
+necropolis:
+  de: Gräberfeld, Nekropole
+  en: necropolis
+  es: necrópolis
+  fr: nécropole
+  it: necropoli
+  nl: grafveld
+  pl: cmentarzysko, nekropolia
+  see: archaeology
+
+hillfort:
+  de: Burgwall, Ringwall
+  en: hillfort
+  es: ?castro
+  fr: oppidum
+  it: castelliere
+  nl: walburg
+  pl: grodzisko
+  see: archaeology
+
+archaeological find:
+  de: Bodenfund, archäologische Funde
+  en: archaeological find
+  es: hallazgo arqueológico
+  fr: mobilier archéologique
+  it: reperti archeologici
+  nl: archeologische vondsten
+  pl: znalezisko archeologiczne
+  see: archaeology
+
+rock art:
+  de: Felskunst, Höhlenmalerei
+  en: rock art, cave painting
+  es: arte rupestre
+  fr: art rupestre
+  it: arte rupestre
+  nl: rotskunst
+  pl: sztuka naskalna
+
+battlefield:
+  de: Schlachtfeld
+  en: battlefield
+  es: campo de batalla
+  fr: champ de bataille
+  it: campo di battaglia
+  nl: slagveld
+  pl: pole bitwy
+
+mass grave:
+  de: Massengrab, Massengräber
+  en: mass grave
+  es: fosa común
+  fr: fosse commune
+  it: fossa comune
+  nl: massagraf
+  pl: zbiorowa mogiła
+
+gravestone:
+  de: Grabstein, Grabmal
+  en: gravestone, tombstone
+  es: lápida
+  fr: pierre tombale
+  it: pietra tombale
+  nl: grafsteen, grafmonument, grafzerk
+  pl: nagrobek
+  see: cemetery
+
+mausoleum:
+  de: Mausoleum
+  en: mausoleum
+  es: mausoleo
+  fr: mausolée
+  it: mausoleo
+  nl: mausoleum
+  pl: mauzoleum
+
+stumbling stones:
+  de: Stolpersteine
+  en: stumbling stones
+  es: Stolpersteine
+  fr: pavés de mémoire
+  it: pietre d'inciampo
+  nl: struikelstenen, Stolpersteine
+  pl: kamienie pamięci
+  see: war memorial
+
+commemoration:
+  de: Gedenken, Erinnerungskultur
+  en: commemoration, remembrance
+  es: conmemoración, memoria histórica, memoria democrática
+  fr: commémoration
+  it: commemorazione
+  nl: herdenking
+  pl: upamiętnienie
+
+war victims:
+  de: Kriegsopfer, Kriegstote
+  en: war victims
+  es: víctimas de guerra
+  fr: victimes de guerre, morts pour la France
+  it: caduti in guerra
+  nl: oorlogsslachtoffers, gesneuvelden
+  pl: ofiary wojny, polegli
+
+coat of arms:
+  de: Wappen, Heraldik
+  en: coat of arms, heraldry
+  es: escudo heráldico, heráldica
+  fr: blason, armoiries
+  it: stemma, araldica
+  nl: wapenschild, heraldiek, gemeentewapen
+  pl: herb, heraldyka
+
+flag:
+  de: Flagge, Fahne
+  en: flag
+  es: bandera
+  fr: drapeau
+  it: bandiera
+  nl: vlag
+  pl: flaga
+
+inscription:
+  de: Inschrift
+  en: inscription
+  es: epigrafía
+  fr: épigraphie
+  it: epigrafe
+  nl: inscriptie
+  pl: inskrypcja
+
+chronicle:
+  de: Chronik
+  en: chronicle
+  es: ?crónica
+  fr: ?chronique
+  it: cronistoria
+  nl: kroniek
+  pl: kronika
+  see: history
+
+local history:
+  de: Heimatgeschichte, Stadtgeschichte, Heimatkunde
+  en: local history
+  es: historia local
+  fr: histoire locale
+  it: storia locale
+  nl: heemkunde, stadsgeschiedenis
+  pl: historia lokalna
+  see: history
+
+oral history:
+  de: Zeitzeugen
+  en: oral history
+  es: historia oral
+  fr: histoire orale
+  it: storia orale
+  nl: mondelinge geschiedenis
+  pl: historia mówiona
+
+historical photos:
+  de: historische Fotos, Bildarchiv, Fotoarchiv
+  en: historical photos, old photographs
+  es: fotografías antiguas, fototeca, archivo fotográfico
+  fr: photothèque, photographies anciennes
+  it: foto storiche, archivio fotografico, fototeca
+  nl: beeldbank, oude foto's, fotoarchief
+  pl: stare zdjęcia, fotografie archiwalne
+  see: photo
+
+parish register:
+  de: Kirchenbuch, Kirchenbücher
+  en: parish register
+  es: libros parroquiales
+  fr: registres paroissiaux
+  it: registri parrocchiali
+  nl: parochieregister, doopboek
+  pl: księgi metrykalne
+  see: genealogy
+
+finding aid:
+  de: Findbuch, Findmittel
+  en: finding aid
+  es: inventario de archivo
+  fr: instrument de recherche
+  it: inventario archivistico
+  nl: archiefinventaris
+  pl: inwentarz archiwalny
+  see: archive
+
+art restoration:
+  de: Restaurierung
+  en: art restoration
+  es: restauración de arte
+  fr: restauration d'œuvres
+  it: restauro
+  nl: restauratie
+  pl: konserwacja zabytków
+
+historic garden:
+  de: Gartendenkmal, Schlosspark, Schlossgarten
+  en: historic garden
+  es: jardín histórico
+  fr: jardin remarquable, jardin historique
+  it: giardino storico
+  nl: historische tuin, kasteelpark
+  pl: park zabytkowy
+  see: park
+
+heritage day:
+  de: Tag des offenen Denkmals
+  en: heritage day
+  es: jornadas de patrimonio
+  fr: journées du patrimoine
+  it: giornate del patrimonio
+  nl: Open Monumentendag, Erfgoeddag
+  pl: dni dziedzictwa
+
+movable heritage:
+  de: bewegliches Kulturgut
+  en: movable heritage
+  es: patrimonio mueble
+  fr: objets mobiliers
+  it: beni culturali mobili
+  nl: roerend erfgoed
+  pl: zabytki ruchome
+  see: cultural heritage
+
+Roman era:
+  de: Römerzeit, römisch, Römer
+  en: Roman era, Romans
+  es: época romana
+  fr: gallo-romain, époque romaine
+  it: epoca romana
+  nl: Romeins, Romeinen
+  pl: rzymski
+
+antiquity:
+  de: Antike, Altertum
+  en: antiquity
+  es: edad antigua
+  fr: Antiquité
+  it: antichità
+  nl: oudheid
+  pl: starożytność
+
+Stone Age:
+  de: Steinzeit, Neolithikum
+  en: Stone Age
+  es: neolítico, paleolítico
+  fr: néolithique, paléolithique
+  it: neolitico, paleolitico
+  nl: steentijd
+  pl: epoka kamienia, neolit
+  see: prehistory
+
+Bronze Age:
+  de: Bronzezeit
+  en: Bronze Age
+  es: edad del bronce
+  fr: âge du bronze
+  it: età del bronzo
+  nl: bronstijd
+  pl: epoka brązu
+  see: prehistory
+
+Iron Age:
+  de: Eisenzeit
+  en: Iron Age
+  es: edad del hierro
+  fr: âge du fer
+  it: età del ferro
+  nl: ijzertijd
+  pl: epoka żelaza
+  see: prehistory
+
+Gothic:
+  de: Gotik, gotisch
+  en: Gothic
+  es: gótico
+  fr: gothique
+  it: gotico
+  nl: gotiek, gotisch
+  pl: gotyk, gotycki
+
+Romanesque:
+  de: Romanik
+  en: Romanesque
+  es: románico
+  fr: art roman
+  it: romanico
+  nl: romaans
+  pl: romański
+
+Renaissance:
+  de: Renaissance
+  en: Renaissance
+  es: Renacimiento, renacentista
+  fr: Renaissance
+  it: Rinascimento, rinascimentale
+  nl: renaissance
+  pl: renesans
+
+colonialism:
+  de: Kolonialismus, kolonial
+  en: colonialism
+  es: colonialismo
+  fr: colonialisme
+  it: colonialismo
+  nl: kolonialisme, koloniaal
+  pl: kolonializm
+
+slavery:
+  de: Sklaverei
+  en: slavery
+  es: esclavitud
+  fr: esclavage
+  it: schiavitù
+  nl: slavernij
+  pl: niewolnictwo
+
+Nazism:
+  de: Nationalsozialismus, NS-Zeit
+  en: Nazism
+  es: nazismo
+  fr: nazisme
+  it: nazismo
+  nl: nazisme
+  pl: nazizm
+
+famous people:
+  de: Persönlichkeiten
+  en: famous people, notable people
+  es: personajes ilustres
+  fr: personnalités, personnages célèbres
+  it: personaggi illustri
+  nl: bekende personen
+  pl: znane osoby
+  see: biography
+
+art museum:
+  de: Kunstmuseum, Kunstmuseen, Gemäldegalerie
+  en: art museum
+  es: museo de arte, pinacoteca
+  fr: musée des beaux-arts
+  it: pinacoteca, museo d'arte
+  nl: kunstmuseum, kunstmusea
+  pl: muzeum sztuki
+  see: museum
+
+local history museum:
+  de: Heimatmuseum, Stadtmuseum
+  en: local history museum
+  es: museo local
+  fr: musée d'histoire locale
+  it: museo civico
+  nl: streekmuseum, stadsmuseum
+  pl: muzeum regionalne
+  see: museum
+
+natural history museum:
+  de: Naturkundemuseum
+  en: natural history museum
+  es: museo de ciencias naturales
+  fr: muséum d'histoire naturelle
+  it: museo di storia naturale
+  nl: natuurhistorisch museum
+  pl: muzeum przyrodnicze
+  see: museum
+
+museum visitors:
+  de: Museumsbesucher, Museumsbesuche
+  en: museum visitors
+  es: visitantes de museos
+  fr: fréquentation des musées
+  it: visitatori dei musei
+  nl: museumbezoek, museumbezoekers
+  pl: zwiedzający muzea
+  see: museum, visitor numbers
+
+art collection:
+  de: Kunstsammlung
+  en: art collection
+  es: colección de arte
+  fr: collection d'art
+  it: collezione d'arte
+  nl: kunstcollectie
+  pl: kolekcja sztuki
+  see: art, museum
+
+art gallery:
+  de: Kunstgalerie, Galerie, Kunsthalle
+  en: art gallery
+  es: galería de arte, sala de exposiciones
+  fr: galerie d'art
+  it: galleria d'arte
+  nl: kunstgalerie, galerie
+  pl: galeria sztuki
+  see: exhibition
+
+artist:
+  de: Künstler, Künstlerin
+  en: artist
+  es: artista
+  fr: artiste
+  it: artista
+  nl: kunstenaar, artiest
+  pl: artysta, artyści
+  see: art
+
+painting:
+  de: Gemälde, Malerei
+  en: painting
+  es: pintura, ?cuadro
+  fr: peinture, ?tableau
+  it: dipinto, pittura
+  nl: schilderij, schilderkunst
+  pl: malarstwo, ?obraz
+  see: art
+
+drawing:
+  de: Zeichnung
+  en: drawing
+  es: dibujo
+  fr: dessin
+  it: ?disegno
+  nl: ?tekening
+  pl: rysunek
+
+engraving:
+  de: Druckgrafik, Kupferstich
+  en: engraving
+  es: grabado
+  fr: estampe, gravure
+  it: incisione
+  nl: prent, gravure
+  pl: rycina
+
+portrait:
+  de: Porträt, Bildnis
+  en: portrait
+  es: retrato
+  fr: ?portrait
+  it: ritratto
+  nl: portret
+  pl: portret
+
+poster:
+  de: Plakat
+  en: poster
+  es: cartel
+  fr: ?affiche
+  it: locandina, ?manifesto
+  nl: affiche, poster
+  pl: plakat, afisz
+
+fresco:
+  de: Fresko, Wandmalerei
+  en: fresco
+  es: pintura al fresco
+  fr: fresque
+  it: affresco, affreschi
+  nl: fresco
+  pl: fresk, polichromia
+
+mosaic art:
+  de: ?Mosaik
+  en: mosaic art
+  es: ?mosaico
+  fr: ?mosaïque
+  it: ?mosaico
+  nl: ?mozaïek
+  pl: ?mozaika
+
+tapestry:
+  de: Wandteppich
+  en: tapestry
+  es: tapiz
+  fr: tapisserie
+  it: arazzo
+  nl: wandtapijt
+  pl: gobelin, arras
+
+folk costume:
+  de: Tracht
+  en: folk costume
+  es: traje tradicional
+  fr: costume traditionnel
+  it: costume tradizionale
+  nl: klederdracht
+  pl: strój ludowy
+  see: tradition
+
+ethnography:
+  de: Volkskunde, Ethnografie
+  en: ethnography
+  es: etnografía, etnológico
+  fr: ethnographie
+  it: etnografia, etnografico
+  nl: volkskunde, etnografie
+  pl: etnografia
+  see: tradition
+
+writer:
+  de: Schriftsteller, ?Autor
+  en: writer
+  es: escritor, ?autor
+  fr: écrivain, ?auteur
+  it: scrittore, ?autore
+  nl: schrijver, ?auteur
+  pl: pisarz, ?autor
+  see: literature
+
+poetry:
+  de: Lyrik, Gedicht, Dichter
+  en: poetry, poem, poet
+  es: poesía, poema, poeta
+  fr: poésie, poème, poète
+  it: poesia, poeta
+  nl: poëzie, gedicht, ?dichter
+  pl: poezja, ?wiersz, poeta
+  see: literature
+
+fiction:
+  de: Belletristik, Roman
+  en: fiction, ?novel
+  es: novela, narrativa
+  fr: ?roman, fiction
+  it: romanzo, narrativa
+  nl: roman, fictie
+  pl: powieść, beletrystyka
+  see: book
+
+non-fiction:
+  de: Sachbuch, Sachbücher
+  en: non-fiction
+  es: no ficción
+  fr: livre documentaire
+  it: saggistica
+  nl: non-fictie
+  pl: literatura faktu
+  see: book
+
+publishing house:
+  de: Verlag
+  en: publishing house
+  es: ?editorial
+  fr: maison d'édition
+  it: casa editrice, editoria
+  nl: uitgeverij
+  pl: wydawnictwo
+  see: book
+
+magazine:
+  de: Zeitschrift
+  en: magazine, periodical
+  es: revista
+  fr: magazine, revue
+  it: rivista, periodici
+  nl: tijdschrift
+  pl: czasopismo
+
+newspaper:
+  de: Zeitung, Tageszeitung
+  en: newspaper
+  es: periódico, hemeroteca
+  fr: ?journal, presse quotidienne
+  it: giornale, quotidiani, emeroteca
+  nl: krant, dagblad
+  pl: gazeta
+  see: news
+
+radio station:
+  de: Radiosender, Hörfunk, Radio
+  en: radio station
+  es: emisora de radio, radio
+  fr: station de radio, radio
+  it: emittente radiofonica, radio
+  nl: radiozender, radio
+  pl: rozgłośnia, stacja radiowa, radio
+  see: radio and television
+
+audience ratings:
+  de: Einschaltquote
+  en: audience ratings
+  es: índice de audiencia
+  fr: audience télévisée
+  it: ascolti televisivi
+  nl: kijkcijfers
+  pl: oglądalność
+
+audiobook:
+  de: Hörbuch, Hörbücher
+  en: audiobook
+  es: audiolibro
+  fr: livre audio
+  it: audiolibro
+  nl: luisterboek
+  pl: audiobook
+
+reading habits:
+  de: Leseverhalten, Lesegewohnheiten
+  en: reading habits
+  es: hábitos de lectura
+  fr: pratiques de lecture
+  it: abitudini di lettura
+  nl: leesgedrag
+  pl: czytelnictwo
+
+library users:
+  de: Bibliotheksnutzer, Bibliotheksbesucher
+  en: library users
+  es: usuarios de bibliotecas
+  fr: usagers des bibliothèques
+  it: utenti biblioteche
+  nl: bibliotheekleden, leners
+  pl: czytelnicy
+  see: library
+
+library holdings:
+  de: Medienbestand, Bibliotheksbestand
+  en: library holdings
+  es: fondos bibliográficos
+  fr: collections des bibliothèques
+  it: patrimonio librario
+  nl: bibliotheekcollectie
+  pl: księgozbiór
+  see: library
+
+rare books:
+  de: alte Drucke, Inkunabeln
+  en: rare books, early printed books
+  es: fondo antiguo, incunables
+  fr: livres anciens, incunables
+  it: libri antichi, incunaboli
+  nl: oude drukken
+  pl: starodruki
+
+singing:
+  de: Gesang, Sänger
+  en: singing, singer
+  es: canto, cantante
+  fr: chant, chanteur
+  it: canto, cantante
+  nl: zang, zanger
+  pl: śpiew, wokalista
+  see: music
+
+musician:
+  de: Musiker
+  en: musician
+  es: músicos
+  fr: musicien
+  it: musicista
+  nl: muzikant, musicus
+  pl: muzycy
+  see: music
+
+musical instrument:
+  de: Musikinstrument
+  en: musical instrument
+  es: instrumento musical
+  fr: instrument de musique
+  it: strumento musicale
+  nl: muziekinstrument
+  pl: instrument muzyczny
+
+folk music:
+  de: Volksmusik, Volkslied
+  en: folk music
+  es: música tradicional
+  fr: musique traditionnelle
+  it: musica popolare
+  nl: volksmuziek
+  pl: muzyka ludowa
+  see: music
+
+pop music:
+  de: Popmusik, Rockmusik
+  en: pop music, rock music
+  es: música pop
+  fr: musiques actuelles
+  it: musica leggera
+  nl: popmuziek
+  pl: muzyka rozrywkowa
+  see: music
+
+music festival:
+  de: Musikfestival
+  en: music festival
+  es: festival de música
+  fr: festival de musique
+  it: festival musicale
+  nl: muziekfestival
+  pl: festiwal muzyczny
+  see: festival
+
+dance:
+  de: Tanz, Tanzen
+  en: dance, dancing
+  es: danza, baile
+  fr: danse
+  it: danza, ?ballo
+  nl: dans, dansen
+  pl: taniec, tańca, taneczny
+  see: opera and ballet
+
+dance school:
+  de: Tanzschule, Tanzkurs
+  en: dance school
+  es: escuela de danza
+  fr: école de danse
+  it: scuola di danza
+  nl: dansschool, dansles
+  pl: szkoła tańca
+  see: dance
+
+actor:
+  de: Schauspieler
+  en: actor, actress
+  es: actor, actriz
+  fr: comédien, ?acteur
+  it: attore, attrice
+  nl: acteur, actrice
+  pl: aktor
+
+film director:
+  de: Regisseur
+  en: film director
+  es: director de cine
+  fr: réalisateur
+  it: regista
+  nl: regisseur
+  pl: reżyser
+
+theatre company:
+  de: Theatergruppe
+  en: theatre company
+  es: compañía de teatro
+  fr: compagnie de théâtre
+  it: compagnia teatrale
+  nl: theatergezelschap, toneelvereniging
+  pl: zespół teatralny
+  see: theatre
+
+cabaret:
+  de: Kabarett, Kleinkunst
+  en: cabaret, stand-up comedy
+  es: cabaret
+  fr: cabaret
+  it: cabaret
+  nl: cabaret, kleinkunst
+  pl: kabaret
+  see: theatre
+
+live performance:
+  de: Aufführung
+  en: live performance
+  es: espectáculo
+  fr: spectacle
+  it: spettacolo
+  nl: voorstelling
+  pl: spektakl, przedstawienie
+  see: theatre
+
+film screening:
+  de: Filmvorführung
+  en: film screening
+  es: proyección de películas
+  fr: séance de cinéma
+  it: proiezioni cinematografiche
+  nl: filmvertoning
+  pl: seans
+  see: cinema
+
+cinema admissions:
+  de: Kinobesucher, Kinobesuche
+  en: cinema admissions
+  es: espectadores de cine
+  fr: fréquentation cinématographique
+  it: ingressi al cinema
+  nl: bioscoopbezoek
+  pl: widzowie w kinach
+  see: cinema
+
+film production:
+  de: Filmproduktion, Filmwirtschaft
+  en: film production
+  es: producción cinematográfica
+  fr: production cinématographique
+  it: produzione cinematografica
+  nl: filmproductie
+  pl: produkcja filmowa
+  see: cinema
+
+cultural participation:
+  de: Kulturteilhabe, kulturelle Teilhabe
+  en: cultural participation
+  es: hábitos culturales, participación cultural
+  fr: pratiques culturelles
+  it: partecipazione culturale
+  nl: cultuurparticipatie, cultuurdeelname
+  pl: uczestnictwo w kulturze
+  see: culture
+
+cultural association:
+  de: Kulturverein
+  en: cultural association
+  es: asociación cultural
+  fr: association culturelle
+  it: associazione culturale
+  nl: culturele vereniging, cultuurvereniging
+  pl: stowarzyszenie kulturalne
+  see: association
+
+cultural event:
+  de: Kulturveranstaltung, Kulturprogramm
+  en: cultural event
+  es: evento cultural, actividades culturales, agenda cultural
+  fr: événement culturel, agenda culturel
+  it: eventi culturali, manifestazioni culturali
+  nl: cultureel evenement, cultuuragenda, uitagenda
+  pl: wydarzenie kulturalne, impreza kulturalna
+  see: event
+
+arts education:
+  de: kulturelle Bildung
+  en: arts education
+  es: educación artística
+  fr: éducation artistique
+  it: educazione artistica
+  nl: cultuureducatie, kunsteducatie
+  pl: edukacja kulturalna
+
+literary prize:
+  de: Literaturpreis
+  en: literary prize
+  es: premio literario
+  fr: prix littéraire
+  it: premio letterario
+  nl: literatuurprijs
+  pl: nagroda literacka
+
+contest:
+  de: ?Wettbewerb
+  en: contest
+  es: certamen, ?concurso
+  fr: ?concours
+  it: ?concorso
+  nl: prijsvraag, ?wedstrijd
+  pl: ?konkurs
+
+exhibitor:
+  de: Aussteller
+  en: exhibitor
+  es: expositor
+  fr: exposant
+  it: espositore
+  nl: exposant, standhouder
+  pl: wystawca
+  see: trade fair
+
+convention centre:
+  de: Kongresszentrum, Messegelände, Stadthalle
+  en: convention centre, exhibition centre
+  es: palacio de congresos, recinto ferial
+  fr: palais des congrès, parc des expositions
+  it: centro congressi, quartiere fieristico
+  nl: congrescentrum, evenementenhal
+  pl: centrum kongresowe
+  see: conference
+
+event site:
+  de: Festplatz, Veranstaltungsfläche
+  en: event site
+  es: recinto de fiestas
+  fr: champ de foire
+  it: area feste
+  nl: evenemententerrein, evenementenlocatie
+  pl: teren imprez
+  see: party venue
+
+major event:
+  de: Großveranstaltung
+  en: major event
+  es: gran evento
+  fr: grand événement
+  it: grandi eventi
+  nl: grootschalig evenement
+  pl: impreza masowa
+  see: event
+
+street party:
+  de: Straßenfest, Nachbarschaftsfest
+  en: street party
+  es: fiestas de barrio
+  fr: fête de quartier, fête des voisins
+  it: festa di quartiere
+  nl: straatfeest, buurtfeest
+  pl: festyn osiedlowy
+  see: festival
+
+food festival:
+  de: Food-Festival
+  en: food festival
+  es: feria gastronómica
+  fr: fête gastronomique
+  it: sagra, sagre
+  nl: culinair festival
+  pl: festiwal kulinarny
+  see: festival
+
+parade:
+  de: Festumzug, Parade
+  en: parade
+  es: desfile, cabalgata
+  fr: défilé
+  it: sfilata, parata
+  nl: optocht, stoet
+  pl: parada, pochód
+
+procession:
+  de: Prozession
+  en: procession
+  es: procesión
+  fr: procession
+  it: processione
+  nl: processie
+  pl: procesja
+
+anniversary:
+  de: Jubiläum, Jahrestag
+  en: anniversary
+  es: aniversario
+  fr: anniversaire
+  it: anniversario
+  nl: jubileum
+  pl: rocznica, jubileusz
+
+ceremony:
+  de: Zeremonie, Festakt
+  en: ceremony
+  es: ceremonia
+  fr: cérémonie
+  it: cerimonia
+  nl: plechtigheid, ceremonie
+  pl: uroczystość
+
+open day:
+  de: Tag der offenen Tür
+  en: open day
+  es: puertas abiertas
+  fr: portes ouvertes
+  it: porte aperte
+  nl: open dag, opendeurdag
+  pl: dzień otwarty
+
+organiser:
+  de: Veranstalter
+  en: organiser, organizer
+  es: organizador
+  fr: organisateur
+  it: organizzatore
+  nl: ?organisator
+  pl: organizator
+
+bonfire:
+  de: Osterfeuer, Lagerfeuer
+  en: bonfire
+  es: hoguera
+  fr: feu de joie
+  it: falò
+  nl: vreugdevuur, kampvuur, paasvuur
+  pl: ?ognisko
+
+free admission:
+  de: freier Eintritt
+  en: free admission
+  es: entrada gratuita
+  fr: entrée gratuite
+  it: ingresso gratuito
+  nl: gratis toegang
+  pl: wstęp wolny
+  see: ticket sales
+
+Christianity:
+  de: Christentum, christlich, Christen
+  en: Christianity, Christian
+  es: cristianismo, cristiano
+  fr: christianisme, chrétien
+  it: cristianesimo, cristiano
+  nl: christendom, christelijk
+  pl: chrześcijaństwo, chrześcijanie
+  see: religion
+
+Hinduism:
+  de: Hinduismus
+  en: Hinduism, Hindu
+  es: hinduismo
+  fr: hindouisme
+  it: induismo
+  nl: hindoeïsme
+  pl: hinduizm
+
+atheism:
+  de: konfessionslos, Atheismus
+  en: atheism, non-religious
+  es: ateo, ateísmo
+  fr: athée, sans religion
+  it: ateismo
+  nl: onkerkelijk, atheïsme
+  pl: ateizm, niewierzący
+  see: religious affiliation
+
+religious community:
+  de: Religionsgemeinschaft, Glaubensgemeinschaft
+  en: religious community
+  es: entidad religiosa
+  fr: association cultuelle
+  it: comunità religiosa
+  nl: geloofsgemeenschap, kerkgenootschap
+  pl: związek wyznaniowy
+  see: religion
+
+shrine:
+  de: Wallfahrtskirche, Wallfahrtsort
+  en: shrine
+  es: santuario
+  fr: sanctuaire
+  it: santuario
+  nl: bedevaartsoord
+  pl: sanktuarium
+  see: church
+
+altar:
+  de: Altar
+  en: altar, altarpiece
+  es: retablo, altar
+  fr: retable, autel
+  it: altare
+  nl: altaar, retabel
+  pl: ołtarz
+
+church bell:
+  de: Glocke, Glockenspiel
+  en: church bell, carillon
+  es: campanas, carillón
+  fr: cloche, carillon
+  it: ?campane, carillon
+  nl: kerkklok, beiaard, carillon
+  pl: dzwon, carillon
+
+bishop:
+  de: Bischof
+  en: bishop
+  es: obispo
+  fr: évêque
+  it: vescovo
+  nl: bisschop
+  pl: biskup
+  see: diocese
+
+monk:
+  de: Mönch, Nonne
+  en: monk, nun
+  es: monje, monja
+  fr: moine
+  it: monaci, suore
+  nl: monnik, kloosterling
+  pl: zakonnik, zakonnica
+
+rectory:
+  de: Pfarrhaus
+  en: rectory, vicarage
+  es: casa parroquial
+  fr: presbytère
+  it: casa canonica
+  nl: pastorie
+  pl: plebania
+
+beguinage:
+  de: Beginenhof
+  en: beguinage
+  es: beguinaje
+  fr: béguinage
+  it: beghinaggio
+  nl: begijnhof
+  pl: beginaż
+
+Bible:
+  de: Bibel
+  en: Bible
+  es: Biblia
+  fr: Bible
+  it: Bibbia
+  nl: Bijbel
+  pl: Biblia
+
+prayer:
+  de: Gebet
+  en: prayer
+  es: oración
+  fr: prière
+  it: preghiera
+  nl: gebed
+  pl: modlitwa
+
+volleyball:
+  de: Volleyball
+  en: volleyball
+  es: voleibol
+  fr: volley-ball, volley
+  it: pallavolo, volley
+  nl: volleybal
+  pl: siatkówka
+
+handball:
+  de: Handball
+  en: handball
+  es: balonmano
+  fr: handball
+  it: pallamano
+  nl: handbal
+  pl: piłka ręczna
+
+tennis:
+  de: Tennis
+  en: tennis
+  es: tenis
+  fr: tennis
+  it: tennis
+  nl: tennis
+  pl: tenis
+  see: tennis court
+
+badminton:
+  de: Badminton, Federball
+  en: badminton
+  es: bádminton
+  fr: badminton
+  it: badminton
+  nl: badminton
+  pl: badminton
+
+squash:
+  de: Squash
+  en: squash
+  es: squash
+  fr: squash
+  it: squash
+  nl: squash
+  pl: squash
+
+rugby:
+  de: Rugby
+  en: rugby
+  es: rugby
+  fr: rugby
+  it: rugby
+  nl: rugby
+  pl: rugby
+
+field hockey:
+  de: Hockey, Feldhockey
+  en: field hockey, hockey
+  es: hockey hierba, hockey
+  fr: hockey sur gazon
+  it: hockey su prato
+  nl: hockey
+  pl: hokej na trawie
+
+golf:
+  de: ?Golf
+  en: golf
+  es: golf
+  fr: golf
+  it: golf
+  nl: ?golf, golfsport
+  pl: golf
+  see: golf course
+
+boxing:
+  de: ?Boxen, Boxsport
+  en: boxing
+  es: boxeo
+  fr: boxe
+  it: pugilato, boxe
+  nl: boksen
+  pl: boks
+  see: martial arts
+
+wrestling:
+  de: Ringkampf
+  en: wrestling
+  es: lucha libre
+  fr: lutte sportive
+  it: lotta libera
+  nl: worstelen
+  pl: zapaśnictwo
+  see: martial arts
+
+karate:
+  de: Karate
+  en: karate
+  es: kárate
+  fr: karaté
+  it: karate
+  nl: karate
+  pl: karate
+  see: martial arts
+
+sport fencing:
+  de: Fechten
+  en: sport fencing
+  es: esgrima
+  fr: escrime
+  it: ?scherma
+  nl: schermsport
+  pl: szermierka
+
+athletics:
+  de: Leichtathletik
+  en: athletics, track and field
+  es: atletismo
+  fr: athlétisme
+  it: atletica leggera, atletica
+  nl: atletiek
+  pl: lekkoatletyka, lekkoatletyczny
+  see: running route
+
+marathon:
+  de: Marathon, Halbmarathon, Stadtlauf
+  en: marathon
+  es: maratón, carrera popular
+  fr: marathon, semi-marathon
+  it: maratona
+  nl: marathon, stratenloop
+  pl: maraton, półmaraton
+  see: running
+
+cycle racing:
+  de: Radsport, Radrennen
+  en: cycle racing
+  es: carrera ciclista
+  fr: course cycliste
+  it: gara ciclistica
+  nl: wielrennen, wielerwedstrijd
+  pl: kolarstwo
+
+horse riding:
+  de: Reiten, Reitsport, Pferdesport
+  en: horse riding, equestrian
+  es: equitación, hípica
+  fr: équitation, équestre
+  it: equitazione
+  nl: paardrijden, paardensport, ruitersport
+  pl: jazda konna, jeździectwo
+  see: riding school
+
+bridleway:
+  de: Reitweg
+  en: bridleway
+  es: ruta ecuestre
+  fr: itinéraire équestre
+  it: ippovia
+  nl: ruiterpad, ruiterroute
+  pl: szlak konny
+  see: horse riding
+
+sailing:
+  de: Segeln, Segelsport
+  en: sailing
+  es: vela deportiva, ?vela
+  fr: ?voile
+  it: ?vela
+  nl: zeilen, zeilsport
+  pl: żeglarstwo
+  see: water sports
+
+rowing:
+  de: Rudern
+  en: rowing
+  es: ?remo
+  fr: aviron
+  it: canottaggio
+  nl: roeien
+  pl: wioślarstwo
+  see: water sports
+
+canoeing:
+  de: Kanu, Kajak, Paddeln
+  en: canoeing, kayak, canoe
+  es: piragüismo, kayak
+  fr: canoë, kayak
+  it: canoa, kayak
+  nl: kano, kajak, kanoën
+  pl: kajakarstwo, kajak, spływ kajakowy, szlak kajakowy
+  see: water sports
+
+surfing:
+  de: Surfen, Windsurfen, Kitesurfen
+  en: surfing
+  es: surf, windsurf
+  fr: surf, planche à voile
+  it: surf, windsurf
+  nl: surfen, kitesurfen
+  pl: surfing, windsurfing
+  see: water sports
+
+scuba diving:
+  de: Tauchen, Tauchsport
+  en: scuba diving, diving
+  es: buceo, submarinismo
+  fr: plongée
+  it: immersioni, subacquea
+  nl: duiken, duiksport
+  pl: nurkowanie
+  see: water sports
+
+ice skating:
+  de: Eislaufen, Schlittschuhlaufen
+  en: ice skating
+  es: patinaje sobre hielo
+  fr: patinage sur glace
+  it: pattinaggio su ghiaccio
+  nl: schaatsen
+  pl: łyżwiarstwo, łyżwy
+  see: ice rink
+
+roller skating:
+  de: Inlineskaten, Rollschuh
+  en: roller skating
+  es: patinaje sobre ruedas
+  fr: roller
+  it: pattinaggio a rotelle
+  nl: skeeleren, rolschaatsen
+  pl: wrotkarstwo, ?rolki
+  see: skate park
+
+ski resort:
+  de: Skigebiet, Skipiste, Skifahren, Ski
+  en: ski resort, ski slope, skiing
+  es: estación de esquí, pista de esquí, esquí
+  fr: station de ski, domaine skiable, piste de ski, ski
+  it: pista da sci, comprensorio sciistico, sci
+  nl: skigebied, skipiste, skiën
+  pl: stok narciarski, ośrodek narciarski, narciarstwo, narty
+  see: winter sports
+
+ski lift:
+  de: Skilift, Sessellift
+  en: ski lift
+  es: telesilla, remonte
+  fr: remontées mécaniques, télésiège
+  it: impianti di risalita, seggiovia
+  nl: skilift
+  pl: wyciąg narciarski
+  see: winter sports
+
+football pitch:
+  de: Fußballplatz, Fußballplätze, Fußballfeld
+  en: football pitch, soccer field
+  es: campo de fútbol
+  fr: terrain de football
+  it: campo da calcio, campo di calcio
+  nl: voetbalveld, trapveld
+  pl: boisko piłkarskie
+  see: sports ground
+
+multi-use games area:
+  de: Multifunktionsspielfeld, Kleinspielfeld
+  en: multi-use games area
+  es: pista polideportiva
+  fr: city stade, terrain multisports
+  it: campo polivalente
+  nl: multisportveld, sportkooi
+  pl: boisko wielofunkcyjne
+  see: sports ground
+
+outdoor pool:
+  de: Freibad, Freibäder, Sommerbad
+  en: outdoor pool, lido
+  es: piscina al aire libre, piscina de verano
+  fr: piscine de plein air
+  it: piscina scoperta
+  nl: openluchtzwembad, buitenbad, buitenzwembad
+  pl: basen odkryty
+  see: swimming pool
+
+water park:
+  de: Erlebnisbad, Spaßbad
+  en: water park
+  es: parque acuático
+  fr: parc aquatique
+  it: parco acquatico
+  nl: subtropisch zwembad, waterpark
+  pl: aquapark, park wodny
+  see: swimming pool
+
+swimming lessons:
+  de: Schwimmkurs, Schwimmunterricht
+  en: swimming lessons
+  es: cursos de natación, clases de natación
+  fr: cours de natation
+  it: corso di nuoto
+  nl: zwemles
+  pl: nauka pływania
+  see: swimming pool
+
+beach club:
+  de: Strandbad
+  en: beach club
+  es: chiringuito
+  fr: concession de plage
+  it: stabilimento balneare
+  nl: strandpaviljoen, strandtent
+  pl: bar plażowy
+  see: bathing place
+
+blue flag:
+  de: Blaue Flagge
+  en: blue flag
+  es: bandera azul
+  fr: pavillon bleu
+  it: bandiera blu
+  nl: blauwe vlag
+  pl: błękitna flaga
+  see: bathing place
+
+sauna:
+  de: Sauna, Saunen
+  en: sauna
+  es: sauna
+  fr: sauna
+  it: sauna
+  nl: sauna
+  pl: sauna
+  see: spa
+
+grandstand:
+  de: Tribüne
+  en: grandstand
+  es: graderío
+  fr: gradins, tribune
+  it: tribuna, spalti
+  nl: tribune
+  pl: trybuna
+
+athlete:
+  de: Sportler, Athlet
+  en: athlete, sportsperson
+  es: deportista, atleta
+  fr: athlète, sportifs
+  it: atleta, atleti
+  nl: sporter, atleet
+  pl: sportowiec, sportowcy, zawodnik
+  see: sport
+
+elite sport:
+  de: Leistungssport, Spitzensport
+  en: elite sport
+  es: deporte de alto nivel, alto rendimiento
+  fr: sport de haut niveau
+  it: sport agonistico
+  nl: topsport
+  pl: sport wyczynowy
+
+sports participation:
+  de: Sportverhalten, Sportbeteiligung
+  en: sports participation
+  es: práctica deportiva, hábitos deportivos
+  fr: pratique sportive
+  it: pratica sportiva
+  nl: sportdeelname, sportparticipatie
+  pl: uczestnictwo w sporcie
+  see: sport
+
+sports licence:
+  de: Spielerpass
+  en: sports licence
+  es: licencias deportivas, licencias federativas
+  fr: licence sportive, licenciés
+  it: tesseramento sportivo
+  nl: sportlicentie
+  pl: licencja zawodnicza
+  see: club members
+
+sports funding:
+  de: Sportförderung
+  en: sports funding
+  es: ayudas al deporte, subvenciones deportivas
+  fr: subventions sportives
+  it: contributi allo sport
+  nl: sportsubsidie
+  pl: dotacje na sport
+
+sports courses:
+  de: Sportkurse, Sportangebot
+  en: sports courses
+  es: actividades deportivas, escuelas deportivas
+  fr: activités sportives
+  it: corsi sportivi
+  nl: sportaanbod, sportlessen
+  pl: zajęcia sportowe
+  see: sport
+
+sports camp:
+  de: Sportcamp
+  en: sports camp
+  es: campus deportivo
+  fr: stage sportif
+  it: camp sportivo
+  nl: sportkamp
+  pl: obóz sportowy
+  see: holiday camp
+
+championship:
+  de: Meisterschaft
+  en: championship
+  es: campeonato
+  fr: championnat
+  it: campionato
+  nl: kampioenschap
+  pl: mistrzostwa
+  see: sports results
+
+tournament:
+  de: Turnier
+  en: tournament
+  es: torneo
+  fr: tournoi
+  it: torneo
+  nl: toernooi
+  pl: turniej
+  see: sporting event
+
+Olympic Games:
+  de: Olympische Spiele, Olympia, olympisch
+  en: Olympic Games, Olympics
+  es: juegos olímpicos, olímpico
+  fr: jeux olympiques, olympique
+  it: giochi olimpici, olimpiadi
+  nl: Olympische Spelen, olympisch
+  pl: igrzyska olimpijskie, olimpijski
+
+football fans:
+  de: Fußballfans
+  en: football fans, ?supporters
+  es: aficionados, hinchas
+  fr: ?supporters
+  it: tifosi
+  nl: voetbalsupporters
+  pl: kibice
+
+football club:
+  de: Fußballverein
+  en: football club
+  es: club de fútbol
+  fr: club de football
+  it: società di calcio
+  nl: voetbalclub, voetbalvereniging
+  pl: klub piłkarski
+  see: sports club, football
+
+clubhouse:
+  de: Vereinsheim, Vereinshaus
+  en: clubhouse
+  es: sede de asociación
+  fr: local associatif
+  it: sede associativa
+  nl: clubhuis, clublokaal
+  pl: budynek klubowy
+
+membership fee:
+  de: Mitgliedsbeitrag, Mitgliedsbeiträge
+  en: membership fee
+  es: cuota de socio
+  fr: cotisation d'adhésion
+  it: quota associativa
+  nl: lidgeld, contributie
+  pl: składka członkowska
+
+youth organisation:
+  de: Jugendorganisation
+  en: youth organisation
+  es: asociación juvenil
+  fr: association de jeunesse, mouvement de jeunesse
+  it: associazione giovanile
+  nl: jeugdvereniging
+  pl: organizacja młodzieżowa
+  see: youth work
+
+playground swing:
+  de: Schaukel
+  en: playground swing, swings
+  es: columpio
+  fr: balançoire
+  it: altalena
+  nl: ?schommel
+  pl: huśtawka, huśtawek
+  see: play equipment
+
+playground slide:
+  de: Rutsche
+  en: playground slide
+  es: tobogán
+  fr: toboggan
+  it: scivolo
+  nl: glijbaan
+  pl: zjeżdżalnia
+  see: play equipment
+
+seesaw:
+  de: Wippe
+  en: seesaw
+  es: balancín
+  fr: jeu à bascule
+  it: dondolo
+  nl: wipwap, wiptoestel
+  pl: huśtawka wagowa
+  see: play equipment
+
+climbing frame:
+  de: Klettergerüst
+  en: climbing frame
+  es: trepador
+  fr: structure à grimper
+  it: struttura per arrampicata
+  nl: klimrek, klimtoestel
+  pl: drabinki
+  see: play equipment
+
+trampoline:
+  de: Trampolin
+  en: trampoline
+  es: cama elástica
+  fr: trampoline
+  it: tappeto elastico
+  nl: trampoline
+  pl: trampolina
+
+water playground:
+  de: Wasserspielplatz
+  en: water playground, splash pad
+  es: juegos de agua
+  fr: jeux d'eau
+  it: giochi d'acqua
+  nl: waterspeelplaats, waterspeeltuin
+  pl: wodny plac zabaw
+  see: playground
+
+adventure playground:
+  de: Abenteuerspielplatz, Naturspielplatz
+  en: adventure playground
+  es: parque de aventuras
+  fr: terrain d'aventure
+  it: parco giochi avventura
+  nl: natuurspeeltuin, speelbos
+  pl: naturalny plac zabaw
+  see: playground
+
+indoor playground:
+  de: Indoorspielplatz
+  en: indoor playground
+  es: parque de bolas
+  fr: aire de jeux couverte
+  it: area giochi al coperto
+  nl: binnenspeeltuin
+  pl: sala zabaw
+  see: playground
+
+ropes course:
+  de: Kletterwald, Hochseilgarten
+  en: ropes course
+  es: parque de tirolinas
+  fr: accrobranche
+  it: parco avventura
+  nl: klimbos, klimpark
+  pl: park linowy
+
+merry-go-round:
+  de: Karussell
+  en: merry-go-round, carousel
+  es: tiovivo, carrusel
+  fr: carrousel
+  it: giostra
+  nl: draaimolen
+  pl: karuzela
+  see: funfair
+
+board game:
+  de: Brettspiel, Gesellschaftsspiel
+  en: board game
+  es: juego de mesa
+  fr: jeu de société
+  it: gioco da tavolo
+  nl: bordspel, gezelschapsspel
+  pl: gra planszowa
+
+lottery:
+  de: Lotterie, Lotto
+  en: lottery
+  es: lotería
+  fr: loterie, loto
+  it: lotteria, ?lotto
+  nl: loterij, lotto
+  pl: loteria, lotto
+  see: gambling
+
+casino:
+  de: Spielbank, Kasino, Casino
+  en: casino
+  es: casino
+  fr: casino
+  it: casinò
+  nl: casino
+  pl: kasyno
+  see: gambling
+
+betting:
+  de: Sportwetten
+  en: betting, bookmaker
+  es: apuestas, casas de apuestas
+  fr: paris sportifs
+  it: scommesse
+  nl: weddenschap
+  pl: zakłady bukmacherskie, bukmacher
+  see: gambling
+
+aquarium:
+  de: Aquarium
+  en: aquarium
+  es: acuario
+  fr: aquarium
+  it: acquario
+  nl: aquarium
+  pl: akwarium, oceanarium
+  see: zoo
+
+wildlife park:
+  de: Wildpark, Wildgehege
+  en: wildlife park
+  es: parque de fauna
+  fr: parc animalier
+  it: parco faunistico
+  nl: wildpark, hertenkamp
+  pl: zagroda pokazowa
+  see: zoo
+
+recreation area:
+  de: Erholungsgebiet, Naherholung, Naherholungsgebiet
+  en: recreation area
+  es: área recreativa
+  fr: base de loisirs
+  it: area ricreativa
+  nl: recreatiegebied, recreatiedomein
+  pl: teren rekreacyjny
+  see: leisure, park
+
+long-distance trail:
+  de: Fernwanderweg
+  en: long-distance trail
+  es: sendero de gran recorrido
+  fr: grande randonnée
+  it: alta via
+  nl: langeafstandswandelpad
+  pl: szlak długodystansowy
+  see: hiking
+
+circular walk:
+  de: Rundwanderweg, Rundweg
+  en: circular walk
+  es: ruta circular
+  fr: boucle de randonnée
+  it: percorso ad anello
+  nl: rondwandeling, wandellus
+  pl: pętla spacerowa
+  see: hiking
+
+tourist route:
+  de: Ferienstraße, Themenroute
+  en: tourist route
+  es: ruta turística, itinerario turístico
+  fr: circuit touristique, itinéraire touristique
+  it: itinerario turistico
+  nl: toeristische route
+  pl: trasa turystyczna
+  see: hiking
+
+city walk:
+  de: Stadtrundgang, Stadtspaziergang
+  en: city walk
+  es: paseo urbano
+  fr: balade urbaine
+  it: itinerario urbano
+  nl: stadswandeling
+  pl: spacer miejski
+  see: guided tour
+
+tour guide:
+  de: Gästeführer, Stadtführer, Fremdenführer
+  en: tour guide
+  es: guía turístico, guías de turismo
+  fr: guide-conférencier, guide touristique
+  it: guida turistica, accompagnatore turistico
+  nl: stadsgids, toeristische gids
+  pl: przewodnik turystyczny
+  see: guided tour
+
+tourist accommodation:
+  de: Beherbergungsbetriebe, Beherbergung, Unterkunft, Unterkünfte
+  en: tourist accommodation
+  es: alojamiento turístico, alojamientos
+  fr: hébergement touristique
+  it: strutture ricettive, esercizi ricettivi, ricettività
+  nl: logies, logiesaccommodatie, toeristische accommodatie
+  pl: obiekty noclegowe, baza noclegowa, nocleg
+  see: hotel, guest house
+
+rural tourism:
+  de: Landtourismus
+  en: rural tourism
+  es: turismo rural, casa rural
+  fr: tourisme rural
+  it: turismo rurale
+  nl: ?plattelandstoerisme
+  pl: turystyka wiejska
+
+hotel occupancy:
+  de: Bettenauslastung, Hotelauslastung
+  en: hotel occupancy
+  es: ocupación hotelera
+  fr: taux d'occupation hôtelier
+  it: occupazione alberghiera
+  nl: bezettingsgraad hotels, hotelbezetting
+  pl: obłożenie hoteli
+  see: overnight stays
+
+hotel rooms:
+  de: Hotelzimmer
+  en: hotel rooms
+  es: habitaciones de hotel
+  fr: chambres d'hôtel
+  it: camere d'albergo
+  nl: hotelkamers
+  pl: pokoje hotelowe
+  see: hotel beds
+
+hotel rating:
+  de: Hotelsterne, Hotelklassifizierung
+  en: hotel rating, hotel stars
+  es: categoría hotelera
+  fr: classement hôtelier
+  it: classificazione alberghiera
+  nl: hotelsterren
+  pl: kategoria hotelu
+  see: hotel
+
+guests:
+  de: Gäste
+  en: guests
+  es: huéspedes
+  fr: ?hôtes
+  it: ospiti
+  nl: gasten
+  pl: goście
+
+domestic tourism:
+  de: Inlandstourismus, inländische Gäste
+  en: domestic tourism
+  es: turismo interno, turismo nacional
+  fr: tourisme interne
+  it: turismo domestico
+  nl: binnenlands toerisme
+  pl: turystyka krajowa
+  see: tourism
+
+outbound tourism:
+  de: Auslandsreisen
+  en: outbound tourism, trips abroad
+  es: turismo emisor
+  fr: voyages à l'étranger
+  it: viaggi all'estero
+  nl: buitenlandse vakanties
+  pl: turystyka wyjazdowa
+  see: tourism
+
+holiday trip:
+  de: Urlaubsreise, Urlaub
+  en: holiday trip, vacation
+  es: vacaciones
+  fr: vacances
+  it: vacanza
+  nl: vakantie, vakantiereis
+  pl: wakacje, wczasy
+  see: tourism
+
+day visitors:
+  de: Tagesgäste, Tagestourismus
+  en: day visitors
+  es: excursionistas
+  fr: excursionnistes
+  it: visitatori giornalieri
+  nl: dagtoerisme, dagbezoekers
+  pl: odwiedzający jednodniowi
+  see: excursion
+
+tourist destination:
+  de: Reiseziel, Urlaubsziel
+  en: tourist destination
+  es: destino turístico
+  fr: destination touristique
+  it: destinazione turistica, località turistica
+  nl: vakantiebestemming, reisbestemming
+  pl: miejscowość turystyczna
+  see: tourism
+
+high season:
+  de: Hochsaison, Hauptsaison
+  en: high season
+  es: temporada alta
+  fr: haute saison
+  it: alta stagione
+  nl: hoogseizoen
+  pl: szczyt sezonu
+
+cultural tourism:
+  de: Kulturtourismus
+  en: cultural tourism
+  es: turismo cultural
+  fr: tourisme culturel
+  it: turismo culturale
+  nl: cultuurtoerisme
+  pl: turystyka kulturowa
+  see: tourism
+
+active tourism:
+  de: Aktivurlaub, Aktivtourismus
+  en: active tourism
+  es: turismo activo
+  fr: tourisme actif
+  it: turismo attivo
+  nl: actieve vakantie
+  pl: turystyka aktywna
+  see: tourism
+
+overtourism:
+  de: Massentourismus
+  en: overtourism, mass tourism
+  es: masificación turística
+  fr: surtourisme
+  it: turismo di massa
+  nl: massatoerisme
+  pl: turystyka masowa
+
+tourism promotion:
+  de: Tourismusmarketing, Tourismusförderung, Stadtmarketing
+  en: tourism promotion
+  es: promoción turística
+  fr: promotion touristique
+  it: promozione turistica
+  nl: citymarketing, toeristische promotie
+  pl: promocja turystyki
+  see: tourism
+
+amateur:
+  de: Amateur
+  en: amateur
+  es: amateur
+  fr: amateur
+  it: amatoriale, dilettantistico
+  nl: amateur
+  pl: amatorski
+  general: true
+
+child-friendly:
+  de: kinderfreundlich, familienfreundlich
+  en: child-friendly, family-friendly
+  es: para familias
+  fr: adapté aux enfants
+  it: a misura di bambino
+  nl: kindvriendelijk
+  pl: przyjazny dzieciom
+  general: true
+
+furnished:
+  de: möbliert
+  en: furnished
+  es: amueblado
+  fr: meublé
+  it: arredato
+  nl: gemeubileerd
+  pl: umeblowany
+  general: true
+
+for sale:
+  de: zu verkaufen
+  en: for sale
+  es: en venta
+  fr: à vendre
+  it: in vendita
+  nl: te koop
+  pl: na sprzedaż
+  general: true
+
+affordable:
+  de: bezahlbar, leistbar
+  en: affordable
+  es: asequible
+  fr: abordable
+  it: a prezzi accessibili
+  nl: betaalbaar
+  pl: przystępny cenowo
+  general: true
+
+under construction:
+  de: im Bau
+  en: under construction
+  es: en construcción
+  fr: en construction
+  it: in costruzione
+  nl: in aanbouw
+  pl: w budowie
+  general: true
+
+ceiling:
+  de: Zimmerdecke
+  en: ceiling
+  es: ?techo
+  fr: ?plafond
+  it: soffitto
+  nl: ?plafond
+  pl: sufit
+
+flooring:
+  de: Fußboden, Bodenbelag
+  en: flooring
+  es: solado
+  fr: revêtement de sol
+  it: pavimento
+  nl: vloer
+  pl: podłoga
+
+roof terrace:
+  de: Dachterrasse
+  en: roof terrace
+  es: terraza en azotea
+  fr: terrasse sur toit
+  it: terrazzo
+  nl: dakterras
+  pl: taras na dachu
+  see: balcony
+
+front garden:
+  de: Vorgarten, Vorgärten
+  en: front garden
+  es: jardín delantero
+  fr: jardin de devant
+  it: giardino anteriore
+  nl: voortuin, geveltuin
+  pl: przedogródek
+  see: garden
+
+roof tile:
+  de: Dachziegel
+  en: roof tile
+  es: teja
+  fr: ?tuile
+  it: tegola
+  nl: dakpan
+  pl: dachówka
+  see: roof
+
+thatched roof:
+  de: Reetdach
+  en: thatched roof
+  es: tejado de paja
+  fr: toit de chaume
+  it: tetto di paglia
+  nl: rieten dak
+  pl: strzecha
+  see: roof
+
+roof area:
+  de: Dachfläche
+  en: roof area
+  es: superficie de cubierta
+  fr: surface de toiture
+  it: superficie del tetto
+  nl: dakoppervlak, dakvlak
+  pl: powierzchnia dachu
+  see: roof
+
+dome:
+  de: Kuppel
+  en: dome
+  es: cúpula
+  fr: coupole
+  it: cupola
+  nl: ?koepel
+  pl: kopuła
+
+arcade:
+  de: Arkaden, Laubengang
+  en: arcade, portico
+  es: soportales
+  fr: arcades
+  it: portici
+  nl: zuilengalerij
+  pl: podcienia
+
+pavilion:
+  de: Pavillon
+  en: pavilion
+  es: ?pabellón
+  fr: ?pavillon
+  it: padiglione
+  nl: paviljoen
+  pl: pawilon
+
+timber building:
+  de: Holzbau, Holzhaus
+  en: timber building
+  es: construcción en madera
+  fr: construction bois
+  it: edifici in legno
+  nl: houtbouw
+  pl: budownictwo drewniane, architektura drewniana
+
+passive house:
+  de: Passivhaus, Niedrigenergiehaus
+  en: passive house
+  es: casa pasiva
+  fr: maison passive
+  it: casa passiva
+  nl: passiefhuis
+  pl: dom pasywny
+
+tiny house:
+  de: Minihaus, Tiny House
+  en: tiny house
+  es: minicasa
+  fr: tiny house
+  it: minicasa
+  nl: tiny house
+  pl: mikrodom
+
+self-build:
+  de: Selbstbau, Baugemeinschaft
+  en: self-build
+  es: autoconstrucción
+  fr: autoconstruction
+  it: autocostruzione
+  nl: zelfbouw
+  pl: budownictwo indywidualne
+
+building extension:
+  de: Gebäudeerweiterung, Aufstockung
+  en: building extension
+  es: ampliación de edificio
+  fr: surélévation
+  it: ampliamento edilizio
+  nl: bijbouwen
+  pl: rozbudowa budynku, nadbudowa
+
+industrial building:
+  de: Industriegebäude, Industriebau
+  en: industrial building
+  es: nave industrial
+  fr: bâtiment industriel
+  it: capannone
+  nl: bedrijfsgebouw
+  pl: budynek przemysłowy
+  see: non-residential building
+
+floor space:
+  de: Nutzfläche, Geschossfläche
+  en: floor space
+  es: superficie construida
+  fr: surface de plancher
+  it: superficie utile
+  nl: vloeroppervlakte, gebruiksoppervlakte
+  pl: powierzchnia całkowita budynku
+  see: living space
+
+plot size:
+  de: Grundstücksgröße, Grundstücksfläche
+  en: plot size
+  es: superficie de parcela
+  fr: surface de parcelle
+  it: superficie del lotto
+  nl: perceeloppervlakte, kavelgrootte
+  pl: powierzchnia działki
+  see: land parcel
+
+property boundary:
+  de: Grundstücksgrenze, Flurstücksgrenze
+  en: property boundary
+  es: lindero, linde
+  fr: limite de propriété
+  it: confine di proprietà
+  nl: perceelgrens, erfgrens
+  pl: granice działek
+  see: land parcel
+
+building volume:
+  de: Bauvolumen, umbauter Raum
+  en: building volume
+  es: volumen edificado
+  fr: volume bâti
+  it: volumetria, cubatura
+  nl: bouwvolume
+  pl: kubatura
+
+building register:
+  de: Gebäuderegister
+  en: building register
+  es: censo de edificios
+  fr: référentiel des bâtiments
+  it: catasto fabbricati
+  nl: gebouwenregister
+  pl: ewidencja budynków
+  see: building
+
+housing census:
+  de: Wohnungszählung, Gebäudezählung
+  en: housing census
+  es: censo de viviendas
+  fr: recensement des logements
+  it: censimento delle abitazioni
+  nl: woningtelling
+  pl: spis mieszkań
+  see: housing stock
+
+housing policy:
+  de: Wohnungspolitik
+  en: housing policy
+  es: política de vivienda, plan de vivienda
+  fr: politique du logement, programme local de l'habitat
+  it: politiche abitative
+  nl: woonbeleid, woonvisie
+  pl: polityka mieszkaniowa
+  see: housing
+
+housing demand:
+  de: Wohnungsbedarf, Wohnungsnachfrage
+  en: housing demand
+  es: demanda de vivienda
+  fr: besoins en logement
+  it: fabbisogno abitativo
+  nl: woningbehoefte, woonbehoefte
+  pl: potrzeby mieszkaniowe
+  see: housing shortage
+
+housing association:
+  de: Wohnungsunternehmen, Wohnungsbaugesellschaft
+  en: housing association, housing company
+  es: empresa municipal de vivienda
+  fr: bailleur social, organisme HLM
+  it: azienda casa, IACP
+  nl: woningcorporatie, huisvestingsmaatschappij, woonmaatschappij
+  pl: towarzystwo budownictwa społecznego
+  see: social housing
+
+temporary housing:
+  de: Übergangswohnung, Notwohnung
+  en: temporary housing
+  es: alojamiento temporal
+  fr: logement temporaire
+  it: alloggio temporaneo
+  nl: noodwoning, flexwoning
+  pl: pomieszczenie tymczasowe
+
+accessible housing:
+  de: barrierefreie Wohnung
+  en: accessible housing
+  es: vivienda adaptada
+  fr: logement adapté
+  it: alloggio accessibile
+  nl: aangepaste woning
+  pl: mieszkanie bez barier
+
+subletting:
+  de: Untermiete
+  en: subletting
+  es: subarriendo
+  fr: sous-location
+  it: subaffitto
+  nl: onderhuur
+  pl: podnajem
+
+first-time buyer:
+  de: Ersterwerber
+  en: first-time buyer
+  es: primera vivienda
+  fr: primo-accédant
+  it: prima casa
+  nl: koopstarter
+  pl: pierwsze mieszkanie
+
+asking price:
+  de: Angebotspreis
+  en: asking price
+  es: precio de oferta
+  fr: prix affiché
+  it: prezzo richiesto
+  nl: vraagprijs
+  pl: cena ofertowa
+  see: property price
+
+property listing:
+  de: Immobilienanzeige, Wohnungsangebot
+  en: property listing
+  es: anuncios inmobiliarios
+  fr: annonces immobilières
+  it: annunci immobiliari
+  nl: woningaanbod
+  pl: oferty nieruchomości
+  see: real estate
+
+commercial property:
+  de: Gewerbeimmobilie
+  en: commercial property
+  es: inmuebles comerciales
+  fr: immobilier d'entreprise
+  it: immobili commerciali
+  nl: commercieel vastgoed
+  pl: nieruchomości komercyjne
+  see: commercial premises
+
+land sale:
+  de: Grundstücksverkäufe
+  en: land sale
+  es: venta de suelo, venta de parcelas
+  fr: vente de terrains
+  it: vendita terreni
+  nl: gronduitgifte, grondverkoop
+  pl: sprzedaż gruntów
+  see: property sales
+
+state land:
+  de: Staatsland
+  en: state land
+  es: ?dominio público
+  fr: domaine public
+  it: demanio, demaniale
+  nl: staatsgrond
+  pl: grunty Skarbu Państwa
+
+usufruct:
+  de: Nießbrauch
+  en: usufruct
+  es: usufructo
+  fr: usufruit
+  it: usufrutto
+  nl: vruchtgebruik
+  pl: prawo użytkowania
+
+title deed:
+  de: Eigentumsurkunde
+  en: title deed
+  es: escritura de propiedad
+  fr: titre de propriété
+  it: atto di proprietà, rogito
+  nl: eigendomsakte
+  pl: akt własności
+  see: land registry
+
+site plan:
+  de: Lageplan
+  en: site plan
+  es: plano de situación
+  fr: plan de situation
+  it: planimetria generale
+  nl: situatietekening, inplantingsplan
+  pl: plan sytuacyjny
+
+field name:
+  de: Flurname, Flurnamen
+  en: field name
+  es: microtoponimia
+  fr: microtoponymie
+  it: microtoponimi
+  nl: veldnaam
+  pl: nazwy terenowe
+  see: place name
+
+district boundary:
+  de: Stadtteilgrenze, Bezirksgrenze, Ortsteilgrenze
+  en: district boundary
+  es: límites de barrios, límites de distritos
+  fr: limites des quartiers
+  it: confini dei quartieri
+  nl: wijkgrens, buurtgrens, wijkindeling
+  pl: granice dzielnic, granice osiedli
+  see: city district
+
+village renewal:
+  de: Dorferneuerung, Dorfentwicklung
+  en: village renewal
+  es: renovación de pueblos
+  fr: revitalisation des bourgs
+  it: rigenerazione dei borghi
+  nl: dorpsvernieuwing
+  pl: odnowa wsi
+
+abandoned village:
+  de: Wüstung
+  en: abandoned village
+  es: pueblo abandonado
+  fr: village abandonné
+  it: borgo abbandonato
+  nl: verdwenen dorp
+  pl: opuszczona wieś
+
+garden city:
+  de: Gartenstadt
+  en: garden city
+  es: ciudad jardín
+  fr: cité-jardin
+  it: città giardino
+  nl: tuinstad, tuindorp
+  pl: miasto ogród
+
+eco-district:
+  de: Ökosiedlung
+  en: eco-district
+  es: ecobarrio
+  fr: écoquartier
+  it: ecoquartiere
+  nl: ecowijk
+  pl: ekoosiedle
+
+urban design:
+  de: Stadtgestaltung
+  en: urban design
+  es: diseño urbano
+  fr: design urbain
+  it: progettazione urbana
+  nl: stadsontwerp
+  pl: projektowanie urbanistyczne
+  see: urban planning
+
+architecture competition:
+  de: Architekturwettbewerb
+  en: architecture competition
+  es: concurso de arquitectura
+  fr: concours d'architecture
+  it: concorso di progettazione
+  nl: architectuurwedstrijd
+  pl: konkurs architektoniczny
+
+architectural style:
+  de: Baustil
+  en: architectural style
+  es: estilo arquitectónico
+  fr: style architectural
+  it: stile architettonico
+  nl: bouwstijl
+  pl: styl architektoniczny
+
+vernacular architecture:
+  de: ländliche Baukultur
+  en: vernacular architecture
+  es: arquitectura popular, arquitectura tradicional
+  fr: architecture vernaculaire
+  it: architettura rurale
+  nl: landelijke bouwkunst
+  pl: budownictwo ludowe
+
+line of sight:
+  de: Sichtachse
+  en: line of sight, view corridor
+  es: cuenca visual
+  fr: cône de vue
+  it: cono visuale
+  nl: zichtlijn
+  pl: oś widokowa
+
+cultural landscape:
+  de: Kulturlandschaft
+  en: cultural landscape
+  es: paisaje cultural
+  fr: paysage culturel
+  it: paesaggio culturale
+  nl: cultuurlandschap, cultuurhistorisch landschap
+  pl: krajobraz kulturowy
+  see: landscape
+
+local amenities:
+  de: Nahversorgung
+  en: local amenities
+  es: equipamientos de proximidad
+  fr: équipements de proximité
+  it: servizi di prossimità
+  nl: buurtvoorzieningen, basisvoorzieningen
+  pl: usługi lokalne
+
+dovecote:
+  de: Taubenhaus
+  en: dovecote
+  es: palomar
+  fr: pigeonnier
+  it: colombaia
+  nl: duiventil
+  pl: gołębnik
+
+dry stone wall:
+  de: Trockenmauer
+  en: dry stone wall
+  es: piedra seca
+  fr: pierre sèche
+  it: muretti a secco
+  nl: stapelmuur
+  pl: suchy mur
+
+lime kiln:
+  de: Kalkofen
+  en: lime kiln
+  es: horno de cal
+  fr: four à chaux
+  it: fornace da calce
+  nl: kalkoven
+  pl: wapiennik
+
+watchtower:
+  de: Wachturm, Wartturm
+  en: watchtower
+  es: atalaya, torre vigía
+  fr: tour de garde
+  it: torre di avvistamento
+  nl: wachttoren
+  pl: wieża strażnicza
+
+citadel:
+  de: Zitadelle
+  en: citadel
+  es: ciudadela, alcazaba
+  fr: citadelle
+  it: cittadella
+  nl: citadel
+  pl: cytadela
+  see: castle
+
+obelisk:
+  de: Obelisk
+  en: obelisk
+  es: obelisco
+  fr: obélisque
+  it: obelisco
+  nl: obelisk
+  pl: obelisk
+
+triumphal arch:
+  de: Triumphbogen
+  en: triumphal arch
+  es: arco de triunfo
+  fr: arc de triomphe
+  it: arco di trionfo
+  nl: triomfboog
+  pl: łuk triumfalny
+
+crypt:
+  de: Krypta, Gruft
+  en: crypt
+  es: cripta
+  fr: crypte
+  it: cripta
+  nl: crypte, grafkelder
+  pl: krypta
+
+cloister:
+  de: Kreuzgang
+  en: cloister
+  es: ?claustro
+  fr: cloître
+  it: chiostro
+  nl: kloostergang
+  pl: krużganek
+  see: monastery
+
+catacombs:
+  de: Katakomben
+  en: catacombs
+  es: catacumbas
+  fr: catacombes
+  it: catacombe
+  nl: catacomben
+  pl: katakumby
+
+Roman road:
+  de: Römerstraße
+  en: Roman road
+  es: calzada romana
+  fr: voie romaine
+  it: strada romana
+  nl: heerbaan, Romeinse weg
+  pl: droga rzymska
+
+Jewish cemetery:
+  de: jüdischer Friedhof
+  en: Jewish cemetery
+  es: cementerio judío
+  fr: cimetière juif
+  it: cimitero ebraico
+  nl: joodse begraafplaats
+  pl: cmentarz żydowski, kirkut
+  see: cemetery
+
+maritime heritage:
+  de: maritimes Erbe
+  en: maritime heritage
+  es: patrimonio marítimo
+  fr: patrimoine maritime
+  it: patrimonio marittimo
+  nl: varend erfgoed, maritiem erfgoed
+  pl: dziedzictwo morskie
+
+religious heritage:
+  de: Sakralbau, Sakralbauten
+  en: religious heritage
+  es: patrimonio religioso
+  fr: patrimoine religieux
+  it: beni ecclesiastici
+  nl: religieus erfgoed
+  pl: zabytki sakralne, obiekty sakralne
+  see: church
+
+sacred art:
+  de: sakrale Kunst
+  en: sacred art
+  es: arte sacro
+  fr: art sacré
+  it: arte sacra
+  nl: religieuze kunst
+  pl: sztuka sakralna
+
+looted art:
+  de: Raubkunst
+  en: looted art
+  es: arte expoliado
+  fr: biens spoliés
+  it: opere trafugate
+  nl: roofkunst
+  pl: straty wojenne
+
+prisoner of war:
+  de: Kriegsgefangene
+  en: prisoner of war
+  es: prisioneros de guerra
+  fr: prisonniers de guerre
+  it: prigionieri di guerra
+  nl: krijgsgevangenen
+  pl: jeńcy wojenni
+
+resistance fighter:
+  de: Widerstandskämpfer
+  en: resistance fighter
+  es: resistentes
+  fr: résistants
+  it: partigiani
+  nl: verzetsstrijder
+  pl: ruch oporu
+
+air raid:
+  de: Luftangriff, Bombardierung
+  en: air raid
+  es: bombardeo
+  fr: bombardement
+  it: bombardamento
+  nl: bombardement
+  pl: bombardowanie
+
+Cold War:
+  de: Kalter Krieg
+  en: Cold War
+  es: guerra fría
+  fr: guerre froide
+  it: guerra fredda
+  nl: Koude Oorlog
+  pl: zimna wojna
+
+Berlin Wall:
+  de: Berliner Mauer
+  en: Berlin Wall
+  es: muro de Berlín
+  fr: mur de Berlin
+  it: muro di Berlino
+  nl: Berlijnse Muur
+  pl: mur berliński
+
+dictatorship:
+  de: Diktatur
+  en: dictatorship
+  es: dictadura
+  fr: dictature
+  it: dittatura
+  nl: dictatuur
+  pl: dyktatura
+
+nobility:
+  de: Adel
+  en: nobility
+  es: nobleza
+  fr: noblesse
+  it: nobiltà
+  nl: adel
+  pl: szlachta
+
+guild:
+  de: Zunft, Zünfte
+  en: guild
+  es: gremio
+  fr: guilde
+  it: corporazioni
+  nl: gilde
+  pl: ?cech
+
+confraternity:
+  de: Bruderschaft
+  en: confraternity
+  es: cofradía, hermandad
+  fr: confrérie
+  it: confraternita
+  nl: broederschap
+  pl: bractwo
+
+parchment:
+  de: Pergament
+  en: parchment
+  es: pergamino
+  fr: parchemin
+  it: pergamena
+  nl: perkament
+  pl: pergamin
+  see: manuscript
+
+diary:
+  de: Tagebuch, Tagebücher
+  en: diary
+  es: diario personal
+  fr: journal intime
+  it: ?diario
+  nl: dagboek
+  pl: pamiętnik
+
+legend:
+  de: Mythos, ?Sagen
+  en: legend, myth
+  es: ?leyenda, mito
+  fr: ?légende, mythe
+  it: ?leggenda, mito
+  nl: volksverhaal, mythe
+  pl: mit, podania ludowe
+
+proverb:
+  de: Sprichwort
+  en: proverb
+  es: refrán
+  fr: proverbe
+  it: proverbio
+  nl: spreekwoord
+  pl: przysłowie
+
+caricature:
+  de: Karikatur
+  en: caricature
+  es: caricatura
+  fr: caricature
+  it: caricatura
+  nl: spotprent
+  pl: karykatura
+
+watercolour:
+  de: Aquarell
+  en: watercolour
+  es: acuarela
+  fr: aquarelle
+  it: acquerello
+  nl: aquarel
+  pl: akwarela
+  see: painting
+
+fine art painter:
+  de: Kunstmaler
+  en: fine art painter
+  es: pintores
+  fr: artiste peintre
+  it: pittore
+  nl: kunstschilder
+  pl: artysta malarz
+  see: artist
+
+sculptor:
+  de: Bildhauer
+  en: sculptor
+  es: escultor
+  fr: sculpteur
+  it: scultore
+  nl: beeldhouwer
+  pl: rzeźbiarz
+  see: sculpture
+
+visual arts:
+  de: bildende Kunst
+  en: visual arts
+  es: artes plásticas, artes visuales
+  fr: arts plastiques, arts visuels
+  it: arti visive
+  nl: beeldende kunst
+  pl: sztuki plastyczne, sztuki wizualne
+  see: art
+
+decorative arts:
+  de: Kunstgewerbe
+  en: decorative arts
+  es: artes decorativas
+  fr: métiers d'art, arts décoratifs
+  it: artigianato artistico
+  nl: toegepaste kunst
+  pl: rękodzieło, rzemiosło artystyczne
+
+lacemaking:
+  de: Klöppeln
+  en: lacemaking
+  es: encaje de bolillos
+  fr: dentelle
+  it: merletto
+  nl: kantklossen
+  pl: koronkarstwo
+
+embroidery:
+  de: Stickerei
+  en: embroidery
+  es: bordado
+  fr: broderie
+  it: ricamo
+  nl: borduurwerk
+  pl: haft
+
+porcelain:
+  de: Porzellan
+  en: porcelain
+  es: porcelana
+  fr: porcelaine
+  it: porcellana
+  nl: porselein
+  pl: porcelana
+
+museum object:
+  de: Exponat, Museumsobjekt
+  en: museum object
+  es: piezas de museo
+  fr: objets de musée
+  it: oggetti museali
+  nl: museumstuk, museumobject
+  pl: eksponat, muzealia
+  see: museum
+
+museum night:
+  de: Museumsnacht
+  en: museum night
+  es: noche de los museos
+  fr: nuit des musées
+  it: notte dei musei
+  nl: museumnacht
+  pl: noc muzeów
+
+science museum:
+  de: Technikmuseum, Wissenschaftsmuseum
+  en: science museum
+  es: museo de la ciencia
+  fr: musée des sciences
+  it: museo della scienza
+  nl: wetenschapsmuseum
+  pl: centrum nauki, muzeum techniki
+  see: museum
+
+archaeological museum:
+  de: archäologisches Museum
+  en: archaeological museum
+  es: museo arqueológico
+  fr: musée archéologique
+  it: museo archeologico
+  nl: archeologisch museum
+  pl: muzeum archeologiczne
+  see: museum
+
+interpretation centre:
+  de: Besucherzentrum
+  en: interpretation centre
+  es: centro de interpretación, centro de visitantes
+  fr: centre d'interprétation
+  it: centro visite
+  nl: bezoekerscentrum
+  pl: centrum dla zwiedzających
+
+audio guide:
+  de: Audioguide
+  en: audio guide
+  es: audioguía
+  fr: audioguide
+  it: audioguida
+  nl: audiotour, audiogids
+  pl: audioprzewodnik
+
+virtual tour:
+  de: virtueller Rundgang
+  en: virtual tour
+  es: visita virtual
+  fr: visite virtuelle
+  it: visita virtuale
+  nl: virtuele rondleiding
+  pl: wirtualny spacer
+
+artist residency:
+  de: Künstlerresidenz
+  en: artist residency
+  es: residencia artística
+  fr: résidence d'artiste
+  it: residenza artistica
+  nl: kunstenaarsresidentie
+  pl: rezydencja artystyczna
+
+capital of culture:
+  de: Kulturhauptstadt
+  en: capital of culture
+  es: capital cultural
+  fr: capitale de la culture
+  it: capitale della cultura
+  nl: culturele hoofdstad
+  pl: stolica kultury
+
+cultural policy:
+  de: Kulturpolitik
+  en: cultural policy
+  es: política cultural
+  fr: politique culturelle
+  it: politiche culturali
+  nl: cultuurbeleid
+  pl: polityka kulturalna
+  see: culture
+
+amateur arts:
+  de: Laienkunst, Amateurtheater
+  en: amateur arts
+  es: teatro aficionado
+  fr: pratiques amateurs
+  it: teatro amatoriale
+  nl: amateurkunst
+  pl: amatorski ruch artystyczny
+
+opera house:
+  de: Opernhaus
+  en: opera house
+  es: teatro de ópera
+  fr: maison d'opéra
+  it: teatro lirico
+  nl: operahuis, operagebouw
+  pl: teatr operowy
+  see: opera and ballet
+
+open-air theatre:
+  de: Freilichtbühne
+  en: open-air theatre
+  es: teatro al aire libre
+  fr: théâtre de verdure
+  it: teatro all'aperto
+  nl: openluchttheater
+  pl: scena plenerowa
+  see: theatre
+
+street theatre:
+  de: Straßentheater
+  en: street theatre
+  es: teatro de calle
+  fr: arts de la rue
+  it: teatro di strada
+  nl: straattheater
+  pl: teatr uliczny
+  see: busker
+
+music venue:
+  de: Musikclub, Musikspielstätte
+  en: music venue
+  es: sala de música en vivo
+  fr: scène de musiques actuelles
+  it: live club
+  nl: poppodium, muziekclub
+  pl: klub muzyczny
+  see: concert hall
+
+recording studio:
+  de: Tonstudio
+  en: recording studio
+  es: estudio de grabación
+  fr: studio d'enregistrement
+  it: studio di registrazione
+  nl: opnamestudio
+  pl: studio nagrań
+
+vinyl record:
+  de: Schallplatte
+  en: vinyl record
+  es: disco de vinilo
+  fr: disque vinyle
+  it: disco in vinile
+  nl: grammofoonplaat
+  pl: płyta winylowa
+
+piano:
+  de: Klavier
+  en: piano
+  es: piano
+  fr: piano
+  it: pianoforte
+  nl: piano
+  pl: fortepian, pianino
+
+guitar:
+  de: Gitarre
+  en: guitar
+  es: guitarra
+  fr: guitare
+  it: chitarra
+  nl: gitaar
+  pl: gitara
+
+violin:
+  de: Geige, Violine
+  en: violin
+  es: violín
+  fr: violon
+  it: violino
+  nl: viool
+  pl: skrzypce
+
+anthem:
+  de: Hymne
+  en: anthem
+  es: himno
+  fr: hymne
+  it: inno
+  nl: volkslied
+  pl: hymn
+
+flamenco:
+  de: Flamenco
+  en: flamenco
+  es: flamenco
+  fr: flamenco
+  it: flamenco
+  nl: flamenco
+  pl: flamenco
+
+feature film:
+  de: Spielfilm
+  en: feature film
+  es: largometraje
+  fr: long métrage
+  it: lungometraggio
+  nl: speelfilm, langspeelfilm
+  pl: film fabularny
+  see: cinema
+
+animated film:
+  de: Animationsfilm, Zeichentrickfilm
+  en: animated film
+  es: cine de animación
+  fr: film d'animation
+  it: film d'animazione
+  nl: animatiefilm, tekenfilm
+  pl: film animowany
+
+film archive:
+  de: Filmarchiv
+  en: film archive
+  es: filmoteca
+  fr: cinémathèque
+  it: cineteca
+  nl: filmarchief
+  pl: filmoteka
+
+TV series:
+  de: Fernsehserie
+  en: TV series
+  es: serie de televisión
+  fr: série télévisée
+  it: serie televisiva
+  nl: televisieserie
+  pl: serial
+
+crime fiction:
+  de: Krimi, Kriminalroman
+  en: crime fiction
+  es: novela negra
+  fr: roman policier
+  it: romanzo giallo
+  nl: misdaadroman
+  pl: kryminał
+
+bestseller:
+  de: Bestseller
+  en: bestseller
+  es: libros más vendidos
+  fr: meilleures ventes de livres
+  it: libri più venduti
+  nl: bestseller
+  pl: bestseller
+
+legal deposit:
+  de: Pflichtexemplar
+  en: legal deposit
+  es: depósito legal
+  fr: dépôt légal
+  it: deposito legale
+  nl: wettelijk depot
+  pl: egzemplarz obowiązkowy
+
+interlibrary loan:
+  de: Fernleihe
+  en: interlibrary loan
+  es: préstamo interbibliotecario
+  fr: prêt entre bibliothèques
+  it: prestito interbibliotecario
+  nl: interbibliothecair leenverkeer
+  pl: wypożyczenia międzybiblioteczne
+  see: library loan
+
+branch library:
+  de: Stadtteilbibliothek, Zweigbibliothek
+  en: branch library
+  es: biblioteca de barrio
+  fr: bibliothèque de quartier
+  it: biblioteca di quartiere
+  nl: bibliotheekfiliaal, wijkbibliotheek
+  pl: filia biblioteczna
+  see: library
+
+storytelling:
+  de: Vorlesen, Vorlesestunde
+  en: storytelling
+  es: cuentacuentos
+  fr: heure du conte
+  it: letture animate
+  nl: voorlezen
+  pl: głośne czytanie
+
+All Saints' Day:
+  de: Allerheiligen
+  en: All Saints' Day
+  es: Todos los Santos
+  fr: Toussaint
+  it: Ognissanti
+  nl: Allerheiligen
+  pl: Wszystkich Świętych
+
+Ramadan:
+  de: Ramadan
+  en: Ramadan
+  es: ramadán
+  fr: ramadan
+  it: ramadan
+  nl: ramadan
+  pl: ramadan
+
+nativity scene:
+  de: Weihnachtskrippe
+  en: nativity scene
+  es: ?belén, belenes
+  fr: crèche de Noël
+  it: presepe
+  nl: kerststal
+  pl: szopka bożonarodzeniowa
+
+Santa Claus:
+  de: Weihnachtsmann, Nikolaus
+  en: Santa Claus
+  es: Papá Noel
+  fr: père Noël
+  it: Babbo Natale
+  nl: Sinterklaas, kerstman
+  pl: Święty Mikołaj
+
+harvest festival:
+  de: Erntedankfest, Erntefest
+  en: harvest festival
+  es: fiesta de la cosecha
+  fr: fête des moissons
+  it: festa del raccolto
+  nl: oogstfeest
+  pl: dożynki, dożynek
+  see: festival
+
+wine festival:
+  de: Weinfest
+  en: wine festival
+  es: fiesta de la vendimia
+  fr: fête du vin
+  it: festa del vino
+  nl: wijnfeest
+  pl: święto wina
+  see: festival
+
+historical reenactment:
+  de: Mittelaltermarkt
+  en: historical reenactment
+  es: recreación histórica
+  fr: reconstitution historique
+  it: rievocazione storica
+  nl: historische stoet
+  pl: rekonstrukcja historyczna
+
+first communion:
+  de: Erstkommunion
+  en: first communion
+  es: primera comunión
+  fr: première communion
+  it: prima comunione
+  nl: eerste communie
+  pl: pierwsza komunia
+
+chaplaincy:
+  de: Seelsorge
+  en: chaplaincy, pastoral care
+  es: asistencia religiosa
+  fr: aumônerie
+  it: assistenza spirituale
+  nl: geestelijke verzorging
+  pl: duszpasterstwo
+
+deanery:
+  de: Kirchenkreis
+  en: deanery
+  es: arciprestazgo
+  fr: doyenné
+  it: vicariato
+  nl: dekenaat
+  pl: dekanat
+  see: diocese
+
+cricket:
+  de: Cricket
+  en: cricket
+  es: críquet
+  fr: cricket
+  it: cricket
+  nl: cricket
+  pl: krykiet
+
+korfball:
+  de: Korfball
+  en: korfball
+  es: korfbal
+  fr: korfbal
+  it: korfball
+  nl: korfbal
+  pl: korfball
+
+darts:
+  de: Darts
+  en: darts
+  es: dardos
+  fr: fléchettes
+  it: freccette
+  nl: darten
+  pl: rzutki
+
+pelota:
+  de: Pelota
+  en: pelota
+  es: frontón, pelota vasca
+  fr: pelote basque
+  it: pelota basca
+  nl: pelota
+  pl: pelota
+
+parkour:
+  de: Parkour
+  en: parkour
+  es: parkour
+  fr: parkour
+  it: parkour
+  nl: freerunning, parkour
+  pl: parkour
+
+BMX:
+  de: BMX, Dirtpark
+  en: BMX
+  es: BMX
+  fr: BMX
+  it: BMX
+  nl: BMX, fietscross
+  pl: BMX
+  see: skate park
+
+pump track:
+  de: Pumptrack
+  en: pump track
+  es: pumptrack
+  fr: pumptrack
+  it: pump track
+  nl: pumptrack
+  pl: pumptrack
+  see: skate park
+
+karting:
+  de: Kartbahn
+  en: karting
+  es: karting
+  fr: karting
+  it: kartodromo
+  nl: kartbaan
+  pl: tor kartingowy
+  see: motorsport
+
+motocross:
+  de: Motocross
+  en: motocross
+  es: motocross
+  fr: motocross
+  it: motocross
+  nl: motorcross
+  pl: motocross
+  see: motorsport
+
+race track:
+  de: Rennstrecke
+  en: race track
+  es: circuito de velocidad
+  fr: circuit automobile
+  it: autodromo
+  nl: racecircuit
+  pl: tor wyścigowy
+  see: motorsport
+
+skydiving:
+  de: Fallschirmspringen
+  en: skydiving
+  es: paracaidismo
+  fr: parachutisme
+  it: paracadutismo
+  nl: parachutespringen
+  pl: spadochroniarstwo
+
+caving:
+  de: Höhlenforschung
+  en: caving
+  es: espeleología
+  fr: spéléologie
+  it: speleologia
+  nl: speleologie
+  pl: speleologia
+  see: cave
+
+canyoning:
+  de: Canyoning
+  en: canyoning
+  es: barranquismo
+  fr: canyoning
+  it: torrentismo
+  nl: canyoning
+  pl: kanioning
+
+rafting:
+  de: Rafting, Wildwasser
+  en: rafting
+  es: rafting, aguas bravas
+  fr: rafting, eaux vives
+  it: rafting
+  nl: raften
+  pl: rafting
+
+climbing wall:
+  de: Kletterwand, Kletterhalle, Boulderhalle
+  en: climbing wall
+  es: rocódromo
+  fr: mur d'escalade
+  it: palestra di arrampicata
+  nl: klimmuur, klimhal
+  pl: ścianka wspinaczkowa
+  see: climbing
+
+mountaineering:
+  de: Bergsteigen
+  en: mountaineering
+  es: montañismo, alpinismo
+  fr: alpinisme
+  it: alpinismo
+  nl: alpinisme, bergbeklimmen
+  pl: alpinizm
+  see: climbing
+
+Nordic walking:
+  de: Nordic Walking
+  en: Nordic walking
+  es: marcha nórdica
+  fr: marche nordique
+  it: nordic walking
+  nl: nordic walking
+  pl: nordic walking
+
+snowboarding:
+  de: Snowboard
+  en: snowboarding
+  es: snowboard
+  fr: snowboard
+  it: snowboard
+  nl: snowboarden
+  pl: snowboard
+  see: winter sports
+
+snowshoeing:
+  de: Schneeschuhwandern
+  en: snowshoeing
+  es: raquetas de nieve
+  fr: raquettes à neige
+  it: ciaspole
+  nl: sneeuwschoenwandelen
+  pl: rakiety śnieżne
+  see: winter sports
+
+biathlon:
+  de: Biathlon
+  en: biathlon
+  es: biatlón
+  fr: biathlon
+  it: biathlon
+  nl: biatlon
+  pl: biathlon
+
+water skiing:
+  de: Wasserski
+  en: water skiing
+  es: esquí acuático
+  fr: ski nautique
+  it: sci nautico
+  nl: waterskiën
+  pl: narty wodne
+  see: water sports
+
+regatta:
+  de: Regatta
+  en: regatta
+  es: regata
+  fr: régate
+  it: regata
+  nl: zeilwedstrijd, regatta
+  pl: regaty
+  see: sailing
+
+boat hire:
+  de: Bootsverleih
+  en: boat hire
+  es: alquiler de embarcaciones
+  fr: location de bateaux
+  it: noleggio barche
+  nl: bootverhuur
+  pl: wypożyczalnia łodzi
+
+e-sports:
+  de: E-Sport
+  en: e-sports
+  es: deportes electrónicos
+  fr: e-sport
+  it: e-sport
+  nl: e-sport
+  pl: e-sport
+
+sports equipment:
+  de: Sportgerät, Sportausrüstung
+  en: sports equipment
+  es: material deportivo
+  fr: matériel sportif
+  it: attrezzature sportive
+  nl: sportmateriaal, sporttoestel
+  pl: sprzęt sportowy
+
+floodlights:
+  de: ?Flutlicht
+  en: floodlights
+  es: iluminación deportiva
+  fr: éclairage sportif
+  it: torri faro
+  nl: veldverlichting
+  pl: oświetlenie boiska
+
+sports injury:
+  de: Sportverletzung, Sportunfall
+  en: sports injury
+  es: lesiones deportivas
+  fr: accident de sport
+  it: infortuni sportivi
+  nl: sportblessure
+  pl: kontuzja
+
+league table:
+  de: Ligatabelle
+  en: league table
+  es: clasificación de liga
+  fr: classement du championnat
+  it: classifica del campionato
+  nl: competitiestand
+  pl: tabela ligowa
+  see: sports results
+
+World Cup:
+  de: Weltmeisterschaft
+  en: World Cup, world championship
+  es: campeonato del mundo
+  fr: coupe du monde
+  it: campionato del mondo
+  nl: wereldkampioenschap
+  pl: mistrzostwa świata
+  see: championship
+
+hooliganism:
+  de: Hooligans
+  en: hooliganism
+  es: violencia en el deporte
+  fr: hooliganisme
+  it: violenza negli stadi
+  nl: voetbalvandalisme
+  pl: pseudokibice
+
+escape room:
+  de: Escape Room
+  en: escape room
+  es: escape room
+  fr: escape game
+  it: escape room
+  nl: escaperoom
+  pl: escape room
+
+geocaching:
+  de: Geocaching
+  en: geocaching
+  es: geocaching
+  fr: géocaching
+  it: geocaching
+  nl: geocaching
+  pl: geocaching
+
+maze:
+  de: Irrgarten, Labyrinth
+  en: maze
+  es: laberinto
+  fr: labyrinthe
+  it: labirinto
+  nl: doolhof
+  pl: labirynt
+
+card game:
+  de: Kartenspiel
+  en: card game
+  es: juego de cartas, naipes
+  fr: jeu de cartes
+  it: gioco di carte
+  nl: kaartspel
+  pl: gra karciana
+
+bingo:
+  de: Bingo
+  en: bingo
+  es: bingo
+  fr: bingo
+  it: bingo
+  nl: bingo
+  pl: bingo
+  see: gambling
+
+raffle:
+  de: Tombola
+  en: raffle
+  es: rifa, tómbola
+  fr: tombola
+  it: tombola
+  nl: tombola
+  pl: loteria fantowa
+  see: lottery
+
+knitting:
+  de: Stricken
+  en: knitting
+  es: calceta
+  fr: tricot
+  it: lavoro a maglia
+  nl: breien
+  pl: dziewiarstwo
+
+model making:
+  de: Modellbau
+  en: model making
+  es: modelismo
+  fr: modélisme
+  it: modellismo
+  nl: modelbouw
+  pl: modelarstwo
+
+mushroom picking:
+  de: Pilzesammeln
+  en: mushroom picking
+  es: recolección de setas
+  fr: cueillette de champignons
+  it: raccolta funghi
+  nl: paddenstoelen plukken
+  pl: grzybobranie
+
+dog beach:
+  de: Hundestrand
+  en: dog beach
+  es: playa para perros, playa canina
+  fr: plage pour chiens
+  it: spiaggia per cani
+  nl: hondenstrand
+  pl: plaża dla psów
+
+bathing season:
+  de: Badesaison
+  en: bathing season
+  es: temporada de baño
+  fr: saison balnéaire
+  it: stagione balneare
+  nl: zwemseizoen, badseizoen
+  pl: sezon kąpielowy
+
+hikers' shelter:
+  de: Schutzhütte, Wetterschutzhütte
+  en: hikers' shelter
+  es: refugio libre
+  fr: abri de randonnée
+  it: bivacco
+  nl: schuilhut
+  pl: wiata turystyczna
+  see: mountain hut
+
+trail marking:
+  de: Wegemarkierung
+  en: trail marking
+  es: señalización de senderos
+  fr: balisage des sentiers
+  it: segnavia
+  nl: routemarkering
+  pl: oznakowanie szlaków
+  see: hiking
+
+sightseeing bus:
+  de: Stadtrundfahrt
+  en: sightseeing bus
+  es: bus turístico
+  fr: bus touristique
+  it: ?bus turistico
+  nl: toeristenbus
+  pl: autobus turystyczny
+  see: guided tour
+
+tour operator:
+  de: Reiseveranstalter
+  en: tour operator
+  es: turoperador
+  fr: voyagiste, tour-opérateur
+  it: tour operator
+  nl: reisorganisatie, touroperator
+  pl: organizator turystyki
+  see: travel agency
+
+package holiday:
+  de: Pauschalreise
+  en: package holiday
+  es: viaje combinado, paquete turístico
+  fr: voyage à forfait
+  it: pacchetto turistico
+  nl: pakketreis
+  pl: impreza turystyczna
+  see: travel agency
+
+tourist card:
+  de: Gästekarte, Touristenkarte
+  en: tourist card
+  es: tarjeta turística
+  fr: pass touristique
+  it: carta turistica
+  nl: toeristenpas
+  pl: karta turysty
+
+health tourism:
+  de: Gesundheitstourismus
+  en: health tourism
+  es: turismo de salud
+  fr: tourisme de santé
+  it: turismo termale
+  nl: gezondheidstoerisme
+  pl: turystyka zdrowotna
+
+food tourism:
+  de: kulinarischer Tourismus
+  en: food tourism
+  es: turismo gastronómico
+  fr: tourisme gastronomique
+  it: turismo enogastronomico
+  nl: culinair toerisme
+  pl: turystyka kulinarna
+
+camping pitch:
+  de: Campingstellplatz
+  en: camping pitch
+  es: parcela de camping
+  fr: emplacement de camping
+  it: piazzola campeggio
+  nl: kampeerplaats
+  pl: parcela kempingowa
+  see: camping
+
+group accommodation:
+  de: Gruppenunterkunft
+  en: group accommodation
+  es: casa de colonias
+  fr: gîte de groupe
+  it: case per ferie
+  nl: groepsaccommodatie, jeugdverblijf
+  pl: noclegi grupowe
+
+motel:
+  de: Motel
+  en: motel
+  es: motel
+  fr: motel
+  it: motel
+  nl: motel
+  pl: motel
+  see: hotel
+
+inn:
+  de: Gasthof, Gasthaus
+  en: inn
+  es: posada, fonda
+  fr: auberge
+  it: locanda
+  nl: herberg
+  pl: zajazd, gospoda
+  see: guest house
+
+marquee:
+  de: Festzelt
+  en: marquee
+  es: ?carpa
+  fr: chapiteau
+  it: tensostruttura
+  nl: feesttent
+  pl: hala namiotowa
