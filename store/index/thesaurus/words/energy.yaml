@@ -45,7 +45,7 @@ electricity:
   lt: elektra, elektros energija, srovė
   lv: elektrība, elektroenerģija, strāva, elektrisks
   mt: elettriku, dawl, kurrent, elettriċità
-  nl: elektriciteit, stroom, elektrisch, stroomvoorziening, stroomlevering
+  nl: elektriciteit, ?stroom, elektrisch, stroomvoorziening, stroomlevering
   pl: energia elektryczna, prąd, elektryczność, elektryczny, prąd elektryczny
   pt: eletricidade, energia elétrica, ?luz, corrente elétrica, EDP, elétrica
   ro: energie electrică, electricitate, curent electric, ?curent, ?lumină
@@ -203,7 +203,7 @@ solar power:
   ga: fuinneamh gréine, painéil ghréine, fótavoltach, painéal gréine, grianphainéil, cumhacht na gréine
   hr: solarna energija, fotonapon, solarni paneli, sunčana elektrana, solari, solarne ploče, solarna elektrana
   hu: napenergia, napelem, fotovoltaikus, napelemek, szolár, napelemes rendszer, napelemrendszer
-  it: energia solare, fotovoltaico, pannelli solari, pannello solare, solare, impianto fotovoltaico, pannelli fotovoltaici
+  it: energia solare, fotovoltaico, pannelli solari, pannello solare, ?solare, impianto fotovoltaico, pannelli fotovoltaici
   lt: saulės energija, saulės elektrinė, saulės baterijos, saulės panelės
   lv: saules enerģija, saules paneļi, fotoelementi, saules baterijas, saules elektrība
   mt: enerġija solari, pannelli solari, fotovoltajku, pannelli fotovoltajċi, PV panels, panel solari
@@ -288,7 +288,7 @@ wind power:
   lt: vėjo energija, vėjo elektrinė, vėjo jėgainė, vėjo malūnai, vėjo parkas
   lv: vēja enerģija, vēja turbīna, vēja parks, vēja ģeneratori, vēja elektrostacijas, vējdzirnavas
   mt: enerġija mir-riħ, turbina tar-riħ, wind farm
-  nl: windenergie, windmolen, windturbine, windpark, windmolens, windturbines, windkracht
+  nl: windenergie, windmolen, windturbine, windpark, windmolens, windturbines, ?windkracht
   pl: energia wiatrowa, elektrownia wiatrowa, farma wiatrowa, wiatrak, turbina wiatrowa
   pt: energia eólica, aerogerador, parque eólico, eólica, torre eólica
   ro: energie eoliană, turbină eoliană, parc eolian, turbine eoliene, eoliene, eolian, centrală eoliană
@@ -304,7 +304,7 @@ hydropower:
   de: Wasserkraft, Wasserkraftwerk, Pumpspeicherkraftwerk
   el: υδροηλεκτρική ενέργεια, υδροηλεκτρικός σταθμός, υδροηλεκτρικά
   en: hydropower, hydroelectric power, pumped storage, hydro power, hydroelectricity, hydro
-  es: energía hidroeléctrica, central hidroeléctrica, hidroeléctrica, hidráulica, central hidráulica
+  es: energía hidroeléctrica, central hidroeléctrica, hidroeléctrica, ?hidráulica, central hidráulica
   et: hüdroenergia, hüdroelektrijaam
   fi: vesivoima, vesivoimalaitos, vesivoimala, vesivoimalaitoksen
   fr: hydroélectricité, énergie hydraulique, centrale hydroélectrique, barrage hydroélectrique, hydroélectrique
@@ -397,7 +397,7 @@ nuclear energy:
   lv: kodolenerģija, atomelektrostacija, AES, atomenerģija, kodolreaktors
   mt: enerġija nukleari, impjant nukleari
   nl: kernenergie, kerncentrale, atoomenergie, kernreactor, nucleair, kerncentrales
-  pl: energia jądrowa, elektrownia jądrowa, energia atomowa, atom, elektrownia atomowa, reaktor, SMR
+  pl: energia jądrowa, elektrownia jądrowa, energia atomowa, ?atom, elektrownia atomowa, reaktor, SMR
   pt: energia nuclear, central nuclear, nuclear, centrais nucleares, reator nuclear
   ro: energie nucleară, centrală nucleară, centrală atomică, Cernavodă, nuclear, reactor nuclear
   sk: jadrová energia, jadrová elektráreň, atómová elektráreň, reaktor, Mochovce
@@ -446,7 +446,7 @@ natural gas:
   ga: gás nádúrtha, gás, gáis
   hr: prirodni plin, zemni plin, plin
   hu: földgáz, gázellátás, gázszolgáltató, LNG, gáz
-  it: gas naturale, metano, GNL, ?gas, gas metano
+  it: gas naturale, ?metano, GNL, ?gas, gas metano
   lt: gamtinės dujos, dujos, SGD
   lv: dabasgāze, gāzes apgāde, gāze, LNG
   mt: gass naturali, gass, LNG
@@ -478,7 +478,7 @@ gas network:
   lv: gāzesvads, gāzes krātuve
   mt: netwerk tal-gass, pipeline tal-gass
   nl: gasnet, gasleiding, gasopslag, gasnetwerk, gasaansluiting
-  pl: sieć gazowa, gazociąg, magazyn gazu, gazownia, rurociąg
+  pl: sieć gazowa, gazociąg, magazyn gazu, gazownia, ?rurociąg
   pt: rede de gás, gasoduto
   ro: rețea de gaze, conductă de gaz, racordare gaze
   sk: plynovod, plynárenská sieť, zásobník plynu
@@ -520,7 +520,7 @@ oil:
   de: Erdöl, Heizöl, Mineralöl, Rohöl, Öltank, Ölpreis, Ölheizöl
   el: πετρέλαιο, αργό πετρέλαιο, πετρέλαιο θέρμανσης, πετρελαϊκά προϊόντα, πετρελαιοειδή, διυλιστήριο
   en: crude oil, petroleum, heating oil, ?oil, petroleum products
-  es: petróleo, crudo, gasóleo de calefacción, petrolero, petrolífero, gasóleo
+  es: petróleo, ?crudo, gasóleo de calefacción, petrolero, petrolífero, gasóleo
   et: nafta, toornafta, kütteõli, bensiin ja diisel
   fi: raakaöljy, polttoöljy, ?öljy, öljyn hinta, lämmitysöljy, öljysäiliö
   fr: pétrole, fioul, produits pétroliers, pétrolier, fuel, mazout, carburant fossile
@@ -558,7 +558,7 @@ fossil fuels:
   lt: iškastinis kuras, akmens anglis, anglis, durpės
   lv: fosilais kurināmais, ogles, kūdra, akmeņogles
   mt: fjuwils fossili, faħam
-  nl: fossiele brandstoffen, steenkool, kolen, fossiel, brandstoffen, bruinkool
+  nl: fossiele brandstoffen, steenkool, kolen, ?fossiel, ?brandstoffen, bruinkool
   pl: paliwa kopalne, węgiel, węgla, węgiel kamienny, węgiel brunatny, ekogroszek
   pt: combustíveis fósseis, carvão
   ro: combustibili fosili, cărbune
@@ -763,14 +763,14 @@ battery:
   de: Batterie, Akku, Lithium-Ionen-Akku, Akkus
   el: μπαταρία, συσσωρευτής, μπαταρίες
   en: battery, batteries, accumulator, lithium-ion, rechargeable battery, car batteries
-  es: batería, pila, pilas, baterías de litio, acumulador
+  es: batería, ?pila, pilas, baterías de litio, acumulador
   et: aku, patarei, akupatarei
   fi: akku, paristo, patteri, litiumakku
   fr: batterie, accumulateur, ?pile, pile électrique, accu
   ga: cadhnra, ceallraí, cadhnraí, ceallra
   hr: baterija, akumulator
   hu: akkumulátor, szárazelem, ?elem, akku, lítium akkumulátor
-  it: batteria, pila, accumulatore, batterie, ?pile, batteria al litio
+  it: batteria, ?pila, accumulatore, batterie, ?pile, batteria al litio
   lt: baterija, akumuliatorius
   lv: baterija, akumulators
   mt: batterija, batteriji
@@ -802,7 +802,7 @@ smart meter:
   lv: viedais skaitītājs, elektrības skaitītājs, elektrības rādījumi, skaitītāja rādījumi, viedie skaitītāji
   mt: smart meter, miter tad-dawl, smart meters, qari tal-miter
   nl: slimme meter, elektriciteitsmeter, meterstand, digitale meter, stroommeter
-  pl: licznik energii, inteligentny licznik, licznik prądu, licznik
+  pl: licznik energii, inteligentny licznik, licznik prądu, ?licznik
   pt: contador inteligente, contador de eletricidade, contador da luz
   ro: contor inteligent, contor electric, contor de curent, contoare inteligente, citire contor
   sk: inteligentný merač, elektromer, inteligentný merací systém
@@ -828,7 +828,7 @@ energy efficiency:
   lt: energijos vartojimo efektyvumas, energijos taupymas, energijos efektyvumas, taupyti energiją, energinis efektyvumas
   lv: energoefektivitāte, enerģijas taupīšana, taupīt enerģiju, elektrības taupīšana, energoefektīvs
   mt: effiċjenza fl-enerġija, iffrankar tal-enerġija, tfaddal l-enerġija, enerġija effiċjenti
-  nl: energie-efficiëntie, energiebesparing, energie besparen, energiezuinig, zuinig
+  nl: energie-efficiëntie, energiebesparing, energie besparen, energiezuinig, ?zuinig
   pl: efektywność energetyczna, oszczędzanie energii, oszczędzanie prądu, oszczędność energii, energooszczędny
   pt: eficiência energética, poupança de energia, poupar energia, economia de energia
   ro: eficiență energetică, economie de energie, economisire energie, eficientizare energetică
@@ -871,7 +871,7 @@ heating:
   de: Heizung, Wärme, Wärmeversorgung, heizen, Heizungsanlage
   el: θέρμανση, θερμαντικά σώματα, καλοριφέρ, θερμαίνω
   en: heating, central heating, space heating, heater, radiator, radiators
-  es: calefacción, calentar, radiadores, calefactor
+  es: calefacción, ?calentar, radiadores, calefactor
   et: küte, kütmine, soojusvarustus, kütmiskulud, kütteseade, kütesüsteem, radiaator
   fi: lämmitys, lämmittää, lämmitysjärjestelmä, lämpö, lämpöpatteri, lämmityksen, lämmön
   fr: chauffage, chauffer, radiateur
@@ -949,7 +949,7 @@ boiler:
   bg: котел, газов котел, печка на дърва, котли, пелетна камина, печка, камина
   cs: kotel, plynový kotel, kamna, kotlíková dotace, kotle, kotel na uhlí, krb
   da: kedel, gasfyr, oliefyr, brændeovn, ?fyr, pillefyr, pejs
-  de: Heizkessel, Gasheizung, Ölheizung, Kaminofen, Ofen, Brennwertkessel, Gastherme
+  de: Heizkessel, Gasheizung, Ölheizung, Kaminofen, ?Ofen, Brennwertkessel, Gastherme
   el: λέβητας, καυστήρας, ξυλόσομπα, τζάκι, σόμπα, λέβητας πετρελαίου
   en: boiler, gas boiler, stove, fireplace, furnace, wood stove
   es: caldera, caldera de gas, estufa de leña, chimenea, estufa, estufa de pellets
@@ -959,12 +959,12 @@ boiler:
   ga: coire téimh, sorn, coire, sornóg, coirí gáis, tinteán, sornóige
   hr: kotao za grijanje, plinski bojler, peć na drva, kotao, kotlovi, peć, peć na pelete
   hu: kazán, gázkazán, kandalló, kályha, cirkó, fafűtés, gázfűtés
-  it: caldaia, caldaia a gas, stufa, camino, stufa a pellet, caldaia a condensazione
+  it: caldaia, caldaia a gas, stufa, ?camino, stufa a pellet, caldaia a condensazione
   lt: šildymo katilas, dujinis katilas, krosnis, židinys, katilas, pečius
   lv: apkures katls, gāzes katls, krāsns, kamīns, katls
   mt: bojler, boiler, gejżer
   nl: cv-ketel, verwarmingsketel, houtkachel, open haard, gasketel, kachel, ketel
-  pl: kocioł, piec gazowy, kominek, kopciuch, piec, kotły, kominka
+  pl: kocioł, piec gazowy, kominek, kopciuch, ?piec, kotły, kominka
   pt: caldeira, lareira, salamandra, fogão a lenha, recuperador de calor
   ro: centrală termică, cazan, sobă, centrală pe gaz, centrală pe lemne, șemineu
   sk: kotol, plynový kotol, kachle, krb, piecka, kozub, kotly
@@ -1006,7 +1006,7 @@ air conditioning:
   de: Klimaanlage, Lüftung, Kühlung, Kälteversorgung, Klimagerät, Lüftungsanlage, Klimatisierung
   el: κλιματισμός, αερισμός, ψύξη, κλιματιστικό, aircondition, εξαερισμός
   en: air conditioning, ventilation, cooling, HVAC, aircon, air conditioner, AC unit
-  es: aire acondicionado, climatización, ventilación, refrigeración, climatizador, split, aire frío
+  es: aire acondicionado, climatización, ventilación, refrigeración, climatizador, ?split, aire frío
   et: kliimaseade, ventilatsioon, jahutus, konditsioneer, ventilatsioonisüsteem, õhukonditsioneer, kliimaseadme
   fi: ilmastointi, ilmanvaihto, jäähdytys, ilmastointilaite, viilennys, tuuletin, ilmastoida
   fr: climatisation, ventilation, refroidissement, clim, climatiseur, VMC
@@ -1018,7 +1018,7 @@ air conditioning:
   lv: gaisa kondicionēšana, ventilācija, dzesēšana, kondicionieris, rekuperācija
   mt: kondizzjonament tal-arja, arja kundizzjonata, ventilazzjoni, air conditioner, AC, arjakondixin, fann
   nl: airconditioning, ventilatie, koeling, airco, ventilator, luchtbehandeling, koelen
-  pl: klimatyzacja, wentylacja, chłodzenie, klima, klimatyzator, wentylator, rekuperacja
+  pl: klimatyzacja, wentylacja, chłodzenie, ?klima, klimatyzator, wentylator, rekuperacja
   pt: ar condicionado, climatização, ventilação, AVAC, aparelho de ar, refrigeração, arrefecimento
   ro: aer condiționat, climatizare, ventilație, aparate de aer condiționat, ?AC
   sk: klimatizácia, vetranie, chladenie, klíma do bytu, ventilácia, rekuperácia, klimatizačný
@@ -1114,7 +1114,7 @@ insulation:
   de: Wärmedämmung, Dämmung, energetische Sanierung, dämmen, Isolierung, Dämmstoff
   el: θερμομόνωση, ενεργειακή αναβάθμιση, μόνωση, θερμοπρόσοψη, μόνωση κτιρίων
   en: insulation, thermal insulation, energy renovation, loft insulation, cavity wall insulation
-  es: aislamiento térmico, rehabilitación energética, ?aislamiento, aislar, rehabilitación térmica, SATE
+  es: aislamiento térmico, rehabilitación energética, ?aislamiento, ?aislar, rehabilitación térmica, SATE
   et: soojustamine, soojustus, energiatõhus renoveerimine, villa, soojustamise
   fi: lämmöneristys, energiaremontti, eristys, eristää, lisäeristys, lämmöneristyksen, eristyksen
   fr: isolation thermique, rénovation énergétique, isolation, isolation des combles, rénovation thermique
@@ -1126,7 +1126,7 @@ insulation:
   lv: siltināšana, siltumizolācija, vate
   mt: insulazzjoni termali, insulazzjoni
   nl: isolatie, woningisolatie, verduurzamen woning, isoleren, spouwmuurisolatie, dakisolatie, dubbel glas
-  pl: ocieplenie, izolacja termiczna, styropian, docieplenie, izolacja, wełna mineralna
+  pl: ocieplenie, izolacja termiczna, styropian, docieplenie, ?izolacja, wełna mineralna
   pt: isolamento térmico, reabilitação energética, ?isolamento, capoto, isolar a casa
   ro: izolație termică, reabilitare termică, anvelopare, ?izolație, termoizolație, izolare termică, polistiren
   sk: zatepľovanie, tepelná izolácia, zateplenie, izolácia, polystyrén, zatepliť, izolácií
@@ -1141,7 +1141,7 @@ energy performance certificate:
   de: Energieausweis, Energieeffizienzklasse, Energieklasse
   el: πιστοποιητικό ενεργειακής απόδοσης, ΠΕΑ, ενεργειακό πιστοποιητικό, ενεργειακή κλάση
   en: energy performance certificate, EPC, BER certificate, energy certificate, energy rating, energy passport
-  es: certificado energético, certificado de eficiencia energética, certificación energética, CEE, calificación energética
+  es: certificado energético, certificado de eficiencia energética, certificación energética, ?CEE, calificación energética
   et: energiamärgis, energiaklass, energiamärgised
   fi: energiatodistus, energialuokka, energiatodistuksen
   fr: diagnostic de performance énergétique, DPE, certificat PEB, diagnostic énergétique, passoire thermique, classe énergétique
@@ -1246,7 +1246,7 @@ lighting:
   bg: осветление, ?LED, лампа, крушка, светлина, осветително тяло
   cs: osvětlení, ?LED, světlo, žárovka, lampa, svítidlo, světel
   da: belysning, ?LED, lampe, lys, lysstofrør
-  de: Beleuchtung, ?LED, Lampen, Licht, Leuchten
+  de: Beleuchtung, ?LED, Lampen, ?Licht, Leuchten
   el: φωτισμός, ?LED, φώτα, φωτιστικά, λάμπες, λαμπτήρες
   en: lighting, ?LED, lamps, light bulb
   es: iluminación, ?LED, luminarias, lámparas, bombilla, ?luces
@@ -1260,7 +1260,7 @@ lighting:
   lt: apšvietimas, ?LED, šviestuvai, lempos, lemputės, lempučių
   lv: apgaismojums, ?LED, gaismekļi, lampas, spuldzes
   mt: dwal, ?LED, bozoz, bozza, lampi
-  nl: verlichting, ?led, lamp, licht
+  nl: verlichting, ?led, lamp, ?licht
   pl: oświetlenie, ?LED, lampa, żarówka, żarówek
   pt: iluminação, ?LED, candeeiro, lâmpada, luminária
   ro: iluminat, ?LED, becuri, bec, lampă, corpuri de iluminat
@@ -1546,7 +1546,7 @@ carbon capture:
   de: CO2-Abscheidung, CO2-Speicherung, CCS
   el: δέσμευση άνθρακα, αποθήκευση CO2, CCS
   en: carbon capture, carbon storage, CCS, carbon removal, carbon offset, carbon sink
-  es: captura de carbono, almacenamiento de CO2, CAC, captura de CO2, compensación de CO2
+  es: captura de carbono, almacenamiento de CO2, ?CAC, captura de CO2, compensación de CO2
   et: süsiniku püüdmine, süsiniku sidumine, CCS, süsiniku püüdmise, süsiniku sidumise
   fi: hiilidioksidin talteenotto, hiilinielu, CCS
   fr: captage du carbone, stockage du CO2, puits de carbone, captage de CO2, CCS, compensation carbone
@@ -1607,7 +1607,7 @@ energy community:
   ga: pobal fuinnimh
   hr: energetska zajednica, energetska zadruga
   hu: energiaközösség
-  it: comunità energetica, CER, autoconsumo collettivo
+  it: comunità energetica, ?CER, autoconsumo collettivo
   lt: energetikos bendrija, energijos bendruomenė, energetinės bendrijos
   lv: energokopiena, enerģijas kopiena
   mt: komunità tal-enerġija
@@ -1762,19 +1762,19 @@ energy company:
   de: Energieversorger, Energieunternehmen, Energiekonzern
   el: εταιρεία ενέργειας, ΔΕΗ, πάροχος ενέργειας, ενεργειακή εταιρεία
   en: energy company, utility company, municipal utility, power company, utilities
-  es: empresa energética, compañía eléctrica, empresa de servicios públicos, Iberdrola, Endesa, eléctricas
+  es: empresa energética, compañía eléctrica, empresa de servicios públicos, Iberdrola, Endesa, ?eléctricas
   et: energiaettevõte, energiafirma, Eesti Energia
   fi: energiayhtiö, sähkölaitos, Fortum, sähkölaitoksen
   fr: entreprise d'énergie, énergéticien, régie d'électricité
   ga: comhlacht fuinnimh, fóntas, fóntais
   hr: energetska tvrtka, elektroprivreda, HEP, elektra
   hu: energetikai vállalat, közműszolgáltató, MVM, energiacég
-  it: azienda energetica, multiutility, municipalizzata, società energetica, Enel, gestore energia
+  it: azienda energetica, multiutility, ?municipalizzata, società energetica, Enel, gestore energia
   lt: energetikos įmonė, komunalinių paslaugų įmonė, Ignitis grupė
   lv: energouzņēmums, komunālo pakalpojumu uzņēmums
   mt: kumpanija tal-enerġija, Enemalta
   nl: energiebedrijf, nutsbedrijf, stroomleverancier, energiemaatschappij, energiebedrijven, nutsbedrijven
-  pl: przedsiębiorstwo energetyczne, zakład energetyczny, PGE, Tauron, Enea
+  pl: przedsiębiorstwo energetyczne, zakład energetyczny, PGE, Tauron, ?Enea
   pt: empresa de energia, empresa de serviços públicos, Galp, Endesa, elétricas
   ro: companie de energie, companie de utilități, Enel
   sk: energetická spoločnosť, energetický podnik, ZSE, SSE, VSE
@@ -1840,7 +1840,7 @@ energy data:
   bg: енергийни данни, данни за потреблението
   cs: energetická data, datové centrum elektroenergetiky
   da: energidata, forbrugsdata
-  de: Energiedaten, Energiedatenraum, Smart-Meter-Daten, Verbrauchsdaten
+  de: Energiedaten, Energiedatenraum, Smart-Meter-Daten, ?Verbrauchsdaten
   el: ενεργειακά δεδομένα, δεδομένα μετρήσεων
   en: energy data, energy data hub, energy data space, consumption data
   es: datos energéticos, Datadis, espacio de datos de energía
@@ -1854,7 +1854,7 @@ energy data:
   lt: energetikos duomenys, energijos vartojimo duomenys
   lv: enerģētikas dati, patēriņa dati
   mt: data dwar l-enerġija
-  nl: energiedata, meetdata, verbruiksgegevens
+  nl: energiedata, ?meetdata, ?verbruiksgegevens
   pl: dane energetyczne, CSIRE, dane o zużyciu energii
   pt: dados energéticos, dados de consumo de energia
   ro: date energetice, date de consum
@@ -2005,19 +2005,19 @@ uninterruptible power supply:
   de: Notstrom, USV, Notstromaggregat, unterbrechungsfreie Stromversorgung, Notstromversorgung, Stromgenerator, Generator
   el: αδιάλειπτη παροχή ισχύος, ηλεκτρογεννήτρια, UPS, γεννήτρια, γεννήτριες
   en: uninterruptible power supply, UPS, backup power, emergency generator, backup generator, diesel generator
-  es: sistema de alimentación ininterrumpida, SAI, grupo electrógeno, UPS, generador, generadores
+  es: sistema de alimentación ininterrumpida, SAI, grupo electrógeno, UPS, ?generador, ?generadores
   et: katkematu toide, UPS, elektrigeneraator, varutoide, generaator
   fi: varavoima, UPS, aggregaatti, häiriötön sähkönsyöttö, generaattori, varavirta, varavoimakone
-  fr: onduleur, alimentation sans interruption, groupe électrogène, alimentation de secours, générateur
+  fr: onduleur, alimentation sans interruption, groupe électrogène, alimentation de secours, ?générateur
   ga: soláthar cumhachta dobhriste, gineadóir, gineadóirí, gineadóra
   hr: besprekidno napajanje, UPS, agregat, generator struje
   hu: szünetmentes tápegység, UPS, áramfejlesztő, tartalék áramforrás, aggregátor, generátor, szünetmentes
-  it: gruppo di continuità, UPS, gruppo elettrogeno, generatore, generatore di corrente
+  it: gruppo di continuità, UPS, gruppo elettrogeno, ?generatore, generatore di corrente
   lt: nepertraukiamo maitinimo šaltinis, UPS, elektros generatorius, generatorius
   lv: nepārtrauktās barošanas avots, UPS, elektroģenerators, ģenerators
   mt: provvista tal-enerġija mingħajr interruzzjoni, ġeneratur, UPS, generators, generator
-  nl: noodstroomvoorziening, UPS, noodaggregaat, noodstroom, aggregaat, generator
-  pl: zasilanie awaryjne, UPS, agregat prądotwórczy, agregat
+  nl: noodstroomvoorziening, UPS, noodaggregaat, noodstroom, ?aggregaat, generator
+  pl: zasilanie awaryjne, UPS, agregat prądotwórczy, ?agregat
   pt: fonte de alimentação ininterrupta, UPS, grupo gerador, gerador, nobreak
   ro: sursă neîntreruptibilă, UPS, generator electric, ?generator, generator de curent
   sk: záložný zdroj, UPS, elektrocentrála, generátor prúdu, agregát
@@ -2386,7 +2386,7 @@ grid fee:
   es: peajes eléctricos, peaje de acceso
   et: võrgutasu, võrguteenuse hind, võrguteenuse hinna
   fi: sähkönsiirtohinta, siirtomaksu
-  fr: tarif d'utilisation du réseau, TURPE, acheminement
+  fr: tarif d'utilisation du réseau, TURPE, ?acheminement
   ga: táillí líonra leictreachais
   hr: mrežarina, naknada za mrežu
   hu: rendszerhasználati díj, hálózati díj

@@ -4,17 +4,17 @@ mobility:
   bg: мобилност
   cs: mobilita, pohyb osob
   da: mobilitet
-  de: Mobilität, mobil
+  de: Mobilität, ?mobil
   el: κινητικότητα, μετακίνηση
   en: mobility, getting around
-  es: movilidad, desplazamientos, moverse
+  es: movilidad, desplazamientos, ?moverse
   et: liikuvus, liikumisvõimalus
   fi: liikkuvuus, liikkuminen, liikkuvuuden, liikkumisen
   fr: mobilité
   ga: soghluaisteacht
   hr: mobilnost
   hu: mobilitás
-  it: mobilità, ?spostamenti, muoversi
+  it: mobilità, ?spostamenti, ?muoversi
   lt: judumas, mobilumas, judėjimas mieste
   lv: mobilitāte, pārvietošanās
   mt: mobbiltà
@@ -58,21 +58,21 @@ public transport:
   bg: обществен транспорт, градски транспорт, градски автобус, ЦГМ
   cs: veřejná doprava, MHD, hromadná doprava, městská doprava, dopravní podnik města
   da: offentlig transport, kollektiv trafik, bus og tog, DSB, kollektiv transport, bustrafik
-  de: öffentlicher Nahverkehr, ÖPNV, öffentlicher Verkehr, Nahverkehr, öffentliche Verkehrsmittel, Öffis, Busse und Bahnen
+  de: öffentlicher Nahverkehr, ÖPNV, öffentlicher Verkehr, Nahverkehr, öffentliche Verkehrsmittel, Öffis, Busse und Bahnen, ÖV, Personennahverkehr
   el: δημόσιες συγκοινωνίες, μέσα μαζικής μεταφοράς, ΜΜΜ, συγκοινωνίες, ΟΑΣΑ, αστική συγκοινωνία, ΟΑΣΘ
   en: public transport, public transit, mass transit, local transport
   es: transporte público, transporte colectivo, EMT, transporte urbano
   et: ühistransport, ühissõidukid, bussiliiklus, ühistranspordi, ühistransporti
   fi: joukkoliikenne, julkinen liikenne, ?julkiset, HSL, bussit ja junat, julkiset kulkuvälineet, joukkoliikenteen
-  fr: transport en commun, transports publics, TC, transport collectif, RATP
+  fr: transport en commun, transports publics, TC, transport collectif, RATP, transports en commun
   ga: iompar poiblí, Bus Éireann, seirbhísí bus, TFI, cárta leap
   hr: javni prijevoz, gradski prijevoz, ZET, gradski autobus, javni promet, gradski promet
   hu: közösségi közlekedés, tömegközlekedés, BKK, MÁV, busz és vonat
-  it: trasporto pubblico, TPL, mezzi pubblici, ATAC, ATM trasporti
+  it: trasporto pubblico, TPL, mezzi pubblici, ATAC, ATM trasporti, trasporto pubblico locale
   lt: viešasis transportas, miesto transportas, maršrutinis taksi, Trafi
   lv: sabiedriskais transports, sabiedriskā transporta, Rīgas Satiksme, trolejbuss
   mt: trasport pubbliku, Malta Public Transport, linja, transport pubbliku
-  nl: openbaar vervoer, OV, bus en trein, ov-reis, NS, De Lijn
+  nl: openbaar vervoer, OV, bus en trein, ov-reis, ?NS, De Lijn
   pl: transport publiczny, komunikacja miejska, transport zbiorowy, ?komunikacja, MPK, ZTM, komunikacja publiczna
   pt: transporte público, transportes coletivos
   ro: transport public, transport în comun, STB, transport local, mijloace de transport în comun
@@ -88,14 +88,14 @@ traffic:
   de: Verkehr, Straßenverkehr, Verkehrslage
   el: κυκλοφορία, οδική κυκλοφορία, ?κίνηση, κυκλοφοριακός, κίνηση στους δρόμους
   en: traffic, road traffic, live traffic, traffic news, traffic information
-  es: tráfico, tránsito, ?circulación, estado del tráfico, tráfico en directo
+  es: tráfico, ?tránsito, ?circulación, estado del tráfico, tráfico en directo
   et: liiklus, liiklusinfo
   fi: liikenne, tieliikenne, liikennetilanne, liikenteen, tieliikenteen, liikennetilanteen
   fr: circulation, circulation routière, trafic routier, ?trafic, trafic en direct
   ga: trácht, tráchta
   hr: promet, cestovni promet, promet na cestama, prometni, HAK
   hu: forgalom, közúti forgalom, forgalmi helyzet, közlekedési hírek
-  it: traffico, circolazione stradale, viabilità, traffico stradale, traffico in tempo reale
+  it: traffico, circolazione stradale, ?viabilità, traffico stradale, traffico in tempo reale
   lt: eismas, kelių eismas
   lv: satiksme, ceļu satiksme
   mt: traffiku
@@ -115,10 +115,10 @@ traffic jam:
   de: Stau, Verkehrsstau, Staus, Staumeldung, Stauinfo
   el: κυκλοφοριακή συμφόρηση, μποτιλιάρισμα, μποτιλιάρισμα δρόμοι, συμφόρηση
   en: traffic jam, congestion, congested roads, rush hour
-  es: atasco, congestión de tráfico, retención, embotellamiento, caravana de coches
+  es: atasco, congestión de tráfico, ?retención, embotellamiento, caravana de coches
   et: liiklusummik, ummik
   fi: ruuhka, liikenneruuhka, ruuhkainen, ruuhkaisen
-  fr: embouteillage, bouchon, congestion routière, ralentissements, heure de pointe
+  fr: embouteillage, ?bouchon, congestion routière, ralentissements, heure de pointe
   ga: plódú tráchta, tranglam tráchta, plódú, moill tráchta, plódaithe
   hr: prometna gužva, zastoj u prometu, gužva, čep na cesti, zastoj
   hu: forgalmi dugó, torlódás, dugó, dugóinfó
@@ -126,8 +126,8 @@ traffic jam:
   lt: eismo spūstis, kamštis, kamščiai, spūstys, spūsčio
   lv: sastrēgums, satiksmes sastrēgums, korķis
   mt: konġestjoni tat-traffiku, traffiku mblukkat
-  nl: file, verkeersopstopping, filevorming, files, filemelding, fileinformatie
-  pl: korek drogowy, korki, zator drogowy, korek, zatory, zakorkowane
+  nl: ?file, verkeersopstopping, filevorming, ?files, filemelding, fileinformatie, congestie
+  pl: korek drogowy, korki, zator drogowy, ?korek, zatory, zakorkowane
   pt: engarrafamento, congestionamento, fila de trânsito
   ro: ambuteiaj, blocaj în trafic, coloane de mașini, aglomerație în trafic
   sk: dopravná zápcha, kolóna, zápcha
@@ -139,21 +139,21 @@ traffic count:
   bg: преброяване на трафика, интензивност на движението
   cs: sčítání dopravy, intenzita dopravy
   da: trafiktælling
-  de: Verkehrszählung, Verkehrsaufkommen, Verkehrsmenge
+  de: Verkehrszählung, Verkehrsaufkommen, Verkehrsmenge, Verkehrsbelastung
   el: μέτρηση κυκλοφορίας, κυκλοφοριακός φόρτος
   en: traffic count, traffic volume, traffic flow
-  es: aforo de tráfico, intensidad de tráfico
+  es: aforo de tráfico, intensidad de tráfico, aforos, conteo de vehículos
   et: liiklusloendus, liiklussagedus
   fi: liikennelaskenta, liikennemäärä
   fr: comptage routier, comptage de trafic, débit de trafic
   ga: comhaireamh tráchta
   hr: brojanje prometa
   hu: forgalomszámlálás
-  it: conteggio del traffico, flusso di traffico, rilevamento del traffico
+  it: conteggio del traffico, flusso di traffico, rilevamento del traffico, flussi veicolari, flussi di traffico, rilievi di traffico
   lt: eismo intensyvumas, eismo skaičiavimas
   lv: satiksmes intensitāte, satiksmes uzskaite, satiksmes uzskaišu
   mt: għadd tat-traffiku, volum tat-traffiku
-  nl: verkeerstelling, verkeersintensiteit
+  nl: verkeerstelling, verkeersintensiteit, verkeersmetingen
   pl: pomiar ruchu, natężenie ruchu
   pt: contagem de tráfego, volume de tráfego
   ro: recensământ de trafic, intensitatea traficului
@@ -166,22 +166,22 @@ traffic accident:
   bg: пътнотранспортно произшествие, ПТП, катастрофа, пътни инциденти, произшествие на пътя, удар с кола
   cs: dopravní nehoda, nehodovost, nehoda, bouračka, autonehoda, bouraček
   da: trafikulykke, færdselsuheld, ulykke, bilulykke, færdselsulykke
-  de: Verkehrsunfall, Unfall, Unfallstelle, Autounfall
+  de: Verkehrsunfall, Unfall, Unfallstelle, Autounfall, Verkehrsunfälle, Unfälle, Straßenverkehrsunfälle, Unfallatlas
   el: τροχαίο ατύχημα, τροχαίο, ατύχημα, τρακάρισμα
   en: traffic accident, road accident, car crash, car accident, ?crash, ?accident
-  es: accidente de tráfico, siniestro vial, accidente de coche, ?accidente, choque
+  es: accidente de tráfico, siniestro vial, accidente de coche, ?accidente, ?choque, accidentalidad, siniestralidad vial
   et: liiklusõnnetus, liiklusõnnetused, avarii, õnnetus
   fi: liikenneonnettomuus, kolari, onnettomuus, onnettomuudet, auto-onnettomuus, liikenneonnettomuuden, auto-onnettomuuden
-  fr: accident de la route, accident de la circulation, accident de voiture, accidents routiers, accident
+  fr: accident de la route, accident de la circulation, accident de voiture, accidents routiers, accident, accidents corporels
   ga: timpiste bóthair, timpiste tráchta, timpiste, timpistí
   hr: prometna nesreća, nesreća na cesti, sudar
   hu: közlekedési baleset, közúti baleset, autóbaleset, balesetek, karambol, közlekedési balesetek, autóbalesetek
-  it: incidente stradale, incidente auto, ?incidente, incidenti, sinistri stradali
+  it: incidente stradale, incidente auto, ?incidente, incidenti, sinistri stradali, incidentalità
   lt: eismo įvykis, autoįvykis, avarija, autoavarija
   lv: ceļu satiksmes negadījums, autoavārija, avārija, CSNg, satiksmes negadījums
   mt: inċident tat-traffiku, inċident, ħabta
   nl: verkeersongeval, verkeersongeluk, ongeval, ongeluk, ongevallen, verkeersongevallen, aanrijding
-  pl: wypadek drogowy, kolizja drogowa, wypadek, wypadki drogowe, kolizja, wypadki, stłuczka
+  pl: wypadek drogowy, kolizja drogowa, wypadek, wypadki drogowe, kolizja, wypadki, stłuczka, wypadków, zdarzenia drogowe
   pt: acidente de viação, acidente rodoviário, acidente de carro, ?acidente, acidente de trânsito
   ro: accident rutier, accident de circulație, accident de mașină, accident auto, accidente
   sk: dopravná nehoda, nehodovosť, nehoda, havária auta
@@ -223,19 +223,19 @@ road:
   de: Straße, Straßennetz, Landstraße, Bundesstraße
   el: δρόμος, οδός, οδικό δίκτυο, οδικός, λεωφόρος
   en: road, street, road network, avenue, ?lane
-  es: carretera, calle, red viaria, vial, ?camino, avenida
+  es: carretera, calle, red viaria, vial, ?camino, avenida, viario
   et: tee, tänav, teedevõrk, teedevõrgu
   fi: tie, katu, tieverkko, tiet, kadut, maantie, ajorata
   fr: route, rue, voirie, réseau routier, routier, routière, boulevard
   ga: bóthar, sráid, bóithre, sráideanna, sráide, bóthair
   hr: cesta, ulica, cestovna mreža, cestovni
   hu: út, utca, úthálózat, főút, országút, úthálózatok, főutak
-  it: strada, rete stradale, ?via, stradale, vie e piazze
+  it: strada, rete stradale, ?via, stradale, vie e piazze, strade
   lt: kelias, gatvė, kelių tinklas, plentas
   lv: ceļš, iela, ceļu tīkls, šoseja
   mt: triq, toroq, roads
-  nl: weg, straat, wegennet, rijweg, provinciale weg
-  pl: droga, ulica, sieć drogowa, szosa
+  nl: ?weg, straat, wegennet, rijweg, provinciale weg, wegen
+  pl: droga, ulica, sieć drogowa, szosa, dróg, drogowy
   pt: estrada, rua, rede viária, ruas, rodoviário, avenida, ?via
   ro: drum, stradă, rețea rutieră, drumuri, străzi, rutier, șosea
   sk: ?cesta, ulica, cestná sieť, cestný
@@ -274,9 +274,9 @@ road works:
   bg: пътни ремонти, ремонт на пътя, затворен път, ремонт на улица, затворена улица
   cs: uzavírka, práce na silnici, dopravní omezení, oprava silnice, uzavírky silnic, objížďka, uzavírek
   da: vejarbejde, vejspærring, omkørsel, lukket vej
-  de: Baustelle, Straßenbauarbeiten, Straßensperrung, Straßenarbeiten, Umleitung, gesperrt
+  de: Baustelle, Straßenbauarbeiten, Straßensperrung, Straßenarbeiten, Umleitung, ?gesperrt, Straßenbaustelle
   el: οδικά έργα, έργα οδοποιίας, έργα στον δρόμο, κυκλοφοριακές ρυθμίσεις
-  en: road works, road closure, road construction, roadworks, road closed, closed roads, diversion
+  en: road works, road closure, road construction, roadworks, road closed, closed roads, ?diversion
   es: obras viales, corte de calle, obras en la vía pública, obras en la carretera, calle cortada, cortes de tráfico, obras en la calle
   et: teetööd, teeremont, tee remont, tänavaremont, liikluspiirang, teeremondi, tänavaremondi
   fi: tietyö, katutyö, kiertotie, tie suljettu, kiertoteiden
@@ -284,11 +284,11 @@ road works:
   ga: oibreacha bóthair
   hr: radovi na cesti, zatvorena cesta, regulacija prometa, prometovanje regulirano
   hu: útépítés, útlezárás, útfelújítás, terelés, lezárt út
-  it: lavori stradali, cantiere stradale, chiusura strada, strada chiusa, lavori in corso, deviazione, cantieri stradali
+  it: lavori stradali, cantiere stradale, chiusura strada, strada chiusa, ?lavori in corso, ?deviazione, cantieri stradali
   lt: kelio darbai, kelio remontas, eismo ribojimas, gatvės remontas
   lv: ceļa remonts, ceļu būvdarbi, ielas remonts, satiksmes ierobežojumi
   mt: xogħlijiet fit-toroq, toroq magħluqa, road works
-  nl: wegwerkzaamheden, wegwerken, wegafsluiting, werkzaamheden, wegomleiding, afgesloten weg, wegenwerken
+  nl: wegwerkzaamheden, wegwerken, wegafsluiting, ?werkzaamheden, wegomleiding, afgesloten weg, wegenwerken
   pl: roboty drogowe, remont drogi, roboty na drodze, zamknięta ulica
   pt: obras na estrada, obras na via pública, obras na rua, rua cortada, estrada cortada, trânsito condicionado, cortes de trânsito
   ro: lucrări rutiere, lucrări de drumuri, lucrări pe stradă, stradă închisă, drum închis, străzi închise, lucrări la drum
@@ -328,22 +328,22 @@ car:
   bg: кола, автомобил, лек автомобил, автомобилен, автомобилни
   cs: auto, automobil, osobní vůz, osobák, vůz
   da: bil, personbil
-  de: Auto, Pkw, Personenkraftwagen, Autos, PKWs, Wagen
+  de: Auto, Pkw, Personenkraftwagen, Autos, PKWs, ?Wagen
   el: αυτοκίνητο, αμάξι, ΙΧ
   en: car, automobile, passenger car, ?auto, new car
-  es: coche, automóvil, ?auto, ?carro
+  es: coche, automóvil, ?auto, ?carro, ?turismos
   et: auto, sõiduauto
   fi: auto, henkilöauto, kaara
   fr: voiture, automobile, voiture particulière, auto, bagnole
   ga: carr, gluaisteán, carranna, gluaisteáin, cairr
   hr: automobil, auto, osobno vozilo, osobni automobil
   hu: autó, személygépkocsi, gépkocsi, kocsi, személyautó
-  it: auto, automobile, autovettura, vettura, auto nuova, macchina
+  it: auto, automobile, autovettura, vettura, auto nuova, ?macchina
   lt: automobilis, lengvasis automobilis, mašina, auto
   lv: automašīna, vieglais automobilis, auto, automobilis
   mt: karozza, car
   nl: auto, personenauto, auto's, ?wagen, personenwagen
-  pl: samochód, auto, samochód osobowy, osobówka, osobówek
+  pl: samochód, auto, samochód osobowy, osobówka, osobówek, samochodów
   pt: carro, automóvel, automóveis, viatura ligeira, carro novo
   ro: mașină, automobil, autoturism, automobile, ?auto
   sk: auto, automobil, osobné vozidlo, osobák, osobných vozidiel
@@ -357,11 +357,11 @@ vehicle:
   da: køretøj, motorkøretøj
   de: Fahrzeug, Kraftfahrzeug, Kfz
   el: όχημα, οχήματα
-  en: vehicle, motor vehicle, van
+  en: vehicle, motor vehicle, ?van
   es: vehículo, furgoneta
   et: sõiduk, mootorsõiduk
   fi: ajoneuvo, kulkuneuvo
-  fr: véhicule, utilitaire
+  fr: véhicule, ?utilitaire
   ga: feithicil, feithiclí
   hr: vozilo, motorno vozilo
   hu: jármű, gépjármű, járművek, gépjárművek
@@ -382,7 +382,7 @@ vehicle registration:
   bg: регистрация на превозни средства, регистрационен номер, номер на кола, регистрация на кола, талон на кола, КАТ
   cs: registrace vozidel, registr vozidel, SPZ, značka auta, přepis auta, přihlášení vozidla, RZ
   da: indregistrering af køretøjer, nummerplade, motorregister, registreringsattest, omregistrering, indregistrere bil, motorregistre
-  de: Kfz-Zulassung, Fahrzeugzulassung, Kennzeichen, Nummernschild, Auto anmelden, Zulassungsstelle, Fahrzeugschein
+  de: Kfz-Zulassung, Fahrzeugzulassung, ?Kennzeichen, Nummernschild, Auto anmelden, Zulassungsstelle, Fahrzeugschein
   el: άδεια κυκλοφορίας, ταξινόμηση οχημάτων, πινακίδα κυκλοφορίας, πινακίδες αυτοκινήτου, πινακίδες, μεταβίβαση οχήματος
   en: vehicle registration, number plate, licence plate, register a car, registration plate, license plate, log book
   es: matriculación de vehículos, matrícula de vehículo, matrículas de coche, permiso de circulación, transferencia de vehículo
@@ -392,7 +392,7 @@ vehicle registration:
   ga: clárú feithiclí, uimhirphláta, cáin mhótair, clárú cairr
   hr: registracija vozila, registarska oznaka, registracija auta, prometna dozvola, tehnički i registracija, registarske tablice
   hu: gépjármű-nyilvántartás, rendszám, forgalmi engedély, rendszámok, autó átírása, ?forgalmi, rendszámtábla
-  it: immatricolazione, targa, registro automobilistico, libretto di circolazione, PRA, passaggio di proprietà
+  it: immatricolazione, targa, registro automobilistico, libretto di circolazione, ?PRA, passaggio di proprietà
   lt: transporto priemonių registracija, valstybinis numeris, automobilio registracija, Regitra, automobilio numeriai
   lv: transportlīdzekļu reģistrācija, numura zīme, auto reģistrācija, CSDD, auto numuri
   mt: reġistrazzjoni ta' vetturi, pjanċa tar-reġistrazzjoni, liċenzja tal-karozza, Transport Malta, trasferiment ta' vettura, number plate
@@ -419,7 +419,7 @@ driving licence:
   ga: ceadúnas tiomána, ceadúnais tiomána, triail teoirice
   hr: vozačka dozvola, vozačka
   hu: jogosítvány, vezetői engedély, jogsi, jogosítványcsere, jogosítványcserék
-  it: patente di guida, patente, rinnovo patente, punti patente
+  it: patente di guida, ?patente, rinnovo patente, punti patente
   lt: vairuotojo pažymėjimas, vairuotojo teisės, teisės vairuoti, vairuotojo pažymėjimo keitimas
   lv: autovadītāja apliecība, vadītāja apliecība, tiesības vadīt auto, vadītāja apliecības maiņa, autovadītāja tiesības
   mt: liċenzja tas-sewqan, driving licence
@@ -446,7 +446,7 @@ bus:
   ga: bus, busanna
   hr: autobus, autobusni, bus
   hu: busz, autóbusz, buszjárat, távolsági busz, Volán
-  it: autobus, pullman, bus, corriera, pullmann, bus urbani
+  it: autobus, pullman, bus, ?corriera, pullmann, bus urbani
   lt: autobusas, mikroautobusas, troleibusas
   lv: autobuss, mikroautobuss, busiņš
   mt: xarabank, karozza tal-linja, bus, xarabanks, minibus, coach
@@ -492,15 +492,15 @@ metro:
   da: metro, metrostation, undergrundsbane
   de: U-Bahn, Metro, S-Bahn
   el: μετρό, Μετρό Αθήνας, υπόγειος σιδηρόδρομος
-  en: metro, subway, underground railway, underground, tube, metro station, subway station
-  es: metro, suburbano, estación de metro, línea de metro
+  en: metro, subway, underground railway, ?underground, ?tube, metro station, subway station
+  es: metro, ?suburbano, estación de metro, línea de metro
   et: metroo
   fi: metro, metroasema, metrolinja
-  fr: métro, métropolitain, station de métro, RER
+  fr: métro, ?métropolitain, station de métro, RER
   ga: meitreo
   hr: podzemna željeznica, metro
   hu: metró, metróállomás, földalatti, HÉV
-  it: metropolitana, metro, linea metro
+  it: ?metropolitana, ?metro, linea metro
   lt: metro
   lv: metro
   mt: metro
@@ -517,21 +517,21 @@ train:
   bg: влак, БДЖ
   cs: vlak, České dráhy, vlakový
   da: tog, S-tog, regionaltog, togrejse
-  de: Zug, Eisenbahnzug, Regionalbahn
+  de: Zug, Eisenbahnzug, Regionalbahn, Züge
   el: τρένο, αμαξοστοιχία, τραίνο, Hellenic Train, προαστιακός
   en: train, rail travel, train travel
-  es: tren, Renfe
+  es: tren, Renfe, trenes
   et: rong, Elron, rongiliiklus, reisirong
   fi: juna, lähijuna, junamatka
   fr: train, TER, SNCF, Transilien
   ga: traein, traenacha, traenach, DART
   hr: vlak, HŽ
   hu: vonat, vonatok, vonatozni, InterCity, személyvonat, személyvonatok
-  it: treno, Trenitalia, treno regionale, Italo
+  it: treno, Trenitalia, treno regionale, ?Italo
   lt: traukinys, LTG Link
   lv: vilciens, Vivi, elektrovilciens
   mt: ferrovija, tren, trens
-  nl: trein, sprinter, intercity
+  nl: trein, ?sprinter, intercity
   pl: pociąg, PKP, Intercity
   pt: comboio, trem, CP comboios, comboio urbano, trens
   ro: tren, trenuri, CFR, CFR Călători
@@ -544,7 +544,7 @@ railway:
   bg: железница, железопътен транспорт, жп линия, железопътен, релси, жп, железопътни
   cs: železnice, dráha, železniční trať, železniční, tratě, koleje železniční
   da: jernbane, bane, skinner, togbane, Banedanmark
-  de: Eisenbahn, Bahn, Schienenverkehr, Bahnstrecke, Gleis, Deutsche Bahn, ÖBB
+  de: Eisenbahn, ?Bahn, Schienenverkehr, Bahnstrecke, Gleis, Deutsche Bahn, ÖBB
   el: σιδηρόδρομος, σιδηροδρομικό δίκτυο, σιδηροδρομικός, ΟΣΕ, σιδηροτροχιές
   en: railway, rail, railroad, rail transport, train line, train tracks, railway line
   es: ferrocarril, red ferroviaria, vía férrea, ferroviario, vías del tren, Adif
@@ -554,7 +554,7 @@ railway:
   ga: iarnród, iarnróid
   hr: željeznica, željeznička pruga, željeznički, pruga
   hu: vasút, vasútvonal, vasutak
-  it: ferrovia, ferroviario, rete ferroviaria, binari
+  it: ferrovia, ferroviario, rete ferroviaria, ?binari
   lt: geležinkelis, Rail Baltica
   lv: dzelzceļš, Rail Baltica, sliedes, sliežu
   mt: linja tal-ferrovija, ferroviarju
@@ -571,10 +571,10 @@ railway station:
   bg: гара, железопътна гара, централна гара, жп гара
   cs: nádraží, železniční stanice, nádražní, vlakové nádraží, hlavák
   da: banegård, togstation, ?station, perron, hovedbanegård
-  de: Bahnhof, Hauptbahnhof, Bahnsteig
+  de: Bahnhof, Hauptbahnhof, Bahnsteig, Bahnhöfe, Bahnstation
   el: σιδηροδρομικός σταθμός, σταθμός τρένου, σταθμός Λαρίσης
   en: railway station, train station, ?stations
-  es: estación de tren, estación ferroviaria
+  es: estación de tren, estación ferroviaria, apeadero
   et: raudteejaam, rongijaam, jaam
   fi: rautatieasema, juna-asema, päärautatieasema, ?asema, ?laituri
   fr: gare, gare ferroviaire, gare SNCF, gares
@@ -586,7 +586,7 @@ railway station:
   lv: dzelzceļa stacija, stacija
   mt: stazzjon tal-ferrovija
   nl: treinstation, spoorwegstation, ?station, perron
-  pl: dworzec kolejowy, stacja kolejowa, dworzec, dworce, ?stacja, dworce kolejowe, stacje kolejowe
+  pl: dworzec kolejowy, stacja kolejowa, dworzec, dworce, ?stacja, dworce kolejowe, stacje kolejowe, dworców
   pt: estação ferroviária, estação de comboios, estações de comboio, estação de trem, gare
   ro: ?gară, stație de cale ferată, gara de nord, stații de tren
   sk: železničná stanica, vlaková stanica, hlavná stanica
@@ -608,12 +608,12 @@ bus stop:
   ga: stad bus, stadanna bus
   hr: stajalište, autobusna stanica, ?stanica, autobusna postaja
   hu: megálló, buszmegálló, megállóhely
-  it: fermata, fermata autobus, fermata del bus
+  it: fermata, fermata autobus, fermata del bus, fermate
   lt: stotelė, autobusų stotelė
   lv: pietura, autobusa pietura
   mt: stejġ tal-karozza tal-linja, waqfa tal-karozza tal-linja, stejġ, bus stop, waqfiet
   nl: halte, bushalte, bushaltes, haltes, tramhaltes
-  pl: przystanek, przystanek autobusowy, przystanki
+  pl: przystanek, przystanek autobusowy, przystanki, przystanków
   pt: paragem, paragem de autocarro, paragens, paragens de autocarro, ponto de ônibus, parada de ônibus
   ro: stație de autobuz, stație de tramvai, ?stație
   sk: zastávka, autobusová zastávka, zastávok, autobusových zastávok
@@ -625,7 +625,7 @@ timetable:
   bg: разписание, разписания, разписание на автобусите, разписание на влаковете, ?часове
   cs: jízdní řád, odjezdy, IDOS
   da: køreplan, afgange, afgangstider, bustider, GTFS
-  de: Fahrplan, Abfahrtszeiten, Abfahrten, GTFS
+  de: Fahrplan, Abfahrtszeiten, Abfahrten, GTFS, Fahrpläne, Fahrplandaten
   el: δρομολόγιο, δρομολόγια, ώρες δρομολογίων, GTFS, δρομολόγια λεωφορείων
   en: timetable, departures, GTFS, bus times, train times, bus timetable, train timetable
   es: horario de transporte, horarios de autobuses, horarios de trenes, horarios de bus, GTFS
@@ -640,7 +640,7 @@ timetable:
   lv: kustības saraksts, saraksts autobusiem, autobusu saraksts, autobusu laiki, GTFS
   mt: skeda tal-ħinijiet, orarju tat-trasport, ħinijiet tal-karozzi, bus timetable, rotot u ħinijiet, skeda tal-karozzi
   nl: dienstregeling, vertrektijden, uurregeling, GTFS
-  pl: rozkład jazdy, rozkład jazdy autobusów, rozkład, odjazdy
+  pl: rozkład jazdy, rozkład jazdy autobusów, ?rozkład, odjazdy
   pt: horários de transportes, horário dos comboios, horários de autocarros, GTFS
   ro: orar de transport, mersul trenurilor, orar autobuze, program autobuze, orar trenuri, GTFS, program trenuri
   sk: cestovný poriadok, cestovné poriadky, odchody
@@ -679,13 +679,13 @@ travel ticket:
   bg: билет, превозен билет, билетче, автобусен билет, билет за автобус
   cs: jízdenka, jízdné, lístek na autobus, jízdenek, lístek, lístku
   da: billet, rejsekort, billetter, billetpris, busbillet, enkeltbillet
-  de: Fahrkarte, Fahrschein, Ticket, Fahrpreis, Einzelfahrkarte
+  de: Fahrkarte, Fahrschein, ?Ticket, Fahrpreis, Einzelfahrkarte
   el: εισιτήριο, κόμιστρο, εισιτήρια συγκοινωνιών, ATH.ENA card
   en: travel ticket, ticket, ticketing, fare, bus ticket, metro ticket
   es: billete, tarifa de transporte, tique de transporte, billete de autobús, billete de metro
   et: sõidupilet, pilet, piletihind, bussipilet, ühiskaart, sõidupiletid, piletihinna
   fi: matkalippu, ?lippu, bussilippu, kertalippu
-  fr: titre de transport, billet, billettique, tickets de métro, ticket de bus
+  fr: titre de transport, ?billet, billettique, tickets de métro, ticket de bus
   ga: ticéad taistil, táille taistil, táillí taistil, ticéad bus
   hr: vozna karta, prijevozna karta, karta za autobus, autobusna karta
   hu: menetjegy, jegy, buszjegy, jegyár
@@ -693,7 +693,7 @@ travel ticket:
   lt: ?bilietas, važiavimo bilietas, bilietų kainos, autobuso bilietas, e. bilietas
   lv: ?biļete, braukšanas biļete, biļešu cenas, autobusa biļete, braukšanas maksa, ?biļešu, braukšanas biļešu
   mt: ?biljett, biljetti tat-trasport, nol tal-linja
-  nl: vervoerbewijs, treinkaartje, ticket, vervoersbewijs, treinkaartjes, buskaartje, enkele reis
+  nl: vervoerbewijs, treinkaartje, ?ticket, vervoersbewijs, treinkaartjes, buskaartje, enkele reis
   pl: ?bilety, bilet autobusowy, kasownik, bilet na autobus
   pt: bilhete, bilhética, título de transporte, bilhete de autocarro, bilhete de metro, passagem, passagens
   ro: bilet, bilet de călătorie, bilet de autobuz, bilet de metrou, titlu de călătorie
@@ -733,7 +733,7 @@ bicycle:
   bg: велосипед, колело, велосипеден, колоездене, колоездач, велосипедист, велосипедни
   cs: ?kola, jízdní kolo, cyklistika, cyklista, bicykl, cyklo
   da: cykel, cykling, cykle, cyklist, cykeltrafik
-  de: Fahrrad, Rad, Radverkehr, radfahren, Velo, Bike
+  de: Fahrrad, ?Rad, Radverkehr, radfahren, Velo, Bike, Fahrräder
   el: ποδήλατο, ποδηλασία, ποδηλατικός
   en: bicycle, bike, cycling, cyclist
   es: bicicleta, ciclismo, bici, bicis, ciclista
@@ -748,7 +748,7 @@ bicycle:
   lv: velosipēds, riteņbraukšana, ritenis, velo, velosipēdists
   mt: rota, ċikliżmu, ċiklist, bicycle
   nl: fiets, fietsen, fietser, fietsverkeer, rijwiel
-  pl: rower, ruch rowerowy, rowerzysta, cyklista, rowerzyści, cykliści
+  pl: rower, ruch rowerowy, rowerzysta, cyklista, rowerzyści, cykliści, rowerowy
   pt: bicicleta, ciclismo, bici, ciclista, bike
   ro: bicicletă, ciclism, bicicliști
   sk: bicykel, cyklistika, cyklista, bicykle, cyklo
@@ -760,22 +760,22 @@ cycle path:
   bg: велоалея, велосипедна алея, веломрежа
   cs: cyklostezka, cyklotrasa, cyklostezek
   da: cykelsti, cykelrute, supercykelsti, cykelkort
-  de: Radweg, Fahrradweg, Radroute, Radwegenetz, Fahrradkarte
+  de: Radweg, Fahrradweg, Radroute, Radwegenetz, Fahrradkarte, Radverkehrsanlage
   el: ποδηλατόδρομος, ποδηλατική διαδρομή
   en: cycle path, bike lane, cycle route, cycle lane, bike path, cycleway
-  es: carril-bici, vía ciclista, ciclovía, vía verde, carril para bicis
+  es: carril-bici, vía ciclista, ciclovía, vía verde, carril para bicis, carriles bici
   et: jalgrattatee, rattatee, kergliiklustee
   fi: pyörätie, pyöräreitti, pyöräilyreitti, pyöräkartta, pyöräilyväylä, pyöräteiden
   fr: piste cyclable, voie verte, aménagement cyclable, bandes cyclables, cyclable, véloroute
   ga: cosán rothaíochta, raon rothar, lána rothar, glasbhealach, raonta rothar
   hr: biciklistička staza, biciklistička ruta
   hu: kerékpárút, bicikliút, kerékpárutak, bringaút, kerékpáros térkép, bicikliutak, bringautak
-  it: pista ciclabile, ciclovia, ciclabile, corsia ciclabile, percorso ciclabile
+  it: pista ciclabile, ciclovia, ciclabile, corsia ciclabile, percorso ciclabile, piste ciclabili
   lt: dviračių takas, dviračių maršrutas
   lv: veloceliņš, veloceļš, velo maršruts
   mt: korsija tar-roti, mogħdija għar-roti, bike lane
-  nl: fietspad, fietsroute, fietsroutes, fietsknooppunten, fietssnelweg, fietsnetwerk, fietsinfrastructuur
-  pl: ścieżka rowerowa, droga rowerowa, trasa rowerowa, DDR, ścieżek rowerowych
+  nl: fietspad, fietsroute, fietsroutes, fietsknooppunten, fietssnelweg, fietsnetwerk, fietsinfrastructuur, fietspaden
+  pl: ścieżka rowerowa, droga rowerowa, trasa rowerowa, DDR, ścieżek rowerowych, drogi dla rowerów
   pt: ciclovia, via ciclável, pista ciclável, ecopista, vias cicláveis, faixa para bicicletas
   ro: pistă de biciclete
   sk: cyklotrasa, cyklochodník, cyklistická trasa, cyklocesta
@@ -925,14 +925,14 @@ petrol station:
   de: Tankstelle, Zapfsäule, tanken
   el: πρατήριο καυσίμων, βενζινάδικο, πρατήρια, βενζίνη
   en: petrol station, filling station, gas station, fuel station
-  es: gasolinera, estación de servicio, surtidor
+  es: gasolinera, estación de servicio, surtidor, estaciones de servicio
   et: tankla, bensiinijaam, bensiin, Circle K
   fi: huoltoasema, bensa-asema, tankata, bensis
   fr: station-service, station essence, pompe à essence
   ga: stáisiún peitril, peitreal, díosal, stáisiúin peitril
   hr: benzinska postaja, benzinska crpka, benzinska, pumpa benzin, INA
   hu: benzinkút, üzemanyagtöltő állomás, benzinkutak, tankolás, tankolni
-  it: distributore di carburante, stazione di servizio, benzinaio, distributori di benzina, benzinai, pompa di benzina
+  it: distributore di carburante, stazione di servizio, benzinaio, distributori di benzina, benzinai, pompa di benzina, impianti di carburante, distributori carburanti
   lt: degalinė, benzinas, degalai, kuras automobiliui
   lv: degvielas uzpildes stacija, benzīntanks, benzīns, degviela, DUS
   mt: pompa tal-petrol, stazzjon tal-petrol, petrol, diesel, fuel
@@ -952,7 +952,7 @@ freight transport:
   de: Güterverkehr, Gütertransport, Fracht, Frachtverkehr, Fracht verschicken
   el: εμπορευματικές μεταφορές, μεταφορά εμπορευμάτων, φορτίο
   en: freight transport, freight, cargo, goods transport
-  es: transporte de mercancías, carga, flete, mercancías por carretera, transporte pesado
+  es: transporte de mercancías, ?carga, flete, mercancías por carretera, transporte pesado
   et: kaubavedu, veos, kaubaveod, veosed
   fi: tavaraliikenne, tavarakuljetus, rahti, tavarankuljetus, rahtikuljetus, rahdit, tavaraliikenteen
   fr: transport de marchandises, fret, cargaison, transport routier, marchandises transport
@@ -976,7 +976,7 @@ truck:
   bg: камион, товарен автомобил, тир, бус
   cs: kamion, nákladní auto, nákladní vozidlo, náklaďák, dodávka, tahač, nákladních vozidel
   da: lastbil, varevogn, varebil, sættevogn
-  de: Lkw, Lastwagen, Lastkraftwagen, Lkws, Laster, Lieferwagen, LKW-Verkehr
+  de: Lkw, Lastwagen, Lastkraftwagen, Lkws, ?Laster, Lieferwagen, LKW-Verkehr
   el: φορτηγό, νταλίκα
   en: truck, lorry, heavy goods vehicle, HGV, trucker, trailer
   es: camión, vehículo pesado, camionero, tráiler, furgón, tráileres
@@ -991,7 +991,7 @@ truck:
   lv: kravas automašīna, kravas auto, fūre, kravas mašīna, kravas automobilis
   mt: trakk, vann, van
   nl: vrachtwagen, vrachtauto, vrachtwagens, truck, bestelwagen, bestelbus, camion
-  pl: ciężarówka, samochód ciężarowy, TIR, ciężarówek, dostawczak
+  pl: ciężarówka, samochód ciężarowy, ?TIR, ciężarówek, dostawczak
   pt: camião, veículo pesado, camiões, caminhão, caminhões, camionista, pesados
   ro: camion, autocamion, camioane, TIR, camionetă, tiruri
   sk: kamión, nákladné auto, nákladné vozidlo, dodávka, ťahač, nákladných vozidiel, dodávok
@@ -1033,19 +1033,19 @@ delivery:
   de: Lieferung, Zustellung, Lieferdienst, liefern, Lieferservice, Versand
   el: παράδοση, διανομή, ντελίβερι, παράδοση στο σπίτι, delivery, κατ' οίκον παράδοση
   en: delivery, last mile, deliver, home delivery, delivery driver
-  es: entrega, reparto, última milla, repartidor, entrega a domicilio, envío a domicilio
+  es: ?entrega, ?reparto, última milla, repartidor, entrega a domicilio, envío a domicilio
   et: kohaletoimetamine, tarne, kättetoimetamine, kojuvedu, kulleriteenus, tarnimine, toidukuller
   fi: toimitus, kotiinkuljetus, toimittaa, toimitukset, kuljetus kotiin, jakelu, kotiinkuljetuksen
   fr: livraison, dernier kilomètre, livreur, livraison à domicile, livrer
   ga: seachadadh, seachadtaí
   hr: dostava, isporuka, dostaviti, dostava na kuću, isporučiti
   hu: kiszállítás, házhozszállítás, kézbesítés, szállítani házhoz, házhoz szállítás, kiszállítani, kézbesíteni
-  it: consegna, ultimo miglio, consegna a domicilio, rider
+  it: consegna, ultimo miglio, consegna a domicilio, ?rider
   lt: pristatymas, atvežimas, Wolt
   lv: piegāde, piegādāt, Wolt, piegāžu
   mt: kunsinna, twassil, delivery
-  nl: levering, bezorging, bezorgdienst, thuisbezorgd
-  pl: dostawa, doręczenie, ostatnia mila, dostarczać, wysyłka, dowóz, wysyłek
+  nl: ?levering, bezorging, bezorgdienst, thuisbezorgd
+  pl: ?dostawa, doręczenie, ostatnia mila, dostarczać, wysyłka, dowóz, wysyłek
   pt: entrega, entregas ao domicílio, entrega em casa, delivery
   ro: livrare, livrări, livrare la domiciliu, livratori
   sk: doručenie, donáška, dodávka tovaru, doručiť, dodať, dovoz tovaru domov, rozvoz
@@ -1057,21 +1057,21 @@ parcel:
   bg: колет, пратка, куриер, куриерски, Еконт, Спиди, автомат за пратки
   cs: balík, zásilka, kurýr, balíček, Zásilkovna, kurýrní, zásilek
   da: pakke, forsendelse, kurer, PostNord, GLS, sende pakke, pakkeshop
-  de: Paket, Sendung, Paketdienst, Kurier, DHL, Päckchen, Paketstation
+  de: ?Paket, ?Sendung, Paketdienst, Kurier, DHL, Päckchen, Paketstation
   el: δέμα, αποστολή δεμάτων, κούριερ, courier, ταχυμεταφορά
   en: parcel, shipment, courier, package delivery, send a parcel, track parcel
-  es: paquete postal, paquetería, envío, mensajería, paquetes, enviar un paquete, mensajero
+  es: paquete postal, paquetería, ?envío, mensajería, ?paquetes, enviar un paquete, mensajero
   et: postipakk, saadetis, kuller, pakk, pakiautomaat, pakid
   fi: paketti, lähetys, kuriiri, pakettipalvelu, lähettää paketti, Matkahuolto, pakettiautomaatti
   fr: colis, envoi postal, coursier, suivi de colis, Colissimo, Chronopost, point relais
   ga: beart poist, cúiréir, beart, bearta, cúiréirí, pacáiste poist
   hr: poštanski paket, pošiljka, kurir, paket, paketomat, dostava paketa, pošiljaka
   hu: postai csomag, küldemény, futárszolgálat, ?csomag, futár, csomagküldés, csomagautomata
-  it: pacco, spedizione, corriere, spedire un pacco, tracking, spedizioni, corrieri
+  it: pacco, spedizione, corriere, spedire un pacco, ?tracking, spedizioni, corrieri
   lt: siunta, siuntinys, kurjeris, paštomatas, kurjeriai
   lv: sūtījums, paka, kurjers, pakomāts
   mt: pakkett postali, kurrier, pakketti, courier
-  nl: pakket, pakketpost, zending, koerier, pakje, PostNL, koeriersdienst
+  nl: ?pakket, pakketpost, ?zending, koerier, pakje, PostNL, koeriersdienst
   pl: paczka, przesyłka, kurier, paczek, kurierski, paczkomat, przesyłek
   pt: encomenda postal, remessa, estafeta, encomendas postais, seguir encomenda, ?pacote, envio de encomendas
   ro: colet, expediere, curier, urmărire colet, easybox, trimit colet, expediez colet
@@ -1084,22 +1084,22 @@ postal service:
   bg: поща, пощенски услуги, пощенски клон, писмо, пощальон, пощенски, Български пощи
   cs: pošta, poštovní služby, Česká pošta, dopis, pošťák, poštovní, poštovních služeb
   da: post, posthus, postvæsen, brev, frimærke, postkasse, postbud
-  de: Post, Postdienst, Postfiliale, Briefkasten, Postamt, Brief, Briefmarke
+  de: Post, Postdienst, Postfiliale, Briefkasten, Postamt, ?Brief, Briefmarke
   el: ταχυδρομείο, ταχυδρομικές υπηρεσίες, ΕΛΤΑ, ταχυδρομικός, γράμμα
   en: postal service, post office, mailbox, ?post, postal, ?stamps, ?letter
-  es: servicio postal, oficina de correos, buzón, correo postal, cartas, sello de correos, carta certificada
+  es: servicio postal, oficina de correos, buzón, correo postal, ?cartas, sello de correos, carta certificada
   et: postiteenus, postkontor, postiasutus, Omniva, kirja saatmine, postiteenused, postiasutused
   fi: postipalvelu, postitoimisto, posti, postimerkki, postilaatikko, kirje, kirjeet
   fr: service postal, bureau de poste, La Poste, boîte aux lettres, courrier, timbre, ?lettre
   ga: seirbhís poist, oifig an phoist, litir, litreacha, oifigí poist
   hr: poštanske usluge, poštanski ured, pošta, pismo, poštar, poštanski, Hrvatska pošta
   hu: postai szolgáltatás, postahivatal, postaláda, posta, levél, levelek, bélyeg
-  it: servizio postale, ufficio postale, poste, Poste Italiane, francobollo, raccomandata
+  it: servizio postale, ufficio postale, ?poste, Poste Italiane, francobollo, ?raccomandata
   lt: pašto paslaugos, pašto skyrius, paštas, laiškas
   lv: pasta pakalpojumi, pasta nodaļa, pasts, vēstule
   mt: servizz postali, uffiċċju postali, posta, MaltaPost, ittra, postali
-  nl: postdienst, postkantoor, brievenbus, post, brief, brieven, postzegel
-  pl: usługi pocztowe, poczta, urząd pocztowy, Poczta Polska, list, listonosz
+  nl: postdienst, postkantoor, brievenbus, ?post, ?brief, brieven, postzegel
+  pl: usługi pocztowe, poczta, urząd pocztowy, Poczta Polska, ?list, listonosz
   pt: serviço postal, correios, estação de correios, CTT, selos, carta registada
   ro: servicii poștale, oficiu poștal, poștă, Poșta Română, timbre, scrisoare, oficii poștale
   sk: pošta, poštové služby, Slovenská pošta, list, poštár, poštový, poštových služieb
@@ -1125,8 +1125,8 @@ warehouse:
   lt: prekių sandėlis, sandėliavimas, sandėlis
   lv: noliktava, noliktavu pārvaldība, uzglabāšana
   mt: maħżen, ħżin ta' merkanzija, mħażen, warehouse, storage tal-merkanzija
-  nl: magazijn, pakhuis, magazijnbeheer, opslagloods, opslagruimte huren, loods, pakhuizen
-  pl: magazyn, magazynowanie towarów, gospodarka magazynowa, magazynować, składowanie, skład
+  nl: magazijn, pakhuis, magazijnbeheer, opslagloods, opslagruimte huren, ?loods, pakhuizen
+  pl: magazyn, magazynowanie towarów, gospodarka magazynowa, magazynować, ?składowanie, ?skład
   pt: armazém, armazenagem, armazéns, gestão de armazéns, guarda-móveis, almoxarifado
   ro: depozit de mărfuri, depozitare mărfuri, ?depozite, ?depozitare, spațiu de depozitare
   sk: sklad, skladová hala, skladovanie tovaru, skladovať, skladovanie, skladový
@@ -1175,12 +1175,12 @@ ship:
   ga: long, soitheach, longa, loinge, soithí
   hr: brod, plovilo, brodski
   hu: hajó, vízi jármű, hajózni, teherhajó
-  it: nave, imbarcazione, crociera, crociere
+  it: nave, imbarcazione, crociera, crociere, navi
   lt: laivas
   lv: kuģis
   mt: bastiment, vapur
   nl: schip, zeeschip, vaartuig, scheepsverkeer, vrachtschip, schepen, zeeschepen
-  pl: statek, jednostka pływająca, statki, okręt
+  pl: statek, jednostka pływająca, statki, okręt, statków
   pt: navio, embarcação, embarcações, cruzeiro
   ro: navă, vapor, vapoare, croazieră
   sk: loď, plavidlo, lodný, plavidiel
@@ -1256,7 +1256,7 @@ seaport:
   ga: calafort, cuan, calafoirt, calaí, port
   hr: morska luka, luka, lučki, pristanište
   hu: kikötő, tengeri kikötő
-  it: porto marittimo, ?porto, portuale, scalo marittimo
+  it: porto marittimo, ?porto, portuale, scalo marittimo, ?porti
   lt: jūrų uostas, uostas
   lv: osta, jūras osta, Rīgas brīvosta
   mt: port tal-baħar, ?port, Freeport
@@ -1314,7 +1314,7 @@ inland waterway:
   lt: vidaus vandenų keliai, vandens kelias
   lv: iekšzemes ūdensceļi, ūdensceļš
   mt: passaġġi fuq l-ilma interni
-  nl: binnenvaart, vaarweg, waterweg, sluis, binnenvaartschip, sluizen, kanaal
+  nl: binnenvaart, vaarweg, waterweg, sluis, binnenvaartschip, sluizen, ?kanaal
   pl: śródlądowa droga wodna, żegluga śródlądowa, śluza
   pt: vias navegáveis interiores, navegação fluvial, rio navegável, canal navegável, eclusa
   ro: căi navigabile interioare, navigație fluvială, canal navigabil, Dunărea navigabilă, ecluză
@@ -1341,7 +1341,7 @@ ferry:
   lt: keltas
   lv: prāmis, prāmji, Tallink
   mt: lanċa tal-passiġġieri, vapur tal-passiġġieri, ferry, Gozo Channel, vapur ta' Għawdex
-  nl: veerboot, veerpont, pont, veerdienst, overzetboot, overzetboten, waterbus, veerboten
+  nl: veerboot, veerpont, ?pont, veerdienst, overzetboot, overzetboten, waterbus, veerboten
   pl: prom, prom do Szwecji, promy, przeprawa promowa, tramwaj wodny
   pt: ferryboat, balsa, ferry, barco para a Madeira, cacilheiro, travessia de barco
   ro: feribot, bac, ?bacuri, feriboturi, trecere bac
@@ -1369,7 +1369,7 @@ airport:
   lv: lidosta, lidlauks
   mt: ajruport, airport
   nl: luchthaven, vliegveld, luchthavens, Schiphol, Zaventem
-  pl: lotnisko, port lotniczy, lotniczy, terminal lotniskowy
+  pl: lotnisko, port lotniczy, ?lotniczy, terminal lotniskowy
   pt: aeroporto, aeródromo, ANA aeroportos, aeroportuário
   ro: aeroport, aerodrom, aeroporturi, aeroportul Otopeni, aeroportuar
   sk: letisko, letiskový
@@ -1381,7 +1381,7 @@ flight:
   bg: полет, самолетен полет, самолетен билет, самолетни билети, евтини полети
   cs: let, letecké spojení, letenka, levné letenky, letenek, levných letenek
   da: flyvning, flyrejse, flybillet, flyve, flybilletter, flyafgange
-  de: Flug, Flugplan, Flugverbindung, fliegen, Flugticket, Flugzeiten
+  de: Flug, Flugplan, Flugverbindung, ?fliegen, Flugticket, Flugzeiten, Flüge
   el: πτήση, αεροπορικά εισιτήρια
   en: flight, flight schedule, plane ticket, air ticket, cheap flights
   es: vuelo, billete de avión, vuelo retrasado
@@ -1395,8 +1395,8 @@ flight:
   lt: skrydis, skrydžiai, lėktuvo bilietai, aviabilietai
   lv: lidojums, reiss, aviobiļetes, aviobiļešu
   mt: titjira, biljett tal-ajruplan, flights
-  nl: vlucht, vliegreis, vliegen, vliegticket, vliegreizen
-  pl: lot, rejs lotniczy, bilet lotniczy, tanie loty
+  nl: ?vlucht, vliegreis, ?vliegen, vliegticket, vliegreizen
+  pl: ?lot, rejs lotniczy, bilet lotniczy, tanie loty
   pt: voo, voos, bilhete de avião, voo atrasado, passagens aéreas
   ro: zbor, zboruri, bilet de avion, cursă aeriană
   sk: let, letecké spojenie, letenka, lacné letenky, leteniek, lacných leteniek
@@ -1410,20 +1410,20 @@ aviation:
   da: luftfart, fly, flyselskab, flytrafik, SAS, flyvemaskine
   de: Luftfahrt, Luftverkehr, Flugzeug, Fluggesellschaft, Airline
   el: αεροπορία, αερομεταφορές, αεροσκάφος, αεροπλάνο, αεροπορική εταιρεία
-  en: aviation, air transport, aircraft, airline, plane, airplane, pilot
-  es: aviación, transporte aéreo, avión, aerolínea, aerolíneas, compañía aérea, piloto
+  en: aviation, air transport, aircraft, airline, plane, airplane, ?pilot
+  es: aviación, transporte aéreo, avión, aerolínea, aerolíneas, compañía aérea, ?piloto
   et: lennundus, õhutransport, lennuk, lennufirma, lennukompanii, lennundusettevõte, õhutranspordi
   fi: ilmailu, lentoliikenne, lentokone, lentoyhtiö, Finnair, lentoliikenteen
   fr: aviation, transport aérien, avion, compagnie aérienne, aérien, pilote
   ga: eitlíocht, aeriompar, aerárthach, eitleán, eitleáin, aerlíne, Aer Lingus
   hr: zrakoplovstvo, zračni promet, zrakoplov, avion, pilot, zrakoplovni, aviokompanija
   hu: légi közlekedés, repülés, repülőgép, légitársaság, Wizz Air
-  it: aviazione, trasporto aereo, aereo, compagnia aerea, linee aeree, pilota
+  it: aviazione, trasporto aereo, ?aereo, compagnia aerea, linee aeree, ?pilota
   lt: aviacija, oro transportas, lėktuvas, oro linijos, avialinijos, orlaivis
   lv: aviācija, gaisa transports, lidmašīna, aviokompānija, airBaltic
   mt: avjazzjoni, trasport bl-ajru, ajruplan, KM Malta Airlines, linja tal-ajru
   nl: luchtvaart, luchtvervoer, vliegtuig, luchtvaartmaatschappij, KLM
-  pl: lotnictwo, transport lotniczy, samolot, pilot, linie lotnicze, piloci
+  pl: lotnictwo, transport lotniczy, samolot, ?pilot, linie lotnicze, piloci
   pt: aviação, transporte aéreo, avião, companhia aérea, aviões, TAP, piloto
   ro: aviație, transport aerian, avion, avioane, companie aeriană, companii aeriene, pilot
   sk: letectvo, letecká doprava, lietadlo, pilot, letecký, aerolinky, lietadiel
@@ -1516,7 +1516,7 @@ traffic light:
   bg: светофар
   cs: semafor, světelná signalizace, světelná křižovatka, světelných křižovatek
   da: lyskryds, trafiklys, signalanlæg, trafiklyset, lyssignal, rødt lys
-  de: Ampel, Lichtsignalanlage, Verkehrsampel, Ampeln, Ampelschaltung
+  de: Ampel, Lichtsignalanlage, Verkehrsampel, Ampeln, Ampelschaltung, LSA
   el: φανάρι κυκλοφορίας, φωτεινός σηματοδότης, φανάρι, σηματοδότης
   en: traffic light, traffic signal, stoplight, red light
   es: semáforo, luz roja
@@ -1526,11 +1526,11 @@ traffic light:
   ga: soilse tráchta, solas tráchta
   hr: semafor
   hu: jelzőlámpa, közlekedési lámpa, piros lámpa
-  it: semaforo, semaforo rosso
+  it: semaforo, semaforo rosso, impianti semaforici
   lt: šviesoforas
   lv: luksofors
   mt: dwal tat-traffiku, traffic lights
-  nl: verkeerslicht, stoplicht, verkeersregelinstallatie
+  nl: verkeerslicht, stoplicht, verkeersregelinstallatie, VRI
   pl: sygnalizacja świetlna, światła drogowe, ?światła, sygnalizator, świateł drogowych
   pt: semáforo, sinal vermelho
   ro: semafor, semafoare, lumină roșie
@@ -1543,22 +1543,22 @@ traffic sign:
   bg: пътен знак, пътна маркировка, пътни знаци, знак на пътя
   cs: dopravní značka, dopravní značení, značky dopravní, dopravních značek
   da: færdselstavle, vejskilt, skilte
-  de: Verkehrszeichen, Verkehrsschild, Beschilderung, Schilder, Straßenschild
+  de: Verkehrszeichen, Verkehrsschild, Beschilderung, ?Schilder, Straßenschild
   el: πινακίδα σήμανσης, οδική σήμανση, σήματα οδικής κυκλοφορίας, σήματα τροχαίας
   en: traffic sign, road sign, signage, street sign
-  es: señal de tráfico, señalización vial, señales viales, señal de stop
+  es: señal de tráfico, señalización vial, señales viales, señal de stop, señalización vertical
   et: liiklusmärk, liiklusmärgid
   fi: liikennemerkki, kyltti, opastekyltti
   fr: panneau de signalisation, signalisation routière, panneau routier, marquage au sol
   ga: comhartha bóthair, comharthaí bóthair
   hr: prometni znak, prometna signalizacija
   hu: közlekedési tábla, jelzőtábla, KRESZ-tábla
-  it: segnale stradale, segnaletica stradale, cartelli stradali
+  it: segnale stradale, segnaletica stradale, cartelli stradali, segnaletica verticale
   lt: kelio ženklas
   lv: ceļa zīme, ceļazīme
   mt: sinjal tat-traffiku, sinjal tat-triq
   nl: verkeersbord, bewegwijzering, straatnaambord
-  pl: znak drogowy, oznakowanie dróg, znaki
+  pl: znak drogowy, oznakowanie dróg, ?znaki
   pt: sinal de trânsito, sinalização rodoviária, sinais de trânsito, placa de trânsito, sinal de stop, ?sinalização
   ro: semn de circulație, indicator rutier, marcaje rutiere
   sk: dopravná značka, dopravné značenie, dopravných značiek
@@ -1607,12 +1607,12 @@ toll:
   ga: dola bóthair, dolaí, M50
   hr: cestarina, vinjeta, ENC, naplatna kućica
   hu: útdíj, autópálya-matrica, e-matrica, autópályadíj, matrica
-  it: pedaggio, pedaggio autostradale, vignetta, Telepass, casello
+  it: pedaggio, pedaggio autostradale, ?vignetta, Telepass, casello
   lt: kelių mokestis, vinjetė, e. tolling, kelių mokesčio, vinječių
   lv: ceļa nodeva, vinjete, ceļu lietošanas nodeva, vinješu
   mt: pedaġġ, nol tat-toroq
   nl: tol, tolheffing, kilometerheffing, wegenvignet, tolweg, vignet, péage
-  pl: opłata drogowa, myto, winieta, e-TOLL, płatna autostrada, bramki
+  pl: opłata drogowa, myto, winieta, e-TOLL, płatna autostrada, ?bramki
   pt: portagem, vinheta rodoviária, portagens, Via Verde, pedágio, SCUT
   ro: taxă de drum, rovinietă, taxă de pod, rovignetă, vinietă
   sk: mýto, diaľničná známka, známka na diaľnicu, mýtna brána, diaľničných známok
@@ -1678,10 +1678,10 @@ route planning:
   bg: планиране на маршрут, маршрут, как да стигна, планирай пътуване
   cs: plánování trasy, trasa, vyhledání spojení, jak se dostat, naplánovat cestu, ?spojení
   da: ruteplanlægning, rejseplanlægger, rute, rutevejledning, Rejseplanen, kørselsvejledning
-  de: Routenplanung, Routenplaner, Routing, Fahrplanauskunft, Wegbeschreibung, Route, Routen
+  de: Routenplanung, Routenplaner, Routing, Fahrplanauskunft, Wegbeschreibung, ?Route, ?Routen
   el: σχεδιασμός διαδρομής, διαδρομή, δρομολόγηση, οδηγίες διαδρομής
   en: route planning, journey planner, directions, vehicle routing, route planner, ?route, how to get to
-  es: planificación de rutas, planificador de viajes, cálculo de rutas, itinerario, ?trayecto, ?rutas, ?ruta
+  es: planificación de rutas, planificador de viajes, cálculo de rutas, ?itinerario, ?trayecto, ?rutas, ?ruta
   et: marsruudi planeerimine, reisiplaneerija, teekond, teekonnad, marsruut, trajektoor, marsruudi
   fi: reittisuunnittelu, reittiopas, reitti, reitit, reittihaku, ajo-ohjeet, reittiohjeet
   fr: calcul d'itinéraire, itinéraire, planificateur de trajet, Mappy, plan de route, trajet
@@ -1692,8 +1692,8 @@ route planning:
   lt: maršruto planavimas, maršrutas, kelionės planavimas, kaip nuvykti
   lv: maršruta plānošana, maršruts, kā nokļūt
   mt: ippjanar tar-rotta, rotta, rotot, direzzjonijiet
-  nl: routeplanning, routeplanner, reisplanner, route, routes, routebeschrijving
-  pl: planowanie trasy, wyznaczanie trasy, planer podróży, trasa, jak dojechać, dojazd, planer trasy
+  nl: routeplanning, routeplanner, reisplanner, ?route, ?routes, routebeschrijving
+  pl: planowanie trasy, wyznaczanie trasy, planer podróży, ?trasa, jak dojechać, ?dojazd, planer trasy
   pt: planeamento de rotas, planeador de viagens, itinerário, ?percurso, ?rota, ?trajeto
   ro: planificarea rutei, planificator de rută, ?traseu, ?rută, ?trasee, itinerar
   sk: plánovanie trasy, vyhľadanie spojenia, trasa, ako sa dostať, naplánovať cestu, ?spojenie
@@ -1747,7 +1747,7 @@ fleet management:
   lv: autoparka pārvaldība, autoparks, flotes pārvaldība
   mt: ġestjoni tal-flotta, flotta ta' vetturi
   nl: wagenparkbeheer, wagenpark, vlootbeheer, leaseauto's, bedrijfswagens, fleetmanagement
-  pl: zarządzanie flotą, flota pojazdów, flota samochodowa, flota, auta służbowe
+  pl: zarządzanie flotą, flota pojazdów, flota samochodowa, ?flota, auta służbowe
   pt: gestão de frotas, frota automóvel, ?frota, gestor de frota
   ro: managementul flotei, parc auto, flotă auto, ?flotă, parcuri auto
   sk: správa vozového parku, vozový park, firemné autá, flotila
@@ -1855,7 +1855,7 @@ pedestrian:
   lv: gājējs, ietve, gājēju pāreja, trotuārs
   mt: pedestri, bankina, zebra crossing, pedestrijani
   nl: voetganger, trottoir, stoep, zebrapad, voetpad, te voet
-  pl: pieszy, chodnik, przejście dla pieszych, pasy
+  pl: pieszy, chodnik, przejście dla pieszych, ?pasy, piesi
   pt: peão, passeio pedonal, passadeira, peões, ?passeios, pedonal, pedestre
   ro: pieton, trotuar, trecere de pietoni, trotuare, pietonal, zonă pietonală, zebră
   sk: chodec, chodník, priechod pre chodcov, chodci, priechod
@@ -1867,7 +1867,7 @@ motorcycle:
   bg: мотоциклет, мотопед, мотор, скутер, моторист
   cs: motocykl, motorka, moped, skútr, motorkář, motorek
   da: motorcykel, knallert, motorcykler, scooter, MC
-  de: Motorrad, Moped, Kraftrad, Mofa, Motorroller
+  de: Motorrad, Moped, Kraftrad, Mofa, Motorroller, Motorräder, Krafträder
   el: μοτοσυκλέτα, μοτοποδήλατο, μοτοσικλέτα, σκούτερ, ?μηχανάκι
   en: motorcycle, motorbike, moped, scooter, biker
   es: motocicleta, ciclomotor, moto, scooter, motero
@@ -1877,12 +1877,12 @@ motorcycle:
   ga: gluaisrothar, móipéid, gluaisrothair
   hr: motocikl, moped, skuter, motorist, ?motor
   hu: motorkerékpár, moped, robogó, motoros, mopedek
-  it: motocicletta, moto, ciclomotore, scooter, motorino, motociclista, moto usate
+  it: motocicletta, moto, ciclomotore, scooter, motorino, motociclista, moto usate, motocicli, motoveicoli
   lt: motociklas, mopedas, motoroleris
   lv: motocikls, mopēds, motorollers, moto
   mt: mutur, muturetta, motorcycle
   nl: motorfiets, bromfiets, brommer, motorrijder, scooter, motorfietsen, snorfiets
-  pl: motocykl, motorower, motor, skuter, motocyklista, motocykliści
+  pl: motocykl, motorower, ?motor, skuter, motocyklista, motocykliści
   pt: motociclo, mota, ciclomotor, scooter
   ro: motocicletă, moped, moto, motociclist, scuter, motoretă
   sk: motocykel, motorka, moped, skúter, motorkár, motoriek, skútru
@@ -1908,7 +1908,7 @@ electric scooter:
   lt: elektrinis paspirtukas, paspirtukas
   lv: elektroskrejritenis, skrejritenis, skūteris
   mt: skuter elettriku, skuters, scooter
-  nl: elektrische step, deelstep, deelscooter, e-step, elektrische scooter, step
+  nl: elektrische step, deelstep, deelscooter, e-step, elektrische scooter, ?step
   pl: hulajnoga elektryczna, hulajnoga
   pt: trotinete elétrica, trotinete, micromobilidade, patinete
   ro: trotinetă electrică, trotinetă
@@ -2002,7 +2002,7 @@ commuting:
   bg: пътуване до работа, ежедневно пътуване, път до работа
   cs: dojížďka, dojíždění do práce, dojíždění, cesta do práce
   da: pendling, pendler, rejse til arbejde
-  de: Pendler, Arbeitsweg, Pendelverkehr, Pendlerströme, pendeln, Weg zur Arbeit
+  de: Pendler, Arbeitsweg, Pendelverkehr, Pendlerströme, pendeln, Weg zur Arbeit, Einpendler, Auspendler
   el: μετακίνηση προς την εργασία, καθημερινή μετακίνηση
   en: commuting, commuter, travel to work
   es: desplazamiento al trabajo, movilidad cotidiana, movilidad laboral diaria, ir al trabajo, desplazamientos laborales, plan de movilidad laboral
@@ -2191,7 +2191,7 @@ intersection:
   bg: кръстовище, кръгово кръстовище, кръгово движение, кръстовища
   cs: křižovatka, kruhový objezd, kruháč, křižovatek
   da: vejkryds, rundkørsel, kryds, rundkørsler, vejkrydset
-  de: Kreuzung, Straßenkreuzung, Kreisverkehr, Knotenpunkt, Kreisel
+  de: Kreuzung, Straßenkreuzung, Kreisverkehr, ?Knotenpunkt, Kreisel
   el: διασταύρωση, κυκλικός κόμβος, κόμβος
   en: road junction, intersection, crossroads, roundabout, ?junction
   es: cruce de carreteras, intersección vial, rotonda, glorieta, ?cruces, intersección
@@ -2232,8 +2232,8 @@ road condition:
   lt: kelio būklė, kelio danga, duobė kelyje, duobės
   lv: ceļa stāvoklis, ceļa segums, bedre ceļā, bedres
   mt: kundizzjoni tat-triq, ħofra fit-triq, ħofor
-  nl: wegdek, staat van de weg, gat in de weg, kuil, gaten in weg, wegdekschade
-  pl: stan nawierzchni, stan drogi, dziura w jezdni, dziury w drodze, dziura, nawierzchnia
+  nl: wegdek, staat van de weg, gat in de weg, ?kuil, gaten in weg, wegdekschade
+  pl: stan nawierzchni, stan drogi, dziura w jezdni, dziury w drodze, ?dziura, nawierzchnia
   pt: estado das estradas, pavimento rodoviário, buraco na estrada, ?buracos, asfalto, piso da estrada, ?pavimento
   ro: starea drumurilor, groapă în asfalt, carosabil, gropi, gropi în asfalt, asfalt, groapă
   sk: stav vozovky, zjazdnosť ciest, výtlk, diera na ceste
@@ -2259,8 +2259,8 @@ road maintenance:
   lt: kelių priežiūra, sniego valymas, gatvių barstymas, sniegas gatvėse
   lv: ceļu uzturēšana, sniega tīrīšana, ielu kaisīšana, sniega izvešana
   mt: manutenzjoni tat-toroq
-  nl: wegonderhoud, gladheidsbestrijding, strooiroute, strooien, strooiwagen, sneeuwruimen
-  pl: utrzymanie dróg, zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, pług, posypywanie
+  nl: wegonderhoud, gladheidsbestrijding, strooiroute, ?strooien, strooiwagen, sneeuwruimen
+  pl: utrzymanie dróg, zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, ?pług, posypywanie
   pt: manutenção de estradas, conservação rodoviária, alcatroar, limpa-neves, repavimentação
   ro: întreținerea drumurilor, deszăpezire, utilaje de deszăpezire, plombare gropi, asfaltări, material antiderapant
   sk: údržba ciest, zimná údržba, odpratávanie snehu, posyp, pluh, odhŕňanie snehu
@@ -2518,18 +2518,18 @@ used car:
   de: Gebrauchtwagen, Autohaus, Neuwagen, Autohändler, Auto kaufen, Gebrauchtwagenmarkt
   el: μεταχειρισμένο αυτοκίνητο, αντιπροσωπεία αυτοκινήτων, μεταχειρισμένα αμάξια
   en: used car, car dealer, second-hand car, buy a car, car dealership, sell my car
-  es: coche de segunda mano, coche usado, concesionario de coches, coches de ocasión, concesionario, vender coche
+  es: coche de segunda mano, coche usado, concesionario de coches, coches de ocasión, ?concesionario, vender coche
   et: kasutatud auto, autokauplus, autode müük, auto24, autode müügi
   fi: käytetty auto, vaihtoauto, autokauppa, auton osto, autoliike, Nettiauto
   fr: voiture d'occasion, concessionnaire automobile, garagiste vendeur, concessionnaire, acheter une voiture
   ga: carr athláimhe, déileálaí carranna, carranna athláimhe, carranna ar díol, DoneDeal
   hr: rabljeni automobil, autosalon, rabljena vozila, rabljeni auti, polovni auti, Index auti
   hu: használt autó, használtautó, autókereskedés, autóvásárlás
-  it: auto usata, concessionaria auto, macchine usate, concessionario, comprare auto
+  it: auto usata, concessionaria auto, macchine usate, ?concessionario, comprare auto
   lt: naudotas automobilis, automobilių salonas, automobilių pardavimas, automobilių turgus, Autoplius
   lv: lietots auto, autosalons, lietotas automašīnas, auto tirdzniecība, auto sludinājumi
   mt: karozza użata, bejjiegħ tal-karozzi, karozzi second hand, karozzi għall-bejgħ
-  nl: tweedehandsauto, occasion, autodealer, tweedehands auto, autobedrijf, auto kopen, autobedrijven
+  nl: tweedehandsauto, ?occasion, autodealer, tweedehands auto, autobedrijf, auto kopen, autobedrijven
   pl: samochód używany, salon samochodowy, komis samochodowy, auto używane, komis, Otomoto
   pt: carro usado, concessionário automóvel, stand automóvel, carros em segunda mão, stand de automóveis, stands, comprar carro
   ro: mașină second hand, mașină rulată, dealer auto, vând mașină, autovit, mașini de vânzare
@@ -2542,7 +2542,7 @@ vehicle inspection:
   bg: технически преглед, годишен технически преглед, ГТП, преглед на кола
   cs: technická kontrola, STK, technická
   da: bilsyn, synshal, ?syn, syn af bil, synsrapport
-  de: Hauptuntersuchung, TÜV, Fahrzeugprüfung, Pickerl, HU, TÜV-Termin
+  de: Hauptuntersuchung, TÜV, Fahrzeugprüfung, Pickerl, ?HU, TÜV-Termin
   el: τεχνικός έλεγχος οχημάτων, ΚΤΕΟ, ΚΤΕΟ ραντεβού
   en: vehicle inspection, roadworthiness test, MOT test, MOT, car inspection, roadworthiness, vehicle test
   es: inspección técnica de vehículos, ITV, pasar la ITV, cita ITV, inspección de coche
@@ -2569,7 +2569,7 @@ car repair:
   bg: автосервиз, ремонт на автомобили, авточасти, автомонтьор, монтьор, сервиз за коли, части за кола
   cs: autoservis, oprava auta, autodíly, automechanik, servis aut, díly na auto, pneuservis
   da: autoværksted, bilreparation, autodele, mekaniker, værksted, reparere bil, vejhjælp
-  de: Autowerkstatt, Kfz-Werkstatt, Autoreparatur, Autoteile, Werkstatt, Auto reparieren, Mechaniker
+  de: Autowerkstatt, Kfz-Werkstatt, Autoreparatur, Autoteile, ?Werkstatt, Auto reparieren, Mechaniker
   el: συνεργείο αυτοκινήτων, επισκευή αυτοκινήτων, ανταλλακτικά αυτοκινήτων, συνεργείο, φανοποιείο, μηχανικός αυτοκινήτων, σέρβις αυτοκινήτου
   en: car repair, auto repair shop, car parts, breakdown service, ?mechanic, ?garage, car mechanic
   es: taller mecánico, taller de coches, reparación de automóviles, recambios de coche, ?mecánico, ?taller, ?talleres
@@ -2596,7 +2596,7 @@ tyre:
   bg: автомобилна гума, гуми, автогуми, зимни гуми
   cs: pneumatika, pneumatiky, gumy, zimní pneu, pneu
   da: bildæk, dæk, vinterdæk, dækskifte, sommerdæk
-  de: Reifen, Autoreifen, Winterreifen, Reifenwechsel
+  de: ?Reifen, Autoreifen, Winterreifen, Reifenwechsel
   el: ελαστικά αυτοκινήτου, λάστιχα αυτοκινήτου, λάστιχα, ελαστικά, βουλκανιζατέρ
   en: tyre, tire, winter tyres, ?wheels, snow chains
   es: neumático, ?ruedas, cadenas de nieve
@@ -2610,7 +2610,7 @@ tyre:
   lt: padanga
   lv: riepa, riepas
   mt: tajer, tajers, tyres
-  nl: autoband, banden, winterbanden, bandenwissel
+  nl: autoband, ?banden, winterbanden, bandenwissel
   pl: opona, wulkanizacja, wymiana opon
   pt: pneu, pneumático, pneus, jantes, ?roda
   ro: anvelopă, cauciuc auto, anvelope, cauciucuri, vulcanizare, anvelope de iarnă, ?roți
@@ -2637,7 +2637,7 @@ driver:
   lt: vairuotojas, tachografas, šoferis
   lv: autovadītājs, šoferis, tahogrāfs, vadītājs
   mt: sewwieq, takografu, xufier, driver
-  nl: chauffeur, bestuurder, tachograaf, automobilist, vrachtwagenchauffeur
+  nl: chauffeur, ?bestuurder, tachograaf, automobilist, vrachtwagenchauffeur
   pl: kierowca, tachograf, szofer
   pt: condutor, motorista, tacógrafo, motoristas, chofer
   ro: șofer, conducător auto, tahograf, șofer de tir, șofer profesionist
@@ -2704,7 +2704,7 @@ transit route:
   bg: автобусна линия, линия на градския транспорт, маршрутна мрежа, линия, трамвайна линия
   cs: linka MHD, autobusová linka, síť linek, ?linka, autobusové linky, tramvajové linky, autobusových linek
   da: buslinje, buslinjer, rutenet, busrute, togrute
-  de: Buslinie, Liniennetz, Linienplan, Straßenbahnlinie, Streckennetz
+  de: Buslinie, Liniennetz, Linienplan, Straßenbahnlinie, Streckennetz, Linienverlauf, Linienverläufe
   el: γραμμή λεωφορείου, λεωφορειακή γραμμή, δίκτυο γραμμών
   en: bus route, transit line, transit route, network map, metro map, tube map, bus lines
   es: línea de autobús, líneas de transporte, red de autobuses, líneas de autobús, líneas de metro, mapa de metro, plano de metro
@@ -2714,11 +2714,11 @@ transit route:
   ga: bealach bus, líne iompair, bealaí bus
   hr: autobusna linija, linije javnog prijevoza, ?linija, tramvajska linija
   hu: buszvonal, viszonylat, járathálózat, buszjáratok, villamosvonal, viszonylatok, járathálózatok
-  it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, mappa metro
+  it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, mappa metro, percorsi autobus
   lt: autobusų maršrutas, viešojo transporto maršrutai, maršruto numeris
   lv: autobusa maršruts, sabiedriskā transporta maršruti, maršruta numurs
   mt: rotta tal-karozza tal-linja, rotot tal-linja
-  nl: buslijn, tramlijn, lijnennet, lijnkaart
+  nl: buslijn, tramlijn, lijnennet, lijnkaart, reisweg
   pl: linia autobusowa, linia tramwajowa, sieć linii, numer linii
   pt: linha de autocarro, carreira, rede de autocarros, mapa do metro, linhas de ônibus
   ro: linie de autobuz, trasee transport public, traseu de autobuz, linii de metrou, hartă metrou, trasee de autobuz, harta metroului
@@ -2854,7 +2854,7 @@ cable car:
   lv: trošu vagoniņš, funikulieris
   mt: karozza tal-kejbil, funikular
   nl: kabelbaan, kabelspoorweg, skilift, gondel
-  pl: kolej linowa, kolejka linowa, wyciąg narciarski, wyciąg, gondola, kolejek linowych
+  pl: kolej linowa, kolejka linowa, wyciąg narciarski, ?wyciąg, gondola, kolejek linowych
   pt: teleférico, funicular
   ro: telecabină, telegondolă, funicular, telescaun, teleschi
   sk: lanovka, lanová dráha, vlek, lyžiarsky vlek, lanoviek
@@ -2947,7 +2947,7 @@ moving company:
   bg: хамалски услуги, преместване на домакинство, преместване, хамали, премествам се
   cs: stěhování, stěhovací firma, stěhovat, stěhováci
   da: flyttefirma, flytning, flytte, flyttemand, flyttebil, flyttemænd
-  de: Umzug, Umzugsunternehmen, Möbeltransport, umziehen, Umzugsfirma, Umzugswagen
+  de: ?Umzug, Umzugsunternehmen, Möbeltransport, ?umziehen, Umzugsfirma, Umzugswagen
   el: μεταφορική εταιρεία, μετακόμιση, μετακομίσεις
   en: moving company, removals, house move, movers, moving house, removal company, removal van
   es: mudanza, empresa de mudanzas, mudarse
@@ -2961,7 +2961,7 @@ moving company:
   lt: perkraustymo paslaugos, kraustymasis, perkraustymas, baldų pervežimas
   lv: pārvākšanās pakalpojumi, mantu pārvešana, pārvākšanās, kravu taksi, mēbeļu pārvešana, krāvēji
   mt: ġarr tal-għamara, ġarr
-  nl: verhuisbedrijf, verhuizing, verhuizer, verhuiswagen, verhuislift, verhuisbedrijven
+  nl: verhuisbedrijf, ?verhuizing, verhuizer, verhuiswagen, verhuislift, verhuisbedrijven
   pl: przeprowadzka, firma przeprowadzkowa, przeprowadzek, przeprowadzić się
   pt: mudanças, empresa de mudanças, mudar de casa
   ro: mutări mobilă, firmă de mutări, ?mutări, mutare apartament, transport mobilă
@@ -3340,7 +3340,7 @@ vehicle emissions:
   lv: transportlīdzekļu emisijas, degvielas patēriņš, emisiju klase
   mt: emissjonijiet tal-vetturi, konsum tal-fjuwil
   nl: voertuigemissies, brandstofverbruik, emissieklasse, euronorm, uitstoot auto, benzineverbruik
-  pl: emisje pojazdów, zużycie paliwa, norma Euro, spalanie, spaliny
+  pl: emisje pojazdów, zużycie paliwa, norma Euro, ?spalanie, spaliny
   pt: emissões dos veículos, consumo de combustível, norma Euro, emissões dos carros, consumo do carro, Euro 6
   ro: emisii auto, consum de combustibil, normă de poluare, Euro 6, emisii mașini, normă Euro, consum mașină
   sk: emisie vozidiel, spotreba paliva, emisná trieda, spotreba auta, výfuk
@@ -3355,14 +3355,14 @@ parking occupancy:
   de: freie Parkplätze, Parkhausbelegung, Parkleitsystem, freier Parkplatz
   el: ελεύθερες θέσεις στάθμευσης, πληρότητα πάρκινγκ, ελεύθερο πάρκινγκ
   en: parking occupancy, free parking spaces, parking availability, free parking spots, available parking
-  es: plazas de aparcamiento libres, ocupación de aparcamientos, plazas libres, parking libre, aparcamiento libre
+  es: plazas de aparcamiento libres, ocupación de aparcamientos, ?plazas libres, parking libre, aparcamiento libre
   et: vabad parkimiskohad, parklate täituvus
   fi: vapaat pysäköintipaikat, pysäköinnin käyttöaste, vapaa parkkipaikka
   fr: places de parking disponibles, occupation des parkings, places disponibles, parking libre, places libres
   ga: spásanna páirceála ar fáil
   hr: slobodna parkirna mjesta, popunjenost parkirališta
   hu: szabad parkolóhelyek, parkolók telítettsége, szabad parkoló
-  it: parcheggi liberi, posti auto disponibili, occupazione parcheggi, posti liberi
+  it: parcheggi liberi, posti auto disponibili, occupazione parcheggi, ?posti liberi
   lt: laisvos parkavimo vietos, aikštelių užimtumas, laisvos stovėjimo vietos
   lv: brīvās stāvvietas, stāvvietu noslogojums
   mt: spazji tal-parkeġġ disponibbli, postijiet tal-parkeġġ battala
@@ -3394,7 +3394,7 @@ abandoned vehicle:
   lv: pamests transportlīdzeklis, nolietots transportlīdzeklis
   mt: vettura abbandunata, vettura skrappjata
   nl: autowrak, achtergelaten voertuig, weggesleepte auto
-  pl: porzucony pojazd, wrak samochodu, odholowany pojazd, wrak, odholowanie auta, holowanie
+  pl: porzucony pojazd, wrak samochodu, odholowany pojazd, ?wrak, odholowanie auta, holowanie
   pt: veículo abandonado, veículo em fim de vida, reboque de veículos, carro abandonado, ?reboque, ?sucata, abate de veículos
   ro: vehicul abandonat, vehicul scos din uz, ridicare mașini, mașini abandonate, Rabla, remat, casare auto
   sk: vrak vozidla, opustené vozidlo, odťah vozidiel, vrak, odtiahnuté auto, odťah, opustených vozidiel

@@ -31,22 +31,22 @@ pedestrian zone:
   see: pedestrian
 
 pavement:
-  de: Gehweg, Bürgersteig
+  de: Gehweg, Bürgersteig, Gehsteig, Trottoir
   en: pavement, sidewalk
   es: acera
   fr: trottoir
   it: marciapiede
-  nl: voetpad, stoep, trottoir
-  pl: chodnik
+  nl: voetpad, stoep, trottoir, voetpaden
+  pl: chodnik, chodniki
   see: pedestrian
 
 pedestrian crossing:
   de: Zebrastreifen, Fußgängerüberweg
   en: pedestrian crossing, crosswalk
-  es: paso de peatones, paso de cebra
+  es: paso de peatones, paso de cebra, pasos de peatones
   fr: passage piéton
   it: attraversamento pedonale, strisce pedonali
-  nl: zebrapad, oversteekplaats
+  nl: zebrapad, oversteekplaats, voetgangersoversteek
   pl: przejście dla pieszych
   see: pedestrian
 
@@ -63,10 +63,10 @@ road marking:
 speed camera:
   de: Blitzer, Radarfalle, Geschwindigkeitsmessung
   en: speed camera
-  es: radar de velocidad, radares fijos
+  es: radar de velocidad, radares fijos, cinemómetro
   fr: radar automatique
   it: autovelox
-  nl: flitspaal, trajectcontrole
+  nl: flitspaal, trajectcontrole, flitspalen, flitser, snelheidscamera
   pl: fotoradar
   see: speed limit
 
@@ -76,16 +76,16 @@ one-way street:
   es: sentido único
   fr: sens unique
   it: senso unico
-  nl: eenrichtingsverkeer, rijrichting
+  nl: eenrichtingsverkeer, ?rijrichting, eenrichtingsstraat
   pl: ulica jednokierunkowa
   see: road
 
 road closure:
-  de: Straßensperrung, Umleitung, Sperrung
+  de: Straßensperrung, Umleitung, ?Sperrung
   en: road closure, detour
-  es: corte de tráfico, cortes de calles, desvío
+  es: corte de tráfico, cortes de calles, ?desvío
   fr: déviation, route barrée
-  it: chiusura strade, deviazione
+  it: chiusura strade, ?deviazione
   nl: omleiding, wegafsluiting
   pl: objazd, zamknięcie drogi
   see: road works
@@ -101,23 +101,23 @@ restricted traffic zone:
   see: low-emission zone
 
 bench:
-  de: Sitzbank, Sitzbänke, Parkbank, Parkbänke
+  de: Sitzbank, Sitzbänke, Parkbank, Parkbänke, ?Bänke, Ruhebank
   en: bench, benches
-  es: bancos públicos
-  fr: banc public
-  it: panchina
-  nl: zitbank, zitmeubilair
-  pl: ławka, ławki
+  es: bancos públicos, ?bancos
+  fr: banc public, bancs
+  it: panchina, panchine
+  nl: zitbank, zitmeubilair, bankjes, ?banken
+  pl: ławka, ławki, ławek
   see: street furniture
 
 litter bin:
-  de: Papierkorb, Papierkörbe, Mülleimer, Abfalleimer
+  de: Papierkorb, Papierkörbe, Mülleimer, Abfalleimer, Abfallbehälter
   en: litter bin, trash can
   es: papelera
-  fr: corbeille de rue
-  it: cestino, cestini
-  nl: papiermand, vuilnisbak, afvalbak, prullenbak
-  pl: kosz na śmieci, kosze na śmieci
+  fr: corbeille de rue, corbeille
+  it: cestino, cestini, cestini portarifiuti
+  nl: papiermand, vuilnisbak, afvalbak, prullenbak, straatvuilbak
+  pl: kosz na śmieci, kosze na śmieci, kosze uliczne
   see: waste container
 
 bottle bank:
@@ -131,7 +131,7 @@ bottle bank:
   see: waste container, recycling
 
 fountain:
-  de: Brunnen, Springbrunnen
+  de: Brunnen, Springbrunnen, Zierbrunnen
   en: fountain
   es: fuente ornamental
   fr: fontaine
@@ -144,20 +144,20 @@ billboard:
   de: Werbetafel, Plakatwand, Litfaßsäule
   en: billboard, notice board
   es: valla publicitaria
-  fr: panneau d'affichage
+  fr: panneau d'affichage, panneau publicitaire
   it: impianti pubblicitari, postazioni pubblicitarie, affissioni
-  nl: aanplakbord, reclamebord
-  pl: tablica ogłoszeń, billboard
+  nl: aanplakbord, reclamebord, aanplakzuil
+  pl: tablica ogłoszeń, billboard, słup ogłoszeniowy
   see: street furniture
 
 town square:
-  de: Stadtplatz, Stadtplätze
-  en: town square
-  es: plaza pública
+  de: Stadtplatz, Stadtplätze, ?Platz, ?Plätze
+  en: town square, ?square
+  es: plaza pública, ?plaza
   fr: place publique
-  it: piazza
+  it: piazza, piazze
   nl: plein, pleinen
-  pl: plac miejski
+  pl: plac miejski, ?plac
   see: public space
 
 street art:
@@ -171,12 +171,12 @@ street art:
   see: public art
 
 disabled parking:
-  de: Behindertenparkplatz, Behindertenparkplätze
+  de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
   en: disabled parking, accessible parking
-  es: aparcamiento para discapacitados, plazas movilidad reducida, aparcamiento minusválidos
+  es: aparcamiento para discapacitados, plazas movilidad reducida, aparcamiento minusválidos, plazas PMR
   fr: stationnement handicapé, stationnement PMR
   it: parcheggio disabili, sosta disabili, stalli disabili
-  nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap
+  nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap, invalidenparkeerplaats
   pl: parking dla niepełnosprawnych, miejsca dla niepełnosprawnych
   see: parking, accessibility
 
@@ -263,10 +263,10 @@ tram line:
 parking zone:
   de: Parkzone, Parkraumbewirtschaftung, Parkgebührenzone
   en: parking zone
-  es: zona azul, estacionamiento regulado
+  es: zona azul, estacionamiento regulado, zona ORA
   fr: stationnement payant, zone bleue
   it: strisce blu, sosta a pagamento
-  nl: parkeerzone, parkeertariefzone, betaald parkeren
+  nl: parkeerzone, parkeertariefzone, betaald parkeren, blauwe zone
   pl: strefa płatnego parkowania, strefa parkowania
   see: parking permit, parking fee, parking
 
@@ -282,10 +282,10 @@ residents' parking:
 
 multi-storey car park:
   de: Parkhaus, Parkhäuser, Tiefgarage
-  en: multi-storey car park
+  en: multi-storey car park, parking garage, underground car park
   es: aparcamiento subterráneo, parking subterráneo
-  fr: parking souterrain, parking couvert
-  it: autorimessa, parcheggio multipiano
+  fr: parking souterrain, parking couvert, parking en ouvrage
+  it: autorimessa, parcheggio multipiano, parcheggi in struttura
   nl: parkeergarage, parkeergebouw, rotatieparking
   pl: parking podziemny, parking wielopoziomowy
   see: parking
@@ -301,12 +301,12 @@ coach parking:
   see: parking
 
 motorhome site:
-  de: Wohnmobilstellplatz, Wohnmobil
-  en: motorhome site
+  de: Wohnmobilstellplatz, Wohnmobil, Wohnmobilstellplätze
+  en: motorhome site, motorhome, campervan
   es: autocaravana, área de autocaravanas
   fr: camping-car
   it: aree camper, camper
-  nl: camperplaats, kampeerauto
+  nl: camperplaats, kampeerauto, camper, mobilhome
   pl: kamper, kampery
   see: camping
 
@@ -336,7 +336,7 @@ vehicle towing:
   es: grúa municipal
   fr: fourrière
   it: rimozione veicoli
-  nl: takelen, weggesleepte voertuigen
+  nl: takelen, weggesleepte voertuigen, wegslepen
   pl: odholowanie, holowanie
   see: abandoned vehicle
 
@@ -362,11 +362,11 @@ home zone:
 
 speed bump:
   de: Bremsschwelle, Bodenschwelle
-  en: speed bump
-  es: badén, reductor de velocidad
+  en: speed bump, speed hump
+  es: badén, reductor de velocidad, resalto
   fr: ralentisseur
-  it: dossi, ?dosso
-  nl: verkeersdrempel
+  it: dossi, ?dosso, dossi artificiali, rallentatori
+  nl: verkeersdrempel, ?drempel
   pl: próg zwalniający, progi zwalniające
   see: road safety
 
@@ -381,10 +381,10 @@ roundabout:
   see: intersection
 
 bollard:
-  de: Poller
+  de: Poller, Sperrpfosten
   en: bollard
   es: bolardo, noray
-  fr: bollard
+  fr: potelet, bollard
   it: dissuasori, bitta
   nl: bolder, paaltjes
   pl: słupek, słupki, pachołek
@@ -437,7 +437,7 @@ footpath:
   fr: chemin rural, chemin piéton
   it: percorso pedonale, strada vicinale
   nl: voetweg, trage weg, trageweg, buurtweg
-  pl: ciąg pieszy, ścieżka, ścieżka piesza, droga polna
+  pl: ciąg pieszy, ?ścieżka, ścieżka piesza, droga polna
   see: pedestrian, hiking
 
 road network:
@@ -445,8 +445,8 @@ road network:
   en: road network
   es: red viaria, red de carreteras, ejes viarios, tramos de calle
   fr: réseau routier, filaire de voirie
-  it: rete stradale, grafo stradale, archi stradali, viabilità
-  nl: wegennet, wegenregister, wegsegment, straatas
+  it: rete stradale, grafo stradale, archi stradali, ?viabilità
+  nl: wegennet, wegenregister, wegsegment, straatas, wegvak
   pl: sieć drogowa, sieć dróg, sieć ulic
   see: road
 
@@ -515,7 +515,7 @@ footfall:
   es: aforo peatonal, afluencia de peatones, conteo de peatones
   fr: comptage piétons
   it: flussi pedonali
-  nl: druktemeting, passantentelling, passanten
+  nl: druktemeting, passantentelling, ?passanten
   pl: natężenie ruchu pieszego, liczba pieszych
   see: pedestrian, visitor numbers
 
@@ -530,12 +530,12 @@ occupation of public space:
   see: event permit, public space, permit
 
 vehicle stock:
-  de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand
+  de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand, Kraftfahrzeugbestand
   en: vehicle stock
   es: parque de vehículos, parque móvil, parque automovilístico
   fr: parc automobile
   it: parco circolante, parco veicolare, parco veicoli
-  nl: voertuigenpark, autobezit
+  nl: voertuigenpark, autobezit, wagenpark, motorvoertuigenpark
   pl: liczba pojazdów, zarejestrowane pojazdy
   see: vehicle registration, vehicle
 
@@ -545,7 +545,7 @@ quay:
   es: muelle, dársena
   fr: quai portuaire
   it: banchina, darsena
-  nl: kaai, kade, dokken, kaainummer
+  nl: kaai, kade, ?dokken, kaainummer
   pl: nabrzeże, basen portowy
   see: port call, seaport
 
@@ -590,12 +590,12 @@ fence:
 
 lamp post:
   de: Laternenmast, Lichtmast, Straßenlaterne
-  en: lamp post
+  en: lamp post, streetlight
   es: farola, punto de luz
   fr: lampadaire, candélabre
   it: lampione, pali luce, punti luce
-  nl: lantaarnpaal, lichtmast
-  pl: latarnia uliczna, latarnie
+  nl: lantaarnpaal, lichtmast, lantaarnpalen, verlichtingspaal
+  pl: latarnia uliczna, latarnie, słup oświetleniowy
   see: street lighting
 
 electrical cabinet:
@@ -609,11 +609,11 @@ electrical cabinet:
   see: electrical installation
 
 manhole:
-  de: Gully, Kanaldeckel, Kanalschacht
+  de: Gully, Kanaldeckel, Kanalschacht, Straßenablauf, Sinkkasten
   en: manhole, storm drain
-  es: imbornal, pozo de registro
+  es: imbornal, pozo de registro, sumidero
   fr: bouche d'égout, avaloir
-  it: tombino, caditoie
-  nl: straatkolk, putdeksel
+  it: tombino, caditoie, chiusino
+  nl: straatkolk, putdeksel, rioolput, kolken
   pl: studzienka, wpust uliczny
   see: sewerage

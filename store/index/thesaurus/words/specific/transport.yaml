@@ -14,8 +14,8 @@ stairs:
   en: stairs, staircase, stairway
   es: escalera, escalinata
   fr: escalier
-  it: scalinata
-  nl: buitentrap, trappenhuis
+  it: scalinata, ?scale
+  nl: ?trap, buitentrap, trappenhuis, trappen
   pl: schody
 
 underpass:
@@ -56,12 +56,12 @@ guardrail:
   pl: bariera drogowa, bariery ochronne
 
 handrail:
-  de: Handlauf
+  de: Handlauf, Geländer
   en: handrail
   es: barandilla, pasamanos
   fr: garde-corps
   it: corrimano, ringhiera
-  nl: trapleuning
+  nl: trapleuning, leuning
   pl: poręcz, balustrada
 
 retaining wall:
@@ -77,9 +77,9 @@ cobblestones:
   de: Kopfsteinpflaster
   en: cobblestones
   es: adoquín, adoquines
-  fr: rue pavée
+  fr: rue pavée, pavés
   it: acciottolato, sampietrini
-  nl: kasseien, kinderkopjes
+  nl: kasseien, kinderkopjes, klinkers
   pl: kostka brukowa
 
 traffic island:
@@ -103,7 +103,7 @@ cul-de-sac:
 carriageway:
   de: Fahrbahn
   en: carriageway, roadway
-  es: ancho de calzada
+  es: calzada, ancho de calzada
   fr: chaussée
   it: carreggiata
   nl: rijbaan
@@ -115,7 +115,7 @@ roadside verge:
   es: arcén
   fr: accotement
   it: banchina stradale
-  nl: wegberm
+  nl: wegberm, berm
   pl: pobocze
 
 forest road:
@@ -137,9 +137,9 @@ mountain pass:
   pl: przełęcz
 
 driveway:
-  de: Grundstückszufahrt
+  de: Grundstückszufahrt, Zufahrt
   en: driveway
-  es: vado permanente
+  es: vado, vado permanente
   fr: entrée charretière
   it: passo carrabile, passi carrai
   nl: inrit, oprit
@@ -312,7 +312,7 @@ night train:
 commuter train:
   de: S-Bahn
   en: commuter train, suburban railway
-  es: tren de cercanías
+  es: tren de cercanías, cercanías
   fr: train de banlieue
   it: ferrovia suburbana
   nl: voorstadstrein
@@ -324,7 +324,7 @@ railway platform:
   es: andén
   fr: quai de gare
   it: banchina ferroviaria
-  nl: treinperron
+  nl: perron, treinperron
   pl: peron
   see: railway station
 
@@ -365,7 +365,7 @@ disused railway:
   pl: nieczynna linia kolejowa
 
 bus depot:
-  de: Busdepot, Straßenbahndepot
+  de: Busdepot, Straßenbahndepot, Betriebshof
   en: bus depot, tram depot
   es: cocheras de autobuses
   fr: dépôt de bus
@@ -446,12 +446,12 @@ seat belt:
   pl: pasy bezpieczeństwa
 
 helmet:
-  de: Schutzhelm, Fahrradhelm
+  de: Helm, Schutzhelm, Fahrradhelm
   en: helmet
-  es: casco de protección
-  fr: casque de vélo
-  it: casco protettivo
-  nl: fietshelm
+  es: casco de protección, ?casco
+  fr: casque, casque de vélo
+  it: casco protettivo, ?casco
+  nl: helm, fietshelm
   pl: kask
 
 drink driving:
@@ -500,11 +500,11 @@ car theft:
   pl: kradzież samochodu
 
 mountain bike:
-  de: Mountainbike
+  de: Mountainbike, MTB
   en: mountain bike, mountain biking
-  es: bicicleta de montaña
+  es: bicicleta de montaña, BTT
   fr: VTT
-  it: mountain bike
+  it: mountain bike, MTB
   nl: mountainbike
   pl: rower górski
   see: bicycle
@@ -520,12 +520,12 @@ cycle highway:
   see: cycle path
 
 rush hour:
-  de: Hauptverkehrszeit, Berufsverkehr
+  de: Hauptverkehrszeit, Berufsverkehr, Stoßzeit
   en: rush hour
   es: hora punta
   fr: heure de pointe
   it: ora di punta
-  nl: spitsuur
+  nl: spitsuur, ?spits
   pl: godziny szczytu
 
 helicopter:

@@ -1,0 +1,3640 @@
+# Roads, parking, cycling, transit, ports, street furniture, energy and telecoms: everyday words. See ../../../compile.c.
+
+avenue:
+  de: Allee, Boulevard
+  en: avenue, boulevard
+  es: avenida, bulevar
+  fr: avenue, boulevard
+  it: viale
+  nl: laan, lanen, dreef
+  pl: aleja, bulwar
+  see: road
+
+alley:
+  de: Gasse
+  en: alley, alleyway
+  es: callejón
+  fr: ruelle, venelle
+  it: vicolo
+  nl: steeg, stegen
+  pl: zaułek
+  see: road
+
+path:
+  de: Pfad, ?Weg
+  en: path, pathway
+  es: senda, ?camino
+  fr: chemin
+  it: ?sentiero, vialetto
+  nl: ?pad, paden
+  pl: alejka
+  see: footpath
+
+municipal road:
+  de: Gemeindestraße
+  en: municipal road, local road
+  es: carretera municipal, vía urbana
+  fr: voie communale, voirie communale
+  it: strada comunale
+  nl: gemeenteweg
+  pl: droga gminna
+  see: road
+
+national road:
+  de: Bundesstraße, Nationalstraße, Fernstraße
+  en: national road, trunk road
+  es: carretera nacional, carreteras del Estado
+  fr: route nationale
+  it: strada statale
+  nl: rijksweg
+  pl: droga krajowa
+  see: road
+
+main road:
+  de: Hauptstraße, Hauptverkehrsstraße
+  en: main road, major road, arterial road
+  es: vía principal, carretera principal
+  fr: route principale, grands axes routiers
+  it: strada principale
+  nl: hoofdweg, invalsweg, hoofdwegennet
+  pl: droga główna, główne ulice
+  see: road
+
+side street:
+  de: Nebenstraße, Seitenstraße
+  en: side street, minor road
+  es: calle secundaria, carretera secundaria
+  fr: route secondaire
+  it: strada secondaria
+  nl: zijstraat, secundaire weg
+  pl: boczna ulica
+  see: road
+
+service road:
+  de: Anliegerstraße, Erschließungsstraße
+  en: service road, access road
+  es: vía de servicio
+  fr: voie de desserte, contre-allée
+  it: controviale, strada di servizio
+  nl: ventweg, toegangsweg
+  pl: droga dojazdowa, droga serwisowa
+  see: road
+
+unpaved road:
+  de: unbefestigte Straße, Schotterweg
+  en: unpaved road, dirt road, gravel road
+  es: camino de tierra
+  fr: chemin de terre
+  it: strada sterrata, strada bianca
+  nl: onverharde weg, zandweg
+  pl: droga gruntowa, droga nieutwardzona
+  see: road
+
+public road:
+  de: öffentliche Straße
+  en: public road, public highway
+  es: vía pública
+  fr: voie publique
+  it: strada pubblica, pubblica via
+  nl: openbare weg
+  pl: droga publiczna
+  see: road
+
+road class:
+  de: Straßenklasse, Straßenkategorie, Straßentyp
+  en: road class, road category, road hierarchy, road type
+  es: tipo de vía, jerarquía viaria
+  fr: classement des voies, hiérarchisation du réseau
+  it: classificazione delle strade
+  nl: wegcategorie, wegencategorisering, wegtype
+  pl: kategoria drogi, klasa drogi
+  see: road network
+
+road authority:
+  de: Straßenbaulastträger, Straßenbauverwaltung
+  en: road authority, highway authority
+  es: titularidad de la vía
+  fr: gestionnaire de voirie
+  it: ente proprietario della strada
+  nl: wegbeheerder
+  pl: zarządca drogi, zarząd dróg
+
+road length:
+  de: Straßenlänge
+  en: road length, length of roads
+  es: longitud de carreteras
+  fr: linéaire de voirie, longueur de voirie
+  it: estesa stradale, lunghezza delle strade
+  nl: weglengte
+  pl: długość dróg
+  see: road network
+
+road width:
+  de: Straßenbreite, Fahrbahnbreite
+  en: road width, street width
+  es: ancho de calle, anchura de vía
+  fr: largeur de chaussée
+  it: larghezza stradale
+  nl: wegbreedte
+  pl: szerokość jezdni
+  see: carriageway
+
+road surface:
+  de: Straßenbelag, Fahrbahnbelag, Straßenoberfläche
+  en: road surface, paving, surfacing
+  es: pavimento, pavimentación
+  fr: revêtement de chaussée, revêtement de voirie
+  it: pavimentazione, manto stradale
+  nl: wegverharding, bestrating
+  pl: nawierzchnia
+  see: road condition
+
+asphalt:
+  de: Asphalt
+  en: asphalt, tarmac
+  es: asfalto
+  fr: asphalte, enrobé
+  it: asfalto
+  nl: asfalt
+  pl: asfalt
+  see: road surface
+
+resurfacing:
+  de: Straßensanierung, Deckenerneuerung, Asphaltierung
+  en: resurfacing, road resurfacing, repaving
+  es: asfaltado, repavimentación
+  fr: réfection de chaussée
+  it: asfaltatura, ripavimentazione
+  nl: asfaltering, herbestrating
+  pl: wymiana nawierzchni, asfaltowanie
+  see: road works
+
+road building:
+  de: Straßenbau, Straßenausbau
+  en: road building, road construction
+  es: construcción de carreteras
+  fr: construction routière
+  it: costruzione di strade
+  nl: wegenbouw, wegaanleg
+  pl: budowa dróg, budowa drogi
+  see: road works
+
+street excavation:
+  de: Aufgrabung, Straßenaufbruch
+  en: street excavation, street works, trench works
+  es: zanjas, calicatas
+  fr: tranchée
+  it: manomissione suolo, scavi stradali
+  nl: graafwerkzaamheden, graafwerken, opbreking
+  pl: wykopy
+  see: road works
+
+traffic lane:
+  de: Fahrspur, Fahrstreifen
+  en: traffic lane, lane
+  es: carril
+  fr: voie de circulation
+  it: corsia
+  nl: rijstrook, rijstroken, rijvak
+  pl: pas ruchu, pasy ruchu
+  see: carriageway
+
+viaduct:
+  de: Viadukt, Überführung, Talbrücke
+  en: viaduct, overpass, flyover
+  es: viaducto, paso elevado
+  fr: viaduc
+  it: viadotto, cavalcavia, sovrappasso
+  nl: viaduct
+  pl: wiadukt, estakada
+  see: bridge
+
+railway bridge:
+  de: Eisenbahnbrücke
+  en: railway bridge, rail bridge
+  es: puente ferroviario
+  fr: pont ferroviaire, pont-rail
+  it: ponte ferroviario
+  nl: spoorbrug
+  pl: most kolejowy
+  see: bridge
+
+bridge opening:
+  de: Brückenöffnung
+  en: bridge opening
+  es: apertura de puente
+  fr: levée de pont
+  it: apertura del ponte
+  nl: brugopening, brugbediening
+  pl: otwarcie mostu
+  see: drawbridge
+
+engineering structure:
+  de: Ingenieurbauwerk
+  en: engineering structure, civil engineering structure
+  es: obras de fábrica
+  fr: ouvrage d'art
+  it: opere d'arte stradali
+  nl: civiele kunstwerken
+  pl: obiekty inżynierskie, obiekty mostowe
+  see: bridge, tunnel
+
+infrastructure:
+  de: Infrastruktur
+  en: infrastructure
+  es: infraestructura
+  fr: infrastructure
+  it: infrastruttura
+  nl: infrastructuur
+  pl: infrastruktura
+
+motorway junction:
+  de: Autobahnkreuz, Autobahndreieck
+  en: motorway junction, motorway interchange
+  es: enlace de autopista, nudo viario
+  fr: échangeur
+  it: nodo autostradale
+  nl: verkeersknooppunt, verkeerswisselaar
+  pl: węzeł autostradowy
+  see: slip road
+
+toll booth:
+  de: Mautstelle, Mautstation
+  en: toll booth, toll plaza
+  es: estación de peaje
+  fr: gare de péage
+  it: casello
+  nl: tolpoort, tolplein
+  pl: punkt poboru opłat
+  see: toll
+
+congestion charge:
+  de: Citymaut
+  en: congestion charge
+  es: peaje urbano
+  fr: péage urbain
+  it: pedaggio urbano, Area C
+  nl: stadstol, congestieheffing
+  pl: opłata za wjazd
+  see: toll
+
+driving ban:
+  de: Fahrverbot, Durchfahrtsverbot
+  en: driving ban, traffic ban, traffic restriction
+  es: restricciones de tráfico, prohibición de circular
+  fr: interdiction de circuler, restriction de circulation
+  it: divieto di transito, divieto di circolazione, limitazioni al traffico
+  nl: rijverbod, inrijverbod, geslotenverklaring
+  pl: zakaz wjazdu, zakaz ruchu
+  see: restricted traffic zone
+
+traffic order:
+  de: Verkehrsanordnung, verkehrsrechtliche Anordnung
+  en: traffic order, traffic regulation order
+  es: ordenación del tráfico
+  fr: arrêté de circulation
+  it: ordinanze di viabilità
+  nl: verkeersbesluit
+  pl: organizacja ruchu
+
+right of way:
+  de: Vorfahrt
+  en: right of way, give way
+  es: ceda el paso
+  fr: cédez-le-passage
+  it: dare precedenza
+  nl: ?voorrang, voorrangsweg
+  pl: pierwszeństwo przejazdu
+
+overtaking:
+  de: Überholen, Überholverbot
+  en: overtaking
+  es: adelantamiento
+  fr: interdiction de dépasser
+  it: sorpasso
+  nl: inhaalverbod, ?inhalen
+  pl: wyprzedzanie
+
+turn restriction:
+  de: Abbiegeverbot
+  en: turn restriction, banned turn
+  es: giro prohibido
+  fr: interdiction de tourner
+  it: divieto di svolta
+  nl: afslagverbod
+  pl: zakaz skrętu
+
+road bend:
+  de: ?Kurve
+  en: road bend, hairpin bend
+  es: ?curva
+  fr: virage
+  it: tornante
+  nl: bocht
+  pl: zakręt
+
+through traffic:
+  de: Durchgangsverkehr, Transitverkehr
+  en: through traffic, transit traffic
+  es: tráfico de paso
+  fr: trafic de transit
+  it: traffico di attraversamento
+  nl: doorgaand verkeer, sluipverkeer
+  pl: ruch tranzytowy
+  see: traffic
+
+heavy traffic:
+  de: Schwerverkehr, Lkw-Verkehr
+  en: heavy traffic, lorry traffic, truck traffic
+  es: tráfico pesado
+  fr: trafic poids lourds
+  it: traffico pesante
+  nl: vrachtverkeer, zwaar verkeer
+  pl: ruch ciężarowy
+  see: truck
+
+average daily traffic:
+  de: DTV, durchschnittlicher täglicher Verkehr, Verkehrsstärke
+  en: average daily traffic, AADT
+  es: IMD, intensidad media diaria
+  fr: TMJA, trafic moyen journalier
+  it: TGM, traffico giornaliero medio
+  nl: etmaalintensiteit
+  pl: średni dobowy ruch, SDRR
+  see: traffic count
+
+counting station:
+  de: Zählstelle, Dauerzählstelle
+  en: counting station, count point, traffic counter
+  es: estación de aforo, punto de aforo
+  fr: poste de comptage, point de comptage
+  it: postazione di conteggio
+  nl: telpunt, tellocatie, telpost
+  pl: punkt pomiaru ruchu
+  see: traffic count
+
+induction loop:
+  de: Induktionsschleife
+  en: induction loop, loop detector
+  es: espira
+  fr: boucle de comptage
+  it: ?spire, spira induttiva
+  nl: detectielus, meetlus, tellus
+  pl: pętla indukcyjna
+  see: traffic sensor
+
+traffic camera:
+  de: Verkehrskamera
+  en: traffic camera, traffic webcam
+  es: cámara de tráfico
+  fr: caméra de trafic
+  it: telecamera traffico
+  nl: verkeerscamera
+  pl: kamera drogowa
+  see: webcam
+
+number plate camera:
+  de: Kennzeichenerfassung
+  en: number plate camera, ANPR
+  es: lector de matrículas
+  fr: lecture de plaques, LAPI
+  it: lettura targhe, varchi elettronici
+  nl: ANPR, kentekencamera
+  pl: rozpoznawanie tablic
+
+red light camera:
+  de: Rotlichtblitzer
+  en: red light camera
+  es: foto-rojo
+  fr: radar feu rouge
+  it: photored
+  nl: roodlichtcamera
+  pl: rejestrator czerwonego światła
+  see: speed camera
+
+driving speed:
+  de: Fahrgeschwindigkeit
+  en: driving speed, vehicle speed, traffic speed
+  es: velocidad de circulación
+  fr: vitesse pratiquée
+  it: velocità di percorrenza
+  nl: rijsnelheid, gereden snelheid
+  pl: prędkość jazdy, prędkość pojazdów
+
+speed display:
+  de: Geschwindigkeitsanzeige, Dialogdisplay
+  en: speed display, speed indicator sign
+  es: radar pedagógico
+  fr: radar pédagogique
+  it: dissuasore elettronico
+  nl: snelheidsdisplay, snelheidsinformatiebord
+  pl: wyświetlacz prędkości
+
+speeding:
+  de: Geschwindigkeitsüberschreitung, Geschwindigkeitsverstoß, Raser
+  en: speeding
+  es: exceso de velocidad
+  fr: excès de vitesse
+  it: eccesso di velocità
+  nl: snelheidsovertreding
+  pl: przekroczenie prędkości
+  see: traffic offence
+
+traffic check:
+  de: Verkehrskontrolle
+  en: traffic check, roadside check
+  es: control de tráfico
+  fr: contrôle routier
+  it: controlli stradali
+  nl: verkeerscontrole
+  pl: kontrola drogowa
+
+traffic information:
+  de: Verkehrsmeldung, Verkehrsinformation, Verkehrslage
+  en: traffic information, traffic news, live traffic
+  es: estado del tráfico, incidencias de tráfico
+  fr: info trafic, état du trafic
+  it: infomobilità, eventi di traffico
+  nl: verkeersinformatie, verkeershinder
+  pl: utrudnienia drogowe
+  see: traffic
+
+road death:
+  de: Verkehrstote, Verkehrsopfer, Unfalltote
+  en: road death, road fatalities, road casualties
+  es: víctimas de tráfico, muertos en carretera
+  fr: mortalité routière, tués sur la route
+  it: vittime della strada, morti in incidenti stradali
+  nl: verkeersdoden, verkeersslachtoffers
+  pl: ofiary wypadków drogowych
+  see: traffic accident
+
+cycling accident:
+  de: Fahrradunfall, Fahrradunfälle, Radunfall
+  en: cycling accident, bicycle accident, bike accident
+  es: accidente de bicicleta
+  fr: accident de vélo
+  it: incidenti in bicicletta
+  nl: fietsongeval, fietsongeluk
+  pl: wypadki rowerowe, wypadki rowerzystów
+  see: traffic accident
+
+pedestrian accident:
+  de: Fußgängerunfall, Fußgängerunfälle
+  en: pedestrian accident
+  es: atropello
+  fr: accident de piéton
+  it: investimento di pedone
+  nl: voetgangersongeval
+  pl: potrącenie pieszego
+  see: traffic accident
+
+railway accident:
+  de: Bahnunfall, Eisenbahnunfall, Zugunglück
+  en: railway accident, train crash, rail accident
+  es: accidente ferroviario
+  fr: accident ferroviaire
+  it: incidente ferroviario
+  nl: treinongeval, spoorwegongeval
+  pl: wypadek kolejowy
+
+air accident:
+  de: Flugunfall, Flugzeugabsturz
+  en: air accident, plane crash
+  es: accidente aéreo
+  fr: accident aérien
+  it: incidente aereo
+  nl: luchtvaartongeval, vliegramp
+  pl: wypadek lotniczy, katastrofa lotnicza
+
+marine accident:
+  de: Seeunfall, Schiffsunfall
+  en: marine accident, shipping accident
+  es: accidente marítimo
+  fr: accident maritime
+  it: sinistri marittimi
+  nl: scheepsongeval
+  pl: wypadek morski
+
+road user:
+  de: Verkehrsteilnehmer
+  en: road user
+  es: usuarios de la vía
+  fr: usagers de la route
+  it: utenti della strada
+  nl: weggebruiker, verkeersdeelnemer
+  pl: uczestnik ruchu
+
+crossing guard:
+  de: Schülerlotse, Verkehrshelfer
+  en: crossing guard, school crossing patrol
+  es: patrulla escolar
+  fr: patrouilleur scolaire
+  it: nonni vigili
+  nl: klaar-over, gemachtigd opzichter
+  pl: przeprowadzacz dzieci
+
+audible signal:
+  de: Blindenampel
+  en: audible signal, audible crossing
+  es: semáforo sonoro, semáforo acústico
+  fr: feux sonores
+  it: semaforo sonoro
+  nl: rateltikker
+  pl: sygnalizacja dźwiękowa
+  see: traffic light
+
+street name sign:
+  de: Straßennamenschild, Straßenschild
+  en: street name sign, street nameplate
+  es: placa de calle
+  fr: plaque de rue
+  it: targa toponomastica
+  nl: straatnaambord
+  pl: tablica z nazwą ulicy
+  see: street name
+
+signboard:
+  de: Schild, Schilder
+  en: signboard, ?sign, signage
+  es: letrero, ?señal
+  fr: ?panneau, signalétique
+  it: cartello, segnaletica
+  nl: ?bord, borden
+  pl: ?tablica, oznakowanie
+  see: traffic sign
+
+snow plough:
+  de: Schneepflug, Streufahrzeug
+  en: snow plough, snowplow, gritter
+  es: máquina quitanieves
+  fr: chasse-neige, saleuse
+  it: spazzaneve, spargisale
+  nl: strooiwagen, sneeuwploeg
+  pl: pług śnieżny, piaskarka, pługopiaskarka
+  see: winter road service
+
+cycle route:
+  de: Radroute, Fahrradroute, Radwanderweg, Radtour, Radfernweg
+  en: cycle route, bike route, cycling route, cycle tour
+  es: ruta ciclista, ruta en bicicleta, ruta cicloturista, itinerario ciclista
+  fr: itinéraire cyclable, véloroute, circuit vélo
+  it: itinerario ciclabile, percorso ciclabile, ciclovia, percorsi cicloturistici
+  nl: fietsroute, fietstocht
+  pl: trasa rowerowa, szlak rowerowy
+  see: cycle path
+
+cycle network:
+  de: Radverkehrsnetz, Radwegenetz, Radnetz
+  en: cycle network, cycling network
+  es: red ciclista
+  fr: réseau cyclable
+  it: rete ciclabile
+  nl: fietsnetwerk, fietsroutenetwerk, fietsnet
+  pl: sieć rowerowa
+  see: cycle path
+
+cycle junction:
+  de: Radknotenpunkt
+  en: cycle junction, cycle node
+  es: nodo ciclista
+  fr: points-nœuds vélo
+  it: nodo ciclabile
+  nl: fietsknooppunt
+  pl: węzeł rowerowy
+  see: cycle route
+
+cycle lane:
+  de: Radfahrstreifen, Schutzstreifen, Radstreifen
+  en: cycle lane, bike lane
+  es: ciclocarril
+  fr: bande cyclable
+  it: corsia ciclabile
+  nl: fietsstrook, fietsstroken, fietssuggestiestrook
+  pl: pas rowerowy, pasy rowerowe
+  see: cycle path
+
+contraflow cycling:
+  de: Radverkehr in Gegenrichtung
+  en: contraflow cycling
+  es: carril bici a contramano
+  fr: double-sens cyclable
+  it: doppio senso ciclabile
+  nl: beperkt eenrichtingsverkeer
+  pl: kontrapas, kontraruch
+  see: cycle path
+
+advanced stop line:
+  de: Fahrradschleuse
+  en: advanced stop line, bike box
+  es: avanzabici
+  fr: sas vélo
+  it: casa avanzata
+  nl: fietsopstelvak
+  pl: śluza rowerowa
+
+cyclist:
+  de: Radfahrer, Radfahrende, Fahrradfahrer, Radler
+  en: cyclist, bike rider
+  es: ciclista
+  fr: cycliste
+  it: ciclista, ciclisti
+  nl: fietser, fietsers
+  pl: rowerzysta, rowerzyści
+  see: bicycle
+
+bicycle traffic:
+  de: Radverkehr, Fahrradverkehr
+  en: bicycle traffic, cycle traffic
+  es: tráfico ciclista, movilidad ciclista
+  fr: trafic cycliste, fréquentation vélo
+  it: mobilità ciclistica, traffico ciclistico
+  nl: fietsverkeer, fietsgebruik
+  pl: ruch rowerowy
+  see: bicycle, bicycle counter
+
+bicycle rack:
+  de: Fahrradständer, Fahrradbügel, Anlehnbügel
+  en: bicycle rack, bike rack, cycle stand
+  es: ?aparcabicis
+  fr: arceau vélo, arceaux
+  it: rastrelliera, portabiciclette
+  nl: fietsenrek, fietsrek, fietsbeugel, fietsnietje
+  pl: stojak rowerowy, stojaki na rowery
+  see: bicycle parking
+
+bicycle locker:
+  de: Fahrradbox, Fahrradgarage, Fahrradparkhaus
+  en: bicycle locker, bike locker, bike hangar
+  es: aparcamiento seguro de bicicletas
+  fr: box vélo, consigne vélo, abri vélo
+  it: velostazione, ciclostazione
+  nl: fietskluis, fietskluizen, fietstrommel, buurtstalling
+  pl: boks rowerowy, wiata rowerowa
+  see: bicycle parking
+
+bike share station:
+  de: Leihradstation, Fahrradverleihstation
+  en: bike share station, docking station
+  es: estación de bicicletas
+  fr: station vélo
+  it: stazioni bike sharing
+  nl: deelfietsstation, fietsstation
+  pl: stacja rowerowa, stacje rowerów miejskich
+  see: bike sharing
+
+abandoned bicycle:
+  de: Schrottrad, Schrotträder, Fahrradleiche
+  en: abandoned bicycle, abandoned bike
+  es: bicicleta abandonada
+  fr: vélo épave
+  it: biciclette abbandonate
+  nl: fietswrak, weesfiets
+  pl: porzucony rower
+
+bicycle tunnel:
+  de: Radtunnel
+  en: bicycle tunnel, cycle tunnel
+  es: túnel ciclista
+  fr: tunnel cyclable
+  it: sottopasso ciclabile
+  nl: fietstunnel
+  pl: tunel rowerowy
+  see: underpass
+
+bicycle bridge:
+  de: Radbrücke, Fahrradbrücke
+  en: bicycle bridge, cycle bridge
+  es: pasarela ciclista
+  fr: passerelle cyclable
+  it: ponte ciclabile, passerella ciclopedonale
+  nl: fietsbrug
+  pl: kładka rowerowa
+  see: footbridge
+
+shared path:
+  de: Geh- und Radweg
+  en: shared path, shared-use path
+  es: senda ciclopeatonal, acera bici
+  fr: voie mixte piétons vélos
+  it: ciclopedonale
+  nl: gemengd fietspad
+  pl: ciąg pieszo-rowerowy
+  see: cycle path
+
+greenway:
+  de: Bahntrassenradweg
+  en: greenway, rail trail
+  es: vía verde
+  fr: voie verte
+  it: greenway
+  nl: groene fietsroute
+  pl: zielony szlak rowerowy
+  see: cycle route
+
+shared mobility:
+  de: geteilte Mobilität, Sharing-Angebote
+  en: shared mobility
+  es: movilidad compartida
+  fr: mobilité partagée
+  it: mobilità condivisa, sharing mobility
+  nl: deelmobiliteit, deelvervoer
+  pl: mobilność współdzielona
+  see: car sharing, bike sharing
+
+mobility hub:
+  de: Mobilitätsstation, Mobilstation, Mobilpunkt
+  en: mobility hub
+  es: nodo de movilidad
+  fr: pôle de mobilité
+  it: hub di mobilità
+  nl: mobiliteitshub, mobipunt, Hoppinpunt
+  pl: hub mobilności
+
+scooter sharing:
+  de: Rollersharing, E-Scooter-Verleih
+  en: scooter sharing, scooter hire
+  es: motosharing, patinetes compartidos
+  fr: trottinettes en libre-service
+  it: monopattini in sharing, scooter sharing
+  nl: deelstep, deelscooter
+  pl: hulajnogi na minuty
+  see: electric scooter
+
+parking space:
+  de: Stellplatz, Stellplätze, Parkstand, Parkbucht, Parkfläche
+  en: parking space, parking bay, parking spot
+  es: plaza de aparcamiento, plaza de estacionamiento
+  fr: place de stationnement, place de parking
+  it: posto auto, stalli di sosta, stallo
+  nl: parkeerplaats, parkeervak, parkeerplek
+  pl: miejsce parkingowe, miejsce postojowe
+  see: parking
+
+on-street parking:
+  de: Straßenparken, Parken im Straßenraum
+  en: on-street parking, street parking
+  es: aparcamiento en superficie
+  fr: stationnement sur voirie
+  it: sosta su strada
+  nl: straatparkeren
+  pl: parkowanie przyuliczne
+  see: parking
+
+short-stay parking:
+  de: Kurzzeitparken, Kurzparkzone
+  en: short-stay parking
+  es: aparcamiento de rotación
+  fr: arrêt minute, stationnement de courte durée
+  it: sosta breve, disco orario
+  nl: kortparkeren, kortparkeerplaats
+  pl: parkowanie krótkoterminowe
+  see: parking zone
+
+kiss and ride:
+  de: Elternhaltestelle, Kiss and Ride
+  en: kiss and ride, drop-off zone
+  es: kiss and ride
+  fr: dépose-minute
+  it: kiss and ride
+  nl: zoenzone, kiss and ride
+  pl: kiss and ride
+
+free parking:
+  de: kostenlos parken, kostenlose Parkplätze
+  en: free parking
+  es: aparcamiento gratuito
+  fr: stationnement gratuit, parking gratuit
+  it: parcheggio gratuito
+  nl: gratis parkeren
+  pl: bezpłatny parking, darmowy parking
+  see: parking
+
+motorcycle parking:
+  de: Motorradparkplatz, Motorradparkplätze
+  en: motorcycle parking
+  es: aparcamiento de motos, reservas de motos
+  fr: stationnement deux-roues
+  it: parcheggio moto, stalli moto
+  nl: motorparkeerplaats, motorparking
+  pl: parking dla motocykli
+  see: parking
+
+lorry parking:
+  de: Lkw-Parkplatz, Lkw-Parkplätze, Autohof
+  en: lorry parking, truck parking
+  es: aparcamiento de camiones
+  fr: parking poids lourds
+  it: parcheggio camion, autoporto
+  nl: vrachtwagenparking, truckparking, vrachtwagenparkeerplaats
+  pl: parking dla ciężarówek
+  see: rest area
+
+parking pressure:
+  de: Parkdruck, Parkraumauslastung
+  en: parking pressure, parking demand
+  es: demanda de aparcamiento
+  fr: pression du stationnement
+  it: domanda di sosta
+  nl: parkeerdruk
+  pl: popyt na parkowanie
+  see: parking occupancy
+
+parking standard:
+  de: Stellplatzsatzung, Stellplatzschlüssel
+  en: parking standard, parking requirement
+  es: dotación de aparcamiento
+  fr: norme de stationnement
+  it: standard parcheggi
+  nl: parkeernorm
+  pl: normatyw parkingowy
+
+disabled parking permit:
+  de: Behindertenparkausweis
+  en: disabled parking permit, blue badge
+  es: tarjeta de estacionamiento para discapacitados
+  fr: carte mobilité inclusion
+  it: contrassegno disabili, contrassegno invalidi
+  nl: gehandicaptenparkeerkaart
+  pl: karta parkingowa
+  see: disabled parking
+
+parking warden:
+  de: Politesse, Verkehrsüberwachung
+  en: parking warden, traffic warden, parking enforcement
+  es: controlador de estacionamiento
+  fr: contrôle du stationnement, ASVP
+  it: ausiliari della sosta
+  nl: parkeerwachter, parkeercontrole, parkeerhandhaving
+  pl: kontrola parkowania
+
+wheel clamp:
+  de: Parkkralle
+  en: wheel clamp
+  es: cepo
+  fr: sabot de Denver
+  it: ganasce
+  nl: wielklem
+  pl: blokada na koło
+
+garage:
+  de: Garage
+  en: garage, lock-up garage
+  es: garaje, cochera
+  fr: ?garage, box de garage
+  it: garage, box auto
+  nl: garage, garagebox
+  pl: garaż
+  see: parking
+
+van:
+  de: Lieferwagen, Kleintransporter, leichte Nutzfahrzeuge
+  en: van, delivery van, light commercial vehicle
+  es: furgoneta, furgón
+  fr: camionnette, fourgon, utilitaire léger
+  it: furgone, veicoli commerciali leggeri
+  nl: bestelwagen, bestelauto, bestelbus, lichte vracht
+  pl: samochód dostawczy, furgonetka
+  see: truck
+
+commercial vehicle:
+  de: Nutzfahrzeug
+  en: commercial vehicle, goods vehicle
+  es: vehículo industrial, vehículo comercial
+  fr: véhicule utilitaire
+  it: veicoli commerciali, veicoli industriali
+  nl: bedrijfsvoertuig
+  pl: pojazd użytkowy
+  see: truck, van
+
+vehicle trailer:
+  de: Anhänger, Auflieger
+  en: vehicle trailer, trailer, semi-trailer
+  es: remolque, semirremolque
+  fr: remorque, semi-remorque
+  it: rimorchio, semirimorchio
+  nl: aanhangwagen, oplegger
+  pl: przyczepa, naczepa
+
+touring caravan:
+  de: Wohnwagen
+  en: touring caravan, caravan
+  es: caravana
+  fr: caravane
+  it: roulotte
+  nl: caravan
+  pl: przyczepa kempingowa
+  see: camping
+
+moped:
+  de: Moped, Mofa, Kleinkraftrad, Motorroller
+  en: moped, motor scooter
+  es: ciclomotor
+  fr: cyclomoteur, mobylette
+  it: ciclomotore, motorino
+  nl: bromfiets, brommer, snorfiets
+  pl: motorower, skuter
+  see: motorcycle
+
+quad bike:
+  de: Quad
+  en: quad bike
+  es: quad, cuadriciclo
+  fr: quad, quadricycle
+  it: quadriciclo, quad
+  nl: quad
+  pl: quad, czterokołowiec
+
+mobility scooter:
+  de: Elektromobil, Seniorenmobil
+  en: mobility scooter
+  es: scooter de movilidad
+  fr: scooter PMR
+  it: scooter per disabili
+  nl: scootmobiel
+  pl: skuter inwalidzki
+
+coach:
+  de: Reisebus
+  en: coach, tour bus
+  es: autocar
+  fr: autocar
+  it: pullman
+  nl: touringcar, autocar
+  pl: autokar
+  see: bus
+
+long-distance bus:
+  de: Fernbus
+  en: long-distance bus, intercity bus
+  es: autobús interurbano
+  fr: car interurbain
+  it: autobus extraurbano, autolinee extraurbane
+  nl: streekbus, langeafstandsbus
+  pl: autobus dalekobieżny, autobus międzymiastowy
+  see: bus
+
+city bus:
+  de: Stadtbus
+  en: city bus, urban bus
+  es: autobús urbano
+  fr: bus urbain
+  it: autobus urbano
+  nl: stadsbus
+  pl: autobus miejski
+  see: bus
+
+minibus:
+  de: Kleinbus
+  en: minibus
+  es: microbús
+  fr: minibus
+  it: minibus, pulmino
+  nl: minibus
+  pl: mikrobus
+  see: bus
+
+express bus:
+  de: Schnellbus, Expressbus
+  en: express bus, bus rapid transit
+  es: autobús exprés
+  fr: bus express, BHNS
+  it: autobus espresso
+  nl: snelbus
+  pl: autobus pospieszny
+  see: bus
+
+community bus:
+  de: Bürgerbus
+  en: community bus
+  es: autobús comunitario
+  fr: transport solidaire
+  it: trasporto sociale
+  nl: buurtbus
+  pl: autobus gminny
+  see: demand-responsive transport
+
+disabled transport:
+  de: Behindertenfahrdienst, Sonderfahrdienst
+  en: disabled transport, paratransit
+  es: transporte adaptado
+  fr: transport adapté, transport PMR
+  it: trasporto disabili
+  nl: aangepast vervoer, doelgroepenvervoer
+  pl: transport osób niepełnosprawnych
+
+new registrations:
+  de: Neuzulassung, Neuwagen, Erstzulassung
+  en: new registrations, new car registrations, new cars
+  es: matriculaciones, coches nuevos
+  fr: immatriculations neuves, voitures neuves
+  it: prime iscrizioni veicoli, immatricolazioni
+  nl: nieuwe inschrijvingen voertuigen, nieuwe personenauto's
+  pl: pierwsze rejestracje, nowe samochody
+  see: vehicle registration
+
+number plate:
+  de: Kfz-Kennzeichen, Nummernschild, Autokennzeichen
+  en: number plate, licence plate, license plate
+  es: placa de matrícula
+  fr: plaque d'immatriculation
+  it: targa, targhe
+  nl: kenteken, nummerplaat
+  pl: tablica rejestracyjna, numer rejestracyjny
+  see: vehicle registration
+
+car ownership:
+  de: Motorisierungsgrad, Pkw-Dichte, Autobesitz
+  en: car ownership, motorisation rate
+  es: índice de motorización
+  fr: taux de motorisation, équipement automobile
+  it: tasso di motorizzazione
+  nl: wagenbezit, motorisatiegraad
+  pl: wskaźnik motoryzacji
+  see: vehicle stock
+
+car make:
+  de: Automarke, Fahrzeugmarke
+  en: car make, car brand
+  es: marca de coche, marca de vehículo
+  fr: marque de voiture
+  it: marca auto
+  nl: automerk
+  pl: marka samochodu, marka pojazdu
+
+vehicle type:
+  de: Fahrzeugart, Fahrzeugtyp, Fahrzeugklasse
+  en: vehicle type, vehicle category
+  es: tipo de vehículo
+  fr: type de véhicule
+  it: tipo di veicolo, categoria veicolo
+  nl: voertuigtype, voertuigsoort
+  pl: rodzaj pojazdu
+  see: vehicle
+
+vehicle age:
+  de: Fahrzeugalter
+  en: vehicle age, age of cars
+  es: antigüedad de vehículos
+  fr: âge des véhicules
+  it: anzianità dei veicoli
+  nl: leeftijd voertuigen
+  pl: wiek pojazdów
+  see: vehicle stock
+
+engine capacity:
+  de: Hubraum
+  en: engine capacity, engine size
+  es: cilindrada
+  fr: cylindrée
+  it: cilindrata
+  nl: cilinderinhoud
+  pl: pojemność silnika
+
+emission standard:
+  de: Abgasnorm, Schadstoffklasse, Euronorm
+  en: emission standard, Euro standard
+  es: norma Euro, distintivo ambiental
+  fr: norme Euro, Crit'Air
+  it: classe Euro
+  nl: euronorm, emissieklasse
+  pl: norma Euro, norma emisji spalin
+  see: vehicle emissions
+
+fuel consumption:
+  de: Kraftstoffverbrauch, Spritverbrauch
+  en: fuel consumption
+  es: consumo de combustible, consumo de carburantes
+  fr: consommation de carburant
+  it: consumo di carburante
+  nl: brandstofverbruik
+  pl: zużycie paliwa
+
+exhaust gas:
+  de: Abgas
+  en: exhaust gas, exhaust fumes
+  es: gases de escape
+  fr: gaz d'échappement
+  it: gas di scarico
+  nl: uitlaatgas
+  pl: spaliny
+  see: vehicle emissions
+
+car scrapping:
+  de: Autoverwertung, Altfahrzeug, Schrottplatz
+  en: car scrapping, end-of-life vehicle, scrapyard
+  es: desguace, vehículos fuera de uso
+  fr: casse automobile, véhicule hors d'usage, VHU
+  it: autodemolizione, autodemolitori, veicoli fuori uso, rottamazione auto
+  nl: autosloperij, sloopauto, afgedankte voertuigen
+  pl: stacja demontażu pojazdów, złomowanie
+
+car parts:
+  de: Autoteile, Kfz-Teile
+  en: car parts, auto parts
+  es: recambios de coche
+  fr: pièces automobiles
+  it: ricambi auto
+  nl: auto-onderdelen
+  pl: części samochodowe
+  see: car repair
+
+brake:
+  de: Bremse
+  en: brake
+  es: freno
+  fr: frein
+  it: freno, freni
+  nl: remmen
+  pl: hamulec, hamulce
+
+axle load:
+  de: Achslast
+  en: axle load, axle weight
+  es: carga por eje
+  fr: charge à l'essieu
+  it: carico per asse
+  nl: aslast
+  pl: nacisk na oś
+  see: weight restriction
+
+driving test:
+  de: Fahrprüfung, Führerscheinprüfung, Fahrerlaubnisprüfung
+  en: driving test, driving exam
+  es: examen de conducir
+  fr: examen du permis
+  it: esame di guida, esame patente
+  nl: rijexamen
+  pl: egzamin na prawo jazdy
+  see: driving school
+
+licence withdrawal:
+  de: Führerscheinentzug
+  en: licence withdrawal, driving disqualification
+  es: retirada del carné
+  fr: retrait de permis
+  it: ritiro patente, sospensione patente
+  nl: rijontzegging, intrekking rijbewijs
+  pl: zatrzymane prawa jazdy
+  see: driving licence
+
+motorist:
+  de: Autofahrer
+  en: motorist, car driver
+  es: automovilista
+  fr: automobiliste
+  it: automobilista
+  nl: automobilist
+  pl: kierujący samochodem
+  see: driver
+
+bus driver:
+  de: Busfahrer
+  en: bus driver
+  es: conductor de autobús
+  fr: conducteur de bus
+  it: autista di autobus
+  nl: buschauffeur
+  pl: kierowca autobusu
+  see: driver
+
+taxi licence:
+  de: Taxikonzession, Taxigenehmigung
+  en: taxi licence, taxi license
+  es: licencia de taxi
+  fr: licence de taxi
+  it: licenze taxi
+  nl: taxivergunning
+  pl: licencja taxi
+  see: taxi
+
+private hire:
+  de: Mietwagen mit Fahrer
+  en: private hire, ride-hailing, minicab
+  es: VTC
+  fr: VTC
+  it: NCC, noleggio con conducente
+  nl: verhuur met chauffeur
+  pl: przewóz okazjonalny
+  see: taxi
+
+fast charger:
+  de: Schnellladesäule, Schnelllader, Schnellladestation
+  en: fast charger, rapid charger
+  es: recarga rápida
+  fr: recharge rapide
+  it: ricarica veloce, ricarica rapida
+  nl: snellader, snellaadstation
+  pl: szybka ładowarka
+  see: charging station
+
+charging session:
+  de: Ladevorgang, Ladevorgänge
+  en: charging session
+  es: sesión de recarga
+  fr: session de recharge
+  it: sessione di ricarica
+  nl: laadsessie, laadbeurt
+  pl: sesja ładowania
+  see: charging station
+
+tram stop:
+  de: Straßenbahnhaltestelle, Tramhaltestelle
+  en: tram stop
+  es: parada de tranvía
+  fr: arrêt de tram, station de tramway
+  it: fermata del tram
+  nl: tramhalte
+  pl: przystanek tramwajowy
+  see: bus stop, tram
+
+metro station:
+  de: U-Bahnhof, U-Bahnhöfe, U-Bahn-Station
+  en: metro station, subway station, underground station
+  es: estación de metro, boca de metro
+  fr: station de métro
+  it: stazione della metropolitana, fermate metro
+  nl: metrostation, metrohalte
+  pl: stacja metra
+  see: metro
+
+metro line:
+  de: U-Bahn-Linie, U-Bahn-Netz
+  en: metro line, subway line
+  es: línea de metro, red de metro
+  fr: ligne de métro
+  it: linea metropolitana, linea metro
+  nl: metrolijn, metronet
+  pl: linia metra
+  see: metro
+
+line:
+  de: Linie
+  en: ?line
+  es: línea
+  fr: ligne
+  it: linea, linee
+  nl: lijn
+  pl: linia
+  general: true
+
+terminus:
+  de: Endhaltestelle, Endstation
+  en: terminus
+  es: final de línea
+  fr: terminus
+  it: capolinea
+  nl: eindhalte, eindstation
+  pl: przystanek końcowy, pętla autobusowa
+
+transport interchange:
+  de: Umsteigeknoten, Umsteigepunkt, Verknüpfungspunkt
+  en: transport interchange, transfer hub
+  es: intercambiador
+  fr: pôle d'échanges
+  it: nodo di interscambio
+  nl: overstappunt, ov-knooppunt
+  pl: węzeł przesiadkowy, centrum przesiadkowe
+  see: bus station
+
+changing trains:
+  de: Umstieg, Umsteigen
+  en: changing trains, connecting service
+  es: transbordo
+  fr: ?correspondance
+  it: coincidenze
+  nl: overstappen, ?overstap
+  pl: przesiadka
+
+departure:
+  de: Abfahrt, Abflug, Abflüge
+  en: departure, departure time
+  es: ?salidas, hora de salida
+  fr: départ
+  it: partenza
+  nl: ?vertrek, vertrektijd
+  pl: odjazd, odlot
+  see: timetable
+
+arrival:
+  de: Ankunft, Ankünfte
+  en: arrival, arrival time
+  es: llegada
+  fr: arrivée
+  it: arrivo, arrivi
+  nl: aankomst, aankomsttijd
+  pl: przyjazd, przylot
+
+departure board:
+  de: Abfahrtsmonitor, Fahrgastinformation, Abfahrtstafel
+  en: departure board, passenger information
+  es: información al viajero
+  fr: information voyageurs, prochains passages
+  it: paline elettroniche, informazioni ai viaggiatori
+  nl: reisinformatie, reizigersinformatie
+  pl: informacja pasażerska, tablica odjazdów
+  see: timetable
+
+service frequency:
+  de: Takt, Taktung, Bedienungshäufigkeit
+  en: service frequency, headway
+  es: frecuencia de paso
+  fr: fréquence de passage, cadencement
+  it: frequenza delle corse
+  nl: bedieningsfrequentie
+  pl: częstotliwość kursowania
+  see: timetable
+
+cancelled train:
+  de: Zugausfall, Zugausfälle, Fahrtausfall
+  en: cancelled train, train cancellation
+  es: trenes cancelados
+  fr: trains supprimés
+  it: treni soppressi, treni cancellati
+  nl: afgeschafte treinen, treinuitval
+  pl: odwołane pociągi
+  see: delay
+
+punctuality:
+  de: Pünktlichkeit, pünktlich
+  en: punctuality, on-time performance
+  es: puntualidad
+  fr: ponctualité
+  it: puntualità
+  nl: stiptheid, punctualiteit
+  pl: punktualność
+  see: delay
+
+journey:
+  de: Fahrt, Fahrten
+  en: journey, trip
+  es: trayecto, ?viaje
+  fr: trajet
+  it: tragitto, ?corse
+  nl: ?rit, ritten
+  pl: przejazd, przejazdy
+
+origin-destination:
+  de: Quelle-Ziel-Matrix, Verkehrsverflechtung
+  en: origin-destination, OD matrix
+  es: origen-destino
+  fr: origine-destination
+  it: origine destinazione, matrice OD
+  nl: herkomst-bestemming
+  pl: więźba ruchu
+  see: travel behaviour
+
+means of transport:
+  de: Verkehrsmittel, Transportmittel, Verkehrsträger
+  en: means of transport, mode of transport
+  es: medio de transporte, modo de transporte
+  fr: mode de transport, moyen de transport
+  it: mezzo di trasporto
+  nl: vervoermiddel, vervoerswijze, vervoermiddelen
+  pl: środek transportu, środki transportu
+  see: transport
+
+modal split:
+  de: Modal Split, Verkehrsmittelwahl
+  en: modal split, modal share
+  es: reparto modal
+  fr: part modale
+  it: ripartizione modale
+  nl: modal split, modale verdeling
+  pl: podział modalny
+  see: travel behaviour
+
+travel survey:
+  de: Mobilitätsbefragung, Mobilitätserhebung, Verkehrsbefragung
+  en: travel survey, mobility survey
+  es: encuesta de movilidad
+  fr: enquête déplacements, enquête mobilité
+  it: indagine sulla mobilità
+  nl: verplaatsingsonderzoek, mobiliteitsonderzoek
+  pl: badanie ruchu, badanie mobilności
+  see: travel behaviour
+
+passenger transport:
+  de: Personenverkehr, Personenbeförderung
+  en: passenger transport
+  es: transporte de viajeros, transporte de pasajeros
+  fr: transport de voyageurs
+  it: trasporto passeggeri, trasporto persone
+  nl: personenvervoer, reizigersvervoer
+  pl: przewozy pasażerskie, przewóz osób
+  see: passenger
+
+ridership:
+  de: Fahrgastzahlen, Fahrgastaufkommen, Einsteiger, Fahrgastzählung
+  en: ridership, passenger numbers, boardings
+  es: viajeros transportados, número de viajeros
+  fr: voyageurs transportés, fréquentation des transports
+  it: passeggeri trasportati, saliti e discesi
+  nl: reizigersaantallen, instappers, opstappers
+  pl: liczba pasażerów, potoki pasażerskie
+  see: passenger
+
+passenger-kilometres:
+  de: Personenkilometer
+  en: passenger-kilometres, passenger km
+  es: viajeros-kilómetro
+  fr: voyageurs-kilomètres
+  it: passeggeri-km
+  nl: reizigerskilometers
+  pl: pasażerokilometry
+  see: passenger
+
+tonne-kilometres:
+  de: Tonnenkilometer
+  en: tonne-kilometres, tonne km
+  es: toneladas-kilómetro
+  fr: tonnes-kilomètres
+  it: tonnellate-km
+  nl: tonkilometer
+  pl: tonokilometry
+  see: freight transport
+
+fare:
+  de: Fahrpreis, Beförderungstarif
+  en: fare, ticket price
+  es: precio del billete, tarifa de transporte
+  fr: prix du billet, tarif des transports
+  it: prezzo del biglietto, tariffe trasporto
+  nl: ritprijs, vervoertarief
+  pl: cena biletu, opłata za przejazd
+  see: travel ticket
+
+fare zone:
+  de: Tarifzone, Tarifgebiet
+  en: fare zone
+  es: zona tarifaria
+  fr: zone tarifaire
+  it: zona tariffaria
+  nl: tariefzone
+  pl: strefa biletowa, strefa taryfowa
+
+ticket validation:
+  de: Entwerter, Fahrscheinentwertung
+  en: ticket validation, ticket validator
+  es: validación de billetes, canceladora
+  fr: validations de titres, valideur
+  it: obliteratrice, convalida biglietti
+  nl: inchecken
+  pl: kasownik
+
+ticket inspection:
+  de: Fahrkartenkontrolle, Fahrscheinkontrolle
+  en: ticket inspection, ticket inspector
+  es: inspección de billetes
+  fr: contrôle des titres
+  it: controllo biglietti
+  nl: kaartcontrole
+  pl: kontrola biletów
+  see: fare evasion
+
+turnstile:
+  de: Drehkreuz
+  en: turnstile, ticket gate
+  es: torniquete
+  fr: tourniquet, portillon
+  it: tornello
+  nl: tourniquet, toegangspoortje
+  pl: kołowrotek wejściowy
+
+waiting room:
+  de: Warteraum, Wartesaal
+  en: waiting room
+  es: sala de espera
+  fr: salle d'attente
+  it: sala d'attesa
+  nl: wachtruimte, wachtzaal
+  pl: poczekalnia
+
+escalator:
+  de: Rolltreppe, Fahrtreppe
+  en: escalator
+  es: escalera mecánica
+  fr: escalier mécanique, escalator
+  it: scala mobile, scale mobili
+  nl: roltrap
+  pl: schody ruchome
+  see: lift
+
+railway track:
+  de: Gleis, Schiene, Gleisanlage
+  en: railway track, train tracks, rail track
+  es: vía férrea, vías del tren
+  fr: voie ferrée
+  it: binario, binari
+  nl: spoorbaan, treinspoor, rails
+  pl: tory, tor kolejowy, torowisko
+  see: railway
+
+railway line:
+  de: Bahnstrecke, Bahnlinie, Eisenbahnstrecke, Schienennetz
+  en: railway line, rail network, train line
+  es: línea ferroviaria, red ferroviaria, línea de ferrocarril
+  fr: ligne ferroviaire, réseau ferré
+  it: linea ferroviaria, rete ferroviaria
+  nl: spoorlijn, spoorwegnet, spoornet
+  pl: linia kolejowa, sieć kolejowa
+  see: railway
+
+tram track:
+  de: Straßenbahngleis
+  en: tram track, tram rails
+  es: vía de tranvía
+  fr: voie de tramway
+  it: binari del tram
+  nl: tramspoor, tramsporen, trambaan
+  pl: tory tramwajowe
+  see: tram line
+
+railway switch:
+  de: ?Weiche
+  en: railway switch, railway points
+  es: desvío ferroviario
+  fr: aiguillage
+  it: deviatoio
+  nl: spoorwissel
+  pl: rozjazd, zwrotnica
+
+electrification:
+  de: Elektrifizierung, elektrifiziert
+  en: electrification, electrified
+  es: electrificación
+  fr: électrification
+  it: elettrificazione
+  nl: elektrificatie
+  pl: elektryfikacja
+
+regional train:
+  de: Regionalzug, Regionalbahn, Regionalverkehr, SPNV
+  en: regional train, local train
+  es: tren regional, media distancia
+  fr: TER, train régional
+  it: treno regionale
+  nl: stoptrein, regionale trein
+  pl: pociąg regionalny
+  see: train
+
+long-distance train:
+  de: Fernzug, Fernverkehr
+  en: long-distance train, intercity train
+  es: tren de larga distancia
+  fr: Intercités, grandes lignes
+  it: treni a lunga percorrenza
+  nl: intercity
+  pl: pociąg dalekobieżny
+  see: train
+
+locomotive:
+  de: Lokomotive, Lok
+  en: locomotive
+  es: locomotora
+  fr: locomotive
+  it: locomotiva
+  nl: locomotief, locomotieven
+  pl: lokomotywa
+  see: rolling stock
+
+railway wagon:
+  de: Waggon, Güterwagen
+  en: railway wagon, freight wagon, railway carriage
+  es: vagón
+  fr: wagon
+  it: vagone, carri merci
+  nl: wagon, goederenwagon
+  pl: wagon
+  see: rolling stock
+
+heritage railway:
+  de: Museumsbahn
+  en: heritage railway, tourist train
+  es: tren turístico
+  fr: train touristique
+  it: ferrovia turistica, treno storico
+  nl: museumspoorlijn, stoomtrein
+  pl: kolej turystyczna
+
+funicular:
+  de: Standseilbahn
+  en: funicular
+  es: funicular
+  fr: funiculaire
+  it: funicolare
+  nl: kabelspoorweg
+  pl: kolej linowo-terenowa
+  see: cable car
+
+freight terminal:
+  de: Güterterminal, Güterverkehrszentrum, Güterbahnhof
+  en: freight terminal, intermodal terminal
+  es: terminal de mercancías, terminal intermodal
+  fr: terminal de fret, plateforme multimodale
+  it: interporto, scalo merci
+  nl: goederenterminal, overslagterminal
+  pl: terminal intermodalny, terminal towarowy
+  see: logistics
+
+road haulage:
+  de: Straßengüterverkehr, Güterkraftverkehr
+  en: road haulage, road freight
+  es: mercancías por carretera
+  fr: transport routier de marchandises
+  it: autotrasporto, trasporto su gomma
+  nl: goederenwegvervoer, wegtransport
+  pl: drogowy transport towarów
+  see: freight transport
+
+cargo handling:
+  de: Güterumschlag, Hafenumschlag
+  en: cargo handling, transshipment, port throughput
+  es: tráfico portuario, mercancías embarcadas
+  fr: trafic portuaire, transbordement
+  it: movimentazione merci, traffico portuale
+  nl: overslag, goederenoverslag
+  pl: przeładunek, przeładunki, obroty ładunkowe
+  see: seaport
+
+bulk cargo:
+  de: Massengut, Schüttgut
+  en: bulk cargo, dry bulk
+  es: graneles
+  fr: ?vrac, vracs solides
+  it: rinfuse
+  nl: bulkgoederen, droge bulk, massagoed
+  pl: ładunki masowe
+  see: freight transport
+
+container terminal:
+  de: Containerterminal, Containerhafen
+  en: container terminal
+  es: terminal de contenedores
+  fr: terminal à conteneurs
+  it: terminal container
+  nl: containerterminal
+  pl: terminal kontenerowy
+  see: seaport
+
+cargo ship:
+  de: Frachtschiff, Frachter, Containerschiff
+  en: cargo ship, freighter, container ship
+  es: buque de carga, buque mercante, portacontenedores
+  fr: navire de commerce, porte-conteneurs
+  it: nave mercantile, portacontainer
+  nl: vrachtschip, containerschip, vrachtschepen
+  pl: statek towarowy, kontenerowiec
+  see: ship
+
+cruise ship:
+  de: Kreuzfahrtschiff, Kreuzfahrt
+  en: cruise ship, cruise
+  es: crucero, cruceristas
+  fr: croisière, paquebot
+  it: crociera, nave da crociera
+  nl: cruiseschip, cruise, cruiseschepen
+  pl: wycieczkowiec, statek wycieczkowy
+  see: ship
+
+barge:
+  de: Binnenschiff, Lastkahn
+  en: barge, inland vessel
+  es: barcaza, gabarra
+  fr: péniche
+  it: chiatta
+  nl: binnenschip, binnenvaartschip, binnenschepen
+  pl: barka
+  see: inland waterway
+
+motorboat:
+  de: Motorboot
+  en: motorboat, speedboat
+  fr: bateau à moteur
+  it: motoscafo
+  nl: motorboot
+  pl: motorówka
+  see: boat
+
+recreational boating:
+  de: Sportschifffahrt, Sportboot
+  en: recreational boating, pleasure craft
+  es: náutica de recreo, embarcación de recreo
+  fr: navigation de plaisance, bateau de plaisance
+  it: nautica da diporto, diporto
+  nl: pleziervaart, recreatievaart, pleziervaartuig
+  pl: żegluga rekreacyjna
+  see: boat, marina
+
+water bus:
+  de: Wasserbus, Wassertaxi
+  en: water bus, water taxi
+  es: autobús acuático
+  fr: navette fluviale
+  it: vaporetto, taxi acqueo
+  nl: waterbus, watertaxi
+  pl: tramwaj wodny
+  see: ferry
+
+boat licence:
+  de: Bootsführerschein, Sportbootführerschein
+  en: boat licence
+  es: título náutico
+  fr: permis bateau, permis plaisance
+  it: patente nautica
+  nl: vaarbewijs
+  pl: patent żeglarski
+
+ship register:
+  de: Schiffsregister, Handelsflotte
+  en: ship register, merchant fleet
+  es: registro de buques, flota mercante
+  fr: flotte de commerce, registre des navires
+  it: registro navale, flotta mercantile
+  nl: scheepsregister, koopvaardijvloot
+  pl: rejestr statków, flota handlowa
+  see: ship
+
+ship traffic:
+  de: Schiffsverkehr, Schiffsbewegungen
+  en: ship traffic, vessel traffic
+  es: tráfico marítimo, tráfico de buques
+  fr: trafic maritime
+  it: traffico marittimo, traffico navale
+  nl: scheepsverkeer, scheepvaartverkeer, scheepsbewegingen
+  pl: ruch statków
+  see: maritime transport, port call
+
+shipping company:
+  de: Reederei
+  en: shipping company, shipowner
+  es: naviera, armador
+  fr: armateur, compagnie maritime
+  it: armatore, compagnia di navigazione
+  nl: rederij
+  pl: armator
+  see: maritime transport
+
+inland port:
+  de: Binnenhafen
+  en: inland port, river port
+  es: puerto fluvial
+  fr: port fluvial
+  it: porto fluviale
+  nl: binnenhaven
+  pl: port rzeczny, port śródlądowy
+  see: seaport
+
+port area:
+  de: Hafengebiet
+  en: port area, harbour area
+  es: zona portuaria
+  fr: zone portuaire
+  it: area portuale
+  nl: havengebied
+  pl: teren portowy
+  see: seaport
+
+port authority:
+  de: Hafenbehörde, Hafenmeister
+  en: port authority, harbour master
+  es: autoridad portuaria, capitanía marítima
+  fr: autorité portuaire, capitainerie
+  it: autorità portuale, capitaneria di porto
+  nl: havenbedrijf, havenmeester
+  pl: zarząd portu, kapitanat portu
+  see: seaport
+
+port dues:
+  de: Hafengebühr, Liegegeld
+  en: port dues, harbour dues
+  es: tasas portuarias
+  fr: droits de port
+  it: tasse portuali
+  nl: havengeld, liggeld
+  pl: opłaty portowe
+
+pilotage:
+  de: Lotse, Lotsenwesen
+  en: pilotage, maritime pilot
+  es: practicaje
+  fr: pilotage maritime
+  it: pilotaggio
+  nl: loodswezen, beloodsing
+  pl: pilotaż morski
+
+buoy:
+  de: Boje
+  en: buoy, navigation buoy
+  es: boya, baliza
+  fr: bouée, balisage maritime
+  it: boa, boe
+  nl: boei, betonning
+  pl: boja, pława
+  see: nautical chart
+
+dry dock:
+  de: Trockendock
+  en: dry dock
+  es: dique seco
+  fr: cale sèche, forme de radoub
+  it: bacino di carenaggio
+  nl: droogdok
+  pl: suchy dok
+  see: shipbuilding
+
+harbour crane:
+  de: Hafenkran, Containerbrücke
+  en: harbour crane, port crane
+  es: grúa portuaria
+  fr: grue portuaire
+  it: gru portuale
+  nl: havenkraan, havenkranen
+  pl: dźwig portowy
+
+ship draught:
+  de: Tiefgang
+  en: ship draught, vessel draft
+  es: calado
+  fr: tirant d'eau
+  it: pescaggio
+  nl: diepgang
+  pl: zanurzenie statku
+
+aircraft:
+  de: Flugzeug, Luftfahrzeug
+  en: aircraft, airplane, aeroplane, ?plane
+  es: avión, aeronave
+  fr: avion, aéronef
+  it: aeromobile, aeroplano, ?aereo
+  nl: vliegtuig, luchtvaartuig
+  pl: samolot, statek powietrzny
+  see: aviation
+
+airline:
+  de: Fluggesellschaft, Airline
+  en: airline, air carrier
+  es: aerolínea, compañía aérea
+  fr: compagnie aérienne
+  it: compagnia aerea, vettore aereo
+  nl: luchtvaartmaatschappij
+  pl: linie lotnicze, przewoźnik lotniczy
+  see: aviation
+
+air traffic:
+  de: Flugverkehr, Luftverkehr, Flugbewegungen
+  en: air traffic, aircraft movements
+  es: tráfico aéreo
+  fr: trafic aérien
+  it: traffico aereo, movimenti aerei
+  nl: vliegverkeer, luchtverkeer, vliegbewegingen
+  pl: ruch lotniczy, operacje lotnicze
+  see: aviation, flight
+
+air passenger:
+  de: Fluggast, Fluggäste, Flugpassagiere
+  en: air passenger
+  es: pasajeros aéreos
+  fr: passagers aériens
+  it: passeggeri aerei
+  nl: luchtvaartpassagiers, luchtreizigers
+  pl: pasażerowie lotnisk
+  see: airport, passenger
+
+airfield:
+  de: Flugplatz, Flugplätze, Landeplatz
+  en: airfield, aerodrome, airstrip
+  es: aeródromo
+  fr: aérodrome
+  it: aerodromo, aviosuperficie
+  nl: vliegveld
+  pl: lotnisko sportowe
+  see: airport
+
+flight path:
+  de: Flugroute, Einflugschneise
+  en: flight path, air route
+  es: ruta aérea
+  fr: couloir aérien
+  it: rotta aerea
+  nl: vliegroute, aanvliegroute
+  pl: trasa lotu, korytarz powietrzny
+  see: airspace
+
+no-fly zone:
+  de: Flugverbotszone, Flugbeschränkungsgebiet
+  en: no-fly zone
+  es: zona de exclusión aérea
+  fr: zone interdite de survol
+  it: divieto di sorvolo
+  nl: vliegverbod, no-flyzone
+  pl: strefa zakazu lotów
+  see: airspace
+
+take-off and landing:
+  de: Starts und Landungen, Landung
+  en: take-off and landing, landings
+  es: aterrizaje, despegue
+  fr: atterrissage, décollage
+  it: atterraggio, decollo
+  nl: landingen
+  pl: lądowanie
+  see: air traffic
+
+picnic table:
+  de: Picknicktisch, Picknickbank
+  en: picnic table
+  es: mesa de picnic
+  fr: table de pique-nique
+  it: tavolo da picnic
+  pl: stół piknikowy
+  see: bench
+
+dog waste bin:
+  de: Hundekotbeutelspender, Hundetoilette
+  en: dog waste bin, dog bag dispenser, poo bags
+  es: dispensador de bolsas caninas, sanecan
+  fr: canisette, sacs à déjections canines
+  it: cestini per deiezioni canine
+  nl: hondenpoepbak, hondenpoepzakjes, hondentoilet
+  pl: kosze na psie odchody
+  see: litter bin
+
+letter box:
+  de: Briefkasten
+  en: letter box, postbox, mailbox
+  es: buzón
+  fr: boîte aux lettres
+  it: cassetta postale, buca delle lettere
+  nl: brievenbus
+  pl: skrzynka pocztowa
+  see: postal service
+
+parcel shop:
+  de: Paketshop
+  en: parcel shop, parcel pick-up point
+  es: punto de recogida de paquetes
+  fr: point relais
+  it: punto di ritiro pacchi
+  nl: pakketpunt
+  pl: punkt odbioru paczek
+  see: parcel locker
+
+boom barrier:
+  de: Schranke, Absperrung
+  en: boom barrier, barrier
+  es: barrera
+  fr: barrière
+  it: sbarra, transenna
+  nl: slagboom, slagbomen, dranghek
+  pl: szlaban, barierka
+  see: bollard
+
+retractable bollard:
+  de: Senkpoller
+  en: retractable bollard, rising bollard
+  es: pilona, bolardo retráctil
+  fr: borne escamotable
+  it: dissuasore mobile
+  nl: verzinkbare paal, beweegbare paal
+  pl: słupek automatyczny
+  see: bollard
+
+pole:
+  de: ?Mast, Pfosten
+  en: pole, mast
+  es: poste, mástil
+  fr: poteau, mât
+  it: palo, pali
+  nl: paal, palen, mast
+  pl: słup, maszt
+
+ramp:
+  de: Rampe
+  en: ramp
+  es: rampa
+  fr: rampe
+  it: rampa
+  nl: hellingbaan
+  pl: rampa, pochylnia
+
+pergola:
+  de: Pergola
+  en: pergola, gazebo
+  es: pérgola
+  fr: pergola, tonnelle
+  it: pergolato, gazebo
+  nl: pergola, prieel
+  pl: pergola
+
+canopy shelter:
+  de: Überdachung, Unterstand, Vordach
+  en: canopy shelter, awning
+  es: toldo
+  fr: auvent, préau
+  nl: luifel, afdak, overkapping
+  pl: wiata, zadaszenie
+
+water pump:
+  de: Wasserpumpe, Handpumpe, Schwengelpumpe
+  en: water pump, hand pump
+  es: bomba de agua
+  fr: pompe à eau
+  it: pompa dell'acqua
+  nl: waterpomp
+  pl: pompa wodna
+
+misting point:
+  de: Sprühnebel, Nebeldusche
+  en: misting point, mist sprayer
+  es: nebulizador de agua
+  fr: brumisateur
+  it: nebulizzatore d'acqua
+  nl: vernevelaar
+  pl: kurtyna wodna
+
+accessible toilet:
+  de: Behindertentoilette, barrierefreie Toilette
+  en: accessible toilet, disabled toilet
+  es: aseo adaptado, aseo accesible
+  fr: toilettes PMR
+  it: bagno per disabili
+  nl: invalidentoilet, aangepast toilet
+  pl: toaleta dla niepełnosprawnych
+  see: public toilet
+
+outdoor advertising:
+  de: Außenwerbung, Werbeanlage
+  en: outdoor advertising
+  es: publicidad exterior, mupi
+  fr: publicité extérieure
+  it: pubblicità esterna, mezzi pubblicitari
+  nl: buitenreclame
+  pl: reklama zewnętrzna, nośniki reklamowe
+  see: billboard
+
+light fixture:
+  de: Leuchte, Lampe
+  en: light fixture, luminaire, lamp
+  es: luminaria, lámpara
+  fr: luminaire, lampe, point lumineux
+  it: lampada, corpo illuminante
+  nl: armatuur, armaturen, lamp, lichtpunt
+  pl: oprawa oświetleniowa, lampa
+  see: lamp post, street lighting
+
+gas lamp:
+  de: Gaslaterne, Gasbeleuchtung
+  en: gas lamp, gas lighting
+  es: farol de gas
+  fr: bec de gaz
+  it: lampione a gas
+  nl: gaslantaarn
+  pl: latarnia gazowa
+  see: lamp post
+
+floodlight:
+  de: Scheinwerfer
+  en: floodlight, floodlighting
+  es: proyector de luz
+  fr: projecteur d'éclairage
+  it: torre faro
+  nl: schijnwerper
+  pl: naświetlacz
+  see: lighting
+
+LED lighting:
+  de: LED, LED-Beleuchtung
+  en: LED lighting, LED
+  es: LED
+  fr: LED
+  it: LED
+  nl: ledverlichting, ?led
+  pl: LED
+  see: lighting
+
+public utilities:
+  de: Stadtwerke, Versorgungsunternehmen
+  en: public utilities, utilities, utility company
+  es: empresa de suministros
+  fr: services en réseau
+  it: servizi di pubblica utilità, multiutility
+  nl: nutsvoorzieningen, nutsbedrijf
+  pl: przedsiębiorstwo komunalne
+  see: energy company
+
+pipeline:
+  de: Rohrleitung, Pipeline, Rohr
+  en: pipeline, pipe
+  es: tubería, conducción de fluidos
+  fr: canalisation, pipeline, tuyau
+  it: condotta, tubazione, conduttura
+  nl: pijpleiding, buisleiding, ?leiding
+  pl: rurociąg, rura
+
+gas pipeline:
+  de: Gasleitung, Gaspipeline, Erdgasleitung
+  en: gas pipeline, gas main
+  es: gasoducto
+  fr: gazoduc, canalisation de gaz
+  it: gasdotto, metanodotto
+  nl: gasleiding, aardgasleiding
+  pl: gazociąg
+  see: gas network
+
+oil pipeline:
+  de: Ölpipeline, Erdölleitung
+  en: oil pipeline
+  es: oleoducto
+  fr: oléoduc
+  it: oleodotto
+  nl: oliepijpleiding
+  pl: ropociąg
+  see: pipeline
+
+cable:
+  de: Kabel
+  en: cable
+  es: cable
+  fr: câble
+  it: cavo, cavi
+  nl: kabel
+  pl: kabel, kable
+
+submarine cable:
+  de: Seekabel, Unterseekabel
+  en: submarine cable, undersea cable
+  es: cable submarino
+  fr: câble sous-marin
+  it: cavo sottomarino
+  nl: zeekabel
+  pl: kabel podmorski
+
+cable duct:
+  de: Leerrohr, Kabelkanal
+  en: cable duct, conduit
+  es: canalización de telecomunicaciones
+  fr: fourreau
+  it: cavidotto
+  nl: mantelbuis, wachtbuis
+  pl: kanalizacja kablowa, kanał technologiczny
+  see: telecom infrastructure
+
+valve:
+  de: Ventil, Absperrschieber
+  en: valve
+  es: válvula
+  fr: vanne
+  it: valvola
+  nl: afsluiter
+  pl: zawór, zasuwa
+
+service connection:
+  de: Hausanschluss, Netzanschluss, Stromanschluss
+  en: service connection, grid connection
+  es: acometida, punto de suministro
+  fr: raccordement, branchement
+  it: allacciamento, allaccio
+  nl: huisaansluiting, netaansluiting
+  pl: przyłącze
+
+pylon:
+  de: Strommast, Hochspannungsmast
+  en: pylon, electricity pylon, transmission tower
+  es: torre eléctrica, torre de alta tensión
+  fr: pylône électrique
+  it: traliccio
+  nl: hoogspanningsmast
+  pl: słup wysokiego napięcia
+  see: power line
+
+high voltage:
+  de: Hochspannung, Höchstspannung
+  en: high voltage
+  es: alta tensión
+  fr: haute tension, HTB
+  it: alta tensione
+  nl: hoogspanning
+  pl: wysokie napięcie
+  see: power line
+
+medium voltage:
+  de: Mittelspannung
+  en: medium voltage
+  es: media tensión
+  fr: moyenne tension, HTA
+  it: media tensione
+  nl: middenspanning
+  pl: średnie napięcie
+  see: electricity grid
+
+low voltage:
+  de: Niederspannung
+  en: low voltage
+  es: baja tensión
+  fr: basse tension
+  it: bassa tensione
+  nl: laagspanning
+  pl: niskie napięcie
+  see: electricity grid
+
+grid operator:
+  de: Netzbetreiber, Verteilnetzbetreiber
+  en: grid operator, network operator, DSO
+  es: distribuidora eléctrica, gestor de la red
+  fr: gestionnaire de réseau
+  it: gestore di rete
+  nl: netbeheerder, distributienetbeheerder
+  pl: operator systemu dystrybucyjnego
+  see: electricity grid
+
+grid losses:
+  de: Netzverluste
+  en: grid losses
+  es: pérdidas de red
+  fr: pertes réseau
+  it: perdite di rete
+  nl: netverlies, netverliezen
+  pl: straty sieciowe
+
+grid feed-in:
+  de: Einspeisung, Stromeinspeisung
+  en: grid feed-in, feed-in
+  es: energía vertida
+  fr: injection réseau
+  it: energia immessa
+  nl: teruglevering, invoeding
+  pl: energia wprowadzona do sieci
+  see: electricity generation
+
+feed-in tariff:
+  de: Einspeisevergütung
+  en: feed-in tariff
+  es: prima a las renovables
+  fr: tarif d'achat, obligation d'achat
+  it: conto energia, tariffa incentivante
+  nl: terugleververgoeding
+  pl: taryfa gwarantowana
+
+installed capacity:
+  de: installierte Leistung, Nennleistung
+  en: installed capacity, rated power
+  es: potencia instalada
+  fr: puissance installée
+  it: potenza installata
+  nl: opgesteld vermogen, geïnstalleerd vermogen
+  pl: moc zainstalowana
+
+peak load:
+  de: Spitzenlast, Höchstlast
+  en: peak load, peak demand
+  es: punta de demanda
+  fr: pointe de consommation
+  it: picco di domanda
+  nl: piekbelasting, piekvraag
+  pl: obciążenie szczytowe
+  see: electricity consumption
+
+load profile:
+  de: Lastgang, Lastprofil
+  en: load profile, load curve
+  es: curva de carga
+  fr: courbe de charge
+  it: curva di carico
+  nl: verbruiksprofiel, belastingprofiel
+  pl: profil obciążenia
+  see: electricity consumption
+
+kilowatt-hour:
+  de: Kilowattstunde, kWh, MWh
+  en: kilowatt-hour, kWh, MWh
+  es: kilovatio hora, kWh, MWh
+  fr: kilowattheure, kWh, MWh
+  it: chilowattora, kWh, MWh
+  nl: kilowattuur, kWh, MWh
+  pl: kilowatogodzina, kWh, MWh
+  general: true
+
+meter reading:
+  de: Zählerstand, Zählerstände, Ablesung
+  en: meter reading
+  es: lectura de contador
+  fr: relevé de compteur
+  it: lettura contatore, autolettura
+  nl: meterstand
+  pl: odczyt licznika
+  see: smart meter
+
+electricity meter:
+  de: Stromzähler
+  en: electricity meter
+  es: contador de luz, contador eléctrico
+  fr: compteur électrique
+  it: contatore elettrico
+  nl: elektriciteitsmeter, stroommeter
+  pl: licznik prądu
+  see: smart meter
+
+gas meter:
+  de: Gaszähler
+  en: gas meter
+  es: contador de gas
+  fr: compteur de gaz
+  it: contatore gas
+  nl: gasmeter
+  pl: gazomierz
+  see: gas consumption
+
+prepayment meter:
+  de: Vorkassezähler
+  en: prepayment meter
+  es: contador de prepago
+  fr: compteur à budget
+  it: contatore prepagato
+  nl: budgetmeter
+  pl: licznik przedpłatowy
+  see: energy poverty
+
+energy bill:
+  de: Stromrechnung, Energierechnung, Gasrechnung
+  en: energy bill, electricity bill, utility bill
+  es: factura de la luz, factura energética
+  fr: facture d'énergie, facture d'électricité
+  it: bolletta
+  nl: energierekening, energiefactuur
+  pl: rachunek za prąd
+  see: energy price
+
+energy supplier:
+  de: Stromanbieter, Stromversorger, Gasanbieter, Energielieferant
+  en: energy supplier, electricity supplier
+  es: comercializadora
+  fr: fournisseur d'énergie, fournisseur d'électricité
+  it: fornitore di energia
+  nl: energieleverancier, stroomleverancier
+  pl: sprzedawca energii, dostawca prądu
+  see: energy company
+
+gas price:
+  de: Gaspreis, Erdgaspreis
+  en: gas price
+  es: precio del gas
+  fr: prix du gaz
+  it: prezzo del gas
+  nl: gasprijs, gasprijzen, aardgasprijs
+  pl: cena gazu
+  see: energy price
+
+oil price:
+  de: Ölpreis, Rohölpreis
+  en: oil price
+  es: precio del petróleo
+  fr: prix du pétrole
+  it: prezzo del petrolio
+  nl: olieprijs, olieprijzen
+  pl: cena ropy
+  see: oil
+
+heating costs:
+  de: Heizkosten
+  en: heating costs, heating bill
+  es: gastos de calefacción
+  fr: frais de chauffage
+  it: spese di riscaldamento
+  nl: stookkosten, verwarmingskosten
+  pl: koszty ogrzewania
+  see: energy price
+
+energy source:
+  de: Energieträger, Energiequelle
+  en: energy source, energy carrier
+  es: fuente de energía
+  fr: source d'énergie
+  it: fonte energetica, vettore energetico
+  nl: energiebron, energiedrager
+  pl: nośnik energii, źródło energii
+  see: energy
+
+energy mix:
+  de: Energiemix, Strommix
+  en: energy mix, electricity mix
+  es: mix energético, mix eléctrico
+  fr: mix énergétique
+  it: mix energetico
+  nl: energiemix, brandstofmix
+  pl: miks energetyczny
+  see: electricity generation
+
+energy production:
+  de: Energieerzeugung, Energieproduktion
+  en: energy production, energy generation
+  es: producción de energía
+  fr: production d'énergie
+  it: produzione di energia
+  nl: energieproductie, energieopwekking
+  pl: produkcja energii
+  see: electricity generation
+
+energy saving:
+  de: Energieeinsparung, Energiesparen
+  en: energy saving, energy savings
+  es: ahorro energético
+  fr: économies d'énergie
+  it: risparmio energetico
+  nl: energiebesparing
+  pl: oszczędność energii, oszczędzanie energii
+  see: energy efficiency
+
+energy renovation:
+  de: energetische Sanierung
+  en: energy renovation, retrofit
+  es: rehabilitación energética
+  fr: rénovation énergétique
+  it: riqualificazione energetica, efficientamento energetico
+  nl: energierenovatie, energetische renovatie
+  pl: termomodernizacja
+  see: insulation
+
+energy dependence:
+  de: Energieabhängigkeit, Energieimporte
+  en: energy dependence, energy imports
+  es: dependencia energética
+  fr: dépendance énergétique
+  it: dipendenza energetica
+  nl: energieafhankelijkheid
+  pl: zależność energetyczna
+  see: energy security
+
+fuel:
+  de: Kraftstoff, Treibstoff, Brennstoff, Sprit
+  en: fuel, motor fuel
+  es: combustible, carburante
+  fr: carburant, combustible
+  it: carburante, combustibile
+  nl: brandstof, brandstoffen
+  pl: paliwo, paliw
+  see: fuel price
+
+petrol:
+  de: Benzin, Ottokraftstoff
+  en: petrol, gasoline
+  es: gasolina
+  fr: ?essence, sans plomb
+  it: benzina
+  nl: benzine
+  pl: benzyna
+  see: fuel
+
+diesel:
+  de: Diesel, Dieselkraftstoff
+  en: diesel
+  es: diésel, gasóleo, gasoil
+  fr: gazole, diesel
+  it: gasolio, diesel
+  nl: diesel
+  pl: olej napędowy, diesel
+  see: fuel
+
+heating oil:
+  de: Heizöl
+  en: heating oil, fuel oil
+  es: gasóleo de calefacción, fuelóleo
+  fr: fioul, mazout
+  it: gasolio da riscaldamento, olio combustibile
+  nl: stookolie, huisbrandolie, mazout
+  pl: olej opałowy
+  see: oil
+
+petroleum products:
+  de: Mineralölprodukte, Mineralöl
+  en: petroleum products, oil products
+  es: productos petrolíferos
+  fr: produits pétroliers
+  it: prodotti petroliferi, oli minerali
+  nl: aardolieproducten
+  pl: produkty naftowe
+  see: oil
+
+liquefied natural gas:
+  de: LNG, Flüssigerdgas
+  en: liquefied natural gas, LNG
+  es: GNL, gas natural licuado
+  fr: GNL, gaz naturel liquéfié
+  it: GNL, gas naturale liquefatto
+  nl: LNG, vloeibaar aardgas
+  pl: LNG, skroplony gaz ziemny
+  see: natural gas
+
+compressed natural gas:
+  de: CNG, Erdgastankstelle
+  en: compressed natural gas, CNG
+  es: GNC, gas natural comprimido
+  fr: GNV
+  it: metano per autotrazione
+  nl: CNG
+  pl: CNG
+  see: natural gas
+
+coal:
+  de: Kohle, Steinkohle
+  en: coal, hard coal
+  es: carbón, hulla
+  fr: charbon, houille
+  it: carbone
+  nl: steenkool, kolen
+  pl: węgiel, węgla, węgiel kamienny
+  see: fossil fuels
+
+lignite:
+  de: Braunkohle
+  en: lignite, brown coal
+  es: lignito
+  fr: lignite
+  it: lignite
+  nl: bruinkool
+  pl: węgiel brunatny
+  see: coal
+
+biogas:
+  de: Biogas, Biogasanlage, Biomethan
+  en: biogas, biomethane, biogas plant
+  es: biogás, biometano
+  fr: biogaz, méthanisation, biométhane, méthaniseur
+  it: biogas, biometano
+  nl: biogas, groen gas, vergister
+  pl: biogaz, biogazownia, biometan
+  see: bioenergy
+
+wood pellets:
+  de: Holzpellets, Pellets
+  en: wood pellets, pellets
+  es: pellets
+  fr: granulés de bois
+  it: pellet
+  nl: houtpellets, pellets
+  pl: pelet, pellet
+  see: firewood
+
+gas storage:
+  de: Gasspeicher, Erdgasspeicher
+  en: gas storage
+  es: almacenamiento de gas
+  fr: stockage de gaz
+  it: stoccaggio gas
+  nl: gasopslag
+  pl: magazyn gazu
+  see: gas network
+
+gas extraction:
+  de: Erdgasförderung, Gasfeld
+  en: gas extraction, gas field
+  es: extracción de gas, yacimiento de gas
+  fr: gisement de gaz
+  it: estrazione di gas, giacimento di gas
+  nl: gaswinning, gasveld
+  pl: wydobycie gazu, złoże gazu
+  see: natural gas
+
+storage tank:
+  de: Lagertank, Öltank
+  en: storage tank, oil tank, fuel tank
+  es: depósito de combustible
+  fr: cuve, dépôt pétrolier
+  it: serbatoio carburante, deposito carburanti
+  nl: opslagtank, stookolietank, olietank
+  pl: zbiornik paliwa
+
+gas-free:
+  de: gasfrei
+  en: gas-free
+  es: sin gas
+  fr: sortie du gaz
+  it: senza gas
+  nl: aardgasvrij, gasloos
+  pl: bez gazu
+  see: heat planning
+
+wind farm:
+  de: Windpark
+  en: wind farm
+  es: parque eólico
+  fr: parc éolien
+  it: parco eolico
+  nl: windpark, windmolenpark
+  pl: farma wiatrowa
+  see: wind power, wind turbine
+
+solar panel:
+  de: Solaranlage, Photovoltaikanlage, PV-Anlage, Solarmodul, Solarpanel
+  en: solar panel, photovoltaic installation, PV system
+  es: placas solares, paneles solares, instalación fotovoltaica
+  fr: panneau solaire, installation photovoltaïque, panneaux photovoltaïques
+  it: impianto fotovoltaico, pannelli solari, pannelli fotovoltaici
+  nl: zonnepanelen, zonnepaneel, PV-installatie
+  pl: panele fotowoltaiczne, instalacja fotowoltaiczna, panele słoneczne
+  see: solar power
+
+balcony solar:
+  de: Balkonkraftwerk, Steckersolar
+  en: balcony solar, plug-in solar
+  es: kit solar de balcón
+  fr: kit solaire de balcon
+  it: fotovoltaico da balcone
+  nl: stekkerzonnepaneel
+  pl: fotowoltaika balkonowa
+  see: solar panel
+
+hydroelectric plant:
+  de: Wasserkraftwerk, Wasserkraftanlage
+  en: hydroelectric plant, hydropower plant
+  es: central hidroeléctrica
+  fr: centrale hydroélectrique
+  it: centrale idroelettrica, impianto idroelettrico
+  nl: waterkrachtcentrale
+  pl: elektrownia wodna
+  see: hydropower
+
+nuclear power plant:
+  de: Kernkraftwerk, Atomkraftwerk, AKW, Kernreaktor
+  en: nuclear power plant, nuclear reactor
+  es: central nuclear, reactor nuclear
+  fr: centrale nucléaire, réacteur nucléaire
+  it: centrale nucleare
+  nl: kerncentrale, kernreactor
+  pl: elektrownia jądrowa, elektrownia atomowa
+  see: nuclear energy
+
+coal power plant:
+  de: Kohlekraftwerk
+  en: coal power plant, coal-fired plant
+  es: central de carbón
+  fr: centrale à charbon
+  it: centrale a carbone
+  nl: kolencentrale
+  pl: elektrownia węglowa
+  see: power plant
+
+thermal power plant:
+  de: Wärmekraftwerk, Gaskraftwerk
+  en: thermal power plant, gas power plant
+  es: central térmica, ciclo combinado
+  fr: centrale thermique
+  it: centrale termoelettrica
+  nl: gascentrale, thermische centrale
+  pl: elektrownia cieplna, elektrownia gazowa
+  see: power plant
+
+heating plant:
+  de: Heizwerk, Heizzentrale
+  en: heating plant, boiler house
+  es: sala de calderas
+  fr: chaufferie
+  it: centrale termica
+  nl: warmtecentrale, stookplaats
+  pl: ciepłownia, kotłownia
+  see: district heating
+
+heating system:
+  de: Heizungsanlage, Heizungsart, Zentralheizung
+  en: heating system, central heating
+  es: sistema de calefacción, calefacción central
+  fr: mode de chauffage, chauffage central
+  it: impianto termico, impianto di riscaldamento
+  nl: verwarmingsinstallatie, centrale verwarming
+  pl: centralne ogrzewanie, źródło ciepła
+  see: heating, boiler
+
+heat demand:
+  de: Wärmebedarf
+  en: heat demand
+  es: demanda térmica
+  fr: besoins de chaleur
+  it: fabbisogno termico
+  nl: warmtevraag
+  pl: zapotrzebowanie na ciepło
+  see: heat planning
+
+wood stove:
+  de: Kaminofen, Holzofen, Kamin
+  en: wood stove, stove, fireplace
+  es: estufa de leña, estufa
+  fr: poêle à bois, poêle
+  it: stufa, caminetto
+  nl: houtkachel, kachel, open haard
+  pl: kominek, piec na drewno
+  see: boiler
+
+radiator:
+  de: Heizkörper
+  en: radiator
+  es: radiador
+  fr: radiateur
+  it: termosifone, calorifero
+  nl: radiator
+  pl: grzejnik, kaloryfer
+  see: heating
+
+chimney:
+  de: Schornstein
+  en: chimney, smokestack
+  es: chimenea
+  fr: cheminée
+  it: ciminiera, canna fumaria
+  nl: schoorsteen, schoorstenen
+  pl: komin
+
+ventilation:
+  de: Lüftung, Belüftung
+  en: ventilation
+  es: ventilación
+  fr: ventilation, aération
+  it: ventilazione
+  nl: ventilatie
+  pl: wentylacja
+  see: air conditioning
+
+power socket:
+  de: Steckdose
+  en: power socket, electrical outlet
+  es: enchufe, toma de corriente
+  fr: prise électrique
+  it: presa di corrente
+  nl: stopcontact
+  pl: gniazdko
+
+motorised:
+  de: motorisiert
+  en: motorised, motorized
+  es: motorizado
+  fr: motorisé
+  it: motorizzato
+  nl: gemotoriseerd
+  pl: zmotoryzowany
+  general: true
+
+landline:
+  de: Festnetz, Festnetzanschluss
+  en: landline, fixed line
+  es: telefonía fija, teléfono fijo
+  fr: téléphonie fixe, téléphone fixe
+  it: telefonia fissa, rete fissa
+  nl: vaste telefonie, vaste lijn
+  pl: telefon stacjonarny, telefonia stacjonarna
+  see: telephone
+
+area code:
+  de: Vorwahl, Ortsnetzkennzahl
+  en: area code, dialling code
+  es: prefijo telefónico
+  fr: indicatif téléphonique
+  it: prefisso telefonico
+  nl: netnummer, zonenummer
+  pl: numer kierunkowy
+  see: telephone number
+
+dead zone:
+  de: Funkloch, Funklöcher, weiße Flecken
+  en: dead zone, not-spot
+  es: zonas sin cobertura, zonas blancas
+  fr: zone blanche
+  it: aree bianche
+  nl: witte zones, witte gebieden
+  pl: białe plamy
+  see: mobile coverage, broadband coverage
+
+broadcast transmitter:
+  de: Rundfunksender, Sendeanlage, Fernsehturm
+  en: broadcast transmitter, TV transmitter, radio transmitter
+  es: repetidor de televisión, centro emisor
+  fr: émetteur TNT, émetteur radio
+  it: impianti radiotelevisivi, ripetitore TV
+  nl: omroepzender, zendstation
+  pl: nadajnik, stacja nadawcza
+  see: antenna
+
+radio link:
+  de: Richtfunk
+  en: radio link, microwave link
+  es: radioenlace
+  fr: faisceau hertzien
+  it: ponte radio
+  nl: straalverbinding
+  pl: radiolinia
+  see: antenna
+
+amateur radio:
+  de: Amateurfunk, Funkamateur
+  en: amateur radio, ham radio
+  es: radioaficionado
+  fr: radioamateur
+  it: radioamatore
+  nl: radioamateur, zendamateur
+  pl: krótkofalarstwo, radioamator
+
+cable television:
+  de: Kabelfernsehen
+  en: cable television, cable TV
+  es: televisión por cable
+  fr: télévision par câble
+  it: TV via cavo
+  nl: kabeltelevisie
+  pl: telewizja kablowa
+
+phone call:
+  de: Anruf, Telefonat
+  en: phone call, telephone call
+  es: llamada
+  fr: appel téléphonique
+  it: chiamata, telefonata
+  nl: telefoongesprek, telefoonoproep
+  pl: połączenie telefoniczne, rozmowa telefoniczna
+  see: telephone
+
+road section:
+  de: Streckenabschnitt, Straßenstück
+  en: road section, road segment
+  es: tramo de carretera, tramo de vía
+  fr: tronçon de route, tronçon de voie
+  it: tratto stradale, tratta stradale
+  nl: wegdeel, wegvakonderdeel
+  pl: odcinek drogi
+  see: road network
+
+road number:
+  de: Straßennummer
+  en: road number, route number
+  es: código de carretera
+  fr: numéro de route
+  it: sigla della strada
+  nl: wegnummer
+  pl: numer drogi
+
+road drainage:
+  de: Straßenentwässerung
+  en: road drainage
+  es: drenaje de carreteras
+  fr: assainissement routier
+  it: drenaggio stradale
+  nl: wegafwatering
+  pl: odwodnienie dróg
+  see: manhole
+
+road damage:
+  de: Straßenschäden
+  en: road damage, road defects
+  es: desperfectos en la calzada
+  fr: dégradations de chaussée
+  it: dissesti stradali
+  nl: wegschade, wegdekschade
+  pl: uszkodzenia nawierzchni
+  see: road condition, pothole
+
+paving stone:
+  de: Pflasterstein, Gehwegplatte
+  en: paving stone, paving slab
+  es: baldosa, losa
+  fr: dalle de trottoir
+  it: lastricato
+  nl: stoeptegel, straatsteen
+  pl: płyta chodnikowa
+  see: road surface
+
+street gutter:
+  de: Rinnstein
+  en: street gutter
+  fr: caniveau
+  it: cunetta
+  nl: straatgoot
+  pl: rynsztok
+
+lay-by:
+  de: Haltebucht, Nothaltebucht
+  en: lay-by
+  es: apartadero de emergencia
+  fr: refuge routier
+  it: piazzola di sosta
+  nl: pechhaven, parkeerhaven
+  pl: zatoka postojowa
+  see: rest area
+
+turning area:
+  de: Wendeplatz, Wendehammer
+  en: turning area
+  es: zona de giro
+  fr: aire de retournement
+  it: area di manovra
+  nl: keerlus, keerplaats
+  pl: plac do zawracania
+
+ford:
+  de: Furt
+  en: ford
+  es: vado de río
+  fr: passage à gué
+  it: guado
+  nl: doorwaadbare plaats
+  pl: bród
+
+boardwalk:
+  de: Bohlenweg, Holzsteg
+  en: boardwalk
+  es: pasarela de madera
+  fr: platelage
+  it: passerella in legno
+  nl: vlonderpad, knuppelpad
+  pl: kładka drewniana
+  see: footpath
+
+emergency access:
+  de: Feuerwehrzufahrt
+  en: emergency access, fire lane
+  es: acceso de emergencia
+  fr: voie pompiers, accès pompiers
+  it: accesso mezzi di soccorso
+  nl: calamiteitenroute, brandweg
+  pl: droga pożarowa
+
+lorry route:
+  de: Lkw-Route, Lkw-Vorrangnetz
+  en: lorry route, truck route
+  es: itinerario de camiones
+  fr: itinéraire poids lourds
+  it: percorsi mezzi pesanti
+  nl: vrachtroute
+  pl: trasa dla ciężarówek
+  see: heavy traffic
+
+car-free day:
+  de: autofreier Tag, autofreier Sonntag
+  en: car-free day
+  es: día sin coches
+  fr: journée sans voiture
+  it: domenica ecologica
+  nl: autoloze zondag, autovrije zondag
+  pl: dzień bez samochodu
+
+circulation plan:
+  de: Verkehrskonzept, Verkehrsführung
+  en: circulation plan, traffic plan
+  es: plan de circulación
+  fr: plan de circulation
+  it: piano del traffico, PGTU
+  nl: circulatieplan, verkeerscirculatieplan
+  pl: plan organizacji ruchu
+  see: transport planning
+
+traffic forecast:
+  de: Verkehrsprognose
+  en: traffic forecast
+  es: previsión de tráfico
+  fr: prévision de trafic
+  it: previsioni di traffico
+  nl: verkeersprognose, verkeersverwachting
+  pl: prognoza ruchu
+
+private transport:
+  de: Individualverkehr, MIV, Autoverkehr
+  en: private transport, car traffic
+  es: transporte privado
+  fr: transport individuel, trafic automobile
+  it: trasporto privato, traffico veicolare
+  nl: autoverkeer, gemotoriseerd verkeer
+  pl: transport indywidualny
+  see: traffic
+
+pedestrian traffic:
+  de: Fußverkehr, Fußgängerverkehr
+  en: pedestrian traffic, foot traffic
+  es: tráfico peatonal, movilidad peatonal
+  fr: trafic piéton
+  it: traffico pedonale, mobilità pedonale
+  nl: voetgangersverkeer
+  pl: ruch pieszy
+  see: pedestrian, footfall
+
+walking distance:
+  de: Gehdistanz, Gehzeit, fußläufig
+  en: walking distance, walking time
+  es: distancia a pie
+  fr: distance à pied, temps de marche
+  it: distanza a piedi
+  nl: loopafstand, wandelafstand
+  pl: odległość piesza, czas dojścia
+
+distance travelled:
+  de: Wegelänge, zurückgelegte Strecke
+  en: distance travelled, trip length
+  es: distancia recorrida
+  fr: distance parcourue
+  it: distanza percorsa, percorrenze
+  nl: afgelegde afstand, reisafstand
+  pl: przebyta odległość
+  see: mileage
+
+trip purpose:
+  de: Wegezweck, Fahrtzweck
+  en: trip purpose
+  es: motivo del desplazamiento
+  fr: motif de déplacement
+  it: motivo dello spostamento
+  nl: reismotief, verplaatsingsmotief
+  pl: cel podróży
+  see: travel behaviour
+
+transport costs:
+  de: Transportkosten, Fahrtkosten
+  en: transport costs
+  es: costes de transporte
+  fr: coûts de transport
+  it: costi di trasporto
+  nl: vervoerskosten, transportkosten
+  pl: koszty transportu
+
+free public transport:
+  de: kostenloser Nahverkehr
+  en: free public transport, fare-free transport
+  es: transporte gratuito
+  fr: gratuité des transports
+  it: trasporto gratuito
+  nl: gratis openbaar vervoer
+  pl: bezpłatna komunikacja
+  see: fare
+
+concessionary fare:
+  de: Sozialticket, ermäßigte Fahrkarte
+  en: concessionary fare, reduced fare
+  es: tarifa reducida de transporte
+  fr: tarification solidaire
+  it: agevolazioni tariffarie
+  nl: kortingskaart openbaar vervoer
+  pl: bilet ulgowy
+  see: fare
+
+student travel pass:
+  de: Semesterticket, Schülerticket
+  en: student travel pass
+  es: abono joven
+  fr: abonnement scolaire
+  it: abbonamento studenti
+  nl: studentenreisproduct, schoolabonnement
+  pl: bilet semestralny
+  see: season ticket
+
+day ticket:
+  de: Tageskarte, Tagesticket
+  en: day ticket, day pass
+  es: billete de un día
+  fr: ticket journée
+  it: biglietto giornaliero
+  nl: dagkaart, dagpas
+  pl: bilet dobowy
+  see: travel ticket
+
+single ticket:
+  de: Einzelfahrschein, Einzelticket
+  en: single ticket
+  es: billete sencillo
+  fr: ticket à l'unité
+  it: biglietto di corsa semplice
+  nl: enkeltje
+  pl: bilet jednorazowy
+  see: travel ticket
+
+transport authority:
+  de: Verkehrsverbund
+  en: transport authority, transit authority
+  es: consorcio de transportes
+  fr: autorité organisatrice de la mobilité, AOM
+  it: agenzia della mobilità
+  nl: vervoerregio, ov-autoriteit
+  pl: organizator transportu
+  see: transport company
+
+night service:
+  de: Nachtverkehr, Nachtlinie
+  en: night service, night line
+  es: línea nocturna
+  fr: ligne de nuit
+  it: linea notturna
+  nl: nachtlijn, nachtnet
+  pl: linia nocna
+  see: night bus
+
+vehicle position:
+  de: Fahrzeugposition
+  en: vehicle position, bus location
+  es: posición de vehículos
+  fr: position des véhicules
+  it: posizione dei mezzi
+  nl: voertuigpositie
+  pl: pozycje pojazdów
+  see: vehicle tracking
+
+train driver:
+  de: Lokführer, Triebfahrzeugführer
+  en: train driver
+  es: maquinista
+  fr: conducteur de train
+  it: macchinista
+  nl: treinbestuurder, ?machinist
+  pl: maszynista
+
+lorry driver:
+  de: Lkw-Fahrer, Berufskraftfahrer
+  en: lorry driver, truck driver
+  es: camionero
+  fr: chauffeur routier
+  it: camionista
+  nl: vrachtwagenchauffeur
+  pl: kierowca ciężarówki
+  see: driver
+
+taxi driver:
+  de: Taxifahrer
+  en: taxi driver
+  es: taxista
+  fr: chauffeur de taxi
+  it: tassista
+  nl: taxichauffeur
+  pl: taksówkarz
+  see: taxi
+
+taxi fare:
+  de: Taxitarif
+  en: taxi fare
+  es: tarifa de taxi
+  fr: tarif des taxis
+  it: tariffe taxi
+  nl: taxitarief
+  pl: taryfa taksówkowa
+  see: taxi
+
+tachograph:
+  de: Fahrtenschreiber, Tachograph
+  en: tachograph
+  es: tacógrafo
+  fr: tachygraphe
+  it: tachigrafo
+  nl: tachograaf
+  pl: tachograf
+
+railway company:
+  de: Eisenbahnunternehmen, Eisenbahnverkehrsunternehmen
+  en: railway company, train operator
+  es: empresa ferroviaria
+  fr: entreprise ferroviaire
+  it: impresa ferroviaria
+  nl: spoorwegmaatschappij, spoorvervoerder
+  pl: przewoźnik kolejowy
+  see: transport company
+
+railway tunnel:
+  de: Eisenbahntunnel
+  en: railway tunnel
+  es: túnel ferroviario
+  fr: tunnel ferroviaire
+  it: galleria ferroviaria
+  nl: spoortunnel
+  pl: tunel kolejowy
+  see: tunnel
+
+track gauge:
+  de: Spurweite
+  en: track gauge
+  es: ancho de vía
+  fr: écartement des rails
+  it: scartamento
+  nl: spoorwijdte
+  pl: rozstaw szyn
+
+track works:
+  de: Gleisbauarbeiten, Gleisarbeiten
+  en: track works, rail engineering works
+  es: obras ferroviarias
+  fr: travaux ferroviaires
+  it: lavori ferroviari
+  nl: spoorwerkzaamheden, spoorwerken
+  pl: prace torowe
+  see: public transport disruption
+
+tanker lorry:
+  de: Tankwagen
+  en: tanker lorry, tank truck
+  es: camión cisterna
+  fr: camion-citerne
+  it: autocisterna, autobotte
+  nl: tankwagen
+  pl: autocysterna
+  see: truck
+
+two-wheeler:
+  de: Zweirad, Zweiräder
+  en: two-wheeler
+  es: vehículo de dos ruedas
+  fr: deux-roues
+  it: veicoli a due ruote
+  nl: tweewieler
+  pl: jednoślad
+  see: motorcycle, bicycle
+
+off-road vehicle:
+  de: Geländewagen, SUV
+  en: off-road vehicle, SUV
+  es: todoterreno
+  fr: tout-terrain, SUV
+  it: fuoristrada, SUV
+  nl: terreinwagen, SUV
+  pl: samochód terenowy, SUV
+  see: car
+
+diesel car:
+  de: Dieselfahrzeug, Diesel-Pkw
+  en: diesel car, diesel vehicle
+  es: vehículo diésel
+  fr: véhicule diesel
+  it: auto diesel, veicoli diesel
+  nl: dieselauto, dieselwagen
+  pl: samochód z dieslem
+  see: diesel
+
+fuel type:
+  de: Kraftstoffart, Antriebsart
+  en: fuel type, propulsion type
+  es: tipo de combustible, tipo de carburante
+  fr: type de carburant, motorisation
+  it: tipo di alimentazione
+  nl: brandstofsoort, brandstoftype
+  pl: rodzaj paliwa
+  see: fuel
+
+alternative fuel:
+  de: alternative Kraftstoffe, alternative Antriebe
+  en: alternative fuel
+  es: combustibles alternativos
+  fr: carburants alternatifs
+  it: carburanti alternativi, combustibili alternativi
+  nl: alternatieve brandstoffen
+  pl: paliwa alternatywne
+  see: fuel
+
+vehicle owner:
+  de: Fahrzeughalter
+  en: vehicle owner, registered keeper
+  es: titular del vehículo
+  fr: propriétaire du véhicule
+  it: intestatario del veicolo
+  nl: kentekenhouder, voertuigeigenaar
+  pl: właściciel pojazdu
+
+vehicle deregistration:
+  de: Außerbetriebsetzung, Kfz-Abmeldung
+  en: vehicle deregistration
+  es: bajas de vehículos
+  fr: retrait de la circulation
+  it: radiazioni veicoli
+  nl: schrapping voertuigen
+  pl: wyrejestrowanie pojazdu
+  see: vehicle registration
+
+weighbridge:
+  de: Fahrzeugwaage
+  en: weighbridge, truck scale
+  es: báscula de camiones
+  fr: pont-bascule
+  it: pesa pubblica
+  nl: weegbrug
+  pl: waga samochodowa
+
+ferry terminal:
+  de: Fähranleger, Fährhafen, Fährterminal
+  en: ferry terminal
+  es: estación marítima
+  fr: gare maritime
+  it: stazione marittima, terminal traghetti
+  nl: veerhaven, veerstoep
+  pl: terminal promowy
+  see: ferry
+
+passenger ship:
+  de: Fahrgastschiff, Passagierschiff
+  en: passenger ship
+  es: buque de pasaje
+  fr: navire à passagers
+  it: nave passeggeri
+  nl: passagiersschip
+  pl: statek pasażerski
+  see: ship
+
+gross tonnage:
+  de: Bruttoraumzahl, Tonnage
+  en: gross tonnage, tonnage
+  es: arqueo bruto, tonelaje
+  fr: jauge brute
+  it: stazza
+  nl: brutotonnage
+  pl: tonaż
+  see: ship
+
+lock passage:
+  de: Schleusung
+  en: lock passage
+  es: esclusada
+  fr: éclusage
+  it: concata
+  nl: sluispassage
+  pl: śluzowanie
+  see: canal lock
+
+airport terminal:
+  de: Flughafenterminal
+  en: airport terminal
+  es: terminal aeroportuaria
+  fr: aérogare
+  it: aerostazione
+  nl: luchthaventerminal
+  pl: terminal lotniczy
+  see: airport
+
+flight delay:
+  de: Flugverspätung
+  en: flight delay, delayed flight
+  es: retraso de vuelos
+  fr: retard de vol
+  it: ritardo dei voli
+  nl: vluchtvertraging
+  pl: opóźnienia lotów
+  see: delay
+
+domestic flight:
+  de: Inlandsflug, Inlandsflüge
+  en: domestic flight
+  es: vuelo nacional
+  fr: vol intérieur
+  it: voli nazionali
+  nl: binnenlandse vlucht
+  pl: loty krajowe
+  see: flight
+
+low-cost airline:
+  de: Billigflieger, Billigfluggesellschaft
+  en: low-cost airline, budget airline
+  es: aerolínea de bajo coste
+  fr: compagnie à bas coût
+  it: compagnie low cost
+  nl: lagekostenmaatschappij
+  pl: tanie linie lotnicze
+  see: airline
+
+street redesign:
+  de: Straßenumgestaltung, Straßenumbau
+  en: street redesign
+  es: remodelación de calles, reurbanización
+  fr: réaménagement de voirie
+  it: riqualificazione stradale
+  nl: heraanleg, herinrichting straat
+  pl: przebudowa ulicy
+  see: road works
+
+parklet:
+  de: Parklet
+  en: parklet
+  es: parklet
+  fr: parklet
+  it: parklet
+  nl: parklet
+  pl: parklet
+  see: street furniture
+
+information kiosk:
+  de: Infosäule, Infostele, Infoterminal
+  en: information kiosk
+  es: tótem informativo
+  fr: borne d'information
+  it: totem informativo
+  nl: infozuil, informatiezuil
+  pl: infokiosk
+  see: information board
+
+light failure:
+  de: defekte Straßenlampe, Beleuchtungsstörung
+  en: light failure, broken streetlight
+  es: avería de alumbrado, farola fundida
+  fr: panne d'éclairage
+  it: guasto illuminazione
+  nl: defecte straatverlichting
+  pl: awaria oświetlenia
+  see: street lighting
+
+overhead power line:
+  de: Freileitung
+  en: overhead power line, overhead line
+  es: línea aérea eléctrica, tendido eléctrico
+  fr: ligne électrique aérienne
+  it: elettrodotto aereo
+  nl: hoogspanningslijn, bovengrondse leiding
+  pl: linia napowietrzna
+  see: power line
+
+electricity customer:
+  de: Stromkunde
+  en: electricity customer, electricity consumers
+  es: abonados eléctricos
+  fr: clients électricité
+  it: utenze elettriche
+  nl: elektriciteitsafnemer
+  pl: odbiorcy energii
+
+final energy:
+  de: Endenergie, Endenergieverbrauch
+  en: final energy
+  es: energía final
+  fr: énergie finale
+  it: consumi finali di energia
+  nl: finaal energieverbruik
+  pl: energia finalna
+  see: energy consumption
+
+primary energy:
+  de: Primärenergie, Primärenergieverbrauch
+  en: primary energy
+  es: energía primaria
+  fr: énergie primaire
+  it: energia primaria
+  nl: primaire energie
+  pl: energia pierwotna
+  see: energy balance
+
+energy intensity:
+  de: Energieintensität
+  en: energy intensity
+  es: intensidad energética
+  fr: intensité énergétique
+  it: intensità energetica
+  nl: energie-intensiteit
+  pl: energochłonność
+  see: energy efficiency
+
+energy audit:
+  de: Energieaudit
+  en: energy audit
+  es: auditoría energética
+  fr: audit énergétique
+  it: diagnosi energetica, audit energetico
+  nl: energieaudit, energiescan
+  pl: audyt energetyczny
+  see: energy management
+
+ground source heat:
+  de: Erdwärmesonde, Erdwärmekollektor
+  en: ground source heat, borehole heat exchanger
+  es: sonda geotérmica
+  fr: sonde géothermique
+  it: sonda geotermica
+  nl: bodemenergiesysteem, bodemenergie
+  pl: gruntowy wymiennik ciepła
+  see: geothermal energy, heat pump
+
+gas heating:
+  de: Gasheizung, Gastherme
+  en: gas heating, gas boiler
+  es: calefacción de gas, caldera de gas
+  fr: chauffage au gaz, chaudière gaz
+  it: caldaia a gas
+  nl: gasketel, gasverwarming
+  pl: ogrzewanie gazowe, kocioł gazowy
+  see: boiler
+
+oil heating:
+  de: Ölheizung
+  en: oil heating, oil boiler
+  es: caldera de gasóleo
+  fr: chauffage au fioul
+  it: caldaia a gasolio
+  nl: stookolieketel
+  pl: ogrzewanie olejowe
+  see: boiler
+
+boiler replacement:
+  de: Heizungstausch
+  en: boiler replacement
+  es: sustitución de calderas
+  fr: remplacement de chaudière
+  it: sostituzione caldaia
+  nl: ketelvervanging
+  pl: wymiana pieców, wymiana kotłów
+  see: boiler
+
+solid fuel:
+  de: Festbrennstoff
+  en: solid fuel
+  es: combustible sólido
+  fr: combustible solide
+  it: combustibili solidi
+  nl: vaste brandstof
+  pl: paliwo stałe, paliwa stałe
+  see: coal
+
+landfill gas:
+  de: Deponiegas
+  en: landfill gas
+  es: gas de vertedero
+  fr: gaz de décharge
+  it: gas di discarica
+  nl: stortgas
+  pl: gaz składowiskowy
+  see: biogas
+
+cooling tower:
+  de: Kühlturm, Kühltürme
+  en: cooling tower
+  es: torre de refrigeración
+  fr: tour aéroréfrigérante
+  it: torre di raffreddamento
+  nl: koeltoren
+  pl: chłodnia kominowa
+
+turbine:
+  de: Turbine
+  en: turbine
+  es: turbina
+  fr: turbine
+  it: turbina
+  nl: turbine
+  pl: turbina
+
+hub height:
+  de: Nabenhöhe
+  en: hub height
+  es: altura de buje
+  fr: hauteur de moyeu
+  it: altezza del mozzo
+  nl: ashoogte
+  pl: wysokość piasty
+  see: wind power
+
+wind priority area:
+  de: Windvorranggebiet, Windeignungsgebiet
+  en: wind priority area
+  es: zona de desarrollo eólico
+  fr: zone de développement éolien
+  it: aree idonee eolico
+  nl: zoekgebied windenergie
+  pl: obszary energetyki wiatrowej
+  see: wind power
+
+voltage:
+  de: Netzspannung, elektrische Spannung
+  en: voltage
+  es: voltaje, tensión eléctrica
+  fr: tension électrique
+  it: tensione elettrica, voltaggio
+  nl: netspanning, voltage
+  pl: napięcie elektryczne
+
+mobile internet:
+  de: mobiles Internet, mobile Daten
+  en: mobile internet, mobile broadband, mobile data
+  es: internet móvil, banda ancha móvil
+  fr: internet mobile
+  it: internet mobile, banda larga mobile
+  nl: mobiel internet
+  pl: internet mobilny
+  see: mobile network
+
+4G:
+  de: 4G, LTE
+  en: 4G, LTE
+  es: 4G, LTE
+  fr: 4G, LTE
+  it: 4G, LTE
+  nl: 4G, LTE
+  pl: 4G, LTE
+  see: mobile network
+
+digital radio:
+  de: Digitalradio, DAB
+  en: digital radio, DAB
+  es: radio digital, DAB
+  fr: radio numérique, DAB
+  it: radio digitale, DAB
+  nl: digitale radio, DAB
+  pl: radio cyfrowe, DAB
+
+terrestrial television:
+  de: Antennenfernsehen, DVB-T
+  en: terrestrial television, digital terrestrial television
+  es: TDT, televisión digital terrestre
+  fr: TNT, télévision numérique terrestre
+  it: digitale terrestre
+  nl: DVB-T
+  pl: telewizja naziemna, DVB-T
+  see: broadcast transmitter
+
+satellite dish:
+  de: Satellitenschüssel
+  en: satellite dish
+  es: antena parabólica
+  fr: antenne parabolique
+  it: antenna parabolica
+  nl: schotelantenne
+  pl: antena satelitarna
