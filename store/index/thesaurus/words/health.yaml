@@ -4,7 +4,7 @@ hospital:
   bg: болница, клиника, МБАЛ, УМБАЛ
   cs: nemocnice, klinika, nemocniční, špitál
   da: hospital, sygehus, klinik
-  de: Krankenhaus, Klinik, Spital, Klinikum
+  de: Krankenhaus, Klinik, Spital, Klinikum, Krankenhäuser, Spitäler
   el: νοσοκομείο, κλινική, νοσοκομειακός, εφημερεύοντα νοσοκομεία
   en: hospital, clinic, infirmary
   es: hospital, clínica, hospitalario, centros hospitalarios
@@ -34,18 +34,18 @@ health care:
   de: Gesundheitswesen, Gesundheitsversorgung, medizinische Versorgung, Gesundheitssystem
   el: υγειονομική περίθαλψη, σύστημα υγείας, περίθαλψη, ?ΕΣΥ
   en: health care, healthcare, health services, health system, medical care, healthcare system, care services
-  es: atención sanitaria, asistencia sanitaria, sanidad, sanitario, sistema sanitario, cuidados médicos, cuidado de salud
+  es: atención sanitaria, asistencia sanitaria, sanidad, ?sanitario, sistema sanitario, cuidados médicos, cuidado de salud
   et: tervishoid, tervishoiuteenus, tervishoiuteenused, arstiabi, meditsiin, tervishoiu
   fi: terveydenhuolto, terveyspalvelut, sote, sairaanhoito, terveydenhoito, ?hoito, terveydenhuollon
-  fr: soins de santé, système de santé, soins, offre de soins, soins médicaux
+  fr: soins de santé, système de santé, ?soins, offre de soins, soins médicaux
   ga: cúram sláinte, seirbhís sláinte, seirbhísí sláinte, FSS, HSE
   hr: zdravstvo, zdravstvena zaštita, zdravstvena skrb, zdravstveni, liječenje u bolnici, medicinski
   hu: egészségügy, egészségügyi ellátás, egészségügyi szolgáltatás, orvosi ellátás, ?ellátás
-  it: assistenza sanitaria, sanità, servizio sanitario, cure mediche, SSN, ASL, sanitario
+  it: assistenza sanitaria, sanità, servizio sanitario, cure mediche, SSN, ASL, ?sanitario
   lt: sveikatos priežiūra, sveikatos apsauga, medicina, sveikatos paslaugos
   lv: veselības aprūpe, medicīna, ārstniecība, veselības aprūpju
   mt: kura tas-saħħa, servizzi tas-saħħa, kura medika
-  nl: gezondheidszorg, zorg, zorginstelling, zorgstelsel, medische zorg, zorgsector
+  nl: gezondheidszorg, ?zorg, zorginstelling, zorgstelsel, medische zorg, zorgsector
   pl: opieka zdrowotna, ochrona zdrowia, służba zdrowia, leczenie publiczne, medyczny, zdrowotny, system ochrony zdrowia
   pt: cuidados de saúde, assistência médica, SNS, assistência de saúde, serviço de saúde
   ro: asistență medicală, îngrijire medicală, servicii medicale, sistem medical, servicii de sănătate, îngrijiri medicale
@@ -142,19 +142,19 @@ doctor:
   de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis, Facharzt
   el: γιατρός, ιατρός, ιατρικός
   en: doctor, physician, medical specialist, medic
-  es: médico, doctor, especialista médico
+  es: médico, ?doctor, especialista médico
   et: arst, arstid, eriarst, tohter, eriarsti
   fi: lääkäri, lääkäriasema, tohtori, erikoislääkäri
-  fr: médecin, docteur, spécialiste médical, médical
+  fr: médecin, ?docteur, spécialiste médical, ?médical
   ga: dochtúir, dochtúirí, lia, lianna, leighis
   hr: liječnik, doktor, liječnici, doktorica, liječnički
   hu: orvos, doktor, szakorvos, orvosi rendelő
-  it: medico, dottore, dottoressa, ?specialista
+  it: medico, ?dottore, ?dottoressa, ?specialista, medici
   lt: gydytojas, medikas, daktaras
   lv: ārsts, daktere, mediķis
   mt: tabib, tobba, doctor, mediku
   nl: arts, dokter, artsen, medisch specialist, artsenpraktijk
-  pl: lekarz, lekarka, doktor, lekarski, medyk, lekarz specjalista, lekarek
+  pl: lekarz, lekarka, ?doktor, lekarski, medyk, lekarz specjalista, lekarek
   pt: médico, médica, médicos, médico especialista, doutor, doutora
   ro: medic, doctor, medic specialist
   sk: lekár, doktor, lekárka, doktorka, lekársky, lekárok, doktoriek
@@ -166,7 +166,7 @@ general practitioner:
   bg: общопрактикуващ лекар, личен лекар, джипи, джипита, лични лекари
   cs: praktický lékař, praktik, obvoďák, obvodní lékař, praktičtí lékaři, praktici
   da: praktiserende læge, alment praktiserende læge, egen læge, familielæge
-  de: Hausarzt, Hausärztin, Allgemeinarzt, Allgemeinmediziner
+  de: Hausarzt, Hausärztin, Allgemeinarzt, Allgemeinmediziner, Hausärzte
   el: οικογενειακός γιατρός, γενικός ιατρός, προσωπικός γιατρός, παθολόγος
   en: general practitioner, GP, family doctor, family physician
   es: médico de cabecera, médico de familia, médico de atención primaria, atención primaria, médico general
@@ -234,7 +234,7 @@ nurse:
   lt: slaugytojas, slaugytoja, medicinos sesuo, seselė
   lv: medmāsa, medicīnas māsa, māsa
   mt: infermier, infermiera, ners
-  nl: verpleegkundige, verpleger, verpleegster, verplegend personeel, zuster
+  nl: verpleegkundige, verpleger, verpleegster, verplegend personeel, ?zuster
   pl: pielęgniarka, pielęgniarz, pielęgniarek, pielęgniarstwo
   pt: enfermeiro, enfermeira, enfermagem
   ro: asistent medical, soră medicală, asistenți medicali, ?soră, asistente medicale
@@ -262,7 +262,7 @@ pharmacy:
   lv: aptieka, farmaceits
   mt: spiżerija, spiżjar, pharmacy, POYC
   nl: apotheek, apotheker
-  pl: apteka, farmaceuta, apteka całodobowa, farmaceuci
+  pl: apteka, farmaceuta, apteka całodobowa, farmaceuci, aptek
   pt: farmácia, farmácias, farmácia de serviço, farmacêutico
   ro: farmacie, farmacist, farmacie non-stop, farmacie de gardă
   sk: lekáreň, lekárne, lekárnik, lekárnici
@@ -280,11 +280,11 @@ medicine:
   es: medicamento, fármaco, ?medicina
   et: ravim, rohud, tablett
   fi: lääke, lääkevalmiste, lääkkeet, pilleri, lääkitys, särkylääke, lääkityksen
-  fr: médicament, médoc, remède
+  fr: médicament, médoc, ?remède
   ga: cógas, táirge íocshláinte, cógais, leigheas, táibléid, piollaí
   hr: lijek
   hu: gyógyszer, orvosság, tabletta
-  it: farmaco, medicinale, medicina, farmaci
+  it: farmaco, medicinale, ?medicina, farmaci
   lt: vaistas, vaistai, vaistinis preparatas, tabletės, medikamentai, tablečių
   lv: zāles, medikaments, tabletes, tablešu
   mt: mediċina, prodott mediċinali, pilloli, mediċinali
@@ -365,11 +365,11 @@ prescription:
   ga: oideas leighis, oidis leighis, oideas dochtúra
   hr: e-recept, recept za lijek, ?recept, recepti za lijekove, eRecept
   hu: vény, e-recept, ?recept, vényköteles, receptfelírás, e-receptek
-  it: ricetta medica, ricetta elettronica, ?ricetta, ricetta dematerializzata, prescrizione, impegnativa
+  it: ricetta medica, ricetta elettronica, ?ricetta, ricetta dematerializzata, ?prescrizione, impegnativa
   lt: vaistų receptas, e. receptas, ?receptas, receptiniai vaistai
   lv: e-recepte, zāļu recepte, ?recepte, recepšu zāles, e-recepšu, zāļu recepšu
   mt: riċetta tat-tabib, ?riċetta, riċetta tal-mediċina
-  nl: doktersvoorschrift, medicatievoorschrift, ?recept, herhaalrecept, voorschrift
+  nl: doktersvoorschrift, medicatievoorschrift, ?recept, herhaalrecept, ?voorschrift
   pl: recepta, e-recepta
   pt: receita médica, prescrição médica, ?receita, receita eletrónica, receita sem papel, prescrição, prescrições
   ro: rețetă medicală, prescripție medicală, ?rețetă, rețete compensate, rețetă electronică, prescripții
@@ -396,7 +396,7 @@ vaccination:
   lt: skiepijimas, vakcinacija, vakcina, skiepas
   lv: vakcinācija, vakcīna, pote, potēties, potēšana
   mt: tilqim, vaċċin, vaċċini, labra
-  nl: vaccinatie, vaccin, inenting, vaccineren, prik, vaccinatiegraad
+  nl: vaccinatie, vaccin, inenting, vaccineren, ?prik, vaccinatiegraad
   pl: szczepienie, szczepionka, szczepionek, szczepić, immunizacja
   pt: vacinação, vacina, boletim de vacinas, plano de vacinação, vacinações, imunização
   ro: vaccinare, vaccin, vaccinuri, vaccinări, schemă de vaccinare
@@ -466,7 +466,7 @@ epidemic:
   de: Epidemie, Pandemie, Seuche
   el: επιδημία, πανδημία, επιδημίες
   en: epidemic, pandemic, outbreak
-  es: epidemia, pandemia, brote
+  es: epidemia, pandemia, ?brote
   et: epideemia, pandeemia, viiruspuhang, taud
   fi: epidemia, pandemia, kulkutauti, epidemiat, kulkutaudin
   fr: épidémie, pandémie
@@ -544,7 +544,7 @@ cancer:
   bg: онкологично заболяване, онкология, рак, тумор, онкологичен, раково заболяване
   cs: rakovina, onkologie, nádorové onemocnění, nádor, onkolog, onkologický, zhoubný nádor
   da: kræft, onkologi, tumor, brystkræft, kræftsygdom, svulst
-  de: Krebserkrankung, Krebsregister, Onkologie, Krebs, Tumor, Brustkrebs
+  de: Krebs, Krebserkrankung, Krebsregister, Onkologie, Tumor, Brustkrebs
   el: καρκίνος, ογκολογία, όγκος, ογκολόγος, νεοπλασία
   en: cancer, oncology, tumour, tumor, oncologist, leukaemia, breast cancer
   es: cáncer, oncología, tumor, oncólogo, leucemia
@@ -559,7 +559,7 @@ cancer:
   lv: onkoloģija, vēzis, ļaundabīgs audzējs, audzējs, onkologs, onkoloģiska slimība
   mt: kanċer, tumur, onkoloġija, kanser
   nl: kanker, oncologie, tumor, borstkanker, gezwel
-  pl: nowotwór, onkologia, rak, guz, onkologiczny
+  pl: nowotwór, onkologia, rak, ?guz, onkologiczny
   pt: cancro, oncologia, tumor, câncer, leucemia
   ro: cancer, oncologie, tumoră, leucemie
   sk: onkológia, nádorové ochorenie, rakovina, nádor, onkologický, onkológií
@@ -598,7 +598,7 @@ cardiovascular disease:
   bg: сърдечно-съдови заболявания, кардиология, инфаркт, сърце, сърдечен, инфаркт на миокарда, сърдечни
   cs: kardiovaskulární onemocnění, kardiologie, srdeční infarkt, srdce, infarkt, kardiolog, nemoci srdce
   da: hjertesygdom, hjerte-kar-sygdom, kardiologi, hjerte, hjerteanfald, blodprop, hjertestop
-  de: Herz-Kreislauf-Erkrankung, Herzkrankheit, Kardiologie, Herzinfarkt, Herz
+  de: Herz-Kreislauf-Erkrankung, Herzkrankheit, Kardiologie, Herzinfarkt, ?Herz
   el: καρδιαγγειακή νόσος, καρδιολογία, καρδιά, καρδιολόγος, έμφραγμα
   en: cardiovascular disease, heart disease, cardiology, heart attack, ?heart, cardiologist, heart failure
   es: enfermedad cardiovascular, cardiología, infarto, ?corazón, cardiólogo, enfermedades del corazón, ataque al corazón
@@ -612,7 +612,7 @@ cardiovascular disease:
   lt: širdies ir kraujagyslių liga, kardiologija, infarktas, širdis, kardiologas
   lv: sirds un asinsvadu slimība, kardioloģija, infarkts, sirds, kardiologs, sirdslēkme
   mt: mard kardjovaskulari, mard tal-qalb, qalb, kardjologu
-  nl: hart- en vaatziekte, hartziekte, cardiologie, hart, hartinfarct, hartaanval, cardioloog
+  nl: hart- en vaatziekte, hartziekte, cardiologie, ?hart, hartinfarct, hartaanval, cardioloog
   pl: choroba układu krążenia, choroba serca, kardiologia, serce, zawał, zawał serca
   pt: doença cardiovascular, cardiologia, enfarte, ?coração, ataque cardíaco, doenças do coração, infarto
   ro: boală cardiovasculară, cardiologie, infarct, ?inimă, boli de inimă, infarct miocardic, boli cardiovasculare
@@ -640,7 +640,7 @@ stroke:
   lv: insults, trieka
   mt: puplesija
   nl: beroerte, herseninfarct, CVA, hersenbloeding
-  pl: udar mózgu, udar, wylew
+  pl: udar mózgu, udar, ?wylew
   pt: acidente vascular cerebral, AVC, derrame, trombose
   ro: accident vascular cerebral, AVC, accident cerebral, atac cerebral
   sk: cievna mozgová príhoda, mozgová mŕtvica, mŕtvica, porážka mozgu
@@ -658,7 +658,7 @@ mental health:
   es: salud mental, psiquiatría, psiquiatra, enfermedad mental, trastorno mental
   et: vaimne tervis, psühhiaatria, psühhiaater, vaimse tervise abi
   fi: mielenterveys, psykiatria, mielenterveysongelmat, psyykkinen, mielenterveyspalvelut, mielenterveyden, psyykkisen
-  fr: santé mentale, psychiatrie, troubles psychiques, maladie mentale, psy
+  fr: santé mentale, psychiatrie, troubles psychiques, maladie mentale, ?psy
   ga: meabhairshláinte, síciatracht, síciatraí, sláinte mheabhrach, sláinte intinne
   hr: mentalno zdravlje, psihijatrija, psihijatar, psihička bolest, duševno zdravlje
   hu: mentális egészség, lelki egészség, pszichiátria, pszichiáter, pszichés, lelki problémák, pszichiátriák
@@ -733,22 +733,22 @@ emergency medical service:
   bg: спешна помощ, спешна медицинска помощ, линейка, бърза помощ, парамедик
   cs: záchranná služba, záchranka, sanitka, záchranář, záchranných služeb, záchranek, sanitek
   da: ambulance, ambulancetjeneste, akutberedskab, akutlæge, redder, paramediciner
-  de: Rettungsdienst, Rettungswagen, Krankenwagen, Notarzt, Rettung, Ambulanz, Sanitäter
+  de: Rettungsdienst, Rettungswagen, Krankenwagen, Notarzt, ?Rettung, ?Ambulanz, Sanitäter
   el: ασθενοφόρο, ΕΚΑΒ, επείγουσα ιατρική βοήθεια, 166
   en: emergency medical service, ambulance, EMS, paramedic
-  es: ambulancia, emergencias médicas, servicio de urgencias médicas, SAMUR, 061, SAMU
+  es: ambulancia, emergencias médicas, servicio de urgencias médicas, SAMUR, ?061, SAMU
   et: kiirabi, 112, kiirabiauto
   fi: ensihoito, ambulanssi, sairasauto, ensihoitaja, ensihoidon
   fr: ambulance, SAMU, secours médical d'urgence, ambulancier, SMUR
   ga: otharcharr, seirbhís otharchairr, otharcharranna, 999
   hr: hitna pomoć, hitna medicinska pomoć, ambulantna kola, vozilo hitne, spasilac
   hu: mentőszolgálat, mentő, mentőautó, mentőállomás, mentőorvos, mentőszolgálatok
-  it: ambulanza, emergenza sanitaria, 118, 112 ambulanza, soccorso sanitario
+  it: ambulanza, emergenza sanitaria, ?118, 112 ambulanza, soccorso sanitario
   lt: greitoji pagalba, greitoji medicinos pagalba
   lv: neatliekamā medicīniskā palīdzība, ātrā palīdzība, NMPD, neatliekamā palīdzība
   mt: ambulanza, servizz mediku ta' emerġenza, 112
   nl: ambulance, ambulancedienst, ziekenwagen, ambulances, spoedarts
-  pl: pogotowie ratunkowe, karetka, ratownictwo medyczne, ambulans, ratownik medyczny, pogotowie, karetek
+  pl: pogotowie ratunkowe, karetka, ratownictwo medyczne, ambulans, ratownik medyczny, ?pogotowie, karetek
   pt: ambulância, emergência médica, INEM, VMER, SAMU, transporte de doentes
   ro: ambulanță, serviciu de ambulanță, SMURD, ?salvare, ambulanța privată
   sk: záchranná služba, sanitka, záchranka, záchranár, rýchla zdravotná pomoc, záchranných služieb, sanitiek
@@ -820,7 +820,7 @@ intensive care:
   es: cuidados intensivos, UCI, UVI, camas UCI
   et: intensiivravi
   fi: tehohoito, teho-osasto, tehohoidon
-  fr: soins intensifs, réanimation, réa, lits de réanimation
+  fr: soins intensifs, réanimation, ?réa, lits de réanimation
   ga: dianchúram
   hr: intenzivna njega, intenzivno liječenje
   hu: intenzív osztály, intenzív terápia
@@ -828,7 +828,7 @@ intensive care:
   lt: intensyvioji terapija, reanimacija
   lv: intensīvā terapija, reanimācija
   mt: kura intensiva, ITU
-  nl: intensive care, IC-bedden, ic, intensive-careafdeling
+  nl: intensive care, IC-bedden, ?ic, intensive-careafdeling
   pl: intensywna terapia, OIT, oddział intensywnej terapii, OIOM, respirator
   pt: cuidados intensivos, UCI, UTI
   ro: terapie intensivă, ATI, secție ATI, reanimare, paturi ATI
@@ -851,11 +851,11 @@ hospital bed:
   ga: leaba ospidéil
   hr: bolnički krevet, bolnička postelja
   hu: kórházi ágy, ágyszám, ágyak, ágyszámok
-  it: posto letto ospedaliero, posti letto
+  it: posto letto ospedaliero, ?posti letto
   lt: ligoninės lova, lovų skaičius
   lv: slimnīcas gulta, gultu skaits
   mt: sodda tal-isptar
-  nl: ziekenhuisbed, beddencapaciteit, bedden
+  nl: ziekenhuisbed, beddencapaciteit, ?bedden
   pl: łóżko szpitalne, liczba łóżek, łóżek szpitalnych
   pt: cama hospitalar, camas hospitalares
   ro: pat de spital, paturi de spital
@@ -868,7 +868,7 @@ surgery:
   bg: хирургия, хирургическа операция, операция
   cs: chirurgie, chirurgický výkon, operace, chirurg, operovat
   da: kirurgi, operation, operere, kirurg
-  de: Chirurgie, chirurgischer Eingriff, Operation, operieren, Chirurg, OP
+  de: Chirurgie, chirurgischer Eingriff, ?Operation, operieren, Chirurg, ?OP
   el: χειρουργική, χειρουργείο, χειρουργός, εγχείρηση, επέμβαση
   en: surgery, surgical procedure, surgeon, ?operation, operating theatre
   es: cirugía, intervención quirúrgica, cirujano, operación quirúrgica, quirófano
@@ -882,8 +882,8 @@ surgery:
   lt: chirurgija, chirurgas, operacija
   lv: ķirurģija, ķirurgs, operācija
   mt: kirurġija, operazzjoni, kirurgu
-  nl: chirurgie, heelkunde, operatie, opereren, chirurg, ingreep
-  pl: chirurgia, zabieg chirurgiczny, operacja, ?zabieg
+  nl: chirurgie, heelkunde, ?operatie, opereren, chirurg, ?ingreep
+  pl: chirurgia, zabieg chirurgiczny, ?operacja, ?zabieg
   pt: cirurgia, cirurgião, operação cirúrgica, bloco operatório, cirurgiões
   ro: chirurgie, intervenție chirurgicală, sală de operație, operații, operație
   sk: chirurgia, chirurgický zákrok, operácia, operovať, chirurgií, operácií
@@ -976,17 +976,17 @@ electronic health record:
   bg: електронно здравно досие, здравно досие, НЗИС, здравно досие онлайн, медицински картон
   cs: elektronická zdravotní dokumentace, zdravotnická dokumentace, zdravotní karta, chorobopis, lékařská zpráva
   da: elektronisk patientjournal, patientjournal, EPJ, journal, sundhed.dk, sundhedsplatformen
-  de: elektronische Patientenakte, ePA, Patientenakte, Krankenakte, ELGA, digitale Patientenakte
+  de: elektronische Patientenakte, ?ePA, Patientenakte, Krankenakte, ELGA, digitale Patientenakte
   el: ηλεκτρονικός φάκελος υγείας, ιατρικός φάκελος, φάκελος ασθενούς, ηλεκτρονικός φάκελος ασθενούς, MyHealth
   en: electronic health record, EHR, medical record, patient record, health record
   es: historia clínica electrónica, historia clínica, historial médico, historia médica, historial clínico, carpeta de salud
   et: digilugu, elektrooniline terviselugu, haiguslugu, tervise infosüsteem, terviseportaal, terviseportaali
   fi: potilastieto, sähköinen potilaskertomus, potilastietojärjestelmä, Omakanta, potilaskertomus, potilastiedot, potilaskertomuksen
-  fr: dossier médical partagé, dossier patient, dossier médical, DMP, mon espace santé, DPI
+  fr: dossier médical partagé, dossier patient, dossier médical, DMP, mon espace santé, ?DPI
   ga: taifead sláinte leictreonach, taifead leighis
   hr: elektronički zdravstveni zapis, e-karton, zdravstveni karton, karton, nalazi, portal zdravlja
   hu: elektronikus egészségügyi dokumentáció, kórlap, EESZT, leletek, betegkarton, kórtörténet, kórtörténetek
-  it: fascicolo sanitario elettronico, FSE, cartella clinica, cartella clinica elettronica, referti online
+  it: fascicolo sanitario elettronico, ?FSE, cartella clinica, cartella clinica elettronica, referti online
   lt: elektroninė sveikatos istorija, ligos istorija, e. sveikata, esveikata, medicinos istorija
   lv: elektroniskā veselības karte, slimības vēsture, e-veselība, eveselība, veselības karte, veselības karšu
   mt: rekord elettroniku tas-saħħa, rekord mediku, myHealth
@@ -1057,17 +1057,17 @@ medical imaging:
   bg: образна диагностика, рентген, радиология, ЯМР, скенер на тяло, ехограф, рентгенова снимка
   cs: zobrazovací metody, rentgen, radiologie, CT, magnetická rezonance, ultrazvuk, sono
   da: billeddiagnostik, røntgen, radiologi, MR-scanning, ultralyd, CT-scanning, scanning
-  de: medizinische Bildgebung, Röntgen, Radiologie, MRT, CT, Ultraschall, Röntgenbild
+  de: medizinische Bildgebung, Röntgen, Radiologie, MRT, ?CT, Ultraschall, Röntgenbild
   el: ιατρική απεικόνιση, ακτινολογία, ακτινογραφία, μαγνητική τομογραφία, αξονική, υπέρηχος, ακτινολόγος
   en: medical imaging, X-ray, radiology, MRI, ?scan, ultrasound, CT scan
-  es: imagen médica, radiología, radiografía, resonancia magnética, ecografía, rayos X, resonancia
+  es: imagen médica, radiología, radiografía, resonancia magnética, ecografía, rayos X, ?resonancia
   et: piltdiagnostika, röntgen, radioloogia, MRT, ultraheli, kompuutertomograafia, röntgenpilt
   fi: lääketieteellinen kuvantaminen, röntgen, radiologia, magneettikuvaus, ultraääni, röntgenkuva, tietokonetomografia
   fr: imagerie médicale, radiologie, radiographie, IRM, radio médicale, scanner médical, échographie
   ga: íomháú leighis, X-gha, raideolaíocht, MRI, X-ghathanna, ultrafhuaim, raideolaíochta
   hr: medicinsko oslikavanje, rendgen, radiologija, magnetska rezonancija, ultrazvuk, CT, MR
   hu: képalkotó diagnosztika, röntgen, radiológia, MRI, ultrahang, CT, röntgenfelvétel
-  it: diagnostica per immagini, radiologia, radiografia, risonanza magnetica, TAC, ecografia, risonanza
+  it: diagnostica per immagini, radiologia, radiografia, risonanza magnetica, TAC, ecografia, ?risonanza
   lt: medicininiai vaizdai, rentgenas, radiologija, echoskopija, magnetinis rezonansas, MRT, kompiuterinė tomografija
   lv: medicīniskā attēldiagnostika, rentgens, radioloģija, USG, magnētiskā rezonanse, datortomogrāfija, ultrasonogrāfija
   mt: immaġni medika, raġġi X, radjoloġija, x-ray, MRI, scan, ultrasound
@@ -1087,10 +1087,10 @@ diagnosis:
   de: Diagnose, Diagnostik, ICD-10, diagnostizieren
   el: διάγνωση, διαγνωστική
   en: diagnosis, diagnostics, ICD-10, diagnose, diagnostic test
-  es: diagnóstico, diagnóstico médico, CIE-10, diagnosticar
+  es: ?diagnóstico, diagnóstico médico, CIE-10, diagnosticar
   et: diagnoos, diagnostika, RHK-10, diagnoosid, diagnoosima
   fi: diagnoosi, diagnostiikka, tautiluokitus, tautiluokituksen
-  fr: diagnostic médical, diagnostic, CIM-10, diagnostiquer
+  fr: diagnostic médical, ?diagnostic, CIM-10, diagnostiquer
   ga: diagnóis, fáthmheas, fáthmhis
   hr: dijagnoza, dijagnostika, MKB-10, dijagnosticirati, dijagnostički
   hu: diagnózis, diagnosztika, BNO, diagnosztikai
@@ -1099,7 +1099,7 @@ diagnosis:
   lv: diagnoze, diagnostika, SSK-10, diagnosticēt
   mt: dijanjożi, dijanjosi
   nl: diagnose, diagnostiek
-  pl: diagnoza, diagnostyka, ICD-10, rozpoznanie, diagnozować
+  pl: diagnoza, diagnostyka, ICD-10, ?rozpoznanie, diagnozować
   pt: diagnóstico, CID-10, diagnosticar
   ro: diagnostic medical, diagnostic, diagnosticare
   sk: diagnóza, diagnostika, MKCH-10, diagnostikovať
@@ -1121,12 +1121,12 @@ medical laboratory:
   ga: saotharlann leighis, tástáil fola, tástálacha fola
   hr: medicinski laboratorij, krvna pretraga, vađenje krvi, krvna slika
   hu: orvosi laboratórium, vérvizsgálat, laborlelet, vérvétel, vérkép, vérvizsgálatok, laborleletek
-  it: laboratorio analisi, esame del sangue, analisi del sangue, analisi cliniche, prelievi
+  it: laboratorio analisi, esame del sangue, analisi del sangue, analisi cliniche, ?prelievi
   lt: medicinos laboratorija, kraujo tyrimas, tyrimai laboratorijoje
   lv: medicīnas laboratorija, asins analīzes, E. Gulbja laboratorija
   mt: laboratorju mediku, test tad-demm, blood test
   nl: medisch laboratorium, bloedonderzoek, bloedtest, bloedprikken, bloedafname
-  pl: laboratorium medyczne, badanie krwi, morfologia, analiza krwi
+  pl: laboratorium medyczne, badanie krwi, ?morfologia, analiza krwi
   pt: laboratório de análises clínicas, análises clínicas, análises ao sangue, ?análises, exames de sangue
   ro: laborator medical, analize medicale, analize de sânge, ?analize, recoltare sânge
   sk: zdravotnícke laboratórium, krvný test, odber krvi, rozbor krvi
@@ -1148,7 +1148,7 @@ blood donation:
   ga: deonú fola, deontóir fola, fuil a thabhairt, deontóirí fola
   hr: darivanje krvi, darivatelj krvi, banka krvi, darivati krv, krv, dobrovoljni davatelj, davanje krvi
   hu: véradás, véradó, vérellátó, vért adni, véradóállomás
-  it: donazione di sangue, donatore di sangue, trasfusione, donare il sangue, AVIS, gruppo sanguigno
+  it: donazione di sangue, donatore di sangue, trasfusione, donare il sangue, ?AVIS, gruppo sanguigno
   lt: kraujo donorystė, kraujo donoras, kraujo centras, duoti kraujo, donorai
   lv: asins ziedošana, asins donors, nodot asinis, donors
   mt: donazzjoni tad-demm, donatur tad-demm, bank tad-demm, agħti d-demm
@@ -1165,13 +1165,13 @@ organ transplant:
   bg: трансплантация, донорство на органи, донор
   cs: transplantace, dárcovství orgánů, dárce orgánů, transplantace orgánů, kostní dřeň
   da: transplantation, organdonation, organdonor, donorregister, donor, donorregistre
-  de: Organspende, Transplantation, Organtransplantation, Organspendeausweis
+  de: Transplantation, Organspende, Organtransplantation, Organspendeausweis
   el: μεταμόσχευση, δωρεά οργάνων
   en: organ transplant, organ donation, transplantation, organ donor, donate organs
   es: trasplante, donación de órganos, donar órganos, ONT, donante de órganos
   et: elundisiirdamine, elundidoonorlus, siirdamine, elundisiirdamise, siirdamise
   fi: elinsiirto, elinluovutus, elinluovutuskortti, elinluovuttaja, elinsiirron, elinluovutuksen
-  fr: greffe d'organe, don d'organes, transplantation, greffe
+  fr: greffe d'organe, don d'organes, transplantation, ?greffe
   ga: trasphlandú orgán, deonú orgán
   hr: transplantacija, darivanje organa, transplantacija organa, donor organa
   hu: szervátültetés, szervadományozás, transzplantáció, szervdonor, donor
@@ -1179,7 +1179,7 @@ organ transplant:
   lt: organų transplantacija, organų donorystė
   lv: orgānu transplantācija, orgānu ziedošana
   mt: trapjant, donazzjoni tal-organi
-  nl: orgaantransplantatie, orgaandonatie, orgaandonor, donorregister, donor
+  nl: orgaantransplantatie, orgaandonatie, orgaandonor, donorregister, ?donor
   pl: przeszczep, transplantacja, dawstwo narządów, transplantologia, dawca szpiku
   pt: transplante, doação de órgãos, doar órgãos, transplantação, dador de órgãos
   ro: transplant, donare de organe, transplanturi, donator de organe
@@ -1306,7 +1306,7 @@ nursing care:
   es: cuidados de enfermería, cuidados de larga duración, ?dependencia, ley de dependencia, cuidados de mayores
   et: hooldus, pikaajaline hooldus, õendusabi, hooldaja, hooldustöötaja
   fi: hoiva, pitkäaikaishoito, vanhustenhoito, hoivapalvelu, vanhustenhuolto, vanhuspalvelut, hoitaa
-  fr: soins infirmiers, soins de longue durée, dépendance, perte d'autonomie, APA
+  fr: soins infirmiers, soins de longue durée, ?dépendance, perte d'autonomie, APA
   ga: altranas, cúram fadtéarmach, cúramóirí baile, banaltracht, altranais
   hr: dugotrajna skrb, zdravstvena njega
   hu: ápolás, tartós ápolás, idősgondozás, ápolni, idősgondozó, idősellátás
@@ -1314,7 +1314,7 @@ nursing care:
   lt: slauga, ilgalaikė priežiūra, prižiūrėtoja
   lv: aprūpe, ilgtermiņa aprūpe, kopšana, aprūpju
   mt: kura fit-tul, kura infermiera, carers, kura tal-anzjani
-  nl: verpleging, langdurige zorg, ouderenzorg, verzorging, ouderenverzorging
+  nl: verpleging, langdurige zorg, ouderenzorg, ?verzorging, ouderenverzorging
   pl: opieka pielęgniarska, opieka długoterminowa
   pt: cuidados continuados, cuidados de enfermagem, ?dependentes, unidade de cuidados continuados, cuidados a idosos
   ro: îngrijire de lungă durată, îngrijirea vârstnicilor, îngrijire bătrâni, îngrijire persoane vârstnice
@@ -1414,7 +1414,7 @@ rehabilitation:
   es: rehabilitación médica, ?rehabilitación, recuperación funcional, centro de rehabilitación
   et: taastusravi, rehabilitatsioon, taastusraviarst, sanatoorium, taastusraviarsti
   fi: kuntoutus, kuntoutua, kuntoutuskeskus, kuntoutuksen, kuntoutuskeskuksen
-  fr: rééducation, réadaptation, SSR, centre de rééducation
+  fr: rééducation, réadaptation, ?SSR, centre de rééducation
   ga: athshlánú, athshlánaithe
   hr: rehabilitacija, toplička rehabilitacija
   hu: rehabilitáció
@@ -1462,21 +1462,21 @@ therapy:
   bg: терапия, медицинско лечение, лечение, лекувам, лечения
   cs: terapie, léčba, léčení, léčit, léčeb
   da: terapi, medicinsk behandling, behandling, behandle
-  de: Therapie, medizinische Behandlung, Heilbehandlung, Behandlung, Therapeut
+  de: Therapie, medizinische Behandlung, Heilbehandlung, ?Behandlung, Therapeut
   el: θεραπεία, θεραπευτής
   en: therapy, medical treatment, ?treatment
-  es: terapia, tratamiento médico, curar, terapéutico
+  es: terapia, tratamiento médico, ?curar, terapéutico
   et: teraapia, haiguse ravi, ravi, raviteenus, raviteenused
   fi: terapia, lääketieteellinen hoito, terapiat, hoitomuoto, hoitomuodon
   fr: traitement médical, thérapie, thérapeutique
   ga: teiripe, cóireáil leighis, cóireáil, teiripí, teiripeoirí, cóireála
   hr: terapija, liječenje, liječiti
   hu: terápia, gyógykezelés, terápiák, ?kezelés, gyógyítás
-  it: terapia, trattamento medico, terapeutico, curare
+  it: terapia, trattamento medico, terapeutico, ?curare
   lt: terapija, gydymas, terapeutinis
   lv: terapija, ārstēšana, ārstēt, terapeitisks
   mt: terapija, trattament mediku, trattament, kura
-  nl: therapie, medische behandeling, therapieën, behandeling
+  nl: therapie, medische behandeling, therapieën, ?behandeling
   pl: terapia, leczenie, leczyć, kuracja
   pt: terapia, tratamento médico, terapêutico, ?tratamentos, curar
   ro: terapie, tratament medical, ?tratament
@@ -1495,7 +1495,7 @@ pregnancy:
   es: embarazo, salud materna, gestación
   et: rasedus, rase, rasedustest, rasedustesti
   fi: raskaus, äitiysneuvola, raskaana, odottava äiti, neuvola, raskauksen
-  fr: grossesse, santé maternelle, enceinte, femme enceinte
+  fr: grossesse, santé maternelle, ?enceinte, femme enceinte
   ga: toircheas, torrach, ag iompar clainne, toirchis
   hr: trudnoća, trudnica, trudna
   hu: terhesség, várandósság, terhes, várandós, terhesgondozás, kismama
@@ -1519,7 +1519,7 @@ childbirth:
   de: Entbindung, Geburtshilfe, Geburtsklinik, Kreißsaal, Kaiserschnitt, gebären
   el: τοκετός, μαιευτήριο, γέννα, μαιευτήρια
   en: childbirth, maternity ward, maternity hospital, obstetrics, give birth, maternity, labour ward
-  es: parto, sala de partos, obstetricia, dar a luz, maternidad, parir
+  es: parto, sala de partos, obstetricia, dar a luz, maternidad, ?parir
   et: sünnitus, sünnitusmaja, sünnitama, sünnitusosakond, sünnitusosakonna
   fi: synnytys, synnytyssairaala, synnyttää, keisarileikkaus, synnytykset, keisarileikkauksen
   fr: accouchement, maternité, obstétrique
@@ -1626,7 +1626,7 @@ reproductive health:
   da: reproduktiv sundhed, prævention, abort, fertilitetsbehandling, p-piller, kondom, IVF
   de: reproduktive Gesundheit, Verhütung, Schwangerschaftsabbruch, Kinderwunsch, Abtreibung, Künstliche Befruchtung, Kondom
   el: αναπαραγωγική υγεία, αντισύλληψη, άμβλωση, εξωσωματική, εξωσωματική γονιμοποίηση, αντισυλληπτικά, υπογονιμότητα
-  en: reproductive health, contraception, abortion, IVF, birth control, abortion clinic, fertility
+  en: reproductive health, contraception, abortion, IVF, birth control, abortion clinic, ?fertility
   es: salud reproductiva, anticoncepción, aborto, reproducción asistida, anticonceptivos, fecundación in vitro, FIV
   et: reproduktiivtervis, rasestumisvastased vahendid, abort, rasestumisvastane, kunstlik viljastamine, viljatus, abordi
   fi: lisääntymisterveys, ehkäisy, abortti, hedelmöityshoito, e-pilleri, kondomi, hedelmöityshoidot
@@ -1639,7 +1639,7 @@ reproductive health:
   lv: reproduktīvā veselība, kontracepcija, aborts, mākslīgā apaugļošana, neauglība
   mt: saħħa riproduttiva, kontraċezzjoni, abort, IVF
   nl: reproductieve gezondheid, anticonceptie, abortus, vruchtbaarheidsbehandeling, voorbehoedsmiddel, ivf, anticonceptiepil
-  pl: zdrowie reprodukcyjne, antykoncepcja, aborcja, in vitro, tabletka po, seks, edukacja seksualna
+  pl: zdrowie reprodukcyjne, antykoncepcja, aborcja, in vitro, tabletka po, ?seks, edukacja seksualna
   pt: saúde reprodutiva, contraceção, aborto, procriação medicamente assistida, IVG, interrupção da gravidez, pílula
   ro: sănătatea reproducerii, contracepție, avort, fertilizare in vitro, avorturi, pilulă, FIV
   sk: reprodukčné zdravie, antikoncepcia, potrat, asistovaná reprodukcia, interrupcia, sex, sexuálna výchova
@@ -1651,7 +1651,7 @@ obesity:
   bg: затлъстяване, наднормено тегло, отслабване, затлъстял
   cs: obezita, nadváha, hubnutí, obézní
   da: overvægt, fedme, svær overvægt, vægttab, tabe sig, slankekur
-  de: Adipositas, Übergewicht, Fettleibigkeit, BMI, dick
+  de: Adipositas, Übergewicht, Fettleibigkeit, BMI, ?dick
   el: παχυσαρκία, υπερβολικό βάρος, δίαιτα, BMI
   en: obesity, overweight, BMI, lose weight, weight loss
   es: obesidad, sobrepeso, adelgazar, perder peso, IMC
@@ -1665,7 +1665,7 @@ obesity:
   lt: nutukimas, antsvoris, nutukęs, dieta, KMI, lieknėjimas
   lv: aptaukošanās, liekais svars, diēta, novājēšana, ĶMI
   mt: obeżità, piż żejjed, ħxuna, jitilfu l-piż
-  nl: obesitas, overgewicht, afvallen, zwaarlijvigheid, te dik
+  nl: obesitas, overgewicht, ?afvallen, zwaarlijvigheid, te dik
   pl: otyłość, nadwaga, odchudzanie, otyły
   pt: obesidade, excesso de peso, emagrecer, perder peso, IMC, sobrepeso
   ro: obezitate, supraponderalitate, slăbit, slăbire, pierdere în greutate
@@ -1681,7 +1681,7 @@ nutrition:
   de: Ernährung, Nährwert, Diät, Nährstoffe, Ernährungsberatung, Kalorien, gesundes Essen
   el: διατροφή, διατροφική αξία, διατροφολόγος, διαιτολόγος, θερμίδες
   en: nutrition, diet, nutritional value, nutrients, dietitian, nutritionist, calories
-  es: nutrición, alimentación saludable, dieta, valor nutricional, calorías, comer sano, dietista
+  es: nutrición, alimentación saludable, ?dieta, valor nutricional, calorías, comer sano, dietista
   et: toitumine, toiteväärtus, toitumisnõustaja, kalorid, toitumisnõustamine, toitumise, toitumisnõustamise
   fi: ravitsemus, ravintoarvo, ruokavalio, ravitsemusterapeutti, terveellinen ruoka, kalorit, dieetti
   fr: nutrition, alimentation saine, valeur nutritionnelle, diététique, calories, nutritionniste, régime alimentaire
@@ -1692,7 +1692,7 @@ nutrition:
   lt: mityba, maistingumas, dietologas, kalorijos
   lv: uzturs, uzturvērtība, dietologs, kalorijas
   mt: nutrizzjoni, dieta, dietista, nutrizzjonist, kaloriji
-  nl: voeding, voedingswaarde, dieet, diëtist, gezond eten, calorieën, voedingsstoffen
+  nl: ?voeding, voedingswaarde, dieet, diëtist, gezond eten, calorieën, voedingsstoffen
   pl: żywienie, odżywianie, wartość odżywcza, dieta, dietetyk, jadłospis, dietetycy
   pt: nutrição, alimentação saudável, valor nutricional, dieta, nutricionista, comer bem, calorias
   ro: nutriție, alimentație sănătoasă, valoare nutritivă, nutriționist, dietă, calorii, alimentație
@@ -1742,12 +1742,12 @@ smoking:
   ga: caitheamh tobac, tobac, toitíní, vapáil, vapála
   hr: pušenje, duhan, cigarete, pušiti, pušač, nikotin
   hu: dohányzás, dohány, cigaretta, dohányozni, cigi, leszokás, e-cigaretta
-  it: fumo di tabacco, tabagismo, sigarette, tabacco, smettere di fumare, fumo
+  it: fumo di tabacco, tabagismo, sigarette, tabacco, smettere di fumare, ?fumo
   lt: rūkymas, tabakas, cigaretės, mesti rūkyti, cigarečių
   lv: smēķēšana, tabaka, cigaretes, smēķēt, vapes, cigarešu
   mt: tipjip, tabakk, sigaretti, vaping, pipi
   nl: roken, tabak, sigaretten, roker, stoppen met roken, vapen
-  pl: palenie tytoniu, tytoń, papierosy, nikotyna, rzucić palenie, palenie
+  pl: palenie tytoniu, tytoń, papierosy, nikotyna, rzucić palenie, ?palenie
   pt: tabagismo, tabaco, fumar, deixar de fumar, cigarros, fumador, fumante
   ro: fumat, tutun, țigări, renunțare la fumat, tutunuri
   sk: fajčenie, tabak, cigarety, nikotín, fajčiar, fajčiť
@@ -1769,7 +1769,7 @@ addiction:
   ga: andúil, drugaí, andúiligh, drugaíocht, drugaíochta
   hr: ovisnost, droge, ovisnik, narkoman, ovisnici
   hu: kábítószer, drog, szenvedélybetegség, ?függőség, függő, drogfüggőség, drogos
-  it: droga, tossicodipendenza, stupefacenti, ?dipendenza, dipendenze, SERD
+  it: droga, tossicodipendenza, stupefacenti, ?dipendenza, ?dipendenze, SERD
   lt: priklausomybė, narkotikai, narkomanija, narkomanas
   lv: narkotikas, narkomānija, ?atkarība, narkomāns, atkarību ārstēšana
   mt: vizzju tad-droga, drogi, vizzju, Caritas, Sedqa
@@ -1789,10 +1789,10 @@ suicide:
   de: Suizid, Selbstmord, Suizidprävention
   el: αυτοκτονία, αυτοκτονίες
   en: suicide, suicide prevention, self-harm
-  es: suicidio, suicida, 024, prevención del suicidio
+  es: suicidio, suicida, ?024, prevención del suicidio
   et: enesetapp, suitsiid
   fi: itsemurha, itsetuhoisuus, itsetuhoisuuden
-  fr: suicide, suicidaire, 3114, prévention du suicide
+  fr: suicide, suicidaire, ?3114, prévention du suicide
   ga: féinmharú, féinmharaithe
   hr: samoubojstvo, suicid
   hu: öngyilkosság
@@ -1854,7 +1854,7 @@ respiratory disease:
   lt: kvėpavimo takų liga, plaučių liga, astma, plaučių uždegimas, pulmonologas, kosulys
   lv: elpceļu slimība, plaušu slimība, astma, plaušas, pneimonija, klepus, pulmonologs
   mt: mard respiratorju, ażma, pulmun, sogħla, pnewmonja
-  nl: luchtwegaandoening, longziekte, astma, COPD, longen, longontsteking, hoesten
+  nl: luchtwegaandoening, longziekte, astma, COPD, ?longen, longontsteking, hoesten
   pl: choroba układu oddechowego, choroba płuc, astma, POChP, płuca, pulmonolog, pulmonolodzy
   pt: doença respiratória, asma, DPOC, pneumologia, pulmões, pulmão, bronquite
   ro: boală respiratorie, astm, BPOC, plămâni, pneumolog, boli respiratorii, bronșită
@@ -1869,8 +1869,8 @@ HIV:
   da: HIV, AIDS, kønssygdom
   de: HIV, Aids, Geschlechtskrankheit
   el: HIV, AIDS, σεξουαλικώς μεταδιδόμενα νοσήματα, αφροδίσια
-  en: HIV, AIDS, sexually transmitted infection, STI, STD, HIV test
-  es: VIH, sida, enfermedad de transmisión sexual, ETS, ITS, prueba del VIH
+  en: HIV, ?AIDS, sexually transmitted infection, STI, STD, HIV test
+  es: VIH, sida, enfermedad de transmisión sexual, ?ETS, ?ITS, prueba del VIH
   et: HIV, AIDS, sugulisel teel leviv haigus, suguhaigus, sugulisel teel, suguhaigused
   fi: HIV, AIDS, sukupuolitauti, sukupuolitaudit, klamydia
   fr: VIH, sida, infection sexuellement transmissible, MST, IST, test VIH
@@ -1936,7 +1936,7 @@ measles:
   lv: masalas, masaliņas
   mt: ħosba
   nl: mazelen, rodehond
-  pl: odra, różyczka, różyczek
+  pl: ?odra, różyczka, różyczek
   pt: sarampo, rubéola
   ro: rujeolă, rubeolă
   sk: osýpky, ružienka, ružienok
@@ -2039,7 +2039,7 @@ genetics:
   ga: géineolaíocht, géanóm, DNA, géinte, géineolaíochta
   hr: genetika, genom, DNK, genetski, genetsko testiranje
   hu: genetika, genom, DNS, gének, genetikai, öröklődés, genomok
-  it: genetica, genoma, DNA, geni, test genetico
+  it: genetica, genoma, DNA, ?geni, test genetico
   lt: genetika, genomas, DNR, genetinis, genai
   lv: ģenētika, genoms, DNS, gēni, ģenētisks
   mt: ġenetika, ġenoma, DNA
@@ -2110,7 +2110,7 @@ screening:
   bg: скрининг, профилактичен преглед, мамография, профилактични прегледи, колоноскопия
   cs: preventivní prohlídka, screening, mamograf, kolonoskopie, preventivních prohlídek
   da: helbredsundersøgelse, kræftscreening, ?screening, mammografi, sundhedstjek, celleprøve
-  de: Vorsorgeuntersuchung, Früherkennung, Krebsvorsorge, Mammographie, Vorsorge, Mammografie, Check-up
+  de: Vorsorgeuntersuchung, Früherkennung, Krebsvorsorge, Mammographie, ?Vorsorge, Mammografie, Check-up
   el: προληπτικός έλεγχος, προληπτική εξέταση, μαστογραφία, check up, τεστ ΠΑΠ
   en: health screening, cancer screening, check-up, ?screening, mammography, smear test, mammogram
   es: cribado, detección precoz, mamografía, detectar cáncer
@@ -2147,7 +2147,7 @@ waiting list:
   ga: liosta feithimh, am feithimh, liostaí feithimh
   hr: lista čekanja, vrijeme čekanja, čekanje na pregled
   hu: várólista, várakozási idő, sorban állás
-  it: lista d'attesa, tempi di attesa, prenotazione visite, CUP
+  it: lista d'attesa, tempi di attesa, prenotazione visite, ?CUP
   lt: laukimo eilė, laukimo laikas, eilės
   lv: gaidīšanas rinda, gaidīšanas laiks, rindas
   mt: lista ta' stennija, ħin ta' stennija
@@ -2218,7 +2218,7 @@ poisoning:
   bg: отравяне, токсикология, отрова, отровен, отровни
   cs: otrava, toxikologie, toxikologické středisko, jed, jedovatý, toxikologických středisek
   da: forgiftning, giftlinjen, toksikologi, ?gift, giftig
-  de: Vergiftung, Giftnotruf, Toxikologie, Gift, giftig, Giftinformation
+  de: Vergiftung, Giftnotruf, Toxikologie, ?Gift, giftig, Giftinformation
   el: δηλητηρίαση, τοξικολογία, κέντρο δηλητηριάσεων, δηλητήριο, δηλητήρια
   en: poisoning, poison centre, toxicology, poison, poisonous
   es: intoxicación, toxicología, envenenamiento, veneno, intoxicaciones
@@ -2232,7 +2232,7 @@ poisoning:
   lt: apsinuodijimas, toksikologija, nuodai, nuodas
   lv: saindēšanās, toksikoloģija, inde, indes
   mt: avvelenament, tossikoloġija, velenu
-  nl: vergiftiging, antigifcentrum, toxicologie, antigifcentra, gif, giftig
+  nl: vergiftiging, antigifcentrum, toxicologie, antigifcentra, ?gif, giftig
   pl: zatrucie, toksykologia, trucizna, otrucie
   pt: intoxicação, centro antivenenos, toxicologia, envenenamento, veneno, intoxicações, CIAV, venenoso
   ro: intoxicație, otrăvire, toxicologie, intoxicații, otrăviri, otravă, otrăvuri
@@ -2260,7 +2260,7 @@ injury:
   lv: trauma, savainojums, traumatologs
   mt: korriment, trawma, korra
   nl: letsel, verwonding, traumatologie, gewond, blessure, wond
-  pl: uraz, obrażenia, traumatologia, kontuzja, rana
+  pl: uraz, obrażenia, traumatologia, kontuzja, ?rana
   pt: ferimento, lesão, traumatismo, lesões, ferida, ferido, feridos
   ro: leziune, traumatism, rănire, ?răni, rănit
   sk: zranenie, úraz, traumatológia, rana, traumatológií
@@ -2305,7 +2305,7 @@ sick leave:
   es: baja laboral, baja médica, incapacidad temporal, baja por enfermedad, parte de baja
   et: haigusleht, töövõimetusleht, haigushüvitis, hooldusleht, haiguslehti, töövõimetuslehti, hoolduslehti
   fi: sairausloma, sairauspoissaolo, sairauspäiväraha, saikku, sairastodistus, sairastodistuksen
-  fr: arrêt-maladie, arrêt de travail, indemnités journalières, congé maladie
+  fr: arrêt-maladie, ?arrêt de travail, indemnités journalières, congé maladie
   ga: saoire bhreoiteachta, breoiteacht oibre, sochar breoiteachta
   hr: bolovanje, naknada za bolovanje, doznake
   hu: táppénz, betegszabadság, keresőképtelenség, betegállomány, táppénzes, beteget jelent
@@ -2329,7 +2329,7 @@ health centre:
   de: Gesundheitszentrum, Poliklinik, Ärztehaus, MVZ, Ärztezentrum, Ambulatorium, Gesundheitszentren
   el: κέντρο υγείας, πολυϊατρείο, ιατρείο, ΤΟΜΥ
   en: health centre, health center, outpatient clinic, polyclinic, medical centre, walk-in clinic
-  es: centro de salud, ambulatorio, centro médico, CAP
+  es: centro de salud, ambulatorio, centro médico, ?CAP
   et: tervisekeskus, polikliinik, tervisekeskused, perearstikeskused
   fi: terveyskeskus, terveysasema, poliklinikka, terveyskeskukset, sotekeskus, sotekeskuksen
   fr: centre de santé, maison de santé, dispensaire, MSP
@@ -2353,7 +2353,7 @@ prevention:
   bg: профилактика, здравна профилактика, профилактичен, превенция на болести, профилактични
   cs: prevence nemocí, podpora zdraví, prevence, preventivní
   da: forebyggelse, sundhedsfremme
-  de: Gesundheitsförderung, Prävention, Gesundheitsvorsorge
+  de: Gesundheitsförderung, ?Prävention, Gesundheitsvorsorge
   el: προαγωγή υγείας, πρόληψη ασθενειών, πρόληψη
   en: disease prevention, health promotion, ?prevention
   es: promoción de la salud, prevención sanitaria, ?prevención, prevención de enfermedades
@@ -2383,7 +2383,7 @@ chronic disease:
   de: chronische Krankheit, chronische Erkrankung
   el: χρόνια νόσος, χρόνια πάθηση
   en: chronic disease, long-term condition, non-communicable disease
-  es: enfermedad crónica, enfermedades crónicas, enfermo crónico, crónico
+  es: enfermedad crónica, enfermedades crónicas, enfermo crónico, ?crónico
   et: krooniline haigus
   fi: krooninen sairaus, pitkäaikaissairaus, pitkäaikaissairauden
   fr: maladie chronique, affection de longue durée, ALD
@@ -2413,7 +2413,7 @@ kidney disease:
   es: enfermedad renal, diálisis, nefrología, riñón, insuficiencia renal
   et: neeruhaigus, dialüüs, neerud, neeruhaigused
   fi: munuaissairaus, dialyysi, munuaissairauden
-  fr: maladie rénale, dialyse, néphrologie, reins, insuffisance rénale
+  fr: maladie rénale, dialyse, néphrologie, ?reins, insuffisance rénale
   ga: galar duáin, scagdhealú, scagdhealaithe
   hr: bolest bubrega, dijaliza, bubrezi, nefrolog, nefrolozi
   hu: vesebetegség, dialízis
@@ -2464,10 +2464,10 @@ tick-borne disease:
   de: Zecken, FSME, Borreliose, Zeckenbiss
   el: νόσος του Lyme, τσιμπούρι
   en: tick-borne disease, Lyme disease, tick bite, encephalitis, ticks, Lyme
-  es: enfermedad de Lyme, garrapata, Lyme
+  es: garrapata, enfermedad de Lyme, Lyme
   et: puuk, puukentsefaliit, borrelioos, puugid, puugihammustus, puugivaktsiin
   fi: punkki, puutiaisaivotulehdus, borrelioosi, punkin purema, TBE, punkkirokote, punkin
-  fr: maladie de Lyme, tique, encéphalite à tiques, Lyme, piqûre de tique
+  fr: tique, maladie de Lyme, encéphalite à tiques, Lyme, piqûre de tique
   ga: galar Lyme, sceartán, sceartáin
   hr: krpelj, krpeljni meningoencefalitis, lajmska bolest, borelioza
   hu: kullancs, Lyme-kór, kullancsencephalitis, kullancscsípés
@@ -2503,7 +2503,7 @@ eye care:
   lv: oftalmoloģija, acu ārsts, brilles, acis, oftalmologs, optometrists, redze
   mt: oftalmoloġija, kura tal-għajnejn, nuċċalijiet, għajnejn, optician, vista
   nl: oogarts, oogheelkunde, opticien, bril, ogen, oogartsen, lenzen
-  pl: okulista, okulistyka, optyk, okulary, oczy, oko, wzrok
+  pl: okulista, okulistyka, optyk, okulary, oczy, ?oko, wzrok
   pt: oftalmologia, oftalmologista, óculos, ótica, ?olhos, ?vista, lentes de contacto
   ro: oftalmologie, oftalmolog, optician, ochelari, ?ochi, oculist, optică medicală
   sk: očný lekár, oftalmológia, okuliare, optik, oči, oko, zrak
@@ -2521,7 +2521,7 @@ hearing:
   es: audífono, pérdida auditiva, sordera, otorrinolaringología, sordo, ?oído, otorrino
   et: kuulmine, kuuldeaparaat, kuulmislangus, kuuldeaparaadid, kõrvaarst, kurt, kuulmise
   fi: kuulo, kuulolaite, kuulovamma, kuulokoje, kuuro, korvalääkäri
-  fr: surdité, audition, aide auditive, ORL, audioprothésiste, appareil auditif, sourd
+  fr: aide auditive, surdité, ?audition, ORL, audioprothésiste, appareil auditif, sourd
   ga: áis éisteachta, bodhaire, éisteacht, bodhar, éisteachta
   hr: slušni aparat, oštećenje sluha, gluhoća, uši, uho, gluh, sluh
   hu: hallókészülék, halláskárosodás, fül-orr-gégészet, hallókészülékek, fülész, hallásvizsgálat, siket
@@ -2529,7 +2529,7 @@ hearing:
   lt: klausos aparatas, klausos sutrikimas, kurtumas, klausa, LOR gydytojas, kurčias
   lv: dzirdes aparāts, dzirdes traucējumi, dzirde, LOR ārsts, nedzirdīgs, dziržu
   mt: apparat tas-smigħ, telf tas-smigħ, truxija, trux, widna, widnejn, smigħ
-  nl: hoortoestel, slechthorend, gehoorverlies, doof, hoorapparaat, oren, kno-arts
+  nl: hoortoestel, slechthorend, gehoorverlies, doof, hoorapparaat, ?oren, kno-arts
   pl: aparat słuchowy, niedosłuch, laryngolog, słuch, uszy, ucho, głuchota
   pt: aparelho auditivo, surdez, perda auditiva, surdo, otorrino, ?ouvido, audição
   ro: aparat auditiv, pierderea auzului, surditate, ORL, surd, auz, ?urechi
@@ -2557,7 +2557,7 @@ orthopaedics:
   lv: ortopēdija, reimatoloģija, kaula lūzums, ortopēds, muguras sāpes, locītavas
   mt: ortopedija, rewmatoloġija, għadam, uġigħ fid-dahar
   nl: orthopedie, reuma, botbreuk, orthopeed, rugpijn, gebroken been
-  pl: ortopedia, reumatologia, złamanie kości, kości, kręgosłup, złamanie, reumatyzm
+  pl: ortopedia, reumatologia, złamanie kości, ?kości, kręgosłup, złamanie, reumatyzm
   pt: ortopedia, reumatologia, fratura, ?ossos, artrose, osso partido, artrite, reumatismo
   ro: ortopedie, reumatologie, fractură, ?oase, os rupt
   sk: ortopédia, reumatológia, zlomenina, kosti, chrbtica, reuma, ortopédií
@@ -2584,7 +2584,7 @@ dermatology:
   lv: dermatoloģija, ādas slimība, dermatologs, āda
   mt: dermatoloġija, mard tal-ġilda, ġilda
   nl: dermatologie, huidarts, huidziekte, huid, eczeem, huidkanker
-  pl: dermatologia, dermatolog, choroba skóry, skóra, łuszczyca, trądzik, dermatolodzy, egzema
+  pl: dermatologia, dermatolog, choroba skóry, ?skóra, łuszczyca, trądzik, dermatolodzy, egzema
   pt: dermatologia, dermatologista, doença de pele, ?pele, eczema, acne
   ro: dermatologie, dermatolog, boală de piele, ?piele, acnee, eczemă, boli de piele
   sk: dermatológia, kožný lekár, kožné ochorenie, ekzém, akné, lupienka, dermatológií
@@ -2626,18 +2626,18 @@ depression:
   de: Depression, Angststörung, Burnout, Stress, depressiv, Angst
   el: κατάθλιψη, άγχος, στρες, αγχώδης διαταραχή, κρίση πανικού
   en: depression, anxiety, burnout, ?stress, panic attack, anxious
-  es: ansiedad, estrés, depresión mental, depresión, deprimido, ansiolíticos, ataques de pánico
+  es: depresión, ansiedad, estrés, depresión mental, deprimido, ansiolíticos, ataques de pánico
   et: depressioon, ärevus, stress, ärevushäire, läbipõlemine, läbipõlemise
   fi: masennus, ahdistus, stressi, uupumus, masentunut, ahdistunut, burnout
   fr: dépression, anxiété, stress, épuisement professionnel, burn-out, burnout
   ga: dúlagar, imní, strus
   hr: depresija, anksioznost, stres, tjeskoba, izgaranje na poslu, stresan
   hu: depresszió, szorongás, stressz, depressziós, kiégés
-  it: ansia, stress, depressione, depresso, burnout, attacchi di panico
+  it: depressione, ansia, stress, depresso, burnout, attacchi di panico
   lt: depresija, nerimas, stresas, perdegimas
   lv: depresija, trauksme, stress, izdegšana
   mt: dipressjoni, ansjetà, stress, dwejjaq
-  nl: angststoornis, stress, burn-out, depressie, depressief, somber, angst
+  nl: depressie, angststoornis, stress, burn-out, depressief, ?somber, angst
   pl: depresja, zaburzenia lękowe, stres, nerwica, wypalenie zawodowe
   pt: ansiedade, stress, depressão mental, depressão, deprimido, ataques de pânico, burnout
   ro: depresie, anxietate, stres, deprimat, atac de panică, burnout, atacuri de panică
@@ -2653,7 +2653,7 @@ autism:
   de: Autismus, ADHS
   el: αυτισμός, ΔΕΠΥ, αυτιστικός
   en: autism, ADHD, neurodiversity, autistic, autism spectrum
-  es: autismo, TDAH, autista, TEA, hiperactividad
+  es: autismo, TDAH, autista, ?TEA, hiperactividad
   et: autism, ATH
   fi: autismi, ADHD
   fr: autisme, TDAH, autiste, TSA, hyperactivité
@@ -2692,7 +2692,7 @@ sleep:
   lv: miegs, bezmiegs
   mt: irqad, insomnja, rqad
   nl: slaap, slapeloosheid, slaapstoornis, slaapproblemen, slaapapneu
-  pl: sen, bezsenność, spanie, snu
+  pl: ?sen, bezsenność, spanie, snu
   pt: sono, insônia, apneia do sono, distúrbios do sono, dormir
   ro: somn, insomnie, dormit, apnee în somn, tulburări de somn
   sk: spánok, nespavosť, spať, spánku
@@ -2772,7 +2772,7 @@ hygiene:
   lt: higiena, dezinfekcija, sterilizacija, dezinfekuoti, dezinfekcinis skystis
   lv: higiēna, dezinfekcija, sterilizācija, dezinficēt
   mt: iġjene, diżinfettazzjoni, sterilizzazzjoni
-  nl: hygiëne, desinfectie, sterilisatie, ziekenhuisinfectie, handen wassen, ontsmetten, schoonmaakmiddel
+  nl: hygiëne, desinfectie, sterilisatie, ziekenhuisinfectie, handen wassen, ontsmetten, ?schoonmaakmiddel
   pl: higiena, dezynfekcja, sterylizacja, dezynfekować, płyn do dezynfekcji, mycie rąk
   pt: higiene, desinfeção, esterilização, desinfetante, álcool gel
   ro: igienă, dezinfecție, sterilizare
@@ -2785,7 +2785,7 @@ protective equipment:
   bg: лични предпазни средства, маска, ръкавици, предпазна маска, предпазна каска
   cs: ochranné pomůcky, rouška, respirátor, roušek, rukavice, helma, ochranných pomůcek
   da: værnemidler, mundbind, handsker, arbejdstøj, hjelm, sikkerhedssko, maske
-  de: Schutzausrüstung, PSA, Atemschutzmaske, Schutzhandschuhe, Maske, FFP2, Schutzkleidung
+  de: Schutzausrüstung, ?PSA, Atemschutzmaske, Schutzhandschuhe, ?Maske, FFP2, Schutzkleidung
   el: μέσα ατομικής προστασίας, μάσκα προσώπου, μάσκες, γάντια, ΜΑΠ, κράνος
   en: protective equipment, PPE, face mask, safety gloves, hard hat
   es: equipo de protección individual, EPI, mascarilla, FFP2, guantes, casco de obra
@@ -2799,7 +2799,7 @@ protective equipment:
   lt: asmeninės apsaugos priemonės, apsauginė kaukė, kaukės, pirštinės, respiratorius, šalmas
   lv: individuālie aizsardzības līdzekļi, sejas maska, maskas, cimdi, respirators, ķivere
   mt: tagħmir protettiv, maskra, ingwanti, elmu
-  nl: beschermingsmiddelen, mondkapje, mondmasker, PBM, helm, veiligheidsschoenen, werkkleding
+  nl: beschermingsmiddelen, mondkapje, mondmasker, PBM, ?helm, veiligheidsschoenen, werkkleding
   pl: środki ochrony indywidualnej, maseczka, rękawice ochronne, maseczek, rękawiczki, kask
   pt: equipamento de proteção individual, EPI, máscara cirúrgica, máscaras, luvas, capacete de obra
   ro: echipament de protecție, mască de protecție, ?măști, ?mască, mănuși, cască de protecție, măști FFP2
@@ -2920,7 +2920,7 @@ assistive device:
   bg: помощни средства, протеза, инвалидна количка, патерици
   cs: invalidní vozík, protéza, kompenzační pomůcka, vozík, berle, kompenzačních pomůcek
   da: hjælpemiddel, kørestol, protese, hjælpemidler, rollator
-  de: Rollstuhl, Prothese, Rollator, ?Hilfsmittel, Gehhilfe, Hilfsmittelverzeichnis
+  de: Gehhilfe, Rollstuhl, Prothese, Rollator, ?Hilfsmittel, Hilfsmittelverzeichnis
   el: αναπηρικό αμαξίδιο, τεχνητό μέλος, βοήθημα, αναπηρικό καροτσάκι, πατερίτσες
   en: assistive device, wheelchair, prosthesis, mobility aid, walking frame, crutches, prosthetics
   es: prótesis, ayudas técnicas, ortopedia técnica, andador, productos de apoyo, muletas
@@ -2930,12 +2930,12 @@ assistive device:
   ga: próistéis, áis chúnta
   hr: proteza, ortopedsko pomagalo, štake
   hu: művégtag, gyógyászati segédeszköz, kerekesszékek, járókeret, tolószék, segédeszköz, járókeretek
-  it: protesi, ausilio, protesi e ausili, deambulatore, ortopedia sanitaria
+  it: protesi, ?ausilio, protesi e ausili, deambulatore, ortopedia sanitaria
   lt: neįgaliojo vežimėlis, protezas, techninės pagalbos priemonė, vežimėlis, ramentai, kompensuojamoji technika
   lv: protēze, tehniskais palīglīdzeklis, tehniskie palīglīdzekļi, kruķi
   mt: prosteżi, apparat ta' assistenza
-  nl: rolstoel, prothese, hulpmiddel, rollator, kunstbeen
-  pl: proteza, sprzęt rehabilitacyjny, wózek dla niepełnosprawnych, kule
+  nl: rollator, rolstoel, prothese, ?hulpmiddel, kunstbeen
+  pl: proteza, sprzęt rehabilitacyjny, wózek dla niepełnosprawnych, ?kule
   pt: prótese, produtos de apoio, andarilho, ajudas técnicas, cama articulada, muletas
   ro: scaun cu rotile, proteză, dispozitiv asistiv, proteze, cârje, cadru de mers
   sk: invalidný vozík, protéza, kompenzačná pomôcka, vozík, barle, kompenzačných pomôcok
@@ -3192,11 +3192,11 @@ veterinary medicine:
   da: dyrlæge, veterinærmedicin, dyreklinik, dyrehospital
   de: Tierarzt, Tiermedizin, Tierklinik, Veterinäramt, Tierärztin, Tierarztpraxis
   el: κτηνίατρος, κτηνιατρική, κτηνιατρείο
-  en: veterinarian, veterinary medicine, veterinary clinic, animal doctor, vet
+  en: veterinarian, veterinary medicine, veterinary clinic, animal doctor, ?vet
   es: veterinario, veterinaria, clínica veterinaria
   et: loomaarst, veterinaaria, loomakliinik, loomaarstid, veterinaar
   fi: eläinlääkäri, eläinlääketiede, eläinklinikka, eläinsairaala, eläinlääketieteen
-  fr: vétérinaire, médecine vétérinaire, clinique vétérinaire, veto
+  fr: vétérinaire, médecine vétérinaire, clinique vétérinaire, ?veto
   ga: tréidlia, tréidliacht, tréidlianna, vet, tréidliachta
   hr: veterinar, veterinarska medicina, veterinarska ambulanta, veterinarska stanica, veterinarski
   hu: állatorvos, állatorvosi rendelő, állatkórház, állatklinika, állatklinikák
@@ -3217,7 +3217,7 @@ physical activity:
   bg: физическа активност, упражнения, гимнастика, спортуване
   cs: pohybová aktivita, cvičení, cvičit, pohyb, zdravý pohyb
   da: fysisk aktivitet, motion, træning, træne, bevægelse
-  de: körperliche Aktivität, Fitness, Bewegungsförderung, körperliche Bewegung, Training, Sport treiben
+  de: körperliche Aktivität, Fitness, Bewegungsförderung, körperliche Bewegung, ?Training, Sport treiben
   el: σωματική δραστηριότητα, φυσική άσκηση, άσκηση, γυμναστική
   en: physical activity, physical exercise, fitness, ?exercise, keep fit
   es: actividad física, ejercicio físico, hacer ejercicio, hacer deporte
@@ -3232,7 +3232,7 @@ physical activity:
   lv: fiziskā aktivitāte, vingrošana, kustība, treniņš
   mt: attività fiżika, eżerċizzju
   nl: lichaamsbeweging, lichamelijke activiteit, fitness
-  pl: aktywność fizyczna, ćwiczenia fizyczne, ruch i zdrowie, ćwiczenia, ćwiczyć, gimnastyka
+  pl: aktywność fizyczna, ćwiczenia fizyczne, ruch i zdrowie, ?ćwiczenia, ćwiczyć, gimnastyka
   pt: atividade física, exercício físico, fazer exercício, fazer desporto
   ro: activitate fizică, exercițiu fizic, ?exerciții, exerciții fizice, ?mișcare, fac sport
   sk: pohybová aktivita, fyzická aktivita, cvičenie, cvičiť, pohyb

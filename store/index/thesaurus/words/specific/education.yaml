@@ -6,23 +6,23 @@ graduate:
   es: graduado, egresado, titulado
   fr: diplômé
   it: laureato, laureati, diplomati
-  nl: afgestudeerde
+  nl: afgestudeerde, gediplomeerden
   pl: absolwent, absolwenci
   see: student, degree programme
 
 doctorate:
-  de: Promotion, Doktorand, Promotionsstudium
+  de: Doktorand, ?Promotion, Promotionsstudium, Promovierende, Doktorat
   en: doctorate, PhD, doctoral
   es: doctorado, doctorando
   fr: doctorat, doctorant
-  it: dottorato, dottorando
-  nl: doctoraat, promovendus
+  it: dottorato, dottorando, dottori di ricerca
+  nl: doctoraat, promovendus, promovendi
   pl: doktorat, doktorant, doktoranci, studia doktoranckie
   see: research, student
 
 thesis:
   de: Dissertation, Doktorarbeit, Abschlussarbeit
-  en: thesis, theses, dissertation
+  en: thesis, ?theses, dissertation
   es: tesis
   fr: thèse
   it: tesi
@@ -35,7 +35,7 @@ master's degree:
   en: master's degree
   es: máster, másteres
   fr: master
-  it: laurea magistrale
+  it: laurea magistrale, lauree magistrali
   nl: masteropleiding
   pl: studia magisterskie
   see: degree programme
@@ -43,10 +43,10 @@ master's degree:
 bachelor's degree:
   de: Bachelor, Bachelorstudiengang
   en: bachelor's degree, undergraduate
-  es: estudios de grado, grados
+  es: estudios de grado, ?grados
   fr: licence universitaire
-  it: laurea triennale
-  nl: bacheloropleiding
+  it: laurea triennale, lauree triennali
+  nl: bacheloropleiding, bachelor
   pl: licencjat, studia licencjackie
   see: degree programme
 
@@ -55,7 +55,7 @@ enrolment:
   en: enrolment, enrollment, enrolled
   es: matrícula, matriculado, matriculación
   fr: inscrits
-  it: iscritti, immatricolati
+  it: iscritti, immatricolati, immatricolazioni studenti
   nl: inschrijvingen, ingeschreven
   pl: immatrykulacja, zapisy
   see: student
@@ -93,11 +93,11 @@ student exchange:
 academic staff:
   de: Professor, Professoren, Dozent, Hochschullehrer, Lehrpersonal
   en: professor, lecturer, academic staff
-  es: profesorado, PDI, personal docente, catedrático
+  es: profesorado, PDI, personal docente, catedrático, personal docente e investigador
   fr: enseignant-chercheur
   it: docenti, professori
-  nl: hoogleraar, docent
-  pl: wykładowca, wykładowcy, profesor, nauczyciele akademiccy
+  nl: hoogleraar, docent, hoogleraren, academisch personeel
+  pl: wykładowca, wykładowcy, profesor, nauczyciele akademiccy, kadra akademicka
   see: teacher, scientist
 
 faculty:
@@ -105,18 +105,18 @@ faculty:
   en: faculty
   es: facultad
   fr: faculté
-  it: facoltà, dipartimento
+  it: facoltà, ?dipartimento
   nl: faculteit
   pl: wydział
   see: university
 
 dropout:
   de: Studienabbruch, Schulabbruch, Abbruchquote, Studienabbrecher
-  en: dropout
+  en: dropout, early school leavers
   es: tasa de abandono, abandono escolar
   fr: décrochage
-  it: abbandono scolastico, dispersione scolastica
-  nl: schooluitval, schoolverlaters
+  it: abbandono scolastico, dispersione scolastica, abbandono degli studi
+  nl: schooluitval, schoolverlaters, vroegtijdig schoolverlaten, voortijdig schoolverlaters, studie-uitval
   pl: porzucanie nauki
   see: student
 
@@ -124,8 +124,8 @@ tuition fee:
   de: Studiengebühren
   en: tuition fee
   es: precios públicos, tasas de matrícula
-  fr: frais de scolarité
-  it: tasse universitarie
+  fr: frais de scolarité, droits d'inscription
+  it: tasse universitarie, contribuzione studentesca
   nl: collegegeld, studiegeld
   pl: czesne
   see: student
@@ -170,12 +170,12 @@ class timetable:
   see: course
 
 taught subject:
-  de: Lehrveranstaltung, Vorlesung, Vorlesungsverzeichnis, Studienfach
-  en: taught subject, ?lecture
+  de: Lehrveranstaltung, Vorlesung, Vorlesungsverzeichnis, Studienfach, Schulfach, Unterrichtsfach
+  en: taught subject, ?lecture, school subject
   es: asignatura
   fr: unité d'enseignement
   it: insegnamenti
-  nl: opleidingsonderdeel, hoorcollege
+  nl: opleidingsonderdeel, hoorcollege, schoolvak
   pl: wykład, przedmioty nauczania, zajęcia dydaktyczne
   see: course, degree programme
 
@@ -265,7 +265,7 @@ field of study:
   es: rama de enseñanza, rama de conocimiento
   fr: domaine d'études
   it: area disciplinare
-  nl: studiegebied
+  nl: studiegebied, studierichting
   pl: dziedzina studiów
   see: degree programme
 
@@ -373,7 +373,7 @@ school street:
   es: camino escolar, calle escolar
   fr: rue scolaire
   it: strada scolastica
-  nl: schoolstraat, schoolstraten, schoolroute
+  nl: schoolstraat, schoolstraten, schoolroute, schoolomgeving
   pl: ulica szkolna, droga do szkoły
   see: road safety
 
@@ -383,7 +383,7 @@ school building:
   es: edificio escolar
   fr: bâtiment scolaire
   it: edilizia scolastica, edifici scolastici
-  nl: schoolgebouw
+  nl: schoolgebouw, onderwijshuisvesting
   pl: budynek szkolny
   see: school
 

@@ -78,7 +78,7 @@ grandchild:
   en: grandchild, grandchildren
   es: nietos
   fr: petits-enfants
-  it: nipoti
+  it: ?nipoti
   nl: kleinkind, kleinkinderen
   pl: wnuk, wnuki
 
@@ -248,7 +248,7 @@ place of residence:
   es: lugar de residencia
   fr: lieu de résidence
   it: luogo di residenza
-  nl: woonplaats
+  nl: ?woonplaats
   pl: miejsce zamieszkania
 
 length of residence:
@@ -311,7 +311,7 @@ refugee shelter:
   es: centro de refugiados
   fr: centre pour réfugiés
   it: centro accoglienza rifugiati
-  nl: asielzoekerscentrum
+  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc
   pl: ośrodek dla uchodźców
 
 loneliness:

@@ -16,7 +16,7 @@ out-of-hours doctor:
   es: médico de guardia
   fr: médecin de garde
   it: guardia medica, continuità assistenziale
-  nl: huisartsenwachtpost, huisartsenpost, wachtpost
+  nl: huisartsenwachtpost, huisartsenpost, ?wachtpost
   pl: nocna pomoc lekarska, dyżur lekarski
   see: general practitioner
 
@@ -54,7 +54,7 @@ youth welfare:
   de: Jugendhilfe, Jugendamt
   en: youth welfare
   es: protección de menores
-  fr: aide à la jeunesse
+  fr: aide à la jeunesse, aide sociale à l'enfance
   it: tutela minori
   nl: jeugdzorg, jeugdhulp
   pl: piecza zastępcza
@@ -77,7 +77,7 @@ welfare office:
   fr: centre d'action sociale, CCAS, CPAS
   it: segretariato sociale
   nl: OCMW, sociaal centrum, welzijnsbureau, welzijnswerk
-  pl: ośrodek pomocy społecznej, MOPS
+  pl: ośrodek pomocy społecznej, MOPS, GOPS, OPS
   see: social services
 
 family centre:
@@ -145,7 +145,7 @@ health authority:
   en: health authority
   es: área de salud, autoridad sanitaria
   fr: agence régionale de santé
-  it: azienda sanitaria
+  it: azienda sanitaria, aziende sanitarie, ASL, AUSL, ULSS
   nl: GGD
   see: public health
 

@@ -11,13 +11,13 @@ divorce:
   see: marriage
 
 marriages:
-  de: Eheschließung, Heirat, Ehe, Ehen
+  de: Eheschließung, Heirat, Ehe, Ehen, Hochzeiten, Trauungen
   en: marriage
-  es: matrimonio
+  es: matrimonio, bodas
   fr: mariage
   it: matrimonio, matrimoni
   nl: huwelijk, huwelijksakte
-  pl: małżeństwo, małżeństw
+  pl: małżeństwo, małżeństw, śluby
   see: wedding, marriage
 
 surname:
@@ -31,17 +31,17 @@ surname:
   see: given name
 
 emigrants:
-  de: Auswanderer, Auswanderung, Fortzüge, Wegzüge
+  de: Auswanderer, Auswanderung, Fortzüge, Wegzüge, Abwanderung
   en: emigrant, emigration
   es: emigrante, emigración
   fr: émigré, émigration
   it: emigrati, emigrazione, residenti all'estero
-  nl: emigrant, emigratie
+  nl: emigrant, emigratie, uitwijking
   pl: emigranci, emigracja
   see: migration
 
 nationality:
-  de: Nationalität, Staatsangehörigkeit
+  de: Nationalität, Staatsangehörigkeit, Staatsbürgerschaft
   en: nationality
   es: nacionalidad
   fr: nationalité
@@ -55,7 +55,7 @@ sex:
   en: sex, gender
   es: sexo, género
   fr: sexe
-  it: sesso, genere
+  it: sesso, ?genere
   nl: geslacht
   pl: płeć, płci
   see: women, men
@@ -179,8 +179,8 @@ residence permit:
   see: visa
 
 change of residence:
-  de: Zuzüge, Wanderungssaldo
-  en: change of residence
+  de: Zuzüge, Wanderungssaldo, Zugezogene
+  en: change of residence, net migration
   es: cambio de domicilio, variaciones residenciales, saldo migratorio
   fr: solde migratoire
   it: movimento migratorio, cambi di residenza, saldo migratorio
@@ -235,7 +235,7 @@ adoption of children:
   fr: adoptions
   it: adozioni
   nl: adopties
-  pl: adopcje
+  pl: adopcje, przysposobienie
   see: child protection
 
 foundling:
@@ -263,7 +263,7 @@ funeral:
   en: funeral, burial
   es: entierro, funeraria, inhumación, tanatorio
   fr: obsèques, inhumation, pompes funèbres
-  it: funerali, sepoltura, onoranze funebri
+  it: funerali, sepoltura, onoranze funebri, inumazioni, tumulazioni
   nl: begrafenis, uitvaart
   pl: pogrzeb, pochówek
   see: cemetery

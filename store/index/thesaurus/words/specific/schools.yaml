@@ -4,7 +4,7 @@
 private school:
   de: Privatschule
   en: private school
-  es: colegio privado
+  es: colegio privado, centro privado, colegio concertado
   fr: école privée
   it: scuola privata, scuola paritaria
   nl: privéschool, particuliere school
@@ -12,8 +12,8 @@ private school:
 
 state school:
   de: öffentliche Schule
-  en: state school
-  es: colegio público
+  en: state school, public school
+  es: colegio público, centro público
   fr: école publique
   it: scuola statale
   nl: openbare school
@@ -60,7 +60,7 @@ head teacher:
   en: head teacher, headmaster
   es: director de colegio
   fr: chef d'établissement
-  it: dirigente scolastico
+  it: dirigente scolastico, preside
   nl: schooldirecteur, schoolleider
   pl: dyrektor szkoły
 
@@ -106,7 +106,7 @@ bullying:
   es: acoso escolar
   fr: harcèlement scolaire
   it: bullismo
-  nl: pestgedrag
+  nl: pestgedrag, ?pesten
   pl: nękanie w szkole
 
 schoolyard:
@@ -373,9 +373,9 @@ dialect:
 middle school:
   de: Mittelschule, Sekundarstufe I
   en: middle school, lower secondary
-  es: educación secundaria obligatoria
-  fr: premier cycle secondaire
-  it: scuola media
+  es: educación secundaria obligatoria, ?ESO
+  fr: premier cycle secondaire, collège, collégiens
+  it: scuola media, secondaria di primo grado
   nl: middenschool
   pl: gimnazjum
 

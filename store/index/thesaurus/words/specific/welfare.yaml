@@ -5,9 +5,9 @@ minimum income:
   de: Grundsicherung, Mindestsicherung, Bürgergeld
   en: minimum income, basic income support
   es: ingreso mínimo vital, renta mínima
-  fr: revenu minimum, minima sociaux
-  it: reddito minimo, reddito di cittadinanza
-  nl: leefloon, bijstandsuitkering
+  fr: revenu minimum, minima sociaux, RSA
+  it: reddito minimo, reddito di cittadinanza, assegno di inclusione
+  nl: leefloon, bijstandsuitkering, leefloners
   pl: dochód minimalny
 
 care allowance:
@@ -101,13 +101,13 @@ sheltered workshop:
   pl: zakład pracy chronionej
 
 children's home:
-  de: Kinderheim, Waisenhaus
+  de: Kinderheim, Waisenhaus, Heimerziehung
   en: children's home, orphanage
   es: orfanato
   fr: orphelinat
   it: orfanotrofio
   nl: weeshuis, kindertehuis
-  pl: dom dziecka, domy dziecka
+  pl: dom dziecka, domy dziecka, placówka opiekuńczo-wychowawcza
 
 child abuse:
   de: Kindesmisshandlung, Kindeswohlgefährdung

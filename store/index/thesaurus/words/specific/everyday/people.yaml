@@ -1,0 +1,4574 @@
+# People, welfare, health and education: everyday words. See ../../../compile.c.
+
+boys:
+  de: Jungen, Buben
+  en: boys, boy
+  es: chicos
+  fr: garçons
+  it: ragazzi maschi
+  nl: jongens
+  pl: chłopcy, chłopiec
+  see: child
+
+girls:
+  de: Mädchen
+  en: girls, girl
+  es: niñas, chicas
+  fr: ?filles
+  it: bambine, ragazze
+  nl: meisjes
+  pl: dziewczęta, dziewczynki, dziewcząt
+  see: child
+
+newborn:
+  de: Neugeborene
+  en: newborn, neonatal
+  es: recién nacido, neonatal
+  fr: nouveau-né, néonatal
+  it: neonati, nuovi nati, neonatale
+  nl: pasgeborenen
+  pl: noworodek, noworodki
+  see: birth
+
+infant:
+  de: Säugling, Baby
+  en: infant, baby, babies
+  es: bebé, lactante
+  fr: nourrisson, bébé
+  it: lattanti, bebè
+  nl: zuigeling, baby
+  pl: niemowlę, niemowlęta, niemowląt
+  see: child
+
+toddler:
+  de: Kleinkind, Kleinkinder
+  en: toddler, early childhood
+  es: primera infancia
+  fr: petite enfance
+  it: prima infanzia
+  nl: peuter, jonge kinderen
+  pl: małe dzieci
+  see: child
+
+minors:
+  de: Minderjährige, minderjährig
+  en: minors, underage
+  es: menores de edad, ?menores
+  fr: ?mineurs
+  it: minorenni, minori
+  nl: minderjarigen
+  pl: nieletni, małoletni, niepełnoletni
+  see: child
+
+mother:
+  de: Mutter, Mütter
+  en: mother, mum, maternal
+  es: madre, materno
+  fr: mère, maman
+  it: madre, madri, mamma
+  nl: moeder
+  pl: matka, matek
+
+father:
+  de: Vater, Väter
+  en: father, dad, paternal
+  es: ?padre, paterno
+  fr: père
+  it: padre, papà
+  nl: vader
+  pl: ojciec, ojcowie, ojców
+
+parents:
+  de: Eltern, Elternteil
+  en: parents, parent, parental
+  es: padres, progenitores
+  fr: parents, parental
+  it: genitori
+  nl: ouders
+  pl: rodzice, rodzic
+  see: family
+
+couple:
+  de: Paare, ?Paar
+  en: couple, couples
+  es: pareja
+  fr: couple
+  it: coppia, coppie
+  nl: ?koppels, ?paren
+  pl: ?pary
+  see: spouse
+
+twins:
+  de: Zwillinge
+  en: twins, twin births
+  es: gemelos, mellizos
+  fr: jumeaux
+  it: gemelli
+  nl: tweeling
+  pl: bliźnięta, bliźniaki
+  see: multiple birth
+
+married:
+  de: verheiratet, Verheiratete
+  en: married
+  es: casado
+  fr: marié
+  it: coniugati, sposati
+  nl: gehuwd, gehuwden, getrouwd
+  pl: żonaci, zamężne
+  see: marital status
+
+divorced:
+  de: geschieden, Geschiedene
+  en: divorced
+  es: divorciado
+  fr: personnes divorcées
+  it: divorziati
+  nl: ?gescheiden, gescheiden personen
+  pl: rozwiedzeni, rozwiedziony
+  see: divorce, marital status
+
+civil wedding:
+  de: standesamtliche Trauung, Ziviltrauung
+  en: civil wedding, civil marriage
+  es: matrimonio civil, boda civil
+  it: rito civile
+  nl: burgerlijk huwelijk
+  pl: ślub cywilny
+  see: marriages
+
+church wedding:
+  de: kirchliche Trauung
+  en: church wedding, religious marriage
+  es: matrimonio religioso, boda religiosa
+  fr: mariage religieux
+  it: matrimonio religioso, rito religioso
+  nl: kerkelijk huwelijk
+  pl: ślub kościelny, małżeństwa wyznaniowe
+  see: marriages
+
+wedding venue:
+  de: Trauort, Trauzimmer, Trausaal
+  en: wedding venue, wedding location
+  es: sala de bodas
+  fr: salle des mariages
+  it: sala matrimoni
+  nl: trouwlocatie, trouwzaal
+  pl: sala ślubów
+  see: wedding
+
+mixed marriage:
+  de: binationale Ehe
+  en: mixed marriage, intermarriage
+  es: matrimonio mixto
+  fr: mariage mixte
+  it: matrimoni misti
+  nl: gemengd huwelijk
+  pl: małżeństwa mieszane
+  see: marriages
+
+marriage banns:
+  de: Ehe-Aufgebot
+  en: marriage banns, banns
+  es: edicto matrimonial
+  fr: publication des bans
+  it: pubblicazioni di matrimonio
+  nl: ondertrouw, huwelijksaangifte
+  pl: zapowiedzi ślubne
+
+age at marriage:
+  de: Heiratsalter
+  en: age at marriage, marriage age
+  es: edad al matrimonio
+  fr: âge au mariage
+  it: età degli sposi, età al matrimonio
+  nl: huwelijksleeftijd
+  pl: wiek nowożeńców
+
+length of marriage:
+  de: Ehedauer
+  en: length of marriage, duration of marriage
+  es: duración del matrimonio
+  fr: durée du mariage
+  it: durata del matrimonio
+  nl: huwelijksduur
+  pl: okres trwania małżeństwa
+
+newlyweds:
+  de: Eheschließende, Brautpaar
+  en: newlyweds, bride and groom
+  es: contrayentes
+  fr: jeunes mariés
+  it: sposi
+  nl: huwenden, bruidspaar
+  pl: nowożeńcy
+  see: marriages
+
+marriage rate:
+  de: Heiratsziffer
+  en: marriage rate, nuptiality
+  es: nupcialidad
+  fr: nuptialité
+  it: nuzialità
+  nl: huwelijkscijfer
+  pl: współczynnik małżeństw
+  see: marriages
+
+births outside marriage:
+  de: nichteheliche Geburten
+  en: births outside marriage
+  es: nacimientos fuera del matrimonio
+  fr: naissances hors mariage
+  it: nati fuori dal matrimonio
+  nl: buitenechtelijke geboorten
+  pl: urodzenia pozamałżeńskie
+
+birth certificate:
+  de: Geburtsurkunde
+  en: birth certificate, birth record
+  es: certificado de nacimiento, partida de nacimiento
+  fr: acte de naissance
+  it: certificato di nascita, atti di nascita
+  nl: geboorteakte
+  pl: akt urodzenia
+  see: civil registry
+
+death certificate:
+  de: Sterbeurkunde, Totenschein
+  en: death certificate, death record
+  es: certificado de defunción
+  fr: acte de décès, certificat de décès
+  it: certificato di morte, atti di morte
+  nl: overlijdensakte
+  pl: akt zgonu
+  see: civil registry
+
+marriage certificate:
+  de: Heiratsurkunde, Eheurkunde
+  en: marriage certificate, marriage record
+  es: certificado de matrimonio
+  fr: acte de mariage
+  it: certificato di matrimonio, atti di matrimonio
+  nl: trouwakte
+  pl: akt małżeństwa
+  see: civil registry
+
+residence certificate:
+  de: Meldebescheinigung, Meldebestätigung
+  en: residence certificate, proof of residence
+  es: certificado de empadronamiento, volante de empadronamiento
+  fr: certificat de résidence
+  it: certificato di residenza, certificati anagrafici
+  nl: attest van woonst, uittreksel BRP
+  pl: zaświadczenie o zameldowaniu
+  see: civil registry
+
+population register:
+  de: Melderegister, Einwohnerregister, Bevölkerungsregister
+  en: population register, residents register
+  es: padrón municipal, padrón de habitantes, ?padrón
+  fr: registre de la population
+  it: anagrafe della popolazione, ?anagrafe, ANPR
+  nl: bevolkingsregister, rijksregister, basisregistratie personen
+  pl: ewidencja ludności, rejestr mieszkańców, PESEL
+  see: population, civil registry
+
+residence registration:
+  de: Wohnsitzanmeldung, Ummeldung
+  en: residence registration, registered residents
+  es: empadronamiento, empadronados
+  fr: déclaration de domicile
+  it: iscrizioni anagrafiche
+  nl: adreswijziging, domiciliëring
+  pl: zameldowanie, meldunek, zameldowani
+  see: change of residence
+
+deregistration of residence:
+  de: Wohnsitzabmeldung
+  en: deregistration of residence
+  es: bajas padronales
+  fr: radiation du registre
+  it: cancellazioni anagrafiche
+  nl: ambtshalve schrapping
+  see: emigrants
+
+moving house:
+  de: Umzug, Umzüge
+  en: moving house, house moves, residential mobility
+  es: movilidad residencial
+  fr: mobilité résidentielle
+  it: trasferimenti di residenza
+  nl: verhuizing, verhuisde personen
+  see: change of residence
+
+immigrants:
+  de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
+  en: immigrants, immigrant, immigration
+  es: inmigrantes, inmigración
+  fr: immigrés, immigration
+  it: immigrati, immigrazione
+  nl: immigranten, immigratie, inwijking
+  pl: imigranci, imigracja
+  see: migration, foreign population
+
+passport:
+  de: Reisepass, Reisepässe
+  en: passport, passports
+  es: pasaporte
+  fr: passeport
+  it: passaporto
+  nl: paspoort, reispas
+  pl: paszport
+  see: identity card
+
+dual citizenship:
+  de: doppelte Staatsbürgerschaft, Doppelstaatler
+  en: dual citizenship, dual nationality
+  es: doble nacionalidad
+  fr: double nationalité
+  it: doppia cittadinanza
+  nl: dubbele nationaliteit
+  pl: podwójne obywatelstwo
+  see: nationality
+
+EU citizens:
+  de: EU-Bürger, Unionsbürger
+  en: EU citizens, EU nationals
+  es: ciudadanos comunitarios
+  fr: ressortissants européens
+  it: cittadini comunitari
+  nl: EU-burgers
+  pl: obywatele UE
+  see: foreign population
+
+third-country nationals:
+  de: Drittstaatsangehörige
+  en: third-country nationals, non-EU citizens
+  es: extracomunitarios
+  fr: ressortissants de pays tiers
+  it: extracomunitari, cittadini non comunitari
+  nl: derdelanders
+  pl: obywatele państw trzecich
+  see: foreign population
+
+asylum application:
+  de: Asylantrag, Asylanträge, Asylverfahren
+  en: asylum application, asylum claim, international protection
+  es: solicitud de asilo, protección internacional
+  fr: demande d'asile, protection internationale
+  it: richieste di asilo, protezione internazionale
+  nl: asielaanvraag, asielaanvragen, asielverzoek
+  pl: wniosek o azyl, ochrona międzynarodowa
+  see: refugee
+
+asylum seeker:
+  de: Asylbewerber, Asylsuchende, Asylwerber
+  en: asylum seeker
+  es: solicitante de asilo
+  fr: demandeur d'asile
+  it: richiedenti asilo
+  nl: asielzoeker
+  pl: osoby ubiegające się o azyl
+  see: refugee, asylum application
+
+temporary protection:
+  de: vorübergehender Schutz
+  en: temporary protection
+  es: protección temporal
+  fr: protection temporaire
+  it: protezione temporanea
+  nl: tijdelijke bescherming
+  pl: ochrona czasowa
+  see: refugee
+
+irregular migration:
+  de: irreguläre Migration, illegale Einwanderung
+  en: irregular migration, undocumented migrants, illegal immigration
+  es: inmigración irregular
+  fr: immigration irrégulière, sans-papiers
+  it: immigrazione irregolare
+  nl: ongedocumenteerden, illegale migratie
+  pl: nielegalna migracja
+
+permanent residence:
+  de: Daueraufenthalt, Niederlassungserlaubnis
+  en: permanent residence, long-term residents
+  es: residencia permanente
+  fr: séjour permanent
+  it: soggiornanti di lungo periodo
+  nl: duurzaam verblijf
+  pl: pobyt stały
+  see: residence permit
+
+temporary residence:
+  de: befristeter Aufenthalt
+  en: temporary residence, temporary stay
+  es: residencia temporal
+  fr: séjour temporaire
+  it: soggiorno temporaneo
+  nl: tijdelijk verblijf
+  pl: pobyt czasowy
+  see: residence permit
+
+ethnic minority:
+  de: ethnische Minderheit, Minderheiten
+  en: ethnic minority, minorities, ethnicity
+  es: minoría étnica, etnia
+  fr: minorité ethnique
+  it: minoranze, etnia
+  nl: etnische minderheid, minderheden, etniciteit
+  pl: mniejszości narodowe, mniejszość etniczna
+
+Roma people:
+  de: Sinti und Roma
+  en: Roma people, Romani people
+  es: gitanos, población gitana
+  fr: gens du voyage
+  it: rom e sinti, nomadi
+  nl: woonwagenbewoners
+  pl: Romowie
+
+age at death:
+  de: Sterbealter
+  en: age at death
+  es: edad al fallecer
+  fr: âge au décès
+  it: età al decesso
+  nl: leeftijd bij overlijden
+  pl: wiek zmarłych
+  see: death
+
+life table:
+  de: Sterbetafel
+  en: life table, mortality table
+  es: tabla de mortalidad
+  fr: table de mortalité
+  it: tavole di mortalità
+  nl: sterftetafel, overlevingstafel
+  pl: tablice trwania życia
+  see: life expectancy
+
+median age:
+  de: Medianalter
+  en: median age
+  es: edad mediana
+  fr: âge médian
+  it: età mediana
+  nl: mediane leeftijd
+  pl: mediana wieku
+  see: average age
+
+dependency ratio:
+  de: Abhängigkeitsquotient, Gesamtquotient
+  en: dependency ratio
+  es: tasa de dependencia, índice de dependencia
+  fr: rapport de dépendance
+  it: indice di dipendenza
+  nl: demografische druk, afhankelijkheidsratio
+  pl: obciążenie demograficzne
+  see: population ageing
+
+ageing index:
+  de: Alterungsindex
+  en: ageing index, aging index
+  es: índice de envejecimiento
+  fr: indice de vieillissement
+  it: indice di vecchiaia
+  nl: vergrijzingsgraad, grijze druk
+  pl: indeks starości
+  see: population ageing
+
+very old people:
+  de: Hochaltrige, Hochbetagte
+  en: very old people, oldest old
+  es: mayores de 80 años
+  fr: grand âge
+  it: grandi anziani, ultraottantenni
+  nl: hoogbejaarden
+  pl: osoby sędziwe
+
+young adults:
+  de: junge Erwachsene
+  en: young adults
+  es: adultos jóvenes
+  fr: jeunes adultes
+  it: giovani adulti
+  nl: jongvolwassenen
+  pl: młodzi dorośli
+  see: young people
+
+families with children:
+  de: Familien mit Kindern, Haushalte mit Kindern
+  en: families with children, households with children
+  es: hogares con hijos, familias con hijos
+  fr: familles avec enfants
+  it: famiglie con figli, coppie con figli
+  nl: gezinnen met kinderen, huishoudens met kinderen
+  pl: rodziny z dziećmi
+  see: family
+
+number of children:
+  de: Kinderzahl
+  en: number of children
+  es: número de hijos
+  fr: nombre d'enfants
+  it: numero di figli
+  nl: kindertal, aantal kinderen
+  pl: liczba dzieci
+
+paternity:
+  de: Vaterschaft, Vaterschaftsanerkennung
+  en: paternity, fatherhood
+  es: paternidad
+  fr: paternité
+  it: paternità
+  nl: vaderschap
+  pl: ojcostwo
+
+parenting:
+  de: Kindererziehung, Elternschaft
+  en: parenting, parenthood
+  es: crianza, parentalidad
+  fr: parentalité
+  it: genitorialità
+  nl: opvoeding, ouderschap
+  pl: rodzicielstwo
+
+parenting support:
+  de: Erziehungsberatung, Familienhilfe
+  en: parenting support, family support
+  es: apoyo familiar
+  fr: soutien à la parentalité
+  it: sostegno alla genitorialità
+  nl: opvoedingsondersteuning, gezinsondersteuning
+  pl: wspieranie rodziny, asystent rodziny
+  see: family centre
+
+child custody:
+  de: Sorgerecht
+  en: child custody, custody of children
+  es: custodia de hijos, custodia compartida
+  fr: garde alternée, autorité parentale
+  it: affidamento dei figli
+  nl: ouderlijk gezag, co-ouderschap
+  pl: władza rodzicielska
+  see: family law
+
+foster care:
+  de: Pflegefamilie, Pflegekinder, Pflegeeltern, Vollzeitpflege
+  en: foster care, foster family, foster children, foster parents
+  es: acogimiento familiar, familia de acogida
+  fr: famille d'accueil, placement familial
+  it: affido, affidamento familiare
+  nl: pleegzorg, pleeggezin, pleegkinderen
+  pl: rodzina zastępcza, rodziny zastępcze
+  see: youth welfare
+
+childminder:
+  de: Tagesmutter, Kindertagespflege, Tagesmütter, Tageseltern
+  en: childminder, childminding
+  es: madre de día
+  fr: assistante maternelle
+  it: nido familiare, tagesmutter
+  nl: onthaalouder, gastouder, gastouderopvang
+  pl: dzienny opiekun
+  see: kindergarten
+
+crèche:
+  de: Kinderkrippe, Krippe, Krabbelstube
+  en: crèche, day nursery
+  es: escuela infantil
+  fr: crèche, halte-garderie, multi-accueil
+  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi
+  nl: kinderdagverblijf, kinderdagverblijven, crèche
+  pl: żłobek, żłobki, klub dziecięcy
+  see: kindergarten
+
+childcare places:
+  de: Betreuungsplätze, Kitaplätze, Kitaplatz
+  en: childcare places, nursery places
+  es: plazas de guardería
+  fr: places en crèche
+  it: posti nido
+  nl: opvangplaatsen, kindplaatsen
+  pl: miejsca w żłobkach, miejsca w przedszkolach
+  see: kindergarten
+
+pre-school education:
+  de: Vorschule, vorschulische Bildung
+  en: pre-school education, pre-primary education
+  es: educación infantil, preescolar
+  fr: enseignement préscolaire
+  it: educazione prescolare
+  nl: kleuteronderwijs, kleuterschool, voorschoolse educatie
+  pl: wychowanie przedszkolne
+  see: kindergarten
+
+childcare worker:
+  de: Erzieher, Erzieherin
+  en: childcare worker, nursery teacher
+  es: educador infantil
+  fr: éducateur de jeunes enfants
+  it: educatrici
+  nl: kinderbegeleider, pedagogisch medewerker
+  pl: wychowawca przedszkolny
+
+baby clinic:
+  de: Mütterberatung
+  en: baby clinic, child health clinic
+  es: consulta del niño sano
+  fr: protection maternelle et infantile
+  it: consultorio pediatrico
+  nl: consultatiebureau
+  pl: poradnia dziecięca
+
+parental leave:
+  de: Elternzeit, Elternkarenz, Elternurlaub
+  en: parental leave
+  es: permiso parental, excedencia por cuidado
+  fr: congé parental
+  it: congedo parentale
+  nl: ouderschapsverlof
+  pl: urlop rodzicielski, urlop wychowawczy
+  see: family benefits
+
+maternity leave:
+  de: Mutterschutz, Mutterschaftsurlaub
+  en: maternity leave
+  es: permiso de maternidad, baja maternal
+  fr: congé de maternité
+  it: congedo di maternità
+  nl: zwangerschapsverlof, moederschapsverlof
+  pl: urlop macierzyński
+  see: parental leave
+
+paternity leave:
+  de: Vaterschaftsurlaub
+  en: paternity leave
+  es: permiso de paternidad
+  fr: congé de paternité
+  it: congedo di paternità
+  nl: vaderschapsverlof, geboorteverlof
+  pl: urlop ojcowski
+  see: parental leave
+
+maternity benefit:
+  de: Mutterschaftsgeld
+  en: maternity benefit, maternity pay
+  es: prestación por maternidad
+  fr: indemnité de maternité
+  it: assegno di maternità
+  nl: moederschapsuitkering
+  pl: zasiłek macierzyński
+  see: family benefits
+
+family card:
+  de: Familienkarte
+  en: family card
+  es: carné de familia numerosa
+  fr: carte familles nombreuses
+  it: carta famiglia
+  nl: gezinskaart
+  pl: Karta Dużej Rodziny
+  see: large family
+
+pensioner:
+  de: Rentner, Rentnerin, Pensionisten, Rentenempfänger
+  en: pensioner, retiree, retired people
+  es: pensionista, jubilado
+  fr: retraités
+  it: pensionati
+  nl: gepensioneerden
+  pl: emeryt, emeryci, renciści
+  see: pension
+
+old-age pension:
+  de: Altersrente, Alterspension
+  en: old-age pension, state pension
+  es: pensión de jubilación
+  fr: pension de vieillesse
+  it: pensione di vecchiaia
+  nl: ouderdomspensioen, rustpensioen, AOW
+  pl: świadczenie emerytalne
+  see: pension
+
+minimum pension:
+  de: Mindestrente, Grundrente
+  en: minimum pension, social pension
+  es: pensión mínima, pensión no contributiva
+  fr: minimum vieillesse
+  it: pensione minima, assegno sociale, pensione sociale
+  nl: minimumpensioen, inkomensgarantie voor ouderen
+  pl: emerytura minimalna, renta socjalna
+  see: pension
+
+pension amount:
+  de: Rentenhöhe, Durchschnittsrente
+  en: pension amount, average pension
+  es: pensión media, importe de las pensiones
+  fr: montant des pensions
+  it: importo delle pensioni
+  nl: pensioenbedrag
+  pl: wysokość emerytur, przeciętna emerytura
+  see: pension
+
+orphan's pension:
+  de: Waisenrente
+  en: orphan's pension
+  es: pensión de orfandad
+  fr: pension d'orphelin
+  it: pensione agli orfani
+  nl: wezenpensioen
+  pl: renta sieroca
+  see: survivor's pension
+
+benefit recipients:
+  de: Leistungsempfänger, Leistungsbezieher, Leistungsberechtigte
+  en: benefit recipients, claimants
+  es: perceptores
+  fr: allocataires
+  it: percettori
+  nl: uitkeringsontvangers, uitkeringsgerechtigden
+  pl: świadczeniobiorcy
+  see: social benefits
+
+funeral grant:
+  de: Sterbegeld, Sozialbestattung
+  en: funeral grant
+  es: auxilio por defunción
+  fr: capital décès
+  it: assegno funerario
+  nl: begrafenisvergoeding
+  pl: zasiłek pogrzebowy
+
+sickness benefit:
+  de: Krankengeld
+  en: sickness benefit, sick pay
+  es: subsidio por incapacidad temporal
+  fr: indemnités journalières
+  it: indennità di malattia
+  nl: ziekte-uitkering, ziektewet
+  pl: zasiłek chorobowy
+  see: sick leave
+
+emergency financial aid:
+  de: finanzielle Nothilfe
+  en: emergency financial aid, hardship payment
+  es: ayudas de emergencia social
+  fr: secours financier
+  it: contributi economici straordinari
+  nl: bijzondere bijstand
+  pl: zasiłek celowy
+  see: social benefits
+
+food aid:
+  de: Lebensmittelhilfe, Lebensmittelgutschein
+  en: food aid, food vouchers
+  es: ayuda alimentaria
+  fr: aide alimentaire
+  it: buoni spesa, aiuti alimentari
+  nl: voedselhulp
+  pl: pomoc żywnościowa, dożywianie
+
+means test:
+  de: Bedürftigkeitsprüfung
+  en: means test
+  es: prueba de recursos
+  fr: condition de ressources
+  it: ISEE
+  nl: middelentoets, inkomenstoets
+  pl: kryterium dochodowe
+
+poverty risk:
+  de: Armutsgefährdung, Armutsrisiko, Armutsgefährdungsquote
+  en: poverty risk, at risk of poverty
+  es: riesgo de pobreza, AROPE
+  fr: risque de pauvreté
+  it: rischio di povertà
+  nl: armoederisico
+  pl: zagrożenie ubóstwem
+  see: poverty
+
+poverty line:
+  de: Armutsgrenze
+  en: poverty line, poverty threshold
+  es: umbral de pobreza
+  fr: seuil de pauvreté
+  it: soglia di povertà
+  nl: armoedegrens
+  pl: granica ubóstwa
+  see: poverty
+
+old-age poverty:
+  de: Altersarmut
+  en: old-age poverty, pensioner poverty
+  es: pobreza en la vejez
+  fr: pauvreté des seniors
+  it: povertà degli anziani
+  nl: armoede bij ouderen
+  pl: ubóstwo seniorów
+  see: poverty
+
+material deprivation:
+  de: materielle Entbehrung
+  en: material deprivation
+  es: carencia material
+  fr: privation matérielle
+  it: deprivazione materiale
+  nl: materiële deprivatie
+  pl: deprywacja materialna
+  see: poverty
+
+social exclusion:
+  de: soziale Ausgrenzung
+  en: social exclusion
+  es: exclusión social
+  fr: exclusion sociale
+  it: esclusione sociale, emarginazione
+  nl: sociale uitsluiting
+  pl: wykluczenie społeczne
+  see: poverty, social inclusion
+
+vulnerable people:
+  de: vulnerable Gruppen, Bedürftige
+  en: vulnerable people, vulnerable groups
+  es: personas vulnerables, vulnerabilidad social
+  fr: personnes vulnérables
+  it: persone fragili, fragilità sociale
+  nl: kwetsbare groepen
+  pl: osoby potrzebujące
+
+debt counselling:
+  de: Schuldnerberatung, Schuldenberatung
+  en: debt counselling, debt advice
+  es: asesoramiento sobre deudas
+  fr: médiation de dettes
+  it: consulenza sul debito
+  nl: schuldhulpverlening, schuldbemiddeling
+  pl: doradztwo dla zadłużonych
+  see: overindebtedness
+
+social worker:
+  de: Sozialarbeiter, Sozialpädagoge
+  en: social worker
+  es: trabajador social
+  fr: travailleur social, assistante sociale
+  it: assistente sociale
+  nl: maatschappelijk werker
+  pl: pracownik socjalny
+  see: social services
+
+helpline:
+  de: Telefonseelsorge, Hilfetelefon
+  en: helpline, crisis line
+  es: teléfono de ayuda
+  fr: ligne d'écoute
+  it: telefono amico
+  pl: telefon zaufania
+
+crisis intervention:
+  de: Krisenintervention, Krisendienst
+  en: crisis intervention
+  es: intervención en crisis
+  fr: intervention de crise
+  it: pronto intervento sociale
+  nl: crisishulp, crisisopvang
+  pl: interwencja kryzysowa
+
+women's shelter:
+  de: Frauenhaus, Frauenhäuser
+  en: women's shelter, women's refuge
+  es: casa de acogida
+  fr: refuge pour femmes
+  it: casa rifugio, centri antiviolenza
+  nl: vrouwenopvang, vluchthuis
+  pl: schronisko dla kobiet
+
+homeless shelter:
+  de: Obdachlosenunterkunft, Obdachlosenheim
+  en: homeless shelter
+  es: albergue para personas sin hogar
+  fr: centre d'hébergement
+  it: accoglienza senza dimora
+  nl: daklozenopvang, maatschappelijke opvang
+  pl: schronisko dla bezdomnych
+  see: night shelter, homelessness
+
+social spending:
+  de: Sozialausgaben
+  en: social spending, social expenditure
+  es: gasto social
+  fr: dépenses sociales
+  it: spesa sociale
+  nl: sociale uitgaven
+  pl: wydatki socjalne
+
+social transport:
+  en: social transport, dial-a-ride
+  pl: przewóz osób niepełnosprawnych
+
+people needing care:
+  de: Pflegebedürftige, pflegebedürftig
+  en: people needing care, care recipients
+  es: personas dependientes
+  fr: personnes dépendantes
+  it: non autosufficienti
+  nl: zorgbehoevenden
+  pl: osoby niesamodzielne
+  see: nursing care
+
+care home places:
+  de: Pflegeplätze, Heimplätze
+  en: care home places
+  es: plazas residenciales
+  fr: places en EHPAD
+  it: posti letto RSA
+  nl: woongelegenheden woonzorgcentra
+  pl: miejsca w DPS
+  see: nursing home
+
+care assistant:
+  de: Pflegehelfer, Pflegeassistent
+  en: care assistant, nursing assistant
+  es: auxiliar de enfermería, gerocultor
+  fr: aide-soignant
+  it: operatore socio sanitario
+  nl: zorgkundige, verzorgende
+  pl: opiekun medyczny
+  see: nurse
+
+degree of disability:
+  de: Grad der Behinderung
+  en: degree of disability
+  es: grado de discapacidad
+  fr: taux d'incapacité
+  it: grado di invalidità
+  nl: invaliditeitsgraad
+  pl: stopień niepełnosprawności
+  see: disability
+
+physical disability:
+  de: Körperbehinderung
+  en: physical disability
+  es: discapacidad física
+  fr: handicap moteur
+  it: disabilità motoria
+  nl: lichamelijke beperking, fysieke handicap
+  pl: niepełnosprawność ruchowa
+  see: disability
+
+deaf:
+  de: Gehörlose, gehörlos, Schwerhörige, Hörbehinderung
+  en: deaf, deafness, hard of hearing
+  es: sordos, sordera, discapacidad auditiva
+  fr: sourds, malentendants, surdité
+  it: sordi, non udenti, sordità
+  nl: doven, slechthorenden
+  pl: głusi, niesłyszący
+  see: hearing
+
+wheelchair:
+  de: Rollstuhl, Rollstuhlfahrer
+  en: wheelchair, wheelchair user
+  es: silla de ruedas
+  fr: fauteuil roulant
+  it: sedia a rotelle, carrozzina
+  nl: rolstoel
+  pl: wózek inwalidzki
+  see: reduced mobility
+
+seniors' council:
+  de: Seniorenbeirat, Seniorenvertretung
+  en: seniors' council
+  es: consejo de mayores
+  fr: conseil des aînés
+  it: consulta anziani
+  nl: ouderenraad, seniorenraad
+  pl: rada seniorów
+
+NEET:
+  de: NEET
+  en: NEET
+  es: ninis
+  fr: NEET
+  it: NEET
+  nl: NEET
+  pl: NEET
+  see: youth unemployment
+
+hospital admission:
+  de: Krankenhausaufenthalt, Krankenhausfälle, Hospitalisierung, Krankenhauseinweisung
+  en: hospital admission, hospitalisation, hospital stay
+  es: hospitalización, ingresos hospitalarios
+  fr: hospitalisation, séjours hospitaliers
+  it: ricoveri, ospedalizzazione
+  nl: ziekenhuisopname, hospitalisatie
+  pl: hospitalizacja
+  see: hospital discharge
+
+inpatient:
+  de: ?stationär, vollstationär
+  en: inpatient, inpatient care
+  es: pacientes ingresados
+  fr: hospitalisation complète
+  it: degenti, ricovero ordinario
+  nl: klinische opname, intramuraal
+  pl: leczenie stacjonarne
+  see: hospital admission
+
+outpatient:
+  de: ambulant
+  en: outpatient, outpatient care
+  es: atención ambulatoria
+  fr: ambulatoire
+  it: assistenza ambulatoriale
+  nl: ambulant, poliklinisch
+  pl: ambulatoryjny
+  see: outpatient clinic
+
+hospital ward:
+  de: Fachabteilung, Krankenstation
+  en: hospital ward, hospital department
+  es: unidad de hospitalización
+  fr: service hospitalier
+  it: reparto, reparti ospedalieri
+  nl: ziekenhuisafdeling, verpleegafdeling
+  pl: oddział szpitalny
+  see: hospital
+
+readmission:
+  de: Wiederaufnahme ins Krankenhaus
+  en: readmission
+  es: reingreso hospitalario
+  fr: réhospitalisation
+  it: riammissioni ospedaliere
+  nl: heropname
+  pl: rehospitalizacja
+
+university hospital:
+  de: Universitätsklinikum, Uniklinik
+  en: university hospital, teaching hospital
+  es: hospital universitario
+  fr: CHU, hôpital universitaire
+  it: policlinico universitario
+  nl: universitair ziekenhuis, academisch ziekenhuis, UMC
+  pl: szpital kliniczny, szpital uniwersytecki
+  see: hospital
+
+children's hospital:
+  de: Kinderklinik, Kinderkrankenhaus
+  en: children's hospital
+  es: hospital infantil
+  fr: hôpital pédiatrique
+  it: ospedale pediatrico
+  nl: kinderziekenhuis
+  pl: szpital dziecięcy
+  see: paediatrics
+
+psychiatric hospital:
+  de: psychiatrische Klinik
+  en: psychiatric hospital
+  es: hospital psiquiátrico
+  fr: hôpital psychiatrique
+  it: ospedale psichiatrico
+  nl: psychiatrisch ziekenhuis
+  pl: szpital psychiatryczny
+  see: mental health
+
+health facility:
+  de: Gesundheitseinrichtung, medizinische Einrichtung
+  en: health facility, medical facility, care provider
+  es: centro sanitario, establecimiento sanitario
+  fr: établissement de santé
+  it: strutture sanitarie, presidi sanitari
+  nl: zorginstelling, zorgvoorziening, zorgaanbieder
+  pl: podmiot leczniczy, placówka medyczna
+  see: hospital, health centre
+
+doctor's practice:
+  de: Arztpraxis, Arztpraxen
+  en: doctor's practice, medical practice
+  es: consultorio médico
+  fr: cabinet médical
+  it: studio medico
+  nl: artsenpraktijk, dokterspraktijk
+  pl: gabinet lekarski, praktyka lekarska
+  see: doctor, general practitioner
+
+medical specialist:
+  de: Facharzt, Fachärzte
+  en: medical specialist, specialist doctor
+  es: médico especialista
+  fr: médecin spécialiste
+  it: medico specialista
+  nl: medisch specialist, arts-specialist
+  pl: lekarz specjalista
+  see: doctor
+
+medical specialty:
+  de: medizinisches Fachgebiet
+  en: medical specialty
+  es: especialidad médica
+  fr: spécialité médicale
+  it: branca specialistica
+  nl: medisch specialisme
+  pl: specjalizacja lekarska
+
+doctor's visit:
+  de: Arztbesuch, Arztkontakte
+  en: doctor's visit, medical consultation
+  es: consulta médica
+  fr: consultation médicale
+  it: visita medica, visite specialistiche
+  nl: doktersbezoek, huisartsbezoek
+  pl: porada lekarska, wizyta lekarska
+
+primary care:
+  de: Primärversorgung, hausärztliche Versorgung
+  en: primary care, primary health care
+  es: atención primaria
+  fr: soins primaires
+  it: cure primarie, assistenza primaria
+  nl: eerstelijnszorg
+  pl: podstawowa opieka zdrowotna, POZ
+  see: general practitioner, health centre
+
+doctor shortage:
+  de: Ärztemangel
+  en: doctor shortage
+  es: falta de médicos
+  fr: désert médical
+  it: carenza di medici
+  nl: artsentekort, huisartsentekort
+  pl: niedobór lekarzy
+
+junior doctor:
+  de: Assistenzarzt
+  en: junior doctor, medical resident
+  es: médico residente
+  fr: interne en médecine
+  it: specializzandi
+  nl: arts-assistent
+  pl: lekarz rezydent
+
+medical referral:
+  de: ärztliche Überweisung
+  en: medical referral
+  es: derivación médica
+  fr: adressage médical
+  it: impegnativa
+  nl: doorverwijzing
+  pl: skierowanie
+
+triage:
+  de: Triage
+  en: triage
+  es: triaje
+  fr: triage des patients
+  it: triage
+  nl: triage
+  pl: triaż
+  see: emergency department
+
+medical error:
+  de: Behandlungsfehler
+  en: medical error, malpractice
+  es: negligencia médica
+  fr: erreur médicale
+  it: malasanità, errore medico
+  nl: medische fout
+  pl: błąd medyczny
+
+patient satisfaction:
+  de: Patientenzufriedenheit
+  en: patient satisfaction
+  es: satisfacción del paciente
+  fr: satisfaction des patients
+  it: soddisfazione dei pazienti
+  nl: patiënttevredenheid
+  pl: satysfakcja pacjentów
+
+living will:
+  de: Patientenverfügung
+  en: living will, advance directive
+  es: testamento vital, voluntades anticipadas
+  fr: directives anticipées
+  it: testamento biologico
+  nl: wilsverklaring
+  pl: testament życia
+
+health status:
+  de: Gesundheitszustand
+  en: health status, self-rated health
+  es: estado de salud, salud percibida
+  fr: état de santé
+  it: stato di salute
+  nl: gezondheidstoestand, ervaren gezondheid
+  pl: stan zdrowia
+  see: health
+
+healthy life years:
+  de: gesunde Lebensjahre
+  en: healthy life years
+  es: años de vida saludable
+  it: speranza di vita in salute
+  nl: gezonde levensverwachting
+  pl: lata życia w zdrowiu
+  see: life expectancy
+
+lifestyle:
+  de: Lebensstil, Gesundheitsverhalten
+  en: lifestyle
+  es: estilo de vida, hábitos de vida
+  fr: mode de vie
+  it: stili di vita
+  nl: leefstijl, levensstijl
+  pl: styl życia
+
+sedentary lifestyle:
+  de: Bewegungsmangel
+  en: sedentary lifestyle, physical inactivity
+  es: sedentarismo
+  fr: sédentarité
+  it: sedentarietà
+  nl: sedentair gedrag
+  pl: siedzący tryb życia
+  see: physical activity
+
+body weight:
+  de: Körpergewicht
+  en: body weight
+  es: peso corporal
+  fr: poids corporel
+  it: peso corporeo
+  nl: lichaamsgewicht
+  pl: masa ciała
+  see: obesity
+
+body height:
+  de: Körpergröße
+  en: body height
+  es: estatura
+  fr: taille corporelle
+  it: statura
+  nl: lichaamslengte
+  pl: wysokość ciała
+
+underweight:
+  de: Untergewicht
+  en: underweight
+  es: peso insuficiente
+  fr: insuffisance pondérale
+  it: sottopeso
+  nl: ondergewicht
+  pl: niedowaga
+
+breastfeeding:
+  de: ?Stillen, Muttermilch
+  en: breastfeeding, breast milk
+  es: lactancia materna, lactancia
+  fr: allaitement
+  it: allattamento
+  nl: borstvoeding
+  pl: karmienie piersią
+
+abortion:
+  de: Schwangerschaftsabbruch, Schwangerschaftsabbrüche, Abtreibung
+  en: abortion, termination of pregnancy
+  es: aborto, interrupción voluntaria del embarazo
+  fr: avortement, IVG
+  it: interruzione volontaria di gravidanza, aborto, IVG
+  nl: abortus, zwangerschapsafbreking
+  pl: aborcja, przerywanie ciąży
+
+contraception:
+  de: Verhütung, Verhütungsmittel
+  en: contraception, contraceptive, birth control
+  es: anticoncepción, anticonceptivos
+  fr: contraception, contraceptif
+  it: contraccezione, contraccettivi
+  nl: anticonceptie, voorbehoedsmiddel
+  pl: antykoncepcja
+  see: family planning
+
+home birth:
+  de: Hausgeburt
+  en: home birth
+  es: parto en casa
+  fr: accouchement à domicile
+  it: parto a domicilio
+  nl: thuisbevalling
+  pl: poród domowy
+  see: childbirth
+
+maternity ward:
+  de: Geburtsklinik, Kreißsaal, Entbindungsstation
+  en: maternity ward, maternity hospital
+  es: paritorio, sala de partos
+  fr: ?maternité
+  it: punto nascita
+  nl: kraamafdeling, materniteit
+  pl: porodówka, oddział położniczy
+  see: childbirth
+
+perinatal mortality:
+  de: perinatale Sterblichkeit
+  en: perinatal mortality, neonatal mortality
+  es: mortalidad perinatal
+  fr: mortalité périnatale
+  it: mortalità perinatale
+  nl: perinatale sterfte
+  pl: umieralność okołoporodowa
+  see: infant mortality
+
+premature mortality:
+  de: vorzeitige Sterblichkeit
+  en: premature mortality, premature death
+  es: mortalidad prematura
+  fr: mortalité prématurée
+  it: mortalità prematura
+  nl: vroegtijdige sterfte
+  pl: przedwczesne zgony
+  see: avoidable mortality
+
+sexually transmitted infection:
+  de: Geschlechtskrankheit, sexuell übertragbare Infektion
+  en: sexually transmitted infection, STI, STD
+  es: infección de transmisión sexual, enfermedad de transmisión sexual
+  fr: infection sexuellement transmissible, IST
+  it: malattie sessualmente trasmissibili
+  nl: soa, geslachtsziekte
+  pl: choroby weneryczne
+  see: HIV
+
+notifiable disease:
+  de: meldepflichtige Krankheit
+  en: notifiable disease
+  es: enfermedades de declaración obligatoria
+  fr: maladie à déclaration obligatoire
+  it: malattie soggette a notifica
+  nl: meldingsplichtige ziekte
+  pl: choroby podlegające zgłoszeniu
+  see: infectious disease
+
+hospital infection:
+  de: Krankenhausinfektion, nosokomiale Infektion, Krankenhauskeime
+  en: hospital infection, healthcare-associated infection
+  es: infección nosocomial
+  fr: infection nosocomiale
+  it: infezioni ospedaliere
+  nl: ziekenhuisinfectie, zorginfectie
+  pl: zakażenia szpitalne
+
+antibiotic resistance:
+  de: Antibiotikaresistenz
+  en: antibiotic resistance, antimicrobial resistance
+  es: resistencia a los antibióticos
+  fr: antibiorésistance
+  it: antibiotico resistenza
+  nl: antibioticaresistentie
+  pl: antybiotykooporność
+  see: antibiotics
+
+food poisoning:
+  de: Lebensmittelvergiftung
+  en: food poisoning, foodborne illness
+  es: intoxicación alimentaria
+  fr: intoxication alimentaire
+  it: intossicazione alimentare
+  nl: voedselvergiftiging, voedselinfectie
+  pl: zatrucie pokarmowe
+
+confirmed cases:
+  de: bestätigte Fälle, Neuinfektionen, Infizierte
+  en: confirmed cases, positive cases
+  es: casos confirmados, casos positivos
+  fr: cas confirmés, cas positifs
+  it: casi positivi, contagiati
+  nl: bevestigde gevallen, positief getest
+  pl: potwierdzone przypadki
+  see: infectious disease
+
+recovered patients:
+  de: Genesene
+  en: recovered patients
+  es: pacientes curados
+  fr: guéris
+  it: guariti
+  nl: genezen patiënten
+  pl: ozdrowieńcy
+
+booster dose:
+  de: Auffrischungsimpfung
+  en: booster dose, booster jab
+  es: dosis de refuerzo
+  fr: dose de rappel
+  it: dose di richiamo
+  nl: boosterprik, herhaalprik
+  pl: dawka przypominająca
+  see: vaccination
+
+vaccine doses:
+  de: Impfdosen
+  en: vaccine doses
+  es: dosis de vacuna, dosis administradas
+  fr: doses de vaccin
+  it: dosi di vaccino, somministrazioni vaccini
+  nl: vaccindoses
+  pl: dawki szczepionki
+  see: vaccination
+
+flu vaccination:
+  de: Grippeimpfung, Grippeschutzimpfung
+  en: flu vaccination, flu jab, flu vaccine
+  es: vacuna de la gripe, vacunación antigripal
+  fr: vaccination antigrippale
+  it: vaccinazione antinfluenzale
+  nl: griepprik, griepvaccinatie
+  pl: szczepienie na grypę
+  see: influenza
+
+testing centre:
+  de: Teststelle, Testzentrum, Testzentren
+  en: testing centre, test site
+  es: punto de pruebas
+  fr: centre de dépistage
+  it: punto tamponi
+  nl: testlocatie, teststraat
+  pl: punkt wymazowy
+  see: rapid test
+
+breast cancer:
+  de: Brustkrebs, Mammakarzinom
+  en: breast cancer
+  es: cáncer de mama
+  fr: cancer du sein
+  it: tumore al seno, tumore della mammella
+  nl: borstkanker
+  pl: rak piersi
+  see: cancer
+
+skin cancer:
+  de: Hautkrebs, Melanom
+  en: skin cancer, melanoma
+  es: cáncer de piel, melanoma
+  fr: cancer de la peau, mélanome
+  it: melanoma, tumore della pelle
+  nl: huidkanker, melanoom
+  pl: czerniak, rak skóry
+  see: cancer
+
+mammography:
+  de: Mammographie, Mammografie
+  en: mammography, mammogram, breast screening
+  es: mamografía
+  fr: mammographie
+  it: mammografia, screening mammografico
+  nl: mammografie, borstkankerscreening
+  pl: mammografia
+  see: screening
+
+HPV:
+  de: HPV, Papillomaviren
+  en: HPV, papillomavirus
+  es: VPH, virus del papiloma
+  fr: papillomavirus, HPV
+  it: papillomavirus, HPV
+  nl: HPV
+  pl: HPV
+
+heart attack:
+  de: Herzinfarkt, Myokardinfarkt
+  en: heart attack, myocardial infarction
+  es: infarto de miocardio, infarto
+  fr: infarctus, crise cardiaque
+  it: infarto, infarto miocardico
+  nl: hartinfarct, hartaanval
+  pl: zawał serca, zawał
+  see: cardiovascular disease
+
+hypertension:
+  de: Bluthochdruck, Hypertonie
+  en: hypertension, high blood pressure
+  es: hipertensión
+  fr: hypertension
+  it: ipertensione
+  nl: hoge bloeddruk, hypertensie
+  pl: nadciśnienie
+  see: blood pressure
+
+cholesterol:
+  de: Cholesterin
+  en: cholesterol
+  es: colesterol
+  fr: cholestérol
+  it: colesterolo
+  nl: cholesterol
+  pl: cholesterol
+
+asthma:
+  de: Asthma
+  en: asthma
+  es: asma
+  fr: asthme
+  it: asma
+  nl: astma
+  pl: astma
+  see: respiratory disease
+
+COPD:
+  de: COPD
+  en: COPD
+  es: EPOC
+  fr: BPCO
+  it: BPCO
+  nl: COPD
+  pl: POChP
+  see: respiratory disease
+
+common cold:
+  de: Erkältung
+  en: common cold
+  es: resfriado
+  fr: rhume
+  it: raffreddore
+  nl: verkoudheid
+  pl: przeziębienie
+  see: influenza
+
+hay fever:
+  de: Heuschnupfen, Pollenallergie
+  en: hay fever, pollen allergy
+  es: alergia al polen
+  fr: rhume des foins
+  it: allergia ai pollini
+  nl: hooikoorts
+  pl: katar sienny
+  see: allergy, pollen
+
+fever:
+  de: Fieber
+  en: fever
+  es: fiebre
+  fr: fièvre
+  it: febbre
+  nl: koorts
+  pl: gorączka
+
+cough:
+  de: Husten
+  en: cough
+  es: tos
+  fr: toux
+  it: tosse
+  nl: hoest
+  pl: kaszel
+
+headache:
+  de: Kopfschmerzen, Migräne
+  en: headache, migraine
+  es: dolor de cabeza, migraña, cefalea
+  fr: mal de tête, migraine
+  it: mal di testa, emicrania, cefalea
+  nl: hoofdpijn, migraine
+  pl: ból głowy, migrena
+
+back pain:
+  de: Rückenschmerzen
+  en: back pain
+  es: dolor de espalda, lumbalgia
+  fr: mal de dos, lombalgie
+  it: mal di schiena, lombalgia
+  nl: rugpijn, rugklachten
+  pl: ból pleców
+
+arthritis:
+  de: Arthritis, Arthrose, Rheuma
+  en: arthritis, osteoarthritis, rheumatism
+  es: artritis, artrosis, reuma
+  fr: arthrite, arthrose, rhumatisme
+  it: artrite, artrosi
+  nl: artrose, artritis, reuma
+  pl: zapalenie stawów, reumatyzm
+
+epilepsy:
+  de: Epilepsie
+  en: epilepsy
+  es: epilepsia
+  fr: épilepsie
+  it: epilessia
+  nl: epilepsie
+  pl: padaczka, epilepsja
+
+Parkinson's disease:
+  de: Parkinson
+  en: Parkinson's disease, Parkinson
+  es: párkinson
+  fr: Parkinson
+  it: Parkinson
+  nl: Parkinson
+  pl: choroba Parkinsona, Parkinson
+
+ADHD:
+  de: ADHS
+  en: ADHD
+  es: TDAH
+  fr: TDAH
+  it: ADHD
+  nl: ADHD
+  pl: ADHD
+
+anxiety:
+  de: Angststörung, ?Angst
+  en: anxiety, anxiety disorder
+  es: ansiedad
+  fr: anxiété
+  it: ansia
+  nl: angststoornis, ?angst
+  pl: zaburzenia lękowe, ?lęk
+  see: mental health
+
+burnout:
+  de: Burnout
+  en: burnout
+  es: desgaste profesional
+  fr: burn-out, épuisement professionnel
+  it: burnout
+  nl: burn-out
+  pl: wypalenie zawodowe
+
+self-harm:
+  de: Selbstverletzung
+  en: self-harm
+  es: autolesiones
+  fr: automutilation
+  it: autolesionismo
+  nl: zelfbeschadiging
+  pl: samookaleczenie
+  see: suicide
+
+rubella:
+  de: Röteln
+  en: rubella
+  es: rubéola
+  fr: rubéole
+  it: rosolia
+  nl: rodehond, rubella
+  pl: różyczka
+
+Lyme disease:
+  de: Borreliose
+  en: Lyme disease, borreliosis
+  es: enfermedad de Lyme
+  fr: maladie de Lyme
+  it: malattia di Lyme
+  nl: ziekte van Lyme
+  pl: borelioza
+  see: tick-borne disease
+
+cataract:
+  de: grauer Star, Katarakt
+  en: cataract
+  es: ?cataratas
+  fr: cataracte
+  it: cataratta
+  nl: cataract
+  pl: zaćma
+
+burn injury:
+  de: Brandverletzung
+  en: burn injury, burns
+  es: quemaduras
+  fr: brûlures
+  it: ustioni
+  nl: brandwonden
+  pl: oparzenia
+  see: injury
+
+drowning:
+  de: Ertrinken, Ertrunkene
+  en: drowning
+  es: ahogamiento
+  fr: noyade
+  it: annegamento
+  nl: verdrinking
+  pl: utonięcia
+
+home accident:
+  de: Haushaltsunfall, Haushaltsunfälle
+  en: home accident, domestic accident
+  es: accidente doméstico
+  fr: accident domestique
+  it: incidenti domestici
+  nl: privé-ongeval
+  pl: wypadki domowe
+  see: injury
+
+accidental falls:
+  de: Stürze, Sturzprävention
+  en: accidental falls, fall prevention
+  es: caídas accidentales
+  fr: chutes accidentelles
+  it: cadute accidentali
+  nl: valongeval, valpreventie
+  pl: upadki
+
+dialysis:
+  de: Dialyse
+  en: dialysis, haemodialysis
+  es: diálisis, hemodiálisis
+  fr: dialyse
+  it: dialisi, emodialisi
+  nl: dialyse
+  pl: dializa, dializy
+  see: kidney disease
+
+kidney:
+  de: Niere
+  en: kidney, renal
+  es: riñón, renal
+  fr: ?rein, rénal
+  it: rene, renale
+  nl: nier
+  pl: nerka, nerek
+  see: kidney disease
+
+liver:
+  de: Leber
+  en: liver
+  es: hígado, hepático
+  fr: foie
+  it: fegato
+  nl: ?lever
+  pl: wątroba
+
+lung:
+  de: Lunge
+  en: lung, pulmonary
+  es: pulmón, pulmonar
+  fr: poumon, pulmonaire
+  it: polmone, polmonare
+  nl: ?long, longen
+  pl: płuca
+  see: respiratory disease
+
+blood:
+  de: Blut
+  en: blood
+  es: sangre
+  fr: sang
+  it: sangue
+  nl: bloed
+  pl: krew, krwi
+
+digestive disease:
+  de: Krankheiten des Verdauungssystems, Gastroenterologie
+  en: digestive disease, gastroenterology
+  es: aparato digestivo, gastroenterología
+  fr: appareil digestif, gastro-entérologie
+  it: apparato digerente, gastroenterologia
+  nl: spijsverteringsstelsel
+  pl: układ pokarmowy, gastroenterologia
+
+blood transfusion:
+  de: Bluttransfusion
+  en: blood transfusion
+  es: transfusión
+  fr: transfusion
+  it: trasfusione
+  nl: bloedtransfusie
+  pl: transfuzja
+  see: blood donation
+
+organ donor:
+  de: Organspender, Organspende
+  en: organ donor, organ donation
+  es: donante de órganos, donación de órganos
+  fr: don d'organes, donneur d'organes
+  it: donazione di organi, donatori di organi
+  nl: orgaandonor, orgaandonatie
+  pl: dawca narządów, dawstwo narządów
+  see: organ transplant
+
+radiotherapy:
+  de: Strahlentherapie
+  en: radiotherapy, radiation therapy
+  es: radioterapia
+  fr: radiothérapie
+  it: radioterapia
+  nl: radiotherapie
+  pl: radioterapia
+
+MRI:
+  de: MRT, Kernspintomographie
+  en: MRI, MRI scan
+  es: resonancia magnética
+  fr: IRM
+  it: risonanza magnetica
+  nl: MRI, MRI-scan
+  pl: rezonans magnetyczny
+  see: medical imaging
+
+CT scan:
+  de: Computertomographie
+  en: CT scan
+  es: tomografía computarizada
+  fr: tomodensitométrie
+  it: tomografia computerizzata, TAC
+  nl: CT-scan
+  pl: tomografia komputerowa
+  see: medical imaging
+
+ultrasound scan:
+  de: Ultraschalluntersuchung, Sonographie
+  en: ultrasound scan
+  es: ecografía
+  fr: échographie
+  it: ecografia
+  nl: echografie
+  pl: USG
+  see: medical imaging
+
+psychologist:
+  de: Psychologe, Psychologin
+  en: psychologist
+  es: psicólogo
+  fr: psychologue
+  it: psicologo
+  nl: psycholoog, psychologen
+  pl: psycholog, psycholodzy
+  see: psychotherapy
+
+psychiatrist:
+  de: Psychiater
+  en: psychiatrist
+  es: psiquiatra
+  fr: psychiatre
+  it: psichiatra
+  nl: psychiater
+  pl: psychiatra
+  see: mental health
+
+paediatrician:
+  de: Kinderärzte, Kinderärztin
+  en: paediatrician, pediatrician
+  es: pediatra
+  fr: pédiatre
+  it: pediatra, pediatri di libera scelta
+  nl: kinderarts, pediater
+  pl: pediatra
+  see: paediatrics
+
+optician:
+  de: Optiker, Augenoptiker
+  en: optician, optometrist
+  es: ?óptica, optometrista
+  fr: opticien
+  it: ?ottico, optometrista
+  nl: opticien
+  pl: optyk
+  see: eye care
+
+orthodontist:
+  de: Kieferorthopäde, Kieferorthopädie
+  en: orthodontist, orthodontics
+  es: ortodoncia
+  fr: orthodontiste, orthodontie
+  it: ortodonzia
+  nl: orthodontist
+  pl: ortodonta
+  see: dentist
+
+oral health:
+  de: Zahngesundheit, Mundgesundheit
+  en: oral health, dental health
+  es: salud bucodental
+  fr: santé bucco-dentaire
+  it: salute orale
+  nl: mondgezondheid, mondzorg
+  pl: zdrowie jamy ustnej
+  see: dentist
+
+paramedic:
+  de: Sanitäter, Notfallsanitäter
+  en: paramedic
+  es: técnico de emergencias sanitarias
+  fr: ambulancier
+  it: soccorritore
+  nl: ambulancier
+  pl: ratownik medyczny
+  see: emergency medical service
+
+ambulance station:
+  de: Rettungswache
+  en: ambulance station
+  es: base de ambulancias
+  fr: poste d'ambulance
+  it: postazione 118
+  nl: ambulancepost
+  pl: stacja pogotowia
+  see: emergency medical service
+
+parapharmacy:
+  de: Parapharmazie
+  en: parapharmacy
+  es: parafarmacia
+  fr: parapharmacie
+  it: parafarmacia, parafarmacie
+  nl: parafarmacie
+  pl: punkt apteczny
+  see: pharmacy
+
+medical supply store:
+  de: Sanitätshaus
+  en: medical supply store
+  es: tienda de ortopedia
+  fr: magasin de matériel médical
+  it: negozio di articoli sanitari
+  nl: thuiszorgwinkel
+  pl: sklep medyczny
+
+medicine consumption:
+  de: Arzneimittelverbrauch
+  en: medicine consumption, medication use
+  es: consumo de medicamentos, consumo farmacéutico
+  fr: consommation de médicaments
+  it: consumo di farmaci
+  nl: geneesmiddelengebruik, medicijngebruik
+  pl: zużycie leków
+  see: medicine
+
+pharmaceutical spending:
+  de: Arzneimittelausgaben
+  en: pharmaceutical spending
+  es: gasto farmacéutico
+  fr: dépenses de médicaments
+  it: spesa farmaceutica
+  nl: geneesmiddelenuitgaven
+  pl: wydatki na leki
+  see: health expenditure
+
+reimbursed medicines:
+  de: erstattungsfähige Arzneimittel
+  en: reimbursed medicines
+  es: medicamentos financiados
+  fr: médicaments remboursés
+  it: farmaci rimborsabili
+  nl: terugbetaalde geneesmiddelen
+  pl: leki refundowane, refundacja leków
+  see: medicine
+
+over-the-counter medicine:
+  de: rezeptfreie Arzneimittel
+  en: over-the-counter medicine
+  es: medicamentos sin receta
+  fr: médicaments sans ordonnance
+  it: farmaci da banco
+  nl: zelfzorgmiddelen
+  pl: leki bez recepty
+  see: medicine
+
+antidepressant:
+  de: Antidepressiva
+  en: antidepressant
+  es: antidepresivos
+  fr: antidépresseur
+  it: antidepressivi
+  nl: antidepressiva
+  pl: leki przeciwdepresyjne
+
+painkiller:
+  de: Schmerzmittel
+  en: painkiller, analgesic
+  es: analgésico
+  fr: antalgique, antidouleur
+  it: antidolorifico, analgesico
+  nl: pijnstiller
+  pl: lek przeciwbólowy
+
+opioid:
+  de: Opioide, Opiate
+  en: opioid, opiates
+  es: opioides, opiáceos
+  fr: opioïdes, opiacés
+  it: oppioidi, oppiacei
+  nl: opioïden, opiaten
+  pl: opioidy
+
+heroin:
+  de: Heroin
+  en: heroin
+  es: heroína
+  fr: ?héroïne
+  it: eroina
+  nl: heroïne
+  pl: heroina
+  see: drug addict
+
+methadone:
+  de: Methadon
+  en: methadone
+  es: metadona
+  fr: méthadone
+  it: metadone
+  nl: methadon
+  pl: metadon
+  see: drug addict
+
+addiction treatment:
+  de: Suchtberatung, Suchthilfe, Drogenberatung
+  en: addiction treatment, addiction services
+  es: tratamiento de adicciones
+  fr: addictologie
+  it: servizi per le dipendenze, SERT
+  nl: verslavingszorg, drughulpverlening
+  pl: leczenie uzależnień, odwyk
+  see: addiction
+
+smoking ban:
+  de: Rauchverbot, rauchfrei
+  en: smoking ban, smoke-free
+  es: espacio sin humo
+  fr: espace sans tabac
+  it: divieto di fumo
+  nl: rookverbod, rookvrij
+  pl: zakaz palenia
+  see: smoking
+
+passive smoking:
+  de: Passivrauchen
+  en: passive smoking, second-hand smoke
+  es: tabaquismo pasivo
+  fr: tabagisme passif
+  it: fumo passivo
+  nl: meeroken
+  pl: bierne palenie
+  see: smoking
+
+binge drinking:
+  de: Rauschtrinken
+  en: binge drinking
+  es: consumo intensivo de alcohol
+  fr: alcoolisation ponctuelle importante
+  it: binge drinking
+  nl: bingedrinken
+  pl: upijanie się
+  see: alcohol
+
+gluten-free:
+  de: glutenfrei
+  en: gluten-free
+  es: sin gluten
+  fr: sans gluten
+  it: senza glutine
+  nl: glutenvrij
+  pl: bezglutenowy
+  see: coeliac disease
+
+school entry examination:
+  de: Schuleingangsuntersuchung, Einschulungsuntersuchung
+  en: school entry examination
+  es: revisión médica escolar
+  fr: visite médicale scolaire
+  it: visita medica scolastica
+  nl: medisch schoolonderzoek
+  pl: bilans sześciolatka
+  see: school health
+
+foreign pupils:
+  de: ausländische Schüler
+  en: foreign pupils
+  es: alumnos extranjeros
+  fr: élèves étrangers
+  it: alunni stranieri
+  nl: anderstalige nieuwkomers, buitenlandse leerlingen
+  pl: uczniowie cudzoziemcy
+
+school starters:
+  de: Schulanfänger, Einschulung, Erstklässler
+  en: school starters, first graders
+  es: alumnos de primero de primaria
+  fr: élèves de CP
+  it: iscritti alla prima classe
+  nl: eersteklassers
+  pl: pierwszoklasiści
+
+year group:
+  de: Klassenstufe, Jahrgangsstufe, Schulstufe
+  en: year group, grade level
+  es: nivel escolar
+  fr: niveau de classe
+  it: anno di corso
+  nl: leerjaar, leerjaren
+  pl: poziom klasy
+
+grammar school:
+  de: Gymnasium, Gymnasien
+  en: grammar school, academic secondary school
+  es: bachillerato
+  fr: lycée général
+  it: liceo, licei
+  nl: vwo, atheneum, algemeen secundair onderwijs
+  pl: liceum, licea, liceum ogólnokształcące
+  see: secondary school
+
+upper secondary:
+  de: Sekundarstufe II, Oberstufe
+  en: upper secondary, sixth form
+  es: secundaria postobligatoria
+  fr: lycée, second cycle secondaire
+  it: secondaria di secondo grado, scuole superiori
+  nl: hoger secundair onderwijs, bovenbouw
+  pl: szkoła ponadpodstawowa, szkoła ponadgimnazjalna
+  see: secondary school
+
+comprehensive school:
+  de: Gesamtschule, Gemeinschaftsschule
+  en: comprehensive school
+  es: escuela comprensiva
+  fr: collège unique
+  it: scuola unificata
+  nl: brede scholengemeenschap
+  pl: szkoła zintegrowana
+  see: secondary school
+
+vocational school:
+  de: Berufsschule, berufliche Schule, berufsbildende Schule, Berufskolleg
+  en: vocational school, trade school
+  es: centro de formación profesional, ciclos formativos
+  fr: lycée professionnel
+  it: istituto professionale
+  nl: beroepsschool, mbo, beroepssecundair onderwijs
+  pl: szkoła zawodowa, szkoła branżowa
+  see: vocational training
+
+technical school:
+  de: Fachoberschule, technische Schule
+  en: technical school
+  es: instituto técnico
+  fr: lycée technologique
+  it: istituto tecnico
+  nl: technische school, technisch secundair onderwijs
+  pl: technikum
+  see: vocational school
+
+special school:
+  de: Förderschule, Sonderschule
+  en: special school
+  es: centro de educación especial
+  fr: établissement d'enseignement spécialisé
+  it: scuola speciale
+  nl: buitengewoon onderwijs
+  pl: szkoła specjalna
+  see: special needs education
+
+international school:
+  de: internationale Schule
+  en: international school
+  es: colegio internacional
+  fr: école internationale
+  it: scuola internazionale
+  nl: internationale school
+  pl: szkoła międzynarodowa
+
+faith school:
+  de: Bekenntnisschule, kirchliche Schule
+  en: faith school, Catholic school
+  es: colegio religioso
+  fr: école confessionnelle
+  it: scuola cattolica
+  nl: katholieke school, bijzonder onderwijs
+  pl: szkoła katolicka
+
+evening school:
+  de: Abendschule
+  en: evening school, night school
+  es: enseñanza nocturna
+  fr: cours du soir
+  it: scuola serale, corsi serali
+  nl: avondschool, avondonderwijs
+  pl: szkoła wieczorowa
+  see: adult education
+
+rural school:
+  de: Dorfschule
+  en: rural school, village school
+  es: escuela rural
+  fr: école rurale
+  it: scuola rurale
+  nl: dorpsschool
+  pl: szkoła wiejska
+
+language school:
+  de: Sprachschule
+  en: language school
+  es: escuela de idiomas, escuela oficial de idiomas
+  fr: école de langues
+  it: scuola di lingue
+  nl: talenschool
+  pl: szkoła językowa
+  see: language course
+
+school authority:
+  de: Schulträger, Schulamt
+  en: school authority, school board
+  es: titularidad del centro
+  fr: pouvoir organisateur
+  it: ufficio scolastico
+  nl: schoolbestuur, inrichtende macht
+  pl: organ prowadzący, kuratorium oświaty
+
+school closure:
+  de: Schulschließung
+  en: school closure
+  es: cierre de colegios
+  fr: fermeture d'écoles
+  it: chiusura scuole
+  nl: schoolsluiting
+  pl: likwidacja szkół
+
+pupil-teacher ratio:
+  de: Schüler-Lehrer-Relation, Betreuungsrelation
+  en: pupil-teacher ratio, student-staff ratio
+  es: alumnos por profesor
+  fr: taux d'encadrement
+  it: rapporto studenti docenti
+  nl: leerling-leraarratio
+  pl: uczniowie na nauczyciela
+  see: class size
+
+teacher shortage:
+  de: Lehrermangel, Lehrkräftemangel
+  en: teacher shortage
+  es: falta de profesores
+  fr: pénurie d'enseignants
+  it: carenza di insegnanti
+  nl: lerarentekort
+  pl: brak nauczycieli
+  see: teacher
+
+support teacher:
+  de: Förderlehrer, Schulbegleiter
+  en: support teacher, teaching assistant
+  es: profesor de apoyo
+  fr: accompagnant d'élèves
+  it: insegnante di sostegno
+  nl: onderwijsassistent, zorgleerkracht
+  pl: nauczyciel wspomagający
+  see: special needs education
+
+lesson:
+  de: Unterrichtsstunde, Schulstunde
+  en: lesson, teaching hours
+  es: horas lectivas, lección
+  fr: leçon, heures de cours
+  it: lezione, lezioni
+  nl: lesuur, lesuren, lestijden
+  pl: lekcja, godziny lekcyjne
+
+homework:
+  de: Hausaufgaben, Hausaufgabenhilfe
+  en: homework
+  es: deberes escolares
+  fr: aide aux devoirs
+  it: compiti a casa
+  nl: huiswerk, huiswerkbegeleiding
+  pl: praca domowa
+
+school marks:
+  de: Schulnoten, Notendurchschnitt, ?Noten
+  en: school marks, grades, grade point average
+  es: calificaciones, nota media
+  fr: notes scolaires
+  it: voti scolastici, media voti
+  nl: schoolcijfers, examencijfers
+  pl: oceny szkolne, średnia ocen
+  see: exam results
+
+exam results:
+  de: Prüfungsergebnisse
+  en: exam results, test scores
+  es: resultados de exámenes
+  fr: résultats aux examens
+  it: esiti esami, risultati esami
+  nl: examenresultaten, examenuitslag
+  pl: wyniki egzaminów
+  see: exam
+
+exam dates:
+  de: Prüfungstermine, Prüfungsplan
+  en: exam dates, exam schedule
+  es: calendario de exámenes
+  fr: calendrier des examens
+  it: appelli d'esame, calendario esami
+  nl: examenrooster
+  pl: terminy egzaminów, sesja egzaminacyjna
+  see: exam
+
+standardised test:
+  de: Vergleichsarbeiten, Schulleistungstest
+  en: standardised test, national assessment
+  es: evaluación de diagnóstico
+  fr: évaluations nationales
+  it: prove INVALSI, INVALSI
+  nl: eindtoets, doorstroomtoets
+  pl: egzamin ósmoklasisty
+  see: exam results
+
+learning difficulties:
+  de: Lernschwierigkeiten, Lernbehinderung
+  en: learning difficulties
+  es: dificultades de aprendizaje
+  fr: troubles de l'apprentissage
+  it: disturbi dell'apprendimento
+  nl: leerstoornis, leerproblemen
+  pl: trudności w uczeniu się
+  see: dyslexia
+
+educational disadvantage:
+  de: Bildungsbenachteiligung
+  en: educational disadvantage
+  es: educación compensatoria
+  fr: éducation prioritaire
+  it: povertà educativa
+  nl: onderwijsachterstand, onderwijskansarmoede
+  pl: nierówności edukacyjne
+
+enrolment rate:
+  de: Bildungsbeteiligung, Schulbesuchsquote
+  en: enrolment rate
+  es: tasa de escolarización
+  fr: taux de scolarisation
+  it: tasso di scolarità
+  nl: onderwijsdeelname
+  pl: współczynnik skolaryzacji, skolaryzacja
+
+foreign language:
+  de: Fremdsprache
+  en: foreign language
+  es: lengua extranjera, idioma extranjero
+  fr: langue étrangère, langue vivante
+  it: lingua straniera, lingue straniere
+  nl: vreemde taal, vreemde talen
+  pl: język obcy, języki obce
+  see: language skills
+
+language of instruction:
+  de: Unterrichtssprache
+  en: language of instruction
+  es: lengua vehicular, idioma de impartición
+  fr: langue d'enseignement
+  it: lingua di insegnamento
+  nl: onderwijstaal
+  pl: język wykładowy
+
+sex education:
+  de: Sexualerziehung, Sexualkunde
+  en: sex education
+  es: educación sexual
+  fr: éducation sexuelle
+  it: educazione sessuale
+  nl: seksuele voorlichting
+  pl: edukacja seksualna
+
+civic education:
+  de: politische Bildung
+  en: civic education, citizenship education
+  es: educación para la ciudadanía
+  fr: éducation civique
+  it: educazione civica
+  nl: burgerschapsonderwijs
+  pl: edukacja obywatelska
+
+distance learning:
+  de: Fernstudium, Fernunterricht, Distanzunterricht
+  en: distance learning, distance education
+  es: educación a distancia, enseñanza no presencial
+  fr: enseignement à distance
+  it: didattica a distanza
+  nl: afstandsonderwijs
+  pl: nauczanie zdalne, kształcenie na odległość
+
+apprentice:
+  de: Auszubildende, Azubi, Lehrling
+  en: apprentice, apprenticeship
+  es: aprendiz, FP dual
+  fr: apprenti
+  it: apprendista, apprendistato
+  nl: leerjongen, leercontract, duaal leren
+  pl: młodociany pracownik, praktyczna nauka zawodu
+  see: vocational training
+
+training place:
+  de: Ausbildungsplatz, Ausbildungsplätze, Lehrstelle
+  en: training place, apprenticeship place
+  es: plaza de aprendiz
+  fr: place d'apprentissage
+  it: posto di apprendistato
+  nl: leerwerkplek, leerbaan
+  pl: miejsce nauki zawodu
+  see: apprentice
+
+training provider:
+  de: Bildungsträger, Bildungsanbieter
+  en: training provider
+  es: centro de formación, entidad de formación
+  fr: organisme de formation
+  it: ente di formazione
+  nl: opleidingsverstrekker, opleidingscentrum
+  pl: instytucja szkoleniowa
+
+credit transfer:
+  de: Anrechnung von Studienleistungen
+  en: credit transfer, credit recognition
+  es: reconocimiento de créditos, convalidación
+  fr: validation des acquis
+  it: riconoscimento crediti
+  nl: vrijstelling studiepunten
+  pl: przenoszenie punktów ECTS
+  see: academic credits
+
+highly educated:
+  de: Akademiker, Hochqualifizierte
+  en: highly educated, tertiary educated
+  es: población con estudios superiores
+  fr: diplômés du supérieur
+  it: istruzione terziaria
+  nl: hoogopgeleiden, hooggeschoolden
+  pl: wykształcenie wyższe
+  see: education level
+
+low-skilled:
+  de: Geringqualifizierte
+  en: low-skilled, low educated
+  es: baja cualificación
+  fr: peu qualifiés
+  it: bassa istruzione
+  nl: laagopgeleiden, laaggeschoolden
+  pl: niskie kwalifikacje
+  see: education level
+
+university of applied sciences:
+  de: Fachhochschule, FH
+  en: university of applied sciences
+  es: universidad de ciencias aplicadas
+  fr: haute école
+  it: università di scienze applicate
+  nl: hogeschool, hogescholen, hbo
+  pl: uczelnia zawodowa
+  see: university
+
+private university:
+  de: Privatuniversität, private Hochschule
+  en: private university
+  es: universidad privada
+  fr: université privée
+  it: università privata, università non statale
+  nl: particuliere universiteit
+  pl: uczelnia niepubliczna
+  see: university
+
+public university:
+  de: staatliche Hochschule
+  en: public university
+  es: universidad pública
+  fr: université publique
+  it: università statale
+  nl: openbare universiteit
+  pl: uczelnia publiczna
+  see: university
+
+engineering school:
+  de: Ingenieurschule
+  en: engineering school
+  es: escuela de ingeniería
+  fr: école d'ingénieurs
+  it: scuola di ingegneria
+  nl: ingenieursopleiding
+  pl: studia inżynierskie
+  see: technical university
+
+business school:
+  de: Wirtschaftshochschule
+  en: business school
+  es: escuela de negocios
+  fr: école de commerce
+  it: business school
+  nl: handelshogeschool
+  pl: szkoła biznesu
+
+university department:
+  de: Hochschulinstitut, Lehrstuhl
+  en: university department, academic department
+  es: departamento universitario
+  fr: département universitaire
+  it: dipartimenti universitari
+  nl: vakgroep
+  pl: ?katedra
+  see: faculty
+
+dean:
+  de: Dekan, Dekanat
+  en: dean
+  es: decano, decanato
+  fr: doyen
+  it: preside di facoltà
+  nl: decaan
+  pl: dziekan, dziekanat
+
+academic senate:
+  de: akademischer Senat
+  en: academic senate
+  es: claustro universitario
+  fr: conseil académique
+  it: senato accademico
+  nl: academische raad
+  pl: senat uczelni
+
+university staff:
+  de: Hochschulpersonal
+  en: university staff
+  es: personal universitario
+  fr: personnel universitaire
+  it: personale universitario, personale di ateneo
+  nl: universitair personeel
+  pl: pracownicy uczelni
+  see: academic staff
+
+research staff:
+  de: Forschungspersonal, wissenschaftliche Mitarbeiter, wissenschaftliches Personal
+  en: research staff, R&D personnel
+  es: personal investigador, personal de investigación
+  fr: personnel de recherche
+  it: personale di ricerca, addetti alla ricerca
+  nl: onderzoekspersoneel, wetenschappelijk personeel
+  pl: pracownicy naukowi, personel badawczy
+  see: scientist, academic staff
+
+associate professor:
+  de: außerordentlicher Professor
+  en: associate professor, senior lecturer
+  es: profesor titular
+  fr: maître de conférences
+  it: professore associato
+  nl: hoofddocent
+  pl: profesor nadzwyczajny
+  see: academic staff
+
+visiting professor:
+  de: Gastprofessor, Gastwissenschaftler
+  en: visiting professor, visiting researcher
+  es: profesor visitante
+  fr: professeur invité
+  it: visiting professor
+  nl: gasthoogleraar, gastdocent
+  pl: profesor wizytujący
+
+adjunct lecturer:
+  de: Lehrbeauftragte
+  en: adjunct lecturer
+  es: profesor asociado
+  fr: chargé de cours, enseignant vacataire
+  it: docente a contratto
+  nl: praktijkdocent
+  pl: wykładowca zewnętrzny
+  see: academic staff
+
+emeritus:
+  de: Emeritus, emeritiert
+  en: emeritus
+  es: emérito
+  fr: émérite
+  it: emerito
+  nl: emeritus
+  pl: profesor emerytowany
+
+habilitation:
+  de: Habilitation
+  en: habilitation
+  es: acreditación del profesorado
+  fr: habilitation à diriger des recherches
+  it: abilitazione scientifica
+  nl: habilitatie
+  pl: habilitacja
+
+research fellowship:
+  de: Forschungsstipendium
+  en: research fellowship, research fellow
+  es: beca de investigación, contrato predoctoral
+  fr: bourse de recherche
+  it: assegni di ricerca, assegnisti
+  nl: onderzoeksbeurs
+  pl: stypendium naukowe
+  see: research funding
+
+staff mobility:
+  de: Dozentenmobilität, Personalmobilität
+  en: staff mobility, teaching mobility
+  es: movilidad del personal, movilidad del profesorado
+  fr: mobilité des enseignants
+  it: mobilità docenti
+  nl: docentenmobiliteit
+  pl: mobilność pracowników
+
+incoming students:
+  de: Gaststudierende
+  en: incoming students
+  es: estudiantes entrantes, movilidad entrante
+  fr: mobilité entrante
+  it: studenti in entrata, mobilità in ingresso
+  nl: inkomende studenten
+  pl: studenci przyjeżdżający
+  see: student exchange
+
+outgoing students:
+  de: Outgoing-Studierende
+  en: outgoing students
+  es: estudiantes salientes, movilidad saliente
+  fr: mobilité sortante
+  it: studenti in uscita, mobilità in uscita
+  nl: uitgaande studenten
+  pl: studenci wyjeżdżający
+  see: student exchange
+
+partner university:
+  de: Partnerhochschule, Partneruniversität
+  en: partner university
+  es: universidad socia
+  fr: université partenaire
+  it: università partner
+  nl: partneruniversiteit
+  pl: uczelnia partnerska
+  see: student exchange
+
+university applicants:
+  de: Studienbewerber
+  en: university applicants, university applications
+  es: preinscripción, demanda universitaria
+  fr: candidatures étudiantes, Parcoursup
+  it: preiscrizioni
+  nl: studieaanmeldingen
+  pl: kandydaci na studia, rekrutacja na studia
+  see: school enrolment
+
+part-time study:
+  de: Teilzeitstudium, berufsbegleitendes Studium
+  en: part-time study
+  es: estudios a tiempo parcial
+  fr: études à temps partiel
+  it: studenti part-time
+  nl: deeltijdstudie, deeltijdopleiding
+  pl: studia niestacjonarne, studia zaoczne
+
+full-time study:
+  de: Vollzeitstudium
+  en: full-time study
+  es: estudios a tiempo completo
+  fr: études à temps plein
+  it: studenti a tempo pieno
+  nl: voltijdopleiding
+  pl: studia stacjonarne, studia dzienne
+
+long-term students:
+  de: Langzeitstudierende
+  en: long-term students
+  es: estudiantes rezagados
+  fr: étudiants en retard
+  it: fuori corso
+  nl: langstudeerders
+  pl: studenci przedłużający studia
+  see: length of studies
+
+change of course:
+  de: Studienfachwechsel, Fachwechsel
+  en: change of course
+  es: cambio de estudio, traslado de expediente
+  fr: réorientation
+  it: passaggi di corso
+  nl: studieswitch
+  pl: zmiana kierunku studiów
+
+elective course:
+  de: Wahlfach, Wahlpflichtfach
+  en: elective course, optional subject
+  es: asignatura optativa
+  fr: matière optionnelle
+  it: insegnamento a scelta
+  nl: keuzevak
+  pl: przedmiot fakultatywny
+  see: taught subject
+
+final project:
+  de: Bachelorarbeit, Masterarbeit
+  en: final project, bachelor's thesis, master's thesis
+  es: trabajo fin de grado, trabajo fin de máster, TFG, TFM
+  fr: mémoire de fin d'études
+  it: tesi di laurea
+  nl: masterproef, bachelorproef
+  pl: praca magisterska, praca licencjacka
+  see: thesis
+
+thesis supervisor:
+  de: Doktorvater
+  en: thesis supervisor, doctoral supervisor
+  es: director de tesis
+  fr: directeur de thèse
+  it: relatore di tesi
+  nl: ?promotor, scriptiebegeleider
+  pl: promotor pracy
+  see: thesis
+
+doctoral school:
+  de: Graduiertenschule, Graduiertenkolleg
+  en: doctoral school, graduate school
+  es: escuela de doctorado
+  fr: école doctorale
+  it: scuola di dottorato
+  nl: doctoraatsschool
+  pl: szkoła doktorska
+  see: doctorate
+
+final grade:
+  de: Abschlussnote
+  en: final grade, degree classification
+  es: nota final, nota del expediente
+  fr: note finale
+  it: voto di laurea
+  nl: eindcijfer
+  pl: ocena końcowa
+
+alumni:
+  de: Alumni
+  en: alumni, former students
+  es: antiguos alumnos
+  fr: anciens élèves
+  it: ex studenti, alumni
+  nl: alumni, oud-studenten
+  pl: byli studenci
+  see: graduate
+
+student satisfaction:
+  de: Studierendenzufriedenheit, Studierendenbefragung
+  en: student satisfaction, student survey
+  es: satisfacción del alumnado, satisfacción de los estudiantes
+  fr: satisfaction des étudiants
+  it: opinione degli studenti, soddisfazione studenti
+  nl: studenttevredenheid, studentenenquête
+  pl: satysfakcja studentów
+  see: teaching evaluation
+
+student loan:
+  de: Studienkredit, Studiendarlehen
+  en: student loan, student debt
+  es: préstamo estudiantil
+  fr: prêt étudiant
+  it: prestito d'onore
+  nl: studielening, studieschuld
+  pl: kredyt studencki
+  see: scholarship
+
+scholarship holder:
+  de: Stipendiat
+  en: scholarship holder, grant holder
+  es: becario
+  fr: boursier
+  it: borsista
+  nl: beursstudent, bursaal
+  pl: stypendysta, stypendyści
+  see: scholarship
+
+fee waiver:
+  de: Studiengebührenbefreiung
+  en: fee waiver, tuition waiver
+  es: exención de matrícula
+  fr: exonération des droits d'inscription
+  it: esonero tasse
+  nl: vrijstelling collegegeld
+  pl: zwolnienie z czesnego
+  see: tuition fee
+
+university canteen:
+  de: Mensa, Mensen
+  en: university canteen, student restaurant
+  es: comedor universitario
+  fr: restaurant universitaire
+  it: mensa universitaria, mense universitarie
+  nl: studentenrestaurant
+  pl: stołówka studencka
+  see: school meals
+
+student association:
+  de: Studentenverein, Hochschulgruppe
+  en: student association, student society
+  es: asociación de estudiantes
+  fr: association étudiante
+  it: associazioni studentesche
+  nl: studentenvereniging
+  pl: organizacja studencka, koło naukowe
+
+student card:
+  de: Studierendenausweis, Studentenausweis
+  en: student card, student ID
+  es: carné de estudiante, tarjeta universitaria
+  fr: carte d'étudiant
+  it: carta dello studente
+  nl: studentenkaart
+  pl: legitymacja studencka
+
+student counselling:
+  de: Studienberatung
+  en: student counselling, academic advising
+  es: orientación universitaria, tutorías
+  fr: orientation des étudiants
+  it: tutorato, orientamento universitario
+  nl: studiebegeleiding, studieadvies
+  pl: doradztwo dla studentów
+
+university sport:
+  de: Hochschulsport
+  en: university sport
+  es: deporte universitario
+  fr: sport universitaire
+  it: sport universitario
+  nl: studentensport
+  pl: sport akademicki
+
+university ranking:
+  de: Hochschulranking
+  en: university ranking
+  es: ranking de universidades
+  fr: classement des universités
+  it: classifica università
+  nl: universiteitsranking
+  pl: ranking uczelni
+
+academic calendar:
+  de: Semestertermine
+  en: academic calendar
+  es: calendario académico
+  fr: calendrier universitaire
+  it: calendario accademico
+  nl: academische kalender
+  pl: kalendarz akademicki
+
+plagiarism:
+  de: Plagiat
+  en: plagiarism
+  es: plagio
+  fr: plagiat
+  it: plagio
+  nl: plagiaat
+  pl: plagiat
+
+research output:
+  de: Forschungsleistung, Forschungsoutput
+  en: research output, scientific output
+  es: producción científica
+  fr: production scientifique
+  it: produzione scientifica, prodotti della ricerca
+  nl: onderzoeksoutput
+  pl: dorobek naukowy
+  see: scientific publication
+
+research spending:
+  de: Forschungsausgaben, FuE-Ausgaben
+  en: research spending, R&D expenditure
+  es: gasto en I+D
+  fr: dépenses de recherche
+  it: spesa per ricerca
+  nl: onderzoeksuitgaven, R&D-uitgaven
+  pl: nakłady na badania
+  see: research funding
+
+research area:
+  de: Forschungsgebiet, Forschungsschwerpunkt
+  en: research area, research field
+  es: línea de investigación, área de conocimiento
+  fr: domaine de recherche
+  it: settore scientifico disciplinare, area di ricerca
+  nl: onderzoeksdomein
+  pl: dyscyplina naukowa
+
+research contract:
+  de: Auftragsforschung
+  en: research contract, contract research
+  es: contrato de investigación
+  fr: contrat de recherche
+  it: contratti di ricerca
+  nl: contractonderzoek
+  pl: badania zlecone
+
+research evaluation:
+  de: Forschungsevaluation
+  en: research evaluation, research assessment
+  es: evaluación de la investigación, sexenios
+  fr: évaluation de la recherche
+  it: valutazione della ricerca, VQR
+  nl: onderzoeksevaluatie
+  pl: ewaluacja działalności naukowej
+
+academic journal:
+  de: Fachzeitschrift
+  en: academic journal, scientific journal
+  es: revista científica
+  fr: revue scientifique
+  it: rivista scientifica
+  nl: wetenschappelijk tijdschrift
+  pl: czasopismo naukowe
+  see: scientific publication
+
+citations:
+  de: Zitationen, Zitierungen
+  en: citations, citation count
+  es: citas bibliográficas
+  fr: citations
+  it: citazioni
+  nl: citaties
+  pl: cytowania
+  see: bibliometrics
+
+publication fees:
+  de: Publikationsgebühren, Publikationskosten
+  en: publication fees, article processing charges
+  es: costes de publicación
+  fr: frais de publication
+  it: costi di pubblicazione
+  nl: publicatiekosten
+  pl: opłaty publikacyjne
+  see: open science
+
+institutional repository:
+  de: Hochschulschriftenserver, Publikationsserver
+  en: institutional repository
+  es: repositorio institucional
+  fr: archive ouverte
+  it: archivio istituzionale
+  nl: institutionele repository
+  pl: repozytorium instytucjonalne
+
+science communication:
+  de: Wissenschaftskommunikation
+  en: science communication, science outreach
+  es: divulgación científica
+  fr: culture scientifique
+  it: divulgazione scientifica
+  nl: wetenschapscommunicatie
+  pl: popularyzacja nauki
+
+STEM subjects:
+  de: MINT, MINT-Fächer
+  en: STEM subjects
+  es: disciplinas STEM
+  fr: disciplines STEM
+  it: discipline STEM
+  nl: bètatechniek
+  pl: kierunki ścisłe
+
+law studies:
+  de: Rechtswissenschaft, Jurastudium
+  en: law studies, law degree
+  es: grado en derecho
+  fr: études de droit
+  it: laurea in giurisprudenza
+  nl: rechtsgeleerdheid
+  pl: studia prawnicze
+
+health sciences:
+  de: Gesundheitswissenschaften
+  en: health sciences
+  es: ciencias de la salud
+  fr: sciences de la santé
+  it: professioni sanitarie
+  nl: gezondheidswetenschappen
+  pl: nauki o zdrowiu
+
+political science:
+  de: Politikwissenschaft
+  en: political science
+  es: ciencias políticas
+  fr: science politique
+  it: scienze politiche
+  nl: politicologie
+  pl: politologia
+
+daughter:
+  de: Tochter, Töchter
+  en: daughter
+  es: hija
+  fr: ?fille
+  it: figlia
+  nl: dochter
+  pl: córka
+
+relatives:
+  de: Angehörige, Verwandte
+  en: relatives, kinship
+  es: parientes, parentesco
+  fr: parenté
+  it: parenti, parentela
+  nl: familieleden, verwanten
+  pl: krewni, pokrewieństwo
+  see: family
+
+adolescents:
+  de: Heranwachsende, Teenager
+  en: adolescents, teenager, teens, adolescence
+  es: adolescentes, adolescencia
+  fr: adolescents, ados
+  it: adolescenti, adolescenza
+  nl: tieners, adolescenten
+  pl: nastolatki, nastolatkowie
+  see: young people
+
+birth cohort:
+  de: Geburtskohorte, Alterskohorte
+  en: birth cohort, cohort
+  es: cohorte
+  fr: cohorte
+  it: coorte
+  nl: geboortecohort, cohort
+  pl: kohorta
+  see: date of birth
+
+birthday:
+  de: Geburtstag
+  en: birthday
+  es: cumpleaños
+  fr: anniversaire de naissance
+  it: compleanno
+  nl: verjaardag
+  pl: urodziny
+  see: date of birth
+
+wedding anniversary:
+  de: Ehejubiläum, Ehejubiläen
+  en: wedding anniversary, golden wedding
+  es: bodas de oro
+  fr: noces d'or
+  it: nozze d'oro
+  nl: huwelijksjubileum
+  pl: jubileusz małżeński
+
+remarriage:
+  de: Wiederheirat
+  en: remarriage
+  es: segundas nupcias
+  fr: remariage
+  it: seconde nozze
+  nl: hertrouwen
+  pl: małżeństwa powtórne
+  see: marriages
+
+forced marriage:
+  de: Zwangsheirat, Zwangsehe
+  en: forced marriage
+  es: matrimonio forzado
+  fr: mariage forcé
+  it: matrimonio forzato
+  nl: gedwongen huwelijk
+  pl: przymusowe małżeństwo
+
+marital property regime:
+  de: Güterstand, Ehevertrag
+  en: marital property regime, prenuptial agreement
+  es: régimen económico matrimonial
+  fr: régime matrimonial
+  it: regime patrimoniale
+  nl: huwelijksvermogensstelsel, huwelijkscontract
+  pl: intercyza
+
+same-sex couple:
+  de: gleichgeschlechtliche Paare
+  en: same-sex couple
+  es: parejas del mismo sexo
+  fr: couples de même sexe
+  it: coppie omosessuali
+  nl: paren van gelijk geslacht
+  pl: pary jednopłciowe
+  see: same-sex marriage
+
+childbearing age:
+  de: gebärfähiges Alter
+  en: childbearing age
+  es: edad fértil
+  fr: âge de procréer
+  it: età feconda
+  nl: vruchtbare leeftijd
+  pl: wiek rozrodczy
+  see: fertility
+
+first child:
+  de: erstes Kind, Erstgeborene
+  en: first child, firstborn
+  es: primer hijo
+  fr: premier enfant
+  it: primo figlio
+  nl: eerste kind
+  pl: pierwsze dziecko
+  see: birth order
+
+school age:
+  de: Schulalter, schulpflichtig
+  en: school age
+  es: edad escolar
+  fr: âge scolaire
+  it: età scolare
+  nl: schoolgaande leeftijd, leerplichtigen
+  pl: wiek szkolny
+
+native population:
+  de: Einheimische
+  en: native population, native-born
+  es: autóctonos
+  fr: autochtones
+  it: autoctoni
+  nl: autochtonen
+  pl: ludność rodzima
+
+second generation:
+  de: zweite Generation
+  en: second generation
+  es: segunda generación
+  fr: descendants d'immigrés
+  it: seconde generazioni
+  nl: tweede generatie
+  pl: drugie pokolenie
+  see: migration background
+
+new residents:
+  de: Neubürger
+  en: new residents
+  es: nuevos residentes
+  fr: nouveaux arrivants
+  it: nuovi residenti
+  nl: nieuwe inwoners
+  pl: nowi mieszkańcy
+  see: change of residence
+
+rural population:
+  de: Landbevölkerung
+  en: rural population
+  es: población rural
+  fr: population rurale
+  it: popolazione rurale
+  nl: plattelandsbevolking
+  pl: ludność wiejska
+
+urban population:
+  de: Stadtbevölkerung
+  en: urban population
+  es: población urbana
+  fr: population urbaine
+  it: popolazione urbana
+  nl: stedelijke bevolking
+  pl: ludność miejska
+  see: urbanisation
+
+rural exodus:
+  de: Landflucht
+  en: rural exodus
+  es: éxodo rural
+  fr: exode rural
+  it: esodo rurale
+  nl: plattelandsvlucht
+  pl: odpływ ludności wiejskiej
+  see: depopulation
+
+seasonal population:
+  de: saisonale Bevölkerung
+  en: seasonal population
+  es: población estacional, población flotante
+  fr: population saisonnière
+  it: popolazione stagionale
+  nl: seizoensbevolking
+  pl: ludność sezonowa
+
+population grid:
+  de: Bevölkerungsraster, Einwohnerraster
+  en: population grid
+  es: malla de población
+  fr: population carroyée
+  it: griglia di popolazione
+  nl: bevolkingsraster
+  pl: siatka ludności
+  see: population density
+
+institutional household:
+  de: Anstaltshaushalt
+  en: institutional household, collective household
+  es: establecimientos colectivos
+  fr: ménage collectif
+  it: convivenze anagrafiche
+  nl: institutioneel huishouden, collectief huishouden
+  pl: gospodarstwo zbiorowe
+
+household forecast:
+  de: Haushaltsprognose
+  en: household forecast, household projection
+  es: proyección de hogares
+  fr: projection de ménages
+  it: previsioni delle famiglie
+  nl: huishoudensprognose, huishoudensvooruitzichten
+  pl: prognoza gospodarstw domowych
+  see: population forecast
+
+labour migration:
+  de: Arbeitsmigration, Erwerbsmigration
+  en: labour migration
+  es: migración laboral
+  fr: migration de travail
+  it: migrazione per lavoro
+  nl: arbeidsmigratie
+  pl: migracja zarobkowa
+  see: foreign worker
+
+international migration:
+  de: Außenwanderung
+  en: international migration
+  es: migraciones exteriores
+  fr: migrations internationales
+  it: migrazioni internazionali
+  nl: buitenlandse migratie, internationale migratie
+  pl: migracje zagraniczne
+  see: migration
+
+voluntary return:
+  de: freiwillige Rückkehr
+  en: voluntary return
+  es: retorno voluntario
+  fr: retour volontaire
+  it: rimpatrio volontario
+  nl: vrijwillige terugkeer
+  pl: dobrowolny powrót
+  see: return migration
+
+resettlement:
+  de: Neuansiedlung von Flüchtlingen
+  en: resettlement
+  es: reasentamiento
+  fr: réinstallation
+  it: reinsediamento
+  nl: hervestiging
+  pl: przesiedlenie
+  see: refugee
+
+repatriates:
+  de: Spätaussiedler, Aussiedler
+  en: repatriates, repatriation
+  es: repatriados
+  fr: rapatriés
+  it: rimpatriati
+  nl: repatrianten
+  pl: repatrianci, repatriacja
+
+recognised refugees:
+  de: anerkannte Flüchtlinge, Schutzberechtigte
+  en: recognised refugees, refugee status
+  es: estatuto de refugiado
+  fr: statut de réfugié
+  it: status di rifugiato
+  nl: statushouders, erkende vluchtelingen, vergunninghouders
+  pl: status uchodźcy
+  see: refugee
+
+immigration office:
+  de: Ausländerbehörde, Ausländeramt
+  en: immigration office
+  es: oficina de extranjería
+  fr: service des étrangers
+  it: ufficio immigrazione
+  nl: vreemdelingendienst, vreemdelingenzaken
+  pl: urząd do spraw cudzoziemców
+
+immigration detention:
+  de: Abschiebehaft
+  en: immigration detention
+  es: internamiento de extranjeros
+  fr: rétention administrative
+  it: trattenimento stranieri
+  nl: vreemdelingenbewaring
+  pl: detencja cudzoziemców
+  see: deportation
+
+cultural mediator:
+  de: Integrationslotse, Kulturmittler
+  en: cultural mediator
+  es: mediador intercultural
+  fr: médiateur interculturel
+  it: mediatore culturale
+  nl: intercultureel bemiddelaar
+  pl: mediator międzykulturowy
+
+place of death:
+  de: Sterbeort
+  en: place of death
+  es: lugar de defunción
+  fr: lieu de décès
+  it: luogo del decesso
+  nl: plaats van overlijden
+  pl: miejsce zgonu
+  see: death
+
+violent death:
+  de: gewaltsamer Tod
+  en: violent death, external causes
+  es: muerte violenta, causas externas
+  fr: mort violente
+  it: morte violenta
+  nl: niet-natuurlijke dood
+  pl: zgony gwałtowne
+  see: cause of death
+
+cot death:
+  de: plötzlicher Kindstod
+  en: cot death, sudden infant death
+  es: muerte súbita del lactante
+  fr: mort subite du nourrisson
+  it: morte in culla
+  nl: wiegendood
+  pl: śmierć łóżeczkowa
+  see: infant mortality
+
+bereavement:
+  de: Trauerbegleitung, Trauer
+  en: bereavement, grief
+  es: ?duelo
+  fr: deuil
+  it: lutto
+  nl: rouwverwerking
+  pl: żałoba
+
+family mediation:
+  de: Familienmediation
+  en: family mediation
+  es: mediación familiar
+  fr: médiation familiale
+  it: mediazione familiare
+  nl: familiebemiddeling
+  pl: mediacja rodzinna
+
+marriage counselling:
+  de: Eheberatung, Paarberatung
+  en: marriage counselling, couples therapy
+  es: terapia de pareja
+  fr: conseil conjugal
+  it: terapia di coppia
+  nl: relatietherapie
+  pl: poradnictwo małżeńskie
+
+pregnancy counselling:
+  de: Schwangerschaftsberatung
+  en: pregnancy counselling
+  es: asesoramiento en el embarazo
+  fr: accompagnement de la grossesse
+  it: consulenza in gravidanza
+  nl: zwangerschapsbegeleiding
+  pl: poradnictwo dla ciężarnych
+  see: pregnancy
+
+intercountry adoption:
+  de: Auslandsadoption
+  en: intercountry adoption, international adoption
+  es: adopción internacional
+  fr: adoption internationale
+  it: adozione internazionale
+  nl: interlandelijke adoptie
+  pl: adopcja zagraniczna
+  see: adoption of children
+
+children in care:
+  de: Inobhutnahme, Fremdunterbringung
+  en: children in care, looked-after children
+  es: menores tutelados, acogimiento residencial
+  fr: enfants placés
+  it: minori fuori famiglia
+  nl: uithuisplaatsing
+  pl: dzieci w pieczy zastępczej
+  see: foster care, children's home
+
+childcare subsidy:
+  de: Kinderbetreuungszuschuss
+  en: childcare subsidy, childcare allowance
+  es: cheque guardería
+  fr: aide à la garde
+  it: bonus nido
+  nl: kinderopvangtoeslag
+  pl: dofinansowanie żłobka
+  see: nursery fees
+
+childcare coverage:
+  de: Betreuungsquote
+  en: childcare coverage
+  es: cobertura de guarderías
+  fr: couverture petite enfance
+  it: copertura asili nido
+  nl: dekkingsgraad kinderopvang
+  pl: użłobkowienie
+  see: childcare places
+
+workplace nursery:
+  de: Betriebskita, Betriebskindergarten
+  en: workplace nursery
+  es: guardería de empresa
+  fr: crèche d'entreprise
+  it: nido aziendale
+  nl: bedrijfscrèche
+  pl: żłobek przyzakładowy
+  see: crèche
+
+playgroup:
+  de: Spielgruppe, Krabbelgruppe
+  en: playgroup
+  es: grupo de juego
+  fr: lieu d'accueil enfants-parents
+  it: spazio gioco
+  nl: peuterspeelzaal
+  pl: grupa zabawowa
+
+senior card:
+  de: Seniorenpass, Seniorenausweis
+  en: senior card
+  es: tarjeta de mayores
+  fr: carte senior
+  it: carta d'argento
+  nl: seniorenpas
+  pl: karta seniora
+
+elder abuse:
+  de: Gewalt gegen Ältere
+  en: elder abuse
+  es: maltrato a mayores
+  fr: maltraitance des aînés
+  it: maltrattamento anziani
+  nl: ouderenmishandeling
+  pl: przemoc wobec seniorów
+
+frailty:
+  de: Gebrechlichkeit
+  en: frailty, frail elderly
+  es: fragilidad en mayores
+  fr: fragilité des aînés
+  it: anziani fragili
+  nl: kwetsbare ouderen
+  pl: zespół kruchości
+
+intergenerational:
+  de: generationenübergreifend, Mehrgenerationenhaus
+  en: intergenerational
+  es: intergeneracional
+  fr: intergénérationnel
+  it: intergenerazionale
+  nl: intergenerationeel
+  pl: międzypokoleniowy
+
+care advice:
+  de: Pflegeberatung, Pflegestützpunkt
+  en: care advice
+  es: orientación sobre dependencia
+  fr: information autonomie
+  it: punto unico di accesso
+  nl: zorgloket, Wmo-loket
+  pl: doradztwo opiekuńcze
+
+personal care budget:
+  de: persönliches Budget
+  en: personal care budget, direct payments
+  es: prestación vinculada al servicio
+  fr: prestation de compensation
+  it: assegno di cura
+  nl: persoonsgebonden budget, persoonsvolgend budget, pgb
+  pl: budżet osobisty
+  see: care allowance
+
+disability benefit:
+  de: Behindertenbeihilfe
+  en: disability benefit, disability allowance
+  es: prestación por discapacidad
+  fr: allocation adultes handicapés, AAH
+  it: assegno di invalidità
+  nl: integratietegemoetkoming, Wajong
+  pl: świadczenie wspierające
+  see: disability
+
+home adaptation:
+  de: Wohnraumanpassung
+  en: home adaptation
+  es: adaptación de vivienda
+  fr: adaptation du logement
+  it: adattamento domestico
+  nl: woningaanpassing
+  pl: dostosowanie mieszkania
+
+independent living:
+  de: selbstbestimmtes Leben
+  en: independent living
+  es: vida independiente, autonomía personal
+  fr: vie autonome
+  it: vita indipendente
+  nl: zelfstandig wonen
+  pl: niezależne życie
+
+group home:
+  de: Wohngruppe, Behindertenwohnheim
+  en: group home
+  es: piso tutelado
+  fr: foyer de vie
+  it: comunità alloggio, casa famiglia
+  nl: beschermd wonen, beschut wonen
+  pl: rodzinny dom pomocy
+
+easy language:
+  en: easy language, easy read
+  fr: facile à lire
+  it: linguaggio facile
+  nl: eenvoudige taal
+  pl: tekst łatwy do czytania
+
+pension contributions:
+  de: Rentenbeiträge
+  en: pension contributions
+  es: cotizaciones para la jubilación
+  fr: cotisations retraite
+  it: contributi pensionistici
+  nl: pensioenpremie, pensioenbijdragen
+  pl: składki emerytalne
+  see: pension
+
+civil service pension:
+  de: Beamtenversorgung, Versorgungsempfänger
+  en: civil service pension
+  es: clases pasivas
+  fr: retraite des fonctionnaires
+  it: pensioni dipendenti pubblici
+  nl: ambtenarenpensioen
+  pl: emerytury urzędników
+  see: pension
+
+low income:
+  de: Niedrigeinkommen, einkommensschwach
+  en: low income
+  es: bajos ingresos, rentas bajas
+  fr: bas revenus
+  it: basso reddito
+  nl: laag inkomen, lage inkomens, minimahuishoudens
+  pl: niskie dochody
+  see: poverty
+
+working poor:
+  de: Erwerbsarmut
+  en: working poor, in-work poverty
+  es: pobreza laboral
+  fr: travailleurs pauvres
+  it: lavoratori poveri
+  nl: werkende armen
+  pl: ubodzy pracujący
+  see: poverty
+
+extreme poverty:
+  de: extreme Armut
+  en: extreme poverty, absolute poverty
+  es: pobreza severa, pobreza extrema
+  fr: grande pauvreté
+  it: povertà assoluta
+  nl: extreme armoede
+  pl: skrajne ubóstwo
+  see: poverty
+
+deprivation index:
+  de: Sozialindex, Deprivationsindex
+  en: deprivation index
+  es: índice de privación
+  fr: indice de défavorisation
+  it: indice di deprivazione
+  nl: kansarmoede-index
+  pl: wskaźnik deprywacji
+  see: deprived neighbourhood
+
+food insecurity:
+  de: Ernährungsarmut
+  en: food insecurity, hunger
+  es: inseguridad alimentaria, hambre
+  fr: précarité alimentaire
+  it: povertà alimentare
+  nl: voedselonzekerheid
+  pl: ubóstwo żywnościowe
+  see: food aid
+
+benefit fraud:
+  de: Sozialbetrug, Leistungsmissbrauch
+  en: benefit fraud
+  es: fraude en prestaciones
+  fr: fraude sociale
+  it: frode previdenziale
+  nl: uitkeringsfraude, sociale fraude
+  pl: wyłudzanie świadczeń
+
+social reintegration:
+  de: Resozialisierung, soziale Wiedereingliederung
+  en: social reintegration
+  es: reinserción social
+  fr: réinsertion sociale
+  it: reinserimento sociale
+  nl: resocialisatie
+  pl: reintegracja społeczna
+  see: social inclusion
+
+winter shelter:
+  de: Kältehilfe, Wärmestube
+  en: winter shelter
+  es: campaña de frío
+  fr: plan grand froid
+  it: piano freddo
+  nl: winteropvang
+  pl: ogrzewalnia
+  see: night shelter
+
+neighbourly help:
+  de: Nachbarschaftshilfe
+  en: neighbourly help
+  es: ayuda vecinal
+  fr: entraide de voisinage
+  it: aiuto di vicinato
+  nl: burenhulp
+  pl: pomoc sąsiedzka
+
+time bank:
+  de: Zeitbank
+  en: time bank
+  es: banco del tiempo
+  fr: banque du temps
+  it: banca del tempo
+  nl: tijdbank
+  pl: bank czasu
+
+uninsured people:
+  de: Nichtversicherte
+  en: uninsured people
+  es: personas sin seguro
+  fr: non-assurés
+  it: non assicurati
+  nl: onverzekerden
+  pl: nieubezpieczeni
+  see: health insurance
+
+health inequality:
+  de: gesundheitliche Ungleichheit
+  en: health inequality
+  es: desigualdades en salud
+  fr: inégalités de santé
+  it: disuguaglianze di salute
+  nl: gezondheidsverschillen, gezondheidsongelijkheid
+  pl: nierówności w zdrowiu
+
+unmet care needs:
+  de: ungedeckter Versorgungsbedarf
+  en: unmet care needs
+  es: necesidades médicas no atendidas
+  fr: renoncement aux soins
+  it: rinuncia alle cure
+  nl: uitstel van zorg
+  pl: niezaspokojone potrzeby zdrowotne
+
+patient mobility:
+  de: Patientenströme
+  en: patient mobility
+  es: flujos de pacientes
+  fr: flux de patients
+  it: mobilità sanitaria
+  nl: patiëntenstromen
+  pl: migracje pacjentów
+
+diagnosis-related group:
+  de: Fallpauschale, DRG
+  en: diagnosis-related group, DRG
+  es: GRD
+  fr: GHM
+  it: DRG
+  nl: DBC
+  pl: JGP
+  see: hospital discharge
+
+bed occupancy:
+  en: bed occupancy
+  es: ocupación de camas
+  fr: occupation des lits
+  it: occupazione posti letto
+  nl: bedbezetting
+  pl: obłożenie łóżek
+  see: hospital bed
+
+outpatient surgery:
+  de: ambulante Operation
+  en: outpatient surgery, day surgery
+  es: cirugía ambulatoria
+  fr: chirurgie ambulatoire
+  it: chirurgia ambulatoriale, day surgery
+  nl: dagchirurgie
+  pl: chirurgia jednego dnia
+  see: day hospital
+
+heart surgery:
+  de: Herzchirurgie
+  en: heart surgery, cardiac surgery
+  es: cirugía cardíaca
+  fr: chirurgie cardiaque
+  it: cardiochirurgia
+  nl: hartchirurgie
+  pl: kardiochirurgia
+  see: surgery
+
+plastic surgery:
+  de: plastische Chirurgie, Schönheitsoperation
+  en: plastic surgery, cosmetic surgery
+  es: cirugía plástica, cirugía estética
+  fr: chirurgie esthétique
+  it: chirurgia plastica
+  nl: plastische chirurgie
+  pl: chirurgia plastyczna
+  see: surgery
+
+neurosurgery:
+  de: Neurochirurgie
+  en: neurosurgery
+  es: neurocirugía
+  fr: neurochirurgie
+  it: neurochirurgia
+  nl: neurochirurgie
+  pl: neurochirurgia
+  see: surgery
+
+internal medicine:
+  de: Innere Medizin, Internist
+  en: internal medicine
+  es: medicina interna
+  fr: médecine interne
+  it: medicina interna
+  nl: interne geneeskunde, inwendige geneeskunde
+  pl: choroby wewnętrzne, internista
+
+endocrinology:
+  de: Endokrinologie
+  en: endocrinology
+  es: endocrinología
+  fr: endocrinologie
+  it: endocrinologia
+  nl: endocrinologie
+  pl: endokrynologia
+
+haematology:
+  de: Hämatologie
+  en: haematology, hematology
+  es: hematología
+  fr: hématologie
+  it: ematologia
+  nl: hematologie
+  pl: hematologia
+
+ear nose throat:
+  de: HNO, HNO-Arzt
+  en: ear nose throat, otolaryngology
+  es: otorrinolaringología, otorrino
+  fr: ORL
+  it: otorinolaringoiatria
+  nl: kno-arts
+  pl: laryngolog, laryngologia
+
+child psychiatry:
+  de: Kinderpsychiatrie, Jugendpsychiatrie
+  en: child psychiatry
+  es: psiquiatría infantil
+  fr: pédopsychiatrie
+  it: neuropsichiatria infantile
+  nl: kinderpsychiatrie, jeugd-ggz
+  pl: psychiatria dziecięca
+  see: mental health
+
+forensic medicine:
+  de: Rechtsmedizin
+  en: forensic medicine
+  es: medicina forense, medicina legal
+  fr: médecine légale
+  it: medicina legale
+  nl: forensische geneeskunde
+  pl: medycyna sądowa
+  see: autopsy
+
+nuclear medicine:
+  de: Nuklearmedizin
+  en: nuclear medicine
+  es: medicina nuclear
+  fr: médecine nucléaire
+  it: medicina nucleare
+  nl: nucleaire geneeskunde
+  pl: medycyna nuklearna
+
+osteopath:
+  de: Osteopath, Osteopathie
+  en: osteopath, osteopathy
+  es: osteópata, osteopatía
+  fr: ostéopathe
+  it: osteopata
+  nl: osteopaat
+  pl: osteopata
+
+acupuncture:
+  de: Akupunktur
+  en: acupuncture
+  es: acupuntura
+  fr: acupuncture
+  it: agopuntura
+  nl: acupunctuur
+  pl: akupunktura
+  see: alternative medicine
+
+homeopathy:
+  de: Homöopathie
+  en: homeopathy
+  es: homeopatía
+  fr: homéopathie
+  it: omeopatia
+  nl: homeopathie
+  pl: homeopatia
+  see: alternative medicine
+
+dentures:
+  de: Zahnersatz
+  en: dentures
+  es: prótesis dental
+  fr: prothèse dentaire
+  it: protesi dentaria
+  nl: kunstgebit
+  pl: proteza zębowa
+  see: dentist
+
+prosthesis:
+  de: Prothese
+  en: prosthesis, prosthetics
+  es: ?prótesis
+  fr: ?prothèse
+  it: ?protesi
+  nl: prothese
+  pl: ?proteza
+  see: assistive device
+
+ventilator:
+  de: Beatmungsgerät, Beatmung
+  en: ventilator, mechanical ventilation
+  es: respirador, ventilación mecánica
+  fr: respirateur
+  it: ventilatore polmonare
+  nl: beademing
+  pl: respirator
+  see: intensive care
+
+syringe:
+  de: Spritze, Spritzentausch
+  en: syringe, needle exchange
+  es: jeringuilla
+  fr: seringue
+  it: siringa, siringhe
+  nl: injectiespuit, spuitenruil
+  pl: strzykawka
+
+drug consumption room:
+  de: Drogenkonsumraum
+  en: drug consumption room
+  es: sala de consumo supervisado
+  fr: salle de consommation
+  it: stanza del consumo
+  nl: gebruiksruimte
+  pl: pokój iniekcyjny
+  see: addiction treatment
+
+amphetamine:
+  de: Amphetamin
+  en: amphetamine, ecstasy
+  es: anfetamina
+  fr: amphétamine
+  it: anfetamina
+  nl: amfetamine, xtc
+  pl: amfetamina
+
+sedatives:
+  de: Beruhigungsmittel, Schlafmittel
+  en: sedatives, sleeping pills
+  es: hipnosedantes, somníferos
+  fr: somnifères, anxiolytiques
+  it: sedativi, sonniferi
+  nl: slaapmiddelen, kalmeermiddelen
+  pl: leki nasenne
+
+insulin:
+  de: Insulin
+  en: insulin
+  es: insulina
+  fr: insuline
+  it: insulina
+  nl: insuline
+  pl: insulina
+  see: diabetes
+
+antibodies:
+  de: Antikörper
+  en: antibodies, seroprevalence
+  es: anticuerpos, seroprevalencia
+  fr: anticorps
+  it: anticorpi
+  nl: antistoffen, antilichamen
+  pl: przeciwciała
+
+virus variant:
+  de: Virusvariante
+  en: virus variant
+  es: variantes del virus
+  fr: variants du virus
+  it: varianti del virus
+  nl: virusvariant
+  pl: warianty wirusa
+  see: COVID-19
+
+reproduction number:
+  de: Reproduktionszahl, R-Wert
+  en: reproduction number
+  es: número reproductivo
+  fr: taux de reproduction
+  it: indice Rt
+  nl: reproductiegetal
+  pl: współczynnik reprodukcji wirusa
+  see: epidemic
+
+wastewater surveillance:
+  en: wastewater surveillance
+  es: vigilancia en aguas residuales
+  it: sorveglianza acque reflue
+
+long COVID:
+  de: Long Covid
+  en: long COVID
+  es: covid persistente
+  fr: covid long
+  it: long covid
+  nl: postcovid
+  pl: długi covid
+  see: COVID-19
+
+zoonosis:
+  de: Zoonose
+  en: zoonosis
+  es: zoonosis
+  fr: zoonose
+  it: zoonosi
+  nl: zoönose
+  pl: choroby odzwierzęce
+
+West Nile fever:
+  de: West-Nil-Fieber
+  en: West Nile fever
+  es: virus del Nilo Occidental
+  fr: virus du Nil occidental
+  it: West Nile
+  nl: westnijlvirus
+  pl: gorączka Zachodniego Nilu
+
+shingles:
+  de: Gürtelrose
+  en: shingles, herpes zoster
+  es: herpes zóster
+  fr: ?zona
+  it: herpes zoster
+  nl: gordelroos
+  pl: półpasiec
+
+chlamydia:
+  de: Chlamydien
+  en: chlamydia
+  es: clamidia
+  fr: chlamydia
+  it: clamidia
+  nl: chlamydia
+  pl: chlamydia
+  see: sexually transmitted infection
+
+listeriosis:
+  de: Listeriose, Listerien
+  en: listeriosis, listeria
+  es: listeriosis, listeria
+  fr: listériose
+  it: listeriosi
+  nl: listeriose, listeria
+  pl: listerioza
+
+norovirus:
+  de: Norovirus
+  en: norovirus
+  es: norovirus
+  fr: norovirus
+  it: norovirus
+  nl: norovirus
+  pl: norowirus
+  see: gastroenteritis
+
+pancreatic cancer:
+  de: Bauchspeicheldrüsenkrebs
+  en: pancreatic cancer
+  es: cáncer de páncreas
+  fr: cancer du pancréas
+  it: tumore del pancreas
+  nl: alvleesklierkanker
+  pl: rak trzustki
+  see: cancer
+
+ovarian cancer:
+  de: Eierstockkrebs
+  en: ovarian cancer
+  es: cáncer de ovario
+  fr: cancer de l'ovaire
+  it: tumore ovarico
+  nl: eierstokkanker
+  pl: rak jajnika
+  see: cancer
+
+brain tumour:
+  de: Hirntumor
+  en: brain tumour
+  es: tumor cerebral
+  fr: tumeur cérébrale
+  it: tumore cerebrale
+  nl: hersentumor
+  pl: guz mózgu
+  see: cancer
+
+childhood cancer:
+  de: Kinderkrebs
+  en: childhood cancer
+  es: cáncer infantil
+  fr: cancer pédiatrique
+  it: tumori infantili
+  nl: kinderkanker
+  pl: nowotwory dziecięce
+  see: cancer
+
+lymphoma:
+  de: Lymphom
+  en: lymphoma
+  es: linfoma
+  fr: lymphome
+  it: linfoma
+  nl: lymfoom
+  pl: chłoniak
+  see: cancer
+
+mesothelioma:
+  de: Mesotheliom
+  en: mesothelioma
+  es: mesotelioma
+  fr: mésothéliome
+  it: mesotelioma
+  nl: mesothelioom
+  pl: międzybłoniak
+  see: cancer
+
+coronary heart disease:
+  de: koronare Herzkrankheit
+  en: coronary heart disease, ischaemic heart disease
+  es: cardiopatía isquémica
+  fr: cardiopathie ischémique
+  it: cardiopatia ischemica
+  nl: coronaire hartziekte
+  pl: choroba niedokrwienna serca
+  see: cardiovascular disease
+
+childhood obesity:
+  de: Übergewicht bei Kindern
+  en: childhood obesity
+  es: obesidad infantil
+  fr: obésité infantile
+  it: obesità infantile
+  nl: overgewicht bij kinderen
+  pl: otyłość dzieci
+  see: obesity
+
+bipolar disorder:
+  de: bipolare Störung
+  en: bipolar disorder
+  es: trastorno bipolar
+  fr: trouble bipolaire
+  it: disturbo bipolare
+  nl: bipolaire stoornis
+  pl: choroba dwubiegunowa
+  see: mental health
+
+endometriosis:
+  de: Endometriose
+  en: endometriosis
+  es: endometriosis
+  fr: endométriose
+  it: endometriosi
+  nl: endometriose
+  pl: endometrioza
+
+menstruation:
+  de: Menstruation
+  en: menstruation
+  es: menstruación
+  fr: menstruation
+  it: mestruazioni
+  nl: menstruatie
+  pl: miesiączka
+
+incontinence:
+  de: Inkontinenz
+  en: incontinence
+  es: incontinencia
+  fr: incontinence
+  it: incontinenza
+  nl: incontinentie
+  pl: nietrzymanie moczu
+
+pressure ulcer:
+  de: Dekubitus
+  en: pressure ulcer, bedsore
+  es: úlceras por presión
+  fr: escarre
+  it: lesioni da pressione
+  nl: decubitus, doorligwonden
+  pl: odleżyny
+
+amputation:
+  de: Amputation
+  en: amputation
+  es: amputación
+  fr: amputation
+  it: amputazione
+  nl: amputatie
+  pl: amputacja
+
+head injury:
+  de: Schädel-Hirn-Trauma
+  en: head injury, brain injury
+  es: traumatismo craneal, daño cerebral
+  fr: traumatisme crânien
+  it: trauma cranico
+  nl: hersenletsel
+  pl: uraz głowy
+  see: injury
+
+lead poisoning:
+  de: Bleivergiftung
+  en: lead poisoning
+  es: saturnismo
+  fr: saturnisme
+  it: saturnismo
+  nl: loodvergiftiging
+  pl: ołowica
+  see: poisoning
+
+heat deaths:
+  de: Hitzetote, hitzebedingte Sterblichkeit
+  en: heat deaths, heat-related mortality
+  es: mortalidad por calor
+  fr: mortalité liée à la chaleur
+  it: mortalità da caldo
+  nl: hittesterfte
+  pl: zgony z powodu upałów
+  see: heatstroke
+
+newborn screening:
+  de: Neugeborenenscreening
+  en: newborn screening
+  es: cribado neonatal
+  fr: dépistage néonatal
+  it: screening neonatale
+  nl: hielprik
+  pl: badania przesiewowe noworodków
+  see: screening
+
+prenatal care:
+  de: Schwangerenvorsorge, Pränataldiagnostik
+  en: prenatal care, antenatal care
+  es: atención prenatal
+  fr: suivi prénatal
+  it: diagnosi prenatale
+  nl: prenatale zorg
+  pl: badania prenatalne
+  see: pregnancy
+
+health education:
+  de: Gesundheitserziehung, Gesundheitskompetenz
+  en: health education, health literacy
+  es: educación para la salud
+  fr: éducation à la santé
+  it: educazione alla salute
+  nl: gezondheidsvoorlichting
+  pl: edukacja zdrowotna
+  see: prevention
+
+screen time:
+  de: Bildschirmzeit
+  en: screen time
+  es: tiempo de pantalla
+  fr: temps d'écran
+  it: tempo allo schermo
+  nl: schermtijd
+  pl: czas przed ekranem
+
+school accident:
+  de: Schulunfall, Schulunfälle
+  en: school accident
+  es: accidente escolar
+  fr: accident scolaire
+  it: infortuni scolastici
+  nl: schoolongeval
+  pl: wypadki w szkołach
+
+school violence:
+  de: Gewalt an Schulen
+  en: school violence
+  es: violencia escolar
+  fr: violence scolaire
+  it: violenza scolastica
+  nl: geweld op school
+  pl: przemoc w szkole
+  see: bullying
+
+school exclusion:
+  de: Schulverweis
+  en: school exclusion
+  es: expulsión escolar
+  fr: exclusion scolaire
+  it: sospensione scolastica
+  nl: schoolverwijdering
+  pl: skreślenie ucznia
+
+school social work:
+  de: Schulsozialarbeit
+  en: school social work
+  es: trabajo social escolar
+  fr: service social scolaire
+  it: servizio sociale scolastico
+  nl: schoolmaatschappelijk werk, leerlingenbegeleiding
+  pl: pedagog szkolny
+
+school garden:
+  de: Schulgarten
+  en: school garden
+  es: huerto escolar
+  fr: jardin scolaire
+  it: orto scolastico
+  nl: schooltuin
+  pl: ogród szkolny
+
+school uniform:
+  de: Schuluniform
+  en: school uniform
+  es: uniforme escolar
+  fr: uniforme scolaire
+  it: divisa scolastica
+  nl: schooluniform
+  pl: mundurek szkolny
+
+school milk:
+  de: Schulmilch, Schulobst
+  en: school milk, school fruit
+  es: leche escolar, fruta escolar
+  fr: lait à l'école
+  it: frutta nelle scuole
+  nl: schoolmelk, schoolfruit
+  pl: mleko w szkole
+
+school fees:
+  de: Schulgeld
+  en: school fees
+  es: cuotas escolares
+  fr: frais scolaires
+  it: rette scolastiche
+  nl: schoolgeld, schoolkosten
+  pl: opłaty szkolne
+
+school funding:
+  de: Schulfinanzierung, Schulbudget
+  en: school funding
+  es: financiación de centros educativos
+  fr: financement des écoles
+  it: finanziamenti alle scuole
+  nl: onderwijsbekostiging
+  pl: subwencja oświatowa
+  see: education spending
+
+school capacity:
+  de: Schulplätze
+  en: school capacity, school places
+  es: plazas escolares, puestos escolares
+  fr: places scolaires
+  it: posti nelle scuole
+  nl: schoolcapaciteit
+  pl: miejsca w szkołach
+
+school choice:
+  de: Schulwahl
+  en: school choice
+  es: elección de centro
+  fr: choix de l'école
+  it: scelta della scuola
+  nl: schoolkeuze
+  pl: wybór szkoły
+  see: school enrolment
+
+school recommendation:
+  de: Schullaufbahnempfehlung, Übergangsquote
+  en: school recommendation
+  es: consejo orientador
+  fr: avis d'orientation
+  it: consiglio orientativo
+  nl: schooladvies
+  pl: rekomendacja szkolna
+
+school segregation:
+  de: schulische Segregation
+  en: school segregation
+  es: segregación escolar
+  fr: ségrégation scolaire
+  it: segregazione scolastica
+  nl: onderwijssegregatie
+  pl: segregacja szkolna
+
+school hours:
+  de: Schulzeiten, Unterrichtszeit
+  en: school hours, school day
+  es: jornada escolar, horario escolar
+  fr: rythmes scolaires
+  it: orario scolastico
+  nl: schooltijden, onderwijstijd
+  pl: godziny nauki
+
+cancelled lessons:
+  de: Unterrichtsausfall
+  en: cancelled lessons
+  es: clases suspendidas
+  fr: cours non assurés
+  it: lezioni annullate
+  nl: lesuitval
+  pl: odwołane lekcje
+
+remedial teaching:
+  de: Förderunterricht
+  en: remedial teaching
+  es: refuerzo educativo
+  it: corsi di recupero
+  nl: remediëring
+  pl: zajęcia wyrównawcze
+  see: tutoring
+
+language support:
+  de: Sprachförderung
+  en: language support
+  es: apoyo lingüístico
+  fr: soutien linguistique
+  it: supporto linguistico
+  nl: taalondersteuning, taalstimulering
+  pl: wsparcie językowe
+
+student council:
+  de: Schülervertretung, Schülerrat
+  en: student council, pupil council
+  es: delegados de alumnos
+  fr: délégués de classe
+  it: consulta studentesca
+  nl: leerlingenraad
+  pl: samorząd uczniowski
+
+school competition:
+  de: Schülerwettbewerb
+  en: school competition
+  es: concurso escolar
+  fr: concours scolaire
+  it: gare scolastiche
+  nl: scholierenwedstrijd
+  pl: olimpiada przedmiotowa
+
+Montessori school:
+  de: Montessorischule
+  en: Montessori school
+  es: escuela Montessori
+  fr: école Montessori
+  it: scuola Montessori
+  nl: montessorischool
+  pl: szkoła Montessori
+
+Waldorf school:
+  de: Waldorfschule
+  en: Waldorf school, Steiner school
+  es: escuela Waldorf
+  fr: école Steiner
+  it: scuola steineriana
+  nl: steinerschool
+  pl: szkoła waldorfska
+
+agricultural school:
+  de: Landwirtschaftsschule
+  en: agricultural school
+  es: escuela agraria
+  fr: lycée agricole, enseignement agricole
+  it: istituto agrario
+  nl: landbouwschool, landbouwonderwijs
+  pl: szkoła rolnicza
+
+nursing school:
+  de: Pflegeschule, Krankenpflegeschule
+  en: nursing school
+  es: escuela de enfermería
+  fr: institut de soins infirmiers, IFSI
+  it: scuola infermieri
+  nl: verpleegkundeopleiding
+  pl: szkoła pielęgniarska
+
+hotel school:
+  de: Hotelfachschule
+  en: hotel school, catering college
+  es: escuela de hostelería
+  fr: école hôtelière
+  it: istituto alberghiero
+  nl: hotelschool
+  pl: szkoła hotelarska
+
+preparatory course:
+  de: Vorkurs, Studienkolleg
+  en: preparatory course, foundation year
+  es: curso preparatorio
+  fr: classe préparatoire, CPGE
+  it: corso propedeutico
+  nl: schakeljaar, voorbereidend jaar
+  pl: kurs przygotowawczy
+
+language certificate:
+  de: Sprachzertifikat
+  en: language certificate
+  es: acreditación de idiomas
+  fr: certification en langues
+  it: certificazione linguistica
+  nl: taalcertificaat
+  pl: certyfikat językowy
+  see: language skills
+
+disabled students:
+  de: Studierende mit Behinderung
+  en: disabled students, students with disabilities
+  es: estudiantes con discapacidad
+  fr: étudiants handicapés
+  it: studenti con disabilità
+  nl: studenten met functiebeperking
+  pl: studenci niepełnosprawni
+
+student retention:
+  de: Studienverbleib
+  en: student retention
+  es: tasa de permanencia
+  fr: poursuite d'études
+  it: prosecuzione degli studi
+  nl: studievoortgang
+  pl: kontynuacja studiów
+  see: dropout
+
+office hours:
+  de: Sprechstunde
+  en: office hours, consultation hours
+  es: horario de tutorías
+  fr: heures de permanence
+  it: orario di ricevimento
+  nl: spreekuur
+  pl: godziny konsultacji
+
+teaching innovation:
+  de: Lehrinnovation
+  en: teaching innovation
+  es: innovación docente, innovación educativa
+  fr: innovation pédagogique
+  it: innovazione didattica
+  nl: onderwijsinnovatie, onderwijsvernieuwing
+  pl: innowacje pedagogiczne
+
+university funding:
+  de: Hochschulfinanzierung, Hochschulfinanzen
+  en: university funding
+  es: financiación universitaria
+  fr: financement des universités
+  it: finanziamento degli atenei
+  nl: financiering hoger onderwijs
+  pl: finanse uczelni
+  see: education spending
+
+research prize:
+  de: Forschungspreis, Wissenschaftspreis
+  en: research prize, science award
+  es: premio de investigación
+  fr: prix scientifique
+  it: premio scientifico
+  nl: wetenschapsprijs
+  pl: nagroda naukowa
+
+principal investigator:
+  de: Forschungsleiter
+  en: principal investigator
+  es: investigador principal
+  fr: responsable scientifique
+  it: responsabile scientifico
+  nl: hoofdonderzoeker
+  pl: kierownik grantu
+
+impact factor:
+  de: Impact-Faktor
+  en: impact factor
+  es: factor de impacto
+  fr: facteur d'impact
+  it: fattore di impatto
+  nl: impactfactor
+  pl: współczynnik wpływu
+  see: bibliometrics
+
+conference paper:
+  de: Konferenzbeitrag, Tagungsband
+  en: conference paper, conference proceedings
+  es: actas de congresos, ponencia
+  fr: actes de colloque
+  it: atti di convegno
+  nl: congresbijdrage
+  pl: materiały konferencyjne
+  see: scientific publication
+
+university press:
+  de: Universitätsverlag
+  en: university press
+  es: editorial universitaria
+  fr: presses universitaires
+  it: editoria universitaria
+  nl: universitaire uitgeverij
+  pl: wydawnictwo uczelniane
+
+basic research:
+  de: Grundlagenforschung
+  en: basic research
+  es: investigación básica
+  fr: recherche fondamentale
+  it: ricerca di base
+  nl: fundamenteel onderzoek
+  pl: badania podstawowe
+  see: research
+
+applied research:
+  de: angewandte Forschung
+  en: applied research
+  es: investigación aplicada
+  fr: recherche appliquée
+  it: ricerca applicata
+  nl: toegepast onderzoek
+  pl: badania stosowane
+  see: research
+
+academy of sciences:
+  de: Akademie der Wissenschaften
+  en: academy of sciences
+  es: academia de ciencias
+  fr: académie des sciences
+  it: accademia delle scienze
+  nl: academie van wetenschappen
+  pl: akademia nauk
