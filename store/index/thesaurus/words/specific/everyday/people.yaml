@@ -903,10 +903,6 @@ social spending:
   nl: sociale uitgaven
   pl: wydatki socjalne
 
-social transport:
-  en: social transport, dial-a-ride
-  pl: przewóz osób niepełnosprawnych
-
 people needing care:
   de: Pflegebedürftige, pflegebedürftig
   en: people needing care, care recipients
@@ -3517,13 +3513,6 @@ group home:
   nl: beschermd wonen, beschut wonen
   pl: rodzinny dom pomocy
 
-easy language:
-  en: easy language, easy read
-  fr: facile à lire
-  it: linguaggio facile
-  nl: eenvoudige taal
-  pl: tekst łatwy do czytania
-
 pension contributions:
   de: Rentenbeiträge
   en: pension contributions
@@ -3936,11 +3925,6 @@ reproduction number:
   nl: reproductiegetal
   pl: współczynnik reprodukcji wirusa
   see: epidemic
-
-wastewater surveillance:
-  en: wastewater surveillance
-  es: vigilancia en aguas residuales
-  it: sorveglianza acque reflue
 
 long COVID:
   de: Long Covid
