@@ -46,7 +46,7 @@ farm:
   lv: saimniecība, zemnieku saimniecība, lauksaimnieks, zemnieks, ferma
   mt: razzett, azjenda agrikola, bidwi, bdiewa, farm, irziezet, għalqa
   nl: boerderij, landbouwbedrijf, boer, boerenbedrijf, hoeve, landbouwbedrijven, boerenbedrijven
-  pl: gospodarstwo rolne, rolnik, gospodarstwo, rolnicy, ferma
+  pl: gospodarstwo rolne, rolnik, ?gospodarstwo, rolnicy, ferma
   pt: exploração agrícola, agricultor, ?quinta, herdade, fazenda, exploração agropecuária
   ro: fermă, exploatație agricolă, fermier, gospodărie agricolă, agricultor
   sk: farma, poľnohospodársky podnik, farmár, gazdovstvo, roľník, gazda, roľníci
@@ -100,7 +100,7 @@ agricultural subsidies:
   lv: lauksaimniecības subsīdijas, tiešmaksājumi, KLP, platībmaksājumi, LAD atbalsts, lauku atbalsts
   mt: sussidji agrikoli, PAK, għajnuna għall-bdiewa, CAP
   nl: landbouwsubsidies, GLB, landbouwsteun, boerensubsidie
-  pl: dopłaty bezpośrednie, dotacje rolne, WPR, dopłaty, dopłaty dla rolników, ARiMR
+  pl: dopłaty bezpośrednie, dotacje rolne, WPR, ?dopłaty, dopłaty dla rolników, ARiMR
   pt: subsídios agrícolas, ajudas à agricultura, PAC, apoios agrícolas, IFAP
   ro: subvenții agricole, plăți directe, PAC, APIA, subvenții APIA, AFIR, plăți agricole
   sk: poľnohospodárske dotácie, priame platby, SPP, dotácie pre farmárov, PPA, agrodotácie, priamych platieb
@@ -500,7 +500,7 @@ wine:
   ga: fíon, fíonghort, fíonghoirt, siopa fíona
   hr: vino, vinograd, vinogradarstvo, vinarija, vinar, grožđe, loza
   hu: bor, borászat, szőlő, szőlőültetvény, pince, borvidék, vörösbor
-  it: vino, vigneto, viticoltura, cantina, vite, uva, viticoltore
+  it: vino, vigneto, viticoltura, ?cantina, ?vite, uva, viticoltore
   lt: vynas, vynuogynas, vynininkystė, vynuogės, vyninė
   lv: vīns, vīnogas, vīna dārzs, vīna darītava
   mt: inbid, għeneb, dwieli, inbejjed, għenba
@@ -531,7 +531,7 @@ beer:
   lt: alus, alaus darykla, apyniai, darykla
   lv: alus, alus darītava, apiņi
   mt: birra, birrerija, birer
-  nl: bier, brouwerij, hop, pils, bierbrouwer, brouwen
+  nl: bier, brouwerij, ?hop, pils, bierbrouwer, brouwen
   pl: piwo, browar, chmiel
   pt: cerveja, cervejaria artesanal, lúpulo
   ro: bere, fabrică de bere, hamei, berărie, bere artizanală
@@ -612,7 +612,7 @@ greenhouse:
   lt: šiltnamis
   lv: siltumnīca
   mt: serra, serer
-  nl: broeikas, glastuinbouw, ?kas, kassen, serre, kassenbouw
+  nl: broeikas, glastuinbouw, ?kas, kassen, ?serre, kassenbouw
   pl: szklarnia, tunel foliowy, foliak
   pt: estufa agrícola, ?estufa
   ro: seră, solarii
@@ -635,7 +635,7 @@ harvest:
   ga: fómhar barr, táirgeacht barr, fómhar
   hr: žetva, berba, prinos usjeva, urod, berba grožđa
   hu: betakarítás, terméshozam, aratás, szüret, betakarítani, termésátlag, terméshozamok
-  it: raccolto, resa agricola, vendemmia, mietitura, raccogliere, mietere
+  it: raccolto, resa agricola, vendemmia, mietitura, ?raccogliere, mietere
   lt: derlius, derlingumas, derliaus nuėmimas
   lv: raža, ražas novākšana, ražība
   mt: ħsad
@@ -855,7 +855,7 @@ soil:
   lt: dirvožemis, dirva, žemė
   lv: augsne, augsnes karte
   mt: ħamrija, mappa tal-ħamrija
-  nl: bodem, bodemkaart, grondsoort, aarde, bodemkunde
+  nl: bodem, bodemkaart, grondsoort, ?aarde, bodemkunde
   pl: gleba, gleby, mapa glebowa, ziemia uprawna, gleboznawstwo
   pt: solos, carta de solos, pedologia, ?solo, terra vegetal, tipo de solo
   ro: hartă de soluri, pedologie, ?sol, soluri, pământ vegetal, tip de sol
@@ -1003,7 +1003,7 @@ agricultural machinery:
   bg: земеделска техника, трактор, комбайн, селскостопански машини, земеделски машини
   cs: zemědělské stroje, traktor, kombajn, zemědělská technika
   da: landbrugsmaskiner, traktor, mejetærsker, maskinstation
-  de: Landmaschinen, Traktor, Mähdrescher, ISOBUS, Trecker, Schlepper, Landtechnik
+  de: Landmaschinen, Traktor, Mähdrescher, ISOBUS, Trecker, ?Schlepper, Landtechnik
   el: γεωργικά μηχανήματα, τρακτέρ, αγροτικά μηχανήματα, ελκυστήρας, θεριστική μηχανή
   en: agricultural machinery, tractor, combine harvester, ISOBUS, farm machinery, farm equipment
   es: maquinaria agrícola, tractor, cosechadora, aperos, máquinas agrícolas
@@ -1017,7 +1017,7 @@ agricultural machinery:
   lt: žemės ūkio technika, traktorius, kombainas, padargai
   lv: lauksaimniecības tehnika, traktors, kombains, lauksaimniecības mašīnas, pļaujmašīna
   mt: makkinarju agrikolu, trakter, trakters, tractor
-  nl: landbouwmachines, tractor, maaidorser, trekker, traktor, landbouwvoertuig
+  nl: landbouwmachines, tractor, maaidorser, ?trekker, traktor, landbouwvoertuig
   pl: maszyny rolnicze, ciągnik rolniczy, traktor, kombajn, ciągnik
   pt: máquinas agrícolas, trator, ceifeira-debulhadora, alfaias agrícolas
   ro: utilaje agricole, tractor, combină agricolă, tractoare, combine, mașini agricole
@@ -1260,7 +1260,7 @@ animal feed:
   lt: pašarai, šienas
   lv: lopbarība, dzīvnieku barība, siens, barība dzīvniekiem
   mt: għalf tal-annimali, għalf
-  nl: diervoeder, veevoer, voer, hondenvoer, kattenvoer
+  nl: diervoeder, veevoer, ?voer, hondenvoer, kattenvoer
   pl: pasza, pasze, karma, karma dla zwierząt
   pt: alimentos para animais, ração, forragem, rações, feno, silagem, forragens
   ro: furaje, hrană pentru animale, ?fân, nutreț, siloz furajer
@@ -1283,7 +1283,7 @@ pasture:
   ga: féarach, féarthalamh, móinéar, móinéir, páirc féaraigh, móinéirí
   hr: pašnjak, livada, travnjak, pašnjaci, sijeno, ispaša
   hu: legelő, gyep, rét, kaszáló
-  it: pascolo, prato, prati, alpeggio, malga
+  it: pascolo, ?prato, prati, alpeggio, malga
   lt: pievos, ganyklos
   lv: ganības, pļavas, zālāji
   mt: mergħat, art tal-ħaxix
@@ -1395,7 +1395,7 @@ food:
   lt: maistas, maisto produktai, valgis
   lv: pārtika, pārtikas produkti, ēdiens, ēst
   mt: ikel, prodotti tal-ikel, ikliet
-  nl: voedsel, levensmiddelen, voedingsmiddelen, eten, voedingswaren, maaltijden
+  nl: voedsel, levensmiddelen, voedingsmiddelen, ?eten, voedingswaren, maaltijden
   pl: żywność, produkty spożywcze, jedzenie, spożywczy, artykuły spożywcze
   pt: alimentos, comida, géneros alimentícios, alimentação, produtos alimentares
   ro: alimente, mâncare, produse alimentare, alimentar, mâncăruri, hrană
@@ -1477,7 +1477,7 @@ food labelling:
   lv: pārtikas marķējums, sastāvdaļas pārtikā, pārtikas piedevas
   mt: tikkettar tal-ikel, ingredjenti
   nl: voedseletikettering, Nutri-Score, ingrediënten, E-nummers, voedseletiket, allergeneninformatie
-  pl: etykietowanie żywności, Nutri-Score, składniki, dodatki do żywności, etykieta żywności, skład produktu, kalorie
+  pl: etykietowanie żywności, Nutri-Score, ?składniki, dodatki do żywności, etykieta żywności, skład produktu, kalorie
   pt: rotulagem alimentar, ingredientes, aditivos alimentares, rótulo alimentar, informação nutricional, aditivos, Nutri-Score
   ro: etichetarea alimentelor, ingrediente, aditivi alimentari, aditivi, valori nutriționale, Nutri-Score
   sk: označovanie potravín, zloženie potravín, prídavné látky, éčka, zloženie výrobku, prídavných látok, éčok
@@ -1715,7 +1715,7 @@ protected designation of origin:
   ga: ainmníocht tionscnaimh faoi chosaint
   hr: zaštićena oznaka izvornosti, ZOI, autohtoni proizvodi, izvorni proizvod
   hu: oltalom alatt álló eredetmegjelölés, hungarikum, földrajzi árujelző, hungarikumok
-  it: denominazione di origine protetta, DOP, IGP, prodotti tipici, DOC, DOCG, denominazione di origine
+  it: denominazione di origine protetta, DOP, IGP, prodotti tipici, ?DOC, DOCG, denominazione di origine
   lt: saugoma kilmės vietos nuoroda, geografinė nuoroda, tautinis paveldas
   lv: aizsargāts cilmes vietas nosaukums, ģeogrāfiskās izcelsmes norāde
   mt: denominazzjoni protetta ta' oriġini, DPO
@@ -2002,10 +2002,10 @@ agricultural cooperative:
   bg: земеделска кооперация, кооперация
   cs: zemědělské družstvo, odbytové družstvo, JZD, družstvo, zemědělských družstev, odbytových družstev, družstev
   da: landbrugskooperativ, andelsselskab
-  de: Agrargenossenschaft, Landwirtschaftsgenossenschaft, Erzeugergemeinschaft, Raiffeisen
+  de: Agrargenossenschaft, Landwirtschaftsgenossenschaft, Erzeugergemeinschaft, ?Raiffeisen
   el: αγροτικός συνεταιρισμός, συνεταιρισμός
   en: agricultural cooperative, producer organisation, farmers' cooperative, farm cooperative
-  es: cooperativa agraria, cooperativa agrícola, organización de productores, SAT
+  es: cooperativa agraria, cooperativa agrícola, organización de productores, ?SAT
   et: põllumajandusühistu, ühistu
   fi: maatalousosuuskunta, tuottajaorganisaatio
   fr: coopérative agricole, organisation de producteurs, CUMA
@@ -2039,7 +2039,7 @@ agricultural research:
   ga: taighde talmhaíochta, agranamaíocht, agranamaíochta
   hr: agronomija, poljoprivredna istraživanja
   hu: agrárkutatás, agronómia, agrártudomány, agronómiai
-  it: ricerca agraria, agronomia, CREA, ricerca agricola
+  it: ricerca agraria, agronomia, ?CREA, ricerca agricola
   lt: agronomija, žemės ūkio moksliniai tyrimai
   lv: agronomija, lauksaimniecības zinātne
   mt: riċerka agrikola, agronomija
@@ -2059,7 +2059,7 @@ agricultural advice:
   de: Landwirtschaftsberatung, Landwirtschaftskammer, Agrarberatung, Bauernverband
   el: γεωργικές συμβουλές, αγροτικός σύμβουλος, γεωπονικές συμβουλές
   en: agricultural advice, farm advisory service, farm advisor, farming advice
-  es: asesoramiento agrario, cámara agraria, OCA
+  es: asesoramiento agrario, cámara agraria, ?OCA
   et: põllumajandusnõustamine, konsulent, põllumajandusnõustaja, põllumajandusnõustamise, konsulendi
   fi: maatalousneuvonta
   fr: conseil agricole, chambre d'agriculture, conseil aux agriculteurs
@@ -2083,7 +2083,7 @@ land consolidation:
   bg: комасация, аренда, наем на земя, рента за земя
   cs: pozemkové úpravy, pacht, pronájem půdy
   da: jordfordeling, forpagtning, jordforpagtning, forpagte
-  de: Flurbereinigung, Flurneuordnung, Pachtpreise, Pacht, Pachtland, verpachten
+  de: Flurbereinigung, Flurneuordnung, Pachtpreise, ?Pacht, Pachtland, verpachten
   el: αναδασμός
   en: land consolidation, land lease, farmland prices
   es: concentración parcelaria, arrendamiento rústico
@@ -2098,7 +2098,7 @@ land consolidation:
   lv: zemes konsolidācija, lauksaimniecības zemes noma
   mt: konsolidazzjoni tal-art
   nl: ruilverkaveling, landinrichting, pacht, pachtgrond
-  pl: scalanie gruntów, dzierżawa gruntów rolnych, dzierżawa, dzierżawa ziemi
+  pl: scalanie gruntów, dzierżawa gruntów rolnych, ?dzierżawa, dzierżawa ziemi
   pt: emparcelamento, arrendamento rural, bolsa de terras
   ro: comasarea terenurilor, arendă
   sk: pozemkové úpravy, komasácia, nájom pôdy, prenájom pôdy
@@ -2626,7 +2626,7 @@ farm building:
   de: Stall, Stallbau, Scheune, Kuhstall
   el: στάβλος, αγροτικό κτίσμα, αχυρώνας, κτηνοτροφικές εγκαταστάσεις
   en: farm building, barn, cowshed, ?stable, cattle shed
-  es: establo, nave agrícola, granero, cuadra, nave ganadera
+  es: establo, nave agrícola, granero, ?cuadra, nave ganadera
   et: laut, farmihoone, lauda ehitus
   fi: navetta, maatilarakennus, talli, lato, karjasuoja, sikala, maatilarakennuksen
   fr: bâtiment agricole, étable, grange, hangar agricole
@@ -2677,7 +2677,7 @@ baby food:
   bg: бебешка храна, адаптирано мляко, бебешки пюрета, мляко за бебета
   cs: kojenecká výživa, dětská výživa, Sunar, příkrmy
   da: babymad, modermælkserstatning, amning, grød
-  de: Babynahrung, Säuglingsnahrung, Stillen, Babybrei, Säuglingsmilch
+  de: Babynahrung, Säuglingsnahrung, ?Stillen, Babybrei, Säuglingsmilch
   el: βρεφική τροφή, βρεφικό γάλα, παιδική διατροφή, θηλασμός
   en: baby food, infant formula, breastfeeding, baby milk, formula milk, baby bottle
   es: alimentación infantil, leche infantil, lactancia, leche de fórmula, papillas, biberón, dar el pecho

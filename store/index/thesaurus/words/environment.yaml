@@ -18,7 +18,7 @@ environment:
   lt: aplinka, aplinkosauginis
   lv: vide
   mt: ambjent, ambjentali, ERA
-  nl: milieu, leefmilieu, omgeving, ecologisch, milieugegevens
+  nl: milieu, leefmilieu, ?omgeving, ecologisch, milieugegevens
   pl: środowisko, środowisko naturalne, ekologiczny
   pt: ambiente, meio ambiente, ambiental
   ro: mediu, mediu înconjurător, mediului
@@ -181,7 +181,7 @@ greenhouse gas:
   lv: siltumnīcefekta gāzes, CO2 emisijas, oglekļa dioksīds, CO2, SEG emisijas
   mt: gass serra, emissjonijiet ta' CO2, dijossidu tal-karbonju, CO2, emissjonijiet tal-karbonju
   nl: broeikasgas, CO2-uitstoot, koolstofdioxide, CO2, broeikasgassen, broeikasgasemissies, CO2-emissie
-  pl: gazy cieplarniane, emisja CO2, dwutlenek węgla, CO2, emisja gazów, emisje
+  pl: gazy cieplarniane, emisja CO2, dwutlenek węgla, CO2, emisja gazów, ?emisje
   pt: gases com efeito de estufa, emissões de CO2, dióxido de carbono, CO2, GEE, gases de estufa, gás carbónico
   ro: gaze cu efect de seră, emisii de CO2, dioxid de carbon, CO2, emisii de carbon, emisii
   sk: skleníkové plyny, emisie CO2, oxid uhličitý, CO2, emisie, skleníkový plyn
@@ -261,7 +261,7 @@ weather:
   lt: orai, meteorologija, oro sąlygos, meteorologinis
   lv: laikapstākļi, meteoroloģija, laiks ārā, meteo, LVĢMC
   mt: temp, meteoroloġija, meteo
-  nl: weer, meteorologie, weergegevens, KNMI, KMI, weersomstandigheden
+  nl: ?weer, meteorologie, weergegevens, KNMI, KMI, weersomstandigheden
   pl: pogoda, meteorologia, IMGW
   pt: meteorologia, estado do tempo, dados meteorológicos, ?tempo, IPMA, tempo hoje, meteo
   ro: meteorologie, vreme, date meteorologice, meteo, ANM, cum e vremea, vremea azi
@@ -396,7 +396,7 @@ temperature:
   lt: temperatūra, oro temperatūra, karštis, laipsniai, karščio
   lv: temperatūra, gaisa temperatūra, karstums, grādi
   mt: temperatura, sħana, kesħa
-  nl: temperatuur, luchttemperatuur, graden Celsius, graden
+  nl: temperatuur, luchttemperatuur, graden Celsius, ?graden
   pl: temperatura, temperatura powietrza, ?stopnie
   pt: temperatura, ?graus, ?calor
   ro: temperatură, ?grade, termometru
@@ -411,7 +411,7 @@ precipitation:
   da: nedbør, regn, regnmængde, slud, regnvejr
   de: Niederschlag, Regen, Starkregen, Regenmenge, regnen, Niederschlagsmenge
   el: βροχόπτωση, υετός, βροχή
-  en: precipitation, rain, rainfall, showers, rainy
+  en: precipitation, rain, rainfall, ?showers, rainy
   es: precipitación, precipitaciones, lluvia, llover, pluviometría, chubascos
   et: sademed, vihm, vihmasadu, sadu
   fi: sademäärä, sade, sadanta, sataa, vesisade, sateet, vesisateen
@@ -419,7 +419,7 @@ precipitation:
   ga: frasaíocht, báisteach, fearthainn, fliuchras, frasaíochta, fliuchrais
   hr: oborine, padaline, kiša, količina oborina
   hu: csapadék, eső, csapadékmennyiség, esőzés
-  it: precipitazioni, pioggia, piovosità, pluviometria, pioggia caduta
+  it: precipitazioni, pioggia, piovosità, pluviometria, pioggia caduta, piogge, pluviometrico
   lt: krituliai, lietus, lyti
   lv: nokrišņi, lietus
   mt: preċipitazzjoni, xita
@@ -490,10 +490,10 @@ storm:
   bg: буря, ураган, градушка, гръмотевична буря, гръмотевици, мълния, гръм
   cs: bouřka, vichřice, krupobití, blesk, bouře, kroupy, vichr
   da: storm, uvejr, tordenvejr, hagl, orkan, torden, lyn
-  de: Sturm, Gewitter, Hagel, Blitz, Orkan, Tornado
+  de: Sturm, Gewitter, Hagel, ?Blitz, Orkan, Tornado
   el: καταιγίδα, κεραυνός, χαλάζι, ανεμοστρόβιλος
   en: storm, thunderstorm, hail, lightning, hurricane, tornado, thunder
-  es: tormenta, granizo, rayos, borrasca, tempestad, huracán, DANA, relámpago, trueno
+  es: tormenta, granizo, ?rayos, borrasca, tempestad, huracán, DANA, relámpago, trueno
   et: torm, äike, rahe, äikesetorm, välk
   fi: myrsky, ukkonen, raekuuro, salama, ukonilma, rajuilma, ukkosen, hirmumyrsky
   fr: tempête, orage, grêle, foudre, ouragan, cyclone
@@ -505,7 +505,7 @@ storm:
   lv: vētra, negaiss, krusa, zibens, viesulis, pērkons
   mt: maltempata, tempesta, silġ tax-xita, sajjetti, riefnu
   nl: storm, onweer, hagel, bliksem, orkaan, wervelwind, windhoos
-  pl: burza, wichura, gradobicie, piorun, grad, orkan
+  pl: burza, wichura, gradobicie, piorun, ?grad, orkan
   pt: tempestade, trovoada, granizo, relâmpago, temporal, furacão, ?raios
   ro: furtună, grindină, fulger, fulgere, uragan, tornadă, vijelie
   sk: búrka, víchrica, krupobitie, blesk, krúpy, víchor, orkán
@@ -532,7 +532,7 @@ fog:
   lv: migla, redzamība
   mt: ċpar, viżibbiltà
   nl: mist, zicht in mist
-  pl: mgła, widzialność, mgieł, widoczność
+  pl: mgła, widzialność, mgieł, ?widoczność
   pt: nevoeiro, neblina, bruma
   ro: ceață, cețuri
   sk: hmla, dohľadnosť
@@ -586,7 +586,7 @@ humidity:
   lv: gaisa mitrums, atmosfēras spiediens
   mt: umdità, pressjoni atmosferika
   nl: luchtvochtigheid, luchtdruk
-  pl: wilgotność powietrza, ciśnienie atmosferyczne, wilgotność, ciśnienie
+  pl: wilgotność powietrza, ciśnienie atmosferyczne, wilgotność, ?ciśnienie
   pt: humidade do ar, pressão atmosférica
   ro: umiditate, presiune atmosferică
   sk: vlhkosť vzduchu, tlak vzduchu, vlhkosť, tlak
@@ -748,7 +748,7 @@ flood:
   lv: plūdi, applūšana
   mt: għargħar
   nl: overstroming, hoogwater, overstromingsgevaar, waterschade, wateroverlast
-  pl: powódź, podtopienie, zalanie
+  pl: powódź, podtopienie, zalanie, powodzie, powodziowy
   pt: inundação, cheias, ?cheia, inundações, enchente, alagamento
   ro: inundație, viitură, inundații, zone inundabile, risc de inundații
   sk: povodeň, záplava, povodne
@@ -760,7 +760,7 @@ wildfire:
   bg: горски пожар
   cs: lesní požár
   da: skovbrand, naturbrand, afbrændingsforbud, markbrand
-  de: Waldbrand, Waldbrandgefahr, Flächenbrand, Waldbrandgefahrenstufe
+  de: Waldbrand, Waldbrandgefahr, Flächenbrand, Waldbrandgefahrenstufe, Waldbrände
   el: δασική πυρκαγιά, δασικές πυρκαγιές, πυρκαγιές δασών
   en: wildfire, forest fire, bushfire
   es: incendio forestal, fuego forestal
@@ -770,7 +770,7 @@ wildfire:
   ga: falscaoil, tine foraoise, tine sléibhe, dóiteán foraoise
   hr: šumski požar, požari na otvorenom
   hu: erdőtűz, tűzgyújtási tilalom, bozóttűz, tűzgyújtás
-  it: incendio boschivo
+  it: incendio boschivo, incendi boschivi
   lt: miško gaisras, gaisrai miške
   lv: meža ugunsgrēks, kūlas dedzināšana
   mt: nirien fil-foresti, nar fil-foresta, nirien
@@ -1117,7 +1117,7 @@ water:
   es: agua, recursos hídricos, gestión del agua, hídrico, confederación hidrográfica
   et: vesi, veemajandus, veed, veevaru
   fi: vesi, vesihuolto, vesivarat, makea vesi, vedet, vesihuollon
-  fr: eau, ressources en eau, gestion de l'eau, hydraulique
+  fr: eau, ressources en eau, gestion de l'eau, ?hydraulique
   ga: uisce, acmhainní uisce, uiscí
   hr: voda, vodno gospodarstvo, vodni resursi, vodni
   hu: víz, vízgazdálkodás, vízügy, édesvíz, vízkészlet, vízkészletek
@@ -1276,7 +1276,7 @@ water level:
   de: Wasserstand, Pegel, Abfluss, Hydrologie, Pegelstand, Flusspegel
   el: στάθμη νερού, υδρολογία, στάθμη ποταμού, στάθμη υδάτων
   en: water level, river flow, river gauge, hydrology
-  es: nivel del agua, caudal, aforo, hidrología, nivel de los ríos
+  es: nivel del agua, caudal, ?aforo, hidrología, nivel de los ríos
   et: veetase, vooluhulk, hüdroloogia, veetasemed
   fi: vedenkorkeus, virtaama, hydrologia, vedenpinta, vesitilanne, vedenkorkeudet, vesitilanteen
   fr: niveau d'eau, débit des cours d'eau, hydrologie, hauteur d'eau, niveau des rivières, Vigicrues
@@ -1287,7 +1287,7 @@ water level:
   lt: vandens lygis, debitas, hidrologija
   lv: ūdens līmenis, caurplūdums, hidroloģija
   mt: livell tal-ilma, idroloġija
-  nl: waterstand, waterpeil, rivierafvoer, hydrologie, peil, rivierstand
+  nl: waterstand, waterpeil, rivierafvoer, hydrologie, ?peil, rivierstand
   pl: stan wody, poziom wody, przepływ wody, hydrologia, poziom rzek, stan rzek, wodowskaz
   pt: nível da água, caudal, hidrologia, nível dos rios, nível das barragens, caudais
   ro: nivelul apei, debit, hidrologie, cota apelor, nivelul Dunării
@@ -1333,7 +1333,7 @@ sewerage:
   es: alcantarillado, red de saneamiento, saneamiento, cloacas, desagüe
   et: kanalisatsioon, kanalisatsioonitrass, kanalisatsiooniühendus, kanalisatsiooniühendused
   fi: viemäri, viemäriverkosto, viemäröinti, viemäröinnin
-  fr: égout, réseau d'assainissement, canalisation
+  fr: égout, réseau d'assainissement, ?canalisation
   ga: séaraigh, draenáil, draenála
   hr: kanalizacija, odvodnja, kanalizacijski, šaht
   hu: csatorna, szennyvízcsatorna, csatornahálózat, csatornázás, csatornák, lefolyó, szennyvízcsatornák
@@ -1341,7 +1341,7 @@ sewerage:
   lt: kanalizacija, nuotekų tinklai, drenažas
   lv: kanalizācija
   mt: sistema tad-drenaġġ, katusi tad-drenaġġ
-  nl: riolering, riool, afvoer, rioolbuis, putdeksel
+  nl: riolering, riool, ?afvoer, rioolbuis, putdeksel
   pl: kanalizacja, kanalizacyjny, sieć kanalizacyjna, kanaliza
   pt: saneamento, rede de esgotos, esgotos, saneamento básico, ligação ao saneamento, fossas, drenagem
   ro: canalizare, ?canal, racordare la canalizare, canale de scurgere, canalizări
@@ -1411,7 +1411,7 @@ reservoir:
   de: Stausee, Talsperre, Staudamm
   el: φράγμα, ταμιευτήρας, υδατοδεξαμενή
   en: reservoir, dam
-  es: embalse, presa, ?pantano, nivel de embalses, presas
+  es: embalse, ?presa, ?pantano, nivel de embalses, ?presas
   et: veehoidla, paisjärv, pais
   fi: tekojärvi, pato, tekoallas, padot, patoallas, tekoaltaan, patoaltaan
   fr: barrage, retenue d'eau, lac de retenue, ?retenue
@@ -1423,7 +1423,7 @@ reservoir:
   lv: ūdenskrātuve, aizsprosts
   mt: ġibjun, diga
   nl: stuwmeer, stuwdam, waterreservoir, stuwdammen
-  pl: zbiornik retencyjny, zapora wodna, tama, retencja, zalew
+  pl: zbiornik retencyjny, zapora wodna, tama, ?retencja, zalew
   pt: barragem, albufeira, barragens, represa
   ro: baraj, lac de acumulare, lacuri de acumulare
   sk: priehrada, vodná nádrž, vodné dielo
@@ -1543,9 +1543,9 @@ waste:
   bg: отпадъци, управление на отпадъците, боклук, смет, битови отпадъци, боклуци
   cs: odpad, odpady, odpadové hospodářství, smetí, odpadky, odpadový
   da: affald, affaldshåndtering, skrald, ?rod, affaldsplan
-  de: Abfall, Müll, Abfallwirtschaft, Entsorgung, Abfallentsorgung
+  de: Abfall, Müll, Abfallwirtschaft, Entsorgung, Abfallentsorgung, Abfälle
   el: απόβλητα, απορρίμματα, διαχείριση αποβλήτων, σκουπίδια, στερεά απόβλητα
-  en: waste, rubbish, garbage, waste management, trash, refuse
+  en: waste, rubbish, garbage, waste management, trash, ?refuse
   es: residuos, basura, gestión de residuos, desechos, desperdicios
   et: jäätmed, prügi, jäätmekäitlus, jäätmemajandus, olmejäätmed
   fi: jäte, jätehuolto, roskat, jätteet, jätteenkäsittely, roskien vienti, jätehuollon
@@ -1557,7 +1557,7 @@ waste:
   lt: atliekos, šiukšlės, atliekų tvarkymas
   lv: atkritumi, atkritumu apsaimniekošana, miskaste, miskasšu
   mt: skart, ġestjoni tal-iskart, żibel, knis
-  nl: afval, vuilnis, afvalbeheer, afvalstoffen, vuil, huisvuil, restafval
+  nl: afval, vuilnis, afvalbeheer, afvalstoffen, ?vuil, huisvuil, restafval
   pl: odpady, śmieci, gospodarka odpadami, śmieciowy
   pt: resíduos, lixo, gestão de resíduos, desperdícios, detritos
   ro: deșeuri, gunoi, gestionarea deșeurilor, deșeu, gunoaie, rebuturi
@@ -1607,7 +1607,7 @@ waste container:
   ga: bosca bruscair, coimeádán dramhaíola, boscaí bruscair, araid bruscair, bosca donn
   hr: kontejner za otpad, kanta za smeće, kontejner za smeće, koš za smeće
   hu: hulladékgyűjtő, szemetes, kuka, szelektív gyűjtősziget, kukák, szemeteskuka, hulladéktároló
-  it: cassonetto, cestino, contenitore per rifiuti, bidone, pattumiera, campana del vetro
+  it: cassonetto, cestino, contenitore per rifiuti, ?bidone, pattumiera, campana del vetro
   lt: šiukšliadėžė, atliekų konteineris, konteineriai atliekoms, rūšiavimo konteineriai, konteineris šiukšlėms
   lv: atkritumu konteiners, atkritumu urna, konteineri atkritumiem, šķirošanas konteineri
   mt: kontenitur tal-iskart, landa taż-żibel, landa tal-iskart, barmil taż-żibel, skips
@@ -1630,7 +1630,7 @@ recycling:
   es: reciclaje, reciclar, recogida selectiva, separar residuos
   et: ringlussevõtt, taaskasutus, jäätmete sortimine, sorteerimine, prügi sortimine, ümbertöötlemine, taaskasutused
   fi: kierrätys, lajittelu, kierrättää, kierrättäminen, kierrätyspiste, jätteiden lajittelu, lajitella
-  fr: recyclage, tri sélectif, recycler, tri des déchets, trier
+  fr: recyclage, tri sélectif, recycler, tri des déchets, ?trier
   ga: athchúrsáil, athchúrsála
   hr: recikliranje, reciklaža, odvojeno prikupljanje, razvrstavanje, reciklirati, odvajanje otpada, razvrstavanje otpada
   hu: újrahasznosítás, szelektív hulladékgyűjtés, szelektív, szelektív gyűjtés, újrahasznosítani, papírgyűjtés, újrahasznosított
@@ -1651,7 +1651,7 @@ recycling centre:
   bg: пункт за рециклиране, депо за рециклиране
   cs: sběrný dvůr, sběrné dvory, sběrna, sběren
   da: genbrugsplads, genbrugsstation, genbrugspladser, containerplads, lossepladsen
-  de: Recyclinghof, Wertstoffhof, Altstoffsammelzentrum, Bauhof, Sammelstelle
+  de: Recyclinghof, Wertstoffhof, Altstoffsammelzentrum, ?Bauhof, ?Sammelstelle
   el: πράσινο σημείο, κέντρο ανακύκλωσης
   en: recycling centre, civic amenity site, household waste site, recycling center, ?tip, recycling yard, ?dump
   es: punto limpio, ecoparque
@@ -1759,7 +1759,7 @@ packaging waste:
   bg: отпадъци от опаковки, депозитна система, пластмасови бутилки, амбалаж
   cs: obaly, obalový odpad, zálohy na PET, vratné lahve
   da: emballageaffald, pant, pantflasker, flaskepant, pantautomat
-  de: Verpackungsmüll, Pfand, Mehrweg, Pfandflaschen, Leergut, Pfandsystem
+  de: Verpackungsmüll, ?Pfand, Mehrweg, Pfandflaschen, Leergut, Pfandsystem
   el: απορρίμματα συσκευασίας, συσκευασίες προς ανακύκλωση
   en: packaging waste, deposit return, bottle deposit, deposit scheme, returnable bottles
   es: envases, residuos de envases, retorno de envases, envases reciclables, SDDR
@@ -1796,7 +1796,7 @@ biowaste:
   ga: bithdhramhaíl, múirín, dramhaíl bhia, bithdhramhaíola
   hr: biootpad, kompost, kompostiranje, komposter
   hu: biohulladék, komposzt, zöldhulladék, komposztálás, komposztálni, kerti hulladék, komposztáló
-  it: rifiuti organici, compost, umido, rifiuto umido, compostaggio, compostiera, ?organico
+  it: rifiuti organici, compost, ?umido, rifiuto umido, compostaggio, compostiera, ?organico
   lt: biologinės atliekos, kompostas, maisto atliekos, kompostavimas, kompostinė, žaliosios atliekos
   lv: bioloģiskie atkritumi, komposts, kompostēšana, zaļie atkritumi
   mt: skart organiku, kompost, skart tal-ikel, borża bajda
@@ -2012,7 +2012,7 @@ contaminated site:
   ga: talamh éillithe
   hr: onečišćeno tlo, onečišćena lokacija
   hu: szennyezett terület, talajszennyezés
-  it: siti contaminati, sito contaminato, bonifica, bonifiche, bonifica ambientale, terreno inquinato
+  it: siti contaminati, sito contaminato, ?bonifica, bonifiche, bonifica ambientale, terreno inquinato
   lt: užterštos teritorijos, užterštas dirvožemis
   lv: piesārņota vieta, piesārņota augsne
   mt: sit ikkontaminat, art ikkontaminata
@@ -2113,18 +2113,18 @@ noise:
   de: Lärm, Lärmkarte, Verkehrslärm, Lärmschutz, Lärmbelästigung, Umgebungslärm, Ruhestörung
   el: θόρυβος, ηχορύπανση, χάρτης θορύβου, φασαρία, ντεσιμπέλ
   en: noise, noise pollution, noise map, noise level, noisy, noisy neighbours, noise complaint
-  es: ruido, contaminación acústica, mapa de ruido, ruido de vecinos, molestias por ruido
+  es: ruido, contaminación acústica, mapa de ruido, ruido de vecinos, molestias por ruido, acústico
   et: müra, mürakaart, lärm, müratase, mürataseme mõõtmine, mürakaardi
   fi: melu, meluselvitys, meluhaitta, meluaminen, häiritsevä melu, äänekäs naapuri, melutaso
   fr: bruit, pollution sonore, carte de bruit, nuisances sonores, tapage nocturne
   ga: torann, truailliú torainn, fothram, callán, calláin
   hr: buka, karta buke, bučan
   hu: zaj, zajtérkép, zajszennyezés, lárma, hangos szomszéd, zajmérés, csendrendelet
-  it: rumore, inquinamento acustico, mappa acustica, schiamazzi, rumori molesti
+  it: rumore, inquinamento acustico, mappa acustica, schiamazzi, rumori molesti, acustico
   lt: triukšmas, triukšmo žemėlapis
   lv: troksnis, trokšņa karte
   mt: storbju, tniġġis akustiku, ħsejjes, ħoss għoli
-  nl: geluidsoverlast, lawaai, geluidskaart, geluidhinder, geluidsniveau, burenlawaai, geluid meten
+  nl: geluidsoverlast, lawaai, geluidskaart, geluidhinder, geluidsniveau, burenlawaai, geluid meten, omgevingslawaai, geluidshinder
   pl: hałas, mapa akustyczna, mapa hałasu, poziom hałasu, głośno
   pt: ruído, poluição sonora, mapa de ruído, barulho, vizinhos barulhentos
   ro: zgomot, poluare fonică, hartă de zgomot, gălăgie, vecini gălăgioși
@@ -2201,7 +2201,7 @@ nature:
   ga: nádúr, dúlra, nádúrtha, nádúir
   hr: priroda, prirodni
   hu: természet, természeti, természetes
-  it: natura, ambiente naturale, naturale, naturalistico
+  it: natura, ambiente naturale, ?naturale, naturalistico
   lt: gamta, gamtinis
   lv: daba, dabisks
   mt: natura, naturali
@@ -2340,7 +2340,7 @@ species:
   lt: saugomos rūšys, raudonoji knyga, ?rūšis, augalų rūšys, gyvūnų rūšys
   lv: aizsargājamas sugas, apdraudētas sugas, sarkanā grāmata, ?suga, augu sugas, dzīvnieku sugas
   mt: speċi, speċi mhedda, speċi protetti
-  nl: diersoort, beschermde soorten, bedreigde soorten, rode lijst, soorten, flora- en faunawet
+  nl: diersoort, beschermde soorten, bedreigde soorten, rode lijst, ?soorten, flora- en faunawet
   pl: gatunki chronione, gatunki zagrożone, czerwona księga, ?gatunek, gatunki, gatunki roślin, gatunki zwierząt
   pt: espécies ameaçadas, espécies protegidas, lista vermelha, ?espécie, espécies, espécies em extinção, animais em extinção
   ro: specii protejate, specii amenințate, lista roșie, ?specie, specii pe cale de dispariție
@@ -2596,7 +2596,7 @@ wolf:
   bg: вълк, мечка, едри хищници, вълци
   cs: vlk, medvěd, velké šelmy, vlci
   da: ulv, ulve, bjørn, ulvetælling
-  de: Wolf, Bär, Luchs, Wolfsmonitoring, Luchse
+  de: Wolf, Bär, Luchs, Wolfsmonitoring, Luchse, Wölfe
   el: λύκος, αρκούδα
   en: wolf, bear, lynx, large carnivores, wolves
   es: lobo, oso, lince, grandes carnívoros, osos
@@ -2610,7 +2610,7 @@ wolf:
   lt: vilkas, lokys, lūšis
   lv: vilks, lācis, lūsis
   mt: lupu, ors
-  nl: wolf, wolven, beer, lynx, wolvenroedel
+  nl: wolf, wolven, ?beer, lynx, wolvenroedel
   pl: wilk, niedźwiedź, ryś
   pt: lobo, lobo-ibérico, lince, lobos, urso
   ro: lup, urs, râs, carnivore mari, urși, atac de urs
@@ -2707,7 +2707,7 @@ tree:
   de: Baum, Bäume, Baumkataster, Straßenbäume, Bäume pflanzen, Baumbestand, Baumfällung
   el: δέντρο, δέντρα, δένδρα, δεντροφύτευση, κλάδεμα δέντρων
   en: tree, street trees, tree inventory, tree felling, plant a tree, tree planting
-  es: árbol, arbolado, arbolado urbano, poda, plantar árboles
+  es: árbol, arbolado, arbolado urbano, poda, plantar árboles, árboles
   et: puud, puude register, ?puu, raie linnas
   fi: katupuut, puurekisteri, ?puu, puut, puiden kaato, puunkaato, puunkaadon
   fr: arbre, arbres d'alignement, patrimoine arboré, plantation d'arbres, abattage d'arbre, élagage
@@ -2745,7 +2745,7 @@ green space:
   lt: žalioji zona, žaliosios erdvės, želdynai, parkai ir skverai
   lv: zaļā zona, apstādījumi, apzaļumošana
   mt: żona ħadra, spazju miftuħ aħdar, żoni ħodor, ġonna
-  nl: groen, openbaar groen, groenvoorziening, groenbeheer, stadsgroen
+  nl: groen, openbaar groen, groenvoorziening, groenbeheer, stadsgroen, groenzone
   pl: tereny zielone, zieleń miejska, zieleń, trawnik
   pt: espaço verde, áreas verdes, zona verde
   ro: spațiu verde, spații verzi, spațiul verde, zone verzi, parcuri și grădini
@@ -2773,7 +2773,7 @@ animal shelter:
   lv: dzīvnieku patversme, klaiņojoši dzīvnieki, klaiņojoši suņi, bezsaimnieka dzīvnieki, patversme dzīvniekiem
   mt: santwarju tal-annimali, klieb abbandunati, annimali abbandunati, qtates tat-triq
   nl: dierenasiel, dierenopvang, zwerfdieren, vermiste kat, zwerfkat
-  pl: schronisko dla zwierząt, bezdomne zwierzęta, schronisko, adopcja psa, bezpański pies
+  pl: schronisko dla zwierząt, bezdomne zwierzęta, ?schronisko, adopcja psa, bezpański pies
   pt: canil, gatil, abrigo de animais, canis, adotar cão, adoção de animais, cão perdido
   ro: adăpost pentru animale, câini fără stăpân, adăposturi de animale, adopție câini, câini comunitari, adopție animale, câine pierdut
   sk: útulok pre zvieratá, karanténna stanica, útulok, adopcia psa, túlavé psy, útulku
@@ -2822,7 +2822,7 @@ pest control:
   ga: rialú lotnaidí, francaigh, luchóga, lotnaidí
   hr: deratizacija, dezinsekcija, suzbijanje štetnika, štakori, žohari
   hu: kártevőirtás, rágcsálóirtás, patkány, rovarirtás, poloska, patkányirtás, poloskák
-  it: disinfestazione, derattizzazione, ratti, topi, scarafaggi, blatte, cimici dei letti
+  it: disinfestazione, derattizzazione, ratti, ?topi, scarafaggi, blatte, cimici dei letti
   lt: kenkėjų kontrolė, deratizacija, žiurkės, dezinsekcija, tarakonai, blakės
   lv: kaitēkļu apkarošana, deratizācija, žurkas, dezinsekcija, prusaki, peles, blaktis
   mt: kontroll tal-pesti, firien, wirdien, ġrieden, pest control

@@ -100,7 +100,7 @@ interactive map:
   lt: interaktyvus žemėlapis, internetinis žemėlapis, žemėlapių naršyklė, žemėlapis internete, Google žemėlapiai
   lv: interaktīvā karte, tiešsaistes karte, karšu pārlūks, karte internetā, Google Maps, Balticmaps, tiešsaistes karšu
   mt: mappa interattiva, mappa online, Google Maps, mapep onlajn
-  nl: interactieve kaart, online kaart, kaartviewer, digitale kaart, webkaart, viewer
+  nl: interactieve kaart, online kaart, kaartviewer, digitale kaart, webkaart, ?viewer
   pl: mapa interaktywna, mapa internetowa, przeglądarka map, mapy online, Google Maps
   pt: mapa interativo, visualizador de mapas, webmap, Google Maps
   ro: hartă interactivă, hartă online, Google Maps
@@ -359,14 +359,14 @@ address:
   de: Adresse, Anschrift, Adressdaten, Hauskoordinaten, Wohnadresse
   el: διεύθυνση, διευθύνσεις, ταχυδρομική διεύθυνση, οδός και αριθμός
   en: address, addresses, postal address, address register
-  es: dirección postal, direcciones, callejero, domicilio
+  es: dirección postal, direcciones, callejero, ?domicilio
   et: aadress, aadressid, aadressiandmed, aadressiotsing kaardil
   fi: osoite, osoitteet, osoiterekisteri, kotiosoite, osoitetiedot
   fr: adresse, adresses, base adresse nationale, base adresse
   ga: seoladh, seoltaí, seoladh poist
   hr: adresa, adrese, registar adresa, adresni
   hu: ?cím, ?címek, postai cím, címjegyzék, lakcímek, címadatok
-  it: indirizzo, indirizzi, numeri civici, stradario, vie, ANNCSU
+  it: indirizzo, indirizzi, numeri civici, stradario, ?vie, ANNCSU
   lt: adresas, adresai, adresų registras
   lv: adrese, adreses, adrešu reģistrs
   mt: indirizz, indirizzi
@@ -548,7 +548,7 @@ cadastre:
   de: Liegenschaftskataster, Kataster, Katasteramt, ALKIS, Katasterplan, Katasterkarte, Katasterauszug
   el: κτηματολόγιο, κτηματολογικό διάγραμμα, κτηματολογικός, εθνικό κτηματολόγιο, ΚΑΕΚ
   en: cadastre, cadastral map, cadastral data
-  es: catastro, mapa catastral, catastral, referencia catastral, sede del catastro
+  es: catastro, mapa catastral, catastral, referencia catastral, sede del catastro, parcelario
   et: maakataster, kataster, katastrikaart, katastritunnus, maaregister, katastrikaardi
   fi: kiinteistörekisteri, kiinteistöjaotus, kiinteistörekisterikartta, kiinteistötunnus, kiinteistötiedot, kiinteistörekisteriote, kiinteistöjaotuksen
   fr: cadastre, plan cadastral, cadastral
@@ -582,7 +582,7 @@ land parcel:
   ga: dáileacht talún, píosa talún, suíomh tí, suímh
   hr: katastarska čestica, zemljište, parcela, broj čestice
   hu: telek, földrészlet, helyrajzi szám, parcella, telkek, telekhatár, földterület
-  it: particella catastale, terreno, lotto di terreno, mappale, particelle, lotto, foglio e mappale
+  it: particella catastale, terreno, lotto di terreno, mappale, particelle, ?lotto, foglio e mappale, particella
   lt: žemės sklypas, sklypas
   lv: zemes vienība, zemesgabals, zemes gabals, zemes robežas
   mt: biċċa art, plott, plots, għalqa għall-bejgħ
@@ -653,7 +653,7 @@ region:
   bg: регион, област, регионален, областен, регионални, областни
   cs: region, ?kraj, regionální, krajský
   da: region, landsdel, regional, ?område
-  de: Region, Regierungsbezirk, regional, Gebiet, ?Gegend
+  de: Region, Regierungsbezirk, regional, ?Gebiet, ?Gegend
   el: περιφέρεια, περιφερειακός, διαμέρισμα χώρας
   en: region, regional, NUTS region, federal state
   es: región, comunidad autónoma, regional, CCAA, autonómico
@@ -789,7 +789,7 @@ city district:
   bg: квартал, градски район, квартали, микрорайон, жилищен комплекс
   cs: městská část, čtvrť, městský obvod, sídliště
   da: bydel, kvarter, bydele, boligområde
-  de: Stadtteil, Stadtbezirk, Ortsteil, Quartier, Stadtviertel, Viertel, Kiez
+  de: Stadtteil, Stadtbezirk, Ortsteil, ?Quartier, Stadtviertel, Viertel, Kiez
   el: συνοικία, γειτονιά, δημοτική ενότητα, γειτονιές, συνοικίες
   en: city district, neighbourhood, borough, ?quarter, neighborhood, city quarter
   es: barrio, distrito municipal, barrios, distritos, vecindario
@@ -826,7 +826,7 @@ village:
   ga: sráidbhaile, sráidbhailte, lonnaíocht, bailte fearainn, lonnaíochta
   hr: selo, sela, naselje, seoski
   hu: falu, falvak, község, falusi
-  it: villaggio, borgo, frazione, borghi, paesino
+  it: villaggio, borgo, ?frazione, borghi, paesino
   lt: kaimas, kaimai, gyvenvietė, kaimelis, gyvenviečių
   lv: ciems, ciemi, apdzīvota vieta, ciemats, pagasts
   mt: raħal, irħula
@@ -925,7 +925,7 @@ distance:
   bg: разстояние, дължина, близост, километри, ?близо, ?далеч
   cs: vzdálenost, ?délka, nejbližší, kilometry, ?daleko, ?blízko
   da: afstand, ?længde, nærmeste, kilometer, tæt på
-  de: Entfernung, Distanz, nächstgelegen, Umkreis, Kilometer, in meiner Nähe, ?Umgebung
+  de: Entfernung, Distanz, nächstgelegen, Umkreis, ?Kilometer, in meiner Nähe, ?Umgebung
   el: απόσταση, εγγύτητα, πλησιέστερος, κοντινότερος, χιλιόμετρα
   en: distance, nearest, proximity, near me
   es: distancia, cercanía, cerca de mí, kilometraje
@@ -962,7 +962,7 @@ surface area:
   ga: achar dromchla, achar talún, heicteár, acra, heicteáir, méadar cearnach
   hr: ?površina, hektar, kvadratni metri, kvadratura
   hu: terület nagysága, területnagyság, hektár, négyzetméter, négyzetkilométer, alapterület, alapterületek
-  it: superficie, estensione, ettari, metri quadri, mq
+  it: superficie, ?estensione, ettari, metri quadri, mq
   lt: plotas, plotas hektarais, kvadratiniai metrai, hektarai
   lv: platība, platība hektāros, hektāri, kvadrātmetri
   mt: erja tas-superfiċje, ettari, metri kwadri, tomna
@@ -1303,10 +1303,10 @@ satellite navigation:
   bg: сателитна навигация, позициониране, Галилео, GPS, GNSS
   cs: satelitní navigace, určování polohy, GPS, Galileo, GNSS, GPS navigace
   da: satellitnavigation, positionering, GPS, GNSS, Galileo, stedbestemmelse
-  de: Satellitennavigation, Positionierung, GPS, Galileo, Standortbestimmung, GNSS
+  de: Satellitennavigation, ?Positionierung, GPS, Galileo, Standortbestimmung, GNSS
   el: δορυφορική πλοήγηση, εντοπισμός θέσης, GPS, στίγμα, Galileo, GNSS
   en: satellite navigation, GPS, GNSS, Galileo, satnav, positioning
-  es: navegación por satélite, posicionamiento, GPS, GNSS, Galileo, señal GPS
+  es: navegación por satélite, ?posicionamiento, GPS, GNSS, Galileo, señal GPS
   et: satelliitnavigatsioon, positsioneerimine, GPS, GNSS, asukoha määramine, Galileo, positsioneerimise
   fi: satelliittipaikannus, paikannus, GPS, GNSS, Galileo, satelliittipaikannuksen, paikannuksen
   fr: navigation par satellite, positionnement, GPS, GNSS, Galileo, signal GPS, géopositionnement
@@ -1318,7 +1318,7 @@ satellite navigation:
   lv: satelītnavigācija, pozicionēšana, GPS, LatPos, Galileo, GNSS
   mt: navigazzjoni bis-satellita, pożizzjonament, GPS, Galileo, navigatur
   nl: satellietnavigatie, plaatsbepaling, GPS, GNSS, Galileo, locatie bepalen
-  pl: nawigacja satelitarna, pozycjonowanie, GPS, GNSS, lokalizacja GPS, Galileo
+  pl: nawigacja satelitarna, ?pozycjonowanie, GPS, GNSS, lokalizacja GPS, Galileo
   pt: navegação por satélite, posicionamento, GPS, GNSS, Galileo, sinal GPS
   ro: navigație prin satelit, poziționare, GPS, ROMPOS
   sk: satelitná navigácia, určovanie polohy, GPS, GNSS, Galileo
@@ -1480,7 +1480,7 @@ zoning plan:
   lv: detālplānojums, teritorijas plānojums, zonējums, apbūves noteikumi
   mt: pjan lokali, żonazzjoni
   nl: bestemmingsplan, omgevingsplan, ruimtelijk uitvoeringsplan, bestemmingsplannen, RUP, gewestplan
-  pl: miejscowy plan zagospodarowania, plan miejscowy, MPZP, plan ogólny, plan zagospodarowania, plan zagospodarowania przestrzennego, WZ
+  pl: miejscowy plan zagospodarowania, plan miejscowy, MPZP, plan ogólny, plan zagospodarowania, plan zagospodarowania przestrzennego, ?WZ
   pt: plano diretor municipal, PDM, plano de pormenor, zonamento, planta de ordenamento, plano de urbanização
   ro: plan urbanistic general, PUG, plan urbanistic zonal, PUZ, planuri urbanistice, zonare, PUD
   sk: územný plán, územný plán obce, regulatívy
@@ -1560,7 +1560,7 @@ geology:
   lt: geologija, geologinis žemėlapis, gręžiniai, geologas, uolienos, geologiniai tyrimai
   lv: ģeoloģija, ģeoloģiskā karte, urbumi, ģeologs, ieži, ģeoloģiskā izpēte
   mt: ġeoloġija, mappa ġeoloġika
-  nl: geologie, geologische kaart, boringen, ondergrond, gesteente, geoloog
+  nl: geologie, geologische kaart, boringen, ?ondergrond, gesteente, geoloog
   pl: geologia, mapa geologiczna, otwory wiertnicze, geologiczny, odwiert
   pt: geologia, carta geológica, furos de sondagem, ?sondagens
   ro: geologie, hartă geologică, foraje
@@ -1576,7 +1576,7 @@ mountain:
   de: Berg, Berge, Gebirge, Gipfel, Alpen, Hügel
   el: βουνό, βουνά, ?όρος, κορυφή, βουνοκορφή, οροσειρά
   en: mountain, mountains, ?peak, mountain range, ?hill, alps, mountain hut
-  es: montaña, montañas, sierra, cumbre, cordillera, ?pico, Pirineos
+  es: montaña, montañas, ?sierra, ?cumbre, cordillera, ?pico, Pirineos
   et: mägi, mäed, mäestik, ?tipp, mägine
   fi: vuori, vuoristo, tunturi, ?huippu, vuoret, mäki, mäen
   fr: montagne, montagnes, massif, sommet, Alpes, Pyrénées, refuge de montagne
@@ -1587,8 +1587,8 @@ mountain:
   lt: kalnas, kalnai, kalnynas, viršukalnė, piliakalnis
   lv: kalns, kalni, kalnu grēda, pilskalns, virsotne
   mt: muntanja, muntanji, għolja
-  nl: berg, bergen, gebergte, bergtop, Alpen, heuvel
-  pl: góra, góry, szczyt, górski, Tatry, Karpaty, wzgórze
+  nl: berg, ?bergen, gebergte, bergtop, Alpen, heuvel
+  pl: góra, góry, ?szczyt, górski, Tatry, Karpaty, wzgórze
   pt: montanha, montanhas, serra, cume, cordilheira, refúgio de montanha, monte
   ro: munte, munți, vârf montan, Carpați, cabană montană, ?vârf, montan
   sk: hora, hory, pohorie, vrch, horský, Tatry, kopec
@@ -1600,7 +1600,7 @@ river:
   bg: река, реки, речна мрежа, воден басейн, речен, Дунав, Марица
   cs: řeka, řeky, vodní tok, povodí, potok, říční, Vltava
   da: ?å, flod, vandløb, vandløb og åer, åer, bæk
-  de: Fluss, Flüsse, Gewässernetz, Einzugsgebiet, Bach, Rhein, Donau
+  de: Fluss, Flüsse, Gewässernetz, ?Einzugsgebiet, Bach, Rhein, Donau
   el: ποταμός, ποτάμι, υδρογραφικό δίκτυο, λεκάνη απορροής, ρέμα
   en: river, rivers, ?stream, watercourse, creek, brook, riverbank
   es: río, ríos, cuenca hidrográfica, red hidrográfica, fluvial, arroyo, cauce

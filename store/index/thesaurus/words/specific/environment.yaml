@@ -36,7 +36,7 @@ ditch:
   es: acequia, cuneta
   fr: fossé
   it: fosso, canale di scolo
-  nl: gracht, sloot
+  nl: gracht, sloot, sloten
   pl: rów melioracyjny
   see: river
 
@@ -225,7 +225,7 @@ pond:
   es: estanque, charca
   fr: étang
   it: stagno, laghetto
-  nl: vijver
+  nl: vijver, poel
   pl: ?staw, ?stawy
   see: lake
 
@@ -345,7 +345,7 @@ hedge:
   es: seto
   fr: haie
   it: siepe, siepi
-  nl: ?hagen, houtkant
+  nl: ?hagen, houtkant, heg, heggen
   pl: żywopłot
   see: green space
 
@@ -375,7 +375,7 @@ tree felling:
   es: tala de árboles
   fr: abattage d'arbres
   it: abbattimento alberi
-  nl: kapvergunning, bomenkap
+  nl: kapvergunning, bomenkap, kapmachtiging, vellen
   pl: wycinka drzew
   see: tree
 
@@ -432,20 +432,20 @@ stray animals:
 hunting:
   de: Jagd, Jagdrevier, Jagdgebiet, Jäger
   en: hunting
-  es: caza, coto de caza, cazador
+  es: caza, coto de caza, cazador, cinegético
   fr: chasse, chasseur
   it: caccia, venatorio, cacciatori
-  nl: jachtgebied, jagers
+  nl: jachtgebied, jagers, ?jacht, wildbeheereenheid
   pl: łowiectwo, polowanie, obwód łowiecki, myśliwi
   see: hunting and angling
 
 angling:
-  de: Angeln, Angelplatz, Angelstelle, Angler
+  de: Angeln, Angelplatz, Angelstelle, Angler, Angelgewässer, Angelplätze
   en: angling, fishing spot
-  es: pesca deportiva, pesca recreativa, zonas de pesca
+  es: pesca deportiva, pesca recreativa, zonas de pesca, coto de pesca
   fr: pêche de loisir
   it: pesca sportiva
-  nl: hengelsport, vislocatie, visplaats, sportvisserij
+  nl: hengelsport, vislocatie, visplaats, sportvisserij, hengelen, visstek, viswater, hengelplaats
   pl: wędkarstwo, łowisko, wędkowanie
   see: hunting and angling
 
