@@ -73,8 +73,8 @@ ministry:
   lt: ministerija, ministras
   lv: ministrija, ministrs
   mt: ministeru, ministru
-  nl: ministerie, minister, ministeries, departement, staatssecretaris
-  pl: ministerstwo, minister, ministra, resort
+  nl: ministerie, minister, ministeries, ?departement, staatssecretaris
+  pl: ministerstwo, minister, ministra, ?resort
   pt: ministério, ministro, secretaria de Estado
   ro: minister, ministru, ministere, miniștri
   sk: ministerstvo, minister, ministri, rezort
@@ -156,7 +156,7 @@ mayor:
   lv: mērs, domes priekšsēdētājs
   mt: sindku
   nl: burgemeester
-  pl: burmistrz, prezydent miasta, wójt, prezydent, wójtowie, burmistrzowie, wójci
+  pl: burmistrz, prezydent miasta, wójt, ?prezydent, wójtowie, burmistrzowie, wójci
   pt: presidente da câmara, prefeito, autarca
   ro: primar, primari, primarul, viceprimar, primăriță
   sk: starosta, primátor, starostka, starostovia
@@ -197,19 +197,19 @@ election:
   da: valg, valgresultat, folketingsvalg, kommunalvalg, EU-valg, valgdag
   de: Wahl, Wahlergebnis, Bundestagswahl, Kommunalwahl, Landtagswahl, Europawahl
   el: εκλογές, εκλογικά αποτελέσματα, εκλογικός, βουλευτικές εκλογές, υποψήφιος, υποψήφιοι
-  en: election, election results, candidate, electoral
-  es: elecciones, resultados electorales, electoral, candidatos, elecciones municipales, comicios
+  en: election, election results, ?candidate, electoral
+  es: elecciones, resultados electorales, electoral, ?candidatos, elecciones municipales, comicios
   et: valimised, valimistulemused, valimine, valimistulemus
   fi: vaalit, vaalitulos, eduskuntavaalit, kuntavaalit, vaalitulokset, presidentinvaalit
-  fr: élection, résultats électoraux, électoral, candidat, élections municipales
+  fr: élection, résultats électoraux, électoral, ?candidat, élections municipales
   ga: toghchán, torthaí toghcháin, toghcháin, olltoghchán, olltoghcháin
   hr: izbori, izborni rezultati, izborni, parlamentarni izbori
   hu: választás, választási eredmény, önkormányzati választás, voks
-  it: elezioni, risultati elettorali, elettorale, candidati, elezioni comunali
+  it: elezioni, risultati elettorali, elettorale, ?candidati, elezioni comunali
   lt: rinkimai, rinkimų rezultatai, VRK
   lv: vēlēšanas, vēlēšanu rezultāti
   mt: elezzjoni, riżultati elettorali
-  nl: verkiezing, verkiezingen, verkiezingsuitslag, kiezen, gemeenteraadsverkiezingen, Kamerverkiezingen
+  nl: verkiezing, verkiezingen, verkiezingsuitslag, ?kiezen, gemeenteraadsverkiezingen, Kamerverkiezingen
   pl: wybory, wyniki wyborów, wyborczy, wyniki głosowania
   pt: eleição, eleições, resultados eleitorais, eleições autárquicas, candidatos, legislativas, eleitoral
   ro: alegeri, rezultate alegeri, electoral, alegeri locale, candidați, alegeri prezidențiale
@@ -236,7 +236,7 @@ vote:
   lt: balsavimas, balsuoti, rinkėjas
   lv: balsojums, balsot, vēlētājs, balsošana, balsis
   mt: vot, votazzjoni, votant, ivvota
-  nl: ?stem, ?stemmen, stemming, kiezer, stembiljet, stemmen uitbrengen
+  nl: ?stem, ?stemmen, ?stemming, kiezer, stembiljet, stemmen uitbrengen
   pl: głosowanie, głosować, wyborca, ?głos, frekwencja wyborcza
   pt: voto, votar, votação, eleitor, recenseamento eleitoral, votações
   ro: vot, a vota, votare, alegător, votez, voturi
@@ -255,7 +255,7 @@ polling station:
   es: colegio electoral, mesa electoral, circunscripción electoral
   et: valimisjaoskond, valimisringkond, valimisjaoskonnad, valimisringkonna
   fi: äänestyspaikka, äänestysalue, vaalipiiri, ennakkoäänestys, ennakkoäänestyksen
-  fr: bureau de vote, circonscription électorale, circonscription
+  fr: bureau de vote, circonscription électorale, ?circonscription
   ga: stáisiún vótaíochta, toghcheantar, dáilcheantar
   hr: biračko mjesto, izborna jedinica, gdje glasati
   hu: szavazóhelyiség, szavazókör, választókerület, szavazókörök, hol szavazhatok, választókerületek
@@ -279,7 +279,7 @@ political party:
   de: politische Partei, Partei, CDU, SPD
   el: πολιτικό κόμμα, κόμμα
   en: political party, ?party, politics
-  es: partido político, partido, partidos
+  es: partido político, ?partido, ?partidos
   et: erakond, poliitiline partei, erakonnad, partei
   fi: puolue, poliittinen puolue, kokoomus, kokoomuksen
   fr: parti politique, ?politique
@@ -290,8 +290,8 @@ political party:
   lt: politinė partija, partija
   lv: politiskā partija, partija
   mt: partit politiku, partit, PL, PN
-  nl: politieke partij, partijen, ?politiek, VVD
-  pl: partia polityczna, partie, ugrupowanie
+  nl: politieke partij, ?partijen, ?politiek, VVD
+  pl: partia polityczna, ?partie, ugrupowanie
   pt: partido político, partido, partidos
   ro: partid politic, ?partide
   sk: politická strana
@@ -357,7 +357,7 @@ call for tenders:
   bg: търг, покана за оферти, тръжна процедура, тендер, тръжен
   cs: výběrové řízení, zadávací řízení, tendr, výběrová řízení, výběrko
   da: udbudsbekendtgørelse, licitation, udbudsmateriale, udbudsopslag, EU-udbud, afgive tilbud, udbudsportal
-  de: Ausschreibung, Vergabebekanntmachung, Submission, Tender
+  de: Ausschreibung, Vergabebekanntmachung, ?Submission, ?Tender
   el: διαγωνισμός, προκήρυξη διαγωνισμού, πρόσκληση υποβολής προσφορών, προκήρυξη, πρόσκληση ενδιαφέροντος
   en: call for tenders, tender, tender notice, invitation to tender, RFP, request for proposal
   es: licitación, concurso público, ?pliego, licitaciones, pliego de condiciones
@@ -367,7 +367,7 @@ call for tenders:
   ga: glao ar thairiscintí, tairiscint, fógra tairisceana, tairiscintí
   hr: natječaj, poziv na nadmetanje, javno nadmetanje, tender, nadmetanje
   hu: ajánlati felhívás, tender, ajánlattételi felhívás, versenytárgyalás, EKR-hirdetmény, pályázatot kiírni
-  it: gara d'appalto, bando di gara, ?gara, gare pubbliche, bando, bandi
+  it: gara d'appalto, bando di gara, ?gara, gare pubbliche, ?bando, ?bandi
   lt: ?konkursas, kvietimas teikti pasiūlymus, pirkimo skelbimas, pirkimo konkursas, viešieji konkursai
   lv: iepirkuma konkurss, iepirkuma paziņojums, konkurss, cenu aptauja
   mt: sejħa għall-offerti, offerta pubblika, tender, tenders, offerti pubbliċi
@@ -394,7 +394,7 @@ contract award:
   ga: dámhachtain conartha, fógra dámhachtana
   hr: dodjela ugovora, odluka o odabiru
   hu: szerződés odaítélése, nyertes ajánlattevő
-  it: aggiudicazione, affidamento, contratti aggiudicati, affidamento diretto, affidamenti, appalto aggiudicato
+  it: aggiudicazione, ?affidamento, contratti aggiudicati, affidamento diretto, ?affidamenti, appalto aggiudicato
   lt: pirkimo laimėtojas, sudarytos pirkimo sutartys
   lv: līguma slēgšanas tiesību piešķiršana, iepirkuma rezultāti
   mt: għoti ta' kuntratt
@@ -465,21 +465,21 @@ citizen service office:
   bg: център за административно обслужване, гише, общинска администрация, ЦАО
   cs: ?úřad, czech point, podatelna, CzechPOINT, úřední záležitosti, podatelen
   da: borgerservice, servicecenter, borgerservicecenter, kommunens borgerservice, servicecentre, borgerservicecentre
-  de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle, Magistrat
+  de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle, ?Magistrat
   el: ΚΕΠ, κέντρο εξυπηρέτησης πολιτών, δημοτικό ΚΕΠ, εξυπηρέτηση πολιτών
   en: citizen service office, service counter, one-stop shop, citizens office, citizens advice, council office
   es: oficina de atención ciudadana, atención al ciudadano, OAC, OMIC, 010, oficina de registro, ventanilla única
   et: teeninduspunkt, infopunkt
   fi: asiointipiste, palvelupiste, yhteispalvelupiste
-  fr: accueil du public, guichet unique, france services, maison France services, guichet, point d'accueil
+  fr: accueil du public, guichet unique, france services, maison France services, ?guichet, point d'accueil
   ga: oifig seirbhíse poiblí, ionad ilfhreastail, Faisnéis do Shaoránaigh, Intreo
   hr: šalter, jedinstveno upravno mjesto, gradski ured, matičar ured
   hu: kormányablak, okmányiroda, kormányablakok, ügyfélszolgálati iroda
-  it: sportello, ufficio relazioni con il pubblico, anagrafe, URP, sportello al cittadino, uffici comunali
+  it: sportello, ufficio relazioni con il pubblico, ?anagrafe, URP, sportello al cittadino, uffici comunali
   lt: vieno langelio principas, gyventojų aptarnavimas, vienas langelis, klientų aptarnavimo centras
   lv: klientu apkalpošanas centrs, vienas pieturas aģentūra, VPVKAC, apmeklētāju apkalpošana
   mt: servizz taċ-ċittadin, punt uniku ta' kuntatt, servizz.gov, ċentru servizz
-  nl: gemeenteloket, burgerzaken, loket, balie, gemeentebalie, burgerloket, dienst burgerzaken
+  nl: gemeenteloket, burgerzaken, loket, ?balie, gemeentebalie, burgerloket, dienst burgerzaken
   pl: urząd miasta, punkt obsługi mieszkańców, sprawy urzędowe, wydział obsługi mieszkańców
   pt: loja do cidadão, balcão de atendimento, espaço cidadão, balcão único, atendimento ao munícipe
   ro: ghișeu unic, relații cu publicul, ghișeu, registratură primărie, ghișee, program cu publicul primărie
@@ -522,19 +522,19 @@ application form:
   de: Formular, Antrag, Antragsformular, beantragen, Vordruck
   el: έντυπο, αίτηση, υπεύθυνη δήλωση
   en: application form, ?form, application to authority, ?apply
-  es: formulario, solicitud, trámite, impreso, ?instancia
+  es: formulario, solicitud, trámite, ?impreso, ?instancia
   et: taotlus, ?vorm, avaldus, taotlused, avaldused, taotlusvorm, taotlema
   fi: lomake, hakemus, hakemukset, hakulomake, ?hakea
   fr: formulaire, demande administrative, cerfa, dossier de demande, formulaire administratif
   ga: foirm iarratais, ?foirm, iarratas, iarratais, ?foirme, ?foirmeacha
   hr: obrazac, ?zahtjev, obrasci, molba, formular
   hu: űrlap, nyomtatvány, kérelem, kérelmek, kérvény, igénylőlap
-  it: ?modulo, modulistica, ?domanda, modulo di domanda, istanza
+  it: ?modulo, modulistica, ?domanda, modulo di domanda, ?istanza
   lt: prašymas, prašymo forma, blankas, paraiškos forma
   lv: veidlapa, iesniegums, pieteikums
   mt: formola, applikazzjoni għal servizz, applika, ?applikazzjoni
-  nl: formulier, aanvraagformulier, aanvragen, invulformulier
-  pl: formularz, wniosek, wnioski, podanie
+  nl: formulier, aanvraagformulier, ?aanvragen, invulformulier
+  pl: formularz, wniosek, wnioski, ?podanie
   pt: formulário, requerimento, impresso, ?pedido, minuta de requerimento
   ro: formular, ?cerere, ?formulare, formulare tipizate, cerere tip
   sk: formulár, žiadosť, tlačivo
@@ -681,9 +681,9 @@ citizen participation:
   bg: гражданско участие, обществено обсъждане, петиция, обществени консултации, обществен форум
   cs: participace občanů, participativní rozpočet, petice, veřejná diskuse, zapojení občanů
   da: borgerinddragelse, høring, borgerforslag, borgermøde, medindflydelse, borgerdialog
-  de: Bürgerbeteiligung, Bürgerhaushalt, Petition, mitmachen, Bürgerdialog
+  de: Bürgerbeteiligung, Bürgerhaushalt, Petition, ?mitmachen, Bürgerdialog
   el: συμμετοχή πολιτών, δημόσια διαβούλευση, διαβούλευση, συμμετοχικός προϋπολογισμός
-  en: citizen participation, public consultation, participatory budget, petition, public participation, consultation
+  en: citizen participation, public consultation, participatory budget, petition, public participation, ?consultation
   es: participación ciudadana, presupuestos participativos, consulta pública, petición ciudadana, iniciativa ciudadana, consultas ciudadanas, ?participación
   et: kaasamine, kaasav eelarve, rahvaalgatus, rahvaküsitlus, petitsioon, kaasamise, rahvaküsitlused
   fi: osallisuus, osallistuva budjetointi, kansalaisaloite, osallistuminen, asukasilta, vaikuttaminen, osallisuuden
@@ -695,8 +695,8 @@ citizen participation:
   lt: piliečių dalyvavimas, viešoji konsultacija, dalyvaujamasis biudžetas, peticija, konsultacijos su visuomene
   lv: sabiedrības līdzdalība, sabiedriskā apspriešana, līdzdalības budžets, petīcija, ManaBalss
   mt: parteċipazzjoni taċ-ċittadini, konsultazzjoni pubblika, petizzjoni
-  nl: burgerparticipatie, inspraak, burgerbegroting, meedenken, burgerinitiatief, participatie, meepraten, petitie
-  pl: partycypacja społeczna, konsultacje społeczne, budżet obywatelski, konsultacje, głos mieszkańców, petycja
+  nl: burgerparticipatie, inspraak, burgerbegroting, meedenken, burgerinitiatief, ?participatie, meepraten, petitie
+  pl: partycypacja społeczna, konsultacje społeczne, budżet obywatelski, ?konsultacje, głos mieszkańców, petycja
   pt: participação cidadã, orçamento participativo, consulta pública, petição, petições, participação pública, ?participação
   ro: participare cetățenească, consultare publică, bugetare participativă, petiții, dezbatere publică, consultări publice, ?participare
   sk: účasť občanov, participatívny rozpočet, petícia, verejná diskusia, zapojenie občanov, petícií
@@ -718,11 +718,11 @@ defect report:
   ga: tuairisc ar fhadhb, ?gearán, poll sa bhóthar
   hr: prijava komunalnog problema, prijava kvara, prijaviti kvar, komunalni redar, prijava rupe
   hu: hibabejelentés, lakossági bejelentés, panasz, kátyúbejelentés, hibát bejelenteni, járókelő
-  it: segnalazione, segnalazioni cittadini, reclamo, segnalare un guasto, ?segnalare, buche da segnalare
+  it: segnalazione, segnalazioni cittadini, ?reclamo, segnalare un guasto, ?segnalare, buche da segnalare
   lt: pranešimas apie problemą, skundas, pranešti apie problemą, Tvarkau miestą
   lv: ziņojums par problēmu, sūdzība, ziņot par problēmu, ziņot pašvaldībai
   mt: rapport ta' ħsara, lment, irrapporta, ħofor fit-triq
-  nl: melding openbare ruimte, meldingen, klacht, kapotte lantaarnpaal, losse stoeptegel, meldpunt
+  nl: melding openbare ruimte, ?meldingen, ?klacht, kapotte lantaarnpaal, losse stoeptegel, meldpunt
   pl: zgłoszenie usterki, zgłoszenia mieszkańców, skarga, zgłosić usterkę, zgłoszenie awarii, zgłoszenie dziury
   pt: ?ocorrências, reclamação, participação de ocorrência, reclamações, comunicar avaria, reportar problema, buraco na rua
   ro: sesizare, reclamație, sesizări, groapă în stradă, raportează o problemă, sesizare primărie, reclamații
@@ -735,7 +735,7 @@ transparency:
   bg: прозрачност, открито управление, прозрачен, достъп до информация, ЗДОИ, прозрачни
   cs: transparentnost, otevřená vláda, transparentní
   da: gennemsigtighed, åbenhed, aktindsigt, offentlighedsloven, transparens, søge aktindsigt
-  de: Transparenz, Informationsfreiheit, Open Government, IFG, Informationsfreiheitsgesetz, transparent
+  de: Transparenz, Informationsfreiheit, Open Government, IFG, Informationsfreiheitsgesetz, ?transparent
   el: διαφάνεια, ανοικτή διακυβέρνηση, Διαύγεια
   en: transparency, open government, freedom of information, information request
   es: transparencia, gobierno abierto, acceso a la información, portal de transparencia, información pública
@@ -749,7 +749,7 @@ transparency:
   lt: skaidrumas, atvira vyriausybė
   lv: pārredzamība, atklātība, atvērtā pārvaldība, caurspīdīgums
   mt: trasparenza, gvern miftuħ, libertà ta' informazzjoni
-  nl: transparantie, open overheid, wet open overheid, WOO, Woo-verzoek, transparant, openbaarheid van bestuur
+  nl: transparantie, open overheid, wet open overheid, WOO, Woo-verzoek, ?transparant, openbaarheid van bestuur
   pl: przejrzystość, otwarty rząd, informacja publiczna, jawność, dostęp do informacji, BIP
   pt: transparência, governo aberto, acesso à informação, transparente, acesso a documentos administrativos
   ro: transparență, guvernare deschisă, informații de interes public, transparență decizională, Legea 544
@@ -1043,7 +1043,7 @@ civil servant:
   ga: státseirbhíseach, státseirbhís, státseirbhísigh, státseirbhíse, státseirbhísí
   hr: državni službenik, javni službenik, državni službenici, službenik, činovnik, službenici, činovnici
   hu: köztisztviselő, közalkalmazott, közszolga, kormánytisztviselő, ügyintéző
-  it: dipendente pubblico, funzionario, pubblico impiego, concorsi pubblici, statali
+  it: dipendente pubblico, funzionario, pubblico impiego, concorsi pubblici, ?statali
   lt: valstybės tarnautojas, valstybės tarnyba, tarnautojai, valdininkas
   lv: ierēdnis, civildienests, valsts darbinieks
   mt: impjegat pubbliku, servizz ċivili, ħaddiema pubbliċi, impjegati pubbliċi, ħaddiem tal-gvern
@@ -1168,7 +1168,7 @@ drinking fountain:
   bg: чешма, питейна чешма, фонтан
   cs: pítko, kašna, fontána, pítek, kašen
   da: drikkevandspost, springvand, vandpost, drikkefontæne
-  de: Trinkbrunnen, Trinkwasserbrunnen, Springbrunnen, Brunnen, Trinkwasserstelle
+  de: Trinkbrunnen, Trinkwasserbrunnen, Springbrunnen, ?Brunnen, Trinkwasserstelle
   el: ?βρύση, κρήνη, σιντριβάνι, συντριβάνι
   en: drinking fountain, water fountain, fountain
   es: fuente de agua potable, fuente pública, ?fuentes, fuentes de agua, fuente para beber, bebedero
@@ -1222,7 +1222,7 @@ lost property:
   bg: изгубени вещи, намерени вещи, загубени вещи, изгубен
   cs: ztráty a nálezy, nalezené věci, ztracené věci, ztracený, nálezy
   da: hittegods, glemte sager, ?tabt, ?fundet, ?mistet
-  de: Fundbüro, Fundsachen, Fundamt, verloren, ?gefunden
+  de: Fundbüro, Fundsachen, Fundamt, ?verloren, ?gefunden
   el: απολεσθέντα αντικείμενα, απολεσθέντα, χαμένα αντικείμενα, έχασα
   en: lost property, lost and found, lost items, lost keys, found items, lost something
   es: objetos perdidos, oficina de objetos perdidos, he perdido, cosas perdidas
@@ -1232,11 +1232,11 @@ lost property:
   ga: maoin chaillte, earraí caillte, caillte
   hr: izgubljene stvari, izgubljeno nađeno, izgubljeno, nađene stvari
   hu: talált tárgyak, elveszett tárgy, ?elhagyott, ?talált
-  it: oggetti smarriti, oggetti ritrovati, oggetti perduti, ?perso, smarrimento
+  it: oggetti smarriti, oggetti ritrovati, oggetti perduti, ?perso, ?smarrimento
   lt: rasti daiktai, pamesti daiktai, pamečiau, radiniai
   lv: atrastas mantas, pazaudētas mantas, pazaudēts, atrasts
   mt: oġġetti mitlufa, mitluf, tlift
-  nl: gevonden voorwerpen, verloren voorwerpen, verloren, gevonden, kwijt
+  nl: gevonden voorwerpen, verloren voorwerpen, ?verloren, ?gevonden, ?kwijt
   pl: rzeczy znalezione, biuro rzeczy znalezionych, zgubione rzeczy, zguba, zgubiłem
   pt: perdidos e achados, objetos perdidos, achados e perdidos, perdi
   ro: obiecte pierdute, obiecte găsite, acte pierdute
@@ -1286,11 +1286,11 @@ public space:
   ga: spás poiblí, cearnóg, cearnóga, lár baile, cearnóige
   hr: javni prostor, javna površina, ?trg
   hu: közterület, köztér, ?tér, közterületek
-  it: spazio pubblico, suolo pubblico, piazza, luogo pubblico
+  it: spazio pubblico, suolo pubblico, ?piazza, luogo pubblico
   lt: viešoji erdvė, aikštė, aikščių
   lv: publiskā ārtelpa, publiskā telpa, ?laukums
   mt: spazju pubbliku, pjazza, pjazez
-  nl: openbare ruimte, plein
+  nl: openbare ruimte, ?plein
   pl: przestrzeń publiczna, plac miejski, rynek miasta
   pt: espaço público, via pública, praça, ?largo, domínio público municipal
   ro: spațiu public, domeniu public, piață publică, piețe publice, spații publice, scuar
@@ -1313,7 +1313,7 @@ street furniture:
   ga: troscán sráide, binse sráide
   hr: urbana oprema, ?klupa, klupa u parku
   hu: utcabútor, ?pad, utcai pad
-  it: arredo urbano, panchina, pensilina
+  it: arredo urbano, panchina, ?pensilina
   lt: mažoji architektūra, suoliukas
   lv: pilsētas labiekārtojums, soliņš
   mt: għamara tat-triq, bank tal-ġnien
@@ -1394,7 +1394,7 @@ border control:
   ga: rialú teorann, trasnú teorann
   hr: granična kontrola, granični prijelaz, granica s BiH, carinik, carinici
   hu: határellenőrzés, határátkelő, útlevél-ellenőrzés
-  it: controllo delle frontiere, valico di frontiera, ?frontiera, frontiere, Schengen, dogana frontiera
+  it: controllo delle frontiere, valico di frontiera, ?frontiera, ?frontiere, Schengen, dogana frontiera
   lt: sienos kontrolė, pasienio kontrolės punktas
   lv: robežkontrole, robežšķērsošana, robežpunkts
   mt: kontroll fil-fruntieri, qsim tal-fruntiera
@@ -1448,7 +1448,7 @@ refugee:
   ga: dídeanaí, tearmann, iarrthóir tearmainn, dídeanaithe, iarrthóirí tearmainn, cosaint idirnáisiúnta
   hr: izbjeglica, azil, tražitelj azila, azilant
   hu: menekült, menedékkérő, menedékjog, menekültek, menekülttábor, menedékkérelem
-  it: rifugiato, asilo politico, richiedente asilo, profugo, migrante, ?asilo
+  it: rifugiato, asilo politico, richiedente asilo, profugo, ?migrante, ?asilo
   lt: pabėgėlis, prieglobstis, prieglobsčio
   lv: bēglis, patvērums, patvēruma meklētājs
   mt: refuġjat, ażil, persuna li tfittex ażil, refuġjati, migranti irregolari, protezzjoni internazzjonali
@@ -1506,7 +1506,7 @@ education:
   lt: švietimas, ugdymas, ?mokymas, mokslas mokykloje, edukacija
   lv: izglītība, mācības, mācīties, mācīšana
   mt: edukazzjoni, tagħlim, edukattiv, studju
-  nl: onderwijs, educatie, ?les, lesgeven, leren, opvoeding
+  nl: onderwijs, educatie, ?les, lesgeven, ?leren, opvoeding
   pl: edukacja, oświata, kształcenie, nauczanie, edukacyjny, ?nauka w szkole, uczyć
   pt: educação, ensino, educativo, educacional, pedagógico, educações
   ro: educație, învățământ, educațional, educativ, pedagogie, învățare
@@ -1853,7 +1853,7 @@ learning materials:
   ga: ábhar foghlama, téacsleabhar, curaclam, téacsleabhair, áiseanna teagaisc, nótaí scoile
   hr: udžbenik, nastavni materijali, kurikulum, udžbenici, radna bilježnica, radni listići
   hu: tananyag, tankönyv, tanterv, feladatlap, munkafüzet, munkafüzetek
-  it: materiale didattico, libro di testo, risorse educative, libri scolastici, esercizi, programma scolastico
+  it: materiale didattico, libro di testo, risorse educative, libri scolastici, ?esercizi, programma scolastico
   lt: mokymosi medžiaga, vadovėlis, ugdymo programa, pratybos
   lv: mācību materiāli, mācību grāmata, mācību līdzekļi, darba burtnīca
   mt: materjal tat-tagħlim, kotba tal-iskola, kurrikulu, noti tal-iskola, materjal edukattiv
@@ -1911,7 +1911,7 @@ course:
   lt: kursai, seminaras, ?mokymai
   lv: kursi, apmācība, seminārs, lekcija, meistarklase
   mt: kors, kors ta' taħriġ, seminar, taħriġ, seminars, workshop, lezzjonijiet
-  nl: cursus, ?training, seminar, cursussen, workshop, lessen
+  nl: cursus, ?training, seminar, cursussen, workshop, ?lessen
   pl: ?kurs, szkolenie, seminarium, szkolić, seminaria
   pt: ?curso, ação de formação, seminário, workshop, formações, cursos de formação
   ro: ?curs, instruire, seminar, ?cursuri, curs de formare, traininguri, training
@@ -2140,7 +2140,7 @@ scientific publication:
   bg: научна публикация, научна статия, научно списание, докторат, дисертация, дипломна работа
   cs: vědecká publikace, odborný článek, vědecký časopis, vědecké články, disertace, diplomka, diplomová práce
   da: videnskabelig artikel, forskningspublikation, tidsskriftsartikel, ph.d.-afhandling, afhandling, videnskabelige artikler, tidsskriftsartikler
-  de: wissenschaftliche Publikation, Fachartikel, Fachzeitschrift, Dissertation, Paper, Doktorarbeit, Studie
+  de: wissenschaftliche Publikation, Fachartikel, Fachzeitschrift, Dissertation, ?Paper, Doktorarbeit, ?Studie
   el: επιστημονική δημοσίευση, επιστημονικό άρθρο, διδακτορική διατριβή, διατριβή
   en: scientific publication, journal article, research paper, thesis, scientific articles, academic papers, scientific journal
   es: publicación científica, artículo científico, tesis doctoral, publicaciones científicas, revista científica, tesis
@@ -2150,7 +2150,7 @@ scientific publication:
   ga: foilseachán eolaíoch, páipéar taighde, tráchtas, tráchtais, páipéir thaighde, alt eolaíoch
   hr: znanstveni rad, znanstvena publikacija, doktorska disertacija, članak znanstveni, doktorat, diplomski rad
   hu: tudományos publikáció, tudományos cikk, folyóiratcikk, doktori disszertáció, tudományos cikkek, szakdolgozat, tanulmány
-  it: pubblicazione scientifica, articolo scientifico, tesi di dottorato, rivista scientifica, tesi
+  it: pubblicazione scientifica, articolo scientifico, tesi di dottorato, rivista scientifica, ?tesi
   lt: mokslinė publikacija, mokslinis straipsnis, disertacija, magistro darbas, mokslo darbai
   lv: zinātniskā publikācija, zinātniskais raksts, disertācija, zinātniskie raksti, maģistra darbs, promocijas darbs
   mt: pubblikazzjoni xjentifika, artiklu xjentifiku, teżi, artikli xjentifiċi, dissertazzjoni
@@ -2339,7 +2339,7 @@ mathematics:
   ga: matamaitic, mata, ailgéabar
   hr: matematika, matematički
   hu: matematika, matematikai
-  it: matematica, matematico, algebra, geometria
+  it: matematica, matematico, algebra, ?geometria
   lt: matematika, matematinis
   lv: matemātika, matemātisks
   mt: matematika, matematiku
@@ -2636,7 +2636,7 @@ homelessness:
   ga: easpa dídine, daoine gan dídean, gan dídean
   hr: beskućništvo, beskućnici, prihvatilište, beskućnik
   hu: hajléktalanság, hajléktalan, hajléktalanszálló, hajléktalanok
-  it: senzatetto, senza fissa dimora, dormitorio, clochard, barbone
+  it: senzatetto, senza fissa dimora, ?dormitorio, clochard, barbone
   lt: benamystė, benamiai, nakvynės namai
   lv: bezpajumtniecība, bezpajumtnieki, patversme, naktspatversme
   mt: persuni bla dar, nuqqas ta' dar, homeless, shelter għal persuni
@@ -2663,7 +2663,7 @@ child protection:
   ga: cosaint leanaí, cúram altrama, uchtáil, uchtaigh, Tusla, uchtála
   hr: zaštita djece, udomiteljstvo, posvojenje, dječji dom, udomitelji, posvojiti, usvajanje
   hu: gyermekvédelem, nevelőszülő, örökbefogadás, örökbe fogadni, gyámhivatal, gyermekotthon, gyermekvédelmi
-  it: tutela dei minori, affidamento familiare, adozione, ?adottare, minori non accompagnati, affido
+  it: tutela dei minori, affidamento familiare, ?adozione, ?adottare, minori non accompagnati, affido
   lt: vaiko teisių apsauga, ?globa, įvaikinimas, vaiko globa, įvaikinti
   lv: bāriņtiesa, bērnu tiesību aizsardzība, adopcija, adoptēt, audžuģimene
   mt: protezzjoni tat-tfal, adozzjoni, fostering, addotta, fosters, foster care, trabi abbandunati
@@ -3149,7 +3149,7 @@ war:
   ga: cogadh, coimhlint armtha
   hr: ?rat, oružani sukob, ratni
   hu: háború, fegyveres konfliktus, háborúk, ukrajnai háború
-  it: guerra, conflitto armato, conflitti
+  it: guerra, conflitto armato, ?conflitti
   lt: karas, ginkluotas konfliktas
   lv: karš, bruņots konflikts, karadarbība
   mt: gwerra, kunflitt armat
@@ -3230,7 +3230,7 @@ space:
   ga: an spás amuigh, taiscéalaíocht spáis, spásárthach, spás, spáseitleán, spáseitleáin
   hr: svemir, istraživanje svemira, svemirski, ESA
   hu: világűr, űrkutatás, űr, világegyetem, űrhajós, világegyetemek
-  it: spazio extra-atmosferico, esplorazione spaziale, spaziale, ?spazio
+  it: spazio extra-atmosferico, esplorazione spaziale, ?spaziale, ?spazio
   lt: kosmosas, kosmoso tyrimai, kosminis
   lv: kosmoss, kosmosa izpēte
   mt: spazju estern, esplorazzjoni spazjali, spazju
@@ -3328,7 +3328,7 @@ school enrolment:
   bg: записване в първи клас, прием на ученици, кандидатстване след седми
   cs: zápis do školy, přihláška na školu, přihláška do školy, zápis do školky, zápis do školek
   da: skoleindskrivning, optagelse på uddannelse, indskrivning, skoleskift, optagelse gymnasium
-  de: Schulanmeldung, Einschulung, Schulplatz, Studienplatz, Einschreibung, Schule anmelden
+  de: Schulanmeldung, Einschulung, Schulplatz, Studienplatz, ?Einschreibung, Schule anmelden
   el: εγγραφή στο σχολείο, εισαγωγή στα πανεπιστήμια, μηχανογραφικό
   en: school admission, school place, university admission, enrol at school, school application, apply for school
   es: matrícula escolar, admisión escolar, escolarización de alumnos, matricular, preinscripción, matriculación escolar, inscripción escolar

@@ -139,7 +139,7 @@ consent:
   bg: съгласие, управление на съгласието, съгласия
   cs: souhlas, souhlas se zpracováním
   da: samtykke, samtykkestyring, samtykkeerklæring, accept
-  de: Einwilligung, Einverständnis, Einwilligungsverwaltung, Zustimmung, Einwilligungserklärung
+  de: Einwilligung, Einverständnis, Einwilligungsverwaltung, ?Zustimmung, Einwilligungserklärung
   el: συγκατάθεση, συναίνεση
   en: consent, consent management, opt-in
   es: consentimiento, gestión del consentimiento, opt-in
@@ -153,7 +153,7 @@ consent:
   lt: sutikimas, sutikimų valdymas
   lv: piekrišana, piekrišanas pārvaldība
   mt: kunsens, ġestjoni tal-kunsens
-  nl: toestemming, toestemmingsbeheer, instemming, akkoord
+  nl: toestemming, toestemmingsbeheer, instemming, ?akkoord
   pl: zgoda, zarządzanie zgodami
   pt: consentimento, gestão do consentimento, opt-in
   ro: consimțământ, gestionarea consimțământului, opt-in
@@ -176,7 +176,7 @@ cookie:
   ga: fianáin, fianán, cookies
   hr: kolačići, kolačić, cookie, cookies
   hu: süti, sütik, cookie, sütikezelés, cookie-k
-  it: cookie, banner dei cookie, tracciamento, cookies, cookie banner, tracker
+  it: cookie, banner dei cookie, ?tracciamento, cookies, cookie banner, tracker
   lt: slapukai, slapukas, cookies
   lv: sīkdatnes, sīkdatne, cookies
   mt: cookies, cookie
@@ -207,7 +207,7 @@ data processing agreement:
   lt: duomenų tvarkymo sutartis, duomenų tvarkytojas
   lv: datu apstrādes līgums, datu apstrādātājs
   mt: ftehim dwar l-ipproċessar tad-data, proċessur tad-data
-  nl: verwerkersovereenkomst, verwerker, bewerkersovereenkomst
+  nl: verwerkersovereenkomst, ?verwerker, bewerkersovereenkomst
   pl: umowa powierzenia przetwarzania danych, podmiot przetwarzający, umowa powierzenia, powierzenie danych
   pt: acordo de tratamento de dados, subcontratante de dados
   ro: acord de prelucrare a datelor, persoană împuternicită de operator
@@ -419,11 +419,11 @@ supervisory authority:
   ga: údarás maoirseachta, rialálaí, an Coimisiún um Chosaint Sonraí
   hr: nadzorno tijelo, regulator, AZOP
   hu: felügyeleti hatóság, NAIH
-  it: autorità di controllo, autorità garante, Garante privacy, autorità garante privacy, garante
+  it: autorità di controllo, autorità garante, Garante privacy, autorità garante privacy, ?garante
   lt: priežiūros institucija, reguliuotojas, duomenų apsaugos inspekcija, VDAI
   lv: uzraudzības iestāde, regulators, Datu valsts inspekcija, uzraudzības iestāžu
   mt: awtorità superviżorja, regolatur, IDPC
-  nl: toezichthoudende autoriteit, toezichthouder, Autoriteit Persoonsgegevens, GBA, Gegevensbeschermingsautoriteit, toezicht
+  nl: toezichthoudende autoriteit, toezichthouder, Autoriteit Persoonsgegevens, GBA, Gegevensbeschermingsautoriteit, ?toezicht
   pl: organ nadzorczy, regulator, UODO, Urząd Ochrony Danych
   pt: autoridade de controlo, regulador, CNPD, entidade reguladora, reguladores
   ro: autoritate de supraveghere, autoritate de reglementare, ANSPDCP
@@ -855,7 +855,7 @@ counterfeit:
   lt: klastotė, klastojimas, piratavimas, padirbtas, klastočių
   lv: viltojums, viltošana, pirātisms, viltots
   mt: falsifikazzjoni, oġġetti foloz, piraterija, falz, foloz
-  nl: namaak, vervalsing, piraterij, nep, vals, vervalst
+  nl: namaak, vervalsing, piraterij, nep, ?vals, vervalst
   pl: podróbka, fałszerstwo, piractwo, fałszywy, nielegalna kopia, podróbek
   pt: contrafação, falsificação, pirataria, contrafeito, produtos falsos, falsificado, falsificações
   ro: contrafacere, falsificare, piraterie, falsuri, produse contrafăcute, marfă falsă
@@ -882,7 +882,7 @@ law:
   lt: įstatymas, įstatymai, teisė, teisinis, juridinis
   lv: likums, likumi, tiesības, tiesisks, juridisks
   mt: liġi, liġijiet, dritt, legali, ġuridiku
-  nl: wet, wetten, recht, juridisch, wettelijk, wetsartikel, wetboek
+  nl: wet, wetten, ?recht, juridisch, wettelijk, wetsartikel, wetboek
   pl: ustawa, ustawy, prawo, prawny, przepis prawny, przepisy prawa
   pt: ?lei, leis, direito, jurídico, ?legal, ?legais
   ro: lege, legi, drept, juridic, ?drepturi
@@ -922,7 +922,7 @@ regulation:
   bg: наредба, регламент, регулиране, регулация
   cs: vyhláška, nařízení, regulace, regulační, vyhlášek
   da: bekendtgørelse, forordning, regulering, regler, forskrift, regelsæt
-  de: Verordnung, Regulierung, Satzung, Vorschrift, Regeln
+  de: Verordnung, Regulierung, Satzung, Vorschrift, ?Regeln
   el: κανονισμός, διάταγμα, ρύθμιση, ρυθμίσεις, προεδρικό διάταγμα, υπουργική απόφαση
   en: regulation, regulations, ordinance, decree, regulatory, rules
   es: reglamento, decreto, ordenanza, real decreto, regulación, ordenanzas
@@ -936,7 +936,7 @@ regulation:
   lt: reglamentas, nutarimas, potvarkis, įsakymas
   lv: noteikumi, regula, regulējums, nolikums
   mt: regolament, regolamenti, digriet, regoli
-  nl: verordening, besluit, regelgeving, regels, reglement
+  nl: verordening, ?besluit, regelgeving, ?regels, reglement
   pl: rozporządzenie, regulacja
   pt: regulamento, decreto, portaria, regulamentos, portarias, regulamentação
   ro: regulament, ordonanță, hotărâre, decret, hotărâri, ordonanță de urgență, reglementare
@@ -1071,7 +1071,7 @@ court:
   lt: teismas, teismai, teismų sistema, teisminis
   lv: tiesa, tiesas, tieslietas
   mt: qorti, qrati, ġudikatura, tribunal, awla
-  nl: rechtbank, gerechtshof, rechtspraak, gerecht, justitie, gerechtshoven
+  nl: rechtbank, gerechtshof, rechtspraak, ?gerecht, justitie, gerechtshoven
   pl: ?sąd, sądy, wymiar sprawiedliwości, ?sądownictwo, sąd rejonowy
   pt: tribunal, tribunais, justiça, judicial, tribunais judiciais, comarca
   ro: instanță, tribunal, judecătorie, justiție, curte de apel, portal instanțe, judecată
@@ -1152,7 +1152,7 @@ legal proceedings:
   lt: teismo procesas, teismo byla, ieškinys, bylos, bylinėjimasis
   lv: tiesvedība, tiesas process, prasība tiesā, tiesas prāva, tiesāties, lieta tiesā
   mt: proċeduri ġudizzjarji, kawża, każ fil-qorti
-  nl: gerechtelijke procedure, rechtszaak, rechtszitting, proces, procederen, aanklagen
+  nl: gerechtelijke procedure, rechtszaak, rechtszitting, ?proces, procederen, aanklagen
   pl: postępowanie sądowe, pozew, proces sądowy, pozwu, sprawa sądowa, pozwać
   pt: processo judicial, ação judicial, litígio, processos judiciais, processo em tribunal, ações judiciais, processar
   ro: procedură judiciară, proces civil, litigiu, proces în instanță, dare în judecată, litigii, dau în judecată
@@ -1175,7 +1175,7 @@ lawyer:
   ga: dlíodóir, aturnae, abhcóide, dlíodóirí, aturnaetha, abhcóidí, dlíodóra
   hr: odvjetnik, pravnik, odvjetnički ured, odvjetnici, pravnici, odvjetništvo, advokat
   hu: ügyvéd, jogász, ügyvédi iroda, ügyvédek, ügyvédnő
-  it: avvocato, studio legale, legale, avvocatessa
+  it: avvocato, studio legale, ?legale, avvocatessa
   lt: advokatas, teisininkas, advokatų kontora, juristas
   lv: advokāts, jurists, advokātu birojs
   mt: avukat, uffiċċju legali, avukati, lawyer, prokuratur legali
@@ -1283,7 +1283,7 @@ guardianship:
   ga: caomhnóireacht, caomhnóir dlíthiúil
   hr: skrbništvo, skrbnik, poslovna sposobnost, skrbnici
   hu: gyámság, gondnokság
-  it: tutela legale, amministrazione di sostegno, tutore, interdizione
+  it: tutela legale, amministrazione di sostegno, ?tutore, interdizione
   lt: rūpyba, globėjas
   lv: aizbildnība, aizgādnība, aizbildnis
   mt: kuratela, tutur
@@ -1327,7 +1327,7 @@ complaint:
   bg: жалба, омбудсман, обжалване, обжалвам, оплакване, възражение
   cs: stížnost, ombudsman, odvolání, stěžovat si, odvolat se, námitka, námitek
   da: klage, ombudsmand, klageadgang, klagesag, klagenævn, anke, indsigelse
-  de: Beschwerde, Widerspruch, Ombudsmann, beschweren, Beschwerdestelle, Einspruch
+  de: Beschwerde, ?Widerspruch, Ombudsmann, beschweren, Beschwerdestelle, Einspruch
   el: καταγγελία πολίτη, παράπονο, συνήγορος του πολίτη, ένσταση, καταγγελίες, καταγγελία
   en: appeal, ombudsman, complaints, complain, make a complaint
   es: queja, reclamación, recurso administrativo, defensor del pueblo, reclamaciones, ?recurso, hoja de reclamaciones
@@ -1337,7 +1337,7 @@ complaint:
   ga: achomharc, ombudsman, gearáin, an Coimisinéir Teanga, ?gearán
   hr: pritužba, žalba, pučki pravobranitelj, žaliti se, prigovor, ombudsman
   hu: fellebbezés, ombudsman, reklamálni, jogorvoslat, panaszt tenni, ombudsmanok, jogorvoslatok
-  it: ricorso, difensore civico, ?esposto, fare ricorso, lamentela, denuncia
+  it: ricorso, difensore civico, ?esposto, fare ricorso, lamentela, ?denuncia
   lt: apskundimas, ombudsmenas, skųstis, skundas teismui, pretenzija
   lv: apelācija, tiesībsargs, sūdzēties, iesniegt sūdzību, pretenzija
   mt: ilment, appell, ombudsman
@@ -1391,7 +1391,7 @@ competition law:
   ga: dlí iomaíochta, cairtéal, cairtéil
   hr: pravo tržišnog natjecanja, zaštita tržišnog natjecanja, kartel, monopol, AZTN
   hu: versenyjog, kartell, versenyhatóság, monopólium
-  it: diritto della concorrenza, antitrust, cartello, concorrenza, concorrenza sleale, AGCM, monopolio
+  it: diritto della concorrenza, antitrust, ?cartello, ?concorrenza, concorrenza sleale, AGCM, monopolio
   lt: konkurencijos teisė, kartelis, monopolija
   lv: konkurences tiesības, kartelis
   mt: liġi tal-kompetizzjoni, kartell
@@ -1462,7 +1462,7 @@ family law:
   bg: семейно право, развод, издръжка, алименти, родителски права, развеждам се, бракоразводен
   cs: rodinné právo, výživné, alimenty, svěření do péče, rozvést se, rozvod manželství
   da: familieret, børnebidrag, forældremyndighed, samvær, adoptere
-  de: Familienrecht, Unterhalt, Sorgerecht, Adoption, Alimente, Unterhaltszahlung, adoptieren
+  de: Familienrecht, ?Unterhalt, Sorgerecht, Adoption, Alimente, Unterhaltszahlung, adoptieren
   el: οικογενειακό δίκαιο, διατροφή τέκνων, επιμέλεια παιδιού
   en: family law, child custody, custody, alimony, maintenance payments, child support
   es: derecho de familia, custodia de los hijos, pensión de alimentos, custodia compartida
@@ -1489,7 +1489,7 @@ inheritance:
   bg: наследство, завещание, наследяване, наследник, наследявам, завещания, наследствен
   cs: dědictví, závěť, pozůstalost, dědit, dědic, dědické řízení, dědický
   da: arv, testamente, skifteret, arving, dødsbo
-  de: Erbrecht, Erbe, Testament, Nachlass, vererben, Erbschaft
+  de: Erbrecht, ?Erbe, Testament, ?Nachlass, vererben, Erbschaft
   el: κληρονομιά, διαθήκη, κληρονομικό δίκαιο
   en: inheritance, succession, probate, ?will, heir
   es: herencia, testamento, sucesión, heredar, herederos
@@ -1499,11 +1499,11 @@ inheritance:
   ga: oidhreacht dlí, uacht, probháid, uachtanna
   hr: nasljedstvo, oporuka, nasljeđivanje, ostavina, nasljednik, naslijediti, ostavinska rasprava
   hu: öröklés, végrendelet, hagyaték, örökölni, örökös, végrendeletek, örökség
-  it: eredità, testamento, successione ereditaria, successione, ereditare
+  it: eredità, testamento, successione ereditaria, ?successione, ereditare
   lt: paveldėjimas, testamentas, palikimas, paveldėti, įpėdinis
   lv: mantojums, testaments, mantošana, mantinieks
   mt: wirt, testment, suċċessjoni, werriet
-  nl: erfenis, testament, erfrecht, nalatenschap, erven, erfgenaam, nalaten
+  nl: erfenis, testament, erfrecht, nalatenschap, ?erven, erfgenaam, nalaten
   pl: spadek, testament, dziedziczenie, spadku, spadkobierca, dziedziczyć
   pt: herança, testamento, sucessões, herdar, herdeiro, habilitação de herdeiros
   ro: moștenire, testament, succesiune, moșteniri, certificat de moștenitor
@@ -1607,7 +1607,7 @@ punishment:
   ga: pionós, fíneáil, fíneálacha, fíneála
   hr: kazna, novčana kazna, globa, prekršajni nalog
   hu: büntetés, bírság, pénzbírság
-  it: sanzione amministrativa, multa, pena, sanzione, condanna
+  it: sanzione amministrativa, multa, ?pena, sanzione, condanna
   lt: bausmė, bauda, administracinė nuobauda
   lv: sods, naudas sods, soda nauda
   mt: piena, multa, ċitazzjoni, penali
@@ -1786,7 +1786,7 @@ legal obligation:
   bg: правно задължение, нормативни изисквания
   cs: právní povinnost, zákonné požadavky
   da: retlig forpligtelse, lovkrav
-  de: gesetzliche Pflicht, Rechtspflicht, Auflagen, gesetzliche Anforderungen
+  de: gesetzliche Pflicht, Rechtspflicht, ?Auflagen, gesetzliche Anforderungen
   el: νομική υποχρέωση, νομικές απαιτήσεις
   en: legal obligation, legal requirement, duty, mandatory, obligations, obligatory, compulsory
   es: obligación legal, requisitos legales, obligatorio, obligaciones legales, ?obligación, obligatoriedad, obligaciones
@@ -1796,7 +1796,7 @@ legal obligation:
   ga: oibleagáid dhlíthiúil, ceanglas dlíthiúil
   hr: zakonska obveza, zakonski zahtjevi
   hu: jogi kötelezettség, jogszabályi követelmény
-  it: obbligo di legge, obbligo legale, requisiti di legge, obbligatorio, obbligo, obblighi
+  it: obbligo di legge, obbligo legale, requisiti di legge, ?obbligatorio, obbligo, obblighi
   lt: teisinė prievolė, teisiniai reikalavimai
   lv: juridisks pienākums, tiesiskās prasības
   mt: obbligu legali, rekwiżit legali
@@ -1908,7 +1908,7 @@ ownership:
   lt: nuosavybė, savininkas, nuosavybės teisė
   lv: īpašumtiesības, īpašnieks, īpašums
   mt: sjieda, sid, dritt ta' proprjetà
-  nl: eigendom, eigenaar, eigendomsrecht, bezit
+  nl: eigendom, eigenaar, eigendomsrecht, ?bezit
   pl: własność, właściciel, prawo własności, posiadanie, właścicielski, właścicielskiego
   pt: proprietário, direito de propriedade, titularidade, ?propriedade, ?dono
   ro: proprietar, drept de proprietate, titlu de proprietate, ?proprietate, acte de proprietate, titluri de proprietate
@@ -2012,7 +2012,7 @@ debt enforcement:
   ga: forfheidhmiú fiachais, báille, bailiú fiachais
   hr: ovrha, javni ovršitelj, naplata duga, blokada računa, FINA ovrha
   hu: végrehajtás, bírósági végrehajtó, végrehajtó, letiltás, ingatlanárverés
-  it: pignoramento, ufficiale giudiziario, esecuzione forzata, cartella esattoriale, riscossione
+  it: pignoramento, ufficiale giudiziario, esecuzione forzata, cartella esattoriale, ?riscossione
   lt: antstolis, priverstinis vykdymas, areštas turtui, turto areštas
   lv: tiesu izpildītājs, piespiedu izpilde, arests mantai, piespiedu izpilžu
   mt: marixxall tal-qorti, infurzar tad-dejn
@@ -2029,7 +2029,7 @@ evidence:
   bg: доказателство, вещо лице, свидетел, експертиза
   cs: důkaz, svědek, soudní znalec, svědci, svědectví, znalec, svědku
   da: bevis, vidne, skønsmand, bevismateriale, skønsmænd
-  de: Beweis, Zeuge, Sachverständiger, Nachweis, Gutachter
+  de: Beweis, Zeuge, Sachverständiger, ?Nachweis, Gutachter
   el: αποδεικτικό στοιχείο, μάρτυρας, πραγματογνώμονας, αποδείξεις και μάρτυρες, πραγματογνωμοσύνη
   en: evidence, witness, expert witness, proof
   es: prueba judicial, testigo, perito judicial, testimonio, peritaje
@@ -2083,7 +2083,7 @@ criminal investigation:
   bg: разследване, следствие, арест, следовател, детектив, разследвам, арестуван
   cs: vyšetřování, trestní stíhání, zatčení, detektiv, vyšetřovatel
   da: efterforskning, anholdelse, kriminalpoliti, efterforske, razzia
-  de: Ermittlung, Strafverfolgung, Kriminalpolizei, Festnahme, Kripo, ermitteln, verhaftet
+  de: Ermittlung, Strafverfolgung, Kriminalpolizei, Festnahme, Kripo, ?ermitteln, verhaftet
   el: έρευνα εγκλήματος, ανάκριση, σύλληψη, αστυνομική έρευνα
   en: criminal investigation, law enforcement, arrest, arrest warrant, ?investigation, police investigation
   es: investigación criminal, investigación penal, detención policial, detenidos, investigación policial, policía judicial
@@ -2170,7 +2170,7 @@ vandalism:
   es: vandalismo, grafiti, pintadas, grafitis, destrozos
   et: vandalism, grafiti
   fi: ilkivalta, vahingonteko, graffiti, ilkivallan, graffidin
-  fr: vandalisme, dégradations, graffiti, ?tag
+  fr: vandalisme, ?dégradations, graffiti, ?tag
   ga: loitiméireacht, graifítí
   hr: vandalizam, grafiti, vandali, uništavanje imovine
   hu: vandalizmus, rongálás, graffiti
@@ -2218,9 +2218,9 @@ automated decision:
   bg: автоматизирано вземане на решения, профилиране
   cs: automatizované rozhodování, profilování
   da: automatisk afgørelse, profilering
-  de: automatisierte Entscheidung, Profiling, Scoring
+  de: automatisierte Entscheidung, Profiling, ?Scoring
   el: αυτοματοποιημένη λήψη αποφάσεων, κατάρτιση προφίλ
-  en: automated decision, automated decision-making, profiling, scoring
+  en: automated decision, automated decision-making, ?profiling, ?scoring
   es: decisión automatizada, elaboración de perfiles
   et: automatiseeritud otsus, profileerimine, profiilianalüüs, automatiseeritud otsused, profileerimise, profiilianalüüsi
   fi: automaattinen päätöksenteko, profilointi, profiloinnin
@@ -2382,11 +2382,11 @@ international law:
   da: folkeret, international traktat
   de: Völkerrecht, internationales Recht, Staatsvertrag, Abkommen
   el: διεθνές δίκαιο, διεθνής συνθήκη, διεθνείς συμβάσεις
-  en: international law, treaty, international agreement, convention, United Nations
+  en: international law, treaty, international agreement, ?convention, United Nations
   es: derecho internacional, tratado internacional, ?tratados, ONU, ?tratado
   et: rahvusvaheline õigus, välisleping
   fi: kansainvälinen oikeus, valtiosopimus, valtiosopimuksen
-  fr: droit international, traité, convention internationale, ONU, traités
+  fr: droit international, ?traité, convention internationale, ONU, ?traités
   ga: dlí idirnáisiúnta, conradh idirnáisiúnta
   hr: međunarodno pravo, međunarodni ugovor
   hu: nemzetközi jog, nemzetközi szerződés
@@ -2407,7 +2407,7 @@ judicial cooperation:
   bg: съдебно сътрудничество, европейска заповед за арест, екстрадиция
   cs: justiční spolupráce, evropský zatykač, vydání osob, extradice
   da: retligt samarbejde, europæisk arrestordre, udlevering
-  de: justizielle Zusammenarbeit, europäischer Haftbefehl, Auslieferung
+  de: justizielle Zusammenarbeit, europäischer Haftbefehl, ?Auslieferung
   el: δικαστική συνεργασία, ευρωπαϊκό ένταλμα σύλληψης, έκδοση υπόπτων
   en: judicial cooperation, European arrest warrant, extradition
   es: cooperación judicial, orden europea de detención, extradición
@@ -2652,7 +2652,7 @@ legal notice:
   da: ansvarsfraskrivelse, juridisk meddelelse
   de: Impressum, Haftungsausschluss, rechtlicher Hinweis
   el: νομική ανακοίνωση, αποποίηση ευθύνης
-  en: legal notice, disclaimer, imprint
+  en: legal notice, disclaimer, ?imprint
   es: aviso legal, exención de responsabilidad
   et: õigusteade, vastutusest loobumine, õigusteated
   fi: vastuuvapauslauseke, oikeudellinen huomautus
@@ -2866,13 +2866,13 @@ public demonstration:
   bg: демонстрация, протест, митинг, шествие
   cs: demonstrace, protest, shromáždění, demonstrace v Praze, demonstrant
   da: demonstration, protest, demonstrere
-  de: Demonstration, Versammlung, Kundgebung, Protest, demonstrieren, Demos
+  de: Demonstration, ?Versammlung, Kundgebung, Protest, demonstrieren, ?Demos
   el: διαδήλωση, διαμαρτυρία, συγκέντρωση διαμαρτυρίας, πορεία, διαμαρτυρίες
-  en: public demonstration, protest, public assembly, freedom of assembly, demonstration, ?rally
-  es: manifestación, protesta, concentración pública, manifestaciones, concentraciones
+  en: public demonstration, protest, public assembly, freedom of assembly, ?demonstration, ?rally
+  es: manifestación, protesta, concentración pública, manifestaciones, ?concentraciones
   et: meeleavaldus, protest, meeleavaldused, miiting, protesti
   fi: mielenosoitus, protesti, mielenosoitukset, marssi, osoittaa mieltä
-  fr: manifestation de rue, manifestation revendicative, contestation, manif, cortège
+  fr: manifestation de rue, manifestation revendicative, ?contestation, manif, cortège
   ga: agóid, léirsiú, agóidí, mórshiúl, léirsithe
   hr: prosvjed, javno okupljanje, prosvjedovati, demonstracije
   hu: tüntetés, gyülekezési jog, tüntetni, tiltakozás, felvonulás
@@ -2881,7 +2881,7 @@ public demonstration:
   lv: protests, piketi, demonstrācija
   mt: protesta, dimostrazzjoni pubblika
   nl: demonstratie, betoging, protest, protesteren, demonstreren, manifestatie
-  pl: zgromadzenie publiczne, manifestacja, protest, demonstracja, marsz
+  pl: zgromadzenie publiczne, manifestacja, protest, demonstracja, ?marsz
   pt: protesto, liberdade de reunião, manifestação, manifestações
   ro: protest, miting, manifestație, mitinguri, protestatari, manifestații
   sk: protest, demonštrácia, verejné zhromaždenie, demonštrant, demonštrácií

@@ -2,7 +2,7 @@
 
 voter turnout:
   de: Wahlbeteiligung
-  en: voter turnout, turnout
+  en: voter turnout, ?turnout
   es: participación electoral
   fr: participation électorale, taux de participation
   it: affluenza, partecipazione elezioni, partecipazione elettorale
@@ -26,8 +26,8 @@ electoral district:
   es: sección electoral, distrito electoral
   fr: circonscription électorale
   it: sezione elettorale, collegio elettorale
-  nl: kiesdistrict, kieskring
-  pl: okręg wyborczy, obwód głosowania
+  nl: kiesdistrict, kieskring, stemdistrict, kieskanton
+  pl: okręg wyborczy, obwód głosowania, obwody wyborcze
   see: polling station
 
 council resolution:
@@ -35,19 +35,19 @@ council resolution:
   en: council resolution, council decision
   es: acuerdos del pleno, resolución municipal
   fr: délibération
-  it: delibera, deliberazione, determina, provvedimenti
-  nl: raadsbesluit, collegebesluit
-  pl: uchwała
+  it: delibera, deliberazione, ?determina, ?provvedimenti
+  nl: raadsbesluit, collegebesluit, besluitenlijst, gemeenteraadsbesluit
+  pl: uchwała, uchwał
   see: city council
 
 staff:
-  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft
+  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand
   en: staff, personnel, employees
   es: plantilla, empleados, ?personal
-  fr: personnel, effectifs
+  fr: personnel, ?effectifs
   it: personale, dipendenti
-  nl: personeel, medewerkers
-  pl: pracownicy, personel, kadra
+  nl: personeel, medewerkers, personeelsbestand, personeelsleden
+  pl: pracownicy, personel, kadra, pracowników
   see: civil servant
 
 absenteeism:
@@ -55,8 +55,8 @@ absenteeism:
   en: absenteeism, absence rate
   es: absentismo
   fr: absentéisme
-  it: tassi di assenza, assenteismo
-  nl: verzuim, afwezigheid
+  it: tassi di assenza, assenteismo, assenze del personale
+  nl: verzuim, ?afwezigheid
   pl: absencja, nieobecności
   see: sick leave
 
@@ -65,29 +65,29 @@ traffic fine:
   en: traffic fine, parking fine
   es: multa, multa de tráfico, sanciones de tráfico
   fr: amende, contravention, amendes routières
-  it: multa, multe, sanzioni, contravvenzioni, sanzionatorie, ?verbali, violazioni codice della strada
+  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali, violazioni codice della strada
   nl: boete, bekeuring, verkeersboete, parkeerboete
   pl: mandat, mandaty, mandaty drogowe
   see: traffic offence
 
 police station:
-  de: Polizeiwache, Polizeirevier, Polizeistation, Polizeidienststelle
+  de: Polizeiwache, Polizeirevier, Polizeistation, Polizeidienststelle, Polizeiinspektion, Polizeiposten
   en: police station
   es: comisaría
   fr: commissariat, poste de police
-  it: commissariato, stazione di polizia, questura
-  nl: politiekantoor, politiebureau
-  pl: posterunek policji, komisariat, komenda policji
+  it: commissariato, stazione di polizia, questura, caserma dei carabinieri
+  nl: politiekantoor, politiebureau, politiepost, politiekantoren
+  pl: posterunek policji, komisariat, komenda policji, komisariaty
   see: police
 
 fire station:
-  de: Feuerwache, Feuerwehrwache, Feuerwehrhaus
+  de: Feuerwache, Feuerwehrwache, Feuerwehrhaus, Feuerwehrgerätehaus, Feuerwehrhäuser, Feuerwehrstandort
   en: fire station
   es: parque de bomberos, estación de bomberos
-  fr: caserne de pompiers
+  fr: caserne de pompiers, centre de secours
   it: caserma dei pompieri, caserma vigili del fuoco
   nl: brandweerkazerne, brandweerpost
-  pl: remiza, remiza strażacka
+  pl: remiza, remiza strażacka, strażnica
   see: fire brigade
 
 post office:
@@ -195,8 +195,8 @@ alderman:
   en: alderman, deputy mayor
   es: teniente de alcalde, junta de gobierno
   fr: adjoint au maire, échevin
-  it: assessore, giunta comunale
-  nl: wethouder, schepencollege
+  it: assessore, giunta comunale, assessori
+  nl: wethouder, schepencollege, ?schepen
   pl: wiceburmistrz, zastępca prezydenta
   see: mayor
 
@@ -417,7 +417,7 @@ legal appeal:
   fr: ?recours
   it: ricorso, ricorsi
   nl: bezwaarschrift, beroepsprocedure
-  pl: odwołanie od decyzji, odwołania
+  pl: odwołanie od decyzji, ?odwołania
   see: complaint, legal proceedings
 
 administrative court:

@@ -3,11 +3,11 @@
 revenue:
   de: Einnahmen, Gemeindeeinnahmen, Steuereinnahmen, Einnahmen der Gemeinde
   en: revenue, municipal revenue
-  es: ingresos, recaudación, ingresos municipales, ingresos del ayuntamiento, ?recaudación
+  es: ingresos, recaudación, ingresos municipales, ingresos del ayuntamiento
   fr: recettes, recettes communales
-  it: entrate, entrata, incassi
+  it: entrate, ?entrata, incassi
   nl: ontvangsten, inkomsten, gemeentelijke inkomsten
-  pl: wpływy, przychody, dochody gminy, dochody budżetu, dochody miasta, ?wpływy
+  pl: wpływy, przychody, dochody gminy, dochody budżetu, dochody miasta
   see: public budget
 
 expenditure:
@@ -15,7 +15,7 @@ expenditure:
   en: expenditure, spending, expenses, municipal spending
   es: gastos, gasto, gastos municipales, gastos del ayuntamiento
   fr: dépenses, dépenses communales
-  it: spese, spesa, uscite, ?uscita
+  it: spese, spesa, ?uscite, ?uscita
   nl: uitgaven, gemeentelijke uitgaven
   pl: wydatki, wydatki gminy, wydatki miasta, wydatki budżetu
   see: public spending, public budget
@@ -53,10 +53,10 @@ waste charge:
 vehicle tax:
   de: Kfz-Steuer, Kraftfahrzeugsteuer
   en: vehicle tax
-  es: impuesto de circulación, IVTM
+  es: impuesto de circulación, IVTM, impuesto de vehículos
   fr: taxe sur les véhicules
   it: bollo auto, tassa automobilistica
-  nl: verkeersbelasting, wegenbelasting
+  nl: verkeersbelasting, wegenbelasting, motorrijtuigenbelasting
   pl: podatek od środków transportowych
   see: excise duty, tax
 
@@ -83,9 +83,9 @@ balance sheet:
 payment times:
   de: Zahlungsdauer, Zahlungsfristen
   en: payment times
-  es: periodo medio de pago
+  es: periodo medio de pago, PMP, morosidad
   fr: délai de paiement
-  it: tempestività dei pagamenti, tempi di pagamento
+  it: tempestività dei pagamenti, tempi di pagamento, indicatore di tempestività
   nl: betaaltermijn
   pl: terminy płatności
   see: late payment
@@ -103,10 +103,10 @@ grant recipient:
 recovery and resilience plan:
   de: Aufbauplan, Wiederaufbaufonds
   en: recovery and resilience plan
-  es: fondos Next Generation
+  es: fondos Next Generation, plan de recuperación
   fr: plan de relance
-  it: PNRR
-  nl: relanceplan
+  it: PNRR, piano di ripresa e resilienza
+  nl: relanceplan, herstelplan
   pl: KPO, krajowy plan odbudowy
   see: EU funds
 

@@ -90,12 +90,12 @@ electoral commission:
   pl: komisja wyborcza
 
 parliamentary group:
-  de: Parlamentsfraktion, Ratsfraktion
+  de: Parlamentsfraktion, Ratsfraktion, ?Fraktion
   en: parliamentary group
   es: grupo parlamentario, grupo municipal
   fr: groupe parlementaire
   it: gruppo consiliare, gruppo parlamentare
-  nl: raadsfractie, kamerfractie
+  nl: raadsfractie, kamerfractie, ?fractie
   pl: klub parlamentarny, klub radnych
 
 parliamentary question:
@@ -213,15 +213,15 @@ volunteer fire brigade:
   fr: pompiers volontaires
   it: vigili del fuoco volontari
   nl: vrijwillige brandweer
-  pl: ochotnicza straż pożarna
+  pl: ochotnicza straż pożarna, OSP
 
 robbery:
-  de: Raubüberfall
+  de: Raubüberfall, Raub, Raubdelikt
   en: robbery, mugging
-  es: atraco
+  es: atraco, robo con violencia
   fr: braquage
   it: rapina
-  nl: beroving
+  nl: beroving, overval, straatroof
   pl: rozbój
 
 pickpocketing:
@@ -248,17 +248,17 @@ bodily harm:
   es: delito de lesiones
   fr: coups et blessures
   it: lesioni personali
-  nl: slagen en verwondingen
+  nl: slagen en verwondingen, mishandeling
   pl: uszkodzenie ciała
 
 sexual assault:
-  de: Vergewaltigung, sexuelle Gewalt
-  en: sexual assault, sexual violence
+  de: Vergewaltigung, sexuelle Gewalt, Sexualdelikt
+  en: sexual assault, sexual violence, ?rape
   es: agresión sexual, violencia sexual
   fr: agression sexuelle, violences sexuelles
   it: violenza sessuale, stupro
-  nl: verkrachting, seksueel geweld
-  pl: zgwałcenie, przemoc seksualna
+  nl: verkrachting, seksueel geweld, zedendelict, aanranding
+  pl: zgwałcenie, przemoc seksualna, gwałt
 
 sexual harassment:
   de: sexuelle Belästigung
@@ -392,7 +392,7 @@ justice of the peace:
   es: juez de paz, juzgado de paz
   fr: juge de paix
   it: giudice di pace
-  nl: vrederechter
+  nl: vrederechter, vredegerecht
   pl: sędzia pokoju
 
 labour court:
@@ -410,7 +410,7 @@ court of appeal:
   es: tribunal de apelación
   fr: cour d'appel
   it: corte d'appello
-  nl: hof van beroep
+  nl: hof van beroep, gerechtshof
   pl: sąd apelacyjny
 
 administrative offence:
@@ -550,9 +550,9 @@ municipal association:
   de: Gemeindeverband, Zweckverband
   en: municipal association
   es: mancomunidad
-  fr: intercommunalité
+  fr: intercommunalité, EPCI
   it: unione di comuni
-  nl: intercommunale
+  nl: intercommunale, gemeenschappelijke regeling
   pl: związek gmin
 
 decentralisation:

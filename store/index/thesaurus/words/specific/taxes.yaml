@@ -13,19 +13,19 @@ dog tax:
 business tax:
   de: Gewerbesteuer
   en: business tax, trade tax
-  es: impuesto de actividades económicas
-  fr: taxe professionnelle
-  it: imposta sulle attività produttive
+  es: impuesto de actividades económicas, IAE
+  fr: taxe professionnelle, CFE, cotisation foncière des entreprises
+  it: imposta sulle attività produttive, IRAP
   nl: bedrijfsbelasting
   pl: podatek od działalności gospodarczej
 
 property transfer tax:
   de: Grunderwerbsteuer
   en: property transfer tax
-  es: impuesto de transmisiones patrimoniales
+  es: impuesto de transmisiones patrimoniales, ITP
   fr: droits de mutation
   it: imposta di registro
-  nl: overdrachtsbelasting
+  nl: overdrachtsbelasting, registratiebelasting, verkooprecht
   pl: podatek od czynności cywilnoprawnych
 
 stamp duty:
@@ -68,10 +68,10 @@ taxpayer:
   de: Steuerzahler, Steuerpflichtige
   en: taxpayer
   es: contribuyente
-  fr: foyers fiscaux
+  fr: foyers fiscaux, contribuable
   it: contribuente
   nl: belastingbetaler, belastingplichtige
-  pl: podatnik
+  pl: podatnik, podatnicy
 
 taxable income:
   de: zu versteuerndes Einkommen
@@ -160,8 +160,8 @@ multiannual financial plan:
   es: presupuesto plurianual
   fr: budget pluriannuel
   it: bilancio pluriennale
-  nl: meerjarenbegroting
-  pl: wieloletnia prognoza finansowa
+  nl: meerjarenbegroting, meerjarenplan
+  pl: wieloletnia prognoza finansowa, WPF
 
 fiscal year:
   de: Haushaltsjahr, Geschäftsjahr
@@ -276,7 +276,7 @@ contract register:
   fr: registre des contrats
   it: registro dei contratti
   nl: contractenregister
-  pl: rejestr umów
+  pl: rejestr umów, wykaz umów
 
 privatisation:
   de: Privatisierung

@@ -1,0 +1,3631 @@
+# Administration, elections, public money, law and emergency services: everyday words.
+
+public office:
+  de: Dienststelle, Ämter
+  en: public office, government office
+  es: oficina pública, dependencias municipales
+  fr: bureaux administratifs
+  it: uffici pubblici, uffici comunali
+  nl: overheidskantoor
+  pl: placówka urzędu, urzędów
+  see: public administration
+
+organisational unit:
+  de: Organisationseinheit, Dezernat
+  en: organisational unit
+  es: unidad orgánica, unidades administrativas
+  fr: unité organisationnelle
+  it: unità organizzativa
+  nl: organisatie-eenheid
+  pl: jednostka organizacyjna, komórka organizacyjna
+  see: organisation chart
+
+public institution:
+  de: öffentliche Einrichtung
+  en: public institution
+  es: institución pública
+  fr: établissement public
+  it: istituzione pubblica
+  nl: openbare instelling, publieke instelling
+  pl: instytucja publiczna
+  see: public administration
+
+central government:
+  de: Zentralregierung, Bundesverwaltung
+  en: central government
+  es: administración central, administración del Estado
+  fr: administration centrale
+  it: amministrazione centrale
+  nl: centrale overheid, federale overheid
+  pl: administracja rządowa
+  see: government
+
+regional government:
+  de: Landesregierung, Landesverwaltung
+  en: regional government
+  es: gobierno autonómico, gobierno regional
+  fr: exécutif régional
+  it: giunta regionale
+  nl: Vlaamse regering, gedeputeerde staten
+  pl: zarząd województwa, urząd marszałkowski
+  see: government
+
+county administration:
+  de: Landratsamt, Kreisverwaltung
+  en: county administration
+  es: diputación provincial, cabildo
+  fr: conseil départemental
+  it: amministrazione provinciale
+  nl: provinciebestuur
+  pl: starostwo, starostwo powiatowe
+
+county council:
+  de: Kreistag
+  en: county council
+  es: pleno de la diputación
+  fr: assemblée départementale
+  it: consiglio provinciale
+  nl: provincieraad
+  pl: rada powiatu
+
+prefecture:
+  de: Präfektur, Regierungspräsidium
+  en: prefecture
+  es: delegación del gobierno
+  fr: préfecture
+  it: prefettura
+  nl: prefectuur
+  pl: urząd wojewódzki
+
+governor:
+  de: Gouverneur, Regierungspräsident
+  en: governor, prefect
+  es: gobernador
+  fr: préfet, gouverneur
+  it: prefetto, governatore
+  nl: gouverneur
+  pl: wojewoda, gubernator
+
+prime minister:
+  de: Ministerpräsident, Bundeskanzler, Premierminister
+  en: prime minister
+  es: primer ministro, presidente del gobierno
+  fr: premier ministre
+  it: primo ministro, presidente del consiglio
+  nl: minister-president, eerste minister
+  pl: premier, prezes rady ministrów
+  see: government
+
+state secretary:
+  de: Staatssekretär
+  en: state secretary
+  es: secretario de Estado
+  fr: secrétaire d'État
+  it: sottosegretario
+  nl: staatssecretaris
+  pl: sekretarz stanu, wiceminister
+  see: ministry
+
+member of parliament:
+  de: Abgeordnete, Parlamentarier
+  en: member of parliament, MP
+  es: diputado
+  fr: député
+  it: deputato
+  nl: Kamerlid, Kamerleden, parlementslid, parlementsleden, volksvertegenwoordiger
+  pl: poseł, posłowie, posłów
+  see: parliament
+
+senate:
+  de: Senator, ?Senat
+  en: senate, senator
+  es: senado, senador
+  fr: sénat, sénateur
+  it: senato, senatore
+  nl: Eerste Kamer, senaat, senator
+  pl: senat, senator
+  see: parliament
+
+European Parliament:
+  de: Europäisches Parlament, Europaabgeordnete
+  en: European Parliament, MEP
+  es: Parlamento Europeo, eurodiputado
+  fr: Parlement européen, eurodéputé
+  it: Parlamento europeo, eurodeputato
+  nl: Europees Parlement, Europarlementariër
+  pl: Parlament Europejski, europoseł
+  see: European Union
+
+member state:
+  de: Mitgliedstaat
+  en: member state
+  es: Estado miembro
+  fr: État membre
+  it: Stato membro
+  nl: lidstaat, lidstaten
+  pl: państwo członkowskie
+  see: European Union
+
+politician:
+  de: Politiker
+  en: politician
+  es: políticos
+  fr: politicien, personnalité politique
+  it: politici
+  nl: politicus, politici
+  pl: politycy, polityków
+  see: councillor
+
+elected official:
+  de: Mandatsträger, Amtsträger
+  en: elected official, office holder
+  es: cargos electos, cargo público
+  fr: élus
+  it: amministratori locali, eletti
+  nl: mandataris, mandatarissen, ambtsdrager
+  pl: osoby pełniące funkcje publiczne
+  see: councillor
+
+chairperson:
+  de: Vorsitzende, Vorsitz
+  en: chairperson, chairman
+  es: presidencia
+  fr: présidence
+  it: presidenza
+  nl: voorzitter
+  pl: przewodniczący
+
+town clerk:
+  de: Stadtdirektor, Gemeindeschreiber
+  en: town clerk
+  es: secretario municipal
+  fr: secrétaire de mairie
+  it: segretario comunale, segretario generale
+  nl: gemeentesecretaris
+  pl: sekretarz gminy, sekretarz miasta
+  see: senior official
+
+treasurer:
+  de: Kämmerer, Schatzmeister
+  en: treasurer
+  es: tesorero
+  fr: trésorier
+  it: tesoriere
+  nl: penningmeester
+  pl: skarbnik
+
+village head:
+  de: Ortsvorsteher, Ortsbürgermeister
+  en: village head
+  es: alcalde pedáneo
+  fr: maire délégué
+  it: prosindaco
+  nl: dorpsburgemeester
+  pl: sołtys, sołtysi
+  see: mayor
+
+spokesperson:
+  de: Pressesprecher
+  en: spokesperson
+  es: portavoz
+  fr: porte-parole
+  it: portavoce
+  nl: woordvoerder
+  pl: rzecznik prasowy
+
+press office:
+  de: Pressestelle, Presseamt
+  en: press office
+  es: gabinete de prensa
+  fr: service de presse
+  it: ufficio stampa
+  nl: persdienst
+  pl: biuro prasowe
+  see: press release
+
+political adviser:
+  de: politische Berater
+  en: political adviser
+  es: personal eventual, personal de confianza
+  fr: collaborateur de cabinet
+  it: uffici di diretta collaborazione
+  nl: kabinetsmedewerker
+  pl: gabinet polityczny
+
+committee:
+  de: Ausschuss, Ausschüsse, Gremium, Gremien
+  en: committee
+  es: comité, órgano colegiado
+  fr: comité
+  it: comitato, commissioni
+  nl: comité, commissies
+  pl: komitet, komisje
+  see: council committee
+
+working group:
+  de: Arbeitsgruppe, Arbeitskreis
+  en: working group
+  es: grupo de trabajo
+  fr: groupe de travail
+  it: gruppo di lavoro
+  nl: werkgroep
+  pl: grupa robocza
+
+inquiry committee:
+  de: Untersuchungsausschuss
+  en: inquiry committee
+  es: comisión de investigación
+  fr: commission d'enquête
+  it: commissione d'inchiesta
+  nl: onderzoekscommissie, parlementaire enquête
+  pl: komisja śledcza
+
+meeting:
+  de: Sitzung
+  en: meeting
+  es: reunión
+  fr: réunion
+  it: riunione, seduta
+  nl: vergadering, zitting
+  pl: posiedzenie, zebranie
+  see: council meeting
+
+meeting agenda:
+  de: Tagesordnung, Tagesordnungspunkt
+  en: meeting agenda
+  es: orden del día
+  fr: ordre du jour
+  it: ordine del giorno
+  nl: agendapunt, dagorde
+  pl: porządek obrad
+  see: council meeting
+
+council information system:
+  de: Ratsinformationssystem, Beschlussvorlage, OParl
+  en: council information system, council papers
+  es: documentación del pleno
+  fr: documents du conseil
+  it: atti del consiglio
+  nl: raadsinformatie, raadsstukken, raadsvoorstel
+  pl: projekty uchwał
+  see: council resolution
+
+council motion:
+  de: Fraktionsantrag, Ratsantrag
+  en: council motion
+  es: moción
+  fr: ?motion
+  it: mozione
+  nl: motie
+  pl: wnioski radnych
+  see: city council
+
+legislative amendment:
+  de: Änderungsantrag, Gesetzesänderung
+  en: legislative amendment
+  es: enmienda
+  fr: ?amendement
+  it: emendamento
+  nl: amendement, wetswijziging
+  pl: nowelizacja, poprawka
+  see: draft law
+
+coalition:
+  de: Koalition
+  en: coalition
+  es: coalición
+  fr: coalition
+  it: coalizione
+  nl: coalitie
+  pl: koalicja
+
+coalition agreement:
+  de: Koalitionsvertrag, Regierungsprogramm
+  en: coalition agreement
+  es: programa de gobierno, plan de gobierno
+  fr: accord de gouvernement
+  it: programma di mandato, programma di governo
+  nl: coalitieakkoord, regeerakkoord, bestuursakkoord
+  pl: umowa koalicyjna
+
+opposition party:
+  de: Opposition
+  en: opposition party
+  es: partidos de la oposición
+  fr: parti d'opposition
+  it: partiti di opposizione
+  nl: oppositie
+  pl: opozycja
+  see: political party
+
+official diary:
+  de: Terminkalender des Bürgermeisters
+  en: official diary
+  es: agenda institucional, agenda pública
+  fr: agenda des élus
+  it: agenda degli incontri
+  nl: openbare agenda
+  pl: kalendarz spotkań
+
+public speech:
+  de: Redebeitrag, Ansprache
+  en: public speech
+  es: discurso
+  fr: discours
+  it: discorso
+  nl: toespraak, toespraken
+  pl: przemówienie
+
+parliamentary debate:
+  de: Debatte, Plenardebatte
+  en: parliamentary debate
+  es: debate parlamentario, diario de sesiones
+  fr: débat parlementaire
+  it: dibattito parlamentare
+  nl: debat, Kamerdebat
+  pl: debata, stenogram
+  see: parliament
+
+appointment to office:
+  de: Ernennung
+  en: appointment to office
+  es: nombramiento
+  fr: nomination
+  it: nomine
+  nl: benoeming, aanstelling
+  pl: mianowanie
+
+democracy:
+  de: Demokratie
+  en: democracy
+  es: democracia
+  fr: démocratie
+  it: democrazia
+  nl: democratie
+  pl: demokracja
+
+rule of law:
+  de: Rechtsstaat, Rechtsstaatlichkeit
+  en: rule of law
+  es: Estado de derecho
+  fr: État de droit
+  it: Stato di diritto
+  nl: rechtsstaat
+  pl: praworządność
+
+trust in government:
+  de: Institutionenvertrauen
+  en: trust in government
+  es: confianza en las instituciones
+  fr: confiance dans les institutions
+  it: fiducia nelle istituzioni
+  nl: vertrouwen in de overheid
+  pl: zaufanie do instytucji
+
+reform:
+  de: Reform
+  en: reform
+  es: ?reforma
+  fr: réforme
+  it: riforma
+  nl: hervorming
+  pl: reforma
+
+honours:
+  de: Ehrung, Verdienstorden
+  en: honours
+  es: condecoración, honores y distinciones
+  fr: distinction honorifique
+  it: onorificenza, benemerenza
+  nl: koninklijke onderscheiding, lintjes
+  pl: odznaczenia
+  see: award
+
+state visit:
+  de: Staatsbesuch
+  en: state visit
+  es: visita de Estado
+  fr: visite d'État
+  it: visita di Stato
+  nl: staatsbezoek
+  pl: wizyta państwowa
+
+consulate:
+  de: Konsulat
+  en: consulate
+  es: consulado, consular
+  fr: consulat, consulaire
+  it: consolato, consolare
+  nl: consulaat, consulaten
+  pl: konsulat, konsularny
+  see: embassy
+
+humanitarian aid:
+  de: humanitäre Hilfe
+  en: humanitarian aid
+  es: ayuda humanitaria
+  fr: aide humanitaire
+  it: aiuti umanitari
+  nl: humanitaire hulp, noodhulp
+  pl: pomoc humanitarna
+  see: development aid
+
+treaty:
+  de: Staatsvertrag, Abkommen
+  en: treaty
+  es: tratado internacional
+  fr: traité international
+  it: trattato internazionale
+  nl: verdrag
+  pl: traktat, umowa międzynarodowa
+  see: international law
+
+cooperation agreement:
+  de: Kooperationsvereinbarung, Kooperationsvertrag
+  en: cooperation agreement
+  es: convenios, convenio de colaboración
+  fr: convention de partenariat
+  it: protocollo d'intesa, convenzioni
+  nl: convenant, samenwerkingsovereenkomst
+  pl: porozumienie
+
+United Nations:
+  de: Vereinte Nationen, UNO
+  en: United Nations
+  es: Naciones Unidas, ONU
+  fr: Nations unies, ONU
+  it: Nazioni Unite, ONU
+  nl: Verenigde Naties
+  pl: ONZ
+
+NATO:
+  de: NATO
+  en: NATO
+  es: OTAN
+  fr: OTAN
+  it: ?NATO
+  nl: NAVO
+  pl: NATO
+  see: armed forces
+
+soldier:
+  de: Soldat
+  en: soldier
+  es: soldado
+  fr: soldat
+  it: soldato
+  nl: soldaat, soldaten, militairen
+  pl: żołnierz
+  see: armed forces
+
+navy:
+  de: Kriegsmarine, Bundesmarine
+  en: navy
+  es: ?armada
+  fr: marine nationale
+  it: marina militare
+  nl: Koninklijke Marine, zeemacht
+  pl: marynarka wojenna
+  see: armed forces
+
+air force:
+  de: Luftwaffe
+  en: air force
+  es: ejército del aire
+  fr: armée de l'air
+  it: aeronautica militare
+  nl: luchtmacht
+  pl: siły powietrzne
+  see: armed forces
+
+defence spending:
+  de: Verteidigungsausgaben, Militärausgaben
+  en: defence spending
+  es: gasto militar, gasto en defensa
+  fr: dépenses militaires
+  it: spesa militare
+  nl: defensie-uitgaven
+  pl: wydatki na obronność
+  see: armed forces
+
+official certificate:
+  de: Bescheinigung
+  en: official certificate, attestation
+  es: certificado administrativo
+  fr: attestation
+  it: attestazione
+  nl: attest
+  pl: zaświadczenie
+
+self-declaration:
+  de: Eigenerklärung, eidesstattliche Erklärung
+  en: self-declaration
+  es: declaración responsable, declaración jurada
+  fr: déclaration sur l'honneur
+  it: autocertificazione
+  nl: verklaring op eer
+  pl: oświadczenie własne
+
+case file:
+  de: Akte, Aktenzeichen
+  en: case file
+  es: expediente
+  fr: dossier administratif
+  it: fascicolo, pratiche amministrative
+  nl: zaakdossier
+  pl: akta sprawy
+  see: administrative procedure
+
+submitted:
+  general: true
+  de: eingereicht
+  en: submitted
+  es: presentadas
+  fr: déposé
+  it: presentate
+  nl: ingediend
+  pl: złożone, złożonych
+
+revoked:
+  general: true
+  de: widerrufen
+  en: revoked
+  es: revocado
+  fr: révoqué
+  it: revocato, revoca
+  nl: ingetrokken
+  pl: cofnięty
+
+repealed:
+  general: true
+  de: aufgehoben
+  en: repealed
+  es: derogado
+  fr: abrogé
+  it: abrogato
+  nl: opgeheven
+  pl: uchylony
+
+counter waiting time:
+  de: Wartezeit Bürgeramt
+  en: counter waiting time
+  es: tiempo de espera en oficinas
+  fr: attente au guichet
+  it: attesa agli sportelli
+  nl: wachttijd loket
+  pl: kolejki w urzędzie
+  see: citizen service office
+
+service charter:
+  de: Servicegarantie
+  en: service charter
+  es: carta de servicios
+  fr: charte de service
+  it: carta dei servizi
+  nl: kwaliteitshandvest
+  pl: karta usług
+  see: public service
+
+citizen suggestions:
+  de: Bürgeranliegen, Anregungen
+  en: citizen suggestions
+  es: sugerencias, quejas y sugerencias
+  fr: suggestions des citoyens
+  it: suggerimenti
+  nl: suggesties
+  pl: skargi i wnioski
+  see: complaint, defect report
+
+public consultation:
+  de: Öffentlichkeitsbeteiligung, Konsultation
+  en: public consultation
+  es: consulta pública
+  fr: consultation publique, enquête publique
+  it: consultazione pubblica
+  nl: inspraak, openbaar onderzoek, internetconsultatie
+  pl: konsultacje społeczne
+  see: citizen participation
+
+citizens' assembly:
+  de: Bürgerversammlung, Bürgerrat
+  en: citizens' assembly
+  es: asamblea ciudadana
+  fr: convention citoyenne
+  it: assemblea dei cittadini
+  nl: burgerberaad, burgerpanel
+  pl: panel obywatelski
+  see: citizen participation
+
+freedom of information request:
+  de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht
+  en: freedom of information request, FOI request
+  es: acceso a la información pública, solicitudes de acceso
+  fr: accès aux documents administratifs
+  it: accesso civico, accesso agli atti, registro degli accessi
+  nl: Woo-verzoek, Wob-verzoek
+  pl: wniosek o informację publiczną, informacja publiczna
+  see: transparency
+
+transparency portal:
+  de: Transparenzportal
+  en: transparency portal
+  es: portal de transparencia, publicidad activa
+  fr: portail de la transparence
+  it: amministrazione trasparente
+  nl: transparantieportaal
+  pl: Biuletyn Informacji Publicznej
+  see: transparency
+
+conflict of interest:
+  de: Interessenkonflikt
+  en: conflict of interest
+  es: conflicto de intereses, incompatibilidades
+  fr: conflit d'intérêts
+  it: conflitto di interessi, inconferibilità
+  nl: belangenconflict, belangenverstrengeling
+  pl: konflikt interesów
+
+gifts register:
+  de: Geschenkeregister
+  en: gifts register
+  es: registro de regalos, obsequios
+  fr: registre des cadeaux
+  it: registro dei regali
+  nl: geschenkenregister
+  pl: rejestr korzyści
+  see: transparency
+
+outside activities:
+  de: Nebeneinkünfte
+  en: outside activities
+  es: autorizaciones de compatibilidad
+  fr: cumul d'activités
+  it: incarichi extraistituzionali, incarichi autorizzati
+  nl: nevenfuncties, nevenwerkzaamheden
+  pl: dodatkowe zatrudnienie
+
+anti-corruption:
+  de: Korruptionsbekämpfung, Korruptionsprävention
+  en: anti-corruption
+  es: anticorrupción, antifraude
+  fr: anticorruption
+  it: anticorruzione, prevenzione della corruzione
+  nl: corruptiebestrijding
+  pl: antykorupcyjny
+  see: bribery
+
+corruption:
+  de: Korruption
+  en: corruption
+  es: corrupción
+  fr: corruption
+  it: corruzione
+  nl: corruptie
+  pl: korupcja
+  see: bribery
+
+external consultants:
+  de: externe Berater, Beraterverträge
+  en: external consultants
+  es: asesores externos
+  fr: consultants externes
+  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni
+  nl: externe inhuur
+  pl: doradcy zewnętrzni
+  see: consulting
+
+curriculum vitae:
+  de: Lebenslauf
+  en: curriculum vitae, CV
+  es: currículum
+  fr: curriculum vitae
+  it: curriculum vitae
+  nl: curriculum vitae
+  pl: życiorys
+
+remuneration of officials:
+  de: Amtsbezüge, Aufwandsentschädigung
+  en: remuneration of officials
+  es: retribuciones de altos cargos
+  fr: indemnités des élus
+  it: compensi amministratori, indennità di carica
+  nl: bezoldiging, topinkomens
+  pl: uposażenie
+  see: attendance allowance
+
+performance plan:
+  de: Zielvereinbarung
+  en: performance plan
+  es: plan de objetivos
+  fr: contrat d'objectifs
+  it: piano della performance, PIAO
+  nl: prestatieplan
+  pl: plan działalności
+
+staff appraisal:
+  de: Leistungsbeurteilung, Mitarbeiterbeurteilung
+  en: staff appraisal
+  es: evaluación del desempeño
+  fr: entretien professionnel
+  it: valutazione del personale
+  nl: functioneringsgesprek, personeelsevaluatie
+  pl: ocena pracowników
+  see: staff
+
+activity report:
+  de: Tätigkeitsbericht, Rechenschaftsbericht
+  en: activity report
+  es: memoria de actividades
+  fr: rapport d'activité
+  it: relazione sulle attività
+  nl: activiteitenverslag
+  pl: sprawozdanie z działalności
+
+internal audit:
+  de: Innenrevision
+  en: internal audit
+  es: auditoría interna
+  fr: audit interne
+  it: audit interno
+  nl: interne audit
+  pl: audyt wewnętrzny
+  see: internal control
+
+supervisory board:
+  de: Aufsichtsrat
+  en: supervisory board
+  es: consejo de vigilancia
+  fr: conseil de surveillance
+  it: collegio sindacale
+  nl: raad van toezicht, raad van commissarissen
+  pl: rada nadzorcza
+
+public shareholdings:
+  de: Beteiligungsbericht, städtische Beteiligungen
+  en: public shareholdings
+  es: sociedades participadas, entes dependientes
+  fr: participations publiques
+  it: società partecipate, partecipazioni societarie, enti controllati
+  nl: verbonden partijen, deelnemingen
+  pl: spółki komunalne, spółki miejskie
+  see: public enterprise
+
+contract staff:
+  de: Tarifbeschäftigte, Vertragsbedienstete
+  en: contract staff
+  es: personal laboral
+  fr: agents contractuels
+  it: personale contrattualizzato
+  nl: contractueel personeel
+  pl: pracownicy kontraktowi
+  see: staff
+
+staff promotion:
+  de: Beförderungen im Dienst
+  en: staff promotion
+  es: promoción interna
+  fr: avancement de grade
+  it: progressioni di carriera, progressioni verticali
+  nl: bevorderingen
+  pl: awans
+  see: staff
+
+secondment:
+  de: Abordnung
+  en: secondment
+  es: comisión de servicios
+  fr: détachement
+  it: distacco del personale
+  nl: detachering
+  pl: oddelegowanie
+  see: staff
+
+reserve list:
+  de: Bewerberliste
+  en: reserve list
+  es: bolsa de empleo, bolsas de trabajo
+  fr: liste d'aptitude
+  it: graduatoria concorso
+  nl: wervingsreserve
+  pl: lista rezerwowa
+  see: civil service exam
+
+voter:
+  de: Wähler
+  en: voter
+  es: votante
+  fr: votant
+  it: votanti
+  nl: kiezer
+  pl: wyborców
+  see: vote, electoral roll
+
+election results:
+  de: Wahlergebnis, Wahlergebnisse
+  en: election results
+  es: resultados electorales, escrutinio
+  fr: résultats électoraux, résultats des élections
+  it: risultati elettorali, risultati elezioni
+  nl: verkiezingsuitslag, stemuitslag
+  pl: wyniki wyborów
+  see: election
+
+vote count:
+  de: Stimmenauszählung, Auszählung
+  en: vote count
+  es: recuento de votos
+  fr: dépouillement
+  it: spoglio, scrutinio
+  nl: stemmentelling
+  pl: liczenie głosów
+  see: election results
+
+vote share:
+  de: Stimmenanteil
+  en: vote share
+  es: porcentaje de votos
+  fr: part des voix
+  it: percentuale di voti
+  nl: stemmenpercentage
+  pl: odsetek głosów
+  see: election results
+
+first round:
+  de: erster Wahlgang
+  en: first round
+  es: primera vuelta
+  fr: premier tour
+  it: primo turno
+  nl: eerste stemronde
+  pl: pierwsza tura
+  see: election
+
+party list vote:
+  de: Zweitstimme, Listenstimme
+  en: party list vote
+  es: votos a candidaturas
+  fr: voix par liste
+  it: voti di lista
+  nl: lijststemmen
+  pl: głosy na listy
+  see: election results
+
+by-election:
+  de: Nachwahl, Ergänzungswahl
+  en: by-election
+  es: elecciones parciales
+  fr: élection partielle
+  it: elezioni suppletive
+  nl: tussentijdse verkiezing
+  pl: wybory uzupełniające
+  see: election
+
+senate election:
+  de: Senatswahl
+  en: senate election
+  es: elecciones al Senado
+  fr: élections sénatoriales
+  it: elezioni Senato
+  nl: Eerste Kamerverkiezing
+  pl: wybory do senatu
+  see: general election
+
+county election:
+  de: Kreistagswahl
+  en: county election
+  es: elecciones al cabildo
+  fr: élections départementales, élections cantonales
+  it: elezioni provinciali
+  nl: provincieraadsverkiezing
+  pl: wybory do rad powiatów
+  see: election
+
+proxy vote:
+  de: Stimmrechtsvollmacht
+  en: proxy vote
+  es: voto delegado
+  fr: vote par procuration
+  it: voto per delega
+  nl: volmachtstem
+  pl: głosowanie przez pełnomocnika
+  see: vote
+
+right to vote:
+  de: Wahlrecht, Stimmrecht
+  en: right to vote, suffrage
+  es: derecho de voto, sufragio
+  fr: droit de vote
+  it: diritto di voto
+  nl: stemrecht, kiesrecht
+  pl: prawo wyborcze
+
+ballot box:
+  de: Wahlurne
+  en: ballot box
+  es: urna electoral
+  fr: urne électorale
+  it: urna elettorale
+  nl: stembus
+  pl: urna wyborcza
+
+polling card:
+  de: Wahlbenachrichtigung, Wahlschein
+  en: polling card
+  es: tarjeta censal
+  fr: carte électorale
+  it: tessera elettorale
+  nl: stempas
+  pl: zawiadomienie o wyborach
+
+election campaign:
+  de: Wahlkampf
+  en: election campaign
+  es: campaña electoral
+  fr: campagne électorale
+  it: campagna elettorale
+  nl: verkiezingscampagne
+  pl: kampania wyborcza
+
+campaign spending:
+  de: Wahlkampfkosten
+  en: campaign spending
+  es: gastos electorales
+  fr: comptes de campagne
+  it: spese elettorali
+  nl: verkiezingsuitgaven
+  pl: wydatki wyborcze
+  see: party financing
+
+first-time voters:
+  de: Erstwähler, Jungwähler
+  en: first-time voters
+  es: nuevos votantes
+  fr: primo-votants
+  it: nuovi elettori
+  nl: jonge kiezers
+  pl: młodzi wyborcy
+  see: electoral roll
+
+voting intention:
+  de: Wahlumfrage, Sonntagsfrage
+  en: voting intention
+  es: intención de voto
+  fr: intentions de vote
+  it: intenzioni di voto
+  nl: verkiezingspeiling
+  pl: sondaż wyborczy
+  see: opinion poll
+
+budget estimate:
+  de: Haushaltsansatz, Voranschlag
+  en: budget estimate, budget plan
+  es: presupuesto inicial, créditos iniciales
+  fr: budget primitif, budget prévisionnel
+  it: bilancio di previsione, bilancio preventivo
+  nl: programmabegroting
+  pl: plan budżetu, uchwała budżetowa
+  see: public budget
+
+state budget:
+  de: Staatshaushalt, Bundeshaushalt
+  en: state budget
+  es: presupuestos generales del Estado
+  fr: budget de l'État, loi de finances
+  it: bilancio dello Stato, legge di bilancio
+  nl: rijksbegroting, miljoenennota
+  pl: budżet państwa, ustawa budżetowa
+  see: public budget
+
+budget deficit:
+  de: Haushaltsdefizit, Fehlbetrag
+  en: budget deficit
+  es: déficit público, déficit presupuestario
+  fr: déficit budgétaire, déficit public
+  it: disavanzo
+  nl: begrotingstekort, overheidstekort
+  pl: deficyt budżetowy
+  see: public debt
+
+consolidated accounts:
+  de: Gesamtabschluss, Konzernabschluss
+  en: consolidated accounts
+  es: presupuesto consolidado, cuentas consolidadas
+  fr: comptes consolidés
+  it: bilancio consolidato
+  nl: geconsolideerde jaarrekening
+  pl: bilans skonsolidowany
+  see: annual accounts
+
+treasury:
+  de: Stadtkasse, Kämmerei, Staatskasse
+  en: treasury
+  es: tesorería
+  fr: trésor public
+  it: tesoreria
+  nl: schatkist, thesaurie
+  pl: skarb państwa
+
+financial reserves:
+  de: Rücklage
+  en: financial reserves
+  es: remanente de tesorería, fondo de contingencia
+  fr: réserves financières
+  it: fondo di riserva
+  nl: financiële reserves
+  pl: rezerwa budżetowa
+
+budget commitments:
+  de: Verpflichtungsermächtigung
+  en: budget commitments
+  es: gastos comprometidos
+  fr: autorisations d'engagement
+  it: impegni di spesa
+  nl: vastleggingen
+  pl: zaangażowanie wydatków
+  see: expenditure
+
+carry-over:
+  de: Haushaltsreste
+  en: carry-over
+  es: remanentes de crédito
+  fr: restes à réaliser
+  it: residui passivi, residui attivi
+  nl: overgedragen kredieten
+  pl: wydatki niewygasające
+
+supplier payments:
+  de: Lieferantenzahlungen
+  en: supplier payments
+  es: pagos a proveedores
+  fr: paiements aux fournisseurs
+  it: pagamenti ai fornitori, mandati di pagamento
+  nl: betalingen aan leveranciers
+  pl: płatności dla dostawców
+  see: expenditure, invoice
+
+petty cash:
+  de: Handkasse
+  en: petty cash
+  es: anticipos de caja fija, caja fija
+  fr: régie d'avances
+  it: spese economali, cassa economale
+  nl: kleine kas
+  pl: kasa podręczna
+
+budget cuts:
+  de: Haushaltskürzung, Sparmaßnahmen
+  en: budget cuts, austerity
+  es: recortes presupuestarios, austeridad
+  fr: coupes budgétaires, austérité
+  it: tagli alla spesa, austerità
+  nl: bezuiniging
+  pl: cięcia budżetowe
+
+spending limit:
+  de: Schuldenbremse, Ausgabenobergrenze
+  en: spending limit
+  es: techo de gasto, regla de gasto
+  fr: plafond de dépenses
+  it: tetto di spesa
+  nl: uitgavenplafond
+  pl: reguła wydatkowa
+
+investment programme:
+  de: Investitionsprogramm, Investitionsplan
+  en: investment programme
+  es: plan de inversiones
+  fr: programme d'investissement
+  it: piano degli investimenti
+  nl: investeringsprogramma, investeringsplan
+  pl: plan inwestycyjny
+  see: capital expenditure
+
+government transfers:
+  de: Zuweisungen, Schlüsselzuweisung
+  en: government transfers
+  es: transferencias corrientes
+  fr: dotation globale de fonctionnement, dotations de l'État
+  it: trasferimenti erariali, trasferimenti correnti
+  nl: gemeentefonds, dotaties
+  pl: subwencja ogólna
+  see: fiscal equalisation
+
+government bond:
+  de: Staatsanleihe
+  es: bonos del Estado, letras del Tesoro
+  fr: obligations d'État
+  it: titoli di Stato
+  nl: staatsobligatie, staatslening
+  pl: obligacje skarbowe
+  see: bond, public debt
+
+gender budgeting:
+  de: Gender Budgeting
+  en: gender budgeting
+  es: presupuesto de género
+  fr: budget genré
+  it: bilancio di genere
+  nl: genderbegroting
+  pl: budżet wrażliwy na płeć
+
+village fund:
+  de: Ortsteilbudget
+  en: village fund
+  es: presupuesto de pedanías
+  fr: budget de village
+  it: fondo per le frazioni
+  nl: dorpsbudget
+  pl: fundusz sołecki
+  see: participatory budget
+
+rental income:
+  de: Mieteinnahmen, Pachteinnahmen
+  en: rental income
+  es: ingresos por alquiler
+  fr: revenus locatifs
+  it: fitti attivi, canoni percepiti
+  nl: huurinkomsten
+  pl: dochody z najmu
+
+compensation for damage:
+  de: Entschädigung, Schadensersatz
+  en: compensation for damage
+  es: indemnización
+  fr: indemnisation
+  it: risarcimento, indennizzo
+  nl: schadevergoeding
+  pl: odszkodowanie
+
+tax revenue:
+  de: Steueraufkommen
+  en: tax revenue
+  es: ingresos tributarios, recaudación tributaria
+  fr: recettes fiscales
+  it: entrate tributarie, gettito
+  nl: belastingopbrengst, belastingontvangsten, belastinginkomsten
+  pl: dochody podatkowe, wpływy podatkowe
+  see: revenue, tax
+
+corporation tax:
+  de: Körperschaftsteuer
+  en: corporation tax, corporate tax
+  es: impuesto de sociedades
+  fr: impôt sur les sociétés
+  it: IRES, imposta sulle società
+  nl: vennootschapsbelasting
+  pl: CIT, podatek od osób prawnych
+
+wealth tax:
+  de: Vermögensteuer
+  en: wealth tax
+  es: impuesto sobre el patrimonio
+  fr: impôt sur la fortune
+  it: imposta patrimoniale
+  nl: vermogensbelasting
+  pl: podatek majątkowy
+
+gift tax:
+  de: Schenkungsteuer
+  en: gift tax
+  es: impuesto de donaciones
+  fr: droits de donation
+  it: imposta sulle donazioni
+  nl: schenkbelasting
+  pl: podatek od darowizn
+  see: inheritance tax
+
+wage tax:
+  de: Lohnsteuer
+  en: wage tax, payroll tax
+  es: retenciones del trabajo
+  fr: taxe sur les salaires
+  it: ritenute sul lavoro
+  nl: loonbelasting, loonheffing, bedrijfsvoorheffing
+  pl: podatek od wynagrodzeń
+  see: income tax
+
+tax surcharge:
+  de: Steuerzuschlag, Solidaritätszuschlag
+  en: tax surcharge
+  es: recargo tributario
+  fr: centimes additionnels
+  it: addizionale IRPEF, addizionale comunale
+  nl: opcentiemen, opcenten, aanvullende personenbelasting
+  pl: danina solidarnościowa
+  see: local tax
+
+second home tax:
+  de: Zweitwohnungsteuer, Zweitwohnsitzsteuer
+  en: second home tax
+  es: impuesto segunda residencia
+  fr: taxe sur les résidences secondaires
+  it: IMU seconda casa
+  nl: forensenbelasting, tweedeverblijfsbelasting
+  pl: podatek od drugiego mieszkania
+
+vacancy tax:
+  de: Leerstandsabgabe
+  en: vacancy tax
+  es: impuesto viviendas vacías
+  fr: taxe sur les logements vacants
+  it: tassa case sfitte
+  nl: leegstandsheffing, leegstandsbelasting
+  pl: podatek od pustostanów
+
+environmental tax:
+  de: Umweltsteuer, Ökosteuer
+  en: environmental tax
+  es: impuestos ambientales, ecotasa
+  fr: taxe environnementale, écotaxe
+  it: imposte ambientali
+  nl: milieubelasting, milieuheffing
+  pl: podatki środowiskowe, opłata środowiskowa
+
+carbon tax:
+  de: CO2-Steuer, CO2-Abgabe
+  en: carbon tax
+  es: impuesto al carbono
+  fr: taxe carbone
+  it: tassa sul carbonio
+  nl: CO2-heffing
+  pl: podatek węglowy
+
+energy tax:
+  de: Energiesteuer, Stromsteuer
+  en: energy tax
+  es: impuesto sobre la electricidad
+  fr: taxe sur l'énergie
+  it: imposte sull'energia
+  nl: energiebelasting
+  pl: podatek energetyczny
+  see: excise duty
+
+fuel tax:
+  de: Mineralölsteuer
+  en: fuel tax
+  es: impuesto sobre hidrocarburos
+  fr: taxe sur les carburants, TICPE
+  it: accise carburanti
+  nl: brandstofaccijns
+  pl: opłata paliwowa
+  see: excise duty
+
+tobacco tax:
+  de: Tabaksteuer
+  en: tobacco tax
+  es: impuesto sobre el tabaco
+  fr: taxe sur le tabac
+  it: accisa sui tabacchi
+  nl: tabaksaccijns
+  pl: akcyza tytoniowa
+  see: excise duty
+
+gambling tax:
+  de: Glücksspielabgabe, Wettsteuer
+  en: gambling tax
+  es: impuesto sobre el juego
+  fr: taxe sur les jeux
+  it: imposta sui giochi
+  nl: kansspelbelasting
+  pl: podatek od gier
+
+agricultural tax:
+  de: Grundsteuer A
+  en: agricultural tax
+  es: IBI rústica
+  fr: taxe foncière non bâti
+  it: IMU terreni agricoli
+  nl: belasting op landbouwgrond
+  pl: podatek rolny
+  see: property tax
+
+sewage charge:
+  de: Abwassergebühr
+  en: sewage charge
+  es: tasa de alcantarillado, canon de saneamiento
+  fr: redevance d'assainissement
+  it: canone di fognatura
+  nl: rioolheffing, zuiveringsheffing
+  pl: opłata za ścieki
+
+public space charge:
+  de: Sondernutzungsgebühr
+  en: public space charge
+  es: tasa de ocupación de vía
+  fr: droits de voirie
+  it: TOSAP, COSAP, canone unico
+  nl: precariobelasting
+  pl: opłata za zajęcie pasa
+  see: occupation of public space
+
+administrative fee:
+  de: Verwaltungsgebühr
+  en: administrative fee
+  es: tasas administrativas
+  fr: frais administratifs
+  it: diritti di segreteria
+  nl: retributie
+  pl: opłata administracyjna
+  see: fee
+
+customs duty:
+  de: Einfuhrzoll, Zölle
+  en: customs duty
+  es: arancel
+  fr: droits de douane
+  it: dazio, dazi
+  nl: invoerrechten, douanerechten
+  see: customs
+
+direct taxes:
+  de: direkte Steuern
+  en: direct taxes
+  es: impuestos directos
+  fr: impôts directs
+  it: imposte dirette
+  nl: directe belastingen
+  pl: podatki bezpośrednie
+  see: tax
+
+indirect taxes:
+  de: indirekte Steuern
+  en: indirect taxes
+  es: impuestos indirectos
+  fr: impôts indirects
+  it: imposte indirette
+  nl: indirecte belastingen
+  pl: podatki pośrednie
+  see: tax
+
+tax assessment:
+  de: Steuerbescheid, Veranlagung
+  en: tax assessment
+  es: liquidación tributaria
+  fr: avis d'imposition
+  it: avviso di accertamento
+  nl: belastingaanslag, aanslagbiljet
+  pl: decyzja podatkowa
+
+tax collection:
+  de: Steuererhebung
+  en: tax collection
+  es: recaudación ejecutiva, gestión tributaria
+  fr: recouvrement de l'impôt
+  it: riscossione tributi
+  nl: belastinginning, invordering
+  pl: pobór podatków
+
+tax remission:
+  de: Steuererlass
+  en: tax remission
+  es: condonación
+  fr: remise gracieuse
+  it: condono fiscale
+  nl: kwijtschelding
+  pl: umorzenie podatku, umorzenia
+  see: tax relief
+
+tax deduction:
+  de: Steuerabzug, Freibetrag
+  en: tax deduction
+  es: desgravación
+  fr: déduction fiscale
+  it: detrazioni, deduzioni
+  nl: aftrekpost, belastingaftrek
+  pl: odliczenia podatkowe
+  see: tax relief
+
+tax credit:
+  de: Steuergutschrift
+  en: tax credit
+  es: crédito fiscal
+  nl: heffingskorting, belastingkrediet
+  pl: kredyt podatkowy
+  see: tax relief
+
+tax haven:
+  de: Steueroase
+  en: tax haven
+  es: paraíso fiscal
+  fr: paradis fiscal
+  it: paradiso fiscale
+  nl: belastingparadijs
+  pl: raj podatkowy
+  see: tax evasion
+
+tax calendar:
+  de: Steuertermine
+  en: tax calendar
+  es: calendario fiscal, calendario del contribuyente
+  fr: calendrier fiscal
+  it: scadenze fiscali
+  nl: belastingkalender
+  pl: terminy podatkowe
+
+tax bylaw:
+  de: Steuersatzung, Gebührensatzung
+  en: tax bylaw
+  es: ordenanzas fiscales
+  fr: règlement-taxe
+  it: regolamento tributi
+  nl: belastingverordening, belastingreglement
+  pl: uchwała podatkowa
+  see: local tax
+
+bidder:
+  de: Bieter
+  en: bidder, tenderer
+  es: licitador
+  fr: soumissionnaire
+  it: offerente
+  nl: inschrijver
+  pl: oferent
+  see: call for tenders
+
+contractor:
+  de: Auftragnehmer
+  en: contractor
+  es: contratista, adjudicatario
+  fr: titulaire du marché, attributaire
+  it: aggiudicatario, appaltatore
+  nl: opdrachtnemer
+  pl: wykonawca
+  see: contract award
+
+open procedure:
+  de: offenes Verfahren
+  en: open procedure
+  es: procedimiento abierto
+  fr: appel d'offres ouvert
+  it: procedura aperta
+  nl: openbare procedure
+  pl: przetarg nieograniczony
+  see: call for tenders
+
+restricted procedure:
+  de: beschränkte Ausschreibung
+  en: restricted procedure
+  es: procedimiento restringido
+  fr: appel d'offres restreint
+  it: procedura ristretta
+  nl: niet-openbare procedure
+  pl: przetarg ograniczony
+  see: call for tenders
+
+tender documents:
+  de: Vergabeunterlagen, Leistungsverzeichnis
+  en: tender documents
+  es: pliegos, pliego de condiciones
+  it: capitolato
+  nl: aanbestedingsdocumenten, ?bestek
+  pl: SWZ, SIWZ
+  see: call for tenders
+
+award criteria:
+  de: Zuschlagskriterien
+  en: award criteria
+  es: criterios de adjudicación
+  fr: critères d'attribution
+  it: criteri di aggiudicazione
+  nl: gunningscriteria
+  pl: kryteria oceny ofert
+
+works contract:
+  de: Bauauftrag, Bauaufträge
+  en: works contract
+  es: contrato de obras
+  fr: marché de travaux
+  it: appalto di lavori
+  nl: opdracht voor werken
+  pl: zamówienie na roboty budowlane
+  see: public procurement
+
+service contract:
+  de: Dienstleistungsauftrag
+  en: service contract
+  es: contrato de servicios
+  fr: marché de services
+  it: appalto di servizi
+  nl: opdracht voor diensten
+  pl: zamówienie na usługi
+  see: public procurement
+
+supply contract:
+  de: Lieferauftrag
+  en: supply contract
+  es: contrato de suministro
+  fr: marché de fournitures
+  it: appalto di forniture
+  nl: opdracht voor leveringen
+  pl: zamówienie na dostawy
+  see: public procurement
+
+emergency contract:
+  de: Dringlichkeitsvergabe
+  en: emergency contract
+  es: contratos de emergencia
+  fr: marché d'urgence
+  it: somma urgenza
+  nl: spoedopdracht
+  pl: zamówienie w trybie pilnym
+  see: public procurement
+
+green procurement:
+  de: nachhaltige Beschaffung
+  en: green procurement
+  es: compra pública verde
+  fr: achats durables
+  it: acquisti verdi
+  nl: duurzaam inkopen
+  pl: zielone zamówienia
+  see: public procurement
+
+e-procurement:
+  de: E-Vergabe, Vergabeplattform
+  en: e-procurement
+  es: licitación electrónica
+  fr: profil d'acheteur
+  it: mercato elettronico, MEPA
+  nl: elektronisch aanbesteden
+  pl: e-zamówienia
+  see: public procurement
+
+central purchasing body:
+  de: zentrale Beschaffungsstelle
+  en: central purchasing body
+  es: central de contratación
+  fr: centrale d'achat
+  it: centrale di committenza
+  nl: aankoopcentrale
+  pl: centralny zamawiający
+
+supplier register:
+  de: Lieferantenverzeichnis
+  en: supplier register
+  es: registro de licitadores
+  fr: registre des fournisseurs
+  it: albo fornitori
+  nl: leverancierslijst
+  pl: wykaz dostawców
+  see: supplier
+
+expression of interest:
+  de: Interessenbekundung
+  en: expression of interest
+  es: manifestación de interés
+  fr: manifestation d'intérêt
+  it: manifestazione di interesse
+  nl: belangstellingsregistratie
+  pl: wyrażenie zainteresowania
+
+unfinished public works:
+  de: Investitionsruine
+  en: unfinished public works
+  es: obras inacabadas
+  fr: ouvrages inachevés
+  it: opere incompiute
+  nl: onvoltooide werken
+  pl: niedokończone inwestycje
+  see: public works
+
+call for proposals:
+  de: Förderaufruf, Projektaufruf
+  en: call for proposals
+  es: convocatoria de ayudas, convocatoria de subvenciones
+  fr: appel à projets
+  it: invito a presentare proposte, bando contributi
+  nl: projectoproep, subsidieoproep
+  pl: nabór wniosków, konkurs ofert
+  see: grant application
+
+funding programme:
+  de: Förderprogramm, Förderrichtlinie
+  en: funding programme
+  es: programa de ayudas
+  fr: dispositif d'aide
+  it: programma di finanziamento
+  nl: subsidieregeling
+  pl: program dotacyjny
+  see: subsidy
+
+funded projects:
+  de: geförderte Projekte, Förderprojekte
+  en: funded projects
+  es: proyectos financiados, proyectos subvencionados
+  fr: projets financés
+  it: progetti finanziati
+  nl: gesubsidieerde projecten
+  pl: projekty dofinansowane
+  see: subsidy
+
+grants awarded:
+  de: Zuwendungsbericht, Zuwendungsdatenbank
+  en: grants awarded, grant register
+  es: subvenciones concedidas
+  fr: subventions versées, subventions attribuées
+  it: sovvenzioni e contributi, vantaggi economici, contributi concessi
+  nl: subsidieregister, verleende subsidies
+  pl: udzielone dotacje
+  see: subsidy
+
+ERDF:
+  de: EFRE
+  en: ERDF, European Regional Development Fund
+  es: FEDER
+  fr: FEDER
+  it: FESR
+  nl: EFRO
+  pl: EFRR
+  see: EU funds
+
+EAFRD:
+  de: ELER
+  en: EAFRD
+  es: FEADER
+  fr: FEADER
+  it: FEASR
+  nl: ELFPO
+  pl: EFRROW
+  see: EU funds, rural development
+
+cohesion policy:
+  de: Kohäsionspolitik, Kohäsionsfonds
+  en: cohesion policy, Cohesion Fund
+  es: política de cohesión, Fondo de Cohesión
+  fr: politique de cohésion
+  it: politiche di coesione, fondo di coesione
+  nl: cohesiebeleid, Cohesiefonds
+  pl: polityka spójności, Fundusz Spójności
+  see: EU funds
+
+operational programme:
+  de: operationelles Programm
+  en: operational programme
+  es: programa operativo
+  fr: programme opérationnel
+  it: programma operativo
+  nl: operationeel programma
+  pl: program operacyjny
+  see: EU funds
+
+Interreg:
+  de: Interreg
+  en: Interreg
+  es: Interreg
+  fr: Interreg
+  it: Interreg
+  nl: Interreg
+  pl: Interreg
+  see: EU funds
+
+Just Transition Fund:
+  de: Fonds für gerechten Übergang
+  en: Just Transition Fund
+  es: Fondo de Transición Justa
+  fr: Fonds de transition juste
+  it: Fondo transizione giusta
+  nl: Fonds rechtvaardige transitie
+  pl: Fundusz Sprawiedliwej Transformacji
+  see: EU funds
+
+local action group:
+  de: lokale Aktionsgruppe
+  en: local action group
+  es: grupo de acción local
+  fr: groupe d'action locale
+  it: gruppo di azione locale
+  nl: plaatselijke actiegroep
+  pl: lokalna grupa działania
+  see: rural development
+
+de minimis aid:
+  de: De-minimis-Beihilfe
+  en: de minimis aid
+  es: ayudas de minimis
+  fr: aides de minimis
+  it: aiuti de minimis
+  nl: de-minimissteun
+  pl: pomoc de minimis
+  see: state aid
+
+environmental permit:
+  de: Umweltgenehmigung, immissionsschutzrechtliche Genehmigung
+  en: environmental permit
+  es: autorización ambiental, licencia ambiental
+  fr: autorisation environnementale
+  it: autorizzazione ambientale, autorizzazione integrata ambientale
+  nl: milieuvergunning
+  pl: pozwolenie zintegrowane, decyzja środowiskowa
+  see: permit
+
+demolition permit:
+  de: Abbruchgenehmigung
+  en: demolition permit
+  es: licencia de derribo
+  fr: permis de démolir
+  it: permesso di demolizione
+  nl: sloopvergunning, sloopmelding
+  pl: pozwolenie na rozbiórkę
+  see: demolition
+
+felling permit:
+  de: Fällgenehmigung
+  en: felling permit
+  es: autorización de tala
+  fr: autorisation d'abattage
+  it: autorizzazione abbattimento alberi
+  pl: zezwolenie na wycinkę
+
+firearms licence:
+  de: Waffenschein, Waffenbesitzkarte
+  en: firearms licence
+  es: licencia de armas
+  fr: permis de port d'arme
+  it: porto d'armi
+  nl: wapenvergunning
+  pl: pozwolenie na broń
+  see: weapon
+
+decree:
+  de: Erlass, Dekret
+  en: decree
+  es: decreto
+  fr: décret
+  it: decreto
+  nl: decreet, koninklijk besluit
+  pl: dekret
+  see: regulation
+
+circular letter:
+  de: Rundschreiben, Runderlass
+  en: circular letter
+  es: circulares
+  fr: ?circulaire
+  it: circolari
+  nl: omzendbrief
+  pl: okólnik
+
+legal opinion:
+  de: Rechtsgutachten
+  en: legal opinion
+  es: dictamen, informe jurídico
+  fr: avis juridique
+  it: parere legale
+  nl: rechtsadvies
+  pl: opinia prawna
+
+consolidated text:
+  de: konsolidierte Fassung
+  en: consolidated text
+  es: texto consolidado, texto refundido
+  fr: version consolidée
+  it: testo unico
+  nl: geconsolideerde tekst
+  pl: tekst jednolity
+  see: legislation
+
+infringement procedure:
+  de: Vertragsverletzungsverfahren
+  en: infringement procedure
+  es: procedimiento de infracción
+  fr: procédure d'infraction
+  it: procedura di infrazione
+  nl: inbreukprocedure
+  pl: postępowanie o naruszenie
+  see: EU law
+
+violation:
+  de: Verstoß, Verstöße
+  en: violation, infringement
+  es: infracción
+  fr: infraction
+  it: violazione, infrazione
+  nl: overtreding, inbreuk
+  pl: naruszenie
+  see: administrative offence
+
+police checks:
+  de: Polizeikontrolle
+  en: police checks
+  es: controles policiales
+  fr: contrôle de police
+  it: controlli di polizia
+  nl: politiecontrole
+  pl: kontrole policyjne
+  see: police operation
+
+courthouse:
+  de: Gerichtsgebäude, Justizzentrum
+  en: courthouse
+  es: sede judicial, palacio de justicia
+  fr: palais de justice
+  it: palazzo di giustizia
+  nl: gerechtsgebouw, justitiepaleis
+  pl: budynek sądu
+  see: court
+
+judicial district:
+  de: Gerichtsbezirk
+  en: judicial district
+  es: partido judicial
+  fr: ressort judiciaire
+  it: circondario giudiziario
+  nl: gerechtelijk arrondissement
+  pl: okręg sądowy
+  see: court
+
+district court:
+  de: Amtsgericht, Bezirksgericht
+  en: district court
+  es: juzgado de primera instancia
+  fr: tribunal judiciaire, tribunal d'instance
+  it: tribunale ordinario
+  nl: kantongerecht, rechtbank van eerste aanleg
+  pl: sąd rejonowy
+  see: court
+
+supreme court:
+  de: Bundesgerichtshof, Oberster Gerichtshof
+  en: supreme court
+  es: Tribunal Supremo
+  fr: Cour de cassation
+  it: Corte di cassazione
+  nl: Hoge Raad, Hof van Cassatie
+  pl: Sąd Najwyższy
+  see: court
+
+constitutional court:
+  de: Verfassungsgericht, Bundesverfassungsgericht
+  en: constitutional court
+  es: Tribunal Constitucional
+  fr: Conseil constitutionnel
+  it: Corte costituzionale
+  nl: Grondwettelijk Hof
+  pl: Trybunał Konstytucyjny
+  see: court
+
+Council of State:
+  de: Staatsrat
+  en: Council of State
+  es: Consejo de Estado
+  fr: Conseil d'État
+  it: Consiglio di Stato
+  nl: Raad van State
+  pl: Rada Stanu
+
+family court:
+  de: Familiengericht
+  en: family court
+  es: juzgado de familia
+  fr: juge aux affaires familiales
+  it: tribunale della famiglia
+  nl: familierechtbank
+  pl: sąd rodzinny
+  see: court
+
+commercial court:
+  de: Handelsgericht
+  en: commercial court
+  es: juzgado de lo mercantil
+  fr: tribunal de commerce
+  it: tribunale delle imprese
+  nl: ondernemingsrechtbank
+  pl: sąd gospodarczy
+  see: court
+
+tax court:
+  de: Finanzgericht
+  en: tax court
+  es: tribunal económico-administrativo
+  fr: contentieux fiscal
+  it: commissione tributaria, contenzioso tributario
+  nl: belastingrechter
+  pl: spory podatkowe
+  see: court
+
+public prosecutor:
+  de: Staatsanwalt, Staatsanwaltschaft
+  en: public prosecutor
+  es: fiscalía, ministerio fiscal
+  fr: procureur
+  it: procura della Repubblica, pubblico ministero
+  nl: openbaar ministerie, officier van justitie
+  pl: prokuratura, prokurator
+
+bailiff:
+  de: Gerichtsvollzieher
+  en: bailiff
+  es: agente judicial
+  fr: commissaire de justice
+  it: ufficiale giudiziario
+  nl: gerechtsdeurwaarder
+  pl: komornik
+  see: debt enforcement
+
+legal aid:
+  de: Prozesskostenhilfe, Beratungshilfe
+  en: legal aid
+  es: justicia gratuita, asistencia jurídica gratuita, turno de oficio
+  fr: aide juridictionnelle
+  it: gratuito patrocinio
+  nl: gesubsidieerde rechtsbijstand, pro deo
+  pl: nieodpłatna pomoc prawna
+  see: legal advice
+
+court expert:
+  de: Gerichtssachverständige, Gerichtsgutachter
+  en: court expert
+  es: perito judicial
+  fr: expert judiciaire
+  it: consulente tecnico d'ufficio
+  nl: gerechtsdeskundige
+  pl: biegły sądowy, biegli
+
+sworn translator:
+  de: vereidigte Übersetzer
+  en: sworn translator
+  es: traductor jurado
+  fr: traducteur assermenté
+  it: traduttore giurato
+  nl: beëdigd vertaler
+  pl: tłumacz przysięgły
+
+witness:
+  de: Zeuge
+  en: witness
+  es: testigo
+  fr: témoin
+  it: testimone
+  nl: getuige
+  pl: świadek
+
+defendant:
+  de: Angeklagte, Beklagte
+  en: defendant
+  es: acusado
+  fr: ?prévenu
+  it: imputato
+  nl: beklaagde, gedaagde
+  pl: oskarżony, pozwany
+
+plaintiff:
+  de: Kläger
+  en: plaintiff
+  es: parte demandante
+  fr: plaignant
+  it: ricorrente
+  nl: eiser
+  pl: strona powodowa
+
+court hearing:
+  de: Gerichtsverhandlung
+  en: court hearing
+  es: vista judicial, señalamientos
+  fr: audience judiciaire
+  it: udienza
+  nl: rechtszitting, terechtzitting
+  pl: rozprawa sądowa, wokanda
+  see: legal proceedings
+
+criminal proceedings:
+  de: Strafverfahren
+  en: criminal proceedings
+  es: proceso penal, asuntos penales
+  fr: procédure pénale, affaires pénales
+  it: procedimenti penali, processo penale
+  nl: strafzaak, strafzaken
+  pl: postępowanie karne, sprawy karne
+  see: legal proceedings
+
+civil proceedings:
+  de: Zivilverfahren, Zivilsachen
+  en: civil proceedings
+  es: proceso civil, asuntos civiles
+  fr: procédure civile, affaires civiles
+  it: procedimenti civili, processo civile
+  nl: civiele zaken
+  pl: postępowanie cywilne, sprawy cywilne
+  see: legal proceedings
+
+length of proceedings:
+  de: Verfahrensdauer
+  en: length of proceedings
+  es: duración de los procedimientos
+  fr: durée des procédures
+  it: durata dei processi
+  nl: doorlooptijd rechtszaken
+  pl: czas trwania postępowań
+  see: legal proceedings
+
+arbitration:
+  de: Schiedsverfahren, Schiedsgericht
+  en: arbitration
+  es: arbitraje, junta arbitral
+  fr: arbitrage
+  it: arbitrato
+  nl: arbitrage
+  pl: arbitraż, sąd polubowny
+  see: mediation
+
+foreclosure:
+  de: Hypothekenvollstreckung
+  en: foreclosure
+  es: ejecución hipotecaria
+  fr: saisie immobilière
+  it: esecuzioni immobiliari
+  nl: executieverkoop
+  pl: egzekucja z nieruchomości
+  see: debt enforcement
+
+last will:
+  de: Testament
+  en: last will
+  es: testamento
+  fr: testament
+  it: testamento
+  nl: testament
+  pl: testament
+  see: inheritance
+
+prisoner:
+  de: Gefangene, Häftling, Strafgefangene
+  en: prisoner, inmate
+  es: recluso, población reclusa, presos
+  fr: détenu, population carcérale
+  it: detenuto
+  nl: gedetineerde, gevangenen
+  pl: więzień, więźniowie, osadzeni
+  see: prison
+
+prison sentence:
+  de: Freiheitsstrafe, Haftstrafe
+  en: prison sentence, imprisonment
+  es: pena de prisión
+  fr: peine de prison, emprisonnement
+  it: pena detentiva, reclusione
+  nl: gevangenisstraf
+  pl: pozbawienie wolności
+  see: punishment
+
+probation:
+  de: Bewährungshilfe, Bewährung
+  en: probation
+  es: libertad condicional, libertad vigilada
+  fr: probation, libération conditionnelle
+  it: messa alla prova, libertà vigilata
+  nl: reclassering, probatie
+  pl: kurator sądowy, dozór kuratora
+
+electronic tagging:
+  de: elektronische Fußfessel
+  en: electronic tagging
+  es: pulsera telemática
+  fr: bracelet électronique
+  it: braccialetto elettronico
+  nl: enkelband, elektronisch toezicht
+  pl: dozór elektroniczny
+
+prison officer:
+  de: Justizvollzugsbeamte
+  en: prison officer
+  es: funcionario de prisiones
+  fr: surveillant pénitentiaire
+  it: polizia penitenziaria
+  nl: cipier
+  pl: służba więzienna
+  see: prison
+
+young offender institution:
+  de: Jugendstrafanstalt, Jugendarrest
+  en: young offender institution
+  es: centro de internamiento de menores
+  fr: centre éducatif fermé
+  it: istituto penale per minorenni
+  nl: jeugdgevangenis
+  pl: zakład poprawczy
+  see: juvenile justice
+
+arrest:
+  de: Festnahme, Verhaftung
+  en: arrest, arrested
+  es: detenciones, detenidos
+  fr: arrestation, garde à vue
+  it: arresti, arrestati
+  nl: arrestatie, aanhouding
+  pl: aresztowanie, zatrzymani
+
+offender:
+  de: Täter, Straftäter
+  en: offender, perpetrator
+  es: delincuente, infractor
+  fr: délinquant
+  it: autori di reato
+  nl: dader
+  pl: sprawca, przestępca
+  see: crime suspect
+
+crime victim:
+  de: Kriminalitätsopfer, Viktimisierung
+  en: crime victim, victimisation
+  es: víctimas de delitos, victimización
+  fr: victimation
+  it: vittime di reato
+  nl: slachtofferschap
+  pl: ofiary przestępstw, pokrzywdzeni
+  see: victim support
+
+crime report:
+  de: Strafanzeige
+  en: crime report, reported crime
+  es: denuncias
+  fr: dépôt de plainte
+  it: delitti denunciati, querela
+  nl: aangifte politie, geregistreerde misdrijven
+  pl: przestępstwa stwierdzone
+  see: crime
+
+wanted person:
+  de: Fahndung
+  en: wanted person
+  es: fugitivos
+  fr: personnes recherchées
+  it: latitanti
+  nl: opsporingsbericht
+  pl: osoby poszukiwane, list gończy
+
+murder:
+  de: Mord, Tötungsdelikt, Totschlag
+  en: murder, homicide
+  es: homicidio, asesinato
+  fr: homicide, meurtre
+  it: omicidio
+  nl: moord, doodslag
+  pl: zabójstwo, morderstwo
+  see: violent crime
+
+violence:
+  de: Gewalt
+  en: violence
+  es: violencia
+  fr: violence
+  it: violenza
+  nl: geweld
+  pl: przemoc
+  see: violent crime
+
+gender violence:
+  de: Gewalt gegen Frauen, geschlechtsspezifische Gewalt
+  en: gender violence, violence against women
+  es: violencia machista
+  fr: violences faites aux femmes
+  it: violenza di genere, violenza sulle donne
+  nl: geweld tegen vrouwen, gendergerelateerd geweld
+  pl: przemoc wobec kobiet
+  see: domestic violence
+
+theft:
+  de: Diebstahl, Diebstähle
+  en: theft
+  es: hurto
+  fr: ?vol
+  it: furti
+  nl: diefstal
+  pl: kradzież
+  see: crime
+
+property crime:
+  de: Eigentumsdelikt, Vermögensdelikt
+  en: property crime
+  es: delitos contra el patrimonio
+  fr: atteintes aux biens
+  it: reati contro il patrimonio
+  nl: vermogensdelict, vermogensmisdrijven
+  pl: przestępstwa przeciwko mieniu
+  see: theft
+
+economic crime:
+  de: Wirtschaftskriminalität
+  en: economic crime
+  es: delitos económicos
+  fr: délinquance économique
+  it: criminalità economica
+  nl: economische criminaliteit
+  pl: przestępstwa gospodarcze
+  see: fraud
+
+embezzlement:
+  de: Veruntreuung, Unterschlagung
+  en: embezzlement
+  es: malversación
+  fr: détournement de fonds
+  it: peculato, appropriazione indebita
+  nl: verduistering
+  pl: sprzeniewierzenie
+
+forgery:
+  de: Urkundenfälschung
+  en: forgery
+  es: falsedad documental
+  fr: faux en écriture
+  it: falso documentale
+  nl: valsheid in geschrifte
+  pl: fałszerstwo
+
+stalking:
+  de: Stalking, Nachstellung
+  en: stalking
+  es: acecho
+  fr: harcèlement obsessionnel
+  it: stalking, atti persecutori
+  nl: stalking, belaging
+  pl: stalking, nękanie
+
+defamation:
+  de: Verleumdung, üble Nachrede
+  en: defamation, libel
+  es: difamación, calumnia
+  fr: diffamation
+  it: diffamazione
+  nl: smaad, laster
+  pl: zniesławienie
+
+human trafficking:
+  de: Menschenhandel
+  en: human trafficking
+  es: trata de personas, trata de seres humanos
+  fr: traite des êtres humains
+  it: tratta di esseri umani
+  nl: mensenhandel
+  pl: handel ludźmi
+  see: organised crime
+
+drug trafficking:
+  de: Drogenhandel
+  en: drug trafficking
+  es: tráfico de drogas, narcotráfico
+  fr: trafic de stupéfiants
+  it: spaccio, narcotraffico
+  nl: drugshandel
+  pl: handel narkotykami
+  see: drug offence
+
+antisocial behaviour:
+  de: Ruhestörung, Ordnungsstörung
+  en: antisocial behaviour, public nuisance
+  es: incivismo, molestias vecinales
+  fr: incivilités
+  it: disturbo della quiete
+  nl: overlast
+  pl: zakłócanie porządku
+  see: public order
+
+riot:
+  de: Krawall, Ausschreitungen
+  en: riot
+  es: disturbios
+  fr: émeute
+  it: sommossa
+  nl: rellen
+  pl: zamieszki
+  see: public order
+
+shooting incident:
+  de: Schießerei, Schusswaffengebrauch
+  en: shooting incident
+  es: tiroteo
+  fr: fusillade
+  it: sparatoria
+  nl: schietpartij, schietincident
+  pl: strzelanina
+
+racism:
+  de: Rassismus
+  en: racism
+  es: racismo, xenofobia
+  fr: racisme
+  it: razzismo
+  nl: racisme
+  pl: rasizm
+  see: discrimination
+
+antisemitism:
+  de: Antisemitismus
+  en: antisemitism
+  es: antisemitismo
+  fr: antisémitisme
+  it: antisemitismo
+  nl: antisemitisme
+  pl: antysemityzm
+  see: hate crime
+
+extremism:
+  de: Extremismus, Radikalisierung, Rechtsextremismus
+  en: extremism, radicalisation
+  es: extremismo, radicalización
+  fr: extrémisme, radicalisation
+  it: estremismo, radicalizzazione
+  nl: extremisme, radicalisering
+  pl: ekstremizm, radykalizacja
+  see: terrorism
+
+press freedom:
+  de: Pressefreiheit
+  en: press freedom
+  es: libertad de prensa
+  fr: liberté de la presse
+  it: libertà di stampa
+  nl: persvrijheid
+  pl: wolność prasy
+  see: freedom of expression
+
+police officer:
+  de: Polizist, Polizeibeamte
+  en: police officer, policeman
+  es: agente de policía
+  fr: policier
+  it: poliziotto, agenti di polizia
+  nl: politieagent, politiepersoneel
+  pl: policjant
+  see: police
+
+community police officer:
+  de: Kontaktbereichsbeamte
+  en: community police officer
+  es: policía de barrio
+  fr: police de proximité
+  it: vigile di quartiere
+  nl: wijkagent, wijkinspecteur
+  pl: dzielnicowy
+  see: police
+
+police district:
+  de: Polizeibezirk, Polizeiabschnitt
+  en: police district
+  es: distrito policial
+  fr: circonscription de police
+  it: distretto di polizia
+  nl: politiezone, politieregio
+  pl: rejon policji
+  see: police
+
+gendarmerie:
+  de: Gendarmerie
+  en: gendarmerie
+  es: Guardia Civil
+  fr: gendarmerie
+  it: carabinieri
+  nl: marechaussee
+  pl: żandarmeria
+  see: police
+
+traffic police:
+  de: Verkehrspolizei
+  en: traffic police
+  es: policía de tráfico
+  fr: police de la route
+  it: polizia stradale
+  nl: verkeerspolitie, wegpolitie
+  pl: policja drogowa, drogówka
+  see: police
+
+border guard:
+  de: Grenzpolizei, Grenzschutz
+  en: border guard
+  es: policía de fronteras
+  fr: police aux frontières
+  it: polizia di frontiera
+  nl: grenspolitie, grenswacht
+  pl: straż graniczna
+  see: border control
+
+border crossing:
+  de: Grenzübergang, Grenzübergänge
+  en: border crossing
+  es: paso fronterizo
+  fr: poste-frontière
+  it: valico di frontiera
+  nl: grensovergang
+  pl: przejście graniczne
+  see: border control
+
+patrol:
+  de: Polizeistreife
+  en: patrol
+  es: patrulla
+  fr: patrouille
+  it: pattuglia
+  nl: patrouille
+  pl: patrol
+
+intelligence service:
+  de: Geheimdienst, Verfassungsschutz
+  en: intelligence service
+  es: servicio de inteligencia
+  fr: services de renseignement
+  it: servizi segreti
+  nl: inlichtingendienst
+  pl: służby specjalne
+
+neighbourhood watch:
+  de: Nachbarschaftswache
+  en: neighbourhood watch
+  es: vigilancia vecinal
+  fr: voisins vigilants
+  it: controllo del vicinato
+  nl: buurtpreventie, buurtinformatienetwerk
+  pl: straż sąsiedzka
+  see: crime prevention
+
+alcohol ban:
+  de: Alkoholverbot
+  en: alcohol ban
+  es: prohibición de alcohol
+  fr: interdiction d'alcool
+  it: divieto di alcol
+  nl: alcoholverbod
+  pl: zakaz spożywania alkoholu
+
+firefighter:
+  de: Feuerwehrleute, Feuerwehrmann
+  en: firefighter
+  es: ?bombero
+  fr: sapeur-pompier
+  it: vigile del fuoco
+  nl: brandweerman, brandweerlieden
+  pl: strażak, strażacy
+  see: fire brigade
+
+fire brigade callout:
+  de: Feuerwehreinsatz, Feuerwehreinsätze
+  en: fire brigade callout
+  es: intervenciones de bomberos, actuaciones de bomberos
+  fr: interventions des pompiers
+  it: interventi vigili del fuoco
+  nl: brandweerinterventies, uitrukken brandweer
+  pl: interwencje straży pożarnej
+  see: fire brigade
+
+fire extinguisher:
+  de: Feuerlöscher
+  en: fire extinguisher
+  es: extintor
+  fr: extincteur
+  it: estintore
+  nl: brandblusser
+  pl: gaśnica
+
+emergency call:
+  de: Notruf
+  en: emergency call
+  es: llamadas de emergencia
+  fr: appel d'urgence
+  it: chiamate di emergenza
+  nl: noodoproep, noodoproepen
+  pl: zgłoszenia alarmowe
+  see: emergency services
+
+dispatch centre:
+  de: Leitstelle, Rettungsleitstelle
+  en: dispatch centre
+  es: centro coordinador de emergencias
+  fr: centre de traitement des alertes
+  it: centrale operativa
+  nl: meldkamer, noodcentrale
+  pl: centrum powiadamiania ratunkowego
+  see: emergency services
+
+state of emergency:
+  de: Ausnahmezustand, Katastrophenfall
+  en: state of emergency
+  es: estado de alarma, estado de emergencia
+  fr: état d'urgence
+  it: stato di emergenza
+  nl: noodtoestand
+  pl: stan wyjątkowy, stan klęski żywiołowej
+
+head of department:
+  de: Abteilungsleiter, Fachbereichsleiter
+  en: head of department
+  es: jefe de servicio
+  fr: chef de service
+  it: responsabile del servizio, posizioni organizzative
+  nl: afdelingshoofd, diensthoofd
+  pl: naczelnik wydziału
+  see: senior official
+
+director general:
+  de: Generaldirektor
+  en: director general
+  es: director general
+  fr: directeur général
+  it: direttore generale
+  nl: directeur-generaal, algemeen directeur
+  pl: dyrektor generalny
+  see: senior official
+
+staff directory:
+  de: Mitarbeiterverzeichnis
+  en: staff directory
+  es: directorio de personal
+  fr: annuaire des agents
+  it: rubrica del personale
+  nl: medewerkerslijst
+  pl: wykaz pracowników
+  see: staff
+
+directory of authorities:
+  de: Behördenverzeichnis, Behördenwegweiser
+  en: directory of authorities
+  es: directorio de organismos
+  fr: annuaire de l'administration
+  it: indice delle pubbliche amministrazioni
+  nl: overheidsalmanak
+  pl: wykaz urzędów
+  see: public administration
+
+equal opportunities plan:
+  de: Gleichstellungsplan, Frauenförderplan
+  en: equal opportunities plan
+  es: plan de igualdad
+  fr: plan égalité
+  it: piano azioni positive
+  nl: gelijkekansenplan
+  pl: plan równości
+  see: gender equality
+
+interim staff:
+  de: Vertretungskräfte
+  en: interim staff
+  es: interinos, funcionarios interinos
+  fr: vacataires
+  it: personale non di ruolo
+  nl: invalkrachten
+  pl: pracownicy na zastępstwo
+  see: temporary work
+
+registry office:
+  de: Standesämter
+  en: registry office
+  es: oficina del registro civil
+  fr: service de l'état civil
+  it: ufficio di stato civile
+  nl: dienst burgerlijke stand
+  pl: USC
+  see: civil registry
+
+customs office:
+  de: Zollamt, Zollämter
+  en: customs office
+  es: oficina de aduanas
+  fr: bureau de douane
+  it: ufficio doganale
+  nl: douanekantoor
+  pl: urząd celny
+  see: customs
+
+business one-stop shop:
+  de: einheitlicher Ansprechpartner
+  en: business one-stop shop
+  es: ventanilla única empresarial
+  fr: guichet entreprises
+  it: SUAP, sportello attività produttive
+  nl: ondernemersloket, ondernemingsloket
+  pl: punkt obsługi przedsiębiorcy
+  see: trade licence
+
+administrative simplification:
+  de: Bürokratieabbau
+  en: administrative simplification
+  es: simplificación administrativa
+  fr: simplification administrative
+  it: semplificazione amministrativa
+  nl: administratieve vereenvoudiging, regeldruk
+  pl: deregulacja
+  see: bureaucracy
+
+legislative programme:
+  de: Vorhabenplanung
+  en: legislative programme
+  es: plan normativo
+  fr: programme législatif
+  it: programma legislativo
+  nl: wetgevingsprogramma
+  pl: plan prac legislacyjnych
+  see: legislation
+
+regulatory impact assessment:
+  de: Gesetzesfolgenabschätzung
+  en: regulatory impact assessment
+  es: impacto normativo
+  fr: étude d'impact législative
+  it: analisi impatto regolamentazione
+  nl: reguleringsimpactanalyse
+  pl: ocena skutków regulacji
+
+regional law:
+  de: Landesgesetz, Landesrecht
+  en: regional law
+  es: legislación autonómica
+  fr: législation régionale
+  it: legge regionale, leggi regionali
+  nl: Vlaamse codex, provinciale verordening
+  pl: prawo miejscowe
+  see: legislation
+
+legislative process:
+  de: Gesetzgebungsverfahren
+  en: legislative process
+  es: tramitación parlamentaria, iniciativas legislativas
+  fr: dossiers législatifs
+  it: iter legislativo
+  nl: wetgevingsproces
+  pl: proces legislacyjny
+  see: draft law
+
+parliamentary papers:
+  de: Drucksachen, Parlamentsdokumente
+  en: parliamentary papers
+  es: documentos parlamentarios
+  fr: documents parlementaires
+  it: atti parlamentari
+  nl: Kamerstukken, parlementaire stukken
+  pl: druki sejmowe
+  see: parliament
+
+meeting attendance:
+  de: Sitzungsteilnahme
+  en: meeting attendance
+  es: asistencia a plenos
+  fr: présence des élus
+  it: presenze consiglieri
+  nl: aanwezigheid raadsleden
+  pl: obecność radnych
+  see: council meeting
+
+voting record:
+  de: Abstimmungsergebnis, Abstimmungsverhalten
+  en: voting record
+  es: votaciones del pleno
+  fr: résultats des scrutins
+  it: votazioni del consiglio
+  nl: stemgedrag
+  pl: głosowania radnych
+  see: roll-call vote
+
+council of ministers:
+  de: Ministerrat, Bundeskabinett
+  en: council of ministers
+  es: consejo de ministros
+  fr: conseil des ministres
+  it: consiglio dei ministri
+  nl: ministerraad
+  pl: Rada Ministrów
+  see: government
+
+president of the republic:
+  de: Bundespräsident, Staatspräsident
+  en: president of the republic
+  es: presidente de la República
+  fr: président de la République
+  it: presidente della Repubblica
+  nl: staatspresident
+  pl: prezydent RP
+  see: head of state
+
+speaker of parliament:
+  de: Parlamentspräsident, Bundestagspräsident
+  en: speaker of parliament
+  es: presidente del Congreso
+  fr: président de l'Assemblée
+  it: presidente della Camera
+  nl: Kamervoorzitter
+  pl: marszałek Sejmu
+  see: parliament
+
+no-confidence vote:
+  de: Misstrauensvotum
+  en: no-confidence vote
+  es: moción de censura
+  fr: motion de censure
+  it: mozione di sfiducia
+  nl: motie van wantrouwen
+  pl: wotum nieufności
+
+council seats:
+  de: Ratssitze, Parlamentssitze
+  en: council seats
+  es: escaños
+  fr: sièges au conseil
+  it: seggi assegnati
+  nl: raadszetels, Kamerzetels
+  pl: mandaty radnych
+  see: distribution of seats
+
+electoral threshold:
+  de: Sperrklausel
+  en: electoral threshold
+  es: barrera electoral
+  fr: seuil électoral
+  it: soglia di sbarramento
+  nl: kiesdrempel
+  pl: próg wyborczy
+
+early voting:
+  de: vorzeitige Stimmabgabe
+  en: early voting
+  es: voto anticipado
+  fr: vote anticipé
+  it: voto anticipato
+  nl: vervroegd stemmen
+  pl: wcześniejsze głosowanie
+  see: postal vote
+
+voters abroad:
+  de: Auslandswähler
+  en: voters abroad
+  es: voto exterior
+  fr: vote à l'étranger
+  it: elettori all'estero, circoscrizione estero
+  nl: kiezers in het buitenland
+  pl: głosowanie za granicą
+  see: vote
+
+primary election:
+  de: Urwahl
+  en: primary election
+  es: elecciones primarias
+  fr: élection primaire
+  it: elezioni primarie
+  nl: voorverkiezing
+  pl: prawybory
+
+district council election:
+  de: Bezirkswahl, Bezirksvertretungswahl, Ortsbeiratswahl
+  en: district council election
+  es: elecciones de distrito
+  fr: élections d'arrondissement
+  it: elezioni circoscrizionali
+  nl: districtsraadsverkiezing
+  pl: wybory do rad dzielnic
+  see: municipal election
+
+party donation:
+  de: Parteispende
+  en: party donation
+  es: donaciones a partidos
+  fr: dons aux partis
+  it: donazioni ai partiti
+  nl: giften aan partijen
+  pl: darowizny dla partii
+  see: party financing
+
+party members:
+  de: Parteimitglieder
+  en: party members
+  es: afiliados a partidos
+  fr: adhérents des partis
+  it: iscritti ai partiti
+  nl: partijleden
+  pl: członkowie partii
+  see: political party
+
+civil society:
+  de: Zivilgesellschaft
+  en: civil society
+  es: sociedad civil
+  fr: société civile
+  it: società civile
+  nl: maatschappelijk middenveld
+  pl: społeczeństwo obywatelskie
+  see: association
+
+municipal newsletter:
+  de: Gemeindeblatt, Gemeindezeitung
+  en: municipal newsletter
+  es: revista municipal
+  fr: bulletin municipal
+  it: notiziario comunale
+  nl: gemeentelijk infoblad
+  pl: gazeta samorządowa
+
+international organisation:
+  de: internationale Organisation
+  en: international organisation
+  es: organismos internacionales
+  fr: organisation internationale
+  it: organizzazione internazionale
+  nl: internationale organisatie
+  pl: organizacja międzynarodowa
+
+peacekeeping:
+  de: Friedensmission, Auslandseinsatz
+  en: peacekeeping
+  es: misiones de paz
+  fr: maintien de la paix
+  it: missioni di pace
+  nl: vredesmissie
+  pl: misje pokojowe
+  see: armed forces
+
+arms exports:
+  de: Rüstungsexport, Waffenexport
+  en: arms exports
+  es: exportación de armas
+  fr: exportations d'armement
+  it: esportazione di armi
+  nl: wapenexport
+  pl: eksport uzbrojenia
+  see: weapon
+
+reservist:
+  de: Reservist
+  en: reservist
+  es: reservista
+  fr: réserviste
+  it: riservista
+  nl: reservist
+  pl: rezerwista
+  see: armed forces
+
+ammunition:
+  de: Munition
+  en: ammunition
+  es: munición
+  fr: munitions
+  it: munizioni
+  nl: munitie
+  pl: amunicja
+  see: weapon
+
+firearm:
+  de: Schusswaffe
+  en: firearm
+  es: arma de fuego
+  fr: arme à feu
+  it: arma da fuoco
+  nl: vuurwapen
+  pl: broń palna
+  see: weapon
+
+knife crime:
+  de: Messerangriff
+  en: knife crime
+  es: apuñalamiento
+  fr: attaque au couteau
+  it: accoltellamento
+  nl: steekpartij, steekincident
+  pl: atak nożem
+  see: violent crime
+
+criminal gang:
+  de: Jugendbande, Bandenkriminalität
+  en: criminal gang
+  es: bandas juveniles, pandillas
+  fr: bandes criminelles
+  it: baby gang, bande criminali
+  nl: bende, jeugdbende
+  pl: gangi
+  see: organised crime
+
+mafia:
+  de: Mafia
+  en: mafia
+  es: mafia
+  fr: mafia
+  it: mafia, antimafia
+  nl: maffia
+  pl: mafia
+  see: organised crime
+
+terrorist attack:
+  de: Terroranschlag
+  en: terrorist attack
+  es: atentado
+  fr: attentat
+  it: attentato
+  nl: terreuraanslag
+  pl: zamach
+  see: terrorism
+
+criminal threats:
+  de: Nötigung
+  en: criminal threats
+  es: coacciones
+  fr: menaces de mort
+  it: minacce e intimidazioni
+  nl: doodsbedreiging
+  pl: groźby karalne
+
+handling stolen goods:
+  de: Hehlerei
+  en: handling stolen goods
+  es: receptación
+  fr: recel
+  it: ricettazione
+  nl: heling
+  pl: paserstwo
+  see: theft
+
+bag snatching:
+  de: Handtaschenraub
+  en: bag snatching
+  es: robo por tirón
+  fr: vol à l'arraché
+  it: scippo
+  nl: tasjesroof
+  pl: wyrwanie torebki
+  see: theft
+
+theft from vehicles:
+  de: Autoaufbruch
+  en: theft from vehicles
+  es: robo en vehículos
+  fr: vol à la roulotte
+  it: furti su auto
+  nl: autoinbraak, autokraak
+  pl: włamanie do samochodu
+  see: theft
+
+domestic burglary:
+  de: Wohnungseinbruch, Wohnungseinbrüche
+  en: domestic burglary
+  es: robo en domicilio, robos en viviendas
+  fr: cambriolage de logement
+  it: furti in abitazione
+  nl: woninginbraak, woninginbraken
+  pl: włamanie do mieszkania
+  see: burglary
+
+counterfeit money:
+  de: Falschgeld
+  en: counterfeit money
+  es: moneda falsa
+  fr: fausse monnaie
+  it: banconote false
+  nl: vals geld
+  pl: fałszywe pieniądze
+  see: counterfeit
+
+hate speech:
+  de: Hassrede, Volksverhetzung
+  en: hate speech
+  es: discurso de odio
+  fr: discours de haine
+  it: incitamento all'odio
+  nl: haatzaaien, haatspraak
+  pl: mowa nienawiści
+  see: hate crime
+
+police violence:
+  de: Polizeigewalt
+  en: police violence
+  es: violencia policial
+  fr: violences policières
+  it: violenza della polizia
+  nl: politiegeweld
+  pl: przemoc policji
+
+crime rate:
+  de: Kriminalitätsrate, Häufigkeitszahl
+  en: crime rate
+  es: tasa de criminalidad
+  fr: taux de criminalité
+  it: tasso di delittuosità
+  nl: criminaliteitscijfers, criminaliteitsgraad
+  pl: wskaźnik przestępczości
+  see: crime
+
+crime hotspot:
+  de: Kriminalitätsschwerpunkt, Kriminalitätsatlas
+  en: crime hotspot
+  es: mapa de delitos
+  fr: carte de la délinquance
+  it: mappa dei reati
+  nl: veiligheidsrisicogebied
+  pl: mapa zagrożeń
+  see: crime
+
+police report:
+  de: Polizeibericht, Polizeimeldung
+  en: police report
+  es: atestado, parte policial
+  fr: rapport de police
+  it: rapporto di polizia
+  nl: proces-verbaal, politierapport
+  pl: kronika policyjna
+  see: police
+
+police car:
+  de: Streifenwagen, Polizeifahrzeug
+  en: police car
+  es: coche patrulla
+  fr: voiture de police
+  it: auto della polizia
+  nl: politieauto, politievoertuig
+  pl: radiowóz
+  see: police
+
+police dog:
+  de: Polizeihund, Diensthund
+  en: police dog
+  es: perro policía
+  fr: chien policier
+  it: unità cinofila
+  nl: politiehond
+  pl: pies policyjny
+
+police academy:
+  de: Polizeischule, Polizeiakademie
+  en: police academy
+  es: academia de policía
+  fr: école de police
+  it: scuola di polizia
+  nl: politieacademie, politieschool
+  pl: szkoła policji
+
+criminal police:
+  de: Kriminalpolizei, Kripo
+  en: criminal police
+  es: policía judicial
+  fr: police judiciaire
+  it: polizia giudiziaria
+  nl: gerechtelijke politie
+  pl: policja kryminalna
+  see: criminal investigation
+
+body camera:
+  de: Bodycam
+  en: body camera
+  es: cámara corporal
+  fr: caméra-piéton
+  it: bodycam
+  nl: bodycam
+  pl: kamera nasobna
+
+house search:
+  de: Hausdurchsuchung, Razzia
+  en: house search
+  es: registro domiciliario
+  fr: perquisition
+  it: perquisizione
+  nl: huiszoeking
+  pl: przeszukanie
+
+identity check:
+  de: Personenkontrolle
+  en: identity check
+  es: identificaciones policiales
+  fr: contrôle d'identité
+  it: persone controllate
+  pl: legitymowanie
+
+administrative fine:
+  de: Verwaltungsstrafe
+  en: administrative fine
+  es: expedientes sancionadores
+  fr: amende administrative
+  nl: bestuurlijke boete, GAS-boete
+  pl: kara administracyjna, kary pieniężne
+  see: punishment
+
+life sentence:
+  de: lebenslange Haft
+  en: life sentence
+  es: cadena perpetua
+  fr: réclusion à perpétuité
+  it: ergastolo
+  nl: levenslange gevangenisstraf
+  pl: dożywocie
+  see: prison sentence
+
+suspended sentence:
+  de: Bewährungsstrafe
+  en: suspended sentence
+  es: suspensión de la pena
+  fr: peine avec sursis
+  it: sospensione condizionale
+  nl: voorwaardelijke straf
+  pl: kara w zawieszeniu
+  see: probation
+
+prison overcrowding:
+  de: Gefängnisbelegung
+  en: prison overcrowding
+  es: ocupación penitenciaria
+  fr: surpopulation carcérale
+  it: sovraffollamento carcerario
+  nl: overbevolking gevangenissen
+  pl: zaludnienie zakładów karnych
+  see: prison
+
+offender reintegration:
+  en: offender reintegration
+  es: reinserción de presos
+  fr: réinsertion des détenus
+  it: reinserimento detenuti
+  pl: resocjalizacja
+  see: probation
+
+extradition:
+  de: Auslieferungsersuchen
+  en: extradition
+  es: extradición
+  fr: extradition
+  it: estradizione
+  nl: uitlevering
+  pl: ekstradycja
+  see: judicial cooperation
+
+indictment:
+  de: Anklage
+  en: indictment
+  es: acusación
+  fr: mise en accusation
+  it: rinvio a giudizio
+  nl: tenlastelegging
+  pl: akt oskarżenia
+
+case dismissal:
+  de: Verfahrenseinstellung
+  en: case dismissal
+  es: sobreseimiento
+  fr: classement sans suite
+  it: decreto di archiviazione
+  nl: sepot
+  pl: umorzenie postępowania
+
+lawsuit:
+  de: Rechtsstreit, Klage
+  en: lawsuit, litigation
+  es: litigio, litigiosidad
+  fr: litige, contentieux
+  it: contenzioso, controversie
+  nl: rechtszaak, rechtszaken, geschil
+  pl: pozew, spory sądowe
+  see: legal proceedings
+
+class action:
+  de: Sammelklage
+  en: class action
+  es: demanda colectiva
+  fr: action de groupe
+  it: azione di classe
+  nl: collectieve actie
+  pl: pozew zbiorowy
+
+payment order:
+  de: Mahnbescheid, Mahnverfahren
+  en: payment order
+  es: proceso monitorio
+  fr: injonction de payer
+  it: decreto ingiuntivo
+  nl: betalingsbevel
+  pl: nakaz zapłaty
+
+case law:
+  de: Rechtsprechung
+  en: case law
+  es: jurisprudencia
+  fr: jurisprudence
+  it: giurisprudenza
+  nl: jurisprudentie
+  pl: orzecznictwo
+  see: court decision
+
+court registry:
+  de: Gerichtskanzlei
+  en: court registry
+  es: oficina judicial
+  fr: greffe du tribunal
+  it: cancelleria del tribunale
+  nl: griffie
+  pl: sekretariat sądu
+  see: court
+
+social court:
+  de: Sozialgericht
+  en: social court
+  es: jurisdicción social
+  fr: contentieux de la sécurité sociale
+  it: contenzioso previdenziale
+  nl: Centrale Raad van Beroep
+  pl: sąd ubezpieczeń społecznych
+  see: court
+
+juvenile court:
+  de: Jugendgericht
+  en: juvenile court
+  es: juzgado de menores
+  fr: tribunal pour enfants
+  it: tribunale per i minorenni
+  nl: jeugdrechtbank, kinderrechter
+  pl: sąd dla nieletnich
+  see: juvenile justice
+
+criminal court:
+  de: Strafgericht, Schwurgericht
+  en: criminal court
+  es: juzgado de lo penal
+  fr: tribunal correctionnel, cour d'assises
+  it: tribunale penale, corte d'assise
+  nl: strafrechter, correctionele rechtbank
+  pl: sąd karny
+  see: court
+
+bar association:
+  de: Rechtsanwaltskammer
+  en: bar association
+  es: colegio de abogados
+  fr: ordre des avocats
+  it: ordine degli avvocati
+  nl: orde van advocaten
+  pl: izba adwokacka
+  see: lawyer
+
+law firm:
+  de: Anwaltskanzlei
+  en: law firm
+  es: bufete, despacho de abogados
+  fr: cabinet d'avocats
+  it: studio legale
+  nl: advocatenkantoor
+  pl: kancelaria prawna
+  see: lawyer
+
+notarial deed:
+  de: notarielle Urkunde
+  en: notarial deed
+  es: escritura pública
+  fr: acte notarié
+  it: atto notarile
+  nl: notariële akte
+  pl: akt notarialny
+  see: notary
+
+legalisation of documents:
+  de: Beglaubigung, Apostille
+  en: legalisation of documents, apostille
+  es: compulsa, apostilla
+  fr: légalisation de signature, apostille
+  it: autenticazione di firma, apostille
+  nl: legalisatie, apostille
+  pl: poświadczenie podpisu, apostille
+
+insolvency administrator:
+  de: Insolvenzverwalter
+  en: insolvency administrator
+  es: administrador concursal
+  fr: mandataire judiciaire
+  it: curatore fallimentare
+  nl: faillissementscurator
+  pl: syndyk
+  see: insolvency
+
+war crime:
+  de: Kriegsverbrechen
+  en: war crime
+  es: crimen de guerra
+  fr: crime de guerre
+  it: crimine di guerra
+  nl: oorlogsmisdaad
+  pl: zbrodnia wojenna
+
+religious freedom:
+  de: Religionsfreiheit
+  en: religious freedom
+  es: libertad religiosa
+  fr: liberté de culte
+  it: libertà religiosa
+  nl: godsdienstvrijheid
+  pl: wolność wyznania
+  see: fundamental rights
+
+building fire:
+  de: Gebäudebrand, Wohnungsbrand
+  en: building fire
+  es: incendio en vivienda, incendios urbanos
+  fr: incendie d'habitation
+  it: incendio in abitazione
+  nl: woningbrand, gebouwbrand
+  pl: pożar budynku
+  see: fire
+
+fire inspection:
+  de: Brandschau, Feuerbeschau
+  en: fire inspection
+  es: inspección contra incendios
+  fr: commission de sécurité
+  it: certificato prevenzione incendi
+  nl: brandveiligheidscontrole
+  pl: kontrola przeciwpożarowa
+  see: fire protection
+
+youth fire brigade:
+  de: Jugendfeuerwehr
+  en: youth fire brigade
+  es: bomberos juveniles
+  fr: jeunes sapeurs-pompiers
+  it: allievi vigili del fuoco
+  nl: jeugdbrandweer
+  pl: młodzieżowa drużyna pożarnicza
+  see: volunteer fire brigade
+
+emergency response time:
+  de: Hilfsfrist
+  en: emergency response time
+  es: tiempo de llegada emergencias
+  fr: délai d'intervention
+  it: tempi di soccorso
+  nl: opkomsttijd, aanrijtijd
+  pl: czas dojazdu służb
+  see: emergency services
+
+emergency drill:
+  de: Katastrophenschutzübung
+  en: emergency drill
+  es: simulacro
+  fr: exercice de sécurité civile
+  it: esercitazione protezione civile
+  nl: rampenoefening
+  pl: ćwiczenia ratownicze
+  see: civil protection
+
+disaster aid:
+  de: Katastrophenhilfe, Fluthilfe
+  en: disaster aid
+  es: ayudas por catástrofes
+  fr: aide aux sinistrés
+  it: contributi calamità
+  nl: rampenfonds
+  pl: pomoc poszkodowanym
+  see: disaster
+
+municipal debt:
+  de: Kommunalschulden, Schuldenstand
+  en: municipal debt
+  es: deuda viva, deuda municipal
+  fr: encours de dette
+  it: indebitamento degli enti
+  nl: gemeenteschuld, gemeentelijke schuld
+  pl: zadłużenie gminy, zadłużenie miasta
+  see: public debt
+
+interest expenditure:
+  de: Zinsausgaben
+  en: interest expenditure
+  es: gastos financieros
+  fr: charge de la dette
+  it: interessi passivi
+  nl: rentelasten
+  pl: koszty odsetek
+  see: debt service
+
+functional classification:
+  de: Produkthaushalt, Produktbereich
+  en: functional classification
+  es: clasificación funcional, clasificación por programas
+  fr: présentation fonctionnelle
+  it: missioni e programmi
+  nl: taakvelden, beleidsvelden
+  pl: klasyfikacja budżetowa
+  see: budget item
+
+economic classification:
+  de: Gruppierungsplan
+  en: economic classification
+  es: clasificación económica
+  fr: nomenclature par nature
+  it: macroaggregati
+  nl: economische categorieën
+  pl: paragrafy budżetowe
+  see: budget item
+
+budget indicators:
+  de: Haushaltskennzahlen
+  en: budget indicators
+  es: indicadores presupuestarios
+  fr: ratios financiers
+  it: indicatori di bilancio
+  nl: financiële kengetallen
+  pl: wskaźniki budżetowe
+  see: municipal finances
+
+balanced budget:
+  de: Haushaltsausgleich, Haushaltskonsolidierung
+  en: balanced budget
+  es: estabilidad presupuestaria
+  fr: équilibre budgétaire
+  it: pareggio di bilancio
+  nl: begrotingsevenwicht
+  pl: równowaga budżetowa
+
+own revenue:
+  de: eigene Einnahmen
+  en: own revenue
+  es: ingresos propios
+  fr: ressources propres
+  it: entrate proprie
+  nl: eigen inkomsten
+  pl: dochody własne
+  see: revenue
+
+non-tax revenue:
+  de: nichtsteuerliche Einnahmen
+  en: non-tax revenue
+  es: ingresos no tributarios
+  fr: recettes non fiscales
+  it: entrate extratributarie
+  nl: niet-fiscale ontvangsten
+  pl: dochody niepodatkowe
+  see: revenue
+
+tax capacity:
+  de: Steuerkraft
+  en: tax capacity
+  es: capacidad fiscal
+  fr: potentiel fiscal
+  it: capacità fiscale
+  nl: belastingcapaciteit, fiscale draagkracht
+  pl: potencjał podatkowy
+
+tax bracket:
+  de: Steuerklasse, Tarifstufe
+  en: tax bracket
+  es: tramos del IRPF
+  fr: tranche d'imposition
+  it: scaglioni IRPEF
+  nl: belastingschijf
+  pl: próg podatkowy
+  see: income tax
+
+tax exemption:
+  de: Steuerbefreiung
+  en: tax exemption
+  es: exención fiscal, bonificaciones fiscales
+  fr: exonération fiscale
+  it: esenzione fiscale
+  nl: belastingvrijstelling
+  pl: zwolnienia podatkowe
+  see: tax relief
+
+tax roll:
+  de: Steuerregister
+  en: tax roll
+  es: padrón fiscal
+  fr: rôle d'imposition
+  it: ruoli tributari
+  nl: kohier, belastingkohier
+  pl: ewidencja podatkowa
+
+double taxation:
+  de: Doppelbesteuerung
+  en: double taxation
+  es: doble imposición
+  fr: double imposition
+  it: doppia imposizione
+  nl: dubbele belasting
+  pl: podwójne opodatkowanie
+
+flat tax:
+  de: Pauschalsteuer
+  en: flat tax
+  es: estimación objetiva
+  fr: imposition forfaitaire
+  it: regime forfettario
+  nl: vlaktaks
+  pl: podatek liniowy, ryczałt
+
+sugar tax:
+  de: Zuckersteuer
+  en: sugar tax
+  es: impuesto bebidas azucaradas
+  fr: taxe soda
+  it: sugar tax
+  nl: suikertaks
+  pl: opłata cukrowa
+
+alcohol duty:
+  de: Alkoholsteuer, Biersteuer
+  en: alcohol duty
+  es: impuesto sobre el alcohol
+  fr: droits sur les alcools
+  it: accisa sugli alcolici
+  nl: alcoholaccijns
+  pl: akcyza na alkohol
+  see: excise duty
+
+broadcasting fee:
+  de: Rundfunkbeitrag
+  en: broadcasting fee
+  es: canon televisivo
+  fr: redevance audiovisuelle
+  it: canone RAI
+  nl: omroepbijdrage
+  pl: abonament RTV
+
+market fee:
+  de: Marktgebühr, Standgebühr
+  en: market fee
+  es: tasa de mercados
+  fr: droits de place
+  it: canone mercatale
+  nl: marktgeld
+  pl: opłata targowa
+
+cemetery fee:
+  de: Friedhofsgebühr
+  en: cemetery fee
+  es: tasa de cementerio
+  fr: tarifs des concessions funéraires
+  it: tariffe cimiteriali
+  nl: grafrechten, lijkbezorgingsrechten
+  pl: opłaty cmentarne
+
+contract notice:
+  de: Auftragsbekanntmachung
+  en: contract notice
+  es: anuncio de licitación
+  fr: avis de marché
+  it: avviso di gara
+  nl: aankondiging van opdracht
+  pl: ogłoszenie o zamówieniu
+  see: call for tenders
+
+tender results:
+  de: Vergabeergebnis, vergebene Aufträge
+  en: tender results
+  es: contratos adjudicados, contratos formalizados
+  fr: marchés attribués, marchés conclus
+  it: esiti di gara
+  nl: gegunde opdrachten
+  pl: wyniki przetargów, udzielone zamówienia
+  see: contract award
+
+procurement review:
+  de: Vergabekammer, Nachprüfungsverfahren
+  en: procurement review
+  es: recursos contractuales
+  fr: référé précontractuel
+  it: precontenzioso
+  nl: aanbestedingsgeschil
+  pl: Krajowa Izba Odwoławcza
+
+CPV code:
+  de: CPV
+  en: CPV code
+  es: CPV
+  fr: CPV
+  it: CPV
+  nl: CPV
+  pl: CPV
+  see: public procurement
+
+eligible costs:
+  de: förderfähige Kosten
+  en: eligible costs
+  es: gastos subvencionables
+  fr: dépenses éligibles
+  it: spese ammissibili
+  nl: subsidiabele kosten
+  pl: koszty kwalifikowalne
+  see: subsidy
+
+grant amount:
+  de: Fördersumme, Förderbetrag
+  en: grant amount
+  es: importe concedido
+  fr: montant de la subvention
+  it: importo del contributo
+  nl: subsidiebedrag
+  pl: kwota dotacji, kwota dofinansowania
+  see: subsidy
+
+association grants:
+  de: Vereinsförderung
+  en: association grants
+  es: subvenciones a asociaciones
+  fr: subventions aux associations
+  it: contributi alle associazioni
+  nl: verenigingssubsidie
+  pl: dotacje dla organizacji
+  see: subsidy
