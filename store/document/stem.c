@@ -101,6 +101,27 @@ bool fc_stem_keeps_first(int language)
     return language != IRISH;
 }
 
+/* The Dutch stemmer leaves plurals unlike their singulars: "zones", "locaties", "bruggen",
+ * "huizen", "bedrijven". */
+static struct fc_span dutch_singular(struct fc_stemmer *stemmer, struct fc_span stem)
+{
+    enum { SHORTEST = 3 };
+    if (stem.len <= SHORTEST || stem.len > sizeof stemmer->stem)
+        return stem;
+    const uint8_t *end = stem.data + stem.len;
+    if (end[-1] == end[-2] && end[-1] && strchr("bfglmnprs", end[-1])) {
+        stem.len--;
+        end--;
+    }
+    if (stem.len > SHORTEST + 1 && end[-1] == 's' && end[-2] == 'e')
+        return fc_span(stem.data, stem.len - (end[-3] == 'i' ? 1 : 2));
+    if (end[-1] != 'z' && end[-1] != 'v')
+        return stem;
+    memcpy(stemmer->stem, stem.data, stem.len);
+    stemmer->stem[stem.len - 1] = end[-1] == 'z' ? 's' : 'f';
+    return fc_span(stemmer->stem, stem.len);
+}
+
 static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_span word)
 {
     if (language >= SNOWBALL)
@@ -114,7 +135,10 @@ static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_sp
     struct sb_stemmer *algorithm = stemmer->algorithms[language];
     const sb_symbol *stem = sb_stemmer_stem(algorithm, word.data, (int)word.len);
     int len = stem ? sb_stemmer_length(algorithm) : 0;
-    return len > 0 ? fc_span(stem, (size_t)len) : word;
+    if (len <= 0)
+        return word;
+    word = fc_span(stem, (size_t)len);
+    return language == DUTCH ? dutch_singular(stemmer, word) : word;
 }
 
 static uint32_t mix(uint32_t sum, struct fc_span text)
