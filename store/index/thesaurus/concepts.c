@@ -168,6 +168,18 @@ static bool leads_to(const struct fc_concept *from, uint16_t to)
     return false;
 }
 
+bool fc_concept_narrower(uint16_t concept, uint16_t *at)
+{
+    for (uint32_t i = *at; i < count_of(FC_CONCEPTS_ROWS); i++) {
+        const uint8_t *row = row_of(FC_CONCEPTS_ROWS, i);
+        if (number16(row + 8) == concept && row[7] >> 7) {
+            *at = (uint16_t)i;
+            return true;
+        }
+    }
+    return false;
+}
+
 bool fc_concepts_are_near(uint16_t a, uint16_t b)
 {
     struct fc_concept one = fc_concept(a), other = fc_concept(b);

@@ -287,6 +287,21 @@ static uint16_t choose_alone(const struct reading *reading, size_t at)
     return choose(&one, &sense, 0, false);
 }
 
+/* All the meanings of a word that has no certain one; otherwise only the broader one. */
+static void find_others(const struct reading *reading, const struct sense *sense, size_t at,
+                        struct fc_expansion_word *word)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < sense->count && count < FC_EXPANSION_OTHERS; i++) {
+        const struct candidate *candidate = &sense->candidates[i];
+        if ((word->concept == FC_CONCEPT_NONE || candidate->concept == word->broader) &&
+            !is_foreign(reading, sense, at, candidate))
+        word->others[count++] = candidate->concept;
+    }
+    while (count < FC_EXPANSION_OTHERS)
+        word->others[count++] = FC_CONCEPT_NONE;
+}
+
 void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_word *words,
                   size_t count)
 {
@@ -307,6 +322,7 @@ void fc_expansion(struct fc_stemmer *stemmer, int reader, struct fc_expansion_wo
             words[i + k].broader =
                 specific != FC_CONCEPT_NONE ? general : (uint16_t)FC_CONCEPT_NONE;
             words[i + k].first = (uint8_t)k;
+            find_others(&reading, &senses[i], i, &words[i + k]);
             words[i + k].alone =
                 senses[i].words > 1 ? choose_alone(&reading, i + k) : (uint16_t)FC_CONCEPT_NONE;
         }

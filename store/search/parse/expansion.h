@@ -1,6 +1,6 @@
 /* Query expansion: finds the stop words in a query and the thesaurus concepts of the other words. A
  * word counts only in its own language; an ambiguous word counts only if another query word is from
- * the same subject field. */
+ * the same subject field, and otherwise leads only to partial hits. */
 #ifndef FC_STORE_SEARCH_PARSE_EXPANSION_H
 #define FC_STORE_SEARCH_PARSE_EXPANSION_H
 
@@ -8,7 +8,7 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/text/words.h"
 
-enum { FC_EXPANSION_WORDS_MAX = 64 };
+enum { FC_EXPANSION_WORDS_MAX = 64, FC_EXPANSION_OTHERS = 3 };
 
 struct fc_expansion_word {
     struct fc_word word;
@@ -16,7 +16,8 @@ struct fc_expansion_word {
     uint16_t concept; /* FC_CONCEPT_NONE: no certain concept */
     uint16_t broader; /* of a specific concept: what the word would mean without it, or NONE */
     uint16_t alone;   /* of a word of a phrase: its own concept, or NONE */
-    uint8_t first;    /* its offset in the phrase that forms the concept */
+    uint16_t others[FC_EXPANSION_OTHERS]; /* its uncertain or broader meanings, or NONE */
+    uint8_t first;                        /* its offset in the phrase that forms the concept */
 };
 /* `reader`: the language (as in fc_stem_language) to prefer if the words are inconclusive; -1:
  * unknown. */

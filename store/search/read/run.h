@@ -49,7 +49,8 @@ struct fc_unit {
     uint16_t group;       /* see struct fc_origin */
     uint16_t concept;     /* its concept, or FC_CONCEPT_NONE */
     uint16_t alone;       /* as in struct fc_expansion_word; only beside a concept */
-    bool needed;          /* the matches so far were narrowed to documents that have it */
+    uint16_t others[FC_EXPANSION_OTHERS]; /* as in struct fc_expansion_word; only if `needed` */
+    bool needed; /* the matches so far were narrowed to documents that have it */
 };
 /* A form of a query word, for highlighting. */
 struct fc_form {
@@ -104,6 +105,7 @@ struct fc_run {
     uint32_t unit_count;
     uint32_t form_count;
     struct fc_origin origin; /* of the forms that are added next */
+    uint32_t word_languages; /* in which the next word is stemmed; 0: all */
     struct fc_run_property properties[FC_QUERY_FILTERS];
     uint32_t property_count;
     bool firsts[256]; /* first bytes of the forms, in both cases */

@@ -181,21 +181,57 @@ static enum fc_err add_related(struct fc_run *run, uint16_t concept, enum fc_con
     return err;
 }
 
-enum fc_err fc_run_near(struct fc_run *run)
+/* Whether another word of the query means a related concept, or is related to it too. One word of a
+ * document must not count for both. */
+static bool is_shared(const struct fc_run *run, const struct fc_unit *unit, uint16_t related)
+{
+    for (const struct fc_unit *other = run->units; other < run->units + run->unit_count; other++) {
+        if (other->group == unit->group || other->concept == FC_CONCEPT_NONE)
+            continue;
+        struct fc_concept concept = fc_concept(other->concept);
+        if (other->concept == related)
+            return true;
+        for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX; k++)
+            if (concept.near[k] == related)
+                return true;
+    }
+    return false;
+}
+
+static enum fc_err add_near(struct fc_run *run, struct fc_unit *unit)
+{
+    struct fc_concept concept = fc_concept(unit->concept);
+    enum fc_err err = add_related(run, unit->concept, FC_CONCEPT_AROUND, unit);
+    if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
+        err = add_related(run, unit->alone, FC_CONCEPT_ITSELF, unit);
+    for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
+        if (concept.near[k] != FC_CONCEPT_NONE && !is_shared(run, unit, concept.near[k]))
+            err = add_related(run, concept.near[k], FC_CONCEPT_ITSELF, unit);
+    return err;
+}
+
+/* "Building application" for "building permit". */
+static enum fc_err add_narrower(struct fc_run *run, struct fc_unit *unit)
+{
+    enum fc_err err = FC_OK;
+    for (uint16_t at = 0; err == FC_OK && fc_concept_narrower(unit->concept, &at); at++)
+        err = add_related(run, at, FC_CONCEPT_ITSELF, unit);
+    return err;
+}
+
+enum fc_err fc_run_near(struct fc_run *run, bool narrower)
 {
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->unit_count && err == FC_OK; i++) {
         struct fc_unit *unit = &run->units[i];
-        if (unit->concept == FC_CONCEPT_NONE)
-            continue;
-        struct fc_concept concept = fc_concept(unit->concept);
         run->origin.group = unit->group;
-        err = add_related(run, unit->concept, FC_CONCEPT_AROUND, unit);
-        if (err == FC_OK && unit->alone != FC_CONCEPT_NONE)
-            err = add_related(run, unit->alone, FC_CONCEPT_ITSELF, unit);
-        for (size_t k = 0; k < FC_CONCEPT_NEAR_MAX && err == FC_OK; k++)
-            if (concept.near[k] != FC_CONCEPT_NONE)
-                err = add_related(run, concept.near[k], FC_CONCEPT_ITSELF, unit);
+        for (size_t k = 0; k < FC_EXPANSION_OTHERS && unit->needed && err == FC_OK; k++)
+            if (unit->others[k] != FC_CONCEPT_NONE)
+                err = add_related(run, unit->others[k], FC_CONCEPT_ITSELF, unit);
+        if (err == FC_OK && unit->concept != FC_CONCEPT_NONE)
+            err = add_near(run, unit);
+        if (err == FC_OK && unit->concept != FC_CONCEPT_NONE && narrower)
+            err = add_narrower(run, unit);
     }
     return err;
 }

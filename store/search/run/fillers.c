@@ -84,7 +84,7 @@ static uint64_t percent_needed(const struct evidence *evidence, uint32_t words, 
         return ONE_MENTION;
     }
     if (evidence->lacks_specific && words <= 2) {
-        return TOO_BROAD;
+        return whole > 0 ? 100 : TOO_BROAD;
     }
     return words == 1 && whole > 0 ? ONE_WORD : titled ? 0 : OTHERS;
 }
@@ -120,7 +120,7 @@ uint32_t fc_run_keep_fillers(const struct fc_run *run, struct fc_ranked *page, u
 
 enum fc_err fc_run_filler_candidates(struct fc_run *run, struct fc_docs *docs)
 {
-    enum fc_err err = fc_run_near(run);
+    enum fc_err err = fc_run_near(run, fc_docs_count(run->found) == 0);
     for (uint32_t i = 0; i < run->need_count; i++) {
         if (is_selective(run, run->needs[i])) {
             fc_docs_or(docs, run->needs[i]);

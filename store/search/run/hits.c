@@ -360,33 +360,6 @@ static enum fc_err find_rows(struct fc_run *run, const struct fc_ranked *ranked,
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* How often what matched stands side by side. */
-static uint32_t side_by_side(const struct fc_query_text *text)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 1; i < text->mark_count; i++)
-        count += text->marks[i].at <= text->marks[i - 1].at + text->marks[i - 1].len + 1u;
-    return count;
-}
-
-static bool goes_before(const struct fc_query_hit *a, const struct fc_query_hit *b)
-{
-    return a->score == b->score && a->partial == b->partial &&
-           2 * side_by_side(&a->name) + side_by_side(&a->snippet) >
-               2 * side_by_side(&b->name) + side_by_side(&b->snippet);
-}
-
-/* Hits of a page that are equal otherwise: those whose words stand together come first. */
-static void order_by_closeness(struct fc_query_hit *hits, uint32_t count)
-{
-    for (uint32_t i = 1; i < count; i++)
-        for (uint32_t k = i; k > 0 && goes_before(&hits[k], &hits[k - 1]); k--) {
-            struct fc_query_hit hit = hits[k];
-            hits[k] = hits[k - 1];
-            hits[k - 1] = hit;
-        }
-}
-
 enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t count)
 {
     struct page page = {0};
@@ -410,8 +383,8 @@ enum fc_err fc_run_hits(struct fc_run *run, struct fc_ranked *ranked, uint32_t c
         err = fill_hit(run, &ranked[i], rows[i], &hits[i], &page);
     for (uint32_t i = run->whole; i < count && err == FC_OK; i++)
         hits[i].partial = true;
-    if (run->query->sort == FC_QUERY_BEST && run->unit_count > 1)
-        order_by_closeness(hits, count);
+    if (run->query->sort == FC_QUERY_BEST && run->unit_count > 0 && run->query->snippets)
+        fc_order_ties(hits, count);
     run->result->hits = hits;
     run->result->hit_count = count;
     fc_buf_finish(&page.plain);

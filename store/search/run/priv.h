@@ -79,8 +79,11 @@ static inline void fc_run_next_group(struct fc_run *run)
 }
 /* Fills in the result's suggested filters; before the facets are counted. */
 FC_MUST_USE enum fc_err fc_run_suggest(struct fc_run *run);
-/* Puts what is close to the units' concepts into their last places. */
-FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run);
+/* Puts what is close to the units' concepts into their last places; with `narrower`, also the
+ * specific concepts below them. */
+FC_MUST_USE enum fc_err fc_run_near(struct fc_run *run, bool narrower);
+/* Orders the hits of a page that have equal scores; their texts and reasons must be set. */
+void fc_order_ties(struct fc_query_hit *hits, uint32_t count);
 /* A word that no document has: the nearest that some have, folded. 0: there is none. `languages`:
  * those that it may be in, where anything tells. */
 FC_MUST_USE enum fc_err fc_run_respelled(struct fc_run *run, struct fc_span word,

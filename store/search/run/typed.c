@@ -313,9 +313,12 @@ static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit
     }
     /* First, while the cursor is still at the word's page of the dictionary. */
     enum fc_err err = fc_run_compounds(run, folded(word), unit);
+    if (typed->senses[i].concept != FC_CONCEPT_NONE) /* English "use" is not Catalan "ús" */
+        run->word_languages = fc_known_word(folded(word)).languages;
     if (err == FC_OK)
         err = fc_run_word(run, FC_QUERY_WORD, word,
                           how->part || how->respelled ? folded(word) : how->text, unit);
+    run->word_languages = 0;
     if (err == FC_OK && (how->part || how->respelled))
         put_behind(unit);
     run->origin = (struct fc_origin){.group = run->origin.group, .language = -1};
@@ -395,6 +398,7 @@ enum fc_err fc_run_typed(struct fc_run *run)
             err = fc_run_labels(run, &typed.labels, i, &unit);
         unit.concept = sense->concept;
         unit.alone = sense->alone;
+        memcpy(unit.others, sense->others, sizeof unit.others);
         unit.typed = text;
         if (err == FC_OK)
             err = find_word(&typed, i, &unit);

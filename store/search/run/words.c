@@ -188,7 +188,8 @@ static enum fc_err word_forms(struct fc_run *run, struct forms *forms, struct fc
 {
     char plain[FC_WORD_BYTES_MAX];
     uint32_t rows = 0;
-    enum fc_err err = stem_forms(run, forms, word, UINT32_MAX);
+    enum fc_err err =
+        stem_forms(run, forms, word, run->word_languages ? run->word_languages : UINT32_MAX);
     for (uint32_t i = 0; i < forms->count && err == FC_OK; i++) {
         if (!forms->looked_up[i])
             err = fc_run_word_places(run, form_text(forms, i), &forms->places[i]);

@@ -2218,7 +2218,7 @@ poisoning:
   bg: отравяне, токсикология, отрова, отровен, отровни
   cs: otrava, toxikologie, toxikologické středisko, jed, jedovatý, toxikologických středisek
   da: forgiftning, giftlinjen, toksikologi, ?gift, giftig
-  de: Vergiftung, Giftnotruf, Toxikologie, ?Gift, giftig, Giftinformation
+  de: Vergiftung, Giftnotruf, Toxikologie, Gift, giftig, Giftinformation
   el: δηλητηρίαση, τοξικολογία, κέντρο δηλητηριάσεων, δηλητήριο, δηλητήρια
   en: poisoning, poison centre, toxicology, poison, poisonous
   es: intoxicación, toxicología, envenenamiento, veneno, intoxicaciones

@@ -286,6 +286,33 @@ static void related_titles_follow_only_if_both_are_few(void **state)
     expect_hits(world, "szpitale", 1, "x:5");
 }
 
+static void dutch_plurals_match_their_singulars(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "nl", "Toeristische attracties", "");
+    publish(world, "x:2", "nl", "Oude bruggen", "");
+    publish(world, "x:3", "nl", "Sluizen", "");
+    expect(world, "name:attractie", "x:1 name:attracties/word;");
+    expect(world, "name:brug", "x:2 name:bruggen/word;");
+    expect(world, "name:sluis", "x:3 name:Sluizen/word;");
+}
+
+static void the_title_with_least_other_text_wins_a_tie(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "it", "Fontane", "");
+    publish(world, "x:2", "it", "Orari del quartiere delle fontane", "");
+    expect(world, "fontane", "x:1 name:Fontane/word;x:2 name:fontane/word;");
+}
+
+static void an_ambiguous_word_gives_partial_hits(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "nl", "Zandbak", "");
+    publish(world, "x:2", "nl", "Bomen", "");
+    expect(world, "piaskownice", "~x:1 name:Zandbak/related;");
+}
+
 static int set_up(void **state)
 {
     static struct world world;
@@ -321,6 +348,10 @@ int main(void)
                                         tear_down),
         cmocka_unit_test_setup_teardown(related_titles_follow_only_if_both_are_few, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(dutch_plurals_match_their_singulars, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(the_title_with_least_other_text_wins_a_tie, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(an_ambiguous_word_gives_partial_hits, set_up, tear_down),
         cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),
