@@ -85,10 +85,10 @@ rent:
   bg: наем, наеми, наемател, под наем апартамент, квартира под наем, наемодател, свободни квартири
   cs: nájem, nájemné, pronájem bytu, nájemník, nájemce, byt k pronájmu, pronájem domu
   da: husleje, leje, lejebolig, lejer, lejebolig søges, udlejer
-  de: Miete, Mietspiegel, Mietwohnung, Mieter, Mietpreis, Vermieter
+  de: Miete, Mietspiegel, Mietwohnung, Mieter, Mietpreis, Vermieter, Mieten
   el: ενοίκιο, ενοικίαση κατοικίας, ενοικιαστής, ενοίκια, νοίκι, ενοικιαζόμενα, ενοικιαζόμενο διαμέρισμα
   en: rent, rental housing, tenant, rent index, rents, flat to rent, ?landlord
-  es: alquiler, alquiler de vivienda, inquilino, alquileres, alquiler de pisos, piso en alquiler, arrendatario
+  es: alquiler, alquiler de vivienda, inquilino, alquileres, alquiler de pisos, piso en alquiler, arrendatario, precio del alquiler
   et: üür, üürikorter, üürnik, üürima, üürileandja, üüri, üürihind, üürihinnad
   fi: vuokra, vuokra-asunto, vuokralainen, vuokra-asunnot, vuokrakämppä, vuokranantaja, vuokralaisen
   fr: loyer, location de logement, locataire, prix de location, encadrement des loyers, louer un appartement, loyers
@@ -100,7 +100,7 @@ rent:
   lv: īre, īres maksa, īrnieks, īrēt dzīvokli, izīrē dzīvokli, izīrēt
   mt: kera, kiri ta' dar, kerrej, kiri ta' appartament, inkwilin
   nl: huur, huurprijs, huurwoning, huurder, huurprijzen, verhuurder, huurhuis
-  pl: czynsz, najem, wynajem mieszkania, najemca, wynajmować mieszkanie, mieszkanie do wynajęcia, najmu
+  pl: czynsz, najem, wynajem mieszkania, najemca, wynajmować mieszkanie, mieszkanie do wynajęcia, najmu, stawki czynszu, czynsze najmu, ceny najmu
   pt: ?renda, arrendamento, inquilino, arrendar casa, aluguel, casas para arrendar, alugar casa
   ro: chirie, închiriere locuință, chiriaș, apartamente de închiriat, chirie apartament, garsonieră de închiriat
   sk: nájom, nájomné, prenájom bytu, nájomník, nájomca, byt na prenájom, prenájom domu
@@ -115,14 +115,14 @@ social housing:
   de: Sozialwohnung, sozialer Wohnungsbau, geförderter Wohnraum, Gemeindebau, Gemeindewohnung, WBS, Wohnberechtigungsschein
   el: κοινωνική κατοικία, κοινωνική στέγαση, κοινωνική κατοικία ενοίκιο, προσιτή στέγη
   en: social housing, affordable housing, council housing, council flat, public housing, housing association
-  es: vivienda social, vivienda protegida, VPO, pisos sociales, vivienda de protección oficial, VPP
+  es: vivienda social, vivienda protegida, VPO, pisos sociales, vivienda de protección oficial, VPP, vivienda pública, alquiler social, pisos protegidos
   et: sotsiaaleluruum, munitsipaaleluruum, sotsiaalkorter
   fi: kohtuuhintainen asuminen, ARA-asunto, kaupungin vuokra-asunnot, ARA-asunnot, kaupungin asunto, sosiaalinen asuntotuotanto
   fr: logement social, HLM, bailleur social, demande de HLM, logements sociaux, RPLS
   ga: tithíocht shóisialta, tithíocht inacmhainne
   hr: socijalno stanovanje, priuštivo stanovanje, gradski stanovi, POS stanovi, socijalni stan
   hu: szociális bérlakás, önkormányzati lakás, megfizethető lakhatás, bérlakásprogram, bérlakásprogramok
-  it: edilizia residenziale pubblica, casa popolare, alloggi popolari, case popolari, alloggio popolare, ERP alloggi, ALER
+  it: edilizia residenziale pubblica, casa popolare, alloggi popolari, case popolari, alloggio popolare, ERP alloggi, ALER, alloggi ERP
   lt: socialinis būstas, savivaldybės būstas
   lv: sociālais dzīvoklis, pašvaldības dzīvoklis
   mt: akkomodazzjoni soċjali, housing soċjali
@@ -220,7 +220,7 @@ student housing:
   bg: студентско общежитие, общежитие, общежития, квартира за студенти
   cs: kolej, ubytování studentů, studentské koleje, ubytování pro studenty
   da: studiebolig, kollegium, ungdomsbolig, kollegier, kollegieværelse
-  de: Studentenwohnheim, Studierendenwohnheim, Studentenwohnung, Wohnheim, Studentenzimmer
+  de: Studentenwohnheim, Studierendenwohnheim, Studentenwohnung, Wohnheim, Studentenzimmer, Studentenbude, Studentenbuden, Wohnheimplätze, Wohnheimplatz
   el: φοιτητική εστία, φοιτητική στέγη, φοιτητικές εστίες, φοιτητικά δωμάτια
   en: student housing, student accommodation, halls of residence, student flat, dorm, student room, student dormitory
   es: residencia universitaria, colegio mayor, piso de estudiantes, residencias de estudiantes, habitación para estudiantes
@@ -328,10 +328,10 @@ monument:
   bg: паметник на културата, паметник, исторически паметник, паметници, монумент
   cs: památka, kulturní památka, pomník, památek, památník, kulturních památek
   da: fredet bygning, fortidsminde, mindesmærke, monument, fredede bygninger
-  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Gedenkstätte, Denkmäler, Denkmalliste
+  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Gedenkstätte, Denkmäler, Denkmalliste, Denkmalpflege
   el: μνημείο, διατηρητέο κτίριο, διατηρητέα
   en: monument, listed building, historic building, memorial, historic monuments
-  es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos
+  es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos, bienes de interés cultural
   et: mälestis, kultuurimälestis, mälestusmärk, mälestised, monument, monumendid, kultuurimälestised
   fi: muistomerkki, suojeltu rakennus, muinaisjäännös, monumentti, muinaisjäännöksen
   fr: monument, monument historique, bâtiment classé, mémorial
@@ -436,7 +436,7 @@ public art:
   bg: скулптура, статуя, стенопис, скулптор
   cs: socha, umění ve veřejném prostoru, mural, sochař
   da: skulptur, statue, kunst i det offentlige rum, vægmaleri
-  de: Kunst im öffentlichen Raum, Skulptur, Wandbild, Statue
+  de: Kunst im öffentlichen Raum, Skulptur, Wandbild, Statue, Kunstwerke im öffentlichen Raum
   el: γλυπτό, άγαλμα, τοιχογραφία, δημόσια τέχνη, γλυπτική
   en: public art, sculpture, statue, mural, street art
   es: arte público, escultura, estatua, mural, arte urbano
@@ -655,7 +655,7 @@ archaeology:
   de: Archäologie, Bodendenkmal, Ausgrabung
   el: αρχαιολογία, αρχαιολογικός χώρος, ανασκαφή, αρχαία, αρχαιολόγος
   en: archaeology, archaeological site, excavation, archaeologist, excavations
-  es: arqueología, yacimiento arqueológico, excavación arqueológica, arqueólogo
+  es: arqueología, yacimiento arqueológico, excavación arqueológica, arqueólogo, yacimientos
   et: arheoloogia, arheoloogiamälestis, kaevamised, arheoloog, arheoloogiamälestised
   fi: arkeologia, arkeologiset kohteet, kaivaukset
   fr: archéologie, site archéologique, fouilles archéologiques, archéologue, fouilles
@@ -787,7 +787,7 @@ cinema:
   bg: кино, филм, филми, филмов, кинотеатър, киносалон, кинотеатри
   cs: kino, film, kinematografie, filmový
   da: biograf, biografbilletter, spillefilm, biograffilm, film i biografen, biffen
-  de: Kino, Film, Filmförderung, Kinos, Kinoprogramm, Spielfilm
+  de: Kino, Film, Filmförderung, Kinos, Kinoprogramm, Spielfilm, Kinosaal, Kinosäle
   el: κινηματογράφος, σινεμά, ταινία, σινεμά ταινίες, ταινίες
   en: cinema, film, movie, movie theater
   es: cine, película, sala de cine, cartelera, cinematográfico
@@ -922,7 +922,7 @@ castle:
   bg: замък, крепост, дворец, замъци, дворци
   cs: hrad, ?zámek, pevnost, ?zámky
   da: ?slot, ?borg, herregård, fæstning, slotsruin
-  de: ?Burg, ?Schloss, Festung, Burgruine
+  de: ?Burg, ?Schloss, Festung, Burgruine, Burgen, Schlösser
   el: κάστρο, φρούριο, παλάτι, φρούρια
   en: castle, palace, fortress, manor house, ?fort, stately home
   es: castillo, palacio, fortaleza, alcázar, alcázares
@@ -1003,17 +1003,17 @@ tourist information:
   bg: туристически информационен център, туристическа информация, туристически център, инфо център
   cs: turistické informační centrum, infocentrum, informace pro turisty
   da: turistinformation, turistkontor
-  de: Touristeninformation, Tourist-Info, Fremdenverkehrsamt
+  de: Touristeninformation, Tourist-Info, Fremdenverkehrsamt, Touristeninfo
   el: τουριστικές πληροφορίες, γραφείο τουρισμού
   en: tourist information, tourist office, visitor centre, tourist info, visitor information
-  es: oficina de turismo, información turística
+  es: oficina de turismo, información turística, consultas turísticas
   et: turismiinfokeskus, turismiinfo
   fi: matkailuneuvonta, turisti-info, matkailutoimisto
   fr: office de tourisme, syndicat d'initiative, information touristique, infos touristiques
   ga: oifig turasóireachta, eolas do thurasóirí, ionad cuairteoirí
   hr: turistička zajednica, turističke informacije, TZ, info centar, turistički ured
   hu: turisztikai információs iroda, tourinform
-  it: ufficio turistico, informazioni turistiche, pro loco, infopoint
+  it: ufficio turistico, informazioni turistiche, pro loco, infopoint, IAT
   lt: turizmo informacijos centras, turistinė informacija
   lv: tūrisma informācijas centrs, tūrisma informācija
   mt: informazzjoni turistika, uffiċċju tat-turisti
@@ -1072,7 +1072,7 @@ holiday home:
   lv: brīvdienu māja, vasarnīca, īstermiņa īre, Airbnb, viesu māja
   mt: dar tal-vaganzi, kiri għal żmien qasir, farmhouse, Airbnb, villa, djar tal-vaganzi
   nl: vakantiewoning, vakantiehuis, vakantieverhuur, tweede woning, vakantiehuizen, vakantiehuisje, Airbnb
-  pl: dom letniskowy, domek letniskowy, najem krótkoterminowy, domki letniskowe, domek, Airbnb, apartament na wakacje
+  pl: dom letniskowy, domek letniskowy, najem krótkoterminowy, domki letniskowe, domek, Airbnb, apartament na wakacje, najem krótkotrwały, wynajem krótkoterminowy
   pt: alojamento local, casa de férias, arrendamento de curta duração, ?AL, Airbnb, turismo de aldeia, alojamento para férias
   ro: casă de vacanță, închiriere pe termen scurt, Airbnb, cabană de închiriat, cabane, regim hotelier
   sk: chata, chalupa, krátkodobý prenájom, Airbnb, apartmán
@@ -1381,7 +1381,7 @@ swimming pool:
   bg: плувен басейн, басейн, плуване, плувам, аквапарк, уроци по плуване
   cs: bazén, koupaliště, plavání, aquapark, plavat, krytý bazén
   da: svømmehal, svømmebad, svømning, svømme, friluftsbad, svømmeundervisning
-  de: Schwimmbad, Freibad, Hallenbad, Schwimmen, Schwimmbäder, Bäder, Schwimmhalle
+  de: Schwimmbad, Freibad, Hallenbad, Schwimmen, Schwimmbäder, Bäder, Schwimmhalle, Badegäste
   el: πισίνα, κολυμβητήριο, κολύμβηση, κολυμβητήρια, κολυμπάω
   en: swimming pool, swimming, lido, ?pools, swimming lessons
   es: piscina, natación, piscina municipal, nadar, clases de natación
@@ -1435,10 +1435,10 @@ hiking:
   bg: пешеходен туризъм, туристическа пътека, планинска пътека, поход, екопътека, разходка, планинарство
   cs: turistická trasa, pěší turistika, turistická stezka, turistika, túra, pochod, procházka
   da: vandrerute, vandring, vandresti, vandre, vandreture, gåtur
-  de: Wandern, Wanderweg, Wanderroute
+  de: Wandern, Wanderweg, Wanderroute, Spazierweg, Spazierwege
   el: πεζοπορία, μονοπάτι, πεζοπορική διαδρομή
   en: hiking, hiking trail, footpath, walking route, ?walking, ?trails
-  es: senderismo, sendero, ruta de senderismo, excursión, caminata, trekking, rutas a pie
+  es: senderismo, sendero, ruta de senderismo, excursión, caminata, trekking, rutas a pie, senderos
   et: matkarada, matkamine, loodusrada, matk, matkarajad, RMK rajad, matkamise
   fi: retkeily, vaellusreitti, luontopolku, patikointi, retkeillä, vaeltaa, vaellus
   fr: randonnée, sentier de randonnée, itinéraire de randonnée, rando, sentiers, randonneur, balade
@@ -1607,11 +1607,11 @@ event:
   ga: imeacht, féilire imeachtaí, ócáid, imeachtaí, ócáidí, imeachta
   hr: događanje, ?događaj, kalendar događanja, priredba, što raditi, manifestacija, eventi
   hu: rendezvény, ?esemény, ?programok, eseménynaptár, programajánló, hova menjünk, ?program
-  it: evento, calendario eventi, ?manifestazione, cosa fare oggi, appuntamenti culturali
+  it: evento, calendario eventi, ?manifestazione, cosa fare oggi, appuntamenti culturali, eventi e manifestazioni
   lt: renginys, renginių kalendorius, kas vyksta
   lv: pasākums, pasākumu kalendārs, afiša, notikumi
   mt: avveniment, kalendarju tal-avvenimenti, event, events, attività, attivitajiet
-  nl: evenement, evenementenkalender, activiteitenagenda, ?activiteiten, uitagenda, wat te doen
+  nl: evenement, evenementenkalender, activiteitenagenda, ?activiteiten, uitagenda, wat te doen, vrijetijdsaanbod
   pl: wydarzenie, impreza, kalendarz wydarzeń, eventy
   pt: evento, agenda de eventos, agenda cultural, o que fazer hoje, acontecimento, ?atividades
   ro: eveniment, calendar evenimente, ce fac azi, evenimente azi, manifestări
@@ -1627,7 +1627,7 @@ festival:
   de: Festival, Volksfest, Stadtfest, Karneval, Fasching, ?Fest, Kirmes
   el: φεστιβάλ, πανηγύρι, καρναβάλι, φεστιβάλ μουσικής, γιορτή, απόκριες
   en: festival, carnival, funfair, ?fair, fete
-  es: festival, fiesta popular, ?feria, carnaval, ?fiestas, fiestas populares, verbena
+  es: festival, fiesta popular, ?feria, carnaval, ?fiestas, fiestas populares, verbena, fallas
   et: festival, linnapäevad, karneval, festivalid, pidustus, pidu, laulupeod
   fi: festivaali, kaupunkijuhla, karnevaali, festarit, juhlat
   fr: festival, fête foraine, carnaval, fête populaire, fêtes, kermesse
@@ -1705,10 +1705,10 @@ community centre:
   bg: читалище, обществен център, културен дом, читалища, младежки дом
   cs: komunitní centrum, kulturní dům, kulturní středisko, kulturák, kulturní domy, kulturních středisek
   da: kulturhus, forsamlingshus, medborgerhus, beboerhus
-  de: Bürgerhaus, Gemeinschaftshaus, Nachbarschaftszentrum, Kulturzentrum, Gemeindezentrum, Kulturzentren
+  de: Bürgerhaus, Gemeinschaftshaus, Nachbarschaftszentrum, Kulturzentrum, Gemeindezentrum, Kulturzentren, Nachbarschaftszentren, Stadtteilzentren, Stadtteilbüro
   el: κέντρο κοινότητας, πολιτιστικό κέντρο
   en: community centre, cultural centre, neighbourhood centre, village hall, youth club
-  es: centro cívico, centro cultural, casa de cultura, centro social, casal, asociación de vecinos
+  es: centro cívico, centro cultural, casa de cultura, centro social, casal, asociación de vecinos, locales sociales, centros vecinales
   et: kogukonnakeskus, kultuurimaja, rahvamaja, seltsimaja
   fi: monitoimitalo, kulttuurikeskus, asukastalo, seurantalo, nuorisotalo, kulttuurikeskuksen
   fr: centre social, maison de quartier, centre culturel, maison des associations, MJC
@@ -1720,7 +1720,7 @@ community centre:
   lv: kultūras centrs, kultūras nams, kopienas centrs, tautas nams
   mt: ċentru komunitarju, ċentru kulturali
   nl: buurthuis, wijkcentrum, cultureel centrum, dorpshuis, gemeenschapscentrum, buurthuizen, wijkcentra, ontmoetingscentrum, ontmoetingscentra
-  pl: dom kultury, centrum kultury, świetlica, centrum społecznościowe, MDK, GOK, ośrodek kultury
+  pl: dom kultury, centrum kultury, świetlica, centrum społecznościowe, MDK, GOK, ośrodek kultury, świetlice wiejskie, centra aktywności lokalnej
   pt: centro comunitário, centro cultural, centro cívico, associação de moradores, centros culturais, casa do povo
   ro: centru comunitar, cămin cultural, casă de cultură, centre comunitare
   sk: komunitné centrum, kultúrny dom, kultúrne stredisko, kulturák, osvetové stredisko
@@ -1732,10 +1732,10 @@ ticket sales:
   bg: продажба на билети, билет за събитие, входна такса, билети за концерт, билети за театър
   cs: prodej vstupenek, vstupenka, vstupné, lístky na koncert, vstupenek
   da: billetsalg, entrébillet, entré, entrébilletter, køb billetter, indgangspris, adgangsbillet
-  de: Eintrittskarte, Ticketverkauf, Eintrittspreis, Eintritt, Tickets kaufen
+  de: Eintrittskarte, Ticketverkauf, Eintrittspreis, Eintritt, Tickets kaufen, verkaufte Eintrittskarten
   el: πώληση εισιτηρίων, είσοδος, τιμή εισόδου, εισιτήρια, εισιτήρια συναυλίας, κράτηση εισιτηρίων
   en: ticket sales, event ticket, admission fee, box office, buy tickets, concert tickets, theatre tickets
-  es: venta de entradas, ?entradas, taquilla, comprar entradas, entrada concierto, entradas de teatro, venta de tickets
+  es: venta de entradas, ?entradas, taquilla, comprar entradas, entrada concierto, entradas de teatro, venta de tickets, entradas vendidas
   et: piletimüük, sissepääs, sissepääsutasu, piletid, Piletilevi, kontserdipilet
   fi: lipunmyynti, pääsylippu, pääsymaksu, liput tapahtumaan, lipun hinta, lipunmyynnin
   fr: billetterie, billet d'entrée, tarif d'entrée, billet de spectacle, billetterie en ligne
@@ -2191,7 +2191,7 @@ playground:
   bg: детска площадка, площадка за игра, люлка, пързалка за деца
   cs: dětské hřiště, hřiště pro děti, houpačky, prolézačky
   da: legeplads, legepladser, naturlegeplads, gynger
-  de: Spielplatz, Kinderspielplatz, Bolzplatz, Spielplätze, Spielfläche
+  de: Spielplatz, Kinderspielplatz, Bolzplatz, Spielplätze, Spielfläche, Spielwiese, Spielwiesen
   el: παιδική χαρά, κούνιες, τσουλήθρα
   en: playground, play area, play park, swings
   es: parque infantil, zona de juegos, área infantil, columpios, tobogán, juegos infantiles, toboganes, área de juegos
@@ -2205,7 +2205,7 @@ playground:
   lt: vaikų žaidimų aikštelė, žaidimų aikštelė, sūpynės
   lv: bērnu rotaļu laukums, rotaļlaukums, spēļu laukums, rotaļu laukumi, šūpoles, slidkalniņš
   mt: bandli, post għal-logħob tat-tfal, playing field, ġnien tat-tfal
-  nl: speeltuin, speelplaats, speelplek, speeltoestel, speelterrein, speelplein, speelruimte
+  nl: speeltuin, speelplaats, speelplek, speeltoestel, speelterrein, speelplein, speelruimte, speelweefsel, speelzone
   pl: plac zabaw, place zabaw, huśtawka, piaskownica dla dzieci, huśtawek, placów zabaw
   pt: ?parque infantil, espaço de jogo e recreio, parques infantis, escorrega, baloiços, parquinho
   ro: loc de joacă, teren de joacă, locuri de joacă, leagăne, tobogan, terenuri de joacă
@@ -2218,7 +2218,7 @@ holiday camp:
   bg: детски лагер, летен лагер, занималня, лагер, летни лагери, зелено училище
   cs: letní tábor, dětský tábor, příměstský tábor, tábor
   da: feriekoloni, sommerlejr, ferieaktiviteter
-  de: Ferienlager, Ferienprogramm, Sommercamp, Stadtranderholung, Ferienangebot, Ferienbetreuung
+  de: Ferienlager, Ferienprogramm, Sommercamp, Stadtranderholung, Ferienangebot, Ferienbetreuung, Ferienspiele
   el: παιδική κατασκήνωση, θερινό πρόγραμμα, κατασκήνωση παιδιών
   en: summer camp, holiday camp, after-school club, holiday club, kids camp
   es: campamento de verano, ?colonias, actividades extraescolares, campamentos, campamento urbano, extraescolares, ludoteca, campamentos de verano, escuela de verano
@@ -2449,7 +2449,7 @@ barbecue area:
   lv: ugunskura vieta, atpūtas vieta, piknika vieta, grils, ugunskurs
   mt: post għall-pikniks, post għall-barbikju, BBQ, barbikju
   nl: picknickplaats, barbecueplek, barbecue, picknicken, barbecueën
-  pl: miejsce na ognisko, miejsce piknikowe, wiata, grill miejski, grill, grillowanie, ognisko
+  pl: miejsce na ognisko, miejsce piknikowe, wiata, grill miejski, grill, grillowanie, ognisko, miejsca na grilla, miejsca do grillowania
   pt: parque de merendas, zona de piquenique, churrasco, piquenique, grelhadores
   ro: loc de picnic, zonă de grătar, grătar, picnic, locuri de picnic
   sk: ohnisko, piknikové miesto, miesto na grilovanie, gril, grilovanie, opekačka
@@ -2518,7 +2518,7 @@ running:
   de: ?Laufen, Joggen, Marathon, Leichtathletik, joggen gehen, Laufstrecke
   el: τρέξιμο, μαραθώνιος, στίβος, μαραθώνιος Αθήνας, δρομέας
   en: ?running, jogging, marathon, athletics, runner, half marathon, running track
-  es: ?correr, carrera popular, maratón, atletismo, running, corredor, media maratón
+  es: ?correr, carrera popular, maratón, atletismo, running, corredor, media maratón, carreras populares
   et: jooksmine, jooksurada, maraton, kergejõustik, jooks, jooksja, jooksuvõistlus
   fi: juoksu, pururata, maraton, yleisurheilu, juosta, lenkkeily, hölkkä
   fr: course à pied, marathon, athlétisme, jogging, footing, semi-marathon, courir
@@ -2866,7 +2866,7 @@ vacant property:
   bg: празни жилища, необитаеми жилища
   cs: neobydlené byty, prázdné domy
   da: tomme boliger, ubeboede boliger, tomme lokaler, tom lejlighed, ledige lokaler
-  de: Leerstand, leerstehende Wohnungen, leerstehend, leere Wohnung
+  de: Leerstand, leerstehende Wohnungen, leerstehend, leere Wohnung, Wohnungsleerstand
   el: κενές κατοικίες, κενά κτίρια
   en: vacant property, empty homes, vacancy rate, empty house, empty properties, abandoned house, derelict building
   es: vivienda vacía, viviendas desocupadas, pisos vacíos, casas vacías, edificio abandonado, casa abandonada
@@ -2977,7 +2977,7 @@ pilgrimage:
   de: Pilgerweg, Wallfahrt, Jakobsweg, Kulturroute
   el: προσκύνημα, προσκυνηματική διαδρομή, πολιτιστική διαδρομή, προσκυνητής
   en: pilgrimage, pilgrim route, cultural route, pilgrim, Camino de Santiago
-  es: peregrinación, camino de santiago, ruta cultural, peregrino, albergue de peregrinos
+  es: peregrinación, camino de santiago, ruta cultural, peregrino, albergue de peregrinos, romerías
   et: palverännak, palveränd, palverännutee
   fi: pyhiinvaellus, pyhiinvaellusreitti, pyhiinvaelluksen
   fr: pèlerinage, chemin de pèlerinage, itinéraire culturel, Compostelle, pèlerin, chemin de Saint-Jacques
@@ -3082,7 +3082,7 @@ housing benefit:
   bg: помощ за наем, помощ за жилище
   cs: příspěvek na nájem, doplatek na bydlení
   da: boligstøtte, boligsikring
-  de: Wohngeld, Mietzuschuss, Wohnbeihilfe
+  de: Wohngeld, Mietzuschuss, Wohnbeihilfe, Mietbeihilfe
   el: επίδομα στέγασης, επίδομα ενοικίου, επιδότηση ενοικίου
   en: housing benefit, rent subsidy, housing allowance, rent allowance, help with rent, housing support
   es: ayuda al alquiler, bono alquiler, ayuda de vivienda
@@ -3092,12 +3092,12 @@ housing benefit:
   ga: sochar tithíochta, íocaíocht cúnaimh tithíochta
   hr: naknada za stanovanje, subvencija najma
   hu: lakhatási támogatás, lakásfenntartási támogatás
-  it: contributo affitto, bonus affitto, aiuto affitto, sostegno affitto
+  it: contributo affitto, bonus affitto, aiuto affitto, sostegno affitto, sostegno alla locazione, fondo affitto, contributo locazione
   lt: būsto nuomos kompensacija, būsto kompensacija
   lv: dzīvokļa pabalsts, mājokļa pabalsts
   mt: sussidju tal-kera, benefiċċju tal-kera
-  nl: huurtoeslag, huursubsidie
-  pl: dodatek mieszkaniowy, dopłata do czynszu
+  nl: huurtoeslag, huursubsidie, huurpremie
+  pl: dodatek mieszkaniowy, dopłata do czynszu, dodatki mieszkaniowe, dodatków mieszkaniowych
   pt: apoio à renda, subsídio de renda, apoio ao arrendamento, Porta 65, auxílio moradia
   ro: ajutor pentru chirie, subvenție chirie
   sk: dávka na bývanie, podpora nájomného bývania
@@ -3150,7 +3150,7 @@ seniors' centre:
   lt: dienos centras, senjorų klubas
   lv: senioru klubs, dienas centrs
   mt: ċentru tal-anzjani, ċentru ta' matul il-jum
-  nl: ouderensoos, dagopvang ouderen, seniorencentrum, seniorencentra
+  nl: ouderensoos, dagopvang ouderen, seniorencentrum, seniorencentra, dienstencentrum, dienstencentra
   pl: klub seniora, dom dziennego pobytu
   pt: centro de dia, centro de convívio
   ro: clubul pensionarilor, centru de zi

@@ -55,16 +55,16 @@ building height:
   pl: wysokość budynków
 
 year of construction:
-  de: Baujahr, Baualter, Baualtersklasse
+  de: Baujahr, Baualter, Baualtersklasse, Gebäudealter
   en: year of construction, year built, building age
   es: año de construcción
   fr: année de construction
   it: anno di costruzione, epoca di costruzione
   nl: bouwjaar, bouwperiode
-  pl: rok budowy
+  pl: rok budowy, wiek budynków
 
 living space:
-  de: Wohnfläche
+  de: Wohnfläche, Wohnungsgröße, Wohnungsgrößen
   en: living space, floor area
   es: superficie útil
   fr: surface habitable
@@ -125,7 +125,7 @@ housing completions:
   fr: logements achevés
   it: abitazioni ultimate
   nl: opgeleverde woningen
-  pl: mieszkania oddane do użytkowania
+  pl: mieszkania oddane do użytkowania, mieszkania oddane
 
 home ownership:
   de: Wohneigentum, Eigentümerquote

@@ -407,7 +407,7 @@ planetarium:
   pl: planetarium
 
 spectators:
-  de: Zuschauer
+  de: Zuschauer, Theaterbesucher
   en: spectators
   es: espectadores
   fr: spectateurs
@@ -440,7 +440,7 @@ Orthodox church:
   fr: église orthodoxe
   it: chiesa ortodossa
   nl: orthodoxe kerk
-  pl: cerkiew, prawosławny
+  pl: cerkiew, prawosławny, cerkwie
 
 leaving the church:
   de: Kirchenaustritt

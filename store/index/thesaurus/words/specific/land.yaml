@@ -8,7 +8,7 @@ building block:
   it: ?isolato, ?isolati
   nl: bouwblok
   pl: kwartał zabudowy
-  see: building
+  see: building footprint
 
 built-up area:
   de: bebaute Fläche, Bebauung, Siedlungsfläche
@@ -18,7 +18,7 @@ built-up area:
   it: edificato, centro abitato, centri abitati
   nl: bebouwde kom, bebouwing
   pl: zabudowa, teren zabudowany
-  see: building
+  see: building footprint
 
 high-rise building:
   de: Hochhaus, Hochhäuser, Wolkenkratzer
@@ -28,7 +28,7 @@ high-rise building:
   it: grattacielo
   nl: hoogbouw
   pl: wieżowiec, wysokościowiec
-  see: building
+  see: building height
 
 historic centre:
   de: Altstadt
@@ -111,12 +111,12 @@ derelict building:
   see: vacant property
 
 illegal building:
-  de: Schwarzbau
+  de: Schwarzbau, Schwarzbauten, Bauverstoß, Bauverstöße, illegale Bauten
   en: illegal building
-  es: construcción ilegal, disciplina urbanística
+  es: construcción ilegal, disciplina urbanística, obras ilegales, construcciones ilegales, infracciones urbanísticas
   fr: construction illégale
-  it: abusi edilizi, abusivismo
-  nl: bouwovertreding
+  it: abusi edilizi, abusivismo, abuso edilizio, opere abusive, violazioni edilizie
+  nl: bouwovertreding, bouwmisdrijf, stedenbouwkundige inbreuk, illegale bouw
   pl: samowola budowlana
   see: building regulations
 
@@ -141,7 +141,7 @@ second home:
   see: holiday home
 
 property sales:
-  de: Immobilienverkäufe, Kauffälle
+  de: Immobilienverkäufe, Kauffälle, Hausverkäufe, Wohnungsverkäufe
   en: property sales
   es: compraventa de viviendas
   fr: transactions immobilières

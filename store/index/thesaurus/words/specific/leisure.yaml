@@ -3,21 +3,21 @@
 dog park:
   de: Hundewiese, Hundeauslauf, Hundeauslaufgebiet, Hundezone, Hundefreilauf
   en: dog park, off-leash area
-  es: área canina, parque para perros, pipicán
+  es: área canina, parque para perros, pipicán, pipicanes
   fr: parc canin, caniparc
-  it: area cani, area sgambamento
-  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied
-  pl: wybieg dla psów
+  it: area cani, area sgambamento, sgambamento, sgambatura, aree per cani
+  nl: hondenloopzone, hondenlosloopgebied, hondenweide, losloopzone, hondenuitlaatplaats, losloopgebied, hondenuitlaatgebied, hondenlosloopzone, hondenlosloopzones, hondenlosloopweide, hondenspeelweide
+  pl: wybieg dla psów, psie parki, psi park
   see: dog, park
 
 sports hall:
   de: Sporthalle, Turnhalle
   en: sports hall
-  es: pabellón deportivo, polideportivo
+  es: pabellón deportivo, polideportivo, pabellones deportivos
   fr: gymnase, salle de sport
   it: palazzetto dello sport, palestra comunale
   nl: sporthal, sportzaal, gymzaal, sporthallen
-  pl: hala sportowa, sala gimnastyczna
+  pl: hala sportowa, sala gimnastyczna, sale gimnastyczne, sal gimnastycznych
   see: sports facility
 
 youth centre:
@@ -26,14 +26,14 @@ youth centre:
   es: centro juvenil, casa de la juventud
   fr: maison des jeunes
   it: centro giovanile
-  nl: jeugdhuis, jeugdcentrum, jongerencentrum, jeugdhuizen
+  nl: jeugdhuis, jeugdcentrum, jongerencentrum, jeugdhuizen, jeugdlokalen, jeugdlokaal
   pl: klub młodzieżowy, świetlica
   see: young people
 
 place of worship:
   de: Gotteshaus, Gotteshäuser, Gebetshaus
   en: place of worship
-  es: lugar de culto
+  es: lugar de culto, lugares de culto, centros de culto
   fr: lieu de culte
   it: luogo di culto
   nl: gebedshuis, gebedshuizen
@@ -41,7 +41,7 @@ place of worship:
   see: religion
 
 church:
-  de: Kirche, Pfarrei
+  de: Kirche, Pfarrei, Kirchengemeinde, Kirchengemeinden
   en: church, parish
   es: iglesia, parroquia
   fr: église, paroisse
@@ -61,7 +61,7 @@ mosque:
   see: religion
 
 concert hall:
-  de: Konzertsaal, Konzerthaus
+  de: Konzertsaal, Konzerthaus, Konzertsäle
   en: concert hall
   es: sala de conciertos, auditorio
   fr: salle de concert
@@ -73,11 +73,11 @@ concert hall:
 funfair:
   de: Kirmes, Jahrmarkt, Volksfest, Rummel
   en: funfair
-  es: feria de atracciones
+  es: feria de atracciones, casetas de feria
   fr: fête foraine
   it: luna park
   nl: kermis, foor
-  pl: wesołe miasteczko
+  pl: wesołe miasteczko, jarmarki, jarmark
   see: festival
 
 street market:
@@ -137,7 +137,7 @@ sandpit:
   fr: ?bac à sable
   it: sabbiera
   nl: zandbak
-  pl: ?piaskownica
+  pl: ?piaskownica, piaskownice
   see: playground
 
 play equipment:
@@ -155,8 +155,8 @@ sports ground:
   en: sports ground, playing field
   es: campo de deportes, pista deportiva, cancha
   fr: terrain de sport
-  it: campo sportivo, campi sportivi
-  nl: sportterrein, sportveld, buurtsport, buurtsportterrein
+  it: campo sportivo, campi sportivi, campi da gioco, campetti
+  nl: sportterrein, sportveld, buurtsport, buurtsportterrein, trapveld, trapveldjes, sportveldjes
   pl: boisko, boiska, orlik
   see: sports facility
 
@@ -171,12 +171,12 @@ stadium:
   see: sports facility
 
 outdoor gym:
-  de: Trimm-dich-Pfad, Outdoor-Fitness, Fitnessparcours, Calisthenics
+  de: Trimm-dich-Pfad, Outdoor-Fitness, Fitnessparcours, Calisthenics, Fitnessgeräte, Trimmgeräte
   en: outdoor gym, fitness trail
-  es: circuito biosaludable, calistenia
+  es: circuito biosaludable, calistenia, aparatos biosaludables, biosaludables, circuitos biosaludables
   fr: parcours de santé
-  it: percorso vita, palestra all'aperto
-  nl: trimpiste, fitometer, buitenfitness
+  it: percorso vita, palestra all'aperto, aree fitness
+  nl: trimpiste, fitometer, buitenfitness, fitnesstoestellen
   pl: siłownia plenerowa, siłownia zewnętrzna, ścieżka zdrowia
   see: gym
 
@@ -187,7 +187,7 @@ running route:
   fr: parcours de course
   it: pista di atletica, percorsi running
   nl: loopparcours, looproute, looppiste, loopfaciliteiten
-  pl: trasa biegowa, bieżnia
+  pl: trasa biegowa, bieżnia, ścieżki biegowe, trasy biegowe
   see: running
 
 ice rink:
@@ -207,7 +207,7 @@ tennis court:
   fr: court de tennis
   it: campo da tennis
   nl: tennisveld, tennisbaan
-  pl: kort tenisowy
+  pl: kort tenisowy, korty, kort
   see: ball sports
 
 golf course:
@@ -277,7 +277,7 @@ guest house:
   fr: chambre d'hôtes
   it: affittacamere, extra alberghiere, bed and breakfast
   nl: gastenkamer, bed and breakfast
-  pl: pensjonat, pokoje gościnne
+  pl: pensjonat, pokoje gościnne, kwatery prywatne
   see: hotel
 
 tourist arrivals:
@@ -288,27 +288,27 @@ tourist arrivals:
   it: movimenti turistici, flussi turistici, arrivi turistici
   nl: toeristische aankomsten
   pl: ruch turystyczny, liczba turystów
-  see: overnight stays, tourism
+  see: overnight stays
 
 cultural centre:
-  de: Kulturzentrum, Kulturzentren, Kulturhaus
+  de: Kulturzentrum, Kulturzentren, Kulturhaus, Kulturstätten
   en: cultural centre
   es: centro cultural, casa de cultura
   fr: centre culturel
   it: centro culturale, luoghi della cultura
   nl: cultuurcentrum, cultuurlocatie, cultureel centrum
-  pl: dom kultury, domy kultury, ośrodek kultury, centrum kultury
-  see: culture, community centre
+  pl: dom kultury, domy kultury, ośrodek kultury, centrum kultury, instytucje kultury
+  see: community centre
 
 party venue:
-  de: Festsaal, Partyraum, Veranstaltungsraum, Veranstaltungsort
+  de: Festsaal, Partyraum, Veranstaltungsraum, Veranstaltungsort, Festsäle
   en: party venue, function room
   es: sala de fiestas, salón de actos, espacios para eventos
   fr: salle des fêtes
   it: luoghi per eventi, sala feste
   nl: feestzaal, feestruimte, fuifruimte, fuifzaal
   pl: sala bankietowa, sala imprezowa
-  see: event, meeting room
+  see: hall hire, meeting room
 
 rehearsal room:
   de: Proberaum, Proberäume
@@ -331,7 +331,7 @@ sculpture:
   see: public art
 
 war memorial:
-  de: Gedenkstätte, Gedenktafel, Kriegerdenkmal, Mahnmal
+  de: Gedenkstätte, Gedenktafel, Kriegerdenkmal, Mahnmal, Gedenktafeln
   en: war memorial, commemorative plaque
   es: placa conmemorativa, ?memorial
   fr: monument aux morts, plaque commémorative
@@ -408,7 +408,7 @@ circus:
   it: circo
   nl: circus
   pl: cyrk
-  see: amusement park, event
+  see: funfair
 
 carnival:
   de: Karneval, Fasching
@@ -428,7 +428,6 @@ fireworks:
   it: fuochi d'artificio
   nl: vuurwerk
   pl: fajerwerki
-  see: event
 
 light festival:
   de: Lichterfest, Lichtfestival

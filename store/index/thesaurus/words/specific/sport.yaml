@@ -103,7 +103,7 @@ beach volleyball:
 padel:
   de: Padel
   en: padel
-  es: pádel
+  es: pádel, pistas de pádel, pista de pádel
   fr: padel
   it: campo da padel
   nl: padel
@@ -206,7 +206,7 @@ indoor pool:
   fr: piscine couverte
   it: piscina coperta
   nl: binnenzwembad, binnenbad, overdekt zwembad
-  pl: pływalnia kryta
+  pl: pływalnia kryta, baseny kryte
 
 paddling pool:
   de: Planschbecken
@@ -251,7 +251,7 @@ sporting event:
   fr: manifestation sportive
   it: manifestazione sportiva
   nl: sportevenement
-  pl: impreza sportowa
+  pl: impreza sportowa, zawody sportowe
 
 referee:
   de: Schiedsrichter
@@ -385,7 +385,7 @@ beer garden:
   fr: brasserie en plein air
   it: birreria all'aperto
   nl: biertuin
-  pl: ogródek piwny
+  pl: ogródek piwny, ogródki piwne
 
 luggage storage:
   de: Gepäckaufbewahrung
@@ -471,7 +471,7 @@ sports coach:
 club members:
   de: Vereinsmitglieder
   en: club members
-  es: socios de clubes
+  es: socios de clubes, abonados
   fr: licenciés sportifs
   it: tesserati
   nl: clubleden

@@ -71,7 +71,7 @@ outbuilding:
   it: pertinenze
   nl: bijgebouw
   pl: budynek gospodarczy
-  see: building
+  see: shed
 
 flat roof:
   de: Flachdach, Flachdächer
@@ -117,8 +117,8 @@ residential building:
   fr: bâtiment résidentiel, immeuble d'habitation
   it: edificio residenziale, fabbricati residenziali
   nl: woongebouw
-  pl: budynek mieszkalny
-  see: building, housing
+  pl: budynek mieszkalny, budynki mieszkalne, budynków mieszkalnych
+  see: housing stock
 
 non-residential building:
   de: Nichtwohngebäude
@@ -128,7 +128,7 @@ non-residential building:
   it: fabbricati non residenziali
   nl: utiliteitsbouw, niet-residentiële gebouwen
   pl: budynek niemieszkalny
-  see: building
+  see: building use
 
 new build:
   de: Neubau, Neubauten, Neubauwohnung
@@ -201,14 +201,14 @@ dwelling type:
   see: housing
 
 building type:
-  de: Gebäudetyp, Gebäudeart
+  de: Gebäudetyp, Gebäudeart, Bauart, Bauarten
   en: building type
   es: tipo de edificio
   fr: type de bâtiment
   it: tipologia edilizia
   nl: gebouwtype
   pl: rodzaj budynku
-  see: building
+  see: building use
 
 building use:
   de: Gebäudenutzung, Gebäudefunktion
@@ -218,7 +218,7 @@ building use:
   it: destinazione d'uso
   nl: gebruiksdoel, gebouwfunctie
   pl: funkcja budynku
-  see: building
+  see: building type
 
 building condition:
   de: Gebäudezustand, Bauzustand
@@ -228,7 +228,7 @@ building condition:
   it: stato di conservazione edifici
   nl: bouwkundige staat
   pl: stan techniczny budynków
-  see: building
+  see: building inspection
 
 building inspection:
   de: Bauaufsicht, Baupolizei
@@ -241,11 +241,11 @@ building inspection:
   see: building permit
 
 building application:
-  de: Bauantrag, Bauanträge, Baugesuch
+  de: Bauantrag, Bauanträge, Baugesuch, Bauanzeige, Bauanzeigen
   en: building application, planning application
   es: solicitud de licencia de obras
   fr: demande de permis de construire
-  it: pratiche edilizie, istanze edilizie
+  it: pratiche edilizie, istanze edilizie, titoli abilitativi, titoli edilizi
   nl: bouwaanvraag, bouwaanvragen
   pl: wniosek o pozwolenie na budowę
   see: building permit
@@ -270,7 +270,7 @@ property developer:
   pl: deweloper
 
 tenant:
-  de: Mieter
+  de: Mieterhaushalt, Mietpartei
   en: tenant
   es: inquilino, arrendatario
   fr: locataire
@@ -306,7 +306,7 @@ rent arrears:
   fr: impayés de loyer
   it: morosità incolpevole
   nl: huurachterstand
-  pl: zaległości czynszowe
+  pl: zaległości czynszowe, zadłużenie czynszowe
 
 rent control:
   de: Mietpreisbremse, Mietendeckel
@@ -458,7 +458,7 @@ landowner:
   see: land registry
 
 land lease:
-  de: Pacht, Verpachtung
+  de: Pacht, Verpachtung, Pachtvertrag, Pachtverträge
   en: land lease
   es: arrendamiento rústico
   fr: fermage
@@ -617,7 +617,7 @@ townscape:
   es: paisaje urbano
   fr: paysage urbain
   it: paesaggio urbano
-  nl: stadsbeeld, beeldkwaliteit
+  nl: stadsbeeld, beeldkwaliteit, welstandsnota, welstandsgebied
   pl: krajobraz miejski
 
 conservation area:
@@ -741,7 +741,7 @@ manor house:
   fr: manoir
   it: villa padronale
   nl: landgoed, buitenplaats, landhuis
-  pl: dworek, ?dwór
+  pl: dworek, ?dwór, dworki
   see: historic house
 
 bunker:
@@ -1143,13 +1143,13 @@ natural history museum:
   see: museum
 
 museum visitors:
-  de: Museumsbesucher, Museumsbesuche
+  de: Museumsbesucher, Museumsbesuche, Museumseintritte
   en: museum visitors
   es: visitantes de museos
   fr: fréquentation des musées
-  it: visitatori dei musei
+  it: visitatori dei musei, visitatori musei, ingressi musei, accessi musei
   nl: museumbezoek, museumbezoekers
-  pl: zwiedzający muzea
+  pl: zwiedzający muzea, frekwencja w muzeach
   see: museum, visitor numbers
 
 art collection:
@@ -1163,7 +1163,7 @@ art collection:
   see: art, museum
 
 art gallery:
-  de: Kunstgalerie, Galerie, Kunsthalle
+  de: Kunstgalerie, Galerie, Kunsthalle, Ausstellungsraum, Ausstellungsräume
   en: art gallery
   es: galería de arte, sala de exposiciones
   fr: galerie d'art
@@ -1384,11 +1384,11 @@ reading habits:
 library users:
   de: Bibliotheksnutzer, Bibliotheksbesucher
   en: library users
-  es: usuarios de bibliotecas
+  es: usuarios de bibliotecas, socios biblioteca, socios de bibliotecas
   fr: usagers des bibliothèques
   it: utenti biblioteche
   nl: bibliotheekleden, leners
-  pl: czytelnicy
+  pl: czytelnicy, czytelnicy bibliotek
   see: library
 
 library holdings:
@@ -1792,8 +1792,8 @@ religious community:
   es: entidad religiosa
   fr: association cultuelle
   it: comunità religiosa
-  nl: geloofsgemeenschap, kerkgenootschap
-  pl: związek wyznaniowy
+  nl: geloofsgemeenschap, kerkgenootschap, erediensten, eredienst
+  pl: związek wyznaniowy, związki wyznaniowe
   see: religion
 
 shrine:
@@ -2137,8 +2137,8 @@ football pitch:
   es: campo de fútbol
   fr: terrain de football
   it: campo da calcio, campo di calcio
-  nl: voetbalveld, trapveld
-  pl: boisko piłkarskie
+  nl: voetbalveld
+  pl: boisko piłkarskie, boiska do piłki, boisko do piłki nożnej
   see: sports ground
 
 multi-use games area:
@@ -2186,7 +2186,7 @@ beach club:
   en: beach club
   es: chiringuito
   fr: concession de plage
-  it: stabilimento balneare
+  it: stabilimento balneare, concessioni demaniali marittime, concessioni balneari
   nl: strandpaviljoen, strandtent
   pl: bar plażowy
   see: bathing place
@@ -2252,7 +2252,7 @@ sports participation:
 sports licence:
   de: Spielerpass
   en: sports licence
-  es: licencias deportivas, licencias federativas
+  es: licencias deportivas, licencias federativas, federados
   fr: licence sportive, licenciés
   it: tesseramento sportivo
   nl: sportlicentie
@@ -2260,11 +2260,11 @@ sports licence:
   see: club members
 
 sports funding:
-  de: Sportförderung
+  de: Sportförderung, Sportgutschein, Sportgutscheine
   en: sports funding
   es: ayudas al deporte, subvenciones deportivas
   fr: subventions sportives
-  it: contributi allo sport
+  it: contributi allo sport, voucher sport, dote sport
   nl: sportsubsidie
   pl: dotacje na sport
 
@@ -2276,7 +2276,7 @@ sports courses:
   it: corsi sportivi
   nl: sportaanbod, sportlessen
   pl: zajęcia sportowe
-  see: sport
+  see: sports club
 
 sports camp:
   de: Sportcamp
@@ -2424,12 +2424,12 @@ water playground:
   see: playground
 
 adventure playground:
-  de: Abenteuerspielplatz, Naturspielplatz
+  de: Abenteuerspielplatz, Naturspielplatz, Spielwald, Spielwälder
   en: adventure playground
   es: parque de aventuras
   fr: terrain d'aventure
   it: parco giochi avventura
-  nl: natuurspeeltuin, speelbos
+  nl: natuurspeeltuin, speelbos, speelbossen
   pl: naturalny plac zabaw
   see: playground
 
@@ -2529,7 +2529,7 @@ recreation area:
   it: area ricreativa
   nl: recreatiegebied, recreatiedomein
   pl: teren rekreacyjny
-  see: leisure, park
+  see: park
 
 long-distance trail:
   de: Fernwanderweg
@@ -2586,7 +2586,7 @@ tourist accommodation:
   en: tourist accommodation
   es: alojamiento turístico, alojamientos
   fr: hébergement touristique
-  it: strutture ricettive, esercizi ricettivi, ricettività
+  it: strutture ricettive, esercizi ricettivi, ricettività, extralberghiere, extralberghieri, capacità ricettiva
   nl: logies, logiesaccommodatie, toeristische accommodatie
   pl: obiekty noclegowe, baza noclegowa, nocleg
   see: hotel, guest house
@@ -2647,7 +2647,7 @@ domestic tourism:
   it: turismo domestico
   nl: binnenlands toerisme
   pl: turystyka krajowa
-  see: tourism
+  see: tourist arrivals
 
 outbound tourism:
   de: Auslandsreisen
@@ -2687,7 +2687,7 @@ tourist destination:
   it: destinazione turistica, località turistica
   nl: vakantiebestemming, reisbestemming
   pl: miejscowość turystyczna
-  see: tourism
+  see: sights
 
 high season:
   de: Hochsaison, Hauptsaison
@@ -2940,7 +2940,7 @@ building extension:
 industrial building:
   de: Industriegebäude, Industriebau
   en: industrial building
-  es: nave industrial
+  es: nave industrial, naves
   fr: bâtiment industriel
   it: capannone
   nl: bedrijfsgebouw
@@ -2994,7 +2994,7 @@ building register:
   it: catasto fabbricati
   nl: gebouwenregister
   pl: ewidencja budynków
-  see: building
+  see: building footprint
 
 housing census:
   de: Wohnungszählung, Gebäudezählung
@@ -3109,7 +3109,7 @@ land sale:
   fr: vente de terrains
   it: vendita terreni
   nl: gronduitgifte, grondverkoop
-  pl: sprzedaż gruntów
+  pl: sprzedaż gruntów, sprzedaż działek
   see: property sales
 
 state land:
@@ -4522,3 +4522,103 @@ marquee:
   it: tensostruttura
   nl: feesttent
   pl: hala namiotowa
+
+building amnesty:
+  de: Bauamnestie
+  en: building amnesty
+  es: legalización de obras
+  fr: régularisation de construction
+  it: condono edilizio, condono, condoni, sanatoria edilizia
+  nl: regularisatievergunning
+  pl: legalizacja samowoli
+  see: illegal building
+
+hall hire:
+  de: Saalvermietung, Raumvermietung, Gemeindesaal, Gemeindesäle, Saal mieten, Räume mieten
+  en: hall hire, room hire
+  es: cesión de locales, cesión de espacios, alquiler de salas
+  fr: location de salles, salle municipale
+  it: sale civiche, sale comunali, concessione sale, affitto sale
+  nl: zaalverhuur, zalenverhuur, zaal huren, zaalhuur
+  pl: wynajem sal, wynajem sali
+  see: meeting room, party venue
+
+minor building works:
+  de: kleine Bauarbeiten, verfahrensfreie Bauvorhaben
+  en: minor building works
+  es: obra menor, obras menores
+  fr: déclaration préalable de travaux
+  it: CILA, edilizia libera, SCIA edilizia
+  nl: meldingsplichtige werken, bouwmelding
+  pl: zgłoszenie robót budowlanych
+  see: building permit, building application
+
+renovation grant:
+  de: Sanierungszuschuss, Sanierungszuschüsse, Sanierungsförderung, Renovierungszuschuss
+  en: renovation grant
+  es: ayudas a la rehabilitación, subvenciones rehabilitación
+  fr: aide à la rénovation
+  it: contributi ristrutturazione, bonus ristrutturazione
+  nl: renovatiepremie, verbouwpremie, renovatiesubsidie
+  pl: dotacje na remont, premia remontowa
+  see: renovation, housing subsidy
+
+rent paid:
+  de: Mietausgaben, angemietete, Anmietungen, Mietaufwand
+  en: rent paid, leased premises
+  es: inmuebles arrendados, gastos de alquiler
+  fr: loyers versés
+  it: fitti passivi, locazioni passive, canoni passivi, canoni versati, canoni di locazione
+  nl: huuruitgaven, gehuurde panden
+  pl: wydatki na najem
+  see: rent
+
+origin of tourists:
+  de: Herkunft Touristen, Herkunft der Gäste, Gästeherkunft
+  en: origin of tourists
+  es: procedencia turistas, procedencia de los viajeros, origen de los turistas
+  fr: provenance des touristes
+  it: provenienza turisti, turisti per provenienza, arrivi per provenienza, provenienza dei clienti
+  nl: herkomst toeristen, herkomst gasten
+  pl: pochodzenie turystów
+  see: tourist arrivals, foreign tourists
+
+sports facility booking:
+  de: Hallenbelegung, Sportstättenbelegung, Platzbuchung
+  en: court booking, sports facility booking
+  es: reservas de pistas, reserva de instalaciones deportivas
+  fr: réservation des équipements sportifs
+  it: prenotazione impianti sportivi, utilizzo impianti sportivi, assegnazione palestre
+  nl: bezetting sporthallen, verhuur sportaccommodaties
+  pl: rezerwacja boisk
+  see: sports facility
+
+heritage register:
+  de: Denkmalliste, Denkmalverzeichnis, denkmalgeschützte Gebäude
+  en: heritage register, listed buildings
+  es: edificios protegidos, edificios catalogados, catálogo de edificios, bienes catalogados
+  fr: monuments classés, immeubles protégés
+  it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni architettonici, beni tutelati
+  nl: monumentenlijst, monumenten, rijksmonument, onroerend erfgoed
+  pl: rejestr zabytków, ewidencja zabytków, obiekty zabytkowe, zabytków
+  see: monument, historic house
+
+grave:
+  de: Gräber, Grabstätte, Grabstätten
+  en: graves
+  es: tumbas, sepulturas
+  fr: tombes, sépultures
+  it: tombe, sepolture, loculi
+  nl: grafconcessie, begraafplaats graven
+  pl: groby, grobów
+  see: cemetery
+
+basketball court:
+  de: Basketballplatz, Basketballplätze, Basketballkorb, Basketballkörbe
+  en: basketball court
+  es: cancha de baloncesto, pistas de baloncesto, canastas
+  fr: terrain de basket
+  it: campo da basket, campi da basket, pallacanestro
+  nl: basketbalveld, basketbalplein, basketbal
+  pl: boisko do koszykówki, boiska do koszykówki
+  see: sports ground
