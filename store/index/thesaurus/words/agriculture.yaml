@@ -31,7 +31,7 @@ farm:
   bg: земеделско стопанство, ферма, земеделски производител, фермер, земеделец, земеделци
   cs: zemědělský podnik, farma, zemědělec, statek, farmář, sedlák, zemědělci
   da: gård, landbrugsbedrift, landmand, bondegård, landbrugsejendom, bonde
-  de: Bauernhof, landwirtschaftlicher Betrieb, Landwirt, ?Hof, Landwirtschaftsbetrieb, Bauer
+  de: Bauernhof, landwirtschaftlicher Betrieb, Landwirt, ?Hof, Landwirtschaftsbetrieb, Bauer, Bauern
   el: αγρόκτημα, αγροτική εκμετάλλευση, ?αγρότης, φάρμα, χωράφι, κτήμα
   en: farm, farmer, agricultural holding, farmhouse, smallholding, ranch
   es: explotación agraria, granja, agricultor, explotación agrícola, finca agrícola
@@ -58,7 +58,7 @@ agricultural land:
   bg: земеделска земя, ниви, обработваема земя, орна земя, ?поле
   cs: zemědělská půda, orná půda, pole, LPIS, zemědělský pozemek, ?role
   da: landbrugsjord, mark, markblok, ager, landbrugsareal
-  de: Ackerland, landwirtschaftliche Fläche, Feldblock, Acker, ?Felder, Agrarfläche
+  de: Ackerland, landwirtschaftliche Fläche, Feldblock, Acker, ?Felder, Agrarfläche, Ackerflächen
   el: γεωργική γη, αγροτεμάχιο, καλλιεργήσιμη γη, αγροτική γη
   en: agricultural land, farmland, arable land, field parcel, cropland, arable fields, LPIS
   es: tierra agrícola, parcela agrícola, SIGPAC, tierra de cultivo, fincas rústicas, terreno rústico, recinto SIGPAC
@@ -73,7 +73,7 @@ agricultural land:
   lv: lauksaimniecības zeme, aramzeme, lauku bloks, lauki, tīrums, lauksaimniecībā izmantojamā zeme, lauksaimniecības zemju
   mt: art agrikola, raba', għelieqi tal-bdiewa, art għall-biedja
   nl: landbouwgrond, landbouwperceel, akker, akkerland
-  pl: grunty rolne, użytki rolne, działka rolna, pole uprawne, ziemia rolna, działek rolnych
+  pl: grunty rolne, użytki rolne, działka rolna, pole uprawne, ziemia rolna, działek rolnych, grunty orne
   pt: terreno agrícola, parcela agrícola, terra arável, parcelário, iSIP, terra de cultivo
   ro: teren agricol, teren arabil, parcelă agricolă, terenuri agricole, pământ agricol, extravilan, teren extravilan
   sk: poľnohospodárska pôda, orná pôda, poľnohospodársky pozemok, pole s plodinami
@@ -112,7 +112,7 @@ organic farming:
   bg: биологично земеделие, биопродукти, био, биоферма, биохрана, биологични продукти
   cs: ekologické zemědělství, biopotraviny, bio, biofarma, ekozemědělství, biofarem
   da: økologisk, økologisk landbrug, økologiske fødevarer, ?økologi, øko, økolog, økologiske varer
-  de: Bio, Ökolandbau, ökologischer Landbau, Bioprodukte, Bio-Landwirtschaft, Biobauer, Biohof
+  de: Bio, Ökolandbau, ökologischer Landbau, Bioprodukte, Bio-Landwirtschaft, Biobauer, Biohof, Biobauernhof, Biobauernhöfe, Biobauern, Biohöfe
   el: βιολογική γεωργία, βιολογικά προϊόντα, βιολογικά, βιολογική καλλιέργεια, βιοκαλλιέργεια
   en: organic farming, organic, organic food, bio food
   es: agricultura ecológica, productos ecológicos, ?ecológico, ?bio, ?orgánico
@@ -127,7 +127,7 @@ organic farming:
   lv: bioloģiskā lauksaimniecība, bioloģiskie produkti, bioprodukti, ekoloģiski produkti, biosaimniecība
   mt: biedja organika, prodotti organiċi, organiku
   nl: biologische landbouw, biologische producten, bioboer, biologisch, biolandbouw
-  pl: rolnictwo ekologiczne, żywność ekologiczna, eko żywność, żywność bio, ekologiczne gospodarstwo
+  pl: rolnictwo ekologiczne, żywność ekologiczna, eko żywność, żywność bio, ekologiczne gospodarstwo, gospodarstwa ekologiczne
   pt: agricultura biológica, produtos biológicos, ?bio, agricultura bio, ?orgânico, agricultura orgânica
   ro: agricultură ecologică, produse ecologice, ?bio, produse bio, agricultură bio
   sk: ekologické poľnohospodárstvo, biopotraviny, biofarma, ekofarma, bio
@@ -490,7 +490,7 @@ wine:
   bg: вино, лозарство, лозя, винопроизводство, грозде, винарна, винар
   cs: víno, vinařství, vinice, vinohradnictví, vinař, vinný sklep, hrozny
   da: vin, vindyrkning, vinmark, rødvin, vingård, vinbonde
-  de: Wein, Weinbau, Weinberg, Winzer, Weingut, Rotwein
+  de: Wein, Weinbau, Weinberg, Winzer, Weingut, Rotwein, Weinproduktion
   el: κρασί, αμπελουργία, αμπελώνας, οίνος, αμπέλι, οινοποιείο, οινοποιία
   en: wine, vineyard, winery, viticulture, grapes, winemaker, wine grower
   es: vino, viñedo, viticultura, bodega, uva, vinícola, enología
@@ -817,7 +817,7 @@ irrigation:
   de: Bewässerung, Beregnung, bewässern, Bewässerungsanlage
   el: άρδευση, πότισμα, αρδευτικό δίκτυο
   en: irrigation, sprinkler irrigation, drip irrigation
-  es: riego, regadío, regar, comunidad de regantes, riego por goteo
+  es: riego, regadío, regar, comunidad de regantes, riego por goteo, bocas de riego
   et: niisutus, kastmine, niisutussüsteem, kastmise
   fi: kastelu, kastella, kastelujärjestelmä, sadetus, sadetuksen
   fr: irrigation, arrosage, irriguer, arroser, arrosage automatique
@@ -1057,7 +1057,7 @@ cattle:
   bg: говеда, крави, телета
   cs: skot, krávy, hovězí dobytek, tele, telata
   da: kvæg, køer, ko, kalve, malkekøer, kvægbrug
-  de: Rinder, Kühe, Rinderhaltung, Kälber
+  de: Rinder, Kühe, Rinderhaltung, Kälber, Rinderbestand
   el: βοοειδή, αγελάδες, μοσχάρι
   en: cattle, cows, bovine, ?beef, calves, calf
   es: ganado bovino, ganado vacuno, vacas, bovino, terneros, vaca lechera, vacuno
@@ -1072,7 +1072,7 @@ cattle:
   lv: liellopi, govis, piena lopkopība, govju
   mt: bhejjem tal-ifrat, baqar, baqra, ċanga
   nl: runderen, rundvee, koeien, koe, kalveren, melkvee
-  pl: bydło, krowy, byk, cielęta
+  pl: bydło, krowy, byk, cielęta, krów
   pt: bovinos, gado bovino, vacas, vitelo, bois
   ro: bovine, vaci, vite, vițel, taur
   sk: hovädzí dobytok, kravy, teľa
@@ -1111,7 +1111,7 @@ pigs:
   bg: свине, свиневъдство, прасе, свинско
   cs: prasata, chov prasat, prase, vepřín
   da: svin, grise, svineproduktion, smågrise
-  de: Schweine, Schweinehaltung, Ferkel
+  de: Schweine, Schweinehaltung, Ferkel, Schweinemast, Schweinebestand
   el: χοίροι, χοιροτροφία, γουρούνι, χοιρινό
   en: pigs, swine, pig farming, pork, piglets
   es: porcino, cerdos, ganado porcino, lechón, cochinillo
@@ -1153,7 +1153,7 @@ poultry:
   lv: mājputni, vistas, olas, putnkopība
   mt: tjur tal-irziezet, tiġieġ, bajd, fniek, fenek
   nl: pluimvee, kippen, eieren, kip, ei, pluimveehouderij, legkippen
-  pl: drób, kury, jaja, kurczaki, jajka, drobiarstwo
+  pl: drób, kury, jaja, kurczaki, jajka, drobiarstwo, fermy drobiu
   pt: aves de capoeira, avicultura, frangos, ovos, galinhas, ovo
   ro: păsări de curte, găini, ouă, ?pui, curcan
   sk: hydina, sliepky, vajcia, kurčatá, vajíčka
@@ -1801,7 +1801,7 @@ aquaculture:
   lv: akvakultūra, zivju audzēšana
   mt: akkwakultura
   nl: aquacultuur, viskweek, viskwekerij, oesterkweek, mosselen
-  pl: akwakultura, hodowla ryb, hodowla karpia, staw hodowlany
+  pl: akwakultura, hodowla ryb, hodowla karpia, staw hodowlany, stawy rybne
   pt: aquicultura, piscicultura, aquacultura, viveiros de peixe, mexilhão
   ro: acvacultură, piscicultură, fermă piscicolă, piscicol
   sk: akvakultúra, chov rýb, rybníky na chov

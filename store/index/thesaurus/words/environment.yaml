@@ -382,7 +382,7 @@ temperature:
   bg: температура, температура на въздуха, градуси
   cs: teplota, teplota vzduchu, stupně
   da: temperatur, lufttemperatur, varmegrader, grader
-  de: Temperatur, Lufttemperatur, Außentemperatur, Grad Celsius
+  de: Temperatur, Lufttemperatur, Außentemperatur, Grad Celsius, Temperaturverlauf
   el: θερμοκρασία, θερμοκρασίες, ζέστη, βαθμοί Κελσίου
   en: temperature, air temperature, ?degrees, ?warm
   es: temperatura, ?grados, ?calor, termómetro
@@ -412,7 +412,7 @@ precipitation:
   de: Niederschlag, Regen, Starkregen, Regenmenge, regnen, Niederschlagsmenge
   el: βροχόπτωση, υετός, βροχή
   en: precipitation, rain, rainfall, ?showers, rainy
-  es: precipitación, precipitaciones, lluvia, llover, pluviometría, chubascos
+  es: precipitación, precipitaciones, lluvia, llover, pluviometría, chubascos, lluvia acumulada
   et: sademed, vihm, vihmasadu, sadu
   fi: sademäärä, sade, sadanta, sataa, vesisade, sateet, vesisateen
   fr: précipitations, pluie, pluviométrie, averses
@@ -679,7 +679,7 @@ urban heat island:
   bg: градски топлинен остров
   cs: městský tepelný ostrov, tepelný ostrov
   da: varmeø, urban heat island
-  de: Hitzeinsel, Stadtklima, Wärmeinsel
+  de: Hitzeinsel, Stadtklima, Wärmeinsel, Hitzeinseln, Hitzestress, Klimakarte
   el: αστική θερμική νησίδα, θερμική νησίδα
   en: urban heat island, urban climate, cool places
   es: isla de calor urbana, refugio climático, isla de calor
@@ -693,8 +693,8 @@ urban heat island:
   lt: miesto šilumos sala
   lv: pilsētas siltumsala
   mt: gżira tas-sħana urbana
-  nl: hitte-eiland, hittestress, stedelijk hitte-eiland
-  pl: miejska wyspa ciepła
+  nl: hitte-eiland, hittestress, stedelijk hitte-eiland, hittekaart
+  pl: miejska wyspa ciepła, wyspy ciepła
   pt: ilha de calor urbana, ilhas de calor, ilha de calor
   ro: insulă de căldură urbană, insule de căldură
   sk: mestský tepelný ostrov
@@ -851,7 +851,7 @@ landslide:
   ga: sciorradh talún
   hr: klizište, odron
   hu: földcsuszamlás
-  it: frana, dissesto idrogeologico, smottamento, rischio frane, frane, franoso, fenomeni franosi
+  it: frana, dissesto idrogeologico, smottamento, rischio frane, frane, franoso, fenomeni franosi, vincolo idrogeologico, assetto idrogeologico, IFFI
   lt: nuošliauža
   lv: zemes nogruvums, noslīdenis
   mt: żerżiq tal-art
@@ -895,7 +895,7 @@ air quality:
   bg: качество на въздуха, чистота на въздуха, въздух, чист въздух
   cs: kvalita ovzduší, ovzduší, stav ovzduší, čistota ovzduší
   da: luftkvalitet, ren luft, luftmåling
-  de: Luftqualität, Luftgüte, Luftmessnetz, saubere Luft, AQI, Luft
+  de: Luftqualität, Luftgüte, Luftmessnetz, saubere Luft, AQI, Luft, Luftwerte, Luftmesswerte
   el: ποιότητα του αέρα, ποιότητα ατμόσφαιρας
   en: air quality, air quality index, clean air, air quality today
   es: calidad del aire, aire limpio, índice de calidad del aire
@@ -949,7 +949,7 @@ particulate matter:
   bg: фини прахови частици, ФПЧ, PM10, прах, PM2.5
   cs: prachové částice, polétavý prach, PM10, prach, PM2.5, polétavý
   da: partikelforurening, fine partikler, PM2.5, partikler, PM10
-  de: Feinstaub, PM10, PM2.5
+  de: Feinstaub, PM10, PM2.5, Feinstaubwerte, Feinstaubbelastung
   el: αιωρούμενα σωματίδια, μικροσωματίδια, PM10, μικροσωματίδια PM2.5, PM2.5
   en: particulate matter, fine dust, PM10, PM2.5
   es: partículas en suspensión, PM10, PM2.5, partículas finas, PM2, 5
@@ -1003,7 +1003,7 @@ ozone:
   bg: озон, озонов слой
   cs: ozon, přízemní ozon
   da: ozon, ozonlaget
-  de: Ozon, Ozonschicht, bodennahes Ozon
+  de: Ozon, Ozonschicht, bodennahes Ozon, Ozonwerte
   el: όζον, στιβάδα του όζοντος
   en: ozone, ozone layer, ground-level ozone
   es: ozono, capa de ozono
@@ -1033,19 +1033,19 @@ pollen:
   de: Pollen, Pollenflug, Heuschnupfen, Pollenflugkalender
   el: γύρη
   en: pollen, pollen count
-  es: polen
+  es: polen, niveles de polen
   et: õietolm
   fi: siitepöly, siitepölytiedote, heinänuha
   fr: pollen, pollens
   ga: pailin
   hr: pelud, peludna prognoza, peludni kalendar, alergija na pelud
   hu: pollen, pollenjelentés, pollenallergia, szénanátha, parlagfűpollen, pollenallergiák
-  it: polline, pollini
+  it: polline, pollini, aerobiologico
   lt: žiedadulkės
   lv: ziedputekšņi, putekšņi
   mt: polline, trab tal-fjuri
   nl: pollen, hooikoorts, pollenkalender, pollenverwachting
-  pl: pyłki, pyłki roślin, pyłek, kalendarz pylenia, pylenie
+  pl: pyłki, pyłki roślin, pyłek, kalendarz pylenia, pylenie, pylenie roślin
   pt: pólen
   ro: polen
   sk: peľ, peľové spravodajstvo, peľová predpoveď, peľový kalendár
@@ -1138,10 +1138,10 @@ water quality:
   bg: качество на водата, чиста вода
   cs: kvalita vody, jakost vody
   da: vandkvalitet, rent vand, vandprøve
-  de: Wasserqualität, Gewässergüte, Wassergüte, sauberes Wasser
+  de: Wasserqualität, Gewässergüte, Wassergüte, sauberes Wasser, Wasseranalyse
   el: ποιότητα νερού, ποιότητα υδάτων
   en: water quality, water test, clean water
-  es: calidad del agua, análisis de agua, analítica de agua
+  es: calidad del agua, análisis de agua, analítica de agua, calidad del agua del grifo
   et: veekvaliteet, vee kvaliteet, vee analüüs, veekvaliteedi
   fi: vedenlaatu, veden laatu, vedenlaadun
   fr: qualité de l'eau, analyse d'eau
@@ -1165,7 +1165,7 @@ drinking water:
   bg: питейна вода, чешмяна вода, вода за пиене
   cs: pitná voda, kohoutková voda, voda z kohoutku
   da: drikkevand, vandværk, postevand, vandets hårdhed, hanevand
-  de: Trinkwasser, Wasserhärte, Leitungswasser, Wasserspender
+  de: Trinkwasser, Wasserhärte, Leitungswasser, Wasserspender, Trinkwasserqualität
   el: πόσιμο νερό, νερό βρύσης, ποιότητα πόσιμου νερού
   en: drinking water, tap water, potable water, safe drinking water
   es: agua potable, agua de consumo, agua del grifo, agua para beber, agua de boca
@@ -1354,7 +1354,7 @@ stormwater:
   bg: дъждовна вода, дъждовна канализация
   cs: dešťová voda, srážková voda, dešťovka, nádrž na dešťovku, dešťová kanalizace, dešťovek
   da: regnvand, skybrud, LAR, faskine, regnvandsbassin
-  de: Regenwasser, Starkregenvorsorge, Regenrückhaltebecken, Zisterne, Regenwassernutzung
+  de: Regenwasser, Starkregenvorsorge, Regenrückhaltebecken, Zisterne, Regenwassernutzung, Regenwasserkanal
   el: όμβρια ύδατα, όμβρια, βρόχινο νερό
   en: stormwater, rainwater, surface runoff, storm water, rainwater harvesting, runoff
   es: aguas pluviales, agua de lluvia, recogida de lluvia
@@ -1411,7 +1411,7 @@ reservoir:
   de: Stausee, Talsperre, Staudamm
   el: φράγμα, ταμιευτήρας, υδατοδεξαμενή
   en: reservoir, dam
-  es: embalse, ?presa, ?pantano, nivel de embalses, ?presas
+  es: embalse, ?presa, ?pantano, nivel de embalses, ?presas, agua embalsada
   et: veehoidla, paisjärv, pais
   fi: tekojärvi, pato, tekoallas, padot, patoallas, tekoaltaan, patoaltaan
   fr: barrage, retenue d'eau, lac de retenue, ?retenue
@@ -1597,7 +1597,7 @@ waste container:
   bg: контейнер за отпадъци, кош за боклук, кофа за боклук, контейнер за боклук, кошче
   cs: kontejner na odpad, popelnice, odpadkový koš, koš, odpadkové koše
   da: affaldscontainer, skraldespand, affaldsspand, skraldebøtte, affaldsbeholder, papirkurv
-  de: Mülltonne, Abfallbehälter, Papierkorb, Altglascontainer, Mülleimer, Restmülltonne
+  de: Mülltonne, Abfallbehälter, Papierkorb, Altglascontainer, Mülleimer, Restmülltonne, Müllcontainer
   el: κάδος απορριμμάτων, κάδος ανακύκλωσης, σκουπιδοτενεκές, μπλε κάδος, ?κάδος
   en: waste container, litter bin, dustbin, bottle bank, ?bin, wheelie bin
   es: contenedor de basura, papelera, contenedor de reciclaje, cubo de basura, contenedor amarillo
@@ -1612,7 +1612,7 @@ waste container:
   lv: atkritumu konteiners, atkritumu urna, konteineri atkritumiem, šķirošanas konteineri
   mt: kontenitur tal-iskart, landa taż-żibel, landa tal-iskart, barmil taż-żibel, skips
   nl: vuilnisbak, afvalcontainer, prullenbak, glasbak, kliko, vuilniszak, ondergrondse container
-  pl: kosz na śmieci, kontener na odpady, pojemnik na odpady, śmietnik, kubeł, pojemniki na śmieci, kubła
+  pl: kosz na śmieci, kontener na odpady, pojemnik na odpady, śmietnik, kubeł, pojemniki na śmieci, kubła, kontenery na śmieci
   pt: contentor do lixo, caixote do lixo, ecoponto, papeleira, vidrão, contentor amarelo
   ro: container de gunoi, coș de gunoi, pubelă, tomberon, tomberoane, pubele, coșuri de gunoi
   sk: kontajner na odpad, smetný kôš, smetná nádoba, smetiak, kôš, popolnica
@@ -1894,7 +1894,7 @@ illegal dumping:
   bg: незаконно сметище, нерегламентирано сметище, сметища край пътя
   cs: černá skládka, nepořádek, skládka v lese, černých skládek
   da: ulovlig affaldsdumpning, henkastet affald, skrald i naturen, affaldsindsamling i naturen
-  de: wilde Müllablagerung, illegale Müllentsorgung, Müll im Wald, wilder Müll
+  de: wilde Müllablagerung, illegale Müllentsorgung, Müll im Wald, wilder Müll, wilde Müllkippe
   el: παράνομη απόρριψη απορριμμάτων, παράνομη χωματερή
   en: illegal dumping, fly-tipping, litter, dumped rubbish, flytipping
   es: vertido ilegal, vertedero ilegal, vertederos incontrolados, basura abandonada, escombrera ilegal
@@ -1908,7 +1908,7 @@ illegal dumping:
   lt: nelegalus sąvartynas, šiukšlinimas
   lv: nelegāla izgāztuve, piesārņošana ar atkritumiem
   mt: rimi illegali tal-iskart
-  nl: zwerfafval, illegale stort, sluikstort, afvaldumping, afval dumpen
+  nl: zwerfafval, illegale stort, sluikstort, afvaldumping, afval dumpen, bijplaatsingen
   pl: dzikie wysypisko, nielegalne wysypisko, dzikie wysypisko śmieci
   pt: deposição ilegal de resíduos, lixeira ilegal, lixo abandonado, despejo ilegal, entulho ilegal
   ro: depozitare ilegală de deșeuri, gunoi aruncat, gunoi abandonat, aruncare gunoi
@@ -2002,7 +2002,7 @@ contaminated site:
   bg: замърсени терени, замърсена почва
   cs: kontaminované místo, stará ekologická zátěž
   da: forurenet jord, jordforurening, forurenet grund, jordrensning
-  de: Altlasten, Altlastenkataster, Bodenverunreinigung, kontaminierter Boden
+  de: Altlasten, Altlastenkataster, Bodenverunreinigung, kontaminierter Boden, Bodenbelastung
   el: ρυπασμένος χώρος, ρύπανση εδάφους
   en: contaminated site, contaminated land, soil pollution, polluted soil, land remediation
   es: suelo contaminado, suelos contaminados, descontaminación de suelos, terreno contaminado
@@ -2012,12 +2012,12 @@ contaminated site:
   ga: talamh éillithe
   hr: onečišćeno tlo, onečišćena lokacija
   hu: szennyezett terület, talajszennyezés
-  it: siti contaminati, sito contaminato, ?bonifica, bonifiche, bonifica ambientale, terreno inquinato
+  it: siti contaminati, sito contaminato, ?bonifica, bonifiche, bonifica ambientale, terreno inquinato, siti inquinati, siti da bonificare
   lt: užterštos teritorijos, užterštas dirvožemis
   lv: piesārņota vieta, piesārņota augsne
   mt: sit ikkontaminat, art ikkontaminata
   nl: bodemverontreiniging, bodemsanering, vervuilde grond, bodemvervuiling, verontreinigde grond
-  pl: tereny zanieczyszczone, skażona gleba
+  pl: tereny zanieczyszczone, skażona gleba, skażone tereny
   pt: solos contaminados, local contaminado, ?descontaminação, terreno contaminado
   ro: situri contaminate, sol contaminat, sol poluat, decontaminare
   sk: environmentálna záťaž, kontaminovaná pôda
@@ -2029,10 +2029,10 @@ asbestos:
   bg: азбест, етернит
   cs: azbest, eternit, likvidace azbestu
   da: asbest
-  de: Asbest
+  de: Asbest, Asbestdach, Asbestdächer
   el: αμίαντος
   en: asbestos
-  es: amianto, fibrocemento, uralita, retirada de amianto
+  es: amianto, fibrocemento, uralita, retirada de amianto, tejados de uralita
   et: asbest, eterniit, asbesti, eterniidi
   fi: asbesti
   fr: amiante, désamiantage, diagnostic amiante
@@ -2043,8 +2043,8 @@ asbestos:
   lt: asbestas, šiferis
   lv: azbests, šīferis
   mt: asbestos
-  nl: asbest
-  pl: azbest, eternit, usuwanie azbestu
+  nl: asbest, asbestdaken
+  pl: azbest, eternit, usuwanie azbestu, dachy azbestowe
   pt: amianto, fibrocimento, remoção de amianto, telhado de amianto, lusalite
   ro: azbest, plăci de azbest, azbociment
   sk: azbest, eternit, likvidácia azbestu
@@ -2110,7 +2110,7 @@ noise:
   bg: шум, шумово замърсяване, шумова карта, шумен, шумни
   cs: hluk, hluková mapa, hlukové znečištění, hlučnost, hlukový, hlasitý
   da: støj, støjkort, trafikstøj, larm, støjmåling, støjgener, larmende naboer
-  de: Lärm, Lärmkarte, Verkehrslärm, Lärmschutz, Lärmbelästigung, Umgebungslärm, Ruhestörung
+  de: Lärm, Lärmkarte, Verkehrslärm, Lärmschutz, Lärmbelästigung, Umgebungslärm, Ruhestörung, Lärmmessung, Lärmbeschwerden
   el: θόρυβος, ηχορύπανση, χάρτης θορύβου, φασαρία, ντεσιμπέλ
   en: noise, noise pollution, noise map, noise level, noisy, noisy neighbours, noise complaint
   es: ruido, contaminación acústica, mapa de ruido, ruido de vecinos, molestias por ruido, acústico
@@ -2245,10 +2245,10 @@ protected area:
   bg: защитена територия, защитена зона, Натура 2000, резерват
   cs: chráněné území, Natura 2000, přírodní rezervace
   da: fredet område, Natura 2000, naturreservat, fredede områder, beskyttet natur, §3-område
-  de: Naturschutzgebiet, Schutzgebiet, Natura 2000, FFH-Gebiet, Landschaftsschutzgebiet
+  de: Naturschutzgebiet, Schutzgebiet, Natura 2000, FFH-Gebiet, Landschaftsschutzgebiet, Naturschutzfläche
   el: προστατευόμενη περιοχή, Natura 2000, NATURA
   en: protected area, nature reserve, Natura 2000, conservation area
-  es: espacio protegido, área protegida, Natura 2000, reserva natural
+  es: espacio protegido, área protegida, Natura 2000, reserva natural, espacios naturales
   et: kaitseala, looduskaitseala, Natura 2000, hoiuala
   fi: suojelualue, luonnonsuojelualue, Natura 2000
   fr: aire protégée, réserve naturelle, Natura 2000, espace protégé, ZNIEFF
@@ -2260,7 +2260,7 @@ protected area:
   lv: aizsargājama teritorija, dabas liegums, Natura 2000, dabas rezervāts
   mt: żona protetta, riżerva naturali, Natura 2000, Natura Trust
   nl: beschermd gebied, natuurgebied, Natura 2000, natuurreservaat
-  pl: obszar chroniony, rezerwat przyrody, Natura 2000, rezerwat
+  pl: obszar chroniony, rezerwat przyrody, Natura 2000, rezerwat, użytki ekologiczne
   pt: área protegida, reserva natural, Rede Natura 2000, Natura 2000, reservas naturais
   ro: arie protejată, rezervație naturală, Natura 2000, arii protejate, rezervații naturale, ANANP, sit Natura 2000
   sk: chránené územie, Natura 2000, prírodná rezervácia, rezervácia prírodná, chránená oblasť
@@ -2596,7 +2596,7 @@ wolf:
   bg: вълк, мечка, едри хищници, вълци
   cs: vlk, medvěd, velké šelmy, vlci
   da: ulv, ulve, bjørn, ulvetælling
-  de: Wolf, Bär, Luchs, Wolfsmonitoring, Luchse, Wölfe
+  de: Wolf, Bär, Luchs, Wolfsmonitoring, Luchse, Wölfe, Wolfsrisse
   el: λύκος, αρκούδα
   en: wolf, bear, lynx, large carnivores, wolves
   es: lobo, oso, lince, grandes carnívoros, osos
@@ -2734,7 +2734,7 @@ green space:
   de: Grünfläche, Stadtgrün, begrünt, Stadtbegrünung
   el: χώροι πρασίνου, αστικό πράσινο, πράσινο, πράσινοι χώροι
   en: green space, urban green, open space
-  es: zona verde, zonas verdes, jardines públicos, espacios verdes, áreas verdes, zona ajardinada
+  es: zona verde, zonas verdes, jardines públicos, espacios verdes, áreas verdes, zona ajardinada, parques y jardines
   et: haljasala, haljastus
   fi: viheralue, viherrakentaminen, nurmikko, viherrakentamisen
   fr: parc public, espaces verts, espace vert
@@ -2745,7 +2745,7 @@ green space:
   lt: žalioji zona, žaliosios erdvės, želdynai, parkai ir skverai
   lv: zaļā zona, apstādījumi, apzaļumošana
   mt: żona ħadra, spazju miftuħ aħdar, żoni ħodor, ġonna
-  nl: groen, openbaar groen, groenvoorziening, groenbeheer, stadsgroen, groenzone
+  nl: groen, openbaar groen, groenvoorziening, groenbeheer, stadsgroen, groenzone, groenvakken, hoofdgroenstructuur, groenstructuur, groenobjecten
   pl: tereny zielone, zieleń miejska, zieleń, trawnik
   pt: espaço verde, áreas verdes, zona verde
   ro: spațiu verde, spații verzi, spațiul verde, zone verzi, parcuri și grădini
@@ -2812,7 +2812,7 @@ pest control:
   bg: борба с вредители, дератизация, дезинсекция, хлебарки, дървеници, плъхове, мишки у дома
   cs: deratizace, hubení škůdců, potkani, štěnice, švábi, dezinsekce
   da: skadedyrsbekæmpelse, rotter, rotteanmeldelse, skadedyr, rottefænger, væggelus, anmeld rotter
-  de: Schädlingsbekämpfung, Ratten, Kammerjäger, Schädlinge, Bettwanzen, Ungeziefer
+  de: Schädlingsbekämpfung, Ratten, Kammerjäger, Schädlinge, Bettwanzen, Ungeziefer, Rattenbekämpfung
   el: απεντόμωση, μυοκτονία, καταπολέμηση παρασίτων, κατσαρίδες, ποντίκια
   en: pest control, rats, vermin, mice, cockroaches, bed bugs, exterminator
   es: control de plagas, desratización, ratas, cucarachas, fumigación, chinches, fumigar

@@ -150,11 +150,11 @@ base map:
   ga: bunléarscáil, bunléarscáile, bunléarscáileanna
   hr: podloga karte, temeljna karta
   hu: alaptérkép, háttértérkép
-  it: mappa di base, cartografia di base, sfondo cartografico
+  it: mappa di base, cartografia di base, sfondo cartografico, DBT, database topografico
   lt: pagrindo žemėlapis, pagrindinis žemėlapis
   lv: pamatkarte, fona karte, pamatkaršu
   mt: mappa bażi
-  nl: basiskaart, achtergrondkaart, ondergrondkaart
+  nl: basiskaart, achtergrondkaart, ondergrondkaart, BGT, GRB, grootschalige topografie
   pl: mapa podkładowa, mapa bazowa, podkład mapowy
   pt: mapa base, cartografia de base
   ro: hartă de bază, hartă de fundal
@@ -1144,7 +1144,7 @@ aerial photo:
   de: Luftbild, Orthofoto, Luftbilder, Schrägluftbild, Luftaufnahme, Drohnenbilder
   el: αεροφωτογραφία, ορθοφωτοχάρτης, ορθοφωτογραφία, αεροφωτογραφίες, ορθοφωτογραφίες
   en: aerial photo, aerial imagery, orthophoto, orthoimagery, air photo
-  es: fotografía aérea, ortofoto, ortofotografía, PNOA, foto aérea, fotos aéreas, vista aérea
+  es: fotografía aérea, ortofoto, ortofotografía, PNOA, foto aérea, fotos aéreas, vista aérea, vuelo fotogramétrico
   et: aerofoto, ortofoto, aerofotod, droonifoto
   fi: ilmakuva, ortokuva, ilmakuvat, dronekuva, ilmavalokuva
   fr: photo aérienne, orthophoto, photographie aérienne, orthophotographie, vue aérienne, photos aériennes, prises de vue

@@ -5,8 +5,8 @@ noise map:
   en: noise map
   es: mapa de ruido, mapa acústico
   fr: carte de bruit
-  it: mappatura acustica, mappa del rumore
-  nl: geluidskaart, geluidsbelastingskaart, geluidsbelasting
+  it: mappatura acustica, mappa del rumore, mappa acustica
+  nl: geluidskaart, geluidsbelastingskaart, geluidsbelasting, geluidkaart, geluidscontouren, geluidcontouren, Lden
   pl: mapa hałasu, mapa akustyczna
   see: noise
 
@@ -45,8 +45,8 @@ composting:
   en: compost, composting
   es: compostaje
   fr: compostage
-  it: compostaggio
-  nl: composteren, compost
+  it: compostaggio, compostiere
+  nl: composteren, compost, compostvat, wormenhotel
   pl: kompostowanie, kompostownik
   see: biowaste
 
@@ -55,8 +55,8 @@ allotment:
   en: allotment, community garden
   es: huerto urbano, huerto comunitario
   fr: jardin partagé, jardins familiaux
-  it: orto urbano, orti urbani
-  nl: volkstuin, samentuin, moestuin
+  it: orto urbano, orti urbani, orti comunali, orti sociali, orti condivisi
+  nl: volkstuin, samentuin, moestuin, buurttuin, buurtmoestuin, volkstuinpark, volkstuincomplex
   pl: ogródki działkowe, ogrody działkowe, ogród społeczny
   see: garden
 
@@ -91,13 +91,13 @@ wind turbine:
   see: wind power
 
 waste collection calendar:
-  de: Abfallkalender, Abfuhrkalender, Müllkalender, Abfuhrtermine
+  de: Abfallkalender, Abfuhrkalender, Müllkalender, Abfuhrtermine, Abfuhrbezirk
   en: waste collection calendar
   es: calendario de recogida
   fr: calendrier de collecte
-  it: calendario raccolta
-  nl: afvalkalender, inzamelkalender, ophaalkalender, ophaalroute
-  pl: harmonogram wywozu, harmonogram odbioru odpadów
+  it: calendario raccolta, calendario rifiuti, giorni di raccolta, ecocalendario
+  nl: afvalkalender, inzamelkalender, ophaalkalender, ophaalroute, ophaalzone, inzameldagen, ophaaldagen, inzamelgebied, afvalwijzer
+  pl: harmonogram wywozu, harmonogram odbioru odpadów, harmonogram wywozu śmieci
   see: waste collection
 
 bulky waste:
@@ -125,9 +125,9 @@ clothing bank:
   en: clothing bank
   es: contenedor de ropa
   fr: conteneur textile
-  it: indumenti usati
-  nl: textielcontainer, kledingcontainer
-  pl: kontener na odzież
+  it: indumenti usati, abiti usati, raccolta indumenti
+  nl: textielcontainer, kledingcontainer, textielbak, textielinzameling
+  pl: kontener na odzież, pojemniki na odzież, kontenery na odzież
   see: waste container
 
 used cooking oil:
@@ -135,14 +135,15 @@ used cooking oil:
   en: used cooking oil
   es: aceite usado
   fr: huiles usagées
-  it: oli esausti
+  it: oli esausti, olio esausto, oli vegetali esausti, olio usato
+  nl: frituurvet, frituurolie
   pl: zużyty olej
   see: recycling
 
 dog waste:
   de: Hundekot, Hundekotbeutel
   en: dog waste
-  es: excrementos caninos
+  es: excrementos caninos, bolsas para excrementos, cacas de perro
   fr: déjections canines
   it: deiezioni canine
   nl: hondenpoep
@@ -230,13 +231,13 @@ pond:
   see: lake
 
 water spring:
-  de: Wasserquelle, Quellwasser
+  de: Wasserquelle, Quellwasser, Wasserquellen
   en: water spring
   es: manantial
   fr: source d'eau
   it: ?sorgenti
   nl: waterbron
-  pl: źródło wody
+  pl: źródło wody, źródła wody
   see: groundwater
 
 water well:
@@ -285,7 +286,7 @@ river bank:
   es: ribera, orilla
   fr: berge
   it: sponde, fascia ripariale
-  nl: oever, oeverzone, waterrand
+  nl: oever, oeverzone, waterrand, beschoeiing
   pl: brzeg rzeki
   see: river
 
@@ -364,19 +365,19 @@ veteran tree:
   en: veteran tree
   es: árboles singulares, árboles monumentales
   fr: arbre remarquable
-  it: alberi monumentali
-  nl: monumentale bomen
+  it: alberi monumentali, alberi di pregio, alberi secolari, piante monumentali
+  nl: monumentale bomen, waardevolle bomen, bijzondere bomen, beschermde bomen, beschermwaardige bomen
   pl: pomnik przyrody, pomniki przyrody
   see: tree
 
 tree felling:
-  de: Baumfällung
+  de: Baumfällung, gefällte Bäume
   en: tree felling
-  es: tala de árboles
+  es: tala de árboles, árboles talados
   fr: abattage d'arbres
-  it: abbattimento alberi
-  nl: kapvergunning, bomenkap, kapmachtiging, vellen
-  pl: wycinka drzew
+  it: abbattimento alberi, alberi abbattuti, abbattimenti
+  nl: kapvergunning, bomenkap, kapmachtiging, vellen, gekapte bomen, te kappen bomen, kaplijst, velling, houtopstand
+  pl: wycinka drzew, wycięte drzewa
   see: tree
 
 botanical garden:
@@ -416,17 +417,17 @@ wild boar:
   fr: sanglier
   it: cinghiale, cinghiali
   nl: everzwijn, wild zwijn
-  pl: ?dziki
+  pl: ?dziki, dzików
   see: wildlife
 
 stray animals:
-  de: Streuner, Fundtiere
+  de: Streuner, Fundtiere, streunende Katzen, streunende Hunde, Katzenkolonie, Straßenkatzen
   en: stray animals
   es: animales abandonados, colonias felinas
   fr: animaux errants
-  it: randagismo, colonie feline
-  nl: zwerfkatten, zwerfdieren
-  pl: bezdomne zwierzęta
+  it: randagismo, colonie feline, oasi feline, randagi, cani vaganti
+  nl: zwerfkatten, zwerfdieren, zwerfkattenbeleid
+  pl: bezdomne zwierzęta, bezdomne koty, bezdomne psy, koty wolno żyjące
   see: animal shelter
 
 hunting:
@@ -434,8 +435,8 @@ hunting:
   en: hunting
   es: caza, coto de caza, cazador, cinegético
   fr: chasse, chasseur
-  it: caccia, venatorio, cacciatori
-  nl: jachtgebied, jagers, ?jacht, wildbeheereenheid
+  it: caccia, venatorio, cacciatori, ambiti territoriali di caccia, faunistico venatorio
+  nl: jachtgebied, jagers, ?jacht, wildbeheereenheid, jachtterrein, jachtplan
   pl: łowiectwo, polowanie, obwód łowiecki, myśliwi
   see: hunting and angling
 

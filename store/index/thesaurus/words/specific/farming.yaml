@@ -113,7 +113,7 @@ less-favoured area:
 drove road:
   de: Wanderschäferei
   en: drove road, transhumance
-  es: trashumancia
+  es: trashumancia, vías pecuarias
   fr: transhumance
   it: tratturo, transumanza
   nl: transhumance

@@ -347,12 +347,12 @@ hillshade:
   pl: cieniowanie rzeźby
 
 survey marker:
-  de: Festpunkt, Höhenfestpunkt
+  de: Festpunkt, Höhenfestpunkt, Vermessungspunkt
   en: survey marker, geodetic control point
   es: vértice geodésico
   fr: repère de nivellement, point géodésique
-  it: caposaldo, vertice trigonometrico
-  nl: peilmerk
+  it: caposaldo, vertice trigonometrico, capisaldi, punti fiduciali, rete geodetica, vertici geodetici
+  nl: peilmerk, meetbouten, grondslagpunten
   pl: osnowa geodezyjna, reper
   see: surveying
 

@@ -193,19 +193,19 @@ fruit tree:
 tree canopy:
   de: Baumkrone
   en: tree canopy, canopy cover
-  es: cobertura arbórea
+  es: cobertura arbórea, copas de los árboles
   fr: canopée
   it: copertura arborea
   nl: boomkroon
   pl: korony drzew
 
 tree planting:
-  de: Baumpflanzung
+  de: Baumpflanzung, Neupflanzung, Nachpflanzung
   en: tree planting
   es: plantación de árboles
   fr: plantation d'arbres
-  it: piantumazione
-  nl: boomaanplant
+  it: piantumazione, nuovi alberi, alberi piantati, messa a dimora, bilancio arboreo
+  nl: boomaanplant, aanplant, herplant, nieuwe bomen, geplante bomen
   pl: nasadzenia drzew
   see: tree
 
@@ -221,9 +221,9 @@ tree nursery:
 pruning:
   de: Baumschnitt, Gehölzschnitt
   en: pruning
-  es: poda de árboles
+  es: poda de árboles, podas
   fr: élagage
-  it: potatura
+  it: potatura, potature
   nl: snoeien
   pl: przycinanie drzew
   see: tree
@@ -275,12 +275,12 @@ lawn:
   see: green space
 
 mowing:
-  de: Mahd
+  de: Mahd, Mähplan, Mähflächen
   en: mowing
   es: siega
   fr: fauchage
-  it: sfalcio
-  nl: maaien, maaibeheer
+  it: sfalcio, sfalci, taglio erba
+  nl: maaien, maaibeheer, maaiplan, maaikaart, maaischema
   pl: koszenie
 
 moss:
@@ -600,7 +600,7 @@ buffalo:
   pl: bawół
 
 pigeon:
-  de: Stadttaube
+  de: Stadttaube, Tauben
   en: pigeon
   es: paloma
   fr: pigeon
@@ -1056,12 +1056,12 @@ aquatic plant:
   pl: rośliny wodne, makrofity
 
 wildflower:
-  de: Wildblume
+  de: Wildblume, Blühwiese, Blumenwiese
   en: wildflower
   es: flores silvestres
   fr: fleurs sauvages
-  it: fiori selvatici
-  nl: wilde bloemen
+  it: fiori selvatici, prati fioriti
+  nl: wilde bloemen, bloemenweide, bloemrijk grasland
   pl: łąka kwietna
 
 tree stump:
@@ -1083,7 +1083,7 @@ tree pit:
   pl: misa drzewa
 
 fallen leaves:
-  de: Herbstlaub, Laubsammlung
+  de: Herbstlaub, Laubsammlung, Laubkorb, Laubkörbe
   en: fallen leaves, leaf litter
   es: hojarasca
   fr: feuilles mortes

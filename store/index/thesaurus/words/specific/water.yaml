@@ -103,7 +103,7 @@ oxbow lake:
 river discharge:
   de: Abflussmenge, Durchfluss
   en: river discharge, streamflow
-  es: caudal
+  es: caudal, aforos de ríos, estaciones de aforo
   fr: débit des cours d'eau
   it: portata fluviale
   nl: rivierafvoer, debiet
@@ -224,8 +224,8 @@ retention basin:
   en: retention basin
   es: tanque de tormentas
   fr: bassin de rétention
-  it: vasca di laminazione
-  nl: retentiebekken, wachtbekken
+  it: vasca di laminazione, casse di espansione
+  nl: retentiebekken, wachtbekken, bufferbekken, waterberging, bergbezinkbassin
   pl: zbiornik retencyjny
   see: stormwater
 
@@ -263,9 +263,9 @@ water abstraction:
   en: water abstraction
   es: captación de agua
   fr: prélèvement d'eau
-  it: prelievo idrico
-  nl: wateronttrekking
-  pl: pobór wody
+  it: prelievo idrico, derivazioni, captazioni, concessioni idriche
+  nl: wateronttrekking, grondwaterwinning, onttrekking
+  pl: pobór wody, ujęcia wody
   see: water consumption
 
 water leak:
@@ -316,7 +316,7 @@ snowmelt:
   pl: roztopy
 
 heavy rain:
-  de: Starkregen
+  de: Starkregen, Starkregengefahr, Starkregenkarte, Starkregengefahrenkarte
   en: heavy rain, cloudburst
   es: lluvia torrencial
   fr: pluie intense

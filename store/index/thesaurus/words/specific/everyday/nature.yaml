@@ -557,7 +557,7 @@ Meuse:
 brook:
   de: Bach, Bäche
   en: brook, creek, ?stream
-  es: arroyo
+  es: arroyo, ramblas
   fr: ruisseau
   it: torrente, ruscello
   nl: beek, beken
@@ -588,13 +588,13 @@ floodplain:
   en: floodplain, flood zone
   es: zona inundable, llanura de inundación
   fr: zone inondable
-  it: aree inondabili, aree allagabili, golena
-  nl: overstromingsgebied, uiterwaard, overstromingsgevoelig
+  it: aree inondabili, aree allagabili, golena, fasce fluviali, aree esondabili, aree alluvionate
+  nl: overstromingsgebied, uiterwaard, overstromingsgevoelig, overstroombaar, overstroomde gebieden
   pl: teren zalewowy, obszar zalewowy
   see: flood
 
 flood protection:
-  de: Hochwasserschutz
+  de: Hochwasserschutz, Hochwasserschutzanlage
   en: flood protection, flood defence
   es: protección contra inundaciones
   fr: protection contre les crues
@@ -773,7 +773,7 @@ subsoil:
   see: geology
 
 borehole:
-  de: Bohrung, Bohrloch
+  de: Bohrung, Bohrloch, Bohrungen
   en: borehole, drilling
   es: sondeo, perforación
   fr: forage
@@ -806,7 +806,7 @@ seismic zone:
   en: seismic zone
   es: zona sísmica
   fr: zonage sismique
-  it: zona sismica, classificazione sismica, microzonazione sismica
+  it: zona sismica, classificazione sismica, microzonazione sismica, microzonazione, pericolosità sismica
   nl: aardbevingszone
   pl: strefa sejsmiczna
   see: earthquake
@@ -831,11 +831,11 @@ hazard map:
   pl: mapa zagrożenia, mapa ryzyka
 
 burnt area:
-  de: Brandfläche
+  de: Brandfläche, Waldbrandfläche
   en: burnt area, burned area
   es: superficie quemada
   fr: surface brûlée
-  it: aree percorse dal fuoco, aree bruciate
+  it: aree percorse dal fuoco, aree bruciate, catasto incendi, percorse dal fuoco, percorse da incendi, superficie bruciata
   nl: verbrande oppervlakte
   pl: pożarzysko
   see: wildfire
@@ -923,19 +923,19 @@ separate collection:
   en: separate collection, waste sorting
   es: recogida selectiva
   fr: tri sélectif, collecte sélective
-  it: raccolta differenziata
+  it: raccolta differenziata, differenziata
   nl: afvalscheiding, gescheiden inzameling, selectieve inzameling
-  pl: segregacja odpadów, selektywna zbiórka
+  pl: segregacja odpadów, selektywna zbiórka, segregacja śmieci
   see: recycling
 
 used batteries:
   de: Altbatterien
   en: used batteries
-  es: pilas usadas
+  es: pilas usadas, contenedores de pilas
   fr: piles usagées
   it: pile esauste
   nl: lege batterijen
-  pl: zużyte baterie
+  pl: zużyte baterie, pojemniki na baterie
 
 waste tyres:
   de: Altreifen
@@ -967,11 +967,11 @@ decibel:
   see: noise
 
 noise zoning:
-  de: Lärmschutzzone, Lärmschutzbereich
+  de: Lärmschutzzone, Lärmschutzbereich, Lärmzone
   en: noise zoning
-  es: zonificación acústica
+  es: zonificación acústica, zonas acústicamente saturadas
   fr: classement sonore
-  it: zonizzazione acustica, classificazione acustica
+  it: zonizzazione acustica, classificazione acustica, classi acustiche
   nl: geluidszone, geluidzone
   pl: strefa hałasu
   see: noise
@@ -1145,12 +1145,12 @@ tree species:
   see: tree
 
 tree inventory:
-  de: Baumkataster, Baumbestand
+  de: Baumkataster, Baumbestand, Baumstandorte, Stadtbäume
   en: tree inventory, tree register
   es: inventario de arbolado
   fr: inventaire des arbres, patrimoine arboré
-  it: censimento alberi, censimento arboreo
-  nl: bomenbestand, bomeninventaris, bomenkaart
+  it: censimento alberi, censimento arboreo, patrimonio arboreo, alberi
+  nl: bomenbestand, bomeninventaris, bomenkaart, bomen
   pl: inwentaryzacja drzew
   see: tree
 
@@ -1179,7 +1179,7 @@ depaving:
   es: despavimentación
   fr: désimperméabilisation
   it: depavimentazione
-  nl: ontharding
+  nl: ontharding, tegelwippen
   pl: odbetonowanie
   see: soil sealing
 
@@ -1344,8 +1344,8 @@ beehive:
   en: beehive
   es: colmena
   fr: ruche
-  it: alveare, arnia
-  nl: bijenkast, bijenvolk
+  it: alveare, arnia, apiari
+  nl: bijenkast, bijenvolk, bijenstand
   pl: ule, rodziny pszczele
   see: beekeeping
 
@@ -1397,7 +1397,7 @@ goat:
   see: sheep and goats
 
 dairy cow:
-  de: Milchkuh, Milchkühe, Milchvieh
+  de: Milchkuh, Milchkühe, Milchvieh, Milchbauern, Milchviehbetrieb
   en: dairy cow
   es: vaca lechera
   fr: vache laitière
@@ -1486,11 +1486,11 @@ grazing:
   see: pasture
 
 manure:
-  de: Gülle, Wirtschaftsdünger, ?Mist
+  de: Gülle, Wirtschaftsdünger, ?Mist, Gülleausbringung
   en: manure, slurry
   es: estiércol, purines
   fr: fumier, lisier
-  it: letame, liquami, effluenti zootecnici
+  it: letame, liquami, effluenti zootecnici, effluenti di allevamento, reflui zootecnici, spandimento
   nl: mest, drijfmest
   pl: obornik, gnojowica
   see: fertiliser
@@ -2360,7 +2360,7 @@ soil quality:
   es: calidad del suelo
   fr: qualité des sols
   it: qualità del suolo
-  nl: bodemkwaliteit
+  nl: bodemkwaliteit, bodemkwaliteitskaart
   pl: jakość gleby, bonitacja
   see: soil analysis
 
@@ -2507,12 +2507,12 @@ flash flood:
   see: flood, heavy rain
 
 flood risk:
-  de: Hochwasserrisiko, Hochwassergefahr
+  de: Hochwasserrisiko, Hochwassergefahr, Hochwasserkarte
   en: flood risk
   es: riesgo de inundación
   fr: risque d'inondation
-  it: rischio idraulico, rischio alluvioni, pericolosità idraulica
-  nl: overstromingsrisico, overstromingsgevaar
+  it: rischio idraulico, rischio alluvioni, pericolosità idraulica, PGRA
+  nl: overstromingsrisico, overstromingsgevaar, watertoets
   pl: ryzyko powodziowe, zagrożenie powodziowe
   see: flood
 
@@ -2811,7 +2811,7 @@ trunk circumference:
   see: tree inventory
 
 tree care:
-  de: Baumpflege
+  de: Baumpflege, Baumkontrolle, Baumschäden
   en: tree care
   es: mantenimiento del arbolado
   fr: entretien des arbres
@@ -2827,7 +2827,7 @@ green maintenance:
   fr: entretien des espaces verts
   it: manutenzione del verde
   nl: groenonderhoud, groenbeheer
-  pl: utrzymanie zieleni
+  pl: utrzymanie zieleni, pielęgnacja zieleni
   see: green space
 
 tree row:
@@ -3546,9 +3546,9 @@ herd:
 livestock numbers:
   de: Viehbestand, Tierbestand, Viehzählung
   en: livestock numbers
-  es: censo ganadero, cabaña ganadera
+  es: censo ganadero, cabaña ganadera, cabezas de ganado
   fr: effectifs animaux
-  it: consistenza del bestiame, patrimonio zootecnico
+  it: consistenza del bestiame, patrimonio zootecnico, capi allevati, capi di bestiame, consistenza allevamenti, numero capi
   nl: veestapel, dieraantallen
   pl: pogłowie
   see: livestock
@@ -3638,15 +3638,15 @@ dairy plant:
   fr: laiterie
   it: caseificio, latteria
   nl: zuivelfabriek, kaasmakerij
-  pl: mleczarnia
+  pl: mleczarnia, serowarnia
   see: milk
 
 oil mill:
-  de: Ölmühle
+  de: Ölmühle, Olivenölmühle
   en: oil mill
   es: almazara
   fr: moulin à huile
-  it: frantoio
+  it: frantoio, frantoi
   nl: oliemolen
   pl: olejarnia
   see: olive oil
@@ -3692,7 +3692,7 @@ sparkling wine:
   see: wine
 
 crop yield:
-  de: Hektarertrag, Ernteertrag
+  de: Hektarertrag, Ernteertrag, Erntemenge
   en: crop yield
   es: rendimiento de cultivos
   fr: rendement agricole
@@ -4067,10 +4067,10 @@ palm oil:
 waste generation:
   de: Abfallaufkommen, Abfallmenge, Müllmenge
   en: waste generation
-  es: generación de residuos
+  es: generación de residuos, toneladas de basura, toneladas de residuos
   fr: production de déchets
-  it: produzione di rifiuti, produzione rifiuti
-  nl: afvalproductie, hoeveelheid afval
+  it: produzione di rifiuti, produzione rifiuti, rifiuti prodotti, rifiuti raccolti
+  nl: afvalproductie, hoeveelheid afval, ingezameld afval, afvalcijfers
   pl: ilość odpadów, odpady wytworzone
   see: waste
 
@@ -4342,3 +4342,151 @@ terrestrial:
   nl: terrestrisch
   pl: lądowy
   general: true
+
+cat animal:
+  de: Katze, Katzen
+  en: cat, cats
+  es: gato, gatos, felino
+  fr: chats
+  it: gatto, gatti, felino, feline
+  nl: katten, kat
+  pl: koty, kotów
+  see: pet, stray animals
+
+dog register:
+  de: Hunderegister, registrierte Hunde, gemeldete Hunde, Hundebestand
+  en: dog register, registered dogs
+  es: censo canino, censo de perros, perros censados, censo de animales
+  fr: chiens identifiés
+  it: anagrafe canina, cani registrati, cani iscritti, popolazione canina, anagrafe animali d'affezione
+  nl: geregistreerde honden, hondenregistratie, aantal honden
+  pl: rejestr psów, zarejestrowane psy, czipowanie psów
+  see: dog, pet
+
+animal breed:
+  de: Rasse, Hunderasse
+  en: breed, dog breed
+  es: raza, razas
+  fr: race de chien
+  it: razza, razze
+  nl: hondenras, rassen
+  pl: rasa, rasy
+
+dangerous dog:
+  de: Kampfhund, Listenhund, gefährliche Hunde
+  en: dangerous dog
+  es: perros peligrosos, perros potencialmente peligrosos
+  fr: chiens dangereux
+  it: cani pericolosi, cani morsicatori
+  nl: gevaarlijke honden, bijtincidenten
+  pl: agresywne psy, niebezpieczne psy
+  see: dog
+
+neutering:
+  de: Kastration
+  en: neutering
+  es: castración, esterilización de gatos, esterilización de animales
+  fr: stérilisation des chats
+  it: sterilizzazione gatti, sterilizzazioni
+  nl: castratie, sterilisatie
+  pl: kastracja, sterylizacja kotów, sterylizacja psów
+  see: stray animals
+
+pet adoption:
+  de: Tiervermittlung
+  en: pet adoption
+  es: adopción de animales, adopción de perros, animales adoptados
+  fr: adoption d'animaux
+  it: adozioni cani, cani adottati, adozione animali
+  nl: dierenadoptie
+  pl: adopcja zwierząt, adopcje psów
+  see: animal shelter
+
+pet cemetery:
+  de: Tierfriedhof, Tierfriedhöfe
+  en: pet cemetery
+  es: cementerio de mascotas
+  fr: cimetière animalier
+  it: cimitero per animali
+  nl: dierenbegraafplaats
+  pl: cmentarz dla zwierząt
+
+air monitoring station:
+  de: Luftmessstation, Luftmessnetz
+  en: air monitoring station
+  es: estaciones de calidad del aire, red de vigilancia atmosférica
+  fr: station de mesure de l'air
+  it: centraline, stazioni qualità dell'aria, stazioni di monitoraggio aria
+  nl: luchtmeetnet, meetstations luchtkwaliteit, meetpunten luchtkwaliteit
+  pl: czujniki smogu, czujniki powietrza
+  see: air quality, monitoring station
+
+green adoption:
+  de: Baumpatenschaft, Grünpatenschaft, Beetpatenschaft
+  en: adopt a tree
+  es: apadrinar un árbol
+  fr: permis de végétaliser
+  it: adozione aree verdi, adotta un'aiuola, aree verdi in adozione
+  nl: adoptiegroen, groenadoptie, zelfbeheer groen
+  pl: adopcja drzew
+  see: tree pit
+
+waste collection point:
+  de: Sammelstelle, Müllsammelstelle, Containerstandort, Containerstandplatz
+  en: waste collection point
+  es: puntos de recogida, áreas de aportación
+  fr: point d'apport volontaire
+  it: punti di raccolta, punti di conferimento, ecopunti
+  nl: inzamelpunt, aanbiedplaats, clusterplaats, aanbiedlocatie, inzamellocatie, containerlocatie
+  pl: punkty zbiórki
+  see: waste container, recycling centre
+
+paper bank:
+  de: Papiercontainer, Altpapiercontainer
+  en: paper bank
+  es: contenedores de papel, contenedor azul
+  fr: conteneur à papier
+  it: cassonetti carta
+  nl: papiercontainer, papierbak
+  pl: pojemniki na papier
+  see: waste container, waste paper
+
+waste medicines:
+  de: Altmedikamente
+  en: unused medicines
+  es: medicamentos caducados
+  fr: médicaments périmés
+  it: farmaci scaduti
+  nl: oude medicijnen, vervallen geneesmiddelen
+  pl: przeterminowane leki
+  see: hazardous waste
+
+dam structure:
+  de: Staudamm, Staudämme, Staumauer
+  en: dam
+  es: presas, represa
+  fr: barrage
+  it: diga, dighe
+  nl: stuwdam
+  pl: zapora, zapory
+  see: reservoir, weir
+
+waste operator:
+  de: Abfallbetrieb, Entsorgungsbetrieb, Entsorger
+  en: waste operator, waste carrier
+  es: gestores de residuos
+  fr: opérateurs de déchets
+  it: gestori rifiuti, gestori ambientali
+  nl: afvalverwerker, afvalinzamelaar
+  pl: firmy odbierające odpady, podmioty odbierające odpady
+  see: waste treatment
+
+dog ban:
+  de: Hundeverbot
+  en: dog ban
+  es: perros prohibidos
+  fr: interdit aux chiens
+  it: divieto cani, vietato ai cani
+  nl: hondenverbod, verboden voor honden
+  pl: zakaz wprowadzania psów
+  see: dog park
