@@ -112,7 +112,7 @@ patient:
   bg: пациент, болен, болни
   cs: pacient, nemocný, pacientka, pacientek
   da: patient
-  de: Patient, Patientin, Patientinnen
+  de: Patient, Patientin, Patientinnen, Patientenzahlen
   el: ασθενής, άρρωστος
   en: patient, sick person
   es: paciente, enfermos
@@ -127,7 +127,7 @@ patient:
   lv: pacients, slimnieks
   mt: pazjent, morda, marid
   nl: patiënt
-  pl: pacjent, pacjenci, pacjentka, chory, pacjentek
+  pl: pacjent, pacjenci, pacjentka, chory, pacjentek, chorzy
   pt: paciente, utente, doente
   ro: pacient, bolnav
   sk: pacient, pacientka, pacientok
@@ -139,7 +139,7 @@ doctor:
   bg: лекар, доктор, лекарски, докторка
   cs: lékař, doktor, lékařka, doktorka, lékařský, ordinace, lékařek
   da: læge, speciallæge, lægeklinik, doktor
-  de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis, Facharzt
+  de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis, Facharzt, Ärzteliste, Ärzteverzeichnis, Ärztedichte
   el: γιατρός, ιατρός, ιατρικός
   en: doctor, physician, medical specialist, medic
   es: médico, ?doctor, especialista médico
@@ -176,7 +176,7 @@ general practitioner:
   ga: dochtúir teaghlaigh, dochtúir ginearálta, GP, dochtúirí teaghlaigh
   hr: obiteljski liječnik, liječnik opće prakse, doktor opće prakse, ordinacija opće prakse
   hu: háziorvos, háziorvosi rendelő, körzeti orvos
-  it: medico di base, medico di famiglia, medico di medicina generale, dottore di famiglia, scelta del medico
+  it: medico di base, medico di famiglia, medico di medicina generale, dottore di famiglia, scelta del medico, MMG
   lt: šeimos gydytojas, bendrosios praktikos gydytojas, terapeutas
   lv: ģimenes ārsts, terapeits
   mt: tabib tal-familja, GP, tobba tal-familja
@@ -193,7 +193,7 @@ health professional:
   bg: здравен работник, медицински персонал, медици
   cs: zdravotník, zdravotnický pracovník, zdravotníci
   da: sundhedspersonale, sundhedsfaglig
-  de: Gesundheitsberuf, medizinisches Personal, Heilberuf
+  de: Gesundheitsberuf, medizinisches Personal, Heilberuf, Krankenhauspersonal
   el: επαγγελματίας υγείας, υγειονομικό προσωπικό, υγειονομικοί
   en: health professional, health workforce, medical staff, healthcare workers, medical professionals, health workers
   es: profesional sanitario, personal sanitario, auxiliar de clínica
@@ -203,7 +203,7 @@ health professional:
   ga: gairmí sláinte, foireann leighis
   hr: zdravstveni djelatnik, zdravstveni radnik
   hu: egészségügyi dolgozó, egészségügyi szakember
-  it: professionista sanitario, personale sanitario, operatori sanitari, OSS
+  it: professionista sanitario, personale sanitario, operatori sanitari, OSS, personale SSN
   lt: sveikatos priežiūros specialistas, medicinos personalas
   lv: ārstniecības persona, medicīnas personāls
   mt: professjonist tas-saħħa
@@ -220,7 +220,7 @@ nurse:
   bg: медицинска сестра, сестра
   cs: zdravotní sestra, sestra, sestřička, zdravotních sester, sester, sestřiček
   da: sygeplejerske, sosu, social- og sundhedsassistent
-  de: Krankenpfleger, Krankenschwester, Pflegefachkraft, Krankenpflegerin, Pflegekraft, Pfleger
+  de: Krankenpfleger, Krankenschwester, Pflegefachkraft, Krankenpflegerin, Pflegekraft, Pfleger, Pflegepersonal
   el: νοσηλευτής, νοσοκόμα, νοσηλεύτρια, νοσηλευτικός
   en: nurse, nursing staff, nursing assistant
   es: enfermera, enfermero, enfermería, auxiliar de enfermería
@@ -277,7 +277,7 @@ medicine:
   de: Arzneimittel, Medikament, Arznei, Tabletten
   el: φάρμακο, φαρμακευτικός
   en: medicine, medication, medicinal product, pharmaceutical, ?pills, ?drugs
-  es: medicamento, fármaco, ?medicina
+  es: medicamento, fármaco, ?medicina, medicinas
   et: ravim, rohud, tablett
   fi: lääke, lääkevalmiste, lääkkeet, pilleri, lääkitys, särkylääke, lääkityksen
   fr: médicament, médoc, ?remède
@@ -355,7 +355,7 @@ prescription:
   bg: рецепта за лекарство, електронна рецепта, ?рецепта, е-рецепта, електронни рецепти
   cs: lékařský předpis, eRecept, ?recept, recepty na léky, e-recept
   da: recept, forny recept, receptpligtig, e-recept
-  de: E-Rezept, ärztliche Verordnung, ?Rezept, rezeptpflichtig, eRezept
+  de: E-Rezept, ärztliche Verordnung, ?Rezept, rezeptpflichtig, eRezept, E-Rezepte, Arztrezepte
   el: ιατρική συνταγή, συνταγογράφηση, ηλεκτρονική συνταγογράφηση, συνταγές φαρμάκων
   en: prescription, e-prescription, repeat prescription, electronic prescription
   es: receta médica, receta electrónica, ?receta, prescripción médica, medicamento con receta
@@ -370,7 +370,7 @@ prescription:
   lv: e-recepte, zāļu recepte, ?recepte, recepšu zāles, e-recepšu, zāļu recepšu
   mt: riċetta tat-tabib, ?riċetta, riċetta tal-mediċina
   nl: doktersvoorschrift, medicatievoorschrift, ?recept, herhaalrecept, ?voorschrift
-  pl: recepta, e-recepta
+  pl: recepta, e-recepta, recepty
   pt: receita médica, prescrição médica, ?receita, receita eletrónica, receita sem papel, prescrição, prescrições
   ro: rețetă medicală, prescripție medicală, ?rețetă, rețete compensate, rețetă electronică, prescripții
   sk: lekársky predpis, elektronický recept, ?recept, recepty na lieky, eRecept
@@ -382,7 +382,7 @@ vaccination:
   bg: ваксинация, ваксина, имунизация, ваксинирам
   cs: očkování, vakcína, očkovací látka, očkovat, očkovací, vakcinace, očkovacích látek, imunizace
   da: vaccination, vaccine, ?stik, børnevaccination
-  de: Impfung, Impfstoff, impfen, Impfquote, geimpft, Impfpass
+  de: Impfung, Impfstoff, impfen, Impfquote, geimpft, Impfpass, Kinderimpfungen
   el: εμβολιασμός, εμβόλιο, εμβόλια
   en: vaccination, vaccine, immunisation, jab, immunization
   es: vacunación, vacuna, calendario de vacunas
@@ -397,7 +397,7 @@ vaccination:
   lv: vakcinācija, vakcīna, pote, potēties, potēšana
   mt: tilqim, vaċċin, vaċċini, labra
   nl: vaccinatie, vaccin, inenting, vaccineren, ?prik, vaccinatiegraad
-  pl: szczepienie, szczepionka, szczepionek, szczepić, immunizacja
+  pl: szczepienie, szczepionka, szczepionek, szczepić, immunizacja, zaszczepieni
   pt: vacinação, vacina, boletim de vacinas, plano de vacinação, vacinações, imunização
   ro: vaccinare, vaccin, vaccinuri, vaccinări, schemă de vaccinare
   sk: očkovanie, vakcína, očkovať, vakcinácia, vakcinácií
@@ -490,7 +490,7 @@ COVID-19:
   bg: COVID-19, коронавирус, ковид, корона, COVID
   cs: COVID-19, koronavirus, covid, korona, koronaviru
   da: COVID-19, coronavirus, corona, covid, coronatest
-  de: COVID-19, Corona, Coronavirus, SARS-CoV-2, Covid, Corona-Test, Coronazahlen
+  de: COVID-19, Corona, Coronavirus, SARS-CoV-2, Covid, Corona-Test, Coronazahlen, Coronafälle, Coronatote
   el: COVID-19, κορονοϊός, κορωνοϊός, covid, rapid test
   en: COVID-19, coronavirus, SARS-CoV-2, covid, corona, covid test
   es: COVID-19, coronavirus, covid, test covid
@@ -517,7 +517,7 @@ influenza:
   bg: грип, настинка, противогрипна ваксина, инфлуенца
   cs: chřipka, nachlazení, chřipkový, očkování proti chřipce, chřipek
   da: influenza, influenzavaccine, forkølelse
-  de: Grippe, Influenza, Grippeimpfung, Grippewelle, Erkältung
+  de: Grippe, Influenza, Grippeimpfung, Grippewelle, Erkältung, Grippefälle
   el: γρίπη
   en: influenza, flu, flu jab, flu vaccine
   es: gripe, vacuna de la gripe, gripe estacional
@@ -544,10 +544,10 @@ cancer:
   bg: онкологично заболяване, онкология, рак, тумор, онкологичен, раково заболяване
   cs: rakovina, onkologie, nádorové onemocnění, nádor, onkolog, onkologický, zhoubný nádor
   da: kræft, onkologi, tumor, brystkræft, kræftsygdom, svulst
-  de: Krebs, Krebserkrankung, Krebsregister, Onkologie, Tumor, Brustkrebs
+  de: Krebs, Krebserkrankung, Krebsregister, Onkologie, Tumor, Brustkrebs, Krebstote, Krebskranke
   el: καρκίνος, ογκολογία, όγκος, ογκολόγος, νεοπλασία
   en: cancer, oncology, tumour, tumor, oncologist, leukaemia, breast cancer
-  es: cáncer, oncología, tumor, oncólogo, leucemia
+  es: cáncer, oncología, tumor, oncólogo, leucemia, casos de cáncer
   et: vähkkasvaja, onkoloogia, vähk, vähihaige, kasvajad
   fi: syöpä, syöpätauti, rintasyöpä, syövät, syövän hoito, syöpätaudin, rintasyövän
   fr: cancer, oncologie, tumeur, cancers, cancérologie, leucémie
@@ -559,7 +559,7 @@ cancer:
   lv: onkoloģija, vēzis, ļaundabīgs audzējs, audzējs, onkologs, onkoloģiska slimība
   mt: kanċer, tumur, onkoloġija, kanser
   nl: kanker, oncologie, tumor, borstkanker, gezwel
-  pl: nowotwór, onkologia, rak, ?guz, onkologiczny
+  pl: nowotwór, onkologia, rak, ?guz, onkologiczny, zachorowania na raka
   pt: cancro, oncologia, tumor, câncer, leucemia
   ro: cancer, oncologie, tumoră, leucemie
   sk: onkológia, nádorové ochorenie, rakovina, nádor, onkologický, onkológií
@@ -571,10 +571,10 @@ diabetes:
   bg: диабет, диабетик, инсулин, кръвна захар, диабетици
   cs: cukrovka, diabetes, inzulin, diabetik, diabetologie, cukrovek, diabetu
   da: diabetes, sukkersyge, diabetiker, blodsukker, insulin
-  de: Diabetes, Zuckerkrankheit, Blutzucker, Insulin
+  de: Diabetes, Zuckerkrankheit, Blutzucker, Insulin, Zuckerkranke
   el: διαβήτης, σακχαρώδης διαβήτης, ινσουλίνη
   en: diabetes, insulin, blood sugar
-  es: diabetes, insulina, azúcar en sangre
+  es: diabetes, insulina, azúcar en sangre, diabéticos
   et: diabeet, suhkurtõbi, diabeetik, veresuhkur, diabeedi, veresuhkru
   fi: diabetes, sokeritauti, verensokeri, insuliini, sokeritaudin
   fr: diabète, insuline, glycémie
@@ -613,7 +613,7 @@ cardiovascular disease:
   lv: sirds un asinsvadu slimība, kardioloģija, infarkts, sirds, kardiologs, sirdslēkme
   mt: mard kardjovaskulari, mard tal-qalb, qalb, kardjologu
   nl: hart- en vaatziekte, hartziekte, cardiologie, ?hart, hartinfarct, hartaanval, cardioloog
-  pl: choroba układu krążenia, choroba serca, kardiologia, serce, zawał, zawał serca
+  pl: choroba układu krążenia, choroba serca, kardiologia, serce, zawał, zawał serca, kardiolodzy
   pt: doença cardiovascular, cardiologia, enfarte, ?coração, ataque cardíaco, doenças do coração, infarto
   ro: boală cardiovasculară, cardiologie, infarct, ?inimă, boli de inimă, infarct miocardic, boli cardiovasculare
   sk: kardiovaskulárne ochorenie, kardiológia, infarkt, srdce, choroba srdca, kardiológií
@@ -655,7 +655,7 @@ mental health:
   de: psychische Gesundheit, Psychiatrie, seelische Gesundheit, psychische Erkrankung, Psyche, psychisch krank
   el: ψυχική υγεία, ψυχιατρική, ψυχίατρος, ψυχολογική υποστήριξη
   en: mental health, psychiatry, psychiatrist, mental illness, psychiatric
-  es: salud mental, psiquiatría, psiquiatra, enfermedad mental, trastorno mental
+  es: salud mental, psiquiatría, psiquiatra, enfermedad mental, trastorno mental, enfermos mentales
   et: vaimne tervis, psühhiaatria, psühhiaater, vaimse tervise abi
   fi: mielenterveys, psykiatria, mielenterveysongelmat, psyykkinen, mielenterveyspalvelut, mielenterveyden, psyykkisen
   fr: santé mentale, psychiatrie, troubles psychiques, maladie mentale, ?psy
@@ -667,7 +667,7 @@ mental health:
   lv: garīgā veselība, psihiskā veselība, psihiatrija, psihiatrs, psihologa palīdzība
   mt: saħħa mentali, psikjatrija, psikjatra, mental health
   nl: geestelijke gezondheid, GGZ, psychiatrie, psychische klachten, mentale gezondheid, psychiater, psychisch
-  pl: zdrowie psychiczne, psychiatria, zaburzenia psychiczne, choroba psychiczna
+  pl: zdrowie psychiczne, psychiatria, zaburzenia psychiczne, choroba psychiczna, chorzy psychicznie
   pt: saúde mental, psiquiatria, doença mental, perturbação mental, doenças mentais
   ro: sănătate mintală, psihiatrie, psihiatru, boli mintale, boli psihice, sănătate mentală, tulburări psihice
   sk: duševné zdravie, psychiatria, psychiater, psychické zdravie, duševná choroba, psychiatrií
@@ -706,7 +706,7 @@ dementia:
   bg: деменция, алцхаймер
   cs: demence, Alzheimerova choroba, Alzheimer
   da: demens, Alzheimer
-  de: Demenz, Alzheimer
+  de: Demenz, Alzheimer, Demenzkranke
   el: άνοια, Αλτσχάιμερ, Αλτσχάιμερ άνοια, Alzheimer
   en: dementia, Alzheimer, Alzheimer's disease, memory loss
   es: demencia, Alzheimer, enfermedad de Alzheimer, pérdida de memoria
@@ -733,7 +733,7 @@ emergency medical service:
   bg: спешна помощ, спешна медицинска помощ, линейка, бърза помощ, парамедик
   cs: záchranná služba, záchranka, sanitka, záchranář, záchranných služeb, záchranek, sanitek
   da: ambulance, ambulancetjeneste, akutberedskab, akutlæge, redder, paramediciner
-  de: Rettungsdienst, Rettungswagen, Krankenwagen, Notarzt, ?Rettung, ?Ambulanz, Sanitäter
+  de: Rettungsdienst, Rettungswagen, Krankenwagen, Notarzt, ?Rettung, ?Ambulanz, Sanitäter, Rettungseinsätze
   el: ασθενοφόρο, ΕΚΑΒ, επείγουσα ιατρική βοήθεια, 166
   en: emergency medical service, ambulance, EMS, paramedic
   es: ambulancia, emergencias médicas, servicio de urgencias médicas, SAMUR, ?061, SAMU
@@ -743,12 +743,12 @@ emergency medical service:
   ga: otharcharr, seirbhís otharchairr, otharcharranna, 999
   hr: hitna pomoć, hitna medicinska pomoć, ambulantna kola, vozilo hitne, spasilac
   hu: mentőszolgálat, mentő, mentőautó, mentőállomás, mentőorvos, mentőszolgálatok
-  it: ambulanza, emergenza sanitaria, ?118, 112 ambulanza, soccorso sanitario
+  it: ambulanza, emergenza sanitaria, ?118, 112 ambulanza, soccorso sanitario, interventi 118, emergenza 118
   lt: greitoji pagalba, greitoji medicinos pagalba
   lv: neatliekamā medicīniskā palīdzība, ātrā palīdzība, NMPD, neatliekamā palīdzība
   mt: ambulanza, servizz mediku ta' emerġenza, 112
   nl: ambulance, ambulancedienst, ziekenwagen, ambulances, spoedarts
-  pl: pogotowie ratunkowe, karetka, ratownictwo medyczne, ambulans, ratownik medyczny, ?pogotowie, karetek
+  pl: pogotowie ratunkowe, karetka, ratownictwo medyczne, ambulans, ratownik medyczny, ?pogotowie, karetek, wyjazdy karetek
   pt: ambulância, emergência médica, INEM, VMER, SAMU, transporte de doentes
   ro: ambulanță, serviciu de ambulanță, SMURD, ?salvare, ambulanța privată
   sk: záchranná služba, sanitka, záchranka, záchranár, rýchla zdravotná pomoc, záchranných služieb, sanitiek
@@ -851,7 +851,7 @@ hospital bed:
   ga: leaba ospidéil
   hr: bolnički krevet, bolnička postelja
   hu: kórházi ágy, ágyszám, ágyak, ágyszámok
-  it: posto letto ospedaliero, ?posti letto
+  it: posto letto ospedaliero, ?posti letto, posti letto per disciplina, posti letto per struttura ospedaliera
   lt: ligoninės lova, lovų skaičius
   lv: slimnīcas gulta, gultu skaits
   mt: sodda tal-isptar
@@ -871,7 +871,7 @@ surgery:
   de: Chirurgie, chirurgischer Eingriff, ?Operation, operieren, Chirurg, ?OP
   el: χειρουργική, χειρουργείο, χειρουργός, εγχείρηση, επέμβαση
   en: surgery, surgical procedure, surgeon, ?operation, operating theatre
-  es: cirugía, intervención quirúrgica, cirujano, operación quirúrgica, quirófano
+  es: cirugía, intervención quirúrgica, cirujano, operación quirúrgica, quirófano, quirúrgica, quirúrgico
   et: kirurgia, kirurg, operatsioon, lõikus
   fi: kirurgia, leikkaus, leikkaukset, leikata, operaatio
   fr: chirurgie, intervention chirurgicale, chirurgien, opération chirurgicale, bloc opératoire, se faire opérer
@@ -895,7 +895,7 @@ dentist:
   bg: зъболекар, стоматолог, дентална медицина, зъб, ортодонт, зъболекарски, стоматолози
   cs: zubní lékař, zubař, stomatologie, zuby, rovnátka, dentální hygiena
   da: tandlæge, tandpleje, tænder, tandbøjle, tandklinik, tandlægevagt
-  de: Zahnarzt, Zahnärztin, Zahnmedizin, Zähne, Kieferorthopäde, Zahnarztpraxis
+  de: Zahnarzt, Zahnärztin, Zahnmedizin, Zähne, Kieferorthopäde, Zahnarztpraxis, Zahnarztpraxen
   el: οδοντίατρος, οδοντιατρική, δόντια
   en: dentist, dental care, ?teeth, ?tooth, orthodontist
   es: dentista, odontología, salud bucodental, dental, ?dientes, odontólogo, ortodoncia
@@ -986,7 +986,7 @@ electronic health record:
   ga: taifead sláinte leictreonach, taifead leighis
   hr: elektronički zdravstveni zapis, e-karton, zdravstveni karton, karton, nalazi, portal zdravlja
   hu: elektronikus egészségügyi dokumentáció, kórlap, EESZT, leletek, betegkarton, kórtörténet, kórtörténetek
-  it: fascicolo sanitario elettronico, ?FSE, cartella clinica, cartella clinica elettronica, referti online
+  it: fascicolo sanitario elettronico, ?FSE, cartella clinica, cartella clinica elettronica, referti online, fascicolo sanitario
   lt: elektroninė sveikatos istorija, ligos istorija, e. sveikata, esveikata, medicinos istorija
   lv: elektroniskā veselības karte, slimības vēsture, e-veselība, eveselība, veselības karte, veselības karšu
   mt: rekord elettroniku tas-saħħa, rekord mediku, myHealth
@@ -1087,7 +1087,7 @@ diagnosis:
   de: Diagnose, Diagnostik, ICD-10, diagnostizieren
   el: διάγνωση, διαγνωστική
   en: diagnosis, diagnostics, ICD-10, diagnose, diagnostic test
-  es: ?diagnóstico, diagnóstico médico, CIE-10, diagnosticar
+  es: ?diagnóstico, diagnóstico médico, CIE-10, diagnosticar, pruebas diagnósticas
   et: diagnoos, diagnostika, RHK-10, diagnoosid, diagnoosima
   fi: diagnoosi, diagnostiikka, tautiluokitus, tautiluokituksen
   fr: diagnostic médical, ?diagnostic, CIM-10, diagnostiquer
@@ -1121,12 +1121,12 @@ medical laboratory:
   ga: saotharlann leighis, tástáil fola, tástálacha fola
   hr: medicinski laboratorij, krvna pretraga, vađenje krvi, krvna slika
   hu: orvosi laboratórium, vérvizsgálat, laborlelet, vérvétel, vérkép, vérvizsgálatok, laborleletek
-  it: laboratorio analisi, esame del sangue, analisi del sangue, analisi cliniche, ?prelievi
+  it: laboratorio analisi, esame del sangue, analisi del sangue, analisi cliniche, ?prelievi, punti prelievo, centri prelievi
   lt: medicinos laboratorija, kraujo tyrimas, tyrimai laboratorijoje
   lv: medicīnas laboratorija, asins analīzes, E. Gulbja laboratorija
   mt: laboratorju mediku, test tad-demm, blood test
-  nl: medisch laboratorium, bloedonderzoek, bloedtest, bloedprikken, bloedafname
-  pl: laboratorium medyczne, badanie krwi, ?morfologia, analiza krwi
+  nl: medisch laboratorium, bloedonderzoek, bloedtest, bloedprikken, bloedafname, prikpost
+  pl: laboratorium medyczne, badanie krwi, ?morfologia, analiza krwi, punkty pobrań, punkt pobrań
   pt: laboratório de análises clínicas, análises clínicas, análises ao sangue, ?análises, exames de sangue
   ro: laborator medical, analize medicale, analize de sânge, ?analize, recoltare sânge
   sk: zdravotnícke laboratórium, krvný test, odber krvi, rozbor krvi
@@ -1153,7 +1153,7 @@ blood donation:
   lv: asins ziedošana, asins donors, nodot asinis, donors
   mt: donazzjoni tad-demm, donatur tad-demm, bank tad-demm, agħti d-demm
   nl: bloeddonatie, bloeddonor, bloedbank, bloed geven, Sanquin
-  pl: krwiodawstwo, dawca krwi, bank krwi, oddać krew, krew, krwi, honorowy dawca krwi
+  pl: krwiodawstwo, dawca krwi, bank krwi, oddać krew, krew, krwi, honorowy dawca krwi, krwiodawcy
   pt: doação de sangue, dador de sangue, banco de sangue, dar sangue, doar sangue, grupo sanguíneo
   ro: donare de sânge, donator de sânge, centru de transfuzii, donez sânge, centre de transfuzii, grupă de sânge, grupe sanguine
   sk: darovanie krvi, darca krvi, darovať krv, krv, transfúzna stanica
@@ -1327,22 +1327,22 @@ nursing home:
   bg: старчески дом, дом за стари хора, хоспис за възрастни, дом за възрастни, дом за възрастни хора
   cs: domov pro seniory, domov důchodců, pečovatelský dům, domov seniorů, LDN
   da: plejehjem, plejecenter, alderdomshjem, ældrebolig, plejebolig, plejecentre
-  de: Pflegeheim, Altenheim, Seniorenheim, Altersheim, betreutes Wohnen
+  de: Pflegeheim, Altenheim, Seniorenheim, Altersheim, betreutes Wohnen, Heimbewohner
   el: γηροκομείο, οίκος ευγηρίας, μονάδα φροντίδας ηλικιωμένων
   en: nursing home, care home, retirement home
-  es: residencia de mayores, residencia de ancianos, geriátrico, residencia de tercera edad
+  es: residencia de mayores, residencia de ancianos, geriátrico, residencia de tercera edad, asilo de ancianos, asilos de ancianos
   et: hooldekodu, vanadekodu
   fi: hoivakoti, vanhainkoti, palvelutalo, hoivakodit, palveluasuminen, senioritalo, vanhainkodin
   fr: EHPAD, maison de retraite, maison de repos, résidence seniors, foyer logement
   ga: teach altranais, teach banaltrais, tithe altranais, teach seandaoine
   hr: dom za starije, starački dom, dom umirovljenika
   hu: idősek otthona, idősotthon, öregek otthona, szociális otthon, nyugdíjasotthon
-  it: casa di riposo, RSA, residenza sanitaria assistenziale, casa per anziani, ospizio, residenza per anziani
+  it: casa di riposo, RSA, residenza sanitaria assistenziale, casa per anziani, ospizio, residenza per anziani, case di riposo, strutture residenziali per anziani, casa residenza anziani
   lt: senelių namai, globos namai, slaugos namai, senelių globos namai, pensionatas
   lv: pansionāts, veco ļaužu pansionāts, sociālās aprūpes centrs, veco ļaužu nams
   mt: dar tal-anzjani, residenza għall-anzjani, djar tal-anzjani, San Vinċenz, home tal-anzjani
-  nl: verpleeghuis, verzorgingshuis, woonzorgcentrum, bejaardentehuis, verpleeghuizen, bejaardenhuis, rusthuis
-  pl: dom opieki, dom seniora, dom pomocy społecznej, dom starców, DPS
+  nl: verpleeghuis, verzorgingshuis, woonzorgcentrum, bejaardentehuis, verpleeghuizen, bejaardenhuis, rusthuis, woonzorgcentra, WZC, rusthuizen
+  pl: dom opieki, dom seniora, dom pomocy społecznej, dom starców, DPS, dom spokojnej starości, domy spokojnej starości, zakład opiekuńczo-leczniczy, zakłady opiekuńczo-lecznicze
   pt: lar de idosos, estrutura residencial para idosos, ?lar, residência sénior
   ro: cămin de bătrâni, cămin pentru persoane vârstnice, azil de bătrâni, azile de bătrâni, cămin de seniori
   sk: domov dôchodcov, domov seniorov, zariadenie pre seniorov, DSS pre seniorov, starobinec, domovy dôchodcov, starobinci
@@ -1357,7 +1357,7 @@ home care:
   de: häusliche Pflege, ambulanter Pflegedienst, Sozialstation, Pflegedienst, Pflege zu Hause
   el: κατ' οίκον φροντίδα, βοήθεια στο σπίτι, αποκλειστική νοσοκόμα, φροντίδα στο σπίτι
   en: home care, domiciliary care, home help, home carer, meals on wheels
-  es: atención domiciliaria, ayuda a domicilio, cuidados a domicilio, SAD, asistencia domiciliaria, teleasistencia
+  es: atención domiciliaria, ayuda a domicilio, cuidados a domicilio, SAD, asistencia domiciliaria, teleasistencia, enfermería a domicilio
   et: koduhooldus, koduõendus, koduabiline, koduabilise
   fi: kotihoito, kotipalvelu, kotiapu, kotisairaanhoito, kotihoidon, kotiavun, kotisairaanhoidon
   fr: soins à domicile, aide à domicile, aide ménagère, auxiliaire de vie, SSIAD, portage de repas
@@ -1368,8 +1368,8 @@ home care:
   lt: slauga namuose, pagalba namuose, lankomoji priežiūra, integrali pagalba
   lv: aprūpe mājās, mājas aprūpe, mājas aprūpju
   mt: kura fid-dar, għajnuna fid-dar, home help
-  nl: thuiszorg, wijkverpleging, thuisverpleging, thuishulp, zorg aan huis
-  pl: opieka domowa, usługi opiekuńcze, opiekunka osób starszych, opieka nad seniorem, pomoc domowa seniora
+  nl: thuiszorg, wijkverpleging, thuisverpleging, thuishulp, zorg aan huis, gezinszorg
+  pl: opieka domowa, usługi opiekuńcze, opiekunka osób starszych, opieka nad seniorem, pomoc domowa seniora, pielęgniarka domowa, pielęgniarka środowiskowa
   pt: apoio domiciliário, cuidados domiciliários, ajuda domiciliária, apoio ao domicílio, cuidados ao domicílio, apoio domiciliário a idosos
   ro: îngrijire la domiciliu, îngrijiri la domiciliu, asistență la domiciliu, menajeră bătrâni
   sk: domáca starostlivosť, opatrovateľská služba, opatrovateľka, ADOS, opatrovateľských služieb, opatrovateliek
@@ -1381,7 +1381,7 @@ palliative care:
   bg: палиативни грижи, хоспис
   cs: paliativní péče, hospic
   da: palliativ pleje, hospice
-  de: Palliativmedizin, Palliativversorgung, Hospiz
+  de: Palliativmedizin, Palliativversorgung, Hospiz, Sterbebegleitung
   el: ανακουφιστική φροντίδα, παρηγορητική φροντίδα
   en: palliative care, hospice, end-of-life care, end of life, euthanasia
   es: cuidados paliativos, eutanasia, final de la vida, paliativos
@@ -1492,7 +1492,7 @@ pregnancy:
   de: Schwangerschaft, schwanger, Schwangerenberatung
   el: εγκυμοσύνη, κύηση, έγκυος
   en: pregnancy, antenatal care, maternal health, pregnant, expecting baby, prenatal
-  es: embarazo, salud materna, gestación
+  es: embarazo, salud materna, gestación, embarazadas
   et: rasedus, rase, rasedustest, rasedustesti
   fi: raskaus, äitiysneuvola, raskaana, odottava äiti, neuvola, raskauksen
   fr: grossesse, santé maternelle, ?enceinte, femme enceinte
@@ -1654,7 +1654,7 @@ obesity:
   de: Adipositas, Übergewicht, Fettleibigkeit, BMI, ?dick
   el: παχυσαρκία, υπερβολικό βάρος, δίαιτα, BMI
   en: obesity, overweight, BMI, lose weight, weight loss
-  es: obesidad, sobrepeso, adelgazar, perder peso, IMC
+  es: obesidad, sobrepeso, adelgazar, perder peso, IMC, obesos
   et: rasvumine, ülekaalulisus, ülekaal, dieet, kaalulangus, KMI, rasvumise
   fi: lihavuus, ylipaino, laihduttaa, laihdutus, painonhallinta, lihava, lihavuuden
   fr: obésité, surpoids, obèse, perdre du poids, IMC
@@ -1708,7 +1708,7 @@ alcohol:
   de: Alkohol, Alkoholkonsum, Alkoholismus, alkoholabhängig
   el: αλκοόλ, αλκοολισμός, αλκοολικός, οινόπνευμα
   en: alcohol, alcohol consumption, alcoholism, drinking problem
-  es: alcohol, consumo de alcohol, alcoholismo
+  es: alcohol, consumo de alcohol, alcoholismo, alcohólicos
   et: alkohol, alkoholism, alkohoolik, alkoholi
   fi: alkoholi, alkoholinkulutus, alkoholismi, viina, alkoholinkulutuksen
   fr: alcool, alcoolisme, consommation d'alcool
@@ -1732,7 +1732,7 @@ smoking:
   bg: тютюнопушене, цигари, тютюн, пуша, пушач, никотин
   cs: kouření, tabák, cigarety, nikotin, odvykání kouření, kuřák, kouřit
   da: rygning, tobak, cigaretter, ryge, rygestop, cigaret, vape
-  de: Rauchen, Tabak, Zigaretten, Tabakkonsum, E-Zigarette
+  de: Rauchen, Tabak, Zigaretten, Tabakkonsum, E-Zigarette, Raucheranteil
   el: κάπνισμα, τσιγάρο, καπνός, ηλεκτρονικό τσιγάρο
   en: smoking, tobacco use, cigarettes, quit smoking, smoker, tobacco, vaping
   es: tabaquismo, tabaco, fumar, dejar de fumar, cigarrillos, fumador, cigarro
@@ -1747,7 +1747,7 @@ smoking:
   lv: smēķēšana, tabaka, cigaretes, smēķēt, vapes, cigarešu
   mt: tipjip, tabakk, sigaretti, vaping, pipi
   nl: roken, tabak, sigaretten, roker, stoppen met roken, vapen
-  pl: palenie tytoniu, tytoń, papierosy, nikotyna, rzucić palenie, ?palenie
+  pl: palenie tytoniu, tytoń, papierosy, nikotyna, rzucić palenie, ?palenie, palacze
   pt: tabagismo, tabaco, fumar, deixar de fumar, cigarros, fumador, fumante
   ro: fumat, tutun, țigări, renunțare la fumat, tutunuri
   sk: fajčenie, tabak, cigarety, nikotín, fajčiar, fajčiť
@@ -1921,7 +1921,7 @@ measles:
   bg: морбили, дребна шарка
   cs: spalničky, zarděnky
   da: mæslinger, røde hunde
-  de: Masern, Röteln
+  de: Masern, Röteln, Masernfälle
   el: ιλαρά, ερυθρά
   en: measles, rubella
   es: sarampión, rubéola
@@ -2140,14 +2140,14 @@ waiting list:
   de: Warteliste, Wartezeit, Arzttermin
   el: λίστα αναμονής, χρόνος αναμονής, αναμονή
   en: waiting list, hospital waiting time, doctor's appointment, waiting times
-  es: lista de espera, tiempo de espera, cita médica, ?espera
+  es: lista de espera, tiempo de espera, cita médica, ?espera, listas de espera
   et: ravijärjekord, ooteaeg, järjekord, ravijärjekorra, ooteaja, järjekorra
   fi: hoitojono, jonotusaika, hoitoonpääsy, jonotus, ?jono, jonotusajan, jonotuksen
   fr: liste d'attente, délai d'attente, rendez-vous médical, temps d'attente, ?attente
   ga: liosta feithimh, am feithimh, liostaí feithimh
   hr: lista čekanja, vrijeme čekanja, čekanje na pregled
   hu: várólista, várakozási idő, sorban állás
-  it: lista d'attesa, tempi di attesa, prenotazione visite, ?CUP
+  it: lista d'attesa, tempi di attesa, prenotazione visite, ?CUP, liste di attesa, liste attesa
   lt: laukimo eilė, laukimo laikas, eilės
   lv: gaidīšanas rinda, gaidīšanas laiks, rindas
   mt: lista ta' stennija, ħin ta' stennija
@@ -2191,7 +2191,7 @@ defibrillator:
   bg: дефибрилатор
   cs: defibrilátor, AED
   da: hjertestarter, defibrillator
-  de: Defibrillator, AED, Defi
+  de: Defibrillator, AED, Defi, Defis
   el: απινιδωτής
   en: defibrillator, AED
   es: desfibrilador, DEA, DESA
@@ -2503,7 +2503,7 @@ eye care:
   lv: oftalmoloģija, acu ārsts, brilles, acis, oftalmologs, optometrists, redze
   mt: oftalmoloġija, kura tal-għajnejn, nuċċalijiet, għajnejn, optician, vista
   nl: oogarts, oogheelkunde, opticien, bril, ogen, oogartsen, lenzen
-  pl: okulista, okulistyka, optyk, okulary, oczy, ?oko, wzrok
+  pl: okulista, okulistyka, optyk, okulary, oczy, ?oko, wzrok, okuliści
   pt: oftalmologia, oftalmologista, óculos, ótica, ?olhos, ?vista, lentes de contacto
   ro: oftalmologie, oftalmolog, optician, ochelari, ?ochi, oculist, optică medicală
   sk: očný lekár, oftalmológia, okuliare, optik, oči, oko, zrak
@@ -2812,7 +2812,7 @@ side effect:
   bg: нежелана лекарствена реакция, странични ефекти, странична реакция, нежелани реакции
   cs: nežádoucí účinek, vedlejší účinek, farmakovigilance
   da: bivirkning, lægemiddelovervågning
-  de: Nebenwirkung, Pharmakovigilanz, Arzneimittelsicherheit
+  de: Nebenwirkung, Pharmakovigilanz, Arzneimittelsicherheit, Impfschäden
   el: ανεπιθύμητη ενέργεια, παρενέργεια, φαρμακοεπαγρύπνηση
   en: side effect, adverse reaction, pharmacovigilance, drug safety, adverse effects
   es: efecto secundario, reacción adversa, farmacovigilancia, efectos adversos
@@ -2977,7 +2977,7 @@ informal carer:
   de: pflegende Angehörige, häusliche Betreuung
   el: φροντιστής, προσωπικός βοηθός, προσωπικός βοηθός ΑμεΑ
   en: informal carer, family carer, caregiver, personal assistant, carers, caring for relative
-  es: cuidador, cuidadora, asistente personal, cuidador familiar
+  es: cuidador, cuidadora, asistente personal, cuidador familiar, cuidadores familiares
   et: omastehooldaja, isiklik abistaja, hoolduskoormus
   fi: omaishoitaja, henkilökohtainen apu, omaishoito, omaishoidon tuki, omaishoidon
   fr: aidant familial, proche aidant, garde-malade, aidants
@@ -2989,7 +2989,7 @@ informal carer:
   lv: aprūpētājs, asistents personai ar invaliditāti, asistents
   mt: carer, persuna li tieħu ħsieb, carers tal-familja
   nl: mantelzorg, mantelzorger, zorgen voor ouders
-  pl: opiekun osoby niepełnosprawnej, opiekun nieformalny, asystent osobisty
+  pl: opiekun osoby niepełnosprawnej, opiekun nieformalny, asystent osobisty, opiekunowie rodzinni
   pt: cuidador informal, assistente pessoal, cuidadores informais, cuidador, estatuto do cuidador
   ro: îngrijitor, asistent personal, însoțitor
   sk: opatrovateľ, osobný asistent
@@ -3001,7 +3001,7 @@ health expenditure:
   bg: разходи за здравеопазване
   cs: výdaje na zdravotnictví
   da: sundhedsudgifter
-  de: Gesundheitsausgaben, Krankheitskosten
+  de: Gesundheitsausgaben, Krankheitskosten, Gesundheitskosten
   el: δαπάνες υγείας
   en: health expenditure, health spending, healthcare costs
   es: gasto sanitario
@@ -3016,7 +3016,7 @@ health expenditure:
   lv: veselības aprūpes izdevumi
   mt: nefqa tas-saħħa
   nl: zorgkosten, zorguitgaven
-  pl: wydatki na ochronę zdrowia
+  pl: wydatki na ochronę zdrowia, wydatki na zdrowie
   pt: despesa em saúde
   ro: cheltuieli cu sănătatea
   sk: výdavky na zdravotníctvo
@@ -3497,12 +3497,12 @@ hospital stays:
   ga: iontrálacha ospidéil
   hr: hospitalizacije, bolničko liječenje, DTS
   hu: kórházi ápolás, hospitalizáció, HBCs
-  it: ricoveri ospedalieri, ricovero, dimissioni, DRG
+  it: ricoveri ospedalieri, ricovero, dimissioni, DRG, SDO, schede di dimissione ospedaliera
   lt: hospitalizacijos, gydymas ligoninėje
   lv: hospitalizācija, stacionārā ārstēšana
   mt: dħul fl-isptar, ammissjonijiet fl-isptar
   nl: ziekenhuisopnames, ziekenhuisopname, DBC
-  pl: hospitalizacje, leczenie szpitalne, JGP
+  pl: hospitalizacje, leczenie szpitalne, JGP, pobyty w szpitalu
   pt: internamentos, internamento hospitalar, GDH
   ro: internări, spitalizare, DRG, internări în spital, zile de spitalizare
   sk: hospitalizácie, hospitalizácia, DRG, hospitalizácií

@@ -263,11 +263,12 @@ bone fracture:
 coeliac disease:
   de: Zöliakie
   en: coeliac disease
-  es: celiaquía
+  es: celiaquía, celíacos
   fr: maladie cœliaque
-  it: celiachia
+  it: celiachia, celiaci
   nl: coeliakie
   pl: celiakia
+  see: gluten-free
 
 thyroid:
   de: Schilddrüse
@@ -306,7 +307,7 @@ birth defect:
   pl: wady wrodzone
 
 overdose:
-  de: Überdosis
+  de: Überdosis, Drogentote
   en: overdose
   es: sobredosis
   fr: surdose
@@ -326,11 +327,12 @@ heatstroke:
 caesarean:
   de: Kaiserschnitt
   en: caesarean, cesarean
-  es: cesárea
+  es: cesárea, cesáreas
   fr: césarienne
-  it: parto cesareo
+  it: parto cesareo, parti cesarei, tagli cesarei
   nl: keizersnede
   pl: cesarskie cięcie
+  see: childbirth
 
 miscarriage:
   de: Fehlgeburt
@@ -382,18 +384,20 @@ rapid test:
   en: rapid test, antigen test
   es: test de antígenos
   fr: test antigénique
-  it: test antigenico, tampone rapido
+  it: test antigenico, tampone rapido, tamponi rapidi
   nl: sneltest
   pl: test antygenowy
+  see: COVID-19
 
 vaccination centre:
   de: Impfzentrum, Impfzentren
   en: vaccination centre
-  es: centro de vacunación
+  es: centro de vacunación, puntos de vacunación
   fr: centre de vaccination
-  it: centro vaccinale
-  nl: vaccinatiecentrum
+  it: centro vaccinale, punti vaccinali, punti di somministrazione, hub vaccinali
+  nl: vaccinatiecentrum, vaccinatiecentra
   pl: punkt szczepień
+  see: vaccination
 
 vaccination coverage:
   de: Impfquote
@@ -411,14 +415,14 @@ morbidity:
   fr: morbidité
   it: morbosità
   nl: morbiditeit
-  pl: zachorowalność
+  pl: zachorowalność, zachorowania, zachorowań
 
 hospital discharge:
   de: Krankenhausentlassung
   en: hospital discharge
   es: altas hospitalarias
   fr: sortie d'hôpital
-  it: dimissioni ospedaliere
+  it: dimissioni ospedaliere, SDO, dimessi
   nl: ziekenhuisontslag
   pl: wypis ze szpitala
 
@@ -427,9 +431,9 @@ length of stay:
   en: length of stay
   es: estancia media
   fr: durée de séjour
-  it: permanenza media, degenza media
+  it: permanenza media, degenza media, giornate di degenza
   nl: verblijfsduur
-  pl: długość pobytu
+  pl: długość pobytu, długość hospitalizacji, długość pobytu w szpitalu
 
 operating theatre:
   de: Operationssaal
@@ -445,9 +449,10 @@ duty pharmacy:
   en: duty pharmacy, night pharmacy
   es: farmacia de guardia
   fr: pharmacie de garde
-  it: farmacia di turno
-  nl: apotheek van wacht, dienstapotheek
+  it: farmacia di turno, turni farmacie
+  nl: apotheek van wacht, dienstapotheek, wachtapotheek
   pl: apteka dyżurna, dyżury aptek
+  see: pharmacy
 
 generic drug:
   de: Generika, Generikum
@@ -758,11 +763,12 @@ e-cigarette:
 gambling addiction:
   de: Spielsucht
   en: gambling addiction
-  es: ludopatía
+  es: ludopatía, ludópatas
   fr: jeu pathologique
-  it: ludopatia
+  it: ludopatia, gioco d'azzardo patologico
   nl: gokverslaving
   pl: uzależnienie od hazardu
+  see: addiction
 
 condom:
   de: Kondom
@@ -785,11 +791,12 @@ day hospital:
 private hospital:
   de: Privatklinik
   en: private hospital
-  es: hospital privado
+  es: hospital privado, clínicas concertadas, hospitales concertados
   fr: clinique privée
-  it: clinica privata
+  it: clinica privata, case di cura, casa di cura, strutture private accreditate
   nl: privékliniek
-  pl: szpital prywatny
+  pl: szpital prywatny, prywatne kliniki, prywatne szpitale
+  see: hospital
 
 health card:
   de: Gesundheitskarte
@@ -810,11 +817,11 @@ health district:
   pl: okręg zdrowotny
 
 co-payment:
-  de: Zuzahlung
+  de: Zuzahlung, Zuzahlungsbefreiung
   en: co-payment
   es: copago
   fr: ticket modérateur
-  it: ticket sanitario
+  it: ticket sanitario, esenzioni ticket, esenzione per patologia, compartecipazione spesa sanitaria
   nl: remgeld
   pl: dopłata pacjenta
 

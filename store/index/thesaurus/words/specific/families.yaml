@@ -18,6 +18,7 @@ stillbirth:
   it: nati morti, natimortalità
   nl: doodgeboorte, doodgeborenen
   pl: urodzenia martwe
+  see: perinatal mortality
 
 live birth:
   de: Lebendgeburt, Lebendgeborene
@@ -27,11 +28,12 @@ live birth:
   it: nati vivi
   nl: levendgeborenen
   pl: urodzenia żywe
+  see: birth
 
 premature birth:
-  de: Frühgeburt, Frühgeborene
+  de: Frühgeburt, Frühgeborene, Frühchen
   en: premature birth, preterm birth
-  es: parto prematuro
+  es: parto prematuro, prematuros
   fr: naissance prématurée, prématurité
   it: parto prematuro, parto pretermine
   nl: vroeggeboorte
@@ -99,6 +101,7 @@ unmarried:
   it: celibi, nubili
   nl: ongehuwd, ongehuwden
   pl: kawalerowie i panny, stanu wolnego
+  see: marital status
 
 cohabitation:
   de: nichteheliche Lebensgemeinschaft
@@ -108,6 +111,7 @@ cohabitation:
   it: coppia convivente, conviventi
   nl: samenwonen, samenwonenden
   pl: konkubinat, związek nieformalny
+  see: civil partnership
 
 same-sex marriage:
   de: gleichgeschlechtliche Ehe
@@ -117,6 +121,7 @@ same-sex marriage:
   it: matrimonio omosessuale
   nl: homohuwelijk
   pl: małżeństwo jednopłciowe
+  see: civil partnership
 
 childless:
   de: kinderlos, Kinderlosigkeit
@@ -127,18 +132,19 @@ childless:
   pl: bezdzietność, bezdzietni
 
 large family:
-  de: kinderreiche Familie, Mehrkindfamilie
+  de: kinderreiche Familie, Mehrkindfamilie, kinderreich, Kinderreiche
   en: large family
   es: familia numerosa
   fr: famille nombreuse
-  it: famiglia numerosa
-  nl: kroostrijk gezin
+  it: famiglia numerosa, tre figli
+  nl: kroostrijk gezin, grote gezinnen
   pl: rodzina wielodzietna, rodziny wielodzietne
+  see: household size
 
 child maintenance:
   de: Kindesunterhalt, Unterhaltsvorschuss
   en: child maintenance, alimony
-  es: pensión alimenticia
+  es: pensión alimenticia, pensión de alimentos
   fr: pension alimentaire
   it: assegno di mantenimento
   nl: alimentatie
@@ -152,6 +158,7 @@ household type:
   it: tipologia familiare
   nl: huishoudenstype, huishoudsamenstelling
   pl: typ gospodarstwa domowego
+  see: household size
 
 head of household:
   de: Haushaltsvorstand
@@ -179,6 +186,7 @@ average age:
   it: età media
   nl: gemiddelde leeftijd
   pl: średni wiek, średnia wieku
+  see: age structure
 
 working age:
   de: erwerbsfähiges Alter, Erwerbsalter
@@ -205,6 +213,7 @@ natural increase:
   fr: solde naturel, accroissement naturel
   it: saldo naturale
   nl: geboorteoverschot, natuurlijke aangroei
+  see: population change
 
 internal migration:
   de: Binnenwanderung, Binnenmigration
@@ -214,6 +223,7 @@ internal migration:
   it: migrazioni interne
   nl: binnenlandse migratie
   pl: migracje wewnętrzne
+  see: change of residence
 
 depopulation:
   de: Bevölkerungsrückgang, Entvölkerung
@@ -225,13 +235,14 @@ depopulation:
   pl: wyludnianie, depopulacja
 
 migration background:
-  de: Migrationshintergrund
+  de: Migrationshintergrund, Migrantenanteil
   en: migration background
   es: origen inmigrante
   fr: origine immigrée
   it: background migratorio
   nl: migratieachtergrond
   pl: pochodzenie migracyjne
+  see: foreign population, place of birth
 
 main residence:
   de: Hauptwohnsitz, Hauptwohnung
@@ -299,29 +310,31 @@ deportation:
 unaccompanied minor:
   de: unbegleitete Minderjährige
   en: unaccompanied minor
-  es: menores no acompañados
+  es: menores no acompañados, menores extranjeros no acompañados
   fr: mineurs non accompagnés
-  it: minori non accompagnati
-  nl: niet-begeleide minderjarigen
+  it: minori non accompagnati, minori stranieri non accompagnati, MSNA
+  nl: niet-begeleide minderjarigen, alleenstaande minderjarige vreemdelingen
   pl: małoletni bez opieki
+  see: asylum seeker
 
 refugee shelter:
-  de: Flüchtlingsunterkunft, Asylunterkunft, Flüchtlingsheim
+  de: Flüchtlingsunterkunft, Asylunterkunft, Flüchtlingsheim, Asylbewerberheime, Asylheime
   en: refugee shelter, refugee accommodation
-  es: centro de refugiados
+  es: centro de refugiados, centros de acogida, acogida de refugiados
   fr: centre pour réfugiés
-  it: centro accoglienza rifugiati
-  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc
-  pl: ośrodek dla uchodźców
+  it: centro accoglienza rifugiati, centri di accoglienza, accoglienza straordinaria, SPRAR, SIPROIMI, accoglienza migranti, accoglienza richiedenti asilo
+  nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang
+  pl: ośrodek dla uchodźców, ośrodki dla uchodźców, ośrodek dla cudzoziemców
+  see: asylum seeker, refugee
 
 loneliness:
-  de: Einsamkeit
+  de: Einsamkeit, einsam, einsame
   en: loneliness
   es: soledad no deseada
   fr: solitude
   it: solitudine
   nl: eenzaamheid
-  pl: samotność
+  pl: samotność, samotni
 
 excess mortality:
   de: Übersterblichkeit
@@ -389,11 +402,12 @@ teenage pregnancy:
 legal separation:
   de: Trennung von Ehepaaren
   en: legal separation
-  es: separación matrimonial
+  es: separación matrimonial, separaciones matrimoniales
   fr: séparation de corps
-  it: separazione legale
+  it: separazione legale, separazioni, separazioni consensuali
   nl: scheiding van tafel en bed
   pl: separacja prawna
+  see: divorce
 
 stepfamily:
   de: Patchworkfamilie, Stieffamilie
@@ -412,6 +426,7 @@ family planning:
   it: pianificazione familiare
   nl: gezinsplanning
   pl: planowanie rodziny
+  see: family centre, contraception
 
 household members:
   de: Haushaltsmitglieder
@@ -421,6 +436,7 @@ household members:
   it: componenti della famiglia
   nl: gezinsleden
   pl: członkowie gospodarstwa domowego
+  see: household size
 
 return migration:
   de: Rückwanderung
@@ -477,13 +493,14 @@ social mobility:
   pl: mobilność społeczna
 
 columbarium:
-  de: Kolumbarium, Urnenwand
+  de: Kolumbarium, Urnenwand, Urnengräber, Urnengrab
   en: columbarium
   es: columbario
   fr: columbarium
-  it: colombario
+  it: colombario, ossari
   nl: columbarium, urnenmuur
   pl: kolumbarium
+  see: cemetery
 
 mortuary:
   de: Leichenhalle
@@ -498,6 +515,7 @@ exhumation:
   en: exhumation
   es: exhumación
   fr: exhumation
-  it: esumazione
+  it: esumazione, estumulazioni
   nl: ontgraving
   pl: ekshumacja
+  see: cemetery

@@ -3,11 +3,11 @@
 outpatient clinic:
   de: Poliklinik, Ambulatorium
   en: outpatient clinic, polyclinic
-  es: ambulatorio, policlínica, consultas externas
+  es: ambulatorio, policlínica, consultas externas, consultorios
   fr: polyclinique, consultations externes
   it: ambulatorio, poliambulatorio, ambulatoriali
   nl: polikliniek, polykliniek
-  pl: poliklinika, ambulatorium
+  pl: poliklinika, ambulatorium, poradnie specjalistyczne
   see: health centre
 
 out-of-hours doctor:
@@ -26,8 +26,8 @@ adult day care:
   es: centro de día
   fr: accueil de jour
   it: centro diurno, centri diurni
-  nl: dagverzorging, dagverzorgingscentrum, dagopvang ouderen
-  pl: dzienny dom opieki, dom dziennego pobytu
+  nl: dagverzorging, dagverzorgingscentrum, dagopvang ouderen, dagverzorgingscentra, dagbesteding
+  pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu, środowiskowy dom samopomocy, środowiskowe domy samopomocy
   see: nursing care
 
 respite care:
@@ -43,11 +43,11 @@ respite care:
 assisted living:
   de: betreutes Wohnen
   en: assisted living
-  es: viviendas tuteladas
+  es: viviendas tuteladas, pisos tutelados, apartamentos tutelados
   fr: résidence autonomie
-  it: alloggi protetti
-  nl: assistentiewoning, serviceflat
-  pl: mieszkanie chronione
+  it: alloggi protetti, mini alloggi anziani
+  nl: assistentiewoning, serviceflat, aanleunwoning
+  pl: mieszkanie chronione, mieszkania wspomagane
   see: nursing home
 
 youth welfare:
@@ -71,23 +71,23 @@ youth work:
   see: youth centre
 
 welfare office:
-  de: Sozialamt, Sozialzentrum
+  de: Sozialamt, Sozialzentrum, Sozialberatung
   en: welfare office
   es: centro de servicios sociales
   fr: centre d'action sociale, CCAS, CPAS
-  it: segretariato sociale
-  nl: OCMW, sociaal centrum, welzijnsbureau, welzijnswerk
-  pl: ośrodek pomocy społecznej, MOPS, GOPS, OPS
+  it: segretariato sociale, sportello sociale
+  nl: OCMW, sociaal centrum, welzijnsbureau, welzijnswerk, sociaal huis, sociale huizen
+  pl: ośrodek pomocy społecznej, MOPS, GOPS, OPS, ośrodki pomocy społecznej
   see: social services
 
 family centre:
-  de: Familienzentrum, Familienberatung
+  de: Familienzentrum, Familienberatung, Familienzentren, Familienberatungsstellen
   en: family centre
-  es: centro de atención familiar
+  es: centro de atención familiar, centros de familia, centro de apoyo a la familia
   fr: maison des familles
-  it: consultorio, consultori, centro per le famiglie
-  nl: Huis van het Kind
-  pl: poradnia rodzinna
+  it: consultorio, consultori, centro per le famiglie, consultori familiari
+  nl: Huis van het Kind, Huizen van het Kind, Centrum voor Jeugd en Gezin
+  pl: poradnia rodzinna, centra rodziny, centrum rodziny
   see: counselling, family
 
 soup kitchen:
@@ -95,15 +95,15 @@ soup kitchen:
   en: soup kitchen
   es: comedor social
   fr: soupe populaire
-  it: mensa sociale
-  nl: sociaal restaurant
+  it: mensa sociale, mense per poveri, mense sociali
+  nl: sociaal restaurant, sociale restaurants
   pl: jadłodajnia
   see: food bank
 
 drug addict:
   de: Drogenabhängige, Drogensucht, Drogen
   en: drug addict, drug addiction
-  es: drogodependencia, toxicomanía, drogadicción, drogas
+  es: drogodependencia, toxicomanía, drogadicción, drogas, drogadictos, toxicómanos
   fr: toxicomanie
   it: tossicodipendenti, tossicodipendenza
   nl: drugsverslaving, drugsgebruik
@@ -125,7 +125,7 @@ health services provided:
   en: health services provided
   es: prestaciones sanitarias
   fr: actes médicaux
-  it: prestazioni sanitarie
+  it: prestazioni sanitarie, prestazioni specialistiche, specialistica ambulatoriale
   nl: zorgprestaties
   pl: świadczenia zdrowotne, świadczenia medyczne
   see: health care

@@ -1,12 +1,12 @@
 # Population and civil status: narrow subjects of open data portals. See ../../compile.c.
 
 divorce:
-  de: Scheidung, Ehescheidung
+  de: Scheidung, Ehescheidung, Scheidungsrate, Scheidungsquote
   en: divorce
   es: divorcio
   fr: divorce
-  it: divorzio
-  nl: echtscheiding
+  it: divorzio, divorzi
+  nl: echtscheiding, echtscheidingen
   pl: rozwód, rozwody
   see: marriage
 
@@ -17,7 +17,7 @@ marriages:
   fr: mariage
   it: matrimonio, matrimoni
   nl: huwelijk, huwelijksakte
-  pl: małżeństwo, małżeństw, śluby
+  pl: małżeństwo, małżeństw, śluby, zawarte małżeństwa
   see: wedding, marriage
 
 surname:
@@ -31,14 +31,14 @@ surname:
   see: given name
 
 emigrants:
-  de: Auswanderer, Auswanderung, Fortzüge, Wegzüge, Abwanderung
+  de: Auswanderer, Auswanderung, Fortzüge, Wegzüge, Abwanderung, Weggezogene, Fortgezogene, Ausgewanderte
   en: emigrant, emigration
   es: emigrante, emigración
   fr: émigré, émigration
-  it: emigrati, emigrazione, residenti all'estero
+  it: emigrati, emigrazione
   nl: emigrant, emigratie, uitwijking
   pl: emigranci, emigracja
-  see: migration
+  see: migration, citizens abroad
 
 nationality:
   de: Nationalität, Staatsangehörigkeit, Staatsbürgerschaft
@@ -75,9 +75,9 @@ civil partnership:
   en: civil partnership, civil union
   es: pareja de hecho
   fr: PACS, union civile
-  it: unione civile, unioni civili
+  it: unione civile, unioni civili, convivenze di fatto, coppie di fatto
   nl: wettelijke samenwoning, geregistreerd partnerschap
-  pl: związek partnerski
+  pl: związek partnerski, związki partnerskie, związków partnerskich
   see: marriage
 
 widow:
@@ -87,25 +87,25 @@ widow:
   fr: veuve, veuf
   it: vedova, vedovi
   nl: weduwe, weduwnaar
-  pl: wdowa, wdowiec
+  pl: wdowa, wdowiec, wdowcy
   see: marriage
 
 single-person household:
-  de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende
+  de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende, Singles, allein lebend, Einpersonenhaushalte
   en: single-person household, living alone
-  es: hogar unipersonal
+  es: hogar unipersonal, viven solas, viven solos, vivir solo
   fr: ménage d'une personne
-  it: famiglie monocomponente, famiglie unipersonali
+  it: famiglie monocomponente, famiglie unipersonali, persone sole, anziani soli, monocomponente, unipersonali
   nl: alleenwonenden, eenpersoonshuishouden, alleenstaanden
-  pl: gospodarstwo jednoosobowe
+  pl: gospodarstwo jednoosobowe, mieszkające samotnie, mieszkający samotnie
   see: household
 
 single parent:
   de: Alleinerziehende
   en: single parent, lone parent
-  es: familia monoparental
+  es: familia monoparental, madres solteras, monoparentales, monomarentales
   fr: famille monoparentale
-  it: monogenitore, famiglie monogenitoriali
+  it: monogenitore, famiglie monogenitoriali, monogenitoriali, monoparentali
   nl: eenoudergezin, alleenstaande ouder
   pl: samotny rodzic, samotne matki
   see: family
@@ -115,8 +115,8 @@ household size:
   en: household size
   es: tamaño del hogar
   fr: taille des ménages
-  it: numero componenti, composizione famiglie
-  nl: huishoudgrootte, gezinsgrootte
+  it: numero componenti, composizione famiglie, famiglie per numero componenti, famiglie per componenti, ampiezza famiglie
+  nl: huishoudgrootte, gezinsgrootte, huishoudensgrootte
   pl: wielkość gospodarstwa domowego
   see: household
 
@@ -143,28 +143,30 @@ population change:
 centenarian:
   de: Hundertjährige
   en: centenarian
-  es: personas centenarias
+  es: personas centenarias, centenarios
   fr: centenaires
-  it: centenari
+  it: centenari, ultracentenari
   nl: honderdjarigen, eeuwelingen
   pl: stulatek, stulatkowie
-  see: older people
+  see: older people, very old people
 
 citizens abroad:
-  de: Auslandsdeutsche, Bürger im Ausland
+  de: Auslandsdeutsche, Bürger im Ausland, Italiener im Ausland, Deutsche im Ausland
   en: citizens abroad, expatriates
-  es: residentes en el extranjero, residentes en el exterior
+  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero, CERA
   fr: résidents à l'étranger, expatriés
-  pl: mieszkający za granicą
+  pl: mieszkający za granicą, Polacy za granicą
+  it: iscritti AIRE, italiani all'estero, residenti all'estero
+  nl: Belgen in het buitenland, Nederlanders in het buitenland
   see: emigrants
 
 naturalisation:
-  de: Einbürgerung
+  de: Einbürgerung, Eingebürgerte, eingebürgert
   en: naturalisation
-  es: nacionalización, adquisición de nacionalidad
+  es: nacionalización, adquisición de nacionalidad, nacionalizados, nacionalizaciones, adquisiciones de nacionalidad
   fr: naturalisation
-  it: acquisizione cittadinanza, naturalizzazione
-  nl: naturalisatie
+  it: acquisizione cittadinanza, naturalizzazione, cittadinanze concesse, nuovi cittadini italiani
+  nl: naturalisatie, nationaliteitswijziging, nationaliteitsverwerving
   pl: naturalizacja, nadanie obywatelstwa
   see: citizenship
 
@@ -181,17 +183,17 @@ residence permit:
 change of residence:
   de: Zuzüge, Wanderungssaldo, Zugezogene
   en: change of residence, net migration
-  es: cambio de domicilio, variaciones residenciales, saldo migratorio
+  es: cambio de domicilio, variaciones residenciales, saldo migratorio, altas y bajas padrón
   fr: solde migratoire
-  it: movimento migratorio, cambi di residenza, saldo migratorio
-  nl: verhuisbewegingen, migratiesaldo
+  it: movimento migratorio, cambi di residenza, saldo migratorio, iscrizioni e cancellazioni, iscritti e cancellati, flussi migratori
+  nl: verhuisbewegingen, migratiesaldo, verhuizingen
   pl: saldo migracji, wymeldowania
   see: migration
 
 fertility:
   de: ?Fruchtbarkeit, Fertilität, Geburtenziffer
   en: fertility
-  es: fecundidad
+  es: fecundidad, tasa de fecundidad
   fr: fécondité
   it: fecondità
   nl: ?vruchtbaarheid
@@ -229,7 +231,7 @@ place of birth:
   see: certificate of origin, nationality
 
 adoption of children:
-  de: Adoptionen
+  de: Adoptionen, Adoptivkinder
   en: adoption of children
   es: adopciones
   fr: adoptions
@@ -251,7 +253,7 @@ foundling:
 cremation:
   de: Krematorium, Einäscherung, Feuerbestattung
   en: cremation, crematorium
-  es: crematorio, cremación
+  es: crematorio, cremación, incineraciones
   fr: crémation, crématorium
   it: cremazione, crematorio
   nl: crematie, crematorium

@@ -2,49 +2,54 @@
 # See ../../compile.c.
 
 minimum income:
-  de: Grundsicherung, Mindestsicherung, Bürgergeld
+  de: Grundsicherung, Mindestsicherung, Bürgergeld, Bürgergeldempfänger, Hartz IV
   en: minimum income, basic income support
-  es: ingreso mínimo vital, renta mínima
+  es: ingreso mínimo vital, renta mínima, renta garantizada
   fr: revenu minimum, minima sociaux, RSA
-  it: reddito minimo, reddito di cittadinanza, assegno di inclusione
+  it: reddito minimo, reddito di cittadinanza, assegno di inclusione, reddito di inclusione, RdC
   nl: leefloon, bijstandsuitkering, leefloners
-  pl: dochód minimalny
+  pl: dochód minimalny, dochód gwarantowany, zasiłek stały
+  see: social benefits
 
 care allowance:
   de: Pflegegeld
   en: care allowance
-  es: prestación por dependencia
+  es: prestación por dependencia, ayudas dependencia, prestaciones por dependencia
   fr: allocation personnalisée d'autonomie
   it: indennità di accompagnamento
-  nl: zorgtegemoetkoming
+  nl: zorgtegemoetkoming, zorgbudget
   pl: zasiłek pielęgnacyjny, świadczenie pielęgnacyjne
+  see: people needing care
 
 birth grant:
-  de: Geburtenbeihilfe
+  de: Geburtenbeihilfe, Babybonus
   en: birth grant, baby bonus
   es: cheque bebé
   fr: prime de naissance
-  it: bonus bebè
-  nl: geboortepremie
+  it: bonus bebè, assegno di natalità, premio alla nascita
+  nl: geboortepremie, startbedrag, kraamgeld
   pl: becikowe
+  see: family benefits
 
 survivor's pension:
   de: Witwenrente, Hinterbliebenenrente
   en: survivor's pension, widow's pension
   es: pensión de viudedad
   fr: pension de réversion
-  it: pensione di reversibilità
-  nl: nabestaandenpensioen, overlevingspensioen
+  it: pensione di reversibilità, superstiti, reversibilità
+  nl: nabestaandenpensioen, overlevingspensioen, Anw
   pl: renta rodzinna
+  see: pension
 
 early retirement:
-  de: Vorruhestand, Frührente
+  de: Vorruhestand, Frührente, Frührentner
   en: early retirement
   es: jubilación anticipada, prejubilación
   fr: retraite anticipée, préretraite
-  it: prepensionamento, pensione anticipata
+  it: prepensionamento, pensione anticipata, quota 100, pensioni di anzianità, opzione donna, APE sociale
   nl: vervroegd pensioen, brugpensioen
   pl: wcześniejsza emerytura
+  see: pension
 
 child poverty:
   de: Kinderarmut
@@ -52,62 +57,68 @@ child poverty:
   es: pobreza infantil
   fr: pauvreté infantile
   it: povertà infantile, povertà minorile
-  nl: kinderarmoede
+  nl: kinderarmoede, kinderkansarmoede
   pl: ubóstwo dzieci
+  see: poverty
 
 overindebtedness:
   de: Überschuldung
   en: overindebtedness
-  es: sobreendeudamiento
+  es: sobreendeudamiento, familias endeudadas, sobreendeudados
   fr: surendettement
   it: sovraindebitamento
   nl: overmatige schuldenlast, problematische schulden
   pl: nadmierne zadłużenie
+  see: debt counselling
 
 night shelter:
   de: Notschlafstelle, Notübernachtung
   en: night shelter
-  es: albergue nocturno
+  es: albergue nocturno, albergues sin techo
   fr: hébergement d'urgence
-  it: dormitorio pubblico
+  it: dormitorio pubblico, dormitori
   nl: nachtopvang
   pl: noclegownia
+  see: homeless shelter
 
 meals on wheels:
   de: Essen auf Rädern, Mahlzeitendienst
   en: meals on wheels
   es: comida a domicilio
   fr: portage de repas
-  it: pasti a domicilio
-  nl: maaltijdservice
-  pl: dowóz posiłków
+  it: pasti a domicilio, consegna pasti
+  nl: maaltijdservice, maaltijden aan huis, maaltijdbedeling
+  pl: dowóz posiłków, posiłki z dowozem
+  see: home care
 
 telecare:
   de: Hausnotruf
   en: telecare
-  es: teleasistencia
+  es: teleasistencia, botón de emergencia, botón rojo
   fr: téléassistance
   it: telesoccorso, teleassistenza
   nl: personenalarmering
   pl: teleopieka
+  see: home care
 
 sheltered workshop:
   de: Behindertenwerkstatt
   en: sheltered workshop
-  es: centro especial de empleo
+  es: centro especial de empleo, centros ocupacionales, centro ocupacional
   fr: atelier protégé
   it: laboratorio protetto
   nl: beschutte werkplaats, maatwerkbedrijf
-  pl: zakład pracy chronionej
+  pl: zakład pracy chronionej, warsztaty terapii zajęciowej, zakład aktywności zawodowej
 
 children's home:
   de: Kinderheim, Waisenhaus, Heimerziehung
   en: children's home, orphanage
-  es: orfanato
+  es: orfanato, centros de menores, centros de protección de menores
   fr: orphelinat
-  it: orfanotrofio
+  it: orfanotrofio, comunità per minori, strutture per minori, comunità educative
   nl: weeshuis, kindertehuis
   pl: dom dziecka, domy dziecka, placówka opiekuńczo-wychowawcza
+  see: children in care, foster care
 
 child abuse:
   de: Kindesmisshandlung, Kindeswohlgefährdung
@@ -126,6 +137,7 @@ severe disability:
   it: disabilità grave
   nl: zware handicap
   pl: znaczny stopień niepełnosprawności
+  see: disability
 
 intellectual disability:
   de: geistige Behinderung
@@ -371,10 +383,11 @@ deprived neighbourhood:
   pl: obszar zdegradowany
 
 nursery fees:
-  de: Kitagebühren, Elternbeiträge
+  de: Kitagebühren, Elternbeiträge, Kinderbetreuungskosten
   en: nursery fees, childcare fees
   es: cuotas de guardería
   fr: tarifs de crèche
-  it: rette asilo nido
+  it: rette asilo nido, rette nidi, tariffe nidi, tariffe asili nido, rette nido
   nl: ouderbijdrage
-  pl: opłaty za przedszkole
+  pl: opłaty za przedszkole, opłaty za żłobek
+  see: crèche

@@ -111,7 +111,7 @@ twins:
 married:
   de: verheiratet, Verheiratete
   en: married
-  es: casado
+  es: casado, casados
   fr: marié
   it: coniugati, sposati
   nl: gehuwd, gehuwden, getrouwd
@@ -121,7 +121,7 @@ married:
 divorced:
   de: geschieden, Geschiedene
   en: divorced
-  es: divorciado
+  es: divorciado, divorciados, divorciadas
   fr: personnes divorcées
   it: divorziati
   nl: ?gescheiden, gescheiden personen
@@ -132,7 +132,7 @@ civil wedding:
   de: standesamtliche Trauung, Ziviltrauung
   en: civil wedding, civil marriage
   es: matrimonio civil, boda civil
-  it: rito civile
+  it: rito civile, matrimoni per rito
   nl: burgerlijk huwelijk
   pl: ślub cywilny
   see: marriages
@@ -145,7 +145,7 @@ church wedding:
   it: matrimonio religioso, rito religioso
   nl: kerkelijk huwelijk
   pl: ślub kościelny, małżeństwa wyznaniowe
-  see: marriages
+  see: marriages, civil wedding
 
 wedding venue:
   de: Trauort, Trauzimmer, Trausaal
@@ -276,19 +276,19 @@ population register:
 residence registration:
   de: Wohnsitzanmeldung, Ummeldung
   en: residence registration, registered residents
-  es: empadronamiento, empadronados
+  es: empadronamiento, empadronados, altas padrón, altas padronales, altas en el padrón
   fr: déclaration de domicile
-  it: iscrizioni anagrafiche
+  it: iscrizioni anagrafiche, iscritti in anagrafe
   nl: adreswijziging, domiciliëring
-  pl: zameldowanie, meldunek, zameldowani
+  pl: zameldowanie, meldunek, zameldowani, meldunki
   see: change of residence
 
 deregistration of residence:
   de: Wohnsitzabmeldung
   en: deregistration of residence
-  es: bajas padronales
+  es: bajas padronales, bajas padrón
   fr: radiation du registre
-  it: cancellazioni anagrafiche
+  it: cancellazioni anagrafiche, cancellati dall'anagrafe
   nl: ambtshalve schrapping
   see: emigrants
 
@@ -297,8 +297,9 @@ moving house:
   en: moving house, house moves, residential mobility
   es: movilidad residencial
   fr: mobilité résidentielle
-  it: trasferimenti di residenza
+  it: trasferimenti di residenza, cambi di indirizzo, cambi di abitazione
   nl: verhuizing, verhuisde personen
+  pl: przeprowadzki
   see: change of residence
 
 immigrants:
@@ -358,7 +359,7 @@ asylum application:
   fr: demande d'asile, protection internationale
   it: richieste di asilo, protezione internazionale
   nl: asielaanvraag, asielaanvragen, asielverzoek
-  pl: wniosek o azyl, ochrona międzynarodowa
+  pl: wniosek o azyl, ochrona międzynarodowa, wnioski o azyl
   see: refugee
 
 asylum seeker:
@@ -569,27 +570,27 @@ childminder:
   en: childminder, childminding
   es: madre de día
   fr: assistante maternelle
-  it: nido familiare, tagesmutter
-  nl: onthaalouder, gastouder, gastouderopvang
-  pl: dzienny opiekun
+  it: nido familiare, tagesmutter, nidi famiglia
+  nl: onthaalouder, gastouder, gastouderopvang, gezinsopvang
+  pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie
   see: kindergarten
 
 crèche:
-  de: Kinderkrippe, Krippe, Krabbelstube
+  de: Kinderkrippe, Krippe, Krabbelstube, Kinderkrippen
   en: crèche, day nursery
-  es: escuela infantil
+  es: escuela infantil, guarderías
   fr: crèche, halte-garderie, multi-accueil
-  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi
-  nl: kinderdagverblijf, kinderdagverblijven, crèche
+  it: asilo nido, asili nido, nidi d'infanzia, nido, nidi, micronidi, servizi prima infanzia, sezioni primavera
+  nl: kinderdagverblijf, kinderdagverblijven, crèche, groepsopvang, kinderopvang
   pl: żłobek, żłobki, klub dziecięcy
   see: kindergarten
 
 childcare places:
-  de: Betreuungsplätze, Kitaplätze, Kitaplatz
+  de: Betreuungsplätze, Kitaplätze, Kitaplatz, Krippenplätze, Krippenplatz, Kindergartenplätze
   en: childcare places, nursery places
   es: plazas de guardería
   fr: places en crèche
-  it: posti nido
+  it: posti nido, posti asili nido
   nl: opvangplaatsen, kindplaatsen
   pl: miejsca w żłobkach, miejsca w przedszkolach
   see: kindergarten
@@ -619,8 +620,8 @@ baby clinic:
   es: consulta del niño sano
   fr: protection maternelle et infantile
   it: consultorio pediatrico
-  nl: consultatiebureau
-  pl: poradnia dziecięca
+  nl: consultatiebureau, consultatiebureaus
+  pl: poradnia dziecięca, poradnie dla niemowląt
 
 parental leave:
   de: Elternzeit, Elternkarenz, Elternurlaub
@@ -635,7 +636,7 @@ parental leave:
 maternity leave:
   de: Mutterschutz, Mutterschaftsurlaub
   en: maternity leave
-  es: permiso de maternidad, baja maternal
+  es: permiso de maternidad, baja maternal, baja por maternidad, bajas por maternidad
   fr: congé de maternité
   it: congedo di maternità
   nl: zwangerschapsverlof, moederschapsverlof
@@ -645,7 +646,7 @@ maternity leave:
 paternity leave:
   de: Vaterschaftsurlaub
   en: paternity leave
-  es: permiso de paternidad
+  es: permiso de paternidad, baja por paternidad, bajas por paternidad
   fr: congé de paternité
   it: congedo di paternità
   nl: vaderschapsverlof, geboorteverlof
@@ -673,7 +674,7 @@ family card:
   see: large family
 
 pensioner:
-  de: Rentner, Rentnerin, Pensionisten, Rentenempfänger
+  de: Rentner, Rentnerin, Pensionisten, Rentenempfänger, Rentnerzahl
   en: pensioner, retiree, retired people
   es: pensionista, jubilado
   fr: retraités
@@ -693,7 +694,7 @@ old-age pension:
   see: pension
 
 minimum pension:
-  de: Mindestrente, Grundrente
+  de: Mindestrente, Grundrente, Grundsicherung im Alter
   en: minimum pension, social pension
   es: pensión mínima, pensión no contributiva
   fr: minimum vieillesse
@@ -705,9 +706,9 @@ minimum pension:
 pension amount:
   de: Rentenhöhe, Durchschnittsrente
   en: pension amount, average pension
-  es: pensión media, importe de las pensiones
+  es: pensión media, importe de las pensiones, cuantía de pensiones, importe de pensiones
   fr: montant des pensions
-  it: importo delle pensioni
+  it: importo delle pensioni, importo medio pensioni, pensioni importo, importo pensioni, reddito pensionistico, classi di importo
   nl: pensioenbedrag
   pl: wysokość emerytur, przeciętna emerytura
   see: pension
@@ -729,7 +730,7 @@ benefit recipients:
   fr: allocataires
   it: percettori
   nl: uitkeringsontvangers, uitkeringsgerechtigden
-  pl: świadczeniobiorcy
+  pl: świadczeniobiorcy, pobierający zasiłki
   see: social benefits
 
 funeral grant:
@@ -754,11 +755,11 @@ sickness benefit:
 emergency financial aid:
   de: finanzielle Nothilfe
   en: emergency financial aid, hardship payment
-  es: ayudas de emergencia social
+  es: ayudas de emergencia social, ayudas de emergencia, ayudas de urgencia social
   fr: secours financier
   it: contributi economici straordinari
   nl: bijzondere bijstand
-  pl: zasiłek celowy
+  pl: zasiłek celowy, zapomogi, zapomoga, zasiłki celowe
   see: social benefits
 
 food aid:
@@ -766,9 +767,9 @@ food aid:
   en: food aid, food vouchers
   es: ayuda alimentaria
   fr: aide alimentaire
-  it: buoni spesa, aiuti alimentari
+  it: buoni spesa, aiuti alimentari, buono spesa, solidarietà alimentare, pacchi alimentari
   nl: voedselhulp
-  pl: pomoc żywnościowa, dożywianie
+  pl: pomoc żywnościowa, dożywianie, bony żywnościowe
 
 means test:
   de: Bedürftigkeitsprüfung
@@ -780,7 +781,7 @@ means test:
   pl: kryterium dochodowe
 
 poverty risk:
-  de: Armutsgefährdung, Armutsrisiko, Armutsgefährdungsquote
+  de: Armutsgefährdung, Armutsrisiko, Armutsgefährdungsquote, Armutsquote
   en: poverty risk, at risk of poverty
   es: riesgo de pobreza, AROPE
   fr: risque de pauvreté
@@ -889,7 +890,7 @@ homeless shelter:
   en: homeless shelter
   es: albergue para personas sin hogar
   fr: centre d'hébergement
-  it: accoglienza senza dimora
+  it: accoglienza senza dimora, strutture senza dimora
   nl: daklozenopvang, maatschappelijke opvang
   pl: schronisko dla bezdomnych
   see: night shelter, homelessness
@@ -914,11 +915,11 @@ people needing care:
   see: nursing care
 
 care home places:
-  de: Pflegeplätze, Heimplätze
+  de: Pflegeplätze, Heimplätze, Pflegeheimplätze
   en: care home places
   es: plazas residenciales
   fr: places en EHPAD
-  it: posti letto RSA
+  it: posti letto RSA, RSA posti letto
   nl: woongelegenheden woonzorgcentra
   pl: miejsca w DPS
   see: nursing home
@@ -970,7 +971,7 @@ wheelchair:
   fr: fauteuil roulant
   it: sedia a rotelle, carrozzina
   nl: rolstoel
-  pl: wózek inwalidzki
+  pl: wózek inwalidzki, wózki inwalidzkie
   see: reduced mobility
 
 seniors' council:
@@ -1094,7 +1095,7 @@ doctor's practice:
 medical specialist:
   de: Facharzt, Fachärzte
   en: medical specialist, specialist doctor
-  es: médico especialista
+  es: médico especialista, ?especialista
   fr: médecin spécialiste
   it: medico specialista
   nl: medisch specialist, arts-specialist
@@ -1171,9 +1172,9 @@ medical error:
   en: medical error, malpractice
   es: negligencia médica
   fr: erreur médicale
-  it: malasanità, errore medico
+  it: malasanità, errore medico, sinistri sanitari, malpractice, responsabilità sanitaria
   nl: medische fout
-  pl: błąd medyczny
+  pl: błąd medyczny, błędy medyczne
 
 patient satisfaction:
   de: Patientenzufriedenheit
@@ -1298,7 +1299,7 @@ home birth:
   see: childbirth
 
 maternity ward:
-  de: Geburtsklinik, Kreißsaal, Entbindungsstation
+  de: Geburtsklinik, Kreißsaal, Entbindungsstation, Kreißsäle
   en: maternity ward, maternity hospital
   es: paritorio, sala de partos
   fr: ?maternité
@@ -1455,7 +1456,7 @@ skin cancer:
   see: cancer
 
 mammography:
-  de: Mammographie, Mammografie
+  de: Mammographie, Mammografie, Brustkrebsvorsorge
   en: mammography, mammogram, breast screening
   es: mamografía
   fr: mammographie
@@ -1710,7 +1711,7 @@ accidental falls:
   pl: upadki
 
 dialysis:
-  de: Dialyse
+  de: Dialyse, Dialysepatienten
   en: dialysis, haemodialysis
   es: diálisis, hemodiálisis
   fr: dialyse
@@ -1796,9 +1797,9 @@ radiotherapy:
   pl: radioterapia
 
 MRI:
-  de: MRT, Kernspintomographie
+  de: MRT, Kernspintomographie, MRT Geräte
   en: MRI, MRI scan
-  es: resonancia magnética
+  es: resonancia magnética, resonancias
   fr: IRM
   it: risonanza magnetica
   nl: MRI, MRI-scan
@@ -1842,17 +1843,17 @@ psychiatrist:
   fr: psychiatre
   it: psichiatra
   nl: psychiater
-  pl: psychiatra
+  pl: psychiatra, psychiatrzy
   see: mental health
 
 paediatrician:
-  de: Kinderärzte, Kinderärztin
+  de: Kinderärzte, Kinderärztin, Kinderarztpraxen, Kinderarztpraxis
   en: paediatrician, pediatrician
-  es: pediatra
+  es: pediatra, pediatras
   fr: pédiatre
   it: pediatra, pediatri di libera scelta
   nl: kinderarts, pediater
-  pl: pediatra
+  pl: pediatra, pediatrzy
   see: paediatrics
 
 optician:
@@ -1892,7 +1893,7 @@ paramedic:
   fr: ambulancier
   it: soccorritore
   nl: ambulancier
-  pl: ratownik medyczny
+  pl: ratownik medyczny, ratownicy medyczni
   see: emergency medical service
 
 ambulance station:
@@ -1925,7 +1926,7 @@ medical supply store:
   pl: sklep medyczny
 
 medicine consumption:
-  de: Arzneimittelverbrauch
+  de: Arzneimittelverbrauch, Medikamentenverbrauch
   en: medicine consumption, medication use
   es: consumo de medicamentos, consumo farmacéutico
   fr: consommation de médicaments
@@ -2016,7 +2017,7 @@ addiction treatment:
   en: addiction treatment, addiction services
   es: tratamiento de adicciones
   fr: addictologie
-  it: servizi per le dipendenze, SERT
+  it: servizi per le dipendenze, SERT, SerD, dipendenze patologiche
   nl: verslavingszorg, drughulpverlening
   pl: leczenie uzależnień, odwyk
   see: addiction
@@ -3337,7 +3338,7 @@ bereavement:
 family mediation:
   de: Familienmediation
   en: family mediation
-  es: mediación familiar
+  es: mediación familiar, punto de encuentro familiar, puntos de encuentro familiar
   fr: médiation familiale
   it: mediazione familiare
   nl: familiebemiddeling
@@ -3481,7 +3482,7 @@ disability benefit:
   en: disability benefit, disability allowance
   es: prestación por discapacidad
   fr: allocation adultes handicapés, AAH
-  it: assegno di invalidità
+  it: assegno di invalidità, invalidi civili, invalidità civile
   nl: integratietegemoetkoming, Wajong
   pl: świadczenie wspierające
   see: disability
@@ -3505,7 +3506,7 @@ independent living:
   pl: niezależne życie
 
 group home:
-  de: Wohngruppe, Behindertenwohnheim
+  de: Wohngruppe, Behindertenwohnheim, Behindertenheime, Behindertenheim
   en: group home
   es: piso tutelado
   fr: foyer de vie
@@ -4065,11 +4066,11 @@ coronary heart disease:
 childhood obesity:
   de: Übergewicht bei Kindern
   en: childhood obesity
-  es: obesidad infantil
+  es: obesidad infantil, niños obesos
   fr: obésité infantile
   it: obesità infantile
   nl: overgewicht bij kinderen
-  pl: otyłość dzieci
+  pl: otyłość dzieci, otyłe dzieci
   see: obesity
 
 bipolar disorder:
@@ -4556,3 +4557,93 @@ academy of sciences:
   it: accademia delle scienze
   nl: academie van wetenschappen
   pl: akademia nauk
+
+new pensions:
+  de: Neurentner, Rentenzugänge, Rentenzugang, Neurenten, Renteneintritt
+  en: new pensions, new retirees
+  es: altas de pensiones, nuevos jubilados, nuevas pensiones
+  fr: nouveaux retraités
+  it: pensioni liquidate, flussi di pensionamento, nuove pensioni
+  nl: nieuwe gepensioneerden
+  pl: nowo przyznane emerytury, nowi emeryci
+  see: pensioner, pension
+
+insured contributors:
+  de: Beitragszahler
+  en: contribution payers
+  es: cotizantes
+  fr: cotisants
+  it: lavoratori assicurati, lavoratori contribuenti
+  nl: premiebetalers
+  pl: płatnicy składek
+  see: social contributions
+
+compulsory treatment:
+  de: Zwangseinweisung, Zwangseinweisungen, Zwangsbehandlung
+  en: involuntary commitment, compulsory treatment
+  es: internamiento involuntario, internamientos involuntarios
+  fr: soins sans consentement
+  it: trattamento sanitario obbligatorio, trattamenti sanitari obbligatori, ?TSO
+  nl: gedwongen opname, verplichte zorg
+  pl: przymusowe leczenie
+  see: psychiatric hospital, mental health
+
+private medical practice:
+  de: Privatbehandlung, Privatpatienten
+  en: private patients
+  es: consultas privadas, sanidad privada
+  fr: activité libérale à l'hôpital
+  it: intramoenia, libera professione intramuraria
+  nl: particuliere zorg
+  pl: prywatne wizyty lekarskie
+  see: private hospital
+
+medical appointment:
+  de: Arzttermin, Arzttermine
+  en: doctor's appointment
+  es: cita médica, citas médicas
+  fr: rendez-vous médical
+  it: prenotazione visite, centro unico di prenotazione, sportelli CUP, prenotazioni CUP
+  nl: doktersafspraak
+  pl: rejestracja do lekarza
+  see: waiting list
+
+bowel cancer screening:
+  de: Darmkrebsvorsorge, Darmkrebsfrüherkennung
+  en: bowel cancer screening
+  es: cribado de cáncer de colon, cribado colorrectal
+  fr: dépistage du cancer colorectal
+  it: screening colorettale, screening colon retto
+  nl: dikkedarmkankerscreening, bevolkingsonderzoek darmkanker
+  pl: badania przesiewowe jelita grubego
+  see: bowel cancer, screening
+
+medicine prices:
+  de: Arzneimittelpreise, Medikamentenpreise
+  en: drug prices, medicine prices
+  es: precio de medicamentos, precios de los medicamentos
+  fr: prix des médicaments
+  it: prezzi dei farmaci, prezzo farmaci, liste di trasparenza
+  nl: geneesmiddelenprijzen, medicijnprijzen
+  pl: ceny leków
+  see: pharmaceutical spending, reimbursed medicines
+
+pension spending:
+  de: Rentenausgaben
+  en: pension expenditure
+  es: gasto en pensiones
+  fr: dépenses de retraite
+  it: spesa pensionistica, spesa per pensioni
+  nl: pensioenuitgaven
+  pl: wydatki na emerytury
+  see: pension amount
+
+care home fees:
+  de: Heimkosten, Pflegeheimkosten
+  en: care home fees
+  es: precio de residencias
+  fr: tarifs EHPAD
+  it: rette RSA, rette case di riposo, rette di ricovero
+  nl: dagprijs woonzorgcentra, dagprijzen woonzorgcentra, rusthuisfactuur
+  pl: opłaty za DPS
+  see: nursing home
