@@ -4,11 +4,11 @@
 private school:
   de: Privatschule
   en: private school
-  es: colegio privado, centro privado, colegio concertado
+  es: colegio privado, centro privado, colegio concertado, centros concertados, enseñanza concertada
   fr: école privée
-  it: scuola privata, scuola paritaria
+  it: scuola privata, scuola paritaria, scuole paritarie, scuole non statali
   nl: privéschool, particuliere school
-  pl: szkoła prywatna, szkoła niepubliczna
+  pl: szkoła prywatna, szkoła niepubliczna, szkoły niepubliczne
 
 state school:
   de: öffentliche Schule
@@ -65,7 +65,7 @@ head teacher:
   pl: dyrektor szkoły
 
 school leaver:
-  de: Schulabgänger
+  de: Schulabgänger, Schulabschlüsse, Schulabsolventen
   en: school leaver
   es: egresados escolares
   fr: sortants du système scolaire
@@ -74,22 +74,22 @@ school leaver:
   pl: absolwenci szkół
 
 grade repetition:
-  de: Klassenwiederholung, Sitzenbleiber
+  de: Klassenwiederholung, Sitzenbleiber, Klassenwiederholer, Wiederholer
   en: grade repetition
-  es: repetición de curso
+  es: repetición de curso, alumnos repetidores, alumnado repetidor
   fr: redoublement
-  it: ripetenti
-  nl: zittenblijven, zittenblijvers
-  pl: drugoroczność
+  it: ripetenti, ripetenze
+  nl: zittenblijven, zittenblijvers, schoolse vertraging, schoolse achterstand, doubleren
+  pl: drugoroczność, drugoroczni, powtarzanie klasy
 
 truancy:
   de: Schulschwänzen, Schulabsentismus
   en: truancy
   es: absentismo escolar
   fr: absentéisme scolaire
-  it: assenteismo scolastico
-  nl: spijbelen, schoolverzuim
-  pl: wagary
+  it: assenteismo scolastico, evasione scolastica
+  nl: spijbelen, schoolverzuim, spijbelaars, problematische afwezigheden
+  pl: wagary, wagarowicze
 
 compulsory education:
   de: Schulpflicht
@@ -218,27 +218,27 @@ entrance exam:
   pl: egzamin wstępny
 
 semester:
-  de: Semester
+  de: Semester, Wintersemester, Sommersemester
   en: semester
-  es: semestre
+  es: semestre, cuatrimestre
   fr: semestre
   it: semestre
   nl: semester
   pl: semestr
 
 academic credits:
-  de: Leistungspunkte, ECTS
+  de: Leistungspunkte, ECTS, Credits, Kreditpunkte
   en: academic credits, ECTS
-  es: créditos ECTS
+  es: créditos ECTS, ECTS, créditos académicos
   fr: crédits ECTS
-  it: crediti formativi
+  it: crediti formativi, CFU
   nl: studiepunten
-  pl: punkty ECTS
+  pl: punkty ECTS, ECTS
 
 university rector:
   de: Rektor, Rektorat
   en: university rector, vice-chancellor
-  es: rectorado
+  es: rectorado, rector, rectora
   fr: président d'université
   it: rettore
   nl: rector magnificus
@@ -272,11 +272,11 @@ technical university:
   pl: politechnika
 
 student union:
-  de: Studierendenvertretung
+  de: Studierendenvertretung, Studentenvertretung, Fachschaft, AStA, Studierendenparlament
   en: student union
-  es: consejo de estudiantes
+  es: consejo de estudiantes, delegación de alumnos, representantes de estudiantes
   fr: syndicat étudiant
-  it: rappresentanza studentesca
+  it: rappresentanza studentesca, rappresentanti degli studenti
   nl: studentenraad
   pl: samorząd studencki
 
@@ -382,20 +382,20 @@ middle school:
 school class:
   de: Schulklasse
   en: school class, school classes
-  es: grupos escolares
+  es: grupos escolares, unidades escolares
   fr: classes scolaires
   it: classi scolastiche
   nl: schoolklas
-  pl: oddziały szkolne
+  pl: oddziały szkolne, klasy szkolne
 
 school report:
-  de: Schulzeugnis
+  de: Schulzeugnis, Zeugnisse
   en: school report, report card
   es: boletín de notas
   fr: bulletin scolaire
   it: pagella
   nl: schoolrapport
-  pl: świadectwo szkolne
+  pl: świadectwo szkolne, świadectwa szkolne
 
 school library:
   de: Schulbibliothek
@@ -407,21 +407,21 @@ school library:
   pl: biblioteka szkolna
 
 university library:
-  de: Universitätsbibliothek
+  de: Universitätsbibliothek, Unibibliothek, Hochschulbibliothek
   en: university library
   es: biblioteca universitaria
   fr: bibliothèque universitaire
-  it: biblioteca universitaria
+  it: biblioteca universitaria, biblioteche di ateneo, sistema bibliotecario di ateneo
   nl: universiteitsbibliotheek
-  pl: biblioteka uniwersytecka
+  pl: biblioteka uniwersytecka, biblioteka uczelniana, biblioteka akademicka
 
 parents' association:
   de: Elternverein, Elternbeirat
   en: parents' association
-  es: asociación de padres
+  es: asociación de padres, AMPA, AMPAS
   fr: parents d'élèves
   it: comitato genitori
-  nl: ouderraad
+  nl: ouderraad, oudercomité, oudervereniging
   pl: rada rodziców
 
 school psychologist:
@@ -488,31 +488,31 @@ double degree:
   pl: podwójny dyplom
 
 study places:
-  de: Studienplätze
+  de: Studienplätze, Studienplatz, Aufnahmekapazität
   en: study places
-  es: plazas universitarias
+  es: plazas universitarias, plazas ofertadas, oferta de plazas
   fr: capacité d'accueil universitaire
-  it: posti universitari
+  it: posti universitari, posti programmati
   nl: studieplaatsen
-  pl: limit przyjęć
+  pl: limit przyjęć, miejsca na studiach, limity przyjęć, limity miejsc
 
 teaching load:
-  de: Lehrdeputat
+  de: Lehrdeputat, Lehrstunden, Semesterwochenstunden, Lehrverpflichtung
   en: teaching load
-  es: carga docente
+  es: carga docente, dedicación docente, horas de docencia, créditos impartidos, encargo docente
   fr: service d'enseignement
-  it: carico didattico
+  it: carico didattico, ore di didattica, ore di docenza
   nl: onderwijslast
-  pl: pensum dydaktyczne
+  pl: pensum dydaktyczne, godziny dydaktyczne, pensum
 
 teaching evaluation:
-  de: Lehrevaluation
+  de: Lehrevaluation, Lehrveranstaltungsevaluation, Dozentenbewertung
   en: teaching evaluation
-  es: evaluación docente
+  es: evaluación docente, DOCENTIA, encuestas docentes, evaluación del profesorado
   fr: évaluation des enseignements
-  it: valutazione della didattica
+  it: valutazione della didattica, opinioni degli studenti
   nl: onderwijsevaluatie
-  pl: ocena zajęć dydaktycznych
+  pl: ocena zajęć dydaktycznych, ocena wykładowców, ankiety studenckie
 
 business administration:
   de: Betriebswirtschaft

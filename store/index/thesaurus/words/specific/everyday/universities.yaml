@@ -1,0 +1,488 @@
+# Universities and schools: admission, progress, staff and services. See ../../../compile.c.
+
+university admission:
+  de: Hochschulzulassung, Studienzulassung, Zulassung zum Studium, Hochschulzugang, zugelassene Studenten, Studienplatzvergabe
+  en: university admission, admitted students
+  es: admisión universitaria, acceso a la universidad, estudiantes admitidos, admisión a grado, solicitudes de admisión, preinscripción universitaria
+  fr: admission à l'université
+  it: ammissione all'università, studenti ammessi, ammissione ai corsi
+  nl: toelating hoger onderwijs, toegelaten studenten
+  pl: przyjęci na studia, przyjęcia na studia
+  see: university applicants, first-year student
+
+entry route:
+  de: Hochschulzugangsberechtigung, Hochschulreife, Zugangsweg
+  en: entry route, entry qualification
+  es: vía de acceso, forma de acceso, forma de admisión, estudios de acceso
+  fr: voie d'accès
+  it: titolo di accesso, diploma di provenienza, tipo di diploma
+  nl: vooropleiding
+  pl: tryb przyjęcia
+  see: first-year student, university admission
+
+restricted admission:
+  de: Zulassungsbeschränkung, zulassungsbeschränkt
+  en: restricted admission
+  es: límite de plazas, límite de admisión
+  fr: admission sélective
+  it: numero chiuso, numero programmato, accesso programmato
+  nl: numerus fixus
+  pl: limit miejsc na studiach
+  see: study places, admission grade
+
+deregistration of students:
+  de: Exmatrikulation, Exmatrikulierte
+  en: student withdrawal
+  es: anulación de matrícula, bajas de matrícula
+  fr: annulation d'inscription
+  it: rinuncia agli studi, rinunce agli studi
+  nl: uitschrijving studenten, uitgeschreven studenten
+  pl: skreśleni studenci, skreślenia studentów
+  see: dropout
+
+leave from studies:
+  de: Urlaubssemester, beurlaubte Studierende
+  en: interruption of studies
+  es: interrupción de estudios
+  fr: césure
+  it: sospensione degli studi, interruzione degli studi
+  nl: studieonderbreking
+  pl: urlop dziekański
+  see: dropout
+
+standard period of study:
+  de: Regelstudienzeit
+  en: standard period of study
+  es: duración teórica, tasa de idoneidad
+  fr: durée théorique des études
+  it: durata normale, laureati in corso, studenti regolari
+  nl: nominale studieduur, modeltraject
+  pl: nominalny czas studiów
+  see: length of studies, graduation rate
+
+credits earned:
+  de: erworbene Leistungspunkte, bestandene Prüfungen
+  en: credits earned, exams passed
+  es: créditos superados, créditos aprobados, asignaturas aprobadas
+  fr: crédits validés
+  it: CFU acquisiti, crediti acquisiti, esami superati
+  nl: verworven studiepunten, behaalde studiepunten
+  pl: zdobyte punkty ECTS, zdane egzaminy
+  see: academic performance, academic credits
+
+credits taken:
+  de: belegte Leistungspunkte
+  en: credits taken
+  es: créditos matriculados, créditos de matrícula
+  fr: crédits inscrits
+  it: CFU previsti
+  nl: opgenomen studiepunten
+  pl: realizowane punkty ECTS
+  see: academic credits, enrolment
+
+study efficiency rate:
+  de: Studieneffizienz
+  en: study efficiency rate
+  es: tasa de eficiencia
+  fr: taux d'efficience
+  it: efficienza degli studi
+  nl: studie-efficiëntie
+  pl: sprawność kształcenia
+  see: academic performance, graduation rate
+
+exam attendance:
+  de: Prüfungsteilnahme, abgelegte Prüfungen
+  en: exam attendance, exams taken
+  es: tasa de evaluación, créditos presentados, tasa de presentados
+  fr: présence aux examens
+  it: esami sostenuti
+  nl: examendeelname
+  pl: przystępujący do egzaminu
+  see: academic performance, exam results
+
+failed exams:
+  de: Durchfallquote, durchgefallen, Durchfaller
+  en: failed exams, failure rate
+  es: suspensos, suspensas
+  fr: taux d'échec
+  it: bocciati, bocciature
+  nl: gezakten, niet geslaagd
+  pl: niezdane egzaminy, oblane egzaminy
+  see: exam results, academic performance
+
+resit:
+  de: Wiederholungsprüfung, Nachprüfung
+  en: resit
+  es: convocatoria extraordinaria
+  fr: session de rattrapage
+  it: esami di riparazione, giudizio sospeso
+  nl: herexamen, herkansing
+  pl: egzamin poprawkowy
+  see: exam results
+
+state examination:
+  de: Staatsexamen, Staatsprüfung
+  en: state examination
+  es: examen de Estado
+  fr: examen d'État
+  it: esami di stato, esami di abilitazione
+  nl: staatsexamen
+  pl: egzamin państwowy
+  see: exam results
+
+compulsory course:
+  de: Pflichtfach, Pflichtfächer, Pflichtmodul
+  en: compulsory course
+  es: asignatura obligatoria
+  fr: cours obligatoire
+  it: insegnamento obbligatorio
+  nl: plichtvak, verplicht vak
+  pl: przedmiot obowiązkowy
+  see: taught subject
+
+single-cycle degree:
+  de: Diplomstudiengang
+  en: single-cycle degree
+  es: licenciatura
+  fr: cursus intégré
+  it: ciclo unico
+  nl: ongedeelde opleiding
+  pl: jednolite studia magisterskie, studia jednolite
+  see: master's degree
+
+specialist training:
+  de: Facharztausbildung, Facharztweiterbildung
+  en: specialist training
+  es: formación sanitaria especializada
+  fr: internat de médecine
+  it: scuole di specializzazione, formazione specialistica
+  nl: specialistenopleiding, medische vervolgopleiding
+  pl: specjalizacje lekarskie, rezydentura
+  see: junior doctor
+
+full professor:
+  de: ordentlicher Professor, Lehrstuhlinhaber, Ordinarius
+  en: full professor
+  es: catedrático de universidad
+  fr: professeur des universités
+  it: professore ordinario, professori ordinari, prima fascia
+  nl: gewoon hoogleraar
+  pl: profesor zwyczajny, profesor tytularny
+  see: academic staff
+
+assistant professor:
+  de: Juniorprofessor, Juniorprofessoren, Juniorprofessur
+  en: assistant professor
+  es: ayudante doctor, profesor ayudante
+  fr: professeur assistant
+  it: ricercatori a tempo determinato, ricercatori universitari
+  nl: universitair docent
+  pl: adiunkt, adiunkci, adiunktów
+  see: academic staff
+
+non-academic staff:
+  de: nichtwissenschaftliches Personal, Hochschulverwaltung
+  en: non-academic staff, non-teaching staff
+  es: personal no docente
+  fr: personnel non enseignant, BIATSS
+  it: personale non docente, personale ATA, personale TA
+  nl: administratief en technisch personeel, onderwijsondersteunend personeel
+  pl: pracownicy administracyjni uczelni, pracownicy niepedagogiczni
+  see: administrative staff, university staff
+
+student assistant:
+  de: studentische Hilfskraft, Hilfskräfte, Hiwi
+  en: student assistant
+  es: beca de colaboración, alumno colaborador
+  fr: moniteur étudiant
+  it: collaborazioni studentesche
+  nl: student-assistent
+  pl: asystent student
+  see: student job
+
+teaching merit:
+  de: Lehrzulage
+  en: teaching merit
+  es: quinquenios, méritos docentes
+  fr: prime pédagogique
+  it: premialità didattica
+  nl: onderwijstoelage
+  pl: dodatek dydaktyczny
+  see: teaching evaluation
+
+doctorates awarded:
+  de: Promotionen, Promovierte, abgeschlossene Promotionen, Doktortitel
+  en: doctorates awarded
+  es: tesis leídas, tesis defendidas, tesis doctorales, doctores, egresados doctorado
+  fr: doctorats délivrés
+  it: dottorati conseguiti, tesi di dottorato
+  nl: doctoraten, gepromoveerden, proefschriften
+  pl: obronione doktoraty, stopień doktora, doktorzy
+  see: doctorate, thesis
+
+affiliated college:
+  de: An-Institut
+  en: affiliated college
+  es: centro adscrito, centros adscritos
+  fr: établissement rattaché
+  it: sedi convenzionate
+  nl: geassocieerde instelling
+  pl: filia uczelni
+  see: faculty
+
+endowed chair:
+  de: Stiftungsprofessur, Stiftungslehrstuhl
+  en: endowed chair
+  es: cátedras, cátedra institucional, cátedra de empresa
+  fr: chaire d'entreprise
+  it: cattedra convenzionata
+  nl: leerstoel
+  pl: katedra sponsorowana
+
+student origin:
+  de: Herkunft der Studierenden, Herkunft Studenten, Studierende Herkunft
+  en: student origin
+  es: procedencia estudiantes, procedencia alumnado, residencia familiar, lugar de procedencia
+  fr: origine des étudiants
+  it: provenienza studenti, provenienza geografica, residenza studenti, iscritti per residenza, fuori sede
+  nl: herkomst studenten, woonplaats studenten
+  pl: pochodzenie studentów
+  see: international student, enrolment
+
+domestic student exchange:
+  de: Studierendenmobilität im Inland
+  en: domestic student exchange
+  es: SICUE, movilidad nacional
+  fr: mobilité étudiante nationale
+  it: Erasmus italiano
+  nl: Erasmus Belgica
+  pl: program MOST
+  see: student exchange
+
+room use:
+  de: Raumbelegung, Raumauslastung, Hörsaalbelegung, Raumbuchung
+  en: room occupancy, room booking
+  es: ocupación de aulas, reserva de aulas, reserva de espacios, ocupación de espacios
+  fr: occupation des salles
+  it: occupazione aule, prenotazione aule
+  nl: zaalbezetting, lokaalbezetting, zaalreservering
+  pl: obłożenie sal, rezerwacja sal
+  see: classroom
+
+university budget:
+  de: Hochschulhaushalt, Universitätshaushalt, Unihaushalt, Hochschulausgaben
+  en: university budget
+  es: presupuesto universidad, presupuesto universitario
+  fr: budget de l'université
+  it: bilancio di ateneo, bilancio unico, bilancio atenei
+  nl: begroting universiteit
+  pl: budżet uczelni
+  see: university funding
+
+diploma:
+  de: Diplom, Diplome, Abschlusszeugnis, Abschlussurkunde
+  en: diploma
+  es: diploma, títulos expedidos, expedición de títulos
+  fr: diplômes délivrés
+  it: diploma, diplomi, titoli rilasciati
+  nl: diploma, diploma's, studiebewijzen
+  pl: dyplom, dyplomy, dyplomów
+  see: graduate
+
+school commuters:
+  de: Schulpendler, Bildungspendler, Ausbildungspendler
+  en: school commuters
+  es: movilidad escolar
+  fr: navetteurs scolaires
+  it: pendolarismo scolastico, studenti pendolari
+  nl: schoolpendel, leerlingenstromen
+  pl: dojazdy do szkół
+  see: school transport
+
+school site:
+  de: Schulstandort
+  en: school site
+  es: sede escolar
+  fr: site scolaire
+  it: plessi, plesso, sedi scolastiche, punti di erogazione
+  nl: vestigingsplaatsen scholen, schoolvestiging, schoollocatie, onderwijslocatie
+  pl: lokalizacja szkół
+  see: school
+
+school cluster:
+  de: Schulverbund, Schulzentrum
+  en: school cluster
+  es: agrupación de centros
+  fr: groupe scolaire
+  it: istituto comprensivo, istituti comprensivi
+  nl: scholengemeenschap, scholengroep
+  pl: zespół szkół, zespoły szkół
+  see: school
+
+before-school care:
+  de: Frühbetreuung, Frühhort
+  en: before-school care, breakfast club
+  es: aula matinal, acogida matinal
+  fr: garderie du matin
+  it: prescuola, pre scuola
+  nl: voorschoolse opvang
+  pl: świetlica poranna
+  see: after-school care
+
+textbook grant:
+  de: Lernmittelfreiheit, Schulbuchausleihe, Büchergeld
+  en: textbook grant
+  es: ayudas libros, banco de libros, gratuidad de libros
+  fr: aide aux manuels
+  it: cedole librarie, buono libri, fornitura libri
+  nl: gratis schoolboeken, boekenfonds
+  pl: darmowe podręczniki, dotacja podręcznikowa
+  see: textbook
+
+school meal grant:
+  de: Essenszuschuss
+  en: school meal grant
+  es: beca de comedor, ayudas de comedor
+  fr: aide à la cantine
+  it: agevolazioni mensa, esenzione mensa
+  nl: tussenkomst schoolmaaltijden
+  pl: dożywianie uczniów
+  see: school meals
+
+newcomer class:
+  de: Willkommensklasse, Vorbereitungsklasse
+  en: newcomer class
+  es: aula de acogida, aula de enlace
+  fr: classe d'accueil
+  it: classi di accoglienza
+  nl: OKAN, onthaalklas, onthaalonderwijs, schakelklas
+  pl: oddział przygotowawczy
+  see: foreign pupils
+
+school counselling:
+  de: Schulberatung, schulpsychologischer Dienst
+  en: school counselling
+  es: orientación educativa, equipos de orientación
+  fr: orientation scolaire
+  it: orientamento scolastico, sportello d'ascolto
+  nl: CLB
+  pl: poradnia psychologiczno-pedagogiczna
+  see: school psychologist
+
+community school:
+  de: Stadtteilschule
+  en: community school
+  es: escuela comunitaria
+  fr: école communautaire
+  it: scuole aperte
+  nl: brede school, brede scholen, kindcentrum
+  pl: szkoła środowiskowa
+
+higher vocational education:
+  de: Fachschule, Berufsakademie
+  en: higher vocational education
+  es: grado superior
+  fr: BTS
+  it: istituti tecnici superiori, ITS Academy
+  nl: graduaatsopleiding, associate degree
+  pl: szkoła policealna
+  see: vocational school
+
+medical students:
+  de: Medizinstudenten, Medizinstudierende
+  en: medical students
+  es: estudiantes de medicina, grado en medicina
+  fr: étudiants en médecine
+  it: studenti di medicina, medicina e chirurgia
+  nl: geneeskundestudenten, studenten geneeskunde
+  pl: studenci medycyny, kierunek lekarski
+  see: medical education
+
+electronic resources:
+  de: elektronische Ressourcen, E-Medien, E-Journals
+  en: electronic resources
+  es: recursos electrónicos, revistas electrónicas
+  fr: ressources électroniques
+  it: risorse elettroniche, periodici elettronici
+  nl: elektronische bronnen
+  pl: zasoby elektroniczne
+  see: e-book, library holdings
+
+research institute:
+  de: Forschungsinstitut, Forschungszentrum, Forschungseinrichtung
+  en: research institute, research centre
+  es: instituto de investigación, centro de investigación, institutos universitarios
+  fr: institut de recherche
+  it: istituto di ricerca, centro di ricerca, enti di ricerca
+  nl: onderzoeksinstituut, onderzoekscentrum, kennisinstelling
+  pl: instytut badawczy, instytuty naukowe, ośrodek badawczy
+  see: research group
+
+university building:
+  de: Universitätsgebäude, Hochschulgebäude, Unigebäude, Uni Gebäude
+  en: university building
+  es: edificios universitarios, edificios de la universidad, instalaciones universitarias
+  fr: bâtiment universitaire
+  it: edilizia universitaria, sedi universitarie, edifici di ateneo
+  nl: universiteitsgebouw, campusgebouw
+  pl: budynki uczelni
+  see: campus
+
+academic title:
+  de: akademischer Grad, akademische Titel
+  en: academic title, academic rank
+  es: categoría académica, categoría docente
+  fr: grade universitaire
+  it: qualifica accademica
+  nl: academische graad
+  pl: stopnie naukowe, tytuły naukowe
+  see: academic staff
+
+guest auditor:
+  de: Gasthörer
+  en: auditing student
+  es: alumno oyente
+  fr: auditeur libre
+  it: corsi singoli, uditori
+  nl: vrije student, toehoorder
+  pl: wolny słuchacz
+
+student services:
+  de: Studentenwerk, Studierendenwerk, Studierendensekretariat
+  en: student services
+  es: servicios al estudiante, atención al estudiante
+  fr: CROUS
+  it: servizi agli studenti, segreteria studenti
+  nl: studentenvoorzieningen
+  pl: obsługa studentów
+  see: student housing, university canteen
+
+university election:
+  de: Hochschulwahlen, Gremienwahlen
+  en: university election
+  es: elecciones universitarias, elecciones a rector
+  fr: élections universitaires
+  it: elezioni studentesche
+  nl: studentenverkiezingen
+  pl: wybory rektora
+  see: student union
+
+mobility grant:
+  de: Auslandsstipendium, Erasmusstipendium, Mobilitätsstipendium
+  en: mobility grant
+  es: becas de movilidad, ayudas de movilidad, becas Erasmus
+  fr: bourse de mobilité
+  it: borse di mobilità, borse Erasmus
+  nl: Erasmusbeurs, mobiliteitsbeurs
+  pl: stypendium Erasmus, stypendia zagraniczne
+  see: student exchange, scholarship
+
+internship abroad:
+  de: Auslandspraktikum, Auslandspraktika
+  en: internship abroad
+  es: prácticas internacionales, Erasmus prácticas
+  fr: stage à l'étranger
+  it: tirocini all'estero, Erasmus traineeship
+  nl: buitenlandse stage
+  pl: praktyki zagraniczne
+  see: internship, student exchange
