@@ -58,7 +58,7 @@ bank account:
   bg: банкова сметка, IBAN, сметка в банка, разплащателна сметка, откриване на сметка
   cs: bankovní účet, IBAN, účet, číslo účtu, běžný účet
   da: bankkonto, kontonummer, konto, konti, NemKonto, IBAN, kontonumre
-  de: Bankkonto, Girokonto, Bankverbindung, IBAN, ?Konto, Kontonummer, ?Konten
+  de: Bankkonto, Girokonto, Bankverbindung, IBAN, ?Konto, Kontonummer, ?Konten, Kontogebühren
   el: τραπεζικός λογαριασμός, IBAN, λογαριασμός τράπεζας, άνοιγμα λογαριασμού
   en: bank account, current account, IBAN, open bank account, business account, checking account
   es: cuenta bancaria, cuenta corriente, IBAN, abrir una cuenta, cuenta de empresa
@@ -223,7 +223,7 @@ cash machine:
   de: Geldautomat, Bankomat, Bargeld, Geld abheben, Bankautomat
   el: ΑΤΜ, αυτόματη ταμειακή μηχανή, μετρητά, μηχάνημα ΑΤΜ
   en: cash machine, ATM, cash, banknote, withdraw cash, cashpoint
-  es: cajero automático, dinero en efectivo, billetes y monedas, ?efectivo, ?cajero, sacar dinero
+  es: cajero automático, dinero en efectivo, billetes y monedas, ?efectivo, ?cajero, sacar dinero, ?cajeros
   et: pangaautomaat, sularaha, sularahaautomaat, pangaautomaadi, sularahaautomaadi
   fi: pankkiautomaatti, käteinen, seteli, nostaa rahaa, Otto-automaatti, käteisautomaatti, käteisnosto
   fr: distributeur de billets, DAB, argent liquide, espèces monétaires, distributeur automatique billets, retrait d'argent, ?liquide
@@ -382,7 +382,7 @@ loan:
   bg: кредит, заем, пари назаем, вземане на кредит
   cs: úvěr, půjčka, půjčit si peníze, úvěrový, půjček
   da: lån, kredit, banklån, låne penge, privatlån, lånetilbud
-  de: Kredit, Darlehen, Geld leihen, Privatkredit
+  de: Kredit, Darlehen, Geld leihen, Privatkredit, Kreditvergabe
   el: δάνειο, πίστωση, δανείζομαι
   en: loan, ?credit, lending, borrow money, personal loan
   es: préstamo, crédito, préstamos, pedir un préstamo, microcrédito
@@ -392,7 +392,7 @@ loan:
   ga: iasacht airgid, creidmheas, iasacht, iasachtaí, comhar creidmheasa, creidmhis, iasachta
   hr: kredit, zajam, posudba novca, gotovinski kredit, zajmovi
   hu: hitel, kölcsön, kölcsönt felvenni, hitelfelvétel, kölcsönök
-  it: prestito, credito, finanziamento bancario, chiedere un prestito, ?finanziamento, ?finanziamenti
+  it: prestito, credito, finanziamento bancario, chiedere un prestito, ?finanziamento, ?finanziamenti, impieghi bancari
   lt: paskola, kreditas
   lv: aizdevums, kredīts, aizņemties
   mt: self, kreditu, loan, loans
@@ -409,7 +409,7 @@ mortgage:
   bg: ипотека, жилищен кредит, ипотечен кредит, кредит за жилище, ипотечни кредити
   cs: hypotéka, hypoteční úvěr, hypo, úvěr na bydlení
   da: boliglån, realkreditlån, realkredit, huslån, boliglånsrente, omlægning af lån
-  de: Hypothek, Baufinanzierung, Immobilienkredit, Hauskredit, Baukredit, Immobilienfinanzierung, Immobiliendarlehen
+  de: Hypothek, Baufinanzierung, Immobilienkredit, Hauskredit, Baukredit, Immobilienfinanzierung, Immobiliendarlehen, Hypothekenzinsen, Bauzinsen
   el: στεγαστικό δάνειο, υποθήκη, στεγαστικό
   en: mortgage, home loan, house loan
   es: hipoteca, préstamo hipotecario, hipotecario, crédito hipotecario
@@ -490,7 +490,7 @@ insolvency:
   bg: несъстоятелност, фалит, личен фалит, банкрут
   cs: insolvence, konkurs, bankrot, osobní bankrot, oddlužení, úpadek, úpadku
   da: konkurs, insolvens, konkurser, gå konkurs, konkursbo, fallit
-  de: Insolvenz, Konkurs, Insolvenzbekanntmachung, pleite, Privatinsolvenz, zahlungsunfähig, insolvent
+  de: Insolvenz, Konkurs, Insolvenzbekanntmachung, pleite, Privatinsolvenz, zahlungsunfähig, insolvent, Firmenpleiten, Unternehmensinsolvenzen
   el: αφερεγγυότητα, πτώχευση, πτωχευτικός, χρεοκοπία, εξωδικαστικός μηχανισμός
   en: insolvency, bankruptcy, ?liquidation, bankrupt
   es: insolvencia, concurso de acreedores, quiebra, bancarrota, suspensión de pagos, ?segunda oportunidad, procedimiento concursal
@@ -949,7 +949,7 @@ life insurance:
   bg: застраховка живот, животозастраховане
   cs: životní pojištění, životko
   da: livsforsikring
-  de: Lebensversicherung, Risikolebensversicherung
+  de: Lebensversicherung, Risikolebensversicherung, Lebensversicherer
   el: ασφάλεια ζωής, ασφάλιση ζωής
   en: life insurance, life assurance
   es: seguro de vida, seguro de decesos
@@ -976,7 +976,7 @@ insurance claim:
   bg: застрахователна щета, застрахователно обезщетение, обезщетение от застраховател, щета, заявяване на щета
   cs: pojistná událost, likvidace škod, náhrada škody, hlášení škody, odškodnění
   da: skadesanmeldelse, skadebehandling, forsikringssag, anmelde skade, skadeanmeldelse, erstatning fra forsikring
-  de: Schadenmeldung, Versicherungsschaden, Schadenregulierung, Schadenersatz, Schaden melden, Versicherungsfall
+  de: Schadenmeldung, Versicherungsschaden, Schadenregulierung, Schadenersatz, Schaden melden, Versicherungsfall, Schadensfall, Schadensfälle
   el: αποζημίωση ασφάλισης, δήλωση ζημίας, ασφαλιστική αποζημίωση, δήλωση ατυχήματος
   en: insurance claim, claims handling, compensation for damage, make a claim
   es: siniestro de seguro, reclamación al seguro, indemnización, parte de accidente, dar parte, ?siniestro, indemnizaciones
@@ -1246,7 +1246,7 @@ invoice:
   bg: фактура, фактуриране, електронна фактура, издавам фактура
   cs: faktura, fakturace, elektronická faktura, účet za služby, fakturovat
   da: faktura, fakturering, e-faktura, regning, EAN-faktura
-  de: Rechnung, Rechnungsstellung, E-Rechnung, Faktura, XRechnung, ZUGFeRD
+  de: Rechnung, Rechnungsstellung, E-Rechnung, Faktura, XRechnung, ZUGFeRD, Lieferantenrechnungen
   el: τιμολόγιο, τιμολόγηση, ηλεκτρονικό τιμολόγιο, τιμολόγια, e-invoicing, ηλεκτρονική τιμολόγηση, παραστατικά
   en: invoice, e-invoicing, billing, Peppol
   es: factura, facturación, factura electrónica
@@ -1381,22 +1381,22 @@ payroll:
   bg: заплата, ведомост за заплати, ТРЗ, заплати, възнаграждение, фиш за заплата, възнаграждения
   cs: mzda, mzdové účetnictví, plat, výplata, výplatní páska, výplat, výplatních pásek
   da: løn, lønadministration, lønseddel, lønninger, lønkørsel, lønsedler
-  de: Gehalt, Lohn, Gehaltsabrechnung, Lohnbuchhaltung, Lohnzettel, verdienen, verdient, Löhne, Gehälter
+  de: Gehalt, Lohn, Gehaltsabrechnung, Lohnbuchhaltung, Lohnzettel, verdienen, verdient, Löhne, Gehälter, Höhe der Löhne, Lohnsumme, Monatsgehalt, Beamtengehälter
   el: μισθοδοσία, μισθός, πληρωμή μισθών
   en: salary, wage, payslip, pay slip
-  es: nómina, salario, sueldo, retribuciones
+  es: nómina, salario, sueldo, retribuciones, cuánto gana, cuánto cobra
   et: palk, palgaarvestus, töötasu, palgad, palgakalkulaator, palga
   fi: palkanlaskenta, palkka, palkkahallinto, palkkalaskelma, palkanmaksu, liksa, palkkahallinnon
   fr: paie, salaire, bulletin de paie, fiche de paie, fiche de paye, bulletins de salaire, paye
   ga: párolla, tuarastal, pá, tuarastail
   hr: plaća, obračun plaća, platna lista, isplata plaće
   hu: bérszámfejtés, munkabér, bér, bérjegyzék, fizetési jegyzék
-  it: busta paga, stipendio, salario, retribuzione, stipendi, cedolino
+  it: busta paga, stipendio, salario, retribuzione, stipendi, cedolino, compensi, emolumenti, trattamento economico
   lt: atlyginimas, darbo užmokestis, algalapis, alga
   lv: alga, darba samaksa, algu aprēķins, atalgojuma aprēķins, bruto neto
   mt: salarju, paga, payroll, payslip, FSS
-  nl: loonadministratie, salaris, loon, loonstrook, salarissen, loonbrief, salarisadministratie, lonen
-  pl: płace, wynagrodzenie, lista płac, pensja, zarobki, ?wypłata, zarabiać
+  nl: loonadministratie, salaris, loon, loonstrook, salarissen, loonbrief, salarisadministratie, lonen, bezoldiging, wedde
+  pl: płace, wynagrodzenie, lista płac, pensja, zarobki, ?wypłata, zarabiać, wysokość zarobków, ile zarabia
   pt: salário, vencimento, processamento salarial, ordenado, recibo de vencimento, folha de salários
   ro: salariu, salarizare, stat de plată, salarii, leafă, fluturaș de salariu, calcul salariu
   sk: mzda, mzdové účtovníctvo, plat, výplata, výplatná páska, výplatných pások
@@ -1786,10 +1786,10 @@ income:
   bg: доход, доходи, доходи на домакинствата
   cs: příjem, příjmy domácností, příjmy, výdělek, výdělku
   da: indkomst, husstandsindkomst, husstandens indkomst, købekraft
-  de: Einkommen, Haushaltseinkommen, Kaufkraft, Einkünfte, Haushaltsnettoeinkommen
+  de: Einkommen, Haushaltseinkommen, Kaufkraft, Einkünfte, Haushaltsnettoeinkommen, Jahreseinkommen
   el: εισόδημα, εισόδημα νοικοκυριών, οικογενειακό εισόδημα, αγοραστική δύναμη
   en: income, household income, purchasing power, median income, earnings of households
-  es: renta de los hogares, ingreso familiar, poder adquisitivo, renta media, ?renta, nivel de ingresos
+  es: renta de los hogares, ingreso familiar, poder adquisitivo, renta media, ?renta, nivel de ingresos, renta por hogar
   et: sissetulek, leibkonna sissetulek
   fi: tulot, kotitalouksien tulot, ostovoima, ansiot, tulotaso
   fr: revenu, revenu des ménages, pouvoir d'achat, revenus, revenu médian, niveau de vie

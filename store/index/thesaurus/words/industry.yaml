@@ -1651,7 +1651,7 @@ industrial estate:
   bg: индустриална зона, бизнес парк, промишлена зона
   cs: průmyslová zóna, průmyslový areál, brownfield
   da: erhvervsområde, industriområde, erhvervspark, industrikvarter
-  de: Gewerbegebiet, Industriegebiet, Gewerbepark, Gewerbefläche
+  de: Gewerbegebiet, Industriegebiet, Gewerbepark, Gewerbefläche, freie Gewerbeflächen
   el: βιομηχανική περιοχή, επιχειρηματικό πάρκο, ΒΙΠΕ, βιοτεχνικό πάρκο
   en: industrial estate, business park, industrial zone, brownfield, industrial park, industrial unit
   es: polígono industrial, parque empresarial, zona industrial, nave industrial, parque industrial, polígono
@@ -1661,11 +1661,11 @@ industrial estate:
   ga: eastát tionsclaíoch, páirc ghnó
   hr: industrijska zona, poslovna zona, poduzetnička zona
   hu: ipari park, ipari terület, ipari övezet, ipari parkok, ipari telephely, telephely
-  it: zona industriale, area industriale, parco industriale, capannone, distretto industriale, zone artigianali
+  it: zona industriale, area industriale, parco industriale, capannone, distretto industriale, zone artigianali, aree produttive, insediamenti produttivi
   lt: pramonės zona, pramonės parkas, verslo parkas, LEZ, laisvoji ekonominė zona
   lv: industriālais parks, rūpniecības zona, industriālā zona
   mt: żona industrijali, qasam industrijali
-  nl: bedrijventerrein, industrieterrein, bedrijvenpark, industriezone, bedrijfsruimte
+  nl: bedrijventerrein, industrieterrein, bedrijvenpark, industriezone, bedrijfsruimte, bedrijvenzone, KMO-zone, werklocaties
   pl: strefa przemysłowa, park przemysłowy, teren inwestycyjny, strefa ekonomiczna, SSE
   pt: zona industrial, parque industrial, parque empresarial, parques industriais, zonas industriais, pavilhão industrial, loteamento industrial
   ro: zonă industrială, parc industrial, parcuri industriale, hală industrială
@@ -1813,7 +1813,7 @@ foreign trade:
   bg: външна търговия, внос, износ, вносител, износител, експорт, импорт
   cs: zahraniční obchod, dovoz, vývoz, export, import, exportovat, vyvážet
   da: udenrigshandel, import, eksport
-  de: Außenhandel, Import, Export, Ausfuhr, importieren, exportieren, Einfuhr
+  de: Außenhandel, Import, Export, Ausfuhr, importieren, exportieren, Einfuhr, Warenverkehr
   el: εξωτερικό εμπόριο, εισαγωγές, εξαγωγές, εισαγωγή και εξαγωγή, εξαγωγικός, εισαγωγέας
   en: foreign trade, import, export, international trade
   es: comercio exterior, importación, exportación, exportar, importar, ICEX
@@ -1894,7 +1894,7 @@ retail:
   bg: търговия на дребно, дребно, търговска верига
   cs: maloobchod, maloobchodní prodej, maloobchodní
   da: detailhandel, detail, detailkæde, butikskæde
-  de: Einzelhandel, Einzelhändler, Einzelhandelsgeschäft, Verkaufsfläche
+  de: Einzelhandel, Einzelhändler, Einzelhandelsgeschäft, Verkaufsfläche, Innenstadthandel, Einzelhandelsumsatz
   el: λιανικό εμπόριο, λιανική πώληση, λιανική, λιανεμπόριο
   en: retail, retailer, retail trade, high street retail
   es: comercio minorista, venta al por menor, minorista, retail, venta al detalle
@@ -1921,22 +1921,22 @@ shop:
   bg: магазин, търговски обект, дюкян
   cs: prodejna, ?obchod, krám, prodejen
   da: butik, forretning, shop
-  de: Geschäft, ?Laden, Ladengeschäft, Shop, einkaufen gehen, Läden
+  de: Geschäft, ?Laden, Ladengeschäft, Shop, einkaufen gehen, Läden, Ladengeschäfte
   el: κατάστημα, μαγαζί, ψώνια
   en: shop, store, local shops, corner shop, small shops
-  es: tienda, comercio local, comercio de proximidad, pequeño comercio
+  es: tienda, comercio local, comercio de proximidad, pequeño comercio, comercios, establecimientos comerciales
   et: kauplus, pood, poed, kauplused, poodi, ostlemine, ostlemise
   fi: myymälä, liike, kivijalkamyymälä, kaupat, putiikki, ?liikkeet, puoti
   fr: magasin, boutique, commerce de proximité, petits commerces
   ga: siopa, siopaí, siopadóireacht
   hr: prodavaonica, dućan
   hu: bolt, üzlet, boltok, üzletek, áruház, shop
-  it: negozio, bottega, esercizio commerciale, ?shop, negozi
+  it: negozio, bottega, esercizio commerciale, ?shop, negozi, esercizi commerciali, attività commerciali, punti vendita, esercizi di vicinato
   lt: parduotuvė, apsipirkimas
   lv: veikals, bode, iepirkšanās, božu
   mt: ħanut, ħwienet, shop, tax-xiri, shopping
-  nl: winkel, winkels, shop, winkelzaak, handelszaak, handelszaken
-  pl: sklep, punkt handlowy
+  nl: winkel, winkels, shop, winkelzaak, handelszaak, handelszaken, verkooppunten
+  pl: sklep, punkt handlowy, placówki handlowe
   pt: loja, estabelecimento comercial, comércio local, lojista, pequeno comércio, comércio tradicional
   ro: magazin, punct comercial, prăvălie, magazin de cartier, butic, shop
   sk: predajňa, ?obchod, obchodík
@@ -2110,7 +2110,7 @@ company:
   bg: фирма, предприятие, дружество, компания, предприятия, ЕООД, фирмен
   cs: firma, podnik, obchodní společnost, ?společnost, firem, s.r.o, firemní
   da: virksomhed, firma, selskab, ApS, aktieselskab
-  de: Unternehmen, Firma, ?Betrieb, ?Gesellschaft, Firmen, GmbH
+  de: Unternehmen, Firma, ?Betrieb, ?Gesellschaft, Firmen, GmbH, Gewerbebetriebe, ?Gewerbe
   el: επιχείρηση, εταιρεία, φίρμα, ?εταιρία
   en: company, enterprise, firm, business, corporate
   es: empresa, sociedad mercantil, compañía, ?negocio, sociedad limitada
@@ -2125,7 +2125,7 @@ company:
   lv: uzņēmums, firma, kompānija, bizness, SIA, uzņēmējs
   mt: kumpanija, intrapriża, negozju, ditta
   nl: bedrijf, onderneming, firma, bedrijven, bv, vennootschap
-  pl: firma, przedsiębiorstwo, spółka, spółek
+  pl: firma, przedsiębiorstwo, spółka, spółek, podmioty gospodarcze
   pt: empresa, sociedade comercial, ?sociedade, firma
   ro: întreprindere, firmă, companie, societate comercială, întreprinderi, SRL
   sk: firma, podnik, obchodná spoločnosť, ?spoločnosť, s.r.o, firemný
@@ -2569,7 +2569,7 @@ business directory:
   bg: фирмен каталог, бизнес указател, списък с фирми, фирми в България
   cs: katalog firem, databáze firem, seznam firem
   da: virksomhedsliste, firmakatalog, firmaliste, virksomhedsregistre, de gule sider, krak
-  de: Branchenbuch, Firmenverzeichnis, Branchenverzeichnis, Gelbe Seiten, Firmenliste, Unternehmensverzeichnis, Firmensuche
+  de: Branchenbuch, Firmenverzeichnis, Branchenverzeichnis, Gelbe Seiten, Firmenliste, Unternehmensverzeichnis, Firmensuche, Firmenadressen
   el: επαγγελματικός κατάλογος, κατάλογος επιχειρήσεων, χρυσός οδηγός, επιχειρήσεις κοντά, λίστα εταιρειών
   en: business directory, company directory, yellow pages, list of companies, local businesses
   es: directorio de empresas, guía de empresas, Páginas Amarillas, listado de empresas, empresas por sector
@@ -2579,7 +2579,7 @@ business directory:
   ga: eolaire gnó
   hr: imenik tvrtki, poslovni imenik, popis tvrtki, popis firmi
   hu: cégkatalógus, céglista, szaknévsor, cégkereső, cégjegyzékek, aranyoldalak
-  it: elenco aziende, Pagine Gialle, elenco imprese
+  it: elenco aziende, Pagine Gialle, elenco imprese, elenco attività, anagrafe delle imprese
   lt: įmonių katalogas, verslo katalogas, įmonių paieška, Rekvizitai, įmonių sąrašas
   lv: uzņēmumu katalogs, uzņēmumu saraksts, uzņēmumu meklēšana, firmas.lv, Lursoft
   mt: direttorju tan-negozji, Yellow Pages, lista ta' kumpaniji

@@ -518,7 +518,7 @@ average wage:
   bg: работна заплата, средна заплата, минимална заплата, средна работна заплата, минималка, МРЗ
   cs: průměrná mzda, minimální mzda, průměrný plat, minimálka
   da: gennemsnitsløn, mindsteløn, lønstatistik, medianløn
-  de: Verdienst, Durchschnittslohn, Mindestlohn, Durchschnittsgehalt, Durchschnittseinkommen
+  de: Verdienst, Durchschnittslohn, Mindestlohn, Durchschnittsgehalt, Durchschnittseinkommen, durchschnittlicher Verdienst
   el: μέσος μισθός, κατώτατος μισθός, μισθοί Ελλάδα, μισθολογικός, βασικός μισθός, κατώτατος
   en: average wage, minimum wage, wage statistics, average salary, median salary, median wage
   es: salario medio, salario mínimo, sueldo medio, SMI, salario mediano
@@ -533,7 +533,7 @@ average wage:
   lv: vidējā alga, atalgojums, minimālā alga, vidējā darba samaksa, minimālā darba samaksa
   mt: paga medja, paga minima, minimum wage, paga minima nazzjonali
   nl: gemiddeld loon, minimumloon, modaal inkomen, gemiddeld salaris
-  pl: przeciętne wynagrodzenie, płaca minimalna, średnia krajowa, średnia pensja, najniższa krajowa, minimalna krajowa, średniej krajowych
+  pl: przeciętne wynagrodzenie, płaca minimalna, średnia krajowa, średnia pensja, najniższa krajowa, minimalna krajowa, średniej krajowych, średnie zarobki
   pt: salário médio, remuneração, salário mínimo, salário médio mensal, ordenado médio, salário mínimo nacional
   ro: salariu mediu, câștig salarial, salariu minim, salarii medii, salariu minim pe economie, salariul mediu, salariul minim
   sk: priemerná mzda, minimálna mzda, priemerný plat, minimálny plat
@@ -707,22 +707,22 @@ employment:
   bg: заетост, заети лица, наети лица, служител, работодател, работник, наемам служители
   cs: zaměstnanost, zaměstnání, zaměstnanec, zaměstnanci, zaměstnavatel, pracovník, zaměstnat
   da: beskæftigelse, beskæftigede, ansættelse, arbejde, ansatte, arbejdspladser, arbejdsgiver
-  de: Beschäftigung, Erwerbstätigkeit, Beschäftigte, Arbeitsplätze, Arbeitnehmer, Arbeit
+  de: Beschäftigung, Erwerbstätigkeit, Beschäftigte, Arbeitsplätze, Arbeitnehmer, Arbeit, Erwerbstätige, Beschäftigtenzahl, Mitarbeiterzahl, sozialversicherungspflichtig Beschäftigte
   el: απασχόληση, απασχολούμενοι, εργαζόμενοι, εργασία
   en: employment, employee, employed persons, employment rate, workers, ?work
-  es: empleo, ocupados, empleado, tasa de empleo, trabajadores, puestos de trabajo
+  es: empleo, ocupados, empleado, tasa de empleo, trabajadores, puestos de trabajo, asalariados, afiliados seguridad social, afiliados a la seguridad social
   et: tööhõive, hõivatud, töötajad, hõive, töökohtade arv
   fi: työllisyys, työlliset, työntekijä, työ, työssäkäyvä, työnantaja, työpaikkojen määrä
   fr: emploi, salariés, taux d'emploi, ?emplois, employé, travailler, travailleurs
   ga: fostaíocht, fostaí, ráta fostaíochta, fostaithe, oibrithe, oibrí, fostaíochta
   hr: zaposlenost, zaposleni, zaposlenik, zaposlenici, radnik, poslodavac, zaposliti
   hu: foglalkoztatás, foglalkoztatottság, foglalkoztatottak, munkavállaló, dolgozók, munkáltató, ?munka
-  it: occupazione, occupati, dipendenti, tasso di occupazione, ?impiego, lavorare, posti di lavoro
+  it: occupazione, occupati, dipendenti, tasso di occupazione, ?impiego, lavorare, posti di lavoro, addetti
   lt: užimtumas, užimti gyventojai, ?darbuotojas, dirbantieji
   lv: nodarbinātība, nodarbinātie, darbinieks, strādājošie
   mt: impjieg, impjegati, ħaddiema, impjegat
-  nl: werkgelegenheid, arbeid, werknemers, werkzame personen, ?werk, werkenden, arbeidsplaatsen
-  pl: zatrudnienie, pracujący, pracownik, pracownicy, zatrudnić, pracodawca, pracować
+  nl: werkgelegenheid, arbeid, werknemers, werkzame personen, ?werk, werkenden, arbeidsplaatsen, tewerkstelling, loontrekkenden
+  pl: zatrudnienie, pracujący, pracownik, pracownicy, zatrudnić, pracodawca, pracować, miejsca pracy, zatrudnieni, zatrudnionych
   pt: emprego, população empregada, trabalhadores, postos de trabalho
   ro: ocuparea forței de muncă, angajați, populație ocupată, ?lucru, muncitori, salariați, muncă
   sk: zamestnanosť, zamestnanie, zamestnanec, zamestnanci, zamestnávateľ, pracovník, zamestnať
@@ -737,7 +737,7 @@ unemployment:
   de: Arbeitslosigkeit, Arbeitslose, Arbeitslosenquote, Arbeitslosengeld, Erwerbslosigkeit, Arbeitslosenzahlen
   el: ανεργία, άνεργος, επίδομα ανεργίας, ταμείο ανεργίας, ποσοστό ανεργίας
   en: unemployment, unemployed, unemployment rate, unemployment benefit, jobless
-  es: desempleo, paro, parados, tasa de paro, desempleado, parado, cobrar el paro
+  es: desempleo, paro, parados, tasa de paro, desempleado, parado, cobrar el paro, paro registrado
   et: töötus, töötud, töötuse määr, tööpuudus, töötushüvitis
   fi: työttömyys, työttömät, työttömyysaste, työtön, työttömyyskorvaus, työttömyyspäiväraha, työkkäri
   fr: chômage, chômeur, taux de chômage, allocation chômage, assurance chômage
@@ -791,7 +791,7 @@ self-employment:
   de: Selbstständige, Freiberufler, Freelancer, Selbstständigkeit, Freelancerin, selbständig, freiberuflich
   el: αυτοαπασχολούμενοι, ελεύθερος επαγγελματίας, μπλοκάκι, αυτοαπασχόληση
   en: self-employment, self-employed, freelancer, sole trader, work for yourself
-  es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, cuota de autónomos
+  es: autónomos, trabajador autónomo, trabajo por cuenta propia, freelance, hacerse autónomo, cuota de autónomos, altas de autónomos
   et: füüsilisest isikust ettevõtja, FIE, vabakutseline, vabakutselised
   fi: yksinyrittäjä, freelancer, itsensätyöllistäjä, freelance, kevytyrittäjä
   fr: travailleur indépendant, ?indépendants, auto-entrepreneur, freelance, autoentrepreneur, micro-entreprise, micro-entrepreneur
@@ -815,7 +815,7 @@ labour shortage:
   bg: недостиг на работна ръка, недостиг на кадри, липса на кадри, липса на работници
   cs: nedostatek pracovníků, nedostatek pracovních sil
   da: mangel på arbejdskraft, arbejdskraftmangel
-  de: Fachkräftemangel, Arbeitskräftemangel, Engpassberufe, Personalmangel
+  de: Fachkräftemangel, Arbeitskräftemangel, Engpassberufe, Personalmangel, gefragte Berufe
   el: έλλειψη εργατικού δυναμικού, έλλειψη προσωπικού
   en: labour shortage, skills shortage, shortage occupations, labor shortage, staff shortage, lack of staff
   es: escasez de mano de obra, falta de personal, falta de trabajadores, escasez de personal
@@ -829,7 +829,7 @@ labour shortage:
   lt: darbuotojų trūkumas, darbo jėgos trūkumas
   lv: darbaspēka trūkums
   mt: nuqqas ta' ħaddiema, nuqqas ta' ħiliet
-  nl: arbeidskrapte, personeelstekort, krapteberoepen, tekort aan personeel
+  nl: arbeidskrapte, personeelstekort, krapteberoepen, tekort aan personeel, knelpuntberoepen
   pl: niedobór pracowników, zawody deficytowe, brak pracowników
   pt: escassez de mão de obra, falta de trabalhadores, falta de mão de obra, falta de pessoal
   ro: deficit de forță de muncă, lipsa forței de muncă, lipsă de personal, lipsa muncitorilor
@@ -906,11 +906,11 @@ economic activity:
   ga: gníomhaíocht eacnamaíoch, earnáil eacnamaíoch, NACE
   hr: gospodarska djelatnost, NKD, gospodarski sektor, ?djelatnost, grana gospodarstva
   hu: gazdasági tevékenység, ágazat, TEÁOR, ágazatok, szektor, iparág
-  it: attività economica, settore economico, codice ATECO
+  it: attività economica, settore economico, codice ATECO, ATECO, settore di attività
   lt: ekonominė veikla, veiklos rūšis, EVRK, ūkio šaka
   lv: saimnieciskā darbība, nozare, NACE, darbības veids
   mt: attività ekonomika, settur ekonomiku, NACE, setturi ekonomiċi
-  nl: economische activiteit, bedrijfstak, SBI-code, NACE, ?sector, branche
+  nl: economische activiteit, bedrijfstak, SBI-code, NACE, ?sector, branche, SBI, NACEBEL
   pl: działalność gospodarcza, branża, PKD, ?sektor, kod PKD, ?działalność
   pt: atividade económica, setor de atividade, ?CAE, código CAE, CNAE
   ro: activitate economică, ramură economică, CAEN, cod CAEN, coduri CAEN, domeniu de activitate, sectoare economice
@@ -1223,7 +1223,7 @@ average:
   bg: средна стойност, средно, медиана, средно аритметично, усреднен
   cs: průměr, průměrná hodnota, medián, průměrný
   da: gennemsnit, gennemsnitlig, median, middelværdi, snit
-  de: Durchschnitt, Mittelwert, Median, durchschnittlich, ?Schnitt
+  de: Durchschnitt, Mittelwert, Median, durchschnittlich, ?Schnitt, durchschnittlicher, durchschnittliche
   el: μέσος όρος, μέση τιμή, διάμεσος, μέσος
   en: average, mean value, median, ?mean
   es: promedio, media aritmética, mediana, ?media
@@ -1687,7 +1687,7 @@ temporary work:
   bg: временна заетост, сезонна работа, срочен трудов договор, граждански договор, временна работа
   cs: dočasná práce, sezónní práce, práce na dobu určitou, DPP, dohoda o práci
   da: midlertidigt arbejde, sæsonarbejde, tidsbegrænset ansættelse, vikararbejde, vikariat
-  de: befristete Beschäftigung, Saisonarbeit, Minijob, 450-Euro-Job
+  de: befristete Beschäftigung, Saisonarbeit, Minijob, 450-Euro-Job, Aushilfen
   el: προσωρινή απασχόληση, εποχική εργασία
   en: temporary work, seasonal work, fixed-term contract, temp job, temp work, short-term contract, temporary contract
   es: trabajo temporal, trabajo de temporada, contrato temporal, empleo temporal, ?eventual, trabajo eventual

@@ -21,13 +21,13 @@ imports:
   see: foreign trade
 
 short-time work:
-  de: Kurzarbeit
+  de: Kurzarbeit, Kurzarbeitergeld
   en: short-time work, furlough
   es: ERTE
   fr: chômage partiel
-  it: cassa integrazione
-  nl: tijdelijke werkloosheid
-  pl: przestój ekonomiczny
+  it: cassa integrazione, CIG, CIGS, CIGO, integrazione salariale
+  nl: tijdelijke werkloosheid, werktijdverkorting
+  pl: przestój ekonomiczny, postojowe
   see: unemployment
 
 craft business:
@@ -35,30 +35,30 @@ craft business:
   en: craft business, artisan
   es: artesano, artesanía, empresas artesanas
   fr: artisan, entreprise artisanale
-  it: imprese artigiane, artigiani, artigianato
+  it: imprese artigiane, artigiani, artigianato, impresa artigiana, attività artigianali
   nl: ambachtsman, ambacht
-  pl: rzemieślnik, rzemieślnicy, rzemiosło
+  pl: rzemieślnik, rzemieślnicy, rzemiosło, zakłady rzemieślnicze, firmy rzemieślnicze
   see: craftsman
 
 entrepreneur:
-  de: Unternehmer, Unternehmerin
+  de: Unternehmer, Unternehmerin, Gewerbetreibende
   en: entrepreneur
   es: empresario, emprendedor
   fr: entrepreneur, chef d'entreprise
   it: imprenditori, imprenditore
   nl: ondernemer
   pl: przedsiębiorca, przedsiębiorcy
-  see: startup, company
+  see: startup, self-employment
 
 women-owned business:
-  de: Unternehmerinnen, frauengeführte Unternehmen
+  de: Unternehmerinnen, frauengeführte Unternehmen, von Frauen geführte Unternehmen
   en: women-owned business
-  es: mujeres empresarias, empresarias
+  es: mujeres empresarias, empresarias, mujeres emprendedoras
   fr: entrepreneuriat féminin
   it: imprese femminili, imprenditoria femminile, imprenditrici
   nl: vrouwelijke ondernemers
   pl: firmy kobiet, przedsiębiorczość kobiet
-  see: company, women
+  see: entrepreneur
 
 young entrepreneurs:
   de: Jungunternehmer, junge Unternehmer
@@ -77,16 +77,16 @@ merchant:
   fr: commerçant
   it: commercianti, commerciante
   nl: handelaar, winkelier
-  pl: kupcy
-  see: trade, retail
+  pl: kupcy, sklepikarze
+  see: retail
 
 street vendor:
   de: Straßenhändler, Reisegewerbe
   en: street vendor
   es: venta ambulante
   fr: commerce ambulant
-  it: commercio ambulante, ambulanti
-  nl: straathandel
+  it: commercio ambulante, ambulanti, commercio su aree pubbliche, commercio su area pubblica, commercio itinerante
+  nl: straathandel, venters, ventvergunning, standplaatsvergunning
   pl: handel obwoźny, handel uliczny
   see: street market
 
@@ -113,22 +113,22 @@ coworking:
 new hires:
   de: Neueinstellungen
   en: new hires
-  es: contratos laborales, contrataciones laborales
+  es: contratos laborales, contrataciones laborales, contratos registrados
   fr: embauches
-  it: assunzioni, avviamenti al lavoro
+  it: assunzioni, avviamenti al lavoro, avviamenti, attivazioni, comunicazioni obbligatorie, assunti
   nl: aanwervingen
   pl: przyjęcia do pracy
-  see: employment, recruitment
+  see: recruitment, employment contract
 
 dismissal:
   de: Entlassung, Entlassungen
   en: dismissal
   es: despido
   fr: licenciement
-  it: licenziamenti
-  nl: ontslag
+  it: licenziamenti, licenziati
+  nl: ontslag, ontslagen
   pl: zwolnienia grupowe, zwolnienia z pracy
-  see: labour law, employment
+  see: termination of employment, mass redundancy
 
 employment rate:
   de: Erwerbstätigenquote, Beschäftigungsquote
@@ -143,15 +143,15 @@ employment rate:
 job centre:
   de: Arbeitsamt, Arbeitsagentur, Jobcenter, Agentur für Arbeit
   en: job centre
-  es: oficina de empleo
+  es: oficina de empleo, oficinas del paro
   fr: agence pour l'emploi
   it: centro per l'impiego, centri per l'impiego
-  nl: werkwinkel, arbeidsbureau
+  nl: werkwinkel, arbeidsbureau, VDAB, UWV
   pl: urząd pracy, urzędy pracy
   see: job search
 
 strike:
-  de: Streik
+  de: Streik, Streiks
   en: strike
   es: huelga
   fr: grève
@@ -175,9 +175,9 @@ newsstand:
   en: newsstand
   es: quiosco de prensa
   fr: kiosque à journaux
-  it: edicola, edicole
-  nl: krantenwinkel
-  pl: kiosk z prasą
+  it: edicola, edicole, rivendite di giornali, giornali e riviste, quotidiani e periodici
+  nl: krantenwinkel, dagbladhandel
+  pl: kiosk z prasą, kioski z gazetami
   see: kiosk
 
 tobacconist:
@@ -188,7 +188,7 @@ tobacconist:
   it: tabaccheria, tabaccai
   nl: tabakswinkel
   pl: sklep tytoniowy
-  see: kiosk, shop
+  see: kiosk
 
 bookshop:
   de: Buchhandlung, Buchladen
@@ -211,12 +211,12 @@ laundry:
   see: cleaning service
 
 beauty salon:
-  de: Kosmetikstudio, Schönheitssalon
+  de: Kosmetikstudio, Schönheitssalon, Kosmetikstudios
   en: beauty salon
   es: centro de estética
   fr: institut de beauté
-  it: estetisti, centro estetico
-  nl: schoonheidssalon
+  it: estetisti, centro estetico, estetiste, estetista, centri estetici
+  nl: schoonheidssalon, schoonheidsspecialist
   pl: salon kosmetyczny
   see: hairdresser
 
@@ -228,12 +228,12 @@ fishmonger:
   it: pescheria
   nl: viswinkel
   pl: sklep rybny
-  see: fish, shop
+  see: fish
 
 flea market:
   de: Flohmarkt, Trödelmarkt, Flohmärkte
   en: flea market
-  es: rastrillo, mercado de pulgas
+  es: rastrillo, mercado de pulgas, rastros
   fr: marché aux puces, ?brocante
   it: mercatino dell'usato
   nl: rommelmarkt, vlooienmarkt
@@ -251,13 +251,13 @@ Christmas market:
   see: market, street market
 
 pavement café:
-  de: Außengastronomie, Biergarten
+  de: Außengastronomie, Biergarten, Schanigarten, Schanigärten, Freisitze
   en: pavement café, outdoor seating
-  es: terrazas de hostelería, veladores
+  es: terrazas de hostelería, veladores, terrazas de bares, ?terrazas
   fr: terrasse de café
-  it: dehors
-  nl: horecaterras, terrasvergunning
-  pl: ogródek gastronomiczny
+  it: dehors, tavolini
+  nl: horecaterras, terrasvergunning, terrassen, horecaterrassen, terraszone
+  pl: ogródek gastronomiczny, ogródki gastronomiczne, ogródki letnie
   see: restaurant
 
 slaughterhouse:

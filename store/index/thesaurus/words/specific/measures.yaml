@@ -39,13 +39,13 @@ growth rate:
   pl: tempo wzrostu
 
 previous year:
-  de: Vorjahr
+  de: Vorjahr, letztes Jahr
   en: previous year
-  es: año anterior
+  es: año anterior, año pasado
   fr: année précédente
   it: anno precedente
   nl: vorig jaar
-  pl: rok poprzedni
+  pl: rok poprzedni, zeszły rok
 
 reference date:
   de: Stichtag

@@ -47,7 +47,7 @@ underemployment:
   pl: niepełne zatrudnienie
 
 permanent contract:
-  de: unbefristeter Vertrag
+  de: unbefristeter Vertrag, Festanstellung
   en: permanent contract
   es: contrato indefinido
   fr: contrat à durée indéterminée, CDI
@@ -71,7 +71,7 @@ annual leave:
   fr: congés payés
   it: ferie retribuite
   nl: vakantiedagen
-  pl: urlop wypoczynkowy
+  pl: urlop wypoczynkowy, urlopy
 
 length of service:
   de: Dienstalter, Betriebszugehörigkeit
@@ -105,9 +105,9 @@ staffing plan:
   en: staffing plan
   es: relación de puestos de trabajo
   fr: tableau des effectifs
-  it: dotazione organica, pianta organica
-  nl: personeelsformatie
-  pl: plan etatów
+  it: dotazione organica, pianta organica, fabbisogno del personale
+  nl: personeelsformatie, personeelskader, formatieplaatsen
+  pl: plan etatów, etaty
 
 pay scale:
   de: Gehaltstabelle, Entgeltgruppe
@@ -121,11 +121,11 @@ pay scale:
 severance pay:
   de: Abfindung
   en: severance pay
-  es: indemnización por despido
+  es: indemnización por despido, finiquito
   fr: indemnité de licenciement
   it: trattamento di fine rapporto
   nl: ontslagvergoeding
-  pl: odprawa pracownicza
+  pl: odprawa pracownicza, odprawy pracownicze, ?odprawy
 
 meal voucher:
   de: Essensgutschein
@@ -281,7 +281,7 @@ cashier:
   pl: kasjer
 
 shop assistant:
-  de: Verkaufspersonal
+  de: Verkaufspersonal, Verkäuferinnen
   en: shop assistant
   es: dependiente de comercio
   fr: vendeur en magasin
@@ -308,7 +308,7 @@ skilled worker:
   pl: pracownik wykwalifikowany
 
 low pay:
-  de: Niedriglohn
+  de: Niedriglohn, Geringverdiener
   en: low pay, low wage
   es: salarios bajos
   fr: bas salaires
@@ -348,9 +348,9 @@ performance bonus:
   en: performance bonus
   es: complemento de productividad
   fr: prime de performance
-  it: premio di risultato
+  it: premio di risultato, ammontare dei premi, ammontare complessivo dei premi, premialità, retribuzione di risultato
   nl: prestatiebonus
-  pl: premia uznaniowa
+  pl: premia uznaniowa, premie pracowników, nagrody dla pracowników
 
 working conditions:
   de: Arbeitsbedingungen
@@ -387,11 +387,12 @@ second job:
   it: doppio lavoro
   nl: bijbaan
   pl: praca dodatkowa
+  see: outside activities
 
 mass redundancy:
   de: Massenentlassung
   en: mass redundancy, collective redundancies
-  es: despido colectivo
+  es: despido colectivo, ERE
   fr: licenciement collectif
   it: licenziamento collettivo
   nl: collectief ontslag

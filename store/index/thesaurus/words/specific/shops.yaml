@@ -29,7 +29,7 @@ pizzeria:
   pl: pizzeria, pizza
 
 liquor store:
-  de: Spirituosengeschäft
+  de: Spirituosengeschäft, Getränkemarkt, Getränkemärkte, Weinhandlung, Weinhandlungen
   en: liquor store, off-licence
   es: licorería
   fr: caviste
@@ -83,7 +83,7 @@ department store:
   pl: dom towarowy
 
 night shop:
-  de: Spätkauf, Spätverkauf
+  de: Spätkauf, Spätverkauf, Späti, Spätis
   en: night shop
   es: tienda nocturna
   fr: épicerie de nuit
@@ -101,11 +101,11 @@ pawnshop:
   pl: lombard
 
 tattoo:
-  de: Tätowierung, Tattoostudio
+  de: Tätowierung, Tattoostudio, Tätowierer
   en: tattoo, tattoo studio
   es: tatuaje
   fr: tatouage
-  it: tatuaggio
+  it: tatuaggio, tatuatori
   nl: tatoeage
   pl: tatuaż
 
@@ -119,13 +119,14 @@ market hall:
   pl: hala targowa
 
 market stall:
-  de: Marktstand, Marktstände
+  de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze
   en: market stall
-  es: puesto de mercado
+  es: puesto de mercado, puestos del mercadillo, puestos de mercado
   fr: étal de marché
-  it: bancarella
-  nl: marktkraam, marktkramen
+  it: bancarella, bancarelle, posteggi
+  nl: marktkraam, marktkramen, standplaatsen, marktplaatsen
   pl: stragan
+  see: street market, street vendor
 
 wholesale market:
   de: Großmarkt
@@ -146,12 +147,12 @@ sales area:
   pl: powierzchnia sprzedaży, powierzchnia handlowa
 
 commercial premises:
-  de: Ladenlokal, Gewerberäume
+  de: Ladenlokal, Gewerberäume, Geschäftslokal, Geschäftslokale, Gewerbemieten
   en: commercial premises
-  es: local comercial
+  es: local comercial, censo de locales
   fr: local commercial, locaux commerciaux
-  it: locale commerciale
-  nl: handelspand, winkelpand, handelspanden, bedrijfspand
+  it: locale commerciale, locali commerciali
+  nl: handelspand, winkelpand, handelspanden, bedrijfspand, winkelpanden, bedrijfspanden
   pl: lokal użytkowy, lokale użytkowe
 
 Sunday shopping:
@@ -164,13 +165,14 @@ Sunday shopping:
   pl: niedziela handlowa
 
 business closure:
-  de: Gewerbeabmeldung, Betriebsschließung
+  de: Gewerbeabmeldung, Betriebsschließung, Firmenschließungen, Geschäftsaufgaben, geschlossene Geschäfte
   en: business closure
-  es: cierre de empresas, sociedades disueltas
+  es: cierre de empresas, sociedades disueltas, negocios cerrados
   fr: cessation d'activité
-  it: imprese cessate
-  nl: bedrijfsbeëindiging, stopzettingen, opheffingen
-  pl: likwidacja działalności
+  it: imprese cessate, cessazioni imprese, cessazioni di attività, mortalità delle imprese, ?nati-mortalità, ?iscrizioni e cessazioni
+  nl: bedrijfsbeëindiging, stopzettingen, opheffingen, stopgezette ondernemingen
+  pl: likwidacja działalności, wykreślone firmy, zamknięte firmy, zamknięte sklepy
+  see: insolvency
 
 family business:
   de: Familienunternehmen
@@ -182,7 +184,7 @@ family business:
   pl: firma rodzinna
 
 microenterprise:
-  de: Kleinstunternehmen
+  de: Kleinstunternehmen, Kleingewerbe
   en: microenterprise
   es: microempresa
   fr: microentreprise
@@ -224,7 +226,7 @@ service sector:
   fr: secteur tertiaire
   it: settore terziario
   nl: dienstensector
-  pl: sektor usług
+  pl: sektor usług, punkty usługowe, zakłady usługowe
 
 trade balance:
   de: Handelsbilanz
@@ -341,7 +343,7 @@ discount store:
   fr: hard-discount
   it: hard discount
   nl: discountwinkel
-  pl: dyskont spożywczy
+  pl: dyskont spożywczy, dyskonty
 
 hypermarket:
   de: Verbrauchermarkt
@@ -366,18 +368,19 @@ historic shop:
   en: historic shop
   es: comercio histórico, comercios centenarios
   fr: commerce historique
-  it: bottega storica, negozio storico, botteghe storiche, locali storici
+  it: bottega storica, negozio storico, botteghe storiche, locali storici, attività storiche, negozi storici, esercizi storici
   nl: historische winkel
   pl: sklep z tradycjami
 
 vacant shops:
-  de: Ladenleerstand
+  de: Ladenleerstand, leere Läden
   en: vacant shops
   es: locales vacíos
   fr: vacance commerciale
-  it: negozi sfitti
-  nl: winkelleegstand
-  pl: puste lokale użytkowe
+  it: negozi sfitti, locali sfitti
+  nl: winkelleegstand, leegstaande handelspanden, leegstand winkels, leegstaande winkels, leegstand handelspanden
+  pl: puste lokale użytkowe, puste lokale, wolne lokale użytkowe
+  see: commercial premises
 
 shop window:
   de: Schaufenster

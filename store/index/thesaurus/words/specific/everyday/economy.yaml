@@ -11,7 +11,7 @@ insurer:
   see: insurance
 
 insurance broker:
-  de: Versicherungsmakler, Versicherungsvermittler
+  de: Versicherungsmakler, Versicherungsvermittler, Versicherungsvertreter
   en: insurance broker, insurance agent
   es: mediador de seguros, correduría de seguros
   fr: courtier en assurance
@@ -120,21 +120,21 @@ microcredit:
   see: loan
 
 bad loans:
-  de: notleidende Kredite
+  de: notleidende Kredite, faule Kredite
   en: bad loans, non-performing loans
   es: créditos dudosos
   fr: créances douteuses
-  it: sofferenze bancarie, crediti deteriorati
+  it: sofferenze bancarie, crediti deteriorati, ?sofferenze
   nl: probleemleningen
   pl: kredyty zagrożone
   see: loan
 
 protested bills:
-  de: Wechselprotest
+  de: Wechselprotest, geplatzte Wechsel
   en: protested bills
   es: efectos impagados
   fr: protêt
-  it: ?protesti
+  it: ?protesti, protesti cambiari, cambiali protestate
   nl: geprotesteerde wissels
   pl: protest weksla
 
@@ -268,15 +268,15 @@ consumer confidence:
   fr: confiance des ménages
   it: fiducia dei consumatori
   nl: consumentenvertrouwen
-  pl: koniunktura konsumencka
+  pl: koniunktura konsumencka, nastroje konsumentów
 
 business confidence:
-  de: Geschäftsklima
+  de: Geschäftsklima, Konjunkturumfrage
   en: business confidence, business climate
   es: confianza empresarial
   fr: climat des affaires
-  it: fiducia delle imprese
-  nl: ondernemersvertrouwen
+  it: fiducia delle imprese, indagine congiunturale
+  nl: ondernemersvertrouwen, conjunctuurenquête
   pl: klimat koniunktury
 
 reimbursement:
@@ -289,9 +289,9 @@ reimbursement:
   pl: refundacja, zwrot kosztów
 
 voucher:
-  de: Gutschein
+  de: Gutschein, Einkaufsgutschein
   en: voucher
-  es: ?vale, cupón
+  es: ?vale, cupón, bonos comercio, bono consumo
   fr: bon d'achat
   it: voucher, buono spesa
   nl: waardebon, cadeaubon
@@ -326,44 +326,44 @@ tax adviser:
   pl: doradca podatkowy
 
 new businesses:
-  de: Unternehmensgründungen, Gewerbeanmeldungen, Neugründungen
+  de: Unternehmensgründungen, Gewerbeanmeldungen, Neugründungen, Firmengründungen, Existenzgründer, Existenzgründungen, neue Firmen
   en: new businesses, business creation, business births
-  es: creación de empresas, sociedades constituidas
+  es: creación de empresas, sociedades constituidas, empresas creadas, altas de empresas
   fr: créations d'entreprises
-  it: nuove imprese, imprese iscritte, natalità delle imprese
-  nl: oprichtingen, startende ondernemingen, starters
-  pl: nowe firmy, nowo zarejestrowane podmioty
+  it: nuove imprese, imprese iscritte, natalità delle imprese, iscrizioni imprese, imprese nate, ?nati-mortalità, ?iscrizioni e cessazioni
+  nl: oprichtingen, startende ondernemingen, starters, nieuwe bedrijven, opgerichte ondernemingen
+  pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
   see: startup
 
 active businesses:
   de: aktive Unternehmen
   en: active businesses
-  es: empresas activas
+  es: empresas activas, tejido empresarial
   fr: entreprises actives
-  it: imprese attive
-  nl: actieve ondernemingen
+  it: imprese attive, imprese registrate, consistenza imprese, stock imprese
+  nl: actieve ondernemingen, actieve bedrijven, bedrijfsvestigingen, btw-plichtige ondernemingen
   pl: aktywne przedsiębiorstwa
-  see: company
+  see: business statistics, business directory
 
 local unit:
   de: Betriebsstätte, örtliche Einheit
   en: local unit, business establishment
-  es: unidad local
+  es: unidad local, establecimientos
   fr: unité locale
   it: unità locali
   nl: vestiging, bedrijfsvestiging
   pl: jednostka lokalna
-  see: company
+  see: active businesses
 
 foreign-owned business:
   de: ausländische Unternehmen
   en: foreign-owned business, foreign companies
   es: empresas extranjeras
   fr: entreprises étrangères
-  it: imprese straniere
-  nl: buitenlandse bedrijven
+  it: imprese straniere, imprenditori stranieri, imprenditoria straniera, imprese di stranieri
+  nl: buitenlandse bedrijven, buitenlandse ondernemingen, buitenlandse ondernemers
   pl: firmy zagraniczne
-  see: company
+  see: entrepreneur
 
 multinational:
   de: multinationale Unternehmen
@@ -382,7 +382,7 @@ limited company:
   it: società di capitali, srl
   nl: besloten vennootschap
   pl: spółka z ograniczoną odpowiedzialnością
-  see: company
+  see: joint-stock company
 
 joint-stock company:
   de: Aktiengesellschaft
@@ -392,7 +392,7 @@ joint-stock company:
   it: società per azioni
   nl: naamloze vennootschap
   pl: spółka akcyjna
-  see: company
+  see: limited company
 
 sole proprietorship:
   de: Einzelunternehmen
@@ -421,10 +421,10 @@ trade fair:
   fr: foire, salon professionnel
   it: fiera, fiere, manifestazioni fieristiche
   nl: vakbeurs, handelsbeurs
-  pl: targi
+  pl: targi, jarmark, jarmarki
 
 exporter:
-  de: Exporteur
+  de: Exporteur, Exportfirmen
   en: exporter
   es: empresas exportadoras, exportador
   fr: exportateur
@@ -491,13 +491,13 @@ grocery shop:
   see: supermarket
 
 convenience store:
-  de: Nahversorger, Dorfladen
+  de: Nahversorger, Dorfladen, kleine Läden, Tante-Emma-Laden, Nahversorgung
   en: convenience store, corner shop
-  es: comercio de proximidad
+  es: comercio de proximidad, tiendas de barrio, comercio de barrio
   fr: commerce de proximité, supérette
-  it: esercizi di vicinato, negozio di vicinato
-  nl: buurtwinkel
-  pl: sklep osiedlowy
+  it: esercizi di vicinato, negozio di vicinato, esercizio di vicinato, commercio di vicinato, negozi di vicinato
+  nl: buurtwinkel, buurtwinkels, buurtsupermarkt
+  pl: sklep osiedlowy, małe sklepy
   see: shop
 
 chain store:
@@ -577,7 +577,7 @@ drugstore:
   pl: drogeria
 
 charity shop:
-  de: Secondhandladen
+  de: Secondhandladen, Gebrauchtwarenladen, Gebrauchtwarenläden
   en: charity shop, thrift shop
   es: tienda de segunda mano
   fr: friperie, ressourcerie
@@ -635,13 +635,13 @@ betting shop:
   see: gambling
 
 estate agent:
-  de: Immobilienmakler
+  de: Immobilienmakler, Makler
   en: estate agent, real estate agency
   es: agencia inmobiliaria
   fr: agence immobilière
   it: agenzia immobiliare
   nl: makelaar, vastgoedmakelaar
-  pl: biuro nieruchomości
+  pl: biuro nieruchomości, pośrednicy nieruchomości
 
 pastry shop:
   de: Konditorei
@@ -654,13 +654,13 @@ pastry shop:
   see: bakery
 
 snack bar:
-  de: Imbissbude, Imbissstand
+  de: Imbissbude, Imbissstand, Dönerladen, Dönerläden
   en: snack bar, chip shop
-  es: bocatería
+  es: bocatería, churrería
   fr: friterie, snack
   it: tavola calda, paninoteca
   nl: frituur, cafetaria
-  pl: bar przekąskowy
+  pl: bar przekąskowy, budki z jedzeniem, mała gastronomia
   see: fast food
 
 takeaway:
@@ -700,12 +700,12 @@ caterer:
   pl: catering
 
 hospitality industry:
-  de: Gastgewerbe
+  de: Gastgewerbe, Gastwirte
   en: hospitality industry
-  es: hostelería
+  es: hostelería, hosteleros
   fr: hôtellerie-restauration
-  it: pubblici esercizi
-  nl: horeca
+  it: pubblici esercizi, esercizi pubblici, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
+  nl: horeca, horecazaken, horecabedrijven, horecagelegenheden
   pl: zakwaterowanie i gastronomia
   see: restaurant, hotel
 
@@ -719,13 +719,14 @@ menu:
   pl: jadłospis
 
 alcohol licence:
-  de: Schankerlaubnis, Gaststättenerlaubnis
+  de: Schankerlaubnis, Gaststättenerlaubnis, Alkohollizenz, Alkohollizenzen
   en: alcohol licence
   es: licencia de alcohol
   fr: licence de débit de boissons
-  it: licenza alcolici
-  nl: drankvergunning, alcoholvergunning
-  pl: zezwolenie na sprzedaż alkoholu
+  it: licenza alcolici, vendita di alcolici
+  nl: drankvergunning, alcoholvergunning, drank- en horecavergunning
+  pl: zezwolenie na sprzedaż alkoholu, koncesje na alkohol, zezwolenia na sprzedaż alkoholu
+  see: trade licence
 
 closing time:
   de: Sperrstunde, Ladenschluss
@@ -748,14 +749,14 @@ producers' market:
   see: street market
 
 market trader:
-  de: Marktbeschicker, Markthändler
+  de: Marktbeschicker, Markthändler, Schausteller
   en: market trader
   es: vendedor ambulante
   fr: commerçant non sédentaire
   it: operatore mercatale
-  nl: marktkramer, marktkoopman
+  nl: marktkramer, marktkoopman, foorkramers
   pl: handlarz targowy
-  see: street vendor
+  see: market stall, street market
 
 clearance sale:
   de: Schlussverkauf, Ausverkauf
@@ -804,6 +805,7 @@ construction costs:
   it: costo di costruzione
   nl: bouwkosten
   pl: koszty budowy
+  see: price list
 
 gold:
   de: Gold
@@ -921,25 +923,25 @@ jobseeker:
   en: jobseeker, job seeker
   es: demandantes de empleo
   fr: demandeurs d'emploi
-  it: in cerca di occupazione
-  nl: werkzoekende, werkzoekenden
+  it: in cerca di occupazione, disponibilità al lavoro, iscritti al collocamento
+  nl: werkzoekende, werkzoekenden, NWWZ
   pl: poszukujący pracy
   see: unemployment
 
 unemployment benefit:
   de: Arbeitslosengeld
   en: unemployment benefit
-  es: prestación por desempleo, subsidio de desempleo
+  es: prestación por desempleo, subsidio de desempleo, cobrar el paro
   fr: allocation chômage, assurance chômage
-  it: indennità di disoccupazione, NASPI
-  nl: werkloosheidsuitkering, WW-uitkering
+  it: indennità di disoccupazione, NASPI, disoccupazione agricola, ASpI
+  nl: werkloosheidsuitkering, WW-uitkering, WW
   pl: zasiłek dla bezrobotnych
   see: unemployment
 
 labour force:
   de: Erwerbspersonen, Erwerbsbevölkerung
   en: labour force, active population
-  es: población activa
+  es: población activa, ?EPA
   fr: population active
   it: forze di lavoro, forza lavoro, popolazione attiva
   nl: beroepsbevolking
@@ -961,25 +963,25 @@ fixed-term contract:
   en: fixed-term contract, temporary contract
   es: contrato temporal
   fr: CDD, contrat à durée déterminée
-  it: tempo determinato, contratto a termine
-  nl: tijdelijk contract
+  it: tempo determinato, contratto a termine, lavoro flessibile, non a tempo indeterminato
+  nl: tijdelijk contract, tijdelijke contracten, bepaalde duur
   pl: umowa na czas określony
   see: temporary work
 
 agency work:
-  de: Leiharbeit, Zeitarbeit, Arbeitnehmerüberlassung
+  de: Leiharbeit, Zeitarbeit, Arbeitnehmerüberlassung, Zeitarbeitsfirmen
   en: agency work, temp agency
   es: empresa de trabajo temporal, ETT
   fr: intérim, intérimaire
-  it: lavoro interinale, lavoro somministrato
+  it: lavoro interinale, lavoro somministrato, somministrazione di lavoro, agenzie per il lavoro
   nl: uitzendwerk, uitzendarbeid, uitzendbureau, uitzendkracht
-  pl: agencja pracy tymczasowej
+  pl: agencja pracy tymczasowej, pracownicy tymczasowi, agencje pracy, agencje zatrudnienia
   see: temporary work
 
 seasonal work:
   de: Saisonarbeit, Saisonarbeiter
   en: seasonal work, seasonal worker
-  es: trabajo de temporada, temporero
+  es: trabajo de temporada, temporero, fijos discontinuos
   fr: travail saisonnier
   it: lavoro stagionale
   nl: seizoenswerk, seizoenarbeid
@@ -988,7 +990,7 @@ seasonal work:
 part-time:
   de: Teilzeit, Teilzeitbeschäftigte
   en: part-time, part-time work
-  es: tiempo parcial, jornada parcial
+  es: tiempo parcial, jornada parcial, media jornada
   fr: temps partiel
   it: part time, tempo parziale
   nl: deeltijd, deeltijds, deeltijdwerk, parttime
@@ -1054,14 +1056,14 @@ collective agreement:
   en: collective agreement, collective bargaining
   es: convenio colectivo, negociación colectiva
   fr: convention collective
-  it: contratto collettivo, contrattazione collettiva, CCNL
+  it: contratto collettivo, contrattazione collettiva, CCNL, contrattazione integrativa, contratti integrativi
   nl: cao, collectieve arbeidsovereenkomst
   pl: układ zbiorowy
 
 social contributions:
   de: Sozialbeiträge, Sozialabgaben
   en: social contributions
-  es: cotizaciones sociales
+  es: cotizaciones sociales, bases de cotización
   fr: cotisations sociales
   it: contributi previdenziali
   nl: sociale bijdragen, sociale premies
@@ -1075,7 +1077,7 @@ work permit:
   fr: permis de travail
   it: permesso di lavoro
   nl: werkvergunning, tewerkstellingsvergunning, arbeidskaart
-  pl: zezwolenie na pracę
+  pl: zezwolenie na pracę, pozwolenia na pracę
 
 resignation:
   de: Eigenkündigung, Rücktritt
@@ -1164,7 +1166,7 @@ white-collar worker:
 manager:
   de: Führungskraft, Manager
   en: manager, executive
-  es: directivo, gerente
+  es: directivo, gerente, directivos
   fr: dirigeant
   it: manager, ?dirigente
   nl: leidinggevende, manager
@@ -1199,7 +1201,7 @@ subcontractor:
   pl: podwykonawca
 
 building contractor:
-  de: Bauunternehmen, Baufirma
+  de: Bauunternehmen, Baufirma, Baufirmen
   en: building contractor
   es: empresa constructora
   fr: entreprise du bâtiment
@@ -1464,7 +1466,7 @@ household debt:
   fr: endettement des ménages
   it: debito delle famiglie
   nl: schulden van huishoudens
-  pl: zadłużenie gospodarstw domowych
+  pl: zadłużenie gospodarstw domowych, zadłużenie gospodarstw
   see: debt
 
 profitability:
@@ -1564,12 +1566,12 @@ unpaid leave:
 job creation:
   de: Schaffung von Arbeitsplätzen
   en: job creation
-  es: creación de empleo
+  es: creación de empleo, planes de empleo
   fr: création d'emplois
   it: creazione di posti di lavoro
   nl: banengroei, jobcreatie
   pl: tworzenie miejsc pracy
-  see: employment
+  see: new hires
 
 job description:
   de: Stellenbeschreibung
@@ -1600,13 +1602,13 @@ female employment:
   see: employment
 
 youth employment:
-  de: Jugendbeschäftigung
+  de: Jugendbeschäftigung, Jobs für Jugendliche
   en: youth employment
   es: empleo juvenil, empleo joven
   fr: emploi des jeunes
   it: occupazione giovanile
   nl: jongerentewerkstelling
-  pl: zatrudnienie młodzieży
+  pl: zatrudnienie młodzieży, praca dla młodych
   see: youth unemployment
 
 platform work:
@@ -1818,10 +1820,10 @@ large retail outlets:
   en: large retail outlets
   es: grandes superficies
   fr: grandes surfaces
-  it: grandi strutture di vendita, grande distribuzione
-  nl: grootschalige detailhandel
+  it: grandi strutture di vendita, grande distribuzione, medie strutture di vendita, grandi strutture, medie strutture, GDO
+  nl: grootschalige detailhandel, baanwinkels
   pl: sklepy wielkopowierzchniowe
-  see: supermarket
+  see: supermarket, shopping centre
 
 factory outlet:
   de: Fabrikverkauf, Outlet
@@ -1985,3 +1987,119 @@ valuer:
   it: perito estimatore
   nl: taxateur
   pl: rzeczoznawca majątkowy
+
+gold buyer:
+  de: Goldankauf
+  en: gold buyer, cash for gold
+  es: compro oro
+  fr: rachat d'or
+  it: compro oro, oggetti preziosi
+  nl: goudinkoop
+  pl: skup złota
+  see: jeweller, pawnshop
+
+legal metrology:
+  de: Eichamt, Eichwesen
+  en: legal metrology, weights and measures
+  es: metrología legal
+  fr: métrologie légale
+  it: metrologia legale, ufficio metrico
+  nl: ijkwezen, metrologie
+  pl: urząd miar, metrologia prawna
+
+service voucher:
+  de: Dienstleistungsscheck, Dienstleistungsschecks
+  en: service voucher
+  es: cheque servicio
+  fr: titres-services
+  it: voucher lavoro, lavoro accessorio, buoni lavoro
+  nl: dienstencheques
+  pl: czeki usługowe
+  see: domestic worker
+
+disability employment:
+  de: Behindertenquote, Beschäftigung Schwerbehinderter
+  en: disability employment
+  es: empleo de personas con discapacidad
+  fr: emploi des personnes handicapées
+  it: collocamento mirato, categorie protette, collocamento obbligatorio
+  nl: arbeidshandicap, banenafspraak, arbeidsbeperking
+  pl: zatrudnienie niepełnosprawnych
+  see: sheltered workshop
+
+workfare:
+  de: Ein-Euro-Job, Ein-Euro-Jobs, Arbeitsgelegenheiten
+  en: workfare
+  es: trabajos de colaboración social
+  fr: contrats aidés
+  it: lavori socialmente utili, LSU, cantieri di lavoro
+  nl: wijk-werken, participatiebanen
+  pl: prace interwencyjne
+  see: labour market integration
+
+electronics shop:
+  de: Elektrogeschäft, Elektrogeschäfte, Elektronikmarkt
+  en: electronics shop
+  es: tienda de electrónica
+  fr: magasin d'électronique
+  it: negozio di elettronica
+  nl: elektronicawinkel, elektrozaak
+  pl: sklep elektroniczny
+
+phone shop:
+  de: Handyladen, Handyläden
+  en: phone shop
+  es: tienda de móviles
+  fr: boutique de téléphonie
+  it: negozio di telefonia
+  nl: telefoonwinkel
+  pl: salon GSM
+
+business relocation:
+  de: Firmenumzug, Firmenumzüge, Betriebsverlagerung
+  en: business relocation
+  es: traslado de empresas
+  fr: transfert d'entreprise
+  it: trasferimento di sede
+  nl: bedrijfsverplaatsing, bedrijfsverhuizingen
+  pl: przeniesienie firmy
+
+consumer complaint:
+  de: Verbraucherbeschwerde, Verbraucherbeschwerden
+  en: consumer complaint
+  es: reclamaciones de consumo
+  fr: réclamations des consommateurs
+  it: reclami dei consumatori, sportello del consumatore
+  nl: consumentenklachten
+  pl: skargi konsumentów
+  see: consumer protection, complaint
+
+business grants:
+  de: Unternehmensförderung, Zuschüsse für Firmen
+  en: business grants
+  es: ayudas a empresas, ayudas a pymes, subvenciones a empresas
+  fr: aides aux entreprises
+  it: contributi alle imprese, incentivi alle imprese, aiuti alle imprese, agevolazioni alle imprese
+  nl: bedrijfssteun, ondernemerssubsidie, steun aan ondernemingen, kmo-portefeuille
+  pl: dotacje dla firm
+  see: state aid, subsidy
+
+top earners:
+  de: Spitzenverdiener, Topverdiener
+  en: top earners
+  es: rentas altas
+  fr: hauts revenus
+  it: redditi alti
+  nl: hoge inkomens
+  pl: najlepiej zarabiający
+  see: income bracket
+
+business takeover:
+  de: Unternehmensnachfolge, Geschäftsübernahme
+  en: business succession
+  es: traspaso de negocios, relevo empresarial
+  fr: reprise d'entreprise
+  it: subingresso, subingressi
+  nl: bedrijfsopvolging
+  pl: sukcesja firm
+  see: merger

@@ -330,7 +330,7 @@ largest:
   fr: plus grand
   it: più grande
   nl: grootste
-  pl: największy
+  pl: największy, najwięksi
 
 high:
   general: true
@@ -438,7 +438,7 @@ official:
 
 approved:
   general: true
-  de: genehmigt, bewilligt
+  de: genehmigt, bewilligt, zugelassene
   en: approved
   es: aprobado
   fr: approuvé
@@ -753,7 +753,7 @@ mixed:
 
 popular:
   general: true
-  de: beliebt, beliebteste
+  de: beliebt, beliebteste, meistverkaufte
   en: popular
   es: popular
   fr: populaire
@@ -1812,13 +1812,13 @@ quiet:
 
 expensive:
   general: true
-  de: teuer
+  de: teuer, teuerste
   en: expensive
   es: caro
   fr: coûteux, cher
   it: costoso
   nl: ?duur
-  pl: kosztowny
+  pl: kosztowny, najdroższe
 
 paid:
   general: true
@@ -1882,13 +1882,13 @@ lowest:
 
 nearby:
   general: true
-  de: in der Nähe, nächstgelegen
+  de: in der Nähe, nächstgelegen, Nähe
   en: nearby, nearest
   es: cercano
   fr: à proximité, proche
   it: vicino
   nl: nabij, dichtstbijzijnde
-  pl: w pobliżu, najbliższy
+  pl: w pobliżu, najbliższy, pobliżu
 
 additional:
   general: true
@@ -2826,3 +2826,23 @@ December:
   it: dicembre
   nl: december
   pl: grudzień, grudnia
+
+registered:
+  de: registriert, registrierte, gemeldete, eingetragene
+  en: registered
+  es: registrado, registrados, registradas
+  fr: enregistré
+  it: registrato, registrati, registrate
+  nl: geregistreerd, geregistreerde
+  pl: zarejestrowany, zarejestrowane
+  general: true
+
+available:
+  de: verfügbar, verfügbare, freie
+  en: available
+  es: disponible
+  fr: disponible
+  it: disponibile, disponibili
+  nl: beschikbaar, beschikbare
+  pl: dostępny, dostępne, wolne
+  general: true
