@@ -895,7 +895,7 @@ district heating:
   bg: топлофикация, централно топлоснабдяване, топлофикационен, ТЕЦ
   cs: dálkové vytápění, centrální zásobování teplem, teplárna, CZT, teplo z teplárny, teplárenství, tepláren
   da: fjernvarme, fjernvarmeværk
-  de: Fernwärme, Nahwärme, Wärmenetz
+  de: Fernwärme, Nahwärme, Wärmenetz, Fernwärmenetz
   el: τηλεθέρμανση
   en: district heating, heat network
   es: calefacción urbana, calefacción de distrito, red de calor, district heating, calor de distrito
@@ -959,7 +959,7 @@ boiler:
   ga: coire téimh, sorn, coire, sornóg, coirí gáis, tinteán, sornóige
   hr: kotao za grijanje, plinski bojler, peć na drva, kotao, kotlovi, peć, peć na pelete
   hu: kazán, gázkazán, kandalló, kályha, cirkó, fafűtés, gázfűtés
-  it: caldaia, caldaia a gas, stufa, ?camino, stufa a pellet, caldaia a condensazione
+  it: caldaia, caldaia a gas, stufa, ?camino, stufa a pellet, caldaia a condensazione, impianti termici, generatori di calore
   lt: šildymo katilas, dujinis katilas, krosnis, židinys, katilas, pečius
   lv: apkures katls, gāzes katls, krāsns, kamīns, katls
   mt: bojler, boiler, gejżer
@@ -1148,7 +1148,7 @@ energy performance certificate:
   ga: rátáil fuinnimh foirgnimh, BER
   hr: energetski certifikat, energetski razred
   hu: energetikai tanúsítvány, energiatanúsítvány, energetikai besorolás
-  it: attestato di prestazione energetica, APE edifici, classe energetica, certificazione energetica, certificato energetico, ?APE
+  it: attestato di prestazione energetica, APE edifici, classe energetica, certificazione energetica, certificato energetico, ?APE, CENED, attestati di prestazione energetica
   lt: energinio naudingumo sertifikatas, pastato energinis naudingumas, energinė klasė, namo energinė klasė
   lv: energosertifikāts, ēkas energosertifikāts, energoefektivitātes klase
   mt: ċertifikat tal-enerġija, ċertifikat EPC

@@ -139,7 +139,7 @@ traffic count:
   bg: преброяване на трафика, интензивност на движението
   cs: sčítání dopravy, intenzita dopravy
   da: trafiktælling
-  de: Verkehrszählung, Verkehrsaufkommen, Verkehrsmenge, Verkehrsbelastung
+  de: Verkehrszählung, Verkehrsaufkommen, Verkehrsmenge, Verkehrsbelastung, Verkehrsdichte
   el: μέτρηση κυκλοφορίας, κυκλοφοριακός φόρτος
   en: traffic count, traffic volume, traffic flow
   es: aforo de tráfico, intensidad de tráfico, aforos, conteo de vehículos
@@ -149,11 +149,11 @@ traffic count:
   ga: comhaireamh tráchta
   hr: brojanje prometa
   hu: forgalomszámlálás
-  it: conteggio del traffico, flusso di traffico, rilevamento del traffico, flussi veicolari, flussi di traffico, rilievi di traffico
+  it: conteggio del traffico, flusso di traffico, rilevamento del traffico, flussi veicolari, flussi di traffico, rilievi di traffico, transiti veicolari, rilevazioni traffico
   lt: eismo intensyvumas, eismo skaičiavimas
   lv: satiksmes intensitāte, satiksmes uzskaite, satiksmes uzskaišu
   mt: għadd tat-traffiku, volum tat-traffiku
-  nl: verkeerstelling, verkeersintensiteit, verkeersmetingen
+  nl: verkeerstelling, verkeersintensiteit, verkeersmetingen, verkeerstellingen
   pl: pomiar ruchu, natężenie ruchu
   pt: contagem de tráfego, volume de tráfego
   ro: recensământ de trafic, intensitatea traficului
@@ -166,7 +166,7 @@ traffic accident:
   bg: пътнотранспортно произшествие, ПТП, катастрофа, пътни инциденти, произшествие на пътя, удар с кола
   cs: dopravní nehoda, nehodovost, nehoda, bouračka, autonehoda, bouraček
   da: trafikulykke, færdselsuheld, ulykke, bilulykke, færdselsulykke
-  de: Verkehrsunfall, Unfall, Unfallstelle, Autounfall, Verkehrsunfälle, Unfälle, Straßenverkehrsunfälle, Unfallatlas
+  de: Verkehrsunfall, Unfall, Unfallstelle, Autounfall, Verkehrsunfälle, Unfälle, Straßenverkehrsunfälle, Unfallatlas, Unfallorte
   el: τροχαίο ατύχημα, τροχαίο, ατύχημα, τρακάρισμα
   en: traffic accident, road accident, car crash, car accident, ?crash, ?accident
   es: accidente de tráfico, siniestro vial, accidente de coche, ?accidente, ?choque, accidentalidad, siniestralidad vial
@@ -288,7 +288,7 @@ road works:
   lt: kelio darbai, kelio remontas, eismo ribojimas, gatvės remontas
   lv: ceļa remonts, ceļu būvdarbi, ielas remonts, satiksmes ierobežojumi
   mt: xogħlijiet fit-toroq, toroq magħluqa, road works
-  nl: wegwerkzaamheden, wegwerken, wegafsluiting, ?werkzaamheden, wegomleiding, afgesloten weg, wegenwerken
+  nl: wegwerkzaamheden, wegwerken, wegafsluiting, ?werkzaamheden, wegomleiding, afgesloten weg, wegenwerken, werven openbaar domein, werk in uitvoering
   pl: roboty drogowe, remont drogi, roboty na drodze, zamknięta ulica
   pt: obras na estrada, obras na via pública, obras na rua, rua cortada, estrada cortada, trânsito condicionado, cortes de trânsito
   ro: lucrări rutiere, lucrări de drumuri, lucrări pe stradă, stradă închisă, drum închis, străzi închise, lucrări la drum
@@ -412,7 +412,7 @@ driving licence:
   de: Führerschein, Fahrerlaubnis, Lenkerberechtigung
   el: άδεια οδήγησης, δίπλωμα οδήγησης, δίπλωμα
   en: driving licence, driver's license, driver's licence, driving license, driver license, driving permit, renew driving licence
-  es: permiso de conducir, carné de conducir, carnet de conducir, licencia de conducir, carnet de coche, puntos del carnet, renovar carnet
+  es: permiso de conducir, carné de conducir, carnet de conducir, licencia de conducir, carnet de coche, puntos del carnet, renovar carnet, carnets de conducir, carnés de conducir
   et: juhiluba, juhtimisõigus, juhiload, juhtimisõigused
   fi: ajokortti, ajokortin uusiminen, kortin uusinta
   fr: permis de conduire, permis B, points du permis
@@ -439,7 +439,7 @@ bus:
   de: Bus, Omnibus, Linienbus, Busse, Reisebus, Busverbindung
   el: λεωφορείο, πούλμαν
   en: bus, coach, buses, minibus
-  es: autobús, autocar, buses, autocares
+  es: autobús, autocar, buses, autocares, guagua, guaguas
   et: buss, bussid, liinibuss, kaugbuss, liinibussi, kaugbussi
   fi: bussi, linja-auto, onnikka, kaukobussi
   fr: bus, autobus, autocar, ?cars, autobus urbain
@@ -601,19 +601,19 @@ bus stop:
   de: Haltestelle, Bushaltestelle, ?Station
   el: στάση λεωφορείου, στάση
   en: bus stop, tram stop, transit stop
-  es: parada de autobús, parada, ?paradas, parada de bus
+  es: parada de autobús, parada, ?paradas, parada de bus, paradas de guagua, paradas de bus
   et: peatus, bussipeatus, peatused, bussipeatused
   fi: pysäkki, bussipysäkki, katos, pysäkin, bussipysäkin
   fr: arrêt de bus, point d'arrêt, abri de bus
   ga: stad bus, stadanna bus
   hr: stajalište, autobusna stanica, ?stanica, autobusna postaja
   hu: megálló, buszmegálló, megállóhely
-  it: fermata, fermata autobus, fermata del bus, fermate
+  it: fermata, fermata autobus, fermata del bus, fermate, paline
   lt: stotelė, autobusų stotelė
   lv: pietura, autobusa pietura
   mt: stejġ tal-karozza tal-linja, waqfa tal-karozza tal-linja, stejġ, bus stop, waqfiet
   nl: halte, bushalte, bushaltes, haltes, tramhaltes
-  pl: przystanek, przystanek autobusowy, przystanki, przystanków
+  pl: przystanek, przystanek autobusowy, przystanki, przystanków, przystanki autobusowe
   pt: paragem, paragem de autocarro, paragens, paragens de autocarro, ponto de ônibus, parada de ônibus
   ro: stație de autobuz, stație de tramvai, ?stație
   sk: zastávka, autobusová zastávka, zastávok, autobusových zastávok
@@ -625,7 +625,7 @@ timetable:
   bg: разписание, разписания, разписание на автобусите, разписание на влаковете, ?часове
   cs: jízdní řád, odjezdy, IDOS
   da: køreplan, afgange, afgangstider, bustider, GTFS
-  de: Fahrplan, Abfahrtszeiten, Abfahrten, GTFS, Fahrpläne, Fahrplandaten
+  de: Fahrplan, Abfahrtszeiten, Abfahrten, GTFS, Fahrpläne, Fahrplandaten, Busfahrplan, Busfahrpläne
   el: δρομολόγιο, δρομολόγια, ώρες δρομολογίων, GTFS, δρομολόγια λεωφορείων
   en: timetable, departures, GTFS, bus times, train times, bus timetable, train timetable
   es: horario de transporte, horarios de autobuses, horarios de trenes, horarios de bus, GTFS
@@ -652,7 +652,7 @@ delay:
   bg: закъснение, закъснения, закъснява
   cs: zpoždění, zpoždění vlaku
   da: forsinkelse, forsinkede tog
-  de: Verspätung, Pünktlichkeit, verspätet
+  de: Verspätung, Pünktlichkeit, verspätet, Zugverspätung
   el: καθυστέρηση
   en: delay, punctuality, late train
   es: retraso, puntualidad, tren con retraso
@@ -706,7 +706,7 @@ passenger:
   bg: пътник, пътници, пътнически
   cs: cestující
   da: passager, passagertal, rejsende
-  de: Fahrgast, Passagier, Fahrgastzahlen
+  de: Fahrgast, Passagier, Fahrgastzahlen, Bahnreisende
   el: επιβάτης, επιβατική κίνηση
   en: passenger, ridership, travellers
   es: pasajero, viajero
@@ -763,7 +763,7 @@ cycle path:
   de: Radweg, Fahrradweg, Radroute, Radwegenetz, Fahrradkarte, Radverkehrsanlage
   el: ποδηλατόδρομος, ποδηλατική διαδρομή
   en: cycle path, bike lane, cycle route, cycle lane, bike path, cycleway
-  es: carril-bici, vía ciclista, ciclovía, vía verde, carril para bicis, carriles bici
+  es: carril-bici, vía ciclista, ciclovía, vía verde, carril para bicis, carriles bici, vías ciclistas
   et: jalgrattatee, rattatee, kergliiklustee
   fi: pyörätie, pyöräreitti, pyöräilyreitti, pyöräkartta, pyöräilyväylä, pyöräteiden
   fr: piste cyclable, voie verte, aménagement cyclable, bandes cyclables, cyclable, véloroute
@@ -787,22 +787,22 @@ bike sharing:
   bg: велосипеди под наем, споделени велосипеди, колело под наем, наем на велосипед
   cs: sdílená kola, půjčovna kol, půjčit kolo, Rekola, nextbike
   da: bycykel, delecykel, cykeludlejning, leje cykel, bycykler, lejecykel, cykelleje
-  de: Bikesharing, Fahrradverleih, Leihfahrrad, Leihräder, Fahrrad mieten
+  de: Bikesharing, Fahrradverleih, Leihfahrrad, Leihräder, Fahrrad mieten, Stadträder
   el: κοινόχρηστα ποδήλατα, ενοικίαση ποδηλάτων, ποδήλατα πόλης
   en: bike sharing, bike rental, bike hire, rent a bike, city bikes, hire a bike
-  es: bicicletas compartidas, alquiler de bicicletas, bicicleta pública, alquiler de bicis, Bicing, BiciMAD, alquilar bici
+  es: bicicletas compartidas, alquiler de bicicletas, bicicleta pública, alquiler de bicis, Bicing, BiciMAD, alquilar bici, bicis públicas, préstamo de bicicletas, préstamo de bicis, usos de bicicletas
   et: rattaringlus, rattalaenutus, jalgrattarent, rattarent, jalgrataste rent, rattalaenutused, jalgrattarendi
   fi: kaupunkipyörä, pyörävuokraus, vuokrapyörä, pyörän vuokraus, lainapyörä, pyörävuokrauksen
   fr: vélos en libre-service, vélopartage, location de vélos, Vélib, vélo en libre-service, louer un vélo, VLS
   ga: comhroinnt rothar, rothair ar cíos
   hr: javni bicikli, najam bicikala, nextbike, najam bicikla, bajs
   hu: közbringa, kerékpárkölcsönzés, Bubi, biciklikölcsönzés, bicikli bérlése, bérbicikli
-  it: bike sharing, noleggio biciclette, noleggio bici, bici condivise, affitto bici
+  it: bike sharing, noleggio biciclette, noleggio bici, bici condivise, affitto bici, BikeMi
   lt: dviračių nuoma, dviračių dalijimasis, dviračių nuomos punktas, Cyclocity
   lv: velosipēdu noma, velosipēdu koplietošana, velo noma, riteņu noma
   mt: kondiviżjoni tar-roti, kiri tar-roti, roti għall-kera
   nl: deelfiets, fietsverhuur, deelfietsen, OV-fiets, fiets huren, fietsverhuurder
-  pl: rower miejski, wypożyczalnia rowerów, Veturilo, wypożyczyć rower
+  pl: rower miejski, wypożyczalnia rowerów, Veturilo, wypożyczyć rower, wypożyczenia rowerów
   pt: bicicletas partilhadas, aluguer de bicicletas, ?Gira, alugar bicicleta, bikesharing
   ro: închiriere biciclete, bike sharing, biciclete de închiriat, închiriez bicicletă, bikesharing
   sk: zdieľané bicykle, požičovňa bicyklov, požičať bicykel, bikesharing
@@ -829,7 +829,7 @@ car sharing:
   lv: automašīnu koplietošana, auto koplietošana, CityBee, Bolt Drive, kopbraukšana
   mt: kondiviżjoni tal-karozzi
   nl: autodelen, deelauto, carpoolen, deelauto's, auto delen, meerijden, autodeelplaats, deelwagen
-  pl: współdzielenie samochodów, carsharing, wspólne przejazdy, car sharing, wynajem na minuty, BlaBlaCar
+  pl: współdzielenie samochodów, carsharing, wspólne przejazdy, car sharing, wynajem na minuty, BlaBlaCar, auta na minuty, samochody na minuty
   pt: carsharing, partilha de automóveis, boleia partilhada, partilha de carro, BlaBlaCar, carona, boleia
   ro: partajarea mașinii, car sharing, ridesharing, BlaBlaCar, carpooling
   sk: zdieľanie áut, spolujazda, carsharing, BlaBlaCar
@@ -895,10 +895,10 @@ charging station:
   bg: зарядна станция, зарядна точка, зарядно за кола, зареждане на кола, зарядни
   cs: dobíjecí stanice, nabíjecí stanice, nabíječka, dobíjení, nabíjení, nabíjet, nabíječek
   da: ladestander, ladestation, oplade elbil, ladeboks, lader til elbil, opladning
-  de: Ladestation, Ladesäule, Ladepunkt, Ladeinfrastruktur, E-Ladestation, Wallbox
+  de: Ladestation, Ladesäule, Ladepunkt, Ladeinfrastruktur, E-Ladestation, Wallbox, Stromtankstelle
   el: σταθμός φόρτισης, σημείο φόρτισης, φορτιστής, φόρτιση αυτοκινήτου, φόρτιση
   en: charging station, charging point, EV charger, charge electric car, EV charging, wallbox
-  es: punto de recarga, estación de carga, electrolinera, cargador eléctrico, cargar coche eléctrico, recarga eléctrica, cargador de coche
+  es: punto de recarga, estación de carga, electrolinera, cargador eléctrico, cargar coche eléctrico, recarga eléctrica, cargador de coche, cargadores, cargadores eléctricos
   et: laadimisjaam, laadimispunkt, elektriauto laadija, laadija, laadimispunktid, laadimine
   fi: latausasema, latauspiste, sähköauton lataus, kotilatausasema
   fr: borne de recharge, IRVE, station de recharge, borne électrique, recharger sa voiture
@@ -1030,7 +1030,7 @@ delivery:
   bg: доставка, доставки, доставям, доставка до дома
   cs: doručení, rozvoz, dodání, doručit, dodat, dodávky zboží, doprava zboží
   da: levering, udbringning, levere, hjemmelevering, bringe ud
-  de: Lieferung, Zustellung, Lieferdienst, liefern, Lieferservice, Versand
+  de: Lieferung, Zustellung, Lieferdienst, liefern, Lieferservice, Versand, Lieferverkehr
   el: παράδοση, διανομή, ντελίβερι, παράδοση στο σπίτι, delivery, κατ' οίκον παράδοση
   en: delivery, last mile, deliver, home delivery, delivery driver
   es: ?entrega, ?reparto, última milla, repartidor, entrega a domicilio, envío a domicilio
@@ -1219,7 +1219,7 @@ marina:
   bg: яхтено пристанище, марина
   cs: marina, přístaviště jachet
   da: lystbådehavn, marina
-  de: Jachthafen, Marina, Bootsliegeplatz
+  de: Jachthafen, Marina, Bootsliegeplatz, Sportboothäfen
   el: μαρίνα, τουριστικός λιμένας
   en: marina, yacht harbour, mooring, boat berth
   es: puerto deportivo, amarre
@@ -1489,7 +1489,7 @@ taxi:
   bg: ?такси, таксиметров превоз, таксита, таксиметров, Uber, таксиметров шофьор
   cs: taxi, taxislužba, taxík, Uber, Bolt, taxikář, taxislužeb
   da: taxa, taxi, hyrevogn, Uber
-  de: Taxi, Taxistand, Fahrdienst, Taxis, Uber
+  de: Taxi, Taxistand, Fahrdienst, Taxis, Uber, Taxiunternehmen
   el: ταξί, ταξιτζής, πιάτσα ταξί
   en: taxi, cab, ride hailing, Uber, minicab, taxi rank
   es: taxi, VTC, parada de taxi, taxis, Uber, Cabify, taxista
@@ -1516,7 +1516,7 @@ traffic light:
   bg: светофар
   cs: semafor, světelná signalizace, světelná křižovatka, světelných křižovatek
   da: lyskryds, trafiklys, signalanlæg, trafiklyset, lyssignal, rødt lys
-  de: Ampel, Lichtsignalanlage, Verkehrsampel, Ampeln, Ampelschaltung, LSA
+  de: Ampel, Lichtsignalanlage, Verkehrsampel, Ampeln, Ampelschaltung, LSA, Ampelanlage, Fußgängerampel, Fußgängerampeln
   el: φανάρι κυκλοφορίας, φωτεινός σηματοδότης, φανάρι, σηματοδότης
   en: traffic light, traffic signal, stoplight, red light
   es: semáforo, luz roja
@@ -1735,7 +1735,7 @@ fleet management:
   de: Flottenmanagement, Fuhrpark, Fuhrparkverwaltung, Fahrzeugflotte
   el: διαχείριση στόλου, στόλος οχημάτων, στόλος, fleet management
   en: fleet management, vehicle fleet, telematics, ?fleet, company cars
-  es: gestión de flotas, flota de vehículos, ?flotas, gestor de flotas
+  es: gestión de flotas, flota de vehículos, ?flotas, gestor de flotas, flota municipal
   et: autopargi haldus, sõidukipark, autopark, fleet management, sõidukipargi, autopargi
   fi: kalustonhallinta, ajoneuvokanta, autokanta, yrityksen autot, työsuhdeautot, ajoneuvokalusto
   fr: gestion de flotte, parc automobile, flotte de véhicules, flotte automobile, flottes, gestionnaire de flotte
@@ -2194,7 +2194,7 @@ intersection:
   de: Kreuzung, Straßenkreuzung, Kreisverkehr, ?Knotenpunkt, Kreisel
   el: διασταύρωση, κυκλικός κόμβος, κόμβος
   en: road junction, intersection, crossroads, roundabout, ?junction
-  es: cruce de carreteras, intersección vial, rotonda, glorieta, ?cruces, intersección
+  es: cruce de carreteras, intersección vial, rotonda, glorieta, ?cruces, intersección, cruces de calles
   et: ristmik, ringristmik
   fi: risteys, liikenneympyrä, risteykset, kiertoliittymä, risteyden
   fr: carrefour, rond-point, giratoire, croisement
@@ -2353,7 +2353,7 @@ bicycle parking:
   bg: паркинг за велосипеди, велостоянка
   cs: stojan na kola, parkování kol
   da: cykelparkering, cykelstativ
-  de: Fahrradabstellplatz, Fahrradständer, Radabstellanlage, Fahrradparkplatz, Fahrradgarage
+  de: Fahrradabstellplatz, Fahrradständer, Radabstellanlage, Fahrradparkplatz, Fahrradgarage, Fahrradabstellanlage, Fahrradabstellplätze
   el: χώρος στάθμευσης ποδηλάτων
   en: bicycle parking, bike rack, cycle stand, bike parking, cycle parking, bike shed
   es: aparcabicis, aparcamiento de bicicletas, aparcamiento de bicis, aparcar la bici, parking de bicis
@@ -2363,11 +2363,11 @@ bicycle parking:
   ga: páirceáil rothar, raca rothar
   hr: parkiralište za bicikle, stalak za bicikle
   hu: kerékpártároló, kerékpártámasz, biciklitároló
-  it: parcheggio biciclette, rastrelliera, rastrelliere, parcheggio bici, velostazione
+  it: parcheggio biciclette, rastrelliera, rastrelliere, parcheggio bici, velostazione, cicloposteggi, portabiciclette
   lt: dviračių stovas, dviračių saugykla
   lv: velostāvvieta, velonovietne
   mt: parkeġġ għar-roti
-  nl: fietsenstalling, fietsparkeren, fietsenrek, fietsparking
+  nl: fietsenstalling, fietsparkeren, fietsenrek, fietsparking, fietsbeugel, fietsnietjes
   pl: parking rowerowy, stojak rowerowy
   pt: estacionamento de bicicletas, bicicletário, suporte para bicicletas
   ro: parcare pentru biciclete, rastel de biciclete, rasteluri, parcări pentru biciclete
@@ -2407,7 +2407,7 @@ electric bike:
   bg: електрически велосипед, електровелосипед, електрическо колело
   cs: elektrokolo, e-bike
   da: elcykel, elcykler
-  de: E-Bike, Pedelec, Elektrofahrrad, Elektrorad
+  de: E-Bike, Pedelec, Elektrofahrrad, Elektrorad, E-Bikes
   el: ηλεκτρικό ποδήλατο
   en: electric bike, e-bike, pedelec, ebike
   es: bicicleta eléctrica, bici eléctrica, ebike, e-bike
@@ -2542,7 +2542,7 @@ vehicle inspection:
   bg: технически преглед, годишен технически преглед, ГТП, преглед на кола
   cs: technická kontrola, STK, technická
   da: bilsyn, synshal, ?syn, syn af bil, synsrapport
-  de: Hauptuntersuchung, TÜV, Fahrzeugprüfung, Pickerl, ?HU, TÜV-Termin
+  de: Hauptuntersuchung, TÜV, Fahrzeugprüfung, Pickerl, ?HU, TÜV-Termin, TÜV Stellen, TÜV Prüfstellen
   el: τεχνικός έλεγχος οχημάτων, ΚΤΕΟ, ΚΤΕΟ ραντεβού
   en: vehicle inspection, roadworthiness test, MOT test, MOT, car inspection, roadworthiness, vehicle test
   es: inspección técnica de vehículos, ITV, pasar la ITV, cita ITV, inspección de coche
@@ -2552,11 +2552,11 @@ vehicle inspection:
   ga: tástáil feithicle, NCT
   hr: tehnički pregled vozila, tehnički pregled, tehnički
   hu: műszaki vizsga, gépjármű műszaki vizsga, ?műszaki, műszakiztatás, zöldkártya
-  it: revisione auto, revisione veicoli, revisione macchina, bollino revisione, ?revisione
+  it: revisione auto, revisione veicoli, revisione macchina, bollino revisione, ?revisione, centri revisione, centri di revisione
   lt: techninė apžiūra, transporto priemonių techninė apžiūra, TA, techapžiūra, techninės apžiūros centras
   lv: tehniskā apskate, transportlīdzekļa tehniskā apskate, tehniskā apskate auto, TA
   mt: spezzjoni tal-vetturi, VRT
-  nl: apk, autokeuring, technische keuring, apk-keuring
+  nl: apk, autokeuring, technische keuring, apk-keuring, keuringsstation
   pl: badanie techniczne pojazdu, przegląd techniczny samochodu, przegląd samochodu, stacja kontroli pojazdów, badanie techniczne
   pt: inspeção automóvel, inspeção periódica obrigatória, IPO, inspeção do carro, centro de inspeções, inspeção periódica
   ro: inspecție tehnică periodică, ITP, inspecție auto, programare ITP, stație ITP, inspecții tehnice
@@ -2704,17 +2704,17 @@ transit route:
   bg: автобусна линия, линия на градския транспорт, маршрутна мрежа, линия, трамвайна линия
   cs: linka MHD, autobusová linka, síť linek, ?linka, autobusové linky, tramvajové linky, autobusových linek
   da: buslinje, buslinjer, rutenet, busrute, togrute
-  de: Buslinie, Liniennetz, Linienplan, Straßenbahnlinie, Streckennetz, Linienverlauf, Linienverläufe
+  de: Buslinie, Liniennetz, Linienplan, Straßenbahnlinie, Streckennetz, Linienverlauf, Linienverläufe, Liniennetzplan, Busnetz
   el: γραμμή λεωφορείου, λεωφορειακή γραμμή, δίκτυο γραμμών
   en: bus route, transit line, transit route, network map, metro map, tube map, bus lines
-  es: línea de autobús, líneas de transporte, red de autobuses, líneas de autobús, líneas de metro, mapa de metro, plano de metro
+  es: línea de autobús, líneas de transporte, red de autobuses, líneas de autobús, líneas de metro, mapa de metro, plano de metro, recorridos de autobuses, rutas de autobús
   et: bussiliin, ühistranspordi liin, liinivõrk, liin, liinivõrgu
   fi: bussilinja, linjasto, linjakartta, ?linja, ratikkalinja
   fr: ligne de bus, lignes de transport, réseau de bus, plan du réseau, ligne de métro, plan de métro, plan de bus
   ga: bealach bus, líne iompair, bealaí bus
   hr: autobusna linija, linije javnog prijevoza, ?linija, tramvajska linija
   hu: buszvonal, viszonylat, járathálózat, buszjáratok, villamosvonal, viszonylatok, járathálózatok
-  it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, mappa metro, percorsi autobus
+  it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, mappa metro, percorsi autobus, autolinee, linee TPL, percorsi TPL, linee di superficie, linee urbane
   lt: autobusų maršrutas, viešojo transporto maršrutai, maršruto numeris
   lv: autobusa maršruts, sabiedriskā transporta maršruti, maršruta numurs
   mt: rotta tal-karozza tal-linja, rotot tal-linja
@@ -2785,7 +2785,7 @@ school transport:
   bg: ученически превоз, училищен автобус
   cs: školní autobus, doprava do školy
   da: skolebus, skolebefordring, skolevej
-  de: Schulbus, Schülerverkehr, Schulweg
+  de: Schulbus, Schülerverkehr, Schulweg, Schulbusse
   el: μεταφορά μαθητών, σχολικό λεωφορείο
   en: school transport, school bus, school route, school buses, school run
   es: transporte escolar, autobús escolar, ruta escolar, autobuses escolares, ruta del colegio
@@ -2854,7 +2854,7 @@ cable car:
   lv: trošu vagoniņš, funikulieris
   mt: karozza tal-kejbil, funikular
   nl: kabelbaan, kabelspoorweg, skilift, gondel
-  pl: kolej linowa, kolejka linowa, wyciąg narciarski, ?wyciąg, gondola, kolejek linowych
+  pl: kolej linowa, kolejka linowa, wyciąg narciarski, ?wyciąg, gondola, kolejek linowych, koleje linowe, kolejki linowe
   pt: teleférico, funicular
   ro: telecabină, telegondolă, funicular, telescaun, teleschi
   sk: lanovka, lanová dráha, vlek, lyžiarsky vlek, lanoviek
@@ -3109,7 +3109,7 @@ transport company:
   bg: транспортна фирма, превозвач
   cs: dopravce, dopravní podnik, dopravní firma
   da: vognmand, transportfirma, trafikselskab, vognmænd
-  de: Verkehrsunternehmen, Transportunternehmen, Verkehrsverbund, Spediteur
+  de: Verkehrsunternehmen, Transportunternehmen, Verkehrsverbund, Spediteur, Busunternehmen
   el: μεταφορέας, συγκοινωνιακός φορέας
   en: transport company, carrier, haulier, transport operator, haulage company, freight company
   es: empresa de transporte, transportista, operador de transporte, transportistas
@@ -3355,7 +3355,7 @@ parking occupancy:
   de: freie Parkplätze, Parkhausbelegung, Parkleitsystem, freier Parkplatz
   el: ελεύθερες θέσεις στάθμευσης, πληρότητα πάρκινγκ, ελεύθερο πάρκινγκ
   en: parking occupancy, free parking spaces, parking availability, free parking spots, available parking
-  es: plazas de aparcamiento libres, ocupación de aparcamientos, ?plazas libres, parking libre, aparcamiento libre
+  es: plazas de aparcamiento libres, ocupación de aparcamientos, ?plazas libres, parking libre, aparcamiento libre, ocupación de parkings
   et: vabad parkimiskohad, parklate täituvus
   fi: vapaat pysäköintipaikat, pysäköinnin käyttöaste, vapaa parkkipaikka
   fr: places de parking disponibles, occupation des parkings, places disponibles, parking libre, places libres

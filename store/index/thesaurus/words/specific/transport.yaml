@@ -30,7 +30,7 @@ underpass:
 footbridge:
   de: Fußgängerbrücke
   en: footbridge, pedestrian bridge
-  es: pasarela peatonal, puente peatonal
+  es: pasarela peatonal, puente peatonal, pasarelas
   fr: passerelle piétonne
   it: ponte pedonale, passerella pedonale
   nl: voetgangersbrug
@@ -53,7 +53,7 @@ guardrail:
   fr: glissière de sécurité
   it: guardrail, barriere stradali
   nl: vangrail, geleiderail
-  pl: bariera drogowa, bariery ochronne
+  pl: bariera drogowa, bariery ochronne, barierki
 
 handrail:
   de: Handlauf, Geländer
@@ -83,7 +83,7 @@ cobblestones:
   pl: kostka brukowa
 
 traffic island:
-  de: Verkehrsinsel, Mittelinsel
+  de: Verkehrsinsel, Mittelinsel, Verkehrsinseln, Mittelinseln
   en: traffic island
   es: isleta
   fr: îlot directionnel
@@ -193,7 +193,7 @@ flower bed:
 planter box:
   de: Pflanzkübel, Blumenkübel
   en: planter box, flower box
-  es: macetero
+  es: macetero, jardineras
   fr: bac à fleurs
   it: fioriera
   nl: bloembak, plantenbak
@@ -285,7 +285,7 @@ trolleybus:
 night bus:
   de: Nachtbus
   en: night bus
-  es: autobús nocturno
+  es: autobús nocturno, búhos autobús, autobús búho
   fr: bus de nuit
   it: autobus notturno
   nl: nachtbus
@@ -434,7 +434,7 @@ hybrid car:
   fr: véhicule hybride
   it: auto ibrida
   nl: hybride auto
-  pl: samochód hybrydowy
+  pl: samochód hybrydowy, auta hybrydowe
 
 seat belt:
   de: Sicherheitsgurt
@@ -457,11 +457,11 @@ helmet:
 drink driving:
   de: Trunkenheit am Steuer, Alkoholunfall
   en: drink driving, drunk driving
-  es: alcoholemia
+  es: alcoholemia, controles de alcoholemia
   fr: alcool au volant
   it: guida in stato di ebbrezza
   nl: rijden onder invloed
-  pl: nietrzeźwi kierujący
+  pl: nietrzeźwi kierujący, pijani kierowcy
 
 penalty points:
   de: Punkte in Flensburg
@@ -680,7 +680,7 @@ slip road:
   fr: bretelle d'autoroute
   it: svincolo
   nl: afrit
-  pl: węzeł drogowy
+  pl: węzeł drogowy, zjazdy z autostrady
   see: motorway
 
 variable message sign:
@@ -850,7 +850,7 @@ hit-and-run:
 accident black spot:
   de: Unfallschwerpunkt, Unfallhäufungsstelle
   en: accident black spot
-  es: tramo de concentración de accidentes
+  es: tramo de concentración de accidentes, puntos negros
   fr: zone accidentogène
   it: tratta ad alta incidentalità
   nl: ongevallenconcentratie

@@ -170,13 +170,13 @@ resurfacing:
   see: road works
 
 road building:
-  de: Straßenbau, Straßenausbau
+  de: Straßenbau, Straßenausbau, Straßenbauprojekte
   en: road building, road construction
   es: construcción de carreteras
   fr: construction routière
   it: costruzione di strade
   nl: wegenbouw, wegaanleg
-  pl: budowa dróg, budowa drogi
+  pl: budowa dróg, budowa drogi, inwestycje drogowe
   see: road works
 
 street excavation:
@@ -279,7 +279,7 @@ congestion charge:
   see: toll
 
 driving ban:
-  de: Fahrverbot, Durchfahrtsverbot
+  de: Fahrverbot, Durchfahrtsverbot, Lkw-Verbot, Lkw-Fahrverbot
   en: driving ban, traffic ban, traffic restriction
   es: restricciones de tráfico, prohibición de circular
   fr: interdiction de circuler, restriction de circulation
@@ -364,12 +364,12 @@ average daily traffic:
   see: traffic count
 
 counting station:
-  de: Zählstelle, Dauerzählstelle
+  de: Zählstelle, Dauerzählstelle, Verkehrszählstelle
   en: counting station, count point, traffic counter
   es: estación de aforo, punto de aforo
   fr: poste de comptage, point de comptage
   it: postazione di conteggio
-  nl: telpunt, tellocatie, telpost
+  nl: telpunt, tellocatie, telpost, telraam
   pl: punkt pomiaru ruchu
   see: traffic count
 
@@ -403,11 +403,11 @@ number plate camera:
   pl: rozpoznawanie tablic
 
 red light camera:
-  de: Rotlichtblitzer
+  de: Rotlichtblitzer, Ampelblitzer
   en: red light camera
   es: foto-rojo
   fr: radar feu rouge
-  it: photored
+  it: photored, infrazioni semaforiche
   nl: roodlichtcamera
   pl: rejestrator czerwonego światła
   see: speed camera
@@ -460,19 +460,19 @@ traffic information:
   see: traffic
 
 road death:
-  de: Verkehrstote, Verkehrsopfer, Unfalltote
-  en: road death, road fatalities, road casualties
-  es: víctimas de tráfico, muertos en carretera
+  de: Verkehrstote, Unfalltote
+  en: road death, road fatalities
+  es: muertos en carretera
   fr: mortalité routière, tués sur la route
-  it: vittime della strada, morti in incidenti stradali
+  it: morti in incidenti stradali
   nl: verkeersdoden, verkeersslachtoffers
-  pl: ofiary wypadków drogowych
+  pl: ofiary wypadków drogowych, śmiertelne ofiary wypadków
   see: traffic accident
 
 cycling accident:
   de: Fahrradunfall, Fahrradunfälle, Radunfall
   en: cycling accident, bicycle accident, bike accident
-  es: accidente de bicicleta
+  es: accidente de bicicleta, accidentes de bici
   fr: accident de vélo
   it: incidenti in bicicletta
   nl: fietsongeval, fietsongeluk
@@ -535,7 +535,7 @@ crossing guard:
   pl: przeprowadzacz dzieci
 
 audible signal:
-  de: Blindenampel
+  de: Blindenampel, Blindenampeln
   en: audible signal, audible crossing
   es: semáforo sonoro, semáforo acústico
   fr: feux sonores
@@ -595,7 +595,7 @@ cycle network:
   see: cycle path
 
 cycle junction:
-  de: Radknotenpunkt
+  de: Radknotenpunkt, Knotenpunktnetz, Radknotenpunkte
   en: cycle junction, cycle node
   es: nodo ciclista
   fr: points-nœuds vélo
@@ -664,32 +664,32 @@ bicycle rack:
   see: bicycle parking
 
 bicycle locker:
-  de: Fahrradbox, Fahrradgarage, Fahrradparkhaus
+  de: Fahrradbox, Fahrradgarage, Fahrradparkhaus, Fahrradkeller
   en: bicycle locker, bike locker, bike hangar
   es: aparcamiento seguro de bicicletas
   fr: box vélo, consigne vélo, abri vélo
   it: velostazione, ciclostazione
-  nl: fietskluis, fietskluizen, fietstrommel, buurtstalling
+  nl: fietskluis, fietskluizen, fietstrommel, buurtstalling, buurtfietsenstalling
   pl: boks rowerowy, wiata rowerowa
   see: bicycle parking
 
 bike share station:
-  de: Leihradstation, Fahrradverleihstation
+  de: Leihradstation, Fahrradverleihstation, Fahrradverleih Stationen, Leihradstationen
   en: bike share station, docking station
-  es: estación de bicicletas
+  es: estación de bicicletas, estaciones de bicis, estaciones de bicicletas
   fr: station vélo
-  it: stazioni bike sharing
-  nl: deelfietsstation, fietsstation
+  it: stazioni bike sharing, postazioni bike sharing, ciclostazioni, ciclopostazioni
+  nl: deelfietsstation, fietsstation, velostation
   pl: stacja rowerowa, stacje rowerów miejskich
   see: bike sharing
 
 abandoned bicycle:
-  de: Schrottrad, Schrotträder, Fahrradleiche
+  de: Schrottrad, Schrotträder, Fahrradleiche, Schrottfahrrad, Schrottfahrräder
   en: abandoned bicycle, abandoned bike
   es: bicicleta abandonada
   fr: vélo épave
   it: biciclette abbandonate
-  nl: fietswrak, weesfiets
+  nl: fietswrak, weesfiets, fietsdepot
   pl: porzucony rower
 
 bicycle tunnel:
@@ -752,12 +752,12 @@ mobility hub:
   pl: hub mobilności
 
 scooter sharing:
-  de: Rollersharing, E-Scooter-Verleih
+  de: Rollersharing, E-Scooter-Verleih, Rollerverleih, Leihroller, E-Scooter Abstellflächen
   en: scooter sharing, scooter hire
-  es: motosharing, patinetes compartidos
+  es: motosharing, patinetes compartidos, motos compartidas
   fr: trottinettes en libre-service
   it: monopattini in sharing, scooter sharing
-  nl: deelstep, deelscooter
+  nl: deelstep, deelscooter, dropzone
   pl: hulajnogi na minuty
   see: electric scooter
 
@@ -782,17 +782,17 @@ on-street parking:
   see: parking
 
 short-stay parking:
-  de: Kurzzeitparken, Kurzparkzone
+  de: Kurzzeitparken, Kurzparkzone, Kurzzeitparkplatz, Kurzzeitparkplätze
   en: short-stay parking
   es: aparcamiento de rotación
   fr: arrêt minute, stationnement de courte durée
-  it: sosta breve, disco orario
-  nl: kortparkeren, kortparkeerplaats
+  it: sosta breve, disco orario, sosta a rotazione
+  nl: kortparkeren, kortparkeerplaats, shop en go
   pl: parkowanie krótkoterminowe
   see: parking zone
 
 kiss and ride:
-  de: Elternhaltestelle, Kiss and Ride
+  de: Elternhaltestelle, Kiss and Ride, Elterntaxi
   en: kiss and ride, drop-off zone
   es: kiss and ride
   fr: dépose-minute
@@ -813,9 +813,9 @@ free parking:
 motorcycle parking:
   de: Motorradparkplatz, Motorradparkplätze
   en: motorcycle parking
-  es: aparcamiento de motos, reservas de motos
+  es: aparcamiento de motos, reservas de motos, aparcamotos
   fr: stationnement deux-roues
-  it: parcheggio moto, stalli moto
+  it: parcheggio moto, stalli moto, sosta moto, parcheggi motocicli
   nl: motorparkeerplaats, motorparking
   pl: parking dla motocykli
   see: parking
@@ -1017,16 +1017,16 @@ community bus:
 disabled transport:
   de: Behindertenfahrdienst, Sonderfahrdienst
   en: disabled transport, paratransit
-  es: transporte adaptado
+  es: transporte adaptado, taxis adaptados, eurotaxi
   fr: transport adapté, transport PMR
   it: trasporto disabili
   nl: aangepast vervoer, doelgroepenvervoer
   pl: transport osób niepełnosprawnych
 
 new registrations:
-  de: Neuzulassung, Neuwagen, Erstzulassung
+  de: Neuzulassung, Neuwagen, Erstzulassung, Autozulassungen
   en: new registrations, new car registrations, new cars
-  es: matriculaciones, coches nuevos
+  es: matriculaciones, coches nuevos, coches matriculados, vehículos matriculados
   fr: immatriculations neuves, voitures neuves
   it: prime iscrizioni veicoli, immatricolazioni
   nl: nieuwe inschrijvingen voertuigen, nieuwe personenauto's
@@ -1050,7 +1050,7 @@ car ownership:
   fr: taux de motorisation, équipement automobile
   it: tasso di motorizzazione
   nl: wagenbezit, motorisatiegraad
-  pl: wskaźnik motoryzacji
+  pl: wskaźnik motoryzacji, liczba aut, liczba samochodów
   see: vehicle stock
 
 car make:
@@ -1075,7 +1075,7 @@ vehicle type:
 vehicle age:
   de: Fahrzeugalter
   en: vehicle age, age of cars
-  es: antigüedad de vehículos
+  es: antigüedad de vehículos, antigüedad de los coches
   fr: âge des véhicules
   it: anzianità dei veicoli
   nl: leeftijd voertuigen
@@ -1094,11 +1094,11 @@ engine capacity:
 emission standard:
   de: Abgasnorm, Schadstoffklasse, Euronorm
   en: emission standard, Euro standard
-  es: norma Euro, distintivo ambiental
+  es: norma Euro, distintivo ambiental, etiqueta ambiental coches
   fr: norme Euro, Crit'Air
   it: classe Euro
   nl: euronorm, emissieklasse
-  pl: norma Euro, norma emisji spalin
+  pl: norma Euro, norma emisji spalin, norma spalin, normy emisji spalin
   see: vehicle emissions
 
 fuel consumption:
@@ -1121,7 +1121,7 @@ exhaust gas:
   see: vehicle emissions
 
 car scrapping:
-  de: Autoverwertung, Altfahrzeug, Schrottplatz
+  de: Autoverwertung, Altfahrzeug, Schrottplatz, verschrottete Autos, verschrottet
   en: car scrapping, end-of-life vehicle, scrapyard
   es: desguace, vehículos fuera de uso
   fr: casse automobile, véhicule hors d'usage, VHU
@@ -1205,13 +1205,13 @@ taxi licence:
   fr: licence de taxi
   it: licenze taxi
   nl: taxivergunning
-  pl: licencja taxi
+  pl: licencja taxi, licencje taksówkarskie, licencje taxi
   see: taxi
 
 private hire:
   de: Mietwagen mit Fahrer
   en: private hire, ride-hailing, minicab
-  es: VTC
+  es: VTC, licencias VTC
   fr: VTC
   it: NCC, noleggio con conducente
   nl: verhuur met chauffeur
@@ -1245,7 +1245,7 @@ tram stop:
   fr: arrêt de tram, station de tramway
   it: fermata del tram
   nl: tramhalte
-  pl: przystanek tramwajowy
+  pl: przystanek tramwajowy, przystanki tramwajowe
   see: bus stop, tram
 
 metro station:
@@ -1294,7 +1294,7 @@ transport interchange:
   fr: pôle d'échanges
   it: nodo di interscambio
   nl: overstappunt, ov-knooppunt
-  pl: węzeł przesiadkowy, centrum przesiadkowe
+  pl: węzeł przesiadkowy, centrum przesiadkowe, węzły przesiadkowe
   see: bus station
 
 changing trains:
@@ -1309,7 +1309,7 @@ changing trains:
 departure:
   de: Abfahrt, Abflug, Abflüge
   en: departure, departure time
-  es: ?salidas, hora de salida
+  es: ?salidas, hora de salida, tiempos de espera autobús
   fr: départ
   it: partenza
   nl: ?vertrek, vertrektijd
@@ -1455,7 +1455,7 @@ tonne-kilometres:
   see: freight transport
 
 fare:
-  de: Fahrpreis, Beförderungstarif
+  de: Fahrpreis, Beförderungstarif, Ticketpreise, Fahrkartenpreise
   en: fare, ticket price
   es: precio del billete, tarifa de transporte
   fr: prix du billet, tarif des transports
@@ -1476,7 +1476,7 @@ fare zone:
 ticket validation:
   de: Entwerter, Fahrscheinentwertung
   en: ticket validation, ticket validator
-  es: validación de billetes, canceladora
+  es: validación de billetes, canceladora, validaciones
   fr: validations de titres, valideur
   it: obliteratrice, convalida biglietti
   nl: inchecken
@@ -1648,13 +1648,13 @@ road haulage:
   see: freight transport
 
 cargo handling:
-  de: Güterumschlag, Hafenumschlag
+  de: Güterumschlag, Hafenumschlag, Containerumschlag
   en: cargo handling, transshipment, port throughput
   es: tráfico portuario, mercancías embarcadas
   fr: trafic portuaire, transbordement
-  it: movimentazione merci, traffico portuale
+  it: movimentazione merci, traffico portuale, merci movimentate, traffico merci, merci imbarcate
   nl: overslag, goederenoverslag
-  pl: przeładunek, przeładunki, obroty ładunkowe
+  pl: przeładunek, przeładunki, obroty ładunkowe, przeładunki w portach
   see: seaport
 
 bulk cargo:
@@ -1694,7 +1694,7 @@ cruise ship:
   fr: croisière, paquebot
   it: crociera, nave da crociera
   nl: cruiseschip, cruise, cruiseschepen
-  pl: wycieczkowiec, statek wycieczkowy
+  pl: wycieczkowiec, statek wycieczkowy, statki wycieczkowe
   see: ship
 
 barge:
@@ -2066,7 +2066,7 @@ accessible toilet:
 outdoor advertising:
   de: Außenwerbung, Werbeanlage
   en: outdoor advertising
-  es: publicidad exterior, mupi
+  es: publicidad exterior, mupi, mupis
   fr: publicité extérieure
   it: pubblicità esterna, mezzi pubblicitari
   nl: buitenreclame
@@ -2190,7 +2190,7 @@ valve:
   pl: zawór, zasuwa
 
 service connection:
-  de: Hausanschluss, Netzanschluss, Stromanschluss
+  de: Hausanschluss, Netzanschluss, Stromanschluss, Gasanschlüsse, Stromanschlüsse
   en: service connection, grid connection
   es: acometida, punto de suministro
   fr: raccordement, branchement
@@ -2358,11 +2358,11 @@ prepayment meter:
 energy bill:
   de: Stromrechnung, Energierechnung, Gasrechnung
   en: energy bill, electricity bill, utility bill
-  es: factura de la luz, factura energética
+  es: factura de la luz, factura energética, gasto energético
   fr: facture d'énergie, facture d'électricité
   it: bolletta
   nl: energierekening, energiefactuur
-  pl: rachunek za prąd
+  pl: rachunek za prąd, rachunki za prąd, rachunki za gaz, rachunki za energię
   see: energy price
 
 energy supplier:
@@ -2625,9 +2625,9 @@ wind farm:
   see: wind power, wind turbine
 
 solar panel:
-  de: Solaranlage, Photovoltaikanlage, PV-Anlage, Solarmodul, Solarpanel
+  de: Solaranlage, Photovoltaikanlage, PV-Anlage, Solarmodul, Solarpanel, Solardächer
   en: solar panel, photovoltaic installation, PV system
-  es: placas solares, paneles solares, instalación fotovoltaica
+  es: placas solares, paneles solares, instalación fotovoltaica, paneles fotovoltaicos, instalaciones solares
   fr: panneau solaire, installation photovoltaïque, panneaux photovoltaïques
   it: impianto fotovoltaico, pannelli solari, pannelli fotovoltaici
   nl: zonnepanelen, zonnepaneel, PV-installatie
@@ -3065,9 +3065,9 @@ concessionary fare:
   en: concessionary fare, reduced fare
   es: tarifa reducida de transporte
   fr: tarification solidaire
-  it: agevolazioni tariffarie
+  it: agevolazioni tariffarie, agevolazioni tariffarie trasporto
   nl: kortingskaart openbaar vervoer
-  pl: bilet ulgowy
+  pl: bilet ulgowy, ulgi na przejazdy, ulgi przejazdowe
   see: fare
 
 student travel pass:
@@ -3166,7 +3166,7 @@ taxi fare:
   fr: tarif des taxis
   it: tariffe taxi
   nl: taxitarief
-  pl: taryfa taksówkowa
+  pl: taryfa taksówkowa, taryfy taksówek, ceny taksówek
   see: taxi
 
 tachograph:
@@ -3248,9 +3248,9 @@ off-road vehicle:
   see: car
 
 diesel car:
-  de: Dieselfahrzeug, Diesel-Pkw
+  de: Dieselfahrzeug, Diesel-Pkw, Dieselautos
   en: diesel car, diesel vehicle
-  es: vehículo diésel
+  es: vehículo diésel, coches diésel
   fr: véhicule diesel
   it: auto diesel, veicoli diesel
   nl: dieselauto, dieselwagen
@@ -3416,13 +3416,13 @@ information kiosk:
   see: information board
 
 light failure:
-  de: defekte Straßenlampe, Beleuchtungsstörung
+  de: defekte Straßenlampe, Beleuchtungsstörung, defekte Laternen
   en: light failure, broken streetlight
-  es: avería de alumbrado, farola fundida
+  es: avería de alumbrado, farola fundida, farolas averiadas
   fr: panne d'éclairage
   it: guasto illuminazione
   nl: defecte straatverlichting
-  pl: awaria oświetlenia
+  pl: awaria oświetlenia, zepsute latarnie
   see: street lighting
 
 overhead power line:
@@ -3638,3 +3638,73 @@ satellite dish:
   it: antenna parabolica
   nl: schotelantenne
   pl: antena satelitarna
+
+illegal parking:
+  de: Falschparker, Falschparken, Parkverstoß, Parkverstöße
+  en: illegal parking, parking violation
+  es: estacionamiento indebido, coches mal aparcados, mal aparcados, multas de aparcamiento
+  fr: stationnement gênant, stationnement illégal
+  it: sosta vietata, sosta irregolare, violazioni sosta
+  nl: foutparkeren, foutparkeerder, parkeerovertreding, naheffingsaanslag parkeren, parkeerretributie
+  pl: nieprawidłowe parkowanie, źle zaparkowane auta, źle zaparkowane
+  see: traffic fine, traffic offence
+
+pay-by-phone parking:
+  de: Handyparken
+  en: pay-by-phone parking
+  es: pago móvil aparcamiento
+  fr: paiement mobile du stationnement
+  it: pagamento sosta con app
+  nl: belparkeren, sms-parkeren, mobiel parkeren
+  pl: mobilne płatności za parkowanie
+  see: parking fee, parking meter
+
+transit ticket outlet:
+  de: Fahrkartenverkaufsstelle, Fahrkartenschalter
+  en: ticket outlet
+  es: recarga tarjeta bus, recarga tarjeta transporte, puntos de venta de billetes
+  fr: points de vente de titres de transport
+  it: rivendite biglietti, rivendite titoli di viaggio, punti vendita biglietti, biglietterie
+  nl: voorverkooppunt, Lijnwinkel, verkooppunten vervoerbewijzen
+  pl: punkty sprzedaży biletów, kasy biletowe
+  see: ticket machine, travel ticket
+
+bridge condition:
+  de: Brückenzustand, Brückenprüfung, marode Brücken
+  en: bridge condition, bridge inspection
+  es: estado de los puentes, inspección de puentes
+  fr: état des ponts
+  it: stato dei ponti, ispezioni ponti, monitoraggio ponti
+  nl: bruginspectie, toestand bruggen
+  pl: stan mostów, stan techniczny mostów
+  see: bridge, engineering structure
+
+heating inspection:
+  de: Heizungskontrolle, Heizungsprüfung, Feuerstättenschau
+  en: boiler inspection
+  es: inspección de calderas, revisión de calderas
+  fr: contrôle des chaudières
+  it: ispezioni impianti termici, controlli impianti termici, controllo caldaie
+  nl: ketelkeuring, keuring stookinstallaties
+  pl: kontrola pieców, kontrole palenisk
+  see: heating system, boiler
+
+road casualty:
+  de: Verunglückte, Verkehrsopfer, Unfallopfer
+  en: road casualties
+  es: heridos en accidentes, víctimas de accidentes de tráfico, víctimas de tráfico
+  fr: victimes de la route, blessés de la route
+  it: feriti in incidenti stradali, morti e feriti, vittime della strada, persone infortunate
+  nl: verkeersslachtoffer, verkeersgewonden, letselongevallen
+  pl: ofiary wypadków, ranni w wypadkach
+  see: traffic accident, road death
+
+traffic calming:
+  de: Verkehrsberuhigung
+  en: traffic calming
+  es: calmado de tráfico, templado de tráfico
+  fr: apaisement de la circulation
+  it: moderazione del traffico
+  nl: snelheidsremmende maatregelen, verkeersremmer
+  pl: uspokojenie ruchu
+  see: speed bump, 30 km/h zone, home zone
