@@ -237,7 +237,7 @@ vote:
   lv: balsojums, balsot, vēlētājs, balsošana, balsis
   mt: vot, votazzjoni, votant, ivvota
   nl: ?stem, ?stemmen, ?stemming, kiezer, stembiljet, stemmen uitbrengen
-  pl: głosowanie, głosować, wyborca, ?głos, frekwencja wyborcza
+  pl: głosowanie, głosować, wyborca, ?głos, frekwencja wyborcza, głosów
   pt: voto, votar, votação, eleitor, recenseamento eleitoral, votações
   ro: vot, a vota, votare, alegător, votez, voturi
   sk: hlasovanie, hlasovať, volič, ?hlas
@@ -249,7 +249,7 @@ polling station:
   bg: избирателна секция, избирателен район, къде гласувам
   cs: volební místnost, volební okrsek, kde volit, volební komise
   da: valgsted, afstemningssted, valgkreds, stemme ved valg
-  de: Wahllokal, Wahlkreis, Wahlbezirk
+  de: Wahllokal, Wahlkreis, Wahlbezirk, Wahlbüros
   el: εκλογικό τμήμα, εκλογική περιφέρεια
   en: polling station, polling place, constituency, electoral district
   es: colegio electoral, mesa electoral, circunscripción electoral
@@ -291,7 +291,7 @@ political party:
   lv: politiskā partija, partija
   mt: partit politiku, partit, PL, PN
   nl: politieke partij, ?partijen, ?politiek, VVD
-  pl: partia polityczna, ?partie, ugrupowanie
+  pl: partia polityczna, ?partie, ugrupowanie, komitety wyborcze
   pt: partido político, partido, partidos
   ro: partid politic, ?partide
   sk: politická strana
@@ -330,10 +330,10 @@ public procurement:
   bg: обществени поръчки, обществена поръчка, ЗОП, АОП
   cs: veřejné zakázky, veřejná zakázka, zakázky, zadávání zakázek, veřejných zakázek
   da: offentligt indkøb, offentlige indkøb, ?udbud, udbudslov, SKI, SKI-aftale, offentlige udbud
-  de: öffentliche Beschaffung, Vergabe, öffentlicher Auftrag, Beschaffung, Vergaberecht, Vergabestelle, VgV
+  de: öffentliche Beschaffung, Vergabe, öffentlicher Auftrag, Beschaffung, Vergaberecht, Vergabestelle, VgV, Vergabeverfahren
   el: δημόσιες συμβάσεις, δημόσιες προμήθειες, δημόσια σύμβαση, ΕΣΗΔΗΣ, ΚΗΜΔΗΣ
   en: public procurement, procurement, public contracts, public tenders, government contracts, public purchasing
-  es: contratación pública, compras públicas, contratos públicos, contratación del sector, PLACSP, perfil del contratante, contratación administrativa
+  es: contratación pública, compras públicas, contratos públicos, contratación del sector, PLACSP, perfil del contratante, contratación administrativa, contratos mayores
   et: riigihange, riigihanked, hange, hanked, hankija, hankeleping
   fi: julkinen hankinta, julkiset hankinnat, hankinta, hankintalaki, kilpailutus, hankintalain, kilpailutuksen
   fr: marché public, marchés publics, commande publique, achats publics, code des marchés, BOAMP, DCE
@@ -465,7 +465,7 @@ citizen service office:
   bg: център за административно обслужване, гише, общинска администрация, ЦАО
   cs: ?úřad, czech point, podatelna, CzechPOINT, úřední záležitosti, podatelen
   da: borgerservice, servicecenter, borgerservicecenter, kommunens borgerservice, servicecentre, borgerservicecentre
-  de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle, ?Magistrat
+  de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle, ?Magistrat, Behördengänge
   el: ΚΕΠ, κέντρο εξυπηρέτησης πολιτών, δημοτικό ΚΕΠ, εξυπηρέτηση πολιτών
   en: citizen service office, service counter, one-stop shop, citizens office, citizens advice, council office
   es: oficina de atención ciudadana, atención al ciudadano, OAC, OMIC, 010, oficina de registro, ventanilla única
@@ -480,7 +480,7 @@ citizen service office:
   lv: klientu apkalpošanas centrs, vienas pieturas aģentūra, VPVKAC, apmeklētāju apkalpošana
   mt: servizz taċ-ċittadin, punt uniku ta' kuntatt, servizz.gov, ċentru servizz
   nl: gemeenteloket, burgerzaken, loket, ?balie, gemeentebalie, burgerloket, dienst burgerzaken
-  pl: urząd miasta, punkt obsługi mieszkańców, sprawy urzędowe, wydział obsługi mieszkańców
+  pl: urząd miasta, punkt obsługi mieszkańców, sprawy urzędowe, wydział obsługi mieszkańców, obsługa mieszkańców
   pt: loja do cidadão, balcão de atendimento, espaço cidadão, balcão único, atendimento ao munícipe
   ro: ghișeu unic, relații cu publicul, ghișeu, registratură primărie, ghișee, program cu publicul primărie
   sk: klientske centrum, mestský úrad, magistrát, vybavovanie na úrade, miestny úrad
@@ -492,7 +492,7 @@ town hall:
   bg: кметство, сграда на общината
   cs: radnice
   da: rådhus, kommunekontor
-  de: Rathaus, Gemeindeamt
+  de: Rathaus, Gemeindeamt, Amtssitz
   el: δημαρχείο
   en: town hall, city hall
   es: casa consistorial, casa de la villa, edificio del ayuntamiento
@@ -549,7 +549,7 @@ permit:
   de: Genehmigung, Erlaubnis, Bewilligung
   el: άδεια, αδειοδότηση
   en: permit, authorisation, permission
-  es: permiso, autorización, autorizaciones, licencia municipal
+  es: permiso, autorización, autorizaciones, licencia municipal, licencias concedidas
   et: luba, tegevusluba, load, tegevusloa
   fi: lupa, lupahakemus, luvat, hakea lupaa, lupapäätös, lupahakemuksen, lupapäätöksen
   fr: autorisation, ?permis, autorisation administrative
@@ -708,10 +708,10 @@ defect report:
   bg: сигнал на гражданин, сигнал за нередност, сигнали, сигнал за дупка, оплакване от гражданин
   cs: hlášení závad, podnět občana, nahlásit závadu, závady, nahlásit díru
   da: fejlmelding, giv et praj, melde fejl, defekt gadelampe
-  de: Mängelmelder, Anliegenmanagement, Schadensmeldung, Schlagloch melden
+  de: Mängelmelder, Anliegenmanagement, Schadensmeldung, Schlagloch melden, Bürgerbeschwerden
   el: αναφορά προβλήματος, αίτημα πολίτη, αναφορά βλάβης, αίτημα στον δήμο
   en: defect report, issue reporting, service request, report a problem, report pothole, report damage, pothole report
-  es: incidencias urbanas, quejas y sugerencias, avisos ciudadanos, quejas vecinales, avisar de un bache, incidencia en la calle, ?sugerencias
+  es: incidencias urbanas, quejas y sugerencias, avisos ciudadanos, quejas vecinales, avisar de un bache, incidencia en la calle, ?sugerencias, incidencias vía pública
   et: veateade, heakorrateade, rikketeade, anna teada probleemist, veateated, heakorrateated, rikketeated
   fi: vikailmoitus, palautepalvelu, asukaspalaute, ilmoita viasta, palaute kaupungille, rikkinäinen katuvalo, vikailmoituksen
   fr: signalement citoyen, réclamation, signaler un problème, signalement
@@ -723,7 +723,7 @@ defect report:
   lv: ziņojums par problēmu, sūdzība, ziņot par problēmu, ziņot pašvaldībai
   mt: rapport ta' ħsara, lment, irrapporta, ħofor fit-triq
   nl: melding openbare ruimte, ?meldingen, ?klacht, kapotte lantaarnpaal, losse stoeptegel, meldpunt
-  pl: zgłoszenie usterki, zgłoszenia mieszkańców, skarga, zgłosić usterkę, zgłoszenie awarii, zgłoszenie dziury
+  pl: zgłoszenie usterki, zgłoszenia mieszkańców, skarga, zgłosić usterkę, zgłoszenie awarii, zgłoszenie dziury, zgłoszenia usterek
   pt: ?ocorrências, reclamação, participação de ocorrência, reclamações, comunicar avaria, reportar problema, buraco na rua
   ro: sesizare, reclamație, sesizări, groapă în stradă, raportează o problemă, sesizare primărie, reclamații
   sk: podnet občana, hlásenie porúch, sťažnosť, nahlásiť poruchu, podnety, odkaz pre starostu
@@ -1036,7 +1036,7 @@ civil servant:
   de: Beamter, öffentlicher Dienst, Beamte, Beamtin
   el: δημόσιος υπάλληλος, ΑΣΕΠ, δημόσιο προσωπικό
   en: civil servant, public employee, civil service, public sector job, government job
-  es: funcionario, empleado público, función pública, oposiciones
+  es: funcionario, empleado público, función pública, oposiciones, funcionarios de carrera
   et: ametnik, avalik teenistus, riigiametnik
   fi: virkamies, viranhaltija, virkamiehet, valtion työntekijä, kunnan työntekijä, virkamiehen
   fr: fonctionnaire, agent public, fonction publique, concours administratif, agent territorial
@@ -1075,7 +1075,7 @@ organisation chart:
   lv: organizatoriskā struktūra, organigramma
   mt: organigramma, struttura organizzattiva
   nl: organogram, organisatiestructuur
-  pl: schemat organizacyjny, struktura organizacyjna
+  pl: schemat organizacyjny, struktura organizacyjna, struktura urzędu
   pt: organograma, estrutura orgânica
   ro: organigramă, structură organizatorică
   sk: organizačná štruktúra, organigram
@@ -1330,7 +1330,7 @@ public building:
   bg: обществена сграда, публична сграда, държавна собственост
   cs: veřejná budova, obecní majetek, státní majetek
   da: offentlig bygning, kommunale ejendomme
-  de: öffentliches Gebäude, kommunale Liegenschaften, Behördengebäude
+  de: öffentliches Gebäude, kommunale Liegenschaften, Behördengebäude, Amtsgebäude
   el: δημόσιο κτίριο, δημόσια ακίνητη περιουσία, δημόσια κτίρια, δημοτικά κτίρια
   en: public building, public property, municipal facility, government building
   es: edificio público, equipamiento público, patrimonio municipal, edificios municipales, dependencias municipales
@@ -2842,7 +2842,7 @@ prison:
   bg: затвор, затворник, затворници, затворнически
   cs: věznice, vězení, vězeň, věznění, kriminál, vězni
   da: fængsel, ?indsat, fængsler, arresthus, fange, kriminalforsorg
-  de: Gefängnis, Justizvollzugsanstalt, Strafvollzug, Häftling, JVA, Haft, Gefangene
+  de: Gefängnis, Justizvollzugsanstalt, Strafvollzug, Häftling, JVA, Haft, Gefangene, Haftanstalten
   el: φυλακή, κρατούμενος, σωφρονιστικό κατάστημα
   en: prison, prisoner, probation, jail, inmates
   es: prisión, cárcel, centro penitenciario, preso, presos, penitenciario, reclusos
@@ -2896,7 +2896,7 @@ public audit:
   bg: сметна палата, одит на публични средства
   cs: nejvyšší kontrolní úřad, kontrolní činnost, NKÚ
   da: rigsrevisionen, offentlig revision
-  de: Rechnungshof, Rechnungsprüfung
+  de: Rechnungshof, Rechnungsprüfung, Rechnungsprüfer
   el: ελεγκτικό συνέδριο, δημοσιονομικός έλεγχος
   en: court of auditors, public audit, national audit office
   es: tribunal de cuentas, auditoría pública
@@ -3100,7 +3100,7 @@ public warning:
   lv: iedzīvotāju brīdināšana, agrīnā brīdināšana, sirēna, šūnu apraide, šūnu apraižu
   mt: twissija pubblika, twissija bikrija
   nl: NL-Alert, bevolkingswaarschuwing, vroegtijdige waarschuwing, sirene
-  pl: ostrzeganie ludności, wczesne ostrzeganie, syrena alarmowa, syrena
+  pl: ostrzeganie ludności, wczesne ostrzeganie, syrena alarmowa, syrena, ostrzeżenia
   pt: alerta à população, aviso precoce, sirene, aviso à população, alerta por SMS
   ro: RO-Alert, alertarea populației, avertizare timpurie, sirenă, mesaj RO-Alert, alertă pe telefon
   sk: varovanie obyvateľstva, včasné varovanie, siréna, skúška sirén

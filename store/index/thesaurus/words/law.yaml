@@ -910,7 +910,7 @@ legislation:
   lv: tiesību akts, tiesību akti, likumdošana, normatīvie akti, likumprojekts, normatīvais akts
   mt: leġiżlazzjoni, att leġiżlattiv, liġijiet ta' Malta, legislation.mt, abbozz ta' liġi
   nl: wetgeving, wet- en regelgeving
-  pl: legislacja, akt prawny, akty prawne, ustawodawstwo, akty prawa, prawodawstwo
+  pl: legislacja, akt prawny, akty prawne, ustawodawstwo, akty prawa, prawodawstwo, przepisy
   pt: legislação, ato legislativo, diploma legal, decreto-lei, diplomas legais, projeto de lei
   ro: legislație, act normativ, acte normative, legislativ, proiect de lege
   sk: legislatíva, právny predpis, právne predpisy
@@ -1867,7 +1867,7 @@ local bylaw:
   bg: общинска наредба, решения на общинския съвет
   cs: obecně závazná vyhláška, obecní vyhláška, obecních vyhlášek
   da: kommunal vedtægt, kommunalt regulativ
-  de: Ortsrecht, Gemeindesatzung, Satzungen, kommunale Satzung
+  de: Ortsrecht, Gemeindesatzung, Satzungen, kommunale Satzung, Gemeindeordnung
   el: δημοτικός κανονισμός, κανονιστική απόφαση δήμου
   en: local bylaw, bylaws, municipal regulation, local law
   es: ordenanza municipal, normativa municipal, reglamento municipal
@@ -2002,7 +2002,7 @@ debt enforcement:
   bg: съдебен изпълнител, принудително изпълнение, ЧСИ, запор, съдебни изпълнители
   cs: exekutor, exekuční
   da: fogedret, tvangsauktion
-  de: Zwangsvollstreckung, Gerichtsvollzieher, Pfändung
+  de: Zwangsvollstreckung, Gerichtsvollzieher, Pfändung, Vollstreckungen
   el: αναγκαστική εκτέλεση, δικαστικός επιμελητής, κατάσχεση
   en: debt enforcement, bailiff, foreclosure, debt collector, seizure
   es: ejecución judicial, embargo, agente judicial, procurador
@@ -2881,7 +2881,7 @@ public demonstration:
   lv: protests, piketi, demonstrācija
   mt: protesta, dimostrazzjoni pubblika
   nl: demonstratie, betoging, protest, protesteren, demonstreren, manifestatie
-  pl: zgromadzenie publiczne, manifestacja, protest, demonstracja, ?marsz
+  pl: zgromadzenie publiczne, manifestacja, protest, demonstracja, ?marsz, zgromadzenia
   pt: protesto, liberdade de reunião, manifestação, manifestações
   ro: protest, miting, manifestație, mitinguri, protestatari, manifestații
   sk: protest, demonštrácia, verejné zhromaždenie, demonštrant, demonštrácií

@@ -6,7 +6,7 @@ voter turnout:
   es: participación electoral
   fr: participation électorale, taux de participation
   it: affluenza, partecipazione elezioni, partecipazione elettorale
-  nl: opkomst, verkiezingsopkomst
+  nl: opkomst, verkiezingsopkomst, opkomstpercentage
   pl: frekwencja, frekwencja wyborcza
   see: election, vote
 
@@ -33,41 +33,41 @@ electoral district:
 council resolution:
   de: Ratsbeschluss, Ratsbeschlüsse, Beschluss, Beschlüsse
   en: council resolution, council decision
-  es: acuerdos del pleno, resolución municipal
+  es: acuerdos del pleno, resolución municipal, acuerdos junta de gobierno
   fr: délibération
-  it: delibera, deliberazione, ?determina, ?provvedimenti
+  it: delibera, deliberazione, ?determina, ?provvedimenti, delibere, deliberazioni
   nl: raadsbesluit, collegebesluit, besluitenlijst, gemeenteraadsbesluit
-  pl: uchwała, uchwał
+  pl: uchwała, uchwał, uchwały rady, uchwały rady miasta, uchwały rady gminy
   see: city council
 
 staff:
-  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand
+  de: Personal, Mitarbeiter, Beschäftigte, Belegschaft, Personalbestand, Gemeindeangestellte, Gemeindebedienstete
   en: staff, personnel, employees
-  es: plantilla, empleados, ?personal
+  es: plantilla, empleados, ?personal, personal municipal, personal del ayuntamiento
   fr: personnel, ?effectifs
-  it: personale, dipendenti
-  nl: personeel, medewerkers, personeelsbestand, personeelsleden
-  pl: pracownicy, personel, kadra, pracowników
+  it: personale, dipendenti, personale in servizio, organico
+  nl: personeel, medewerkers, personeelsbestand, personeelsleden, personeelsbezetting
+  pl: pracownicy, personel, kadra, pracowników, pracownicy urzędu, pracownicy samorządowi
   see: civil servant
 
 absenteeism:
-  de: Fehlzeiten, Abwesenheitsquote
+  de: Fehlzeiten, Abwesenheitsquote, Krankheitstage, Fehltage
   en: absenteeism, absence rate
-  es: absentismo
+  es: absentismo, absentismo del personal, absentismo laboral
   fr: absentéisme
-  it: tassi di assenza, assenteismo, assenze del personale
-  nl: verzuim, ?afwezigheid
-  pl: absencja, nieobecności
+  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, assenze e presenze, giorni di assenza
+  nl: verzuim, ?afwezigheid, ziekteverzuim, absenteïsme
+  pl: absencja, nieobecności, absencja pracowników
   see: sick leave
 
 traffic fine:
-  de: Bußgeld, Strafzettel, Knöllchen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld
+  de: Bußgeld, Strafzettel, Knöllchen, Bußgelder, Verkehrsstrafe, Verwarnungsgeld, Bußgeldeinnahmen, Parkverstöße
   en: traffic fine, parking fine
   es: multa, multa de tráfico, sanciones de tráfico
   fr: amende, contravention, amendes routières
-  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali, violazioni codice della strada
-  nl: boete, bekeuring, verkeersboete, parkeerboete
-  pl: mandat, mandaty, mandaty drogowe
+  it: multa, multe, ?sanzioni, contravvenzioni, sanzionatorie, ?verbali, violazioni codice della strada, infrazioni codice della strada, violazioni CdS
+  nl: boete, bekeuring, verkeersboete, parkeerboete, naheffingsaanslagen
+  pl: mandat, mandaty, mandaty drogowe, wystawione mandaty
   see: traffic offence
 
 police station:
@@ -125,8 +125,8 @@ municipal election:
   en: municipal election, local election
   es: elecciones municipales, elecciones locales
   fr: élections municipales
-  it: elezioni comunali, elezioni amministrative
-  nl: gemeenteraadsverkiezing, lokale verkiezingen
+  it: elezioni comunali, elezioni amministrative, elezioni consiglio comunale, elezione sindaco
+  nl: gemeenteraadsverkiezing, lokale verkiezingen, verkiezingen gemeenteraad
   pl: wybory samorządowe, wybory lokalne
   see: election
 
@@ -135,8 +135,8 @@ regional election:
   en: regional election
   es: elecciones autonómicas, elecciones regionales
   fr: élections régionales
-  it: elezioni regionali
-  nl: Vlaamse verkiezingen, provinciale verkiezingen
+  it: elezioni regionali, elezioni consiglio regionale
+  nl: Vlaamse verkiezingen, provinciale verkiezingen, Provinciale Statenverkiezingen
   pl: wybory do sejmiku, wybory regionalne
   see: election
 
@@ -145,8 +145,8 @@ general election:
   en: general election, parliamentary election
   es: elecciones generales
   fr: élections législatives
-  it: elezioni politiche
-  nl: Tweede Kamerverkiezing, federale verkiezingen, parlementsverkiezing
+  it: elezioni politiche, elezioni Camera
+  nl: Tweede Kamerverkiezing, federale verkiezingen, parlementsverkiezing, verkiezingen Tweede Kamer, Tweede Kamer verkiezing
   pl: wybory parlamentarne, wybory do sejmu
   see: election
 
@@ -155,19 +155,19 @@ European election:
   en: European election
   es: elecciones europeas
   fr: élections européennes
-  it: elezioni europee
-  nl: Europese verkiezingen
+  it: elezioni europee, elezioni Parlamento europeo
+  nl: Europese verkiezingen, verkiezingen Europees Parlement
   pl: wybory europejskie, eurowybory, wybory do parlamentu europejskiego
   see: election
 
 election candidate:
   de: Wahlkandidat, Wahlbewerber, Kandidatenliste
   en: election candidate
-  es: candidaturas electorales
+  es: candidaturas electorales, candidaturas
   fr: candidats aux élections
-  it: ?candidati, voti di preferenza
-  nl: kandidatenlijst, voorkeurstemmen
-  pl: kandydaci w wyborach
+  it: ?candidati, voti di preferenza, candidature, liste e candidati
+  nl: kandidatenlijst, voorkeurstemmen, kandidaten
+  pl: kandydaci w wyborach, kandydatów
   see: election
 
 postal vote:
@@ -181,63 +181,63 @@ postal vote:
   see: electronic voting, vote
 
 councillor:
-  de: Ratsmitglied, Stadtverordnete, Gemeinderatsmitglied
+  de: Ratsmitglied, Stadtverordnete, Gemeinderatsmitglied, Stadträte
   en: councillor, council member
   es: concejal, concejales
   fr: conseiller municipal
-  it: consigliere, consiglieri, incarichi politici
+  it: consigliere, consiglieri, incarichi politici, composizione consiglio
   nl: raadslid, raadsleden, gemeenteraadsleden
-  pl: radny, radni, radnych
+  pl: radny, radni, radnych, skład rady
   see: city council
 
 alderman:
-  de: Beigeordnete, Dezernent
+  de: Beigeordnete, Dezernent, Gemeindevorstand
   en: alderman, deputy mayor
-  es: teniente de alcalde, junta de gobierno
+  es: teniente de alcalde, junta de gobierno, equipo de gobierno
   fr: adjoint au maire, échevin
   it: assessore, giunta comunale, assessori
   nl: wethouder, schepencollege, ?schepen
-  pl: wiceburmistrz, zastępca prezydenta
+  pl: wiceburmistrz, zastępca prezydenta, zarząd miasta
   see: mayor
 
 council meeting:
-  de: Ratssitzung, Gemeinderatssitzung
+  de: Ratssitzung, Gemeinderatssitzung, Ratsprotokolle
   en: council meeting, council minutes
   es: pleno municipal, actas del pleno, plenos
   fr: séance du conseil
-  it: sedute del consiglio, sedute consiliari
-  nl: raadsvergadering
+  it: sedute del consiglio, sedute consiliari, verbali consiglio
+  nl: raadsvergadering, notulen gemeenteraad
   pl: sesja rady, protokół z sesji
   see: city council
 
 administrative procedure:
-  de: Verwaltungsverfahren
+  de: Verwaltungsverfahren, Dienstleistungskatalog
   en: administrative procedure
-  es: procedimiento administrativo, trámites
+  es: procedimiento administrativo, trámites, catálogo de procedimientos, catálogo de trámites
   fr: procédure administrative
   it: procedimento, procedimenti, procedimenti amministrativi
-  nl: administratieve procedure
+  nl: administratieve procedure, productencatalogus
   pl: postępowanie administracyjne, procedury urzędowe
   see: administrative law, public service
 
 administrative act:
-  de: Verwaltungsakt
+  de: Verwaltungsakt, Verwaltungsentscheidungen, Verordnungen Bürgermeister, Allgemeinverfügung
   en: administrative act
-  es: acto administrativo, decretos de alcaldía
+  es: acto administrativo, decretos de alcaldía, resoluciones de alcaldía, bandos, resoluciones administrativas
   fr: acte administratif, arrêté municipal
-  it: atti amministrativi, ?ordinanze, determinazioni dirigenziali
+  it: atti amministrativi, ?ordinanze, determinazioni dirigenziali, determine, determinazioni, ordinanze sindacali, decreti sindacali, provvedimenti dirigenti
   nl: bestuursbesluit, burgemeestersbesluit
-  pl: decyzja administracyjna, zarządzenia
+  pl: decyzja administracyjna, zarządzenia, zarządzenia burmistrza, zarządzenia prezydenta, wydane decyzje
   see: administrative law, council resolution
 
 official notice board:
   de: amtliche Bekanntmachung, Amtstafel
   en: official notice board
-  es: tablón de anuncios, edictos
+  es: tablón de anuncios, edictos, tablón de edictos
   fr: affichage légal
-  it: albo pretorio
-  nl: bekendmakingen
-  pl: obwieszczenia
+  it: albo pretorio, albo online, pubblicazioni albo
+  nl: bekendmakingen, kennisgevingen
+  pl: obwieszczenia, tablica ogłoszeń urzędu
   see: official gazette
 
 mail register:
@@ -245,17 +245,17 @@ mail register:
   en: mail register
   es: registro de entrada
   fr: registre du courrier
-  it: ?protocolli, registro di protocollo
+  it: ?protocolli, registro di protocollo, documenti protocollati, protocollo generale
   nl: postregistratie
-  pl: dziennik podawczy
+  pl: dziennik podawczy, korespondencja przychodząca, korespondencja
   see: archive
 
 civil service exam:
   de: Auswahlverfahren
   en: civil service exam
-  es: oposiciones, oferta de empleo público
+  es: oposiciones, oferta de empleo público, procesos selectivos
   fr: concours administratif
-  it: concorsi, concorso pubblico, bandi di concorso
+  it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali
   nl: selectieprocedure, aanwervingsexamen
   pl: nabór na stanowisko
   see: recruitment, civil servant
@@ -265,7 +265,7 @@ personnel costs:
   en: personnel costs, staff costs
   es: gastos de personal, coste de personal
   fr: dépenses de personnel
-  it: costo del personale, spese di personale
+  it: costo del personale, spese di personale, conto annuale, spesa per il personale
   nl: personeelskosten, personeelsuitgaven
   pl: koszty osobowe, wydatki na wynagrodzenia
   see: labour costs, staff
@@ -275,15 +275,15 @@ senior official:
   en: senior official
   es: altos cargos, ?directivos
   fr: cadres dirigeants
-  it: dirigenti, dirigente
+  it: dirigenti, dirigente, dirigenziali
   nl: leidinggevenden, topambtenaren
-  pl: kadra kierownicza
+  pl: kadra kierownicza, dyrektorów
   see: civil servant
 
 administrative staff:
   de: Verwaltungspersonal, Verwaltungsmitarbeiter
   en: administrative staff
-  es: personal de administración, personal administrativo, PTGAS
+  es: personal de administración, personal administrativo, PTGAS, personal de administración y servicios
   fr: personnel administratif
   it: personale amministrativo, personale tecnico amministrativo
   nl: administratief personeel
@@ -305,27 +305,27 @@ official travel:
   en: official travel
   es: viajes oficiales
   fr: frais de déplacement
-  it: spese di missione, spese di viaggio
+  it: spese di missione, spese di viaggio, missioni, trasferte, viaggi di servizio
   nl: dienstreis, reiskosten
-  pl: podróże służbowe, delegacje służbowe
+  pl: podróże służbowe, delegacje służbowe, delegacje
   see: expenditure
 
 official car:
-  de: Dienstwagen, Dienstfahrzeug
+  de: Dienstwagen, Dienstfahrzeug, Fuhrpark Stadt
   en: official car
-  es: coche oficial, vehículos oficiales
+  es: coche oficial, vehículos oficiales, parque móvil municipal
   fr: véhicule de service
-  it: auto di servizio, auto blu
+  it: auto di servizio, auto blu, autovetture di servizio, parco auto comunale
   nl: dienstwagen, dienstvoertuig
   pl: samochód służbowy
   see: fleet management
 
 declaration of assets:
-  de: Vermögenserklärung
+  de: Vermögenserklärung, Vermögen Politiker
   en: declaration of assets
-  es: declaración de bienes
+  es: declaración de bienes, patrimonio de concejales
   fr: déclaration de patrimoine
-  it: dichiarazione patrimoniale
+  it: dichiarazione patrimoniale, situazione patrimoniale, redditi amministratori
   nl: vermogensaangifte
   pl: oświadczenie majątkowe
   see: transparency
@@ -333,7 +333,7 @@ declaration of assets:
 patronage:
   de: Schirmherrschaft
   en: patronage
-  es: ?patrocinio
+  es: ?patrocinio, patrocinios institucionales
   fr: ?parrainage
   it: patrocini, ?patrocinio
   nl: beschermheerschap
@@ -381,17 +381,17 @@ useful phone numbers:
   see: public service
 
 website visits:
-  de: Seitenaufrufe, Zugriffszahlen, Zugriffsstatistik, Webstatistik
+  de: Seitenaufrufe, Zugriffszahlen, Zugriffsstatistik, Webstatistik, Besucher Webseite
   en: website visits, web statistics
   es: visitas a la web, visitas al portal
   fr: fréquentation du site
-  it: accessi portale, accessi al sito
+  it: accessi portale, accessi al sito, visite sito, statistiche sito, pagine visitate
   nl: websitebezoek, paginaweergaven
-  pl: odsłony strony, statystyki odwiedzin
+  pl: odsłony strony, statystyki odwiedzin, odwiedziny strony
   see: web analytics, visitor numbers
 
 satisfaction:
-  de: Zufriedenheit, Bürgerzufriedenheit
+  de: Zufriedenheit, Bürgerzufriedenheit, Zufriedenheit Bürger
   en: satisfaction
   es: satisfacción
   fr: satisfaction
@@ -407,11 +407,11 @@ municipal police:
   fr: police municipale
   it: polizia municipale, polizia locale, vigili urbani
   nl: lokale politie, gemeenschapswacht
-  pl: straż miejska, straży miejskiej, straż gminna
+  pl: straż miejska, straży miejskiej, straż gminna, strażnicy miejscy, strażników miejskich
   see: police
 
 legal appeal:
-  de: Rechtsbehelf, Widerspruchsverfahren
+  de: Rechtsbehelf, Widerspruchsverfahren, Widersprüche, Einsprüche
   en: legal appeal
   es: recurso administrativo, recursos judiciales
   fr: ?recours
@@ -431,7 +431,7 @@ administrative court:
   see: court
 
 emergency route:
-  de: Rettungsweg, Fluchtweg, Evakuierungsroute
+  de: Rettungsweg, Fluchtweg, Evakuierungsroute, Evakuierungswege
   en: emergency route, evacuation route
   es: ruta de evacuación
   fr: itinéraire d'évacuation

@@ -21,13 +21,13 @@ expenditure:
   see: public spending, public budget
 
 municipal property:
-  de: Liegenschaften, städtisches Eigentum
+  de: Liegenschaften, städtisches Eigentum, städtische Immobilien, städtische Grundstücke, Gemeindeeigentum, Gemeindevermögen
   en: municipal property, public property
-  es: patrimonio municipal, bienes inmuebles
+  es: patrimonio municipal, bienes inmuebles, inmuebles municipales, inventario de bienes, bienes municipales
   fr: patrimoine immobilier
-  it: patrimonio immobiliare, immobili comunali, immobili pubblici
-  nl: stadseigendom, eigendommen, gemeentelijk vastgoed
-  pl: mienie komunalne
+  it: patrimonio immobiliare, immobili comunali, immobili pubblici, beni immobili, immobili di proprietà, patrimonio comunale, inventario beni
+  nl: stadseigendom, eigendommen, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom
+  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, mienie
   see: real estate, public building
 
 local tax:
@@ -55,9 +55,9 @@ vehicle tax:
   en: vehicle tax
   es: impuesto de circulación, IVTM, impuesto de vehículos
   fr: taxe sur les véhicules
-  it: bollo auto, tassa automobilistica
+  it: bollo auto, tassa automobilistica, tasse automobilistiche, tassa auto
   nl: verkeersbelasting, wegenbelasting, motorrijtuigenbelasting
-  pl: podatek od środków transportowych
+  pl: podatek od środków transportowych, podatek od samochodów
   see: excise duty, tax
 
 final accounts:
@@ -81,17 +81,17 @@ balance sheet:
   see: annual accounts
 
 payment times:
-  de: Zahlungsdauer, Zahlungsfristen
+  de: Zahlungsdauer, Zahlungsfristen, Zahlungsmoral
   en: payment times
-  es: periodo medio de pago, PMP, morosidad
+  es: periodo medio de pago, PMP, morosidad, plazo de pago proveedores
   fr: délai de paiement
-  it: tempestività dei pagamenti, tempi di pagamento, indicatore di tempestività
+  it: tempestività dei pagamenti, tempi di pagamento, indicatore di tempestività, tempestività pagamenti, tempi medi di pagamento
   nl: betaaltermijn
-  pl: terminy płatności
+  pl: terminy płatności, terminowość płatności
   see: late payment
 
 grant recipient:
-  de: Begünstigte, Zuwendungsempfänger, Fördermittelempfänger
+  de: Begünstigte, Zuwendungsempfänger, Fördermittelempfänger, Subventionsempfänger, Fördermittel Empfänger
   en: grant recipient, beneficiary
   es: beneficiario
   fr: bénéficiaire
@@ -103,7 +103,7 @@ grant recipient:
 recovery and resilience plan:
   de: Aufbauplan, Wiederaufbaufonds
   en: recovery and resilience plan
-  es: fondos Next Generation, plan de recuperación
+  es: fondos Next Generation, plan de recuperación, fondos de recuperación, Next Generation, NextGenerationEU
   fr: plan de relance
   it: PNRR, piano di ripresa e resilienza
   nl: relanceplan, herstelplan
@@ -121,13 +121,13 @@ European Social Fund:
   see: EU funds
 
 minor contract:
-  de: Direktvergabe, freihändige Vergabe
+  de: Direktvergabe, freihändige Vergabe, Kleinaufträge
   en: minor contract, direct award
   es: contratos menores, adjudicación directa
   fr: marché de gré à gré
-  it: affidamento diretto, affidamenti diretti
+  it: affidamento diretto, affidamenti diretti, affidamenti in economia, cottimo fiduciario, sotto soglia
   nl: onderhandse gunning
-  pl: zamówienie z wolnej ręki
+  pl: zamówienie z wolnej ręki, zapytania ofertowe
   see: contract award
 
 framework agreement:
@@ -143,11 +143,11 @@ framework agreement:
 public works:
   de: öffentliche Bauvorhaben, öffentliche Bauarbeiten
   en: public works
-  es: obras públicas, obra pública
+  es: obras públicas, obra pública, obras municipales
   fr: travaux publics
-  it: lavori pubblici, opere pubbliche
+  it: lavori pubblici, opere pubbliche, programma triennale lavori
   nl: openbare werken
-  pl: roboty publiczne, inwestycje publiczne
+  pl: roboty publiczne, inwestycje publiczne, inwestycje miejskie
   see: civil engineering, public procurement
 
 public concession:

@@ -26,7 +26,7 @@ runoff election:
   fr: second tour
   it: ballottaggio
   nl: tweede stemronde
-  pl: druga tura
+  pl: druga tura, druga tura wyborów
 
 ballot paper:
   de: Stimmzettel
@@ -58,9 +58,11 @@ abstention:
 preference votes:
   de: Vorzugsstimmen
   en: preference votes
-  es: voto preferente
+  es: voto preferente, votos por candidato
   fr: votes préférentiels
-  pl: głosy preferencyjne
+  pl: głosy preferencyjne, głosy na kandydatów
+  it: preferenze, voti ai candidati
+  nl: naamstemmen
 
 distribution of seats:
   de: Sitzverteilung
@@ -74,11 +76,11 @@ distribution of seats:
 poll worker:
   de: Wahlhelfer
   en: poll worker
-  es: miembro de mesa electoral
+  es: miembro de mesa electoral, miembros de mesa
   fr: assesseur
-  it: scrutatore
+  it: scrutatore, scrutatori, presidenti di seggio
   nl: stembureaulid
-  pl: członek komisji wyborczej
+  pl: członek komisji wyborczej, członkowie komisji wyborczych
 
 electoral commission:
   de: Wahlausschuss, Wahlkommission
@@ -90,21 +92,21 @@ electoral commission:
   pl: komisja wyborcza
 
 parliamentary group:
-  de: Parlamentsfraktion, Ratsfraktion, ?Fraktion
+  de: Parlamentsfraktion, Ratsfraktion, ?Fraktion, Fraktionen, Ratsfraktionen
   en: parliamentary group
-  es: grupo parlamentario, grupo municipal
+  es: grupo parlamentario, grupo municipal, grupos políticos, grupos municipales
   fr: groupe parlementaire
-  it: gruppo consiliare, gruppo parlamentare
+  it: gruppo consiliare, gruppo parlamentare, gruppi consiliari
   nl: raadsfractie, kamerfractie, ?fractie
   pl: klub parlamentarny, klub radnych
 
 parliamentary question:
-  de: parlamentarische Anfrage
+  de: parlamentarische Anfrage, Anfragen Fraktionen, Ratsanfragen
   en: parliamentary question
   es: pregunta parlamentaria
   fr: question parlementaire
-  it: interrogazione parlamentare, interpellanza
-  nl: kamervraag, parlementaire vraag
+  it: interrogazione parlamentare, interpellanza, interrogazioni, interpellanze
+  nl: kamervraag, parlementaire vraag, raadsvragen, schriftelijke vragen
   pl: interpelacja
 
 draft law:
@@ -135,7 +137,7 @@ plenary session:
   pl: posiedzenie plenarne
 
 district council:
-  de: Bezirksvertretung, Ortsbeirat
+  de: Bezirksvertretung, Ortsbeirat, Stadtbezirksräte
   en: district council
   es: junta de distrito
   fr: conseil de quartier
@@ -155,19 +157,19 @@ youth council:
 advisory board:
   de: Beirat
   en: advisory board
-  es: consejo asesor
+  es: consejo asesor, consejos sectoriales
   fr: conseil consultatif
-  it: comitato consultivo
-  nl: adviesraad
+  it: comitato consultivo, consulte
+  nl: adviesraad, adviesraden
   pl: rada doradcza
 
 attendance allowance:
   de: Sitzungsgeld
   en: attendance allowance
-  es: dietas de asistencia
+  es: dietas de asistencia, dietas concejales, dietas por asistencia
   fr: jetons de présence
-  it: gettone di presenza
-  nl: presentiegeld
+  it: gettone di presenza, gettoni, gettoni di presenza
+  nl: presentiegeld, zitpenningen
   pl: diety radnych
 
 honorary citizen:
@@ -369,22 +371,22 @@ clear-up rate:
   pl: wykrywalność
 
 confiscation:
-  de: Beschlagnahme
+  de: Beschlagnahme, beschlagnahmte
   en: confiscation, confiscated
-  es: decomiso, incautación
+  es: decomiso, incautación, incautados, confiscados
   fr: confiscation
-  it: confisca, beni confiscati
+  it: confisca, confiscati
   nl: inbeslagname
-  pl: konfiskata
+  pl: konfiskata, skonfiskowane
 
 lay judge:
   de: Schöffe, Geschworene
   en: lay judge, juror
-  es: tribunal del jurado
+  es: tribunal del jurado, jurados, jurado popular
   fr: juré d'assises
   it: giudice popolare
   nl: lekenrechter
-  pl: ławnik
+  pl: ławnik, ławnicy
 
 justice of the peace:
   de: Friedensrichter
@@ -488,8 +490,8 @@ election poster:
   en: election poster
   es: cartel electoral
   fr: affichage électoral
-  it: manifesto elettorale
-  nl: verkiezingsaffiche
+  it: manifesto elettorale, propaganda elettorale, tabelloni elettorali
+  nl: verkiezingsaffiche, verkiezingsborden, aanplakborden
   pl: plakat wyborczy
 
 head of state:
@@ -594,7 +596,7 @@ public order:
 police operation:
   de: Polizeieinsatz
   en: police operation, police intervention
-  es: intervención policial
+  es: intervención policial, actuaciones policiales
   fr: intervention de police
   it: interventi di polizia
   nl: politie-interventie
@@ -610,12 +612,12 @@ drug offence:
   pl: przestępstwa narkotykowe
 
 restraining order:
-  de: Kontaktverbot
+  de: Kontaktverbot, Platzverweise
   en: restraining order
   es: orden de alejamiento
   fr: ordonnance de protection
-  it: divieto di avvicinamento
-  nl: contactverbod
+  it: divieto di avvicinamento, daspo
+  nl: contactverbod, gebiedsverbod
   pl: zakaz zbliżania
 
 community service order:
@@ -655,13 +657,13 @@ torture:
   pl: tortury
 
 pending cases:
-  de: anhängige Verfahren
+  de: anhängige Verfahren, anhängige Gerichtsverfahren
   en: pending cases
   es: asuntos pendientes
   fr: affaires pendantes
-  it: procedimenti pendenti
+  it: procedimenti pendenti, pendenze, pendenti
   nl: aanhangige zaken
-  pl: sprawy w toku
+  pl: sprawy w toku, sprawy sądowe w toku
 
 court fees:
   de: Gerichtskosten

@@ -83,9 +83,9 @@ taxable income:
   pl: dochód do opodatkowania
 
 tax arrears:
-  de: Steuerrückstände
+  de: Steuerrückstände, Steuerschulden
   en: tax arrears
-  es: deuda tributaria
+  es: deuda tributaria, deudas tributarias
   fr: arriérés d'impôts
   it: debiti tributari
   nl: belastingschuld
@@ -121,7 +121,7 @@ budget surplus:
 budget amendment:
   de: Nachtragshaushalt
   en: budget amendment, supplementary budget
-  es: modificación presupuestaria
+  es: modificación presupuestaria, modificaciones de crédito
   fr: budget rectificatif
   it: variazione di bilancio
   nl: begrotingswijziging
@@ -146,11 +146,11 @@ capital expenditure:
   pl: wydatki majątkowe, wydatki inwestycyjne
 
 operating expenditure:
-  de: Betriebsausgaben, Betriebskosten
+  de: Betriebsausgaben, Betriebskosten, Verwaltungskosten
   en: operating expenditure, running costs
   es: gastos corrientes
   fr: dépenses de fonctionnement
-  it: spese correnti
+  it: spese correnti, spese di funzionamento
   nl: exploitatiekosten
   pl: wydatki bieżące
 
@@ -288,13 +288,13 @@ privatisation:
   pl: prywatyzacja
 
 institutional advertising:
-  de: Regierungswerbung
+  de: Regierungswerbung, Werbeausgaben
   en: institutional advertising
-  es: publicidad institucional
+  es: publicidad institucional, gasto en publicidad, campañas institucionales
   fr: publicité institutionnelle
-  it: pubblicità istituzionale
+  it: pubblicità istituzionale, comunicazione istituzionale, spese pubblicitarie
   nl: overheidsreclame
-  pl: reklama rządowa
+  pl: reklama rządowa, wydatki na promocję
 
 withholding tax:
   de: Quellensteuer
@@ -328,9 +328,9 @@ tax inspection:
   en: tax inspection, tax audit
   es: inspección tributaria
   fr: contrôle fiscal
-  it: accertamento fiscale
+  it: accertamento fiscale, accertamenti tributari
   nl: belastingcontrole
-  pl: kontrola podatkowa
+  pl: kontrola podatkowa, kontrole skarbowe
 
 budget item:
   de: Haushaltsstelle, Haushaltsposten
@@ -371,7 +371,7 @@ debt service:
 entertainment expenses:
   de: Repräsentationskosten
   en: entertainment expenses
-  es: gastos de representación
+  es: gastos de representación, gastos de protocolo, gastos protocolarios
   fr: frais de représentation
   it: spese di rappresentanza
   nl: representatiekosten
@@ -398,9 +398,9 @@ negotiated procedure:
 contract amendment:
   de: Vertragsänderung
   en: contract amendment
-  es: modificación de contrato
+  es: modificación de contrato, prórrogas de contratos, modificados
   fr: avenant au contrat
-  it: modifica contrattuale
+  it: modifica contrattuale, varianti in corso d'opera
   nl: contractwijziging
   pl: aneks do umowy
 

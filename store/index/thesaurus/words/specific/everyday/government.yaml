@@ -7,17 +7,17 @@ public office:
   fr: bureaux administratifs
   it: uffici pubblici, uffici comunali
   nl: overheidskantoor
-  pl: placówka urzędu, urzędów
+  pl: placówka urzędu, urzędów, urzędzie, urzędach
   see: public administration
 
 organisational unit:
-  de: Organisationseinheit, Dezernat
+  de: Organisationseinheit, Dezernat, Fachämter
   en: organisational unit
-  es: unidad orgánica, unidades administrativas
+  es: unidad orgánica, unidades administrativas, concejalías, áreas municipales
   fr: unité organisationnelle
-  it: unità organizzativa
-  nl: organisatie-eenheid
-  pl: jednostka organizacyjna, komórka organizacyjna
+  it: unità organizzativa, articolazione degli uffici, elenco uffici
+  nl: organisatie-eenheid, stadsdiensten
+  pl: jednostka organizacyjna, komórka organizacyjna, wydziały urzędu
   see: organisation chart
 
 public institution:
@@ -43,7 +43,7 @@ central government:
 regional government:
   de: Landesregierung, Landesverwaltung
   en: regional government
-  es: gobierno autonómico, gobierno regional
+  es: gobierno autonómico, gobierno regional, consejo de gobierno
   fr: exécutif régional
   it: giunta regionale
   nl: Vlaamse regering, gedeputeerde staten
@@ -157,13 +157,13 @@ politician:
   see: councillor
 
 elected official:
-  de: Mandatsträger, Amtsträger
+  de: Mandatsträger, Amtsträger, Gemeindepolitiker, Kommunalpolitiker, Gewählte
   en: elected official, office holder
-  es: cargos electos, cargo público
+  es: cargos electos, cargo público, corporación municipal
   fr: élus
-  it: amministratori locali, eletti
+  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico, anagrafe degli amministratori
   nl: mandataris, mandatarissen, ambtsdrager
-  pl: osoby pełniące funkcje publiczne
+  pl: osoby pełniące funkcje publiczne, samorządowcy, wybrani radni
   see: councillor
 
 chairperson:
@@ -226,7 +226,7 @@ press office:
 political adviser:
   de: politische Berater
   en: political adviser
-  es: personal eventual, personal de confianza
+  es: personal eventual, personal de confianza, cargos de confianza
   fr: collaborateur de cabinet
   it: uffici di diretta collaborazione
   nl: kabinetsmedewerker
@@ -339,13 +339,13 @@ opposition party:
   see: political party
 
 official diary:
-  de: Terminkalender des Bürgermeisters
+  de: Terminkalender des Bürgermeisters, Lobbytreffen
   en: official diary
-  es: agenda institucional, agenda pública
+  es: agenda institucional, agenda pública, agenda del alcalde
   fr: agenda des élus
-  it: agenda degli incontri
+  it: agenda degli incontri, agenda del sindaco
   nl: openbare agenda
-  pl: kalendarz spotkań
+  pl: kalendarz spotkań, kalendarz burmistrza
 
 public speech:
   de: Redebeitrag, Ansprache
@@ -463,7 +463,7 @@ treaty:
 cooperation agreement:
   de: Kooperationsvereinbarung, Kooperationsvertrag
   en: cooperation agreement
-  es: convenios, convenio de colaboración
+  es: convenios, convenio de colaboración, convenios firmados, convenios suscritos
   fr: convention de partenariat
   it: protocollo d'intesa, convenzioni
   nl: convenant, samenwerkingsovereenkomst
@@ -531,9 +531,9 @@ defence spending:
 official certificate:
   de: Bescheinigung
   en: official certificate, attestation
-  es: certificado administrativo
+  es: certificado administrativo, certificados emitidos
   fr: attestation
-  it: attestazione
+  it: attestazione, certificati rilasciati
   nl: attest
   pl: zaświadczenie
 
@@ -549,11 +549,11 @@ self-declaration:
 case file:
   de: Akte, Aktenzeichen
   en: case file
-  es: expediente
+  es: expediente, expedientes tramitados
   fr: dossier administratif
-  it: fascicolo, pratiche amministrative
+  it: fascicolo, pratiche amministrative, pratiche evase
   nl: zaakdossier
-  pl: akta sprawy
+  pl: akta sprawy, załatwione sprawy
   see: administrative procedure
 
 submitted:
@@ -591,9 +591,9 @@ counter waiting time:
   en: counter waiting time
   es: tiempo de espera en oficinas
   fr: attente au guichet
-  it: attesa agli sportelli
-  nl: wachttijd loket
-  pl: kolejki w urzędzie
+  it: attesa agli sportelli, tempi di attesa sportelli, tempi di attesa anagrafe
+  nl: wachttijd loket, wachttijden balie
+  pl: kolejki w urzędzie, czas oczekiwania w urzędzie
   see: citizen service office
 
 service charter:
@@ -607,11 +607,11 @@ service charter:
   see: public service
 
 citizen suggestions:
-  de: Bürgeranliegen, Anregungen
+  de: Bürgeranliegen, Anregungen, Bürgervorschläge
   en: citizen suggestions
   es: sugerencias, quejas y sugerencias
   fr: suggestions des citoyens
-  it: suggerimenti
+  it: suggerimenti, reclami e suggerimenti
   nl: suggesties
   pl: skargi i wnioski
   see: complaint, defect report
@@ -637,13 +637,13 @@ citizens' assembly:
   see: citizen participation
 
 freedom of information request:
-  de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht
+  de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht, Auskunftsanträge, Informationsanfragen
   en: freedom of information request, FOI request
-  es: acceso a la información pública, solicitudes de acceso
+  es: acceso a la información pública, solicitudes de acceso, solicitudes de información, derecho de acceso a la información
   fr: accès aux documents administratifs
-  it: accesso civico, accesso agli atti, registro degli accessi
-  nl: Woo-verzoek, Wob-verzoek
-  pl: wniosek o informację publiczną, informacja publiczna
+  it: accesso civico, accesso agli atti, registro degli accessi, FOIA, richieste di accesso
+  nl: Woo-verzoek, Wob-verzoek, openbaarheid van bestuur
+  pl: wniosek o informację publiczną, informacja publiczna, wnioski o informację publiczną
   see: transparency
 
 transparency portal:
@@ -653,7 +653,7 @@ transparency portal:
   fr: portail de la transparence
   it: amministrazione trasparente
   nl: transparantieportaal
-  pl: Biuletyn Informacji Publicznej
+  pl: Biuletyn Informacji Publicznej, BIP
   see: transparency
 
 conflict of interest:
@@ -666,9 +666,9 @@ conflict of interest:
   pl: konflikt interesów
 
 gifts register:
-  de: Geschenkeregister
+  de: Geschenkeregister, Geschenke Politiker
   en: gifts register
-  es: registro de regalos, obsequios
+  es: registro de regalos, obsequios, regalos recibidos
   fr: registre des cadeaux
   it: registro dei regali
   nl: geschenkenregister
@@ -678,7 +678,7 @@ gifts register:
 outside activities:
   de: Nebeneinkünfte
   en: outside activities
-  es: autorizaciones de compatibilidad
+  es: autorizaciones de compatibilidad, segunda actividad, compatibilidades
   fr: cumul d'activités
   it: incarichi extraistituzionali, incarichi autorizzati
   nl: nevenfuncties, nevenwerkzaamheden
@@ -695,7 +695,7 @@ anti-corruption:
   see: bribery
 
 corruption:
-  de: Korruption
+  de: Korruption, Korruptionsfälle
   en: corruption
   es: corrupción
   fr: corruption
@@ -705,13 +705,13 @@ corruption:
   see: bribery
 
 external consultants:
-  de: externe Berater, Beraterverträge
+  de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten, Beratungsleistungen
   en: external consultants
   es: asesores externos
   fr: consultants externes
-  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni
-  nl: externe inhuur
-  pl: doradcy zewnętrzni
+  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali, incarichi conferiti
+  nl: externe inhuur, inhuur, inhuur derden
+  pl: doradcy zewnętrzni, zewnętrzni doradcy, usługi doradcze
   see: consulting
 
 curriculum vitae:
@@ -724,13 +724,13 @@ curriculum vitae:
   pl: życiorys
 
 remuneration of officials:
-  de: Amtsbezüge, Aufwandsentschädigung
+  de: Amtsbezüge, Aufwandsentschädigung, Bürgermeistergehalt, Politikergehälter
   en: remuneration of officials
-  es: retribuciones de altos cargos
+  es: retribuciones de altos cargos, sueldo del alcalde, salarios concejales, sueldos concejales
   fr: indemnités des élus
-  it: compensi amministratori, indennità di carica
+  it: compensi amministratori, indennità di carica, compensi sindaco, indennità amministratori, indennità di funzione, compensi consiglieri
   nl: bezoldiging, topinkomens
-  pl: uposażenie
+  pl: uposażenie, pensja burmistrza, wynagrodzenie burmistrza, zarobki radnych
   see: attendance allowance
 
 performance plan:
@@ -764,7 +764,7 @@ activity report:
 internal audit:
   de: Innenrevision
   en: internal audit
-  es: auditoría interna
+  es: auditoría interna, auditorías
   fr: audit interne
   it: audit interno
   nl: interne audit
@@ -783,9 +783,9 @@ supervisory board:
 public shareholdings:
   de: Beteiligungsbericht, städtische Beteiligungen
   en: public shareholdings
-  es: sociedades participadas, entes dependientes
+  es: sociedades participadas, entes dependientes, empresas participadas, empresas municipales
   fr: participations publiques
-  it: società partecipate, partecipazioni societarie, enti controllati
+  it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati, enti vigilati
   nl: verbonden partijen, deelnemingen
   pl: spółki komunalne, spółki miejskie
   see: public enterprise
@@ -845,8 +845,8 @@ election results:
   en: election results
   es: resultados electorales, escrutinio
   fr: résultats électoraux, résultats des élections
-  it: risultati elettorali, risultati elezioni
-  nl: verkiezingsuitslag, stemuitslag
+  it: risultati elettorali, risultati elezioni, esiti elettorali, risultati delle votazioni, risultati referendum
+  nl: verkiezingsuitslag, stemuitslag, uitslagen, verkiezingsresultaten
   pl: wyniki wyborów
   see: election
 
@@ -881,13 +881,13 @@ first round:
   see: election
 
 party list vote:
-  de: Zweitstimme, Listenstimme
+  de: Zweitstimme, Listenstimme, Parteistimmen
   en: party list vote
-  es: votos a candidaturas
+  es: votos a candidaturas, votos por partido
   fr: voix par liste
-  it: voti di lista
+  it: voti di lista, voti alle liste, voti lista
   nl: lijststemmen
-  pl: głosy na listy
+  pl: głosy na listy, głosy na partie
   see: election results
 
 by-election:
@@ -1023,7 +1023,7 @@ budget deficit:
   fr: déficit budgétaire, déficit public
   it: disavanzo
   nl: begrotingstekort, overheidstekort
-  pl: deficyt budżetowy
+  pl: deficyt budżetowy, deficyt
   see: public debt
 
 consolidated accounts:
@@ -1037,11 +1037,11 @@ consolidated accounts:
   see: annual accounts
 
 treasury:
-  de: Stadtkasse, Kämmerei, Staatskasse
+  de: Stadtkasse, Kämmerei, Staatskasse, Kassenbestand
   en: treasury
   es: tesorería
   fr: trésor public
-  it: tesoreria
+  it: tesoreria, fondo cassa
   nl: schatkist, thesaurie
   pl: skarb państwa
 
@@ -1074,13 +1074,13 @@ carry-over:
   pl: wydatki niewygasające
 
 supplier payments:
-  de: Lieferantenzahlungen
+  de: Lieferantenzahlungen, bezahlte Rechnungen
   en: supplier payments
-  es: pagos a proveedores
+  es: pagos a proveedores, facturas pagadas, registro de facturas
   fr: paiements aux fournisseurs
-  it: pagamenti ai fornitori, mandati di pagamento
-  nl: betalingen aan leveranciers
-  pl: płatności dla dostawców
+  it: pagamenti ai fornitori, mandati di pagamento, dati sui pagamenti, fatture pagate, fatture liquidate, SIOPE
+  nl: betalingen aan leveranciers, inkoopuitgaven, spenddata
+  pl: płatności dla dostawców, faktury zapłacone, zapłacone faktury
   see: expenditure, invoice
 
 petty cash:
@@ -1168,9 +1168,9 @@ rental income:
   pl: dochody z najmu
 
 compensation for damage:
-  de: Entschädigung, Schadensersatz
+  de: Entschädigung, Schadensersatz, Schadenersatzforderungen
   en: compensation for damage
-  es: indemnización
+  es: indemnización, responsabilidad patrimonial
   fr: indemnisation
   it: risarcimento, indennizzo
   nl: schadevergoeding
@@ -1225,7 +1225,7 @@ wage tax:
   see: income tax
 
 tax surcharge:
-  de: Steuerzuschlag, Solidaritätszuschlag
+  de: Steuerzuschlag, Solidaritätszuschlag, Einkommensteuerzuschlag
   en: tax surcharge
   es: recargo tributario
   fr: centimes additionnels
@@ -1389,9 +1389,9 @@ tax assessment:
 tax collection:
   de: Steuererhebung
   en: tax collection
-  es: recaudación ejecutiva, gestión tributaria
+  es: recaudación ejecutiva, gestión tributaria, vía ejecutiva
   fr: recouvrement de l'impôt
-  it: riscossione tributi
+  it: riscossione tributi, riscossione coattiva
   nl: belastinginning, invordering
   pl: pobór podatków
 
@@ -1465,11 +1465,11 @@ bidder:
 contractor:
   de: Auftragnehmer
   en: contractor
-  es: contratista, adjudicatario
+  es: contratista, adjudicatario, empresas adjudicatarias
   fr: titulaire du marché, attributaire
-  it: aggiudicatario, appaltatore
+  it: aggiudicatario, appaltatore, ditte aggiudicatarie, affidatari
   nl: opdrachtnemer
-  pl: wykonawca
+  pl: wykonawca, zwycięzcy przetargów
   see: contract award
 
 open procedure:
@@ -1580,11 +1580,11 @@ central purchasing body:
   pl: centralny zamawiający
 
 supplier register:
-  de: Lieferantenverzeichnis
+  de: Lieferantenverzeichnis, Lieferantenliste
   en: supplier register
-  es: registro de licitadores
+  es: registro de licitadores, lista de proveedores
   fr: registre des fournisseurs
-  it: albo fornitori
+  it: albo fornitori, elenco fornitori, elenco operatori economici
   nl: leverancierslijst
   pl: wykaz dostawców
   see: supplier
@@ -1599,7 +1599,7 @@ expression of interest:
   pl: wyrażenie zainteresowania
 
 unfinished public works:
-  de: Investitionsruine
+  de: Investitionsruine, unvollendete Bauwerke, Bauruinen
   en: unfinished public works
   es: obras inacabadas
   fr: ouvrages inachevés
@@ -1639,19 +1639,19 @@ funded projects:
   see: subsidy
 
 grants awarded:
-  de: Zuwendungsbericht, Zuwendungsdatenbank
+  de: Zuwendungsbericht, Zuwendungsdatenbank, Förderbescheide
   en: grants awarded, grant register
-  es: subvenciones concedidas
+  es: subvenciones concedidas, subvenciones nominativas, ayudas concedidas
   fr: subventions versées, subventions attribuées
-  it: sovvenzioni e contributi, vantaggi economici, contributi concessi
-  nl: subsidieregister, verleende subsidies
+  it: sovvenzioni e contributi, vantaggi economici, contributi concessi, atti di concessione, contributi erogati
+  nl: subsidieregister, verleende subsidies, subsidieverstrekkingen, verstrekte subsidies, toegekende subsidies
   pl: udzielone dotacje
   see: subsidy
 
 ERDF:
   de: EFRE
   en: ERDF, European Regional Development Fund
-  es: FEDER
+  es: FEDER, fondos FEDER
   fr: FEDER
   it: FESR
   nl: EFRO
@@ -2361,11 +2361,11 @@ press freedom:
 police officer:
   de: Polizist, Polizeibeamte
   en: police officer, policeman
-  es: agente de policía
+  es: agente de policía, efectivos policiales
   fr: policier
   it: poliziotto, agenti di polizia
   nl: politieagent, politiepersoneel
-  pl: policjant
+  pl: policjant, policjanci
   see: police
 
 community police officer:
@@ -2457,13 +2457,13 @@ neighbourhood watch:
   see: crime prevention
 
 alcohol ban:
-  de: Alkoholverbot
+  de: Alkoholverbot, Alkoholverbotszonen
   en: alcohol ban
-  es: prohibición de alcohol
+  es: prohibición de alcohol, botellón
   fr: interdiction d'alcool
   it: divieto di alcol
-  nl: alcoholverbod
-  pl: zakaz spożywania alkoholu
+  nl: alcoholverbod, alcoholverbodsgebied
+  pl: zakaz spożywania alkoholu, zakaz picia alkoholu
 
 firefighter:
   de: Feuerwehrleute, Feuerwehrmann
@@ -2478,11 +2478,11 @@ firefighter:
 fire brigade callout:
   de: Feuerwehreinsatz, Feuerwehreinsätze
   en: fire brigade callout
-  es: intervenciones de bomberos, actuaciones de bomberos
+  es: intervenciones de bomberos, actuaciones de bomberos, salidas bomberos, actuaciones bomberos
   fr: interventions des pompiers
-  it: interventi vigili del fuoco
-  nl: brandweerinterventies, uitrukken brandweer
-  pl: interwencje straży pożarnej
+  it: interventi vigili del fuoco, soccorso tecnico urgente
+  nl: brandweerinterventies, uitrukken brandweer, brandweerincidenten, brandweermeldingen, uitrukken
+  pl: interwencje straży pożarnej, wyjazdy straży pożarnej
   see: fire brigade
 
 fire extinguisher:
@@ -2556,7 +2556,7 @@ staff directory:
 directory of authorities:
   de: Behördenverzeichnis, Behördenwegweiser
   en: directory of authorities
-  es: directorio de organismos
+  es: directorio de organismos, directorio municipal
   fr: annuaire de l'administration
   it: indice delle pubbliche amministrazioni
   nl: overheidsalmanak
@@ -2604,7 +2604,7 @@ customs office:
   see: customs
 
 business one-stop shop:
-  de: einheitlicher Ansprechpartner
+  de: einheitlicher Ansprechpartner, Gewerbeanträge
   en: business one-stop shop
   es: ventanilla única empresarial
   fr: guichet entreprises
@@ -2643,7 +2643,7 @@ regulatory impact assessment:
   pl: ocena skutków regulacji
 
 regional law:
-  de: Landesgesetz, Landesrecht
+  de: Landesgesetz, Landesrecht, Regionalgesetze
   en: regional law
   es: legislación autonómica
   fr: législation régionale
@@ -2673,11 +2673,11 @@ parliamentary papers:
   see: parliament
 
 meeting attendance:
-  de: Sitzungsteilnahme
+  de: Sitzungsteilnahme, Anwesenheit Stadträte, Anwesenheit Ratsmitglieder
   en: meeting attendance
-  es: asistencia a plenos
+  es: asistencia a plenos, asistencia concejales
   fr: présence des élus
-  it: presenze consiglieri
+  it: presenze consiglieri, presenze in consiglio, presenze sedute, presenze dei consiglieri comunali
   nl: aanwezigheid raadsleden
   pl: obecność radnych
   see: council meeting
@@ -3100,12 +3100,12 @@ identity check:
   pl: legitymowanie
 
 administrative fine:
-  de: Verwaltungsstrafe
+  de: Verwaltungsstrafe, Ordnungsstrafen
   en: administrative fine
-  es: expedientes sancionadores
+  es: expedientes sancionadores, sanciones ordenanzas
   fr: amende administrative
-  nl: bestuurlijke boete, GAS-boete
-  pl: kara administracyjna, kary pieniężne
+  nl: bestuurlijke boete, GAS-boete, GAS-boetes, gemeentelijke administratieve sancties
+  pl: kara administracyjna, kary pieniężne, kary porządkowe
   see: punishment
 
 life sentence:
@@ -3175,13 +3175,13 @@ case dismissal:
   pl: umorzenie postępowania
 
 lawsuit:
-  de: Rechtsstreit, Klage
+  de: Rechtsstreit, Klage, Rechtsstreitigkeiten, Klagen
   en: lawsuit, litigation
-  es: litigio, litigiosidad
+  es: litigio, litigiosidad, demandas judiciales, demandas contra ayuntamiento
   fr: litige, contentieux
   it: contenzioso, controversie
   nl: rechtszaak, rechtszaken, geschil
-  pl: pozew, spory sądowe
+  pl: pozew, spory sądowe, pozwy
   see: legal proceedings
 
 class action:
@@ -3381,13 +3381,13 @@ disaster aid:
   see: disaster
 
 municipal debt:
-  de: Kommunalschulden, Schuldenstand
+  de: Kommunalschulden, Schuldenstand, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
   en: municipal debt
-  es: deuda viva, deuda municipal
+  es: deuda viva, deuda municipal, préstamos ayuntamiento
   fr: encours de dette
-  it: indebitamento degli enti
+  it: indebitamento degli enti, indebitamento, debito residuo
   nl: gemeenteschuld, gemeentelijke schuld
-  pl: zadłużenie gminy, zadłużenie miasta
+  pl: zadłużenie gminy, zadłużenie miasta, długi miasta, dług gminy, kredyty gminy
   see: public debt
 
 interest expenditure:
@@ -3576,8 +3576,8 @@ tender results:
   en: tender results
   es: contratos adjudicados, contratos formalizados
   fr: marchés attribués, marchés conclus
-  it: esiti di gara
-  nl: gegunde opdrachten
+  it: esiti di gara, aggiudicazioni, affidamenti
+  nl: gegunde opdrachten, gunningen
   pl: wyniki przetargów, udzielone zamówienia
   see: contract award
 
@@ -3621,11 +3621,225 @@ grant amount:
   see: subsidy
 
 association grants:
-  de: Vereinsförderung
+  de: Vereinsförderung, Zuschüsse Vereine
   en: association grants
-  es: subvenciones a asociaciones
+  es: subvenciones a asociaciones, ayudas a asociaciones
   fr: subventions aux associations
   it: contributi alle associazioni
-  nl: verenigingssubsidie
-  pl: dotacje dla organizacji
+  nl: verenigingssubsidie, subsidies verenigingen
+  pl: dotacje dla organizacji, dotacje dla stowarzyszeń
   see: subsidy
+
+confiscated property:
+  de: beschlagnahmte Güter, Mafiagüter, beschlagnahmte Immobilien
+  en: confiscated property
+  es: bienes incautados, bienes decomisados, bienes confiscados
+  fr: biens confisqués
+  it: immobili confiscati, beni sequestrati, beni confiscati
+  nl: verbeurdverklaarde goederen
+  pl: skonfiskowane mienie, skonfiskowane nieruchomości
+  see: confiscation, mafia
+
+unpaid invoices:
+  de: unbezahlte Rechnungen
+  en: unpaid invoices
+  es: facturas pendientes, deuda comercial
+  fr: factures impayées
+  it: ammontare complessivo dei debiti, debiti commerciali, stock del debito, imprese creditrici
+  nl: openstaande facturen
+  pl: niezapłacone faktury, niezapłacone zobowiązania, zobowiązania wymagalne
+  see: payment times
+
+property tax rate:
+  de: Grundsteuersätze, Grundsteuerhebesatz
+  en: property tax rate
+  es: tipos del IBI, tipo de gravamen IBI
+  fr: taux de taxe foncière
+  it: aliquote IMU, aliquote TASI, aliquote ICI
+  nl: OZB-tarief, opcentiemen onroerende voorheffing
+  pl: stawki podatku od nieruchomości
+  see: property tax, tax rate
+
+tax designation:
+  de: Steuerspenden, Steuerwidmung
+  en: tax designation
+  es: asignación tributaria
+  fr: affectation de l'impôt
+  it: cinque per mille, 5 per mille, 5x1000, otto per mille, 8 per mille
+  pl: odpis podatku, procent podatku
+
+land value increase tax:
+  de: Wertzuwachssteuer
+  en: land value increase tax
+  es: plusvalía, plusvalía municipal, IIVTNU
+  fr: taxe sur la plus-value foncière
+  it: INVIM
+  nl: planbatenheffing
+  pl: renta planistyczna
+  see: local tax
+
+payment deferral:
+  de: Stundung, Ratenzahlung Steuern
+  en: payment deferral
+  es: aplazamientos, fraccionamientos
+  fr: report de paiement
+  it: rateizzazioni, rateazioni, dilazioni
+  nl: betalingsregeling, afbetalingsplan
+  pl: rozłożenie na raty, odroczenie płatności
+
+in-house contract:
+  de: Inhouse-Vergabe
+  en: in-house contract
+  es: encomiendas de gestión, encargos a medios propios
+  fr: quasi-régie
+  it: affidamenti in house
+  nl: inbesteding
+  pl: zamówienia in-house
+  see: contract award
+
+municipal police operations:
+  de: Einsätze Ordnungsamt
+  en: municipal police operations
+  es: actuaciones policía local, intervenciones policía local, actuaciones policía municipal
+  fr: interventions police municipale
+  it: attività polizia locale, interventi polizia locale, attività polizia municipale, interventi polizia municipale, controlli polizia locale
+  nl: interventies lokale politie
+  pl: interwencje straży miejskiej
+  see: municipal police, police operation
+
+rescue operation:
+  de: Rettungseinsätze
+  en: rescue operation
+  es: rescates, salvamentos
+  fr: opérations de secours
+  it: interventi di soccorso, interventi 118, missioni di soccorso
+  nl: reddingsacties, hulpverleningen
+  pl: akcje ratownicze, działania ratownicze
+  see: emergency services, search and rescue
+
+legal costs:
+  de: Anwaltskosten, Rechtsberatungskosten
+  en: legal costs
+  es: gastos jurídicos, gastos de abogados
+  fr: frais d'avocat
+  it: spese legali, incarichi legali
+  nl: advocatenkosten, juridische kosten
+  pl: koszty prawników, obsługa prawna
+  see: lawsuit
+
+citizen enquiries:
+  de: Bürgeranfragen, Bürgertelefon
+  en: citizen enquiries
+  es: llamadas 010, atención telefónica
+  fr: demandes des usagers
+  it: contact center, richieste dei cittadini, contatti URP
+  nl: klantcontacten, klantcontactcentrum
+  pl: zapytania mieszkańców
+  see: citizen service office
+
+resident survey:
+  de: Bürgerumfrage, Bürgerbefragung
+  en: resident survey
+  es: encuesta ciudadana, barómetro municipal
+  fr: enquête auprès des habitants
+  it: indagine sui cittadini, customer satisfaction
+  nl: burgerpeiling, inwonersenquête, stadsmonitor, omnibusenquête
+  pl: ankieta mieszkańców, badanie opinii mieszkańców
+  see: satisfaction
+
+fireworks ban:
+  de: Böllerverbot, Feuerwerksverbot, Böllerverbotszonen
+  en: fireworks ban
+  es: prohibido petardos, prohibición de pirotecnia
+  fr: interdiction des pétards
+  it: divieto di botti
+  nl: vuurwerkvrije zones, vuurwerkverbod, vuurwerkvrij
+  pl: zakaz fajerwerków
+  see: fireworks
+
+union leave:
+  de: Gewerkschaftsfreistellung
+  en: union leave
+  es: liberados sindicales, horas sindicales, crédito horario
+  fr: décharge syndicale
+  it: permessi sindacali, distacchi sindacali
+  nl: vakbondsverlof
+  pl: zwolnienia związkowe
+  see: trade union
+
+pay grade:
+  de: Besoldungsgruppen, Entgeltgruppen
+  en: pay grade
+  es: grupos retributivos, tablas salariales
+  fr: grille indiciaire
+  it: categoria economica, posizione economica, stipendi tabellari
+  nl: weddeschaal
+  pl: kategoria zaszeregowania
+  see: personnel costs
+
+telephone costs:
+  de: Telefonkosten
+  en: telephone costs
+  es: gastos de telefonía
+  fr: frais de téléphone
+  it: spese telefoniche, spese di telefonia
+  nl: telefoonkosten
+  pl: koszty telefonów
+
+cost of services:
+  de: Leistungskosten
+  en: cost of services
+  es: coste de servicios, coste efectivo
+  fr: coût des services
+  it: costi contabilizzati, costi dei servizi
+  nl: kosten dienstverlening
+  pl: koszty usług
+
+criminal offences:
+  de: Straftaten, Delikte
+  en: criminal offences
+  es: infracciones penales, hechos delictivos
+  fr: infractions pénales
+  it: reati, delitti, criminalità, delittuosità
+  nl: misdrijven, criminaliteit, delicten, strafbare feiten
+  pl: czyny karalne
+  see: crime
+
+official forms:
+  de: Formulare, Vordrucke
+  en: official forms
+  es: impresos, formularios
+  fr: formulaires administratifs
+  it: modulistica
+  nl: formulieren
+  pl: druki, formularze
+  see: application form
+
+party group funding:
+  de: Fraktionsgelder, Fraktionszuwendungen
+  en: party group funding
+  es: asignaciones a grupos, dotación grupos municipales
+  fr: dotation des groupes politiques
+  it: rendiconti gruppi consiliari, contributi gruppi consiliari
+  nl: fractievergoeding, fractiebudget
+  pl: finansowanie klubów
+  see: party financing
+
+weapons ban zone:
+  de: Waffenverbotszone
+  en: weapons ban zone
+  es: zona libre de armas
+  fr: zone sans armes
+  it: divieto di armi
+  nl: messenverbod
+  pl: zakaz noszenia broni
+
+online applications:
+  de: Onlineanträge
+  en: online applications
+  es: solicitudes telemáticas, registro electrónico
+  fr: demandes en ligne
+  it: istanze online, pratiche online, domande online
+  nl: online aanvragen, digitale aanvragen
+  pl: wnioski online, wnioski elektroniczne
+  see: e-government
