@@ -17,7 +17,7 @@ static const char *const languages[FC_STEM_LANGUAGES] = {
     "fi", "hu", "ro", "el", "ga", "lt", "tr", "ru", "ca", FC_ENDINGS_TABLE(ENDING)};
 
 /* Greek, Russian and Bulgarian endings have no ASCII letter: such a word is its own stem. */
-enum { DUTCH = 3, SPANISH = 5, GREEK = 13, IRISH = 14, RUSSIAN = 17, BULGARIAN = 24 };
+enum { GERMAN = 1, DUTCH = 3, SPANISH = 5, GREEK = 13, IRISH = 14, RUSSIAN = 17, BULGARIAN = 24 };
 
 enum { SLOTS = 64 * 1024, WORD_MAX = 24 };
 
@@ -138,6 +138,9 @@ static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_sp
     if (len <= 0)
         return word;
     word = fc_span(stem, (size_t)len);
+    if (language == GERMAN && len > 4 && stem[len - 1] == 's' &&
+        (stem[len - 2] == 'a' || stem[len - 2] == 'o'))
+        word.len--; /* "Kitas", "Autos" */
     return language == DUTCH ? dutch_singular(stemmer, word) : word;
 }
 

@@ -12,6 +12,7 @@ struct candidate {
     /* Language sets: those that have the word; where it is ambiguous; those with the exact word,
      * not just its stem. */
     uint32_t languages, loose, exact;
+    bool whole; /* one of its words was typed with its accents, and at most an ending added */
 };
 struct sense { /* candidate concepts starting at each word; longer matches are better */
     struct candidate candidates[CANDIDATES_MAX];
@@ -41,36 +42,24 @@ static void weigh_languages(struct reading *reading, int reader)
         reading->scores[reader] += READERS;
 }
 
-static uint32_t best_score(const struct reading *reading, uint32_t languages)
+static uint32_t best_of(const uint32_t *scores, uint32_t languages)
 {
     uint32_t best = 0;
     for (; languages; languages &= languages - 1)
-        if (reading->scores[__builtin_ctz(languages)] > best)
-            best = reading->scores[__builtin_ctz(languages)];
+        if (scores[__builtin_ctz(languages)] > best)
+            best = scores[__builtin_ctz(languages)];
     return best;
 }
 
-/* Marks stop words in the most likely language; if the query has nothing else, none is marked. */
-static void find_small(struct reading *reading)
+static uint32_t best_score(const struct reading *reading, uint32_t languages)
 {
-    uint32_t best = best_score(reading, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
-    size_t small = 0;
-    for (size_t i = 0; i < reading->count; i++) {
-        const struct fc_word *word = &reading->words[i].word;
-        struct fc_known_word known = fc_known_word(fc_span(word->text, word->len));
-        reading->small[i] = known.small;
-        reading->known[i] = known.small | known.languages;
-        uint32_t score = best_score(reading, reading->small[i]);
-        reading->words[i].small = reading->small[i] && 4 * score >= 3 * best;
-        small += reading->words[i].small;
-    }
-    for (size_t i = 0; small == reading->count && i < reading->count; i++)
-        reading->words[i].small = false;
+    return best_of(reading->scores, languages);
 }
 
 /* -- concepts ---------------------------------------------------------------------------------- */
 
-static void add_candidate(struct sense *sense, const struct fc_concept_word *found, bool exact)
+static void add_candidate(struct sense *sense, const struct fc_concept_word *found, bool exact,
+                          bool whole)
 {
     size_t i = 0;
     while (i < sense->count && sense->candidates[i].concept != found->concept)
@@ -82,6 +71,7 @@ static void add_candidate(struct sense *sense, const struct fc_concept_word *fou
     struct candidate *candidate = &sense->candidates[i];
     uint32_t language = 1u << found->language;
     candidate->languages |= language;
+    candidate->whole = candidate->whole || whole;
     if (exact)
         candidate->loose &= ~language;
     if (found->loose && (exact || !(candidate->exact & language)))
@@ -133,6 +123,8 @@ static void look_up(const struct reading *reading, size_t from, size_t count, ui
 {
     char text[FC_PHRASE_BYTES_MAX], folded[UINT8_MAX];
     struct fc_span typed = fc_span(text, join(reading, from, count, text));
+    const struct fc_word *first = &reading->words[from].word;
+    bool plain = first->end - first->at == first->len; /* typed without accents */
     *sense = (struct sense){.words = count};
     for (; languages; languages &= languages - 1) {
         int language = __builtin_ctz(languages);
@@ -146,7 +138,8 @@ static void look_up(const struct reading *reading, size_t from, size_t count, ui
         while (fc_concept_find(reading->stemmer, language, stem, &at, &found)) {
             struct fc_span said = fc_span(folded, fc_fold(found.text, folded, sizeof folded));
             if (count > 1 || fc_is_inflected(language, typed, said))
-                add_candidate(sense, &found, count == 1 && fc_span_eq(typed, said));
+                add_candidate(sense, &found, count == 1 && fc_span_eq(typed, said),
+                              fc_span_begins(typed, said) && (found.text.len == said.len) == plain);
         }
     }
 }
@@ -186,6 +179,53 @@ static void longest(const struct reading *reading, size_t from, struct sense *se
             return;
     }
     *sense = (struct sense){.words = 1};
+}
+
+/* -- stop words -------------------------------------------------------------------------------- */
+
+/* A long stop word is none if it has a meaning in a language that the other words make more likely:
+ * "Kitas in Berlin" has no Lithuanian "kitas". It is then no evidence for its language either. */
+static void drop_false_stop_word(struct reading *reading, size_t at)
+{
+    enum { SHORT = 4 };
+    struct fc_language_guess own = {0};
+    uint32_t others[FC_STEM_LANGUAGES], likelier = 0;
+    struct sense sense;
+    if (!reading->small[at] || reading->words[at].word.len <= SHORT)
+        return;
+    fc_language_guess_count(&own, reading->known[at]);
+    for (size_t i = 0; i < FC_STEM_LANGUAGES; i++)
+        others[i] = reading->scores[i] - own.scores[i];
+    uint32_t least = best_of(others, reading->small[at]);
+    for (int i = 0; i < FC_STEM_LANGUAGES; i++)
+        likelier |= (uint32_t)(others[i] > least) << i;
+    look_up(reading, at, 1, likelier, &sense);
+    if (sense.count == 0)
+        return;
+    memcpy(reading->scores, others, sizeof others);
+    reading->known[at] &= ~reading->small[at];
+    reading->small[at] = 0;
+}
+
+/* Marks stop words in the most likely language; if the query has nothing else, none is marked. */
+static void find_small(struct reading *reading)
+{
+    size_t small = 0;
+    for (size_t i = 0; i < reading->count; i++) {
+        const struct fc_word *word = &reading->words[i].word;
+        struct fc_known_word known = fc_known_word(fc_span(word->text, word->len));
+        reading->small[i] = known.small;
+        reading->known[i] = known.small | known.languages;
+        drop_false_stop_word(reading, i);
+    }
+    uint32_t best = best_score(reading, UINT32_MAX >> (32 - FC_STEM_LANGUAGES));
+    for (size_t i = 0; i < reading->count; i++) {
+        uint32_t score = best_score(reading, reading->small[i]);
+        reading->words[i].small = reading->small[i] && 4 * score >= 3 * best;
+        small += reading->words[i].small;
+    }
+    for (size_t i = 0; small == reading->count && i < reading->count; i++)
+        reading->words[i].small = false;
 }
 
 /* -- choosing ---------------------------------------------------------------------------------- */
@@ -237,8 +277,8 @@ static bool narrows_exact(const struct sense *sense, const struct candidate *can
     return false;
 }
 
-/* Prefers an exact word to a stem, then the language of the other words, then the meaning in most
- * languages. On a tie, neither wins. */
+/* Prefers an exact word to a stem, then the language of the other words, then a word typed in
+ * full, then the meaning in most languages. On a tie, neither wins. */
 static uint16_t choose(const struct reading *reading, const struct sense *senses, size_t at,
                        bool specific)
 {
@@ -259,10 +299,10 @@ static uint16_t choose(const struct reading *reading, const struct sense *senses
         bool supported = is_supported(senses, reading->count, at, candidate->concept);
         if (!supported && is_loose(reading, candidate))
             continue;
-        uint32_t weight = 1 + ((uint32_t)(candidate->exact != 0) << 13) +
-                          ((uint32_t)supported << 12) +
-                          (best_score(reading, candidate->languages) << 5) +
-                          (uint32_t)__builtin_popcount(candidate->languages);
+        uint32_t weight =
+            1 + ((uint32_t)(candidate->exact != 0) << 14) + ((uint32_t)supported << 13) +
+            (best_score(reading, candidate->languages) << 6) + ((uint32_t)candidate->whole << 5) +
+            (uint32_t)__builtin_popcount(candidate->languages);
         if (weight == best)
             chosen = FC_CONCEPT_NONE;
         if (weight > best) {

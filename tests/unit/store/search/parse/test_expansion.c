@@ -44,6 +44,8 @@ static void words_mean_concepts(void **state)
         {"de", "die", "?"}, /* nothing else is there to look for */
         {"de", "Speicher Frankreich", "data storage|France"},
         /* In its own language only. */
+        {NULL, "Kitas in Antwerpen", "kindergarten|-|Antwerp"}, /* no Lithuanian stop word */
+        {NULL, "baseny", "swimming pool"},                   /* no form of Czech "báseň" */
         {"de", "Gift", "poisoning"},
         {"en", "gift", "gift"},
         {"es", "datos", "?"}, /* which are dates in Lithuanian */
@@ -55,7 +57,7 @@ static void words_mean_concepts(void **state)
         {"en", "port", "?"},
         {"en", "bank loan", "bank|loan"},
         {"en", "cloud backup", "cloud backup|cloud backup"},
-        {"en", "port for container ships", "seaport|-|shipping container|ship"},
+        {"en", "port for container ships", "seaport|-|cargo ship|cargo ship"},
         {"de", "Cloud", "cloud computing"}, /* which is no weather there */
     };
     struct fc_stemmer *stemmer;
