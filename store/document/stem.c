@@ -122,16 +122,32 @@ static struct fc_span dutch_singular(struct fc_stemmer *stemmer, struct fc_span 
     return fc_span(stemmer->stem, stem.len);
 }
 
+static bool ends_with(struct fc_span word, const char *ending, size_t before)
+{
+    size_t len = strlen(ending);
+    return word.len >= before + len && memcmp(word.data + word.len - len, ending, len) == 0;
+}
+
+/* The length of an ending that would keep a plural from getting its singular's stem:
+ * "exportaciones", whose singular has lost its accent, "lugares", whose singular looks like a verb,
+ * "parkeerplaatsen", whose singular looks like a plural, and "Lehrerinnen". */
+static size_t plural_ending(int language, struct fc_span word)
+{
+    if (language == SPANISH)
+        return ends_with(word, "iones", 2) || ends_with(word, "ares", 3) ||
+                       ends_with(word, "eres", 3)
+                   ? 2
+                   : 0;
+    if (language == GERMAN)
+        return ends_with(word, "erinnen", 3) ? 5 : 0;
+    return language == DUTCH && ends_with(word, "tsen", 3) ? 2 : 0;
+}
+
 static struct fc_span ask(struct fc_stemmer *stemmer, int language, struct fc_span word)
 {
     if (language >= SNOWBALL)
         return fc_without_ending(language - SNOWBALL, word);
-    /* Plurals that would not get their singular's stem: "exportaciones", whose singular has lost
-     * its accent, and "parkeerplaatsen", whose singular looks like a plural. */
-    if (word.len > 6 &&
-        ((language == SPANISH && memcmp(word.data + word.len - 5, "iones", 5) == 0) ||
-         (language == DUTCH && memcmp(word.data + word.len - 4, "tsen", 4) == 0)))
-        word.len -= 2;
+    word.len -= plural_ending(language, word);
     struct sb_stemmer *algorithm = stemmer->algorithms[language];
     const sb_symbol *stem = sb_stemmer_stem(algorithm, word.data, (int)word.len);
     int len = stem ? sb_stemmer_length(algorithm) : 0;

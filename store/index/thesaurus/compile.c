@@ -178,8 +178,10 @@ static void add_word(struct table *table, struct concept *concept, int language,
         add_pair(table, fc_pair(language, stems.halves[i - 1], stems.halves[i]));
     }
     uint64_t looked_up = fc_concept_hash(fc_span(terms.text, terms.len));
+    uint64_t hash = fc_concept_hash(fc_span(stems.text, stems.len));
     for (uint32_t i = concept->first; i < table->word_count; i++)
-        if (table->words[i].language == (uint32_t)language && table->words[i].terms == looked_up)
+        if (table->words[i].language == (uint32_t)language && table->words[i].terms == looked_up &&
+            table->words[i].hash == hash)
             return; /* another form of it */
     if (table->word_count == WORDS_MAX || concept->count == CONCEPT_WORDS_MAX) {
         fault(table, table->file, table->line, "too many words: ", text);
@@ -187,7 +189,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
     }
     table->words[table->word_count++] = (struct word){
         .text = keep(table, fc_span_str(text)),
-        .hash = fc_concept_hash(fc_span(stems.text, stems.len)),
+        .hash = hash,
         .terms = looked_up,
         .concept = (uint32_t)(concept - table->concepts),
         .language = (uint32_t)language,

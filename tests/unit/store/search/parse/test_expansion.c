@@ -40,6 +40,8 @@ static void words_mean_concepts(void **state)
         {NULL, "Sicherheit", "cybersecurity"}, /* no form of "sichern" */
         {NULL, "companies", "company"},
         {NULL, "hotel in Berlin", "hotel|-|Berlin"},
+        {NULL, "lugares de culto", "place of worship|-|place of worship"},
+        {NULL, "Lehrerinnen", "teacher"},
         {NULL, "baz danych", "database|database"},
         {"de", "die", "?"}, /* nothing else is there to look for */
         {"de", "Speicher Frankreich", "data storage|France"},
